@@ -117,6 +117,8 @@ mod quorum;
 mod rules;
 mod spec;
 #[cfg(test)]
+mod stage_tests;
+#[cfg(test)]
 mod tests;
 mod variants;
 mod view;

@@ -243,10 +243,15 @@ impl<P: ElectionParticipant> Spec<P> for BullySpec {
         match leaders(world).count() {
             0 => Some("no leader".into()),
             1 if live_members(world).any(|(id, node)| !has_reachable_leader(world, id, node)) => {
-                Some("a node cannot reach the leader".into())
+                let leader = leaders(world).next()?;
+                let is_cut = |(id, _)| world.is_cut(id, leader) || world.is_cut(leader, id);
+                Some(match live_members(world).any(is_cut) {
+                    true => "a node cannot reach the leader".into(),
+                    false => "not all follow the leader".into(),
+                })
             }
             1 => self.job_monitor.error(world),
-            _ => Some("split brain: several nodes believe they are leader".into()),
+            _ => Some("split brain: several leaders".into()),
         }
     }
 

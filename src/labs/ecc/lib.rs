@@ -83,6 +83,8 @@ mod server;
 mod spec;
 mod stage;
 #[cfg(test)]
+mod stage_tests;
+#[cfg(test)]
 mod tests;
 mod variants;
 mod view;

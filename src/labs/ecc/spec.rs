@@ -55,7 +55,8 @@ const CLIENT: NodeId = NodeId::client(1);
 pub struct EccSpec {
     pub records: Vec<TrackedRecord>,
     ground_truth: Truth,
-    /// Index of the record that was most recently damaged, which the stage shows.
+    /// Index of the record that the stage shows: the most recently damaged one or, once that is repaired, one whose reads
+    /// still fail.
     pub focused_record_index: usize,
 }
 
@@ -142,13 +143,16 @@ impl Spec<Node> for EccSpec {
     fn error(&self, _world: &World<Node>) -> Option<Cow<'static, str>> {
         let is_touched =
             |it: &TrackedRecord| it.damaged_read.is_some() || it.is_replaced && !it.is_tampered;
-        let index = self.records.iter().position(|it| it.wrong_bit_count > 0 && is_touched(it))?;
-        Some(match self.records[index].wrong_bit_count {
-            _ if self.records[index].is_replaced => {
-                format!("record {} does not contain its last write", index + 1).into()
-            }
-            1 => format!("record {} has a wrong bit", index + 1).into(),
-            wrong => format!("record {} has {wrong} wrong bits", index + 1).into(),
+        let records = self.records.iter().zip(1_u8..);
+        let mut corrupted = records.filter(|(it, _)| it.wrong_bit_count > 0 && is_touched(it));
+        let (first, number) = corrupted.next()?;
+        let others: Vec<u8> = corrupted.map(|(_, number)| number).collect();
+        Some(match (&others[..], first.damage()) {
+            ([], Damage::Flips(1)) => format!("record {number} has a wrong bit").into(),
+            ([], Damage::Flips(bits)) => format!("record {number} has {bits} wrong bits").into(),
+            ([], _) => format!("record {number} is corrupted").into(),
+            ([other], _) => format!("records {number} and {other} are corrupted").into(),
+            _ => format!("{} records are corrupted", others.len() + 1).into(),
         })
     }
 
@@ -312,6 +316,12 @@ impl EccSpec {
             if known.current_bits != stored.bits {
                 known.current_bits = stored.bits.clone();
             }
+        }
+        if self.records[self.focused_record_index].wrong_bit_count == 0 {
+            let is_harmful =
+                |it: &TrackedRecord| it.wrong_bit_count > 0 && it.damaged_read.is_some();
+            let harmful = self.records.iter().position(is_harmful);
+            self.focused_record_index = harmful.unwrap_or(self.focused_record_index);
         }
         result
     }

@@ -51,7 +51,7 @@ pub fn stage(spec: &EccSpec, world: &World<Node>, records: &[StoredRecord]) -> S
         Part::new(BITS_KEY, PartKind::Grid(grid)),
         legend.only(VisibilityCondition::Wide),
     ]);
-    let beside = [shown.value_tiles(), shown.verdict_card()].into_iter().chain(
+    let beside = [shown.value_tiles(read_obstacle(world)), shown.verdict_card()].into_iter().chain(
         all_record_values(spec, config, records).map(|it| it.only(VisibilityCondition::Wide)),
     );
     parts.insert(0, Part::along(vec![bits, Part::across(beside.collect())]));
@@ -65,6 +65,16 @@ pub fn stage(spec: &EccSpec, world: &World<Node>, records: &[StoredRecord]) -> S
         Some(Condition::Up) | None => shown.suggested_actions(),
     };
     Stage { parts, acts, sayings: Vec::new() }
+}
+
+/// Returns why the client cannot read at the moment, if it cannot.
+fn read_obstacle(world: &World<Node>) -> Option<String> {
+    let stopped = [(CLIENT, "client"), (SERVER, "server")].into_iter().find_map(|(node, name)| {
+        let condition = world.condition(node).filter(|it| *it != Condition::Up)?;
+        Some(format!("{name} is {}", condition.word()))
+    });
+    let is_cut = world.is_cut(CLIENT, SERVER) || world.is_cut(SERVER, CLIENT);
+    stopped.or_else(|| is_cut.then(|| "link is cut".into()))
 }
 
 /// The record that the stage shows.
@@ -196,10 +206,11 @@ impl RecordView<'_> {
 
     /// Returns tiles for the value written, the damaged value in memory (until it is read), and the value that the
     /// reader gets.
-    fn value_tiles(&self) -> Part {
+    fn value_tiles(&self, obstacle: Option<String>) -> Part {
         let TrackedRecord { value, damaged_read: found, .. } = self.record;
         let (got, tone, note) = match found.as_ref().map(|found| found.decode_result.value()) {
-            None => ("?".into(), Tone::Pending, "not read yet"),
+            _ if let Some(obstacle) = &obstacle => ("?".into(), Tone::Pending, obstacle.as_str()),
+            None => ("?".into(), Tone::Pending, "next read"),
             Some(None) => ("error".into(), Tone::Seen, "read refused"),
             Some(Some(got)) if got == *value => (got.to_string(), Tone::Good, "read correctly"),
             Some(Some(got)) => (got.to_string(), Tone::Bad, "wrong value read"),

@@ -9,7 +9,7 @@ use super::spec::{GeneralsSpec, live_generals};
 use super::stage::{generals_who_chose, liars};
 
 pub fn claims(world: &World<General>, spec: &GeneralsSpec) -> Vec<Claim> {
-    let liars = liars(world);
+    let liars: Vec<NodeId> = liars(world).into_iter().filter(|it| is_up(world, *it)).collect();
     if !misled_generals(&spec.loyal_decisions).is_empty() {
         let attackers = generals_who_chose(spec, Order::Attack);
         let retreaters = generals_who_chose(spec, Order::Retreat);
@@ -25,19 +25,24 @@ pub fn claims(world: &World<General>, spec: &GeneralsSpec) -> Vec<Claim> {
         Some(claim!(proof, general = it.me, liar))
     });
     let search = search_claim(world, spec, &liars);
-    [battle_claim(spec, liars), search, proof].into_iter().flatten().collect()
+    [battle_claim(world, spec, liars), search, proof].into_iter().flatten().collect()
 }
 
 /// Describes the last battle, in which no loyal general was misled.
-fn battle_claim(spec: &GeneralsSpec, liars: Vec<NodeId>) -> Option<Claim> {
+fn battle_claim(world: &World<General>, spec: &GeneralsSpec, liars: Vec<NodeId>) -> Option<Claim> {
     let decisions = &spec.loyal_decisions;
-    // A traitor among the loyal generals of the last battle has begun to lie since then.
-    let is_untested = decisions.is_empty() || decisions.iter().any(|(it, _)| liars.contains(it));
+    let is_untested = decisions.is_empty() || spec.untested_lie.is_some();
+    let all = || world.config().battle_settings(0).participants();
+    let generals: Vec<NodeId> =
+        all().filter(|id| decisions.iter().all(|(it, _)| it != id)).collect();
     match decisions[..] {
         _ if !liars.is_empty() && is_untested => Some(claim!(lying, liars)),
         [_, _, ..] if !liars.is_empty() => Some(claim!(outvoted, liars)),
-        [(_, order), _, ..] => Some(claim!(together, order = order.as_str())),
-        [] | [_] => None,
+        [(_, order), ..] if generals.is_empty() => Some(claim!(together, order = order.as_str())),
+        [_, ..] if liars.is_empty() && all().all(|it| is_up(world, it)) => {
+            Some(claim!(undecided, generals))
+        }
+        _ => None,
     }
 }
 

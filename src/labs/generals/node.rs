@@ -23,7 +23,7 @@ pub struct General {
     /// The traitor that this general can prove to have lied in the latest battle, if any.
     pub proven_traitor: Option<NodeId>,
     /// Whether this general learned of the battle from other generals' reports, without a direct order.
-    missed_direct_order: bool,
+    pub missed_direct_order: bool,
     /// Maximum number of generals in this run.
     max_generals: u8,
 }

@@ -50,7 +50,9 @@ pub static SELECTORS: &[Definition] = &[
 /// Observes a run and checks its invariants.
 #[derive(Clone, Default)]
 pub struct GeneralsSpec {
-    /// The loyal generals' decisions in the last battle.
+    /// The decisions in the last battle, of the generals who were running and loyal then.
+    pub last_battle: Vec<(NodeId, Order)>,
+    /// The part of `last_battle` that still stands: its generals are running and loyal, and have not restarted.
     pub loyal_decisions: Vec<(NodeId, Order)>,
     /// A general who decided wrongly after hearing both orders, with no signature to show which one is genuine.
     pub conflicted_general: Option<NodeId>,
@@ -60,6 +62,8 @@ pub struct GeneralsSpec {
     /// Result of the latest `try-every-lie` command.
     pub lie_search: Option<Rc<LieSearchResult>>,
     battle_count: u64,
+    /// The value of `battle_count` when a general last took up a lie, until a later battle is decided.
+    pub untested_lie: Option<u64>,
 }
 
 impl Spec<General> for GeneralsSpec {
@@ -72,6 +76,7 @@ impl Spec<General> for GeneralsSpec {
             .lie_search
             .take()
             .filter(|search| matches_current_settings(search.settings, world));
+        self.update_loyal_decisions(world);
         let Some(acting) = world.last().node.and_then(|node| world.node(node)) else {
             return Ok(());
         };
@@ -80,6 +85,7 @@ impl Spec<General> for GeneralsSpec {
         for rule in world.fired() {
             match rule {
                 Rule::Report | Rule::TakeNote => self.record_received_lie(world, acting),
+                Rule::BeTraitor => self.untested_lie = Some(self.battle_count),
                 Rule::GiveOrder => self.battle_count += 1,
                 Rule::DoAsOrdered | Rule::Majority | Rule::OneOrder | Rule::TwoOrders => {
                     checks = settings;
@@ -197,18 +203,27 @@ impl Spec<General> for GeneralsSpec {
 impl GeneralsSpec {
     /// Records the loyal generals' decisions once all of them have decided.
     fn record_decisions(&mut self, world: &World<General>) {
-        let is_up = |it: &&General| world.condition(it.me) == Some(Condition::Up);
-        let loyal = || live_generals(world).filter(|it| it.lies.is_empty()).filter(is_up);
+        let loyal = || running_loyal_generals(world);
         if loyal().any(General::is_waiting_for_reports) {
             return;
         }
-        self.loyal_decisions = loyal().filter_map(|it| Some((it.me, it.decision?))).collect();
+        self.last_battle = loyal().filter_map(|it| Some((it.me, it.decision?))).collect();
+        self.update_loyal_decisions(world);
+        self.untested_lie = self.untested_lie.filter(|battle| *battle == self.battle_count);
         let heard_both =
             |it: &BattleState| it.distinct_orders().len() == 2 && !it.settings.uses_signatures;
         let council = |node: &NodeId| world.node(*node).and_then(|it| it.battle.as_ref());
         let is_conflicted = |node: &NodeId| council(node).is_some_and(heard_both);
         self.conflicted_general =
             misled_generals(&self.loyal_decisions).into_iter().find(is_conflicted);
+    }
+
+    fn update_loyal_decisions(&mut self, world: &World<General>) {
+        let stands = |(id, _): &&(NodeId, Order)| {
+            running_loyal_generals(world).any(|it| it.me == *id && it.decision.is_some())
+        };
+        self.loyal_decisions.clear();
+        self.loyal_decisions.extend(self.last_battle.iter().filter(stands));
     }
 
     /// Records whether the message just delivered to `hearer` was a lie by its sender.
@@ -235,10 +250,10 @@ impl GeneralsSpec {
     }
 }
 
-/// Returns whether every lieutenant has timed out waiting for an order. Lieutenants time out one after another, so
-/// their decisions are compared only once the last has timed out.
+/// Returns whether every running, loyal lieutenant has timed out waiting for an order. They time out one after another,
+/// so their decisions are compared only once the last has timed out.
 fn all_lieutenants_timed_out(world: &World<General>) -> bool {
-    live_generals(world)
+    running_loyal_generals(world)
         .filter(|it| it.me != COMMANDER && it.decision.is_some())
         .all(|it| it.order_timed_out)
 }
@@ -249,6 +264,11 @@ fn matches_current_settings(settings: BattleSettings, world: &World<General>) ->
 
 pub fn general_index(general: NodeId) -> usize {
     usize::from(general.number()) - 1
+}
+
+fn running_loyal_generals(world: &World<General>) -> impl Iterator<Item = &General> {
+    live_generals(world)
+        .filter(|it| it.lies.is_empty() && world.condition(it.me) == Some(Condition::Up))
 }
 
 /// Returns the participating generals that are not down.

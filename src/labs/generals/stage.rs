@@ -22,9 +22,11 @@ pub fn stage(world: &World<General>, spec: &GeneralsSpec) -> Stage {
         live_generals(world).any(|it| it.lies.for_receiver(**receiver).is_some())
             && !liars(world).contains(receiver)
     };
-    let focus =
-        spec.conflicted_general.or(all[1..].iter().find(lied_to).copied()).unwrap_or(all[1]);
-    let (heard, city) = (received_orders_card(world, focus, &all), city_figure(spec));
+    // Prefer a running general, because the card of a stopped one is empty or out of date.
+    let candidates = spec.conflicted_general.iter().chain(all[1..].iter().filter(lied_to));
+    let is_up = |id: &&NodeId| world.condition(**id) == Some(Condition::Up);
+    let focus = *candidates.chain(&all[1..]).find(is_up).unwrap_or(&all[1]);
+    let (heard, city) = (received_orders_card(world, focus, &all), city_figure(world, spec));
     let results = Part::stacked(
         [city.clone().scale(Scale::Large).into_part(CITY_KEY)]
             .into_iter()
@@ -45,6 +47,7 @@ pub fn stage(world: &World<General>, spec: &GeneralsSpec) -> Stage {
     ];
     let mut parts = vec![Part::side_by_side(wide).only(VisibilityCondition::Wide)];
     parts.extend(upright.map(|part| part.only(VisibilityCondition::Upright)));
+    parts.extend(faulty_reserves(world, &all));
     for (speaker, receiver) in
         all.iter().flat_map(|speaker| all[1..].iter().map(move |receiver| (*speaker, *receiver)))
     {
@@ -54,19 +57,33 @@ pub fn stage(world: &World<General>, spec: &GeneralsSpec) -> Stage {
             && world.config().reports > 0
             && (all.len() == 3 || receiver == focus || lies);
         parts.extend(
-            (speaker == COMMANDER || is_report).then(|| message_arrow(world, speaker, receiver)),
+            (speaker == COMMANDER || is_report)
+                .then(|| message_arrow(world, spec, speaker, receiver)),
         );
     }
     Stage { parts, acts: suggested_actions(world, spec), ..Stage::default() }
 }
 
+/// Returns the generals who take no part in the battles but are stopped or cut off, because the headline names them.
+fn faulty_reserves(world: &World<General>, participants: &[NodeId]) -> Option<Part> {
+    let ids = world.roster().ids();
+    let is_faulty = |id: &&NodeId| {
+        world.condition(**id) != Some(Condition::Up)
+            || ids.iter().any(|other| world.is_cut(**id, *other) || world.is_cut(*other, **id))
+    };
+    let figure = |id: &NodeId| {
+        let disc = Figure::process(*id).scale(Scale::Small).caption_side(Side::Right);
+        disc.note(format!("{id} takes no part"), Tone::Quiet).into_node_part(*id)
+    };
+    let reserves = ids.iter().filter(|id| !participants.contains(id));
+    let figures: Vec<Part> = reserves.filter(is_faulty).map(figure).collect();
+    (!figures.is_empty()).then(|| Part::side_by_side(figures))
+}
+
 /// Returns the generals in a circle, with the commander at the top.
 fn generals_layout(world: &World<General>, spec: &GeneralsSpec, all: &[NodeId]) -> Part {
-    let misled = misled_generals(&spec.loyal_decisions);
     let seat = |id: NodeId, side| {
-        general_figure(world, id, misled.contains(&id), all.len())
-            .caption_side(side)
-            .into_node_part(id)
+        general_figure(world, spec, id, all.len()).caption_side(side).into_node_part(id)
     };
     if all.len() > 4 {
         return Part::unkeyed(PartKind::Circle(
@@ -101,13 +118,21 @@ fn received_orders_card(world: &World<General>, receiver: NodeId, all: &[NodeId]
         ),
         None => Part::text(Key::NONE, format!("{speaker}: nothing"), Size::Normal, Tone::Quiet),
     };
+    let rule = match world.node(receiver) {
+        Some(general) if general.is_waiting_for_reports() => "A tie means retreat",
+        Some(_) if speakers.clone().any(|it| attributed_order(world, *it, receiver).is_none()) => {
+            "Silence means retreat"
+        }
+        Some(_) => "A tie means retreat",
+        None => "Lost in the crash",
+    };
     let lines: Vec<Part> = speakers.map(line).collect();
     let inside = vec![
         Part::stacked(lines.clone()).only(VisibilityCondition::Wide),
         Part::side_by_side(lines).only(VisibilityCondition::Upright),
     ];
     Unit::card(format!("What {receiver} has heard"))
-        .note("A tie means retreat", Tone::Quiet)
+        .note(rule, Tone::Quiet)
         .children(inside)
         .into_part(Key("heard", 0))
 }
@@ -116,8 +141,10 @@ fn order_tone(order: Order) -> Tone {
     if order == Order::Attack { Tone::Special } else { Tone::Doubt }
 }
 
-fn general_figure(world: &World<General>, id: NodeId, is_misled: bool, count: usize) -> Figure {
-    let general = world.node(id);
+fn general_figure(world: &World<General>, spec: &GeneralsSpec, id: NodeId, count: usize) -> Figure {
+    let is_misled = misled_generals(&spec.loyal_decisions).contains(&id);
+    // Decisions appear together, when the battle is over, so that they agree with the city and the headline.
+    let decision = spec.loyal_decisions.iter().find(|(it, _)| *it == id).map(|(_, order)| *order);
     let scale = match count {
         3 => Scale::Large,
         4 | 5 => Scale::Medium,
@@ -129,8 +156,11 @@ fn general_figure(world: &World<General>, id: NodeId, is_misled: bool, count: us
         COMMANDER => disc.tone(Tone::Special).emblem(emblem(Emblem::Crown)),
         _ => disc.emblem(emblem(Emblem::Person)),
     };
-    match general.map(|it| (it.lies.is_empty(), it.decision)) {
+    match world.node(id).map(|it| (it.lies.is_empty(), decision)) {
         None => disc.title(format!("{id} is down"), Tone::Bad),
+        Some((true, _)) if world.condition(id) == Some(Condition::Paused) => {
+            disc.title(format!("{id} is paused"), Tone::Bad)
+        }
         Some((false, _)) => {
             disc.tone(Tone::Bad).emblem(emblem(Emblem::Mask)).title("Traitor", Tone::Bad)
         }
@@ -150,9 +180,15 @@ fn singular_verb(order: Order) -> &'static str {
 
 /// Returns an arrow with the message from `speaker` to `receiver` in this battle, or with the lie that `speaker` will
 /// tell.
-fn message_arrow(world: &World<General>, speaker: NodeId, receiver: NodeId) -> Part {
+fn message_arrow(
+    world: &World<General>,
+    spec: &GeneralsSpec,
+    speaker: NodeId,
+    receiver: NodeId,
+) -> Part {
     let lie = world.node(speaker).and_then(|it| it.lies.for_receiver(receiver));
     let order = match lie {
+        _ if !world.reaches(speaker, receiver) => None,
         Some(Lie::Silence) => None,
         Some(Lie::Order(order)) => Some(order),
         None => attributed_order(world, speaker, receiver),
@@ -165,7 +201,11 @@ fn message_arrow(world: &World<General>, speaker: NodeId, receiver: NodeId) -> P
             if lie.is_some() { Tone::Bad } else { Tone::Quiet },
         ),
         Some(order) => {
+            let is_untold = lie.is_some()
+                && spec.untested_lie.is_some()
+                && attributed_order(world, speaker, receiver) != Some(order);
             let label = match world.config().generals {
+                _ if is_untold => format!("Next: {}", order.as_str()),
                 // With five or more generals, there is only space to label the lies.
                 5.. if lie.is_none() => String::new(),
                 ..=3 if speaker != COMMANDER => format!("{COMMANDER} said {}", order.as_str()),
@@ -193,6 +233,10 @@ fn message_arrow(world: &World<General>, speaker: NodeId, receiver: NodeId) -> P
 /// reports about `speaker`.
 fn attributed_order(world: &World<General>, speaker: NodeId, receiver: NodeId) -> Option<Order> {
     let general = world.node(receiver)?;
+    // After a timeout, the orders are those of an earlier battle. A missing order is stored as "retreat".
+    if general.order_timed_out || speaker == COMMANDER && general.missed_direct_order {
+        return None;
+    }
     let state = general.battle.as_ref()?;
     let direct = RelayPath::default().with_speaker(COMMANDER);
     let path = if speaker == COMMANDER { direct } else { direct.with_speaker(speaker) };
@@ -208,14 +252,24 @@ fn lie_input(liar: NodeId, to: NodeId, order: Order) -> Input {
 }
 
 /// Returns the city with the outcome of the last battle.
-fn city_figure(spec: &GeneralsSpec) -> Figure {
+fn city_figure(world: &World<General>, spec: &GeneralsSpec) -> Figure {
     let city = Figure::new(Shape::Emblem).emblem(Emblem::City).tone(Tone::Quiet);
+    let loyal_count = usize::from(world.config().generals) - liars(world).len();
     match spec.loyal_decisions.first() {
-        None => city.title("The city", Tone::Plain).note("no battle yet", Tone::Quiet),
+        None if spec.last_battle.is_empty() => {
+            city.title("The city", Tone::Plain).note("no decision yet", Tone::Quiet)
+        }
+        None => city.title("The city", Tone::Plain),
         Some(_) if !misled_generals(&spec.loyal_decisions).is_empty() => city
             .title("Battle lost", Tone::Bad)
-            .note(describe_split(spec), Tone::Quiet)
+            .note(
+                [Order::Attack, Order::Retreat].map(|it| describe_group(spec, it)).join(", "),
+                Tone::Quiet,
+            )
             .sign(Sign::Wrong),
+        Some((_, order)) if spec.loyal_decisions.len() < loyal_count.max(2) => {
+            city.title("The city", Tone::Plain).note(describe_group(spec, *order), Tone::Quiet)
+        }
         Some((_, order)) => city
             .title("They act together", Tone::Good)
             .note(format!("All loyal generals {}", order.as_str()), Tone::Quiet)
@@ -232,22 +286,11 @@ pub fn generals_who_chose(spec: &GeneralsSpec, order: Order) -> Vec<NodeId> {
         .collect()
 }
 
-/// Lists the generals who decided on `order`: `n1, n2 and n4`.
-fn list_generals_who_chose(spec: &GeneralsSpec, order: Order) -> String {
-    format_list(&generals_who_chose(spec, order))
-}
-
-fn verb_for_group(spec: &GeneralsSpec, order: Order) -> &'static str {
-    match generals_who_chose(spec, order).len() {
-        1 => singular_verb(order),
-        _ => order.as_str(),
-    }
-}
-
-fn describe_split(spec: &GeneralsSpec) -> String {
-    let half =
-        |order| format!("{} {}", list_generals_who_chose(spec, order), verb_for_group(spec, order));
-    format!("{}, {}", half(Order::Attack), half(Order::Retreat))
+/// Describes the generals who decided on `order`: `n1, n2 and n4 attack`.
+fn describe_group(spec: &GeneralsSpec, order: Order) -> String {
+    let generals = generals_who_chose(spec, order);
+    let verb = if generals.len() == 1 { singular_verb(order) } else { order.as_str() };
+    format!("{} {verb}", format_list(&generals))
 }
 
 /// Returns a grid with one cell for each battle of the latest search for lies.

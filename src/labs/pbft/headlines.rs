@@ -24,7 +24,8 @@ pub fn claims(spec: &PbftSpec, world: &World<Node>, requests: &RequestLog) -> Ve
         && spec.has_overdue_client(world);
 
     let mut claims = Vec::new();
-    claims.extend((is_served && has_honest_primary(world)).then(|| claim!(agreeing)));
+    let is_level = running_replicas(world, |it| spec.is_behind(it, world)).is_empty();
+    claims.extend((is_served && is_level && has_honest_primary(world)).then(|| claim!(agreeing)));
     match changing[..] {
         [] => {}
         [replica] => claims.push(claim!(lone_view_change, replica)),

@@ -81,7 +81,9 @@ pub struct PbftSpec {
     pub last_execution_at: Time,
     /// The latest view that has started.
     pub latest_view: u64,
-    /// Whether the latest request was answered while a replica was lying.
+    /// Whether a replica was lying when each client sent its latest request.
+    was_asked_with_liar: [bool; 2],
+    /// Whether the latest answered request was both sent and answered while a replica was lying.
     pub was_liar_outvoted: bool,
     /// The first sequence number at which two honest replicas executed different requests, and those two replicas.
     pub divergence: Option<(u64, NodeId, NodeId)>,
@@ -100,6 +102,7 @@ impl Spec<Node> for PbftSpec {
             requests_answered: 0,
             last_execution_at: Time::ZERO,
             latest_view: 0,
+            was_asked_with_liar: [false; 2],
             was_liar_outvoted: false,
             divergence: None,
         }
@@ -136,10 +139,8 @@ impl Spec<Node> for PbftSpec {
     }
 
     fn error(&self, world: &World<Node>) -> Option<Cow<'static, str>> {
-        if let Some((number, one, other)) = self.divergence {
-            let why =
-                format!("{one} and {other} have executed different requests as number {number}");
-            return Some(why.into());
+        if let Some((_, one, other)) = self.divergence {
+            return Some(format!("{one} and {other} have different histories").into());
         }
         let quorum = world.config().quorum();
         if has_honest_primary(world) {
@@ -147,8 +148,8 @@ impl Spec<Node> for PbftSpec {
         }
         let sound = live_replicas(world).filter(|(node, _)| is_up_and_honest(world, *node)).count();
         Some(match sound < quorum {
-            true => format!("fewer than {quorum} replicas are up and honest").into(),
-            false => "no honest primary has enough followers".into(),
+            true => "too few honest replicas are running".into(),
+            false => "no honest primary has a quorum".into(),
         })
     }
 
@@ -273,11 +274,15 @@ impl PbftSpec {
     ) -> Result<(), Broken> {
         let since = &mut self.waiting_since[client_index(node)];
         *since = client.is_waiting.then(|| since.unwrap_or(world.now()));
+        if world.fired().any(|rule| rule == Rule::Ask) {
+            self.was_asked_with_liar[client_index(node)] = first_liar(world).is_some();
+        }
         if !world.fired().any(|rule| rule == Rule::Believe) {
             return Ok(());
         }
         self.requests_answered += 1;
-        self.was_liar_outvoted = first_liar(world).is_some();
+        self.was_liar_outvoted =
+            self.was_asked_with_liar[client_index(node)] && first_liar(world).is_some();
         let request = client.request.expect("an answered client has a request");
         let true_result = self.account_history.values().rev().find_map(|(account, _)| {
             let last = account.last_reply(node);
@@ -387,6 +392,15 @@ impl PbftSpec {
             accounts.pop_first();
         }
         Ok(())
+    }
+
+    /// Returns whether a replica has missed requests that an honest one has executed, by more than the usual delay.
+    pub fn is_behind(&self, replica: &Replica, world: &World<Node>) -> bool {
+        let honest = live_replicas(world).filter(|(node, _)| is_up_and_honest(world, *node));
+        let newest = honest.map(|(_, it)| it.state.last_executed).max().unwrap_or_default();
+        let latency = world.config().latency;
+        let is_recent = world.now().since(self.last_execution_at) <= latency + latency;
+        replica.state.last_executed + u64::from(is_recent) < newest
     }
 
     /// Returns whether no client has timed out or accepted a false result.

@@ -20,7 +20,8 @@ pub fn stage(spec: &PbftSpec, world: &World<Node>) -> Stage {
 }
 
 /// Returns the sequence number to show. If honest replicas have diverged, this is the number at which they diverged, as
-/// long as that number is still in their logs. Otherwise it is the latest sequence number.
+/// long as that number is still in their logs. Otherwise it is the latest sequence number, or the next one if a
+/// running client waits for a request that has no number yet.
 fn displayed_sequence(spec: &PbftSpec, world: &World<Node>) -> u64 {
     let honest = || live_replicas(world).filter(|(node, _)| is_up_and_honest(world, *node));
     if let Some((number, ..)) = spec.divergence
@@ -32,7 +33,18 @@ fn displayed_sequence(spec: &PbftSpec, world: &World<Node>) -> u64 {
         let slots = replica.state.slots.last_key_value();
         slots.map_or(replica.state.last_executed, |(number, _)| *number)
     };
-    honest().map(|(_, replica)| last(replica)).max().unwrap_or_default()
+    let latest = honest().map(|(_, replica)| last(replica)).max().unwrap_or_default();
+    let Some((_, replica)) = honest().find(|(_, it)| it.state.last_executed >= latest) else {
+        return latest;
+    };
+    let has_new_request = world.nodes().any(|(id, condition, node)| match node {
+        Node::Client(client) if condition == Condition::Up => {
+            let executed = replica.state.account.last_reply(id).timestamp;
+            client.request.is_some_and(|request| request.timestamp > executed)
+        }
+        Node::Client(_) | Node::Replica(_) => false,
+    });
+    latest + u64::from(has_new_request)
 }
 
 struct StageBuilder<'a> {
@@ -55,6 +67,15 @@ impl StageBuilder<'_> {
             Node::Replica(replica) => Some(replica),
             Node::Client(_) => None,
         }
+    }
+
+    fn is_paused(&self, node: NodeId) -> bool {
+        self.world.condition(node) == Some(Condition::Paused)
+    }
+
+    /// Returns whether a replica acts as the primary of the latest view.
+    fn is_primary(&self, replica: &Replica) -> bool {
+        replica.is_current_primary && replica.state.view >= self.spec.latest_view
     }
 
     fn is_liar(&self, node: NodeId) -> bool {
@@ -147,6 +168,7 @@ impl StageBuilder<'_> {
         let seat = |&node: &NodeId| {
             let (note, tone) = match self.replica(node) {
                 None => (format!("{node} is down"), Tone::Bad),
+                Some(_) if self.is_paused(node) => (format!("{node} is paused"), Tone::Bad),
                 Some(_) if self.is_liar(node) => ("Liar".into(), Tone::Bad),
                 Some(replica) => {
                     self.describe_quorum_progress(replica, &self.received_votes(node, phase))
@@ -184,8 +206,9 @@ impl StageBuilder<'_> {
         });
         match self.replica(node) {
             Some(_) if self.is_liar(node) => disc.tone(Tone::Bad).emblem(Emblem::Mask),
+            Some(_) if self.is_paused(node) => disc,
             Some(replica) if replica.state.is_changing_view => disc.tone(Tone::Doubt),
-            Some(replica) if replica.is_current_primary => {
+            Some(replica) if self.is_primary(replica) => {
                 disc.tone(Tone::Special).emblem(Emblem::Crown)
             }
             _ => disc,
@@ -194,8 +217,11 @@ impl StageBuilder<'_> {
 
     fn client_figure(&self, id: NodeId) -> (Figure, NodeId) {
         let figure = Figure::person().title(format!("Client {}", id.number()), Tone::Plain);
-        let Some(Node::Client(client)) = self.world.node(id) else { return (figure, id) };
+        let Some(Node::Client(client)) = self.world.node(id) else {
+            return (figure.note("is down", Tone::Bad), id);
+        };
         let figure = match client.request {
+            _ if self.is_paused(id) => figure.note("is paused", Tone::Bad),
             _ if self.spec.has_false_result[usize::from(id.number()) - 1] => {
                 figure.note("believes a lie", Tone::Bad).sign(Sign::Wrong)
             }
@@ -204,6 +230,9 @@ impl StageBuilder<'_> {
             }
             Some(request) if client.is_waiting => {
                 figure.note(format!("asks to add {}", request.amount), Tone::Quiet)
+            }
+            Some(_) if self.spec.divergence.is_some() => {
+                figure.note("cannot trust its result", Tone::Bad).sign(Sign::Wrong)
             }
             Some(request) => figure
                 .note(
@@ -234,10 +263,17 @@ impl StageBuilder<'_> {
         let Some(replica) = self.replica(node) else {
             return Figure::label(format!("{node} is down"), Tone::Bad).into();
         };
-        let role = if replica.is_current_primary { "Primary" } else { "Backup" };
+        if self.is_paused(node) {
+            return Figure::label(format!("{node} is paused"), Tone::Bad).into();
+        }
+        let role = match replica.is_current_primary {
+            true if self.is_primary(replica) => "Primary",
+            true => "Old primary",
+            false => "Backup",
+        };
         if self.is_liar(node) {
             return Figure::label(
-                if replica.is_current_primary { "Lying primary" } else { "Liar" },
+                if self.is_primary(replica) { "Lying primary" } else { "Liar" },
                 Tone::Bad,
             )
             .note("breaks the rules", Tone::Quiet)
@@ -282,6 +318,12 @@ impl StageBuilder<'_> {
             .unwrap_or_default();
         match () {
             () if replica.state.is_changing_view => ("wants a new primary".into(), Tone::Doubt),
+            () if self.spec.is_behind(replica, self.world) => {
+                ("has fallen behind".into(), Tone::Doubt)
+            }
+            () if equal >= quorum && replica.state.last_executed >= self.sequence => {
+                (format!("had {equal} equal votes"), Tone::Good)
+            }
             () if equal >= quorum => (format!("{equal} equal votes"), Tone::Good),
             () if received.is_empty() => ("no votes".into(), Tone::Quiet),
             () => (format!("{equal} of {quorum} equal votes"), Tone::Doubt),
@@ -292,7 +334,8 @@ impl StageBuilder<'_> {
     fn link_wire(&self, one: NodeId, other: NodeId, phase: VotePhase) -> Part {
         let vote = |voter: NodeId, hearer: NodeId| {
             let received = self.received_votes(hearer, phase);
-            (!self.is_liar(hearer) && received.iter().any(|(from, _)| *from == voter))
+            let is_live = self.world.reaches(voter, hearer) && !self.is_liar(hearer);
+            (is_live && received.iter().any(|(from, _)| *from == voter))
                 .then(|| self.vote_cell(hearer, voter, &received))
         };
         let is_false =

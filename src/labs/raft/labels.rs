@@ -8,6 +8,7 @@ use super::kv::Command;
 use super::log::Payload;
 use super::message::{AppendOutcome, Msg, Outcome};
 use super::node::{Node, Role, Server};
+use super::spec::RaftSpec;
 
 pub(super) fn message_label(message: &Msg) -> Option<MessageLabel> {
     use Topic::{Election, Routine, Work};
@@ -62,11 +63,15 @@ fn entries_label(count: u64, first: &Payload) -> String {
     }
 }
 
-pub(super) fn node_caption(world: &World<Node>, node: &SceneNode) -> Option<NodeCaption> {
+pub(super) fn node_caption(
+    spec: &RaftSpec,
+    world: &World<Node>,
+    node: &SceneNode,
+) -> Option<NodeCaption> {
     let part = world.node(node.id).filter(|_| node.condition == Condition::Up)?;
     match part {
         Node::Server(it) => Some(server_caption(world, it, node)),
-        Node::Client(it) => Some(client_caption(it)),
+        Node::Client(it) => Some(client_caption(it, spec.is_overdue(node.id, world))),
         _ => None,
     }
 }
@@ -114,15 +119,13 @@ fn server_caption(world: &World<Node>, server: &Server, node: &SceneNode) -> Nod
     }
 }
 
-fn client_caption(client: &Client) -> NodeCaption {
+fn client_caption(client: &Client, is_trouble: bool) -> NodeCaption {
     let Some(request) = client.pending else {
         return match client.last_completed {
             Some(_) => NodeCaption { peer: Some(client.leader), ..NodeCaption::new("served") },
             None => NodeCaption::new("idle"),
         };
     };
-    // The second attempt is often just a redirect to the leader.
-    let is_trouble = request.attempts > 2;
-    let text = if is_trouble { "no answer" } else { "waiting" };
+    let text = if is_trouble { "no answer".into() } else { format!("asks {}", request.server) };
     NodeCaption { is_trouble, peer: Some(request.server), ..NodeCaption::new(text) }
 }

@@ -75,6 +75,8 @@ mod node;
 mod rules;
 mod spec;
 mod stage;
+#[cfg(test)]
+mod stage_tests;
 mod task;
 #[cfg(test)]
 mod tests;

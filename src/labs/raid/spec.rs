@@ -98,13 +98,23 @@ impl Spec<Node> for RaidSpec {
             return Some(format!("record {} is lost", record + 1).into());
         }
         let disks = world.roster().all('d');
-        let down = disks.iter().find(|disk| world.condition(**disk) != Some(Condition::Up));
-        if let Some(disk) = down {
-            return Some(format!("the chunks of {disk} cannot be read").into());
+        let known = |disk: &NodeId| &array.durable.disks[usize::from(disk.number()) - 1];
+        let is_stale = |disk: &&NodeId| known(disk).stale_stripes.contains(&true);
+        let is_stopped = |disk: &&NodeId| world.condition(**disk) != Some(Condition::Up);
+        let stale = disks.iter().filter(is_stale).count();
+        if stale == 0 && !disks.iter().any(|disk| is_stopped(&disk)) {
+            return None;
         }
-        let stale =
-            array.durable.disks.iter().position(|known| known.stale_stripes.contains(&true));
-        stale.map(|disk| format!("d{} does not have all of its chunks yet", disk + 1).into())
+        let is_unavailable = |disk: &&NodeId| {
+            let is_cut_off = world.is_cut(ARRAY, **disk) || world.is_cut(**disk, ARRAY);
+            is_stopped(disk) || is_cut_off || !known(disk).is_up
+        };
+        Some(match (disks.iter().filter(is_unavailable).count(), stale) {
+            (0, 1) => "one disk is not rebuilt".into(),
+            (0, _) => format!("{stale} disks are not rebuilt").into(),
+            (1, _) => "one disk is unavailable".into(),
+            (count, _) => format!("{count} disks are unavailable").into(),
+        })
     }
 
     fn audience(&self, _: &World<Node>) -> Audience {

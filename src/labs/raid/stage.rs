@@ -44,8 +44,12 @@ pub fn build_stage(
     let beside = Part::stacked([reader].into_iter().chain(pairs).collect());
     let mut parts =
         vec![Part::along(vec![Part::new(DISK_GRID_KEY, PartKind::Grid(view.disk_grid())), beside])];
+    let (stroke, tone) = match view.is_connected(client) {
+        true => (Stroke::Arrow, Tone::Special),
+        false => (Stroke::Dashed, Tone::Quiet),
+    };
     parts.push(
-        Wire::new(ARRAY, client, Stroke::Arrow, Tone::Special)
+        Wire::new(ARRAY, client, stroke, tone)
             .link(ARRAY, client)
             .route(Route::AxisAligned)
             .into_part(),
@@ -73,6 +77,11 @@ struct StageBuilder<'a> {
 }
 
 impl StageBuilder<'_> {
+    /// Returns whether the array and `node` are both running and can exchange messages.
+    fn is_connected(&self, node: NodeId) -> bool {
+        self.world.reaches(ARRAY, node) && self.world.reaches(node, ARRAY)
+    }
+
     fn disk_grid(&self) -> Grid {
         let rows = (0..self.world.config().stripes).map(|stripe| self.stripe_row(stripe));
         Grid {
@@ -87,9 +96,11 @@ impl StageBuilder<'_> {
             Condition::Down => ("is down".to_string(), Tone::Bad),
             Condition::Paused => ("is paused".into(), Tone::Bad),
             Condition::Up if self.health.is_cut_off(disk) => ("cut off".into(), Tone::Bad),
-            Condition::Up if !known.is_up => ("timed out".into(), Tone::Bad),
+            Condition::Up if !known.is_up => ("not in use".into(), Tone::Bad),
             Condition::Up if known.stale_stripes.contains(&true) => {
-                ("rebuilds".into(), Tone::Doubt)
+                let can_rebuild = self.is_connected(disk)
+                    && self.health.worst_stripe_safety() != StripeSafety::Unreadable;
+                (if can_rebuild { "rebuilds" } else { "has gaps" }.into(), Tone::Doubt)
             }
             Condition::Up => (format!("rack {}", self.world.config().rack_of(disk)), Tone::Plain),
         };
@@ -126,10 +137,18 @@ impl StageBuilder<'_> {
         if sum.len() > 5 { format!("P{}", chunk + 1 - code.data_block_count()) } else { sum }
     }
 
-    /// Returns the latest reconstruction if it happened within the last [`HIGHLIGHT_DURATION`].
+    /// Returns the latest reconstruction if it happened within the last [`HIGHLIGHT_DURATION`], and the array can still
+    /// use its sources.
     fn highlighted_reconstruction(&self) -> Option<&Reconstruction> {
         let (_, at, solved) = &self.spec.reconstruction_count_and_latest;
-        solved.as_ref().filter(|_| self.world.now().since(*at) < HIGHLIGHT_DURATION)
+        solved.as_ref().filter(|solved| {
+            self.world.now().since(*at) < HIGHLIGHT_DURATION
+                && self.health.disk_condition(ARRAY) == Condition::Up
+                && solved
+                    .terms
+                    .iter()
+                    .all(|term| self.health.has_usable_chunk(term.1, solved.stripe))
+        })
     }
 
     fn stripe_row(&self, stripe: Stripe) -> GridRow {
@@ -155,10 +174,11 @@ impl StageBuilder<'_> {
         let is_intact =
             sector.is_none_or(|it| config.checksummed_sector(stripe, disk, it.chunk) == it);
         let (tone, sign) = match sector {
-            _ if !up => (Tone::Gone, None),
+            _ if self.health.disk_condition(disk) == Condition::Down => (Tone::Gone, None),
             _ if self.health.has_stale_chunk(disk, stripe) => (Tone::Pending, None),
             None => (Tone::Bad, Some(Sign::Fault)),
             Some(_) if !is_intact => (Tone::Bad, Some(Sign::Fault)),
+            Some(_) if !self.health.has_usable_chunk(disk, stripe) => (Tone::Pending, None),
             Some(_)
                 if self.highlighted_reconstruction().is_some_and(|it| {
                     it.stripe == stripe && it.terms.iter().any(|term| term.1 == disk)
@@ -180,6 +200,10 @@ impl StageBuilder<'_> {
     }
 
     fn array_card(&self) -> Part {
+        let (condition, stripes) = (self.health.disk_condition(ARRAY), self.world.config().stripes);
+        let is_complete =
+            |disk: &NodeId| (0..stripes).all(|it| self.health.has_usable_chunk(*disk, it));
+        let empty = Cell::new(Key("solved", 0), "", Tone::Pending);
         let (note, tone, cell) = match self.highlighted_reconstruction() {
             Some(solved) => {
                 let sources: Vec<NodeId> = solved.terms.iter().map(|term| term.1).collect();
@@ -197,16 +221,18 @@ impl StageBuilder<'_> {
                     cell,
                 )
             }
+            None if condition != Condition::Up => {
+                (format!("Is {}", condition.word()), Tone::Bad, empty)
+            }
             None if self.health.worst_stripe_safety() == StripeSafety::Unreadable => (
-                "Too few chunks are left".into(),
+                "Too few usable chunks".into(),
                 Tone::Bad,
                 Cell::new(Key("solved", 0), "?", Tone::Gone),
             ),
-            None => (
-                "Nothing to compute".into(),
-                Tone::Quiet,
-                Cell::new(Key("solved", 0), "", Tone::Pending),
-            ),
+            None if self.disks.iter().all(is_complete) => {
+                ("Nothing to compute".into(), Tone::Quiet, empty)
+            }
+            None => ("Computes on demand".into(), Tone::Quiet, empty),
         };
         let cell = Cells::part(Key("result", 0), vec![cell]);
         let unit = Unit::card("Array")
@@ -217,12 +243,17 @@ impl StageBuilder<'_> {
 
     fn client_figure(&self, client: NodeId, requests: &RequestLog) -> Part {
         let service = requests.service();
+        let condition = self.health.disk_condition(client);
         let (note, tone, sign) = match self.spec.last_latency {
+            _ if condition != Condition::Up => {
+                (format!("is {}", condition.word()), Tone::Bad, None)
+            }
             _ if service.failed => (
                 format!("{} of {} records fail", service.failing, service.total),
                 Tone::Bad,
                 Some(Sign::Wrong),
             ),
+            _ if !self.is_connected(client) => ("cannot reach the array".into(), Tone::Bad, None),
             Some(took) if requests.waiting(self.world.now()) == 0 => {
                 (format!("answered in {}", brief(took)), Tone::Good, Some(Sign::Right))
             }

@@ -3,7 +3,6 @@
 
 use std::borrow::Cow;
 
-use faultline_kit::words::format_list;
 use faultline_kit::{Definition, goals};
 use faultline_sim::stage::Stage;
 use faultline_sim::world::StepKind;
@@ -190,15 +189,14 @@ impl Spec<Node> for ReplicationSpec {
             }
         }
         if let Some((one, _)) = self.conflict {
-            return Some(format!("two different writes have number {}", one.number).into());
+            return Some(format!("two writes have number {}", one.number).into());
         }
-        let (down, all) = (crashed_replicas(world), world.config().replicas);
-        let left = usize::from(all) - down.len();
-        Some(match down[..] {
-            [] => return None,
-            [one] => format!("{one} is down, which leaves {left} of {all} replicas").into(),
-            _ => format!("{} are down, which leaves {left} of {all} replicas", format_list(&down))
-                .into(),
+        let replicas = world.roster().all('n');
+        let conditions = || replicas.iter().filter_map(|id| world.condition(*id));
+        conditions().any(|it| it == Condition::Down).then(|| {
+            let running = conditions().filter(|it| *it == Condition::Up).count();
+            let verb = if running == 1 { "is" } else { "are" };
+            format!("{running} of {} replicas {verb} running", replicas.len()).into()
         })
     }
 

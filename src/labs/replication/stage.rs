@@ -14,7 +14,9 @@ use super::config::Config;
 use super::log::Version;
 use super::message::MANAGER;
 use super::node::Node;
-use super::spec::{self, CompletedRead, ReplicationSpec, StaleRead, replica, writable_replicas};
+use super::spec::{
+    self, CompletedRead, ReadHistory, ReplicationSpec, StaleRead, replica, writable_replicas,
+};
 
 /// How long a read that missed a write is shown.
 pub const STALE_READ_NOTICE_DURATION: Span = Span::from_secs(3);
@@ -48,10 +50,22 @@ impl StageBuilder<'_> {
     // ---- Without a primary: the quorums of the latest write and read ----
 
     /// Returns the latest read that missed a write, if that read happened within the last
-    /// [`STALE_READ_NOTICE_DURATION`].
+    /// [`STALE_READ_NOTICE_DURATION`] and its client has not read the newest write since.
     fn recent_stale_read(&self) -> Option<&StaleRead> {
         let missed = self.spec.last_stale_read.as_ref();
-        missed.filter(|missed| self.world.now().since(missed.at) < STALE_READ_NOTICE_DURATION)
+        missed.filter(|missed| {
+            self.world.now().since(missed.at) < STALE_READ_NOTICE_DURATION
+                && self.read_history(missed.read.client).was_last_read_stale
+        })
+    }
+
+    fn read_history(&self, client: NodeId) -> &ReadHistory {
+        &self.spec.read_histories[usize::from(client.number()) - 1]
+    }
+
+    /// Returns whether a client could repeat its exchange with these replicas now.
+    fn can_exchange(&self, client: NodeId, replicas: &[NodeId]) -> bool {
+        replicas.iter().all(|id| self.world.reaches(client, *id) && self.world.reaches(*id, client))
     }
 
     fn displayed_read(&self) -> Option<&CompletedRead> {
@@ -81,20 +95,17 @@ impl StageBuilder<'_> {
     fn client_figure(&self, number: u8) -> Figure {
         let client = NodeId::client(number);
         let figure = Figure::person().title(LAB.node_name(client), Tone::Plain);
+        let (condition, history) = (self.condition(client), self.read_history(client));
         match self.displayed_read().filter(|read| read.client == client) {
+            _ if condition != Condition::Up => {
+                figure.note(format!("is {}", condition.word()), Tone::Bad)
+            }
             _ if spec::client(self.world, client).is_some_and(Client::has_exceeded_retry_limit) => {
                 figure.note("gets no answer", Tone::Bad).sign(Sign::Wrong)
             }
-            Some(read) if read.result.order_key() < read.newest_confirmed_at_start.order_key() => {
-                figure
-                    .note(
-                        format!(
-                            "read #{} after #{}",
-                            read.result.number, read.newest_confirmed_at_start.number
-                        ),
-                        Tone::Bad,
-                    )
-                    .sign(Sign::Wrong)
+            _ if history.was_last_read_stale => {
+                let (read, newest) = (history.last_result.number, history.last_read_end.1.number);
+                figure.note(format!("read #{read} after #{newest}"), Tone::Bad).sign(Sign::Wrong)
             }
             Some(read) => figure.note(format!("read #{}", read.result.number), Tone::Quiet),
             None => figure,
@@ -121,23 +132,30 @@ impl StageBuilder<'_> {
                 below: true,
                 tone: Tone::Special,
             });
-            let wire = Wire::new(
-                NodeId::client(written.client.max(1)),
-                Bracket::key(0),
-                Stroke::Arrow,
-                Tone::Special,
-            );
-            wires.push(wire.label(format!("Store #{}", written.number)));
+            let writer = NodeId::client(written.client.max(1));
+            if self.can_exchange(writer, confirmed) {
+                let wire = Wire::new(writer, Bracket::key(0), Stroke::Arrow, Tone::Special);
+                wires.push(wire.label(format!("Store #{}", written.number)));
+            }
         }
         if let Some(read) = self.displayed_read() {
             let asked: Vec<NodeId> = read.answers.iter().map(|(replica, _)| *replica).collect();
+            let is_earlier = read.newest_confirmed_at_start.order_key() < written.order_key();
             let overlap = match asked.iter().filter(|id| confirmed.contains(id)).count() {
+                _ if confirmed.is_empty() => "No write is confirmed yet".into(),
+                _ if is_earlier => "Before the write was confirmed".into(),
                 0 => "No overlap with the write".into(),
                 both => format!("{both} of them confirmed the write"),
             };
             let wire =
                 Wire::new(Bracket::key(brackets.len()), read.client, Stroke::Arrow, Tone::Doubt);
-            wires.push(wire.reply_label(format!("Newest is #{}", read.result.number)));
+            if self.can_exchange(read.client, &asked) {
+                let has_changed = |(id, version): &(NodeId, Version)| {
+                    self.newest_version_of(*id) != Some(*version)
+                };
+                let verb = if read.answers.iter().any(has_changed) { "was" } else { "is" };
+                wires.push(wire.reply_label(format!("Newest {verb} #{}", read.result.number)));
+            }
             let text = format!("The read asked {}: {overlap}", format_replica_count(asked.len()));
             brackets.push(Bracket { over: members(&asked), text, below: true, tone: Tone::Doubt });
         }
@@ -190,6 +208,9 @@ impl StageBuilder<'_> {
                 .map(|replica| self.spec.epochs.writes_lost_if_promoted(&replica.durable.log))
             {
                 None => ("is down".into(), Tone::Bad),
+                Some(_) if self.condition(id) == Condition::Paused => {
+                    ("is paused".into(), Tone::Bad)
+                }
                 Some(0) => ("has every confirmed write".into(), Tone::Good),
                 Some(missing) => (format!("lacks {missing} confirmed"), Tone::Doubt),
             };
@@ -224,7 +245,11 @@ impl StageBuilder<'_> {
         for &leader in &leaders {
             let reached = |node: &NodeId| leaders.len() == 1 || !self.world.is_cut(leader, *node);
             let copy = |to: NodeId| {
-                Wire::new(leader, to, Stroke::Arrow, Tone::Special).link(leader, to).into_part()
+                let (stroke, tone) = match self.world.reaches(leader, to) {
+                    true => (Stroke::Arrow, Tone::Special),
+                    false => (Stroke::Dashed, Tone::Quiet),
+                };
+                Wire::new(leader, to, stroke, tone).link(leader, to).into_part()
             };
             parts.extend(followers.iter().copied().filter(reached).map(copy));
             parts.extend(

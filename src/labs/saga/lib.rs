@@ -79,6 +79,8 @@ mod node;
 mod rules;
 mod spec;
 mod stage;
+#[cfg(test)]
+mod stage_tests;
 mod step;
 #[cfg(test)]
 mod tests;

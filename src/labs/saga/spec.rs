@@ -128,11 +128,9 @@ impl Spec<Node> for SagaSpec {
 
     fn error(&self, world: &World<Node>) -> Option<Cow<'static, str>> {
         match journal(world).phase {
-            TransferPhase::Undoing => {
-                Some("a transfer cannot be completed and is being undone".into())
-            }
+            TransferPhase::Undoing => Some("a transfer must be undone".into()),
             _ if live_journal(world).is_none() && missing_money(world) != self.lost_money => {
-                Some("$30 is in neither account, and the transfer service is down".into())
+                Some("$30 is in neither account".into())
             }
             _ => match self.lost_money {
                 0 => None,

@@ -28,7 +28,14 @@ pub fn build_stage(world: &World<Node>) -> Stage {
     let keys: Vec<Key> = steps.iter().map(|step| step.key).collect();
     let (doing, tone) = match journal.phase {
         _ if world.node(COORDINATOR).is_none() => ("is down", Tone::Bad),
-        TransferPhase::Executing | TransferPhase::Confirming => ("is transferring", Tone::Special),
+        _ if world.condition(COORDINATOR) == Some(Condition::Paused) => ("is paused", Tone::Bad),
+        TransferPhase::Executing | TransferPhase::Confirming | TransferPhase::Undoing
+            if !can_run_step(world, journal, journal.step_index) =>
+        {
+            ("is blocked", Tone::Bad)
+        }
+        TransferPhase::Executing => ("is transferring", Tone::Special),
+        TransferPhase::Confirming => ("is confirming", Tone::Special),
         TransferPhase::Undoing => ("is undoing", Tone::Doubt),
         TransferPhase::AwaitingOutcome => ("only watches the steps", Tone::Quiet),
         TransferPhase::Undone | TransferPhase::Committed => ("is idle", Tone::Quiet),
@@ -49,7 +56,9 @@ pub fn build_stage(world: &World<Node>) -> Stage {
         let wire = match step_state(world, journal, number) {
             StepState::Undone => wire(Stroke::Arrow, Tone::Good).reply_label("Undone"),
             StepState::Done
-                if journal.phase == TransferPhase::Undoing && journal.step_index == number =>
+                if journal.phase == TransferPhase::Undoing
+                    && journal.step_index == number
+                    && can_run_step(world, journal, number) =>
             {
                 match has_refusal_fault(world, node_for_step(number, journal.transfer_number), true)
                 {
@@ -67,6 +76,16 @@ pub fn build_stage(world: &World<Node>) -> Stage {
     Stage { parts, acts: suggested_actions(world, journal), sayings: Vec::new() }
 }
 
+/// Returns whether the service of a step is running and can be asked. In a choreography, the previous step asks it.
+fn can_run_step(world: &World<Node>, journal: Journal, step: usize) -> bool {
+    let service = node_for_step(step, journal.transfer_number);
+    let caller = match step.checked_sub(1).filter(|_| world.config().is_choreography()) {
+        Some(previous) => node_for_step(previous, journal.transfer_number),
+        None => COORDINATOR,
+    };
+    world.reaches(caller, service) && world.reaches(service, caller)
+}
+
 pub fn account_owner(node: NodeId) -> &'static str {
     if node == ANNAS_BANK { "Anna" } else { "Ben" }
 }
@@ -81,7 +100,8 @@ pub fn step_state(world: &World<Node>, journal: Journal, step: usize) -> StepSta
 }
 
 fn step_part(world: &World<Node>, journal: Journal, number: usize) -> Step {
-    let node = node_for_step(number, journal.transfer_number);
+    // Before the first transfer, show the steps that it will take.
+    let node = node_for_step(number, journal.transfer_number.max(1));
     let (head, key) = match number {
         0 => ("Record".to_string(), Key::node(node)),
         1 => (format!("Take from {}", account_owner(node)), Key("step", 1)),
@@ -99,6 +119,10 @@ fn step_part(world: &World<Node>, journal: Journal, number: usize) -> Step {
         StepState::Undone => (Some(Sign::Retry), Tone::Plain),
         StepState::Refused => (Some(Sign::Wrong), Tone::Bad),
     };
+    // The banks show their faults on their own cards.
+    let is_faulty = key == Key::node(node)
+        && (has_refusal_fault(world, node, false) || has_refusal_fault(world, node, true));
+    let sign = sign.or(is_faulty.then_some(Sign::Fault));
     let way = if tone == Tone::Pending { StepArrow::Open } else { StepArrow::Taken };
     Step { key, sign, head, tone, inside: Vec::new(), way, touch: Some(ClickAction::Node(node)) }
 }
@@ -125,6 +149,9 @@ fn money_parts(world: &World<Node>, journal: Journal, missing: i64) -> Vec<Part>
             Tone::Plain,
         ));
         let unit = match () {
+            () if let Some(stopped) = world.condition(node).filter(|it| *it != Condition::Up) => {
+                unit.note(format!("Is {}", stopped.word()), Tone::Bad)
+            }
             () if has_refusal_fault(world, node, false) => {
                 unit.note("Refuses its step", Tone::Bad).tone(Tone::Bad).sign(Sign::Fault)
             }
@@ -170,14 +197,17 @@ fn money_parts(world: &World<Node>, journal: Journal, missing: i64) -> Vec<Part>
         Unit::band(Tone::Plain, inside).into_part(MONEY_IN_TRANSIT_KEY),
         bank(BENS_BANK, (all - ben..all).rev().collect()),
     ];
-    let (payer, payee) =
-        (node_for_step(1, journal.transfer_number), node_for_step(2, journal.transfer_number));
+    let flow = |step, tone| {
+        let bank = node_for_step(step, journal.transfer_number);
+        match can_run_step(world, journal, step) {
+            true => Wire::new(MONEY_IN_TRANSIT_KEY, bank, Stroke::Arrow, tone),
+            false => Wire::new(MONEY_IN_TRANSIT_KEY, bank, Stroke::Dashed, Tone::Quiet),
+        }
+    };
     let arrow = match journal.phase {
         _ if between == 0 || journal.phase.is_finished() => None,
-        TransferPhase::Undoing => {
-            Some(Wire::new(MONEY_IN_TRANSIT_KEY, payer, Stroke::Arrow, Tone::Doubt))
-        }
-        _ => Some(Wire::new(MONEY_IN_TRANSIT_KEY, payee, Stroke::Arrow, Tone::Special)),
+        TransferPhase::Undoing => Some(flow(1, Tone::Doubt)),
+        _ => Some(flow(2, Tone::Special)),
     };
     [Part::along(row)]
         .into_iter()

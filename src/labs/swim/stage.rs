@@ -130,9 +130,10 @@ impl GossipTrace {
     /// Returns the prober, the target and the successful helper of the indirect probe that the stage shows.
     pub fn relayed_probe(&self, world: &World<Node>) -> Option<(NodeId, NodeId, NodeId)> {
         let IndirectProbe { prober, target, helpers, .. } = self.shown_probe(world)?;
-        let (helper, _) = helpers.iter().find(|(_, has_answered)| *has_answered)?;
-        let is_running = world.condition(*target) == Some(Condition::Up);
-        is_running.then_some((*prober, *target, *helper))
+        let relays = |(helper, has_answered): &&(NodeId, bool)| {
+            *has_answered && world.reaches(*prober, *helper) && world.reaches(*helper, *target)
+        };
+        helpers.iter().find(relays).map(|(helper, _)| (*prober, *target, *helper))
     }
 
     /// Returns the latest indirect probe, if it is recent and no update is spreading.
@@ -205,24 +206,41 @@ pub fn stage(world: &World<Node>, trace: &GossipTrace) -> Stage {
     let indirect_probe = trace.shown_probe(world);
     let parts = [Part::new(Key("members", 0), PartKind::Ripples(ripples))]
         .into_iter()
-        .chain(indirect_probe.into_iter().flat_map(indirect_probe_wires))
+        .chain(indirect_probe.into_iter().flat_map(|probe| indirect_probe_wires(world, probe)))
         .collect();
     Stage { parts, acts: suggested_actions(world, trace.subject), ..Stage::default() }
 }
 
-/// Returns the caption for a cluster with no update to show. The caption says how many members have wrongly declared a
-/// running member failed. If no member has done so, the caption explains how probing works.
+/// Returns the caption for a cluster with no update to show. The caption reports wrong verdicts, wrong suspicions and
+/// stopped members, in that order. If there are none, it explains how probing works.
 fn idle_cluster_caption(world: &World<Node>) -> String {
     let ids = world.roster().ids();
     let up = || ids.iter().filter(|id| world.condition(**id) == Some(Condition::Up));
-    let is_mistaken = |node: &&Node| {
-        up().any(|other| node.member(*other).is_some_and(|it| it.status == MemberStatus::Failed))
+    let count_mistaken = |status| {
+        let is_mistaken = |node: &&Node| {
+            up().any(|other| node.member(*other).is_some_and(|it| it.status == status))
+        };
+        up().filter_map(|id| world.node(*id)).filter(is_mistaken).count()
     };
-    let all = ids.len();
-    match up().filter_map(|id| world.node(*id)).filter(is_mistaken).count() {
-        0 => format!("{all} members. In each period, each one probes one other."),
-        1 => "One member has declared a running member failed.".into(),
-        count => format!("{count} of {all} members have declared running members failed."),
+    let is_stopped = |id: &NodeId| world.condition(*id) != Some(Condition::Up);
+    let (all, stopped) = (ids.len(), Vec::from_iter(ids.iter().copied().filter(is_stopped)));
+    match (count_mistaken(MemberStatus::Failed), count_mistaken(MemberStatus::Suspect)) {
+        (0, 0) if !stopped.is_empty() => {
+            format!("{all} members, {}", describe_stopped(world, &stopped))
+        }
+        (0, 0) => format!("{all} members. In each period, each one probes one other."),
+        (0, 1) => "One member suspects a running member.".into(),
+        (0, count) => format!("{count} of {all} members suspect a running member."),
+        (1, _) => "One member has declared a running member failed.".into(),
+        (count, _) => format!("{count} of {all} members have declared a running member failed."),
+    }
+}
+
+/// Counts the stopped members, or names the only one, because a crashed member is drawn without its name.
+fn describe_stopped(world: &World<Node>, stopped: &[NodeId]) -> String {
+    match stopped {
+        [node] => format!("{node} is {}", world.condition(*node).map_or("down", Condition::word)),
+        _ => format!("{} not running", stopped.len()),
     }
 }
 
@@ -261,16 +279,24 @@ fn gossip_ripples(
         Some(Condition::Paused) => "is paused",
         Some(Condition::Down) | None => "crashed",
     };
-    let running = rest.iter().filter(|id| world.condition(**id) == Some(Condition::Up)).count();
-    let text = match (running, rest.len() - running) {
-        (0, stopped @ 1..) => format!("{stopped} not running"),
-        (1, _) => "1 does not know yet".into(),
-        (count, _) => format!("{count} do not know yet"),
+    let (running, stopped): (Vec<NodeId>, Vec<NodeId>) =
+        rest.iter().partition(|id| world.condition(**id) == Some(Condition::Up));
+    let running = running.len();
+    let unaware = match running {
+        _ if back => format!("{running} unaware of the restart"),
+        1 => "1 does not know yet".into(),
+        _ => format!("{running} do not know yet"),
+    };
+    let text = match (running, stopped.len()) {
+        (_, 0) => unaware,
+        (0, _) => describe_stopped(world, &stopped),
+        _ => format!("{unaware}, {}", describe_stopped(world, &stopped)),
     };
     Ripples { subject: Some((node, format!("{node} {state}"))), hops, rest: (rest, text) }
 }
 
 fn indirect_probe_wires(
+    world: &World<Node>,
     IndirectProbe { prober, target, helpers, .. }: &IndirectProbe,
 ) -> Vec<Part> {
     let mut wires = vec![
@@ -278,13 +304,14 @@ fn indirect_probe_wires(
             .reply_label("No answer")
             .link(*prober, *target),
     ];
-    for (index, &(helper, has_answered)) in helpers.iter().enumerate() {
+    let reachable = helpers.iter().filter(|(helper, _)| world.reaches(*prober, *helper));
+    for (index, &(helper, has_answered)) in reachable.enumerate() {
         let label = |text: String| if index == 0 { text } else { String::new() };
         wires.push(
             Wire::new(*prober, helper, Stroke::Arrow, Tone::Doubt)
                 .label(label(format!("Try {target} for me"))),
         );
-        wires.push(match has_answered {
+        wires.push(match has_answered && world.reaches(helper, *target) {
             true => Wire::new(helper, *target, Stroke::Arrow, Tone::Good)
                 .label(label("It answers".into())),
             false => Wire::new(helper, *target, Stroke::Dashed, Tone::Quiet),

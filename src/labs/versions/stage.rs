@@ -13,9 +13,7 @@ use super::config::{AcceptanceTest, Config, FailureMode, ToleranceMethod};
 use super::guard::{Decision, Guard, VersionAttempt};
 use super::node::{GUARD, Node, USERS, VERSIONS, initial_program, version_index};
 use super::programs::Numbers;
-use super::spec::{
-    RECENT_RESULTS_MAX, RequestResult, Tally, guard_state, is_correct, version_state,
-};
+use super::spec::{RequestResult, Tally, guard_state, is_correct, users_state, version_state};
 
 /// If the pause between requests is shorter than this, single requests are too fast to follow, and the stage shows
 /// statistics instead.
@@ -35,20 +33,9 @@ struct StageBuilder<'a> {
 }
 
 pub fn stage(world: &World<Node>, requests: &RequestLog, tally: &Tally) -> Stage {
-    let Some(guard) = guard_state(world) else {
-        let cards = Part::across(
-            VERSIONS.map(|node| version_card(world, node).into_node_part(node)).into(),
-        );
-        let parts = vec![Part::along(vec![
-            cards,
-            Figure::new(Shape::Disc).title("The checker is down", Tone::Bad).into_node_part(GUARD),
-        ])];
-        return Stage {
-            parts,
-            acts: restart_action(world).into_iter().collect(),
-            sayings: Vec::new(),
-        };
-    };
+    // A crashed checker has forgotten the request.
+    let idle = Guard::new(world.config().method());
+    let guard = guard_state(world).unwrap_or(&idle);
     let view = StageBuilder { world, config: world.config(), guard, tally, requests };
     let parts =
         if view.shows_statistics() { view.statistics_parts() } else { view.single_request_parts() };
@@ -70,6 +57,9 @@ fn version_card(world: &World<Node>, node: NodeId) -> Unit {
     let unit = Unit::card(format!("Version {node}"));
     match version_state(world, node) {
         None => unit.note("Is down", Tone::Bad),
+        Some(_) if world.condition(node) == Some(Condition::Paused) => {
+            unit.note("Is paused", Tone::Bad)
+        }
         Some(it) if it.bugs_injected_at.is_some() => {
             unit.note(format!("Bug: {}", it.program.bug_description()), Tone::Bad).sign(Sign::Fault)
         }
@@ -119,11 +109,35 @@ impl StageBuilder<'_> {
         self.guard.method == ToleranceMethod::Vote
     }
 
+    /// Returns whether the checker and `node` are both running and can exchange messages.
+    fn is_connected(&self, node: NodeId) -> bool {
+        self.world.reaches(GUARD, node) && self.world.reaches(node, GUARD)
+    }
+
+    /// Returns a caption for a node that is down or paused.
+    fn stopped_note(&self, node: NodeId) -> Option<(String, Tone)> {
+        let condition = self.world.condition(node).filter(|it| *it != Condition::Up)?;
+        Some((format!("is {}", condition.word()), Tone::Bad))
+    }
+
+    /// Returns whether the decided request on the stage involved a node that has since stopped or been cut off.
+    fn is_outdated(&self) -> bool {
+        let attempts = VERSIONS.into_iter().zip(&self.guard.attempts);
+        let mut answered = attempts.filter(|(_, attempt)| {
+            !matches!(attempt, VersionAttempt::NotStarted | VersionAttempt::TimedOut)
+        });
+        self.guard.decision != Decision::Pending
+            && (!self.is_connected(USERS) || answered.any(|(node, _)| !self.is_connected(node)))
+    }
+
     // ---- Single requests ----
 
     fn single_request_parts(&self) -> Vec<Part> {
         let asked = match self.guard.checkpoint.as_slice() {
             [] => self.empty_cells("asked"),
+            _ if self.is_outdated() => {
+                number_cells("asked", &self.guard.checkpoint, Tone::Plain, "Last request")
+            }
             _ if self.config.votes_on_median() => {
                 number_cells("asked", &self.guard.checkpoint, Tone::Plain, "Find the median")
             }
@@ -164,7 +178,7 @@ impl StageBuilder<'_> {
                 ));
             }
             units.push(unit.into_node_part(node));
-            let asking = if is_asked {
+            let asking = if is_asked && self.is_connected(node) {
                 (Stroke::Line, Tone::Special)
             } else {
                 (Stroke::Dashed, Tone::Quiet)
@@ -172,7 +186,9 @@ impl StageBuilder<'_> {
             wires.push(Wire::new(input, node, asking.0, asking.1));
             wires.push(
                 match tone {
-                    Tone::Good => Wire::new(node, GUARD, Stroke::Line, Tone::Special),
+                    Tone::Good if self.is_connected(node) => {
+                        Wire::new(node, GUARD, Stroke::Line, Tone::Special)
+                    }
                     Tone::Bad if self.is_vote() => {
                         Wire::new(node, GUARD, Stroke::Dashed, Tone::Bad)
                             .reply_label(capitalized(&verdict))
@@ -191,7 +207,11 @@ impl StageBuilder<'_> {
         let wide =
             [Part::space(), checker, result].map(|part| part.only(VisibilityCondition::Wide));
         let row = [asked, Part::across(units)].into_iter().chain(wide).chain([end]).collect();
-        let out = Wire::new(GUARD, Key("result", 100), Stroke::Arrow, Tone::Special)
+        let (stroke, tone) = match self.is_connected(USERS) {
+            true => (Stroke::Arrow, Tone::Special),
+            false => (Stroke::Dashed, Tone::Quiet),
+        };
+        let out = Wire::new(GUARD, Key("result", 100), stroke, tone)
             .route(Route::AxisAligned)
             .into_part()
             .only(VisibilityCondition::Wide);
@@ -204,6 +224,7 @@ impl StageBuilder<'_> {
     /// Returns the figure of the voter or of the acceptance test, showing its decision.
     fn checker_figure(&self) -> Part {
         let (name, tone) = match &self.guard.decision {
+            _ if self.stopped_note(GUARD).is_some() => ("?".into(), Tone::Plain),
             Decision::Pending => ("?".into(), Tone::Plain),
             Decision::NoAnswer => ("none".into(), Tone::Bad),
             Decision::Answer(answer) if self.is_vote() => {
@@ -216,12 +237,14 @@ impl StageBuilder<'_> {
             false if self.config.is_printed() => ("Checker: no test", "only catches exceptions"),
             false => ("Checker: test", "takes the first that passes"),
         };
+        let note = if self.is_outdated() { "in the last request" } else { note };
+        let (note, note_tone) = self.stopped_note(GUARD).unwrap_or((note.into(), Tone::Quiet));
         Figure::new(Shape::Disc)
             .name(name)
             .tone(tone)
             .scale(Scale::Large)
             .title(title, Tone::Plain)
-            .note(note, Tone::Quiet)
+            .note(note, note_tone)
             .into_node_part(GUARD)
     }
 
@@ -285,22 +308,31 @@ impl StageBuilder<'_> {
             true => format!("a number {}", self.guard.checkpoint.describe_median_range()),
             false => self.guard.checkpoint.sorted().to_string(),
         };
-        // The checker's last decision says nothing about a user who cannot reach it.
-        let is_connected = self.world.reaches(USERS, GUARD) && self.world.reaches(GUARD, USERS);
+        // The checker's decision counts only once the user has received it.
+        let last = users_state(self.world).and_then(|users| users.last_finished.as_ref());
+        let received = last.and_then(|last| last.answer.as_ref());
+        let is_unanswered = self.requests.service().failed && received.is_none();
+        let stopped = self.stopped_note(USERS);
         let decision = match &self.guard.decision {
-            _ if !is_connected && self.requests.service().failed => &Decision::NoAnswer,
+            _ if stopped.is_some() => &Decision::Pending,
+            _ if is_unanswered => &Decision::NoAnswer,
             _ if self.requests.waiting(self.world.now()) > 0 => &Decision::Pending,
+            Decision::Answer(answer) if received != Some(answer) => &Decision::Pending,
+            Decision::NoAnswer => &Decision::Pending,
             decision => decision,
         };
         let (answer, sign, note, tone) = match decision {
-            Decision::Pending => (self.empty_cells("result"), None, "waits".into(), Tone::Quiet),
+            Decision::Pending => {
+                let (note, tone) = stopped.unwrap_or(("waits".into(), Tone::Quiet));
+                (self.empty_cells("result"), None, note, tone)
+            }
             Decision::NoAnswer => {
                 (self.empty_cells("result"), Some(Sign::Wrong), "gets no answer".into(), Tone::Bad)
             }
             Decision::Answer(answer) if self.is_correct(answer) => (
                 number_cells("result", answer, Tone::Special, ""),
                 Some(Sign::Right),
-                "gets the right answer".into(),
+                format!("{} the right answer", if self.is_outdated() { "got" } else { "gets" }),
                 Tone::Good,
             ),
             Decision::Answer(answer) => (
@@ -336,9 +368,10 @@ impl StageBuilder<'_> {
         let count =
             |what| self.tally.recent_results.iter().filter(|result| **result == Some(what)).count();
         let (wrong, none) = (count(RequestResult::Wrong), count(RequestResult::NoAnswer));
-        let text = format!(
-            "The last {RECENT_RESULTS_MAX} requests: {wrong} answered wrongly, {none} unanswered"
-        );
+        let text = match count(RequestResult::Correct) + wrong + none {
+            0 | 1 => format!("So far: {wrong} answered wrongly, {none} unanswered"),
+            all => format!("The last {all} requests: {wrong} answered wrongly, {none} unanswered"),
+        };
         let board = Part::new(Key("board", 0), PartKind::Cells(Cells { cells, across: 20, text }));
         let cards = Part::across(
             VERSIONS.map(|node| version_card(self.world, node).into_node_part(node)).into(),
@@ -349,7 +382,8 @@ impl StageBuilder<'_> {
             .only(VisibilityCondition::Wide);
         let results = Part::stacked([board].into_iter().chain(self.failure_gauge()).collect());
         let lane = |node| {
-            Wire::track(node, GUARD, 40)
+            let is_used = self.is_connected(USERS) && self.is_connected(node);
+            Wire::track(node, GUARD, if is_used { 40 } else { 0 })
                 .link(node, GUARD)
                 .into_part()
                 .only(VisibilityCondition::Wide)

@@ -38,9 +38,9 @@ pub struct ElectionStats {
     coordinator_messages: u64,
     /// The highest leader after the election, if any.
     leader: Option<NodeId>,
-    /// Sender and receiver of each ELECTION message, without duplicates.
-    pub election_pairs: Vec<(NodeId, NodeId)>,
-    pub coordinator_pairs: Vec<(NodeId, NodeId)>,
+    /// Sender and receiver of each ELECTION message, and whether the receiver was reachable, without duplicates.
+    pub election_pairs: Vec<(NodeId, NodeId, bool)>,
+    pub coordinator_pairs: Vec<(NodeId, NodeId, bool)>,
 }
 
 impl ElectionHistory {
@@ -83,7 +83,7 @@ impl ElectionHistory {
                 _ => continue,
             };
             *count += 1;
-            let pair = (flight.from, flight.to);
+            let pair = (flight.from, flight.to, world.reaches(flight.from, flight.to));
             pairs
                 .into_iter()
                 .filter(|pairs| !pairs.contains(&pair))

@@ -29,13 +29,15 @@ pub fn stage_parts<P: ElectionParticipant>(
             .and_then(ElectionParticipant::known_leader)
             .filter(|leader| *leader != node);
         let announcer = election.and_then(|it| {
-            it.coordinator_pairs.iter().rfind(|(from, to)| *to == node && is_leader(world, *from))
+            it.coordinator_pairs
+                .iter()
+                .rfind(|(from, to, _)| *to == node && is_leader(world, *from))
         });
         let wire = match (leader, announcer) {
-            (Some(leader), _) if is_leader(world, leader) => {
+            (Some(leader), _) if is_leader(world, leader) && world.reaches(leader, node) => {
                 Wire::new(leader, node, Stroke::Arrow, Tone::Special).link(leader, node)
             }
-            (_, Some(&(leader, _))) if world.node(node).is_some() => {
+            (_, Some(&(leader, ..))) if world.condition(node) == Some(Condition::Up) => {
                 Wire::new(leader, node, Stroke::Dashed, Tone::Special).link(leader, node)
             }
             (Some(leader), _) => {
@@ -45,17 +47,20 @@ pub fn stage_parts<P: ElectionParticipant>(
         };
         wires.push(wire.route(Route::ArcAbove));
     }
+    // A request is left out once a later fault or repair would have changed its outcome.
     let asked = || {
-        election
-            .iter()
-            .flat_map(|it| &it.election_pairs)
-            .filter(|(from, _)| world.node(*from).is_some())
+        election.iter().flat_map(|it| &it.election_pairs).filter(|(from, to, was_reachable)| {
+            world.condition(*from) == Some(Condition::Up)
+                && world.reaches(*from, *to) == *was_reachable
+        })
     };
     // In a large cluster the arcs would overlap, so draw only the arcs of the sender with the lowest id.
     let only =
-        asked().map(|(from, _)| *from).min().filter(|_| nodes.len() > MAX_NODES_WITH_CAPTIONS);
-    for &(from, to) in asked().filter(|(from, _)| only.is_none_or(|only| only == *from)) {
-        let wire = match world.reaches(from, to) {
+        asked().map(|(from, ..)| *from).min().filter(|_| nodes.len() > MAX_NODES_WITH_CAPTIONS);
+    for &(from, to, was_reachable) in
+        asked().filter(|(from, ..)| only.is_none_or(|only| only == *from))
+    {
+        let wire = match was_reachable {
             true => Wire::new(from, to, Stroke::Arrow, Tone::Doubt).link(from, to),
             false if world.node(to).is_none() => {
                 Wire::new(from, to, Stroke::Dashed, Tone::Quiet).link(from, to).sign(Sign::Wrong)
@@ -66,10 +71,8 @@ pub fn stage_parts<P: ElectionParticipant>(
     }
     let figures = nodes.iter().map(|node| node_figure(world, *node, nodes.len())).collect();
     let legend = match only {
-        Some(only) => format!("Amber: in the last election, {only} asked all higher nodes"),
-        None if asked().next().is_some() => {
-            "Amber: in the last election, each asked all higher nodes".into()
-        }
+        Some(only) => format!("Below: whom {only} asked in the last election"),
+        None if asked().next().is_some() => "Below: who asked whom in the last election".into(),
         None => String::new(),
     };
     let legend = Part::note(legend, Tone::Doubt).only(VisibilityCondition::Wide);
@@ -80,13 +83,18 @@ pub fn stage_parts<P: ElectionParticipant>(
 }
 
 fn is_leader<P: ElectionParticipant>(world: &World<P>, node: NodeId) -> bool {
-    world.node(node).is_some_and(|it| it.known_leader() == Some(node))
+    world.condition(node) == Some(Condition::Up)
+        && world.node(node).is_some_and(|it| it.known_leader() == Some(node))
 }
 
 fn node_figure<P: ElectionParticipant>(world: &World<P>, node: NodeId, count: usize) -> Part {
     let disc = Figure::process(node).caption_side(Side::Right);
     let (disc, title, note, tone) = match world.node(node) {
         None => (disc, format!("{node} is down"), String::new(), Tone::Bad),
+        Some(it) if world.condition(node) == Some(Condition::Paused) => {
+            let note = if it.is_acting_leader() { "was the leader" } else { "" };
+            (disc, format!("{node} is paused"), note.into(), Tone::Bad)
+        }
         Some(it) if it.is_acting_leader() => (
             disc.tone(Tone::Special).emblem(Emblem::Crown),
             "Leader".into(),
@@ -100,13 +108,13 @@ fn node_figure<P: ElectionParticipant>(world: &World<P>, node: NodeId, count: us
             Some(leader) if leader == node => {
                 (disc.tone(Tone::Doubt), "Elected".into(), "has no majority".into(), Tone::Doubt)
             }
-            Some(leader)
-                if world.condition(leader) == Some(Condition::Up)
-                    && world.reaches(leader, node) =>
-            {
+            Some(leader) if world.is_cut(leader, node) || world.is_cut(node, leader) => {
+                (disc, "Follower".into(), format!("cut off from {leader}"), Tone::Bad)
+            }
+            Some(leader) if is_leader(world, leader) => {
                 (disc, "Follower".into(), format!("of {leader}"), Tone::Plain)
             }
-            Some(leader) => (disc, "Follower".into(), format!("{leader} is silent"), Tone::Bad),
+            Some(leader) => (disc, "Follower".into(), format!("still follows {leader}"), Tone::Bad),
             None if it.is_electing_or_announcing() => {
                 (disc.sign(Sign::Alert), "No leader".into(), String::new(), Tone::Bad)
             }

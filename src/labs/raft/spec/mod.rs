@@ -271,7 +271,7 @@ impl Spec<Node> for RaftSpec {
     }
 
     fn caption(&self, world: &World<Node>, node: &SceneNode) -> Option<NodeCaption> {
-        super::labels::node_caption(world, node)
+        super::labels::node_caption(self, world, node)
     }
 
     fn headlines(&self) -> &'static str {
@@ -308,6 +308,12 @@ impl RaftSpec {
     /// Returns the live leader with the highest term.
     pub(super) fn leader(&self) -> Option<NodeId> {
         self.leadership.leader
+    }
+
+    /// Returns whether a client's request has missed its deadline, so that the client counts as not served.
+    pub(super) fn is_overdue(&self, client: NodeId, world: &World<Node>) -> bool {
+        let pending = self.clients[node_index(client)].pending_op;
+        pending.is_some_and(|(.., sent)| world.now().since(sent) > world.config().client_timeout)
     }
 
     pub(super) fn job_monitor(&self) -> &JobMonitor {

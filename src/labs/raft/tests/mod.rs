@@ -2,6 +2,7 @@
 
 pub mod adversary;
 mod as_printed;
+mod captions;
 mod cluster;
 mod extensions;
 mod figure2;

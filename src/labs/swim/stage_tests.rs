@@ -1,0 +1,24 @@
+//! Tests that the picture stays true while nodes are crashed, paused or cut off.
+
+use faultline_sim::Scene;
+use faultline_sim::stage::PartKind;
+use faultline_testkit::played_script::play_script;
+
+/// Returns the scene at the end of a script, which starts with the lab's parameters.
+fn scene_after(lines: &str) -> Scene {
+    play_script("lab swim seed=1 ", lines).scene
+}
+
+/// Returns the numbers in the caption of the members that no update has reached.
+fn counts(lines: &str) -> Vec<usize> {
+    let scene = scene_after(lines);
+    let PartKind::Ripples(ripples) = &scene.stage.parts[0].what else { panic!("no members") };
+    ripples.rest.1.split(' ').filter_map(|word| word.parse().ok()).collect()
+}
+
+#[test]
+fn the_caption_accounts_for_stopped_members() {
+    let crashes = "members=6; 2s crash n1; +0ms crash n2; +0ms pause n3";
+    assert_eq!(counts(&format!("{crashes}; +1ms stop")), [3, 2]);
+    assert_eq!(counts(&format!("{crashes}; +0ms resume n3; +1ms stop")), [6, 2]);
+}
