@@ -183,7 +183,7 @@ pub static LAB: Lab = Lab {
     labels: &[
         ("election", "{0} holds an election"),
         ("ask-all", "{0} treats all nodes as higher"),
-        ("claim", "{0} claims to lead"),
+        ("claim", "Make {0} claim to lead"),
         ("send-error", "A send by {0} fails"),
     ],
     notes: include_str!("notes.md"),

@@ -105,7 +105,7 @@ impl Spec<General> for GeneralsSpec {
         let heard_lie =
             |it: &&General| it.lies.is_empty() && self.last_lie_received[general_index(it.me)].1;
         let general = live_generals(world).find(heard_lie)?;
-        Some(format!("{} has heard a lie", general.me).into())
+        Some(format!("{} was lied to", general.me).into())
     }
 
     fn service(&self, _: &World<General>) -> Service {

@@ -108,7 +108,9 @@ impl StageBuilder<'_> {
 
     fn parts(&self) -> Vec<Part> {
         let has = |phase| {
-            self.replica_ids.iter().any(|node| !self.received_votes(*node, phase).is_empty())
+            let mut votes =
+                self.replica_ids.iter().flat_map(|node| self.received_votes(*node, phase));
+            votes.any(|(_, digest)| digest != Digest::Forged)
         };
         let phase = if has(VotePhase::Commit) { VotePhase::Commit } else { VotePhase::Prepare };
         let (gap, none) = (Part::space, || Part::stacked(Vec::new()));
@@ -313,6 +315,7 @@ impl StageBuilder<'_> {
         let quorum = self.world.config().quorum();
         let equal = received
             .iter()
+            .filter(|(_, it)| *it != Digest::Forged)
             .map(|(_, it)| received.iter().filter(|(_, other)| other == it).count())
             .max()
             .unwrap_or_default();

@@ -51,6 +51,7 @@ fn the_client_is_not_shown_as_served_without_the_array() {
 
 #[test]
 fn the_error_tells_a_cut_from_a_rebuild() {
-    let error = |end| scene_after(&format!("rebuild_ms=2000; 1s cut a1 d2; {end}")).error.unwrap();
-    assert_ne!(error("5s stop"), error("5s heal all; 6s stop"));
+    let error = |lines| scene_after(&format!("rebuild_ms=2000; {lines}")).error.unwrap();
+    let rebuild = "1s crash d2; 2s wipe d2; 2s restart d2; 2100ms stop";
+    assert_ne!(error("1s cut a1 d2; 5s stop"), error(rebuild));
 }

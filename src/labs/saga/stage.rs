@@ -199,7 +199,10 @@ fn money_parts(world: &World<Node>, journal: Journal, missing: i64) -> Vec<Part>
     ];
     let flow = |step, tone| {
         let bank = node_for_step(step, journal.transfer_number);
-        match can_run_step(world, journal, step) {
+        let is_refused = has_refusal_fault(world, bank, journal.phase == TransferPhase::Undoing);
+        let is_blocked =
+            !world.config().is_choreography() && !can_run_step(world, journal, journal.step_index);
+        match can_run_step(world, journal, step) && !is_refused && !is_blocked {
             true => Wire::new(MONEY_IN_TRANSIT_KEY, bank, Stroke::Arrow, tone),
             false => Wire::new(MONEY_IN_TRANSIT_KEY, bank, Stroke::Dashed, Tone::Quiet),
         }

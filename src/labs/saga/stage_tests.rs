@@ -33,7 +33,7 @@ fn money_does_not_move_while_the_transfer_is_blocked() {
         wires(&scene).any(|wire| wire.stroke == Stroke::Arrow)
     };
     assert!(has_arrow("crash s4"));
-    for fault in ["pause o1", "crash s3", "cut o1 s3"] {
+    for fault in ["pause o1", "crash s3", "cut o1 s3", "fault s3 refuse"] {
         assert!(!has_arrow(fault), "{fault}");
     }
 }

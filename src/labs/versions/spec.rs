@@ -172,7 +172,7 @@ impl Spec<Node> for VersionsSpec {
 
     fn error(&self, world: &World<Node>) -> Option<Cow<'static, str>> {
         let erring = first_wrong_version(world)?;
-        Some(format!("{erring} has made a mistake").into())
+        Some(format!("{erring}'s last answer was wrong").into())
     }
 
     fn audience(&self, _: &World<Node>) -> Audience {

@@ -323,7 +323,9 @@ impl StageBuilder<'_> {
         };
         let (answer, sign, note, tone) = match decision {
             Decision::Pending => {
-                let (note, tone) = stopped.unwrap_or(("waits".into(), Tone::Quiet));
+                let is_waiting = users_state(self.world).is_some_and(|it| it.pending.is_some());
+                let activity = if is_waiting { "waits" } else { "is idle" };
+                let (note, tone) = stopped.unwrap_or((activity.into(), Tone::Quiet));
                 (self.empty_cells("result"), None, note, tone)
             }
             Decision::NoAnswer => {

@@ -13,7 +13,7 @@ const FIRST_REQUEST_DELAY: Span = Span::from_ms(500);
 #[derive(Clone, Debug, Default)]
 pub struct Users {
     /// Sequence number and input of the pending request.
-    pending: Option<(u64, Numbers)>,
+    pub pending: Option<(u64, Numbers)>,
     /// The latest finished request.
     pub last_finished: Option<FinishedRequest>,
     /// Position in the users' random stream.

@@ -28,7 +28,8 @@ fn leader_claim<P: ElectionParticipant>(world: &World<P>, leader: NodeId) -> Opt
     if others().any(|(_, node)| node.known_leader() != Some(leader)) {
         return Some(claim!(leader_not_followed, leader));
     }
-    match stopped_leaders(world).next() {
+    // A lower node that stopped while it claimed to lead has not been replaced: it would have lost anyway.
+    match stopped_leaders(world).find(|former| *former > leader) {
         Some(former) => Some(claim!(new_leader, leader, former)),
         None => others().all(|(id, _)| id < leader).then(|| claim!(leader, leader)),
     }

@@ -324,8 +324,8 @@ fn the_load_slider_works_by_pointer_touch_and_keyboard() {
 fn a_lab_specific_fault_is_injected_by_pointer_touch_and_keyboard() {
     let claim = ActionCase {
         script_prefix: "fault n1 claim",
-        taps: &["Node 1…", "More…", "n1 claims to lead"],
-        keys: &["Enter", "go:More…", "Enter", "go:n1 claims to lead", "Enter"],
+        taps: &["Node 1…", "More…", "Make n1 claim to lead"],
+        keys: &["Enter", "go:More…", "Enter", "go:Make n1 claim to lead", "Enter"],
     };
     let page = Page::open("#/lab/bully?seed=1");
     claim.taps.iter().for_each(|name| page.click(name));
