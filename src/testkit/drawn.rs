@@ -1,6 +1,8 @@
 //! Queries about the picture of one moment, for a lab's own tests.
 
-use faultline_draw::stage::{Key, MarkShape, Part, PartKind, Picture, Sign, Stream, fit_to_area};
+use faultline_draw::stage::{
+    Key, MarkShape, Part, PartKind, Picture, Sign, Stream, fit_to_area_with_names,
+};
 use faultline_play::{STEPS_PER_MOVE_MAX, Script, Session};
 use faultline_sim::{NodeId, Scene};
 
@@ -20,7 +22,8 @@ impl Drawn {
         let mut session = Session::play_script(&script).expect("the setup is valid");
         session.follow_script(STEPS_PER_MOVE_MAX);
         let scene = session.scene();
-        Drawn { picture: fit_to_area(&scene, None, (1_376.0, 520.0)), scene }
+        let picture = fit_to_area_with_names(script.setup.lab(), &scene, None, (1_376.0, 520.0));
+        Drawn { scene, picture }
     }
 
     /// Returns all parts of the wide layout, including nested parts, in reading order.
