@@ -137,6 +137,8 @@ impl Canvas<'_> {
             {
                 let at =
                     spot.symbol_area.at(inset, inset).moved(shift, shift + index as f64 * size);
+                // Keep the badge inside the picture.
+                let at = at.moved((size / 2.0 - at.x).max(0.0), (size / 2.0 - at.y).max(0.0));
                 self.with_key(spot.key, |canvas| canvas.draw_sign(at, size, sign));
             }
         }
