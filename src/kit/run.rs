@@ -74,6 +74,11 @@ pub trait Run {
         ""
     }
 
+    /// Returns the text of the lab's `story.txt`.
+    fn story(&self) -> &'static str {
+        ""
+    }
+
     /// Returns the lab's candidates for the headline.
     fn claims(&self) -> Vec<Claim> {
         Vec::new()

@@ -201,6 +201,10 @@ impl<P: Protocol, S: Spec<P>> Run for Running<P, S> {
         self.spec.headlines()
     }
 
+    fn story(&self) -> &'static str {
+        self.spec.story()
+    }
+
     fn claims(&self) -> Vec<Claim> {
         self.spec.claims(&self.world, &self.requests)
     }

@@ -205,10 +205,11 @@ pub fn message_kind_label(kind: &str) -> MessageLabel {
 /// Returns the label of a playback speed: "20× slower" for 50 ms of simulated time per second.
 pub fn speed_label(per_second: Span) -> String {
     const SECOND: u64 = 1_000_000;
-    match per_second.us().max(1) {
-        SECOND => "Real time".into(),
-        us if us < SECOND => format!("{}× slower", SECOND / us),
-        us => format!("{}× faster", us / SECOND),
+    let us = per_second.us().max(1);
+    match ((SECOND + us / 2) / us, (us + SECOND / 2) / SECOND) {
+        (slower @ 2.., _) => format!("{slower}× slower"),
+        (_, faster @ 2..) => format!("{faster}× faster"),
+        _ => "Real time".into(),
     }
 }
 

@@ -74,6 +74,7 @@ pub mod selftest;
 mod session;
 #[cfg(test)]
 mod session_tests;
+pub mod story;
 pub mod strip;
 #[cfg(test)]
 mod testing;

@@ -1,13 +1,15 @@
 //! Recovers the presses of buttons from a run's inputs.
 //!
 //! One button can apply several inputs, and a script or a link records only the inputs. The presses are therefore
-//! derived from the run: inputs at one instant form a press if they equal an action that the lab suggested just before,
-//! or if they change several links in the same way.
+//! derived from the run: inputs at one instant form a press if they equal a step of the lab's story or an action that the
+//! lab suggested just before, or if they change several links in the same way.
 
 use faultline_kit::{Lab, Run};
 use faultline_sim::stage::SuggestedAction;
 use faultline_sim::{Input, NodeId, StepIndex};
 
+use crate::lesson::expand_placeholders;
+use crate::story::Story;
 use crate::{Recorded, Session, labels};
 
 /// Number of presses per run for which scripted inputs are compared with the lab's suggestions. Each comparison replays
@@ -58,11 +60,20 @@ impl Presses {
         let kept = self.0.iter().take_while(|press| press.inputs[0].time < changed_at);
         let mut presses: Vec<Press> = kept.cloned().collect();
         let new = &inputs[inputs.partition_point(|recorded| recorded.time < changed_at)..];
+        let story = Story::of(session);
+        let followed = story.followed_steps(session);
         for mut instant in new.chunk_by(|one, next| one.time == next.time) {
             while let Some(first) = instant.first() {
                 let is_looked_up = !first.is_scripted() || presses.len() < SCRIPTED_LOOKUPS_MAX;
-                let suggested = is_looked_up
-                    .then(|| match_suggestion(session.run_before(first).as_ref(), instant));
+                let suggested = is_looked_up.then(|| {
+                    let before = session.run_before(first);
+                    let Some((step, _)) = followed.iter().find(|(_, it)| it.step == first.step)
+                    else {
+                        return match_suggestion(before.as_ref(), instant);
+                    };
+                    let label = expand_placeholders(step.label, before.as_ref());
+                    Some((step.actions.len(), session.lab().with_node_names(&label)))
+                });
                 let (count, button) = match suggested.flatten() {
                     Some((count, label)) => (count, Some(label)),
                     None => (count_alike(instant), None),

@@ -132,6 +132,11 @@ pub trait Spec<P: Protocol>: Clone + 'static {
         ""
     }
 
+    /// Returns the text of the lab's `story.txt`, which has the presses of its main button.
+    fn story(&self) -> &'static str {
+        ""
+    }
+
     /// Returns the candidates for the headline. Of two with the same priority, the later one is shown.
     fn claims(&self, _world: &World<P>, _requests: &RequestLog) -> Vec<Claim> {
         Vec::new()

@@ -27,6 +27,7 @@ pub mod pictures;
 pub mod played_script;
 pub mod ranges;
 pub mod setups;
+pub mod story;
 pub mod verdicts;
 
 use faultline_kit::{Lab, Setup};
@@ -139,6 +140,9 @@ macro_rules! lab_tests {
                 every_scenario_states_its_verdicts
                 no_goal_or_selector_shadows_a_verdict
                 a_failure_is_reported_exactly_when_clients_are_harmed
+            }
+            $crate::tests! { story:
+                each_press_of_the_story_makes_its_point
             }
             $crate::tests! { pictures:
                 every_scenario_has_a_readable_and_accurate_picture

@@ -20,6 +20,7 @@ use super::labs;
 use super::lesson::{GRADE, LESSON};
 use super::player::{self, COMPARE, PlayerUrl};
 use super::route::{Query, Route, find_listing, lab_titles};
+use super::scroll_memory::ScrollMemory;
 use super::settings::Settings;
 use super::teach;
 use super::widgets::{Icon, icon_button};
@@ -63,6 +64,9 @@ pub struct App {
     route: Route,
     /// Number of navigations so far. Used as a key, so that each navigation rebuilds the page.
     navigation_count: u32,
+    scroll_memory: ScrollMemory,
+    /// Whether the page of the current URL has been rendered.
+    is_page_shown: bool,
     /// Error message for a dropped or pasted file that cannot be opened.
     import_error: Option<String>,
     /// Whether the warning about unsaved work is shown. It is `None` until a save fails on this page.
@@ -106,6 +110,8 @@ impl Component for App {
             shows_save_warning: None,
             _save_listener: browser::on_save_failure(move || save_failed.emit(())),
             navigation_count: 0,
+            scroll_memory: ScrollMemory::new(),
+            is_page_shown: false,
             import_error: None,
             settings,
             set_settings: ctx.link().callback(AppMsg::SetSettings),
@@ -119,6 +125,7 @@ impl Component for App {
             AppMsg::Navigated => {
                 self.route = Route::parse(&browser::hash());
                 self.navigation_count += 1;
+                self.is_page_shown = false;
                 (self.import_error, self.shows_save_warning) = (None, None);
             }
             AppMsg::SaveFailed if self.shows_save_warning.is_some() => return false,
@@ -158,6 +165,9 @@ impl Component for App {
 
     fn rendered(&mut self, _ctx: &Context<App>, _first: bool) {
         browser::set_title(&page_title(&self.route));
+        if !std::mem::replace(&mut self.is_page_shown, true) {
+            self.scroll_memory.on_page_shown();
+        }
     }
 }
 

@@ -390,6 +390,11 @@ pub fn prefers_reduced_motion() -> bool {
     query.ok().flatten().is_some_and(|list| list.matches())
 }
 
+/// Returns whether the main pointer is a mouse or a touchpad.
+pub fn has_mouse() -> bool {
+    window().match_media("(pointer: fine)").ok().flatten().is_some_and(|list| list.matches())
+}
+
 /// Returns an attribute of the root element.
 pub fn root_attribute(name: &str) -> Option<String> {
     document().document_element()?.get_attribute(name)

@@ -7,7 +7,8 @@ use yew::prelude::{Callback, Html};
 
 use faultline_kit::catalogue::Listed;
 use faultline_play::lesson::Guidance;
-use faultline_play::{ActionFilter, Session};
+use faultline_play::{ActionFilter, Rhythm, Session};
+use faultline_sim::Span;
 
 use super::browser;
 use super::state::{HostMessage, Msg, Tab};
@@ -37,6 +38,16 @@ pub trait Host {
     /// outcome.
     fn commit_prediction(&self, _choice: usize, _session: &mut Session) -> Vec<Msg> {
         Vec::new()
+    }
+
+    /// Returns whether the user's latest action starts playback.
+    fn plays_after_action(&self, _session: &Session) -> bool {
+        false
+    }
+
+    /// Returns the pacing for what follows from the latest action. `tempo` is the simulated time per real second.
+    fn direct(&self, session: &Session, tempo: Span) -> Option<Rhythm> {
+        session.direct(tempo)
     }
 
     /// Offers the host a program that the learner wants to run. Returns `true` if the host handles it.

@@ -94,6 +94,7 @@ pub mod prerender;
 mod program;
 mod progress;
 mod route;
+mod scroll_memory;
 mod seeds;
 mod settings;
 mod share;

@@ -15,7 +15,6 @@ use faultline_play::headline::CheckedHeadline;
 use faultline_sim::Scene;
 
 use crate::home::{self, HomeProps};
-use crate::player::run_until_healthy;
 use crate::route::{course_hash, find_listing};
 use crate::settings::Settings;
 use crate::state::Layout;
@@ -64,7 +63,7 @@ pub fn demo_picture() -> Option<String> {
 /// Fails if the lab does not start with its default settings.
 pub fn lab_page(lab: &'static Lab) -> Result<String, String> {
     let mut session = Session::new(Setup::new(lab, 1))?;
-    run_until_healthy(&mut session);
+    session.run_until_healthy();
     let scene = session.scene();
     let (sizes, panel) = match (lab.designer, lab.program) {
         (Some(_), _) => (STAGE_SIZES_WITH_DESIGN_PANEL, Some("side still-designer")),

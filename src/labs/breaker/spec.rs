@@ -218,6 +218,10 @@ impl Spec<PathNode<BreakerGuard>> for BreakerSpec {
         include_str!("headlines.txt")
     }
 
+    fn story(&self) -> &'static str {
+        include_str!("story.txt")
+    }
+
     fn claims(&self, world: &PathWorld, requests: &RequestLog) -> Vec<Claim> {
         headlines::claims(world, requests, self.flow.last_second(world.now()))
     }

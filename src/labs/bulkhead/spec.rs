@@ -181,6 +181,10 @@ impl Spec<PathNode<Bulkheads>> for BulkheadSpec {
         include_str!("headlines.txt")
     }
 
+    fn story(&self) -> &'static str {
+        include_str!("story.txt")
+    }
+
     fn claims(&self, world: &PathWorld, requests: &RequestLog) -> Vec<Claim> {
         headlines::claims(world, requests, &self.shares)
     }

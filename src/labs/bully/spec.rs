@@ -372,6 +372,10 @@ impl<P: ElectionParticipant> Spec<P> for BullySpec {
         include_str!("headlines.txt")
     }
 
+    fn story(&self) -> &'static str {
+        include_str!("story.txt")
+    }
+
     fn claims(&self, world: &World<P>, _: &RequestLog) -> Vec<Claim> {
         headlines::claim(world).into_iter().collect()
     }

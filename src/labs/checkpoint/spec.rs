@@ -150,6 +150,10 @@ impl Spec<Node> for CheckpointSpec {
         include_str!("headlines.txt")
     }
 
+    fn story(&self) -> &'static str {
+        include_str!("story.txt")
+    }
+
     fn claims(&self, world: &World<Node>, requests: &RequestLog) -> Vec<Claim> {
         match is_bank(world) {
             true => headlines::bank_claims(world),

@@ -211,6 +211,10 @@ impl Spec<Node> for DetectorsSpec {
         include_str!("headlines.txt")
     }
 
+    fn story(&self) -> &'static str {
+        include_str!("story.txt")
+    }
+
     fn claims(&self, world: &World<Node>, requests: &RequestLog) -> Vec<Claim> {
         headlines::claims(world, requests, &self.results(world))
     }

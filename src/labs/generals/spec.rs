@@ -191,6 +191,10 @@ impl Spec<General> for GeneralsSpec {
         include_str!("headlines.txt")
     }
 
+    fn story(&self) -> &'static str {
+        include_str!("story.txt")
+    }
+
     fn claims(&self, world: &World<General>, _: &RequestLog) -> Vec<Claim> {
         headlines::claims(world, self)
     }

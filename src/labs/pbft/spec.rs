@@ -256,6 +256,10 @@ impl Spec<Node> for PbftSpec {
         include_str!("headlines.txt")
     }
 
+    fn story(&self) -> &'static str {
+        include_str!("story.txt")
+    }
+
     fn claims(&self, world: &World<Node>, requests: &RequestLog) -> Vec<Claim> {
         headlines::claims(self, world, requests)
     }

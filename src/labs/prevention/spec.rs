@@ -197,6 +197,10 @@ impl Spec<Node> for PreventionSpec {
         include_str!("headlines.txt")
     }
 
+    fn story(&self) -> &'static str {
+        include_str!("story.txt")
+    }
+
     fn claims(&self, world: &World<Node>, requests: &RequestLog) -> Vec<Claim> {
         headlines::claim(world, requests).into_iter().collect()
     }

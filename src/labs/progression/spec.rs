@@ -199,6 +199,10 @@ impl Spec<Node> for ProgressionSpec {
         include_str!("headlines.txt")
     }
 
+    fn story(&self) -> &'static str {
+        include_str!("story.txt")
+    }
+
     fn claims(&self, world: &World<Node>, requests: &RequestLog) -> Vec<Claim> {
         headlines::claim(world, requests, self.has_failed_order).into_iter().collect()
     }

@@ -206,8 +206,14 @@ impl Spec<Node> for ReplicationSpec {
 
     fn record(&mut self, world: &World<Node>, log: &mut RequestLog) {
         log.set_damage(self.lost_writes, || self.describe_loss());
+        let config = world.config();
+        if config.effective_read_quorum() + config.effective_write_quorum()
+            > usize::from(config.replicas)
+        {
+            log.remove_design_flaw();
+        }
         let Some(id) = world.last().node.filter(|id| id.letter() == 'c') else { return };
-        let (config, index) = (world.config(), usize::from(id.number()) - 1);
+        let index = usize::from(id.number()) - 1;
         let Some(client) = client(world, id) else { return log.withdraw_all(index) };
         let (read, write) = (2 * index as u64, 2 * index as u64 + 1);
         let request = |id, retry: Span| Request::new(id, Span(retry.0 * RETRIES_MAX)).client(index);
@@ -299,6 +305,10 @@ impl Spec<Node> for ReplicationSpec {
 
     fn headlines(&self) -> &'static str {
         include_str!("headlines.txt")
+    }
+
+    fn story(&self) -> &'static str {
+        include_str!("story.txt")
     }
 
     fn claims(&self, world: &World<Node>, requests: &RequestLog) -> Vec<Claim> {

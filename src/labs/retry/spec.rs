@@ -222,6 +222,10 @@ impl Spec<PathNode<Retrier>> for RetrySpec {
         include_str!("headlines.txt")
     }
 
+    fn story(&self) -> &'static str {
+        include_str!("story.txt")
+    }
+
     fn claims(&self, world: &RetryWorld, requests: &RequestLog) -> Vec<Claim> {
         let history = headlines::History {
             tree: &self.call_tree,

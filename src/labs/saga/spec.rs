@@ -239,6 +239,10 @@ impl Spec<Node> for SagaSpec {
         include_str!("headlines.txt")
     }
 
+    fn story(&self) -> &'static str {
+        include_str!("story.txt")
+    }
+
     fn claims(&self, world: &World<Node>, requests: &RequestLog) -> Vec<Claim> {
         headlines::claim(self, world, requests).into_iter().collect()
     }

@@ -212,6 +212,10 @@ impl Spec<PathNode<Shedder>> for ShedSpec {
         include_str!("headlines.txt")
     }
 
+    fn story(&self) -> &'static str {
+        include_str!("story.txt")
+    }
+
     fn claims(&self, world: &ShedWorld, requests: &RequestLog) -> Vec<Claim> {
         headlines::claims(world, requests, self.flow.last_second(world.now()))
     }

@@ -231,6 +231,10 @@ impl Spec<PathNode<Shop>> for ToggleSpec {
         include_str!("headlines.txt")
     }
 
+    fn story(&self) -> &'static str {
+        include_str!("story.txt")
+    }
+
     fn claims(&self, world: &ToggleWorld, requests: &RequestLog) -> Vec<Claim> {
         headlines::claims(world, requests)
     }

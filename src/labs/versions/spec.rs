@@ -259,6 +259,10 @@ impl Spec<Node> for VersionsSpec {
         include_str!("headlines.txt")
     }
 
+    fn story(&self) -> &'static str {
+        include_str!("story.txt")
+    }
+
     fn claims(&self, world: &World<Node>, requests: &RequestLog) -> Vec<Claim> {
         headlines::claim(world, requests, &self.tally).into_iter().collect()
     }

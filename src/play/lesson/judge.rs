@@ -421,7 +421,7 @@ impl Attempt {
     }
 
     /// Returns the step of each learner action. Inputs that were applied together, by one gesture, count as one action.
-    fn learner_steps(&self, session: &Session) -> impl Iterator<Item = StepIndex> {
+    pub(super) fn learner_steps(&self, session: &Session) -> impl Iterator<Item = StepIndex> {
         let learner_inputs =
             session.inputs().filter(|recorded| !recorded.is_scripted() && !recorded.joined);
         learner_inputs.map(|recorded| recorded.step).collect::<Vec<_>>().into_iter()

@@ -100,6 +100,7 @@ pub use fairness::{GuessingStrategy, giveaway_warnings, shuffled_order};
 pub use faultline_kit::catalogue::Listed;
 pub use guidance::{Button, Guidance, Hint, LessonSummary, PANELS, Spotlight};
 pub use homework::without_solutions;
+pub(crate) use judge::expand_placeholders;
 pub use library::{earlier_texts, listed, text_of};
 pub use outline::{Outline, outline};
 pub use playing::{

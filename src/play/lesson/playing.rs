@@ -1,6 +1,7 @@
 //! Guides a learner through a lesson: tracks the current card and the answers, and produces the data to display.
 
 mod checks;
+mod pacing;
 
 use std::collections::BTreeMap;
 use std::rc::Rc;

@@ -81,6 +81,19 @@ impl TaskTrial {
         Ok(None)
     }
 
+    /// Plays until a learner would get a verdict. Returns whether the goals are reached, and a time just after the
+    /// verdict, or `None` if an action is rejected.
+    pub fn verdict(mut self) -> Option<(bool, Time)> {
+        loop {
+            let reached = self.advance().ok()?;
+            let is_late = self.attempt.exceeded_limits(&self.session).1
+                || self.pending_actions.is_empty() && self.attempt.is_overdue(&self.session);
+            if reached.is_some() || is_late {
+                return Some((reached == Some(true), self.session.clock() + CHECK_INTERVAL));
+            }
+        }
+    }
+
     /// Returns the run and the missed goal. The run is positioned at the event that decided that goal.
     fn into_failure(mut self) -> (Session, Option<MissedGoal>) {
         let missed = self.attempt.missed_goal(&self.session);

@@ -5,6 +5,7 @@ mod actions;
 mod causes;
 mod changes;
 mod chips;
+mod director;
 mod export;
 mod generalize;
 mod guided;
@@ -39,6 +40,7 @@ pub use outcome::{
     RunTab, UndoResult, WhyLink,
 };
 pub use pacing::Rhythm;
+pub(crate) use pacing::Segment;
 pub use seek::{CHANGE_MAX, REPLAY_MAX, STEPS_MAX, STEPS_PER_MOVE_MAX};
 pub(crate) use undo::LearnerAction;
 

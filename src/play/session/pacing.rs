@@ -28,13 +28,25 @@ pub struct Rhythm {
 
 /// An interval of simulated time, and its playback duration in real microseconds.
 #[derive(Clone, Copy, Debug, PartialEq)]
-struct Segment {
-    from: Time,
-    until: Time,
-    playback_us: u64,
+pub(crate) struct Segment {
+    pub from: Time,
+    pub until: Time,
+    pub playback_us: u64,
 }
 
 impl Rhythm {
+    /// Joins consecutive segments. Returns `None` if they cover no simulated time.
+    pub(crate) fn from_segments(mut segments: Vec<Segment>) -> Option<Rhythm> {
+        segments.retain(|segment| segment.until > segment.from);
+        (!segments.is_empty()).then_some(Rhythm { segments, actions: Vec::new() })
+    }
+
+    /// Returns the simulated time per real second at `now`, or `None` outside the rhythm.
+    pub fn speed_at(&self, now: Time) -> Option<Span> {
+        let segment = self.segments.iter().find(|it| (it.from..it.until).contains(&now))?;
+        Some(segment.simulated_time_in(1_000_000))
+    }
+
     /// Returns the simulated time at which the script ends.
     pub fn end(&self) -> Time {
         self.segments.last().map_or(Time::ZERO, |segment| segment.until)
@@ -45,9 +57,10 @@ impl Rhythm {
         &self.actions
     }
 
-    /// Returns the simulated time that passes from `now` during `on_screen` of real time, or `None` if the scenario has
-    /// ended.
+    /// Returns the simulated time that passes from `now` during `on_screen` of real time, or `None` outside the
+    /// rhythm.
     pub fn passes(&self, now: Time, on_screen: Span) -> Option<Span> {
+        self.segments.first().filter(|first| first.from <= now)?;
         let to_come = self.segments.partition_point(|segment| segment.until <= now);
         let (mut at, mut left) = (now, on_screen.us());
         for segment in &self.segments[to_come..] {
@@ -149,7 +162,7 @@ fn total_playback_us(segments: &[Segment]) -> u64 {
 
 /// Scales the segments proportionally so that their total playback time, in microseconds, is between `least` and
 /// `most`.
-fn scale_playback_into_range(segments: &mut [Segment], least: u64, most: u64) {
+pub(super) fn scale_playback_into_range(segments: &mut [Segment], least: u64, most: u64) {
     let all = total_playback_us(segments);
     let wanted = all.clamp(least, most);
     for segment in segments {

@@ -2,7 +2,7 @@
 
 use std::ops::Range;
 
-use faultline_sim::{Cause, NodeId, Span, Step, StepIndex, Time};
+use faultline_sim::{Cause, Look, NodeId, Span, Step, StepIndex, Time};
 
 use super::{Halt, MoveResult, SavedRun, Session};
 use crate::MarkKind;
@@ -181,6 +181,30 @@ impl Session {
             .and_then(|following| following.runner.next_due_time(self.run.as_ref()));
         if self.is_at_end() && stops && due.is_some() {
             self.process_next(false, &mut |_| SeekControl::Continue);
+        }
+    }
+
+    /// Advances until the system works and every server's beliefs are correct, so that the user first sees a working system
+    /// to break. A system that works from the start is advanced by one second.
+    pub fn run_until_healthy(&mut self) {
+        self.seek_time(Time::ZERO);
+        let goal = self.lab().recovers_to;
+        let works = |session: &Session| {
+            let scene = session.scene();
+            let own = scene.nodes.iter().filter(|node| node.view.look != Look::Client);
+            let know = own.flat_map(|node| &node.beliefs).all(|belief| belief.right);
+            know && scene.error.is_none()
+                && scene.service.failing == 0
+                && session.holds(goal) != Some(false)
+        };
+        for _ in 0..200 {
+            if works(self) || self.clock() > Time(20_000_000) {
+                break;
+            }
+            self.step_to_change_within(Span::from_ms(250));
+        }
+        if self.clock() == Time::ZERO {
+            self.play_for(Span::from_secs(1), 10_000);
         }
     }
 

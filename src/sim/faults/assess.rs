@@ -275,6 +275,9 @@ impl Ledger {
     fn assess_design_flaw(&mut self, requests: &RequestLog, at: RunPoint) {
         let index = self.design_flaw.and_then(|(id, _)| self.index_of(id));
         let Some(flaw) = requests.active_design_flaw() else {
+            if let Some((id, _)) = self.design_flaw.filter(|_| !requests.has_design_flaw()) {
+                self.end_fault(id, at);
+            }
             let is_recovered = self.flaw_recovery_due().is_some_and(|due| due <= at.time);
             if let Some(index) = index.filter(|&index| is_recovered && self.faults[index].harms()) {
                 self.enter_stage(index, FaultStage::Recovered, at, &|| {
@@ -283,6 +286,7 @@ impl Ledger {
             }
             return;
         };
+        let index = index.filter(|&index| self.faults[index].present);
         let index = index.unwrap_or_else(|| self.introduce_design_flaw(flaw.into(), at));
         self.design_flaw = Some((self.faults[index].id, at.time));
         if !self.faults[index].harms() {

@@ -243,6 +243,11 @@ impl RequestLog {
         self.complete_request(id, u64::MAX, Outcome::Wrong, true);
     }
 
+    /// Reports that the settings no longer allow [flawed answers](RequestLog::answer_flawed).
+    pub fn remove_design_flaw(&mut self) {
+        self.design_flaw = None;
+    }
+
     /// Forgets a request that the client no longer wants. If the request is overdue, it remains counted as unanswered.
     pub fn withdraw(&mut self, id: u64) {
         self.open_requests.retain(|open| open.id != id);

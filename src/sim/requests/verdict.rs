@@ -66,6 +66,11 @@ impl RequestLog {
             .filter(|_| self.client_statuses.iter().any(|it| it.is_caused_by_design_flaw))
     }
 
+    /// Returns whether the design has allowed a wrong answer, and still does.
+    pub(crate) fn has_design_flaw(&self) -> bool {
+        self.design_flaw.is_some()
+    }
+
     fn evaluate_service(&self, counts_flaw: bool) -> Service {
         let is_failing =
             |it: &ClientStatus| it.is_failing() && (counts_flaw || !it.is_caused_by_design_flaw);

@@ -27,6 +27,8 @@ pub struct PickerProps {
 #[component]
 pub fn Picker(&PickerProps { lab, current_scenario, ref restart }: &PickerProps) -> Html {
     let (query, shows_all) = (use_state(String::new), use_state(|| false));
+    // On a touch screen, the focus would open a keyboard over the menu.
+    use_effect_with((), |()| _ = browser::has_mouse() && browser::focus(".menu .search input"));
     let oninput = {
         let query = query.clone();
         move |event: InputEvent| query.set(browser::target_value(&event))
@@ -52,6 +54,13 @@ pub fn Picker(&PickerProps { lab, current_scenario, ref restart }: &PickerProps)
     };
     let exercises =
         lessons_of(lab.id).chain(challenges_of(lab.id)).map(|it| exercise_item(it, &progress));
+    let labs = catalogue::listing();
+    let place = labs.iter().position(|it| it.id == lab.id);
+    let neighbours = [(-1, Icon::Back, "previous"), (1, Icon::Arrow, "next")];
+    let neighbours = neighbours.into_iter().filter_map(|(by, icon, note)| {
+        let other = labs.get(place?.checked_add_signed(by)?)?;
+        Some(MenuItem::new(icon, other.title).with_note(note).into_link(&lab_hash(other.id)))
+    });
     let count = if *shows_all { usize::MAX } else { SCENARIOS_SHOWN };
     html! {
         <>
@@ -71,6 +80,8 @@ pub fn Picker(&PickerProps { lab, current_scenario, ref restart }: &PickerProps)
                         { Icon::Down.html() }{ format!("All {} scenarios", lab.scenarios.len()) }
                     </button>
                 }
+                <p class="eyebrow">{ "Other labs" }</p>
+                <div>{ for neighbours }</div>
                 if let Some(restart) = restart {
                     <hr />
                     { MenuItem::new(Icon::Reset, "Start this run again").into_button(restart.clone()) }

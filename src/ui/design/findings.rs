@@ -8,6 +8,7 @@ use faultline_play::script::read_with;
 use faultline_sim::{Scene, Time};
 
 use super::DesignContext;
+use crate::browser;
 use crate::chunk::lazy_view;
 use crate::fault_search::FAULT_SEARCH;
 use crate::shared::Shared;
@@ -74,6 +75,9 @@ impl Component for Findings {
                 editor.dispatch.emit(Msg::Playback(PlaybackMsg::SetPlaying(false)));
             }
             FindingsMsg::SearchFinished(Ok(report)) => {
+                if !browser::prefers_reduced_motion() && !self.is_outdated(ctx) {
+                    replay_callback(editor, &report).inspect(|replay| replay.emit(()));
+                }
                 self.state = SearchState::Done(report);
                 self.search_ended_at = ctx.props().scene.time;
             }
@@ -141,19 +145,8 @@ impl Findings {
                 </>
             },
             SearchState::Done(report) => {
-                let script = report.script.clone().filter(|_| !editor.is_lesson_task);
-                let replay = script.map(|script| {
-                    let lab = editor.setup.lab();
-                    editor.dispatch.reform(move |_: MouseEvent| match read_with(&script, &[lab]) {
-                        Ok(script) => Msg::Edit(Edit::Open(Box::new(NewRun {
-                            script,
-                            name: "found by \u{201c}Break it for me\u{201d}".into(),
-                            // Start the replay shortly before the fault is injected.
-                            start: StartPosition::PlayingFrom(Time(3_000_000)),
-                        }))),
-                        Err(why) => Msg::Notify(NotifyMsg::ShowError(why.to_string())),
-                    })
-                });
+                let replay =
+                    replay_callback(editor, report).map(|it| it.reform(|_: MouseEvent| ()));
                 let points = if report.single_points_of_failure.is_empty() {
                     "none".into()
                 } else {
@@ -177,6 +170,21 @@ impl Findings {
             }
         }
     }
+}
+
+/// Returns the callback that plays the run which a search has found. A lesson's task keeps its own run.
+fn replay_callback(editor: &DesignContext, report: &SearchReport) -> Option<Callback<()>> {
+    let script = report.script.clone().filter(|_| !editor.is_lesson_task)?;
+    let lab = editor.setup.lab();
+    Some(editor.dispatch.reform(move |()| match read_with(&script, &[lab]) {
+        Ok(script) => Msg::Edit(Edit::Open(Box::new(NewRun {
+            script,
+            name: "found by \u{201c}Break it for me\u{201d}".into(),
+            // Start the replay shortly before the fault is injected.
+            start: StartPosition::PlayingFrom(Time(3_000_000)),
+        }))),
+        Err(why) => Msg::Notify(NotifyMsg::ShowError(why.to_string())),
+    }))
 }
 
 fn goal_gauge(goal: &GoalStatus, names_part: bool) -> Html {

@@ -3,7 +3,9 @@
 mod selection;
 mod settings;
 
-use yew::prelude::{Callback, Html, MouseEvent, Properties, classes, component, html};
+use yew::prelude::{
+    Callback, Html, MouseEvent, PointerEvent, Properties, classes, component, html, use_mut_ref,
+};
 
 use faultline_draw::stage::SuggestedAction;
 use faultline_play::compare::Move;
@@ -12,6 +14,7 @@ use faultline_play::labels::action_label;
 use faultline_play::words::format_span;
 use faultline_sim::{Input, Scene, Span};
 
+use crate::browser;
 use crate::shared::Shared;
 use crate::state::{Edit, Layout, Msg, PartitionDraft, PartitionEdit, PlaybackMsg, Selection};
 use crate::widgets::menu::MenuItem;
@@ -20,6 +23,9 @@ use crate::widgets::{Icon, Menu};
 pub use selection::{cut_both_directions, drop_request_input, isolation_inputs};
 pub use settings::DockSettings;
 use settings::{InlineSettings, MenuSettings};
+
+/// How long the suggested actions stay unchanged after the pointer has moved over one of them, in milliseconds.
+const AIMING_MS: f64 = 1_000.0;
 
 /// Properties of [`Dock`].
 #[derive(Clone, PartialEq, Properties)]
@@ -33,8 +39,13 @@ pub struct DockProps {
     pub tools: Option<Html>,
     /// The actions that the lab suggests now, the most instructive first.
     pub suggested_actions: Vec<SuggestedAction>,
+    /// Whether the first suggested action is the next press of the lab's story.
+    pub is_story: bool,
     /// Whether the actions belong to a lesson's task. If so, all actions are shown and none is emphasized.
     pub is_task: bool,
+    /// Returns whether a lesson allows an input. Other inputs get no button.
+    pub permits: Option<Callback<Input, bool>>,
+    pub is_playing: bool,
     pub settings: DockSettings,
     /// Time until the next visible event, if the run is only waiting for a timer.
     pub idle_time: Option<Span>,
@@ -46,6 +57,25 @@ pub struct DockProps {
 /// The actions and settings below the stage.
 #[component]
 pub fn Dock(props: &DockProps) -> Html {
+    // The suggestions that the user is aiming at, and the time until which they are kept.
+    let aim = use_mut_ref(|| None::<(Vec<SuggestedAction>, bool, f64)>);
+    let kept =
+        aim.borrow().clone().filter(|(.., until)| props.is_playing && browser::now_ms() < *until);
+    let kept = kept.map(|(suggested_actions, is_story, _)| DockProps {
+        suggested_actions,
+        is_story,
+        ..props.clone()
+    });
+    let props = kept.as_ref().unwrap_or(props);
+    let onpointermove = {
+        let (aim, actions, is_story) =
+            (aim.clone(), props.suggested_actions.clone(), props.is_story);
+        move |event: PointerEvent| {
+            let button = browser::closest(&event, ".offered");
+            aim.replace(button.map(|_| (actions.clone(), is_story, browser::now_ms() + AIMING_MS)));
+        }
+    };
+    let onpointerup = move |_: PointerEvent| drop(aim.take());
     let (mode, content) = match (&props.groups, props.selection) {
         (None, Selection::Nothing) => ("idle", props.render_without_selection()),
         // A task's buttons stay visible while something is selected.
@@ -64,7 +94,8 @@ pub fn Dock(props: &DockProps) -> Html {
         (None | Some(_), _) => ("busy", selection::render_selection_actions(props)),
     };
     html! {
-        <div class={classes!("dock", mode)} data-room={props.layout.id()} data-dock="" data-stage="" role="group" aria-label="Actions">
+        <div class={classes!("dock", mode)} data-room={props.layout.id()} data-dock="" data-stage="" role="group" aria-label="Actions"
+            {onpointermove} {onpointerup}>
             { content }
         </div>
     }
@@ -106,7 +137,8 @@ impl DockProps {
             if self.is_task { (self.suggested_actions.len(), true) } else { (count, shows_split) };
         let (shown, others) =
             self.suggested_actions.split_at(count.min(self.suggested_actions.len()));
-        let breaking = shown.iter().position(|act| action_icon(act) == Icon::Bolt && !self.is_task);
+        let is_main = |act: &SuggestedAction| self.is_story || action_icon(act) == Icon::Bolt;
+        let breaking = shown.iter().position(is_main).filter(|_| !self.is_task);
         let split = self.on_click(|| Msg::Edit(Edit::Partition(PartitionEdit::ToggleEditor)));
         let is_cut = self.scene.links.iter().any(|link| link.cut || link.settings.is_some());
         let heal = SuggestedAction::new("Heal the network", vec![Input::HealAll]);

@@ -51,6 +51,13 @@ fn input_button(props: &DockProps, icon: Icon, label: (&str, &str), input: Input
 }
 
 fn inputs_button(props: &DockProps, icon: Icon, label: (&str, &str), inputs: Vec<Input>) -> Html {
+    if props
+        .permits
+        .as_ref()
+        .is_some_and(|permits| !inputs.iter().all(|it| permits.emit(it.clone())))
+    {
+        return html! {};
+    }
     let kind = inputs.first().map_or("", |input| Action::of(input).class());
     action_button(props, icon, label, kind, move || Msg::Edit(Edit::ApplyInputs(inputs.clone())))
 }

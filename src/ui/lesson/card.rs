@@ -200,7 +200,7 @@ fn task_view(task: &TaskView, lab: &'static Lab, done: bool, link: &Link) -> Htm
             if task.is_assignment {
                 <p class="soft small" role="status">{ if task.is_auditing { "Checking the design…" } else { "Select a part or a call, and change its settings. Each change is checked." } }</p>
             }
-            <ul class="goals" role="status">{ for goals }</ul>
+            <ul class="goals" id="lesson-goals" tabindex="-1" role="status">{ for goals }</ul>
             if let Some(seeds) = &task.seeds { { seed_check_status(seeds, go(Move::Failed)) } }
             if let Some(trouble) = &task.trouble { <p class="notice" role="alert">{ trouble }</p> }
             if let Some(missed) = &task.missed {

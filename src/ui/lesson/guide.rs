@@ -9,7 +9,7 @@ use faultline_play::lesson::submission::{CardWork, Work};
 use faultline_play::lesson::{
     CardView, Guidance, LessonCheck, LessonPlayer, LessonSource, Listed, Move, SolutionCheckJob,
 };
-use faultline_play::{ActionFilter, Session};
+use faultline_play::{ActionFilter, Rhythm, Session};
 use faultline_sim::Span;
 
 use super::store;
@@ -168,7 +168,7 @@ impl LessonHost {
         self.is_replacing_session.set(true);
         self.send_command(LessonCommand::Load(Box::new(session)));
         if let Some(speed) = speed {
-            self.send(Msg::Playback(PlaybackMsg::SetSpeed(speed_index_for(speed))));
+            self.send(Msg::Playback(PlaybackMsg::UseAutomaticSpeed(speed_index_for(speed))));
         }
     }
 
@@ -236,13 +236,21 @@ impl Host for LessonHost {
             Some(took) if took > Span::ZERO && !browser::prefers_reduced_motion() => {
                 let speed = speed_index_for(Span(took.us() / TARGET_PLAYBACK_SECONDS));
                 vec![
-                    Msg::Playback(PlaybackMsg::SetSpeed(speed)),
+                    Msg::Playback(PlaybackMsg::UseAutomaticSpeed(speed)),
                     Msg::Playback(PlaybackMsg::SetPlaying(true)),
                 ]
             }
             Some(_) => vec![Msg::Lesson(LessonCommand::SkipToAnswer)],
             None => Vec::new(),
         }
+    }
+
+    fn plays_after_action(&self, session: &Session) -> bool {
+        self.lesson_player.borrow().plays_after_action(session)
+    }
+
+    fn direct(&self, session: &Session, tempo: Span) -> Option<Rhythm> {
+        self.lesson_player.borrow().direct(session, tempo)
     }
 
     fn handles_program(&self, text: &str) -> bool {

@@ -434,6 +434,8 @@ fn focus_target_after_change(was: &CardView, is: &CardView) -> Option<&'static s
         Some(HEADING_SELECTOR)
     } else if !answered(was) && answered(is) {
         Some("#lesson-outcome")
+    } else if !was.is_done && is.is_done && is.task.as_ref().is_some_and(|it| !it.is_assignment) {
+        Some("#lesson-goals")
     } else {
         None
     }

@@ -176,7 +176,8 @@ impl Player {
             full_link: Link::of_script(&session.shared(), None),
             display_options: Look {
                 theme: (theme != Theme::Auto).then(|| theme.id().to_string()),
-                speed: (!self.uses_scenario_speed()).then(|| SPEEDS[self.playback.speed]),
+                speed: (self.has_automatic_speed() != Some(true))
+                    .then(|| SPEEDS[self.playback.speed]),
                 view: self.is_side_panel_visible().then(|| self.panels.tab.id().to_string()),
             },
             position: session.position(),

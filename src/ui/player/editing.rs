@@ -8,6 +8,7 @@ use faultline_play::words::format_clock;
 use faultline_play::{ChipEdit, EditResult, RunId};
 use faultline_sim::{Input, Span, StepIndex, Time};
 
+use crate::browser;
 use crate::groups::{self, EditOutcome, ONE_GROUP_ERROR};
 use crate::host::navigate;
 use crate::keyboard_nav;
@@ -132,11 +133,24 @@ impl Player {
             // is routine, so no toast is shown.
             announcement = format!("{announcement} {changed} Undo restores the earlier runs.");
         }
-        self.notifier.announce(announcement.trim());
         if !refusals.is_empty() {
             self.notifier.show_toast(refusals, None);
         }
         self.reset_view_after_edit();
+        let starts = self.runs.has_single_side()
+            && self.host.as_ref().is_some_and(|host| host.0.plays_after_action(self.session(0)));
+        if starts && !self.playback.is_playing() && !browser::prefers_reduced_motion() {
+            self.toggle_play();
+        }
+        // During playback the headline follows, so the action's name is enough.
+        if self.playback.is_playing() && self.runs.has_single_side() && !acted.changed_past {
+            let session = self.session(0);
+            let presses = self.views[0].panel_data.presses.updated(session).unwrap_or_default();
+            let pressed =
+                presses.all().last().map(|press| to_sentence(&press.label(session.lab())));
+            announcement = pressed.unwrap_or(announcement);
+        }
+        self.notifier.announce(announcement.trim());
     }
 
     /// Resets view state after an edit: clears the highlight and the causal chain, and makes the timeline follow the

@@ -45,6 +45,7 @@ impl Player {
         *self.return_to_paused_lab() = session;
         let session = self.runs.session(0);
         self.playback.initial_position = (session.position(), session.clock());
+        self.playback.forget_direction();
         self.views = vec![RunView::new(session)];
         self.panels.rules_form = Panels::new(session).rules_form;
         self.reset_interaction();

@@ -73,8 +73,6 @@ use selection::SelectionState;
 use url_sync::UrlState;
 pub use view::{RunView, ViewOptions};
 
-#[cfg(feature = "prerender")]
-pub use open::run_until_healthy;
 pub use open::{COMPARE, OpenRequest, PlayerUrl, render_lab};
 
 pub struct Player {

@@ -23,6 +23,8 @@ pub struct Notifier {
     /// The last announcement, with a counter. The counter changes with every announcement, so that a repeated text is
     /// announced again.
     pub last_announcement: (u64, AttrValue),
+    /// The headline that was last queued for an announcement.
+    headline: String,
     /// The current toast. It stays until it is dismissed or the user acts again.
     pub toast: Option<Toast>,
 }
@@ -33,12 +35,15 @@ impl Notifier {
             announcer: Announcer::default(),
             level,
             last_announcement: Default::default(),
+            headline: String::new(),
             toast: None,
         }
     }
 
     /// Announces the result of a user's action.
     pub fn announce(&mut self, text: &str) {
+        // This discards a queued headline, so queue it again.
+        self.headline.clear();
         let text = self.announcer.answer(text, monotonic_ms());
         self.announce_text(text);
     }
@@ -57,6 +62,13 @@ impl Notifier {
             None => self.announcer.due(monotonic_ms()),
         };
         text.into_iter().for_each(|text| self.announce_text(text));
+    }
+
+    /// Announces the current headline once an announcement is due, unless it has not changed.
+    pub fn announce_headline(&mut self, text: &str) {
+        let changed = (self.headline != text).then(|| text.to_string());
+        changed.iter().for_each(|text| self.headline.clone_from(text));
+        self.announce_events(changed, 0);
     }
 
     fn announce_text(&mut self, text: String) {

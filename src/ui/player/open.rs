@@ -4,13 +4,13 @@ use yew::prelude::*;
 
 use faultline_kit::Lab;
 use faultline_play::compare::{self, Comparison};
-use faultline_play::headline::suggested_actions;
 use faultline_play::link::{CUT, other_version};
 use faultline_play::narrate::capital;
 use faultline_play::script::comments;
+use faultline_play::story::Story;
 use faultline_play::words::SceneExt;
 use faultline_play::{Script, Session};
-use faultline_sim::{Latency, Look, Span, Time};
+use faultline_sim::{Latency, Span, Time};
 
 use crate::browser;
 use crate::chunk::chunk;
@@ -194,7 +194,7 @@ impl Player {
                 let role = view.scene.node(node).map_or("", |node| node.view.role);
                 format!("Kill the {role}, {node}, and see what happens.")
             }
-            (None, None) => match suggested_actions(self.session(0).lab(), &view.scene).first() {
+            (None, None) => match Story::offered_actions(self.session(0), &view.scene).0.first() {
                 Some(act) => format!("Press Play. Then try this: \u{201c}{}\u{201d}.", act.label),
                 None => "Press Play. Then kill a node and see what happens.".to_string(),
             },
@@ -331,7 +331,7 @@ fn start_session(request: &LabRequest, is_mismatch: bool) -> Session {
     match request.position {
         Some(at) => session.seek_far(at),
         None if request.script.is_some() => drop(session.seek_time(Time::ZERO)),
-        None => run_until_healthy(&mut session),
+        None => session.run_until_healthy(),
     }
     session
 }
@@ -348,30 +348,6 @@ fn has_digest_mismatch(script: &Script) -> bool {
         again.follow_script(DIGEST_CHECK_STEPS_MAX);
         again.has_digest_mismatch()
     })
-}
-
-/// Advances until the system works and every server's beliefs are correct, so that the user first sees a working system
-/// to break. A system that works from the start is advanced by one second.
-pub fn run_until_healthy(session: &mut Session) {
-    session.seek_time(Time::ZERO);
-    let goal = session.lab().recovers_to;
-    let works = |session: &Session| {
-        let scene = session.scene();
-        let own = scene.nodes.iter().filter(|node| node.view.look != Look::Client);
-        let know = own.flat_map(|node| &node.beliefs).all(|belief| belief.right);
-        know && scene.error.is_none()
-            && scene.service.failing == 0
-            && session.holds(goal) != Some(false)
-    };
-    for _ in 0..200 {
-        if works(session) || session.clock() > Time(20_000_000) {
-            break;
-        }
-        session.step_to_change_within(Span::from_ms(250));
-    }
-    if session.clock() == Time::ZERO {
-        session.play_for(Span::from_secs(1), 10_000);
-    }
 }
 
 /// Returns a typical message delay for a latency distribution.

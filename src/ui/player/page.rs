@@ -1,12 +1,15 @@
 //! The lab page: lays out the views and builds their properties.
 
-use yew::prelude::{Context, Html, MouseEvent, NodeRef, Properties, classes, component, html};
+use yew::prelude::{
+    Callback, Context, Html, MouseEvent, NodeRef, Properties, classes, component, html,
+};
 
 use faultline_draw::stage::{Priority, SuggestedAction};
 use faultline_kit::Lab;
 use faultline_play::announce::Level;
-use faultline_play::headline::{leader, suggested_actions};
+use faultline_play::headline::leader;
 use faultline_play::lesson::Button;
+use faultline_play::story::Story;
 use faultline_play::words::{format_clock, summary};
 use faultline_sim::{Input, Scene, Span};
 
@@ -201,7 +204,7 @@ impl Player {
     pub fn render_dock(&self) -> Html {
         let side = self.selection_state.selected_run;
         let (view, session) = (&self.views[side], self.session(side));
-        let mut actions = suggested_actions(session.lab(), &view.scene);
+        let (mut actions, is_story) = Story::offered_actions(session, &view.scene);
         if let Some(node) =
             view.scene.nodes.first().filter(|_| actions.is_empty() && self.all_nodes_down())
         {
@@ -237,6 +240,9 @@ impl Player {
             ..1_130.0 => Layout::Medium,
             _ => Layout::Wide,
         };
+        let filter = host.filter(|_| is_lesson).map(|host| host.0.action_filter());
+        let permits =
+            filter.map(|filter| Callback::from(move |input: Input| filter(&input).is_none()));
         let settings = DockSettings {
             lab: session.lab(),
             live_params: live.collect(),
@@ -251,7 +257,10 @@ impl Player {
                 commands={!session.lab().commands.is_empty()}
                 tools={self.design_tools()}
                 suggested_actions={actions}
+                {is_story}
                 is_task={guidance.is_some()}
+                {permits}
+                is_playing={self.playback.is_playing()}
                 {settings}
                 idle_time={self.idle_time()}
                 {layout}

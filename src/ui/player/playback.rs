@@ -4,9 +4,10 @@ use std::ops::Range;
 
 use gloo_render::AnimationFrame;
 
+use faultline_play::announce::Level;
 use faultline_play::compare::Move;
 use faultline_play::words::format_clock;
-use faultline_play::{Halt, Rhythm};
+use faultline_play::{Halt, Rhythm, RunId};
 use faultline_sim::{Condition, Span, StepIndex, Time};
 
 use crate::diagram::zoom_span;
@@ -47,7 +48,11 @@ pub struct Playback {
     pub speed: usize,
     /// The scenario's own variable playback speed, if it has one.
     pub scenario_rhythm: Option<Rhythm>,
-    /// Whether the user has chosen a constant speed, which overrides the scenario's variable speed.
+    /// The pacing for what follows from the latest action.
+    directed_rhythm: Option<Rhythm>,
+    /// The run and the number of its actions for which `directed_rhythm` was computed.
+    directed_for: Option<(RunId, usize)>,
+    /// Whether the user has chosen a constant speed, which overrides both variable speeds.
     pub has_fixed_speed: bool,
     /// The effective speed in the current frame, as an index into [`SPEEDS`].
     pub effective_speed: usize,
@@ -75,6 +80,8 @@ impl Playback {
             start_positions: Vec::new(),
             speed,
             scenario_rhythm: None,
+            directed_rhythm: None,
+            directed_for: None,
             has_fixed_speed: false,
             effective_speed: speed,
             zoom: zoom_for_speed(speed),
@@ -94,26 +101,16 @@ impl Playback {
         self.animation_frame = None;
     }
 
-    /// Returns how much simulated time to advance in the frame with timestamp `now` (milliseconds). `scenario_clock` is
-    /// the run's current time if the scenario's own variable speed applies, and otherwise `None`.
-    fn advance_frame_clock(&mut self, now: f64, scenario_clock: Option<Time>) -> Span {
+    /// Discards the pacing of the latest action, so that it is computed again.
+    pub fn forget_direction(&mut self) {
+        (self.directed_rhythm, self.directed_for) = (None, None);
+    }
+
+    /// Returns the real time that has passed before the frame with timestamp `now` (milliseconds).
+    fn advance_frame_clock(&mut self, now: f64) -> Span {
         let elapsed = (now - self.last_frame_at.unwrap_or(now)).clamp(0.0, MAX_FRAME_DURATION_MS);
         self.last_frame_at = Some(now);
-        let on_screen = Span((elapsed * 1_000.0) as u64);
-        let rhythm = self.scenario_rhythm.as_ref().zip(scenario_clock);
-        let passes = rhythm.and_then(|(rhythm, clock)| rhythm.passes(clock, on_screen));
-        match passes {
-            Some(span) if on_screen > Span::ZERO => {
-                self.effective_speed =
-                    nearest_index(&SPEEDS, Span(span.us() * 1_000_000 / on_screen.us()));
-                span
-            }
-            Some(_) => Span::ZERO,
-            None => {
-                self.effective_speed = self.speed;
-                Span((SPEEDS[self.speed].us() as f64 * elapsed / 1_000.0) as u64)
-            }
-        }
+        Span((elapsed * 1_000.0) as u64)
     }
 
     /// Sets the zoom level, and resets the window so that it shows as much of the past as possible.
@@ -150,7 +147,11 @@ impl Player {
             PlaybackMsg::SetStride(step_unit) => self.playback.step_unit = step_unit,
             PlaybackMsg::ZoomToPlayhead(zooms) => self.playback.zooms_to_playhead = zooms,
             PlaybackMsg::SetSpeed(speed) => self.set_speed(speed),
-            PlaybackMsg::UseScenarioSpeed => self.playback.has_fixed_speed = false,
+            PlaybackMsg::UseAutomaticSpeed(speed) => {
+                (self.playback.speed, self.playback.has_fixed_speed) = (speed, false);
+                self.playback.set_zoom(zoom_for_speed(speed));
+                self.playback.forget_direction();
+            }
         }
         Redraw::All
     }
@@ -183,8 +184,11 @@ impl Player {
             return Redraw::Nothing;
         }
         let before = self.positions();
-        let story = self.uses_scenario_speed().then(|| self.runs.clock());
-        let span = self.playback.advance_frame_clock(now, story);
+        self.direct_latest_action();
+        let (on_screen, pace) = (self.playback.advance_frame_clock(now), self.pace());
+        let span = self.rhythm().and_then(|rhythm| rhythm.passes(self.runs.clock(), on_screen));
+        let span = span.unwrap_or(Span(pace.us() * on_screen.us() / 1_000_000));
+        self.playback.effective_speed = nearest_index(&SPEEDS, pace);
         let mut halt = self.runs.play_for(span, MAX_STEPS_PER_FRAME);
         // Playback started at a `stop` line of the script, so continue past that line instead of stopping again.
         if halt == Halt::Stop && self.positions() == self.playback.start_positions {
@@ -272,11 +276,45 @@ impl Player {
         }
     }
 
-    /// Returns whether playback uses the scenario's own variable speed. It does so until the user first acts or changes
-    /// the speed.
-    pub fn uses_scenario_speed(&self) -> bool {
-        let Playback { scenario_rhythm: rhythm, has_fixed_speed: is_steady, .. } = &self.playback;
-        rhythm.is_some() && !is_steady && self.session(0).is_untouched()
+    /// Returns whether the player chooses the pace, or `None` in a comparison, which has only fixed speeds.
+    pub fn has_automatic_speed(&self) -> Option<bool> {
+        self.runs.has_single_side().then_some(!self.playback.has_fixed_speed)
+    }
+
+    /// Returns the simulated time per real second at the playhead.
+    pub fn pace(&self) -> Span {
+        let directed = self.rhythm().and_then(|rhythm| rhythm.speed_at(self.runs.clock()));
+        directed.unwrap_or(SPEEDS[self.playback.speed])
+    }
+
+    /// Returns the variable speed that applies: the scenario's until the user first acts, and then that of the latest
+    /// action.
+    fn rhythm(&self) -> Option<&Rhythm> {
+        let Playback { scenario_rhythm, directed_rhythm, directed_for, .. } = &self.playback;
+        let scenario = scenario_rhythm.as_ref().filter(|_| self.session(0).is_untouched());
+        let directed =
+            directed_rhythm.as_ref().filter(|_| *directed_for == Some(self.past_actions()));
+        scenario.or(directed).filter(|_| self.has_automatic_speed() == Some(true))
+    }
+
+    /// Identifies the actions before the playhead.
+    fn past_actions(&self) -> (RunId, usize) {
+        let session = self.session(0);
+        (session.run_id(), session.inputs().take_while(|it| it.step < session.position()).count())
+    }
+
+    /// Computes the pacing for the latest action, unless that has been done.
+    fn direct_latest_action(&mut self) {
+        let actions = Some(self.past_actions());
+        if self.has_automatic_speed() != Some(true) || self.playback.directed_for == actions {
+            return;
+        }
+        let (session, tempo) = (self.session(0), SPEEDS[self.playback.speed]);
+        self.playback.directed_rhythm = match &self.host {
+            Some(host) => host.0.direct(session, tempo),
+            None => session.direct(tempo),
+        };
+        self.playback.directed_for = actions;
     }
 
     /// Sets a constant speed, and zooms the diagram to match.
@@ -303,8 +341,12 @@ impl Player {
         self.runs.sides().iter().map(|side| side.session().position()).collect()
     }
 
-    /// Announces the events of a playback frame. `passed` holds each run's range of steps.
+    /// Announces the headline of a playback frame, or its events if the user wants all of them or compares runs.
+    /// `passed` holds each run's range of steps.
     fn announce_events(&mut self, passed: Vec<Range<StepIndex>>) {
+        if let (Level::KeyEvents, [view]) = (self.notifier.level, &self.views[..]) {
+            return self.notifier.announce_headline(&view.headline.sentence.text);
+        }
         let (mut last, mut count) = (None, 0);
         for (side, steps) in passed.into_iter().enumerate() {
             let marks = self.runs.sides()[side].session().marks();

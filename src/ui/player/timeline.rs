@@ -53,7 +53,8 @@ impl Player {
                         markers={self.timeline_markers()} dispatch={self.dispatch(0)} />
                     <SpeedMenu
                         speed={self.playback.speed}
-                        uses_scenario_speed={self.playback.scenario_rhythm.is_some().then(|| self.uses_scenario_speed())}
+                        pace={self.pace()}
+                        is_automatic={self.has_automatic_speed()}
                         step_unit={self.playback.step_unit}
                         zooms_to_playhead={self.playback.zooms_to_playhead}
                         dispatch={self.dispatch(0)}

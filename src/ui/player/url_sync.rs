@@ -32,6 +32,8 @@ pub struct UrlState {
     pub initial_hash: Option<String>,
     /// The display options (theme, speed and panel) in the URL that the lab was opened with.
     pub display_options: Look,
+    /// The URL hash that this player last read or wrote.
+    own_hash: String,
     /// The state of each run that the URL currently encodes.
     encoded_runs: Vec<RunSummary>,
     /// Timer for the next update, and its delay in milliseconds.
@@ -65,6 +67,7 @@ impl UrlState {
         UrlState {
             initial_hash: None,
             display_options: Look::default(),
+            own_hash: browser::hash(),
             encoded_runs: sides.iter().map(RunSummary::from_side).collect(),
             update_timer: None,
             last_update_ms: 0.0,
@@ -120,9 +123,14 @@ impl Player {
     /// Writes the run's actions and position to the address bar.
     pub fn write_url(&mut self) {
         self.url_state.update_timer = None;
+        // The browser changes the address some time before it reports the navigation.
+        if browser::hash() != self.url_state.own_hash {
+            return;
+        }
         let begun = browser::now_ms();
         if let Some(hash) = self.current_url_hash() {
             browser::replace_hash(&hash);
+            self.url_state.own_hash = browser::hash();
             self.url_state.encoded_runs =
                 self.runs.sides().iter().map(RunSummary::from_side).collect();
             self.url_state.last_update_ms = browser::now_ms() - begun;

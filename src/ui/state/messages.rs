@@ -48,10 +48,10 @@ pub enum PlaybackMsg {
     SetStride(StepUnit),
     /// Makes the timeline show the time around the playhead (`true`), or the whole run.
     ZoomToPlayhead(bool),
-    /// Sets the speed, as an index into [`SPEEDS`](super::SPEEDS).
+    /// Sets a fixed speed, as an index into [`SPEEDS`](super::SPEEDS).
     SetSpeed(usize),
-    /// Returns to the scenario's own speed.
-    UseScenarioSpeed,
+    /// Lets the player choose the pace. It plays at this speed wherever no other pace is needed.
+    UseAutomaticSpeed(usize),
 }
 
 /// Changes to the selection and the hover state.

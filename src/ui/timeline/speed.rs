@@ -3,6 +3,7 @@
 use yew::prelude::{Callback, Html, InputEvent, Properties, component, html};
 
 use faultline_play::labels;
+use faultline_sim::Span;
 
 use crate::browser;
 use crate::state::{Msg, PlaybackMsg, SPEEDS, StepUnit};
@@ -17,8 +18,10 @@ const STEP_UNIT_OPTIONS: [(StepUnit, &str); 3] =
 pub struct SpeedMenuProps {
     /// The speed, as an index into [`SPEEDS`].
     pub speed: usize,
-    /// Whether the scenario's own speed is in effect; `None` if there is no scenario.
-    pub uses_scenario_speed: Option<bool>,
+    /// The simulated time per real second at the playhead.
+    pub pace: Span,
+    /// Whether the player chooses the pace; `None` if it cannot.
+    pub is_automatic: Option<bool>,
     pub step_unit: StepUnit,
     /// Whether the timeline shows only the time around the playhead.
     pub zooms_to_playhead: bool,
@@ -29,23 +32,23 @@ pub struct SpeedMenuProps {
 #[component]
 pub fn SpeedMenu(props: &SpeedMenuProps) -> Html {
     let (speed, play) = (props.speed, props.dispatch.reform(Msg::Playback));
-    let word = if props.uses_scenario_speed == Some(true) {
-        "Scenario speed".into()
-    } else {
-        labels::speed_label(SPEEDS[speed])
-    };
-    let set_rhythm = play.reform(move |is_own| {
-        if is_own { PlaybackMsg::UseScenarioSpeed } else { PlaybackMsg::SetSpeed(speed) }
+    let (word, is_automatic) = (labels::speed_label(props.pace), props.is_automatic == Some(true));
+    // The name stays the same while the pace changes, so that a screen reader does not repeat it.
+    let name = if is_automatic { "Speed: automatic".into() } else { format!("Speed: {word}") };
+    let label = html! { <>if is_automatic { <small>{ "Auto" }</small> }<span>{ word }</span>{ Icon::Down.html() }</> };
+    let set_mode = play.reform(move |is_automatic| match is_automatic {
+        true => PlaybackMsg::UseAutomaticSpeed(speed),
+        false => PlaybackMsg::SetSpeed(speed),
     });
     let oninput = play.reform(move |event: InputEvent| {
         PlaybackMsg::SetSpeed(browser::target_value(&event).parse().unwrap_or(speed))
     });
     let filled = format!("--from:0;--to:{:.3}", speed as f64 / (SPEEDS.len() - 1) as f64);
     html! {
-        <Menu class="pace end up" name={format!("Speed: {word}")} label={html! { <>{ word }{ Icon::Down.html() }</> }}>
+        <Menu class="pace end up" {name} {label}>
             <div class="speed">
-                if let Some(is_own) = props.uses_scenario_speed {
-                    { segmented_control("Speed", [(true, "Scenario speed"), (false, "Fixed")], &is_own, &set_rhythm) }
+                if props.is_automatic.is_some() {
+                    { segmented_control("Speed", [(true, "Automatic"), (false, "Fixed")], &is_automatic, &set_mode) }
                 }
                 <div class="setting">
                     <span aria-hidden="true">{ "1 s on screen is" }</span>

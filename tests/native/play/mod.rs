@@ -10,4 +10,5 @@ mod headline;
 mod homework;
 mod jumps;
 mod lessons;
+mod pacing;
 mod progress;

@@ -346,6 +346,10 @@ impl Spec<Node> for HealthSpec {
         include_str!("../headlines.txt")
     }
 
+    fn story(&self) -> &'static str {
+        include_str!("../story.txt")
+    }
+
     fn claims(&self, world: &World<Node>, requests: &RequestLog) -> Vec<Claim> {
         let outage = (!is_database_available(world)).then_some(DatabaseOutage {
             has_restarted_servers: self.restart_count > self.restarts_before_outage,

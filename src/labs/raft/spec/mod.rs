@@ -278,6 +278,10 @@ impl Spec<Node> for RaftSpec {
         include_str!("../headlines.txt")
     }
 
+    fn story(&self) -> &'static str {
+        include_str!("../story.txt")
+    }
+
     fn claims(&self, world: &World<Node>, _: &RequestLog) -> Vec<Claim> {
         headlines::claims(self, world)
     }

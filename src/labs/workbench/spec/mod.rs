@@ -442,6 +442,10 @@ impl Spec<Node> for WorkbenchSpec {
         include_str!("../headlines.txt")
     }
 
+    fn story(&self) -> &'static str {
+        include_str!("../story.txt")
+    }
+
     fn claims(&self, world: &World<Node>, requests: &RequestLog) -> Vec<Claim> {
         self.headline_claims(world, requests)
     }
