@@ -64,7 +64,7 @@ fn watch_until_point(
         }
         let directed = rhythm.as_ref().and_then(|it| it.passes(session.clock(), FRAME));
         session.play_for(directed.unwrap_or(Span(tempo.us() * FRAME.us() / 1_000_000)), u64::MAX);
-        elapsed = elapsed + FRAME;
+        elapsed += FRAME;
     }
     shown.dedup();
     Err(shown)
