@@ -34,7 +34,7 @@ const RESULT_BUTTON_SELECTOR: &str = ".search-result .button";
 chunk! {
     /// The fault search's views and tasks. They are downloaded when the user first opens a search.
     pub FAULT_SEARCH: SearchChunk = SearchChunk {
-        render_dialog: |setup, run, dispatch| html! { <FaultSearch {setup} {run} {dispatch} /> },
+        render_dialog: |setup, dispatch| html! { <FaultSearch {setup} {dispatch} /> },
         render_design_search: |setup, on_end| html! { <DesignSearchProgress {setup} {on_end} /> },
         run_task: |task| run_serialized::<SearchRound>(task).ok(),
         run_design_task: |task| run_serialized::<DesignTrial>(task).ok(),
@@ -44,8 +44,8 @@ chunk! {
 /// The entry points of the chunk.
 #[derive(Clone, Copy)]
 pub struct SearchChunk {
-    /// The dialog's body, given the setup and the name of the current run.
-    pub render_dialog: fn(Setup, String, Callback<Msg>) -> Html,
+    /// The dialog's body, given the setup.
+    pub render_dialog: fn(Setup, Callback<Msg>) -> Html,
     /// Renders the component that searches a system design for faults and shows the progress.
     pub render_design_search: fn(Setup, Callback<Result<SearchReport, String>>) -> Html,
     pub run_task: TaskFn,
@@ -56,8 +56,6 @@ pub struct SearchChunk {
 struct FaultSearchProps {
     /// Setup of every run; only the seed varies.
     setup: Setup,
-    /// Name of the current run.
-    run: String,
     dispatch: Callback<Msg>,
 }
 
@@ -205,15 +203,10 @@ fn on_open_counterexample(
     found: &Counterexample,
     start: StartPosition,
 ) -> Callback<MouseEvent> {
-    let (dispatch, kept) =
-        (ctx.props().dispatch.clone(), format!("Your run is saved as {}.", ctx.props().run));
     let run = NewRun {
         script: found.story(),
         name: "found by \u{201c}Break it for me\u{201d}".into(),
         start,
     };
-    Callback::from(move |_| {
-        dispatch.emit(Msg::Edit(Edit::Open(Box::new(run.clone()))));
-        dispatch.emit(Msg::Notify(NotifyMsg::Confirm(kept.clone())));
-    })
+    ctx.props().dispatch.reform(move |_| Msg::Edit(Edit::Open(Box::new(run.clone()))))
 }

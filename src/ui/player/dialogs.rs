@@ -91,10 +91,9 @@ impl Player {
                 })
             }
             Dialog::FaultSearch => {
-                let (setup, run) = (session.setup_now(), session.run_id().name());
-                let draw = move || {
-                    (FAULT_SEARCH.get().render_dialog)(setup.clone(), run.clone(), dispatch.clone())
-                };
+                let setup = session.setup_now();
+                let draw =
+                    move || (FAULT_SEARCH.get().render_dialog)(setup.clone(), dispatch.clone());
                 lazy_view(vec![&FAULT_SEARCH], draw)
             }
             Dialog::Legend => html! {

@@ -123,7 +123,7 @@ impl Player {
         let mut announcement = format!("{results} {refusals}");
         let changed = format!("You changed what happened at {clock}.");
         if acted.changed_past && self.can_edit_past() {
-            let text = format!("{changed} The earlier run is saved as {}.", run.name());
+            let text = format!("{changed} The earlier run is saved.");
             // Announce first that the past has changed, which is the surprising part, since a long announcement may be
             // truncated.
             announcement = format!("{text} {announcement}");
@@ -181,9 +181,8 @@ impl Player {
             Ok(undone) => match undone.kept {
                 Some(run) => {
                     let text = format!(
-                        "Undone: {}. {} still has it.",
-                        self.action_in_words(&undone.what),
-                        run.name()
+                        "Undone: {}. The earlier run still has it.",
+                        self.action_in_words(&undone.what)
                     );
                     self.report_change(text, &undone.refused, run);
                 }
@@ -199,7 +198,7 @@ impl Player {
     fn redo(&mut self) {
         match self.runs.redo_last() {
             Ok(redone) => self.report_undo_or_redo(match redone.kept {
-                Some(run) => format!("Redone. {} is shown.", run.name()),
+                Some(_) => "Redone.".into(),
                 None => format!("Redone in all runs: {}.", redone.what),
             }),
             Err(refused) => self.notifier.show_error(&refused.to_string()),
@@ -215,11 +214,8 @@ impl Player {
     fn clear_faults(&mut self, side: usize) {
         match self.runs.session(side).clear_faults() {
             Ok(changed) => {
-                let text = format!(
-                    "Your faults are cleared: this is the same run without them. {} still has them.",
-                    changed.kept.name()
-                );
-                self.report_change(text, &changed.refused, changed.kept);
+                let text = "Your faults are cleared: this is the same run without them. The earlier run still has them.";
+                self.report_change(text.into(), &changed.refused, changed.kept);
             }
             Err(refused) => self.notifier.show_error(&refused.to_string()),
         }
@@ -388,7 +384,7 @@ impl Player {
 
     /// Reports the result of a script edit, and keeps the focus on the edited marker.
     fn report_replay(&mut self, text: String, changed: EditResult) {
-        let text = format!("{text} The run was replayed. {} is unchanged.", changed.kept.name());
+        let text = format!("{text} The run was replayed. The earlier run is saved.");
         self.editing.focused_marker =
             changed.chip.unwrap_or(self.editing.focused_marker.saturating_sub(1));
         self.report_change(text, &changed.refused, changed.kept);

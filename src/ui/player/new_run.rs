@@ -13,10 +13,14 @@ impl Player {
         self.close_dialog();
         self.close_any_comparison();
         self.playback.pause();
+        let own_run = Some(self.session(0).run_id()).filter(|_| !self.session(0).is_untouched());
         if !self.open_script(&script, name) {
             return;
         }
         self.reset_interaction();
+        if own_run.is_some() {
+            self.notifier.show_toast("The run with your actions is saved.".into(), own_run);
+        }
         let session = self.runs.session(0);
         session.follow_script(REPLAY_MAX);
         match start {

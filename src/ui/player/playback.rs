@@ -244,7 +244,7 @@ impl Player {
         let mut text = format!("Reset. {}.", format_clock(self.runs.clock()));
         self.notifier.toast = None;
         if let Some(run) = kept {
-            text.push_str(&format!(" Your actions are saved as {}.", run.name()));
+            text.push_str(" The run with your actions is saved.");
             self.notifier.show_toast(text.clone(), Some(run));
         }
         self.notifier.announce(&text);

@@ -28,7 +28,7 @@ fn render_toast(props: &ToastsProps, toast: &Toast) -> Html {
     let back = toast.return_to_run.map(|run| {
         let onclick = props.dispatch.reform(move |_: MouseEvent| Msg::Edit(Edit::SwitchRun(run)));
         html! {
-            <button type="button" class="button small" {onclick}>{ format!("Back to {}", run.name()) }</button>
+            <button type="button" class="button small" {onclick}>{ "Back to the earlier run" }</button>
         }
     });
     html! {

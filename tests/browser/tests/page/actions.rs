@@ -130,7 +130,7 @@ fn an_action_after_a_rewind_saves_the_earlier_run() {
     page.step_to_next_change();
     page.click("Step back");
     page.kill(&second);
-    page.wait_for_text("The earlier run is saved as Run A");
+    page.wait_for_text("The earlier run is saved");
     assert_eq!(crate::run_count_and_current_name(&page).1, "Run B");
     page.choose_menu_item("Experiments", "Run A…");
     page.wait_for_control(&format!("Fault n{first} crashed…"));
@@ -144,7 +144,7 @@ fn the_last_fault_can_be_undone() {
     let node = follower_number(&page);
     page.kill(&node);
     page.click("Undo");
-    page.wait_for_text("Run A still has it");
+    page.wait_for_text("The earlier run still has it");
     assert!(page.wait_for_control(&format!("Node {node},…")).name.contains(", up"));
 }
 

@@ -431,7 +431,7 @@ fn a_message_can_be_selected_in_the_diagram_and_dropped() {
         "{:?}",
         page.timeline_actions()
     );
-    page.wait_for_text("The earlier run is saved as Run A");
+    page.wait_for_text("The earlier run is saved");
 }
 
 #[test]
@@ -595,7 +595,7 @@ fn undo_clear_and_restart_have_different_effects() {
     page.choose_menu_item("Raft Free play", "Start this run again");
     assert_eq!(page.timeline_actions(), Vec::<String>::new());
     assert_ne!(text_content(&page, ".clock"), clock);
-    page.wait_for_text("Your actions are saved as");
+    page.wait_for_text("The run with your actions is saved");
 }
 
 #[test]

@@ -247,7 +247,7 @@ impl Student {
         self.activate_control("Step back");
         self.activate_control("Step back");
         self.kill(other);
-        self.wait_for_text("The earlier run is saved as Run A");
+        self.wait_for_text("The earlier run is saved");
         self.press_menu_item("Experiments", "Show my runs side by side");
         self.wait_for_text("First difference");
         self.page.wait_for_control(&format!("Run A, node {leader},…"));
