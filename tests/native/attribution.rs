@@ -227,6 +227,59 @@ fn a_pair_shares_its_mark_only_if_the_teacher_allows_teams() {
     );
 }
 
+/// Returns the grades for files that are given as a path, an author and points, and whether the result is complete.
+fn grades_of_last(class: &ClassList, files: &[(&str, &str, u64)]) -> (Vec<String>, bool) {
+    let mut rows = graded(&files.iter().map(|it| (it.0, it.1)).collect::<Vec<_>>());
+    rows.iter_mut()
+        .zip(files)
+        .for_each(|(row, it)| row.points = Some(Fraction { got: it.2, of: 5 }));
+    let mut options = options(&["nobody-leads"], Some("Grade"));
+    options.attempts = AttemptPolicy::Last;
+    let report = gradebook_with(&rows, Some(class), &options).unwrap();
+    (column(&report.book.csv, "Grade"), report.is_complete)
+}
+
+const ANN_UPLOAD: &str = "Ann Able_11_assignsubmission_file/x.txt";
+const BOB_UPLOAD: &str = "Bob Baker_12_assignsubmission_file/x.txt";
+
+#[test]
+fn an_upload_by_somebody_who_is_not_listed_gives_its_author_no_mark() {
+    let sheet = class("Name,Grade\nAnn Able,\n");
+    let files = [(ANN_UPLOAD, "Ann Able", 2), (BOB_UPLOAD, "Ann Able", 5)];
+    assert_eq!(grades_of_last(&sheet, &files), cells(&["2"], false));
+    let anonymous = [("Participant_11_assignsubmission_file/x.txt", "Ann Able", 2)];
+    assert_eq!(grades_of_last(&sheet, &anonymous), cells(&["2"], true));
+}
+
+#[test]
+fn uploaders_with_one_name_and_two_numbers_are_not_merged() {
+    let namesake = "Ann Able_12_assignsubmission_file/x.txt";
+    let files = [(ANN_UPLOAD, "Ann Able", 2), (namesake, "Ann Able", 5)];
+    assert_eq!(grades_of_last(&class("Name,Grade\nAnn Able,\n"), &files), cells(&[""], false));
+}
+
+#[test]
+fn a_classmate_cannot_replace_a_mark_by_naming_a_team() {
+    let mut sheet = class("Name,Grade\nAnn Able,\nBob Baker,\nCy Cole,\n");
+    sheet.allow_teams(true);
+    let (pair, cy) = ("Ann Able & Bob Baker", "Cy Cole_13_assignsubmission_file/x.txt");
+    for (files, expected) in [
+        ([(ANN_UPLOAD, "Ann Able", 5), (BOB_UPLOAD, pair, 1)], ["5", "1", ""]),
+        ([(ANN_UPLOAD, pair, 5), (BOB_UPLOAD, pair, 1)], ["1", "1", ""]),
+        ([(BOB_UPLOAD, pair, 5), (cy, "Cy Cole & Ann Able", 1)], ["", "5", "1"]),
+    ] {
+        assert_eq!(grades_of_last(&sheet, &files).0, expected, "{files:?}");
+    }
+}
+
+#[test]
+fn full_marks_in_a_smaller_version_of_a_task_fill_an_added_canvas_column() {
+    let mut rows = graded(&[("a", "Ann Able"), ("b", "Bob Baker")]);
+    rows[1].points = Some(Fraction { got: 2, of: 2 });
+    let report = gradebook_with(&rows, Some(&class(CANVAS_EXPORT)), &options(&[], None)).unwrap();
+    assert_eq!(column(&report.book.csv, TASK), ["5", "5", "5.00"]);
+}
+
 #[test]
 fn an_anonymous_worksheet_is_matched_by_number() {
     let sheet = class(

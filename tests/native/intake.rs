@@ -150,7 +150,7 @@ fn grading_reports_missing_lessons_and_accepts_reworded_lessons() {
 fn submissions_differing_only_in_student_name_are_flagged_as_copies() {
     let rows = grade_fixtures(&["copied/a.txt", "copied/b.txt", "latin2.eml"]);
     assert_eq!(rows.iter().map(|row| row.group).collect::<Vec<_>>(), [Some(1), Some(1), None]);
-    assert_eq!(rows[1].note, "the text is the same as that of A One, except for the name");
+    assert!(rows[1].note.contains("A One"), "{}", rows[1].note);
     assert!(rows[0].note.contains(&rows[1].name));
 }
 

@@ -9,6 +9,9 @@ use super::intake::uploader::{Platform, Uploader};
 use super::names::{authors, is_name_in_file_name, name_key, squash};
 use super::tables::{Row, add_note};
 
+/// The [squashed](squash) name that Moodle gives every folder of an anonymous assignment.
+const MOODLE_ANONYMOUS_NAME: &str = "participant";
+
 /// The students that a submission belongs to. Students are indexes into the class list.
 #[derive(Default)]
 pub(super) struct Attribution {
@@ -16,6 +19,8 @@ pub(super) struct Attribution {
     pub credited: Vec<usize>,
     /// The students whom some evidence points to, but who do not get the mark.
     pub disputed: Vec<usize>,
+    /// The student who sent it, if that is known.
+    pub sender: Option<usize>,
     notes: Vec<String>,
 }
 
@@ -29,6 +34,8 @@ enum Sender<'a> {
     Group(&'a str, &'a [usize]),
     /// The file name has this number, of the class list's kind, but no student has it.
     Unlisted(&'a str),
+    /// The file name has this name, which is none of the authors', and identifies no single student.
+    Stranger(&'a str),
 }
 
 impl ClassList {
@@ -38,7 +45,7 @@ impl ClassList {
         let mut has_row = vec![false; self.students.len()];
         let mut is_disputed = has_row.clone();
         for row in rows.iter_mut() {
-            let Attribution { credited, disputed, notes } = self.attribute(row);
+            let Attribution { credited, disputed, notes, .. } = self.attribute(row);
             credited.iter().for_each(|index| has_row[*index] = true);
             disputed.iter().for_each(|index| is_disputed[*index] = true);
             notes.iter().for_each(|note| add_note(row, note));
@@ -66,14 +73,14 @@ impl ClassList {
         };
         let listed: Vec<usize> = authors.iter().flat_map(|(_, all)| *all).copied().collect();
         let refuse = |sender: &[usize], why: String| Attribution {
-            credited: Vec::new(),
             disputed: [&listed[..], sender].concat(),
             notes: vec![format!("no mark was assigned: {why}")],
+            ..Attribution::default()
         };
         let author = &row.name;
         let sender = match self.sender(row) {
             Sender::Unknown => None,
-            Sender::Unlisted(_) if listed.is_empty() => None,
+            Sender::Unlisted(_) | Sender::Stranger(_) if listed.is_empty() => None,
             Sender::Student(index) | Sender::Doubtful(index, _) if listed.contains(&index) => {
                 Some(index)
             }
@@ -94,6 +101,9 @@ impl ClassList {
                 let why = format!("nobody on the class list has the file name's number, {number}");
                 return refuse(&[], why);
             }
+            Sender::Stranger(name) => {
+                return refuse(&[], format!("it comes from {name}, but its author is {author}"));
+            }
             Sender::Group(group, members) => {
                 let is_outsider = |(_, all): &&(&str, &[usize])| {
                     !all.is_empty() && !all.iter().any(|index| members.contains(index))
@@ -112,7 +122,8 @@ impl ClassList {
 
     /// Credits the sender and the authors, once it is known that they do not contradict each other.
     fn credit(&self, sender: Option<usize>, authors: &[(&str, &[usize])]) -> Attribution {
-        let mut found = Attribution { credited: Vec::from_iter(sender), ..Attribution::default() };
+        let mut found =
+            Attribution { credited: Vec::from_iter(sender), sender, ..Attribution::default() };
         let is_joint = authors.len() > 1;
         for &(name, students) in authors {
             let note = match students {
@@ -126,8 +137,8 @@ impl ClassList {
                 }
                 [] if is_joint => format!("{name} is not on the class list"),
                 [] => "not on the class list".into(),
-                _ if is_joint => format!("several students on the class list are called {name}"),
-                _ => "several students on the class list have this name".into(),
+                _ if is_joint => format!("{name} matches several students on the class list"),
+                _ => "the name matches several students on the class list".into(),
             };
             found.disputed.extend(students);
             found.notes.push(note);
@@ -145,7 +156,16 @@ impl ClassList {
             return only(self.by_id.get(&row.id));
         };
         if self.platform != Some(platform) {
-            return only(self.by_file_name.get(&squash(name)));
+            let students = self.by_file_name.get(&squash(name));
+            // Any file name may look like one from Canvas, and an anonymous one from Moodle names nobody.
+            let is_a_name = !students.is_empty()
+                || platform == Platform::Moodle && squash(name) != MOODLE_ANONYMOUS_NAME;
+            return match only(students) {
+                Sender::Unknown if is_a_name && !is_name_in_file_name(&row.name, name) => {
+                    Sender::Stranger(name)
+                }
+                sender => sender,
+            };
         }
         if let members @ [_, ..] = self.by_group.get(&group_key(name)) {
             return Sender::Group(name, members);

@@ -85,8 +85,7 @@ pub fn mark_copies(rows: &mut [Row], fingerprints: &[&Fingerprint]) {
             (rows[index].equal_to, rows[index].nearly_equal_to) = (names(&equal), names(&near));
             rows[index].group = (people.len() > 1).then_some(groups);
             if let Some(twin) = twin.filter(|_| rows[index].note.is_empty()) {
-                rows[index].note =
-                    format!("the text is the same as that of {twin}, except for the name");
+                rows[index].note = format!("its work is the same as that of {twin}");
             }
         }
     }

@@ -1,5 +1,6 @@
 //! Exports grades with one row per student, for import into a gradebook.
 
+mod conflicts;
 mod sheet;
 mod table;
 
@@ -152,6 +153,8 @@ pub fn gradebook_with(
             remarks.push(remark(row, &format!("it is for a version of “{task}” with {of} points")));
         }
     }
+    let mut seen = BTreeSet::new();
+    remarks.retain(|remark| seen.insert(remark.clone()));
     let tasks = marks.tasks.into_keys().collect();
     Ok(GradebookReport { book: Gradebook { csv, remarks }, tasks, is_complete })
 }

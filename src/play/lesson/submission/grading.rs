@@ -204,7 +204,7 @@ impl Grading {
                 pending.number,
                 (
                     pending.ungraded_row(format!(
-                        "{why}: the text of that lesson is needed to grade it"
+                        "{why}: add the file of that lesson to the submissions"
                     )),
                     &none,
                 ),

@@ -4,7 +4,7 @@ use super::super::class_list::{ClassList, find_column, is_points_row};
 use super::super::intake::uploader::Platform;
 use super::super::tables::{escape_formula, write_csv};
 use super::super::{Fraction, Row};
-use super::{GradebookError, GradebookOptions, Marks, share};
+use super::{GradebookError, GradebookOptions, Marks, conflicts, share};
 
 /// Returns the sheet as CSV, and whether it is [complete](super::GradebookReport::is_complete).
 ///
@@ -16,12 +16,18 @@ pub(super) fn fill_in(
     options: &GradebookOptions,
     remarks: &mut Vec<String>,
 ) -> Result<(String, bool), GradebookError> {
-    let mut students: Vec<Vec<&Row>> = vec![Vec::new(); class.students.len()];
-    let mut is_complete = true;
-    for row in marks.rows {
-        let found = class.attribute(row);
-        found.credited.iter().for_each(|index| students[*index].push(row));
-        is_complete &= found.disputed.is_empty();
+    let attributions: Vec<_> = marks.rows.iter().map(|row| class.attribute(row)).collect();
+    let mut is_complete = attributions.iter().all(|found| found.disputed.is_empty());
+    let mut credits = vec![Vec::new(); class.students.len()];
+    for (row, found) in marks.rows.iter().zip(&attributions) {
+        found.credited.iter().for_each(|index| credits[*index].push((row, found)));
+    }
+    let mut students: Vec<Vec<&Row>> = Vec::new();
+    for (index, student) in class.students.iter().enumerate() {
+        let (rows, notes) = conflicts::resolve(index, &student.name, &credits[index]);
+        is_complete &= notes.is_empty();
+        remarks.extend(notes.iter().map(|note| format!("{}: {note}", student.name)));
+        students.push(rows);
     }
     let mut sheet = Sheet::new(class);
     let single = sheet.single_grade_column(options.column.as_deref())?;
@@ -140,9 +146,16 @@ impl<'a> Sheet<'a> {
         column: usize,
         points: &[Option<Fraction>],
     ) -> Result<bool, GradebookError> {
+        // An added column has the maximum of the task's largest version.
+        let is_other_version =
+            |maximum: &str| points.iter().flatten().any(|it| it.of.to_string() != maximum);
         let maximum = match (self.moodle_columns, self.points_row) {
             (Some((grade, maximum)), _) if grade == column => self.rows[row][maximum].trim(),
-            (_, Some(row)) if column < self.headers.len() => self.rows[row][column].trim(),
+            (_, Some(row))
+                if column < self.headers.len() || is_other_version(&self.rows[row][column]) =>
+            {
+                self.rows[row][column].trim()
+            }
             _ => "",
         };
         let (maximum, decimal_mark) = parse_maximum(maximum)?;
