@@ -105,7 +105,10 @@ fn print_report(
             continue;
         };
         if !failure.is_judged() {
-            writeln!(out, "  skip  {text}")?;
+            writeln!(
+                out,
+                "  skip  {text}\n        Not judged: these runs fail for another reason."
+            )?;
             continue;
         }
         let (seed, event) =
@@ -113,7 +116,7 @@ fn print_report(
         writeln!(out, "  FAIL  {text}")?;
         writeln!(
             out,
-            "        {failures} of {} runs; the first has seed {seed}, at {event}",
+            "        {failures} of {} runs, for example with seed {seed}, at {event}",
             report.total_runs
         )?;
     }

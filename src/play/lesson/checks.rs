@@ -50,7 +50,7 @@ pub struct GoalReport {
     pub text: String,
     /// The number of runs that missed the goal.
     pub failed_runs: u64,
-    /// The first run that missed the goal.
+    /// The first run that missed the goal, preferring runs in which the goal [was judged](Failure::is_judged).
     pub first_failure: Option<Failure>,
 }
 

@@ -127,7 +127,7 @@ impl ServiceCallChecker {
             let reason = match (call_has_ended, computer.has_failed_call) {
                 (true, true) => "its trial call failed",
                 (true, false) => {
-                    "its trial call got no receipt: a refused order does not show that the service works"
+                    "its trial call got no receipt: an invalid order does not show that the service works"
                 }
                 (false, _) => "no trial call has succeeded",
             };

@@ -84,13 +84,13 @@ impl CommitChecker {
         let participants = world.roster().all(COMPUTER_PREFIX).len() - 1;
         let why = match *transaction {
             Transaction { committed_by: Some(one), aborted_by: Some(other), .. } => {
-                format!("transaction {id} is committed for {one} and aborted for {other}")
+                format!("{one} saw transaction {id} commit, and {other} saw it abort")
             }
             Transaction { committed_by: Some(one), prepared_count: prepared, .. }
                 if prepared < participants =>
             {
                 format!(
-                    "transaction {id} is committed for {one}, but only {prepared} of {participants} participants have prepared it"
+                    "{one} saw transaction {id} commit, but only {prepared} of {participants} participants have prepared it"
                 )
             }
             _ => return Ok(()),

@@ -102,7 +102,7 @@ fn load_lesson(id: &str) -> Lesson {
 
 /// Plays the visible run and then the checks on all other seeds. Returns whether the task is done, and the task's view.
 fn check_all_seeds(player: &mut LessonPlayer, mut session: Session) -> (bool, TaskView) {
-    session.play_for(Span::from_secs(60), u64::MAX);
+    session.play_for(Span::from_secs(120), u64::MAX);
     player.follow(&session);
     while player.examine() {}
     let shown = player.card_view(&session);

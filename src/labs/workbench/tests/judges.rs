@@ -61,6 +61,19 @@ fn the_mistake_that_a_hint_warns_about_fails() {
 }
 
 #[test]
+fn mistakes_that_need_a_rare_situation_fail() {
+    for (id, program) in [
+        ("survive-a-lost-coordinator", include_str!("programs/bully-asks-next-only.py")),
+        ("survive-a-lost-coordinator", include_str!("programs/bully-announces-once.py")),
+        ("one-recovery-per-crash", include_str!("programs/monitor-sends-before-saving.py")),
+        ("open-at-eighty-percent", include_str!("programs/breaker-counts-invalid.py")),
+    ] {
+        let failure = checks(text_of(id).unwrap(), program).fail_fast(0..=0).first_failure();
+        assert!(failure.is_some_and(|it| it.error.is_none()), "{id}: {program}");
+    }
+}
+
+#[test]
 fn solutions_in_other_styles_pass() {
     let programs = [
         ("linearizable-store", include_str!("programs/store-sends-to-itself.py")),
@@ -117,7 +130,7 @@ fn a_store_that_reuses_request_ids_after_a_restart_fails() {
 #[test]
 fn a_program_that_makes_two_scripted_faults_trigger_each_other_is_stopped() {
     let text = "challenge Lead\nlab workbench class=custom nodes=1\ntry Lead.\nallow program\nseeds 20\n\
-        1500ms say Go.\nevery down: restart down\nevery leader: crash leader\n2s crash n1\n\
+        1500ms heal all\nevery down: restart down\nevery leader: crash leader\n2s crash n1\n\
         goal not leader from 0s to 1s: Nobody leads at first.\ngoal runs-on until 3s: No errors.\n";
     let mut checks = checks(text, "def show():\n    return {'leader': 1}");
     assert!((0..100).any(|_| !checks.advance()));
