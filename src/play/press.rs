@@ -67,12 +67,18 @@ impl Presses {
                 let is_looked_up = !first.is_scripted() || presses.len() < SCRIPTED_LOOKUPS_MAX;
                 let suggested = is_looked_up.then(|| {
                     let before = session.run_before(first);
-                    let Some((step, _)) = followed.iter().find(|(_, it)| it.step == first.step)
-                    else {
-                        return match_suggestion(before.as_ref(), instant);
-                    };
-                    let label = expand_placeholders(step.label, before.as_ref());
-                    Some((step.actions.len(), session.lab().with_node_names(&label)))
+                    let step = followed.iter().find(|(_, it)| it.step == first.step);
+                    // A single crash reads the same whether the story or the learner chose the node.
+                    let step = step.filter(|(step, _)| {
+                        step.actions.len() > 1 || !matches!(first.input, Input::Crash(_))
+                    });
+                    let story_press = step.map(|(step, _)| {
+                        let label = expand_placeholders(step.label, before.as_ref());
+                        (step.actions.len(), session.lab().with_node_names(&label))
+                    });
+                    // The longer match wins, and the story's press wins a tie.
+                    let matches = match_suggestion(before.as_ref(), instant).into_iter();
+                    matches.chain(story_press).max_by_key(|(count, _)| *count)
                 });
                 let (count, button) = match suggested.flatten() {
                     Some((count, label)) => (count, Some(label)),

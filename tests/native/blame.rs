@@ -57,12 +57,13 @@ fn a_failure_belongs_to_the_faults_that_harm_clients() {
 
 #[test]
 fn a_fault_that_has_ended_harmlessly_does_not_share_the_error_of_a_later_one() {
-    for run in [
-        "lab retry seed=1004; 1074ms pause d1; 1111ms resume d1; 2558ms pause d1; 4209ms",
-        "lab bulkhead seed=1004; 1074ms fault s1 slow 30s; 1111ms command s1 mend; 2558ms fault s2 slow 30s; 3300ms",
-    ] {
-        play(&format!("{run} expect not fault 1 error; +0ms expect fault 2 error; +0ms stop"));
-    }
+    let run = "lab retry seed=1004; 1074ms pause d1; 1111ms resume d1; 2558ms pause d1";
+    play(&format!("{run}; 4209ms expect not fault 1 error; +0ms expect fault 2 error; +0ms stop"));
+    // This first fault is not harmless: a request that it caught times out after the second fault has begun.
+    let run = "lab bulkhead seed=1004; 1074ms fault s1 slow 30s; 1111ms command s1 mend; 2558ms fault s2 slow 30s";
+    play(&format!(
+        "{run}; 3300ms expect fault 1 failure; +0ms expect not fault 2 error; +0ms stop"
+    ));
 }
 
 #[test]

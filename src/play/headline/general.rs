@@ -4,7 +4,7 @@
 use faultline_kit::Lab;
 use faultline_sim::faults::{FaultRecord, FaultStage, NOT_SERVED};
 use faultline_sim::view::SceneNode;
-use faultline_sim::{Claim, Condition, Look, NodeId, Scene, Span, Time, claim};
+use faultline_sim::{Claim, Condition, NodeId, Scene, Span, Time, claim};
 
 use super::served::{clients, user_noun};
 use crate::fault_action::FaultAction;
@@ -131,7 +131,9 @@ impl Situation<'_> {
             let mut peers = self.scene.nodes.iter().filter(|it| it.id.letter() == node.id.letter());
             peers.any(|peer| FaultAction::of(cause).mentions(peer.id))
         };
-        causes.is_empty() || causes.iter().any(is_related) || node.view.look == Look::Client
+        causes.is_empty()
+            || causes.iter().any(is_related)
+            || clients(self.scene).any(|client| client.id == node.id)
     }
 
     /// Explains a failure whose faults are over.

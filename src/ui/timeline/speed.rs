@@ -33,9 +33,8 @@ pub struct SpeedMenuProps {
 pub fn SpeedMenu(props: &SpeedMenuProps) -> Html {
     let (speed, play) = (props.speed, props.dispatch.reform(Msg::Playback));
     let (word, is_automatic) = (labels::speed_label(props.pace), props.is_automatic == Some(true));
-    // The name stays the same while the pace changes, so that a screen reader does not repeat it.
-    let name = if is_automatic { "Speed: automatic".into() } else { format!("Speed: {word}") };
-    let label = html! { <>if is_automatic { <small>{ "Auto" }</small> }<span>{ word }</span>{ Icon::Down.html() }</> };
+    let name = if is_automatic { format!("Speed: Auto {word}") } else { format!("Speed: {word}") };
+    let label = html! { <>if is_automatic { <small>{ "Auto " }</small> }<span>{ word }</span>{ Icon::Down.html() }</> };
     let set_mode = play.reform(move |is_automatic| match is_automatic {
         true => PlaybackMsg::UseAutomaticSpeed(speed),
         false => PlaybackMsg::SetSpeed(speed),

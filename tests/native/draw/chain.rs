@@ -6,10 +6,11 @@ use faultline::play::chain::{
     ShownFault, TimedStep, chain_in_order, most_relevant_fault, shown_faults,
 };
 use faultline::play::press::Presses;
+use faultline::play::story::Story;
 use faultline::play::{Script, Session};
 use faultline::sim::faults::FaultStage;
 use faultline::sim::stage::SuggestedAction;
-use faultline::sim::{Span, Time};
+use faultline::sim::{Input, Span, Time};
 
 /// The room for the chain in a window of 1440 pixels, beside the number of the fault and the longest served count.
 const DESKTOP_WIDTH: f64 = 980.0;
@@ -39,7 +40,11 @@ fn pressed(lab: &'static Lab) -> impl Iterator<Item = (SuggestedAction, Session)
         session.seek_time(Time(1_000_000));
         session
     };
-    start().scene().stage.acts.into_iter().filter_map(move |action| {
+    let story = Story::of(&start()).next_press(&start());
+    let story = story.filter(|press| !matches!(press.inputs[..], [Input::Crash(_)]));
+    let mut actions = start().scene().stage.acts;
+    actions.retain(|action| story.as_ref().is_none_or(|press| press.inputs != action.inputs));
+    story.into_iter().chain(actions).filter_map(move |action| {
         let mut session = start();
         let applied = action.inputs.iter().filter(|it| session.act((*it).clone()).is_ok()).count();
         (applied > 0).then_some((action, session))

@@ -7,7 +7,7 @@ const MAIN_BUTTON: &str = "document.querySelector('.dock .break')";
 #[test]
 fn a_press_speeds_up_playback_and_the_live_region_reads_the_headline() {
     let page = Page::open_with_motion("#/lab/toggle?seed=1");
-    page.wait_for_control("Speed: automatic");
+    page.wait_for_control("Speed: Auto…");
     let (pace, first) = (page.text_of(".pace > button"), page.text_of(".dock .break"));
     page.eval(&format!(
         "(window.paces = new Set(), (function watch() {{
@@ -33,9 +33,9 @@ fn a_task_offers_only_allowed_actions_and_plays_once_the_try_is_finished() {
         for event in ["mousePressed", "mouseReleased"] {
             page.send_mouse_event(event, centre);
         }
-        page.wait_for_control("Kill…");
+        page.wait_for_control("Kill node…");
         assert!(!page.has_control("Pause…"));
-        page.click("Kill…");
+        page.click("Kill node…");
     }
     page.wait_until("the verdict", "document.querySelector('#lesson-missed')");
 }
