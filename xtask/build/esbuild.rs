@@ -8,6 +8,9 @@ use std::process::Command;
 use crate::npm;
 use crate::shell::repo_root;
 
+/// The oldest supported browsers. They lack nested style rules, which esbuild therefore flattens.
+const CSS_TARGET: &str = "--target=safari16.4,chrome117,edge117,firefox121";
+
 /// Bundles the repository's script `entry` and its imports into one minified classic (non-module) script.
 pub fn bundle(entry: &str) -> Result<String> {
     let mut command = esbuild_command()?;
@@ -19,7 +22,12 @@ pub fn bundle(entry: &str) -> Result<String> {
     ]))
 }
 
-/// Minifies a style sheet or a JavaScript module in place. Its imports and exports keep their names.
+/// Returns a style sheet, minified and in the syntax of the oldest supported browsers.
+pub fn style_sheet(file: &Path) -> Result<String> {
+    run_esbuild(esbuild_command()?.arg(file).arg(CSS_TARGET))
+}
+
+/// Minifies a JavaScript module in place. Its imports and exports keep their names.
 pub fn minify(file: &Path) -> Result<()> {
     let minified = run_esbuild(esbuild_command()?.arg(file).arg("--format=esm"))?;
     Ok(fs::write(file, minified)?)

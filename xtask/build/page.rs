@@ -127,8 +127,9 @@ pub fn assemble(
         }
     }
     for (file, bundle) in [(FIRST_PAINT_CSS_FILE, first_styles), (DEFERRED_CSS_FILE, styles)] {
-        fs::write(unnamed.join(file), bundle)?;
-        esbuild::minify(&unnamed.join(file))?;
+        let file = unnamed.join(file);
+        fs::write(&file, bundle)?;
+        fs::write(&file, esbuild::style_sheet(&file)?)?;
     }
     fs::write(unnamed.join(BOOT_SCRIPT), bundle_boot_script()?)?;
     fs::write(unnamed.join(JOB_WORKER_SCRIPT), read_asset(JOB_WORKER_SCRIPT)?)?;

@@ -10,7 +10,7 @@ use base64::Engine;
 use base64::engine::general_purpose::STANDARD;
 use faultline_build::index::{self, TrunkLink};
 use faultline_build::page::{self, BINARY_NAME, Bindgen};
-use faultline_build::{editor, font, notices, npm, shell, sources};
+use faultline_build::{editor, esbuild, font, notices, npm, shell, sources};
 use lzma_rust2::{CheckType, XzOptions, XzWriter};
 use std::collections::BTreeMap;
 use std::fs;
@@ -43,7 +43,7 @@ unpacked("program")
   .catch((error) => {
     console.error(error);
     const loading = document.getElementById("loading");
-    if (loading) loading.textContent = "Faultline could not start. It needs a current browser. " + error;
+    if (loading) loading.textContent = "Faultline could not start. It needs a current browser, in a mode that does not block WebAssembly. " + error;
   });
 "#;
 
@@ -74,7 +74,8 @@ fn inline_link(link: &TrunkLink, root: &Path, wasm: &Path) -> Result<String> {
     Ok(match link {
         TrunkLink::Css(file, _) => {
             let font = format!("data:font/woff2;base64,{}", STANDARD.encode(font::font_bytes()?));
-            format!("<style>{}</style>", read(file)?.replace(font::FONT_FILE_NAME, &font))
+            let css = esbuild::style_sheet(&root.join(file))?;
+            format!("<style>{}</style>", css.replace(font::FONT_FILE_NAME, &font))
         }
         TrunkLink::Icon(file, mime) => {
             let icon = STANDARD.encode(read(file)?);
@@ -106,9 +107,10 @@ fn inline_program(wasm: &Path) -> Result<String> {
     let wasm = fs::read(out.join(format!("{BINARY_NAME}_bg.wasm")))?;
     let wasm = compressed_element("program", &wasm)?;
     let files = compressed_element("files", &serde_json::to_vec(&embedded_files()?)?)?;
+    let check = esbuild::bundle("assets/single_file.js")?;
     let start = "addEventListener('DOMContentLoaded', () => {";
     Ok(format!(
-        "{wasm}\n{files}\n<script>{}</script>\n<script>{}\n{start}{STARTUP_JS}}});</script>",
+        "{wasm}\n{files}\n<script>{}</script>\n<script>{}\n{start}{STARTUP_JS}{check}}});</script>",
         escape_script(&unpacker),
         escape_script(&script)
     ))

@@ -27,6 +27,7 @@ mod load;
 mod narration;
 mod navigation;
 mod offline;
+mod old_browsers;
 mod on_call;
 mod packages;
 mod panels;
