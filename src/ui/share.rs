@@ -351,7 +351,7 @@ impl ShareDialog {
         let url = share_url(&self.chosen_link(share));
         html! {
             <>
-                <div class="row">{ copy_button(share, url.clone(), "The link") }{ length_notice(url.len()) }</div>
+                <div class="row">{ copy_button(share, url.clone(), "The link") }{ length_notice(&url) }</div>
                 { render_readonly_text("Link", &url) }
             </>
         }
@@ -360,7 +360,7 @@ impl ShareDialog {
     fn render_qr_tab(&self, share: &ShareData) -> Html {
         let url = share_url(&self.chosen_link(share));
         match qr_code(&url) {
-            Some(code) => html! { <>{ code }{ length_notice(url.len()) }</> },
+            Some(code) => html! { <>{ code }{ length_notice(&url) }</> },
             None => html! {
                 <p role="status">{ "This link is too long for a QR code. Share only the scenario or the settings, or save a file." }</p>
             },
@@ -420,7 +420,7 @@ impl ShareDialog {
                 { self.platform_menu(ctx) }
                 <p class="soft small">{ snippet.how }</p>
                 { render_readonly_text("Code to paste", &code) }
-                { length_notice(url.len()) }
+                { length_notice(&url) }
                 <div class="row">{ copy_button(share, code, "The frame") }</div>
                 { self.render_exercise_form(ctx, share, link, hash) }
                 <iframe class="share-preview" title="Preview" src={url} loading="lazy" />
@@ -592,9 +592,13 @@ fn render_readonly_text(name: &'static str, text: &str) -> Html {
     }
 }
 
-/// Renders a URL's length, with advice and a colour that show whether the URL is too long.
-fn length_notice(length: usize) -> Html {
+/// Renders a URL's length, with advice and a colour that show whether the URL works for other people.
+fn length_notice(url: &str) -> Html {
+    let length = url.len();
     let (words, style) = match length {
+        _ if url.starts_with("file:") => {
+            ("this link points to your own disk, so it works only for you", "color:var(--fault)")
+        }
         0..SHORT_URL_CHARS => ("short enough to work everywhere", "color:var(--good)"),
         SHORT_URL_CHARS..HASH_MAX => {
             ("some programs cut off links this long", "color:var(--fault)")

@@ -287,8 +287,8 @@ fn fetch_single_file(report_error: Callback<String>, done: impl FnOnce(&JsValue)
         match response_bytes(promise).await {
             Some(bytes) => done(&bytes),
             None => report_error.emit(format!(
-                "{SINGLE_FILE_BUILD_NAME} could not be fetched. If it is missing next to the page, \
-                 `cargo xtask build --single` puts it there"
+                "The file {SINGLE_FILE_BUILD_NAME} could not be fetched. Check your connection. If this is your own \
+                 site and the file is missing, `cargo xtask build --single` creates it"
             )),
         }
     });
