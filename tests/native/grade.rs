@@ -208,11 +208,7 @@ fn ungradable_submission_is_reported_with_a_reason() {
         (text.replace("partition n1 n2 | n3 n4 | n5", "crash n1"), "Ada", "does not allow that"),
         (text.replace("[name: Ada]", ""), "", "no name"),
         (text.replace("[task 1", "[task 7"), "Ada", "no task 7"),
-        (
-            text.replace("nobody-leads", "somebody-leads"),
-            "Ada",
-            "the text of that lesson is needed",
-        ),
+        (text.replace("nobody-leads", "somebody-leads"), "Ada", "add the file of that lesson"),
         ("Dear teacher, I was ill.".into(), "", "no submission"),
         ("PK\u{3}\u{4}…".into(), "", "Word"),
         (" ".into(), "", "empty"),

@@ -130,7 +130,7 @@ fn file_without_a_submission_produces_an_error_row() {
 fn grading_reports_missing_lessons_and_accepts_reworded_lessons() {
     let alone = &grade_fixtures(&["own-title-hand-in.txt"])[0];
     assert!(
-        alone.score.is_none() && alone.note.contains("the text of that lesson is needed"),
+        alone.score.is_none() && alone.note.contains("add the file of that lesson"),
         "{alone:?}"
     );
     for (lesson, digest) in

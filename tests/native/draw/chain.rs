@@ -76,7 +76,10 @@ fn every_button_is_one_press_with_its_own_words_even_after_a_reload() {
 
 #[test]
 fn a_press_with_several_inputs_is_moved_and_undone_as_a_whole_after_a_reload() {
-    let (action, session) = pressed(&heartbeat::LAB).find(|(it, _)| it.inputs.len() > 1).unwrap();
+    let has_several_faults = |action: &SuggestedAction| {
+        action.inputs.len() > 1 && !action.inputs.iter().any(|it| matches!(it, Input::Set(..)))
+    };
+    let (action, session) = pressed(&heartbeat::LAB).find(|it| has_several_faults(&it.0)).unwrap();
     let mut session = reloaded(&session);
     assert_eq!((session.scene().faults.len(), faults(&session).len()), (action.inputs.len(), 1));
     let before = Presses::of(&session);
