@@ -425,7 +425,20 @@ pub fn storage_set(name: &str, value: &str) {
 
 /// Writes a value to local storage. Returns false if storage is full or unavailable.
 pub fn try_storage_set(name: &str, value: &str) -> bool {
-    storage().is_some_and(|storage| storage.set_item(name, value).is_ok())
+    let is_stored = storage().is_some_and(|storage| storage.set_item(name, value).is_ok());
+    HAS_WRITE_FAILED.set(HAS_WRITE_FAILED.get() || !is_stored);
+    is_stored
+}
+
+thread_local! {
+    /// Whether local storage has refused a write since the page was loaded.
+    static HAS_WRITE_FAILED: std::cell::Cell<bool> = const { std::cell::Cell::new(false) };
+}
+
+/// Returns whether the work on screen may be closed. If some of it may not have been stored, the user decides.
+pub fn may_close_work() -> bool {
+    let question = "This browser could not store all of your work. What you have not submitted or copied may be lost. Continue?";
+    !HAS_WRITE_FAILED.get() || window().confirm_with_message(question).unwrap_or(true)
 }
 
 /// Writes a learner's work or progress to local storage, and returns whether it was stored. A failure is also

@@ -3,7 +3,7 @@
 mod codemirror;
 mod console;
 mod divider;
-mod drafts;
+pub mod drafts;
 mod editor;
 mod pages;
 pub mod watchdog;

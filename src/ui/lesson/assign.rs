@@ -191,19 +191,23 @@ impl Component for AssignForm {
                     <input type="checkbox" checked={is_on} onchange={name_seeds} />
                     { "Derive the seed from each learner's name: runs differ, so copied solutions may fail" }
                 </label>
-                if let NameSeedState::Checking(done) = &self.name_seeds { <p role="status">{ format!("Trying the task with other seeds: {done} of {}", SEEDS_TRIED.len()) }</p> }
                 if let NameSeedState::Unsupported(why) = &self.name_seeds { <p class="notice" role="alert">{ format!("Not available for this task: {why}.") }</p> }
+                // Until the check ends, the link, the package and the frame would lack the option.
+                if let NameSeedState::Checking(done) = &self.name_seeds {
+                    <p role="status">{ format!("Trying the task with other seeds: {done} of {}", SEEDS_TRIED.len()) }</p>
+                } else {
                 <label class="field"><span>{ "The link for your learners" }</span>
                     <input type="text" readonly=true value={self.url()} />
                 </label>
                 <p class="row">
-                    <button type="button" class="button" onclick={copy} disabled={matches!(self.name_seeds, NameSeedState::Checking(_))}>{ Icon::Copy.html() }{ "Copy the link" }</button>
+                    <button type="button" class="button" onclick={copy}>{ Icon::Copy.html() }{ "Copy the link" }</button>
                     <SavePackageButton lessons={self.course_package()} label="Save for a course" />
                     <span role="status">{ self.status }</span>
                 </p>
                 <label class="field"><span>{ "HTML that embeds it in a course page" }</span>
                     <textarea rows="3" readonly=true value={self.embed_html()} />
                 </label>
+                }
                 }
             </div>
         }

@@ -109,7 +109,10 @@ impl Component for GradingView {
                 self.class_list = Some(bytes.and_then(|bytes| Ok(ClassList::read(&bytes)?)));
                 self.update_rows();
             }
-            GradeMsg::Clear => *self = GradingView::create(ctx),
+            GradeMsg::Clear => {
+                let (class_list, allows_teams) = (self.class_list.take(), self.allows_teams);
+                *self = GradingView { class_list, allows_teams, ..GradingView::create(ctx) };
+            }
         }
         true
     }

@@ -13,7 +13,7 @@ pub fn grades_table(rows: &[Row]) -> Html {
                 <thead><tr>
                     <th>{ "Name" }</th><th>{ "Task" }</th><th>{ "Right answers" }</th><th>{ "Goals" }</th>
                     <th>{ "Seeds" }</th><th>{ "Digest" }</th><th>{ "Same actions as" }</th><th>{ "Note" }</th>
-                    <th>{ "ID" }</th><th>{ "Points" }</th>
+                    <th>{ "ID" }</th><th>{ "Points" }</th><th>{ "File" }</th>
                 </tr></thead>
                 <tbody>{ for rows.iter().map(render_row) }</tbody>
             </table>
@@ -47,6 +47,7 @@ fn render_row(row: &Row) -> Html {
             <td>{ note }</td>
             <td>{ &row.id }</td>
             <td class="number">{ share(|row| row.points) }</td>
+            <td>{ &row.file }</td>
         </tr>
     }
 }

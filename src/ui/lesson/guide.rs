@@ -147,7 +147,8 @@ impl LessonHost {
 
     pub fn delete_stored_programs(&self) {
         for card in self.lesson_player.borrow().programs().keys() {
-            store::remove(&program_key(&self.program_storage_id, *card));
+            // An empty entry keeps `adopt_programs` from filling the gap.
+            store::set(&program_key(&self.program_storage_id, *card), "");
         }
     }
 
@@ -180,6 +181,15 @@ impl LessonHost {
 /// Returns the storage key of the program that the learner most recently ran in a programming assignment.
 fn program_key(lesson: &str, card: usize) -> String {
     format!("{}-program-{card}", lesson_key(lesson))
+}
+
+/// Copies the programs that earlier versions stored under a `shared` id to a learner who has none.
+pub fn adopt_programs(shared: &str, own: &str, cards: usize) {
+    for (card, text) in stored_programs(shared, cards) {
+        if store::get(&program_key(own, card)).is_none() {
+            store::set(&program_key(own, card), &text);
+        }
+    }
 }
 
 /// Loads the stored programs of a lesson with `cards` cards, by card index.

@@ -193,6 +193,10 @@ impl Component for Lesson {
         let source = LessonSource { text: text.into(), seed: about.seed };
         let work_store = WorkStore::new(exercise.id, about, lesson.clone(), learner.as_ref());
         let programs_id = program_storage_id(ctx.props());
+        program::drafts::set_owner(learner.as_ref().map(|it| it.name.as_str()));
+        if programs_id != exercise.id && !name_prompt::is_homework(exercise) {
+            guide::adopt_programs(exercise.id, &programs_id, lesson.cards.len());
+        }
         let mut programs = guide::stored_programs(&programs_id, lesson.cards.len());
         programs
             .retain(|_, text| lab.id != program::LAB || program::watchdog::try_start_program(text));
@@ -353,6 +357,10 @@ impl Component for Lesson {
         }
     }
 
+    fn destroy(&mut self, _: &Context<Lesson>) {
+        program::drafts::set_owner(None);
+    }
+
     fn rendered(&mut self, ctx: &Context<Lesson>, _first: bool) {
         if self.slice_timer.is_none() && self.card.task.as_ref().is_some_and(is_being_checked) {
             self.slice_timer = Some(schedule_slice(ctx));
@@ -446,9 +454,10 @@ fn step_storage_key(LessonProps { exercise, learner, .. }: &LessonProps) -> Stri
     name_prompt::step_key(exercise.id, learner.as_ref().map(|it| it.seed.is_some()))
 }
 
-/// Returns the id under which programs are stored. In homework, each learner has a separate id.
+/// Returns the id under which programs are stored. Each named learner has a separate id, except in a frame without
+/// homework.
 fn program_storage_id(LessonProps { exercise, learner, .. }: &LessonProps) -> String {
-    match learner.as_ref().filter(|_| name_prompt::is_homework(exercise)) {
+    match learner.as_ref().filter(|_| name_prompt::is_homework(exercise) || !store::is_framed()) {
         Some(learner) => format!("{}@{}", exercise.id, learner.name.to_lowercase()),
         None => exercise.id.into(),
     }

@@ -86,6 +86,9 @@ impl Component for NamePrompt {
     fn update(&mut self, ctx: &Context<NamePrompt>, name: Option<String>) -> bool {
         let NamePromptProps { exercise, lab, .. } = ctx.props();
         let Some(name) = name else {
+            if !browser::may_close_work() {
+                return false;
+            }
             for (active_key, inactive_key) in
                 self.learner.take().iter().flat_map(|it| storage_keys(exercise.id, it))
             {

@@ -14,6 +14,7 @@ use faultline_play::lesson::submission::{
 
 use crate::browser;
 use crate::files::download_text;
+use crate::program;
 use crate::shared::Shared;
 use crate::state::Msg;
 use crate::widgets::{Icon, render_dialog};
@@ -69,6 +70,8 @@ impl WorkStore {
 
     pub fn clear(&self) {
         store::set(&self.work_key, "");
+        let setups = self.grading_key.lesson.cards.iter().map(|card| &card.script.setup);
+        setups.filter(|setup| setup.lab().id == program::LAB).for_each(program::drafts::remove);
     }
 }
 

@@ -67,6 +67,8 @@ struct Editor {
     text: String,
     /// Whether the browser has stored the latest edit.
     is_saved: bool,
+    /// Whether another tab has edited this program since this tab did.
+    is_outdated: bool,
     tab: Tab,
     container: NodeRef,
     codemirror: Option<CodeMirror>,
@@ -79,6 +81,7 @@ struct Editor {
     /// The marks that CodeMirror shows.
     shown_marks: Option<Vec<Mark>>,
     _listeners: [EventListener; 3],
+    _edit_listener: EventListener,
     _heartbeat: Interval,
 }
 
@@ -86,6 +89,7 @@ enum EditorMsg {
     Load,
     Loaded(bool),
     Edited(String),
+    EditedElsewhere,
     Run,
     /// Replaces the text with the running program.
     Revert,
@@ -105,6 +109,7 @@ impl Component for Editor {
         let mut editor = Editor {
             text: String::new(),
             is_saved: true,
+            is_outdated: false,
             tab: Tab::Code,
             container: NodeRef::default(),
             codemirror: None,
@@ -113,6 +118,7 @@ impl Component for Editor {
             start_errors: Vec::new(),
             shown_marks: None,
             _listeners: create_listeners(ctx),
+            _edit_listener: listen_for_other_tabs(ctx),
             _heartbeat: watchdog::start_heartbeat(),
         };
         editor.load_program(&ctx.props().setup);
@@ -129,6 +135,7 @@ impl Component for Editor {
     fn changed(&mut self, ctx: &Context<Editor>, old: &EditorProps) -> bool {
         if ctx.props().setup.program() != old.setup.program() {
             self.load_program(&ctx.props().setup);
+            self._edit_listener = listen_for_other_tabs(ctx);
         }
         true
     }
@@ -142,8 +149,9 @@ impl Component for Editor {
             EditorMsg::Loaded(is_loaded) => self.has_load_failed = !is_loaded,
             EditorMsg::Edited(text) => {
                 self.is_saved = drafts::save(setup, &text);
-                self.text = text;
+                (self.text, self.is_outdated) = (text, false);
             }
+            EditorMsg::EditedElsewhere => self.is_outdated = true,
             EditorMsg::Run => {
                 // Do not delete the draft yet. The draft is deleted once the new run has started and the run's setup
                 // contains the draft's text.
@@ -235,12 +243,14 @@ impl Component for Editor {
             <p role="status" class={if problem.is_some_and(|it| it.line == 0) { "editor-notice" } else { "unseen" }}>
                 { for problem.map(|it| match it.line { 0 => it.message.clone(), line => format!("Line {line}: {}", it.message) }) }
             </p>
-            <div role="alert" class={(self.has_crashed || self.has_load_failed).then_some("editor-notice")}>
+            <div role="alert" class={(self.has_crashed || self.has_load_failed || self.is_outdated).then_some("editor-notice")}>
                 if self.has_load_failed {
                     <span>{ "The editor could not be downloaded." }</span>
                     <button type="button" class="button small" onclick={on(|| EditorMsg::Load)}>{ "Try again" }</button>
                 } else if self.has_crashed {
                     <span>{ "The page stopped while this program was running, so it has not been started again." }</span>
+                } else if self.is_outdated {
+                    <span>{ "This program was edited in another tab. If you continue here, you may overwrite those edits." }</span>
                 }
             </div>
             <div class="editor-page" id="editor-code" role="tabpanel" aria-labelledby="editor-tab-0" hidden={self.tab != Tab::Code} ref={self.container.clone()} />
@@ -360,6 +370,11 @@ fn initial_text(setup: &Setup) -> Arc<str> {
 
 fn file_name(setup: &Setup) -> String {
     format!("{}.py", setup.text("class").unwrap_or_else(|| "program".into()))
+}
+
+fn listen_for_other_tabs(ctx: &Context<Editor>) -> EventListener {
+    let edited = ctx.link().callback(|()| EditorMsg::EditedElsewhere);
+    drafts::on_edit_elsewhere(&ctx.props().setup, move || edited.emit(()))
 }
 
 /// Listens for a program file that is dropped onto the page, and for the page being hidden or left.

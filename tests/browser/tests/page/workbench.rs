@@ -159,6 +159,57 @@ fn a_small_laptop_shows_twenty_lines_and_the_editor_can_be_resized() {
     );
 }
 
+/// Enters a learner's name on the first screen of homework.
+fn begin_homework(page: &Page, name: &str) {
+    page.wait_for_text("Write your name");
+    page.set_value("Your name", name);
+    page.click("Begin");
+}
+
+#[test]
+fn each_learner_at_a_shared_computer_has_their_own_draft() {
+    let page = Page::open("#/learn/one-recovery-per-crash?homework=1");
+    for name in ["Ada", "Ben"] {
+        begin_homework(&page, name);
+        assert_ne!(editor_text(&page), "# Ada");
+        replace_editor_text(&page, &format!("# {name}"));
+        page.click("Not you?");
+    }
+    begin_homework(&page, "Ada");
+    assert_eq!(editor_text(&page), "# Ada");
+
+    page.eval("void (Storage.prototype.setItem = () => { throw new Error('full'); })");
+    page.eval("void (window.confirm = () => !(window.wasAsked = true))");
+    replace_editor_text(&page, "# not stored");
+    page.click("Not you?");
+    page.wait_until("the question", "window.wasAsked");
+    assert_eq!(editor_text(&page), "# not stored");
+}
+
+#[test]
+fn starting_over_deletes_the_draft() {
+    let page = Page::open("#/learn/one-recovery-per-crash");
+    replace_editor_text(&page, "# mine");
+    page.choose_menu_item("Menu", "Submit");
+    page.click("Did somebody else work here before you?");
+    page.eval("window.isOld = true");
+    page.click("Delete it and start over");
+    page.wait_until("the reload", "!window.isOld");
+    assert_ne!(editor_text(&page), "# mine");
+}
+
+#[test]
+fn an_edit_in_another_tab_is_reported() {
+    let page = Page::open("#/learn/one-recovery-per-crash");
+    // Only other tabs get the event of a write, so the test passes this tab's own writes back to it.
+    page.eval("void (window.keys = [], Storage.prototype.setItem = (key) => { keys.push(key); })");
+    replace_editor_text(&page, "# mine");
+    let notice = "document.querySelector('.editor-notice[role=alert]')";
+    assert_eq!(page.eval(&format!("!!{notice}")), false);
+    page.eval("keys.forEach((key) => dispatchEvent(new StorageEvent('storage', { key })))");
+    page.wait_until("the warning", notice);
+}
+
 #[test]
 fn a_draft_survives_viewing_and_running_the_solution() {
     let page = Page::open("#/learn/one-recovery-per-crash");
