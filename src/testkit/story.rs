@@ -5,7 +5,7 @@ use faultline_play::Session;
 use faultline_play::headline::{CheckedHeadline, HeadlinePacer};
 use faultline_play::press::Presses;
 use faultline_play::story::{Story, StoryStep};
-use faultline_sim::Span;
+use faultline_sim::{Input, Span};
 
 use crate::{Suite, effort};
 
@@ -31,16 +31,20 @@ pub fn each_press_of_the_story_makes_its_point(Suite { lab, .. }: &Suite) {
             session.play_for(Span(tempo.us() * wait), u64::MAX);
             let what = format!("“{}” in\n{}", step.label, session.shared());
             let press = story.next_press(&session).unwrap_or_else(|| panic!("not offered: {what}"));
+            // A single crash has the same name as any other crash.
+            labels.push((!matches!(press.inputs[..], [Input::Crash(_)])).then_some(press.label));
             for input in press.inputs {
                 session.act(input).unwrap_or_else(|why| panic!("{why}: {what}"));
             }
-            labels.push(press.label);
             if let Err(shown) = watch_until_point(lab, &mut session, step, tempo) {
                 panic!("the page shows {shown:?}, and not {:?}, after {what}", step.point);
             }
         }
         let presses = Presses::of(&session);
-        assert_eq!(presses.all().iter().map(|it| it.label(lab)).collect::<Vec<_>>(), labels);
+        assert_eq!(presses.all().len(), labels.len());
+        for (press, label) in presses.all().iter().zip(labels) {
+            assert!(label.is_none_or(|label| label == press.label(lab)), "{press:?}");
+        }
     }
 }
 

@@ -33,6 +33,7 @@ class HeartbeatMonitor:
 
     def handle_node_failure(self, node):
         print(f"Node {node} has failed - initiating recovery")
+        save(self.failure_count)
         self.initiate_recovery(node)
 
 
