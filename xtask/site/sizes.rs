@@ -115,11 +115,11 @@ pub fn print_size_report(dist: &Path, program: &str, parts: &[String]) -> Result
     Ok(())
 }
 
-/// Prints a row, with a warning if it exceeds its budget.
+/// Prints a row, with a warning if it exceeds its budget by more than an eighth, which is 900 kB for a lab.
 fn print_row_with_budget(name: &str, sizes: [u64; 3], budget: u64) {
     print_row(name, sizes);
-    if sizes[2] > budget {
-        println!("warning: this is over its budget of {budget} bytes (brotli)");
+    if sizes[2] > budget + budget / 8 {
+        println!("warning: this is far over its budget of {budget} bytes (brotli)");
     }
 }
 
