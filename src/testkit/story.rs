@@ -3,8 +3,10 @@
 use faultline_kit::{Lab, Setup};
 use faultline_play::Session;
 use faultline_play::headline::{CheckedHeadline, HeadlinePacer};
+use faultline_play::labels::action_label;
 use faultline_play::press::Presses;
 use faultline_play::story::{Story, StoryStep};
+use faultline_sim::stage::SuggestedAction;
 use faultline_sim::{Input, Span};
 
 use crate::{Suite, effort};
@@ -31,8 +33,7 @@ pub fn each_press_of_the_story_makes_its_point(Suite { lab, .. }: &Suite) {
             session.play_for(Span(tempo.us() * wait), u64::MAX);
             let what = format!("“{}” in\n{}", step.label, session.shared());
             let press = story.next_press(&session).unwrap_or_else(|| panic!("not offered: {what}"));
-            // A single crash has the same name as any other crash.
-            labels.push((!matches!(press.inputs[..], [Input::Crash(_)])).then_some(press.label));
+            labels.push(recorded_label(&session, &press));
             for input in press.inputs {
                 session.act(input).unwrap_or_else(|why| panic!("{why}: {what}"));
             }
@@ -41,11 +42,15 @@ pub fn each_press_of_the_story_makes_its_point(Suite { lab, .. }: &Suite) {
             }
         }
         let presses = Presses::of(&session);
-        assert_eq!(presses.all().len(), labels.len());
-        for (press, label) in presses.all().iter().zip(labels) {
-            assert!(label.is_none_or(|label| label == press.label(lab)), "{press:?}");
-        }
+        assert_eq!(presses.all().iter().map(|it| it.label(lab)).collect::<Vec<_>>(), labels);
     }
+}
+
+/// Returns the label that the timeline should give a press. A single crash has the same label as outside the story.
+fn recorded_label(session: &Session, press: &SuggestedAction) -> String {
+    let [crash @ Input::Crash(_)] = &press.inputs[..] else { return press.label.clone() };
+    let suggested = session.scene().stage.acts.into_iter().find(|it| it.inputs == press.inputs);
+    suggested.map_or_else(|| action_label(session.lab(), &crash.to_string()), |it| it.label)
 }
 
 /// Plays until the step's point has been held. If it comes too late, returns the headlines that were shown.

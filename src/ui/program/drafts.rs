@@ -71,7 +71,7 @@ pub fn remove(setup: &Setup) {
     if OWNER.with_borrow(Option::is_none) {
         legacy_drafts(setup).for_each(|(key, _)| browser::storage_remove(&key));
     } else if load_unowned(setup).is_some() {
-        // That draft may be somebody else's, so it is hidden rather than deleted.
+        // Keep the unowned draft, which may belong to another learner. Storing the running program overrides it.
         browser::storage_set(&storage_key(setup), &setup.program().unwrap_or_default());
     }
 }

@@ -1,4 +1,4 @@
-//! What the site and the single file do for the oldest supported browsers, and for older ones.
+//! Tests that the site and the single file use no nested CSS, and show a notice in unsupported browsers.
 
 use browser::Page;
 use serde_json::json;
