@@ -171,6 +171,7 @@ pub static LAB: Lab = Lab {
     },
     earlier: faultline_kit::earlier! {
         "hang-up-early" from "523e26e";
+        "hang-up-early" from "f98ab79d";
     },
     labels: &[
         ("node=c1", "Users | the users' client"),

@@ -156,6 +156,7 @@ pub static LAB: Lab = Lab {
     earlier: faultline_kit::earlier! {
         "half-a-file" from "523e26e";
         "how-often-to-save" from "523e26e";
+        "how-often-to-save" from "f98ab79d";
     },
     labels: &[
         ("metric=cuts that are complete", "complete snapshots"),

@@ -148,6 +148,7 @@ pub static LAB: Lab = Lab {
     },
     earlier: faultline_kit::earlier! {
         "the-code-that-lies" from "523e26e";
+        "the-code-that-lies" from "f98ab79d";
     },
     labels: &[
         ("node=s1", "Server | the server"),

@@ -138,6 +138,7 @@ pub static LAB: Lab = Lab {
         "one-liar-is-not-enough" from "523e26e";
         "a-single-word" from "523e26e";
         "who-is-lying" from "523e26e";
+        "who-is-lying" from "f98ab79d";
     },
     labels: &[
         ("tell", "{0} tells {1} “{2}”"),

@@ -173,6 +173,7 @@ pub static LAB: Lab = Lab {
     },
     earlier: faultline_kit::earlier! {
         "the-check-that-kills" from "523e26e";
+        "the-check-that-kills" from "f98ab79d";
     },
     labels: &[
         ("metric=others behind one check", "dependencies per check"),

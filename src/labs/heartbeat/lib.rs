@@ -153,6 +153,7 @@ pub static LAB: Lab = Lab {
     earlier: faultline_kit::earlier! {
         "a-second-opinion" from "f98ab79d";
         "slow-or-wrong" from "523e26e";
+        "slow-or-wrong" from "f98ab79d";
     },
     labels: &[
         ("beat", "{0} sends a heartbeat"),

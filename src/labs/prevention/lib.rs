@@ -171,6 +171,7 @@ pub static LAB: Lab = Lab {
     earlier: faultline_kit::earlier! {
         "quick-back" from "523e26e";
         "bad-build-or-bad-luck" from "523e26e";
+        "bad-build-or-bad-luck" from "f98ab79d";
     },
     labels: &[
         ("node=c1", "Users | the users' client"),
