@@ -308,6 +308,7 @@ pub static LAB: Lab = Lab {
     earlier: faultline_kit::earlier! {
         "leader-in-the-minority" from "523e26e";
         "outage-5" from "f98ab79d";
+        "leader-in-the-minority" from "f98ab79d";
     },
     labels: &[("put", "{0} writes {1} = {2}"), ("get", "{0} reads {1}")],
     notes: include_str!("notes.md"),

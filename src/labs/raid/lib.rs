@@ -147,6 +147,7 @@ pub static LAB: Lab = Lab {
         "one-disk-and-one-sector" from "523e26e";
         "the-wrong-two" from "523e26e";
         "any-two-of-four" from "523e26e";
+        "any-two-of-four" from "f98ab79d";
     },
     labels: &[
         ("node=a1", "Array | the array"),

@@ -132,6 +132,7 @@ pub static LAB: Lab = Lab {
     earlier: faultline_kit::earlier! {
         "as-much-as-they-can-bear" from "523e26e";
         "a-spare-that-is-no-spare" from "523e26e";
+        "a-spare-that-is-no-spare" from "f98ab79d";
     },
     labels: &[
         ("node=c1", "Users | the users' client"),

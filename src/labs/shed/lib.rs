@@ -154,6 +154,7 @@ pub static LAB: Lab = Lab {
     },
     earlier: faultline_kit::earlier! {
         "the-queue-that-serves-nobody" from "523e26e";
+        "the-queue-that-serves-nobody" from "f98ab79d";
     },
     labels: &[
         ("node=c1", "Users | the users' client"),

@@ -169,6 +169,7 @@ pub static LAB: Lab = Lab {
     earlier: faultline_kit::earlier! {
         "more-than-three" from "523e26e";
         "what-a-restart-cures" from "523e26e";
+        "what-a-restart-cures" from "f98ab79d";
     },
     labels: &[
         ("metric=served of 1000 requests", "served per 1,000 requests"),

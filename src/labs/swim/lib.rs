@@ -130,6 +130,7 @@ pub static LAB: Lab = Lab {
     },
     earlier: faultline_kit::earlier! {
         "others-have-other-ways" from "523e26e";
+        "others-have-other-ways" from "f98ab79d";
     },
     labels: &[
         ("metric=to the first suspicion", "time to the first suspicion"),

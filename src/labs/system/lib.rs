@@ -140,6 +140,7 @@ pub static LAB: Lab = Lab {
         "outage-1" from "f98ab79d";
         "outage-4" from "f98ab79d";
         "outage-7" from "f98ab79d";
+        "the-fault-is-gone" from "f98ab79d";
     },
     notes: include_str!("notes.md"),
     program: Some(|_| include_str!("shop.txt").into()),

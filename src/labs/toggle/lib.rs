@@ -166,6 +166,7 @@ pub static LAB: Lab = Lab {
     },
     earlier: faultline_kit::earlier! {
         "off-for-ever" from "523e26e";
+        "off-for-ever" from "f98ab79d";
     },
     labels: &[
         ("node=c1", "Users | the users' client"),

@@ -120,6 +120,7 @@ pub static LAB: Lab = Lab {
         "reliable-broadcast" from "f98ab79d";
         "two-phase-commit" from "f98ab79d";
         "linearizable-store" from "f98ab79d";
+        "right-on-paper" from "f98ab79d";
     },
     notes: include_str!("notes.md"),
     program: Some(variants::program_source),
