@@ -102,6 +102,12 @@ pub trait Protocol: Clone + Debug + 'static {
         None
     }
 
+    /// Returns whether a fault overwrites the node's earlier fault with the same keyword, as a new delay does. The
+    /// ledger then ends the earlier fault.
+    fn replaces_same_kind(_fault: &Self::Fault) -> bool {
+        false
+    }
+
     /// Returns whether a command can cause an error or a failure, like an operator's restart or a burst of load. An
     /// ordinary request cannot cause either, and is never listed as a fault.
     fn can_harm(_command: &Self::Command) -> bool {

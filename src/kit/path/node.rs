@@ -245,6 +245,10 @@ impl<M: Mechanism> Protocol for PathNode<M> {
         self.set_timers(cx);
     }
 
+    fn replaces_same_kind(fault: &Fault<M::Fault>) -> bool {
+        matches!(fault, Fault::Slow(_) | Fault::Failing(_) | Fault::Pattern(_) | Fault::Capacity(_))
+    }
+
     fn accepts_command(me: NodeId, command: &Command<M::Command>) -> Result<(), String> {
         match command {
             Command::Request(..) | Command::Batch(_) if me.letter() != CLIENT => {

@@ -160,6 +160,9 @@ impl Core {
                         let how = || "it took effect at once".into();
                         self.ledger.record_activation(fault, self.last_step_position(), &how);
                     }
+                    if nodes.parsed_fault_replaces() {
+                        self.end_lab_fault_of_same_kind(slot, text);
+                    }
                     let delay = nodes.parsed_fault_delay().unwrap_or(FOREVER);
                     self.add_lab_fault(slot, fault, text, delay, nodes.parsed_fault_is_latent());
                 }

@@ -62,6 +62,9 @@ pub trait Nodes {
     /// Returns the delay that the [parsed](Nodes::parse_input) fault adds to each request, if that is all that it does.
     fn parsed_fault_delay(&self) -> Option<Span>;
 
+    /// Returns whether the [parsed](Nodes::parse_input) fault overwrites an earlier fault with the same keyword.
+    fn parsed_fault_replaces(&self) -> bool;
+
     /// Returns whether the [parsed](Nodes::parse_input) command can cause an error or a failure.
     fn parsed_command_can_harm(&self) -> bool;
 
@@ -323,6 +326,10 @@ impl<P: Protocol> Nodes for ProtocolNodes<P> {
     fn parsed_fault_delay(&self) -> Option<Span> {
         let Some(ParsedInput::Fault(fault)) = &self.parsed_input else { return None };
         P::added_delay(fault)
+    }
+
+    fn parsed_fault_replaces(&self) -> bool {
+        matches!(&self.parsed_input, Some(ParsedInput::Fault(fault)) if P::replaces_same_kind(fault))
     }
 
     fn parsed_command_can_harm(&self) -> bool {

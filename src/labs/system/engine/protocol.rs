@@ -210,6 +210,10 @@ impl Protocol for Node {
         if let Fault::Slow(delay) = fault { Some(*delay) } else { None }
     }
 
+    fn replaces_same_kind(fault: &Fault) -> bool {
+        matches!(fault, Fault::Slow(_) | Fault::Failing(_) | Fault::Capacity(_) | Fault::Surge(_))
+    }
+
     fn can_harm(command: &Command) -> bool {
         *command != Command::Mend
     }
