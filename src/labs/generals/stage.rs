@@ -11,6 +11,7 @@ use super::battle::{COMMANDER, Lie, Order, RelayPath};
 use super::lies::{LieSearchResult, LiesByGeneral, misled_generals};
 use super::node::General;
 use super::spec::{GeneralsSpec, general_index, live_generals};
+use super::variants::Flaw;
 
 const CITY_KEY: Key = Key("city", 0);
 /// Maximum number of battles of a lie search that are drawn as individual cells.
@@ -118,12 +119,16 @@ fn received_orders_card(world: &World<General>, receiver: NodeId, all: &[NodeId]
         ),
         None => Part::text(Key::NONE, format!("{speaker}: nothing"), Size::Normal, Tone::Quiet),
     };
+    let tie = match world.config().has(Flaw::BelievesCommander) {
+        true => "In a tie, n1 decides",
+        false => "A tie means retreat",
+    };
     let rule = match world.node(receiver) {
-        Some(general) if general.is_waiting_for_reports() => "A tie means retreat",
+        Some(general) if general.is_waiting_for_reports() => tie,
         Some(_) if speakers.clone().any(|it| attributed_order(world, *it, receiver).is_none()) => {
             "Silence means retreat"
         }
-        Some(_) => "A tie means retreat",
+        Some(_) => tie,
         None => "Lost in the crash",
     };
     let lines: Vec<Part> = speakers.map(line).collect();

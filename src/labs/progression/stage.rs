@@ -124,7 +124,11 @@ pub fn stage(world: &World<Node>, requests: &RequestLog, has_failed_order: bool)
         failure_part(world, &view),
         crowd_part(world, &view, requests.waiting(world.now()) as usize),
     ]);
-    let mut parts = vec![Part::along(vec![order_service_card(world, &view), users])];
+    let servers = match world.config().spare {
+        true => Part::stacked(vec![spare_server(world), order_service_card(world, &view)]),
+        false => order_service_card(world, &view),
+    };
+    let mut parts = vec![Part::along(vec![servers, users])];
     let is_harming = view.defect.is_some_and(|it| it.is_active && !it.is_fixed)
         && view.progress < FaultProgress::Failure
         && view.arriving_orders > 0;
@@ -159,6 +163,14 @@ fn stopped_note(world: &World<Node>, node: NodeId) -> Option<&'static str> {
         Up::Paused => Some("Is paused"),
         Up::Down => Some("Has crashed"),
     }
+}
+
+fn spare_server(world: &World<Node>) -> Part {
+    let (note, tone) = match stopped_note(world, SPARE_SERVICE) {
+        Some(note) => (note, Tone::Bad),
+        None => ("For orders that fail at the first", Tone::Quiet),
+    };
+    Unit::card(LAB.node_name(SPARE_SERVICE)).note(note, tone).into_node_part(SPARE_SERVICE)
 }
 
 fn order_service_card(world: &World<Node>, view: &ServiceView) -> Part {
@@ -267,7 +279,9 @@ fn failure_part(world: &World<Node>, view: &ServiceView) -> Part {
         FaultProgress::NoFault => "None from a defect",
         _ => "None from this defect",
     };
-    chain_link_figure(view, FaultProgress::Failure, ("Failure", Sign::Wrong, Tone::Bad), note)
+    // As in the fault chain, a failure is lit only if users notice it.
+    let tone = if view.is_masked() { Tone::Quiet } else { Tone::Bad };
+    chain_link_figure(view, FaultProgress::Failure, ("Failure", Sign::Wrong, tone), note)
         .into_part(FAILURE_KEY)
 }
 

@@ -211,6 +211,9 @@ impl StageBuilder<'_> {
                 Some(_) if self.condition(id) == Condition::Paused => {
                     ("is paused".into(), Tone::Bad)
                 }
+                Some(0) if self.spec.lost_writes > 0 => {
+                    ("has the remaining writes".into(), Tone::Good)
+                }
                 Some(0) => ("has every confirmed write".into(), Tone::Good),
                 Some(missing) => (format!("lacks {missing} confirmed"), Tone::Doubt),
             };

@@ -122,9 +122,12 @@ pub fn build_stage(
         .scale(Scale::Large)
         .into_part(Key("card", 0));
     let again = match payment.duplicate_detected {
-        true => Figure::label("Not charged again", Tone::Plain)
-            .note("Same payment number", Tone::Seen)
-            .sign((world.condition(SERVER) != Some(Condition::Down)).then_some(Sign::Seen)),
+        true => Figure::label(
+            if payment.charges > 1 { "Latest retry ignored" } else { "Not charged again" },
+            Tone::Plain,
+        )
+        .note("Same payment number", Tone::Seen)
+        .sign((world.condition(SERVER) != Some(Condition::Down)).then_some(Sign::Seen)),
         false => Figure::default(),
     };
     let is_doubtful = client.is_some_and(|it| it.is_waiting() && it.attempts > 1);

@@ -84,6 +84,8 @@ impl Part {
             },
             PartKind::People(people) => {
                 match people.outcomes.iter().filter(|it| **it == Some(Sign::Wrong)).count() {
+                    0 if people.outcomes.len() == 1 => "1 person".into(),
+                    1 if people.outcomes.len() == 1 => "1 person, not served".into(),
                     0 => format!("{} people", people.outcomes.len()),
                     failing => format!("{} people, {failing} not served", people.outcomes.len()),
                 }
@@ -301,15 +303,17 @@ impl Grid {
 
 impl Ticks {
     fn describe(&self) -> String {
-        let lost = match self.lost.len() {
+        let count = |ages: &[crate::Span]| ages.iter().filter(|ago| **ago < self.span).count();
+        let heard = count(&self.heard);
+        let lost = match count(&self.lost) {
             0 => String::new(),
             lost => format!("{lost} lost"),
         };
         join_non_empty(&[
             &format!(
                 "{} {} received in {}",
-                self.heard.len(),
-                if self.heard.len() == 1 { "heartbeat" } else { "heartbeats" },
+                heard,
+                if heard == 1 { "heartbeat" } else { "heartbeats" },
                 self.span
             ),
             &lost,
@@ -332,13 +336,8 @@ impl Timeline {
 
 impl Plot {
     fn describe(&self) -> String {
-        let sums = [0, 1].map(|half| self.bars.iter().map(|bar| bar[half]).sum::<u64>());
-        let mut words = Vec::new();
-        for (sum, name) in sums.into_iter().zip(self.names) {
-            if !name.is_empty() {
-                words.push(format!("{sum} {name}"));
-            }
-        }
+        // The bars have no unit, so their values would mean nothing without the picture.
+        let mut words = vec![format!("chart: {}", join_non_empty(&self.names))];
         words.extend(self.mark.iter().map(|(_, text)| text.clone()));
         join_non_empty(&words)
     }
