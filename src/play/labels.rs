@@ -60,6 +60,13 @@ pub fn note_with_names(lab: &Lab, note: &str) -> String {
     lab.with_node_names(&format!(" {note}")).split_off(1)
 }
 
+/// Replaces each quoted parameter id in a message with the label that the page shows for it.
+pub fn with_setting_labels(lab: &Lab, message: &str) -> String {
+    lab.params.iter().fold(message.into(), |message, param| {
+        message.replace(&format!("`{}`", param.name), &format!("“{}”", param.label))
+    })
+}
+
 /// Returns whether the lab gives this node a display name that differs from its id.
 pub fn has_name(lab: &Lab, node: NodeId) -> bool {
     lab.node_name(node) != node.to_string()

@@ -68,9 +68,11 @@ impl Presses {
                 let suggested = is_looked_up.then(|| {
                     let before = session.run_before(first);
                     let step = followed.iter().find(|(_, it)| it.step == first.step);
-                    // A single crash reads the same whether the story or the learner chose the node.
+                    // A single crash reads the same whether the story or the learner chose the node. The button of a
+                    // new run names its settings, which are not the fault.
                     let step = step.filter(|(step, _)| {
-                        step.actions.len() > 1 || !matches!(first.input, Input::Crash(_))
+                        step.actions.len() > 1
+                            || step.settings.is_none() && !matches!(first.input, Input::Crash(_))
                     });
                     let story_press = step.map(|(step, _)| {
                         let label = expand_placeholders(step.label, before.as_ref());

@@ -515,6 +515,11 @@ fn triggering_messages(step: &Step) -> impl Iterator<Item = SentMessage> {
     })
 }
 
+/// Returns whether a step sends a message that matches a `sent` condition.
+pub(super) fn sends_matching_message(step: &Step, condition: &Condition, run: &dyn Run) -> bool {
+    triggering_messages(step).any(|message| message.matches(condition, run))
+}
+
 impl SentMessage {
     fn matches(&self, condition: &Condition, run: &dyn Run) -> bool {
         let Condition::Sent { kind, from, to } = condition else { return false };

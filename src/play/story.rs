@@ -3,12 +3,17 @@
 //! Progress is not stored. It follows from the run's inputs, so it survives undo, rewinding and shared links.
 
 use faultline_kit::Setup;
-use faultline_sim::Scene;
 use faultline_sim::stage::SuggestedAction;
+use faultline_sim::{Input, Scene};
 
 use crate::headline::suggested_actions;
 use crate::lesson::expand_placeholders;
-use crate::{Recorded, Session};
+use crate::script::{change_setup, read_condition};
+use crate::script_runner::{condition_holds, sends_matching_message};
+use crate::{Recorded, Script, Session};
+
+/// Maximum number of steps for which a press waits for its trigger.
+const TRIGGER_STEPS_MAX: usize = 10_000;
 
 /// The steps of a story, in order.
 #[derive(Clone, Debug, Default, PartialEq)]
@@ -19,11 +24,15 @@ pub struct Story {
 }
 
 /// One press of the main button, and what it is meant to show.
-#[derive(Clone, Debug, PartialEq)]
+#[derive(Clone, Debug, Default, PartialEq)]
 #[non_exhaustive]
 pub struct StoryStep {
     /// The button's text. A selector in braces stands for the node that it selects.
     pub label: &'static str,
+    /// If set, the press begins a new run. The text lists the settings that differ from the lab's defaults.
+    pub settings: Option<&'static str>,
+    /// The condition for which the actions wait, in script syntax.
+    pub trigger: Option<&'static str>,
     /// The actions in script syntax, with selectors in braces.
     pub actions: Vec<&'static str>,
     /// The ids of the headlines that make the point. Any one of them is enough.
@@ -39,8 +48,10 @@ impl Story {
             let entry = line.split_once(':').map(|(key, value)| (key, value.trim()));
             match (entry, steps.last_mut()) {
                 (Some(("press", label)), _) => {
-                    steps.push(StoryStep { label, actions: Vec::new(), point: Vec::new() });
+                    steps.push(StoryStep { label, ..StoryStep::default() });
                 }
+                (Some(("with", settings)), Some(step)) => step.settings = Some(settings),
+                (Some(("when", trigger)), Some(step)) => step.trigger = Some(trigger),
                 (Some(("do", action)), Some(step)) => step.actions.push(action),
                 (Some(("point", ids)), Some(step)) => {
                     step.point.extend(ids.split('|').map(str::trim));
@@ -56,26 +67,40 @@ impl Story {
         }
     }
 
-    /// Returns the story of a session's lab. It is empty unless the run has the lab's default setup, with any seed.
+    /// Returns the part of the lab's story that begins with the session's current run. It is empty unless the run has
+    /// the lab's default setup, or was begun by a press. The seed does not matter.
     pub fn of(session: &Session) -> Story {
-        let is_default = *session.setup() == Setup::new(session.lab(), session.setup().seed);
-        Story::parse(if is_default { session.run().story() } else { "" }).unwrap_or_default()
+        let Story { steps } = Story::parse(session.run().story()).unwrap_or_default();
+        let begins_run = |index: &usize| *index == 0 || steps[*index].settings.is_some();
+        let rest = |index: usize| {
+            let rest = Story { steps: steps[index..].to_vec() };
+            let has_begun = index == 0 || !rest.followed_steps(session).is_empty();
+            (has_begun && steps[index].setup(session).as_ref() == Ok(session.setup()))
+                .then_some(rest)
+        };
+        (0..steps.len()).rev().filter(begins_run).find_map(rest).unwrap_or_default()
     }
 
-    /// Returns the press that continues the story, if the run has followed the story up to the playhead and accepts
-    /// that press now.
+    /// Returns the step that continues the story, if the run has followed the story up to the playhead.
+    pub fn next_step(&self, session: &Session) -> Option<&StoryStep> {
+        self.steps.get(self.presses_made(session)?)
+    }
+
+    /// Returns the button that continues the story, if the run accepts its actions now.
     pub fn next_press(&self, session: &Session) -> Option<SuggestedAction> {
-        let step = self.steps.get(self.presses_made(session)?)?;
-        let expand = |text: &str| expand_placeholders(text, session.run());
-        let inputs = step.actions.iter().map(|action| session.input_of(&expand(action)).ok());
-        let label = session.lab().with_node_names(&expand(step.label));
-        Some(SuggestedAction::new(label, inputs.collect::<Option<_>>()?))
+        let step = self.next_step(session)?;
+        let label = session.lab().with_node_names(&expand_placeholders(step.label, session.run()));
+        Some(SuggestedAction::new(label, step.inputs(session).ok()?))
     }
 
     /// Returns the actions to offer, and whether the first one continues the story. The lab's suggestions follow it.
-    pub fn offered_actions(session: &Session, scene: &Scene) -> (Vec<SuggestedAction>, bool) {
+    pub fn offered_actions(
+        &self,
+        session: &Session,
+        scene: &Scene,
+    ) -> (Vec<SuggestedAction>, bool) {
         let mut actions = suggested_actions(session.lab(), scene);
-        let Some(next) = Story::of(session).next_press(session) else { return (actions, false) };
+        let Some(next) = self.next_press(session) else { return (actions, false) };
         actions.retain(|action| action.inputs != next.inputs && action.label != next.label);
         actions.insert(0, next);
         (actions, true)
@@ -97,7 +122,8 @@ impl Story {
             false => session.input_of(action).is_ok_and(|input| input == recorded.input),
         };
         let mut inputs = session.inputs();
-        let followed = self.steps.iter().map_while(|step| {
+        let of_this_run = self.steps.chunk_by(|_, next| next.settings.is_none()).next();
+        let followed = of_this_run.unwrap_or_default().iter().map_while(|step| {
             let own: Vec<&Recorded> = inputs.by_ref().take(step.actions.len()).collect();
             let is_one_press = own.len() == step.actions.len()
                 && own.iter().all(|recorded| recorded.time == own[0].time);
@@ -118,6 +144,43 @@ impl Story {
     }
 }
 
+impl StoryStep {
+    /// Brings the session to the moment of this press, and returns the inputs to apply. This begins a new run if the
+    /// step has settings, and then advances to the step's trigger.
+    pub fn prepare(&self, session: &mut Session) -> Result<Vec<Input>, String> {
+        if self.settings.is_some() {
+            let script = Script { setup: self.setup(session)?, lines: Vec::new(), digest: None };
+            session.open_run(&script, self.label.into()).map_err(|why| why.message)?;
+            session.run_until_healthy();
+        }
+        if let Some(trigger) = self.trigger {
+            let condition = read_condition(trigger, session.lab())?;
+            let fires = |_| {
+                let position = session.step().from.0;
+                let step = session.step_at(position);
+                condition_holds(&condition, session.run())
+                    || step.is_some_and(|it| sends_matching_message(&it, &condition, session.run()))
+            };
+            if !(0..TRIGGER_STEPS_MAX).any(fires) {
+                return Err("the moment for this action does not come in this run".into());
+            }
+        }
+        self.inputs(session)
+    }
+
+    /// Returns the setup of a run that begins with this step, with the session's seed.
+    fn setup(&self, session: &Session) -> Result<Setup, String> {
+        let mut setup = Setup::new(session.lab(), session.setup().seed);
+        change_setup(&mut setup, self.settings.unwrap_or_default())?;
+        Ok(setup)
+    }
+
+    fn inputs(&self, session: &Session) -> Result<Vec<Input>, String> {
+        let input = |action: &&str| session.input_of(&expand_placeholders(action, session.run()));
+        self.actions.iter().map(|action| input(action).map_err(|why| why.0)).collect()
+    }
+}
+
 #[cfg(test)]
 mod tests {
     use super::*;
@@ -127,7 +190,8 @@ mod tests {
         let story =
             Story::parse("# Why.\r\npress: A: b\ndo: crash n1\ndo: heal all\npoint: x | y\n");
         let (actions, point) = (vec!["crash n1", "heal all"], vec!["x", "y"]);
-        assert_eq!(story, Ok(Story { steps: vec![StoryStep { label: "A: b", actions, point }] }));
+        let step = StoryStep { label: "A: b", actions, point, ..StoryStep::default() };
+        assert_eq!(story, Ok(Story { steps: vec![step] }));
     }
 
     #[test]

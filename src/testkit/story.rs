@@ -32,25 +32,37 @@ pub fn each_press_of_the_story_makes_its_point(Suite { lab, .. }: &Suite) {
         for (step, wait) in story.steps.iter().zip(WAITS.iter().cycle().skip(trial as usize)) {
             session.play_for(Span(tempo.us() * wait), u64::MAX);
             let what = format!("“{}” in\n{}", step.label, session.shared());
-            let press = story.next_press(&session).unwrap_or_else(|| panic!("not offered: {what}"));
-            labels.push(recorded_label(&session, &press));
+            let rest = Story::of(&session);
+            assert_eq!(rest.next_step(&session), Some(step), "{what}");
+            let mut press =
+                rest.next_press(&session).unwrap_or_else(|| panic!("not offered: {what}"));
+            press.inputs = step.prepare(&mut session).unwrap_or_else(|why| panic!("{why}: {what}"));
+            if step.settings.is_some() {
+                labels.clear();
+            }
+            labels.push(recorded_label(&session, step, &press));
             for input in press.inputs {
                 session.act(input).unwrap_or_else(|why| panic!("{why}: {what}"));
             }
             if let Err(shown) = watch_until_point(lab, &mut session, step, tempo) {
                 panic!("the page shows {shown:?}, and not {:?}, after {what}", step.point);
             }
+            let presses = Presses::of(&session);
+            assert_eq!(presses.all().iter().map(|it| it.label(lab)).collect::<Vec<_>>(), labels);
         }
-        let presses = Presses::of(&session);
-        assert_eq!(presses.all().iter().map(|it| it.label(lab)).collect::<Vec<_>>(), labels);
+        assert_eq!(Story::of(&session).next_step(&session), None);
     }
 }
 
-/// Returns the label that the timeline should give a press. A single crash has the same label as outside the story.
-fn recorded_label(session: &Session, press: &SuggestedAction) -> String {
-    let [crash @ Input::Crash(_)] = &press.inputs[..] else { return press.label.clone() };
+/// Returns the label that the timeline should give a press. A single crash, and the single action of a new run, have
+/// the same label as outside the story.
+fn recorded_label(session: &Session, step: &StoryStep, press: &SuggestedAction) -> String {
+    let input = match &press.inputs[..] {
+        [input] if step.settings.is_some() || matches!(input, Input::Crash(_)) => input,
+        _ => return press.label.clone(),
+    };
     let suggested = session.scene().stage.acts.into_iter().find(|it| it.inputs == press.inputs);
-    suggested.map_or_else(|| action_label(session.lab(), &crash.to_string()), |it| it.label)
+    suggested.map_or_else(|| action_label(session.lab(), &input.to_string()), |it| it.label)
 }
 
 /// Plays until the step's point has been held. If it comes too late, returns the headlines that were shown.

@@ -10,6 +10,7 @@ use faultline_play::lesson::Guidance;
 use faultline_play::{ActionFilter, Rhythm, Session};
 use faultline_sim::Span;
 
+use super::allowed::AllowedActions;
 use super::browser;
 use super::state::{HostMessage, Msg, Tab};
 
@@ -30,6 +31,11 @@ pub trait Host {
 
     /// Returns the filter that rejects the actions that this host forbids.
     fn action_filter(&self) -> ActionFilter;
+
+    /// Returns the actions for which the page offers controls.
+    fn allowed_actions(&self) -> AllowedActions {
+        AllowedActions::default()
+    }
 
     /// Called when the player has handled a [`LessonCommand::Load`](super::state::LessonCommand::Load).
     fn on_load(&self) {}

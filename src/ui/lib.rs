@@ -58,6 +58,7 @@
 //! The Content Security Policy forbids inline styles. To position an element, set an SVG attribute or the `style`
 //! property (`~style`), never the `style` attribute.
 
+mod allowed;
 mod app;
 mod bar;
 mod browser;

@@ -181,16 +181,21 @@ impl SeedsDialog {
                             <span>{ "Seeds" }</span>
                             <input class="number" type="text" inputmode="numeric" name="seeds" ~defaultValue={asked.seeds} />
                         </label>
-                        <label class="field grow">
-                            <span>{ "Other settings with the same seeds, separated by semicolons" }</span>
-                            <input type="text" name="versus" placeholder="election_ms_max=155; nodes=7" autocomplete="off" ~defaultValue={asked.other_setups} />
-                        </label>
-                        <label class="field">
-                            <span>{ "Sweep a parameter" }</span>
-                            <input type="text" name="across" placeholder="rate=10,20,50" autocomplete="off" ~defaultValue={asked.sweep} />
-                        </label>
                         <button type="submit" class="button main">{ "Run them" }</button>
                     </div>
+                    <details>
+                        <summary>{ "Advanced" }</summary>
+                        <div class="row seeds-fields">
+                            <label class="field grow">
+                                <span>{ "Other settings with the same seeds, separated by semicolons" }</span>
+                                <input type="text" name="versus" placeholder="election_ms_max=155; nodes=7" autocomplete="off" ~defaultValue={asked.other_setups} />
+                            </label>
+                            <label class="field">
+                                <span>{ "Sweep a parameter" }</span>
+                                <input type="text" name="across" placeholder="rate=10,20,50" autocomplete="off" ~defaultValue={asked.sweep} />
+                            </label>
+                        </div>
+                    </details>
                     <details open={lines < 2}>
                         <summary>{ "Actions in each run" }</summary>
                         <textarea class="code seeds-script" name="script" rows="6" spellcheck="false"

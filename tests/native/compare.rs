@@ -58,11 +58,11 @@ fn forked_runs_first_differ_at_the_forking_action() {
     let comparison = prepared_comparison(&request);
     let difference = comparison.sides()[1].differs().expect("they differ");
     assert_eq!((difference.step, difference.time), (acted.step, acted.time));
-    let sentence = difference.sentence("Run A", "Run B");
+    let sentence = difference.sentence("First run", "Second run");
     let begins = format!("First difference: step {} at 0.9", acted.step);
     assert!(sentence.starts_with(&begins), "{sentence}");
-    assert!(sentence.contains(" Run A: n5 crashes."), "{sentence}");
-    assert!(sentence.contains(" Run B: n4 crashes."), "{sentence}");
+    assert!(sentence.contains(" First run: n5 crashes."), "{sentence}");
+    assert!(sentence.contains(" Second run: n4 crashes."), "{sentence}");
 }
 
 #[test]
@@ -70,7 +70,7 @@ fn four_run_comparison_keeps_run_names_and_uses_the_first_as_baseline() {
     let request = Request::of_runs(&mut forked_session(4)).unwrap();
     let comparison = prepared_comparison(&request);
     let names: Vec<&str> = comparison.sides().iter().map(|side| side.name.as_str()).collect();
-    assert_eq!(names, ["Run A", "Run B", "Run C", "Run D"]);
+    assert_eq!(names, ["First run", "Second run", "Third run", "Fourth run"]);
     assert!(comparison.sides()[1..].iter().all(|side| side.differs().is_some()));
     let cells = find_metric(&comparison, "Without a leader").cells;
     assert!(cells[0].difference.is_none() && cells[1].difference.is_some(), "{cells:?}");

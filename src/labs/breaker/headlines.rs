@@ -26,12 +26,20 @@ pub fn claims(world: &PathWorld, requests: &RequestLog, last: Counts) -> Vec<Cla
         world.is_sound() && flow::unhealthy_node(world).is_none() && world.longest_down().is_none();
     let calling = gateway.jobs.values().filter(|job| job.open > 0).count();
     let is_blocked = 2 * calling > world.config().gateway_threads as usize;
+    let outwaits = |service| {
+        world
+            .node(service)
+            .is_some_and(|it| world.config().call_timeout.us() > 10 * it.health.slow.us())
+    };
     let claim = match (gateway.mech.state_kind(), hanging) {
         (Some(StateKind::Open), _) if !has_failed || last.refused == 0 => Some(claim!(open)),
         (Some(StateKind::Open), Some(service)) => Some(claim!(rejecting_hanging, service)),
         (Some(StateKind::Open), None) if is_healthy => Some(claim!(rejecting_healthy)),
         (Some(StateKind::Open), None) => Some(claim!(rejecting)),
         (Some(StateKind::HalfOpen), _) => Some(claim!(half_open)),
+        (Some(StateKind::Closed), Some(service)) if is_blocked && outwaits(service) => {
+            Some(claim!(timeout_too_long, service))
+        }
         (_, Some(service)) if is_blocked => Some(claim!(blocked_by_hanging, service)),
         _ if is_blocked && has_failed => Some(claim!(blocked)),
         _ if !requests.serves_everybody(world.now()) => None,
@@ -45,6 +53,7 @@ pub fn claims(world: &PathWorld, requests: &RequestLog, last: Counts) -> Vec<Cla
 pub fn fact(name: &str, arguments: &[Fact], world: &PathWorld, last: Counts) -> Option<Fact> {
     Some(match name {
         "rejected" => last.refused.into(),
+        "call-timeout" => world.config().call_timeout.into(),
         "has-breaker" => world.config().on.into(),
         "gateway-threads" => world.config().gateway_threads.into(),
         "gateway-calls" => world.node(GATEWAY)?.calls.len().into(),

@@ -417,6 +417,10 @@ impl Spec<Node> for SystemSpec {
         stage::stage(world)
     }
 
+    fn story(&self) -> &'static str {
+        include_str!("story.txt")
+    }
+
     fn headlines(&self) -> &'static str {
         include_str!("headlines.txt")
     }

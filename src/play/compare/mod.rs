@@ -52,7 +52,7 @@ const PRECOMPUTE_STEPS_MAX: StepIndex = 200_000;
 /// The name and script of one side of a comparison.
 #[derive(Clone, PartialEq)]
 pub struct SideSetup {
-    /// Display name, such as `Run A`, `as-printed` or `Bully`.
+    /// Display name, such as `First run`, `as-printed` or `Bully`.
     pub name: String,
     /// Short description of how this side differs from the first. It is empty if the name is enough.
     pub what: String,

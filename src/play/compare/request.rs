@@ -108,9 +108,9 @@ impl Request {
             .into_iter()
             .map(|tab| {
                 let origin = tab.origin.as_ref();
-                let what = origin.map_or("the first run".to_string(), |origin| {
+                let what = origin.map_or("as the lab was opened".to_string(), |origin| {
                     format!(
-                        "forked from {} at {}: {}",
+                        "forked from “{}” at {}: {}",
                         origin.from.name(),
                         origin.time,
                         origin.what

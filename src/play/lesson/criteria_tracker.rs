@@ -24,6 +24,8 @@ pub struct CriterionStatus {
     pub(super) holds: bool,
     /// The time at which `holds` last changed.
     pub(super) changed_at: Time,
+    /// The longest time for which the criterion has held without interruption since the learner first acted.
+    pub(super) longest_hold: Span,
     pub changed_by: Option<Step>,
     /// The time at which the criterion was first satisfied.
     pub reached_at: Option<Time>,
@@ -41,6 +43,7 @@ impl CriteriaTracker {
             criterion: criterion.clone(),
             holds: false,
             changed_at: since,
+            longest_hold: Span::ZERO,
             changed_by: None,
             reached_at: None,
             has_failed: false,
@@ -103,6 +106,11 @@ impl CriteriaTracker {
             };
         }
         for index in 0..if self.counts_reached_goals { self.statuses.len() } else { 0 } {
+            let status = &mut self.statuses[index];
+            if status.holds {
+                let held = now.since(status.changed_at.max(self.last_action_at));
+                status.longest_hold = status.longest_hold.max(held);
+            }
             if self.statuses[index].reached_at.is_none() && self.is_satisfied(index, now) {
                 self.statuses[index].reached_at = Some(now);
             }

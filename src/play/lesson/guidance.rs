@@ -5,7 +5,8 @@ use faultline_sim::NodeId;
 use faultline_sim::stage::{Key, Part};
 
 /// Keywords of the lines that give help. They do not affect grading, so they are excluded from a lesson's checksum.
-pub(super) const HELP_KEYWORDS: [&str; 6] = ["hint", "look", "offer", "spotlight", "open", "recap"];
+pub(super) const HELP_KEYWORDS: [&str; 7] =
+    ["missed", "hint", "look", "offer", "spotlight", "open", "recap"];
 
 /// The "Look inside" panels that a card can open.
 pub const PANELS: [&str; 7] = ["messages", "state", "rules", "events", "why", "charts", "script"];

@@ -13,6 +13,7 @@ use faultline_sim::{Input, NodeId, Span, StepIndex, Time};
 use super::criteria_tracker::CriteriaTracker;
 use super::design::DesignAudits;
 use super::fairness::shuffled_order;
+use super::reason::missed_goal_reason;
 use super::{Card, Criterion, MissedGoal, Offers, Question, SolutionStep, Task};
 
 /// Time after the last action at which an attempt counts as failed, unless the task has its own limit.
@@ -366,6 +367,14 @@ impl Attempt {
             .failure_reason()
             .filter(|_| matches!(goal.proof, Criterion::Design(_)))
             .map(str::to_string);
+        // With too many actions, the goals are not tracked.
+        let is_tracked = self.exceeded_limits(session).0 == 0;
+        let is_program = self.task.assignment.is_some() && session.lab().designer.is_none();
+        let judged_at = self.deadline(session).unwrap_or(Time(u64::MAX)).min(session.end().1);
+        let reason = reason.or_else(|| {
+            (is_tracked && !is_program)
+                .then(|| missed_goal_reason(session, &goal.proof, status, judged_at))
+        });
         Some(MissedGoal { goal: goal.text.clone(), event, reason })
     }
 
@@ -383,14 +392,15 @@ impl Attempt {
 
     /// Returns whether the goals are overdue: the task has no time limit, and the learner's last action was long ago.
     pub fn is_overdue(&self, session: &Session) -> bool {
-        let last = session
-            .inputs()
-            .filter(|recorded| !recorded.is_scripted())
-            .last()
-            .map(|recorded| recorded.time);
-        let is_old =
-            |time: Time| session.clock().since(time) > longest_hold_time(&self.task) + GOAL_TIMEOUT;
-        self.task.time.is_none() && last.is_some_and(is_old)
+        self.task.time.is_none() && self.deadline(session).is_some_and(|it| session.clock() > it)
+    }
+
+    /// Returns the time after which the attempt has failed. Without a time limit, it depends on the last action.
+    fn deadline(&self, session: &Session) -> Option<Time> {
+        self.time_limit().or_else(|| {
+            let last = session.inputs().filter(|recorded| !recorded.is_scripted()).last()?;
+            Some(last.time + longest_hold_time(&self.task) + GOAL_TIMEOUT)
+        })
     }
 
     /// Whether a goal can no longer be reached in this run.

@@ -41,6 +41,7 @@
 //! | `allow ACT, …` | the allowed actions: `crash`, `set rate`; `program` makes the task an [`Assignment`] |
 //! | `limit 1 act`, `limit 20s` | the maximum number of actions, and the time limit |
 //! | `goal CONDITION: TEXT` | a goal of the task |
+//! | `missed TEXT` | explains the preceding goal to a learner who has missed it |
 //! | `seeds 5` | the same actions must also reach the goals with five other seeds |
 //! | `vary 5s by 3s`, `vary n1 n2` | in an assignment, what the other seeds change: a [`Variation`] |
 //! | `adversary 5s` | in an assignment, random faults after the script, which must not break the goals' invariants |
@@ -78,6 +79,7 @@ mod outline;
 pub mod paper;
 mod playing;
 mod read;
+mod reason;
 mod saved;
 pub mod submission;
 mod suggestions;
@@ -108,6 +110,7 @@ pub use playing::{
 };
 pub(crate) use read::strip_bullet;
 pub use read::{is_lesson, read};
+pub use reason::GoalExplanations;
 pub use saved::SavedState;
 pub use variation::Variation;
 

@@ -22,6 +22,8 @@ impl CardView {
             texts.push(&mut task.text);
             texts.extend(task.hints.iter_mut().chain(&mut task.done));
             texts.extend(task.goals.iter_mut().map(|goal| &mut goal.text));
+            let with_other_seed = task.seeds.iter_mut().flat_map(|seeds| &mut seeds.missed);
+            texts.extend(task.missed.iter_mut().chain(with_other_seed).map(|it| &mut it.goal));
         }
         texts.extend(self.ending.iter_mut().flat_map(|ending| &mut ending.recap));
         rename(lab, texts);

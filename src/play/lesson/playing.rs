@@ -203,7 +203,7 @@ pub struct MissedGoal {
     /// The index of the step that decided the goal, and a description of that step, including its time. `None` if no
     /// event affected the goal.
     pub event: Option<(StepIndex, String)>,
-    /// Why the design misses the goal, if the goal judges a design.
+    /// Why the learner's actions or design miss the goal. `None` for a program, whose `event` has the reason.
     pub reason: Option<String>,
 }
 

@@ -24,7 +24,7 @@ use super::{
 };
 
 /// The keywords that begin a lesson line, as opposed to a script line.
-pub(super) const LESSON_KEYWORDS: [&str; 30] = [
+pub(super) const LESSON_KEYWORDS: [&str; 31] = [
     "lesson",
     "challenge",
     "minutes",
@@ -52,6 +52,7 @@ pub(super) const LESSON_KEYWORDS: [&str; 30] = [
     "spotlight",
     "open",
     "recap",
+    "missed",
     "homework",
     "vary",
     "adversary",

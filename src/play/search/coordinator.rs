@@ -12,7 +12,7 @@ use super::objective::SearchObjective;
 use super::round::{RoundKind, RoundReport, SearchRound};
 use super::shrink::FailingTrace;
 use super::trace::Trace;
-use super::{Counterexample, Plan, Progress, Target, applicable_promises};
+use super::{Counterexample, Plan, Progress, Target, Walkthrough, applicable_promises};
 use crate::jobs::{Job, RunningTask, Task};
 use crate::script::change_setup;
 
@@ -55,6 +55,7 @@ pub struct Search {
     effort_limit: u64,
     fallback_finding: Option<FailingTrace>,
     counterexample: Option<Counterexample>,
+    walkthrough: Option<Walkthrough>,
     /// The round that [`Search::advance`] is working on.
     current_round: Option<RunningTask<RoundReport>>,
 }
@@ -107,6 +108,7 @@ impl Search {
             effort_limit: u64::MAX,
             fallback_finding: None,
             counterexample: None,
+            walkthrough: None,
             current_round: None,
         };
         search.plan_first_rounds();
@@ -187,6 +189,11 @@ impl Search {
     /// Returns the counterexample, or `None` if the search is unfinished or found nothing.
     pub fn found(&self) -> Option<&Counterexample> {
         self.counterexample.as_ref()
+    }
+
+    /// Returns the [counterexample](Search::found) as numbered steps.
+    pub fn walkthrough(&self) -> Option<&Walkthrough> {
+        self.walkthrough.as_ref()
     }
 
     /// Returns the message for an unsuccessful search, including the caveat that finding no failure proves nothing.
@@ -315,6 +322,7 @@ impl Search {
         self.discard_rounds();
         if let Some(best) = &self.mildest_finding {
             self.counterexample = Some(Counterexample::new(best, &self.objective));
+            self.walkthrough = Some(Walkthrough::new(best, &self.objective));
         } else if let Some(FailingTrace { trace, broken }) = self.fallback_finding.take() {
             (self.objective.needs_comparison, self.objective.spared_nodes) = (false, Vec::new());
             self.pending_rounds.push_back(self.new_round(RoundKind::Shrink(broken.time), trace));

@@ -1,13 +1,15 @@
-//! Explains a failing run in one sentence: its faults, and then their effect.
+//! Explains a failing run as its faults and then their effect, in one sentence or in numbered steps.
 
-use faultline_kit::words::format_list;
+use faultline_kit::words::{capitalized, format_list};
 use faultline_kit::{Lab, Run};
 use faultline_sim::{Cause, Input, Latency, Ppm, Span, Step, Time};
 
 use super::objective::SearchObjective;
 use super::shrink::FailingTrace;
+use crate::Rhythm;
 use crate::headline::CheckedHeadline;
 use crate::labels;
+use crate::session::Segment;
 use crate::words::violated_invariant;
 
 /// Maximum number of action kinds that the explanation lists. If there are more kinds, the explanation gives only the
@@ -16,18 +18,73 @@ const LISTED_ACTION_KINDS_MAX: usize = 4;
 
 /// An action as a noun phrase. Actions of the same kind are merged: "crashes of n1 and n2".
 struct ActionPhrase {
+    time: Time,
     singular: &'static str,
     plural: &'static str,
     subject: String,
 }
 
-pub(super) fn explain_finding(
+/// Real microseconds from one step of a replay to the next.
+const STEP_PLAYBACK_US: u64 = 2_000_000;
+/// A replay begins this long before its first step.
+const REPLAY_LEAD_IN: Span = Span::from_ms(200);
+
+/// A failing run as numbered steps, and the pace of its replay.
+#[derive(Clone, Debug, PartialEq)]
+#[non_exhaustive]
+pub struct Walkthrough {
+    /// The faults in order, and finally their effect, each with its time.
+    pub steps: Vec<(Time, String)>,
+    /// The time at which the replay begins.
+    pub start: Time,
+    /// The pacing that gives each step the same time on screen.
+    pub rhythm: Option<Rhythm>,
+}
+
+impl Walkthrough {
+    pub(super) fn new(finding: &FailingTrace, objective: &SearchObjective) -> Walkthrough {
+        let (lab, (phrases, effect)) =
+            (finding.trace.setup.lab(), describe_run(finding, objective));
+        let groups = phrases.chunk_by(|one, next| one.singular == next.singular);
+        let causes = groups.map(|group| (group[0].time, capitalized(&merge_phrases(group))));
+        let steps = causes.chain([(finding.broken.time, format!("The result: {effect}"))]);
+        let steps: Vec<_> = steps.map(|(time, text)| (time, lab.with_node_names(&text))).collect();
+        let start = steps[0].0 - REPLAY_LEAD_IN;
+        let times: Vec<Time> = [start].into_iter().chain(steps.iter().map(|it| it.0)).collect();
+        let segment = |pair: &[Time]| Segment::shown_for(pair[0], pair[1], STEP_PLAYBACK_US);
+        let rhythm = Rhythm::from_segments(times.windows(2).map(segment).collect());
+        Walkthrough { steps, start, rhythm }
+    }
+}
+
+pub(super) fn explain_finding(finding: &FailingTrace, objective: &SearchObjective) -> String {
+    let (phrases, effect) = describe_run(finding, objective);
+    let mut kinds = Vec::<Vec<ActionPhrase>>::new();
+    for phrase in phrases {
+        match kinds.iter_mut().find(|kind| kind[0].singular == phrase.singular) {
+            Some(kind) => kind.push(phrase),
+            None => kinds.push(vec![phrase]),
+        }
+    }
+    let sentence = match kinds.len() {
+        0 => format!("Without any fault, {effect}."),
+        1..=LISTED_ACTION_KINDS_MAX => format!(
+            "After {}, {effect}.",
+            kinds.iter().map(|kind| merge_phrases(kind)).collect::<Vec<_>>().join(", then ")
+        ),
+        _ => format!("After {} actions, {effect}.", finding.trace.acts.len()),
+    };
+    finding.trace.setup.lab().with_node_names(&sentence)
+}
+
+/// Replays a failing run. Returns a phrase for each action that is not a repair, and the effect as a clause.
+fn describe_run(
     FailingTrace { trace, broken }: &FailingTrace,
     objective: &SearchObjective,
-) -> String {
+) -> (Vec<ActionPhrase>, String) {
     let lab = trace.setup.lab();
     let mut run = trace.setup.start().expect("the setup has started before");
-    let (causes, mut kinds) = (trace.non_repair_indexes(), Vec::<Vec<ActionPhrase>>::new());
+    let (causes, mut phrases) = (trace.non_repair_indexes(), Vec::new());
     for (index, act) in trace.acts.iter().enumerate() {
         advance_past_violations(run.as_mut(), act.at);
         let Some(step) = run.apply(&act.input).ok().filter(|_| causes.contains(&index)) else {
@@ -38,22 +95,10 @@ pub(super) fn explain_finding(
         if let Some(duration) = duration.filter(|duration| *duration > Span::ZERO) {
             phrase.subject += &format!(" for {duration}");
         }
-        match kinds.iter_mut().find(|kind| kind[0].singular == phrase.singular) {
-            Some(kind) => kind.push(phrase),
-            None => kinds.push(vec![phrase]),
-        }
+        phrases.push(phrase);
     }
     advance_past_violations(run.as_mut(), broken.time);
-    let effect = describe_effect(run.as_ref(), objective, lab);
-    let sentence = match kinds.len() {
-        0 => format!("Without any fault, {effect}."),
-        1..=LISTED_ACTION_KINDS_MAX => format!(
-            "After {}, {effect}.",
-            kinds.iter().map(|kind| merge_phrases(kind)).collect::<Vec<_>>().join(", then ")
-        ),
-        _ => format!("After {} actions, {effect}.", trace.acts.len()),
-    };
-    lab.with_node_names(&sentence)
+    (phrases, describe_effect(run.as_ref(), objective, lab))
 }
 
 /// Advances the run to `time`. Does not stop at invariant violations, because they may be unrelated to the target.
@@ -114,7 +159,7 @@ fn describe_action(input: &Input, step: &Step, lab: &Lab) -> ActionPhrase {
         }
         _ => ("", "", format!("“{}”", labels::action_label(lab, &input.to_string()))),
     };
-    ActionPhrase { singular, plural, subject }
+    ActionPhrase { time: step.time, singular, plural, subject }
 }
 
 /// Returns the broken state as a clause.

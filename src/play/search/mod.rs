@@ -35,6 +35,7 @@ pub use attack::{Attack, AttackResult, Failure, TimedInput, attack, replay, scri
 pub use coordinator::Search;
 pub use counterexample::Counterexample;
 pub use design::{DesignJob, DesignTrial};
+pub use explain::Walkthrough;
 pub use healing::{heal_everything, healing};
 pub use plan::{Plan, Progress, RUNS, RUNS_MAX, applicable_promises};
 pub use round::{RoundReport, SearchRound};

@@ -6,7 +6,7 @@ use faultline_kit::{Lab, Run};
 use faultline_sim::{Span, Time};
 
 use super::Session;
-use super::pacing::{Rhythm, Segment, scale_playback_into_range};
+use super::pacing::{Rhythm, SLOWDOWN_MAX, Segment, scale_playback_into_range};
 use crate::headline::CheckedHeadline;
 use crate::story::Story;
 
@@ -29,8 +29,6 @@ const WAIT_US: u64 = 600_000;
 const APPROACH_US: u64 = 5_000_000;
 /// Real microseconds for which the last headline is held. Its predecessor may stay on screen for the first 1.5 s.
 const HOLD_US: u64 = 4_000_000;
-/// Playback is never more than this many times slower than real time.
-const SLOWDOWN_MAX: u64 = 1_000;
 
 /// A period in which one headline is the most important.
 struct Moment {
@@ -112,7 +110,7 @@ fn look_ahead(lab: &Lab, run: &dyn Run, tempo: Span, point: &[&str]) -> Vec<Mome
 fn pace(moments: &[Moment], tempo: Span) -> Vec<Segment> {
     let show = |&Moment { from, until, .. }: &Moment, shown_us: u64| {
         let until = until.min(from + Span(tempo.us() * shown_us / 1_000_000));
-        Segment { from, until, playback_us: shown_us.min(until.since(from).us() * SLOWDOWN_MAX) }
+        Segment::shown_for(from, until, shown_us)
     };
     let mut segments = Vec::new();
     for pair in moments.windows(2) {

@@ -71,6 +71,13 @@ impl Session {
         self.run.snapshot()
     }
 
+    /// Returns a snapshot of the recorded run after all events up to `time`.
+    pub(crate) fn run_at_time(&self, time: Time) -> Box<dyn Run> {
+        let mut run = self.history().run_at(self.marks().after(time), time);
+        run.wait_until(time);
+        run
+    }
+
     /// Returns the run at the current position.
     pub(crate) fn current_run(&self) -> &dyn Run {
         self.run.as_ref()

@@ -27,7 +27,7 @@ pub struct Origin {
 pub struct RunTab {
     /// The id to pass to [`Session::switch_run`](super::Session::switch_run).
     pub id: RunId,
-    /// Display name: `Run A`, `Run B`, …
+    /// Display name: `First run`, `Second run`, …
     pub name: String,
     /// The position and time up to which the run has been computed.
     pub end: (StepIndex, Time),
@@ -158,11 +158,15 @@ impl MoveResult {
 }
 
 impl RunId {
-    /// Returns the display name: `Run A`, `Run B`, …, `Run Z`, `Run 27`, …
+    /// Returns the display name: `First run`, `Second run`, …, `Tenth run`, `Run 11`, …
     pub fn name(self) -> String {
-        match u8::try_from(self.0) {
-            Ok(index) if index < 26 => format!("Run {}", char::from(b'A' + index)),
-            _ => format!("Run {}", self.0 + 1),
+        const ORDINALS: [&str; 10] = [
+            "First", "Second", "Third", "Fourth", "Fifth", "Sixth", "Seventh", "Eighth", "Ninth",
+            "Tenth",
+        ];
+        match ORDINALS.get(self.0 as usize) {
+            Some(ordinal) => format!("{ordinal} run"),
+            None => format!("Run {}", self.0 + 1),
         }
     }
 }

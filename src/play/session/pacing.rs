@@ -17,6 +17,8 @@ const SLOW_PHASE_US: u64 = 1_200_000;
 const FAST_PHASE_MAX_US: u64 = 1_300_000;
 /// Maximum number of steps to precompute. A longer scenario gets no pacing, because it would take too long to open.
 const PRECOMPUTED_STEPS_MAX: u64 = 60_000;
+/// Playback is never more than this many times slower than real time.
+pub(super) const SLOWDOWN_MAX: u64 = 1_000;
 
 /// A mapping from simulated time to playback time.
 #[derive(Clone, Debug, PartialEq)]
@@ -88,6 +90,11 @@ impl Rhythm {
 }
 
 impl Segment {
+    /// Returns a segment that plays for `playback_us`, unless that would be slower than [`SLOWDOWN_MAX`] allows.
+    pub fn shown_for(from: Time, until: Time, playback_us: u64) -> Segment {
+        Segment { from, until, playback_us: playback_us.min(until.since(from).us() * SLOWDOWN_MAX) }
+    }
+
     fn playback_until(&self, time: Time) -> u64 {
         self.playback_us * time.since(self.from).us() / self.until.since(self.from).us()
     }

@@ -185,7 +185,8 @@ impl Session {
     }
 
     /// Advances until the system works and every server's beliefs are correct, so that the user first sees a working system
-    /// to break. A system that works from the start is advanced by one second.
+    /// to break. A system that works from the start is advanced by one second. So that a lab's own picture is not
+    /// empty, its run is also advanced to the first answer, by at most ten seconds.
     pub fn run_until_healthy(&mut self) {
         self.seek_time(Time::ZERO);
         let goal = self.lab().recovers_to;
@@ -205,6 +206,16 @@ impl Session {
         }
         if self.clock() == Time::ZERO {
             self.play_for(Span::from_secs(1), 10_000);
+        }
+        let is_empty = |session: &Session| {
+            session.clock() < Time(1_000_000)
+                || session.run.outline().requests.totals().served() == 0
+        };
+        let has_picture = !self.scene().stage.parts.is_empty();
+        for _ in 0..100 {
+            if has_picture && is_empty(self) {
+                self.play_for(Span::from_ms(100), 10_000);
+            }
         }
     }
 

@@ -16,7 +16,7 @@ fn action_after_a_rewind_forks_and_preserves_the_original_run() {
     let acted = session.act(Input::Crash(server(1))).unwrap();
     let tabs = session.runs();
     assert_eq!((tabs.len(), acted.kept), (2, Some(tabs[0].id)));
-    assert_eq!((tabs[0].name.as_str(), tabs[1].name.as_str()), ("Run A", "Run B"));
+    assert_eq!((tabs[0].name.as_str(), tabs[1].name.as_str()), ("First run", "Second run"));
     assert_eq!(tabs[1].origin.as_ref().unwrap().what, "crash n1");
     assert_eq!(session.end().0, at.0 + 1, "the later steps are discarded");
 
@@ -39,7 +39,7 @@ fn eviction_keeps_the_current_run_and_at_least_four_runs() {
         assert!(session.runs().len() >= 4.min(round + 2));
         assert!(session.runs().iter().filter(|tab| tab.current).count() == 1);
     }
-    assert_eq!(session.runs().last().unwrap().name, "Run U");
+    assert_eq!(session.runs().last().unwrap().name, "Run 21");
 }
 
 #[test]

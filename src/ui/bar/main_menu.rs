@@ -29,7 +29,7 @@ pub fn main_menu(
         ..now.clone()
     });
     html! {
-        <Menu class="end" label={html! { <>{ Icon::Menu.html() }{ "Menu" }</> }}>
+        <Menu class="end" label={html! { <>{ Icon::Menu.html() }<span class="word">{ "Menu" }</span></> }}>
             { first }
             <p class="eyebrow">{ "Theme" }</p>
             { segmented_control("Theme", THEMES, &settings.theme, &set_theme) }

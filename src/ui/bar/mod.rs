@@ -95,7 +95,7 @@ pub fn Bar(props: &BarProps) -> Html {
             { main_menu(&props.settings, &props.set_settings, first, props.reference_items()) }
             <button type="button" class="button raised look-inside" aria-pressed={props.is_inside_open.to_string()}
                 onclick={props.dispatch_on_click(|| Msg::Panel(PanelMsg::ToggleSidePanel))}>
-                { Icon::Panel.html() }{ "Look inside" }
+                { Icon::Panel.html() }<span class="word">{ "Look inside" }</span>
             </button>
         </header>
     }
@@ -177,7 +177,7 @@ impl BarProps {
             let origin = run
                 .origin
                 .as_ref()
-                .map(|origin| format!("from {} at {}", origin.from.name(), origin.time));
+                .map(|origin| format!("from “{}” at {}", origin.from.name(), origin.time));
             let item =
                 MenuItem::new(Icon::Play, run.name.clone()).with_note(origin.unwrap_or_default());
             item.with_current(run.current)

@@ -182,6 +182,7 @@ fn replay_callback(editor: &DesignContext, report: &SearchReport) -> Option<Call
             name: "found by \u{201c}Break it for me\u{201d}".into(),
             // Start the replay shortly before the fault is injected.
             start: StartPosition::PlayingFrom(Time(3_000_000)),
+            finding: None,
         }))),
         Err(why) => Msg::Notify(NotifyMsg::ShowError(why.to_string())),
     }))

@@ -14,6 +14,7 @@ use faultline_play::labels::action_label;
 use faultline_play::words::format_span;
 use faultline_sim::{Input, Scene, Span};
 
+use crate::allowed::AllowedActions;
 use crate::browser;
 use crate::shared::Shared;
 use crate::state::{Edit, Layout, Msg, PartitionDraft, PartitionEdit, PlaybackMsg, Selection};
@@ -33,9 +34,7 @@ pub struct DockProps {
     pub scene: Shared<Scene>,
     pub selection: Selection,
     pub groups: Option<Shared<PartitionDraft>>,
-    /// Whether the lab's nodes accept commands.
-    pub commands: bool,
-    /// The design editor's buttons, which are shown instead of the suggested actions.
+    /// The design editor's buttons, which replace all suggested actions except the story's.
     pub tools: Option<Html>,
     /// The actions that the lab suggests now, the most instructive first.
     pub suggested_actions: Vec<SuggestedAction>,
@@ -43,8 +42,7 @@ pub struct DockProps {
     pub is_story: bool,
     /// Whether the actions belong to a lesson's task. If so, all actions are shown and none is emphasized.
     pub is_task: bool,
-    /// Returns whether a lesson allows an input. Other inputs get no button.
-    pub permits: Option<Callback<Input, bool>>,
+    pub allowed: AllowedActions,
     pub is_playing: bool,
     pub settings: DockSettings,
     /// Time until the next visible event, if the run is only waiting for a timer.
@@ -107,6 +105,9 @@ impl DockProps {
     }
 
     fn on_action(&self, act: &SuggestedAction) -> Callback<MouseEvent> {
+        if self.is_story && self.suggested_actions.first() == Some(act) {
+            return self.on_click(|| Msg::Edit(Edit::ContinueStory));
+        }
         let inputs = act.inputs.clone();
         self.on_click(move || Msg::Edit(Edit::ApplyInputs(inputs.clone())))
     }
@@ -127,7 +128,7 @@ impl DockProps {
         let is_ring = self.scene.stage.shows_network();
         // "Split the network" gets its own button only if the stage shows the network.
         let (count, shows_split) = match self.layout {
-            _ if self.tools.is_some() => (0, false),
+            _ if self.tools.is_some() => (usize::from(self.is_story), false),
             Layout::Wide => (if is_ring { 3 } else { 2 }, is_ring),
             Layout::Medium => (2, is_ring),
             Layout::Phone if !self.two_labels_fit_phone() => (1, false),
@@ -143,6 +144,7 @@ impl DockProps {
         let is_cut = self.scene.links.iter().any(|link| link.cut || link.settings.is_some());
         let heal = SuggestedAction::new("Heal the network", vec![Input::HealAll]);
         let heal = (is_cut
+            && self.allowed.includes("heal all")
             && self.suggested_actions.iter().all(|action| action.inputs != heal.inputs))
         .then_some(heal);
         let items = others.iter().chain(&heal).map(|act| {

@@ -27,7 +27,10 @@ pub fn render_selection_actions(props: &DockProps) -> Html {
         (None, Selection::Request(it)) => request_actions(props, it),
     };
     let deselect = props.on_click(|| Msg::Selection(SelectionMsg::Select(Selection::Nothing)));
-    html! { <>{ actions }<button type="button" class="button quiet done" onclick={deselect}>{ "Deselect" }</button></> }
+    html! { <>
+        { actions }
+        <button type="button" class="button quiet done" onclick={deselect}>{ Icon::Cross.html() }<span class="word">{ "Deselect" }</span></button>
+    </> }
 }
 
 /// Renders a button that shows `verb`; screen readers read `object` too. `kind` is the CSS class by which an embedded
@@ -51,11 +54,7 @@ fn input_button(props: &DockProps, icon: Icon, label: (&str, &str), input: Input
 }
 
 fn inputs_button(props: &DockProps, icon: Icon, label: (&str, &str), inputs: Vec<Input>) -> Html {
-    if props
-        .permits
-        .as_ref()
-        .is_some_and(|permits| !inputs.iter().all(|it| permits.emit(it.clone())))
-    {
+    if !inputs.iter().all(|input| props.allowed.includes(&input.to_string())) {
         return html! {};
     }
     let kind = inputs.first().map_or("", |input| Action::of(input).class());
@@ -74,7 +73,9 @@ fn node_actions(props: &DockProps, id: NodeId) -> Html {
     let lab = props.settings.lab;
     let name = spoken_name_in(lab, id);
     let title = if has_name(lab, id) { lab.node_name(id) } else { name.clone() };
-    let ask = props.commands.then(|| {
+    let takes_commands =
+        lab.commands_of(id).iter().any(|it| props.allowed.includes_own("command", id, it));
+    let ask = takes_commands.then(|| {
         action_button(
             props,
             Icon::Speech,
@@ -88,11 +89,12 @@ fn node_actions(props: &DockProps, id: NodeId) -> Html {
         Condition::Paused => "paused",
         Condition::Down => "crashed",
     };
+    let repeats_role = format!(" {} ", title.to_lowercase()).contains(&format!(" {now} "));
     let cut = isolation_inputs(&props.scene, id);
     let isolated = cut.is_empty();
     html! {
         <>
-            { render_title(if title.eq_ignore_ascii_case(now) { title.clone() } else { format!("{title}, {now}") }) }
+            { render_title(if repeats_role { title.clone() } else { format!("{title}, {now}") }) }
             { match node.condition {
                 Condition::Down => html! { <>
                     { input_button(props, Icon::Restart, ("Restart", &name), Input::Restart(id)) }
@@ -112,7 +114,7 @@ fn node_actions(props: &DockProps, id: NodeId) -> Html {
             if !isolated { { inputs_button(props, Icon::Cut, ("Cut off", &name), cut) } }
             if isolated || props.scene.links.iter().any(|link| link.cut) { { input_button(props, Icon::Check, ("Heal the network", ""), Input::HealAll) } }
             { ask }
-            { more_button(props) }
+            if props.allowed.has_more_for(lab, id) { { more_button(props) } }
         </>
     }
 }
@@ -178,7 +180,7 @@ fn link_actions(props: &DockProps, a: NodeId, b: NodeId) -> Html {
             } else {
                 { inputs_button(props, Icon::Corrupt, ("Lose 30 %", ""), lossy) }
             }
-            { more_button(props) }
+            if props.allowed.includes("link") { { more_button(props) } }
         </>
     }
 }
@@ -210,7 +212,7 @@ fn message_actions(props: &DockProps, id: MsgId) -> Html {
             { input_button(props, Icon::Columns, ("Duplicate", &format!("message {number}")), Input::Duplicate(id)) }
             { input_button(props, Icon::Corrupt, ("Damage", &format!("message {number}")), Input::Corrupt(id)) }
             { input_button(props, Icon::FastForward, ("Deliver now", ""), Input::Hurry(id)) }
-            { more_button(props) }
+            if props.allowed.includes("delay") { { more_button(props) } }
         </>
     }
 }

@@ -1,4 +1,4 @@
-//! "Break it for me": searches for a failing run, explains it and offers to replay it.
+//! "Break it for me": searches for a failing run, explains it and replays it.
 
 mod design;
 mod form;
@@ -8,15 +8,13 @@ use yew::prelude::{Callback, Component, Context, Html, MouseEvent, Properties, h
 use faultline_kit::Setup;
 use faultline_kit::design::SearchReport;
 use faultline_play::jobs::run_serialized;
-use faultline_play::search::{
-    Counterexample, DesignTrial, Progress, RUNS_MAX, Search, SearchRound,
-};
-use faultline_sim::{Span, Time};
+use faultline_play::search::{DesignTrial, Progress, RUNS_MAX, Search, SearchRound};
+use faultline_sim::Time;
 
 use crate::browser;
 use crate::chunk::chunk;
 use crate::jobs::{JobRunner, TaskFn, TaskKind};
-use crate::state::{Edit, Msg, NewRun, NotifyMsg, StartPosition};
+use crate::state::{Edit, Finding, Msg, NewRun, NotifyMsg, StartPosition};
 use crate::widgets::Icon;
 use design::DesignSearchProgress;
 use form::SearchForm;
@@ -26,8 +24,6 @@ const PAUSE_AFTER_MS: f64 = 60_000.0;
 /// Interval between updates of the progress display, in milliseconds. Rendering more often would take CPU time from the
 /// workers.
 const PROGRESS_INTERVAL_MS: f64 = 200.0;
-/// A replay begins this long before its first action.
-const REPLAY_LEAD_IN: Span = Span::from_ms(200);
 /// Selector of the button that gets the focus when a search ends.
 const RESULT_BUTTON_SELECTOR: &str = ".search-result .button";
 
@@ -118,6 +114,12 @@ impl Component for FaultSearch {
         }
         let was_running = std::mem::replace(&mut self.is_running, self.runner.drive(search));
         self.has_just_ended |= was_running && !self.is_running;
+        if !self.is_running
+            && !browser::prefers_reduced_motion()
+            && let Some(run) = found_run(search)
+        {
+            ctx.props().dispatch.emit(Msg::Edit(Edit::Open(Box::new(run))));
+        }
         !(was_running && self.is_running) || now - self.rendered_at > PROGRESS_INTERVAL_MS
     }
 
@@ -164,7 +166,7 @@ fn render_progress(ctx: &Context<FaultSearch>, search: &Search) -> Html {
 fn render_result(ctx: &Context<FaultSearch>, search: &Search) -> Html {
     let remarks =
         search.remarks().into_iter().map(|remark| html! { <p class="soft">{ remark }</p> });
-    let Some(found) = search.found() else {
+    let Some((found, run)) = search.found().zip(found_run(search)) else {
         let resume = ctx.link().callback(|_: MouseEvent| FaultSearchMsg::Continue);
         return html! {
             <div class="stack search-result">
@@ -174,21 +176,17 @@ fn render_result(ctx: &Context<FaultSearch>, search: &Search) -> Html {
             </div>
         };
     };
-    let first = found.acts.first().map_or(found.time, |act| act.at);
-    let replay = on_open_counterexample(
-        ctx,
-        found,
-        StartPosition::PlayingFrom(Time(first.0.saturating_sub(REPLAY_LEAD_IN.us()))),
-    );
-    let inspect = on_open_counterexample(ctx, found, StartPosition::PausedAt(found.step + 1));
+    let open = |run: NewRun| {
+        ctx.props()
+            .dispatch
+            .reform(move |_: MouseEvent| Msg::Edit(Edit::Open(Box::new(run.clone()))))
+    };
+    let replay = open(run.clone());
+    let inspect = open(NewRun { start: StartPosition::PausedAt(found.step + 1), ..run.clone() });
     html! {
         <div class="stack search-result">
             <p class="eyebrow">{ format!("Broken after {} {}", search.progress().runs, if search.progress().runs == 1 { "run" } else { "runs" }) }</p>
-            <p class="search-answer">{ &found.why }</p>
-            { for remarks }
-            if let Some(survives) = found.is_survived {
-                <p class="soft">{ if survives { "The corrected variant survives the same actions." } else { "The corrected variant breaks in the same way." } }</p>
-            }
+            { run.finding.as_ref().map(|finding| render_finding(finding, None)) }
             <div class="row">
                 <button type="button" class="button main" onclick={replay}>{ Icon::Play.html() }{ "Replay" }</button>
                 <button type="button" class="button" onclick={inspect}>{ "Go to the failure" }</button>
@@ -197,16 +195,31 @@ fn render_result(ctx: &Context<FaultSearch>, search: &Search) -> Html {
     }
 }
 
-/// Returns a callback that opens a counterexample as a new run, and keeps the current run as a saved run.
-fn on_open_counterexample(
-    ctx: &Context<FaultSearch>,
-    found: &Counterexample,
-    start: StartPosition,
-) -> Callback<MouseEvent> {
-    let run = NewRun {
+/// Returns the run that replays what a search has found.
+fn found_run(search: &Search) -> Option<NewRun> {
+    let (found, walkthrough) = (search.found()?, search.walkthrough()?.clone());
+    let mut remarks = search.remarks();
+    remarks.extend(found.is_survived.map(|survives| match survives {
+        true => "The corrected variant survives the same actions.".into(),
+        false => "The corrected variant breaks in the same way.".into(),
+    }));
+    Some(NewRun {
         script: found.story(),
         name: "found by \u{201c}Break it for me\u{201d}".into(),
-        start,
-    };
-    ctx.props().dispatch.reform(move |_| Msg::Edit(Edit::Open(Box::new(run.clone()))))
+        start: StartPosition::PlayingFrom(walkthrough.start),
+        finding: Some(Finding { walkthrough, remarks }),
+    })
+}
+
+/// Renders a search's result as numbered steps. During its replay, the latest step before `now` is marked.
+pub fn render_finding(Finding { walkthrough, remarks }: &Finding, now: Option<Time>) -> Html {
+    let current = walkthrough.steps.iter().rposition(|(time, _)| Some(*time) <= now);
+    html! { <>
+        <ol class="found-steps" aria-label="How it breaks">
+            for (index, (_, text)) in walkthrough.steps.iter().enumerate() {
+                <li aria-current={(current == Some(index)).then_some("step")}>{ text }</li>
+            }
+        </ol>
+        if !remarks.is_empty() { <p class="soft small">{ remarks.join(" ") }</p> }
+    </> }
 }

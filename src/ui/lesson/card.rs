@@ -10,14 +10,17 @@ use faultline_play::lesson::{
 };
 use faultline_sim::StepIndex;
 
-use crate::browser::target_value;
+use crate::browser::{self, target_value};
 use crate::route::{course_hash, lab_hash};
 use crate::widgets::{Icon, render_choice_options};
 
-use super::classroom::{self, Classroom};
+use super::classroom;
+use super::guide::TryStage;
 use super::{Lesson, LessonMsg, LessonProps, assignment, ending, hints, name_prompt, store};
 
 type Link = Scope<Lesson>;
+
+const SCROLL_MARGIN_PX: i32 = 12;
 
 /// Returns the player's CSS classes, which hide the actions that this card does not allow.
 pub fn player_classes(view: &CardView) -> String {
@@ -37,11 +40,15 @@ pub fn player_classes(view: &CardView) -> String {
 
 pub fn render_card(
     LessonProps { exercise, lab, learner, on_leave, .. }: &LessonProps,
-    view: &CardView,
-    selected_answer: Option<usize>,
-    class: Option<&Classroom>,
+    lesson: &Lesson,
     link: &Link,
 ) -> Html {
+    let (view, class) = (&lesson.card, lesson.classroom.as_ref());
+    let is_program = |task: &&TaskView| task.is_assignment && lab.designer.is_none();
+    // The summary of a single task, or beside an editor, shares the task's card.
+    let is_at_end =
+        lesson.shows_ending || view.steps == 1 || view.task.iter().any(|it| is_program(&it));
+    let ending = view.ending.as_ref().filter(|_| is_at_end && class.is_none());
     let CardView { step, steps, heading, texts, .. } = view;
     let header = html! {
         <>
@@ -60,18 +67,19 @@ pub fn render_card(
     };
     let footer = html! {
         <>
-            if let Some(ending) = view.ending.as_ref().filter(|_| class.is_none()) {
-                { ending::render_summary(ending, *steps == 1) }
+            if let Some(ending) = ending {
+                { ending::render_summary(ending, *steps == 1, lesson.shows_ending) }
             }
             { match class {
                 Some(class) => classroom::render_navigation(view, class, link),
-                None => render_navigation(exercise, view, link),
+                None => render_navigation(exercise, lesson, ending.is_some(), link),
             } }
         </>
     };
-    if let Some(task) =
-        view.task.as_ref().filter(|task| task.is_assignment && lab.designer.is_none())
-    {
+    if lesson.shows_ending {
+        return html! { <section class="lesson-card" aria-label="Lesson">{ header }{ footer }</section> };
+    }
+    if let Some(task) = view.task.as_ref().filter(is_program) {
         return assignment::render_card(view, task, exercise, header, footer, link);
     }
     html! {
@@ -90,13 +98,27 @@ pub fn render_card(
             if let Some(question) = &view.question {
                 { match class {
                     Some(class) => classroom::question_view(question, class, link),
-                    None => question_view(question, selected_answer, link),
+                    None => question_view(question, lesson.selected_answer, link),
                 } }
             }
-            if let Some(task) = &view.task {                 { task_view(task, lab, view.is_done, link) }
+            if let Some(task) = &view.task {
+                { task_view(task, lab, lesson, link) }
             }
             { footer }
         </section>
+    }
+}
+
+/// Scrolls a card that is too short for its contents, so that it begins with this element. The page does not move.
+pub fn scroll_to(selector: &str) {
+    let elements = [".lesson-card", selector].map(browser::query_selector);
+    let [Some(card), Some(element)] = elements else { return };
+    let below = element.get_bounding_client_rect().top() - card.get_bounding_client_rect().top();
+    match selector {
+        super::HEADING_SELECTOR => card.set_scroll_top(0),
+        // A revealed hint is above the button that has the focus.
+        super::HINT_BUTTON_SELECTOR => {}
+        _ => card.set_scroll_top(card.scroll_top() + below as i32 - SCROLL_MARGIN_PX),
     }
 }
 
@@ -179,7 +201,8 @@ fn outcome_view(question: &QuestionView, outcome: &Outcome, link: &Link) -> Html
 
 // ---- tasks ----
 
-fn task_view(task: &TaskView, lab: &'static Lab, done: bool, link: &Link) -> Html {
+fn task_view(task: &TaskView, lab: &'static Lab, lesson: &Lesson, link: &Link) -> Html {
+    let (done, stage) = (lesson.card.is_done, lesson.guide.try_stage());
     let go = |to: Move| link.callback(move |_: MouseEvent| LessonMsg::Navigate(to));
     let goals = task.goals.iter().map(|goal| {
         let (icon, word) = match goal.is_reached {
@@ -190,44 +213,51 @@ fn task_view(task: &TaskView, lab: &'static Lab, done: bool, link: &Link) -> Htm
             <li class={classes!(goal.is_reached.then_some("reached"))}>{ icon.html() }<span><span class="unseen">{ word }</span>{ &goal.text }</span></li>
         }
     });
+    let is_open = !done && task.missed.is_none() && task.seeds.is_none() && task.trouble.is_none();
     html! {
         <div class="lesson-ask">
             <p class="asked-of">{ &task.text }</p>
             <>{ for task.settings.iter().filter_map(|(name, value)| Some(render_param_field(lab, lab.param(name)?, *value, link))) }</>
             if !done && !task.has_buttons && task.kinds.len() > task.settings.len() {
-                <p class="soft small">{ "Select a node, a link or a message on the stage to act on it. Then press Play." }</p>
+                <p class="soft small">{ "Select a node, a link or a message to act on it." }</p>
             }
             if task.is_assignment {
                 <p class="soft small" role="status">{ if task.is_auditing { "Checking the design…" } else { "Select a part or a call, and change its settings. Each change is checked." } }</p>
             }
-            <ul class="goals" id="lesson-goals" tabindex="-1" role="status">{ for goals }</ul>
-            if let Some(seeds) = &task.seeds { { seed_check_status(seeds, go(Move::Failed)) } }
+            <div class={classes!("goals-row", is_open.then_some("open"))}>
+                <ul class="goals" id="lesson-goals" tabindex="-1" role="status">{ for goals }</ul>
+                if is_open && matches!(stage, TryStage::Acted(_)) {
+                    <button type="button" class="button main" onclick={link.callback(|_| LessonMsg::RunToVerdict)}>{ "Run it" }</button>
+                }
+            </div>
+            if let Some(seeds) = &task.seeds { { seed_check_status(seeds, lesson, go(Move::Failed)) } }
             if let Some(trouble) = &task.trouble { <p class="notice" role="alert">{ trouble }</p> }
             if let Some(missed) = &task.missed {
-                { missed_goal_view(missed) }
+                { missed_goal_view(missed, lesson) }
                 if let Some((step, _)) = &missed.event {
                     <button type="button" class="button" onclick={show_step_callback(*step, link)}>{ Icon::Eye.html() }{ SHOW_MOMENT_LABEL }</button>
                 }
             }
             <>{ for task.done.iter().map(|text| html! { <p>{ text }</p> }) }</>
-            { hints::hint_list(task, done, link) }
-            if !done || task.solution.is_some() {
+            if !done && (stage != TryStage::Untouched || !is_open) || task.solution.is_some() {
                 <button type="button" class={classes!("button", task.missed.is_some().then_some("main"))} onclick={go(Move::Again)}>
                     { Icon::Reset.html() }{ "Try again" }
                 </button>
             }
+            { hints::hint_list(task, done, link) }
         </div>
     }
 }
 
 const SHOW_MOMENT_LABEL: &str = "Show me the moment";
 
-fn missed_goal_view(missed: &MissedGoal) -> Html {
-    let why = missed.event.as_ref().map_or(
-        missed.reason.as_deref().unwrap_or("Nothing in this run achieved it."),
-        |(_, outcome_view)| outcome_view,
-    );
-    html! { <><p id="lesson-missed" tabindex="-1">{ format!("Not reached: {}", missed.goal) }</p><p>{ why }</p></> }
+fn missed_goal_view(missed: &MissedGoal, lesson: &Lesson) -> Html {
+    let explanation = lesson.explanations.get(lesson.card.step, &missed.goal);
+    html! { <>
+        <p id="lesson-missed" tabindex="-1"><strong>{ format!("Not reached: {}", missed.goal) }</strong></p>
+        if let Some(text) = explanation { <p>{ text.to_string() }</p> }
+        if let Some(reason) = &missed.reason { <p class={explanation.map(|_| "soft small")}>{ reason }</p> }
+    </> }
 }
 
 fn show_step_callback(step: StepIndex, link: &Link) -> Callback<MouseEvent> {
@@ -235,12 +265,12 @@ fn show_step_callback(step: StepIndex, link: &Link) -> Callback<MouseEvent> {
 }
 
 /// Renders the status of the check that runs the learner's solution with other seeds: its progress, or its failure.
-fn seed_check_status(seeds: &SeedsView, show: Callback<MouseEvent>) -> Html {
+fn seed_check_status(seeds: &SeedsView, lesson: &Lesson, show: Callback<MouseEvent>) -> Html {
     let SeedsView { passed, of, has_failed, missed } = seeds;
     html! {
         if *has_failed {
             <p class="notice" role="alert">{ format!("It worked with this random seed, but not with others: seed {} of {of} failed.", passed + 1) }</p>
-            <>{ for missed.iter().map(missed_goal_view) }</>
+            <>{ for missed.iter().map(|it| missed_goal_view(it, lesson)) }</>
             <button type="button" class="button" onclick={show}>{ Icon::Eye.html() }{ "Show me that run" }</button>
         } else {
             <p role="status">{ format!("Reached. Checking run {} of {of} with other random seeds…", (passed + 1).min(*of)) }</p>
@@ -269,28 +299,37 @@ fn render_param_field(lab: &Lab, param: &'static Param, value: u64, link: &Link)
 
 // ---- navigation ----
 
-fn render_navigation(exercise: &'static Listed, view: &CardView, link: &Link) -> Html {
+fn render_navigation(
+    exercise: &'static Listed,
+    lesson: &Lesson,
+    has_ended: bool,
+    link: &Link,
+) -> Html {
+    let view = &lesson.card;
     let go = |to: Move| link.callback(move |_: MouseEvent| LessonMsg::Navigate(to));
+    let show_ending = |shows| link.callback(move |_: MouseEvent| LessonMsg::ShowEnding(shows));
+    let back = if lesson.shows_ending { show_ending(false) } else { go(Move::Back) };
+    let next = if view.is_last { show_ending(true) } else { go(Move::Next) };
     let submit = link.callback(|_: MouseEvent| LessonMsg::SetSubmitDialogOpen(true));
     let is_assigned =
         name_prompt::is_homework(exercise) || name_prompt::requires_learner_name(exercise);
     html! {
         <nav class="lesson-ways" aria-label="Lesson navigation">
             if !view.is_first {
-                <button type="button" class="button quiet" onclick={go(Move::Back)}>{ "Previous" }</button>
+                <button type="button" class="button quiet" onclick={back}>{ "Previous" }</button>
             }
             <span class="spread" />
-            if view.is_done && !view.is_last {
-                <button type="button" class="button main" onclick={go(Move::Next)}>{ "Next" }{ Icon::Arrow.html() }</button>
+            if view.is_done && !has_ended {
+                <button type="button" class="button main" onclick={next}>{ "Next" }{ Icon::Arrow.html() }</button>
             }
-            if view.is_done && view.is_last && !store::is_framed() {
+            if has_ended && !store::is_framed() {
                 <a class="button quiet" href={format!("#{}", lab_hash(exercise.lab))}>{ "Open the lab" }</a>
                 <a class="button quiet" href={format!("#{}", course_hash(exercise.lab))}>{ "All lessons" }</a>
                 if let Some(next) = ending::next_exercise(exercise) {
                     <a class={classes!("button", if is_assigned { "quiet" } else { "main" })} href={format!("#/learn/{}", next.id)}>{ format!("Next: {}", next.title) }</a>
                 }
             }
-            if view.is_done && view.is_last && (is_assigned || !store::is_framed()) {
+            if has_ended && (is_assigned || !store::is_framed()) {
                 <button type="button" class={classes!("button", if is_assigned { "main" } else { "quiet" })} onclick={submit}>{ "Submit your work" }</button>
             }
             if !view.is_done && !view.is_last && view.task.is_some() {

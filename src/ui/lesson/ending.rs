@@ -6,7 +6,8 @@ use faultline_kit::catalogue;
 use faultline_play::course;
 use faultline_play::lesson::{LessonSummary, Listed};
 
-pub fn render_summary(ending: &LessonSummary, is_challenge: bool) -> Html {
+/// Renders the summary. If it is a step of its own, its title is the card's heading.
+pub fn render_summary(ending: &LessonSummary, is_challenge: bool, is_step: bool) -> Html {
     let LessonSummary {
         recap,
         question_count: questions,
@@ -27,7 +28,7 @@ pub fn render_summary(ending: &LessonSummary, is_challenge: bool) -> Html {
     };
     html! {
         <section class="ending" aria-label="Summary">
-            <h3>{ title }</h3>
+            if is_step { <h2 id="lesson-heading" tabindex="-1">{ title }</h2> } else { <h3>{ title }</h3> }
             if !is_challenge {
                 <p class="score">{ scores.into_iter().flatten().collect::<Vec<_>>().join(", ") }</p>
             }

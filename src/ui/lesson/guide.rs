@@ -10,9 +10,10 @@ use faultline_play::lesson::{
     CardView, Guidance, LessonCheck, LessonPlayer, LessonSource, Listed, Move, SolutionCheckJob,
 };
 use faultline_play::{ActionFilter, Rhythm, Session};
-use faultline_sim::Span;
+use faultline_sim::{Span, StepIndex};
 
 use super::store;
+use crate::allowed::AllowedActions;
 use crate::browser;
 use crate::host::Host;
 use crate::jobs::{JobRunner, SLICE_MS};
@@ -23,6 +24,16 @@ use crate::state::{HostMessage, LessonCommand, Msg, NotifyMsg, PlaybackMsg, SPEE
 /// Approximate wall-clock time, in seconds, that playback should take to reach the moment that answers a question, or
 /// to play through the period for which a goal must hold.
 const TARGET_PLAYBACK_SECONDS: u64 = 6;
+
+/// How far the learner has got with the current card's run.
+#[derive(Clone, Copy, PartialEq)]
+pub enum TryStage {
+    Untouched,
+    /// The run has advanced without an action.
+    Watched,
+    /// The learner has applied this many inputs.
+    Acted(usize),
+}
 
 pub struct LessonHost {
     lesson: &'static Listed,
@@ -37,6 +48,11 @@ pub struct LessonHost {
     /// Whether a new run has been sent to the player but has not replaced the previous run yet.
     is_replacing_session: Cell<bool>,
     card: RefCell<Option<CardView>>,
+    /// The position at which the card's run was loaded.
+    start_position: Cell<StepIndex>,
+    try_stage: Cell<TryStage>,
+    /// Whether the learner has asked for the verdict since their last action.
+    wants_verdict: Cell<bool>,
     /// Called whenever the card's contents change.
     on_change: Callback<CardView>,
 }
@@ -59,6 +75,9 @@ impl LessonHost {
             player: RefCell::new(None),
             is_replacing_session: Cell::new(false),
             card: RefCell::new(None),
+            start_position: Cell::new(0),
+            try_stage: Cell::new(TryStage::Untouched),
+            wants_verdict: Cell::new(false),
             on_change,
         }
     }
@@ -79,6 +98,16 @@ impl LessonHost {
     /// Commits the learner's prediction and plays the run to the outcome.
     pub fn commit_prediction(&self, choice: usize) {
         self.send_command(LessonCommand::Predict(choice));
+    }
+
+    pub fn try_stage(&self) -> TryStage {
+        self.try_stage.get()
+    }
+
+    /// Plays the learner's try to its verdict, even if it has fewer actions than a solution needs.
+    pub fn run_to_verdict(&self) {
+        self.wants_verdict.set(true);
+        self.send_command(LessonCommand::PlayToVerdict);
     }
 
     /// Reveals the next hint.
@@ -167,6 +196,7 @@ impl LessonHost {
             Some(Span(self.lesson_player.borrow().time_scale().us() / TARGET_PLAYBACK_SECONDS));
         let speed = session.tempo().max(needed.filter(|span| *span > Span::ZERO));
         self.is_replacing_session.set(true);
+        self.start_position.set(session.position());
         self.send_command(LessonCommand::Load(Box::new(session)));
         if let Some(speed) = speed {
             self.send(Msg::Playback(PlaybackMsg::UseAutomaticSpeed(speed_index_for(speed))));
@@ -223,7 +253,16 @@ impl Host for LessonHost {
         let mut playing = self.lesson_player.borrow_mut();
         playing.follow(session);
         let view = playing.card_view(session);
-        if self.card.borrow().as_ref() != Some(&view) {
+        let stage = match session.inputs().filter(|it| !it.is_scripted()).count() {
+            0 if session.end().0 == self.start_position.get() => TryStage::Untouched,
+            0 => TryStage::Watched,
+            inputs => TryStage::Acted(inputs),
+        };
+        let is_new_stage = self.try_stage.replace(stage) != stage;
+        if is_new_stage {
+            self.wants_verdict.set(false);
+        }
+        if is_new_stage || self.card.borrow().as_ref() != Some(&view) {
             *self.card.borrow_mut() = Some(view.clone());
             self.on_change.emit(view);
         }
@@ -235,6 +274,12 @@ impl Host for LessonHost {
 
     fn action_filter(&self) -> ActionFilter {
         self.lesson_player.borrow().forbids()
+    }
+
+    fn allowed_actions(&self) -> AllowedActions {
+        let allowed =
+            self.card.borrow().as_ref().and_then(|it| Some(it.task.as_ref()?.allowed.clone()));
+        AllowedActions(Some(allowed.unwrap_or_default()))
     }
 
     fn on_load(&self) {
@@ -260,7 +305,10 @@ impl Host for LessonHost {
     }
 
     fn direct(&self, session: &Session, tempo: Span) -> Option<Rhythm> {
-        self.lesson_player.borrow().direct(session, tempo)
+        match self.wants_verdict.get() {
+            true => self.lesson_player.borrow().direct_finished_try(session, tempo),
+            false => self.lesson_player.borrow().direct(session, tempo),
+        }
     }
 
     fn handles_program(&self, text: &str) -> bool {

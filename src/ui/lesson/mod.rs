@@ -35,7 +35,8 @@ use faultline_kit::Lab;
 use faultline_play::jobs::run_serialized;
 use faultline_play::lesson::submission::LessonRef;
 use faultline_play::lesson::{
-    self, CardView, LessonCheck, LessonPlayer, LessonSource, Listed, Move, TaskView,
+    self, CardView, GoalExplanations, LessonCheck, LessonPlayer, LessonSource, Listed, MissedGoal,
+    Move, TaskView,
 };
 use faultline_play::script::values;
 use faultline_sim::{Input, StepIndex};
@@ -131,6 +132,9 @@ pub struct Lesson {
     is_submitting: bool,
     /// The current card's contents.
     card: CardView,
+    /// Whether the summary is shown in place of the last card.
+    shows_ending: bool,
+    explanations: GoalExplanations,
     /// The selected answer, before the learner commits to it.
     selected_answer: Option<usize>,
     /// Selector of the element to focus after the next render.
@@ -155,6 +159,10 @@ pub enum LessonMsg {
     /// Skips to the question's outcome.
     SkipToOutcome,
     Navigate(Move),
+    /// Moves from the last card to the summary, or back.
+    ShowEnding(bool),
+    /// Plays the learner's try to its verdict.
+    RunToVerdict,
     /// Reveals the next hint.
     RevealHint,
     /// Continues checking the solution with other seeds.
@@ -190,6 +198,7 @@ impl Component for Lesson {
         if name_prompt::is_homework(exercise) {
             lesson = lesson.without_solutions();
         }
+        let explanations = GoalExplanations::new(&lesson, text);
         let source = LessonSource { text: text.into(), seed: about.seed };
         let work_store = WorkStore::new(exercise.id, about, lesson.clone(), learner.as_ref());
         let programs_id = program_storage_id(ctx.props());
@@ -230,6 +239,8 @@ impl Component for Lesson {
             work_store: Rc::new(work_store),
             is_submitting: false,
             card: view,
+            shows_ending: false,
+            explanations,
             selected_answer: None,
             pending_focus: None,
             slice_timer: None,
@@ -248,6 +259,7 @@ impl Component for Lesson {
         match msg {
             LessonMsg::CardChanged(view) => {
                 let was = std::mem::replace(&mut self.card, *view);
+                self.shows_ending &= self.card.ending.is_some();
                 let focus = focus_target_after_change(&was, &self.card);
                 match &mut self.classroom {
                     Some(class) if focus == Some(HEADING_SELECTOR) => *class = Classroom::default(),
@@ -276,7 +288,10 @@ impl Component for Lesson {
                 // Pause when an attempt fails, so that the failure stays on screen.
                 let has_failed = |view: &CardView| {
                     view.task.as_ref().is_some_and(|task| {
-                        task.missed.as_ref().is_some_and(|missed| missed.reason.is_none())
+                        let judges_design = |it: &MissedGoal| {
+                            task.is_assignment && it.reason.is_some() && it.event.is_none()
+                        };
+                        task.missed.as_ref().is_some_and(|it| !judges_design(it))
                     })
                 };
                 if has_failed(&self.card) && !has_failed(&was) {
@@ -313,9 +328,13 @@ impl Component for Lesson {
                     self.guide.send(Msg::Playback(PlaybackMsg::SetPlaying(true)));
                 }
             }
+            LessonMsg::ShowEnding(shows) => {
+                (self.shows_ending, self.pending_focus) = (shows, Some(HEADING_SELECTOR));
+            }
+            LessonMsg::RunToVerdict => self.guide.run_to_verdict(),
             LessonMsg::RevealHint => {
                 self.guide.reveal_hint();
-                self.pending_focus = Some(".hints .button");
+                self.pending_focus = Some(HINT_BUTTON_SELECTOR);
             }
             LessonMsg::SetParam(name, typed) => {
                 self.guide.send(set_param_message(ctx.props().lab, name, &typed))
@@ -345,7 +364,7 @@ impl Component for Lesson {
         let player = player::render_lab(at, settings.clone(), set_settings.clone(), host);
         html! {
             <div class={classes!("lesson", self.classroom.as_ref().map(Classroom::css_classes), store::is_framed().then_some("framed"))}>
-                { card::render_card(ctx.props(), &self.card, self.selected_answer, self.classroom.as_ref(), ctx.link()) }
+                { card::render_card(ctx.props(), self, ctx.link()) }
                 <div class={card::player_classes(&self.card)}>{ player }</div>
                 if self.is_submitting {
                     { submission::submit_program_dialog(&self.work_store, self.guide.work_to_submit(), ctx.link().callback(|msg| msg)) }
@@ -370,6 +389,7 @@ impl Component for Lesson {
         }
         if let Some(focus) = self.pending_focus.take() {
             browser::focus(focus);
+            card::scroll_to(focus);
         }
         if let Some(dialog) = browser::query_selector(".wall dialog") {
             browser::open_dialog(&dialog);
@@ -411,6 +431,7 @@ impl Lesson {
 
 /// Selector of the card's heading.
 const HEADING_SELECTOR: &str = "#lesson-heading";
+const HINT_BUTTON_SELECTOR: &str = ".hints .button";
 
 fn is_being_checked(task: &TaskView) -> bool {
     task.is_auditing

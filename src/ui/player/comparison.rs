@@ -5,12 +5,12 @@ use gloo_timers::callback::Timeout;
 use wasm_bindgen_futures::spawn_local;
 
 use faultline_kit::{Setup, Witness};
+use faultline_play::EditResult;
 use faultline_play::compare::{
     Comparison, Difference, Divergence, Figure, Kind, Request, Side, Sweep,
 };
 use faultline_play::embed::{Frame, SNIPPETS};
 use faultline_play::script::read_with;
-use faultline_play::{EditResult, RunId};
 use faultline_sim::{Span, Time};
 
 use crate::browser;
@@ -231,9 +231,8 @@ impl Player {
         let Some((_, actions)) = own.filter(|(_, actions)| !actions.is_empty()) else { return };
         match session.add_actions(actions.clone()) {
             Ok(changed) => {
-                let run = session.run_id();
                 self.reset_view_after_edit();
-                self.notifier.notify(carry_over_message(run, &changed));
+                self.notifier.notify(carry_over_message(&changed));
             }
             Err(why) => self.notifier.show_error(&why.to_string()),
         }
@@ -342,8 +341,8 @@ fn first_differences(sides: &[Side]) -> Vec<Option<(Time, String)>> {
 
 /// Returns the message shown after a comparison's actions are applied to the lab's run. It lists any actions that are
 /// now invalid, whether they were taken in the comparison or in the lab.
-fn carry_over_message(run: RunId, changed: &EditResult) -> String {
+fn carry_over_message(changed: &EditResult) -> String {
     let as_far = if changed.refused.is_empty() { "" } else { ", where it applies" };
     let invalid_actions = describe_invalid_actions(&changed.refused);
-    format!("{} has what you did in the comparison{as_far}.{invalid_actions}", run.name())
+    format!("The run now has what you did in the comparison{as_far}.{invalid_actions}")
 }

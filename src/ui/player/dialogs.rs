@@ -82,7 +82,9 @@ impl Player {
                     { self.render_for_each_run(Player::render_open_panel) }
                 </div>
             </> },
-            Dialog::SendCommand(node) => html! { <CommandDialog {lab} {node} {dispatch} /> },
+            Dialog::SendCommand(node) => {
+                html! { <CommandDialog {lab} {node} allowed={self.allowed_actions()} {dispatch} /> }
+            }
             Dialog::Compare => html! { <CompareDialog {setup} {dispatch} /> },
             Dialog::Seeds => {
                 let story = session.story().to_string();
@@ -110,7 +112,7 @@ impl Player {
                 html! { <FaultList {lab} faults={self.views[side].panel_data.faults.clone()} {dispatch} /> }
             }
             Dialog::MoreActions => {
-                html! { <MoreActions {scene} selection={self.selection_state.selection} {lab} {dispatch} /> }
+                html! { <MoreActions allowed={self.allowed_actions()} {scene} selection={self.selection_state.selection} {lab} {dispatch} /> }
             }
             Dialog::EditAction(index) => {
                 let nodes: Vec<_> = scene.nodes.iter().map(|node| node.id.to_string()).collect();

@@ -1,6 +1,6 @@
 //! Changes to the runs: actions, the partition editor, undo and redo, and editing the timeline's markers.
 
-use faultline_play::labels::note_with_names;
+use faultline_play::labels::{note_with_names, with_setting_labels};
 use faultline_play::link::Link;
 use faultline_play::press::Press;
 use faultline_play::script::Action;
@@ -62,6 +62,7 @@ impl Player {
     pub fn handle_edit(&mut self, side: usize, msg: Edit) -> Redraw {
         match msg {
             Edit::ApplyInputs(inputs) => self.apply_inputs(side, &inputs),
+            Edit::ContinueStory => self.continue_story(),
             Edit::SendCommand(node, words) => {
                 self.close_dialog();
                 self.apply_inputs(side, &[Input::Command(node, words)]);
@@ -108,8 +109,9 @@ impl Player {
         let what: Vec<String> = inputs.iter().map(Input::to_string).collect();
         let what = what.join(", ");
         if let (true, Err(why)) = (acted.is_refused(), &acted.told[side]) {
+            let why = with_setting_labels(self.session(side).lab(), &why.to_string());
             return self.notifier.show_error(&match self.runs.has_single_side() {
-                true => self.session(side).lab().with_node_names(&why.to_string()),
+                true => self.session(side).lab().with_node_names(&why),
                 false => format!("no run accepts “{what}”: {why}"),
             });
         }
@@ -242,7 +244,7 @@ impl Player {
         self.notifier.toast = None;
         if there {
             self.reset_view_after_edit();
-            self.notifier.announce(&format!("{} is shown.", run.name()));
+            self.notifier.announce(&format!("“{}” is shown.", run.name()));
         }
     }
 

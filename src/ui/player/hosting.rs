@@ -3,6 +3,7 @@
 use faultline_play::lesson::Guidance;
 use faultline_play::{REPLAY_MAX, Session};
 
+use crate::allowed::AllowedActions;
 use crate::state::{HostMessage, LessonCommand};
 
 use super::panels::Panels;
@@ -24,6 +25,12 @@ impl Player {
                 for msg in host.0.commit_prediction(choice, self.return_to_paused_lab()) {
                     self.handle(0, msg);
                 }
+            }
+            LessonCommand::PlayToVerdict => {
+                self.return_to_paused_lab();
+                self.playback.has_fixed_speed = false;
+                self.playback.forget_direction();
+                self.toggle_play();
             }
             LessonCommand::SkipToAnswer => {
                 self.return_to_paused_lab().follow_script(REPLAY_MAX);
@@ -56,6 +63,10 @@ impl Player {
     /// Returns the elements that a lesson highlights, offers and hides.
     pub fn guidance(&self) -> Option<Guidance> {
         self.host.as_ref()?.0.guidance()
+    }
+
+    pub fn allowed_actions(&self) -> AllowedActions {
+        self.host.as_ref().map(|host| host.0.allowed_actions()).unwrap_or_default()
     }
 
     /// Applies the host's restrictions, and gives the host the callback through which it sends messages to the player.

@@ -81,9 +81,28 @@ fn focus_region() -> FocusRegion {
     }
 }
 
+fn applies_to_selected_node(command: Command) -> bool {
+    matches!(
+        command,
+        Command::Kill
+            | Command::PauseNode
+            | Command::CutLink
+            | Command::MoveToNextGroup
+            | Command::SendRequest
+            | Command::OpenInspector
+            | Command::AnnouncePosition
+            | Command::CycleLinks
+            | Command::MoveSelection(..)
+            | Command::FocusActions
+    )
+}
+
 impl Player {
     pub fn handle_key(&mut self, command: Command) {
         let side = self.current_run_index();
+        if applies_to_selected_node(command) {
+            self.select_focused_node(side);
+        }
         match command {
             Command::PlayPause => self.toggle_play(),
             Command::Reset => {
@@ -147,7 +166,7 @@ impl Player {
                 next.into_iter().for_each(|node| self.select_and_focus(side, node));
             }
             Command::FocusActions => {
-                browser::focus(keyboard_nav::FIRST_ACTION_SELECTOR);
+                self.pending_focus = Some(keyboard_nav::FIRST_ACTION_SELECTOR.into());
             }
             Command::MoveCursor(toward) => self.move_cursor(side, toward),
             Command::FocusCursorActions => self.select_at_cursor(side),
@@ -161,6 +180,15 @@ impl Player {
                     ChipMsg::Change(self.editing.focused_marker, ChipEdit::Delete),
                 );
             }
+        }
+    }
+
+    /// Selects the node that has the focus, unless something is selected already.
+    fn select_focused_node(&mut self, side: usize) {
+        let node =
+            browser::focused_element().and_then(|it| it.get_attribute("data-node")?.parse().ok());
+        if let (Selection::Nothing, Some(node)) = (self.selection_state.selection, node) {
+            self.select(side, Selection::Node(node));
         }
     }
 

@@ -1,15 +1,16 @@
-//! Opens a script as another run of the lab's session.
+//! Opens another run in the lab's session: a script, or the next part of a story.
 
+use faultline_play::story::Story;
 use faultline_play::{REPLAY_MAX, Script};
 use faultline_sim::Time;
 
-use crate::state::{NewRun, StartPosition};
+use crate::state::{Finding, NewRun, StartPosition};
 
 use super::Player;
 
 impl Player {
     /// Opens a script as a new run, simulates it to its end, and seeks to the requested moment.
-    pub fn open_run(&mut self, NewRun { script, name, start }: NewRun) {
+    pub fn open_run(&mut self, NewRun { script, name, start, finding }: NewRun) {
         self.close_dialog();
         self.close_any_comparison();
         self.playback.pause();
@@ -18,6 +19,7 @@ impl Player {
             return;
         }
         self.reset_interaction();
+        self.playback.finding = finding.map(|it| (self.session(0).run_id(), it));
         if own_run.is_some() {
             self.notifier.show_toast("The run with your actions is saved.".into(), own_run);
         }
@@ -42,6 +44,39 @@ impl Player {
             self.notifier.show_error(&why.message);
             return false;
         }
+        self.reset_for_new_run();
+        true
+    }
+
+    /// Returns the search's result that the current run replays, unless the user has changed that run.
+    pub fn shown_finding(&self) -> Option<&Finding> {
+        let ((run, finding), session) = (self.playback.finding.as_ref()?, self.session(0));
+        (*run == session.run_id() && session.inputs().all(|it| it.is_scripted())).then_some(finding)
+    }
+
+    /// Returns the story that the main button follows. A comparison has none, and a host may forbid new runs.
+    pub fn offered_story(&self) -> Story {
+        let mut story = Story::of(self.session(0));
+        let may_restart = self.host.as_ref().is_none_or(|host| host.0.offers_setup());
+        let offered = story.steps.iter().take_while(|step| may_restart || step.settings.is_none());
+        let has_story = self.runs.has_single_side() && self.guidance().is_none();
+        story.steps.truncate(if has_story { offered.count() } else { 0 });
+        story
+    }
+
+    pub fn continue_story(&mut self) {
+        let Some(step) = self.offered_story().next_step(self.session(0)).cloned() else { return };
+        let inputs = match step.prepare(self.runs.session(0)) {
+            Ok(inputs) => inputs,
+            Err(why) => return self.notifier.show_error(&why),
+        };
+        if step.settings.is_some() {
+            self.reset_for_new_run();
+        }
+        self.apply_inputs(0, &inputs);
+    }
+
+    fn reset_for_new_run(&mut self) {
         // The new run is not the scenario or the link that the page was opened with.
         (self.scenario_id, self.url_state.initial_hash, self.playback.scenario_rhythm) =
             (None, None, None);
@@ -50,6 +85,5 @@ impl Player {
         self.captions.clear();
         self.notifier.toast = None;
         self.reset_view_after_edit();
-        true
     }
 }

@@ -6,6 +6,7 @@ use yew::prelude::AttrValue;
 
 use faultline_play::RunId;
 use faultline_play::announce::{Announcer, Level};
+use faultline_play::labels::with_setting_labels;
 use faultline_play::link::{Link, Look};
 use faultline_play::narrate::capital;
 
@@ -23,6 +24,8 @@ pub struct Notifier {
     /// The last announcement, with a counter. The counter changes with every announcement, so that a repeated text is
     /// announced again.
     pub last_announcement: (u64, AttrValue),
+    /// Whether the last announcement describes an event that the user has stepped to.
+    pub is_stepping: bool,
     /// The headline that was last queued for an announcement.
     headline: String,
     /// The current toast. It stays until it is dismissed or the user acts again.
@@ -35,6 +38,7 @@ impl Notifier {
             announcer: Announcer::default(),
             level,
             last_announcement: Default::default(),
+            is_stepping: false,
             headline: String::new(),
             toast: None,
         }
@@ -72,6 +76,7 @@ impl Notifier {
     }
 
     fn announce_text(&mut self, text: String) {
+        self.is_stepping = false;
         self.last_announcement = (self.last_announcement.0 + 1, text.into());
     }
 
@@ -98,7 +103,13 @@ impl Player {
     pub fn handle_notify(&mut self, msg: NotifyMsg) -> Redraw {
         match msg {
             NotifyMsg::Confirm(text) => self.notifier.notify(text),
-            NotifyMsg::ShowError(why) => self.notifier.show_error(&why),
+            // "Look inside" has the script, in which parameters have their ids.
+            NotifyMsg::ShowError(why) if self.is_side_panel_visible() => {
+                self.notifier.show_error(&why)
+            }
+            NotifyMsg::ShowError(why) => {
+                self.notifier.show_error(&with_setting_labels(self.session(0).lab(), &why))
+            }
             NotifyMsg::Dismiss => self.notifier.toast = None,
             NotifyMsg::Copy(text, what) => self.copy_to_clipboard(&text, what),
             NotifyMsg::CopyLink => self.copy_link(),

@@ -7,7 +7,6 @@ use faultline_play::compare::{self, Comparison};
 use faultline_play::link::{CUT, other_version};
 use faultline_play::narrate::capital;
 use faultline_play::script::comments;
-use faultline_play::story::Story;
 use faultline_play::words::SceneExt;
 use faultline_play::{Script, Session};
 use faultline_sim::{Latency, Span, Time};
@@ -194,10 +193,14 @@ impl Player {
                 let role = view.scene.node(node).map_or("", |node| node.view.role);
                 format!("Kill the {role}, {node}, and see what happens.")
             }
-            (None, None) => match Story::offered_actions(self.session(0), &view.scene).0.first() {
-                Some(act) => format!("Press Play. Then try this: \u{201c}{}\u{201d}.", act.label),
-                None => "Press Play. Then kill a node and see what happens.".to_string(),
-            },
+            (None, None) => {
+                match self.offered_story().offered_actions(self.session(0), &view.scene).0.first() {
+                    Some(act) => {
+                        format!("Press Play. Then try this: \u{201c}{}\u{201d}.", act.label)
+                    }
+                    None => "Press Play. Then kill a node and see what happens.".to_string(),
+                }
+            }
         };
         self.notifier.announce(&invitation);
     }

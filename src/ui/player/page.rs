@@ -1,20 +1,18 @@
 //! The lab page: lays out the views and builds their properties.
 
-use yew::prelude::{
-    Callback, Context, Html, MouseEvent, NodeRef, Properties, classes, component, html,
-};
+use yew::prelude::{Context, Html, MouseEvent, NodeRef, Properties, classes, component, html};
 
 use faultline_draw::stage::{Priority, SuggestedAction};
 use faultline_kit::Lab;
 use faultline_play::announce::Level;
 use faultline_play::headline::leader;
 use faultline_play::lesson::Button;
-use faultline_play::story::Story;
 use faultline_play::words::{format_clock, summary};
 use faultline_sim::{Input, Scene, Span};
 
 use crate::diagram::DiagramView;
 use crate::dock::{Dock, DockSettings};
+use crate::fault_search::render_finding;
 use crate::pictures::CustomStage;
 use crate::shared::Shared;
 use crate::stage::RingStage;
@@ -117,8 +115,17 @@ impl Player {
         }
     }
 
-    /// Renders the line below the headline: the scenario's caption or, while paused, the last event.
+    /// Renders the line below the headline: the steps that a search has found, the scenario's caption or, while
+    /// stepping, the last event.
     fn render_subtitle(&self) -> Html {
+        if let Some(finding) = self.shown_finding() {
+            return html! {
+                <div class="subtitle told">
+                    { render_finding(finding, Some(self.runs.clock())) }
+                    <div class="unseen">{ self.render_live_region() }</div>
+                </div>
+            };
+        }
         let host_shows_captions = self.host.as_ref().is_some_and(|host| host.0.shows_captions());
         let session = self.session(0);
         let scenario = self.scenario_id.and_then(|id| session.lab().scenario(id));
@@ -128,7 +135,9 @@ impl Player {
             .filter(|_| !host_shows_captions);
         // The last event could give away the answer to an open question.
         let is_concealed = self.guidance().is_some_and(|guidance| guidance.conceals_outcome);
-        let is_screen_reader_only = caption.is_some() || is_concealed || self.playback.is_playing();
+        let shows_events = self.notifier.is_stepping || self.is_side_panel_visible();
+        let is_screen_reader_only =
+            !shows_events || caption.is_some() || is_concealed || self.playback.is_playing();
         html! {
             <div class={classes!("subtitle", caption.map(|_| "told"))}>
                 if let Some(text) = caption {
@@ -204,7 +213,7 @@ impl Player {
     pub fn render_dock(&self) -> Html {
         let side = self.selection_state.selected_run;
         let (view, session) = (&self.views[side], self.session(side));
-        let (mut actions, is_story) = Story::offered_actions(session, &view.scene);
+        let (mut actions, is_story) = self.offered_story().offered_actions(session, &view.scene);
         if let Some(node) =
             view.scene.nodes.first().filter(|_| actions.is_empty() && self.all_nodes_down())
         {
@@ -240,9 +249,6 @@ impl Player {
             ..1_130.0 => Layout::Medium,
             _ => Layout::Wide,
         };
-        let filter = host.filter(|_| is_lesson).map(|host| host.0.action_filter());
-        let permits =
-            filter.map(|filter| Callback::from(move |input: Input| filter(&input).is_none()));
         let settings = DockSettings {
             lab: session.lab(),
             live_params: live.collect(),
@@ -254,12 +260,11 @@ impl Player {
                 scene={view.scene.clone()}
                 selection={self.selection_state.selection}
                 groups={self.editing.draft_partition.clone()}
-                commands={!session.lab().commands.is_empty()}
                 tools={self.design_tools()}
                 suggested_actions={actions}
                 {is_story}
                 is_task={guidance.is_some()}
-                {permits}
+                allowed={self.allowed_actions()}
                 is_playing={self.playback.is_playing()}
                 {settings}
                 idle_time={self.idle_time()}
@@ -322,7 +327,8 @@ struct StageDescriptionProps {
     scene: Shared<Scene>,
 }
 
-/// The stage's description for screen readers: the lab, the possible actions, the current state and a hint.
+/// The stage's description for screen readers: the lab, the possible actions, the state of the nodes and
+/// of each part of the picture, and a hint.
 #[component]
 fn StageDescription(props: &StageDescriptionProps) -> Html {
     let hint = match leader(&props.scene) {
@@ -336,6 +342,9 @@ fn StageDescription(props: &StageDescriptionProps) -> Html {
             <p>{ props.lab.summary }</p>
             <p>{ "You can kill, pause and cut off nodes, cut links, and drop messages, at any time. Press the question mark key to list the shortcuts." }</p>
             <p>{ props.lab.with_node_names(&summary(&props.scene)) }</p>
+            for (part, state) in props.scene.stage.table() {
+                <p>{ props.lab.with_node_names(format!("{part}: {state}.").trim_start_matches(": ")) }</p>
+            }
             <p>{ props.lab.with_node_names(&hint) }</p>
         </div>
     }

@@ -12,7 +12,7 @@ use faultline_sim::{Condition, Span, StepIndex, Time};
 
 use crate::diagram::zoom_span;
 use crate::keyboard_nav::selected_node;
-use crate::state::{Msg, PlaybackMsg, SPEEDS, StepUnit, ZOOM_LEVELS};
+use crate::state::{Finding, Msg, PlaybackMsg, SPEEDS, StepUnit, ZOOM_LEVELS};
 
 use super::{Player, Redraw};
 
@@ -48,6 +48,8 @@ pub struct Playback {
     pub speed: usize,
     /// The scenario's own variable playback speed, if it has one.
     pub scenario_rhythm: Option<Rhythm>,
+    /// The result of the latest search, and the run that replays it.
+    pub finding: Option<(RunId, Finding)>,
     /// The pacing for what follows from the latest action.
     directed_rhythm: Option<Rhythm>,
     /// The run and the number of its actions for which `directed_rhythm` was computed.
@@ -80,6 +82,7 @@ impl Playback {
             start_positions: Vec::new(),
             speed,
             scenario_rhythm: None,
+            finding: None,
             directed_rhythm: None,
             directed_for: None,
             has_fixed_speed: false,
@@ -214,6 +217,7 @@ impl Player {
     pub fn apply_move(&mut self, to: Move) {
         let node = selected_node(self.selection_state.selection);
         self.seek_with(|player| player.runs.go(to, node));
+        self.notifier.is_stepping = true;
     }
 
     pub fn go_to_time(&mut self, time: Time) {
@@ -287,14 +291,15 @@ impl Player {
         directed.unwrap_or(SPEEDS[self.playback.speed])
     }
 
-    /// Returns the variable speed that applies: the scenario's until the user first acts, and then that of the latest
-    /// action.
+    /// Returns the variable speed that applies: that of a scenario or of a search's result until the user first acts,
+    /// and then that of the latest action.
     fn rhythm(&self) -> Option<&Rhythm> {
         let Playback { scenario_rhythm, directed_rhythm, directed_for, .. } = &self.playback;
         let scenario = scenario_rhythm.as_ref().filter(|_| self.session(0).is_untouched());
         let directed =
             directed_rhythm.as_ref().filter(|_| *directed_for == Some(self.past_actions()));
-        scenario.or(directed).filter(|_| self.has_automatic_speed() == Some(true))
+        let found = self.shown_finding().and_then(|it| it.walkthrough.rhythm.as_ref());
+        found.or(scenario).or(directed).filter(|_| self.has_automatic_speed() == Some(true))
     }
 
     /// Identifies the actions before the playhead.

@@ -198,8 +198,10 @@ fn StageButton(props: &StageButtonProps) -> Html {
         Selection::Nothing | Selection::Request(_) => return html! {},
     };
     let target = props.target;
-    let onfocus =
-        props.dispatch.reform(move |_: FocusEvent| Msg::Selection(SelectionMsg::Select(target)));
+    // Tabbing through the stage must not select anything, because a selection replaces the dock's buttons.
+    let onfocus = (!props.is_tab_stop || props.selected).then(|| {
+        props.dispatch.reform(move |_: FocusEvent| Msg::Selection(SelectionMsg::Select(target)))
+    });
     html! {
         <button type="button" class={classes!("spot", kind)} ~style={props.style()}
             data-node={node} data-link={link} data-hit={hit}

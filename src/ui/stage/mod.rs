@@ -41,7 +41,7 @@ pub use painter::{DiagramUpdater, Painter};
 /// Properties of [`RingStage`].
 #[derive(PartialEq, Properties)]
 pub struct RingStageProps {
-    /// The run's name in a comparison, such as `Run B`. It prefixes every accessible name.
+    /// The run's name in a comparison, such as `Second run`. It prefixes every accessible name.
     pub run_name: AttrValue,
     pub lab: &'static Lab,
     pub scene: Shared<Scene>,

@@ -5,6 +5,7 @@ use yew::prelude::Callback;
 use faultline_draw::slides::{Moments, Slide};
 use faultline_kit::{Setup, Witness};
 use faultline_play::compare::Move;
+use faultline_play::search::Walkthrough;
 use faultline_play::{ChipEdit, LogFilter, RunId, Script, Session, WhySubject};
 use faultline_sim::{Input, MsgId, NodeId, StepIndex, Time};
 
@@ -72,6 +73,8 @@ pub enum SelectionMsg {
 pub enum Edit {
     /// Applies these inputs now, in order, as a single action.
     ApplyInputs(Vec<Input>),
+    /// Performs the next press of the lab's story.
+    ContinueStory,
     /// Sends one of the lab's commands to a node.
     SendCommand(NodeId, String),
     Undo,
@@ -110,6 +113,16 @@ pub struct NewRun {
     /// The run's description in the list of runs, such as `seed 17`.
     pub name: String,
     pub start: StartPosition,
+    /// The search's result, if the run is its replay.
+    pub finding: Option<Finding>,
+}
+
+/// What a search has found, for display.
+#[derive(Clone)]
+pub struct Finding {
+    pub walkthrough: Walkthrough,
+    /// Sentences on what the search has assumed or skipped.
+    pub remarks: Vec<String>,
 }
 
 /// The state in which a [`NewRun`] opens.
@@ -129,6 +142,8 @@ pub enum LessonCommand {
     Predict(usize),
     /// Runs the script to its end, where the answer is visible.
     SkipToAnswer,
+    /// Plays the learner's try at the automatic pace.
+    PlayToVerdict,
     /// Pauses and renders again, because the current lesson card has changed.
     Refresh,
     /// Lets the lesson read the run again, without pausing or rendering.

@@ -11,8 +11,9 @@ use faultline_sim::{MsgId, NodeId, Span};
 pub use groups::{PartitionDraft, PartitionEdit, PartitionPreset};
 pub use log_row::LogRow;
 pub use messages::{
-    BrowserEvent, ChipMsg, ComparisonMsg, Edit, Export, ExportFile, HostMessage, LessonCommand,
-    Msg, NewRun, NotifyMsg, PanelMsg, PlaybackMsg, SelectionMsg, SlideSeries, StartPosition,
+    BrowserEvent, ChipMsg, ComparisonMsg, Edit, Export, ExportFile, Finding, HostMessage,
+    LessonCommand, Msg, NewRun, NotifyMsg, PanelMsg, PlaybackMsg, SelectionMsg, SlideSeries,
+    StartPosition,
 };
 
 /// The form in which the rules are shown.
@@ -190,7 +191,7 @@ pub const ZOOM_LEVELS: [Span; 10] = [
 /// Notice shown when a link points to a position beyond the part of the run that is simulated when the lab opens.
 pub const POSITION_AHEAD_MESSAGE: &str = "The link points to a later moment: press Play.";
 
-/// Prefixes an accessible name with the run's name in a comparison: `Run B, node 3, leader`.
+/// Prefixes an accessible name with the run's name in a comparison: `Second run, node 3, leader`.
 pub fn with_run_name(run_name: &str, name: &str) -> String {
     if run_name.is_empty() {
         return name.to_string();

@@ -52,10 +52,13 @@ pub fn CompareDialog(props: &CompareDialogProps) -> Html {
                         </select>
                     </label>
                     <label class="field"><span>{ "New value" }</span><input name="value" inputmode="numeric" /></label>
+                </div>
+                <details>
+                    <summary>{ "Advanced" }</summary>
                     <label class="field"><span>{ "More parameters, or a seed" }</span>
                         <input name="more" placeholder={format!("name=value seed={seed}")} autocomplete="off" />
                     </label>
-                </div>
+                </details>
                 <div class="row"><button type="submit" class="button main">{ "Compare settings" }</button></div>
             </form>
             { render_mutations(props) }

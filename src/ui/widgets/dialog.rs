@@ -11,6 +11,7 @@ use faultline_play::narrate::capitalized;
 use faultline_play::strip::{STAGES, stage_meaning, strip_row};
 use faultline_sim::NodeId;
 
+use crate::allowed::AllowedActions;
 use crate::browser;
 use crate::keys::{BINDINGS, Binding, Chord, Scope};
 use crate::settings::{Settings, Theme, parse_motion};
@@ -218,6 +219,7 @@ fn render_fault_row(lab: &Lab, dispatch: &Callback<Msg>, index: usize, shown: &S
 pub struct CommandDialogProps {
     pub lab: &'static Lab,
     pub node: NodeId,
+    pub allowed: AllowedActions,
     pub dispatch: Callback<Msg>,
 }
 
@@ -225,7 +227,8 @@ pub struct CommandDialogProps {
 #[component]
 pub fn CommandDialog(props: &CommandDialogProps) -> Html {
     let node = props.node;
-    let commands = props.lab.commands_of(node);
+    let mut commands = props.lab.commands_of(node);
+    commands.retain(|command| props.allowed.includes_own("command", node, command));
     let example = commands.first().map_or(String::new(), |command| command.example());
     let onsubmit = props.dispatch.reform(move |event: SubmitEvent| {
         event.prevent_default();

@@ -7,6 +7,7 @@ use faultline_play::labels;
 use faultline_play::script::values;
 use faultline_sim::{Input, LinkSettings, NodeId, Scene};
 
+use crate::allowed::AllowedActions;
 use crate::browser;
 use crate::shared::Shared;
 use crate::state::{Edit, Msg, NotifyMsg};
@@ -47,6 +48,8 @@ pub struct NodeFormProps {
     pub node: NodeId,
     pub lab: &'static Lab,
     pub down: bool,
+    #[prop_or_default]
+    pub allowed: AllowedActions,
     pub dispatch: Callback<Msg>,
 }
 
@@ -89,6 +92,10 @@ fn render_action_form(
     read: fn(NodeId, &str) -> Result<Input, String>,
 ) -> Html {
     let id = props.node;
+    let example = read(id, values[1]).map(|input| input.to_string()).unwrap_or_default();
+    if example.rsplit_once(' ').is_some_and(|(action, _)| !props.allowed.includes(action)) {
+        return html! {};
+    }
     let onsubmit = props.dispatch.reform(move |event: SubmitEvent| {
         event.prevent_default();
         match read(id, &browser::field_value(&event, "number")) {
@@ -110,6 +117,9 @@ fn render_action_form(
 /// Renders the form for a lab-specific fault. If the fault takes arguments, the form has a text field.
 fn render_lab_fault_form(props: &NodeFormProps, fault: &'static Definition) -> Html {
     let id = props.node;
+    if !props.allowed.includes_own("fault", id, fault) {
+        return html! {};
+    }
     let onsubmit = props.dispatch.reform(move |event: SubmitEvent| {
         event.prevent_default();
         Msg::Edit(Edit::ApplyInputs(vec![Input::Fault(

@@ -8,6 +8,7 @@ use faultline_play::words::{SceneExt, format_span};
 use faultline_sim::view::{SceneNode, SceneTimer};
 use faultline_sim::{Condition, Input, MsgId, Scene};
 
+use crate::allowed::AllowedActions;
 use crate::browser;
 use crate::shared::Shared;
 use crate::state::{Edit, Msg, NotifyMsg, Selection};
@@ -20,6 +21,7 @@ use super::{LinkForm, NodeForm, spoken_name_in};
 pub struct MoreActionsProps {
     pub scene: Shared<Scene>,
     pub selection: Selection,
+    pub allowed: AllowedActions,
     pub lab: &'static Lab,
     pub dispatch: Callback<Msg>,
 }
@@ -58,7 +60,9 @@ fn render_node_actions(props: &MoreActionsProps, node: &SceneNode) -> Html {
             </li>
         }
     };
-    let timers = node.condition != Condition::Down && !node.timers.is_empty();
+    let timers = node.condition != Condition::Down
+        && !node.timers.is_empty()
+        && props.allowed.includes(&format!("fire {}", node.id));
     html! {
         <>
             if timers {
@@ -69,6 +73,7 @@ fn render_node_actions(props: &MoreActionsProps, node: &SceneNode) -> Html {
             }
             <NodeForm
                 node={node.id}
+                allowed={props.allowed.clone()}
                 lab={props.lab}
                 down={node.condition == Condition::Down}
                 dispatch={props.dispatch.clone()}
@@ -82,6 +87,9 @@ fn render_node_actions(props: &MoreActionsProps, node: &SceneNode) -> Html {
 
 fn render_message_actions(props: &MoreActionsProps, id: MsgId) -> Html {
     let act = |words: &'static str, input: Input| {
+        if !props.allowed.includes(&input.to_string()) {
+            return html! {};
+        }
         let onclick = props
             .dispatch
             .reform(move |_: MouseEvent| Msg::Edit(Edit::ApplyInputs(vec![input.clone()])));

@@ -12,3 +12,4 @@ mod jumps;
 mod lessons;
 mod pacing;
 mod progress;
+mod reasons;

@@ -6,7 +6,7 @@ use faultline::play::lesson::{
     CHALLENGES, Lesson, LessonPlayer, Prompt, SolutionStep, Task, read, text_of,
 };
 use faultline::play::story::Story;
-use faultline::sim::Span;
+use faultline::sim::{Input, Span};
 use faultline_testkit::effort;
 
 /// The real time between two frames.
@@ -31,7 +31,7 @@ fn judge(lesson: &Lesson, actions: &[SolutionStep], fixed: Option<Span>) -> (Vec
         session.play_for(action.after, u64::MAX);
         session.act_from_text(&action.words).unwrap();
     }
-    let rhythm = player.direct(&session, tempo);
+    let rhythm = player.direct_finished_try(&session, tempo);
     for frame in 0..10_000 {
         player.follow(&session);
         let task = player.card_view(&session).task.unwrap();
@@ -49,8 +49,7 @@ fn judge(lesson: &Lesson, actions: &[SolutionStep], fixed: Option<Span>) -> (Vec
 #[test]
 fn a_finished_try_is_judged_within_five_seconds_and_alike_at_every_speed() {
     for (lesson, task) in challenges() {
-        let is_finished = |actions: &&Vec<SolutionStep>| actions.len() >= task.solution.len();
-        for actions in [&task.solution, &task.attempt].into_iter().filter(is_finished) {
+        for actions in [&task.solution, &task.attempt].into_iter().filter(|it| !it.is_empty()) {
             let (goals, took) = judge(&lesson, actions, None);
             assert!(took <= Span::from_secs(5), "{}: {took} after {actions:?}", lesson.title);
             assert_eq!(!goals.contains(&false), *actions == task.solution, "{}", lesson.title);
@@ -77,8 +76,8 @@ fn the_run_waits_for_the_second_of_two_simultaneous_actions() {
 }
 
 #[test]
-fn every_lab_without_a_design_editor_has_a_story_of_three_presses() {
-    for lab in ALL.iter().filter(|lab| lab.designer.is_none()) {
+fn every_lab_has_a_story_of_three_presses() {
+    for lab in ALL {
         let session = Session::new(Setup::new(lab, 1)).unwrap();
         assert_eq!(Story::of(&session).steps.len(), 3, "{}", lab.id);
     }
@@ -106,4 +105,41 @@ fn a_story_is_not_offered_with_other_settings() {
     let mut setup = Setup::new(labs::find("breaker").unwrap(), 1);
     setup.set_param("rate", setup.param("rate") + 1).unwrap();
     assert_eq!(Story::of(&Session::new(setup).unwrap()), Story::default());
+}
+
+#[test]
+fn a_lab_with_its_own_picture_opens_after_its_first_answer() {
+    for lab in ALL {
+        let mut session = Session::new(Setup::new(lab, 1)).unwrap();
+        session.run_until_healthy();
+        let scene = session.scene();
+        assert!(scene.stage.parts.is_empty() || scene.requests.totals().served() > 0, "{}", lab.id);
+    }
+}
+
+#[test]
+fn a_press_with_settings_keeps_the_earlier_run_and_its_link_continues_the_story() {
+    let mut session = Session::new(Setup::new(labs::find("breaker").unwrap(), 7)).unwrap();
+    session.run_until_healthy();
+    let story = Story::of(&session);
+    for step in &story.steps[..2] {
+        for input in step.prepare(&mut session).unwrap() {
+            session.act(input).unwrap();
+        }
+    }
+    assert_eq!((session.runs().len(), session.setup().seed, session.param("breaker")), (2, 7, 0));
+    let mut opened = Session::play_script(&session.shared()).unwrap();
+    opened.follow_script(100_000);
+    assert_eq!(Story::of(&opened).next_step(&opened), story.steps.last());
+}
+
+#[test]
+fn a_press_waits_for_its_trigger() {
+    let story = Story::parse("press: A\nwhen: sent REPLY s1 c1\ndo: crash s1\npoint: x").unwrap();
+    let mut session = Session::new(Setup::new(labs::find("request").unwrap(), 1)).unwrap();
+    let server = "s1".parse().unwrap();
+    assert_eq!(story.steps[0].prepare(&mut session), Ok(vec![Input::Crash(server)]));
+    assert!(session.scene().messages.iter().any(|flight| flight.message.from == server));
+    session.act(Input::Crash(server)).unwrap();
+    assert!(story.steps[0].prepare(&mut session).is_err(), "a crashed server never replies");
 }

@@ -25,13 +25,26 @@ impl LessonPlayer {
     /// Returns the pacing that plays a try to its verdict, if it is too slow at `tempo`, the simulated time per real
     /// second. A try that would fail is not hurried while the learner may still be adding actions.
     pub fn direct(&self, session: &Session, tempo: Span) -> Option<Rhythm> {
-        let (task, attempt, actions) = self.current_try(session)?;
-        let (is_right, until) = TaskTrial::new(&self.card, task, &actions).ok()?.verdict()?;
+        let (task, attempt, _) = self.current_try(session)?;
+        let (is_right, rhythm) = self.pace_to_verdict(session, tempo)?;
+        (is_right || is_finished(task, attempt, session)).then_some(rhythm)
+    }
+
+    /// Like [`direct`](LessonPlayer::direct), for a try that the learner has declared finished.
+    pub fn direct_finished_try(&self, session: &Session, tempo: Span) -> Option<Rhythm> {
+        self.pace_to_verdict(session, tempo).map(|(_, rhythm)| rhythm)
+    }
+
+    /// Returns whether the try will succeed, and the pacing that shortens the wait for that verdict.
+    fn pace_to_verdict(&self, session: &Session, tempo: Span) -> Option<(bool, Rhythm)> {
+        let (task, _, actions) = self.current_try(session)?;
+        // The trial would count each input of one gesture as an action.
+        let task = Task { acts: None, ..task.clone() };
+        let (is_right, until) = TaskTrial::new(&self.card, &task, &actions).ok()?.verdict()?;
         let from = session.clock();
         let is_slow = until.since(from).us() * 1_000_000 / tempo.us().max(1) > VERDICT_US;
-        let hurry = Segment { from, until, playback_us: VERDICT_US };
-        Rhythm::from_segments(vec![hurry])
-            .filter(|_| is_slow && (is_right || is_finished(task, attempt, session)))
+        let hurry = Rhythm::from_segments(vec![Segment { from, until, playback_us: VERDICT_US }])?;
+        is_slow.then_some((is_right, hurry))
     }
 
     /// Returns the undecided try and its actions, if the learner has acted.

@@ -1,4 +1,4 @@
-//! Parses the lines that give help: hints, buttons, spotlights, panels and the recap.
+//! Parses the lines that give help: hints, buttons, spotlights, panels, explanations of goals and the recap.
 
 use super::{LessonParser, text_after_keyword};
 use crate::lesson::{Button, Card, Hint, PANELS};
@@ -44,6 +44,11 @@ impl LessonParser<'_> {
                     action,
                 });
             }
+            "missed" if self.current_task(verb, column)?.goals.is_empty() => {
+                return error_at_column(column, "`missed` needs a `goal` above it");
+            }
+            // `GoalExplanations` reads the text, because a new field of `Goal` would break released programs.
+            "missed" => {}
             "spotlight" => self.current_card(verb, column)?.spotlight = parse_targets(&syntax),
             "open" => match PANELS.into_iter().find(|panel| panel.eq_ignore_ascii_case(&syntax)) {
                 Some(panel) => self.current_card(verb, column)?.panel = Some(panel),

@@ -131,10 +131,10 @@ fn an_action_after_a_rewind_saves_the_earlier_run() {
     page.click("Step back");
     page.kill(&second);
     page.wait_for_text("The earlier run is saved");
-    assert_eq!(crate::run_count_and_current_name(&page).1, "Run B");
-    page.choose_menu_item("Experiments", "Run A…");
+    assert_eq!(crate::run_count_and_current_name(&page).1, "Second run");
+    page.choose_menu_item("Experiments", "First run…");
     page.wait_for_control(&format!("Fault n{first} crashed…"));
-    page.choose_menu_item("Experiments", "Run B…");
+    page.choose_menu_item("Experiments", "Second run…");
     page.wait_for_action(&format!("crash n{second}"));
 }
 

@@ -43,7 +43,7 @@ fn user_can_switch_between_and_compare_four_forked_runs() {
         page.step_to_next_change();
         page.step_to_next_change();
     }
-    for (run, node) in [("Run A", 5), ("Run C", 3), ("Run D", 2)] {
+    for (run, node) in [("First run", 5), ("Third run", 3), ("Fourth run", 2)] {
         // A run reopens at the position where the user left it, just before its crash action.
         page.choose_menu_item("Experiments", &format!("{run}…"));
         page.click("Step");
@@ -51,16 +51,16 @@ fn user_can_switch_between_and_compare_four_forked_runs() {
     }
     page.choose_menu_item("Experiments", "Show my runs side by side");
     wait_until_ready(&page);
-    for (run, node) in [("Run A", 5), ("Run B", 4), ("Run C", 3), ("Run D", 2)] {
+    for (run, node) in [("First run", 5), ("Second run", 4), ("Third run", 3), ("Fourth run", 2)] {
         wait_for_crash(&page, &format!("{run}, node"), node);
     }
-    assert!(page.wait_for_control("Run B, node 5,…").name.contains(", up"));
+    assert!(page.wait_for_control("Second run, node 5,…").name.contains(", up"));
     let text = page.text();
     let told = |node: u8| text.contains(&format!("n{node} crashes."));
     assert!((2..=5).all(told), "each run says what it did at the first difference: {text}");
     page.click("Back to the lab");
-    assert_eq!(crate::run_count_and_current_name(&page).1, "Run D");
-    page.choose_menu_item("Experiments", "Run B…");
+    assert_eq!(crate::run_count_and_current_name(&page).1, "Fourth run");
+    page.choose_menu_item("Experiments", "Second run…");
     page.click("Step");
     wait_for_crash(&page, "Node", 4);
 }
@@ -115,10 +115,10 @@ fn actions_in_a_comparison_carry_over_to_the_lab() {
     let script = page.text_of("[aria-label=Script]");
     assert_eq!(script.matches("crash n2").count(), 2, "in each run: {script}");
     page.click("Back to the lab");
-    page.wait_for_text("Run B has what you did in the comparison");
+    page.wait_for_text("has what you did in the comparison");
     assert_eq!(page.timeline_actions(), ["crash n5", "crash n2"]);
     page.click("Undo");
-    assert_eq!(crate::run_count_and_current_name(&page).1, "Run A");
+    assert_eq!(crate::run_count_and_current_name(&page).1, "First run");
 }
 
 #[test]
@@ -181,7 +181,7 @@ fn actions_in_a_counterexample_comparison_do_not_affect_the_lab() {
 
 /// Waits until both runs have a link with this name and state.
 fn wait_for_link_in_both_runs(page: &Page, link: &str) {
-    for run in ["Run A", "Run B"] {
+    for run in ["First run", "Second run"] {
         page.wait_for_control(&format!("{run}, {link}"));
     }
 }
@@ -199,16 +199,16 @@ fn forking_comparing_and_injecting_faults_work_by_keyboard() {
     page.press_key("v");
     wait_until_ready(&page);
 
-    page.tab_to("Run A, node 1…");
+    page.tab_to("First run, node 1…");
     page.press_key("l");
-    assert_eq!(page.focused_control().unwrap().name, "Run A, link 1 to 2, open");
+    assert_eq!(page.focused_control().unwrap().name, "First run, link 1 to 2, open");
     page.press_key("c");
     wait_for_link_in_both_runs(&page, "link 1 to 2, cut both ways");
     page.press_key("1");
     page.press_key("n");
     page.press_key("m");
     let message = page.focused_control().unwrap().name;
-    assert!(message.starts_with("Run A, message "), "{message}");
+    assert!(message.starts_with("First run, message "), "{message}");
     page.press_key("d");
     assert!(page.focused_control().unwrap().name.ends_with("dropped"));
     page.press_key("Control+z");
@@ -375,6 +375,7 @@ fn compare_dialog_accepts_a_different_seed_and_parameters() {
     page.press_key("v");
     page.set_value("Parameter", "heartbeat_ms");
     page.set_value("New value", "100");
+    page.click("Advanced");
     page.set_value("More parameters…", "clients=1 seed=9");
     page.click("Compare settings");
     wait_until_ready(&page);

@@ -30,19 +30,24 @@ fn search_result_opens_at_the_failure_and_preserves_the_previous_run() {
     page.wait_for_text("A promise is broken");
     assert!(!page.has_control("Break it"), "the dialog is closed");
     // The earlier run is unchanged, and can be reopened in one step.
-    page.choose_menu_item("Experiments", "Run A…");
+    page.choose_menu_item("Experiments", "First run…");
     page.wait_for_action("crash n2");
 }
 
 #[test]
 fn search_defaults_to_the_lab_invariant_and_replays_the_violation() {
     let page = Page::open_with_motion("#/lab/bully?seed=1");
-    assert!(run_fault_search(&page).contains("After a partition"));
+    page.choose_menu_item("Experiments", "Break it for me…");
+    page.wait_for_control("Break it");
     assert_eq!(
         page.eval("document.querySelector('dialog select').selectedOptions[0].textContent"),
         "Elect two leaders at once"
     );
-    page.click("Replay");
+    page.click("Break it");
+    page.wait_until(
+        "the last step",
+        "document.querySelector('.subtitle li:nth-child(n+2):last-child[aria-current]')",
+    );
     page.wait_until(
         "the failure",
         "/Split brain/.test(document.querySelector('.headline').textContent)",

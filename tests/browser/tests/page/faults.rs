@@ -456,7 +456,7 @@ fn releasing_the_mouse_outside_the_diagram_ends_the_drag() {
     open_run_with_crashed_leader(&page);
     let before = page.first_action_ms();
     let (x, y) = page.centre_of("document.querySelector('.point.input')");
-    let (beside, _) = page.centre_of("document.querySelector('.caption')");
+    let (beside, _) = page.centre_of("document.querySelector('.say')");
     page.send_mouse_event("mousePressed", (x, y));
     page.send_mouse_event("mouseMoved", (x, y + 30.0));
     page.send_mouse_event("mouseMoved", (beside, y + 60.0));

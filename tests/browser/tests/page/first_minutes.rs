@@ -250,7 +250,7 @@ impl Student {
         self.wait_for_text("The earlier run is saved");
         self.press_menu_item("Experiments", "Show my runs side by side");
         self.wait_for_text("First difference");
-        self.page.wait_for_control(&format!("Run A, node {leader},…"));
+        self.page.wait_for_control(&format!("First run, node {leader},…"));
     }
 
     fn cause_split_brain_in_bully(&self) {

@@ -85,6 +85,8 @@ fn complete_lesson_by_keyboard(size: (u32, u32)) {
     page.press_key("Shift+P");
     activate_by_keyboard(&page, "Play");
     page.wait_for_text("how many follow");
+    assert_eq!(page.eval("!document.querySelector('.ending')"), true, "it is a step of its own");
+    activate_by_keyboard(&page, "Next");
     page.wait_for_text("3 of 4 predictions right, 1 of 2 tasks solved, 1 shown");
     activate_by_keyboard(&page, "All lessons");
     page.wait_for_control("1 of 4 done: lesson and challenges of Raft");

@@ -33,6 +33,7 @@ fn two_hundred_leader_crashes_reproduce_figure_16_of_the_raft_paper() {
     page.set_value("Script to run with each seed", LEADER_CRASH_SCRIPT);
     page.set_value("Seeds", "200");
     let others = "election_ms_min=12 election_ms_max=24 heartbeat_ms=5; election_ms_max=155";
+    page.click("Advanced");
     page.set_value("Other settings with…", others);
     page.click("Run them");
     page.wait_for_text("All 600 runs are finished.");
@@ -76,6 +77,7 @@ fn a_batch_can_be_stopped_and_reports_invalid_settings() {
     page.click("Run them");
     page.click("Stop");
     page.wait_for_text("Stopped after");
+    page.click("Advanced");
     page.set_value("Other settings with…", "colour=red");
     page.click("Run them");
     page.wait_for_text("no `colour`");
@@ -112,6 +114,7 @@ fn batch_compares_detectors_across_a_parameter_sweep_and_multiple_seeds() {
     page.choose_menu_item("Experiments", "Run many seeds…");
     page.set_value("Script to run with each seed", DETECTORS_SCRIPT);
     page.set_value("Seeds", "10");
+    page.click("Advanced");
     page.set_value("Other settings with…", "detector=timeout");
     page.set_value("Sweep a parameter", "setting=2,4,6");
     page.click("Run them");

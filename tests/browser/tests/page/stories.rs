@@ -34,8 +34,61 @@ fn a_task_offers_only_allowed_actions_and_plays_once_the_try_is_finished() {
             page.send_mouse_event(event, centre);
         }
         page.wait_for_control("Kill node…");
-        assert!(!page.has_control("Pause…"));
+        assert!(!["Pause…", "More…", "Request…"].iter().any(|name| page.has_control(name)));
         page.click("Kill node…");
     }
     page.wait_until("the verdict", "document.querySelector('#lesson-missed')");
+}
+
+#[test]
+fn the_second_press_repeats_the_fault_without_the_mechanism() {
+    let page = Page::open("#/lab/breaker?seed=1");
+    page.click("Make the service hang");
+    page.click("Try the same…");
+    page.wait_until("the new run's address", "location.hash.includes('breaker=off')");
+    assert_eq!(page.timeline_actions(), ["fault s1 slow 30s"]);
+    assert!(page.text_of("#stage-about").contains("threads"), "the picture is described");
+    let shows_event = "!document.querySelector('.unseen > .caption')";
+    assert_eq!(page.eval(shows_event), false);
+    page.click("Step");
+    assert_eq!(page.eval(shows_event), true);
+}
+
+#[test]
+fn tabbing_through_the_stage_keeps_the_main_button() {
+    let page = Page::open("#/lab/raft?seed=1");
+    page.tab_to("Node 1…");
+    page.press_key("Tab");
+    page.press_key("Enter");
+    assert_eq!(page.timeline_actions(), ["crash n4"]);
+}
+
+#[test]
+fn a_phone_keeps_the_picture_and_the_goal_on_screen_until_the_verdict() {
+    let page = Page::blank();
+    page.set_viewport_size(390, 844);
+    page.goto("#/learn/the-wrong-two");
+    page.wait_until("the disk", "document.querySelector('[data-node=d1]')");
+    assert!(!page.has_control("Try again") && !page.has_control("Run it"));
+    let wait_until_visible = |css: &str| {
+        page.wait_until(css, &format!(
+            "(it => (box => scrollY === 0 && it.contains(document.elementFromPoint(box.x + 30, box.bottom - 4)))
+                (it.getBoundingClientRect()))(document.querySelector('{css}'))"
+        ));
+    };
+    page.eval("document.querySelector('[data-node=d1]').click()");
+    page.touch_tap("Kill node…");
+    wait_until_visible(".goals");
+    page.touch_tap("Run it");
+    wait_until_visible("#lesson-missed + p");
+}
+
+#[test]
+fn a_small_projector_gives_most_of_its_height_to_the_picture() {
+    let page = Page::blank();
+    page.set_viewport_size(1024, 768);
+    page.goto("#/lab/breaker?seed=1&theme=projector");
+    let edges = |css: &str| format!("document.querySelector('{css}').getBoundingClientRect()");
+    page.wait_until("a large picture", &format!("{}.height > 0.55 * innerHeight", edges(".stage")));
+    assert_eq!(page.eval(&format!("{}.right <= {}.left", edges(".status"), edges(".undo"))), true);
 }

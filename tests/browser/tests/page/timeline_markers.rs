@@ -15,7 +15,7 @@ fn first_marker_centre(page: &Page) -> (f64, f64) {
 
 fn assert_action_moved_earlier(page: &Page, before: f64) {
     assert_eq!(crate::run_count_and_current_name(page).0, 2, "the earlier run is kept");
-    assert_eq!(crate::run_count_and_current_name(page).1, "Run B");
+    assert_eq!(crate::run_count_and_current_name(page).1, "Second run");
     assert!(page.first_action_ms() < before - 5.0, "{before} → {}", page.first_action_ms());
     assert_eq!(page.timeline_actions().len(), 1, "it is the same action");
     assert_eq!(page.eval("document.querySelectorAll('dialog').length"), 0, "a drag is not a click");
