@@ -8,7 +8,7 @@ mod overlays;
 mod sequence;
 
 use yew::prelude::{
-    Callback, Html, MouseEvent, NodeRef, PointerEvent, Properties, component, html,
+    Callback, Html, MouseEvent, NodeRef, PointerEvent, Properties, component, html, use_mut_ref,
 };
 
 use faultline_draw::{Cursor, Diagram};
@@ -56,13 +56,30 @@ pub struct DiagramViewProps {
 pub fn DiagramView(props: &DiagramViewProps) -> Html {
     let seek = seek_handler(props);
     let drag = seek.clone();
-    let onpointerdown = Callback::from(move |event: PointerEvent| seek(&event));
-    let onpointermove = Callback::from(move |event: PointerEvent| {
-        if event.buttons() & 1 == 1 {
-            drag(&event);
+    let is_scrubbing = use_mut_ref(|| false);
+    let onpointerdown = Callback::from({
+        let is_scrubbing = is_scrubbing.clone();
+        move |event: PointerEvent| {
+            is_scrubbing.replace(true);
+            seek(&event);
         }
     });
-    let onpointerup = props.dispatch.reform(|_: PointerEvent| Msg::Edit(Edit::EndDrag));
+    // A press on an arrow selects its message. Seeking during that press could leave the message's flight.
+    let holds_message = matches!(props.selection, Selection::Message(_)) && props.drag.is_none();
+    let onpointermove = Callback::from({
+        let is_scrubbing = is_scrubbing.clone();
+        move |event: PointerEvent| {
+            if event.buttons() & 1 == 0 {
+                is_scrubbing.replace(false);
+            } else if *is_scrubbing.borrow() || !holds_message {
+                drag(&event);
+            }
+        }
+    });
+    let onpointerup = props.dispatch.reform(move |_: PointerEvent| {
+        is_scrubbing.replace(false);
+        Msg::Edit(Edit::EndDrag)
+    });
     let onpointercancel = onpointerup.clone();
     html! {
         <>

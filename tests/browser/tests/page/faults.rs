@@ -409,6 +409,7 @@ fn a_message_can_be_selected_in_the_diagram_and_dropped() {
     open_run_with_crashed_leader(&page);
     page.click("Zoom in");
     page.click("Zoom in");
+    page.wait_for_next_frame();
     // Selecting a delivered message rewinds the run to a time at which the message was in flight.
     let at = page.eval(
         "(() => { for (const line of [...document.querySelectorAll('.slant.arrived .reach')].reverse()) {
@@ -420,7 +421,11 @@ fn a_message_can_be_selected_in_the_diagram_and_dropped() {
     );
     let at = (at[0].as_f64().expect("a message arrow is unobscured"), at[1].as_f64().unwrap());
     page.send_mouse_event("mousePressed", at);
-    page.send_mouse_event("mouseReleased", at);
+    // A pointer that slips during the click must not move the run.
+    let (clock, slipped) = (text_content(&page, ".clock"), (at.0 + 6.0, at.1 - 6.0));
+    page.send_mouse_event("mouseMoved", slipped);
+    page.send_mouse_event("mouseReleased", slipped);
+    assert_eq!(text_content(&page, ".clock"), clock);
     page.wait_until(
         "the acts of the message",
         "document.querySelector('.dock-title')?.textContent.startsWith('message')",
