@@ -154,6 +154,7 @@ pub static LAB: Lab = Lab {
     },
     earlier: faultline_kit::earlier! {
         "seven-opinions" from "523e26e";
+        "seven-opinions" from "f98ab79d";
     },
     labels: &[
         ("beat", "{0} sends a heartbeat"),

@@ -134,6 +134,7 @@ pub static LAB: Lab = Lab {
     },
     earlier: faultline_kit::earlier! {
         "a-number-for-suspicion" from "523e26e";
+        "a-number-for-suspicion" from "f98ab79d";
     },
     labels: &[
         ("beat", "{0} sends a heartbeat"),

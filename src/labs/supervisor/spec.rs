@@ -87,6 +87,7 @@ pub struct SupervisorSpec {
     displayed_attempt_times: Rc<Vec<Time>>,
     /// Whether the supervisor has given up and has not been reset since.
     has_given_up: bool,
+    last_gave_up_at: Time,
     /// Number of times that the supervisor has given up.
     escalations: u64,
     operator_pages: u64,
@@ -145,6 +146,7 @@ impl Spec<Node> for SupervisorSpec {
             total_attempts: 0,
             displayed_attempt_times: Rc::default(),
             has_given_up: false,
+            last_gave_up_at: Time::ZERO,
             escalations: 0,
             operator_pages: 0,
             restart_group: None,
@@ -325,6 +327,7 @@ impl Spec<Node> for SupervisorSpec {
             attempts_in_window: counted,
             activity,
             operator_pages: self.operator_pages,
+            last_gave_up_at: self.last_gave_up_at,
         };
         stage::build_stage(world, &processes, history)
     }
@@ -519,6 +522,7 @@ impl SupervisorSpec {
         for rule in world.fired() {
             match rule {
                 Rule::GiveUp => {
+                    self.last_gave_up_at = world.now();
                     (self.has_given_up, self.escalations) = (true, self.escalations + 1)
                 }
                 Rule::Reset => self.has_given_up = false,

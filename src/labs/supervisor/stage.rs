@@ -31,6 +31,8 @@ pub struct SupervisorHistory {
     pub activity: Option<SupervisorActivity>,
     /// Number of times that the operator was paged.
     pub operator_pages: u64,
+    /// Zero if the supervisor has never given up.
+    pub last_gave_up_at: Time,
 }
 
 pub fn build_stage(
@@ -255,7 +257,9 @@ fn outage_timeline(
             text: brief(at.since(since)),
             tone: Tone::Plain,
         });
-        let (sign, outcome) = match index + 1 == attempts.len() {
+        // After the supervisor has given up, only the operator brings a process back.
+        let was_given_up = (at..ended.unwrap_or(now)).contains(&history.last_gave_up_at);
+        let (sign, outcome) = match index + 1 == attempts.len() && !was_given_up {
             true if ended.is_some() && !is_pause => (Sign::Right, " worked"),
             true if ended.is_none() && is_trying => (Sign::Retry, ""),
             _ => (Sign::Wrong, " failed"),

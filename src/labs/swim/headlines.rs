@@ -38,7 +38,11 @@ pub fn claims(world: &World<Node>, requests: &RequestLog, trace: &GossipTrace) -
         claims.push(claim!(probe_relayed, prober, target, helper));
     }
     claims.extend(restarted.filter(|node| doubts(*node) == 0).map(|node| claim!(back, node)));
-    if !declared.is_empty() {
+    let others: Vec<NodeId> =
+        suspected.iter().copied().filter(|it| !declared.contains(it)).collect();
+    if let (&[node], 1..=3) = (&declared[..], others.len()) {
+        claims.push(claim!(declared_and_suspected, node, nodes = others));
+    } else if !declared.is_empty() {
         claims.push(claim!(running_but_declared, nodes = declared));
     } else if !suspected.is_empty() {
         claims.push(claim!(running_but_suspected, nodes = suspected));

@@ -199,6 +199,8 @@ pub struct Attempt {
     replay_run: Box<dyn Run>,
     run_id: RunId,
     initial_run: Box<dyn Run>,
+    /// The position just before the step in which the last goal was found to be reached.
+    solved_before: Option<StepIndex>,
 }
 
 /// Returns the longest time for which any of a task's goals must hold.
@@ -239,6 +241,7 @@ impl Attempt {
             replay_run: copy,
             run_id: session.run_id(),
             initial_run: begin,
+            solved_before: None,
         }
     }
 
@@ -270,6 +273,9 @@ impl Attempt {
             {
                 self.tracker.observe(&step, self.replay_run.as_ref());
                 self.tracker.start_counting();
+                if self.has_reached_all_goals() {
+                    self.solved_before.get_or_insert(step.index);
+                }
             }
         }
         fail_if_refused(&mut self.tracker, self.replay_run.next_step());
@@ -285,6 +291,12 @@ impl Attempt {
             self.tracker.update_statuses(now);
         }
         self.reached_goals() != before
+    }
+
+    /// Returns the position at which the last goal was reached, once all are.
+    pub fn solved_position(&self) -> Option<StepIndex> {
+        self.has_reached_all_goals()
+            .then(|| self.solved_before.unwrap_or(self.replay_run.next_step()))
     }
 
     /// Returns whether the design is still being checked.

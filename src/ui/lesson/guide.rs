@@ -251,7 +251,14 @@ impl Host for LessonHost {
             return;
         }
         let mut playing = self.lesson_player.borrow_mut();
+        let was_solved = playing.solved_position().is_some();
         playing.follow(session);
+        if let Some(position) = playing.solved_position().filter(|_| !was_solved) {
+            self.send(Msg::Playback(match position < session.position() {
+                true => PlaybackMsg::ToStep(position),
+                false => PlaybackMsg::SetPlaying(false),
+            }));
+        }
         let view = playing.card_view(session);
         let stage = match session.inputs().filter(|it| !it.is_scripted()).count() {
             0 if session.end().0 == self.start_position.get() => TryStage::Untouched,

@@ -1,6 +1,6 @@
 //! Paces a learner's try, so that its verdict comes within seconds.
 
-use faultline_sim::Span;
+use faultline_sim::{Span, StepIndex};
 
 use super::{LessonPlayer, Phase};
 use crate::lesson::judge::Attempt;
@@ -33,6 +33,15 @@ impl LessonPlayer {
     /// Like [`direct`](LessonPlayer::direct), for a try that the learner has declared finished.
     pub fn direct_finished_try(&self, session: &Session, tempo: Span) -> Option<Rhythm> {
         self.pace_to_verdict(session, tempo).map(|(_, rhythm)| rhythm)
+    }
+
+    /// Returns the position at which the learner's actions reached the last goal. Playback should stop there, because
+    /// a goal may hold for less than a frame.
+    pub fn solved_position(&self) -> Option<StepIndex> {
+        let (Phase::TestingSeeds(attempt, _) | Phase::GoalsReached(attempt)) = &self.phase else {
+            return None;
+        };
+        attempt.solved_position().filter(|_| self.task().is_some_and(|it| it.assignment.is_none()))
     }
 
     /// Returns whether the try will succeed, and the pacing that shortens the wait for that verdict.
