@@ -83,7 +83,9 @@ impl Story {
 
     /// Returns the step that continues the story, if the run has followed the story up to the playhead.
     pub fn next_step(&self, session: &Session) -> Option<&StoryStep> {
-        self.steps.get(self.presses_made(session)?)
+        let made = self.presses_made(session)?;
+        // The press that began this run has already changed the settings.
+        self.steps.get(made).filter(|step| made > 0 || step.settings.is_none())
     }
 
     /// Returns the button that continues the story, if the run accepts its actions now.

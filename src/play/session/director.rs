@@ -3,7 +3,7 @@
 //! the last one.
 
 use faultline_kit::{Lab, Run};
-use faultline_sim::{Span, Time};
+use faultline_sim::{Audience, Span, Time};
 
 use super::Session;
 use super::pacing::{Rhythm, SLOWDOWN_MAX, Segment, scale_playback_into_range};
@@ -29,6 +29,9 @@ const WAIT_US: u64 = 600_000;
 const APPROACH_US: u64 = 5_000_000;
 /// Real microseconds for which the last headline is held. Its predecessor may stay on screen for the first 1.5 s.
 const HOLD_US: u64 = 4_000_000;
+/// Minimum simulated time that passes while a point about many users is held. Their served count covers the last
+/// second, so in slow motion it would keep showing the time before the point.
+const CROWD_HOLD_MIN: Span = Span::from_secs(3);
 
 /// A period in which one headline is the most important.
 struct Moment {
@@ -51,13 +54,18 @@ impl Session {
         if !is_open_ended || point.is_empty() && (lab.designer.is_some() || lab.program.is_some()) {
             return None;
         }
-        Rhythm::from_segments(pace(&look_ahead(lab, self.run(), tempo, point), tempo))
+        let audience = self.run().requests().map(|log| log.audience());
+        let hold = Span(tempo.us() * HOLD_US / 1_000_000).max(match audience {
+            Some(Audience::Crowd(_)) if !point.is_empty() => CROWD_HOLD_MIN,
+            _ => Span::ZERO,
+        });
+        Rhythm::from_segments(pace(&look_ahead(lab, self.run(), tempo, hold, point), tempo, hold))
     }
 }
 
 /// Returns the first period of each headline to come. The last one is the first period of a headline in `point` that is
-/// long enough to be held, if there is one.
-fn look_ahead(lab: &Lab, run: &dyn Run, tempo: Span, point: &[&str]) -> Vec<Moment> {
+/// long enough to be held, if there is one. It is followed for at most `hold`.
+fn look_ahead(lab: &Lab, run: &dyn Run, tempo: Span, hold: Span, point: &[&str]) -> Vec<Moment> {
     let (mut run, start) = (run.snapshot(), run.now());
     let (steps, horizon) = match point.is_empty() {
         true => (LOOK_AHEAD_STEPS, start + Span(tempo.us() * LOOK_AHEAD_SECONDS)),
@@ -70,7 +78,7 @@ fn look_ahead(lab: &Lab, run: &dyn Run, tempo: Span, point: &[&str]) -> Vec<Mome
     for step in 0..steps {
         let (now, next) = (run.now(), run.next_at().filter(|next| *next <= horizon));
         // The state lasts until just before the next event. A state between two events of one instant is never seen.
-        let gap = next.map_or(Span(tempo.us() * HOLD_US / 1_000_000), |next| next.since(now));
+        let gap = next.map_or(hold, |next| next.since(now));
         if gap > Span::ZERO && (step >= next_sample || gap.us() * 2 > tempo.us()) {
             let id = CheckedHeadline::of(lab, &*run, &run.outline()).id;
             let (is_point, until) = (point.contains(&id), now + Span(gap.us() - 1));
@@ -90,7 +98,7 @@ fn look_ahead(lab: &Lab, run: &dyn Run, tempo: Span, point: &[&str]) -> Vec<Mome
                 _ => {}
             }
             let held = moments.last().map_or(Span::ZERO, |last| last.until.since(last.from));
-            if is_complete && held.us() * 1_000_000 >= tempo.us() * HOLD_US {
+            if is_complete && held >= hold {
                 break;
             }
             // The point is examined at every step, because it must not be interrupted.
@@ -107,19 +115,18 @@ fn look_ahead(lab: &Lab, run: &dyn Run, tempo: Span, point: &[&str]) -> Vec<Mome
 }
 
 /// Gives each moment its time on screen, and shortens what lies between the moments.
-fn pace(moments: &[Moment], tempo: Span) -> Vec<Segment> {
-    let show = |&Moment { from, until, .. }: &Moment, shown_us: u64| {
-        let until = until.min(from + Span(tempo.us() * shown_us / 1_000_000));
-        Segment::shown_for(from, until, shown_us)
+fn pace(moments: &[Moment], tempo: Span, hold: Span) -> Vec<Segment> {
+    let show = |&Moment { from, until, .. }: &Moment, most: Span, shown_us: u64| {
+        Segment::shown_for(from, until.min(from + most), shown_us)
     };
     let mut segments = Vec::new();
     for pair in moments.windows(2) {
-        let glance = show(&pair[0], GLANCE_US);
+        let glance = show(&pair[0], Span(tempo.us() * GLANCE_US / 1_000_000), GLANCE_US);
         let (from, until) = (glance.until, pair[1].from);
         let natural_us = until.since(from).us() * 1_000_000 / tempo.us().max(1);
         segments.extend([glance, Segment { from, until, playback_us: natural_us.min(WAIT_US) }]);
     }
     scale_playback_into_range(&mut segments, 0, APPROACH_US);
-    segments.extend(moments.last().map(|last| show(last, HOLD_US)));
+    segments.extend(moments.last().map(|last| show(last, hold, HOLD_US)));
     segments
 }

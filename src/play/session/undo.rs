@@ -82,6 +82,15 @@ impl Session {
             || past.any(|made| !made.is_scripted() || made.input.is_fault())
     }
 
+    /// Makes the actions so far a part of [opening this run](Session::open_run), so that one undo returns to the
+    /// earlier run.
+    pub fn merge_actions_into_opening(&mut self) {
+        let position = self.position();
+        if let Some(target) = &mut self.runs[self.current_index].undo_target {
+            target.first_step_after_edit = position;
+        }
+    }
+
     // ---- comparisons ----
 
     /// Returns the learner's last action in the current run, even if it is after the playback position.

@@ -74,6 +74,9 @@ impl Player {
             self.reset_for_new_run();
         }
         self.apply_inputs(0, &inputs);
+        if step.settings.is_some() {
+            self.runs.session(0).merge_actions_into_opening();
+        }
     }
 
     fn reset_for_new_run(&mut self) {

@@ -135,8 +135,9 @@ impl Markers {
         scale: TimeScale,
         width: f64,
     ) -> Html {
-        let is_harmless =
-            HARMLESS_VERBS.contains(&placed.text.split(' ').next().unwrap_or_default());
+        let is_harmless = HARMLESS_VERBS
+            .contains(&placed.text.split(' ').next().unwrap_or_default())
+            && !placed.press.is_some_and(|press| press.inputs.iter().any(|it| it.input.is_fault()));
         let icon = if is_harmless { Icon::Restart } else { Icon::Bolt };
         let class = classes!("marker", is_harmless.then_some("harmless"));
         let Some(index) = placed.chip_index else {

@@ -2,6 +2,7 @@
 
 use faultline::labs::{self, ALL, Setup};
 use faultline::play::Session;
+use faultline::play::headline::ServedCount;
 use faultline::play::lesson::{
     CHALLENGES, Lesson, LessonPlayer, Prompt, SolutionStep, Task, read, text_of,
 };
@@ -131,6 +132,11 @@ fn a_press_with_settings_keeps_the_earlier_run_and_its_link_continues_the_story(
     let mut opened = Session::play_script(&session.shared()).unwrap();
     opened.follow_script(100_000);
     assert_eq!(Story::of(&opened).next_step(&opened), story.steps.last());
+    opened.step_back();
+    assert_eq!(Story::of(&opened).next_step(&opened), None);
+    session.merge_actions_into_opening();
+    session.undo().unwrap();
+    assert_eq!((session.param("breaker"), session.inputs().len()), (1, 1));
 }
 
 #[test]
@@ -142,4 +148,27 @@ fn a_press_waits_for_its_trigger() {
     assert!(session.scene().messages.iter().any(|flight| flight.message.from == server));
     session.act(Input::Crash(server)).unwrap();
     assert!(story.steps[0].prepare(&mut session).is_err(), "a crashed server never replies");
+}
+
+#[test]
+fn a_solved_task_stops_where_its_goal_held_although_the_frame_ended_later() {
+    let text = "challenge Idle\nlab raft seed=1 load=0\n1s try Stop it.\nallow crash\n\
+        goal not agreed: Nobody leads.\nsolution crash leader\n";
+    let (mut player, mut session) = LessonPlayer::begin(read(text, ALL).unwrap(), 0).unwrap();
+    session.act_from_text("crash leader").unwrap();
+    session.play_for(Span::from_secs(5), u64::MAX);
+    player.follow(&session);
+    assert_eq!(session.holds("agreed"), Some(true));
+    session.seek_step(player.solved_position().unwrap());
+    assert_eq!(session.holds("agreed"), Some(false));
+}
+
+#[test]
+fn the_served_count_catches_up_while_a_point_is_held() {
+    let mut session = Session::new(Setup::new(labs::find("breaker").unwrap(), 1)).unwrap();
+    for input in Story::of(&session).steps[2].prepare(&mut session).unwrap() {
+        session.act(input).unwrap();
+    }
+    session.seek_time(session.direct(session.tempo().unwrap()).unwrap().end());
+    assert_eq!(ServedCount::new(session.run(), &session.scene()).served, 0);
 }
