@@ -279,10 +279,13 @@ fn failure_part(world: &World<Node>, view: &ServiceView) -> Part {
         FaultProgress::NoFault => "None from a defect",
         _ => "None from this defect",
     };
+    let figure =
+        chain_link_figure(view, FaultProgress::Failure, ("Failure", Sign::Wrong, Tone::Bad), note);
     // As in the fault chain, a failure is lit only if users notice it.
-    let tone = if view.is_masked() { Tone::Quiet } else { Tone::Bad };
-    chain_link_figure(view, FaultProgress::Failure, ("Failure", Sign::Wrong, tone), note)
-        .into_part(FAILURE_KEY)
+    match view.is_masked() {
+        true => figure.title("Failure", Tone::Quiet).tone(Tone::Pending).into_part(FAILURE_KEY),
+        false => figure.into_part(FAILURE_KEY),
+    }
 }
 
 /// Returns the tank that shows the damage relative to its limit.
