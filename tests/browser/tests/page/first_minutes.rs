@@ -51,19 +51,13 @@ impl Student {
         self.page.tab_to(stop.as_str().expect("it has a name"));
     }
 
-    /// Presses a button in the dock (the action bar). The button is shown only while nothing is selected. Tabbing
-    /// through the stage selects a node, so a keyboard user deselects that node first.
+    /// Presses a button in the dock (the action bar). The button is shown only while nothing is selected.
     fn press_dock_button(&self, name: &str) {
-        if !self.uses_keyboard {
-            if self.page.has_control("Deselect") {
-                self.page.click("Deselect");
-            }
-            return self.page.click(name);
-        }
-        // On a lab-specific stage, moving the focus does not select a node.
-        if self.page.eval("!!document.querySelector('.parts-stage')") == false {
-            self.focus_stage();
+        if self.page.has_control("Deselect") {
             self.activate_control("Deselect");
+        }
+        if !self.uses_keyboard {
+            return self.page.click(name);
         }
         let first = self.page.focused_control().map(|it| it.name).unwrap_or_default();
         if !first.starts_with(name.trim_end_matches('…')) {
