@@ -32,7 +32,13 @@ fn judge(lesson: &Lesson, actions: &[SolutionStep], fixed: Option<Span>) -> (Vec
         session.play_for(action.after, u64::MAX);
         session.act_from_text(&action.words).unwrap();
     }
-    let rhythm = player.direct_finished_try(&session, tempo);
+    // Only a try that is shorter than the solution needs the "Run it" button.
+    let rhythm = match &lesson.cards[0].then {
+        Prompt::Try(task) if actions.len() < task.solution.len() => {
+            player.direct_finished_try(&session, tempo)
+        }
+        _ => player.direct(&session, tempo),
+    };
     for frame in 0..10_000 {
         player.follow(&session);
         let task = player.card_view(&session).task.unwrap();
