@@ -117,7 +117,7 @@ pub struct NewRun {
     pub finding: Option<Finding>,
 }
 
-/// What a search has found, for display.
+/// The result of a search, for display.
 #[derive(Clone)]
 pub struct Finding {
     pub walkthrough: Walkthrough,
