@@ -242,6 +242,33 @@ pub trait DesignSearch {
     fn runs(&self) -> u64;
     /// Returns what has been found so far.
     fn report(&self) -> SearchReport;
+    /// Returns whether the search has run to its end, without being stopped or reaching one of its limits.
+    fn is_complete(&self) -> bool {
+        true
+    }
+    /// Returns a change to the design that has helped in a rerun of the finding, if there is one.
+    fn advice(&self) -> Option<Advice> {
+        None
+    }
+}
+
+/// A change to a design that has helped in a rerun of a search's finding.
+#[derive(Clone, Debug, PartialEq, Eq)]
+#[non_exhaustive]
+pub struct Advice {
+    /// The diagnosis of the failing run, and the result of the reruns.
+    pub explanation: String,
+    /// The change as an instruction, such as "Shorten the queue of db to 15".
+    pub label: String,
+    /// The design's text with the change.
+    pub design: String,
+}
+
+impl Advice {
+    /// Returns the advice with these fields.
+    pub fn new(explanation: String, label: String, design: String) -> Advice {
+        Advice { explanation, label, design }
+    }
 }
 
 /// The result of a [`DesignSearch`].
@@ -255,7 +282,7 @@ pub struct SearchReport {
     pub title: String,
     /// The fault and its effect.
     pub description: String,
-    /// A hint on where to look for a fix. May be empty.
+    /// A general hint, which may be empty. [`DesignSearch::advice`] has the advice for this design.
     pub advice: &'static str,
     /// A description of the faults that were tried, and of the search's limits.
     pub search_scope: String,

@@ -1,6 +1,7 @@
 //! [`Run`], a started lab with its types erased.
 
 use faultline_sim::faults::FaultRecord;
+use faultline_sim::tracing::SpanEvent;
 use faultline_sim::{
     Claim, Fact, Input, InputError, NodeId, RequestLog, Scene, Service, Step, StepIndex, Time,
     Violation,
@@ -79,6 +80,9 @@ pub trait Run {
         ""
     }
 
+    /// Passes the [span events](faultline_sim::tracing) of the last step to `report`, each with the step's node.
+    fn report_spans(&self, _report: &mut dyn FnMut(NodeId, SpanEvent)) {}
+
     /// Returns the lab's candidates for the headline.
     fn claims(&self) -> Vec<Claim> {
         Vec::new()
@@ -132,6 +136,9 @@ pub trait Run {
 
     /// Returns an independent copy of the run.
     fn snapshot(&self) -> Box<dyn Run>;
+
+    /// Declares the initial value of each parameter, so that an input that changes nothing is never blamed.
+    fn declare_settings(&mut self, _settings: Vec<(&'static str, u64)>) {}
 }
 
 /// Runs until `time`, or until an invariant is violated.

@@ -1,6 +1,7 @@
 //! Combines a protocol's world and its spec into a [`Run`].
 
 use faultline_sim::faults::{FaultRecord, Findings};
+use faultline_sim::tracing::SpanEvent;
 use faultline_sim::{
     Audience, Broken, Claim, Fact, Input, InputError, NodeId, Protocol, RequestLog, Scene, Service,
     Spec, Step, StepIndex, Time, Violation, World,
@@ -205,6 +206,13 @@ impl<P: Protocol, S: Spec<P>> Run for Running<P, S> {
         self.spec.story()
     }
 
+    fn report_spans(&self, report: &mut dyn FnMut(NodeId, SpanEvent)) {
+        self.spec.report_spans(&self.world, &mut |event| match (event, self.world.last().node) {
+            (SpanEvent::Reset(node), _) | (_, Some(node)) => report(node, event),
+            (_, None) => {}
+        });
+    }
+
     fn claims(&self) -> Vec<Claim> {
         self.spec.claims(&self.world, &self.requests)
     }
@@ -257,6 +265,10 @@ impl<P: Protocol, S: Spec<P>> Run for Running<P, S> {
 
     fn messages_in_flight(&self) -> usize {
         self.world.in_flight()
+    }
+
+    fn declare_settings(&mut self, settings: Vec<(&'static str, u64)>) {
+        self.world.declare_settings(settings);
     }
 
     fn snapshot(&self) -> Box<dyn Run> {

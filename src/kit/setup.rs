@@ -126,7 +126,11 @@ impl Setup {
 
     /// Starts the run.
     pub fn start(&self) -> Result<Box<dyn Run>, String> {
-        (self.lab.start)(self)
+        let mut run = (self.lab.start)(self)?;
+        run.declare_settings(
+            self.lab.params.iter().map(|it| (it.name, self.param(it.name))).collect(),
+        );
+        Ok(run)
     }
 }
 
@@ -182,6 +186,9 @@ fn check_param(
     value: u64,
 ) -> Result<&'static Param, String> {
     let Some(param) = params.iter().find(|param| param.name == name) else {
+        if params.is_empty() {
+            return Err(format!("{lab} has no parameters, so `{name}` cannot be set"));
+        }
         let names = params.iter().map(|param| param.name).collect::<Vec<_>>().join(", ");
         return Err(format!("{lab} has no parameter `{name}`; it has {names}"));
     };

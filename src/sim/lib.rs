@@ -107,6 +107,7 @@ pub mod stage;
 pub mod text;
 pub mod time;
 pub mod trace;
+pub mod tracing;
 pub mod view;
 pub mod world;
 

@@ -405,7 +405,7 @@ impl<P: Protocol> Cx<'_, P> {
     }
 
     /// Reports that this node has noticed a problem without knowing the problem's source. This counts as detecting the
-    /// fault that is doing harm now, if there is one.
+    /// fault that is doing harm now, if there is one, unless a [doubt](Cx::doubt) in the same step is correct.
     pub fn report_detection(&mut self, description: String) {
         self.effects.reports().unattributed_detection = Some(description);
     }

@@ -137,6 +137,9 @@ pub trait Spec<P: Protocol>: Clone + 'static {
         ""
     }
 
+    /// Passes the [span events](crate::tracing) of the last step to `report`, in a lab that traces its requests.
+    fn report_spans(&self, _world: &World<P>, _report: &mut dyn FnMut(crate::tracing::SpanEvent)) {}
+
     /// Returns the candidates for the headline. Of two with the same priority, the later one is shown.
     fn claims(&self, _world: &World<P>, _requests: &RequestLog) -> Vec<Claim> {
         Vec::new()

@@ -11,7 +11,7 @@
 //! | [`beat`] | heartbeats with incarnations and sequence numbers |
 //! | [`network`] | the link parameters that these labs share |
 //! | [`pairs`] | each monitor's opinion of each node compared with the truth, and the invariants about it |
-//! | [`stage`] | the stage parts that these labs share |
+//! | [`stage`] | the stage parts and headlines that these labs share |
 //!
 //! # Completeness and accuracy
 //!

@@ -375,6 +375,9 @@ impl Pairs {
         let pair = self.pairs.iter().filter(up).find(|pair| pair.is_wrong(world))?;
         let MonitoringPair { watcher, watched: of, .. } = pair;
         Some(match pair.suspected {
+            true if !world.reaches(*watcher, *of) => {
+                format!("{watcher} suspects {of}, which is up")
+            }
             true => format!("{watcher} suspects {of}, which is up and reachable"),
             false => format!("{watcher} still trusts {of}, which it cannot hear"),
         })

@@ -8,7 +8,7 @@ use faultline_sim::stage::{
 };
 use faultline_sim::view::DeliveryOutcome;
 use faultline_sim::world::StepKind;
-use faultline_sim::{Condition, Input, NodeId, Protocol, Span, Time, World};
+use faultline_sim::{Claim, Condition, Input, NodeId, Protocol, Span, Time, World, claim};
 
 /// Maximum number of heartbeats kept per node.
 const HEARTBEAT_HISTORY_MAX: usize = 24;
@@ -94,6 +94,7 @@ fn push_bounded(times: &mut VecDeque<Time>, now: Time) {
 pub fn brief(span: Span) -> String {
     match span.us() {
         us if us < 100_000 => format!("{} ms", (us + 500) / 1_000),
+        us if us < 995_000 => format!("{} ms", (us + 5_000) / 10_000 * 10),
         us => Span((us + 50_000) / 100_000 * 100_000).to_string(),
     }
 }
@@ -103,7 +104,7 @@ pub fn truth<P: Protocol>(world: &World<P>, node: NodeId, watcher: NodeId) -> &'
     match world.condition(node) {
         Some(Condition::Down) | None => CRASHED,
         Some(Condition::Up) if world.is_cut(node, watcher) => WORKS_BUT_CUT,
-        Some(Condition::Up) if world.is_cut(watcher, node) || world.is_prompt(node) => WORKS,
+        Some(Condition::Up) if world.is_prompt(node) => WORKS,
         Some(Condition::Up) => SLOW,
         Some(Condition::Paused) => PAUSED,
     }
@@ -150,6 +151,7 @@ pub fn belief(node: NodeId, suspected: bool, truth: &str) -> Part {
     let note = match (suspected, truth) {
         (true, WORKS | WORKS_BUT_CUT) => "but it works",
         (true, SLOW) => "but it is only slow",
+        (true, PAUSED) => "but it is only paused",
         (false, CRASHED) => "but it has crashed",
         (false, PAUSED) => "but it is paused",
         _ => "",
@@ -189,9 +191,41 @@ pub fn repair_actions<P: Protocol>(
             .map(|watcher| Input::Heal(node, *watcher))
             .collect();
         if !cut.is_empty() {
-            acts.push(SuggestedAction::new(format!("Heal the link of {node}"), cut));
+            let label = match &cut[..] {
+                [Input::Heal(_, to)] if watchers.len() > 1 => {
+                    format!("Reconnect {node} to monitor {}", to.number())
+                }
+                _ => format!("Heal the link of {node}"),
+            };
+            acts.push(SuggestedAction::new(label, cut));
         }
     }
     acts.truncate(2);
     acts
+}
+
+/// Compares the nodes that the monitor suspects with those that have crashed. The lab's `headlines.txt` must
+/// define `crash_unnoticed`, `crash_suspected`, `pause_suspected`, `suspected_without_crash` and
+/// `some_suspects_crashed`.
+pub fn suspicion_claim<P: Protocol>(
+    world: &World<P>,
+    suspected: Vec<NodeId>,
+    trusted: &[NodeId],
+) -> Option<Claim> {
+    let crashed_among = |nodes: &[NodeId]| -> Vec<NodeId> {
+        let is_down = |node: &NodeId| world.condition(*node) == Some(Condition::Down);
+        nodes.iter().copied().filter(is_down).collect()
+    };
+    let crashed = crashed_among(&suspected);
+    let are_paused = suspected.iter().all(|it| world.condition(*it) == Some(Condition::Paused));
+    match (suspected.len(), crashed.len()) {
+        (0, _) => {
+            let nodes = crashed_among(trusted);
+            (!nodes.is_empty()).then(|| claim!(crash_unnoticed, nodes))
+        }
+        _ if are_paused => Some(claim!(pause_suspected, nodes = suspected)),
+        (_, 0) => Some(claim!(suspected_without_crash, nodes = suspected)),
+        (all, down) if all == down => Some(claim!(crash_suspected, nodes = suspected)),
+        _ => Some(claim!(some_suspects_crashed, nodes = suspected, crashed)),
+    }
 }

@@ -25,6 +25,12 @@ impl<'a> Facts<'a> {
         self.run.and_then(Run::requests).map_or(0, |log| log.waiting(self.scene.time))
     }
 
+    /// Returns whether the failure is [fading](faultline_sim::RequestLog::is_failure_fading).
+    pub fn is_fading(&self) -> bool {
+        self.is_failing()
+            && self.run.and_then(Run::requests).is_some_and(|log| log.is_failure_fading())
+    }
+
     pub(super) fn is_failing(&self) -> bool {
         self.scene.service.failed
     }
@@ -45,6 +51,8 @@ impl<'a> Facts<'a> {
         let Scene { service, failures, requests, time, .. } = self.scene;
         Some(match name {
             "failed" => service.failed.into(),
+            "fading" => self.is_fading().into(),
+            "latest-served" => self.were_latest_requests_served().into(),
             "failing" => service.failing.into(),
             "total" => service.total.into(),
             "users" => service.users.into(),
@@ -56,6 +64,14 @@ impl<'a> Facts<'a> {
             "since-failure" => failures.last().map_or(FOREVER, |(_, end)| time.since(*end)).into(),
             _ => return None,
         })
+    }
+
+    /// Returns whether the timeline's last bar has served requests, and the bars of the last 250 ms have no harmed ones.
+    fn were_latest_requests_served(&self) -> bool {
+        let (width, bars) = self.scene.requests.intervals();
+        let since = self.scene.time.0.saturating_sub(Span::from_ms(250).0);
+        let mut recent = bars.iter().skip((since / width.0) as usize + 1);
+        bars.last().is_some_and(|bar| bar.served() > 0) && recent.all(|bar| bar.harmed() == 0)
     }
 
     /// Returns whether any user has had an answer, and the service has users now.

@@ -66,9 +66,14 @@ impl Health {
         self.failing != Ppm::NEVER && pick() < u64::from(self.failing.0)
     }
 
+    /// Returns whether some or all requests fail.
+    pub fn is_failing(&self) -> bool {
+        self.failing != Ppm::NEVER || !self.pattern.is_empty()
+    }
+
     /// Describes the server's health, such as `slow and failing`.
     pub fn word(&self) -> &'static str {
-        match (self.slow > Span::ZERO, self.failing != Ppm::NEVER || !self.pattern.is_empty()) {
+        match (self.slow > Span::ZERO, self.is_failing()) {
             (false, false) if self.lost != Ppm::NEVER => "short of threads",
             (false, false) => HEALTHY,
             (true, false) => "slow",

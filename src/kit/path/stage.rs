@@ -1,5 +1,6 @@
 //! Stage parts that all request-path labs share: users, threads, queues and outcomes.
 
+use faultline_sim::requests::WINDOW;
 use faultline_sim::stage::{
     Card, ClickAction, Dot, Figure, Key, Lane, Look, Part, PartKind, PlaceKind, Places, Plot,
     Request, Shape, Sign, Stream, SuggestedAction, Tone, Unit,
@@ -12,6 +13,7 @@ use super::load::Arrivals;
 use super::mechanism::{Config as _, Job, Mechanism};
 use super::node::PathNode;
 use super::route::{carries_answers, carries_calls};
+use crate::Lab;
 use crate::words::capitalized;
 
 /// Maximum number of dots in a queue. Beyond that, each dot represents several calls.
@@ -19,6 +21,9 @@ const QUEUE_DOTS_MAX: u64 = 100;
 
 /// Threads are drawn as stuck if all are busy and one has been busy for this long.
 const STUCK_THREAD_THRESHOLD: Span = Span::from_ms(400);
+
+/// Time after the latest error for which the users' lane shows errors rather than good answers.
+const ERROR_STREAM_DURATION: Span = Span::from_ms(250);
 
 /// Formats a number with thousands separators: `1,548`.
 pub fn format_with_separators(number: u64) -> String {
@@ -153,6 +158,7 @@ pub fn threads<M: Mechanism>(
         (busy, nobody) if busy >= threads && nobody == busy => {
             format!("{all} busy with abandoned calls")
         }
+        (busy, nobody) if busy >= threads => format!("{busy} busy, {nobody} abandoned"),
         (busy, _) => format!("{busy} of {all} busy"),
     };
     if each > 1 {
@@ -167,6 +173,7 @@ pub fn threads<M: Mechanism>(
         _ if is_paused(world, id) => Tone::Quiet,
         true if is_stuck || threads == 0 => Tone::Bad,
         true => Tone::Special,
+        false if is_stuck && 2 * busy > threads => Tone::Doubt,
         false => Tone::Good,
     };
     let places = Places {
@@ -231,7 +238,7 @@ pub fn waiting<M: Mechanism>(
         };
     }
     if each > 1 {
-        text.push_str(&format!(" (1 dot = {each})"));
+        text.push_str(&format!(" (1\u{a0}dot\u{a0}=\u{a0}{each})"));
     }
     let limit = wall.map(|most| (most, String::new()));
     let tone = match (abandoned, total) {
@@ -272,6 +279,7 @@ pub fn as_node_part<M: Mechanism>(world: &World<PathNode<M>>, id: NodeId, unit: 
     let (state, tone) = state(world, id);
     let note = match world.node(id).map(|part| &part.health) {
         Some(health) if state == "slow" => format!("Slow: {} more per call", health.slow),
+        _ if state == "failing" => "Returns errors".into(),
         _ => capitalized(&describe_state(&state)),
     };
     let sign = (world.condition(id) != Some(Condition::Paused)).then_some(Sign::Fault);
@@ -342,6 +350,33 @@ pub fn users_lane<M: Mechanism>(world: &World<PathNode<M>>, last: Counts, path: 
     lane_between(world, client, first, vec![calls, answers])
 }
 
+/// Returns the [`users_lane`] with the kind of answers that return now. The counts in `last` also cover earlier errors,
+/// and timeouts of calls that were lost.
+pub fn current_users_lane<M: Mechanism>(
+    world: &World<PathNode<M>>,
+    flow: &Flow,
+    last: Counts,
+    path: &[NodeId],
+) -> Part {
+    let mut part = users_lane(world, last, path);
+    if let PartKind::Lane(lane) = &mut part.what
+        && let Some(answers) = lane.streams.last_mut().filter(|it| last.bad > 0 && it.a_second > 0)
+    {
+        let error = flow.last_error.map(|(at, is_rejection)| (world.now().since(at), is_rejection));
+        let have_errors_stopped = error.is_none_or(|(age, _)| age > ERROR_STREAM_DURATION);
+        let bad = format_with_separators(last.bad);
+        if have_errors_stopped && last.good > 0 && carries_answers(world, path) {
+            (answers.look, answers.a_second) = (Look::Served, last.good);
+            answers.text = format!("{} of {} served", last.good, last.good + last.bad);
+        } else if error.is_none_or(|(age, _)| age > WINDOW) {
+            answers.text = format!("{bad} timed out");
+        } else if matches!(error, Some((_, true))) && answers.look == Look::Failed {
+            (answers.look, answers.text) = (Look::Rejected, format!("{bad} not served"));
+        }
+    }
+    part
+}
+
 /// Returns whether calls from `from` to `to` are lost, because the link is cut or `to` has crashed.
 pub fn loses_calls<M: Mechanism>(world: &World<PathNode<M>>, from: NodeId, to: NodeId) -> bool {
     world.is_cut(from, to) || world.condition(to) == Some(Condition::Down)
@@ -383,6 +418,11 @@ pub fn users_or_waiting<M: Mechanism>(
 ) -> Part {
     match requests.waiting(world.now()) {
         0 => users_figure(world, last),
+        // While other requests end, only those that are older than the window count as waiting.
+        waiting if requests.service().total > 0 => {
+            let count = counted(waiting.into(), "waits", "wait");
+            crowd(world, format!("{count} > {WINDOW}"), Tone::Doubt)
+        }
         waiting => {
             crowd(world, format!("{} waiting", format_with_separators(waiting.into())), Tone::Doubt)
         }
@@ -495,6 +535,15 @@ pub fn repair_action<M: Mechanism>(
         }
         Condition::Up => None,
     }
+}
+
+/// Suggests a repair for each stopped or unhealthy node, and one for all cut links.
+pub fn repair_actions<M: Mechanism>(world: &World<PathNode<M>>, lab: &Lab) -> Vec<SuggestedAction> {
+    let ids = world.roster().ids();
+    let has_cut = ids.iter().any(|from| ids.iter().any(|to| world.is_cut(*from, *to)));
+    let heal = has_cut.then(|| SuggestedAction::new("Heal the network", vec![Input::HealAll]));
+    let repairs = ids.iter().filter_map(|id| repair_action(world, *id, &lab.node_in_sentence(*id)));
+    repairs.chain(heal).collect()
 }
 
 /// Returns an action that makes a server hang.

@@ -15,7 +15,7 @@ use super::{FAILURES_MAX, FaultRecord, FaultStage, Ledger, NOT_SERVED, RunPoint}
 pub const HOLD_MAX: Span = Span::from_secs(5);
 
 /// Error text for a system whose only symptom is that it serves fallbacks.
-const DEGRADED_TEXT: &str = "users get reduced answers";
+const DEGRADED_TEXT: &str = "recent answers were reduced";
 
 /// Observations of the system at one instant, from which the ledger updates the faults.
 pub struct Findings<'a> {
@@ -217,7 +217,18 @@ impl Ledger {
             Vec::new()
         };
         blamed.extend(self.faults_prolonging(&harmful, requests));
+        if signs.harm == Harm::Unexplained && blamed.is_empty() {
+            blamed.extend(self.blame_aggravating_setting(requests, at));
+        }
         let mut erring = blamed.clone();
+        // An error that has outlived all of its known causes belongs to the next fault that is detected.
+        let has_cause =
+            |it: &usize| self.faults[*it].present && self.faults[*it].has(FaultStage::Error);
+        if self.error() != Some(NOT_SERVED) && !self.non_dormant_indices.iter().any(has_cause) {
+            let detected = self.step_changes.iter().filter(|it| it.stage == FaultStage::Detected);
+            let detected = detected.filter_map(|change| self.index_of(change.fault?));
+            erring.extend(detected.filter(|it| self.faults[*it].present));
+        }
         if signs.has_new_error && (blamed.is_empty() || self.is_failing) {
             erring.extend(self.faults_acting_now(true, requests));
         }

@@ -1,16 +1,11 @@
 //! Decides which faults are responsible for an error or a failure.
 
-use std::rc::Rc;
-
 use crate::id::StepIndex;
 use crate::requests::RequestLog;
 use crate::time::{Span, Time};
 
 use super::evidence::{FaultKind, Harm, SIGNIFICANT_DELAY, Weight};
-use super::{
-    FaultRecord, FaultStage, HOLD_MAX, Intervention, Ledger, RUN_START, RunPoint, SETUP,
-    StageChange,
-};
+use super::{FaultRecord, FaultStage, HOLD_MAX, Ledger, RUN_START, RunPoint, SETUP, StageChange};
 
 /// For this long after a fault ends, a new error or failure is blamed on that fault rather than on the initial setup,
 /// which has worked so far.
@@ -86,7 +81,7 @@ impl Ledger {
     }
 
     /// Returns whether the setup has no known way to go wrong by itself.
-    fn is_setup_sound(&self) -> bool {
+    pub(super) fn is_setup_sound(&self) -> bool {
         self.setup_fault_id.is_none() && self.setup_weakness.is_none()
     }
 
@@ -210,14 +205,26 @@ impl Ledger {
     }
 
     /// Returns those of the suspects that the outcomes of the requests point to, or all of them if there is no telling.
-    fn narrow(&self, suspects: Vec<usize>, now: Time) -> Vec<usize> {
+    fn narrow(&self, mut suspects: Vec<usize>, now: Time) -> Vec<usize> {
+        // A delay that no request has met explains less than a defect that has already caused an error.
+        if suspects
+            .iter()
+            .any(|&it| self.faults[it].harms() && self.evidence[it].kind == FaultKind::Other)
+        {
+            suspects.retain(|&it| {
+                let evidence = &self.evidence[it];
+                evidence.kind == FaultKind::Other
+                    || !evidence.is_indirect()
+                    || self.faults[it].harms()
+            });
+        }
         let only = |condition: &dyn Fn(usize) -> bool| {
             let chosen: Vec<usize> = suspects.iter().copied().filter(|it| condition(*it)).collect();
             (!chosen.is_empty()).then_some(chosen)
         };
         let Some(obstacles) = only(&|it| self.has_harmed_request(it, now)) else {
             let suspects = only(&|it| !self.evidence[it].is_survivable()).unwrap_or(suspects);
-            return self.without_bygones(suspects);
+            return self.without_later_cuts(self.without_bygones(suspects));
         };
         // The system survived these obstacles before, so a newer fault that acts indirectly is the better explanation.
         let last = self.last_injection(&obstacles);
@@ -225,6 +232,21 @@ impl Ledger {
             self.evidence[it].is_indirect() && Some(self.faults[it].introduced().step) > last
         })
         .unwrap_or(obstacles)
+    }
+
+    /// Removes the cuts that followed a crash or a pause whose error explains the harm by itself.
+    fn without_later_cuts(&self, mut suspects: Vec<usize>) -> Vec<usize> {
+        let stop = suspects.iter().copied().find(|&it| {
+            let fault = &self.faults[it];
+            self.evidence[it].kind == FaultKind::Stop
+                && fault.present
+                && fault.harms()
+                && !fault.has(FaultStage::Detected)
+        });
+        suspects.retain(|&it| {
+            self.evidence[it].kind != FaultKind::Loss || stop.is_none_or(|stop| it < stop)
+        });
+        suspects
     }
 
     /// Removes the suspects that ended without doing harm before another suspect was injected.
@@ -258,7 +280,7 @@ impl Ledger {
         if blamed.is_empty() {
             blamed = self.faults_acting_now(!is_severe, requests);
         }
-        if blamed.is_empty() && harmful.is_empty() && !is_severe {
+        if blamed.is_empty() && harmful.is_empty() {
             // A repair can expose an error too, as when a node returns with outdated state.
             blamed = self.open_faults_where(|it| {
                 self.faults[it].ended == Some(at.time) && self.faults[it].has(FaultStage::Error)
@@ -324,6 +346,10 @@ impl Ledger {
             self.mark_returning(&blamed);
             return blamed;
         }
+        // Additional message loss explains more than a fault that has had no effect.
+        if is_severe && let Some(loss) = self.blame_network_change(at) {
+            return self.index_of(loss).into_iter().collect();
+        }
         let is_recent = |fault: &FaultRecord| fault.is_active(at.time, BLAME_WINDOW);
         let is_unexplained = intervention.is_none()
             && self.is_setup_sound()
@@ -353,17 +379,8 @@ impl Ledger {
         if self.newest_suspect(Weight::Major, newer).is_some() {
             return None;
         }
-        alarm.fault.and_then(|id| self.index_of(id))
-    }
-
-    /// Returns the index of the newest intervention (a changed setting, a command or a manually fired timer) that could
-    /// be harmful now and is not yet recorded as a fault.
-    fn harmful_intervention(&self, settle: Span, at: RunPoint) -> Option<usize> {
-        self.interventions.iter().rposition(|intervention| {
-            let lasts =
-                intervention.param.is_some() || at.time.since(intervention.at.time) <= settle;
-            lasts && intervention.fault.is_none()
-        })
+        let index = self.index_of(alarm.fault?)?;
+        self.faults[index].recovery_index_after(alarm.time).is_none().then_some(index)
     }
 
     /// Returns the newest fault that satisfies a condition. Returns `None` if an intervention that came after this
@@ -426,20 +443,13 @@ impl Ledger {
         index
     }
 
-    fn introduce_intervention(&mut self, intervention: usize, at: RunPoint) -> usize {
-        let Intervention { description, at: made, param, .. } =
-            self.interventions[intervention].clone();
-        let index = self.introduce_backdated(description, made, at);
-        let id = self.faults[index].id;
-        if param.is_none() {
-            self.end_fault(id, made);
-        }
-        Rc::make_mut(&mut self.interventions)[intervention].fault = Some(id);
-        index
-    }
-
     /// Records a fault that has been present from `since` on, but has only now turned out to be harmful.
-    fn introduce_backdated(&mut self, description: String, since: RunPoint, at: RunPoint) -> usize {
+    pub(super) fn introduce_backdated(
+        &mut self,
+        description: String,
+        since: RunPoint,
+        at: RunPoint,
+    ) -> usize {
         self.introduce_fault(description, since);
         let index = self.faults.len() - 1;
         self.record_mut(index).known = at.step;

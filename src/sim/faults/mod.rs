@@ -56,6 +56,7 @@
 mod assess;
 mod blame;
 mod evidence;
+mod interventions;
 mod pending;
 mod record;
 mod stage;
@@ -92,21 +93,6 @@ pub struct Alarm {
     pub fault: Option<FaultId>,
 }
 
-/// An input that is not a fault in itself: a changed setting, an operator's command, or a manually fired timer.
-#[derive(Clone, Debug)]
-struct Intervention {
-    description: String,
-    at: RunPoint,
-    /// The parameter that the intervention changed, if any. A changed setting can be blamed until it is changed again.
-    /// Other interventions can be blamed only for one settling time.
-    param: Option<String>,
-    /// The intervention's fault record, once it has done harm.
-    fault: Option<FaultId>,
-}
-
-/// Maximum number of interventions kept as possible causes.
-const INTERVENTIONS_MAX: usize = 32;
-
 /// Error text for a failure whose underlying error is unknown.
 pub const NOT_SERVED: &str = "users are not served";
 
@@ -133,7 +119,9 @@ pub struct Ledger {
     /// The greatest number of users that the ongoing failure has affected at once.
     failing_peak: u32,
     alarms: Rc<Vec<Alarm>>,
-    interventions: Rc<Vec<Intervention>>,
+    interventions: Rc<Vec<interventions::Intervention>>,
+    /// The current value of each parameter, if the run has declared them.
+    settings: Rc<Vec<(&'static str, u64)>>,
     introduced_count: u32,
     /// The fault that represents the initial setup, once it has been blamed.
     setup_fault_id: Option<FaultId>,
@@ -305,27 +293,6 @@ impl Ledger {
         let id = self.introduce_fault(description, RUN_START);
         self.mark_intermittent(id);
         self.setup_fault_id = Some(id);
-    }
-
-    /// Remembers an intervention, so that it can be blamed if it does harm. `param` is the setting that it changes, if
-    /// any.
-    pub(super) fn record_intervention(
-        &mut self,
-        description: String,
-        param: Option<String>,
-        at: RunPoint,
-    ) {
-        let interventions = Rc::make_mut(&mut self.interventions);
-        let same = |intervention: &Intervention| param.is_some() && intervention.param == param;
-        let before = interventions.iter().position(same).map(|index| interventions.remove(index));
-        if interventions.len() == INTERVENTIONS_MAX {
-            interventions.remove(0);
-        }
-        interventions.push(Intervention { description, at, param, fault: None });
-        // The setting's previous value can no longer do harm.
-        if let Some(fault) = before.and_then(|intervention| intervention.fault) {
-            self.end_fault(fault, at);
-        }
     }
 
     /// Records that the fault has had an effect, which `note` describes. Only the first call counts.

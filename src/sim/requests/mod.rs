@@ -121,6 +121,8 @@ struct ClientStatus {
     served_at: Option<Time>,
     /// Whether the latest harm was caused by the [design flaw](RequestLog::answer_flawed).
     is_caused_by_design_flaw: bool,
+    /// Whether the client has crashed since its latest outcome.
+    is_outdated: bool,
 }
 
 /// The requests of a run and their outcomes.
@@ -145,6 +147,10 @@ pub struct RequestLog {
     crowd_counts: OutcomeCounts,
     /// The latest harm: its time, the time at which the request was sent, and the outcome.
     last_harm: Option<(Time, Time, Outcome)>,
+    /// The obstacles of the latest harmed request.
+    last_harm_obstacles: Obstacles,
+    /// Number of requests that have been served since then.
+    served_since_harm: u64,
     /// The latest state of the service for nodes that depend on it without sending requests.
     dependents_service: Option<Service>,
     next_sample: Time,
@@ -183,6 +189,8 @@ impl RequestLog {
             crowd_outcomes: VecDeque::new(),
             crowd_counts: OutcomeCounts::default(),
             last_harm: None,
+            last_harm_obstacles: Obstacles::default(),
+            served_since_harm: 0,
             dependents_service: None,
             next_sample: Time::ZERO,
             unrepaired_clients: 0,
@@ -261,6 +269,9 @@ impl RequestLog {
 
     /// Forgets the requests of a client that has crashed.
     pub fn withdraw_all(&mut self, client: usize) {
+        if let Some(status) = self.client_statuses.get_mut(client) {
+            status.is_outdated = true;
+        }
         self.open_requests.retain(|open| open.client != client);
         self.overdue_requests.retain(|overdue| overdue.client != client);
     }
@@ -401,6 +412,7 @@ impl RequestLog {
                 last_outcome: Some(outcome),
                 served_at: is_served.then_some(now),
                 is_caused_by_design_flaw: is_flawed,
+                is_outdated: false,
             };
         };
         update(&mut self.latest_status);
@@ -422,7 +434,10 @@ impl RequestLog {
         if outcome != Outcome::Late && (!is_served || is_obstructed) {
             self.fresh_outcomes.push((request.obstacles, !is_served));
         }
-        if !is_served {
+        if is_served {
+            self.served_since_harm += request.count;
+        } else {
+            (self.last_harm_obstacles, self.served_since_harm) = (request.obstacles, 0);
             self.last_harm = Some((now, request.sent_at, outcome));
         }
     }

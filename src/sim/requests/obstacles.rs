@@ -38,6 +38,22 @@ impl RequestLog {
         }
     }
 
+    /// Returns the faults that stood in the way of the latest harmed request, newest first.
+    pub fn latest_obstacles(&self) -> impl Iterator<Item = FaultId> {
+        self.last_harm_obstacles.into_iter().flatten()
+    }
+
+    /// Counts the open requests that a fault has held up for a noticeable time. If `has_error` is true, the fault need
+    /// not be known.
+    pub fn held_up(&self, now: Time, has_error: bool) -> u32 {
+        let is_held_up = |request: &&Request| {
+            now.since(request.sent_at) >= OBSTRUCTING_DELAY
+                && (has_error || request.obstacles[0].is_some())
+                && !request.is_unattended
+        };
+        self.open_requests.iter().filter(is_held_up).map(|it| it.count as u32).sum()
+    }
+
     /// Returns the obstacles of each request that was harmed (`true`), or served despite an obstacle (`false`), since
     /// the clock was last advanced.
     pub(crate) fn fresh_outcomes(&self) -> &[(Obstacles, bool)] {

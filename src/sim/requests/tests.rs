@@ -120,3 +120,13 @@ proptest! {
         prop_assert!(history.intervals().1.len() <= INTERVALS_MAX);
     }
 }
+
+#[test]
+fn outcomes_are_outdated_from_the_crash_of_the_client_until_its_next_answer() {
+    let mut log = RequestLog::new(Audience::Clients("clients", 1));
+    log.withdraw_all(0);
+    log.send(Request::of(0, TIMEOUT));
+    assert!(log.are_outcomes_outdated() && !log.service().failed);
+    log.answer(0, Outcome::Correct);
+    assert!(!log.are_outcomes_outdated());
+}

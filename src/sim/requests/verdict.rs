@@ -5,6 +5,9 @@ use crate::time::{Span, Time};
 
 use super::{Audience, ClientStatus, Outcome, Request, RequestLog, WINDOW};
 
+/// How many requests in a row must be served, and for how long none must be harmed, before a failure is fading.
+const FADING_AFTER: (u64, Span) = (5, Span::from_ms(250));
+
 impl ClientStatus {
     /// Returns whether the client is currently failing. A late answer counts as harm, but the client is no longer
     /// waiting after it, and so is not failing.
@@ -41,6 +44,41 @@ impl RequestLog {
     pub fn serves_everybody(&self, now: Time) -> bool {
         let Service { failing, total, .. } = self.service();
         total > 0 && failing == 0 && self.history.totals().served() > 0 && self.waiting(now) == 0
+    }
+
+    /// Returns whether a crowd counts as failing only because of earlier requests that are still in its window.
+    pub fn is_failure_fading(&self) -> bool {
+        matches!(self.audience, Audience::Crowd(_))
+            && self.served_since_harm >= FADING_AFTER.0
+            && self.last_harm.is_some_and(|(at, ..)| self.now.since(at) >= FADING_AFTER.1)
+            && self.overdue_requests.is_empty()
+            && self.damage().is_none()
+            && !self.is_backlog_growing()
+            && self.held_up(self.now, false) == 0
+            && self.service().failed
+    }
+
+    /// Returns whether no client has been served for a whole [`WINDOW`], nor since a request was sent that got no answer.
+    /// A client that has not noticed this yet is not failing, but is not being served either.
+    pub fn is_stalled(&self, now: Time) -> bool {
+        let Some((_, sent, Outcome::Unanswered)) = self.last_harm else { return false };
+        let is_old = |served: Time| served < sent && now.since(served) >= WINDOW;
+        matches!(self.audience, Audience::Clients(..))
+            && self.service().failed
+            && self.client_statuses.iter().all(|it| it.served_at.is_none_or(is_old))
+    }
+
+    /// Returns whether every client has crashed since its latest outcome, so that no outcome describes the present.
+    pub fn are_outcomes_outdated(&self) -> bool {
+        matches!(self.audience, Audience::Clients(_, 1..))
+            && self.client_statuses.iter().all(|it| it.is_outdated)
+    }
+
+    /// Returns whether a client has had an answer, and is neither failing nor overdue.
+    pub fn serves_client(&self, client: usize) -> bool {
+        let status = self.client_statuses.get(client);
+        status.is_some_and(|it| it.last_outcome.is_some() && !it.is_failing())
+            && self.overdue_requests.iter().all(|it| it.client != client)
     }
 
     /// Returns the users of the service.

@@ -85,10 +85,9 @@ impl Graph {
             group.cards.iter().map(|card| (card.node.to_string(), card.describe(group.kind)))
         });
         let edge = |edge: &Edge| {
-            (
-                format!("{} to {}", edge.from, edge.to),
-                format!("{} calls a second, {}", edge.calls_per_second, edge.labels.join(", ")),
-            )
+            let rate = format!("{} calls a second", edge.calls_per_second);
+            let description = edge.labels.iter().fold(rate, |text, label| text + ", " + label);
+            (format!("{} to {}", edge.from, edge.to), description)
         };
         nodes.chain(self.edges.iter().map(edge))
     }

@@ -70,15 +70,15 @@ impl Core {
                 Input::Link(..) => self.ledger.require_quiet_period(id, HOLD_MAX),
                 _ => self.ledger.mark_intermittent(id),
             }
-        } else if matches!(input, Input::Set(..) | Input::FireTimer(..))
+        } else if let Input::Set(param, value) = input {
+            if self.ledger.change_setting(param, *value) {
+                let moment = self.last_step_position();
+                self.ledger.record_intervention(input.to_string(), Some(param.clone()), moment);
+            }
+        } else if matches!(input, Input::FireTimer(..))
             || matches!(input, Input::Command(..)) && nodes.parsed_command_can_harm()
         {
-            let param = match input {
-                Input::Set(param, _) => Some(param.clone()),
-                _ => None,
-            };
-            let moment = self.last_step_position();
-            self.ledger.record_intervention(input.to_string(), param, moment);
+            self.ledger.record_intervention(input.to_string(), None, self.last_step_position());
         }
         self.apply_validated(nodes, &first, checked, fault);
         for member in members {
@@ -171,6 +171,9 @@ impl Core {
             ValidatedInput::Set => {
                 // Messages in flight keep the outcome that was drawn when they were sent.
                 if let Some(link) = nodes.apply_parsed_config() {
+                    if link.loss > self.default_link.loss {
+                        self.ledger.record_network_change();
+                    }
                     self.default_link = link;
                 }
             }

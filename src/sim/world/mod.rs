@@ -124,6 +124,11 @@ impl<P: Protocol> World<P> {
         self.with_config_warning(wrong)
     }
 
+    /// Declares the initial value of each parameter, so that an input that changes nothing is never blamed.
+    pub fn declare_settings(&mut self, settings: Vec<(&'static str, u64)>) {
+        self.core.ledger.declare_settings(settings);
+    }
+
     /// Sets the name of the problem that this setup causes by itself, without any injected fault.
     pub fn set_weakness(&mut self, weakness: &'static str) {
         self.core.ledger.set_weakness(weakness);

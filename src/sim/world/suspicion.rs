@@ -1,6 +1,6 @@
 //! Checks whether a suspicion is correct, and finds the fault that silenced the suspect.
 
-use crate::faults::{Alarm, RunPoint};
+use crate::faults::{Alarm, FaultStage, RunPoint};
 use crate::id::{FaultId, NodeId, StepIndex};
 use crate::protocol::Reports;
 use crate::time::{Span, Time};
@@ -44,7 +44,11 @@ impl Core {
                 explained.contains(&suspect_id),
             );
         }
-        if let Some(note) = &reports.unattributed_detection {
+        // A correct suspicion in the same step has already identified the fault.
+        let is_attributed = reports.tentative_suspicions.iter().any(|id| {
+            self.roster.slot(*id).is_some_and(|suspect| self.cannot_answer(nodes, suspect, slot))
+        });
+        if !is_attributed && let Some(note) = &reports.unattributed_detection {
             self.ledger.record_detection(
                 None,
                 self.slots[slot].id,
@@ -93,12 +97,20 @@ impl Core {
         if is_explained || is_client(nodes, slot) {
             return;
         }
-        if self.cannot_answer(nodes, suspect, slot) {
+        // A node that has just been resumed has heard from nobody, because it was not listening.
+        let own_pause = self.slots[slot].ended_fault.filter(|(_, ended)| *ended == self.now);
+        let own_pause =
+            own_pause.filter(|_| self.blocking_fault(slot, suspect).is_none() && slot != suspect);
+        let fault = own_pause.map(|(pause, _)| pause).or(fault);
+        if own_pause.is_none() && self.cannot_answer(nodes, suspect, slot) {
             self.record_detection(fault, slot, suspect, &|| match by == suspect_id {
                 true => format!("{by} has found a fault in itself"),
                 false => format!("{by} suspects {suspect_id}"),
             });
         } else {
+            // A step without a fault is a random message loss.
+            let fault =
+                fault.or_else(|| step.and_then(|_| self.ledger.blame_network_change(moment)));
             let RunPoint { time, step, .. } = moment;
             // If a message from the suspect has just arrived, the suspicion was caused by that message and not by
             // silence.
@@ -137,8 +149,14 @@ impl Core {
         let target = &self.slots[suspect];
         let recent_fault =
             target.ended_fault.filter(|(_, ended)| *ended >= sent_at).map(|(fault, _)| fault);
+        // A cut that has lost nothing yet is not why an earlier request is unanswered.
+        let has_had_effect = |id: &FaultId| {
+            self.ledger.faults().any(|it| it.id == *id && it.has(FaultStage::Activated))
+        };
         let fault = self
             .blocking_fault(slot, suspect)
+            .filter(has_had_effect)
+            .or_else(|| self.newest_active_lab_fault(suspect))
             .or(self.latest_link_fault_since(slot, suspect, sent_at));
         let hangs_by =
             || self.newest_triggered_fault(suspect).filter(|_| nodes.has_active_fault(suspect));
