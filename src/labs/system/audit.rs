@@ -105,9 +105,11 @@ fn check_budget(given: &Design, actual: &Design, extra: u64) -> Result<(), Strin
             let copies = if clauses.calls_each_replica { to.replicas() } else { 1 };
             (design.parts[call.from].id, to.id, clauses.is_optional, copies, clauses.share)
         };
-        design.calls.iter().map(call).collect::<std::collections::BTreeSet<_>>()
+        design.calls.iter().map(call).collect::<Vec<_>>()
     };
-    if let Some((from, to, ..)) = calls(given).symmetric_difference(&calls(actual)).next() {
+    let (old, new) = (calls(given), calls(actual));
+    let changed = old.iter().chain(&new).filter(|it| !old.contains(it) || !new.contains(it));
+    if let Some((from, to, ..)) = changed.min() {
         return Err(format!(
             "Whether {from} needs {to} is part of the problem: change only the policies of the given calls."
         ));

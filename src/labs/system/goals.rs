@@ -27,9 +27,24 @@ impl Tally {
         if self.total == 0 { 1.0 } else { self.served_in_time as f64 / self.total as f64 }
     }
 
-    fn add(&mut self, is_in_time: bool) {
+    /// Returns the number of requests that were late or failed.
+    pub fn lost(self) -> u64 {
+        self.total - self.served_in_time
+    }
+
+    /// Counts one more request.
+    pub fn add(&mut self, is_in_time: bool) {
         self.total += 1;
         self.served_in_time += u64::from(is_in_time);
+    }
+}
+
+impl std::iter::Sum for Tally {
+    fn sum<I: Iterator<Item = Tally>>(tallies: I) -> Tally {
+        tallies.fold(Tally::default(), |sum, next| Tally {
+            total: sum.total + next.total,
+            served_in_time: sum.served_in_time + next.served_in_time,
+        })
     }
 }
 
@@ -137,10 +152,6 @@ impl GoalTracker {
 
     /// Returns the tally of the evaluated requests that began in these seconds.
     pub fn tally(&self, seconds: std::ops::Range<u64>) -> Tally {
-        let each = seconds.filter_map(|second| self.tallies_by_second.get(second as usize));
-        each.fold(Tally::default(), |sum, next| Tally {
-            total: sum.total + next.total,
-            served_in_time: sum.served_in_time + next.served_in_time,
-        })
+        seconds.filter_map(|second| self.tallies_by_second.get(second as usize).copied()).sum()
     }
 }

@@ -53,7 +53,9 @@ mod headlines;
 mod language;
 mod metrics;
 mod rules;
+mod scenarios;
 mod search;
+mod sorted;
 mod spec;
 mod stage;
 #[cfg(test)]
@@ -63,7 +65,7 @@ mod variants;
 use std::rc::Rc;
 
 use faultline_kit::design::{DesignError, Designer};
-use faultline_kit::{Definition, Lab, LabTopic, Running, Scenario, Setup, path};
+use faultline_kit::{Definition, Lab, LabTopic, Running, Setup, path};
 use faultline_sim::{Latency, LinkSettings, Roster, Span, World};
 
 use engine::{Config, Node};
@@ -114,7 +116,7 @@ pub static LAB: Lab = Lab {
             means: "The users send this share of their usual rate, up to 1000%. Example: 200%.",
         },
     ],
-    scenarios: SCENARIOS,
+    scenarios: scenarios::SCENARIOS,
     outages: faultline_kit::outages! {
         in "system";
         1: "A question-and-answer site, 2016", "Every page returns an error", 6 minutes, "000000003999999999999999";
@@ -141,6 +143,7 @@ pub static LAB: Lab = Lab {
         "outage-4" from "f98ab79d";
         "outage-7" from "f98ab79d";
         "the-fault-is-gone" from "f98ab79d";
+        "twenty-seven-calls" from "f98ab79d";
     },
     notes: include_str!("notes.md"),
     program: Some(|_| include_str!("shop.txt").into()),
@@ -158,63 +161,6 @@ static DESIGNER: Designer = Designer {
     search: |setup| Ok(Box::new(search::Search::new(setup).map_err(DesignError::InvalidDesign)?)),
     audit: audit::start_audit,
 };
-
-static SCENARIOS: &[Scenario] = &[
-    Scenario {
-        id: "retry-storm",
-        title: "A retry storm",
-        shows: "The database is slow for 3 s. Afterwards the retries alone keep it overloaded.",
-        script: include_str!("scenarios/retry-storm.txt"),
-    },
-    Scenario {
-        id: "cold-cache",
-        title: "A cache that cannot refill",
-        shows: "The cache is flushed once. Every database response then arrives too late to be cached.",
-        script: include_str!("scenarios/cold-cache.txt"),
-    },
-    Scenario {
-        id: "cascade",
-        title: "A cascade",
-        shows: "One of three replicas is down for 10 s. The others fail their health checks, and the system stays down.",
-        script: include_str!("scenarios/cascade.txt"),
-    },
-    Scenario {
-        id: "three-layers",
-        title: "Retries multiply",
-        shows: "Three layers make three attempts each, so one request can become 27 calls to the database.",
-        script: include_str!("scenarios/three-layers.txt"),
-    },
-    Scenario {
-        id: "fan-out",
-        title: "The tail of a fan-out",
-        shows: "A shard is slow for one call in 170, but a search waits for all ten. The design misses its goal without any fault.",
-        script: include_str!("scenarios/fan-out.txt"),
-    },
-    Scenario {
-        id: "backlog",
-        title: "A backlog that outlasts the outage",
-        shows: "The workers are down for 6 s. Only their spare capacity can drain the backlog.",
-        script: include_str!("scenarios/backlog.txt"),
-    },
-    Scenario {
-        id: "deep-check",
-        title: "A health check that takes all servers out",
-        shows: "One request in five needs the database, but every health check does.",
-        script: include_str!("scenarios/deep-check.txt"),
-    },
-    Scenario {
-        id: "breaker-order",
-        title: "The order of retry and breaker",
-        shows: "Inside the retry, the breaker counts attempts, opens, and rejects nearly all calls.",
-        script: include_str!("scenarios/breaker-order.txt"),
-    },
-    Scenario {
-        id: "optional",
-        title: "An optional call is not harmless",
-        shows: "The page can do without advertisements, but waiting for them takes all of its threads.",
-        script: include_str!("scenarios/optional.txt"),
-    },
-];
 
 /// The latency of every link.
 const LINK_LATENCY: Span = Span::from_ms(2);

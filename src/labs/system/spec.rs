@@ -5,6 +5,7 @@ use std::borrow::Cow;
 use faultline_kit::Definition;
 use faultline_kit::path::Latencies;
 use faultline_sim::stage::Stage;
+use faultline_sim::tracing::SpanEvent;
 use faultline_sim::world::StepKind;
 use faultline_sim::{
     Belief, Broken, Claim, Fact, Metric, NodeId, Outcome as Verdict, Panel, Request, RequestLog,
@@ -13,6 +14,7 @@ use faultline_sim::{
 
 use crate::engine::{Msg, Node, Outcome, RequestEvent, Role};
 use crate::goals::{GOAL_WINDOW, GoalTracker};
+use crate::language::DesignPartKind;
 use crate::rules::Rule;
 use crate::{headlines, metrics, stage};
 
@@ -146,7 +148,7 @@ pub struct SystemSpec {
 }
 
 /// Returns the node whose handler ran in the last step, if one did.
-fn active_node(world: &World<Node>) -> Option<(NodeId, &Node)> {
+pub fn active_node(world: &World<Node>) -> Option<(NodeId, &Node)> {
     let has_run = !matches!(
         world.last().happening,
         StepKind::Disturbed | StepKind::Undelivered | StepKind::Held
@@ -370,11 +372,15 @@ impl Spec<Node> for SystemSpec {
         }
     }
 
-    fn service(&self, _: &World<Node>) -> Service {
+    fn service(&self, world: &World<Node>) -> Service {
         let (window, failed) =
             (self.displayed_tracker().window_tally, !self.displayed_tracker().is_met());
+        let source = &world.config().design.parts[self.displayed_tracker().goal.part];
         Service {
-            users: "requests of the last 5 s",
+            users: match source.kind {
+                DesignPartKind::Queue => "jobs of the last 5 s",
+                _ => "requests of the last 5 s",
+            },
             failing: (window.total - window.served_in_time) as u32,
             total: window.total as u32,
             failed,
@@ -414,11 +420,25 @@ impl Spec<Node> for SystemSpec {
     }
 
     fn stage(&self, world: &World<Node>) -> Stage {
-        stage::stage(world)
+        stage::stage(world, self)
     }
 
     fn story(&self) -> &'static str {
         include_str!("story.txt")
+    }
+
+    fn report_spans(&self, world: &World<Node>, report: &mut dyn FnMut(SpanEvent)) {
+        let last = world.last();
+        if matches!(last.happening, StepKind::Disturbed) {
+            let down = world.roster().ids().iter().filter(|id| world.node(**id).is_none());
+            down.for_each(|id| report(SpanEvent::Reset(*id)));
+        }
+        if let Some((id, node)) = active_node(world) {
+            if matches!(last.happening, StepKind::Start) {
+                report(SpanEvent::Reset(id));
+            }
+            node.base.caller.tracer.spans.iter().copied().for_each(report);
+        }
     }
 
     fn headlines(&self) -> &'static str {

@@ -4,6 +4,8 @@ use faultline_sim::{NodeId, Span, exactly};
 
 use super::message::{Attempt, Msg, Purpose, Timer};
 use super::route::Route;
+use super::scaler::Scaler;
+use super::tracing::Origin;
 use super::{BaseState, Context};
 use crate::language::settings::{SettingValues, Value};
 use crate::rules::Rule;
@@ -26,6 +28,8 @@ pub struct Balancer {
     unhealthy_threshold: u64,
     healthy_threshold: u64,
     checks: Vec<HealthCheckState>,
+    /// The autoscaler, if there is one.
+    pub scaler: Option<Scaler>,
 }
 
 impl Balancer {
@@ -41,6 +45,8 @@ impl Balancer {
             (values.span("every"), values.count("down"), values.count("up"));
         (route.picks_least_busy, route.panic_threshold) =
             (values.has_keyword("pick", "least"), values.share("panic"));
+        route.ramp = values.span("ramp");
+        self.scaler = Scaler::start(values, route, self.checks.is_empty(), cx);
         self.checks = vec![HealthCheckState::default(); route.targets.len()];
         if self.check_purpose.is_some() {
             cx.set_timer(Timer::Check, exactly(self.check_interval));
@@ -67,6 +73,7 @@ impl Balancer {
                     purpose,
                     item,
                     left: self.check_interval,
+                    origin: Origin::default(),
                 },
             );
         }
@@ -108,9 +115,11 @@ impl Balancer {
         let (node, count) = (target.node, std::mem::take(streak));
         target.is_healthy = passed;
         if passed {
+            target.joined_at = Some(cx.now());
             cx.fire(Rule::Readmit, || format!("{node} passed {count} checks in a row"));
         } else {
             cx.fire(Rule::Eject, || format!("{node} failed {count} checks in a row"));
+            cx.doubt(node);
             cx.report_detection(format!("{} takes {node} out of rotation", cx.me()));
         }
     }

@@ -1,8 +1,14 @@
 //! A read-through cache.
 
+use faultline_sim::tracing::{SpanKind, SpanOutcome};
 use faultline_sim::{Span, Time};
 
+use super::caller::FinishedCall;
+use super::{BaseState, CONNECTIONS_MAX, Context, Outcome, Request};
 use crate::language::settings::SettingValues;
+use crate::rules::Rule;
+use crate::sorted::SortedMap;
+use crate::variants::Flaw;
 
 /// The entries of a cache.
 #[derive(Clone, Debug)]
@@ -13,6 +19,19 @@ pub struct Cache {
     stored_at: Vec<Option<i64>>,
     /// Age of the entry that was served by the latest hit.
     pub last_hit_age: Span,
+    merges_misses: bool,
+    /// The misses that wait for the call of an earlier miss.
+    pub merged: MergedMisses,
+}
+
+/// The calls in progress that later misses of the same key may wait for.
+#[derive(Clone, Debug, Default)]
+pub struct MergedMisses {
+    /// The number of waiting requests.
+    pub count: usize,
+    call_by_key: SortedMap<usize, u64>,
+    /// The key and the waiting requests of each call.
+    by_call: SortedMap<u64, (usize, Vec<Request>)>,
 }
 
 impl Cache {
@@ -22,31 +41,84 @@ impl Cache {
         let (keys, ttl) = (values.count("keys"), values.span("ttl"));
         let stored_at =
             (0..keys).map(|key| is_full.then(|| -((ttl.us() * key / keys) as i64))).collect();
-        Cache { ttl, stored_at, last_hit_age: Span::ZERO }
+        let merges_misses = values.has_keyword("misses", "merged");
+        Cache {
+            ttl,
+            stored_at,
+            last_hit_age: Span::ZERO,
+            merges_misses,
+            merged: MergedMisses::default(),
+        }
     }
 
     /// Applies changed settings. Changing the number of keys empties the cache.
     pub fn configure(&mut self, values: &SettingValues) {
-        self.ttl = values.span("ttl");
+        (self.ttl, self.merges_misses) =
+            (values.span("ttl"), values.has_keyword("misses", "merged"));
         if values.count("keys") != self.stored_at.len() as u64 {
-            *self = Cache::new(values, false);
+            self.stored_at = Cache::new(values, false).stored_at;
+            self.merged.call_by_key = SortedMap::default();
+        }
+    }
+
+    /// Answers a request from memory, lets it wait for a call for the same key, or makes a call.
+    pub fn on_request(&mut self, request: Request, base: &mut BaseState, cx: &mut Context<'_>) {
+        let (key, keeps_all) =
+            (self.key(request.item), cx.config().flaw == Some(Flaw::ServesExpired));
+        let merged = &self.merged;
+        let call = merged.call_by_key.get(&key).copied().filter(|_| merged.count < CONNECTIONS_MAX);
+        if let Some(age) = self.age(key, cx.now()).filter(|age| *age < self.ttl || keeps_all) {
+            self.last_hit_age = age;
+            base.meter.record(cx.now(), |counts| counts.hits += 1);
+            cx.fire(Rule::Hit, || format!("key {key} is {age} old"));
+            base.answer_as(request, Outcome::Good, SpanOutcome::CacheHit, cx);
+        } else if let Some((_, waiting)) = call.and_then(|call| self.merged.by_call.get_mut(&call))
+        {
+            cx.fire(Rule::MergeMiss, || format!("a call for key {key} is in progress"));
+            base.caller.tracer.begin_phase(SpanKind::Waiting, &request);
+            base.caller.tracer.need(request.origin, base.caller.routes[0].callee);
+            waiting.push(request);
+            self.merged.count += 1;
+        } else {
+            cx.fire(Rule::Miss, || format!("key {key} is missing or expired"));
+            if let Some(call) = base.forward(request, cx).filter(|_| self.merges_misses) {
+                self.merged.call_by_key.insert(key, call);
+                self.merged.by_call.insert(call, (key, Vec::new()));
+            }
+        }
+    }
+
+    /// Stores a good answer, and passes any answer on to the requests that have waited for it.
+    pub fn on_call_finished(
+        &mut self,
+        call: FinishedCall,
+        base: &mut BaseState,
+        cx: &mut Context<'_>,
+    ) {
+        if call.outcome == Outcome::Good {
+            let key = self.key(call.request.item);
+            self.stored_at[key] = Some(cx.now().0 as i64);
+        }
+        base.relay(call.request, call.outcome, cx);
+        let Some((key, waiting)) = self.merged.by_call.remove(&call.call_id) else { return };
+        if self.merged.call_by_key.get(&key) == Some(&call.call_id) {
+            self.merged.call_by_key.remove(&key);
+        }
+        self.merged.count -= waiting.len();
+        for request in waiting {
+            base.caller.tracer.end(request.phase(SpanKind::Waiting), SpanOutcome::Done);
+            base.relay(request, call.outcome, cx);
         }
     }
 
     /// Returns the cache key to which a requested item maps.
-    pub fn key(&self, item: u32) -> usize {
+    fn key(&self, item: u32) -> usize {
         item as usize % self.stored_at.len()
     }
 
     /// Returns the age of a key's entry, even if the entry has expired.
-    pub fn age(&self, key: usize, now: Time) -> Option<Span> {
+    fn age(&self, key: usize, now: Time) -> Option<Span> {
         self.stored_at[key].map(|stored_at| Span((now.0 as i64 - stored_at) as u64))
-    }
-
-    /// Stores an item.
-    pub fn store(&mut self, item: u32, now: Time) {
-        let key = self.key(item);
-        self.stored_at[key] = Some(now.0 as i64);
     }
 
     /// Removes all entries.

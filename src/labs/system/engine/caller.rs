@@ -9,12 +9,14 @@ use std::collections::{BTreeMap, VecDeque};
 use faultline_kit::breaker::{self, Admission, Decision, State, Ticket};
 use faultline_kit::budget::BudgetEvent;
 use faultline_kit::path::load::DeadlineQueue;
+use faultline_sim::tracing::{SpanId, SpanKind, SpanOutcome};
 use faultline_sim::{RequestTrace, Span, Time};
 
 use super::message::{Attempt, Msg, Outcome, Purpose};
-use super::route::{LAYERS_MAX, PolicyLayer, Route};
+use super::route::{LAYERS_MAX, Mechanism, PolicyLayer, Route};
+use super::tracing::{Origin, Tracer};
 use super::{Context, Request, draw_uniform};
-use crate::language::Clauses;
+use crate::language::{Clauses, DesignPartKind};
 use crate::rules::Rule;
 use crate::variants::Flaw;
 
@@ -33,18 +35,53 @@ struct OpenCall {
     deadlines: [Time; LAYERS_MAX],
     breaker_ticket: Ticket,
     attempt: u8,
+    /// The deadline of the incoming request, if the call passes it on.
+    inherited_deadline: Option<Time>,
+    /// The bit set of the replicas that earlier attempts went to.
+    tried_replicas: u16,
+    /// Whether the next attempt avoids `tried_replicas`.
+    avoids_tried_replicas: bool,
     waiting_for: WaitingFor,
     /// The step that sent the latest attempt or began the backoff.
     trace: RequestTrace,
+}
+
+impl OpenCall {
+    fn origin(&self) -> Origin {
+        let origin = self.request.origin;
+        Origin { is_required: origin.is_required && !self.is_optional, ..origin }
+    }
+
+    fn attempt_id(&self, call: u64) -> Attempt {
+        Attempt { call, number: self.attempt }
+    }
+
+    fn backoff_span(&self, call: u64, cx: &Context<'_>) -> SpanId {
+        SpanId::new(SpanKind::Backoff, cx.me(), call, self.attempt)
+    }
+
+    fn is_past_deadline(&self, now: Time) -> bool {
+        self.inherited_deadline.is_some_and(|deadline| deadline <= now)
+    }
+}
+
+/// An unanswered message of an attempt.
+#[derive(Clone, Copy, Debug)]
+struct SentCopy {
+    /// The index of the called replica.
+    target: usize,
+    sent_at: Time,
 }
 
 /// The event that a call is waiting for.
 #[derive(Clone, Copy, Debug)]
 enum WaitingFor {
     Nothing,
-    /// The call is waiting for an answer. Holds the index of the called replica, and the time at which the attempt was
-    /// sent.
-    Answer(usize, Time),
+    /// An answer to the attempt or to its hedge, in this order. `hedge_at` is when the hedge is due.
+    Answer {
+        copies: [Option<SentCopy>; 2],
+        hedge_at: Option<Time>,
+    },
     /// The end of a backoff.
     Retry(Time),
 }
@@ -74,6 +111,10 @@ pub struct Caller {
     pub timeout_deadlines: DeadlineQueue,
     /// The times at which backoffs end, by call number.
     pub retry_deadlines: DeadlineQueue,
+    /// The times at which hedges are due, by call number.
+    pub hedge_deadlines: DeadlineQueue,
+    /// The span events and dependencies of the node's latest step.
+    pub tracer: Tracer,
     /// Stacks of policy layers. When a configuration change replaces a stack, the old stack is kept for the calls that
     /// still use it.
     layer_stacks: Vec<Vec<PolicyLayer>>,
@@ -161,6 +202,9 @@ impl Caller {
             deadlines: [Time(u64::MAX); LAYERS_MAX],
             breaker_ticket: Ticket { generation: 0 },
             attempt: 1,
+            inherited_deadline: clauses.passes_deadline.then_some(request.deadline),
+            tried_replicas: 0,
+            avoids_tried_replicas: false,
             waiting_for: WaitingFor::Nothing,
             trace: cx.trace(),
         };
@@ -168,10 +212,12 @@ impl Caller {
         id
     }
 
-    /// Handles an answer. Late and duplicate answers are ignored.
+    /// Handles an answer. Late and duplicate answers are ignored. A hedged attempt fails only if both copies fail.
     pub fn on_reply(&mut self, attempt: Attempt, outcome: Outcome, cx: &mut Context<'_>) {
+        let copy = usize::from(attempt.is_hedge());
         let is_awaited = |call: &OpenCall| {
-            call.attempt == attempt.number && matches!(call.waiting_for, WaitingFor::Answer(..))
+            call.attempt == attempt.copy(false).number
+                && matches!(call.waiting_for, WaitingFor::Answer { copies, .. } if copies[copy].is_some())
         };
         if !self.calls.get(&attempt.call).is_some_and(is_awaited) {
             return cx.fire(Rule::IgnoreLateAnswer, || {
@@ -179,8 +225,38 @@ impl Caller {
             });
         }
         let Some(mut call) = self.calls.remove(&attempt.call) else { return };
-        self.stop_waiting(attempt.call, &mut call, outcome.is_served(), cx.now());
-        self.unwind_layers(attempt.call, call, outcome, cx);
+        let WaitingFor::Answer { copies, .. } = &mut call.waiting_for else { return };
+        let (answered, has_other) = (copies[copy].take(), copies[1 - copy].is_some());
+        if let Some(sent) = answered {
+            self.end_copy(call.route_index, attempt, sent, outcome.into(), cx);
+            let meter = &mut self.routes[call.route_index].meter;
+            meter.count_completion(cx.now(), sent.sent_at, outcome.is_served());
+        }
+        if has_other && !outcome.is_served() {
+            self.calls.insert(attempt.call, call);
+        } else {
+            self.stop_waiting(attempt.call, &mut call, SpanOutcome::Cancelled, cx);
+            self.unwind_layers(attempt.call, call, outcome, cx);
+        }
+    }
+
+    /// Sends the hedge that is due first, to another replica if there is one.
+    pub fn on_hedge(&mut self, cx: &mut Context<'_>) {
+        let Some(id) = self.hedge_deadlines.take(cx.now(), true) else { return };
+        let Some(mut call) = self.calls.remove(&id) else { return };
+        let route = &mut self.routes[call.route_index];
+        if let WaitingFor::Answer { copies: [Some(first), None], .. } = call.waiting_for
+            && let Some(target) =
+                call.fixed_target.or_else(|| route.pick_replica(1 << first.target, cx.now()))
+        {
+            cx.resume(call.trace);
+            route.fire(Mechanism::Hedge, cx.now());
+            cx.fire(Rule::Hedge, || route.targets[target].node.to_string());
+            let hedge = self.send_copy(call.attempt_id(id).copy(true), &mut call, target, cx);
+            call.waiting_for =
+                WaitingFor::Answer { copies: [Some(first), Some(hedge)], hedge_at: None };
+        }
+        self.calls.insert(id, call);
     }
 
     /// Handles the expiry of the earliest timeout.
@@ -198,8 +274,22 @@ impl Caller {
                 Msg::Reply { attempt: call.request.attempt, outcome: Outcome::Failed, threads: 0 },
             );
         }
-        self.abandon_layers(id, &mut call, layer + 1, cx);
+        let (route, waiting_for) = (call.route_index, call.waiting_for);
+        self.routes[route].fire(Mechanism::Timeout, cx.now());
+        self.abandon_layers(id, &mut call, layer + 1, SpanOutcome::TimedOut, cx);
         self.unwind_layers(id, call, Outcome::TimedOut, cx);
+        // A user who gives up has only experienced a failure, whereas one who retries has detected the fault.
+        let design = &cx.config().design;
+        let is_user = design
+            .index_of(cx.me())
+            .is_some_and(|part| design.parts[part].kind == DesignPartKind::Users);
+        if let WaitingFor::Answer { copies: [first, second], .. } = waiting_for
+            && let Some(SentCopy { target, sent_at }) = first.or(second)
+            && (!is_user || self.calls.contains_key(&id))
+        {
+            let waited = cx.now().since(sent_at);
+            cx.time_out(self.routes[route].targets[target].node, waited);
+        }
     }
 
     /// Retries the call whose backoff ends first.
@@ -207,6 +297,7 @@ impl Caller {
         let Some(id) = self.retry_deadlines.take(cx.now(), true) else { return };
         let Some(call) = self.calls.remove(&id) else { return };
         cx.resume(call.trace);
+        self.tracer.end(call.backoff_span(id, cx), SpanOutcome::Done);
         self.enter_layers(
             id,
             OpenCall { attempt: call.attempt + 1, waiting_for: WaitingFor::Nothing, ..call },
@@ -217,18 +308,23 @@ impl Caller {
     /// Cancels a call, if it is still in progress. The callee is not told.
     pub fn cancel(&mut self, id: u64, cx: &mut Context<'_>) {
         if let Some(mut call) = self.calls.remove(&id) {
-            self.abandon_layers(id, &mut call, 0, cx);
+            self.abandon_layers(id, &mut call, 0, SpanOutcome::Cancelled, cx);
         }
     }
 
     fn enter_layers(&mut self, id: u64, mut call: OpenCall, cx: &mut Context<'_>) {
         let (now, route) = (cx.now(), &mut self.routes[call.route_index]);
+        if call.is_past_deadline(now) {
+            cx.fire(Rule::SkipLateCall, || route.callee.to_string());
+            return self.reject(id, call, SpanOutcome::TimedOut, cx);
+        }
         while let Some(layer) = self.layer_stacks[call.stack_index].get_mut(call.layers_entered) {
             match layer {
                 PolicyLayer::Timeout(time) => {
-                    call.deadlines[call.layers_entered] = now + *time;
+                    let due = call.inherited_deadline.map_or(now + *time, |it| it.min(now + *time));
+                    call.deadlines[call.layers_entered] = due;
                     self.timeout_deadlines
-                        .add(now + *time, id * LAYERS_MAX as u64 + call.layers_entered as u64);
+                        .add(due, id * LAYERS_MAX as u64 + call.layers_entered as u64);
                 }
                 PolicyLayer::Retry { budget, .. } => _ = budget.apply(BudgetEvent::Request),
                 PolicyLayer::Breaker(breaker, settings) => {
@@ -236,7 +332,7 @@ impl Caller {
                         cx.fire(Rule::BreakerRejects, || {
                             format!("the breaker for {} is open", route.callee)
                         });
-                        return self.unwind_layers(id, call, Outcome::Refused, cx);
+                        return self.reject(id, call, SpanOutcome::BreakerOpen, cx);
                     };
                     call.breaker_ticket = ticket;
                 }
@@ -245,35 +341,68 @@ impl Caller {
                         format!("{taken} calls to {} are in flight", route.callee)
                     });
                     cx.report_overload();
-                    return self.unwind_layers(id, call, Outcome::Refused, cx);
+                    route.fire(Mechanism::Bulkhead, now);
+                    return self.reject(id, call, SpanOutcome::BulkheadFull, cx);
                 }
                 PolicyLayer::Bulkhead { taken, .. } => *taken += 1,
             }
             call.layers_entered += 1;
         }
-        let is_panicking = route.is_in_panic_mode();
-        let Some(target) = call
-            .fixed_target
-            .or_else(|| route.pick_target(|_, target| target.is_healthy || is_panicking))
-        else {
+        let avoided = if call.avoids_tried_replicas { call.tried_replicas } else { 0 };
+        let Some(target) = call.fixed_target.or_else(|| route.pick_replica(avoided, now)) else {
             cx.fire(Rule::NoReplica, || format!("no replica of {} is in rotation", route.callee));
-            return self.unwind_layers(id, call, Outcome::Refused, cx);
+            return self.reject(id, call, SpanOutcome::NoReplica, cx);
         };
+        let hedge_at = route.clauses.hedge.map(|delay| now + delay);
+        hedge_at.inspect(|due| self.hedge_deadlines.add(*due, id));
+        cx.fire(Rule::Call, || route.targets[target].node.to_string());
+        let copies = [Some(self.send_copy(call.attempt_id(id), &mut call, target, cx)), None];
+        let waiting_for = WaitingFor::Answer { copies, hedge_at };
+        self.calls.insert(id, OpenCall { waiting_for, trace: cx.trace(), ..call });
+    }
+
+    fn send_copy(
+        &mut self,
+        attempt: Attempt,
+        call: &mut OpenCall,
+        target: usize,
+        cx: &mut Context<'_>,
+    ) -> SentCopy {
+        let (now, route) = (cx.now(), &mut self.routes[call.route_index]);
         route.targets[target].in_flight += 1;
         route.meter.record(now, |counts| counts.calls += 1);
-        let (node, attempt) =
-            (route.targets[target].node, Attempt { call: id, number: call.attempt });
+        call.tried_replicas |= 1 << target;
+        let (node, origin, item) = (route.targets[target].node, call.origin(), call.request.item);
         let left =
             call.deadlines.into_iter().min().map_or(Span::ZERO, |deadline| deadline.since(now));
-        cx.fire(Rule::Call, || node.to_string());
-        cx.send(
-            node,
-            Msg::Request { attempt, purpose: Purpose::Request, item: call.request.item, left },
-        );
-        self.calls.insert(
-            id,
-            OpenCall { waiting_for: WaitingFor::Answer(target, now), trace: cx.trace(), ..call },
-        );
+        self.tracer.begin_attempt(attempt.span(cx.me()), origin, call.request.span, node);
+        cx.send(node, Msg::Request { attempt, purpose: Purpose::Request, item, left, origin });
+        SentCopy { target, sent_at: now }
+    }
+
+    fn end_copy(
+        &mut self,
+        route: usize,
+        attempt: Attempt,
+        copy: SentCopy,
+        outcome: SpanOutcome,
+        cx: &Context<'_>,
+    ) {
+        let route = &mut self.routes[route];
+        route.targets[copy.target].in_flight -= 1;
+        route.waited += cx.now().since(copy.sent_at);
+        self.tracer.end(attempt.span(cx.me()), outcome);
+    }
+
+    /// Fails an attempt without sending it.
+    fn reject(&mut self, id: u64, call: OpenCall, why: SpanOutcome, cx: &mut Context<'_>) {
+        let (span, callee) =
+            (call.attempt_id(id).span(cx.me()), self.routes[call.route_index].callee);
+        self.tracer.begin_attempt(span, call.origin(), call.request.span, callee);
+        self.tracer.end(span, why);
+        let outcome =
+            if why == SpanOutcome::TimedOut { Outcome::TimedOut } else { Outcome::Refused };
+        self.unwind_layers(id, call, outcome, cx);
     }
 
     fn unwind_layers(
@@ -289,7 +418,7 @@ impl Caller {
             breaker::CallOutcome::Failure
         };
         while call.layers_entered > 0 {
-            if let PolicyLayer::Retry { attempts, waits, budget } =
+            if let PolicyLayer::Retry { attempts, waits, budget, avoids_failed_replica } =
                 &mut self.layer_stacks[call.stack_index][call.layers_entered - 1]
                 && !outcome.is_served()
             {
@@ -298,6 +427,8 @@ impl Caller {
                     cx.fire(Rule::GiveUp, || {
                         format!("attempt {attempt} of {attempts} {}", outcome.label())
                     });
+                } else if call.is_past_deadline(cx.now()) {
+                    cx.fire(Rule::GiveUp, || "the deadline of the request has passed".into());
                 } else if budget
                     .apply(BudgetEvent::Retry { after_timeout: outcome == Outcome::TimedOut })
                     .is_none()
@@ -310,11 +441,18 @@ impl Caller {
                         format!("attempt {} of {attempts} follows in {wait}", attempt + 1)
                     });
                     self.retry_deadlines.add(cx.now() + wait, id);
+                    self.routes[call.route_index].fire(Mechanism::Retry, cx.now());
+                    self.tracer.begin(
+                        call.backoff_span(id, cx),
+                        call.origin(),
+                        Some(call.request.span),
+                    );
                     self.calls.insert(
                         id,
                         OpenCall {
                             waiting_for: WaitingFor::Retry(cx.now() + wait),
                             trace: cx.trace(),
+                            avoids_tried_replicas: *avoids_failed_replica,
                             ..call
                         },
                     );
@@ -322,6 +460,9 @@ impl Caller {
                 }
             }
             self.leave_layer(id, &mut call, result, cx);
+        }
+        if call.is_optional && !outcome.is_served() {
+            self.routes[call.route_index].fire(Mechanism::Fallback, cx.now());
         }
         self.finished.push_back(FinishedCall {
             call_id: id,
@@ -333,21 +474,44 @@ impl Caller {
 
     /// Exits the call's policy layers until only `depth` remain. No outcome is recorded, because a circuit breaker does
     /// not count a cancelled call.
-    fn abandon_layers(&mut self, id: u64, call: &mut OpenCall, depth: usize, cx: &mut Context<'_>) {
-        self.stop_waiting(id, call, false, cx.now());
+    fn abandon_layers(
+        &mut self,
+        id: u64,
+        call: &mut OpenCall,
+        depth: usize,
+        why: SpanOutcome,
+        cx: &mut Context<'_>,
+    ) {
+        if let WaitingFor::Answer { copies, .. } = call.waiting_for {
+            let unanswered = copies.iter().flatten().count() as u64;
+            self.routes[call.route_index].meter.record(cx.now(), |it| it.errors += unanswered);
+        }
+        self.stop_waiting(id, call, why, cx);
         while call.layers_entered > depth {
             self.leave_layer(id, call, breaker::CallOutcome::Ignored, cx);
         }
     }
 
-    fn stop_waiting(&mut self, id: u64, call: &mut OpenCall, is_served: bool, now: Time) {
+    fn stop_waiting(&mut self, id: u64, call: &mut OpenCall, why: SpanOutcome, cx: &Context<'_>) {
         match std::mem::replace(&mut call.waiting_for, WaitingFor::Nothing) {
-            WaitingFor::Answer(target, sent) => {
-                let route = &mut self.routes[call.route_index];
-                route.targets[target].in_flight -= 1;
-                route.meter.count_completion(now, sent, is_served);
+            WaitingFor::Answer { copies, hedge_at } => {
+                hedge_at.inspect(|due| self.hedge_deadlines.remove(*due, id));
+                for (copy, is_hedge) in copies.into_iter().zip([false, true]) {
+                    if let Some(copy) = copy {
+                        self.end_copy(
+                            call.route_index,
+                            call.attempt_id(id).copy(is_hedge),
+                            copy,
+                            why,
+                            cx,
+                        );
+                    }
+                }
             }
-            WaitingFor::Retry(due) => self.retry_deadlines.remove(due, id),
+            WaitingFor::Retry(due) => {
+                self.retry_deadlines.remove(due, id);
+                self.tracer.end(call.backoff_span(id, cx), why);
+            }
             WaitingFor::Nothing => {}
         }
     }
@@ -376,6 +540,9 @@ impl Caller {
                         cx.fire(Rule::OpenBreaker, || {
                             format!("{} of {} calls to {callee} failed", rates.failed, rates.calls)
                         });
+                        for target in &self.routes[call.route_index].targets {
+                            cx.doubt(target.node);
+                        }
                         cx.report_detection(format!("{} opens its breaker for {callee}", cx.me()));
                     }
                     Decision::ProbesFailed => {

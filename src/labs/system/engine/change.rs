@@ -45,11 +45,18 @@ impl Deployment {
                     known,
                 ));
             }
-            let clauses = read_clauses(part.kind, &syntax::parse_clauses(clauses)?)?;
-            self.calls
-                .iter_mut()
-                .filter(|(to, _)| name(*to) == callee.text)
-                .for_each(|(_, old)| *old = clauses.clone());
+            let written = syntax::parse_clauses(clauses)?;
+            let new = read_clauses(part.kind, &written)?;
+            let has_share = written.iter().any(|clause| clause.keyword.text == "share");
+            for (_, old) in self.calls.iter_mut().filter(|(to, _)| name(*to) == callee.text) {
+                // Only the policies are replaced. Released outages also use a change to switch on a call with `share 0%`.
+                *old = Clauses {
+                    is_optional: old.is_optional || new.is_optional,
+                    calls_each_replica: old.calls_each_replica || new.calls_each_replica,
+                    share: if has_share || old.share.0 == 0 { new.share } else { old.share },
+                    ..new.clone()
+                };
+            }
             return Ok(());
         }
         let replicas = part.replicas();

@@ -5,6 +5,7 @@ use std::str::FromStr;
 
 use faultline_sim::{Message, MessageLabel, Ppm, Span, Topic};
 
+use super::tracing::Origin;
 use crate::language::syntax;
 
 /// How a request or a call ended.
@@ -52,15 +53,30 @@ pub enum Purpose {
 pub struct Attempt {
     /// The number of the call.
     pub call: u64,
-    /// The number of the attempt, counted from 1.
+    /// The number of the attempt, counted from 1. A hedge has [`HEDGE_BIT`] set.
     pub number: u8,
+}
+
+/// Distinguishes the second copy of an attempt from the first.
+const HEDGE_BIT: u8 = 0x80;
+
+impl Attempt {
+    /// Returns the id of the attempt itself, or of its second copy.
+    pub fn copy(self, is_hedge: bool) -> Attempt {
+        Attempt { number: self.number & !HEDGE_BIT | if is_hedge { HEDGE_BIT } else { 0 }, ..self }
+    }
+
+    /// Returns whether this is the second copy of an attempt.
+    pub fn is_hedge(self) -> bool {
+        self.number & HEDGE_BIT != 0
+    }
 }
 
 /// A message between two nodes.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum Msg {
     /// A request for `item`. `left` is the time until the caller stops waiting.
-    Request { attempt: Attempt, purpose: Purpose, item: u32, left: Span },
+    Request { attempt: Attempt, purpose: Purpose, item: u32, left: Span, origin: Origin },
     /// A reply. `threads` is the sender's thread count, from which a queue learns how many jobs the sender can process
     /// at once.
     Reply { attempt: Attempt, outcome: Outcome, threads: u16 },
@@ -87,11 +103,9 @@ impl fmt::Display for Msg {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
             Msg::Request { attempt, item, left, .. } => {
-                write!(
-                    f,
-                    "call {}, attempt {}, item {item}, {left} left",
-                    attempt.call, attempt.number
-                )
+                let kind = if attempt.is_hedge() { "hedge" } else { "attempt" };
+                let Attempt { call, number } = attempt.copy(false);
+                write!(f, "call {call}, {kind} {number}, item {item}, {left} left")
             }
             Msg::Reply { attempt, outcome, .. } => {
                 write!(f, "call {}: {}", attempt.call, outcome.label())
@@ -118,13 +132,31 @@ pub enum Timer {
     Arrival,
     /// The next round of health checks begins.
     Check,
+    /// An attempt has taken so long that a second copy is sent.
+    Hedge,
+    /// A failed job may be delivered again.
+    Delay,
+    /// An autoscaler measures the load.
+    Scale,
 }
+
+/// The name of each [`Timer`].
+pub const TIMER_NAMES: [&str; 10] = [
+    "timeout",
+    "retry",
+    "work",
+    "shed",
+    "redeliver",
+    "arrival",
+    "check",
+    "hedge",
+    "delay",
+    "scale",
+];
 
 impl fmt::Display for Timer {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        f.write_str(
-            ["timeout", "retry", "work", "shed", "redeliver", "arrival", "check"][*self as usize],
-        )
+        f.write_str(TIMER_NAMES[*self as usize])
     }
 }
 
@@ -192,7 +224,11 @@ impl FromStr for Fault {
             ("refusing", argument) if argument.is_empty() => Ok(Fault::Refusing),
             ("flush", argument) if argument.is_empty() => Ok(Fault::Flush),
             ("surge", share) => {
-                let percent = share.strip_suffix('%').and_then(|number| number.parse().ok());
+                // With a sign, the number is a change: `+100%` doubles the load.
+                let usual = if share.starts_with(['+', '-']) { 100 } else { 0 };
+                let number =
+                    share.replace(' ', "").strip_suffix('%').and_then(|it| it.parse().ok());
+                let percent = number.and_then(|number| u64::checked_add_signed(usual, number));
                 let percent = percent.filter(|percent| (1..=1_000).contains(percent));
                 percent.map(Fault::Surge).ok_or_else(|| {
                     format!(

@@ -9,12 +9,15 @@ mod meter;
 mod protocol;
 mod queue;
 mod route;
+mod scaler;
 mod server;
+mod tracing;
 mod users;
 mod view;
 
 use std::rc::Rc;
 
+use faultline_sim::tracing::{SpanId, SpanOutcome};
 use faultline_sim::{Cx, NodeId, Ppm, RequestTrace, Span, Time, exactly};
 
 use crate::language::{Design, DesignPartKind};
@@ -24,13 +27,14 @@ use balancer::Balancer;
 use cache::Cache;
 use caller::{Caller, FinishedCall};
 use change::Deployment;
-use message::{Attempt, Purpose, Timer};
+use message::{Attempt, Purpose, TIMER_NAMES, Timer};
 pub use message::{Msg, Outcome};
 use meter::Meter;
 pub use meter::RequestCounts;
 use queue::{JobStore, Queue};
-pub use route::Route;
+pub use route::{Mechanism, Route};
 use server::Server;
+use tracing::Origin;
 use users::Users;
 
 /// Maximum number of open requests at a balancer or a cache. These parts have no thread pool, so nothing else limits
@@ -65,6 +69,9 @@ pub struct Request {
     deadline: Time,
     /// The step in which the request arrived or was made.
     trace: RequestTrace,
+    origin: Origin,
+    /// The span that encloses all that this node does for the request.
+    span: SpanId,
 }
 
 /// The beginning or the end of a user's request or of a job. Each event carries the id of the request or job. A node
@@ -94,7 +101,19 @@ pub struct BaseState {
 
 impl BaseState {
     fn answer(&mut self, request: Request, outcome: Outcome, cx: &mut Context<'_>) {
+        self.answer_as(request, outcome, outcome.into(), cx);
+    }
+
+    /// Answers a request, and records `traced` as the outcome of its span.
+    fn answer_as(
+        &mut self,
+        request: Request,
+        outcome: Outcome,
+        traced: SpanOutcome,
+        cx: &mut Context<'_>,
+    ) {
         if request.purpose == Purpose::Request {
+            self.caller.tracer.end(request.span, traced);
             self.meter.count_completion(cx.now(), request.arrived_at, outcome.is_served());
         }
         cx.send(
@@ -103,14 +122,23 @@ impl BaseState {
         );
     }
 
-    /// Forwards a request on the node's only outgoing route, or refuses it if too many connections are open.
-    fn forward(&mut self, request: Request, cx: &mut Context<'_>) {
+    /// Forwards a request on the node's only outgoing route, and returns the number of the call. Refuses the request
+    /// instead if too many connections are open.
+    fn forward(&mut self, request: Request, cx: &mut Context<'_>) -> Option<u64> {
         if self.caller.open_call_count() < CONNECTIONS_MAX {
-            self.caller.start(0, 0, request, cx);
-        } else {
-            cx.fire(Rule::Refuse, || format!("{CONNECTIONS_MAX} connections are open"));
-            self.answer(request, Outcome::Refused, cx);
+            return Some(self.caller.start(0, 0, request, cx));
         }
+        cx.fire(Rule::Refuse, || format!("{CONNECTIONS_MAX} connections are open"));
+        self.answer(request, Outcome::Refused, cx);
+        None
+    }
+
+    /// Answers a forwarded request with the outcome of its call.
+    fn relay(&mut self, request: Request, outcome: Outcome, cx: &mut Context<'_>) {
+        let outcome = if outcome == Outcome::TimedOut { Outcome::Failed } else { outcome };
+        let took = cx.now().since(request.arrived_at);
+        cx.fire(Rule::Answer, || format!("{}, after {took}", outcome.label()));
+        self.answer(request, outcome, cx);
     }
 }
 
@@ -145,9 +173,9 @@ pub struct Node {
     pub role: Role,
     design: Rc<Design>,
     deployment: Rc<Deployment>,
-    /// The current deadline of each of the first five [`Timer`] variants, kept so that a timer is only reset when its
-    /// deadline changes.
-    armed_timers: [Option<Time>; 5],
+    /// The current deadline of each [`Timer`] that serves a queue of deadlines, kept so that a timer is only reset
+    /// when its deadline changes.
+    armed_timers: [Option<Time>; TIMER_NAMES.len()],
 }
 
 fn to_unit_interval(draw: u64) -> f64 {
@@ -174,7 +202,8 @@ impl Node {
     pub fn unanswered_requests(&self) -> usize {
         match &self.role {
             Role::Server(server) => server.busy_threads() + server.waiting.len(),
-            Role::Balancer(_) | Role::Cache(_) => self.base.caller.open_call_count(),
+            Role::Balancer(_) => self.base.caller.open_call_count(),
+            Role::Cache(cache) => self.base.caller.open_call_count() + cache.merged.count,
             Role::Users(_) | Role::Queue(_) => 0,
         }
     }
@@ -184,24 +213,17 @@ impl Node {
         base.received_count += 1;
         if request.purpose == Purpose::Request {
             base.meter.record(now, |counts| counts.calls += 1);
+            base.caller.tracer.begin(
+                request.span,
+                request.origin,
+                Some(request.attempt.span(request.from)),
+            );
         }
         match &mut self.role {
             Role::Server(server) => server.on_request(request, base, cx),
             Role::Queue(queue) => queue.on_request(request, base, cx),
-            Role::Balancer(_) => base.forward(request, cx),
-            Role::Cache(cache) => {
-                let (key, keeps_all) =
-                    (cache.key(request.item), cx.config().flaw == Some(Flaw::ServesExpired));
-                if let Some(age) = cache.age(key, now).filter(|age| *age < cache.ttl || keeps_all) {
-                    cache.last_hit_age = age;
-                    base.meter.record(now, |counts| counts.hits += 1);
-                    cx.fire(Rule::Hit, || format!("key {key} is {age} old"));
-                    base.answer(request, Outcome::Good, cx);
-                } else {
-                    cx.fire(Rule::Miss, || format!("key {key} is missing or expired"));
-                    base.forward(request, cx);
-                }
-            }
+            Role::Balancer(_) => _ = base.forward(request, cx),
+            Role::Cache(cache) => cache.on_request(request, base, cx),
             // A valid design has no call to users.
             Role::Users(_) => {}
         }
@@ -210,17 +232,11 @@ impl Node {
     fn on_call_finished(&mut self, finished: FinishedCall, cx: &mut Context<'_>) {
         let FinishedCall { request, outcome, .. } = finished;
         match &mut self.role {
-            Role::Server(server) => return server.on_call_finished(finished, &mut self.base, cx),
-            Role::Users(_) => return Users::on_finished(request, outcome, &mut self.base, cx),
-            Role::Cache(cache) if outcome == Outcome::Good => cache.store(request.item, cx.now()),
-            Role::Cache(_) | Role::Balancer(_) | Role::Queue(_) => {}
+            Role::Server(server) => server.on_call_finished(finished, &mut self.base, cx),
+            Role::Users(_) => Users::on_finished(request, outcome, &mut self.base, cx),
+            Role::Cache(cache) => cache.on_call_finished(finished, &mut self.base, cx),
+            Role::Balancer(_) | Role::Queue(_) => self.base.relay(request, outcome, cx),
         }
-        let (outcome, took) = (
-            if outcome == Outcome::TimedOut { Outcome::Failed } else { outcome },
-            cx.now().since(request.arrived_at),
-        );
-        cx.fire(Rule::Answer, || format!("{}, after {took}", outcome.label()));
-        self.base.answer(request, outcome, cx);
     }
 
     /// Runs an event handler, processes the calls that finished as a result, and then updates the disk and the timers.
@@ -230,13 +246,14 @@ impl Node {
         handler: impl FnOnce(&mut Node, &mut Context<'_>),
     ) {
         self.base.events.clear();
+        self.base.caller.tracer.clear();
         handler(self, cx);
         while let Some(finished) = self.base.caller.finished.pop_front() {
             self.on_call_finished(finished, cx);
         }
-        let (work, shed, redeliver) = match &mut self.role {
+        let (work, shed, redeliver, delay) = match &mut self.role {
             Role::Server(server) => {
-                (server.work_deadlines.earliest(), server.next_shed_time(), None)
+                (server.work_deadlines.earliest(), server.next_shed_time(), None, None)
             }
             Role::Queue(queue) => {
                 queue.deliver(&mut self.base, cx);
@@ -246,9 +263,9 @@ impl Node {
                         jobs: queue.store.clone(),
                     });
                 }
-                (None, None, queue.deadlines.earliest())
+                (None, None, queue.deadlines.earliest(), queue.next_delay_end())
             }
-            Role::Users(_) | Role::Balancer(_) | Role::Cache(_) => (None, None, None),
+            Role::Users(_) | Role::Balancer(_) | Role::Cache(_) => (None, None, None, None),
         };
         let (timeout, retry) = (
             self.base.caller.timeout_deadlines.earliest(),
@@ -260,6 +277,8 @@ impl Node {
             (Timer::Work, work),
             (Timer::Shed, shed),
             (Timer::Redeliver, redeliver),
+            (Timer::Hedge, self.base.caller.hedge_deadlines.earliest()),
+            (Timer::Delay, delay),
         ];
         for (timer, due) in wanted {
             if std::mem::replace(&mut self.armed_timers[timer as usize], due) != due {

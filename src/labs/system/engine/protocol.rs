@@ -3,13 +3,14 @@
 use std::rc::Rc;
 
 use faultline_kit::path::health::Health;
+use faultline_sim::tracing::{SpanId, SpanKind};
 use faultline_sim::{Cx, NodeId, NodeView, Ppm, Protocol, Span, Time};
 
 use super::balancer::Balancer;
 use super::cache::Cache;
 use super::caller::Caller;
 use super::change::Deployment;
-use super::message::{Command, Fault, Msg, Timer};
+use super::message::{Command, Fault, Msg, TIMER_NAMES, Timer};
 use super::meter::Meter;
 use super::queue::Queue;
 use super::route::Route;
@@ -47,7 +48,9 @@ impl Protocol for Node {
         let values = &deployment.part.values;
         let role = match deployment.part.kind {
             DesignPartKind::Users => Role::Users(Users::start(values, cx)),
-            DesignPartKind::Service | DesignPartKind::Database => Role::Server(Server::new(values)),
+            DesignPartKind::Service | DesignPartKind::Database => {
+                Role::Server(Server::new(values, (!is_first_start).then(|| cx.now())))
+            }
             DesignPartKind::Cache => Role::Cache(Cache::new(values, is_first_start)),
             DesignPartKind::Balancer => {
                 let mut balancer = Balancer::default();
@@ -70,14 +73,15 @@ impl Protocol for Node {
             received_count: 0,
             threads: values.count("threads") as u16,
         };
-        let mut node = Node { base, role, design, deployment, armed_timers: [None; 5] };
+        let mut node =
+            Node { base, role, design, deployment, armed_timers: [None; TIMER_NAMES.len()] };
         node.run_handler(cx, |_, _| {});
         node
     }
 
     fn on_message(&mut self, from: NodeId, msg: Msg, cx: &mut Cx<'_, Node>) {
         self.run_handler(cx, |node, cx| match msg {
-            Msg::Request { attempt, purpose, item, left } => {
+            Msg::Request { attempt, purpose, item, left, origin } => {
                 node.on_request(
                     Request {
                         id: 0,
@@ -88,6 +92,8 @@ impl Protocol for Node {
                         arrived_at: cx.now(),
                         deadline: cx.now() + left,
                         trace: cx.trace(),
+                        origin,
+                        span: SpanId::new(SpanKind::Handling, from, attempt.call, attempt.number),
                     },
                     cx,
                 );
@@ -115,12 +121,17 @@ impl Protocol for Node {
     }
 
     fn on_timer(&mut self, timer: Timer, cx: &mut Cx<'_, Node>) {
-        if let Some(armed) = self.armed_timers.get_mut(timer as usize) {
-            *armed = None;
-        }
+        self.armed_timers[timer as usize] = None;
         self.run_handler(cx, |Node { base, role, .. }, cx| match (timer, role) {
             (Timer::Timeout, _) => base.caller.on_timeout(cx),
             (Timer::Retry, _) => base.caller.on_retry(cx),
+            (Timer::Hedge, _) => base.caller.on_hedge(cx),
+            (Timer::Delay, Role::Queue(queue)) => queue.on_delay_end(base, cx),
+            (Timer::Scale, Role::Balancer(balancer)) => {
+                if let Some(scaler) = &mut balancer.scaler {
+                    scaler.on_timer(&mut base.caller.routes[0], cx)
+                }
+            }
             (Timer::Work, Role::Server(server)) => server.on_work_done(base, cx),
             (Timer::Shed, Role::Server(server)) => server.on_shed(base, cx),
             (Timer::Redeliver, Role::Queue(queue)) => queue.on_redeliver(base, cx),

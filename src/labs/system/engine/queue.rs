@@ -4,10 +4,12 @@ use std::collections::{BTreeMap, VecDeque};
 use std::rc::Rc;
 
 use faultline_kit::path::load::DeadlineQueue;
+use faultline_sim::tracing::{SpanId, SpanKind, SpanOutcome};
 use faultline_sim::{RequestTrace, Span, Time};
 
 use super::message::{Attempt, Msg, Outcome, Purpose};
 use super::route::Route;
+use super::tracing::Origin;
 use super::{BaseState, Context, Request, RequestEvent};
 use crate::language::settings::SettingValues;
 use crate::rules::Rule;
@@ -77,6 +79,7 @@ impl JobStore {
 #[derive(Clone, Copy, Debug)]
 struct Delivery {
     job_id: u64,
+    attempt: Attempt,
     worker_index: usize,
     sent_at: Time,
     deadline: Time,
@@ -90,6 +93,7 @@ pub struct Queue {
     pub max_jobs: usize,
     redelivery_timeout: Span,
     deliveries_max: u64,
+    redelivery_delay: Span,
     is_newest_first: bool,
     /// The jobs that have been neither completed nor dropped.
     pub store: JobStore,
@@ -102,6 +106,9 @@ pub struct Queue {
     /// The ids of the waiting jobs, oldest first.
     waiting: VecDeque<u64>,
     deliveries: BTreeMap<u64, Delivery>,
+    /// The ids of the failed jobs that wait out their delay, with its end.
+    delayed: DeadlineQueue,
+    delayed_count: usize,
     /// The number of threads of each worker, as far as the queue knows.
     worker_threads: Vec<u64>,
 }
@@ -121,13 +128,37 @@ impl Queue {
     pub fn configure(&mut self, values: &SettingValues) {
         (self.max_jobs, self.redelivery_timeout) =
             (values.count("limit") as usize, values.span("redeliver"));
+        self.redelivery_delay = values.span("delay");
         (self.deliveries_max, self.is_newest_first) =
             (values.count("deliveries"), values.has_keyword("order", "newest"));
     }
 
-    /// Returns the number of jobs that are waiting or delivered.
+    /// Returns the number of jobs that are waiting, delayed or delivered.
     pub fn backlog(&self) -> usize {
-        self.waiting.len() + self.deliveries.len()
+        self.waiting.len() + self.delayed_count + self.deliveries.len()
+    }
+
+    /// Returns when the next delayed job may be delivered again.
+    pub fn next_delay_end(&self) -> Option<Time> {
+        self.delayed.earliest()
+    }
+
+    /// Lets the job whose delay ends first wait for a worker again.
+    pub fn on_delay_end(&mut self, base: &mut BaseState, cx: &Context<'_>) {
+        if let Some(id) = self.delayed.take(cx.now(), true) {
+            self.delayed_count -= 1;
+            base.caller.tracer.end(self.delay_span(id, cx), SpanOutcome::Done);
+            self.requeue(id);
+        }
+    }
+
+    fn delay_span(&self, id: u64, cx: &Context<'_>) -> SpanId {
+        SpanId::new(SpanKind::Backoff, cx.me(), id, self.store.get(id).failed_deliveries as u8)
+    }
+
+    /// Puts a job back in its old place.
+    fn requeue(&mut self, id: u64) {
+        self.waiting.insert(self.waiting.partition_point(|other| *other < id), id);
     }
 
     /// Returns the number of jobs that wait for a worker.
@@ -153,6 +184,7 @@ impl Queue {
         self.waiting.push_back(id);
         cx.fire(Rule::StoreJob, || format!("it holds {} jobs", self.backlog()));
         base.events.push(RequestEvent::Began(id));
+        base.caller.tracer.begin(job_span(id, cx), Origin::root(cx.me(), id), None);
         base.answer(request, Outcome::Good, cx);
     }
 
@@ -204,6 +236,7 @@ impl Queue {
             }
         {
             let (job, call, now) = (self.store.get(id), base.caller.next_id(), cx.now());
+            let attempt = Attempt { call, number: job.failed_deliveries as u8 + 1 };
             let route = &mut base.caller.routes[0];
             route.targets[target].in_flight += 1;
             route.meter.record(now, |counts| counts.calls += 1);
@@ -211,6 +244,7 @@ impl Queue {
                 call,
                 Delivery {
                     job_id: id,
+                    attempt,
                     worker_index: target,
                     sent_at: now,
                     deadline: now + self.redelivery_timeout,
@@ -218,10 +252,8 @@ impl Queue {
                 },
             );
             self.deadlines.add(now + self.redelivery_timeout, call);
-            let (node, attempt) = (
-                route.targets[target].node,
-                Attempt { call, number: job.failed_deliveries as u8 + 1 },
-            );
+            let (node, origin) = (route.targets[target].node, Origin::root(cx.me(), id));
+            base.caller.tracer.begin_attempt(attempt.span(cx.me()), origin, job_span(id, cx), node);
             cx.fire(Rule::DeliverJob, || node.to_string());
             cx.send(
                 node,
@@ -230,6 +262,7 @@ impl Queue {
                     purpose: Purpose::Request,
                     item: job.item,
                     left: self.redelivery_timeout,
+                    origin,
                 },
             );
         }
@@ -243,7 +276,12 @@ impl Queue {
         cx: &mut Context<'_>,
     ) {
         let Some(Delivery {
-            job_id: id, worker_index: target, sent_at: sent, deadline: due, ..
+            job_id: id,
+            attempt,
+            worker_index: target,
+            sent_at: sent,
+            deadline: due,
+            ..
         }) = self.deliveries.remove(&call)
         else {
             return;
@@ -252,6 +290,7 @@ impl Queue {
         self.deadlines.remove(due, call);
         route.targets[target].in_flight -= 1;
         route.meter.count_completion(now, sent, outcome.is_served());
+        base.caller.tracer.end(attempt.span(cx.me()), outcome);
         self.is_dirty = true;
         if outcome.is_served() {
             self.store.completed_count += 1;
@@ -263,8 +302,16 @@ impl Queue {
                 format!("delivery {failures} of job {id} {}", outcome.label())
             });
             self.redelivered_at = Some(now);
-            if cx.config().flaw != Some(Flaw::LosesFailedJobs) {
-                self.waiting.insert(self.waiting.partition_point(|other| *other < id), id);
+            if self.redelivery_delay > Span::ZERO {
+                self.delayed.add(now + self.redelivery_delay, id);
+                self.delayed_count += 1;
+                base.caller.tracer.begin(
+                    self.delay_span(id, cx),
+                    Origin::root(cx.me(), id),
+                    Some(job_span(id, cx)),
+                );
+            } else if cx.config().flaw != Some(Flaw::LosesFailedJobs) {
+                self.requeue(id);
             }
             return;
         } else {
@@ -273,10 +320,15 @@ impl Queue {
                 format!("all {} deliveries of job {id} failed", self.deliveries_max)
             });
         }
+        base.caller.tracer.end(job_span(id, cx), outcome);
         base.events.push(RequestEvent::Ended(
             id,
             outcome,
             now.since(self.store.remove(id).stored_at),
         ));
     }
+}
+
+fn job_span(id: u64, cx: &Context<'_>) -> SpanId {
+    SpanId::new(SpanKind::Job, cx.me(), id, 0)
 }

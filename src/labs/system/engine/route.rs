@@ -3,7 +3,7 @@
 use faultline_kit::backoff::{Backoff, BackoffPolicy, Jitter};
 use faultline_kit::breaker::{self, Breaker};
 use faultline_kit::budget::{self, Budget};
-use faultline_sim::{NodeId, Ppm, Span};
+use faultline_sim::{NodeId, Ppm, Span, Time};
 
 use super::meter::Meter;
 use crate::language::{Clauses, Part, Policy};
@@ -11,13 +11,31 @@ use crate::language::{Clauses, Part, Policy};
 /// Maximum number of policies of a call: two timeouts, a retry, a breaker and a bulkhead.
 pub const LAYERS_MAX: usize = 5;
 
+/// How long a mechanism counts as firing after it has acted.
+const FIRING_WINDOW: Span = Span::from_secs(2);
+
+/// A mechanism of a call that acts only now and then.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Mechanism {
+    /// A timeout has expired.
+    Timeout,
+    /// An attempt is repeated.
+    Retry,
+    /// A bulkhead has rejected a call.
+    Bulkhead,
+    /// A second copy of an attempt is sent.
+    Hedge,
+    /// An optional call has failed.
+    Fallback,
+}
+
 /// A policy with its state.
 #[derive(Clone, Debug)]
 pub enum PolicyLayer {
     /// A timeout.
     Timeout(Span),
     /// A retry with its budget.
-    Retry { attempts: u8, waits: BackoffPolicy, budget: Budget },
+    Retry { attempts: u8, waits: BackoffPolicy, budget: Budget, avoids_failed_replica: bool },
     /// A circuit breaker.
     Breaker(Box<Breaker>, breaker::Settings),
     /// A bulkhead, and how many of its permits are taken.
@@ -47,6 +65,7 @@ impl PolicyLayer {
                         cap: values.span("cap"),
                     },
                     budget: Budget::new(kind, values.count("budget") / 10_000),
+                    avoids_failed_replica: values.has_keyword("replica", "other"),
                 }
             }
             Policy::Breaker(values) => {
@@ -80,6 +99,24 @@ pub struct Target {
     pub in_flight: u64,
     /// Whether the replica passes its health checks. Only a balancer ever sets this to false.
     pub is_healthy: bool,
+    /// When the replica last returned to the rotation.
+    pub joined_at: Option<Time>,
+    /// The fraction of a request that the replica has earned during its slow start, as time on the ramp.
+    credit: Span,
+}
+
+impl Target {
+    /// Returns whether the replica takes its turn. During a slow start it takes a share of its turns that rises
+    /// linearly from 0 to 1.
+    fn takes_turn(&mut self, ramp: Span, now: Time) -> bool {
+        let Some(age) = self.joined_at.map(|at| now.since(at)).filter(|age| *age < ramp) else {
+            return true;
+        };
+        self.credit += age;
+        let has_earned = self.credit >= ramp;
+        self.credit = Span(self.credit.us() % ramp.us());
+        has_earned
+    }
 }
 
 /// One outgoing connection of a node.
@@ -101,14 +138,32 @@ pub struct Route {
     pub panic_threshold: Ppm,
     /// Counters of the attempts sent on this route.
     pub meter: Meter,
+    /// The summed duration of all attempts that have ended.
+    pub waited: Span,
+    /// The number of threads of each replica, according to the design.
+    pub callee_threads: u64,
+    /// The number of replicas in use. An autoscaler holds the others back.
+    pub active_count: usize,
+    /// The duration of a slow start.
+    pub ramp: Span,
+    /// When each [`Mechanism`] last acted.
+    fired_at: [Option<Time>; 5],
     next_target: usize,
 }
 
 impl Route {
     /// Returns a route to a part.
     pub fn new(callee: &Part, clauses: Clauses) -> Route {
-        let targets =
-            callee.nodes().map(|node| Target { node, in_flight: 0, is_healthy: true }).collect();
+        let targets = callee
+            .nodes()
+            .map(|node| Target {
+                node,
+                in_flight: 0,
+                is_healthy: true,
+                joined_at: None,
+                credit: Span::ZERO,
+            })
+            .collect();
         let meter = Meter::default();
         Route {
             callee: callee.id,
@@ -118,8 +173,47 @@ impl Route {
             picks_least_busy: false,
             panic_threshold: Ppm::NEVER,
             meter,
+            waited: Span::ZERO,
+            callee_threads: callee.values.count("threads"),
+            active_count: callee.replicas(),
+            ramp: Span::ZERO,
+            fired_at: [None; 5],
             next_target: 0,
         }
+    }
+
+    /// Records that a mechanism has acted.
+    pub fn fire(&mut self, mechanism: Mechanism, now: Time) {
+        self.fired_at[mechanism as usize] = Some(now);
+    }
+
+    /// Returns whether a mechanism has acted in the last two seconds.
+    pub fn has_fired(&self, mechanism: Mechanism, now: Time) -> bool {
+        self.fired_at[mechanism as usize].is_some_and(|at| now.since(at) < FIRING_WINDOW)
+    }
+
+    /// Sets the number of replicas in use.
+    pub fn activate(&mut self, count: usize, now: Time) {
+        let added = self.targets.iter_mut().take(count).skip(self.active_count);
+        added.for_each(|target| target.joined_at = Some(now));
+        self.active_count = count;
+    }
+
+    /// Picks a replica that is in rotation, and returns its index. The replicas in the bit set `avoided`, and those
+    /// that skip a turn of their slow start, are picked only if there is no other.
+    pub fn pick_replica(&mut self, mut avoided: u16, now: Time) -> Option<usize> {
+        let (is_panicking, active_count) = (self.is_in_panic_mode(), self.active_count);
+        let is_in_rotation =
+            |index, target: &Target| index < active_count && (target.is_healthy || is_panicking);
+        while let Some(index) =
+            self.pick_target(|index, it| is_in_rotation(index, it) && avoided >> index & 1 == 0)
+        {
+            if self.targets[index].takes_turn(self.ramp, now) {
+                return Some(index);
+            }
+            avoided |= 1 << index;
+        }
+        self.pick_target(is_in_rotation)
     }
 
     /// Returns the number of calls that one request makes on this route: one per replica with `each`, and otherwise
@@ -140,7 +234,7 @@ impl Route {
     }
 
     /// Picks the next replica among those that `is_eligible` accepts, and returns its index.
-    pub fn pick_target(&mut self, is_eligible: impl Fn(usize, &Target) -> bool) -> Option<usize> {
+    fn pick_target(&mut self, is_eligible: impl Fn(usize, &Target) -> bool) -> Option<usize> {
         let in_turn = (self.next_target..self.targets.len()).chain(0..self.next_target);
         let mut eligible = in_turn.filter(|index| is_eligible(*index, &self.targets[*index]));
         let picked = if self.picks_least_busy {

@@ -5,6 +5,7 @@ use std::collections::{BTreeMap, VecDeque};
 use faultline_kit::path::health::Health;
 use faultline_kit::path::load::DeadlineQueue;
 use faultline_kit::path::{Work, is_too_late};
+use faultline_sim::tracing::{SpanKind, SpanOutcome};
 use faultline_sim::{Ppm, Span, Time};
 
 use super::caller::FinishedCall;
@@ -16,6 +17,9 @@ use crate::variants::Flaw;
 
 /// Maximum factor by which a long queue slows work down, in parts per million.
 const SLOWDOWN_MAX: u64 = 10_000_000;
+
+/// Factor by which a replica's work is slower just after a restart, if it has a `warmup`.
+const COLD_SLOWDOWN: u64 = 5;
 
 /// Policy for dropping requests that are waiting for a thread.
 #[derive(Clone, Copy, Debug, Default)]
@@ -34,6 +38,7 @@ struct Settings {
     work_distribution: Work,
     slowdown_per_waiting_request: Ppm,
     shed_policy: ShedPolicy,
+    warmup: Span,
     is_newest_first: bool,
     calls_in_parallel: bool,
 }
@@ -55,6 +60,7 @@ impl Settings {
                 Some(Value::Keyword("late")) => ShedPolicy::IfTooLate,
                 _ => ShedPolicy::Never,
             },
+            warmup: values.span("warmup"),
             is_newest_first: values.has_keyword("order", "newest"),
             calls_in_parallel: values.has_keyword("calls", "together"),
         }
@@ -84,12 +90,14 @@ pub struct Server {
     pub work_deadlines: DeadlineQueue,
     /// The last time that an optional call failed.
     pub last_fallback_at: Option<Time>,
+    /// When the replica restarted, or `None` if it has run since the beginning.
+    restarted_at: Option<Time>,
     jobs: BTreeMap<u64, Job>,
 }
 
 impl Server {
     /// Returns an idle server.
-    pub fn new(values: &SettingValues) -> Server {
+    pub fn new(values: &SettingValues, restarted_at: Option<Time>) -> Server {
         Server {
             settings: Settings::new(values),
             health: Health::default(),
@@ -97,6 +105,7 @@ impl Server {
             waiting: VecDeque::new(),
             work_deadlines: DeadlineQueue::default(),
             last_fallback_at: None,
+            restarted_at,
             jobs: BTreeMap::new(),
         }
     }
@@ -114,6 +123,11 @@ impl Server {
     /// Returns the number of busy threads.
     pub fn busy_threads(&self) -> usize {
         self.jobs.len()
+    }
+
+    /// Returns the mean time that a request's own work takes, including an injected slowdown.
+    pub fn mean_work_time(&self) -> Span {
+        self.settings.work_time + self.health.slow
     }
 
     /// Returns the maximum length of the queue.
@@ -158,6 +172,7 @@ impl Server {
             self.start_job(request, base, cx);
         } else if self.waiting.len() < self.settings.queue_capacity {
             self.waiting.push_back(request);
+            base.caller.tracer.begin_phase(SpanKind::Waiting, &request);
             base.meter.record(cx.now(), |counts| counts.queued += 1);
             cx.fire(Rule::Enqueue, || {
                 format!("all threads are busy, and the queue length is {}", self.waiting.len())
@@ -185,10 +200,13 @@ impl Server {
     /// Finishes the local work that is due first, and starts the outgoing calls of its request.
     pub fn on_work_done(&mut self, base: &mut BaseState, cx: &mut Context<'_>) {
         let Some(id) = self.work_deadlines.take(cx.now(), true) else { return };
+        let has_failed = self.health.fails(&mut || cx.pick(1_000_000));
         if let Some(job) = self.jobs.get(&id) {
             cx.resume(job.request.trace);
+            let outcome = if has_failed { Outcome::Failed } else { Outcome::Good };
+            base.caller.tracer.end(job.request.phase(SpanKind::Work), outcome);
         }
-        if self.health.fails(&mut || cx.pick(1_000_000)) {
+        if has_failed {
             cx.activate_fault("failing");
             self.finish_job(id, Outcome::Failed, base, cx);
         } else {
@@ -237,7 +255,10 @@ impl Server {
                 ShedPolicy::IfTooLate if is_too_late(left, limit, self.settings.work_time) => {
                     shed_request(request, base, cx)
                 }
-                _ => self.start_job(request, base, cx),
+                _ => {
+                    base.caller.tracer.end(request.phase(SpanKind::Waiting), SpanOutcome::Done);
+                    self.start_job(request, base, cx);
+                }
             }
         }
     }
@@ -249,7 +270,9 @@ impl Server {
         let factor = (1_000_000
             + u64::from(self.settings.slowdown_per_waiting_request.0) * self.waiting.len() as u64)
             .min(SLOWDOWN_MAX);
-        let work = Span(drawn.us().saturating_mul(factor) / 1_000_000) + self.health.slow;
+        let work = Span(drawn.us().saturating_mul(factor) / 1_000_000);
+        let work = work + self.warmup_delay(work, now) + self.health.slow;
+        base.caller.tracer.begin_phase(SpanKind::Work, &request);
         if self.health.slow > Span::ZERO {
             cx.activate_fault("slow");
         }
@@ -267,6 +290,13 @@ impl Server {
                 self.usable_threads()
             )
         });
+    }
+
+    /// Returns the time that a cold replica needs in addition to `work`. It falls linearly during the warm-up.
+    fn warmup_delay(&self, work: Span, now: Time) -> Span {
+        let warmup = self.settings.warmup.us();
+        let left = self.restarted_at.map_or(0, |at| warmup.saturating_sub(now.since(at).us()));
+        Span(work.us() * (COLD_SLOWDOWN - 1) * (left * 1_000 / warmup.max(1)) / 1_000)
     }
 
     /// Starts a job's next outgoing calls, or answers its request if no calls remain.
@@ -311,6 +341,7 @@ impl Server {
 
 fn shed_request(request: Request, base: &mut BaseState, cx: &mut Context<'_>) {
     let waited = cx.now().since(request.arrived_at);
+    base.caller.tracer.end(request.phase(SpanKind::Waiting), SpanOutcome::Refused);
     cx.fire(Rule::Shed, || format!("it has waited for {waited}"));
     cx.report_overload();
     base.answer(request, Outcome::Refused, cx);

@@ -1,9 +1,11 @@
 //! Users: an open-loop load, which does not slow down when the system slows down.
 
 use faultline_kit::path::load::exponential;
+use faultline_sim::tracing::{SpanId, SpanKind};
 use faultline_sim::{Ppm, Span, exactly};
 
 use super::message::{Attempt, Outcome, Purpose, Timer};
+use super::tracing::Origin;
 use super::{
     BaseState, Context, Request, RequestEvent, UNIFORM_DRAW_RANGE, draw_bool, to_unit_interval,
 };
@@ -75,7 +77,10 @@ impl Users {
             arrived_at: now,
             deadline: now,
             trace: cx.begin_request(),
+            origin: Origin::root(cx.me(), id),
+            span: SpanId::new(SpanKind::Request, cx.me(), id, 0),
         };
+        base.caller.tracer.begin(request.span, request.origin, None);
         base.events.push(RequestEvent::Began(id));
         base.meter.record(now, |counts| counts.calls += 1);
         if draw_bool(self.admitted_share, cx) {
@@ -99,6 +104,7 @@ impl Users {
         let took = cx.now().since(request.arrived_at);
         cx.fire(Rule::Complete, || format!("{}, after {took}", outcome.label()));
         base.meter.count_completion(cx.now(), request.arrived_at, outcome.is_served());
+        base.caller.tracer.end(request.span, outcome);
         base.events.push(RequestEvent::Ended(request.id, outcome, took));
     }
 

@@ -101,6 +101,17 @@ pub fn form(design: &Design, text: &str, call: &Call) -> Form {
     if timeouts == 1 && has("retry") {
         absent.push(button("add-deadline", "Add a deadline for all attempts"));
     }
+    absent.push(switch("hedge", "Hedge slow calls", call.clauses.hedge.is_some()));
+    absent.extend(call.clauses.hedge.map(|delay| {
+        setting_control("hedge".into(), &settings::HEDGE[0], Value::Number(delay.us()))
+    }));
+    if from.kind != DesignPartKind::Users {
+        absent.push(switch(
+            "deadline",
+            "Pass the caller's deadline on",
+            call.clauses.passes_deadline,
+        ));
+    }
     form.sections.push(Section::new("", absent));
     if from.kind == DesignPartKind::Service {
         let mut flags =

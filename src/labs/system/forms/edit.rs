@@ -5,7 +5,7 @@ use faultline_sim::NodeId;
 
 use super::document::{Document, assign_setting, call_between};
 use super::{BLANK_DESIGN, structure};
-use crate::language::settings::TIMEOUT;
+use crate::language::settings::{BULKHEAD, HEDGE, TIMEOUT};
 use crate::language::syntax::{self, Clause, Statement, Token};
 use crate::language::{Call, Design, DesignPartKind};
 
@@ -19,7 +19,9 @@ const OUTDATED_CONTROL_ERROR: &str = "the design has changed; select the part or
 pub fn edit(text: &str, subject: FormSubject, key: &str, value: &str) -> Result<FormEdit, String> {
     let design = Design::parse(text).map_err(|error| error.to_string())?;
     let value = match &syntax::tokenize(value)[..] {
-        _ if value.contains('#') => return Err("a value cannot contain `#`".into()),
+        _ if !syntax::split_comment(value).1.trim().is_empty() => {
+            return Err("a value cannot contain `#` or `//`".into());
+        }
         [] if key.starts_with("set ") || key == "rename" => return Err("the field is empty".into()),
         [] => String::new(),
         [word] => word.text.clone(),
@@ -154,8 +156,12 @@ fn edit_call(
     if matches!(key, ["policy", ..] | ["add-deadline"]) && find(&clauses, "timeout").is_none() {
         clauses.push(new_clause("timeout", Some(TIMEOUT[0].default)));
     }
-    let is_policy =
-        |clause: &Clause| !matches!(clause.keyword.text.as_str(), "optional" | "each" | "share");
+    let is_policy = |clause: &Clause| {
+        !matches!(
+            clause.keyword.text.as_str(),
+            "optional" | "each" | "share" | "hedge" | "deadline"
+        )
+    };
     let policies: Vec<usize> =
         (0..clauses.len()).filter(|index| is_policy(&clauses[*index])).collect();
     match *key {
@@ -172,12 +178,13 @@ fn edit_call(
             let fallback = if inner.is_empty() { 0 } else { clauses.len() };
             let position =
                 inner.iter().filter_map(|word| find(&clauses, word)).min().unwrap_or(fallback);
-            clauses.insert(position, new_clause(word, (word == "bulkhead").then_some("8")));
+            let argument = [&BULKHEAD[0], &HEDGE[0]].into_iter().find(|it| it.name == word);
+            clauses.insert(position, new_clause(word, argument.map(|it| it.default)));
         }
         ["switch", _] => {}
-        ["share"] => match find(&clauses, "share") {
+        [word @ ("share" | "hedge")] => match find(&clauses, word) {
             Some(index) => clauses[index].argument = Some(Token::new(value)),
-            None => clauses.insert(0, new_clause("share", Some(value))),
+            None => clauses.insert(0, new_clause(word, Some(value))),
         },
         ["add-deadline"] => {
             let is_inside = find(&clauses, "timeout") > find(&clauses, "retry");

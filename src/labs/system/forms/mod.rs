@@ -12,7 +12,8 @@ use faultline_sim::Input;
 use faultline_sim::stage::SuggestedAction;
 
 use crate::language::settings::{self, NumericRange, Setting, Value};
-use crate::language::{Design, DesignPartKind, GOALS_MAX, Part};
+use crate::language::{Design, DesignPartKind, GOALS_MAX, NODES_MAX, Part};
+use crate::sorted::sort_by_key;
 use crate::stage::clause_labels;
 pub use edit::edit;
 
@@ -91,7 +92,7 @@ fn setting_slider(key: String, setting: &'static Setting, value: Value) -> Slide
     numbers.extend([least, most]);
     numbers.extend(if let Value::Number(number) = value { Some(number) } else { None });
     numbers.retain(|number| (least..=most).contains(number));
-    numbers.sort_unstable();
+    sort_by_key(&mut numbers, |number| *number);
     numbers.dedup();
     let values: Vec<Value> = setting
         .keywords
@@ -126,6 +127,18 @@ fn setting_control(key: String, setting: &'static Setting, value: Value) -> Cont
         }
         _ => Control::Slider(setting_slider(key, setting, value)),
     }
+}
+
+/// Returns a slider that ends at the most replicas for which the design has room.
+fn replicas_slider(design: &Design, part: &Part, setting: &Setting) -> Control {
+    let room = (part.replicas() + NODES_MAX - design.node_count()) as u64;
+    let most = room.min(setting.range.bounds().unwrap_or_default().1);
+    Control::Slider(Slider {
+        key: "set replicas".into(),
+        label: setting.label,
+        position: part.replicas() - 1,
+        steps: (1..=most).map(|count| (count.to_string(), count.to_string())).collect(),
+    })
 }
 
 fn part_link(part: &Part) -> Control {
@@ -184,7 +197,10 @@ fn part_form(design: &Design, index: usize, node: faultline_sim::NodeId) -> Form
         .iter()
         .filter(|(setting, _)| part.kind != DesignPartKind::Database || setting.name != "calls");
     let mut main: Vec<Control> = settings
-        .map(|(setting, value)| setting_control(format!("set {}", setting.name), setting, value))
+        .map(|(setting, value)| match setting.name {
+            "replicas" => replicas_slider(design, part, setting),
+            name => setting_control(format!("set {name}"), setting, value),
+        })
         .collect();
     let mut more = main.split_off(main.len().min(if part.kind.is_server() { 5 } else { 4 }));
     more.push(Control::Name { key: "rename".into(), label: "Name", value: part.name.clone() });
@@ -195,16 +211,14 @@ fn part_form(design: &Design, index: usize, node: faultline_sim::NodeId) -> Form
             design.baseline_rate(index)
         )));
     }
-    let mut calls: Vec<Control> = design
+    let calls = design
         .calls_to(index)
         .chain(design.calls_from(index))
         .map(|call| call_link(design, call))
         .collect();
     let verb = if part.kind == DesignPartKind::Service { "Connect to" } else { "Redirect to" };
-    calls.extend(
-        structure::connectable_targets(design, index)
-            .map(|to| button(format!("connect {}", to.name), format!("{verb} {}", to.name))),
-    );
+    let connections = structure::connectable_targets(design, index)
+        .map(|to| button(format!("connect {}", to.name), format!("{verb} {}", to.name)));
     let has_goal = design.goals.iter().any(|goal| goal.part == index);
     let may_have_goal = matches!(part.kind, DesignPartKind::Users | DesignPartKind::Queue)
         && !has_goal
@@ -214,10 +228,12 @@ fn part_form(design: &Design, index: usize, node: faultline_sim::NodeId) -> Form
         .into_iter()
         .chain([button("remove", "Remove")])
         .collect();
+    // The buttons come first, because the sliders alone fill the panel.
     let sections = vec![
+        fault_section(part, node),
+        Section::new("", connections.collect()),
         Section::new("", main),
         Section { is_collapsed: true, ..Section::new("More settings", more) },
-        fault_section(part, node),
         Section::new("Calls", calls),
     ];
     Form {
@@ -244,7 +260,7 @@ fn fault_section(part: &Part, node: faultline_sim::NodeId) -> Section {
     let action = |label: &str, input| Control::Action(SuggestedAction::new(label, vec![input]));
     let mut controls = Vec::new();
     if part.kind != DesignPartKind::Users {
-        controls.push(action("Crash", Input::Crash(node)));
+        controls.push(action("Kill", Input::Crash(node)));
         controls.push(action("Restart", Input::Restart(node)));
     }
     controls.extend(

@@ -6,7 +6,7 @@ use faultline_sim::NodeId;
 
 use super::document::Document;
 use crate::language::syntax::{Statement, Token};
-use crate::language::{CALLS_MAX, Design, DesignPartKind, NODES_MAX, Part};
+use crate::language::{CALLS_MAX, Design, DesignPartKind, GOALS_MAX, NODES_MAX, Part};
 
 /// Returns the default names for new parts of this kind, in order of preference. A name cannot end in a digit, because
 /// a trailing digit denotes a replica.
@@ -123,6 +123,14 @@ pub fn add_part(
     let last_part = parts[parts.len() - 1].line;
     declarations.into_iter().for_each(|line| document.insert_after(last_part, line));
     calls.into_iter().for_each(|line| document.insert_after(last_call_line(design), line));
+    // Users do not wait for jobs, so only a goal of its own reveals a stalled queue.
+    if kind == DesignPartKind::Queue && design.goals.len() < GOALS_MAX {
+        if design.goals[0].line.is_none() {
+            // The default goal applies only while no goal is written.
+            document.append(format!("goal {}", design.goals[0]));
+        }
+        document.append(format!("goal {name} 95% within 1s"));
+    }
     Ok(NodeId::named(&name).map_or(FormSubject::Whole, FormSubject::Part))
 }
 

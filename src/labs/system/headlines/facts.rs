@@ -4,6 +4,7 @@ use faultline_sim::faults::SETUP;
 use faultline_sim::{Condition, Fact, NodeId, Time, World};
 
 use crate::engine::{Node, Role, Route};
+use crate::language::Policy;
 use crate::spec::SystemSpec;
 
 /// Returns a fact about the goals, a part or a call.
@@ -75,6 +76,8 @@ fn of_part(name: &str, part: NodeId, world: &World<Node>) -> Option<Fact> {
         ("queues-abandoned", Some((Role::Server(it), now))) => it.has_abandoned_request(now).into(),
         ("since-fallback", Some((Role::Server(it), now))) => now.since(it.last_fallback_at?).into(),
         ("since-redelivery", Some((Role::Queue(it), now))) => now.since(it.redelivered_at?).into(),
+        ("fresh-keys", Some((Role::Cache(it), now))) => it.occupancy(now).0.into(),
+        ("keys", Some((Role::Cache(it), now))) => it.occupancy(now).1.into(),
         ("admitted", Some((Role::Users(it), _))) => it.admitted_share.to_string().into(),
         ("admitted-ppm", Some((Role::Users(it), _))) => it.admitted_share.0.into(),
         ("panics", _) => first?.0.base.caller.routes.iter().any(Route::is_in_panic_mode).into(),
@@ -110,6 +113,11 @@ fn of_call(
             .map(|it| it.in_flight)
             .sum::<u64>()
             .into(),
+        "has-bulkhead" => routes()
+            .flat_map(|(_, route, _)| &route.clauses.policies)
+            .any(|it| matches!(it, Policy::Bulkhead(_)))
+            .into(),
+        "answers" => seconds().map(|it| it.served).sum::<u64>().into(),
         "errors" => seconds().map(|it| it.errors).sum::<u64>().into(),
         "is-late" => {
             let limit = spec.displayed_tracker().goal.time_limit;

@@ -1,5 +1,6 @@
 //! Chooses the lab's headlines. Their words and conditions are in `headlines.txt`.
 
+mod cache;
 mod facts;
 mod path;
 
@@ -10,6 +11,7 @@ use crate::engine::{Node, Role};
 use crate::goals::GoalTracker;
 use crate::language::{DesignPartKind, Part};
 use crate::spec::{Symptom, SystemSpec};
+use cache::{bulkhead_effect, fill_percent};
 use path::{Hop, failing_path, running};
 
 pub use facts::fact;
@@ -33,7 +35,9 @@ pub fn claim(world: &World<Node>, spec: &SystemSpec, requests: &RequestLog) -> O
     }
     let goal_met =
         || claim!(goal_met, goals = spec.trackers.len(), goal = tracker.goal.to_string());
-    Some(tolerated_symptom(world).unwrap_or_else(goal_met))
+    let protected =
+        || world.config().design.parts.iter().find_map(|it| bulkhead_effect(world, it, true));
+    Some(tolerated_symptom(world).or_else(protected).unwrap_or_else(goal_met))
 }
 
 /// Describes the most informative symptom of a running node.
@@ -91,6 +95,11 @@ fn missed_goal(world: &World<Node>, tracker: &GoalTracker) -> Claim {
         !fault.present
             && fault.ended.is_some_and(|end| now.since(end) > RECOVERY_GRACE_PERIOD + limit)
     });
+    if is_over
+        && let Some(claim) = path.last().and_then(|hop| bulkhead_effect(world, hop.callee, false))
+    {
+        return claim;
+    }
     let is_down = latest.share_in_time() < 0.5 && pending.share_in_time() < 0.5;
     match path.last() {
         Some(hop) if is_over && is_down && !hop.is_breaker_open => stays_down(world, hop),
@@ -106,8 +115,10 @@ fn stays_down(world: &World<Node>, hop: &Hop) -> Claim {
         Role::Users(_) | Role::Balancer(_) | Role::Cache(_) | Role::Queue(_) => (0, 0),
     });
     let (wasted, threads) = wasted.fold((0, 0), |sum, next| (sum.0 + next.0, sum.1 + next.1));
+    let is_cold = fill_percent(world, hop.caller).is_some_and(|percent| percent < 50);
     match () {
         () if hop.has_no_replica => claim!(down_no_replica, caller, callee),
+        () if 2 * wasted > threads && is_cold => claim!(down_cold_cache, caller, callee),
         () if 2 * wasted > threads => claim!(down_abandoned, callee),
         () if hop.harmed > 0 => claim!(down_calls, caller, callee),
         () => claim!(threads_wait, caller, callee),

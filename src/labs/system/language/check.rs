@@ -10,9 +10,9 @@ use super::syntax::{
 use super::{Call, Clauses, Design, DesignPartKind, Goal, Part, Policy};
 
 /// Maximum number of nodes, counting replicas.
-pub const NODES_MAX: usize = 12;
+pub const NODES_MAX: usize = 24;
 /// Maximum number of calls.
-pub const CALLS_MAX: usize = 20;
+pub const CALLS_MAX: usize = 30;
 /// Maximum number of goals.
 pub const GOALS_MAX: usize = 3;
 
@@ -228,10 +228,12 @@ fn read_name(name: &Token) -> Result<NodeId, ColumnError> {
     match NodeId::named(&letters) {
         Some(id) if letters == text => Ok(id),
         Some(_) => name.error(format!(
-            "`{shown}` is not a valid name: use letters only; did you mean `{letters}`?"
+            "`{shown}` is not a valid name: use only letters from a to z; did you mean `{letters}`?"
         )),
-        None => name
-            .error(format!("`{shown}` is not a valid name: use 1 to {} letters", NodeId::NAME_MAX)),
+        None => name.error(format!(
+            "`{shown}` is not a valid name: use 1 to {} letters from a to z",
+            NodeId::NAME_MAX
+        )),
     }
 }
 
@@ -278,6 +280,8 @@ pub fn read_clauses(caller: DesignPartKind, written: &[Clause]) -> Result<Clause
         is_optional: false,
         calls_each_replica: false,
         share: Ppm::ALWAYS,
+        hedge: None,
+        passes_deadline: false,
     };
     for (index, Clause { keyword, argument, settings }) in written.iter().enumerate() {
         let word = keyword.text.as_str();
@@ -290,6 +294,11 @@ pub fn read_clauses(caller: DesignPartKind, written: &[Clause]) -> Result<Clause
         }
         if matches!(word, "optional" | "each" | "share") && caller != DesignPartKind::Service {
             return keyword.error(format!("only a service's calls can have `{word}`; remove it"));
+        }
+        if word == "deadline" && caller == DesignPartKind::Users {
+            return keyword.error(
+                "users have no caller whose deadline they could pass on; use a `timeout` instead",
+            );
         }
         let read = |table| {
             let mut values = read_arguments(table, argument.as_ref().as_slice())?;
@@ -305,6 +314,8 @@ pub fn read_clauses(caller: DesignPartKind, written: &[Clause]) -> Result<Clause
             "retry" => clauses.policies.push(Policy::Retry(read(&settings::RETRY)?)),
             "breaker" => clauses.policies.push(Policy::Breaker(read(&settings::BREAKER)?)),
             "share" => clauses.share = read(&settings::SHARE)?.share(word),
+            "hedge" => clauses.hedge = Some(read(&settings::HEDGE)?.span(word)),
+            "deadline" => clauses.passes_deadline = true,
             "optional" => clauses.is_optional = true,
             _ => clauses.calls_each_replica = true,
         }

@@ -131,6 +131,10 @@ pub struct Clauses {
     pub calls_each_replica: bool,
     /// The share of requests that make the call.
     pub share: Ppm,
+    /// The time after which a second copy of an unanswered attempt is sent.
+    pub hedge: Option<Span>,
+    /// Whether the call ends at the deadline of the request for which it is made.
+    pub passes_deadline: bool,
 }
 
 /// A connection from one part to another.
@@ -198,6 +202,11 @@ impl Design {
     /// Iterates over the calls that a part receives.
     pub fn calls_to(&self, part: usize) -> impl Iterator<Item = &Call> {
         self.calls.iter().filter(move |call| call.to == part)
+    }
+
+    /// Returns the time limit of the strictest goal.
+    pub fn shortest_time_limit(&self) -> Span {
+        self.goals.iter().map(|goal| goal.time_limit).min().expect("a design has a goal")
     }
 
     /// Returns the number of nodes, counting replicas.

@@ -59,10 +59,24 @@ const fn choice_setting(
     Setting { name, label, default: words[0].0, range: NumericRange::None, keywords: words }
 }
 
+/// Other usual words for keywords, each with its keyword.
+const KEYWORD_SYNONYMS: [(&str, &str); 9] = [
+    ("fifo", "oldest"),
+    ("lifo", "newest"),
+    ("round-robin", "turn"),
+    ("roundrobin", "turn"),
+    ("least-connections", "least"),
+    ("parallel", "together"),
+    ("sequential", "in-turn"),
+    ("off", "none"),
+    ("coalesced", "merged"),
+];
+
 /// Maximum number of requests per second of all users together.
 pub const RATE_MAX: u64 = 300;
 
 const DURATION_UP_TO_ONE_MINUTE: NumericRange = NumericRange::Time(1, 60_000);
+const UP_TO_ONE_MINUTE_OR_OFF: NumericRange = NumericRange::Time(0, 60_000);
 const QUEUE_ORDER: Setting =
     choice_setting("order", "Serve first", &[("oldest", "Oldest"), ("newest", "Newest")]);
 
@@ -72,7 +86,7 @@ pub static USERS: [Setting; 2] = [
     choice_setting("arrivals", "Arrivals", &[("poisson", "Random"), ("constant", "Evenly spaced")]),
 ];
 
-const fn server_settings(threads: &'static str, work: &'static str) -> [Setting; 9] {
+const fn server_settings(threads: &'static str, work: &'static str) -> [Setting; 10] {
     [
         numeric_setting("replicas", "Servers (replicas)", "1", NumericRange::Count(1, 10)),
         numeric_setting("threads", "Threads per server", threads, NumericRange::Count(1, 200)),
@@ -94,17 +108,18 @@ const fn server_settings(threads: &'static str, work: &'static str) -> [Setting;
             "Makes its calls",
             &[("in-turn", "In turn"), ("together", "All at once")],
         ),
+        numeric_setting("warmup", "Slower after a restart for", "0ms", UP_TO_ONE_MINUTE_OR_OFF),
     ]
 }
 
 /// The settings of a `service`.
-pub static SERVICE: [Setting; 9] = server_settings("8", "10ms");
+pub static SERVICE: [Setting; 10] = server_settings("8", "10ms");
 
 /// The settings of a `database`.
-pub static DATABASE: [Setting; 9] = server_settings("4", "20ms");
+pub static DATABASE: [Setting; 10] = server_settings("4", "20ms");
 
 /// The settings of a `balancer`.
-pub static BALANCER: [Setting; 6] = [
+pub static BALANCER: [Setting; 10] = [
     choice_setting("pick", "Picks a server", &[("turn", "In turn"), ("least", "Least busy")]),
     choice_setting(
         "probe",
@@ -115,16 +130,33 @@ pub static BALANCER: [Setting; 6] = [
     numeric_setting("panic", "Ignore checks if healthy share is below", "0%", NumericRange::Share),
     numeric_setting("down", "Failed checks to remove a server", "3", NumericRange::Count(1, 10)),
     numeric_setting("up", "Passed checks to bring it back", "2", NumericRange::Count(1, 10)),
+    numeric_setting("ramp", "Slow start of a returning server", "0ms", UP_TO_ONE_MINUTE_OR_OFF),
+    Setting {
+        keywords: &[("none", "Off")],
+        ..numeric_setting(
+            "scale",
+            "Autoscale to a utilization of",
+            "none",
+            NumericRange::Percent(1),
+        )
+    },
+    numeric_setting("min", "Fewest servers when autoscaling", "1", NumericRange::Count(1, 10)),
+    numeric_setting("lag", "Lag of autoscaling", "10s", UP_TO_ONE_MINUTE_OR_OFF),
 ];
 
 /// The settings of a `cache`.
-pub static CACHE: [Setting; 2] = [
+pub static CACHE: [Setting; 3] = [
     numeric_setting("keys", "Distinct keys", "200", NumericRange::Count(1, 2_000)),
     numeric_setting("ttl", "Keep entries for", "30s", NumericRange::Time(1, 600_000)),
+    choice_setting(
+        "misses",
+        "Misses of one key",
+        &[("separate", "Call separately"), ("merged", "Share a call")],
+    ),
 ];
 
 /// The settings of a `queue`.
-pub static QUEUE: [Setting; 4] = [
+pub static QUEUE: [Setting; 5] = [
     numeric_setting("limit", "Maximum number of jobs", "5000", NumericRange::Count(1, 10_000)),
     numeric_setting("redeliver", "Deliver again after", "2s", DURATION_UP_TO_ONE_MINUTE),
     numeric_setting(
@@ -133,11 +165,12 @@ pub static QUEUE: [Setting; 4] = [
         "5",
         NumericRange::Count(1, 20),
     ),
+    numeric_setting("delay", "Wait after a failed delivery", "0ms", UP_TO_ONE_MINUTE_OR_OFF),
     QUEUE_ORDER,
 ];
 
 /// The settings of a `retry`.
-pub static RETRY: [Setting; 5] = [
+pub static RETRY: [Setting; 6] = [
     numeric_setting("attempts", "Attempts", "3", NumericRange::Count(1, 10)),
     numeric_setting("backoff", "First wait", "100ms", NumericRange::Time(0, 10_000)),
     Setting {
@@ -146,6 +179,11 @@ pub static RETRY: [Setting; 5] = [
     },
     numeric_setting("cap", "Longest wait", "2s", NumericRange::Time(0, 60_000)),
     choice_setting("jitter", "Jitter", &[("full", "Random waits"), ("none", "Exact waits")]),
+    choice_setting(
+        "replica",
+        "Retries go to",
+        &[("any", "The next server"), ("other", "An untried server")],
+    ),
 ];
 
 /// The settings of a `breaker`.
@@ -164,6 +202,10 @@ pub static TIMEOUT: [Setting; 1] =
 pub static BULKHEAD: [Setting; 1] =
     [numeric_setting("bulkhead", "Maximum calls in flight", "8", NumericRange::Count(1, 200))];
 
+/// The argument of `hedge`.
+pub static HEDGE: [Setting; 1] =
+    [numeric_setting("hedge", "Send a second copy after", "100ms", DURATION_UP_TO_ONE_MINUTE)];
+
 /// The argument of `share`.
 pub static SHARE: [Setting; 1] =
     [numeric_setting("share", "Requests that make this call", "100%", NumericRange::Share)];
@@ -178,15 +220,16 @@ impl Setting {
     /// Parses a value. The error says what is allowed, or what was probably meant.
     pub fn parse(&self, text: &str) -> Result<Value, String> {
         let keywords = || self.keywords.iter().map(|(word, _)| *word);
-        if let Some(word) = keywords().find(|word| *word == text) {
+        let is_meant = |word: &&str| *word == text || KEYWORD_SYNONYMS.contains(&(text, word));
+        if let Some(word) = keywords().find(is_meant) {
             return Ok(Value::Keyword(word));
         }
         if let Some(number) = self.range.parse(text) {
             return Ok(Value::Number(number));
         }
-        let with_unit = ["ms", "%"].map(|unit| format!("{text}{unit}"));
-        let with_unit = with_unit.into_iter().find(|text| self.range.parse(text).is_some());
-        let suggestion = with_unit.or_else(|| closest_match(text, keywords()).map(String::from));
+        let suggestion = self
+            .with_likely_unit(text)
+            .or_else(|| closest_match(text, keywords()).map(String::from));
         let (name, allowed, text) = (self.name, self.describe_allowed(), truncate_word(text));
         Err(match suggestion {
             Some(suggestion) => {
@@ -194,6 +237,23 @@ impl Setting {
             }
             None => format!("`{name}` cannot be `{text}`; it must be {allowed}"),
         })
+    }
+
+    /// Returns a bare number with the unit that was probably meant. A fraction of 1 is a share. Of the units of time,
+    /// the one that brings the value closest to the default is taken.
+    fn with_likely_unit(&self, text: &str) -> Option<String> {
+        if matches!(self.range, NumericRange::Share | NumericRange::Percent(_))
+            && let Some(ppm @ ..10_000) = NumericRange::Share.parse(&format!("{text}%"))
+        {
+            return Some(Ppm(ppm as u32 * 100).to_string())
+                .filter(|it| self.range.parse(it).is_some());
+        }
+        let usual = self.range.parse(self.default).filter(|it| *it > 0).unwrap_or(1_000_000);
+        let with_units = ["ms", "s", "%"].map(|unit| format!("{text}{unit}"));
+        let valid = with_units.into_iter().filter_map(|it| Some((self.range.parse(&it)?, it)));
+        valid
+            .min_by_key(|(number, _)| *number.max(&usual) / number.min(&usual).max(&1))
+            .map(|(_, it)| it)
     }
 
     /// Returns the default value.

@@ -26,7 +26,7 @@ pub type Assignment = (Token, Token);
 pub struct Clause {
     /// The first word.
     pub keyword: Token,
-    /// The value after `timeout`, `bulkhead` or `share`.
+    /// The value after `timeout`, `bulkhead`, `hedge` or `share`.
     pub argument: Option<Token>,
     /// The settings after `retry` or `breaker`.
     pub settings: Vec<Assignment>,
@@ -43,11 +43,11 @@ pub enum Statement {
     Goal { part: Option<Token>, share: Token, within: Token },
 }
 
-const CLAUSE_KEYWORDS: [&str; 7] =
-    ["timeout", "retry", "breaker", "bulkhead", "optional", "each", "share"];
+const CLAUSE_KEYWORDS: [&str; 9] =
+    ["timeout", "retry", "breaker", "bulkhead", "hedge", "deadline", "optional", "each", "share"];
 
 /// The accepted spellings of units, each paired with the canonical spelling.
-const UNIT_SPELLINGS: [(&str, &str); 13] = [
+const UNIT_SPELLINGS: [(&str, &str); 16] = [
     ("ms", "ms"),
     ("msec", "ms"),
     ("milliseconds", "ms"),
@@ -61,6 +61,9 @@ const UNIT_SPELLINGS: [(&str, &str); 13] = [
     ("%", "%"),
     ("percent", "%"),
     ("/s", "/s"),
+    ("req/s", "/s"),
+    ("rps", "/s"),
+    ("qps", "/s"),
 ];
 
 impl Token {
@@ -79,9 +82,10 @@ impl Token {
     }
 }
 
-/// Splits a line into its code and its comment. The comment includes the spaces before `#`.
+/// Splits a line into its code and its comment. The comment includes the spaces before `#` or `//`.
 pub fn split_comment(line: &str) -> (&str, &str) {
-    line.split_at(line[..line.find('#').unwrap_or(line.len())].trim_end().len())
+    let start = line.find('#').into_iter().chain(line.find("//")).min();
+    line.split_at(line[..start.unwrap_or(line.len())].trim_end().len())
 }
 
 /// Splits code into words and punctuation. A number and its unit become one token.
@@ -125,6 +129,13 @@ pub fn tokenize(code: &str) -> Vec<Token> {
             number.text.push_str(&next.text);
         }
         joins
+    });
+    words.dedup_by(|next, first| {
+        let is_breaker = first.text == "circuit" && next.text == "breaker";
+        if is_breaker {
+            first.text.clone_from(&next.text);
+        }
+        is_breaker
     });
     words.iter_mut().for_each(|word| normalize_number(&mut word.text));
     words
@@ -229,13 +240,18 @@ impl<'a> Parser<'a> {
             return self.rest[0]
                 .error("a line has one call; write the next call on a line of its own");
         }
-        let keyword = self.expect_word("a policy such as `timeout 1s`")?;
+        let mut keyword = self.expect_word("a policy such as `timeout 1s`")?;
+        if matches!(keyword.text.as_str(), "circuit-breaker" | "circuitbreaker") {
+            keyword.text = "breaker".into();
+        }
+        self.skip_if(":");
         let mut clause = Clause::default();
         match keyword.text.as_str() {
-            "timeout" | "bulkhead" | "share" => {
+            "timeout" | "bulkhead" | "hedge" | "share" => {
                 self.skip_if("=");
                 let example = match keyword.text.as_str() {
                     "timeout" => "a time, as in `timeout 500ms`",
+                    "hedge" => "a time, as in `hedge 100ms`",
                     "bulkhead" => "a number, as in `bulkhead 8`",
                     _ => "a share, as in `share 20%`",
                 };
@@ -259,7 +275,10 @@ impl<'a> Parser<'a> {
                 self.skip_if(",");
                 clause.settings.push(self.parse_assignment()?);
             },
-            "optional" | "each" => {}
+            "deadline" if self.peek(0).starts_with(|it: char| it.is_ascii_digit() || it == '=') => {
+                return keyword.error("`deadline` passes the caller's deadline on, and takes no time; use `timeout` to set a time");
+            }
+            "optional" | "each" | "deadline" => {}
             other => {
                 return keyword.error(unknown_word_message(
                     other,

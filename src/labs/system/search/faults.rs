@@ -2,6 +2,8 @@
 
 use faultline_sim::{Input, NodeId};
 
+use super::measure::FAULT_START_SECOND;
+use super::runs::{Plan, RunKey};
 use crate::language::{Design, DesignPartKind};
 
 /// The kind and strength of a fault.
@@ -21,103 +23,164 @@ pub enum FaultKind {
     Flush,
 }
 
-/// The faults that are tried on servers, each with its severity per second.
-const SERVER_FAULTS: [(FaultKind, f64); 8] = [
-    (FaultKind::Slow(50), 0.125),
-    (FaultKind::Slow(200), 0.25),
-    (FaultKind::Slow(800), 0.5),
-    (FaultKind::Slow(3_200), 1.0),
-    (FaultKind::Failing(25), 0.25),
-    (FaultKind::Failing(50), 0.5),
-    (FaultKind::Failing(100), 1.0),
-    (FaultKind::Crash, 1.0),
+impl FaultKind {
+    /// Returns whether the part serves nothing during the fault.
+    pub fn is_complete_failure(self) -> bool {
+        matches!(self, FaultKind::Crash | FaultKind::Refusing | FaultKind::Failing(100))
+    }
+
+    /// Names all faults of this kind that a search tries.
+    pub fn plural(self) -> &'static str {
+        match self {
+            FaultKind::Slow(_) => "servers 50 to 3,200 ms slower",
+            FaultKind::Failing(_) => "25 to 100% of requests failing",
+            FaultKind::Crash => "crashes",
+            FaultKind::Refusing => "a replica that refuses requests",
+            FaultKind::Surge(_) => "surges up to 400%",
+            FaultKind::Flush => "cache flushes",
+        }
+    }
+}
+
+/// The severity per second of a complete failure of a part. Every share of it that is needed is a whole number.
+const FULL_WEIGHT: u64 = 8 * 2_520;
+
+/// The faults that are tried on servers, each with its severity per second in eighths of [`FULL_WEIGHT`].
+const SERVER_FAULTS: [(FaultKind, u64); 8] = [
+    (FaultKind::Slow(50), 1),
+    (FaultKind::Slow(200), 2),
+    (FaultKind::Slow(800), 4),
+    (FaultKind::Slow(3_200), 8),
+    (FaultKind::Failing(25), 2),
+    (FaultKind::Failing(50), 4),
+    (FaultKind::Failing(100), 8),
+    (FaultKind::Crash, 8),
 ];
 
-/// The load surges that are tried, each as (percentage of the usual rate, severity per second).
-const SURGES: [(u64, f64); 4] = [(125, 0.125), (150, 0.25), (200, 0.5), (400, 1.0)];
+/// The same for users.
+const SURGES: [(FaultKind, u64); 4] = [
+    (FaultKind::Surge(125), 1),
+    (FaultKind::Surge(150), 2),
+    (FaultKind::Surge(200), 4),
+    (FaultKind::Surge(400), 8),
+];
+
+/// The durations that are tried, in seconds.
+const DURATIONS: [u8; 4] = [1, 2, 4, 8];
 
 /// A fault without its duration.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct CandidateFault {
-    /// A part, or one of its replicas.
+    /// The index of the part.
+    pub part: usize,
+    /// The part, or its first replica.
     pub target: NodeId,
     /// The kind and strength of the fault.
     pub kind: FaultKind,
     /// Severity per second: the weight of this kind of fault, multiplied by the share of the part's replicas that the
     /// fault affects.
-    pub weight: f64,
-    /// The share of requests that are lost as a direct result of the fault. It is estimated from the design, and
-    /// excludes knock-on effects.
-    pub direct_loss: f64,
+    weight: u64,
 }
 
-/// Returns all faults to try. Replicas are interchangeable, so faults of a single replica are only tried on the first
-/// replica of each part.
+/// Returns all faults to try, which are fewer than 255. Replicas are interchangeable, so faults of a single replica are
+/// only tried on the first replica of each part.
 pub fn candidate_faults(design: &Design) -> Vec<CandidateFault> {
     let mut all = Vec::new();
     for (index, part) in design.parts.iter().enumerate() {
-        let on_server = |target, share: f64, need: f64, (fault_kind, weight): (FaultKind, f64)| {
-            let failing = if let FaultKind::Failing(percent) = fault_kind {
-                percent as f64 / 100.0
-            } else {
-                1.0
-            };
-            CandidateFault {
-                target,
-                kind: fault_kind,
-                weight: weight * share,
-                direct_loss: need * failing,
-            }
+        let mut add = |target, divisor: usize, faults: &[(FaultKind, u64)]| {
+            all.extend(faults.iter().map(|&(kind, eighths)| {
+                let weight = FULL_WEIGHT / 8 * eighths / divisor as u64;
+                CandidateFault { part: index, target, kind, weight }
+            }));
         };
-        match part.kind {
-            DesignPartKind::Service | DesignPartKind::Database => {
-                let need = design.dependent_share(index);
-                all.extend(
-                    SERVER_FAULTS.map(|fault_kind| on_server(part.id, 1.0, need, fault_kind)),
-                );
-                if part.replicas() > 1 {
-                    let (share, need) =
-                        (1.0 / part.replicas() as f64, design.replica_dependent_share(index));
-                    let harms = SERVER_FAULTS.into_iter().chain([(FaultKind::Refusing, 1.0)]);
-                    all.extend(
-                        harms.map(|fault_kind| {
-                            on_server(part.id.replica(1), share, need, fault_kind)
-                        }),
-                    );
-                }
-            }
-            DesignPartKind::Users => all.extend(SURGES.map(|(percent, weight)| CandidateFault {
-                target: part.id,
-                kind: FaultKind::Surge(percent),
-                weight,
-                direct_loss: 1.0 - 100.0 / percent as f64,
-            })),
-            DesignPartKind::Cache => all.push(CandidateFault {
-                target: part.id,
-                kind: FaultKind::Flush,
-                weight: 1.0,
-                direct_loss: 0.0,
-            }),
-            DesignPartKind::Balancer | DesignPartKind::Queue => {}
+        let faults: &[(FaultKind, u64)] = match part.kind {
+            DesignPartKind::Service | DesignPartKind::Database => &SERVER_FAULTS,
+            DesignPartKind::Users => &SURGES,
+            // A crash also empties a cache.
+            DesignPartKind::Cache => &[(FaultKind::Flush, 8), (FaultKind::Crash, 9)],
+            DesignPartKind::Balancer | DesignPartKind::Queue => &[(FaultKind::Crash, 8)],
+        };
+        add(part.id, 1, faults);
+        if part.replicas() > 1 {
+            add(part.id.replica(1), part.replicas(), faults);
+            add(part.id.replica(1), part.replicas(), &[(FaultKind::Refusing, 8)]);
         }
     }
     all
 }
 
+/// One fault, or two at the same time, with their duration.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub struct TimedFault {
+    /// The index of a candidate.
+    pub first: u8,
+    /// The index of another candidate.
+    pub second: Option<u8>,
+    /// The duration. A flush counts as one second.
+    pub seconds: u8,
+}
+
+impl TimedFault {
+    /// Returns the candidate with this index, at its longest duration.
+    pub fn single(index: usize, all: &[CandidateFault]) -> TimedFault {
+        let seconds = if all[index].kind == FaultKind::Flush { 1 } else { 8 };
+        TimedFault { first: index as u8, second: None, seconds }
+    }
+
+    /// Returns the pair of two single faults.
+    pub fn with(self, other: TimedFault) -> TimedFault {
+        TimedFault { second: Some(other.first), seconds: self.seconds.max(other.seconds), ..self }
+    }
+
+    /// Iterates over this fault and its shorter versions.
+    pub fn durations(self) -> impl Iterator<Item = TimedFault> {
+        let durations = DURATIONS.into_iter().filter(move |seconds| *seconds <= self.seconds);
+        durations.map(move |seconds| TimedFault { seconds, ..self })
+    }
+
+    /// Returns the trial of this fault with the seed at this offset.
+    pub fn trial(self, seed: u8) -> RunKey {
+        Plan::Trial(self).with_seed(seed)
+    }
+
+    /// Iterates over the one or two candidates.
+    pub fn candidates(self, all: &[CandidateFault]) -> impl Iterator<Item = CandidateFault> {
+        [self.first].into_iter().chain(self.second).map(|index| all[usize::from(index)])
+    }
+
+    /// Returns a number that orders faults from mild to severe.
+    pub fn severity(self, all: &[CandidateFault]) -> u64 {
+        self.candidates(all).map(|it| it.weight * u64::from(self.seconds)).sum()
+    }
+
+    /// Returns the number of seconds whose requests count as sent during the fault.
+    pub fn watched_seconds(self) -> u64 {
+        self.seconds.max(2).into()
+    }
+
+    /// Returns the inputs with their seconds, in order.
+    pub fn inputs(self, all: &[CandidateFault]) -> Vec<(u64, Input)> {
+        let end = FAULT_START_SECOND + u64::from(self.seconds);
+        let starts = self.candidates(all).map(|it| (FAULT_START_SECOND, it.start_input()));
+        starts.chain(self.candidates(all).filter_map(|it| Some((end, it.end_input()?)))).collect()
+    }
+
+    /// Returns the second at which the fault is over.
+    pub fn end_second(self, all: &[CandidateFault]) -> u64 {
+        self.inputs(all).last().map_or(FAULT_START_SECOND, |(second, _)| *second)
+    }
+
+    /// Describes the fault as a clause: "db is 50 ms slower for 2 s".
+    pub fn describe(self, all: &[CandidateFault]) -> String {
+        let clauses: Vec<String> =
+            self.candidates(all).map(|it| it.describe(self.seconds.into())).collect();
+        clauses.join(" while ")
+    }
+}
+
 impl CandidateFault {
-    /// Returns the durations to try, in seconds, shortest first. A flush counts as one second.
-    pub fn durations(&self) -> &'static [u64] {
-        if self.kind == FaultKind::Flush { &[1] } else { &[1, 2, 4, 8] }
-    }
-
-    /// Returns whether the fault completely stops a part that every request needs. No design can meet its goal under
-    /// such a fault.
-    pub fn is_total_outage(&self) -> bool {
-        self.direct_loss >= 1.0 && !matches!(self.kind, FaultKind::Slow(_))
-    }
-
     /// Returns the input that injects the fault.
-    pub fn start_input(&self) -> Input {
+    fn start_input(&self) -> Input {
         let words = match self.kind {
             FaultKind::Crash => return Input::Crash(self.target),
             FaultKind::Slow(ms) => format!("slow {ms}ms"),
@@ -130,7 +193,7 @@ impl CandidateFault {
     }
 
     /// Returns the input that ends the fault, or `None` if the fault ends by itself.
-    pub fn end_input(&self) -> Option<Input> {
+    fn end_input(&self) -> Option<Input> {
         match self.kind {
             FaultKind::Flush => None,
             FaultKind::Crash => Some(Input::Restart(self.target)),
@@ -138,8 +201,7 @@ impl CandidateFault {
         }
     }
 
-    /// Describes the fault as a clause: "db is 50 ms slower for 2 s".
-    pub fn describe(&self, seconds: u64) -> String {
+    fn describe(&self, seconds: u64) -> String {
         let target = self.target;
         match self.kind {
             FaultKind::Slow(ms) => format!("{target} is {ms} ms slower for {seconds} s"),

@@ -1,32 +1,39 @@
 //! "Break it for me": searches for the mildest temporary fault that causes the worst verdict.
 //!
-//! 1. Run the design without a fault.
-//! 2. Try every candidate fault at its longest duration.
-//! 3. Find the worst verdict that repeats on four of five seeds.
-//! 4. Find the least severe fault that has this verdict on four of five seeds.
+//! 1. Run the design without a fault, on five seeds.
+//! 2. Crash each part for good, to find the single points of failure.
+//! 3. Try every candidate fault at its longest duration. If none breaks the design, try pairs.
+//! 4. Find the worst verdict that repeats on four of five seeds, and the least severe fault that has it.
+//! 5. Rerun this finding with the changes that its failing state suggests.
 
+mod advice;
+mod cures;
+mod diagnosis;
 mod faults;
+mod judge;
+mod measure;
 mod report;
 mod runs;
-mod trial;
 
-use std::collections::BTreeMap;
+use std::cmp::Reverse;
 use std::rc::Rc;
 
 use faultline_kit::Setup;
-use faultline_kit::design::{DesignRun, DesignSearch, SearchReport};
+use faultline_kit::design::{Advice, DesignRun, DesignSearch, SearchReport};
 
-use crate::language::Design;
+use crate::language::{Design, DesignPartKind};
+use crate::sorted::{SortedMap, sort_by_key};
 use crate::start_run;
-use faults::CandidateFault;
-use runs::RunKey;
-pub use trial::Verdict;
-use trial::{FAULT_START_SECOND, TrialResult};
+use faults::{CandidateFault, TimedFault};
+pub use judge::Verdict;
+use judge::{Judgement, Weakness};
+use measure::Measurement;
 #[cfg(test)]
-pub use trial::{find_recovery_second, play_until};
+pub use measure::play_until;
+use runs::{Plan, RunKey};
 
 /// The search stops after this many runs.
-const RUNS_MAX: u64 = 200;
+const RUNS_MAX: u64 = 500;
 
 /// Maximum number of simulation events that the runs of a search may process. A limit on the number of runs is not
 /// enough, because retries in a deep design can multiply events without limit.
@@ -34,21 +41,13 @@ const EVENTS_MAX: u64 = 60_000_000;
 
 /// The number of seeds on which a finding is checked. The finding must occur on the first seed, and on all but one of
 /// the others.
-const CONFIRMATION_SEEDS: u64 = 5;
+const SEEDS: u8 = 5;
 
-/// The length of the run without a fault, in seconds.
-const BASELINE_SECONDS: u64 = 40;
+/// Maximum number of pairs of faults that are tried.
+const PAIRS_MAX: usize = 10;
 
-/// A fault with its duration.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-struct TimedFault {
-    /// The index of the candidate.
-    candidate_index: usize,
-    seconds: u64,
-}
-
-/// Identifies a trial: a fault with its duration, and the offset of the seed.
-type TrialKey = (TimedFault, u64);
+/// The run that the search needs next, followed by the runs that it will probably need after that.
+type Needed = Vec<RunKey>;
 
 /// A search in progress. Its result does not depend on which worker executes its runs, or on how the runs are divided
 /// into time slices.
@@ -56,21 +55,23 @@ pub struct Search {
     setup: Setup,
     design: Rc<Design>,
     candidates: Vec<CandidateFault>,
-    /// The mildest verdict that the search looks for.
-    mildest_verdict: Verdict,
-    /// Whether to find the least severe fault, or only the verdict.
-    minimizes_severity: bool,
-    /// The run that is needed next, or `None` once the search is over.
-    next_run: Option<RunKey>,
-    /// The next run, if [`DesignSearch::advance`] has started it.
+    /// If set, the search only finds out whether a single fault causes this verdict or a worse one.
+    audited_verdict: Option<Verdict>,
+    /// The limit on simulation events.
+    pub(crate) events_max: u64,
+    /// It is empty once the search is over.
+    needed: Needed,
+    /// The first of the needed runs, if [`DesignSearch::advance`] has started it.
     current_run: Option<DesignRun>,
-    /// The share of requests served in time in the run without a fault, once that run has finished.
-    baseline_share: Option<f64>,
-    results: BTreeMap<TrialKey, TrialResult>,
-    /// The faults that the search tries when it looks for the least severe fault, in ascending order of severity.
-    faults_by_severity: Vec<TimedFault>,
+    measurements: SortedMap<RunKey, Measurement>,
+    judgements: SortedMap<RunKey, Judgement>,
+    /// The problem in the runs without a fault, if there is one.
+    weakness: Option<Weakness>,
+    /// The indexes of the parts whose crash ends the service, once all parts have been crashed.
+    single_points_of_failure: Option<Vec<usize>>,
     /// The best confirmed finding so far.
-    best_finding: Option<(Verdict, TimedFault)>,
+    finding: Option<(Verdict, TimedFault)>,
+    advice: Option<Advice>,
     is_complete: bool,
     events_processed: u64,
 }
@@ -78,171 +79,205 @@ pub struct Search {
 impl Search {
     /// Returns a search for the smallest fault with the worst verdict.
     pub fn new(setup: &Setup) -> Result<Search, String> {
-        let run = start_run(setup)?;
-        let design = run.world().config().design.clone();
-        Ok(Search {
-            setup: setup.clone(),
-            candidates: faults::candidate_faults(&design),
-            design,
-            mildest_verdict: Verdict::MissesGoal,
-            minimizes_severity: true,
-            next_run: Some(RunKey::Baseline),
-            current_run: None,
-            baseline_share: None,
-            results: BTreeMap::new(),
-            faults_by_severity: Vec::new(),
-            best_finding: None,
-            is_complete: false,
-            events_processed: 0,
-        })
+        Search::start(setup, None)
     }
 
     /// Returns a quicker search that only finds out whether some fault causes the verdict `mildest` or a worse verdict.
     pub fn for_verdict(setup: &Setup, mildest: Verdict) -> Result<Search, String> {
-        Ok(Search { mildest_verdict: mildest, minimizes_severity: false, ..Search::new(setup)? })
+        Search::start(setup, Some(mildest))
+    }
+
+    fn start(setup: &Setup, audited_verdict: Option<Verdict>) -> Result<Search, String> {
+        let design = start_run(setup)?.world().config().design.clone();
+        let mut search = Search {
+            setup: setup.clone(),
+            candidates: faults::candidate_faults(&design),
+            design,
+            audited_verdict,
+            events_max: EVENTS_MAX,
+            needed: Vec::new(),
+            current_run: None,
+            measurements: SortedMap::default(),
+            judgements: SortedMap::default(),
+            weakness: None,
+            single_points_of_failure: None,
+            finding: None,
+            advice: None,
+            is_complete: false,
+            events_processed: 0,
+        };
+        search.needed = search.conclude().err().unwrap_or_default();
+        Ok(search)
     }
 
     /// Returns the worst verdict that has been confirmed.
     pub fn verdict(&self) -> Verdict {
-        match self.baseline_share {
-            Some(share) if share * 1e6 < f64::from(self.design.goals[0].share.0) => {
-                Verdict::MissesWithoutFault
-            }
-            _ => self.best_finding.map_or(Verdict::Withstands, |(verdict, _)| verdict),
+        match (self.weakness, self.finding) {
+            (Some(_), _) => Verdict::MissesWithoutFault,
+            (None, Some((verdict, _))) => verdict,
+            (None, None) => Verdict::Withstands,
         }
     }
 
-    /// Returns whether the search finished without reaching its limit on runs or events.
-    pub fn is_complete(&self) -> bool {
-        self.is_complete
-    }
-
-    fn trial_verdict(&self, needed: TrialKey) -> Result<Verdict, TrialKey> {
-        self.results.get(&needed).map(|measured| measured.verdict).ok_or(needed)
-    }
-
-    /// Returns whether `fault` reproducibly causes `verdict` or a worse verdict.
-    fn is_confirmed(&self, fault: TimedFault, verdict: Verdict) -> Result<bool, TrialKey> {
-        let mut misses = 0;
-        for seed in 0..CONFIRMATION_SEEDS {
-            misses += u64::from(self.trial_verdict((fault, seed))? > verdict);
-            if misses > seed.min(1) {
-                return Ok(false);
-            }
-            if seed + 1 - misses == CONFIRMATION_SEEDS - 1 {
-                break;
+    /// Returns the measurements of these runs, or the runs that are missing.
+    fn measured(
+        &self,
+        keys: impl IntoIterator<Item = RunKey>,
+    ) -> Result<Vec<&Measurement>, Needed> {
+        let (mut found, mut missing) = (Vec::new(), Vec::new());
+        for key in keys {
+            match self.measurements.get(&key) {
+                Some(measurement) => found.push(measurement),
+                None => missing.push(key),
             }
         }
-        Ok(true)
+        if missing.is_empty() { Ok(found) } else { Err(missing) }
     }
 
-    fn longest_faults(&self) -> impl Iterator<Item = TimedFault> {
-        self.candidates.iter().enumerate().map(|(candidate, it)| TimedFault {
-            candidate_index: candidate,
-            seconds: it.durations().iter().copied().max().unwrap_or(1),
-        })
+    fn judged(&self, key: RunKey) -> Result<Judgement, Needed> {
+        self.judgements.get(&key).copied().ok_or_else(|| vec![key])
     }
 
-    /// Updates the best finding from the results so far. If a needed result is still missing, returns `Err` with the
-    /// key of the trial that must run next.
-    fn evaluate_results(&mut self) -> Result<(), TrialKey> {
-        let screened =
-            self.longest_faults().map(|fault| Ok((fault, self.trial_verdict((fault, 0))?)));
-        let mut screened: Vec<(TimedFault, Verdict)> = screened.collect::<Result<_, TrialKey>>()?;
-        // Check the most severe faults first, because their verdicts are the most likely to repeat on other seeds.
-        screened
-            .sort_by(|(one, _), (other, _)| self.severity(*other).total_cmp(&self.severity(*one)));
-        let verdicts =
-            [Verdict::StaysDown, Verdict::SlowToRecover, Verdict::Spreads, Verdict::MissesGoal];
-        for verdict in verdicts.into_iter().filter(|verdict| *verdict <= self.mildest_verdict) {
-            let suspects: Vec<TimedFault> = screened
-                .iter()
-                .filter(|(_, seen)| *seen <= verdict)
-                .map(|(fault, _)| *fault)
-                .collect();
-            for &fault in &suspects {
-                if self.is_confirmed(fault, verdict)? {
-                    self.best_finding = Some((verdict, fault));
-                    if self.minimizes_severity {
-                        self.best_finding = Some((
-                            verdict,
-                            self.mildest_confirmed_fault(&suspects, verdict)?.unwrap_or(fault),
-                        ));
-                    }
-                    return Ok(());
-                }
+    fn baselines(&self) -> Result<Vec<&Measurement>, Needed> {
+        self.measured((0..SEEDS).map(|seed| Plan::Baseline.with_seed(seed)))
+    }
+
+    /// Draws the conclusions that the runs so far allow.
+    fn conclude(&mut self) -> Result<(), Needed> {
+        self.weakness = judge::weakness(&self.design, &self.baselines()?);
+        if self.audited_verdict.is_none() {
+            self.single_points_of_failure = Some(self.find_single_points_of_failure()?);
+        }
+        if self.weakness.is_none() {
+            let singles =
+                (0..self.candidates.len()).map(|it| TimedFault::single(it, &self.candidates));
+            let singles: Vec<TimedFault> = singles.collect();
+            self.find_worst(&singles, self.audited_verdict.unwrap_or(Verdict::MissesGoal))?;
+            if self.audited_verdict.is_none() && self.verdict() > Verdict::Spreads {
+                self.find_worst(&self.pairs(&singles), Verdict::Spreads)?;
             }
+        }
+        if self.audited_verdict.is_none() {
+            self.advice = self.find_advice()?;
         }
         Ok(())
     }
 
-    fn mildest_confirmed_fault(
-        &mut self,
-        suspects: &[TimedFault],
-        verdict: Verdict,
-    ) -> Result<Option<TimedFault>, TrialKey> {
-        let durations = |fault: &TimedFault| {
-            let candidate = fault.candidate_index;
-            self.candidates[candidate]
-                .durations()
-                .iter()
-                .map(move |&seconds| TimedFault { candidate_index: candidate, seconds })
-        };
-        let mut timed_faults: Vec<TimedFault> = suspects.iter().flat_map(durations).collect();
-        timed_faults.sort_by(|one, other| {
-            self.severity(*one)
-                .total_cmp(&self.severity(*other))
-                .then(other.seconds.cmp(&one.seconds))
-                .then(one.cmp(other))
+    fn find_single_points_of_failure(&self) -> Result<Vec<usize>, Needed> {
+        let parts = &self.design.parts;
+        let crashed = (0..parts.len()).filter(|it| parts[*it].kind != DesignPartKind::Users);
+        let runs = self.measured(crashed.clone().map(|it| Plan::Crash(it as u8).with_seed(0)))?;
+        let baseline = self.baselines()?[0];
+        let fatal = crashed.zip(runs).filter(|(_, run)| judge::has_service_ended(run, baseline));
+        Ok(fatal.map(|(part, _)| part).collect())
+    }
+
+    /// Pairs the most harmful fault of each part with those of the other parts, the most harmful pairs first.
+    fn pairs(&self, singles: &[TimedFault]) -> Vec<TimedFault> {
+        let mut ranked: Vec<(&TimedFault, &Judgement)> =
+            singles.iter().map(|it| (it, &self.judgements[&it.trial(0)])).collect();
+        sort_by_key(&mut ranked, |(_, it)| {
+            Reverse((it.recovery_seconds.unwrap_or(u64::MAX), it.lost_ppm))
         });
-        self.faults_by_severity.clone_from(&timed_faults);
-        for fault in timed_faults {
-            if self.is_confirmed(fault, verdict)? {
-                return Ok(Some(fault));
+        let part = |fault: &TimedFault| self.candidates[usize::from(fault.first)].part;
+        let mut worst: Vec<TimedFault> = Vec::new();
+        for (fault, _) in ranked {
+            if worst.iter().all(|other| part(other) != part(fault)) {
+                worst.push(*fault);
+            }
+        }
+        let pairs =
+            (1..worst.len()).flat_map(|second| (0..second).map(move |first| (first, second)));
+        pairs.take(PAIRS_MAX).map(|(first, second)| worst[first].with(worst[second])).collect()
+    }
+
+    /// Tries `faults`, and records the worst confirmed verdict down to `mildest`, with the least severe fault.
+    fn find_worst(&mut self, faults: &[TimedFault], mildest: Verdict) -> Result<(), Needed> {
+        self.measured(faults.iter().map(|fault| fault.trial(0)))?;
+        let verdicts =
+            [Verdict::StaysDown, Verdict::SlowToRecover, Verdict::Spreads, Verdict::MissesGoal];
+        for verdict in verdicts.into_iter().filter(|verdict| *verdict <= mildest) {
+            let is_suspect = |it: &TimedFault| self.judgements[&it.trial(0)].verdict <= verdict;
+            let mut suspects: Vec<TimedFault> = faults.iter().copied().filter(is_suspect).collect();
+            // Check the most severe faults first, because their verdicts are the most likely to repeat on other seeds.
+            sort_by_key(&mut suspects, |it| Reverse(it.severity(&self.candidates)));
+            let Some(severe) = self.first_confirmed(&suspects, verdict)? else { continue };
+            self.finding = Some((verdict, severe));
+            if self.audited_verdict.is_none() {
+                let mut shorter: Vec<TimedFault> =
+                    suspects.iter().flat_map(|it| it.durations()).collect();
+                sort_by_key(&mut shorter, |it| {
+                    (it.severity(&self.candidates), Reverse(it.seconds), *it)
+                });
+                self.finding = self.first_confirmed(&shorter, verdict)?.map(|it| (verdict, it));
+            }
+            break;
+        }
+        Ok(())
+    }
+
+    fn first_confirmed(
+        &self,
+        faults: &[TimedFault],
+        verdict: Verdict,
+    ) -> Result<Option<TimedFault>, Needed> {
+        for (index, &fault) in faults.iter().enumerate() {
+            match self.is_confirmed(fault, verdict) {
+                Ok(true) => return Ok(Some(fault)),
+                Ok(false) => {}
+                // Most faults are too mild, and a verdict that has appeared once usually repeats.
+                Err(mut needed) if needed[0] == fault.trial(0) => {
+                    needed.extend(faults[index + 1..].iter().map(|it| it.trial(0)));
+                    return Err(needed);
+                }
+                Err(mut needed) => {
+                    let later = (1..SEEDS - 1).map(|seed| fault.trial(seed));
+                    needed.extend(later.filter(|it| *it != needed[0]).collect::<Vec<_>>());
+                    return Err(needed);
+                }
             }
         }
         Ok(None)
     }
 
-    fn severity(&self, fault: TimedFault) -> f64 {
-        self.candidates[fault.candidate_index].weight * fault.seconds as f64
+    /// Returns whether `fault` reproducibly causes `verdict` or a worse verdict.
+    fn is_confirmed(&self, fault: TimedFault, verdict: Verdict) -> Result<bool, Needed> {
+        let mut misses = 0;
+        for seed in 0..SEEDS {
+            misses += u8::from(self.judged(fault.trial(seed))?.verdict > verdict);
+            if misses > seed.min(1) {
+                return Ok(false);
+            }
+            if seed + 1 - misses == SEEDS - 1 {
+                break;
+            }
+        }
+        Ok(self.judged(self.decisive_run(fault))?.verdict <= verdict)
     }
 
-    fn run_key(&self, needed: TrialKey) -> RunKey {
-        RunKey::Trial {
-            trial_key: needed,
-            is_lenient: self.baseline_share.is_some_and(|share| share < 0.95),
+    /// Returns the run that shows what `fault` does on the first seed. A system that has not recovered by the end of its
+    /// trial gets much longer.
+    fn decisive_run(&self, fault: TimedFault) -> RunKey {
+        match self.judgements[&fault.trial(0)].verdict {
+            Verdict::StaysDown => Plan::LongTrial(fault).with_seed(0),
+            _ => fault.trial(0),
         }
+    }
+
+    /// Returns the trial on the first seed in which the most jobs were dropped, and their number.
+    fn most_dropped_jobs(&self) -> Option<(TimedFault, u64)> {
+        let dropped = self.measurements.iter().filter_map(|(key, it)| match key.plan {
+            Plan::Trial(fault) if *key == fault.trial(0) => Some((fault, it.dropped_jobs)),
+            _ => None,
+        });
+        dropped.filter(|(_, count)| *count > 0).max_by_key(|(_, count)| *count)
     }
 }
 
 impl DesignSearch for Search {
     fn upcoming(&self) -> Vec<u64> {
-        let Some(next) = self.next_run else { return Vec::new() };
-        let mut guesses: Vec<TrialKey> = self.longest_faults().map(|fault| (fault, 0)).collect();
-        match next {
-            // A verdict that has appeared once usually repeats with the other seeds, so the search will probably need
-            // this fault's trials with the remaining seeds.
-            RunKey::Trial { trial_key: (fault, seed @ 1..), .. } => {
-                guesses.extend((seed..CONFIRMATION_SEEDS).map(|seed| (fault, seed)))
-            }
-            // Most faults are too mild to cause the verdict, so the search will probably need the next faults in order
-            // of severity.
-            RunKey::Trial { trial_key: (fault, 0), .. } => {
-                guesses.extend(
-                    self.faults_by_severity
-                        .iter()
-                        .skip_while(|other| **other != fault)
-                        .map(|fault| (*fault, 0)),
-                );
-            }
-            RunKey::Baseline => {}
-        }
-        let guesses = guesses
-            .into_iter()
-            .filter(|guess| !self.results.contains_key(guess))
-            .map(|guess| self.run_key(guess));
-        [next].into_iter().chain(guesses.filter(|key| *key != next)).map(RunKey::encode).collect()
+        let missing = self.needed.iter().filter(|key| !self.measurements.contains_key(key));
+        missing.map(|key| key.encode()).collect()
     }
 
     fn start_run(&self, key: u64) -> DesignRun {
@@ -250,43 +285,54 @@ impl DesignSearch for Search {
     }
 
     fn accept(&mut self, result: &[u64]) {
-        let (Some(key), [events, result @ ..]) = (self.next_run.take(), result) else { return };
+        let (Some(&key), [events, result @ ..]) =
+            (std::mem::take(&mut self.needed).first(), result)
+        else {
+            return;
+        };
         self.current_run = None;
         self.events_processed += events;
-        match (key, result) {
-            (_, []) => return,
-            (RunKey::Baseline, _) => self.baseline_share = Some(f64::from_bits(result[0])),
-            (RunKey::Trial { trial_key: needed, .. }, _) => {
-                self.results.extend(TrialResult::decode(result).map(|it| (needed, it)))
-            }
+        let Some(measurement) = Measurement::decode(result) else { return };
+        if let (Plan::Trial(fault) | Plan::LongTrial(fault), Ok(baselines)) =
+            (key.plan, self.baselines())
+        {
+            let judgement = judge::judge(self, fault, &measurement, &baselines, key.seed);
+            self.judgements.insert(key, judgement);
         }
-        let needed = if self.verdict() == Verdict::MissesWithoutFault {
-            None
-        } else {
-            self.evaluate_results().err()
-        };
-        self.is_complete = needed.is_none();
-        self.next_run = needed
-            .filter(|_| self.runs() < RUNS_MAX && self.events_processed < EVENTS_MAX)
-            .map(|it| self.run_key(it));
+        self.measurements.insert(key, measurement);
+        match self.conclude() {
+            Ok(()) => self.is_complete = true,
+            Err(needed) if self.runs() < RUNS_MAX && self.events_processed < self.events_max => {
+                self.needed = needed
+            }
+            Err(_) => {}
+        }
     }
 
     fn advance(&mut self, events: u64) -> bool {
-        if let Some(next) = self.next_run {
+        if let Some(next) = self.needed.first() {
             let mut run = self.current_run.take().unwrap_or_else(|| next.start(self));
             match run(events) {
                 Some(result) => self.accept(&result),
                 None => self.current_run = Some(run),
             }
         }
-        self.next_run.is_some()
+        !self.needed.is_empty()
     }
 
     fn runs(&self) -> u64 {
-        self.results.len() as u64 + u64::from(self.baseline_share.is_some())
+        self.measurements.iter().len() as u64
     }
 
     fn report(&self) -> SearchReport {
         report::build_report(self)
+    }
+
+    fn is_complete(&self) -> bool {
+        self.is_complete
+    }
+
+    fn advice(&self) -> Option<Advice> {
+        self.advice.clone()
     }
 }

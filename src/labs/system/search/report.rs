@@ -1,184 +1,310 @@
 //! Turns the result of a search into a description and a script that reproduces it.
 
 use faultline_kit::design::{DesignSearch, SearchReport};
+use faultline_kit::words::format_list;
 
-use super::faults::{CandidateFault, FaultKind};
-use super::trial::{STAYS_DOWN_AFTER_SECONDS, TrialResult, start_of_second};
-use super::{BASELINE_SECONDS, FAULT_START_SECOND, Search, Verdict};
+use super::faults::{FaultKind, TimedFault};
+use super::judge::Weakness;
+use super::measure::{HOLD_SECONDS, start_of_second};
+use super::runs::{BASELINE_SECONDS, LONG_TRIAL_SECONDS, Plan, TRIAL_SECONDS};
+use super::{SEEDS, Search, Verdict};
+use crate::goals::Tally;
+use crate::language::DesignPartKind;
+use crate::sorted::sort_by_key;
 
 /// Formats a share as a percentage, rounded down so that a missed goal never looks met.
-fn format_percent(share: f64) -> String {
-    let permille = (share * 1_000.0 + 1e-6) as u64;
-    if permille > 900 && !permille.is_multiple_of(10) {
-        format!("{}.{}%", permille / 10, permille % 10)
-    } else {
-        format!("{}%", permille / 10)
+fn format_percent(ppm: u64) -> String {
+    let (percent, hundredths) = (ppm / 10_000, ppm % 10_000 / 100);
+    match percent {
+        99 if hundredths > 90 => format!("99.{hundredths}%"),
+        90.. if hundredths >= 10 => format!("{percent}.{}%", hundredths / 10),
+        _ => format!("{percent}%"),
     }
+}
+
+fn format_served(tally: Tally) -> String {
+    format_percent(tally.served_in_time * 1_000_000 / tally.total.max(1))
 }
 
 /// Returns the report of a search, which may still be in progress.
 pub fn build_report(search: &Search) -> SearchReport {
-    let (verdict, goal) = (search.verdict(), search.design.goals[0]);
-    let mut report = SearchReport {
-        verdict: verdict.id(),
+    let verdict = search.verdict();
+    let (title, mut description, mut script) = match (search.weakness, search.finding) {
+        (Some(weakness), _) => describe_weakness(search, weakness),
+        (None, Some((verdict, fault))) => {
+            let (title, description) = describe_finding(search, verdict, fault);
+            (title, description, Some(replay_script(search, fault)))
+        }
+        (None, None) if search.is_complete => (
+            "No fault that was tried breaks it",
+            "No single fault that was tried made it miss a goal in four of five runs, except complete failures of parts that every request needs.".into(),
+            None,
+        ),
+        (None, None) => ("Nothing found so far", "The search stopped before it had a result.".into(), None),
+    };
+    let mut title = title;
+    // Goals do not count dropped jobs unless the queue has a goal of its own, so the verdict stays as it is.
+    if let Some((timed, count)) = search.most_dropped_jobs() {
+        let fault = timed.describe(&search.candidates);
+        description += &match count {
+            1 => format!(" There is lasting damage when {fault}: 1 job is dropped."),
+            count => format!(" There is lasting damage when {fault}: {count} jobs are dropped."),
+        };
+        if search.is_complete && verdict == Verdict::Withstands {
+            (title, script) =
+                ("Meets its goal, but drops jobs", Some(replay_script(search, timed)));
+        }
+    }
+    let name = |part: &usize| match &search.design.parts[*part] {
+        part if part.replicas() == 1 => part.name.clone(),
+        part => format!("every replica of {}", part.name),
+    };
+    SearchReport {
+        verdict: if verdict == Verdict::Withstands && !search.is_complete {
+            "incomplete"
+        } else {
+            verdict.id()
+        },
         is_broken: verdict <= Verdict::Spreads,
-        title: "No fault that was tried breaks it".into(),
-        description: "It met its goal under every fault that was tried, except complete failures of parts that every request needs.".into(),
+        title: title.into(),
+        description,
         advice: "",
-        search_scope: describe_tried_faults(search),
-        single_points_of_failure: search.design.single_points_of_failure(),
-        script: None,
+        search_scope: describe_scope(search),
+        single_points_of_failure: search
+            .single_points_of_failure
+            .iter()
+            .flatten()
+            .map(name)
+            .collect(),
+        script,
         runs: search.runs(),
         events: search.events_processed,
-    };
-    if let (Verdict::MissesWithoutFault, Some(share)) = (verdict, search.baseline_share) {
-        report.title = "Misses its goal without a fault".into();
-        report.description = format!(
-            "It misses its goal without a fault: {} of the requests are served in time, and the goal is {goal}.",
-            format_percent(share)
-        );
-        report.advice = "Look for a part whose threads are all busy, or for a call whose slowest answers exceed the goal.";
-        report.script = Some(format!("{}\n{BASELINE_SECONDS}s stop\n", search.setup));
-    } else if let Some((_, timed_fault)) = search.best_finding {
-        let (candidate, measured) =
-            (search.candidates[timed_fault.candidate_index], search.results[&(timed_fault, 0)]);
-        let fault = candidate.describe(timed_fault.seconds);
-        let (lost, recovery) = (
-            format_percent(measured.lost_share),
-            measured.recovery_seconds.unwrap_or(STAYS_DOWN_AFTER_SECONDS),
-        );
-        (report.title, report.description, report.advice) = match verdict {
-            Verdict::StaysDown => (
-                "Stays down".into(),
-                format!(
-                    "It stays down: {fault}, and the system is still down {STAYS_DOWN_AFTER_SECONDS} s later."
-                ),
-                recovery_advice(search, candidate),
-            ),
-            Verdict::SlowToRecover => (
-                "Slow to recover".into(),
-                format!(
-                    "It is slow to recover: {fault}, and the system needs {recovery} s or more to recover."
-                ),
-                recovery_advice(search, candidate),
-            ),
-            Verdict::Spreads => (
-                "Spreads".into(),
-                format!(
-                    "The fault spreads: {fault}, and {lost} of the requests are lost, although the fault directly affects only {}.",
-                    format_percent(candidate.direct_loss)
-                ),
-                "Contain the fault: shorten the timeout of the call, limit its calls in flight, or leave more spare capacity.",
-            ),
-            _ => (
-                "Recovers from everything tried".into(),
-                format!(
-                    "It recovered from everything tried. It misses the goal for a moment when {fault}."
-                ),
-                "To find its limit, raise the load or give a call retries, and search again.",
-            ),
+    }
+}
+
+impl Search {
+    /// Returns the offset of the first seed with which a goal is missed without a fault, or 0.
+    pub(super) fn failing_seed(&self) -> u8 {
+        let Some(Weakness::MissedGoal(goal, _)) = self.weakness else { return 0 };
+        let is_failing = |seed: &u8| {
+            let tally = self.measurements[&Plan::Baseline.with_seed(*seed)]
+                .tally(goal, 0..BASELINE_SECONDS);
+            !self.design.goals[goal].is_met_by(tally.served_in_time, tally.total)
         };
-        report.script = Some(replay_script(search, candidate, timed_fault.seconds, measured));
-    } else if !search.is_complete {
-        (report.verdict, report.title) = ("incomplete", "Nothing found so far".into());
-        report.description = "The search stopped before it had a result.".into();
+        (0..SEEDS).find(is_failing).unwrap_or(0)
     }
-    add_dropped_jobs(search, &mut report);
-    report
-}
 
-/// Adds the trial that dropped the most jobs to the report. Goals do not count dropped jobs unless the queue has a goal
-/// of its own, so the verdict stays as it is.
-fn add_dropped_jobs(search: &Search, report: &mut SearchReport) {
-    let trials = search.results.iter().filter(|((_, seed), it)| *seed == 0 && it.dropped_jobs > 0);
-    let Some((&(timed_fault, _), &measured)) = trials.max_by_key(|(_, it)| it.dropped_jobs) else {
-        return;
-    };
-    let candidate = search.candidates[timed_fault.candidate_index];
-    let fault = candidate.describe(timed_fault.seconds);
-    report.description += &match measured.dropped_jobs {
-        1 => format!(" There is lasting damage when {fault}: 1 job is dropped."),
-        count => format!(" There is lasting damage when {fault}: {count} jobs are dropped."),
-    };
-    if search.is_complete && search.verdict() == Verdict::Withstands {
-        report.title = "Meets its goal, but drops jobs".into();
-        report.advice = "Give the queue a goal of its own, or allow more deliveries of each job.";
-        report.script = Some(replay_script(search, candidate, timed_fault.seconds, measured));
+    /// Names what a goal counts: "requests of people" or "jobs".
+    fn counted_by(&self, goal: usize) -> String {
+        let part = &self.design.parts[self.design.goals[goal].part];
+        let count = |kind| self.design.parts.iter().filter(|it| it.kind == kind).count();
+        match part.kind {
+            DesignPartKind::Queue if count(part.kind) > 1 => format!("jobs in {}", part.name),
+            DesignPartKind::Queue => "jobs".into(),
+            _ if count(part.kind) > 1 => format!("requests of {}", part.name),
+            _ => "requests".into(),
+        }
     }
 }
 
-fn recovery_advice(search: &Search, candidate: CandidateFault) -> &'static str {
-    if search.design.parts[search.design.goals[0].part].kind
-        == crate::language::DesignPartKind::Queue
-    {
-        "Only spare capacity drains a backlog. Add workers, or serve the newest jobs first."
-    } else if candidate.kind == FaultKind::Flush {
-        "The misses overload the part behind the cache. Limit the calls in flight from the cache, so that some answers arrive in time."
-    } else {
-        "Something keeps the load high after the fault. Shorten a queue, drop requests that wait too long, or give retries a budget."
-    }
-}
-
-fn describe_tried_faults(search: &Search) -> String {
-    let screened = search
-        .results
-        .keys()
-        .map(|(timed_fault, _)| timed_fault.candidate_index)
-        .max()
-        .map_or(0, |last| last + 1);
-    if screened == 0 {
-        return "No fault was tried.".into();
-    }
-    type Test = fn(FaultKind) -> bool;
-    let kinds: [(&str, Test); 6] = [
-        ("servers 50 to 3,200 ms slower", |fault_kind| matches!(fault_kind, FaultKind::Slow(_))),
-        ("25 to 100% of requests failing", |fault_kind| {
-            matches!(fault_kind, FaultKind::Failing(_))
-        }),
-        ("crashes", |fault_kind| fault_kind == FaultKind::Crash),
-        ("a replica that refuses requests", |fault_kind| fault_kind == FaultKind::Refusing),
-        ("surges up to 400%", |fault_kind| matches!(fault_kind, FaultKind::Surge(_))),
-        ("cache flushes", |fault_kind| fault_kind == FaultKind::Flush),
-    ];
-    let is_tried = |(_, is_it): &(&str, fn(FaultKind) -> bool)| {
-        search.candidates[..screened].iter().any(|candidate| is_it(candidate.kind))
-    };
-    let kinds: Vec<&str> = kinds.into_iter().filter(is_tried).map(|(words, _)| words).collect();
-    let limit = if search.is_complete {
-        ""
-    } else {
-        " The search stopped early, so a milder or a worse fault may exist."
-    };
-    format!(
-        "Tried {screened} faults of up to 8 s, one at a time, in {} runs: {}.{limit} This is not a proof: pairs of faults and other severities were not tried.",
-        search.runs(),
-        faultline_kit::words::format_list(&kinds),
-    )
-}
-
-fn replay_script(
+fn describe_weakness(
     search: &Search,
-    candidate: CandidateFault,
-    seconds: u64,
-    measured: TrialResult,
-) -> String {
-    let mut lines = vec![(FAULT_START_SECOND, candidate.start_input().to_string())];
-    lines.extend(
-        candidate.end_input().map(|action| (FAULT_START_SECOND + seconds, action.to_string())),
+    weakness: Weakness,
+) -> (&'static str, String, Option<String>) {
+    let mut setup = search.setup.clone();
+    setup.seed = setup.seed.wrapping_add(search.failing_seed().into());
+    let script = Some(format!("{setup}\n{BASELINE_SECONDS}s stop\n"));
+    match weakness {
+        Weakness::MissedGoal(index, tally) => {
+            let (share, requests, goal) =
+                (format_served(tally), search.counted_by(index), search.design.goals[index]);
+            let description = format!(
+                "It misses its goal without a fault: over {SEEDS} runs, {share} of the {requests} are served in time, and the goal is {goal}."
+            );
+            ("Misses its goal without a fault", description, script)
+        }
+        Weakness::GrowingBacklog(index) => {
+            let (part, size) = (
+                &search.design.parts[index].name,
+                search.measurements[&Plan::Baseline.with_seed(0)].backlogs[index][3],
+            );
+            let description = format!(
+                "It is overloaded without a fault: the backlog of {part} keeps growing, and is {size} after {BASELINE_SECONDS} s."
+            );
+            ("Overloaded without a fault", description, script)
+        }
+    }
+}
+
+fn describe_finding(
+    search: &Search,
+    verdict: Verdict,
+    timed: TimedFault,
+) -> (&'static str, String) {
+    let key = search.decisive_run(timed);
+    let (judged, run, fault) =
+        (search.judgements[&key], &search.measurements[&key], timed.describe(&search.candidates));
+    let (requests, goal) = (search.counted_by(judged.goal), search.design.goals[judged.goal]);
+    let last = run.tally(judged.goal, run.seconds() - HOLD_SECONDS..run.seconds());
+    let (share, minutes) = (format_served(last), LONG_TRIAL_SECONDS / 60);
+    match (verdict, judged.recovery_seconds) {
+        (Verdict::StaysDown, _) if last.served_in_time == 0 => (
+            "Stays down",
+            format!(
+                "It stays down: {fault}, and {minutes} minutes later none of the {requests} are served in time."
+            ),
+        ),
+        (Verdict::StaysDown, _) => (
+            "Stays down",
+            format!(
+                "It stays down: {fault}, and {minutes} minutes later it has not recovered. By then {share} of the {requests} are served in time, and the goal is {goal}."
+            ),
+        ),
+        (_, None) => (
+            "Does not always recover",
+            format!(
+                "It does not always recover: {fault}, and in this run it has not recovered {minutes} minutes later."
+            ),
+        ),
+        (Verdict::SlowToRecover, Some(seconds)) => (
+            "Slow to recover",
+            format!(
+                "It is slow to recover: {fault}, and the {requests} meet their goal again for good only if they begin at least {seconds} s after the fault."
+            ),
+        ),
+        (Verdict::Spreads, _) if judged.verdict == Verdict::Spreads => {
+            let faults = timed.candidates(&search.candidates);
+            let (parts, share) = (
+                faults.map(|it| it.target.to_string()).collect::<Vec<_>>().join(" or "),
+                format_percent(judged.collateral_ppm),
+            );
+            (
+                "Spreads",
+                format!(
+                    "The fault spreads: {fault}, and {share} of the {requests} are lost although they do not need {parts}."
+                ),
+            )
+        }
+        (_, Some(seconds)) if judged.verdict == Verdict::SlowToRecover => (
+            "Is sometimes slow to recover",
+            format!(
+                "It is sometimes slow to recover: {fault}, and in this run the {requests} meet their goal again only if they begin at least {seconds} s after the fault."
+            ),
+        ),
+        _ if !search.is_complete => (
+            "Nothing worse found so far",
+            format!(
+                "The search stopped early. So far, the {requests} miss their goal for a moment when {fault}."
+            ),
+        ),
+        _ => {
+            let is_slow = |(key, it): &&(super::RunKey, super::Judgement)| {
+                key.cure.is_none() && it.verdict <= Verdict::SlowToRecover
+            };
+            match search.judgements.iter().filter(is_slow).count() {
+                0 => (
+                    "Recovers from everything tried",
+                    format!(
+                        "It recovered from everything tried. The {requests} miss their goal for a moment when {fault}."
+                    ),
+                ),
+                _ => (
+                    "Usually recovers",
+                    format!(
+                        "It recovered late or not at all in some runs, but with no fault in four of five. The {requests} miss their goal for a moment when {fault}."
+                    ),
+                ),
+            }
+        }
+    }
+}
+
+fn describe_scope(search: &Search) -> String {
+    let is_tried = |index: &usize| {
+        search.measurements.contains_key(&TimedFault::single(*index, &search.candidates).trial(0))
+    };
+    let tried: Vec<FaultKind> = (0..search.candidates.len())
+        .filter(is_tried)
+        .map(|it| search.candidates[it].kind)
+        .collect();
+    let mut kinds: Vec<&str> = Vec::new();
+    for kind in tried.iter().map(|kind| kind.plural()) {
+        if !kinds.contains(&kind) {
+            kinds.push(kind);
+        }
+    }
+    let pairs = search.measurements.iter().filter_map(|(key, _)| match key.plan {
+        Plan::Trial(TimedFault { first, second: Some(second), .. }) => Some((first, second)),
+        _ => None,
+    });
+    let mut pairs: Vec<(u8, u8)> = pairs.collect();
+    pairs.dedup();
+    let mut sentences = vec![match tried.len() {
+        0 => "No temporary fault was tried.".into(),
+        count => {
+            format!("Tried {count} faults of up to 8 s, one at a time: {}.", format_list(&kinds))
+        }
+    }];
+    sentences.extend(match pairs.len() {
+        0 => None,
+        1 => Some("The most harmful faults of two parts were also tried as a pair.".into()),
+        count => {
+            Some(format!("The most harmful faults of the parts were also tried in {count} pairs."))
+        }
+    });
+    sentences.extend(match search.single_points_of_failure {
+        Some(_)
+            if search.measurements[&Plan::Baseline.with_seed(0)]
+                .tallies
+                .iter()
+                .flatten()
+                .all(|it| it.served_in_time == 0) =>
+        {
+            Some("Single points of failure cannot be found while nothing is served in time.".into())
+        }
+        Some(_) => Some(
+            "To find the single points of failure, one replica of each part was crashed for good."
+                .into(),
+        ),
+        None => search
+            .audited_verdict
+            .is_none()
+            .then(|| "The single points of failure are not known yet.".into()),
+    });
+    sentences.extend(
+        (!search.is_complete)
+            .then(|| "The search stopped early, so a milder or a worse fault may exist.".into()),
     );
-    let end = lines[lines.len() - 1].0;
-    let judged = search.design.goals[0].time_limit.us().div_ceil(1_000_000);
-    let stop = end
-        + measured.recovery_seconds.map_or(STAYS_DOWN_AFTER_SECONDS, |seconds| seconds + 12)
-        + judged;
-    lines.extend(
-        measured
-            .missed_at
-            .filter(|second| *second <= stop)
-            .map(|second| (second, "expect not goal-met".into())),
+    sentences.extend(
+        (!tried.is_empty()).then(|| {
+            "This is not a proof: other severities and combinations were not tried.".into()
+        }),
     );
-    lines.push((stop, "stop".into()));
-    lines.sort_by_key(|(second, _)| *second);
+    sentences.join(" ")
+}
+
+fn replay_script(search: &Search, fault: TimedFault) -> String {
+    let key = if search.judgements.contains_key(&search.decisive_run(fault)) {
+        search.decisive_run(fault)
+    } else {
+        fault.trial(0)
+    };
+    let (judged, run) = (search.judgements[&key], &search.measurements[&key]);
+    let inputs = fault.inputs(&search.candidates).into_iter();
+    let mut lines: Vec<(u64, String)> =
+        inputs.map(|(second, it)| (second, it.to_string())).collect();
+    let limit = search.design.goals[judged.goal].time_limit.us().div_ceil(1_000_000);
+    let missed_at = run
+        .missed_at
+        .iter()
+        .copied()
+        .find(|at| judged.missed_from.is_some_and(|from| *at > from + 4));
+    let end = fault.end_second(&search.candidates)
+        + judged.recovery_seconds.map_or(TRIAL_SECONDS, |it| it + 12)
+        + limit;
+    lines.extend(missed_at.map(|second| (second, "expect not goal-met".into())));
+    lines.push((end.max(missed_at.unwrap_or(0)), "stop".into()));
+    sort_by_key(&mut lines, |(second, _)| *second);
     lines.into_iter().fold(format!("{}\n", search.setup), |script, (second, action)| {
         format!("{script}{} {action}\n", start_of_second(second).to_script())
     })

@@ -15,7 +15,11 @@ pub fn suggested_actions(world: &World<Node>) -> Vec<SuggestedAction> {
     };
     let repairs: Vec<Input> = world.nodes().filter_map(repair).collect();
     if !repairs.is_empty() {
-        return vec![SuggestedAction::new("End the fault", repairs)];
+        let label = match repairs[..] {
+            [Input::Restart(node)] => format!("Restart {node}"),
+            _ => "End the fault".into(),
+        };
+        return vec![SuggestedAction::new(label, repairs)];
     }
     let parts = &world.config().design.parts;
     let flush = parts.iter().find(|part| part.kind == DesignPartKind::Cache);

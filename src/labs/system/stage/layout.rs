@@ -1,6 +1,7 @@
 //! Arranges the parts of a design in columns. The result depends only on the design's text.
 
 use crate::language::Design;
+use crate::sorted::sort_by_key;
 
 /// A slot in a column.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -42,7 +43,7 @@ pub fn layout_columns(design: &Design) -> Vec<Vec<Slot>> {
             calls().filter(|(_, call)| depths[call.from] < column && column < depths[call.to]);
         let mut slots: Vec<(f64, Slot)> =
             parts.chain(lanes.map(|(index, _)| (origin(index), Slot::Lane(index)))).collect();
-        slots.sort_by(|one, other| one.0.total_cmp(&other.0));
+        sort_by_key(&mut slots, |(position, _)| *position);
         columns.push(slots.into_iter().map(|(_, slot)| slot).collect());
     }
     columns

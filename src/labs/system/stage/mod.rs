@@ -4,21 +4,29 @@ mod actions;
 mod layout;
 mod traffic;
 
+use faultline_kit::path::stage::format_with_separators;
 use faultline_sim::stage::{
     Edge, Graph, GraphSlot, NodeCard, NodeGroup, Part as StagePart, PartKind, Sign, Stage, Tone,
 };
 use faultline_sim::{Condition, NodeId, Ppm, World};
 
-use crate::engine::{Node, Role};
+use crate::engine::{Mechanism, Node, Role};
 use crate::language::{Call, Clauses, DesignPartKind, Part, Policy};
+use crate::spec::SystemSpec;
 use layout::Slot;
 use traffic::Traffic;
 
 /// Returns the diagram and the suggested actions.
-pub fn stage(world: &World<Node>) -> Stage {
+pub fn stage(world: &World<Node>, spec: &SystemSpec) -> Stage {
     let (design, traffic) = (&world.config().design, &Traffic::of(world));
     let slot = |place| match place {
-        Slot::Part(index) => GraphSlot::Group(node_group(world, traffic, &design.parts[index])),
+        Slot::Part(index) => {
+            let mut group = node_group(world, traffic, &design.parts[index]);
+            if spec.trackers.iter().any(|it| it.goal.part == index && !it.is_met()) {
+                group.cards[0].sign.get_or_insert(Sign::Wrong);
+            }
+            GraphSlot::Group(group)
+        }
         Slot::Lane(call) => GraphSlot::Lane(call),
     };
     let graph = Graph {
@@ -36,7 +44,7 @@ pub fn stage(world: &World<Node>) -> Stage {
 }
 
 fn node_group(world: &World<Node>, traffic: &Traffic, part: &Part) -> NodeGroup {
-    let cards = part.nodes().map(|id| node_card(world, traffic, id)).collect();
+    let cards = part.nodes().map(|id| node_card(world, traffic, part, id)).collect();
     NodeGroup {
         id: part.id,
         kind: part.kind.keyword(),
@@ -46,7 +54,7 @@ fn node_group(world: &World<Node>, traffic: &Traffic, part: &Part) -> NodeGroup 
     }
 }
 
-fn node_card(world: &World<Node>, traffic: &Traffic, id: NodeId) -> NodeCard {
+fn node_card(world: &World<Node>, traffic: &Traffic, part: &Part, id: NodeId) -> NodeCard {
     let mut card = NodeCard {
         node: id,
         notes: vec!["crashed".into()],
@@ -58,13 +66,17 @@ fn node_card(world: &World<Node>, traffic: &Traffic, id: NodeId) -> NodeCard {
     };
     let Some(node) = world.node(id) else { return card };
     if world.condition(id) == Some(Condition::Paused) {
-        return NodeCard { notes: vec!["paused".into()], ..card };
+        let requests_per_second = traffic.rate_sent_to(world, id);
+        return NodeCard { notes: vec!["paused".into()], requests_per_second, ..card };
     }
-    let [counts, current] = node.base.meter.recent(world.clock(id).unwrap_or_default());
+    let now = world.clock(id).unwrap_or_default();
+    let [counts, current] = node.base.meter.recent(now);
     let is_receiving = traffic.receivers.contains(&id);
     let calls = if is_receiving { counts.calls.max(current.calls) } else { 0 };
-    // Omit the rate of the last complete second if the traffic has stopped or more than doubled since.
-    let rate = match (counts.calls..=2 * counts.calls).contains(&calls) {
+    // Omit the rate of the last complete second if the traffic has stopped or clearly changed since.
+    let expected = counts.calls * (now.0 % 1_000_000) / 1_000_000;
+    let is_steady = current.calls.abs_diff(expected) <= expected / 2 + 6;
+    let rate = match is_steady && (counts.calls..=2 * counts.calls).contains(&calls) {
         true => vec![format!("gets {} req/s", counts.calls), format!("{}/s", counts.calls)],
         false => Vec::new(),
     };
@@ -92,7 +104,26 @@ fn node_card(world: &World<Node>, traffic: &Traffic, id: NodeId) -> NodeCard {
                     format!("{waiting} wait"),
                 ];
             }
-            if server.has_abandoned_request(world.clock(id).unwrap_or_default()) {
+            // The capacity of a server that makes calls also depends on its callees.
+            let work_us = server.mean_work_time().us();
+            let capacity = threads as u64 * 1_000_000 / work_us;
+            let is_leaf = node.base.caller.routes.is_empty();
+            if is_leaf
+                && busy >= threads
+                && !card.details.is_empty()
+                && (1..counts.calls).contains(&capacity)
+            {
+                let [gets, most] = [counts.calls, capacity].map(format_with_separators);
+                card.notes = vec![format!("gets {gets}")];
+                card.details = vec![format!("can serve {most}"), format!("max {most}")];
+                if part.replicas() > 1 {
+                    // The card of a replica has no line for details.
+                    let both = card.details.drain(..).map(|most| format!("gets {gets}, {most}"));
+                    card.notes = both.chain(card.notes).collect();
+                }
+                card.tone = Tone::Doubt;
+            }
+            if server.has_abandoned_request(now) {
                 (card.tone, card.sign) = (Tone::Bad, Some(Sign::Alert));
             } else if waiting > threads || busy >= threads && threads > 8 {
                 card.tone = Tone::Doubt;
@@ -102,14 +133,14 @@ fn node_card(world: &World<Node>, traffic: &Traffic, id: NodeId) -> NodeCard {
             let route = &node.base.caller.routes[0];
             // The balancer may not have noticed a fault yet, so the note says what it does, and not what is healthy.
             let all = route.targets.len();
-            let used = if route.is_in_panic_mode() { all } else { route.healthy_count() };
+            let used = traffic::in_rotation(route).count();
             (card.notes, card.details) = (vec![format!("uses {used} of {all}")], rate);
-            if route.healthy_count() < route.targets.len() {
+            if route.targets.iter().take(route.active_count).any(|target| !target.is_healthy) {
                 card.tone = Tone::Doubt;
             }
         }
         Role::Cache(cache) => {
-            let (fresh, keys) = cache.occupancy(world.clock(id).unwrap_or_default());
+            let (fresh, keys) = cache.occupancy(now);
             let hits = ((counts.hits + current.hits) * 100)
                 .checked_div(counts.calls + current.calls)
                 .filter(|_| is_receiving);
@@ -124,8 +155,10 @@ fn node_card(world: &World<Node>, traffic: &Traffic, id: NodeId) -> NodeCard {
             }
         }
         Role::Queue(queue) => {
-            card.notes =
-                vec![format!("backlog of {}", queue.backlog()), queue.backlog().to_string()];
+            card.notes = vec![
+                format!("backlog of {}", queue.backlog()),
+                format!("{} jobs", queue.backlog()),
+            ];
             card.details = if queue.store.dead_letter_count > 0 {
                 vec![format!("{} dead", queue.store.dead_letter_count)]
             } else {
@@ -137,10 +170,16 @@ fn node_card(world: &World<Node>, traffic: &Traffic, id: NodeId) -> NodeCard {
             }
         }
     }
-    let mut targets = world
-        .living()
-        .flat_map(|(_, node)| &node.base.caller.routes)
-        .flat_map(|route| &route.targets);
+    let routes = || world.living().flat_map(|(_, node)| &node.base.caller.routes);
+    let mut targets = routes().flat_map(|route| &route.targets);
+    let mut is_held_back = routes()
+        .filter(|route| route.callee == part.id)
+        .map(|route| route.targets.iter().skip(route.active_count).any(|target| target.node == id))
+        .peekable();
+    if node.unanswered_requests() == 0 && is_held_back.peek().is_some() && is_held_back.all(|it| it)
+    {
+        (card.notes, card.tone) = (vec!["standby".into()], Tone::Pending);
+    }
     if faultline_sim::Protocol::has_active_fault(node) {
         card.sign = Some(Sign::Fault);
     } else if targets.any(|target| target.node == id && !target.is_healthy) {
@@ -153,16 +192,19 @@ fn call_edge(world: &World<Node>, traffic: &Traffic, call: &Call) -> Edge {
     let design = &world.config().design;
     let (from, to) = (&design.parts[call.from], &design.parts[call.to]);
     let (mut clauses, mut calls, mut errors, mut is_open) = (&call.clauses, 0, 0, false);
-    let mut attempts = 0;
+    let (mut attempts, mut fired) = (0, Vec::new());
     for (id, node) in from.nodes().filter_map(|id| Some((id, world.node(id)?))) {
         let caller = &node.base.caller;
         let Some(route) = caller.routes.iter().find(|route| route.callee == to.id) else {
             continue;
         };
         clauses = &route.clauses;
+        let now = world.clock(id).unwrap_or_default();
+        let mechanisms = labelled_clauses(clauses).filter_map(|(mechanism, _)| mechanism);
+        fired.extend(mechanisms.filter(|mechanism| route.has_fired(*mechanism, now)));
         is_open |= caller.is_breaker_open(route);
         if traffic.senders.contains(&id) {
-            let [last, current] = route.meter.recent(world.clock(id).unwrap_or_default());
+            let [last, current] = route.meter.recent(now);
             // Use the current second if the traffic has only just started, or if a breaker has just stopped it.
             let is_outdated = last.calls == 0 || caller.is_breaker_open(route);
             let counts = if is_outdated { current } else { last };
@@ -171,11 +213,17 @@ fn call_edge(world: &World<Node>, traffic: &Traffic, call: &Call) -> Edge {
             attempts += last.calls + current.calls;
         }
     }
-    let mut labels = if from.kind == DesignPartKind::Queue {
-        vec!["jobs".into()]
-    } else {
-        clause_labels(clauses)
-    };
+    // Only clauses that are acting now, or that an operator has changed, get a label.
+    let designed = clause_labels(&call.clauses);
+    let mut labels: Vec<String> = labelled_clauses(clauses)
+        .filter(|(mechanism, label)| {
+            mechanism.is_some_and(|it| fired.contains(&it)) || !designed.contains(label)
+        })
+        .map(|(_, label)| label)
+        .collect();
+    if *clauses != call.clauses && labels.iter().all(|label| designed.contains(label)) {
+        labels.push("changed".into());
+    }
     if is_open {
         labels.insert(0, "breaker open".into());
     }
@@ -189,17 +237,26 @@ fn call_edge(world: &World<Node>, traffic: &Traffic, call: &Call) -> Edge {
 
 /// Returns a short label for each clause of a call. The policies come first, from outermost to innermost.
 pub fn clause_labels(clauses: &Clauses) -> Vec<String> {
+    labelled_clauses(clauses).map(|(_, label)| label).collect()
+}
+
+/// Iterates over the labels of a call's clauses, each with the mechanism that fires when the clause acts.
+fn labelled_clauses(clauses: &Clauses) -> impl Iterator<Item = (Option<Mechanism>, String)> {
     let policies = clauses.policies.iter().map(|policy| match policy {
-        Policy::Timeout(time) => format!("timeout {time}"),
-        Policy::Retry(values) if values.count("attempts") == 2 => "1 retry".into(),
-        Policy::Retry(values) => format!("{} retries", values.count("attempts") - 1),
-        Policy::Breaker(_) => "breaker".into(),
-        Policy::Bulkhead(permits) => format!("bulkhead {permits}"),
+        Policy::Timeout(time) => (Some(Mechanism::Timeout), format!("timeout {time}")),
+        Policy::Retry(values) => match values.count("attempts") - 1 {
+            1 => (Some(Mechanism::Retry), "1 retry".into()),
+            retries => (Some(Mechanism::Retry), format!("{retries} retries")),
+        },
+        Policy::Breaker(_) => (None, "breaker".into()),
+        Policy::Bulkhead(permits) => (Some(Mechanism::Bulkhead), format!("bulkhead {permits}")),
     });
     let flags = [
-        clauses.is_optional.then(|| "optional".into()),
-        clauses.calls_each_replica.then(|| "each replica".into()),
-        (clauses.share != Ppm::ALWAYS).then(|| format!("share {}", clauses.share)),
+        clauses.hedge.map(|delay| (Some(Mechanism::Hedge), format!("hedge {delay}"))),
+        clauses.is_optional.then(|| (Some(Mechanism::Fallback), "optional".into())),
+        clauses.passes_deadline.then(|| (None, "deadline".into())),
+        clauses.calls_each_replica.then(|| (None, "each replica".into())),
+        (clauses.share != Ppm::ALWAYS).then(|| (None, format!("share {}", clauses.share))),
     ];
-    policies.chain(flags.into_iter().flatten()).collect()
+    policies.chain(flags.into_iter().flatten())
 }

@@ -2,7 +2,7 @@
 
 use faultline_sim::{Condition, NodeId, World};
 
-use crate::engine::{Node, Role};
+use crate::engine::{Node, Role, Route};
 
 /// The nodes that take part in the current traffic.
 #[derive(Default)]
@@ -11,6 +11,12 @@ pub struct Traffic {
     pub senders: Vec<NodeId>,
     /// The running nodes that a sender can reach and has in rotation.
     pub receivers: Vec<NodeId>,
+}
+
+/// Iterates over the replicas to which a route sends calls.
+pub fn in_rotation(route: &Route) -> impl Iterator<Item = NodeId> + Clone {
+    let active = route.targets.iter().take(route.active_count);
+    active.filter(|it| it.is_healthy || route.is_in_panic_mode()).map(|it| it.node)
 }
 
 impl Traffic {
@@ -33,13 +39,26 @@ impl Traffic {
             }
             traffic.senders.push(id);
             for route in world.node(id).into_iter().flat_map(|node| &node.base.caller.routes) {
-                let in_rotation =
-                    route.targets.iter().filter(|it| it.is_healthy || route.is_in_panic_mode());
-                let reached = in_rotation.map(|it| it.node).filter(|to| world.reaches(id, *to));
+                let reached = in_rotation(route).filter(|to| world.reaches(id, *to));
                 traffic.receivers.extend(reached.clone());
                 pending.extend(reached);
             }
         }
         traffic
+    }
+
+    /// Estimates the calls per second to a replica from its callers' meters, because a paused replica measures nothing.
+    pub fn rate_sent_to(&self, world: &World<Node>, replica: NodeId) -> u64 {
+        let mut rate = 0;
+        for &id in self.senders.iter().filter(|id| !world.is_cut(**id, replica)) {
+            for route in world.node(id).into_iter().flat_map(|node| &node.base.caller.routes) {
+                let used = in_rotation(route);
+                if used.clone().any(|it| it == replica) {
+                    let [last, _] = route.meter.recent(world.clock(id).unwrap_or_default());
+                    rate += last.calls / used.count() as u64;
+                }
+            }
+        }
+        rate
     }
 }

@@ -11,7 +11,6 @@ use faultline_testkit::effort;
 
 use super::{Example, example, node_named, play_script};
 use crate::metrics::last_second_counts;
-use crate::search::find_recovery_second;
 
 /// Sentinel recovery time, in seconds, for a run that has not recovered by its end.
 const NO_RECOVERY_SECONDS: u64 = 99;
@@ -36,8 +35,10 @@ fn assert_matches_model(example: Example, end: u64, expected: [ExpectedRanges; 2
             let windows = [2..8, 10..if end == 10 { 15 } else { end }, end..end + 10, 48..58];
             let [before, during, after, last] =
                 windows.map(|seconds| tracker.tally(seconds).share_in_time() * 100.0);
-            let recovered =
-                find_recovery_second(tracker, end, tracker.evaluated_seconds(run.now()), 0.9);
+            // The model calls the first of three seconds in which 90 % are served the recovery.
+            let is_good = |second| tracker.tally(second..second + 1).share_in_time() >= 0.9;
+            let recovered = (end..tracker.evaluated_seconds(run.now()) - 2)
+                .find(|it| (*it..it + 3).all(is_good));
             [
                 before,
                 during,

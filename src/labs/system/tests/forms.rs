@@ -6,7 +6,7 @@ use faultline_sim::{Condition, Input};
 
 use super::{node_id, setup_with_design};
 use crate::forms::{BLANK_DESIGN, edit, form};
-use crate::language::Design;
+use crate::language::{Design, NODES_MAX};
 use crate::start_run;
 
 /// Returns the blank design after these changes, each given as (selected part, control key, value).
@@ -56,9 +56,48 @@ fn form_buttons_crash_and_restart_every_node_type() {
         ("jobs", "jobs"),
         ("db", "db"),
     ] {
-        for (label, expected) in [("Crash", Condition::Down), ("Restart", Condition::Up)] {
+        for (label, expected) in [("Kill", Condition::Down), ("Restart", Condition::Up)] {
             run.apply(&button_input(&text, selected, label)).expect("the action is accepted");
             assert_eq!(run.world().condition(node_id(node)), Some(expected), "{label} {selected}");
         }
     }
+}
+
+fn controls(text: &str, part: &str) -> Vec<Control> {
+    let sections = form(text, FormSubject::Part(node_id(part))).sections;
+    sections.into_iter().flat_map(|section| section.controls).collect()
+}
+
+#[test]
+fn replicas_slider_ends_at_what_fits() {
+    let text =
+        format!("{BLANK_DESIGN}service api replicas=8\ndatabase db replicas={}", NODES_MAX - 14);
+    let last = controls(&text, "web").into_iter().find_map(|control| match control {
+        Control::Slider(mut slider) if slider.key == "set replicas" => slider.steps.pop(),
+        _ => None,
+    });
+    let edited = edit(&text, FormSubject::Part(node_id("web")), "set replicas", &last.unwrap().0);
+    assert_eq!(Design::parse(&edited.unwrap().text).unwrap().node_count(), NODES_MAX);
+}
+
+#[test]
+fn new_queue_gets_a_goal_while_there_is_room_for_one() {
+    for start in [BLANK_DESIGN, "users people\nservice web\npeople -> web"] {
+        let add = |text: String, _| edit(&text, FormSubject::Whole, "add queue", "").unwrap().text;
+        let design = Design::parse(&(0..3).fold(start.into(), add)).unwrap();
+        let parts: Vec<_> = design.goals.iter().map(|goal| &design.parts[goal.part].name).collect();
+        assert_eq!(parts, ["people", "jobs", "tasks"]);
+        assert_eq!(design.goals[0].to_string(), Design::parse(start).unwrap().goals[0].to_string());
+    }
+}
+
+#[test]
+fn faults_and_connections_come_before_the_sliders() {
+    let controls = controls(&format!("{BLANK_DESIGN}database db"), "web");
+    let first_slider = controls.iter().position(|it| matches!(it, Control::Slider(_))).unwrap();
+    let is_button = |it: &Control| matches!(it, Control::Action(_) | Control::Button { .. });
+    assert!(
+        matches!(&controls[first_slider - 1], Control::Button { label, .. } if label == "Connect to db")
+    );
+    assert!(!controls[first_slider..].iter().any(is_button));
 }

@@ -8,7 +8,7 @@ use crate::engine::{RequestCounts, Role};
 
 const SEED_COUNT: u64 = 20;
 
-fn build_script(design: &str, actions: &str, seed: u64) -> faultline_play::Script {
+pub fn build_script(design: &str, actions: &str, seed: u64) -> faultline_play::Script {
     parse_script(&format!(
         "lab system seed={seed}\n| {}\n{actions}\n",
         design.replace("; ", "\n| ")
@@ -16,7 +16,7 @@ fn build_script(design: &str, actions: &str, seed: u64) -> faultline_play::Scrip
 }
 
 /// Runs the design for `seconds` seconds with each seed, and returns the mean of `measure` over these runs.
-fn mean_over_seeds(
+pub fn mean_over_seeds(
     design: &str,
     actions: &str,
     seconds: u64,
@@ -28,16 +28,16 @@ fn mean_over_seeds(
         / SEED_COUNT as f64
 }
 
-fn total_counts(run: &SystemRun, name: &str) -> RequestCounts {
+pub fn total_counts(run: &SystemRun, name: &str) -> RequestCounts {
     node_named(run, name).base.meter.total
 }
 
-fn ratio(part: u64, whole: u64) -> f64 {
+pub fn ratio(part: u64, whole: u64) -> f64 {
     part as f64 / whole as f64
 }
 
 #[track_caller]
-fn assert_near(measured: f64, formula: f64, tolerance: f64) {
+pub fn assert_near(measured: f64, formula: f64, tolerance: f64) {
     assert!((measured - formula).abs() <= tolerance, "{measured} instead of {formula}");
 }
 

@@ -13,7 +13,7 @@ use super::setup_with_design;
 use crate::forms::{edit, form};
 use crate::language::{Design, DesignPartKind};
 
-fn fixed_seed_config(cases: u32) -> ProptestConfig {
+pub fn fixed_seed_config(cases: u32) -> ProptestConfig {
     ProptestConfig {
         cases,
         rng_seed: RngSeed::Fixed(1),

@@ -1,6 +1,8 @@
 //! Tests that compare the simulation with an independent model of the design language and with closed-form formulas,
 //! and tests that run generated designs.
 
+mod claims;
+mod cures;
 mod examples;
 mod forms;
 mod formulas;
@@ -8,11 +10,14 @@ mod generated;
 mod picture;
 mod scripts;
 mod search;
+mod spellings;
 
 use faultline_kit::{Run, Setup};
 use faultline_play::Script;
 use faultline_play::script::{Action, Trigger, read_with};
 use faultline_sim::NodeId;
+
+pub use generated::fixed_seed_config;
 
 use crate::engine::Node;
 use crate::search::play_until;

@@ -1,7 +1,9 @@
 //! Tests that the picture shows only what is true while nodes are stopped, slow or cut off.
 
+use faultline_draw::stage::{Key, MarkShape, ZOOM_MIN, fit_to_area};
 use faultline_sim::stage::{Graph, NodeCard, PartKind, Sign};
 use faultline_testkit::drawn::Drawn;
+use faultline_testkit::pictures::picture_problems;
 
 use super::node_id;
 
@@ -47,4 +49,113 @@ fn paused_node_shows_no_measurements() {
 fn traffic_is_drawn_as_soon_as_it_resumes() {
     let picture = drawn("1s crash people; 3s restart people; 3900ms stop");
     assert!(graph(&picture).edges.iter().all(|edge| edge.calls_per_second > 0));
+}
+
+#[test]
+fn rate_of_a_partial_second_is_not_shown_after_a_restart() {
+    let picture =
+        Drawn::after("lab system seed=1053; 1909ms crash lb; 5897ms restart lb; 6166ms stop");
+    assert!(card(&picture, "lb").details.is_empty());
+}
+
+#[test]
+fn calls_to_a_paused_replica_are_drawn_while_it_is_in_rotation() {
+    assert!(card(&drawn("2100ms pause web1; 2500ms stop"), "web1").requests_per_second > 0);
+}
+
+/// An ordinary system of 12 nodes.
+const TWO_TIERS: &str = "users people; balancer lb; service web replicas=3; service api replicas=3; cache cache; \
+    queue jobs; service worker; database db; people -> lb: timeout 2s; lb -> web: timeout 1s; web -> api: timeout 1s; \
+    api -> cache: timeout 1s; api -> jobs; jobs -> worker; cache -> db: timeout 1s; worker -> db: timeout 1s";
+
+/// A system of 24 nodes.
+const LARGE: &str = "users people; balancer lb; service web replicas=6; service api replicas=4; \
+    service search replicas=2; cache cache; queue jobs; service worker replicas=3; database db replicas=2; \
+    database index; service pay; database ledger; people -> lb; lb -> web; web -> api; web -> search; search -> index; \
+    api -> cache; api -> jobs; api -> pay; pay -> ledger; jobs -> worker; cache -> db: timeout 200ms; worker -> db";
+
+fn labels(picture: &Drawn) -> Vec<&str> {
+    graph(picture).edges.iter().flat_map(|edge| &edge.labels).map(String::as_str).collect()
+}
+
+#[test]
+fn call_has_a_label_only_while_a_policy_fires_or_after_a_change() {
+    let labels_after = |lines: &str| {
+        let design = "users people; service web threads=200; database db; people -> web: timeout 5s; \
+                      web -> db: retry attempts=2, timeout 500ms, bulkhead 100";
+        labels(&Drawn::after(&format!("{design}; {lines}"))).join(", ")
+    };
+    assert_eq!(labels_after("3s stop"), "");
+    assert_eq!(labels_after("1s pause db; 2s stop"), "1 retry, timeout 500 ms");
+    assert_eq!(labels_after("1s pause db; 2s resume db; 9s stop"), "");
+    assert_eq!(labels_after("1s command web change db: timeout 2s; 3s stop"), "timeout 2 s");
+    assert_eq!(labels_after("1s command web change db: timeout 500ms; 3s stop"), "changed");
+}
+
+#[test]
+fn overloaded_leaf_compares_its_load_with_its_capacity() {
+    let describe = |lines: &str| {
+        let design = "users people rate=200 arrivals=constant; database db threads=8 work=20ms; people -> db";
+        card(&Drawn::after(&format!("{design}; {lines}; 4s stop")), "db").describe("database")
+    };
+    assert!(!describe("1s say Nothing fails.").contains("can serve"));
+    let slowed = describe("1s fault db slow 60ms");
+    assert!(slowed.contains("gets 200, can serve 100"), "{slowed}");
+}
+
+#[test]
+fn large_designs_fit_and_fill_the_stage() {
+    for design in [TWO_TIERS, LARGE] {
+        let scene = Drawn::after(&format!("{design}; 1s crash db; 4s stop")).scene;
+        assert_eq!(picture_problems(&scene, false), [""; 0]);
+        let picture = fit_to_area(&scene, None, (1_000.0, 400.0));
+        assert!(picture.zoom > ZOOM_MIN && picture.height * picture.zoom < 401.0);
+        let top = picture.areas.iter().map(|(_, area)| area.top).fold(f64::MAX, f64::min);
+        let bottom = picture.areas.iter().map(|(_, area)| area.bottom).fold(0.0, f64::max);
+        assert!(bottom - top > 0.65 * picture.height, "{top} to {bottom}");
+    }
+}
+
+#[test]
+fn groups_are_titled_by_name_and_each_kind_has_its_own_icon() {
+    let picture =
+        fit_to_area(&Drawn::after(&format!("{TWO_TIERS}; 1s stop")).scene, None, (1_376.0, 520.0));
+    assert!(
+        picture
+            .marks
+            .iter()
+            .any(|mark| matches!(&mark.ink, MarkShape::Text { text, .. } if text == "api"))
+    );
+    let icons = ["lb", "worker", "cache", "jobs", "db"].map(|name| {
+        let own = picture.marks.iter().filter(|mark| mark.key.0 == Key::node(node_id(name)));
+        let strokes = own.filter_map(|mark| match &mark.ink {
+            MarkShape::Outline(outline) => Some(outline.points.len()),
+            _ => None,
+        });
+        strokes.collect::<Vec<_>>()
+    });
+    assert!(
+        (0..5).all(|index| !icons[index].is_empty() && !icons[..index].contains(&icons[index]))
+    );
+}
+
+#[test]
+fn replica_that_the_autoscaler_holds_back_is_on_standby() {
+    let picture = Drawn::after(
+        "users people rate=10; balancer lb scale=70% min=1; service web replicas=3; people -> lb; lb -> web; 3s stop",
+    );
+    let is_standby = |name| card(&picture, name).notes == ["standby"];
+    assert_eq!(["web1", "web2", "web3"].map(is_standby), [false, true, true]);
+    assert_eq!(card(&picture, "lb").notes, ["uses 1 of 3"]);
+}
+
+#[test]
+fn late_jobs_are_counted_as_jobs_and_do_not_mark_the_users() {
+    let design = "| users people; | queue jobs; | service worker; | people -> jobs; | jobs -> worker; | goal 99% within 1s; | goal jobs 95% within 1s";
+    let picture = Drawn::after(&format!("lab system seed=1; {design}; 1s crash worker; 5s stop"));
+    assert_eq!(
+        (card(&picture, "people").sign, card(&picture, "jobs").sign),
+        (None, Some(Sign::Wrong))
+    );
+    assert!(picture.scene.service.users.starts_with("jobs"));
 }

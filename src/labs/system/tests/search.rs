@@ -41,13 +41,13 @@ macro_rules! verdicts {
 
 verdicts! {
     retry_storm: "retry-storm", StaysDown, MissesGoal;
-    cold_cache: "cold-cache", StaysDown, Spreads;
+    cold_cache: "cold-cache", StaysDown, MissesGoal;
     cascade: "cascade", StaysDown, MissesGoal;
     three_layers: "three-layers", StaysDown, MissesGoal;
-    fan_out: "fan-out", MissesWithoutFault, Spreads;
-    backlog: "backlog", StaysDown, Spreads;
+    fan_out: "fan-out", MissesWithoutFault, MissesGoal;
+    backlog: "backlog", SlowToRecover, SlowToRecover;
     deep_check: "deep-check", Spreads, MissesGoal;
-    breaker_order: "breaker-order", Spreads, MissesGoal;
+    breaker_order: "breaker-order", MissesGoal, MissesGoal;
     optional: "optional", Spreads, MissesGoal;
 }
 
