@@ -144,10 +144,12 @@ fn detail_alternatives(scene: &Scene, node: &SceneNode, card: &NodeCard) -> (Vec
     match node.condition {
         Condition::Down if node.view.look == Look::Leader => return soft("was the leader".into()),
         Condition::Down => return soft(String::new()),
-        Condition::Paused if node.waiting > 0 => return soft(format!("{} waiting", node.waiting)),
+        Condition::Paused if node.waiting > 0 => {
+            return (vec!["has a backlog".into(), "backlog".into()], Paint::Soft);
+        }
         Condition::Paused | Condition::Up => {}
     }
-    // A badge already shows that the node is suspected, so prefer the lab's own caption to the text "suspected".
+    // A suspicion can long outlast its cause, so prefer the lab's own caption to the text "suspected".
     let skips_suspicion = node.caption.is_some() && !scene.suspected_by(node.id).is_empty();
     if let Some(state) = card.states.get(usize::from(skips_suspicion)) {
         let first_word = state.split([' ', ',']).next().unwrap_or_default();
@@ -166,7 +168,7 @@ fn detail_alternatives(scene: &Scene, node: &SceneNode, card: &NodeCard) -> (Vec
             match (belief.believes.as_str(), belief.right) {
                 _ if knows_none => soft("no leader".into()),
                 (leader, true) => soft(format!("follows {leader}")),
-                (leader, false) => (vec![format!("still follows {leader}")], Paint::BadInk),
+                (leader, false) => (vec![format!("follows {leader}")], Paint::BadInk),
             }
         }
         (Some(belief), _) if !belief.right && belief.about != "leader" => {

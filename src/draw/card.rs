@@ -84,10 +84,11 @@ impl NodeCard {
                 _ => node.view.role.to_string(),
             },
         };
-        let suspecting = scene.suspected_by(node.id).len();
         let mut states = Vec::new();
-        if suspecting > 0 {
-            states.push(format!("suspected by {suspecting}"));
+        match &scene.suspected_by(node.id)[..] {
+            [] => {}
+            [one] => states.push(format!("suspected by {one}")),
+            several => states.push(format!("suspected by {} nodes", several.len())),
         }
         states.extend(impairments(node));
         NodeCard {
@@ -258,7 +259,7 @@ mod tests {
         scene.nodes[0].suspects = vec![NodeId::server(2)];
         scene.nodes[1].slow = Span::from_ms(50);
         let card = NodeCard::new(&scene, &scene.nodes[1]);
-        assert_eq!(card.states, ["suspected by 1", "slow by 50 ms"]);
+        assert_eq!(card.states, ["suspected by n1", "slow by 50 ms"]);
         assert_eq!(card.word(&scene.nodes[1]), "suspected");
         assert_eq!(NodeCard::new(&scene, &scene.nodes[2]).word(&scene.nodes[2]), "follower");
         scene.nodes[1].condition = Condition::Down;

@@ -1,7 +1,8 @@
-//! The timeline's scale, and the bars of served and failed requests along it.
+//! The timeline's scale, and the requests, outages and actions along it.
 
+use faultline_sim::faults::{FaultRecord, FaultStage};
 use faultline_sim::requests::RequestHistory;
-use faultline_sim::{Span, Time};
+use faultline_sim::{Input, Scene, Span, Time};
 
 /// The shortest period that the timeline shows.
 const MIN_SHOWN_DURATION: Span = Span::from_secs(2);
@@ -110,6 +111,76 @@ pub fn group_overlapping(positions: &[f64], width: f64) -> Vec<std::ops::Range<u
         }
     }
     clusters
+}
+
+/// Returns the periods in which users are not served although no request ends, so that there are no bars. Each lasts from
+/// a harmed request to the next outcome or recovery, or to the present if the service is still failing.
+pub fn silent_outages(scene: &Scene) -> Vec<(Time, Time)> {
+    let (interval, counts) = scene.requests.intervals();
+    let start_of = |index: usize| Time(interval.us() * index as u64);
+    let outage = |index: usize| {
+        let from = start_of(index + 1);
+        let gap = counts[index + 1..].iter().position(|it| it.served() + it.harmed() > 0);
+        let next = match gap {
+            Some(0) => return None,
+            Some(gap) => start_of(index + 1 + gap),
+            None => return scene.service.failed.then_some((from, scene.time)),
+        };
+        let entries = scene.faults.iter().flat_map(|fault| &fault.history);
+        let recoveries =
+            entries.filter(|it| it.stage == FaultStage::Recovered && it.time >= start_of(index));
+        Some((from, recoveries.map(|it| it.time).fold(next, Time::min)))
+    };
+    let harmed = (0..counts.len()).filter(|index| counts[*index].harmed() > 0);
+    harmed.filter_map(outage).filter(|(from, to)| from < to).collect()
+}
+
+/// What an action did to the system. A group of markers is named after its action with the greatest effect.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+#[non_exhaustive]
+pub enum ActionEffect {
+    /// A request, a harmless setting, or a repair with nothing to repair.
+    Neutral,
+    /// The action ended a fault.
+    Repair,
+    /// A fault of a message, a link or a node's speed, or a setting or a command that did harm.
+    Disturbance,
+    /// A partition, or any other fault of a node.
+    Fault,
+}
+
+impl ActionEffect {
+    /// Classifies an input at `time`, using what the scene's fault ledger knows about it.
+    pub fn of(input: &Input, time: Time, scene: &Scene) -> ActionEffect {
+        let has_record =
+            |it: &FaultRecord| it.introduced().time == time && it.what == input.to_string();
+        let is_ended = |it: &FaultRecord| it.ended == Some(time) && can_end(input, it);
+        match input {
+            Input::Crash(_)
+            | Input::Wipe(_)
+            | Input::Pause(_)
+            | Input::Partition(_)
+            | Input::Fault(..) => ActionEffect::Fault,
+            Input::Restart(_) | Input::Resume(_) | Input::Heal(..) => ActionEffect::Repair,
+            Input::HealAll if time > scene.time => ActionEffect::Repair,
+            _ if input.is_fault() || scene.faults.iter().any(has_record) => {
+                ActionEffect::Disturbance
+            }
+            _ if scene.faults.iter().any(is_ended) => ActionEffect::Repair,
+            _ => ActionEffect::Neutral,
+        }
+    }
+}
+
+/// Returns whether an input concerns the same thing as a fault, whose record has its input in script syntax.
+fn can_end(input: &Input, fault: &FaultRecord) -> bool {
+    let text = input.to_string();
+    let (mut own, mut other) = (text.split(' '), fault.what.split(' '));
+    match (own.next(), other.next()) {
+        (Some("heal"), verb) => matches!(verb, Some("cut" | "partition" | "link")),
+        (Some("command"), Some("fault")) => own.next() == other.next(),
+        (verb, other_verb) => verb == other_verb && own.next() == other.next(),
+    }
 }
 
 #[cfg(test)]

@@ -1,6 +1,7 @@
 //! Chooses the orientation and the scale at which a picture fits the available space.
 
 use faultline_kit::Lab;
+use faultline_play::embed::figure::is_excerpt;
 use faultline_sim::Scene;
 use faultline_sim::stage::{Part, PartKind};
 
@@ -15,6 +16,8 @@ use crate::Rect;
 const CANDIDATE_SCALES: [f64; 11] = [1.5, 1.35, 1.2, 1.1, 1.0, 0.92, 0.84, 0.76, 0.68, 0.6, 0.52];
 /// The available width at which the scale is 1, first for landscape and then for portrait orientation.
 const FULL_SCALE_WIDTHS: (f64, f64) = (1_150.0, 420.0);
+/// The same for a landscape graph, which shares the window with its editor.
+const FULL_SCALE_GRAPH_WIDTH: f64 = 960.0;
 /// A picture is always in portrait orientation if the available width is below this value.
 const PORTRAIT_BELOW_WIDTH: f64 = 560.0;
 const LANDSCAPE_FROM_WIDTH: f64 = 800.0;
@@ -38,6 +41,21 @@ pub struct PictureScale {
     pub folds: usize,
 }
 
+/// The content of a picture, and the function that lays it out.
+#[derive(Clone, Copy)]
+struct Subject<'a> {
+    lab: &'a Lab,
+    scene: &'a Scene,
+    /// Returns the frames of the stage's parts.
+    frames: fn(Style<'a>) -> Vec<Frame<'a>>,
+}
+
+impl<'a> Subject<'a> {
+    fn new(lab: &'a Lab, scene: &'a Scene) -> Subject<'a> {
+        Subject { lab, scene, frames: |style| style.part_frames(&style.scene.stage.parts) }
+    }
+}
+
 /// Returns the picture of a paused scene for this size in CSS pixels. The picture is taller than requested if its
 /// content does not fit.
 pub fn picture(scene: &Scene, width: f64, height: f64) -> Picture {
@@ -46,13 +64,13 @@ pub fn picture(scene: &Scene, width: f64, height: f64) -> Picture {
 
 /// Like [`picture`], with the lab's [display names](Lab::node_name) in the parts that all labs share.
 pub fn picture_with_names(lab: &Lab, scene: &Scene, width: f64, height: f64) -> Picture {
-    best_layout(lab, scene, (width, height), None).paint()
+    best_layout(Subject::new(lab, scene), (width, height), None).paint()
 }
 
 /// Returns the picture of a playing scene. It keeps the scale of the `last` picture as long as the content fits at that
 /// scale.
 pub fn next_picture(scene: &Scene, last: &Picture, width: f64, height: f64) -> Picture {
-    best_layout(&Lab::EMPTY, scene, (width, height), Some(last)).paint()
+    best_layout(Subject::new(&Lab::EMPTY, scene), (width, height), Some(last)).paint()
 }
 
 /// Returns the picture for an area on the page, zoomed out if it does not fit at any scale; see [`Picture::zoom`].
@@ -67,24 +85,40 @@ pub fn fit_to_area_with_names(
     lab: &Lab,
     scene: &Scene,
     last: Option<&Picture>,
-    (width, height): (f64, f64),
+    size: (f64, f64),
 ) -> Picture {
+    fit(Subject::new(lab, scene), last, size)
+}
+
+/// Like [`fit_to_area_with_names`], but draws only [graphs](PartKind::Graph), and so does not link the code of the
+/// other parts.
+#[doc(hidden)]
+pub fn fit_graph_to_area(
+    lab: &Lab,
+    scene: &Scene,
+    last: Option<&Picture>,
+    size: (f64, f64),
+) -> Picture {
+    fit(Subject { lab, scene, frames: |style| style.graph_frames() }, last, size)
+}
+
+fn fit(subject: Subject<'_>, last: Option<&Picture>, (width, height): (f64, f64)) -> Picture {
     let first = last
         .filter(|last| last.room == (width / last.zoom, height / last.zoom))
         .map_or(1.0, |last| last.zoom);
-    let at = |zoom: f64| (zoom, best_layout(lab, scene, (width / zoom, height / zoom), last));
+    let at = |zoom: f64| (zoom, best_layout(subject, (width / zoom, height / zoom), last));
     let mut zooms = [1.0, 0.9, 0.8].into_iter().filter(|zoom| *zoom <= first).map(at);
     let (zoom, layout) =
         zooms.find(|(_, layout)| layout.overflow_ratio() <= 1.0).unwrap_or_else(|| at(ZOOM_MIN));
     let smallest = style_at_scale(
-        lab,
-        scene,
+        subject,
         width,
         CANDIDATE_SCALES[CANDIDATE_SCALES.len() - 1],
         width < PORTRAIT_BELOW_WIDTH,
         false,
     );
-    let (needed_height, picture) = (Layout::new(smallest, (width, height)).size.1, layout.paint());
+    let (needed_height, picture) =
+        (Layout::new(subject, smallest, (width, height)).size.1, layout.paint());
     Picture {
         zoom,
         needed_height,
@@ -93,9 +127,57 @@ pub fn fit_to_area_with_names(
     }
 }
 
+/// Returns the least height at which a picture of this width needs no zoom, and the height at which it looks best in a
+/// text column.
+pub fn height_range(lab: &Lab, scene: &Scene, width: f64) -> (f64, f64) {
+    heights(Subject::new(lab, scene), width)
+}
+
+/// Like [`height_range`], for [`fit_graph_to_area`].
+#[doc(hidden)]
+pub fn graph_height_range(lab: &Lab, scene: &Scene, width: f64) -> (f64, f64) {
+    heights(Subject { lab, scene, frames: |style| style.graph_frames() }, width)
+}
+
+fn heights(subject: Subject<'_>, width: f64) -> (f64, f64) {
+    const COLUMN_SCALE: f64 = 0.76;
+    const COMPACT_HEIGHT: f64 = 232.0;
+    const ROOMY_HEIGHT: f64 = 400.0;
+    let size = |scale: f64, is_upright: bool| {
+        Layout::new(subject, style_at_scale(subject, width, scale, is_upright, true), (width, 0.0))
+            .size
+    };
+    let smallest = CANDIDATE_SCALES[CANDIDATE_SCALES.len() - 1];
+    let is_upright = width < PORTRAIT_BELOW_WIDTH
+        || (width < LANDSCAPE_FROM_WIDTH && size(smallest, false).0 > width + 0.5);
+    let most = if subject.scene.stage.parts.iter().any(needs_room) {
+        ROOMY_HEIGHT
+    } else {
+        COMPACT_HEIGHT
+    };
+    let least = size(smallest, is_upright).1;
+    (least, size(COLUMN_SCALE, is_upright).1.min(most).max(least))
+}
+
+/// Returns whether a part has arcs or charts, which are cramped at the smallest scale.
+fn needs_room(part: &Part) -> bool {
+    use PartKind::{Circle, Curve, Fan, Graph, Plot, Race, Ranks, Ripples, Ticks};
+    matches!(
+        part.what,
+        Circle(_)
+            | Curve(_)
+            | Fan(_)
+            | Graph(_)
+            | Plot(_)
+            | Race(_)
+            | Ranks(_)
+            | Ripples(_)
+            | Ticks(_)
+    ) || part.children(false).into_iter().any(needs_room)
+}
+
 fn style_at_scale<'a>(
-    lab: &'a Lab,
-    scene: &'a Scene,
+    Subject { lab, scene, .. }: Subject<'a>,
     width: f64,
     scale: f64,
     is_upright: bool,
@@ -105,12 +187,7 @@ fn style_at_scale<'a>(
 }
 
 /// Returns the largest layout that fits, or the layout that overflows least if none fits.
-fn best_layout<'a>(
-    lab: &'a Lab,
-    scene: &'a Scene,
-    room: (f64, f64),
-    last: Option<&Picture>,
-) -> Layout<'a> {
+fn best_layout<'a>(subject: Subject<'a>, room: (f64, f64), last: Option<&Picture>) -> Layout<'a> {
     let (width, is_playing) = (room.0, last.is_some());
     let last = last.filter(|last| last.room == room);
     let orientations: &[bool] = match last {
@@ -121,15 +198,22 @@ fn best_layout<'a>(
     };
     let mut closest: Option<Layout<'a>> = None;
     for &is_upright in orientations {
-        let full = if is_upright { FULL_SCALE_WIDTHS.1 } else { FULL_SCALE_WIDTHS.0 };
+        let full = match subject.scene.stage.parts.first().map(|part| &part.what) {
+            _ if is_upright => FULL_SCALE_WIDTHS.1,
+            Some(PartKind::Graph(_)) => FULL_SCALE_GRAPH_WIDTH,
+            _ => FULL_SCALE_WIDTHS.0,
+        };
         let most = last
             .map_or((width / full).clamp(0.76, if is_upright { 1.0 } else { 1.5 }), |last| {
                 last.grain.dot / SLOT_SIZE
             });
         let most = most.min((width / 1_300.0).max(1.0));
         for scale in CANDIDATE_SCALES.into_iter().filter(|scale| *scale <= most + 0.001) {
-            let layout =
-                Layout::new(style_at_scale(lab, scene, width, scale, is_upright, is_playing), room);
+            let layout = Layout::new(
+                subject,
+                style_at_scale(subject, width, scale, is_upright, is_playing),
+                room,
+            );
             // If most texts would have to wrap at this scale, prefer a smaller scale.
             let is_squeezed =
                 !is_upright && scale > 0.7 && layout.frame.width.ideal > layout.style.width * 1.04;
@@ -157,15 +241,16 @@ struct Layout<'a> {
 }
 
 impl<'a> Layout<'a> {
-    fn new(style: Style<'a>, room: (f64, f64)) -> Layout<'a> {
-        let parts = style.spaced_column(
-            style.part_frames(&style.scene.stage.parts),
-            style.by_orientation(18.0, 14.0),
-        );
+    fn new(subject: Subject<'a>, style: Style<'a>, room: (f64, f64)) -> Layout<'a> {
+        let parts = style.spaced_column((subject.frames)(style), style.by_orientation(18.0, 14.0));
         let frame = Frame::column(
             vec![
                 parts.with_height_slack(super::frame::UNLIMITED_HEIGHT_SLACK / 100.0),
-                style.other_nodes_frame(),
+                if is_excerpt(&style.scene.stage) {
+                    Frame::default()
+                } else {
+                    style.other_nodes_frame()
+                },
             ],
             style.scaled(14.0),
         );
@@ -190,7 +275,9 @@ impl<'a> Layout<'a> {
         style.scene.stage.parts.iter().for_each(|part| collect_wires(part, &mut canvas));
         canvas.draw_wires();
         canvas.draw_condition_badges();
-        canvas.draw_service_failure();
+        if !is_excerpt(&style.scene.stage) {
+            canvas.draw_service_failure();
+        }
         Picture {
             width,
             height,

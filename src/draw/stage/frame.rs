@@ -242,7 +242,8 @@ impl<'a> Frame<'a> {
             return Frame::default();
         }
         let ideal = font.width(text);
-        let longest = text.split(' ').map(|word| font.width(word)).fold(0.0, f64::max);
+        let longest =
+            text_metrics::unbreakable_words(text).map(|word| font.width(word)).fold(0.0, f64::max);
         // Limit how narrow the text can get: it would otherwise wrap into too many lines to be readable.
         let least = longest.max(ideal.min(font.size * 5.5));
         let width = WidthConstraints { minimum: least, ideal, ..WidthConstraints::default() };

@@ -10,6 +10,7 @@
 //! is rebuilt for every frame of an animation. Marks keep their keys from one picture to the next.
 
 mod canvas;
+mod cuts;
 mod fit;
 mod frame;
 mod glyphs;
@@ -26,8 +27,8 @@ mod wires;
 
 pub use faultline_sim::stage::*;
 pub use fit::{
-    PictureScale, ZOOM_MIN, fit_to_area, fit_to_area_with_names, next_picture, picture,
-    picture_with_names,
+    PictureScale, ZOOM_MIN, fit_graph_to_area, fit_to_area, fit_to_area_with_names,
+    graph_height_range, height_range, next_picture, picture, picture_with_names,
 };
 pub use glyphs::Glyph;
 pub use mark::{Anchor, Box, Mark, MarkShape, Outline, Picture, Target};

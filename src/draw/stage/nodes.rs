@@ -14,6 +14,8 @@ use crate::Rect;
 
 /// The nodes listed under "Other nodes" get captions only if there are at most this many.
 const CAPTIONED_NODES_MAX: usize = 5;
+/// The sides of a partition are named only if it has at most this many nodes.
+const NAMED_SIDES_NODES_MAX: usize = 10;
 
 impl<'a> Style<'a> {
     /// Returns the "Other nodes" row, which lists the nodes that appear nowhere else in the picture.
@@ -27,8 +29,8 @@ impl<'a> Style<'a> {
         let missing: Vec<&SceneNode> = self.scene.nodes.iter().filter(is_missing).collect();
         let has_captions = missing.len() <= self.by_orientation(CAPTIONED_NODES_MAX, 3);
         let font = self.font(14.0, false, self.note_font(Tone::Quiet).paint);
-        let title =
-            Frame::text(if missing.is_empty() { "" } else { "Other nodes:" }, font, Anchor::Start);
+        let are_named = missing.iter().all(|node| has_name(self.lab, node.id));
+        let title = Frame::text(if are_named { "" } else { "Other nodes:" }, font, Anchor::Start);
         let chips = missing.into_iter().map(|node| self.node_chip(node, has_captions));
         self.wrapping_row(
             [title].into_iter().filter(|it| !it.is_empty()).chain(chips).collect(),
@@ -64,6 +66,7 @@ impl<'a> Style<'a> {
         let (name, is_named) = (self.lab.node_name(id), has_name(self.lab, id));
         let (role, tone) = match node.condition {
             Condition::Up if is_named => (name, Tone::Quiet),
+            Condition::Up if node.view.role == "node" => ("running".into(), Tone::Quiet),
             Condition::Up => {
                 (node.view.role.split(',').next().unwrap_or_default().to_string(), Tone::Quiet)
             }
@@ -116,9 +119,13 @@ impl Canvas<'_> {
             groups.iter().map(|(_, letter)| *letter).max_by_key(|letter| size_of(*letter));
         let separated: Vec<NodeId> =
             groups.iter().filter(|(_, letter)| Some(*letter) != largest).map(|it| it.0).collect();
+        // Badges on several nodes of one side would suggest a cut between them, so then every side is marked and named.
+        let names_sides = separated.len() > 1 && groups.len() <= NAMED_SIDES_NODES_MAX;
         for node in &scene.nodes {
-            let is_cut_off =
-                separated.contains(&node.id) || self.has_hidden_cut(node.id, &separated);
+            let side = groups.iter().find(|(id, _)| names_sides && *id == node.id).map(|it| it.1);
+            let is_cut_off = side.is_some()
+                || separated.contains(&node.id)
+                || self.has_hidden_cut(node.id, &separated);
             let is_slow = node.slow > Span::ZERO && node.condition != Condition::Down;
             let signs = [
                 (node.condition == Condition::Paused, Sign::Paused),
@@ -135,11 +142,38 @@ impl Canvas<'_> {
             let shift = if is_small_disc { -3.0 } else { 3.0 };
             for (index, (_, sign)) in signs.into_iter().filter(|(applies, _)| *applies).enumerate()
             {
-                let at =
-                    spot.symbol_area.at(inset, inset).moved(shift, shift + index as f64 * size);
+                let area = spot.symbol_area;
+                let at = match (spot.is_round, index) {
+                    (true, 1) => area.at(inset, 1.0 - inset).moved(shift, -shift),
+                    (true, 2) => area.at(0.0, 0.5).moved(-size / 2.0, 0.0),
+                    _ => area.at(inset, inset).moved(shift, shift + index as f64 * size),
+                };
+                let at = at.moved(0.0, (self.bounds.bottom - size / 2.0 - at.y).min(0.0));
                 // Keep the badge inside the picture.
                 let at = at.moved((size / 2.0 - at.x).max(0.0), (size / 2.0 - at.y).max(0.0));
                 self.with_key(spot.key, |canvas| canvas.draw_sign(at, size, sign));
+            }
+            if let Some(letter) = side {
+                self.with_key(spot.key, |canvas| canvas.draw_side_name(spot, letter, size));
+            }
+        }
+    }
+
+    /// Names a node's side of a partition, in the first free place around the node.
+    fn draw_side_name(&mut self, spot: PartBounds, letter: char, badge_size: f64) {
+        let (text, font) = (format!("Group {letter}"), self.style.label_font(Tone::Bad));
+        let (corner, gap) = (spot.symbol_area.at(0.0, 0.0), font.size * 0.8);
+        let aside = font.width(&text) / 2.0 + badge_size * 0.8;
+        let below = spot.area_with_caption.at(0.5, 1.0).moved(0.0, gap);
+        // Arcs end at the top of a disc, so the name goes above a caption that is beside the disc.
+        let (disc, whole) = (spot.symbol_area, spot.area_with_caption);
+        let above = match spot.is_round && whole.right - disc.right > disc.left - whole.left + gap {
+            true => disc.at(1.0, 0.5).moved(font.width(&text) / 2.0 + gap, -font.size * 2.3),
+            false => corner.moved(aside, -gap),
+        };
+        for place in [above, corner.moved(aside, -gap), below, corner.moved(-aside, 0.0)] {
+            if self.try_draw_text(place, &text, font, self.bounds) {
+                break;
             }
         }
     }

@@ -8,7 +8,7 @@ use super::canvas::{Canvas, Pen};
 use super::glyphs::Glyph;
 use super::mark::Anchor;
 use super::palette::{Paint, is_coloured, palette};
-use crate::{Point, Rect, zigzag};
+use crate::{Point, Rect};
 
 /// The speed of the dots in a stream, in pixels per simulated second at full scale.
 const STREAM_SPEED: f64 = 220.0;
@@ -222,16 +222,6 @@ impl Canvas<'_> {
         let wing =
             |side: f64| tip.moved(size * (-x - side * y * 0.8), size * (-y + side * x * 0.8));
         self.draw_polyline(&[wing(1.0), tip, wing(-1.0)], pen);
-    }
-
-    /// Draws the jagged line of a cut across the middle of a path.
-    pub fn draw_cut(&mut self, path: &[Point]) {
-        let ((at, Point { x, y }), reach) = (point_along(path, 0.5), self.scaled(30.0));
-        let ends = (at.moved(-y * reach, x * reach), at.moved(y * reach, -x * reach));
-        self.draw_polyline(
-            &zigzag(ends.0, ends.1, self.scaled(4.0)),
-            Pen::new(Paint::Bad, self.scaled(3.0)),
-        );
     }
 
     /// Draws requests that move along a path as simulated time passes. A higher rate gives more dots.

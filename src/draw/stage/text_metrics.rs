@@ -9,11 +9,29 @@ pub fn width(text: &str, size: f64, bold: bool) -> f64 {
     f64::from(thousandths) * size / 1_000.0
 }
 
+/// Splits a text at the spaces where a line may end. A unit stays with its number, and a letter with its noun.
+pub fn unbreakable_words(text: &str) -> impl Iterator<Item = &str> {
+    let may_break = move |at: &usize| {
+        let next = text[at + 1..].split([' ', '.', ',', ':', ';', ')']).next().unwrap_or_default();
+        !matches!(
+            (text.as_bytes()[..*at].last(), next.as_bytes()),
+            (Some(b'0'..=b'9'), b"%" | b"s" | b"ms" | b"min" | b"MB")
+                | (Some(b'='), _)
+                | (_, b"=")
+                | (Some(b'a'..=b'z'), [b'A'..=b'Z'])
+        )
+    };
+    let ends = text.match_indices(' ').map(|(at, _)| at).filter(may_break).chain([text.len()]);
+    let mut start = 0;
+    ends.map(move |end| &text[std::mem::replace(&mut start, end + 1)..end])
+        .filter(|word| !word.is_empty())
+}
+
 /// Wraps a text at spaces into lines no wider than `max_width`. A single long word may exceed that width.
 pub fn wrap_lines(text: &str, size: f64, bold: bool, max_width: f64) -> Vec<String> {
     let space = width(" ", size, bold);
     let (mut lines, mut used) = (Vec::<String>::new(), 0.0);
-    for word in text.split(' ').filter(|word| !word.is_empty()) {
+    for word in unbreakable_words(text) {
         let wide = width(word, size, bold);
         match lines.last_mut() {
             Some(line) if used + space + wide <= max_width => {
@@ -56,6 +74,7 @@ fn char_width(character: char, bold: bool) -> u32 {
         '×' | '−' | '≥' | '√' => '+',
         '’' | '·' => '.',
         '°' => '*',
+        '\u{a0}' => ' ',
         character => character,
     };
     let index = (character as usize).checked_sub(' ' as usize);
@@ -72,6 +91,12 @@ mod tests {
         let lines = wrap_lines(text, 13.0, false, 90.0);
         assert!(lines.len() > 1 && lines.join(" ") == text);
         assert!(lines.iter().all(|line| width(line, 13.0, false) <= 90.0), "{lines:?}");
+    }
+
+    #[test]
+    fn units_and_letters_stay_with_the_word_before_them() {
+        let lines = wrap_lines("88 % of  service A. A call × 2 s, ", 13.0, false, 1.0);
+        assert_eq!(lines, ["88 %", "of", "service A.", "A", "call", "×", "2 s,"]);
     }
 
     #[test]

@@ -1,6 +1,5 @@
 //! Routes the wires between parts, and draws the messages that travel on them.
 
-use faultline_play::words::SceneExt;
 use faultline_sim::stage::{ClickAction, Key, Look, Route, Stroke, Tone, Wire};
 use faultline_sim::view::{DeliveryOutcome, Flight};
 use faultline_sim::{NodeId, Span, Topic};
@@ -39,7 +38,7 @@ impl Canvas<'_> {
         for (wire, _, path) in &routed {
             // If the wire has a label, that label represents the message.
             if let Some(link) = wire.link.filter(|_| wire.label.is_empty()) {
-                self.draw_messages(path, link, wire.stream.is_some());
+                self.draw_messages(path, link, wire.stream.is_some(), true);
             }
         }
     }
@@ -135,20 +134,14 @@ impl Canvas<'_> {
         bezier_points([start, control(start, stop), control(stop, start), stop], 28)
     }
 
-    /// Returns whether a link is cut in either direction, and records that the picture shows the cut.
-    pub fn record_shown_cut(&mut self, link: Option<(NodeId, NodeId)>) -> bool {
-        let scene = self.style.scene;
-        let cut = link.filter(|(a, b)| scene.is_cut(*a, *b) || scene.is_cut(*b, *a));
-        self.shown_cuts.extend(cut);
-        cut.is_some()
-    }
-
     fn draw_wire(&mut self, wire: &Wire, path: &[Point]) {
         let colours = palette(wire.tone);
         let is_idle = wire.link.is_some_and(|(a, b)| {
             [a, b].into_iter().any(|node| self.style.is_node_down(Key::node(node)))
         });
-        let is_cut = self.record_shown_cut(wire.link);
+        let is_arc = matches!(wire.route, Route::ArcAbove | Route::ArcBelow);
+        let is_directed = is_arc || matches!(wire.stroke, Stroke::Arrow | Stroke::Bold);
+        let cut = self.record_shown_cut(wire.link, !is_directed);
         let (paint, thick) = match wire.tone {
             Tone::Quiet => {
                 (if wire.stroke == Stroke::Line { Paint::Wire } else { Paint::Line }, 1.5)
@@ -158,7 +151,7 @@ impl Canvas<'_> {
         };
         let pen = Pen::new(paint, thick);
         match wire.stroke {
-            Stroke::Line | Stroke::Track if is_cut || is_idle => {
+            Stroke::Line | Stroke::Track if cut.is_any() || is_idle => {
                 self.draw_polyline(path, Pen::thin(Paint::Line).dashed(true))
             }
             Stroke::Line => self.draw_polyline(path, pen),
@@ -181,9 +174,9 @@ impl Canvas<'_> {
                 );
             }
         }
-        if is_cut {
-            self.draw_cut(path);
-        } else if let Some((look, per_second)) = wire.stream {
+        // Arcs run close to each other, so a long mark would cross the neighbours.
+        self.draw_cut(path, cut, if is_arc { 12.0 } else { 30.0 });
+        if let Some((look, per_second)) = wire.stream.filter(|_| !cut.forward) {
             let size = self.scaled(if per_second > 64 { 14.0 } else { 22.0 }).max(8.0);
             self.draw_stream(path, per_second, size, |canvas, at, _| {
                 canvas.draw_moving_dot(at, size, look, wire.tone)
@@ -251,11 +244,12 @@ impl Canvas<'_> {
         path: &[Point],
         (from, to): (NodeId, NodeId),
         has_stream: bool,
+        is_two_way: bool,
     ) -> bool {
         let (scene, hides_quick) = (self.style.scene, has_stream && self.style.is_playing);
         let is_shown = |Flight { message, .. }: &&Flight| {
             let ends = (message.from, message.to);
-            (ends == (from, to) || ends == (to, from))
+            (ends == (from, to) || is_two_way && ends == (to, from))
                 && !(hides_quick
                     && message.arrives_at.since(message.sent_at) < SLOW_MESSAGE_THRESHOLD)
         };

@@ -32,7 +32,10 @@ pub fn claims(world: &PathWorld, requests: &RequestLog, last: Counts) -> Vec<Cla
             .is_some_and(|it| world.config().call_timeout.us() > 10 * it.health.slow.us())
     };
     let claim = match (gateway.mech.state_kind(), hanging) {
-        (Some(StateKind::Open), _) if !has_failed || last.refused == 0 => Some(claim!(open)),
+        (Some(StateKind::Open), Some(service)) if !has_failed || last.refused == 0 => {
+            Some(claim!(open_hanging, service))
+        }
+        (Some(StateKind::Open), None) if !has_failed || last.refused == 0 => Some(claim!(open)),
         (Some(StateKind::Open), Some(service)) => Some(claim!(rejecting_hanging, service)),
         (Some(StateKind::Open), None) if is_healthy => Some(claim!(rejecting_healthy)),
         (Some(StateKind::Open), None) => Some(claim!(rejecting)),
@@ -40,7 +43,9 @@ pub fn claims(world: &PathWorld, requests: &RequestLog, last: Counts) -> Vec<Cla
         (Some(StateKind::Closed), Some(service)) if is_blocked && outwaits(service) => {
             Some(claim!(timeout_too_long, service))
         }
+        (None, Some(service)) if is_blocked => Some(claim!(unprotected, service)),
         (_, Some(service)) if is_blocked => Some(claim!(blocked_by_hanging, service)),
+        (_, Some(service)) if calling > 0 => Some(claim!(hanging, service)),
         _ if is_blocked && has_failed => Some(claim!(blocked)),
         _ if !requests.serves_everybody(world.now()) => None,
         (Some(StateKind::Closed), _) => Some(claim!(closed)),

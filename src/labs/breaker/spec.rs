@@ -211,7 +211,7 @@ impl Spec<PathNode<BreakerGuard>> for BreakerSpec {
     }
 
     fn stage_with_requests(&self, world: &PathWorld, requests: &RequestLog) -> Stage {
-        stage::stage(world, self.flow.last_second(world.now()), requests)
+        stage::stage(world, &self.flow, requests)
     }
 
     fn headlines(&self) -> &'static str {

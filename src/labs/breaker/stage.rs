@@ -1,7 +1,7 @@
 //! The stage: users, the gateway with its threads, the breaker as a lever, and the services behind it.
 
 use faultline_kit::breaker::{Breaker, Settings, State, WindowKind};
-use faultline_kit::path::flow::Counts;
+use faultline_kit::path::flow::Flow;
 use faultline_kit::path::{PathNode, stage};
 use faultline_sim::panel::BreakerState;
 use faultline_sim::stage::{
@@ -14,12 +14,14 @@ use super::LAB;
 use super::guard::{BreakerGuard, BreakerImpl, GATEWAY, SERVICE};
 use super::printed::StateKind;
 
-/// Builds the stage. `last` holds the request counts of the last second.
-pub fn stage(world: &World<PathNode<BreakerGuard>>, last: Counts, requests: &RequestLog) -> Stage {
+/// Builds the stage.
+pub fn stage(world: &World<PathNode<BreakerGuard>>, flow: &Flow, requests: &RequestLog) -> Stage {
+    let last = flow.last_second(world.now());
     let gateway = world.node(GATEWAY);
     let settings = &world.config().breaker_settings();
     let path = [&[NodeId::client(1), GATEWAY], world.roster().all('s')].concat();
-    let way = stage::users_lane(world, stage::with_logged_outcomes(last, requests), &path);
+    let way =
+        stage::current_users_lane(world, flow, stage::with_logged_outcomes(last, requests), &path);
     let people = stage::users_or_waiting(world, last, requests);
     let threads = stage::threads(world, GATEWAY, 0, stage::no_letter);
     let mut row = vec![people, way, card(world, GATEWAY, vec![threads])];
@@ -144,7 +146,7 @@ fn failure_count_display(
     clock: Time,
 ) -> Option<Part> {
     const INDIVIDUAL_CALLS_MAX: u32 = 30;
-    let mut verb = "failed";
+    let (mut verb, mut threshold) = ("failed", settings.failure_percent);
     let (failed, calls, limit, text) = match &gateway.mech.breaker {
         BreakerImpl::None => return None,
         BreakerImpl::AsPrinted { breaker, .. } => {
@@ -165,13 +167,13 @@ fn failure_count_display(
             let was_slow = !is_closed
                 && !rates.failed_at_least(settings.failure_percent)
                 && rates.slow_at_least(settings.slow_percent);
-            let (name, count, percent) = if was_slow {
-                verb = "were slow";
-                ("Slow-call rate", rates.slow, settings.slow_percent)
+            let (name, count) = if was_slow {
+                (verb, threshold) = ("were slow", settings.slow_percent);
+                ("Slow-call rate", rates.slow)
             } else {
-                ("Failure rate", rates.failed, settings.failure_percent)
+                ("Failure rate", rates.failed)
             };
-            let limit = |calls: u32| (calls * percent).div_ceil(100).max(1);
+            let limit = |calls: u32| (calls * threshold).div_ceil(100).max(1);
             match settings.window {
                 WindowKind::InARow => {
                     let count = breaker.window.consecutive_failures();
@@ -189,7 +191,8 @@ fn failure_count_display(
                 }
                 WindowKind::Time => {
                     let of = match is_closed {
-                        true => format!("{name} of the last {} s", settings.size),
+                        // The window drops a whole second at a time, so it rarely spans its nominal size.
+                        true => format!("{name} of recent calls"),
                         false => format!("{name} when it opened"),
                     };
                     (count, rates.calls, limit(rates.calls.max(settings.min_calls())), of)
@@ -205,15 +208,19 @@ fn failure_count_display(
         least if !in_a_row && calls < least => {
             format!("opens at {limit}, once there are {least} calls")
         }
+        _ if by_time => format!("opens at {threshold} %"),
         _ => format!("opens at {limit}"),
     };
     if calls > INDIVIDUAL_CALLS_MAX || by_time {
         let tone = if failed >= limit && (in_a_row || calls >= settings.min_calls()) {
             Tone::Bad
+        } else if failed > 0 {
+            Tone::Doubt
         } else {
             Tone::Plain
         };
-        let (value, max) = (failed.into(), calls.into());
+        let scale = if by_time { calls.max(settings.min_calls()) } else { calls };
+        let (value, max) = (failed.into(), scale.into());
         let text = format!("{text}: {failed} of {calls} {verb}");
         let limit = Some((limit.into(), opens));
         return Some(Part::new(
@@ -241,10 +248,7 @@ fn suggested_actions(
     world: &World<PathNode<BreakerGuard>>,
     service: NodeId,
 ) -> Vec<SuggestedAction> {
-    let mut acts: Vec<SuggestedAction> = [GATEWAY, service]
-        .into_iter()
-        .filter_map(|node| stage::repair_action(world, node, &LAB.node_in_sentence(node)))
-        .collect();
+    let mut acts = stage::repair_actions(world, &LAB);
     let is_healthy = acts.is_empty();
     if is_healthy {
         acts.push(stage::hang(service, &LAB.node_in_sentence(service)));

@@ -41,9 +41,9 @@ fn breaker_that_opened_because_of_slow_calls_shows_those_calls() {
 
 #[test]
 fn time_window_empties_when_no_calls_arrive() {
-    let picture = drawn("size=1; 1s crash c1; 4s stop");
+    let picture = drawn("size=1 minimum=10; 1s crash c1; 4s stop");
     let PartKind::Tank(tank) = picture.part(Key("judged", 0)) else { panic!("not a gauge") };
-    assert_eq!(tank.max, 0);
+    assert_eq!(tank.max, 10, "the scale covers only the minimum number of calls");
 }
 
 #[test]
@@ -52,4 +52,11 @@ fn every_cut_and_every_slow_node_is_marked() {
     assert!(picture.has_badge(GATEWAY, Sign::Cut) && picture.has_badge(SERVICE, Sign::Cut));
     assert!(!picture.has_badge(NodeId::client(1), Sign::Cut), "its lane shows the cut");
     assert!(drawn("layers=1; 1s slow s1 5ms; 2s stop").has_badge(SERVICE, Sign::Fault));
+}
+
+#[test]
+fn lane_shows_the_answers_that_return_now() {
+    let look = |lines: &str| drawn(lines).streams()[1].look;
+    assert_eq!(look("rate=50; 1s crash g1; 4s restart g1; 4400ms stop"), Look::Served);
+    assert_eq!(look("rate=50; 1s fault s1 failing 100%; 1300ms stop"), Look::Failed);
 }

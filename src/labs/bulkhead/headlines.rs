@@ -1,8 +1,8 @@
 //! Chooses the lab's headlines. Their words and conditions are in `headlines.txt`.
 
-use faultline_kit::path::PathNode;
 use faultline_kit::path::shares::Shares;
 use faultline_kit::path::stage::HANGS;
+use faultline_kit::path::{Arrivals, PathNode};
 use faultline_sim::requests::WINDOW;
 use faultline_sim::{Claim, Condition, Fact, NodeId, RequestLog, World, claim};
 
@@ -14,6 +14,12 @@ type PathWorld = World<PathNode<Bulkheads>>;
 const CLIENT: NodeId = NodeId::client(1);
 
 pub fn claims(world: &PathWorld, requests: &RequestLog, shares: &Shares) -> Vec<Claim> {
+    if !requests.service().failed
+        && is_working(world, CLIENT, GATEWAY)
+        && let Some(service) = world.roster().all('s').iter().copied().find(|id| hangs(world, *id))
+    {
+        return vec![claim!(hanging, service)];
+    }
     if requests.serves_everybody(world.now()) {
         return vec![match world.config().walls {
             Isolation::Shared => claim!(shared),
@@ -44,29 +50,44 @@ fn claim_about(
         return None;
     }
     let (name, [second, third]) = (DEPENDENCY_NAMES[index], others.map(|it| DEPENDENCY_NAMES[it]));
-    let hangs = |id: &NodeId| {
-        world.condition(*id) == Some(Condition::Up)
-            && world.node(*id).is_some_and(|it| it.health.slow >= HANGS)
-    };
-    let hanging = chain(world, index).find(hangs);
+    let hanging = chain(world, index).find(|id| hangs(world, *id));
     let others = others.map(|other| outcomes[other]);
     if others.iter().all(|(good, unserved)| *good > 0 && *unserved == 0) {
         return Some(match hanging {
             Some(service) => claim!(hang_contained, service, name, second, third),
+            None if is_chain_working(world, index) && is_undersized(world, index) => {
+                claim!(too_few_threads, name, second, third)
+            }
             None => claim!(contained, name, second, third),
         });
     }
     let (config, gateway) = (world.config(), world.node(GATEWAY)?);
     let running = gateway.jobs.values().filter(|job| job.began.is_some());
     let held = running.filter(|job| dependency_index(job.class) == index).count();
-    let has_spread = config.walls == Isolation::Shared
+    let is_starving = config.walls == Isolation::Shared
         && gateway.pools[0].busy >= config.total_threads()
-        && 2 * held > config.total_threads() as usize
-        && others.iter().all(|(_, unserved)| *unserved > 0);
-    has_spread.then(|| match hanging {
-        Some(service) => claim!(hang_spread, service, name, second, third),
-        None => claim!(spread, name, second, third),
-    })
+        && 2 * held > config.total_threads() as usize;
+    let has_spread = is_starving && others.iter().all(|(_, unserved)| *unserved > 0);
+    match hanging {
+        Some(service) if has_spread => Some(claim!(hang_spread, service, name, second, third)),
+        Some(service) if is_starving => Some(claim!(hang_fills_pool, service, name)),
+        Some(service) => Some(claim!(hanging, service)),
+        None => has_spread.then(|| claim!(spread, name, second, third)),
+    }
+}
+
+fn hangs(world: &PathWorld, service: NodeId) -> bool {
+    world.condition(service) == Some(Condition::Up)
+        && world.node(service).is_some_and(|it| it.health.slow >= HANGS)
+}
+
+/// Returns whether a dependency's share of a steady load needs more threads than its bulkhead allows.
+fn is_undersized(world: &PathWorld, index: usize) -> bool {
+    let config = world.config();
+    let work_per_second = config.rate * config.work_time.us() / DEPENDENCIES as u64;
+    config.walls != Isolation::Shared
+        && matches!(config.arrivals, Arrivals::Constant | Arrivals::Poisson)
+        && work_per_second > u64::from(config.pool_sizes()[index]) * 1_000_000
 }
 
 /// Returns the number of requests for each dependency that have had no answer for a second.
@@ -111,6 +132,9 @@ pub fn fact(name: &str, arguments: &[Fact], world: &PathWorld, shares: &Shares) 
     Some(match name {
         "walls" => Isolation::WORDS[world.config().walls as usize].into(),
         "gateway-threads" => world.config().total_threads().into(),
+        "limit-for" => world.config().pool_sizes()[index()?].into(),
+        "rate" => world.config().rate.into(),
+        "work-us" => world.config().work_time.us().into(),
         "delay" => world.node(arguments.first()?.node()?)?.health.slow.into(),
         "served-for" => outcomes()?.0.into(),
         "unserved-for" => {

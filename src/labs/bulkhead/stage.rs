@@ -67,8 +67,10 @@ pub fn stage(
     for (dependency, (good, _)) in outcome_counts.into_iter().enumerate() {
         let (pool, service) =
             (Key("pool", dependency.min(pools - 1) as u64), last_in_chain(world, dependency));
+        let calls =
+            if loses_replies(world, dependency) { arriving / DEPENDENCIES as u64 } else { good };
         let out = |from: Key| {
-            Wire::track(from, service, good)
+            Wire::track(from, service, calls)
                 .link(GATEWAY, NodeId::new('s', dependency as u8 + 1))
                 .into_part()
         };
@@ -122,16 +124,29 @@ fn request_path(world: &PathWorld, dependency: usize) -> Vec<NodeId> {
     [NodeId::client(1), GATEWAY].into_iter().chain(chain(world, dependency)).collect()
 }
 
+/// Returns whether a dependency answers its calls, but the gateway's replies to the users are lost.
+fn loses_replies(world: &PathWorld, dependency: usize) -> bool {
+    let path = request_path(world, dependency);
+    world.is_cut(GATEWAY, path[0])
+        && carries_calls(world, &path)
+        && carries_answers(world, &path[1..])
+}
+
 /// Returns a dependency's card. It shows the share of served requests, and leaves their number to the served count.
 fn service_card(world: &PathWorld, dependency: usize, (good, bad): (u64, u64)) -> Part {
     let is_waiting = waiting_requests(world)[dependency] > 0;
     let (text, tone, sign) = match (good, bad) {
+        _ if loses_replies(world, dependency) => ("Replies lost".into(), Tone::Bad, None),
+        _ if !world.reaches(NodeId::client(1), GATEWAY) => {
+            ("No new calls".into(), Tone::Quiet, None)
+        }
         (1.., 0) if is_waiting => ("Some wait".into(), Tone::Doubt, None),
         (0, 0) if is_waiting => ("Users wait".into(), Tone::Doubt, None),
         (0, 0) => ("No answers".into(), Tone::Quiet, None),
         (_, 0) => ("All served".into(), Tone::Good, Some(Sign::Right)),
         (0, _) => ("None served".into(), Tone::Bad, Some(Sign::Wrong)),
-        _ => (format!("{} % served", good * 100 / (good + bad)), Tone::Bad, Some(Sign::Wrong)),
+        // No badge: the service answers, and the failed requests may never have reached it.
+        _ => (format!("{} % served", good * 100 / (good + bad)), Tone::Bad, None),
     };
     let dots = |most| {
         let mut part = stage::outcome_dots(Key("outcomes", dependency as u64), (good, bad), most);
@@ -151,6 +166,9 @@ fn service_card(world: &PathWorld, dependency: usize, (good, bad): (u64, u64)) -
 }
 
 fn suggested_actions(world: &PathWorld) -> Vec<SuggestedAction> {
+    if let Some(repair) = stage::repair_action(world, GATEWAY, "the gateway") {
+        return vec![repair];
+    }
     let service = last_in_chain(world, 0);
     let name = LAB.node_in_sentence(service);
     if let Some(repair) = stage::repair_action(world, service, &name) {
@@ -160,6 +178,10 @@ fn suggested_actions(world: &PathWorld) -> Vec<SuggestedAction> {
     if world.is_cut(GATEWAY, first) {
         let heal = vec![Input::Heal(GATEWAY, first), Input::Heal(first, GATEWAY)];
         return vec![SuggestedAction::new("Heal the link to service A", heal)];
+    }
+    let repairs = stage::repair_actions(world, &LAB);
+    if !repairs.is_empty() {
+        return repairs;
     }
     let cut = vec![Input::Cut(GATEWAY, first), Input::Cut(first, GATEWAY)];
     vec![stage::hang(service, &name), SuggestedAction::new("Cut the link to service A", cut)]

@@ -1,7 +1,7 @@
 //! Tests that the picture shows only what is true while nodes are stopped, slow or cut off.
 
-use faultline_sim::NodeId;
 use faultline_sim::stage::Sign;
+use faultline_sim::{Input, NodeId};
 use faultline_testkit::drawn::Drawn;
 
 use crate::gate::GATEWAY;
@@ -36,4 +36,22 @@ fn unreachable_service_has_no_check_mark() {
 fn faulty_service_in_the_middle_of_a_chain_is_marked() {
     let picture = Drawn::after("lab bulkhead seed=1 layers=2; 1s fault s1 failing 50%; 2s stop");
     assert!(picture.has_badge(SERVICE_A, Sign::Fault));
+}
+
+#[test]
+fn crashed_gateway_can_be_restarted_from_the_dock() {
+    assert_eq!(drawn_after("crash g1").scene.stage.acts[0].inputs, [Input::Restart(GATEWAY)]);
+}
+
+#[test]
+fn services_keep_working_when_only_the_replies_to_the_users_are_lost() {
+    let picture = Drawn::after("lab bulkhead seed=1; 1s cut g1 c1; 6s stop");
+    assert!(picture.has_traffic_beyond(GATEWAY) && !picture.has_badge(SERVICE_B, Sign::Wrong));
+    assert_eq!(picture.scene.stage.acts[0].inputs, [Input::HealAll]);
+}
+
+#[test]
+fn answering_service_is_not_marked_for_requests_lost_at_the_gateway() {
+    let picture = Drawn::after("lab bulkhead seed=1; 2s crash g1; 3500ms restart g1; 5800ms stop");
+    assert!(!picture.has_badge(SERVICE_A, Sign::Wrong));
 }

@@ -178,6 +178,7 @@ pub static LAB: Lab = Lab {
     },
     earlier: faultline_kit::earlier! {
         "find-the-bug-in-bully" from "523e26e";
+        "find-the-bug-in-bully" from "f98ab79d";
         "two-bosses" from "523e26e";
     },
     labels: &[

@@ -99,7 +99,7 @@ impl Message for Msg {
     fn label(&self) -> Option<MessageLabel> {
         Some(match self.kind {
             Kind::Election => MessageLabel::request(Topic::Election, "Anyone higher?"),
-            Kind::Ok => MessageLabel::reply(Topic::Election, "I am"),
+            Kind::Ok => MessageLabel::reply(Topic::Election, "I am higher"),
             Kind::Coordinator => MessageLabel::request(Topic::Work, "I lead now"),
             Kind::Heartbeat => MessageLabel::request(Topic::Routine, "Heartbeat"),
             Kind::Ack => MessageLabel::reply(Topic::Routine, "OK"),

@@ -1,6 +1,6 @@
 //! Tests that the picture stays true while nodes are crashed, paused or cut off.
 
-use faultline_sim::stage::{Figure, Key, Part, PartKind, Sign, Stroke, Wire};
+use faultline_sim::stage::{Figure, Key, Part, PartKind, Route, Sign, Stroke, Tone, Wire};
 use faultline_sim::{NodeId, Scene};
 use faultline_testkit::played_script::play_script;
 
@@ -53,4 +53,18 @@ fn a_paused_node_has_no_role_and_no_arrows() {
 fn a_later_crash_does_not_fail_the_requests_of_the_last_election() {
     let scene = scene_after("; 1s command n1 election; 3s crash n3; +1ms stop");
     assert!(wires(&scene).all(|wire| wire.sign != Some(Sign::Wrong)));
+}
+
+#[test]
+fn an_election_is_hidden_once_a_participant_has_crashed() {
+    let is_shown = |lines| wires(&scene_after(lines)).any(|it| matches!(it.route, Route::ArcBelow));
+    assert!(is_shown("; 3s stop"));
+    assert!(!is_shown("; 3s crash n3; +1ms stop"));
+}
+
+#[test]
+fn a_finished_election_is_faded() {
+    let scene = scene_after("; 3s stop");
+    let arc = wires(&scene).find(|it| matches!(it.route, Route::ArcBelow));
+    assert_eq!(arc.map(|it| it.tone), Some(Tone::Quiet));
 }

@@ -35,7 +35,7 @@ params! {
         /// How long a piece of work takes.
         piece: Span = Param::of("piece_ms", "Time per piece of work", "ms", (10, 60_000), 200);
         /// The mean time between random failures of the process; 0 means never.
-        failures: Span = Param::of("mtbf_s", "Time between failures", "s", (0, 360_000), 0).live();
+        failures: Span = Param::of("mtbf_s", "Crash interval (0 is off)", "s", (0, 360_000), 0).live();
         /// How long it takes to restart the process.
         restart: Span = Param::of("restart_ms", "Restart time", "ms", (1, 600_000), 1_000);
         /// How many of the newest checkpoints stay on disk.

@@ -17,7 +17,7 @@ pub struct Recovery {
     /// The value of `saving_pieces` when the running process started.
     interrupted_pieces: Option<u64>,
     /// Number of pieces with which the running process started.
-    restored_pieces: u64,
+    pub(super) restored_pieces: u64,
     has_found_checkpoint: bool,
 }
 
@@ -77,7 +77,8 @@ pub fn worker_claim(
         return gets_only_duplicates.then_some(claim);
     }
     if process.pending_checkpoint.is_some() && !is_printed {
-        return Some(claim!(saving));
+        let is_too_often = world.config().save > world.config().interval;
+        return Some(if is_too_often { claim!(saves_too_often) } else { claim!(saving) });
     }
     let is_served = is_up(CUSTOMER)
         && !world.is_cut(WORKER, CUSTOMER)
@@ -125,6 +126,8 @@ pub fn fact(spec: &CheckpointSpec, name: &str, world: &World<Node>) -> Option<Fa
     };
     Some(match name {
         "as-printed" => world.config().is_printed().into(),
+        "save-time" => world.config().save.into(),
+        "interval" => world.config().interval.into(),
         "most-pieces" => spec.max_pieces_done.into(),
         "delivered-pieces" => spec.newest_delivered_piece.into(),
         "restored-pieces" => spec.recovery.restored_pieces.into(),

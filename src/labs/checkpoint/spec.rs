@@ -59,14 +59,15 @@ pub struct CheckpointSpec {
     /// The highest number of pieces that the worker has ever reached.
     pub max_pieces_done: u64,
     /// Number of pieces of work in the latest finished checkpoint.
-    pieces_saved: u64,
+    pub(super) pieces_saved: u64,
     checkpoint_number: u64,
     /// Number of pieces that were repeated.
     pieces_repeated: u64,
     pub recovery: Recovery,
     /// Number of the newest piece whose result the customer has received.
     pub newest_delivered_piece: u64,
-    skipped_results: u64,
+    /// Number of results that never reached the customer, although later ones did.
+    pub(super) skipped_results: u64,
 }
 
 impl Spec<Node> for CheckpointSpec {
@@ -106,7 +107,9 @@ impl Spec<Node> for CheckpointSpec {
         if is_bank(world) {
             return log.sample(self.service(world), Outcome::Unanswered);
         }
-        let Some(Node::Customer(customer)) = world.node(CUSTOMER) else { return log.withdraw(0) };
+        let Some(Node::Customer(customer)) = world.node(CUSTOMER) else {
+            return log.withdraw_all(0);
+        };
         if world.last().node != Some(CUSTOMER) {
             return;
         }

@@ -31,6 +31,11 @@ pub fn worker_stage(spec: &CheckpointSpec, world: &World<Node>, worker: Option<&
     };
     let disk = worker.map(|worker| &worker.machine).or(machine).map(|machine| &machine.disk);
     let saved = disk.and_then(newest_checkpoint_file).map_or(0, |(_, found)| found.pieces_done);
+    // A file has its final name before it is safe from a power failure.
+    let saved = match process.is_some_and(|it| it.pending_checkpoint.is_some()) {
+        true => saved.min(spec.pieces_saved.max(spec.recovery.restored_pieces)),
+        false => saved,
+    };
     let pieces = Pieces {
         saved,
         done: process.map_or(saved, |process| process.pieces_done),
@@ -86,7 +91,7 @@ fn worker_card(world: &World<Node>, worker: Option<&Worker>, is_repeating: bool)
             unit.note("Saves while it works", Tone::Special)
         }
         () if is_saving => unit.note("Stops to save", Tone::Special),
-        () if is_repeating => unit.note("Restarted, and repeating work", Tone::Doubt),
+        () if is_repeating => unit.note("Repeats work", Tone::Doubt),
         () if !world.is_prompt(WORKER) => unit.note("Is slowed down", Tone::Bad),
         () => unit.note("Works", Tone::Quiet),
     };
@@ -107,7 +112,9 @@ fn customer_figure(world: &World<Node>, spec: &CheckpointSpec) -> Part {
             figure.note("is paused", Tone::Bad)
         }
         _ if world.ledger().service().is_some_and(|service| service.failed) => {
-            figure.note("gets no new results", Tone::Bad).sign(Sign::Wrong)
+            let note =
+                if spec.skipped_results > 0 { "has missed results" } else { "gets no new results" };
+            figure.note(note, Tone::Bad).sign(Sign::Wrong)
         }
         Some(Node::Customer(customer)) if customer.duplicates > 0 => {
             figure.note(format!("duplicates: {}", customer.duplicates), Tone::Quiet)
@@ -119,7 +126,11 @@ fn customer_figure(world: &World<Node>, spec: &CheckpointSpec) -> Part {
 
 /// Returns the disk with its newest files. The file that a restart would load is drawn in blue.
 fn disk_part(disk: Option<&Disk>, config: &Config) -> Part {
-    let found = disk.map(Disk::files).unwrap_or_default();
+    let mut found = disk.map(Disk::files).unwrap_or_default();
+    // The directory lists the temporary file first, although it is the newest.
+    if matches!(found.first(), Some((FileName::Temporary, _))) {
+        found.rotate_left(1);
+    }
     let found = &found[found.len().saturating_sub(MAX_FILES_SHOWN)..];
     // The course's code loads the newest file even if it is incomplete.
     let next = match config.is_printed() {
@@ -142,8 +153,11 @@ fn disk_part(disk: Option<&Disk>, config: &Config) -> Part {
         Cell { sign, ..Cell::new(Key("file", index as u64), value, tone) }
     };
     let mut cells: Vec<Cell> = found.iter().enumerate().map(cell).collect();
+    let has_all_blocks =
+        found.last().is_some_and(|(_, it)| it.iter().flatten().count() == BLOCKS_PER_CHECKPOINT);
     let (note, tone) = match cells.last().map(|cell| (cell.tone, cell.value.is_empty())) {
         None => ("No checkpoint yet", Tone::Quiet),
+        Some((_, true)) if has_all_blocks => ("The newest file mixes states", Tone::Bad),
         Some((Tone::Gone, _)) => ("The newest file is incomplete", Tone::Bad),
         Some((Tone::Pending, true)) => ("A temporary file is incomplete", Tone::Doubt),
         Some((Tone::Pending, false)) => ("The newest file is not synced", Tone::Doubt),
@@ -232,7 +246,7 @@ pub fn bank_stage(world: &World<Node>) -> Stage {
         None => vec![
             save,
             SuggestedAction::new(
-                format!("Crash branch {}", last.number()),
+                format!("Kill branch {}", last.number()),
                 vec![Input::Crash(last)],
             ),
         ],

@@ -33,3 +33,27 @@ fn a_snapshot_survives_a_crash_of_the_branch_that_started_it() {
     });
     assert_eq!(tone, Some(Tone::Good));
 }
+
+#[test]
+fn work_is_not_shown_as_saved_before_its_checkpoint_is_finished() {
+    let is_saved = |part: &&Part| matches!(&part.what, PartKind::Pieces(it) if it.saved > 0);
+    assert!(!parts(&stage_after("", "1s command w1 save; 5900ms stop")).iter().any(is_saved));
+    assert!(parts(&stage_after("", "1s command w1 save; 7s stop")).iter().any(is_saved));
+}
+
+#[test]
+fn missed_results_are_not_shown_as_an_ongoing_outage() {
+    let complaint = |lines: &str| {
+        let stage = stage_after("", lines);
+        let note = parts(&stage).into_iter().find_map(|part| match &part.what {
+            PartKind::Figure(it) if it.note.1 == Tone::Bad => Some(it.note.0.clone()),
+            _ => None,
+        });
+        assert!(note.is_some(), "{lines}");
+        note
+    };
+    assert_ne!(
+        complaint("1100ms cut w1 c1; 2100ms heal all; 2300ms stop"),
+        complaint("1100ms cut w1 c1; 9s stop")
+    );
+}

@@ -5,7 +5,7 @@ use faultline_sim::{Field, Look, NodeView, Panel, Value};
 use super::bank::Branch;
 use super::node::Node;
 use super::worker::Worker;
-use super::writer::parse_complete_checkpoint;
+use super::writer::{BLOCKS_PER_CHECKPOINT, parse_complete_checkpoint};
 
 /// Returns a node's fields. It is called at every step, so it uses only numbers and static strings.
 pub fn node_view(node: &Node) -> NodeView {
@@ -63,6 +63,7 @@ pub fn panels(node: &Node) -> Vec<Panel> {
         let present = blocks.iter().flatten().count();
         let state = match parse_complete_checkpoint(blocks) {
             Some(found) => format!("{} pieces of work", found.pieces_done),
+            None if present == BLOCKS_PER_CHECKPOINT => format!("{present} blocks of mixed states"),
             None => format!("{present} blocks, incomplete"),
         };
         vec![name.to_string().into(), state.into()]

@@ -2,8 +2,9 @@
 
 use faultline_sim::{Claim, Condition, NodeId, RequestLog, Span, World, claim};
 
+use super::ensemble::DetectorKind;
 use super::node::{MONITOR, Node};
-use super::spec::{silent_nodes, suspecting_detector_count};
+use super::spec::{detector_suspects, silent_nodes, suspecting_detector_count};
 use super::stage::DetectorResult;
 
 /// How long the headline mentions a false alarm.
@@ -15,7 +16,10 @@ pub fn claims(
     requests: &RequestLog,
     results: &[DetectorResult],
 ) -> Vec<Claim> {
-    if world.condition(MONITOR) != Some(Condition::Up) || world.node(MONITOR).is_none() {
+    if world.condition(MONITOR) != Some(Condition::Up) {
+        return vec![claim!(monitor_stopped)];
+    }
+    if world.node(MONITOR).is_none() {
         return Vec::new();
     }
     let (nodes, silent) = (world.roster().all('n'), silent_nodes(world));
@@ -25,14 +29,25 @@ pub fn claims(
         .iter()
         .filter_map(|it| it.last_false_alarm_at)
         .any(|at| world.now().since(at) <= FALSE_ALARM_DISPLAY_TIME);
+    let alarms: u64 = results.iter().map(|it| it.false_alarms).sum();
+    let is_reached_indirectly = |node: NodeId| {
+        world.condition(node) == Some(Condition::Up)
+            && results.iter().any(|it| it.hears_indirectly)
+            && !detector_suspects(world, DetectorKind::Probe, world.config().setting_index(), node)
+    };
     match least_suspected {
         Some((0, node)) => vec![claim!(undetected, node)],
+        Some((count, node)) if count + 1 == results.len() && is_reached_indirectly(node) => {
+            vec![claim!(only_probe_trusts, node)]
+        }
         Some((count, node)) if count < results.len() => vec![claim!(partly_detected, node, count)],
         Some(_) => {
-            [claim!(detected, nodes = silent)].into_iter().chain(tradeoff(results)).collect()
+            // The detector that was fastest by chance may have raised no false alarm, although others have.
+            let mistakes =
+                tradeoff(results).or_else(|| has_recent_alarm.then(|| claim!(false_alarm, alarms)));
+            [claim!(detected, nodes = silent)].into_iter().chain(mistakes).collect()
         }
         None if has_recent_alarm => {
-            let alarms: u64 = results.iter().map(|it| it.false_alarms).sum();
             [claim!(false_alarm, alarms)].into_iter().chain(tradeoff(results)).collect()
         }
         None => {

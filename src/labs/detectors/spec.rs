@@ -233,6 +233,10 @@ impl Spec<Node> for DetectorsSpec {
                     watched.flat_map(|it| it.ensemble.suspecting_instances().indexes());
                 suspecting.filter(|instance| instances.contains(instance)).count().into()
             }
+            ("probe-suspects", [node]) => {
+                let setting = world.config().setting_index();
+                detector_suspects(world, DetectorKind::Probe, setting, node.node()?).into()
+            }
             ("unheard", []) => {
                 let unheard = self.ground_truth.iter().filter(|it| it.unreachable_since.is_some());
                 Fact::Nodes(unheard.map(|it| it.node).collect())

@@ -3,14 +3,17 @@
 
 use faultline_kit::detection::stage::{self, Beats};
 use faultline_sim::stage::{
-    Figure, Key, Part, PartKind, Race, Runner, Scale, Shape, Side, Stage, SuggestedAction, Tone,
-    VisibilityCondition,
+    Figure, Key, Part, PartKind, Race, Runner, Scale, Shape, Side, Sign, Stage, SuggestedAction,
+    Tone, VisibilityCondition,
 };
 use faultline_sim::{Condition, Input, LinkSettings, NodeId, Ppm, Span, Time, World};
 
 use super::ensemble::DetectorKind;
 use super::node::{MONITOR, Node};
 use super::spec::{silent_nodes, suspecting_detector_count};
+
+/// Maximum number of nodes that fit in the row below the results.
+const OTHER_FIGURES_MAX: usize = 3;
 
 /// One detector's results so far, at the selected setting.
 #[derive(Clone, Copy, Debug)]
@@ -49,22 +52,36 @@ pub fn stage(world: &World<Node>, results: &[DetectorResult], beats: &Beats) -> 
         // Draw no timeout line, because each detector has a different timeout.
         (ticks.limit, ticks.span) = (None, Span(interval.us() * 24));
     }
-    let node = stage::monitored_node_figure(world, watched, MONITOR)
-        .scale(Scale::Small)
-        .caption_side(Side::Left)
-        .into_node_part(watched);
+    let is_suspected = |node: NodeId| {
+        world.condition(MONITOR) == Some(Condition::Up)
+            && suspecting_detector_count(world, node) > 0
+    };
+    let figure = |node: NodeId, side: Side| {
+        stage::monitored_node_figure(world, node, MONITOR)
+            .sign(is_suspected(node).then_some(Sign::Seen))
+            .scale(Scale::Small)
+            .caption_side(side)
+            .into_node_part(node)
+    };
+    let node = figure(watched, Side::Left);
     let race = Race {
         heads: ("False alarms".into(), "Mean time to detect".into()),
         runners: results.iter().map(race_entry).collect(),
     };
-    Stage {
-        parts: vec![
-            Part::side_by_side(vec![node, Part::new(Key("beats", 0), ticks), monitor]),
-            Part::new(Key("detectors", 0), PartKind::Race(race)),
-        ],
-        acts: suggested_actions(world),
-        ..Stage::default()
+    let mut parts = vec![
+        Part::side_by_side(vec![node, Part::new(Key("beats", 0), ticks), monitor]),
+        Part::new(Key("detectors", 0), PartKind::Race(race)),
+    ];
+    if is_suspected(watched) && world.is_cut(watched, MONITOR) {
+        let note = "Suspecting a node whose link is cut does not count as a false alarm.";
+        parts.push(Part::note(note, Tone::Quiet).only(VisibilityCondition::Wide));
     }
+    let others = world.roster().all('n').iter().filter(|node| **node != watched);
+    let others: Vec<Part> = others.map(|node| figure(*node, Side::Right)).collect();
+    if (1..=OTHER_FIGURES_MAX).contains(&others.len()) {
+        parts.push(Part::side_by_side(others).only(VisibilityCondition::Wide));
+    }
+    Stage { parts, acts: suggested_actions(world), ..Stage::default() }
 }
 
 /// Returns the node whose heartbeats are shown. This is the silent node that the fewest detectors suspect, as in the
@@ -118,7 +135,7 @@ fn suggested_actions(world: &World<Node>) -> Vec<SuggestedAction> {
     let mut acts = stage::repair_actions(world, nodes, &[MONITOR]);
     let node = nodes.get(2).copied().unwrap_or(nodes[0]);
     if world.condition(node) == Some(Condition::Up) {
-        acts.push(SuggestedAction::new(format!("Crash {node}"), vec![Input::Crash(node)]));
+        acts.push(SuggestedAction::new(format!("Kill {node}"), vec![Input::Crash(node)]));
     }
     if has_lossy_link(world) {
         acts.push(SuggestedAction::new("Stop losing heartbeats", vec![Input::HealAll]));

@@ -44,7 +44,12 @@ fn results_remain_while_the_monitor_is_stopped() {
 #[test]
 fn the_trace_belongs_to_the_node_that_is_not_detected_yet() {
     let stage = stage_after(CALM, "1s crash n1; 6s crash n3; +10ms stop");
-    assert!(parts(&stage).iter().any(|part| part.key == Key::node(NodeId::new('n', 3))));
+    assert!(
+        stage.parts[0]
+            .children(false)
+            .into_iter()
+            .any(|part| part.key == Key::node(NodeId::new('n', 3)))
+    );
 }
 
 #[test]

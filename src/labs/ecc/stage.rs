@@ -43,7 +43,12 @@ pub fn stage(spec: &EccSpec, world: &World<Node>, records: &[StoredRecord]) -> S
     };
     let mut parts: Vec<Part> = odd.map(wire).collect();
     let legend = Part::note(
-        "Squares are data, circles are check bits, red is wrong. Press a bit to flip it.",
+        match now.len() > config.width.0 {
+            true => {
+                "Squares: data, lowest bit first. Circles: check bits. Red: wrong. Press to flip."
+            }
+            false => "Lowest bit first. Red: wrong. Press to flip.",
+        },
         Tone::Quiet,
     );
     let bits = Part::stacked(vec![
@@ -191,9 +196,8 @@ impl RecordView<'_> {
             rows.insert(0, self.bit_row("Written", &self.record.expected_bits));
             rows[0].cells.iter_mut().for_each(|cell| cell.touch = None);
         }
-        rows.extend(
-            (read != self.current_bits).then(|| self.bit_row("Repaired", self.current_bits)),
-        );
+        let outcome = if self.record.wrong_bit_count == 0 { "Repaired" } else { "Now" };
+        rows.extend((read != self.current_bits).then(|| self.bit_row(outcome, self.current_bits)));
         Grid {
             columns: self.column_bit_ranges().into_iter().enumerate().map(column).collect(),
             rows,
@@ -243,7 +247,16 @@ impl RecordView<'_> {
                     Tone::Pending,
                 )
             }
-            true => self.hamming_verdict(bits),
+            true => match self.record.damaged_read.as_ref().map(|read| read.decode_result) {
+                Some(DecodeResult::Corrected(_, bit)) if self.record.wrong_bit_count > 0 => {
+                    ("Miscorrected".into(), format!("The checks blamed only bit {bit}"), Tone::Bad)
+                }
+                Some(DecodeResult::Corrected(_, bit)) => {
+                    let (_, reason, tone) = self.hamming_verdict(bits);
+                    (format!("Repaired bit {bit}"), reason, tone)
+                }
+                _ => self.hamming_verdict(bits),
+            },
             false => {
                 let note = self.config.describe_checksum(
                     bits,
@@ -253,6 +266,9 @@ impl RecordView<'_> {
                     },
                 );
                 match self.record.damaged_read.as_ref().map(|found| found.decode_result) {
+                    _ if bits.len() == self.config.width.0 => {
+                        ("No check".into(), note, Tone::Plain)
+                    }
                     Some(DecodeResult::Damaged) => ("Mismatch".into(), note, Tone::Seen),
                     Some(_) => ("Checksum matches".into(), note, Tone::Plain),
                     None => ("Checksum".into(), note, Tone::Plain),
@@ -278,7 +294,7 @@ impl RecordView<'_> {
         match (bits.has_odd_parity(), syndrome) {
             (false, 0) => ("All even".into(), "No error detected".into(), Tone::Plain),
             (false, _) => (
-                "Two flips".into(),
+                "Several flips".into(),
                 "Checks are odd, but all bits together are even".into(),
                 Tone::Seen,
             ),
@@ -290,7 +306,7 @@ impl RecordView<'_> {
             ),
             (true, position) => (
                 format!("Flip bit {position} back"),
-                format!("The odd checks locate the error: {sum}"),
+                format!("The odd checks located the error: {sum}"),
                 Tone::Seen,
             ),
         }

@@ -44,3 +44,16 @@ fn no_successful_read_is_shown_while_the_server_is_unreachable() {
     assert_eq!(tone("2s crash s1; 3s stop"), Tone::Pending);
     assert_eq!(tone("2s cut c1 s1; 3s stop"), Tone::Pending);
 }
+
+#[test]
+fn a_miscorrection_is_not_drawn_as_a_repair() {
+    let tone = |flips| {
+        let scene = scene_after(&format!("; 1s fault s1 flip 1 5; {flips}2s crash s1; 3s stop"));
+        all_parts(&scene).into_iter().find_map(|part| match &part.what {
+            PartKind::Unit(card) if part.key == Key("verdict", 0) => Some(card.tone),
+            _ => None,
+        })
+    };
+    assert_eq!(tone(""), Some(Tone::Seen));
+    assert_eq!(tone("1s fault s1 flip 1 1; 1s fault s1 flip 1 3; "), Some(Tone::Bad));
+}

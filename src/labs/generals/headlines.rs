@@ -31,7 +31,8 @@ pub fn claims(world: &World<General>, spec: &GeneralsSpec) -> Vec<Claim> {
 /// Describes the last battle, in which no loyal general was misled.
 fn battle_claim(world: &World<General>, spec: &GeneralsSpec, liars: Vec<NodeId>) -> Option<Claim> {
     let decisions = &spec.loyal_decisions;
-    let is_untested = decisions.is_empty() || spec.untested_lie.is_some();
+    let is_untested =
+        decisions.is_empty() || spec.untested_lie.is_some() || spec.is_result_outdated(world);
     let all = || world.config().battle_settings(0).participants();
     let generals: Vec<NodeId> =
         all().filter(|id| decisions.iter().all(|(it, _)| it != id)).collect();
@@ -39,6 +40,7 @@ fn battle_claim(world: &World<General>, spec: &GeneralsSpec, liars: Vec<NodeId>)
         _ if !liars.is_empty() && is_untested => Some(claim!(lying, liars)),
         [_, _, ..] if !liars.is_empty() => Some(claim!(outvoted, liars)),
         [(_, order), ..] if generals.is_empty() => Some(claim!(together, order = order.as_str())),
+        _ if !spec.last_battle_liars.is_empty() => None,
         [_, ..] if liars.is_empty() && all().all(|it| is_up(world, it)) => {
             Some(claim!(undecided, generals))
         }

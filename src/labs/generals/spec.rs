@@ -8,7 +8,7 @@ use faultline_sim::stage::Stage;
 use faultline_sim::world::StepKind;
 use faultline_sim::{
     Belief, Broken, Claim, Condition, Fact, Metric, NodeId, Outcome, RequestLog, Service, Span,
-    Spec, Standing, World,
+    Spec, Standing, Time, World,
 };
 
 use super::battle::{BattleSettings, BattleState, COMMANDER, GENERALS_MAX, Order};
@@ -64,6 +64,14 @@ pub struct GeneralsSpec {
     battle_count: u64,
     /// The value of `battle_count` when a general last took up a lie, until a later battle is decided.
     pub untested_lie: Option<u64>,
+    /// For each general, the id of the last battle in which it lied or kept silent.
+    last_lie_told: [Option<u64>; GENERALS_MAX],
+    /// The generals who lied in the last battle, even if they have become loyal since.
+    pub last_battle_liars: Vec<NodeId>,
+    /// When the latest order was given, or when the last lieutenant stopped waiting for one.
+    latest_battle_start: Option<Time>,
+    /// The value of `latest_battle_start` when `last_battle` was decided.
+    decided_battle_start: Option<Time>,
 }
 
 impl Spec<General> for GeneralsSpec {
@@ -86,14 +94,23 @@ impl Spec<General> for GeneralsSpec {
             match rule {
                 Rule::Report | Rule::TakeNote => self.record_received_lie(world, acting),
                 Rule::BeTraitor => self.untested_lie = Some(self.battle_count),
-                Rule::GiveOrder => self.battle_count += 1,
+                Rule::Lie | Rule::KeepSilent => {
+                    self.last_lie_told[general_index(acting.me)] = settings.map(|it| it.battle_id);
+                }
+                Rule::GiveOrder => {
+                    self.battle_count += 1;
+                    self.latest_battle_start = Some(world.now());
+                }
                 Rule::DoAsOrdered | Rule::Majority | Rule::OneOrder | Rule::TwoOrders => {
                     checks = settings;
                     let (battle, still) = &mut self.last_lie_received[general_index(acting.me)];
                     *still = settings.is_some_and(|settings| settings.battle_id == *battle);
                     self.record_decisions(world);
                 }
-                Rule::NoOrder if all_lieutenants_timed_out(world) => self.record_decisions(world),
+                Rule::NoOrder if all_lieutenants_timed_out(world) => {
+                    self.latest_battle_start = Some(world.now());
+                    self.record_decisions(world);
+                }
                 Rule::TryEveryLie => self.try_every_lie(world, acting.me),
                 _ => {}
             }
@@ -104,7 +121,11 @@ impl Spec<General> for GeneralsSpec {
     fn error(&self, world: &World<General>) -> Option<Cow<'static, str>> {
         let heard_lie =
             |it: &&General| it.lies.is_empty() && self.last_lie_received[general_index(it.me)].1;
-        let general = live_generals(world).find(heard_lie)?;
+        // The crash of a deceived general is no recovery while a traitor remains.
+        let crashed = world.nodes().filter_map(|(_, condition, it)| {
+            (condition == Condition::Down && !stage::liars(world).is_empty()).then_some(it)
+        });
+        let general = live_generals(world).chain(crashed).find(heard_lie)?;
         Some(format!("{} was lied to", general.me).into())
     }
 
@@ -205,13 +226,35 @@ impl Spec<General> for GeneralsSpec {
 }
 
 impl GeneralsSpec {
+    /// Returns whether the last battle began before a fault that is still present.
+    pub fn is_result_outdated(&self, world: &World<General>) -> bool {
+        let mut faults = world.ledger().faults();
+        faults.any(|it| it.present && Some(it.introduced().time) > self.decided_battle_start)
+    }
+
+    /// Returns whether a battle has begun since the last result, and a loyal general has yet to decide it.
+    pub(super) fn is_battle_under_way(&self, world: &World<General>) -> bool {
+        self.latest_battle_start > self.decided_battle_start
+            && running_loyal_generals(world).any(General::is_waiting_for_reports)
+    }
+
     /// Records the loyal generals' decisions once all of them have decided.
     fn record_decisions(&mut self, world: &World<General>) {
         let loyal = || running_loyal_generals(world);
         if loyal().any(General::is_waiting_for_reports) {
             return;
         }
-        self.last_battle = loyal().filter_map(|it| Some((it.me, it.decision?))).collect();
+        let has_lied = |it: &&General| {
+            let battle = it.battle.as_ref().map(|state| state.settings.battle_id);
+            battle.is_some()
+                && battle == self.last_lie_told[general_index(it.me)]
+                && !it.order_timed_out
+        };
+        let liars: Vec<NodeId> = live_generals(world).filter(has_lied).map(|it| it.me).collect();
+        let truthful = loyal().filter(|it| !liars.contains(&it.me));
+        self.last_battle = truthful.filter_map(|it| Some((it.me, it.decision?))).collect();
+        self.last_battle_liars = liars;
+        self.decided_battle_start = self.latest_battle_start;
         self.update_loyal_decisions(world);
         self.untested_lie = self.untested_lie.filter(|battle| *battle == self.battle_count);
         let heard_both =

@@ -117,6 +117,9 @@ fn received_orders_card(world: &World<General>, receiver: NodeId, all: &[NodeId]
             Size::Normal,
             order_tone(order),
         ),
+        None if is_deciding(world, receiver) => {
+            Part::text(Key::NONE, format!("{speaker}: not yet"), Size::Normal, Tone::Quiet)
+        }
         None => Part::text(Key::NONE, format!("{speaker}: nothing"), Size::Normal, Tone::Quiet),
     };
     let tie = match world.config().has(Flaw::BelievesCommander) {
@@ -140,6 +143,12 @@ fn received_orders_card(world: &World<General>, receiver: NodeId, all: &[NodeId]
         .note(rule, Tone::Quiet)
         .children(inside)
         .into_part(Key("heard", 0))
+}
+
+/// Returns whether a lieutenant is in a battle that it has not decided yet.
+fn is_deciding(world: &World<General>, id: NodeId) -> bool {
+    id != COMMANDER
+        && world.node(id).is_some_and(|it| it.is_waiting_for_reports() && !it.order_timed_out)
 }
 
 fn order_tone(order: Order) -> Tone {
@@ -168,6 +177,11 @@ fn general_figure(world: &World<General>, spec: &GeneralsSpec, id: NodeId, count
         }
         Some((false, _)) => {
             disc.tone(Tone::Bad).emblem(emblem(Emblem::Mask)).title("Traitor", Tone::Bad)
+        }
+        // The arrows already belong to the next battle.
+        Some((true, _)) if is_deciding(world, id) => disc.title("Waits", Tone::Quiet),
+        Some((true, None)) if spec.last_battle_liars.contains(&id) => {
+            disc.title("Lied", Tone::Quiet)
         }
         Some((true, None)) => disc.title("Waits", Tone::Quiet),
         Some((true, Some(order))) => disc
@@ -272,6 +286,12 @@ fn city_figure(world: &World<General>, spec: &GeneralsSpec) -> Figure {
                 Tone::Quiet,
             )
             .sign(Sign::Wrong),
+        Some(_) if spec.is_result_outdated(world) && spec.is_battle_under_way(world) => {
+            city.title("The city", Tone::Plain).note("no decision yet", Tone::Quiet)
+        }
+        Some(_) if spec.is_result_outdated(world) => {
+            city.title("Last battle", Tone::Quiet).note("began before the fault", Tone::Quiet)
+        }
         Some((_, order)) if spec.loyal_decisions.len() < loyal_count.max(2) => {
             city.title("The city", Tone::Plain).note(describe_group(spec, *order), Tone::Quiet)
         }

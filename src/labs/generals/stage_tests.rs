@@ -1,6 +1,6 @@
 //! Tests that the picture stays true while nodes are crashed, paused or cut off.
 
-use faultline_sim::stage::{Key, Part, PartKind, Stroke, Wire};
+use faultline_sim::stage::{Emblem, Key, Part, PartKind, Sign, Stroke, Tone, Wire};
 use faultline_sim::{NodeId, Scene};
 use faultline_testkit::played_script::play_script;
 
@@ -54,4 +54,46 @@ fn a_paused_general_does_not_hide_that_the_others_time_out() {
     let lines = "generals=4; 5s crash n1; +0ms pause n2; +30s stop";
     let rows = scene_after(lines).stage.table();
     assert!(!format!("{rows:?}").to_lowercase().contains("attack"), "{rows:?}");
+}
+
+#[test]
+fn a_general_who_lied_in_a_battle_does_not_count_as_loyal_in_it() {
+    let lines = "; 1s fault n1 tell n2 retreat; 4s command n1 mend; 5s stop";
+    let service = scene_after(lines).service;
+    assert_eq!((service.failing, service.total), (0, 2));
+}
+
+#[test]
+fn a_battle_that_began_before_a_fault_is_not_shown_as_a_success() {
+    let is_success = |lines| {
+        all_parts(&scene_after(lines))
+            .iter()
+            .any(|part| matches!(&part.what, PartKind::Figure(it) if it.sign == Some(Sign::Right)))
+    };
+    assert!(is_success("; 5s stop"));
+    assert!(!is_success("; 5s cut n1 n2; +1ms stop"));
+    assert!(!is_success("; 5s fault n3 tell n2 retreat; +1ms stop"));
+}
+
+#[test]
+fn an_old_decision_is_not_shown_beside_new_orders() {
+    let scene = scene_after("; 1293ms fault n1 tell n2 retreat; 4179ms stop");
+    let tone = all_parts(&scene).into_iter().find_map(|part| match &part.what {
+        PartKind::Figure(it) if part.key == Key::node(NodeId::server(2)) => Some(it.title.1),
+        _ => None,
+    });
+    assert_eq!(tone, Some(Tone::Quiet));
+}
+
+#[test]
+fn the_first_battle_after_a_fault_is_shown_as_undecided() {
+    let city_note = |scene: &Scene| {
+        all_parts(scene).into_iter().find_map(|part| match &part.what {
+            PartKind::Figure(it) if it.emblem == Some(Emblem::City) => Some(it.note.0.clone()),
+            _ => None,
+        })
+    };
+    let undecided = city_note(&scene_after("; 1200ms stop"));
+    assert_ne!(city_note(&scene_after("; 2s fault n3 tell n2 retreat; 3s stop")), undecided);
+    assert_eq!(city_note(&scene_after("; 2s fault n3 tell n2 retreat; 4200ms stop")), undecided);
 }

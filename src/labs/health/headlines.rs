@@ -79,6 +79,6 @@ fn outage_claim(
     Some(match is_deep && out.iter().all(fails_only_checks) {
         true if count == all => claim!(all_taken_out, count),
         true => claim!(some_taken_out, servers, count, all),
-        false => claim!(taken_out, servers),
+        false => claim!(database_unavailable, count, all),
     })
 }

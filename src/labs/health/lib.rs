@@ -124,7 +124,7 @@ pub static LAB: Lab = Lab {
     thumbnail: include_str!("thumbnail.svg"),
     summary: "Deep checks turn one broken dependency into a full outage, and shallow ones miss a server that answers wrongly.",
     params: config::PARAMS,
-    beside_stage: &["floor_percent", "liveness", "readiness"],
+    beside_stage: &["readiness", "liveness", "floor_percent"],
     variants: variants::VARIANTS,
     rules: include_str!("rules.txt"),
     invariants: spec::INVARIANTS,

@@ -18,7 +18,7 @@ const POOL_KEY: Key = Key("servers", 0);
 const MAX_SERVERS_WITH_OWN_WIRES: [(VisibilityCondition, usize); 2] =
     [(VisibilityCondition::Wide, 7), (VisibilityCondition::Upright, 5)];
 
-/// The latest results of a server's readiness check, oldest first.
+/// The latest results of one of a server's checks, oldest first.
 pub type RecentChecks = [Option<bool>; 6];
 
 /// The state of one server, as the stage shows it.
@@ -33,6 +33,8 @@ pub struct ServerView {
     pub problem: Option<ServerProblem>,
     /// Whether the balancer considers the server live and ready.
     pub verdicts: [bool; 2],
+    /// Whether the server has restarted since the balancer last considered it live.
+    pub has_restarted: bool,
     pub recent_checks: RecentChecks,
 }
 
@@ -64,14 +66,28 @@ pub fn stage(
     };
     let Service { failing, total, .. } = requests.service();
     let (served, waiting) = (total - failing, requests.waiting(world.now()));
-    let rejects_all = servers.iter().all(|server| server.is_taken_out) && world.is_prompt(BALANCER);
+    // A request that the network loses is not rejected.
+    let rejects_all = servers.iter().all(|server| server.is_taken_out)
+        && world.is_prompt(BALANCER)
+        && world.config().network.loss.0 == 0;
     // The counts cover the last second, but answers are drawn only while they can still flow.
     let is_answering = world.reaches(CLIENT, BALANCER) && world.reaches(BALANCER, CLIENT);
-    let (look, count, text) = match failing {
-        0 if !is_answering => (Look::Served, 0, "No answers".into()),
-        0 => (Look::Served, served, format!("{served} served")),
-        _ if rejects_all => (Look::Rejected, failing, format!("{failing} rejected")),
-        _ => (Look::Failed, failing, format!("{failing} of {total} failed")),
+    let is_serving = is_answering && inside > 0 && served > 0;
+    let answers = |look, count: u32, text: String| Stream {
+        look,
+        a_second: if is_answering { count.into() } else { 0 },
+        back: true,
+        text,
+    };
+    let successes = is_serving.then(|| answers(Look::Served, served, format!("{served} served")));
+    let failures = match failing {
+        0 if is_serving => None,
+        0 => Some(answers(Look::Served, 0, "No answers".into())),
+        _ if rejects_all => Some(answers(Look::Rejected, failing, format!("{failing} rejected"))),
+        _ if requests.is_failure_fading() => {
+            Some(answers(Look::Failed, 0, format!("{failing} failed earlier")))
+        }
+        _ => Some(answers(Look::Failed, failing, format!("{failing} failed"))),
     };
     let arriving = Stream {
         look: Look::Waits,
@@ -79,10 +95,9 @@ pub fn stage(
         back: false,
         text: if waiting > 0 { format!("{waiting} waiting") } else { String::new() },
     };
-    let a_second = if is_answering { count.into() } else { 0 };
     let lane = Lane {
         between: Some((CLIENT, BALANCER)),
-        streams: vec![arriving, Stream { look, a_second, back: true, text }],
+        streams: [arriving].into_iter().chain(successes).chain(failures).collect(),
         cut: false,
     };
     let [wide, upright] = MAX_SERVERS_WITH_OWN_WIRES
@@ -104,7 +119,7 @@ pub fn stage(
                 .collect(),
             false => vec![
                 Wire::new(BALANCER, POOL_KEY, Stroke::Line, Tone::Plain),
-                Wire::new(POOL_KEY, DATABASE, Stroke::Dashed, Tone::Quiet)
+                Wire::new(POOL_KEY, DATABASE, Stroke::Line, Tone::Quiet)
                     .sign((deep && !database_answers).then_some(Sign::Wrong)),
             ],
         };
@@ -132,7 +147,7 @@ fn server_wires(server: &ServerView, deep_checks_fail: bool) -> [Wire; 2] {
     [
         Wire::new(BALANCER, gate_key(server), Stroke::Line, Tone::Plain)
             .link(BALANCER, server.node),
-        Wire::new(server.node, DATABASE, Stroke::Dashed, Tone::Quiet)
+        Wire::new(server.node, DATABASE, Stroke::Line, Tone::Quiet)
             .link(server.node, DATABASE)
             .sign(fails.then_some(Sign::Wrong)),
     ]
@@ -150,6 +165,7 @@ fn server_row(server: &ServerView, all: usize) -> Part {
     let gate =
         Part::new(gate_key(server), PartKind::Gate { open: server.in_rotation, text: text.into() });
     let (state, tone, sign) = match server.problem {
+        None if server.has_restarted => ("Restarted".into(), Tone::Doubt, Sign::Retry),
         None => ("Works".into(), Tone::Good, Sign::Right),
         Some(problem) => (capitalized(problem.label()), Tone::Bad, Sign::Fault),
     };
@@ -217,9 +233,9 @@ fn suggested_actions(
     if database {
         let refuse = Input::Fault(DATABASE, "refuse".into());
         let (label, inputs) = match floor {
-            0 => ("Make the database reject connections", vec![refuse]),
+            0 => ("Break the database", vec![refuse]),
             _ => (
-                "Make the database reject connections, with no panic threshold",
+                "Break the database, trust every check",
                 vec![Input::Set("floor_percent".into(), 0), refuse],
             ),
         };
@@ -253,7 +269,7 @@ fn suggested_actions(
         None if database => {
             let node = servers[0].node;
             acts.push(SuggestedAction::new(
-                format!("Crash server {}", node.number()),
+                format!("Kill server {}", node.number()),
                 vec![Input::Crash(node)],
             ));
         }

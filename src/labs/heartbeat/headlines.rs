@@ -1,5 +1,6 @@
 //! Chooses the lab's headlines. Their words and conditions are in `headlines.txt`.
 
+use faultline_kit::detection::stage::suspicion_claim;
 use faultline_sim::{Claim, Condition, NodeId, RequestLog, World, claim};
 
 use super::node::{Node, SPARE, STORE};
@@ -33,26 +34,4 @@ pub fn claims(world: &World<Node>, requests: &RequestLog, taken_over: &[NodeId])
     let is_calm = is_served && world.living().all(|(_, node)| judged(node, true).is_empty());
     let calm = is_calm.then(|| claim!(nobody_suspected));
     calm.into_iter().chain(suspicion_claim(world, suspected, &judged(monitor, false))).collect()
-}
-
-/// Compares the nodes that the monitor suspects with those that have crashed.
-fn suspicion_claim(
-    world: &World<Node>,
-    suspected: Vec<NodeId>,
-    trusted: &[NodeId],
-) -> Option<Claim> {
-    let crashed_among = |nodes: &[NodeId]| -> Vec<NodeId> {
-        let is_down = |node: &NodeId| world.condition(*node) == Some(Condition::Down);
-        nodes.iter().copied().filter(is_down).collect()
-    };
-    let crashed = crashed_among(&suspected);
-    match (suspected.len(), crashed.len()) {
-        (0, _) => {
-            let nodes = crashed_among(trusted);
-            (!nodes.is_empty()).then(|| claim!(crash_unnoticed, nodes))
-        }
-        (_, 0) => Some(claim!(suspected_without_crash, nodes = suspected)),
-        (all, down) if all == down => Some(claim!(crash_suspected, nodes = suspected)),
-        _ => Some(claim!(some_suspects_crashed, nodes = suspected, crashed)),
-    }
 }

@@ -1,6 +1,7 @@
 //! The lab's invariants, goals, selectors and metrics, checked from outside the nodes.
 
 use std::borrow::Cow;
+use std::collections::BTreeMap;
 
 use faultline_kit::detection::pairs::{self, Opinion, Pairs};
 use faultline_kit::detection::stage::Beats;
@@ -59,6 +60,8 @@ pub struct HeartbeatSpec {
     opinions: Pairs,
     /// Heartbeats that m1 has received, for the stage.
     heartbeat_trace: Beats,
+    /// For each node, the length of the silence after which m1 last suspected it.
+    suspected_after: BTreeMap<NodeId, Span>,
     shards: Vec<ShardHistory>,
     /// Number of takeover orders sent.
     takeover_orders: u64,
@@ -95,6 +98,7 @@ impl Spec<Node> for HeartbeatSpec {
         HeartbeatSpec {
             opinions: Pairs::new(world, 'm', 'n'),
             heartbeat_trace: Beats::default(),
+            suspected_after: BTreeMap::new(),
             shards: world.roster().all('n').iter().map(shard).collect(),
             takeover_orders: 0,
             recoveries: 0,
@@ -108,6 +112,12 @@ impl Spec<Node> for HeartbeatSpec {
         let judged =
             self.opinions.observe(world, Some(world.config().detection_bound()), opinion_of);
         self.heartbeat_trace.observe(world, stage::MONITOR, 'n');
+        if world.last().node == Some(stage::MONITOR)
+            && let Some(node) = self.opinions.just_suspected()
+            && let Some(silence) = self.heartbeat_trace.silence(node, world.now())
+        {
+            self.suspected_after.insert(node, silence);
+        }
         self.observe_takeover_orders(world);
         let written = self.check_single_writer(world);
         let fired = |rule| world.fired().filter(|fired| *fired == rule).count();
@@ -185,7 +195,13 @@ impl Spec<Node> for HeartbeatSpec {
     }
 
     fn stage_with_requests(&self, world: &World<Node>, requests: &RequestLog) -> Stage {
-        stage::stage(world, &self.heartbeat_trace, &self.taken_over(), requests.service())
+        stage::stage(
+            world,
+            &self.heartbeat_trace,
+            &self.suspected_after,
+            &self.taken_over(),
+            requests.service(),
+        )
     }
 
     fn headlines(&self) -> &'static str {

@@ -1,12 +1,14 @@
 //! The stage: each node's true state, the heartbeats that the monitor receives, and its verdict. Below them
 //! are the other monitors, the spare and the store.
 
+use std::collections::BTreeMap;
+
 use faultline_kit::detection::stage::{self, Beats};
 use faultline_sim::stage::{
     Figure, Key, Part, PartKind, ResponsiveTable, Route, Scale, Shape, Side, Stage, Stroke,
     SuggestedAction, Tone, VisibilityCondition, Wire,
 };
-use faultline_sim::{Condition, Input, NodeId, Service, World};
+use faultline_sim::{Condition, Input, NodeId, Service, Span, World};
 
 use super::LAB;
 use super::node::{Node, SPARE, STORE};
@@ -16,7 +18,13 @@ use super::spec::opinion_of;
 pub const MONITOR: NodeId = NodeId::new('m', 1);
 
 /// Builds the stage. `taken_over` lists the nodes whose shards the spare writes to.
-pub fn stage(world: &World<Node>, beats: &Beats, taken_over: &[NodeId], service: Service) -> Stage {
+pub fn stage(
+    world: &World<Node>,
+    beats: &Beats,
+    suspected_after: &BTreeMap<NodeId, Span>,
+    taken_over: &[NodeId],
+    service: Service,
+) -> Stage {
     let (nodes, monitors) = (world.roster().all('n'), world.roster().all('m'));
     let (interval, timeout) = (world.config().interval, world.config().suspicion_timeout());
     // A stopped monitor receives no heartbeats and judges no node.
@@ -37,10 +45,22 @@ pub fn stage(world: &World<Node>, beats: &Beats, taken_over: &[NodeId], service:
             && taken_over.contains(&node)
         {
             let works = world.is_prompt(node) && suspected(node) == Some(true);
-            figure.note.0 =
-                if works { "Works, but the spare took over" } else { "The spare took over" }.into();
+            figure.note = match works {
+                true => ("Works, but the spare took over".into(), Tone::Bad),
+                false => ("The spare took over".into(), Tone::Special),
+            };
         }
-        let ticks = Part::new(trace(node), beats.ticks(node, world.now(), interval, timeout));
+        let mut ticks = beats.ticks(node, world.now(), interval, timeout);
+        if let PartKind::Ticks(ticks) = &mut ticks {
+            // Mark the actual suspicion: the timeout may have changed, or the monitor may have been late.
+            ticks.limit = match suspected(node) {
+                Some(true) => suspected_after.get(&node).copied().or(ticks.limit),
+                Some(false) | None => {
+                    ticks.limit.filter(|it| beats.silence(node, world.now()) < Some(*it))
+                }
+            };
+        }
+        let ticks = Part::new(trace(node), ticks);
         vec![stage::node(world, node, MONITOR), ticks, verdict]
     };
     let rule = format!("Suspects after {} of silence", stage::brief(timeout));
@@ -91,9 +111,20 @@ fn other_nodes_row(world: &World<Node>, taken_over: &[NodeId], service: Service)
             .into_node_part(node)
     };
     let monitors = world.roster().all('m').iter().filter(|monitor| **monitor != MONITOR);
-    let mut figures: Vec<Part> = monitors
-        .map(|monitor| figure(*monitor, Shape::Tile, ("For a second opinion".into(), Tone::Quiet)))
-        .collect();
+    let opinion = |monitor: NodeId| {
+        let is_suspected = |node: &NodeId| {
+            world.node(monitor).and_then(|it| opinion_of(it, *node)).is_some_and(|it| it.suspected)
+        };
+        let suspects: Vec<NodeId> =
+            world.roster().all('n').iter().copied().filter(is_suspected).collect();
+        match suspects[..] {
+            [] => ("For a second opinion".to_string(), Tone::Quiet),
+            [node] => (format!("Suspects {node}"), Tone::Seen),
+            _ => (format!("Suspects {} nodes", suspects.len()), Tone::Seen),
+        }
+    };
+    let mut figures: Vec<Part> =
+        monitors.map(|monitor| figure(*monitor, Shape::Tile, opinion(*monitor))).collect();
     let spare = match taken_over {
         [] if world.is_cut(SPARE, STORE) => ("Cannot reach the store".into(), Tone::Bad),
         [] => ("Writes to no shard".into(), Tone::Quiet),
@@ -119,7 +150,7 @@ fn suggested_actions(
         acts.push(SuggestedAction::new(format!("Cut {first} off from the monitors"), cut));
     }
     if world.condition(second) == Some(Condition::Up) {
-        acts.push(SuggestedAction::new(format!("Crash {second}"), vec![Input::Crash(second)]));
+        acts.push(SuggestedAction::new(format!("Kill {second}"), vec![Input::Crash(second)]));
     }
     acts.extend(stage::repair_actions(world, nodes, monitors));
     acts.truncate(3);

@@ -57,3 +57,15 @@ fn the_largest_setup_is_readable_after_a_takeover() {
     let scene = play_script("lab heartbeat nodes=9 monitors=3\n", "1s crash n2; 2s stop").scene;
     assert_eq!(picture_problems(&scene, false), Vec::<String>::new());
 }
+
+#[test]
+fn a_suspicion_of_the_second_monitor_is_shown() {
+    assert_eq!(note_tone("1s cut n1 m2; 3s stop", NodeId::new('m', 2)), Some(Tone::Seen));
+}
+
+#[test]
+fn a_late_suspicion_is_marked_when_it_happened() {
+    let stage = stage_after("1s crash n2; 1100ms pause m1; 2s resume m1; 3s stop");
+    let is_late = |part: &&Part| matches!(&part.what, PartKind::Ticks(it) if it.limit.is_some_and(|it| it.us() > 900_000));
+    assert_eq!(parts(&stage).into_iter().filter(is_late).count(), 1);
+}

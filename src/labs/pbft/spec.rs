@@ -149,6 +149,13 @@ impl Spec<Node> for PbftSpec {
         let sound = live_replicas(world).filter(|(node, _)| is_up_and_honest(world, *node)).count();
         Some(match sound < quorum {
             true => "too few honest replicas are running".into(),
+            false
+                if live_replicas(world).any(|(_, it)| {
+                    it.is_current_primary && it.state.view >= self.latest_view && it.lies.is_liar()
+                }) =>
+            {
+                "the primary lies".into()
+            }
             false => "no honest primary has a quorum".into(),
         })
     }

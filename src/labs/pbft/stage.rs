@@ -40,7 +40,10 @@ fn displayed_sequence(spec: &PbftSpec, world: &World<Node>) -> u64 {
     let has_new_request = world.nodes().any(|(id, condition, node)| match node {
         Node::Client(client) if condition == Condition::Up => {
             let executed = replica.state.account.last_reply(id).timestamp;
-            client.request.is_some_and(|request| request.timestamp > executed)
+            // Keep the last votes until the replicas can know of the request.
+            let is_in_flight =
+                client.attempts <= 1 && world.flights().any(|(flight, _)| flight.from == id);
+            !is_in_flight && client.request.is_some_and(|request| request.timestamp > executed)
         }
         Node::Client(_) | Node::Replica(_) => false,
     });
@@ -110,7 +113,7 @@ impl StageBuilder<'_> {
         let has = |phase| {
             let mut votes =
                 self.replica_ids.iter().flat_map(|node| self.received_votes(*node, phase));
-            votes.any(|(_, digest)| digest != Digest::Forged)
+            votes.any(|(voter, digest)| digest != Digest::Forged && !self.is_liar(voter))
         };
         let phase = if has(VotePhase::Commit) { VotePhase::Commit } else { VotePhase::Prepare };
         let (gap, none) = (Part::space, || Part::stacked(Vec::new()));
@@ -152,7 +155,7 @@ impl StageBuilder<'_> {
             Part::side_by_side(above).only(VisibilityCondition::Upright),
             if self.replica_ids.len() == 4 { table(upright) } else { self.circle_layout(phase) }
                 .only(VisibilityCondition::Upright),
-            self.phase_indicator(phase, has(VotePhase::Prepare)),
+            self.phase_indicator(phase),
         ];
         for (index, &one) in self.replica_ids.iter().enumerate() {
             parts.extend(
@@ -225,7 +228,7 @@ impl StageBuilder<'_> {
         let figure = match client.request {
             _ if self.is_paused(id) => figure.note("is paused", Tone::Bad),
             _ if self.spec.has_false_result[usize::from(id.number()) - 1] => {
-                figure.note("believes a lie", Tone::Bad).sign(Sign::Wrong)
+                figure.note("trusted liars", Tone::Bad).sign(Sign::Wrong)
             }
             Some(_) if client.is_waiting && client.attempts > 1 => {
                 figure.note("gets no answer", Tone::Bad).sign(Sign::Wrong)
@@ -247,14 +250,20 @@ impl StageBuilder<'_> {
         (figure, id)
     }
 
-    fn phase_indicator(&self, phase: VotePhase, has_proposal: bool) -> Part {
+    fn phase_indicator(&self, phase: VotePhase) -> Part {
+        let backup_has_proposal = live_replicas(self.world).any(|(node, it)| {
+            let proposal = it.state.slots.get(&self.sequence).and_then(|slot| slot.proposal);
+            proposal.is_some_and(|(view, digest)| {
+                digest != Digest::Forged && self.world.config().primary(view) != node
+            })
+        });
         let is_done = live_replicas(self.world).any(|(node, it)| {
             !self.is_liar(node) && it.state.last_executed >= self.sequence && self.sequence > 0
         });
         let current = match phase {
             _ if is_done => 3,
             VotePhase::Commit => 2,
-            VotePhase::Prepare => usize::from(has_proposal),
+            VotePhase::Prepare => usize::from(backup_has_proposal),
         };
         let names = ["Propose", "Prepare", "Commit", "Reply"].map(String::from).into();
         Part::new(Key("phases", 0), PartKind::Phases(Phases { names, current, is_normal: true }))
@@ -327,7 +336,7 @@ impl StageBuilder<'_> {
             () if equal >= quorum && replica.state.last_executed >= self.sequence => {
                 (format!("had {equal} equal votes"), Tone::Good)
             }
-            () if equal >= quorum => (format!("{equal} equal votes"), Tone::Good),
+            () if equal >= quorum => (format!("{equal} votes, needs {quorum}"), Tone::Good),
             () if received.is_empty() => ("no votes".into(), Tone::Quiet),
             () => (format!("{equal} of {quorum} equal votes"), Tone::Doubt),
         }
@@ -350,16 +359,6 @@ impl StageBuilder<'_> {
             Some((liar, hearer)) => {
                 Wire::new(liar, hearer, Stroke::Arrow, Tone::Bad).label("False vote")
             }
-            // With the replicas in two columns, this link would pass through the replicas in between, so draw it only
-            // in the portrait layout.
-            None if other.number() - one.number() > 3
-                && (other.number() - one.number()).is_multiple_of(2) =>
-            {
-                return Wire::between(one, other)
-                    .route(Route::Straight)
-                    .into_part()
-                    .only(VisibilityCondition::Upright);
-            }
             None if self.replica_ids.len() == 4
                 && vote(one, other).is_some()
                 && vote(other, one).is_some() =>
@@ -369,7 +368,13 @@ impl StageBuilder<'_> {
             None => Wire::between(one, other),
         };
         let link = if wire.from == Key::node(one) { (one, other) } else { (other, one) };
-        wire.link(link.0, link.1).route(Route::Straight).into_part()
+        let part = wire.link(link.0, link.1).route(Route::Straight).into_part();
+        // With the replicas in two columns, a link within a column would pass through the replicas in between.
+        let distance = other.number() - one.number();
+        match distance > 3 && distance.is_multiple_of(2) {
+            true => part.only(VisibilityCondition::Upright),
+            false => part,
+        }
     }
 
     /// Returns a cell with the vote that `node` received from `voter`. Clicking the cell changes the lie that `voter`
@@ -379,11 +384,16 @@ impl StageBuilder<'_> {
         let most = |digest: &Digest| received.iter().filter(|(_, other)| other == digest).count();
         let usual = received.iter().map(|(_, digest)| most(digest)).max().unwrap_or_default();
         let is_odd = said.is_some_and(|said| most(&said) < usual);
+        let quorum = self.world.config().quorum();
+        let equal = || received.iter().filter(|(_, digest)| Some(*digest) == said);
+        let is_in_quorum = equal().count() >= quorum
+            && equal().filter(|(other, _)| other.number() < voter.number()).count() < quorum;
         let (tone, sign) = match said {
             None => (Tone::Pending, None),
             Some(Digest::Forged) => (Tone::Bad, Some(Sign::Liar)),
             Some(_) if is_odd => (Tone::Bad, self.is_liar(voter).then_some(Sign::Liar)),
-            Some(_) => (Tone::Special, None),
+            Some(_) if is_in_quorum => (Tone::Special, None),
+            Some(_) => (Tone::Plain, None),
         };
         let value = match said {
             Some(Digest::Request(request)) => format!("+{}", request.amount),

@@ -1,30 +1,57 @@
 //! Chooses the lab's headlines. Their words and conditions are in `headlines.txt`.
 
+use faultline_kit::detection::stage::suspicion_claim;
 use faultline_sim::{Claim, Condition, Fact, NodeId, RequestLog, World, claim};
 
 use super::node::{Monitor, Node};
-use super::spec::{MONITOR, phi_opinion};
+use super::spec::{FalseAlarms, MONITOR, phi_opinion};
 use super::stage::phi_readings;
 
-pub fn claims(world: &World<Node>, requests: &RequestLog) -> Vec<Claim> {
-    let is_up = world.condition(MONITOR) == Some(Condition::Up);
-    let Some(state) = world.node(MONITOR).filter(|_| is_up) else { return Vec::new() };
+/// Number of false alarms that is too high to be explained by phi still adapting to a change.
+const MANY_FALSE_ALARMS: u64 = 5;
+
+pub fn claims(world: &World<Node>, requests: &RequestLog, alarms: FalseAlarms) -> Vec<Claim> {
+    if world.condition(MONITOR) != Some(Condition::Up) {
+        return vec![claim!(monitor_stopped)];
+    }
+    let Some(state) = world.node(MONITOR) else { return Vec::new() };
     let is_suspected = |node: &NodeId| phi_opinion(state, *node).is_some_and(|it| it.suspected);
     let (suspected, trusted): (Vec<NodeId>, Vec<NodeId>) =
         world.roster().all('n').iter().copied().partition(is_suspected);
     let mut claims = Vec::new();
     let monitor = if let Node::Monitor(monitor) = state { Some(monitor) } else { None };
-    if suspected.is_empty() && requests.serves_everybody(world.now()) {
+    let is_calm = suspected.is_empty() && requests.serves_everybody(world.now());
+    if is_calm {
         claims.push(claim!(all_trusted));
         claims.extend(monitor.and_then(|monitor| fixed_timeout_claim(world, monitor)));
+    }
+    let ignores_late = monitor.is_some() && world.config().longest <= world.config().interval;
+    let all_work = monitor.is_some() && world.roster().all('n').iter().all(|it| works(world, *it));
+    if all_work && ignores_late && alarms.phi >= MANY_FALSE_ALARMS {
+        return vec![claim!(repeated_false_alarms)];
+    }
+    let is_phi_better = alarms.fixed_timeout >= 3 * (alarms.phi + MANY_FALSE_ALARMS);
+    if all_work && !ignores_late && is_phi_better && is_calm {
+        return vec![claim!(all_trusted), claim!(fewer_false_alarms)];
+    }
+    let is_false_alarm =
+        !suspected.is_empty() && suspected.iter().all(|it| !world.is_silent(*it, MONITOR));
+    if ignores_late && is_false_alarm {
+        return vec![claim!(late_heartbeats_ignored, nodes = suspected)];
     }
     claims.extend(suspicion_claim(world, suspected, &trusted));
     claims.extend(monitor.and_then(|monitor| longer_silence_claim(world, monitor)));
     claims
 }
 
-/// Returns `silence(node)`: the time since the monitor's detector last recorded a heartbeat of the node.
+/// Returns the settings `interval` and `longest-recorded`, or `silence(node)`: the time since the monitor's detector
+/// last recorded a heartbeat of the node.
 pub fn fact(name: &str, arguments: &[Fact], world: &World<Node>) -> Option<Fact> {
+    match name {
+        "interval" => return Some(world.config().interval.into()),
+        "longest-recorded" => return Some(world.config().longest.into()),
+        _ => {}
+    }
     let ("silence", [node], Some(Node::Monitor(monitor))) = (name, arguments, world.node(MONITOR))
     else {
         return None;
@@ -33,33 +60,14 @@ pub fn fact(name: &str, arguments: &[Fact], world: &World<Node>) -> Option<Fact>
     Some(world.clock(MONITOR)?.since(last).into())
 }
 
-/// Compares the nodes that the monitor suspects with those that have crashed.
-fn suspicion_claim(
-    world: &World<Node>,
-    suspected: Vec<NodeId>,
-    trusted: &[NodeId],
-) -> Option<Claim> {
-    let crashed_among = |nodes: &[NodeId]| -> Vec<NodeId> {
-        let is_down = |node: &NodeId| world.condition(*node) == Some(Condition::Down);
-        nodes.iter().copied().filter(is_down).collect()
-    };
-    let crashed = crashed_among(&suspected);
-    match (suspected.len(), crashed.len()) {
-        (0, _) => {
-            let nodes = crashed_among(trusted);
-            (!nodes.is_empty()).then(|| claim!(crash_unnoticed, nodes))
-        }
-        (_, 0) => Some(claim!(suspected_without_crash, nodes = suspected)),
-        (all, down) if all == down => Some(claim!(crash_suspected, nodes = suspected)),
-        _ => Some(claim!(some_suspects_crashed, nodes = suspected, crashed)),
-    }
+fn works(world: &World<Node>, node: NodeId) -> bool {
+    world.is_prompt(node) && !world.is_silent(node, MONITOR)
 }
 
 /// Reports the working nodes that the fixed timeout suspects.
 fn fixed_timeout_claim(world: &World<Node>, monitor: &Monitor) -> Option<Claim> {
-    let works = |node: &NodeId| world.is_prompt(*node) && !world.is_cut(*node, MONITOR);
     let suspected = monitor.nodes.iter().filter(|it| it.fixed_timeout_suspects);
-    let nodes: Vec<NodeId> = suspected.map(|it| it.node).filter(works).collect();
+    let nodes: Vec<NodeId> = suspected.map(|it| it.node).filter(|it| works(world, *it)).collect();
     (!nodes.is_empty()).then(|| claim!(fixed_timeout_wrong, nodes))
 }
 

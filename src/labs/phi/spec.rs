@@ -58,6 +58,15 @@ pub struct PhiSpec {
     last_phis: Vec<(Option<Time>, f64)>,
     /// The settings under which `last_phis` was computed.
     settings: Settings,
+    /// The nodes that have stalled, and have sent no heartbeat since.
+    stalled: Vec<NodeId>,
+}
+
+/// Number of times that each detector has suspected a working node.
+#[derive(Clone, Copy)]
+pub struct FalseAlarms {
+    pub phi: u64,
+    pub fixed_timeout: u64,
 }
 
 impl Spec<Node> for PhiSpec {
@@ -70,10 +79,18 @@ impl Spec<Node> for PhiSpec {
             phi_opinions: pairs,
             last_phis: vec![(None, 0.0); count],
             settings,
+            stalled: Vec::new(),
         }
     }
 
     fn observe(&mut self, world: &World<Node>) -> Result<(), Broken> {
+        for rule in world.fired() {
+            if rule == Rule::Stall {
+                self.stalled.extend(world.last().node);
+            } else if matches!(rule, Rule::SendHeartbeat | Rule::BeginLife) {
+                self.stalled.retain(|node| Some(*node) != world.last().node);
+            }
+        }
         let bound = Some(world.config().bound);
         let judged = self.phi_opinions.observe(world, bound, phi_opinion);
         // The fixed timeout has no invariants; it is observed only for its metrics.
@@ -152,7 +169,7 @@ impl Spec<Node> for PhiSpec {
     }
 
     fn stage(&self, world: &World<Node>) -> Stage {
-        stage::stage(world)
+        stage::stage(world, &self.stalled, self.false_alarms())
     }
 
     fn headlines(&self) -> &'static str {
@@ -164,11 +181,15 @@ impl Spec<Node> for PhiSpec {
     }
 
     fn claims(&self, world: &World<Node>, requests: &RequestLog) -> Vec<Claim> {
-        headlines::claims(world, requests)
+        headlines::claims(world, requests, self.false_alarms())
     }
 
     fn fact(&self, name: &str, arguments: &[Fact], world: &World<Node>) -> Option<Fact> {
-        headlines::fact(name, arguments, world)
+        match name {
+            "false-alarms" => Some(self.phi_opinions.tally().false_alarms.into()),
+            "fixed-false-alarms" => Some(self.fixed_timeout_opinions.tally().false_alarms.into()),
+            _ => headlines::fact(name, arguments, world),
+        }
     }
 
     fn panels(&self, world: &World<Node>) -> Vec<Panel> {
@@ -180,6 +201,13 @@ impl Spec<Node> for PhiSpec {
 pub const MONITOR: NodeId = NodeId::new('m', 1);
 
 impl PhiSpec {
+    fn false_alarms(&self) -> FalseAlarms {
+        FalseAlarms {
+            phi: self.phi_opinions.tally().false_alarms,
+            fixed_timeout: self.fixed_timeout_opinions.tally().false_alarms,
+        }
+    }
+
     fn check_phi_invariants(
         &mut self,
         world: &World<Node>,

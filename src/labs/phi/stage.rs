@@ -8,7 +8,7 @@ use faultline_sim::stage::{
 use faultline_sim::{Condition, Input, Latency, LinkSettings, NodeId, Span, World};
 
 use super::node::{Monitor, MonitoredNode, Node};
-use super::spec::MONITOR;
+use super::spec::{FalseAlarms, MONITOR};
 
 /// The number of segments of the curve.
 const CURVE_SEGMENTS: u64 = 80;
@@ -20,7 +20,8 @@ pub struct PhiReading<'a> {
     phi: f64,
 }
 
-pub fn stage(world: &World<Node>) -> Stage {
+/// Builds the stage. `stalled` lists the nodes that a stall keeps from sending heartbeats.
+pub fn stage(world: &World<Node>, stalled: &[NodeId], alarms: FalseAlarms) -> Stage {
     let nodes = world.roster().all('n');
     let is_paused = world.condition(MONITOR) == Some(Condition::Paused);
     let (known, note) = match world.node(MONITOR) {
@@ -33,6 +34,9 @@ pub fn stage(world: &World<Node>) -> Stage {
     };
     let figure = |&node: &NodeId| {
         let mut figure = stage::monitored_node_figure(world, node, MONITOR);
+        if stalled.contains(&node) && world.condition(node) == Some(Condition::Up) {
+            figure = figure.title(format!("{node} is stalled"), Tone::Bad);
+        }
         if let Some(it) = known.iter().find(|it| it.watched.node == node) {
             let tone = if it.watched.is_suspected { Tone::Seen } else { Tone::Quiet };
             figure = figure
@@ -57,7 +61,7 @@ pub fn stage(world: &World<Node>) -> Stage {
         (
             suspected,
             world.condition(node) == Some(Condition::Down),
-            stage::truth(world, node, MONITOR) != "works",
+            stage::truth(world, node, MONITOR) != "works" || stalled.contains(&node),
             twin_suspects,
             it.watched.phi_detector.deviation_us() as u64 / 100_000,
         )
@@ -76,6 +80,12 @@ pub fn stage(world: &World<Node>) -> Stage {
         Part::across(nodes.iter().flat_map(figure).collect()),
         monitor.into_node_part(MONITOR),
     ])];
+    // The counts leave out paused and cut-off nodes, so they would seem to deny a suspicion of one.
+    if !known.is_empty() && nodes.iter().all(|node| !world.is_silent(*node, MONITOR)) {
+        let FalseAlarms { phi, fixed_timeout } = alarms;
+        parts
+            .push(Part::heading(format!("False alarms: fixed timeout {fixed_timeout}, phi {phi}")));
+    }
     // Without a curve, the card is too small for a horizontal line from each node.
     let route = if known.is_empty() { Route::Curve } else { Route::AxisAligned };
     parts.extend(nodes.iter().map(|node| Wire::between(*node, MONITOR).route(route).into_part()));
@@ -87,8 +97,8 @@ pub fn stage(world: &World<Node>) -> Stage {
 fn monitor_note(shown: &PhiReading<'_>, all: &[PhiReading<'_>]) -> String {
     let node = shown.watched.node;
     match all.iter().filter(|it| it.watched.is_suspected).count() {
-        0 => format!("How much it suspects {node}"),
-        1 => format!("Suspects {node}: its heartbeat is overdue"),
+        0 => format!("Phi: how unusual {node}'s silence is"),
+        1 => format!("Suspects {node} after an unusual silence"),
         count => format!("Suspects {count} nodes; the curve shows {node}"),
     }
 }
@@ -123,28 +133,31 @@ fn phi_curve(world: &World<Node>, it: &PhiReading<'_>) -> Part {
     let until = Span((longest.min(40 * step) * 21 / 20 / step + 1) * step);
     let value =
         |segment| hundredths(phi.phi_after(Span(until.us() * segment / CURVE_SEGMENTS), &settings));
-    let lower = [(1.0, "1 heartbeat in 10 is this late"), (3.0, "1 in 1,000")]
-        .into_iter()
-        .filter(|(level, _)| *level < threshold * 0.8);
-    let levels = lower.chain([(threshold, "Alarm threshold")]);
     let verdict = if it.watched.fixed_timeout_suspects { "suspects it" } else { "still waits" };
     let curve = Curve {
         until,
         values: (0..=CURVE_SEGMENTS).map(value).collect(),
-        levels: levels
-            .map(|(level, meaning)| (hundredths(level), format!("phi {level}"), meaning.into()))
-            .collect(),
+        levels: vec![(hundredths(threshold), format!("phi {threshold}"), "Alarm threshold".into())],
         now: (it.silence, hundredths(it.phi)),
-        now_text: (format!("No heartbeat for {}", stage::brief(it.silence)), phi_text(it.phi)),
+        now_text: (format!("{} of silence", stage::brief(it.silence)), phi_text(it.phi)),
         intervals: phi.intervals().map(Span).collect(),
-        intervals_text: "When heartbeats usually arrive".into(),
+        intervals_text: "Learned arrival times".into(),
         timeout: Some((config.fixed, format!("A fixed timeout {verdict}"))),
     };
     Part::new(Key("curve", 0), PartKind::Curve(curve))
 }
 
 fn suggested_actions(world: &World<Node>, nodes: &[NodeId]) -> Vec<SuggestedAction> {
-    let repairs = stage::repair_actions(world, nodes, &[MONITOR]);
+    let mut repairs = match world.condition(MONITOR) {
+        Some(Condition::Down) => {
+            vec![SuggestedAction::new("Restart the monitor", vec![Input::Restart(MONITOR)])]
+        }
+        Some(Condition::Paused) => {
+            vec![SuggestedAction::new("Resume the monitor", vec![Input::Resume(MONITOR)])]
+        }
+        Some(Condition::Up) | None => Vec::new(),
+    };
+    repairs.extend(stage::repair_actions(world, nodes, &[MONITOR]));
     if !repairs.is_empty() {
         return repairs;
     }
@@ -153,7 +166,7 @@ fn suggested_actions(world: &World<Node>, nodes: &[NodeId]) -> Vec<SuggestedActi
     let mut acts = Vec::new();
     if up(first) && up(second) && first != second {
         let both = vec![Input::Crash(first), Input::Crash(second)];
-        acts.push(SuggestedAction::new(format!("Crash {first} and {second} together"), both));
+        acts.push(SuggestedAction::new(format!("Kill {first} and {second} together"), both));
     }
     let interval = world.config().interval;
     let latency = Latency::Uniform { min: Span::ZERO, max: Span(interval.us() * 6 / 10) };

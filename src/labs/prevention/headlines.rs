@@ -46,6 +46,11 @@ pub fn claim(world: &World<Node>, requests: &RequestLog) -> Option<Claim> {
         (RolloutPhase::Canary | RolloutPhase::Released, 1..) if build.flag == FeatureFlag::Off => {
             claim!(flag_off, version)
         }
+        (RolloutPhase::Canary, 1..100)
+            if build.change == Change::LoadBug && config.damage > 0 && !is_bad =>
+        {
+            claim!(canary_misses_bug, version)
+        }
         (RolloutPhase::Canary, 1..100) if counts.failed > 0 && counts.total < config.samples => {
             claim!(too_early_to_tell, version, needed = config.samples)
         }
@@ -53,7 +58,9 @@ pub fn claim(world: &World<Node>, requests: &RequestLog) -> Option<Claim> {
             claim!(canary_fails, version)
         }
         (RolloutPhase::Canary, 1..100) => claim!(canary, version),
-        (RolloutPhase::Released, 100) if is_bad && release.is_alarm_raised => {
+        (RolloutPhase::Released, 100)
+            if is_bad && (release.is_alarm_raised || requests.service().failed) =>
+        {
             claim!(fails_after_release, version)
         }
         (_, 0 | 100)

@@ -110,7 +110,7 @@ impl Spec<Node> for PreventionSpec {
     }
 
     fn error(&self, world: &World<Node>) -> Option<Cow<'static, str>> {
-        failing_server(world).map(|_| "users get a faulty version".into())
+        failing_server(world).map(|_| "a faulty version is live".into())
     }
 
     fn audience(&self, _: &World<Node>) -> Audience {

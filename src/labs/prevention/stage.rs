@@ -15,8 +15,8 @@ use super::release::{ReleaseService, Rollout, RolloutPhase};
 use super::router::TrafficSplit;
 use super::spec::{release_service, router, server};
 
-/// Maximum of the failure-rate axis, in hundredths of a percent.
-const FAILURE_AXIS_MAX: u64 = 2_000;
+/// The failure-rate axis ends at a multiple of this, in hundredths of a percent.
+const FAILURE_AXIS_STEP: u64 = 2_000;
 
 /// Maximum number of people drawn for a group on a phone. More people would push the statistics out of view.
 const MAX_PEOPLE_IN_PORTRAIT: u64 = 20;
@@ -24,6 +24,8 @@ const MAX_PEOPLE_IN_PORTRAIT: u64 = 20;
 const VERSION_KEY: Key = Key("version", 0);
 const BARRIER_KEYS: [Key; 2] = [Key("validation", 0), Key("review", 0)];
 const CANARY_KEY: Key = Key("canary", 0);
+const GATE_KEY: Key = Key("gate", 0);
+const OTHERS_KEY: Key = Key("others", 0);
 
 /// Builds the stage. `failed_requests` is the number of requests that have failed with a bad version.
 pub fn stage(world: &World<Node>, requests: &RequestLog, failed_requests: u64) -> Stage {
@@ -83,19 +85,52 @@ pub fn stage(world: &World<Node>, requests: &RequestLog, failed_requests: u64) -
     };
     let is_on_its_way = matches!(phase, RolloutPhase::Installing | RolloutPhase::Canary)
         && new_version_percent(world, &plan) == 0;
+    let tone = if is_bad { Tone::Bad } else { Tone::Special };
     for (index, pair) in stops.windows(2).enumerate().take(reached) {
         let stroke = match index {
             2 if is_on_its_way => Stroke::Dashed,
             2 => Stroke::Arrow,
             _ => Stroke::Line,
         };
-        parts.push(
-            Wire::new(pair[0], pair[1], stroke, if is_bad { Tone::Bad } else { Tone::Special })
-                .into_part(),
-        );
+        parts.push(Wire::new(pair[0], pair[1], stroke, tone).into_part());
+    }
+    if phase == RolloutPhase::Released && new_version_percent(world, &plan) == 100 {
+        let onward = [
+            Wire::new(CANARY_KEY, GATE_KEY, Stroke::Line, tone),
+            Wire::new(GATE_KEY, OTHERS_KEY, Stroke::Arrow, tone),
+        ];
+        parts.extend(onward.map(|wire| wire.into_part().only(VisibilityCondition::Wide)));
     }
     parts.push(Part::along(statistics_row(release_service(world), &plan, failed_requests)));
+    parts.push(machines_row(world).only(VisibilityCondition::Wide));
     Stage { parts, acts: suggested_actions(world, phase), sayings: Vec::new() }
+}
+
+/// Returns the nodes behind the release, each with its job or the version that it runs.
+fn machines_row(world: &World<Node>) -> Part {
+    let figure = |(node, job): (NodeId, &str)| {
+        let (note, tone) = match (world.condition(node), server(world, node)) {
+            (Some(condition), _) if condition != Condition::Up => {
+                (condition.word().to_string(), Tone::Bad)
+            }
+            (_, Some(server)) => (format!("has version {}", server.build.version), Tone::Quiet),
+            _ => (job.to_string(), Tone::Quiet),
+        };
+        Figure::new(Shape::Disc)
+            .scale(Scale::Small)
+            .caption_side(Side::Right)
+            .title(LAB.node_name(node), Tone::Plain)
+            .note(note, tone)
+            .into_node_part(node)
+    };
+    let nodes = [
+        (RELEASE_SERVICE, "runs the gate"),
+        (SERVERS[0], ""),
+        (SERVERS[1], ""),
+        (ROUTER, "splits traffic"),
+        (USERS, "send requests"),
+    ];
+    Part::side_by_side(nodes.map(figure).into())
 }
 
 /// Returns the state of the rollout, which remains on disk while the release service is down.
@@ -142,7 +177,9 @@ fn version_tile(plan: &Rollout, is_bad: bool) -> Part {
         Change::Good => "is good",
         Change::Typo => "has a syntax error",
         Change::WrongValue => "has a wrong value",
-        Change::Bug | Change::LoadBug => "has a bug",
+        _ if build.flag == FeatureFlag::Off => "is turned off",
+        Change::Bug => "has a bug",
+        Change::LoadBug => "fails under load",
     };
     let tile = Figure::new(Shape::Tile)
         .name(format!("v{}", build.version))
@@ -219,7 +256,11 @@ fn user_groups(
             .sign((failing_percent > 0).then_some(Sign::Wrong))
     };
     let users = |count: u64| format!("{count} {}", if count == 1 { "user" } else { "users" });
-    let rest = if percent == 100 { "with the new version" } else { "with the old version" };
+    let rest = if percent == 100 {
+        plan.new_build()
+    } else {
+        plan.builds[plan.traffic_split.old_server_index]
+    };
     let title = if phase == RolloutPhase::Redeploying { "Not rolled back" } else { "Canary" };
     let gate = match phase {
         _ if has_stopped => barrier_part("Gate", ("shut", Tone::Seen), None, Tone::Plain),
@@ -237,14 +278,14 @@ fn user_groups(
     };
     [
         group(canary, percent > 0, title, users(canary)).into_part(CANARY_KEY),
-        Part::new(Key("gate", 0), gate),
+        Part::new(GATE_KEY, gate),
         group(
             100 - canary,
             percent == 100,
             "Everybody else",
-            format!("{} {rest}", users(100 - canary)),
+            format!("{} with version {}", users(100 - canary), rest.version),
         )
-        .into_part(Key("others", 0)),
+        .into_part(OTHERS_KEY),
     ]
 }
 
@@ -267,11 +308,18 @@ fn statistics_row(
     });
     let range = |version: u64, count: RequestCounts, tone| {
         let (least, value, greatest) = count.confidence_interval();
-        let text = format!("Version {version}: {} of {} failed", count.failed, count.total);
+        // Switching the flag starts a new count.
+        let subject = match flag {
+            FeatureFlag::Off if version != before => "Since flag off".into(),
+            _ => format!("Version {version}"),
+        };
+        let text = format!("{subject}: {} of {} failed", count.failed, count.total);
         Range { least, value, greatest, text, tone }
     };
     let mut parts = Vec::new();
     if let Some((old, new)) = counts.filter(|(old, new)| old.total > 0 && new.total > 0) {
+        let highest = old.confidence_interval().1.max(new.confidence_interval().1);
+        let max = highest.max(1).next_multiple_of(FAILURE_AXIS_STEP);
         let ranges = Ranges {
             ranges: vec![
                 range(before, old, Tone::Plain),
@@ -285,8 +333,8 @@ fn statistics_row(
                     },
                 ),
             ],
-            max: FAILURE_AXIS_MAX,
-            ends: ("0 %".into(), format!("{} % fail", FAILURE_AXIS_MAX / 100)),
+            max,
+            ends: ("0 %".into(), format!("{} % fail", max / 100)),
         };
         parts.push(Part::new(Key("ranges", 0), PartKind::Ranges(ranges)));
     }

@@ -61,3 +61,19 @@ fn the_old_version_is_current_after_a_release_is_abandoned() {
     let is_first = |part: &&Part| matches!(&part.what, PartKind::Figure(it) if it.name == "v1");
     assert!(parts(&stage).iter().any(is_first));
 }
+
+#[test]
+fn every_node_has_a_part() {
+    let scene = play_script("lab prevention seed=1\n", "2s stop").scene;
+    for node in &scene.nodes {
+        assert!(parts(&scene.stage).iter().any(|it| it.key == Key::node(node.id)), "{}", node.id);
+    }
+}
+
+#[test]
+fn the_axis_includes_a_high_failure_rate() {
+    let stage =
+        stage_after(&format!("1s set step_percent 25; 1s fault r1 load-bug; {CANARY}; 41s stop"));
+    let fits = |part: &&Part| matches!(&part.what, PartKind::Ranges(it) if (4_000..=it.max).contains(&it.ranges[1].value));
+    assert!(parts(&stage).iter().any(fits));
+}

@@ -49,6 +49,8 @@ pub struct ProgressionSpec {
     has_activated_fault: [bool; 2],
     /// Whether the order service has refused, ignored or oversold an order since it started.
     has_failed_order: bool,
+    /// Whether the path to the order service has been broken since the last order arrived.
+    is_interrupted: bool,
     /// Number of visits that got a page.
     served_visits: u64,
     failed_visits: u64,
@@ -63,6 +65,7 @@ impl Spec<Node> for ProgressionSpec {
         ProgressionSpec {
             has_activated_fault: [false; 2],
             has_failed_order: false,
+            is_interrupted: false,
             served_visits: 0,
             failed_visits: 0,
             last_oversold_visits: [None; PERSON_COUNT],
@@ -71,10 +74,14 @@ impl Spec<Node> for ProgressionSpec {
     }
 
     fn observe(&mut self, world: &World<Node>) -> Result<(), Broken> {
+        self.is_interrupted |=
+            !world.reaches(PEOPLE, WEBSITE) || !world.reaches(WEBSITE, ORDER_SERVICE);
         let Some(node) = world.last().node else { return Ok(()) };
         let (mut injected, mut activated, mut refused) = (false, false, false);
         for rule in world.fired() {
             if node == ORDER_SERVICE {
+                self.is_interrupted &=
+                    !matches!(rule, Rule::TakeOrder | Rule::NoAnswer | Rule::RefuseOrder);
                 self.has_failed_order = match rule {
                     Rule::StartService => false,
                     Rule::RefuseOrder | Rule::StandStill | Rule::SellTwice => true,
@@ -223,7 +230,7 @@ impl Spec<Node> for ProgressionSpec {
     }
 
     fn stage_with_requests(&self, world: &World<Node>, requests: &RequestLog) -> Stage {
-        stage::stage(world, requests, self.has_failed_order)
+        stage::stage(world, requests, self.has_failed_order, self.is_interrupted)
     }
 }
 

@@ -10,13 +10,13 @@ use faultline_sim::stage::{
 };
 use faultline_sim::{Condition as Up, Input, NodeId, RequestLog, World};
 
-use super::LAB;
 use super::config::SALE_RATE;
 use super::faults::{ActivationCondition, FAULT_KINDS, FailureEffect, FaultKind};
 use super::node::{Node, ORDER_SERVICE, PEOPLE, SPARE_SERVICE, WEBSITE};
 use super::service::Defect;
 use super::spec::{blocked_thread_count, people, service};
 use super::website::THREAD_COUNT;
+use super::{LAB, headlines};
 
 const FAULT_KEY: Key = Key("fault", 0);
 const TANK_KEY: Key = Key("tank", 0);
@@ -116,18 +116,29 @@ impl ServiceView {
 }
 
 /// Builds the stage. `has_failed_order` is whether the order service has refused, ignored or oversold an order since it
-/// started.
-pub fn stage(world: &World<Node>, requests: &RequestLog, has_failed_order: bool) -> Stage {
-    let view = ServiceView::new(world, requests, has_failed_order);
+/// started, and `is_interrupted` whether its path has been broken since the last order arrived.
+pub fn stage(
+    world: &World<Node>,
+    requests: &RequestLog,
+    has_failed_order: bool,
+    is_interrupted: bool,
+) -> Stage {
+    let mut view = ServiceView::new(world, requests, has_failed_order);
+    if is_interrupted {
+        view.arriving_orders = 0;
+    }
+    let has_taken_over = headlines::claim(world, requests, has_failed_order)
+        .is_some_and(|it| it.id == "failure_masked");
     let users = Part::stacked(vec![
         website_card(world, &view),
         failure_part(world, &view),
-        crowd_part(world, &view, requests.waiting(world.now()) as usize),
+        crowd_part(world, &view, requests),
     ]);
-    let servers = match world.config().spare {
-        true => Part::stacked(vec![spare_server(world), order_service_card(world, &view)]),
-        false => order_service_card(world, &view),
+    let spare = match world.config().spare {
+        true => spare_server(world, has_taken_over),
+        false => spare_server(world, false).only(VisibilityCondition::Wide),
     };
+    let servers = Part::stacked(vec![spare, order_service_card(world, &view)]);
     let mut parts = vec![Part::along(vec![servers, users])];
     let is_harming = view.defect.is_some_and(|it| it.is_active && !it.is_fixed)
         && view.progress < FaultProgress::Failure
@@ -142,7 +153,7 @@ pub fn stage(world: &World<Node>, requests: &RequestLog, has_failed_order: bool)
             .into_part(),
     );
     if view.progress >= FaultProgress::Error {
-        let stroke = if view.progress == FaultProgress::Failure {
+        let stroke = if view.progress == FaultProgress::Failure && !view.is_masked() {
             (Stroke::Arrow, Tone::Bad)
         } else {
             (Stroke::Dashed, Tone::Quiet)
@@ -165,12 +176,19 @@ fn stopped_note(world: &World<Node>, node: NodeId) -> Option<&'static str> {
     }
 }
 
-fn spare_server(world: &World<Node>) -> Part {
+fn spare_server(world: &World<Node>, has_taken_over: bool) -> Part {
+    let hangs = service(world, SPARE_SERVICE).is_some_and(|it| it.hang_cause.is_some());
     let (note, tone) = match stopped_note(world, SPARE_SERVICE) {
         Some(note) => (note, Tone::Bad),
+        None if hangs => ("Hangs", Tone::Bad),
+        None if !world.config().spare => ("Not in use", Tone::Quiet),
+        None if has_taken_over => ("Answers the orders instead", Tone::Good),
         None => ("For orders that fail at the first", Tone::Quiet),
     };
-    Unit::card(LAB.node_name(SPARE_SERVICE)).note(note, tone).into_node_part(SPARE_SERVICE)
+    Unit::card(LAB.node_name(SPARE_SERVICE))
+        .note(note, tone)
+        .sign((has_taken_over && !hangs).then_some(Sign::Right))
+        .into_node_part(SPARE_SERVICE)
 }
 
 fn order_service_card(world: &World<Node>, view: &ServiceView) -> Part {
@@ -201,7 +219,7 @@ fn order_service_card(world: &World<Node>, view: &ServiceView) -> Part {
         Some(_) => (Look::Rejected, "Orders refused"),
     };
     let leaving = lane(look, answers, text.into());
-    let (fault, error) = (fault_figure(view), error_figure(view));
+    let (fault, error) = (fault_figure(world, view), error_figure(view));
     let remark = Part::from(
         Figure::label("", Tone::Plain)
             .note(view.fault_kind().map_or("", |kind| kind.description), Tone::Quiet),
@@ -249,20 +267,33 @@ fn chain_link_figure(
     }
 }
 
-fn fault_figure(view: &ServiceView) -> Figure {
+fn fault_figure(world: &World<Node>, view: &ServiceView) -> Figure {
+    // A crash or a pause is a fault even if the service has no defect.
+    let (link, fallback) = match world.condition(ORDER_SERVICE) {
+        Some(Up::Down) => (FaultProgress::NoFault, "Crash"),
+        Some(Up::Paused) => (FaultProgress::NoFault, "Pause"),
+        _ => (FaultProgress::Fault, "No defect"),
+    };
     let note = match (view.defect, view.fault_kind()) {
         (Some(defect), Some(kind)) if defect.is_fixed => format!("{}, fixed", kind.title),
         (Some(defect), Some(kind)) => {
             format!("{}, {}", kind.title, if defect.is_active { "active" } else { "dormant" })
         }
-        _ => "No defect".into(),
+        _ => fallback.into(),
     };
-    chain_link_figure(view, FaultProgress::Fault, ("Fault", Sign::Fault, Tone::Bad), &note)
+    chain_link_figure(view, link, ("Fault", Sign::Fault, Tone::Bad), &note)
 }
 
 fn error_figure(view: &ServiceView) -> Figure {
-    let note = if view.progress >= FaultProgress::Error { "The state is wrong" } else { "None" };
-    chain_link_figure(view, FaultProgress::Error, ("Error", Sign::Alert, Tone::Doubt), note)
+    let is_outage = view.defect.is_none() && !view.is_working && view.unserved_people > 0;
+    let link = if is_outage { FaultProgress::NoFault } else { FaultProgress::Error };
+    let note = match view.progress {
+        _ if is_outage => "Not running",
+        FaultProgress::Error | FaultProgress::Failure => "The state is wrong",
+        _ if view.unserved_people > 0 || view.stuck_threads > 0 => "None here",
+        _ => "None",
+    };
+    chain_link_figure(view, link, ("Error", Sign::Alert, Tone::Doubt), note)
 }
 
 fn failure_part(world: &World<Node>, view: &ServiceView) -> Part {
@@ -276,11 +307,12 @@ fn failure_part(world: &World<Node>, view: &ServiceView) -> Part {
         FaultProgress::Failure if view.is_masked() => "Not noticed yet",
         FaultProgress::Failure => "Users notice it",
         // The users can also go without service because of a crash or a cut link.
+        FaultProgress::NoFault if view.unserved_people > 0 => "Users notice it",
         FaultProgress::NoFault => "None from a defect",
         _ => "None from this defect",
     };
-    let figure =
-        chain_link_figure(view, FaultProgress::Failure, ("Failure", Sign::Wrong, Tone::Bad), note);
+    let link = if view.defect.is_some() { FaultProgress::Failure } else { FaultProgress::NoFault };
+    let figure = chain_link_figure(view, link, ("Failure", Sign::Wrong, Tone::Bad), note);
     // As in the fault chain, a failure is lit only if users notice it.
     match view.is_masked() {
         true => figure.title("Failure", Tone::Quiet).tone(Tone::Pending).into_part(FAILURE_KEY),
@@ -334,15 +366,18 @@ fn website_card(world: &World<Node>, view: &ServiceView) -> Part {
         across: THREAD_COUNT,
         ..dots
     };
-    let unit = Unit::card("Website")
-        .note(note, tone)
-        .sign((stopped.is_none() && view.stuck_threads > 0).then_some(Sign::Fault));
+    let unit = Unit::card("Website").note(note, tone).sign(
+        (stopped.is_none() && view.stuck_threads > 0 && view.progress == FaultProgress::Failure)
+            .then_some(Sign::Fault),
+    );
     unit.children(vec![Part::new(Key("threads", 0), PartKind::Places(threads))])
         .into_node_part(WEBSITE)
 }
 
-/// Returns the people, of whom `waiting` have had no answer for a second.
-fn crowd_part(world: &World<Node>, view: &ServiceView, waiting: usize) -> Part {
+/// Returns the people, each marked as served or not served if that is known.
+fn crowd_part(world: &World<Node>, view: &ServiceView, requests: &RequestLog) -> Part {
+    let (waiting, is_stalled) =
+        (requests.waiting(world.now()) as usize, requests.is_stalled(world.now()));
     let stopped = stopped_note(world, PEOPLE);
     let Some(people) = people(world).filter(|_| stopped.is_none()) else {
         return Figure::new(Shape::Crowd)
@@ -358,12 +393,13 @@ fn crowd_part(world: &World<Node>, view: &ServiceView, waiting: usize) -> Part {
     });
     // An earlier page says nothing about the present if no page can arrive.
     let is_connected = world.reaches(PEOPLE, WEBSITE) && world.reaches(WEBSITE, PEOPLE);
-    let mut each = vec![is_connected.then_some(Sign::Right); order.len()];
+    let mut each = vec![(is_connected && !is_stalled).then_some(Sign::Right); order.len()];
     let signs = repeat_n(Some(Sign::Wrong), view.unserved_people).chain(repeat_n(None, waiting));
     for ((index, _), sign) in order.into_iter().zip(signs) {
         each[index] = sign;
     }
     let caption = match view.unserved_people {
+        _ if is_stalled => Part::note("No person is served", Tone::Bad),
         0 if waiting > 0 => Part::note(format!("{waiting} of {} waiting", each.len()), Tone::Doubt),
         0 if !is_connected => Part::note("No pages arrive", Tone::Doubt),
         0 => Part::note(format!("All {} people are served", each.len()), Tone::Good),

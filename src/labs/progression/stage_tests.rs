@@ -63,3 +63,47 @@ fn people_are_shown_as_served_only_while_pages_can_arrive() {
         assert!(!parts(&stage).iter().any(is_served), "{fault}");
     }
 }
+
+#[test]
+fn every_node_has_a_part() {
+    let scene = play_script("lab progression seed=1\n", "2s stop").scene;
+    for node in &scene.nodes {
+        assert!(parts(&scene.stage).iter().any(|it| it.key == Key::node(node.id)), "{}", node.id);
+    }
+}
+
+#[test]
+fn a_failure_without_a_defect_is_shown() {
+    assert!(has_reached("1s crash w1; 10s stop", "failure"));
+    assert!(!has_reached("10s stop", "failure"));
+}
+
+#[test]
+fn a_repair_shows_no_orders_until_one_arrives() {
+    let outage = "1s cut c1 w1; 7s heal all";
+    assert_eq!(rates(&format!("{outage}; +1ms stop")), [0, 0]);
+    assert_eq!(rates(&format!("{outage}; 15s stop")), [2, 2]);
+}
+
+#[test]
+fn a_stopped_service_is_shown_as_a_fault_and_an_error() {
+    for link in ["fault", "error"] {
+        assert!(has_reached("1s crash s1; 20s stop", link), "{link}");
+        assert!(has_reached("1s pause s1; 20s stop", link), "{link}");
+        assert!(!has_reached("2s stop", link), "{link}");
+    }
+}
+
+#[test]
+fn a_hang_of_the_second_server_is_shown() {
+    let is_marked = |end: &str| {
+        let setup = "1s set spare 1; 1s set timeout_ms 250; 1s set rate 40; 1s crash s1";
+        let stage = stage_after(&format!("{setup}; 1s fault s2 memory-leak; {end} stop"));
+        parts(&stage).iter().any(|part| {
+            part.key == Key::node(crate::node::SPARE_SERVICE)
+                && matches!(&part.what, PartKind::Unit(it) if it.note.1 == Tone::Bad)
+        })
+    };
+    assert!(!is_marked("2s"));
+    assert!(is_marked("40s"));
+}

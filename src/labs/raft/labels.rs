@@ -122,7 +122,12 @@ fn server_caption(world: &World<Node>, server: &Server, node: &SceneNode) -> Nod
 fn client_caption(client: &Client, is_trouble: bool) -> NodeCaption {
     let Some(request) = client.pending else {
         return match client.last_completed {
-            Some(_) => NodeCaption { peer: Some(client.leader), ..NodeCaption::new("served") },
+            // A late answer does not count as served.
+            Some(_) => NodeCaption {
+                peer: Some(client.leader),
+                short: "answered".into(),
+                ..NodeCaption::new("got an answer")
+            },
             None => NodeCaption::new("idle"),
         };
     };

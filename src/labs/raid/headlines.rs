@@ -36,6 +36,9 @@ pub fn claim(world: &World<Node>, requests: &RequestLog) -> Option<Claim> {
     if lost > 0 {
         return Some(claim!(records_lost, lost));
     }
+    if safety != StripeSafety::Unreadable && requests.service().failed && !disks.is_empty() {
+        return Some(claim!(enough_disks));
+    }
     if safety == StripeSafety::Unreadable || !requests.serves_everybody(world.now()) {
         return None;
     }
@@ -43,11 +46,12 @@ pub fn claim(world: &World<Node>, requests: &RequestLog) -> Option<Claim> {
         |disk: &NodeId| (0..config.stripes).all(|stripe| health.has_usable_chunk(*disk, stripe));
     let is_in_use = |disk| is_connected(disk) && health.disk_state(disk).is_up;
     match rebuilding {
-        Some(disk)
+        Some(_)
             if safety == StripeSafety::AtRisk
                 && all().all(|it| is_in_use(it) || disks.contains(&it)) =>
         {
-            Some(claim!(rebuilding_at_risk, disk))
+            let disks: Vec<NodeId> = all().filter(|disk| !is_complete(disk)).collect();
+            Some(claim!(rebuilding_at_risk, disks))
         }
         _ if !disks.is_empty() => Some(claim!(disks_failed, disks)),
         Some(disk) => Some(claim!(rebuilding, disk)),

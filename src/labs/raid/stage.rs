@@ -44,6 +44,11 @@ pub fn build_stage(
     let beside = Part::stacked([reader].into_iter().chain(pairs).collect());
     let mut parts =
         vec![Part::along(vec![Part::new(DISK_GRID_KEY, PartKind::Grid(view.disk_grid())), beside])];
+    let code = world.config().code();
+    if (0..code.chunk_count()).any(|chunk| code.is_parity(chunk)) {
+        let legend = "Squares are data. Circles are parity, computed from the data in their row.";
+        parts.push(Part::note(legend, Tone::Quiet).only(VisibilityCondition::Wide));
+    }
     let (stroke, tone) = match view.is_connected(client) {
         true => (Stroke::Arrow, Tone::Special),
         false => (Stroke::Dashed, Tone::Quiet),
@@ -152,9 +157,17 @@ impl StageBuilder<'_> {
     }
 
     fn stripe_row(&self, stripe: Stripe) -> GridRow {
+        let config = self.world.config();
+        let has_data = |disk: &NodeId| {
+            !config.code().is_parity(config.chunk_index(stripe, *disk))
+                && self.health.has_usable_chunk(*disk, stripe)
+        };
         let (sign, note) = match self.health.stripe_safety(stripe) {
             StripeSafety::Safe => (Sign::Right, "safe"),
             StripeSafety::AtRisk => (Sign::Alert, "at risk"),
+            StripeSafety::Unreadable if self.disks.iter().any(has_data) => {
+                (Sign::Wrong, "incomplete")
+            }
             StripeSafety::Unreadable => (Sign::Wrong, "unreadable"),
         };
         GridRow {
@@ -214,7 +227,8 @@ impl StageBuilder<'_> {
                 );
                 (
                     format!(
-                        "Computes it from {}",
+                        "{}'s chunk, from {}",
+                        solved.disk,
                         if sources.len() > 3 { "the others".into() } else { format_list(&sources) }
                     ),
                     Tone::Special,
@@ -249,7 +263,7 @@ impl StageBuilder<'_> {
                 (format!("is {}", condition.word()), Tone::Bad, None)
             }
             _ if service.failed => (
-                format!("{} of {} records fail", service.failing, service.total),
+                format!("{} of {} failed so far", service.failing, service.total),
                 Tone::Bad,
                 Some(Sign::Wrong),
             ),

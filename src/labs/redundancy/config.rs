@@ -30,7 +30,7 @@ params! {
         /// Active-active: how many requests one server can answer per second. In active-passive, one server can handle
         /// any load.
         capacity: u64 =
-            Param::of("capacity", "One server can answer", "requests/s", (20, 1_000), 100).live();
+            Param::of("capacity", "Server capacity", "requests/s", (20, 1_000), 100).live();
         /// Active-active: how many servers share the load.
         servers: u8 = Param::of("servers", "Servers", "", (2, 6), 3);
         /// Active-passive: how often the primary sends a heartbeat to the standby.

@@ -9,6 +9,25 @@ use super::stage::{PAIR_SERVERS, is_pair_link_cut};
 /// How long the headline explains a refused write.
 const REFUSAL_NOTICE_DURATION: Span = Span::from_secs(10);
 
+/// How long a lost request affects the served count: its timeout, the count's window, and one request interval.
+const LOSS_NOTICE_DURATION: Span = Span::from_ms(2_100);
+
+/// Explains the requests that go to a missing server until the balancer removes it. They are lost however much capacity
+/// remains, so they must not be mistaken for an overload.
+pub fn misrouting_claim(world: &World<Node>, (server, at): (NodeId, Time)) -> Option<Claim> {
+    let is_connected = |node| are_connected(world, BALANCER, node);
+    let is_main_problem = world.now().since(at) < LOSS_NOTICE_DURATION
+        && is_connected(USERS)
+        && !is_connected(server)
+        && workers(world).any(|(id, _)| is_connected(id))
+        && workers(world).all(|(_, worker)| !worker.is_restarting);
+    let is_used = balancer(world)?.is_in_rotation(server);
+    is_main_problem.then(|| match is_used {
+        true => claim!(missing_server_used, server),
+        false => claim!(missing_server_removed, server),
+    })
+}
+
 pub fn claim(world: &World<Node>, requests: &RequestLog) -> Option<Claim> {
     let is_waiting = requests.waiting(world.now()) > 0 && !requests.service().failed;
     if world.now() == Time::ZERO || is_waiting || !are_connected(world, USERS, BALANCER) {
@@ -21,7 +40,7 @@ pub fn claim(world: &World<Node>, requests: &RequestLog) -> Option<Claim> {
     }
 }
 
-fn are_connected(world: &World<Node>, one: NodeId, other: NodeId) -> bool {
+pub fn are_connected(world: &World<Node>, one: NodeId, other: NodeId) -> bool {
     world.reaches(one, other) && world.reaches(other, one)
 }
 
@@ -50,6 +69,7 @@ fn active_active_claim(world: &World<Node>, is_served: bool) -> Option<Claim> {
             claim!(remaining_overloaded, remaining, missing, load, capacity)
         }
         _ if !is_served || !keeps_up => return None,
+        false if load == capacity => claim!(remaining_at_limit, missing),
         false => claim!(remaining_carry_load, remaining, missing, load, capacity),
         true if load > capacity - config.capacity => claim!(no_spare_server),
         true => claim!(spare_server),

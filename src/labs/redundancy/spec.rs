@@ -7,7 +7,8 @@ use std::collections::VecDeque;
 use faultline_kit::{Definition, goals};
 use faultline_sim::stage::Stage;
 use faultline_sim::{
-    Audience, Belief, Broken, Claim, Fact, Metric, NodeId, Request, RequestLog, Span, Spec, World,
+    Audience, Belief, Broken, Claim, Fact, Metric, NodeId, Request, RequestLog, Span, Spec, Time,
+    World,
 };
 
 use super::balancer::Balancer;
@@ -82,6 +83,8 @@ pub struct RedundancySpec {
     was_ever_unfenced: bool,
     /// Number of requests that were stored and then overwritten.
     overwritten_requests: u64,
+    /// The latest server that was sent requests while it was stopped or cut off, and when.
+    last_misrouted: Option<(NodeId, Time)>,
 }
 
 /// Appends `new`, dropping the oldest entry if the history is full.
@@ -101,7 +104,12 @@ impl Spec<Node> for RedundancySpec {
         let mut shares = Vec::new();
         for (flight, msg) in world.last_sent() {
             match *msg {
-                Msg::Requests(group) if flight.from == BALANCER => shares.push(group.count),
+                Msg::Requests(group) if flight.from == BALANCER => {
+                    shares.push(group.count);
+                    if !headlines::are_connected(world, BALANCER, flight.to) {
+                        self.last_misrouted = Some((flight.to, world.now()));
+                    }
+                }
                 Msg::Epoch { epoch, .. } => self.newest_epoch = self.newest_epoch.max(epoch),
                 Msg::Write(write) => self.check_one_writer_per_epoch(flight.from, write.epoch)?,
                 Msg::Stored(write) => self.check_accepted_write(flight.to, write, world)?,
@@ -242,11 +250,15 @@ impl Spec<Node> for RedundancySpec {
     }
 
     fn claims(&self, world: &World<Node>, requests: &RequestLog) -> Vec<Claim> {
-        headlines::claim(world, requests).into_iter().collect()
+        let misrouted = self.last_misrouted.and_then(|it| headlines::misrouting_claim(world, it));
+        misrouted.or_else(|| headlines::claim(world, requests)).into_iter().collect()
     }
 
     fn fact(&self, name: &str, _: &[Fact], world: &World<Node>) -> Option<Fact> {
-        headlines::fact(name, world)
+        match name {
+            "last-misrouted" => Some(Fact::Nodes(vec![self.last_misrouted?.0])),
+            _ => headlines::fact(name, world),
+        }
     }
 
     fn metrics(&self, world: &World<Node>) -> Vec<Metric> {

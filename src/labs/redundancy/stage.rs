@@ -47,7 +47,7 @@ fn users_and_balancer(
         _ if stopped.is_some() => users.note("Send no requests", Tone::Bad),
         (0, 0) => users.note(format!("{rate} requests/s"), Tone::Quiet),
         (0, waiting) => users.note(format!("{waiting} waiting"), Tone::Doubt),
-        (failing, _) => users.note(format!("{failing} of {} fail", service.total), Tone::Bad),
+        (failing, _) => users.note(format!("{failing} of {} failed", service.total), Tone::Bad),
     };
     let (note, tone) =
         stopped_note(world, BALANCER).map_or((note, Tone::Quiet), |it| (it.into(), Tone::Bad));
@@ -133,7 +133,7 @@ fn worker_card(world: &World<Node>, node: NodeId) -> Part {
     let Some((_, worker)) = workers(world).find(|(id, _)| *id == node) else {
         return unit.note("Has crashed", Tone::Bad).into_node_part(node);
     };
-    let value = if world.reaches(BALANCER, node) { server_load(world, node) } else { 0 };
+    let value = if world.is_cut(BALANCER, node) { 0 } else { server_load(world, node) };
     let (speed, waiting) = (worker.requests_per_second(capacity), worker.queued_requests);
     let meter = |value, max, limit, text, tone| {
         Part::unkeyed(PartKind::Tank(Tank {
@@ -152,7 +152,7 @@ fn worker_card(world: &World<Node>, node: NodeId) -> Part {
         waiting,
         capacity,
         (capacity, String::new()),
-        format!("{waiting} waiting"),
+        if worker.is_restarting { "Queue lost".into() } else { format!("{waiting} waiting") },
         Tone::Doubt,
     );
     let each = capacity.div_ceil(MAX_QUEUE_DOTS);
@@ -165,7 +165,11 @@ fn worker_card(world: &World<Node>, node: NodeId) -> Part {
     };
     let dots = Places::bare(
         (0..waiting / each).map(dot).collect(),
-        format!("{waiting} waiting; it crashes above {capacity}"),
+        match worker.is_restarting {
+            true => "The queue overflowed and is lost".into(),
+            false if each > 1 => format!("{waiting} waiting ({each} per dot), limit {capacity}"),
+            false => format!("{waiting} waiting; it crashes above {capacity}"),
+        },
     );
     let (places, limit) = (Some(capacity), Some((capacity, String::new())));
     let queue = Places {

@@ -66,3 +66,10 @@ fn a_paused_primary_does_not_write() {
     let writers: Vec<Key> = parts(&stage).into_iter().filter_map(writer).collect();
     assert_eq!(writers, [Key::node(NodeId::new('s', 2))]);
 }
+
+#[test]
+fn a_paused_server_gets_its_share_until_the_balancer_removes_it() {
+    let stage = stage_after("rate=120", "1s pause s1; 1200ms stop");
+    let has_share = |part: &&Part| matches!(&part.what, PartKind::Tank(it) if it.value == 40);
+    assert_eq!(parts(&stage).into_iter().filter(has_share).count(), 3);
+}

@@ -30,9 +30,23 @@ pub fn claim(spec: &ReplicationSpec, world: &World<Node>, requests: &RequestLog)
     let (w, r, n) = (spec.write_quorum_size(world), config.effective_read_quorum(), all);
     let is_fresh = spec.read_histories.iter().all(|reader| !reader.was_last_read_stale);
     stale_read_claim(spec, world, requests).or_else(|| match spec.quorums_overlap(world) {
-        true => is_fresh.then(|| claim!(quorums_overlap, w, r, n)),
+        true => is_fresh.then(|| {
+            overlap_claim(spec, world).unwrap_or_else(|| claim!(quorums_overlap, w, r, n))
+        }),
         false => Some(claim!(read_may_miss, w, r, n)),
     })
+}
+
+/// Reports a read that found the newest write on one replica, while the others that it asked still lag.
+fn overlap_claim(spec: &ReplicationSpec, world: &World<Node>) -> Option<Claim> {
+    let read = spec.last_read.as_ref().filter(|it| it.result == spec.newest_confirmed())?;
+    let (holder, _) = *read.answers.iter().find(|(_, version)| *version == read.result)?;
+    let mut others = read.answers.iter().filter(|(id, _)| *id != holder);
+    (read.answers.len() > 1
+        && others.all(|(id, version)| {
+            *version != read.result && spec.lacks_newest_confirmed_write(*id, world)
+        }))
+    .then(|| claim!(found_in_overlap, holder))
 }
 
 /// Reports a client whose last read has missed a write, unless other clients fail for another reason.
@@ -101,6 +115,12 @@ pub fn fact(
                     .is_some_and(|it| it.durable.log.contains(spec.newest_confirmed()))
             };
             Fact::Nodes(world.roster().all('n').iter().copied().filter(holds).collect())
+        }
+        "answered-newest" => {
+            let answers = spec.last_read.as_ref()?.answers.iter();
+            Fact::Nodes(
+                answers.filter(|it| it.1 == spec.newest_confirmed()).map(|it| it.0).collect(),
+            )
         }
         "conflicting-number" => spec.conflict?.1.number.into(),
         "lost-writes" => spec.lost_writes.into(),

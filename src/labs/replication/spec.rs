@@ -72,6 +72,9 @@ pub static SELECTORS: &[Definition] = &[
         name: "behind",
         means: "The first replica that does not have the newest confirmed write.",
     },
+    Definition { name: "oldest", means: "The replica with the oldest data." },
+    Definition { name: "second-oldest", means: "The replica with the second-oldest data." },
+    Definition { name: "third-oldest", means: "The replica with the third-oldest data." },
 ];
 
 /// How long the headline reports a failover or lost writes after the event.
@@ -194,9 +197,17 @@ impl Spec<Node> for ReplicationSpec {
         let replicas = world.roster().all('n');
         let conditions = || replicas.iter().filter_map(|id| world.condition(*id));
         conditions().any(|it| it == Condition::Down).then(|| {
-            let running = conditions().filter(|it| *it == Condition::Up).count();
-            let verb = if running == 1 { "is" } else { "are" };
-            format!("{running} of {} replicas {verb} running", replicas.len()).into()
+            let is_available = |id: &&NodeId| {
+                world
+                    .roster()
+                    .all('c')
+                    .iter()
+                    .any(|client| !world.is_cut(*client, **id) && !world.is_cut(**id, *client))
+                    && world.condition(**id) == Some(Condition::Up)
+            };
+            let available = replicas.iter().filter(is_available).count();
+            let verb = if available == 1 { "is" } else { "are" };
+            format!("{available} of {} replicas {verb} available", replicas.len()).into()
         })
     }
 
@@ -236,7 +247,7 @@ impl Spec<Node> for ReplicationSpec {
                     match asked + writes_to <= all {
                         true => log.answer_flawed(
                             read,
-                            format!("a read can miss a write: R + W = {asked} + {writes_to} is not more than N = {all}"),
+                            format!("quorums of {asked} and {writes_to} need not overlap"),
                         ),
                         false => log.answer(read, Outcome::Wrong),
                     }
@@ -280,6 +291,9 @@ impl Spec<Node> for ReplicationSpec {
         match selector {
             "primary" => self.primary(world),
             "rival" => writable_replicas(world).find(|id| !self.epochs.is_current_primary(*id)),
+            "oldest" => replicas_oldest_first(world).first().copied(),
+            "second-oldest" => replicas_oldest_first(world).get(1).copied(),
+            "third-oldest" => replicas_oldest_first(world).get(2).copied(),
             "behind" => world
                 .roster()
                 .all('n')
@@ -607,4 +621,13 @@ pub fn client(world: &World<Node>, id: NodeId) -> Option<&Client> {
         Node::Client(client) => Some(client),
         Node::Manager(_) | Node::Replica(_) => None,
     }
+}
+
+/// Returns the replicas in the order of their newest writes. Crashed replicas come last.
+pub fn replicas_oldest_first(world: &World<Node>) -> Vec<NodeId> {
+    let mut replicas = world.roster().all('n').to_vec();
+    replicas.sort_by_key(|id| {
+        replica(world, *id).map_or((u64::MAX, 0), |it| it.durable.log.newest_version().order_key())
+    });
+    replicas
 }

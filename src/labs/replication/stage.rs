@@ -50,11 +50,12 @@ impl StageBuilder<'_> {
     // ---- Without a primary: the quorums of the latest write and read ----
 
     /// Returns the latest read that missed a write, if that read happened within the last
-    /// [`STALE_READ_NOTICE_DURATION`] and its client has not read the newest write since.
+    /// [`STALE_READ_NOTICE_DURATION`] and neither its replicas nor its client have caught up since.
     fn recent_stale_read(&self) -> Option<&StaleRead> {
         let missed = self.spec.last_stale_read.as_ref();
         missed.filter(|missed| {
             self.world.now().since(missed.at) < STALE_READ_NOTICE_DURATION
+                && self.is_repeatable(&missed.read)
                 && self.read_history(missed.read.client).was_last_read_stale
         })
     }
@@ -68,6 +69,13 @@ impl StageBuilder<'_> {
         replicas.iter().all(|id| self.world.reaches(client, *id) && self.world.reaches(*id, client))
     }
 
+    /// Returns whether a read would get the same answers now. Only then does its band agree with the replicas in it.
+    fn is_repeatable(&self, read: &CompletedRead) -> bool {
+        read.answers.iter().all(|(id, version)| {
+            self.can_exchange(read.client, &[*id]) && self.newest_version_of(*id) == Some(*version)
+        })
+    }
+
     fn displayed_read(&self) -> Option<&CompletedRead> {
         self.recent_stale_read().map(|missed| &missed.read).or(self.spec.last_read.as_ref())
     }
@@ -78,12 +86,16 @@ impl StageBuilder<'_> {
     }
 
     /// Returns the figure of a replica, labelled with its newest write. The figure is blue if the replica has the
-    /// newest confirmed write.
+    /// newest confirmed write, and yellow if it has a newer one that still lacks its quorum.
     fn replica_figure(&self, id: NodeId) -> Figure {
         let name = self
             .newest_version_of(id)
             .map_or_else(String::new, |version| format!("#{}", version.number));
-        let tone = if self.spec.lacks_newest_confirmed_write(id, self.world) {
+        let confirmed = self.spec.newest_confirmed().order_key();
+        let is_ahead = self.newest_version_of(id).is_some_and(|it| it.order_key() > confirmed);
+        let tone = if is_ahead && !self.config.primary {
+            Tone::Doubt
+        } else if self.spec.lacks_newest_confirmed_write(id, self.world) {
             Tone::Plain
         } else {
             Tone::Special
@@ -105,9 +117,9 @@ impl StageBuilder<'_> {
             }
             _ if history.was_last_read_stale => {
                 let (read, newest) = (history.last_result.number, history.last_read_end.1.number);
-                figure.note(format!("read #{read} after #{newest}"), Tone::Bad).sign(Sign::Wrong)
+                figure.note(format!("got #{read}, not #{newest}"), Tone::Bad).sign(Sign::Wrong)
             }
-            Some(read) => figure.note(format!("read #{}", read.result.number), Tone::Quiet),
+            Some(read) => figure.note(format!("last read #{}", read.result.number), Tone::Quiet),
             None => figure,
         }
     }
@@ -120,7 +132,9 @@ impl StageBuilder<'_> {
         };
         let (mut brackets, mut wires) = (Vec::new(), Vec::new());
         let (written, confirmed) = self.displayed_write();
-        if !confirmed.is_empty() {
+        let writer = NodeId::client(written.client.max(1));
+        // A band around a node that has since stopped or been cut off would suggest that the node still takes part.
+        if !confirmed.is_empty() && self.can_exchange(writer, confirmed) {
             let text = format!(
                 "Write #{} waited for {}, then it was confirmed",
                 written.number,
@@ -132,31 +146,31 @@ impl StageBuilder<'_> {
                 below: true,
                 tone: Tone::Special,
             });
-            let writer = NodeId::client(written.client.max(1));
-            if self.can_exchange(writer, confirmed) {
-                let wire = Wire::new(writer, Bracket::key(0), Stroke::Arrow, Tone::Special);
-                wires.push(wire.label(format!("Store #{}", written.number)));
-            }
+            let wire = Wire::new(writer, Bracket::key(0), Stroke::Arrow, Tone::Special);
+            wires.push(wire.label(format!("Store #{}", written.number)));
         }
-        if let Some(read) = self.displayed_read() {
+        if let Some(read) = self.displayed_read().filter(|read| self.is_repeatable(read)) {
             let asked: Vec<NodeId> = read.answers.iter().map(|(replica, _)| *replica).collect();
             let is_earlier = read.newest_confirmed_at_start.order_key() < written.order_key();
             let overlap = match asked.iter().filter(|id| confirmed.contains(id)).count() {
                 _ if confirmed.is_empty() => "No write is confirmed yet".into(),
                 _ if is_earlier => "Before the write was confirmed".into(),
-                0 => "No overlap with the write".into(),
-                both => format!("{both} of them confirmed the write"),
+                0 if read.result == *written => "They got the write later".into(),
+                0 => format!("No overlap with write #{}", written.number),
+                both => format!("{both} of them confirmed #{}", written.number),
             };
-            let wire =
-                Wire::new(Bracket::key(brackets.len()), read.client, Stroke::Arrow, Tone::Doubt);
-            if self.can_exchange(read.client, &asked) {
-                let has_changed = |(id, version): &(NodeId, Version)| {
-                    self.newest_version_of(*id) != Some(*version)
-                };
-                let verb = if read.answers.iter().any(has_changed) { "was" } else { "is" };
-                wires.push(wire.reply_label(format!("Newest {verb} #{}", read.result.number)));
-            }
-            let text = format!("The read asked {}: {overlap}", format_replica_count(asked.len()));
+            // If the answers differ, the arrow starts at a replica that gave the result.
+            let is_unanimous = read.answers.iter().all(|(_, version)| *version == read.result);
+            let source = match read.answers.iter().find(|(_, version)| *version == read.result) {
+                Some((id, _)) if !is_unanimous => Key::node(*id),
+                _ => Bracket::key(brackets.len()),
+            };
+            let wire = Wire::new(source, read.client, Stroke::Arrow, Tone::Doubt);
+            wires.push(wire.reply_label(format!("Read got #{}", read.result.number)));
+            let text = match is_earlier {
+                true => format!("An earlier read: {overlap}"),
+                false => format!("The read asked {}: {overlap}", format_replica_count(asked.len())),
+            };
             brackets.push(Bracket { over: members(&asked), text, below: true, tone: Tone::Doubt });
         }
         let scales = if self.replicas.len() > MAX_FULL_SIZE_REPLICAS {
@@ -301,8 +315,7 @@ impl StageBuilder<'_> {
             if let Some(primary) =
                 self.spec.primary(self.world).filter(|id| self.condition(*id) == Condition::Up)
             {
-                actions
-                    .push(SuggestedAction::new("Crash the primary", vec![Input::Crash(primary)]));
+                actions.push(SuggestedAction::new("Kill the primary", vec![Input::Crash(primary)]));
             }
             actions.extend(
                 down.map(|id| {
@@ -322,8 +335,11 @@ impl StageBuilder<'_> {
             down.map(|id| SuggestedAction::new(format!("Restart {id}"), vec![Input::Restart(id)])),
         );
         let r = self.config.effective_read_quorum();
-        let outdated =
-            self.most_outdated_replicas(r).iter().map(|id| format!(" {id}")).collect::<String>();
+        let outdated = spec::replicas_oldest_first(self.world)
+            .iter()
+            .take(r)
+            .map(|id| format!(" {id}"))
+            .collect::<String>();
         let read = Input::Command(NodeId::client(2), format!("read{outdated}"));
         match self.spec.quorums_overlap(self.world) {
             false => {
@@ -348,7 +364,7 @@ impl StageBuilder<'_> {
             ));
         }
         if down.is_none() {
-            actions.push(SuggestedAction::new("Crash n1", vec![Input::Crash(NodeId::server(1))]));
+            actions.push(SuggestedAction::new("Kill n1", vec![Input::Crash(NodeId::server(1))]));
         }
         actions
     }
@@ -371,14 +387,6 @@ impl StageBuilder<'_> {
 
     fn set_param_action(&self, label: &str, param: &str, value: usize) -> SuggestedAction {
         SuggestedAction::new(label, vec![Input::Set(param.into(), value as u64)])
-    }
-
-    /// Returns the `count` replicas with the oldest versions.
-    fn most_outdated_replicas(&self, count: usize) -> Vec<NodeId> {
-        let mut up: Vec<NodeId> = self.replicas.to_vec();
-        up.sort_by_key(|id| self.newest_version_of(*id).map_or((u64::MAX, 0), Version::order_key));
-        up.truncate(count);
-        up
     }
 }
 

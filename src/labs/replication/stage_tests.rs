@@ -48,3 +48,29 @@ fn no_data_flows_to_or_from_a_stopped_node() {
         assert!(!has_arrow_at(&scene, id), "{node}");
     }
 }
+
+#[test]
+fn the_error_does_not_count_an_isolated_replica_as_available() {
+    let error = |fault| scene_after(&format!("; 2s crash n1; +0ms {fault}; +1ms stop")).error;
+    assert_eq!(error("partition n2 | c1 c2"), error("crash n2"));
+}
+
+#[test]
+fn a_band_disappears_when_it_no_longer_agrees_with_its_replicas() {
+    let bands = |end| {
+        let scene = scene_after(&format!("read_quorum=5 write_quorum=5; {end}"));
+        all_parts(&scene).into_iter().find_map(|part| match &part.what {
+            PartKind::Bracketed { brackets, .. } => Some(brackets.len()),
+            _ => None,
+        })
+    };
+    assert_eq!(bands("3s stop"), Some(2));
+    assert_eq!(bands("4300ms stop"), Some(1));
+    assert_eq!(bands("3s crash n2; +1ms stop"), Some(0));
+}
+
+#[test]
+fn the_arrow_of_a_read_starts_at_the_replica_with_the_result() {
+    let scene = scene_after("; 2700ms command c2 read n2 n3; 2800ms stop");
+    assert!(has_arrow_at(&scene, NodeId::server(3)));
+}

@@ -19,6 +19,9 @@ pub fn claims(
     let is_served = requests.serves_everybody(world.now()) && requests.damage().is_none();
     let claim = match payment.charges {
         _ if !is_up(CLIENT) => None,
+        2.. if world.config().flaw.is_none() && payment.has_service_restarted => {
+            Some(claim!(forgot_payment))
+        }
         2.. => Some(claim!(charged_again)),
         1 if payment.duplicate_detected && client.is_some_and(|it| it.attempts > 1) => {
             Some(claim!(charged_once))
@@ -34,6 +37,7 @@ pub fn claims(
 pub struct LatestPayment {
     requests: usize,
     charges: usize,
+    was_service_down: bool,
 }
 
 impl LatestPayment {
@@ -41,6 +45,7 @@ impl LatestPayment {
         if world.fired().any(|rule| rule == Rule::Pay) {
             *self = LatestPayment::default();
         }
+        self.was_service_down |= world.node(SERVER).is_none();
         self.requests += world.last_sent().filter(|(_, it)| matches!(it, Msg::Request(_))).count();
         self.charges += world.fired().filter(|rule| *rule == Rule::Charge).count();
     }
@@ -49,6 +54,7 @@ impl LatestPayment {
         match name {
             "latest-requests" => Some(self.requests.into()),
             "latest-charges" => Some(self.charges.into()),
+            "service-was-down" => Some(self.was_service_down.into()),
             _ => None,
         }
     }

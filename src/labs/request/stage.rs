@@ -28,6 +28,8 @@ pub struct PaymentHistory {
     pub charges: u64,
     /// Whether the service has recognized a repeated request.
     pub duplicate_detected: bool,
+    /// Whether the service has restarted since it first charged the card.
+    pub has_service_restarted: bool,
 }
 
 impl PaymentHistory {
@@ -38,12 +40,18 @@ impl PaymentHistory {
             *self = PaymentHistory::default();
         }
         self.charges += u64::from(fired(Rule::Charge));
+        self.has_service_restarted |= self.charges > 0
+            && world.last().node == Some(SERVER)
+            && world.last().happening == StepKind::Start;
         self.duplicate_detected |= fired(Rule::ReplyAgain);
         let messages = Rc::make_mut(&mut self.messages);
         for (message, key, is_delivered) in
             messages.iter_mut().filter(|(.., is_delivered)| !is_delivered)
         {
-            let kind = if message.is_reply { "Reply" } else { "Request" };
+            let (kind, from, to, receiver) = match message.is_reply {
+                true => ("Reply", SERVER, CLIENT, "Shop"),
+                false => ("Request", CLIENT, SERVER, "Service"),
+            };
             match world.flight(*key) {
                 _ if matches!(world.last().happening, StepKind::Deliver { msg, .. } if msg == message.id) =>
                 {
@@ -62,6 +70,10 @@ impl PaymentHistory {
                     ) =>
                 {
                     message.arrives_at = world.arrival(flight)
+                }
+                _ if message.loss.is_some() => {}
+                None if world.condition(to) == Some(Condition::Down) && !world.is_cut(from, to) => {
+                    message.loss = Some(format!("{receiver} was down"))
                 }
                 _ => message.loss = Some(format!("{kind} lost")),
             }
@@ -105,9 +117,20 @@ pub fn build_stage(
     payment: &PaymentHistory,
     client: Option<&Client>,
 ) -> Stage {
+    let row = |(message, _, is_delivered): &(Transmission, FlightKey, bool)| {
+        let mut message = message.clone();
+        let receiver = if message.is_reply { CLIENT } else { SERVER };
+        if !is_delivered
+            && message.loss.is_none()
+            && world.condition(receiver) == Some(Condition::Paused)
+        {
+            message.reason = ("Not read yet".into(), Tone::Doubt);
+        }
+        message
+    };
     let exchange = Part::new(
         Key("exchange", 0),
-        PartKind::Exchange(payment.messages.iter().map(|(it, ..)| it.clone()).collect()),
+        PartKind::Exchange(payment.messages.iter().map(row).collect()),
     );
     let shop = shop_figure(world, payment, client);
     let (name, tone) = match payment.charges {
@@ -143,7 +166,7 @@ pub fn build_stage(
             .children(vec![card.clone(), again.clone().into()])
             .into_node_part(SERVER),
     ];
-    let service = Figure::process(SERVER)
+    let service = Figure::new(Shape::Disc)
         .scale(Scale::Small)
         .title("Payment service", Tone::Plain)
         .caption_side(Side::Left)
@@ -218,7 +241,7 @@ fn suggested_actions(world: &World<Node>) -> Vec<SuggestedAction> {
         false => SuggestedAction::new("Lose all replies", vec![Input::Cut(SERVER, CLIENT)]),
     });
     acts.extend(
-        is_up.then(|| SuggestedAction::new("Crash the service", vec![Input::Crash(SERVER)])),
+        is_up.then(|| SuggestedAction::new("Kill the service", vec![Input::Crash(SERVER)])),
     );
     acts
 }

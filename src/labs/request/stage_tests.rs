@@ -37,3 +37,16 @@ fn the_timeout_of_a_paused_shop_does_not_run() {
     assert!(shop("1s crash s1; 5s stop").timer.is_some());
     assert!(shop("1s crash s1; 4s pause c1; 5s stop").timer.is_none());
 }
+
+#[test]
+fn a_request_to_a_crashed_service_is_not_blamed_on_the_link() {
+    let loss = |lines: &str| {
+        let stage = stage_after(lines);
+        let found = parts(&stage).into_iter().find_map(|part| match &part.what {
+            PartKind::Exchange(messages) => messages[0].loss.clone(),
+            _ => None,
+        });
+        found.expect("the oldest request is lost")
+    };
+    assert_ne!(loss("1s crash s1; 5s stop"), loss("1s cut c1 s1; 5s stop"));
+}

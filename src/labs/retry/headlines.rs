@@ -21,7 +21,6 @@ pub struct History<'a> {
     pub has_open_request: bool,
     /// Whether more than a tenth of the last second's calls were retries.
     pub retries_often: bool,
-    pub database_was_faulty: bool,
 }
 
 pub fn claims(world: &RetryWorld, requests: &RequestLog, history: &History) -> Vec<Claim> {
@@ -37,15 +36,22 @@ pub fn claims(world: &RetryWorld, requests: &RequestLog, history: &History) -> V
     }
     let is_healthy =
         world.is_sound() && flow::unhealthy_node(world).is_none() && world.longest_down().is_none();
-    if is_healthy && 2 * service.failing > service.total {
+    if is_healthy && service.failing > 0 {
         let usage = stage::pool_usage(world, DATABASE, 0);
-        if 2 * usage.busy_for_nobody > usage.threads {
-            claims.push(if history.database_was_faulty {
-                claim!(stays_down)
-            } else {
-                claim!(wasted_work)
-            });
+        if 2 * service.failing > service.total && 2 * usage.busy_for_nobody > usage.threads {
+            claims.push(claim!(wasted_work));
+        } else if service.failed && history.retries_often && usage.waiting == 0 {
+            claims.push(claim!(failed_despite_retries));
         }
+    }
+    if service.failed
+        && world.config().attempts == 1
+        && carries_calls(world, &nodes_in_call_order(world))
+        && world
+            .node(DATABASE)
+            .is_some_and(|it| it.health.is_failing() && it.health.slow == Span::ZERO)
+    {
+        claims.push(claim!(no_retries));
     }
     if has_overdue_request(world) {
         claims.push(claim!(overdue, deadline = world.config().deadline));
@@ -75,6 +81,7 @@ fn has_overdue_request(world: &RetryWorld) -> bool {
 pub fn fact(name: &str, world: &RetryWorld, flow: &Flow) -> Option<Fact> {
     Some(match name {
         "as-printed" => world.config().is_printed().into(),
+        "attempts" => world.config().attempts.into(),
         "deadline" => world.config().deadline.into(),
         "all-calls" => flow.called.into(),
         "all-retries" => flow.again.into(),
@@ -87,14 +94,6 @@ pub fn fact(name: &str, world: &RetryWorld, flow: &Flow) -> Option<Fact> {
             running.filter(|job| !stage::is_awaited(world, job)).count().into()
         }
         "database-threads" => world.node(DATABASE)?.pools[0].room.threads.into(),
-        "ended-database-faults" => {
-            let (database, faults) = (DATABASE.to_string(), world.ledger().faults());
-            let ended = faults.filter(|fault| !fault.present);
-            ended
-                .filter(|fault| fault.what.split(' ').nth(1) == Some(database.as_str()))
-                .count()
-                .into()
-        }
         _ => return None,
     })
 }

@@ -104,13 +104,13 @@
 
 mod call_tree;
 mod config;
-mod database_calls;
 mod headlines;
 mod mechanism;
 mod message;
 #[cfg(test)]
 mod metastable;
 mod printed;
+mod recent_calls;
 mod retrier;
 mod rules;
 mod spec;

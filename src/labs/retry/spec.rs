@@ -11,14 +11,14 @@ use faultline_sim::panel::{Mark, Scale};
 use faultline_sim::stage::Stage;
 use faultline_sim::world::StepKind;
 use faultline_sim::{
-    Audience, Belief, Broken, Claim, Condition, Fact, Metric, NodeId, Panel, RequestLog, Span,
-    Spec, Time, World,
+    Audience, Belief, Broken, Claim, Fact, Metric, NodeId, Panel, RequestLog, Span, Spec, Time,
+    World,
 };
 
 use super::call_tree::CallTree;
 use super::config::{Config, DATABASE, is_database};
-use super::database_calls::DatabaseCalls;
 use super::mechanism::{is_permanent_failure, may_have_executed};
+use super::recent_calls::RecentCalls;
 use super::retrier::{Completion, Retrier, RetryDecision};
 use super::rules::Rule;
 use super::{headlines, stage};
@@ -95,9 +95,7 @@ pub struct RetrySpec {
     replayed_budgets: Vec<Budget>,
     calls_by_node: Vec<(u64, u64)>,
     call_tree: CallTree,
-    recent_calls: DatabaseCalls,
-    /// Whether the database has ever been down, paused or unhealthy.
-    database_was_faulty: bool,
+    recent_calls: RecentCalls,
 }
 
 type RetryWorld = World<PathNode<Retrier>>;
@@ -113,8 +111,7 @@ impl Spec<PathNode<Retrier>> for RetrySpec {
             replayed_budgets: vec![Budget::new(BudgetKind::None, 0); count],
             calls_by_node: vec![(0, 0); count],
             call_tree: CallTree::default(),
-            recent_calls: DatabaseCalls::default(),
-            database_was_faulty: false,
+            recent_calls: RecentCalls::default(),
         }
     }
 
@@ -122,10 +119,6 @@ impl Spec<PathNode<Retrier>> for RetrySpec {
         self.flow.observe(world);
         self.count_calls(world);
         self.recent_calls.observe(world);
-        if matches!(world.last().happening, StepKind::Asked | StepKind::Disturbed) {
-            self.database_was_faulty |= world.condition(DATABASE) != Some(Condition::Up)
-                || world.node(DATABASE).is_some_and(|it| !it.health.is_healthy());
-        }
         self.call_tree.observe(world, self.flow.total.offered, self.flow.waiting());
         let Some((id, node)) = flow::active_node(world) else { return Ok(()) };
         if world.last().happening == StepKind::Start {
@@ -231,7 +224,6 @@ impl Spec<PathNode<Retrier>> for RetrySpec {
             tree: &self.call_tree,
             has_open_request: self.flow.waiting() > 0,
             retries_often: !self.has_few_retries(world.now()),
-            database_was_faulty: self.database_was_faulty,
         };
         headlines::claims(world, requests, &history)
     }

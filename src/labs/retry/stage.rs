@@ -19,11 +19,12 @@ type RetryWorld = World<PathNode<Retrier>>;
 /// Maximum number of dots in a queue. Beyond that, each dot represents several calls.
 const MAX_QUEUE_DOTS: u64 = 100;
 
-/// Builds the stage. `calls` holds the numbers of first tries and of retries sent to the databases in the last second.
+/// Builds the stage. `calls` holds the numbers of first tries and of retries in the last second: from the users, and
+/// to the databases.
 pub fn build_stage(
     world: &RetryWorld,
     flow: &Flow,
-    calls: [u64; 2],
+    calls: [[u64; 2]; 2],
     tree: &CallTree,
     requests: &RequestLog,
 ) -> Stage {
@@ -38,7 +39,7 @@ pub fn build_stage(
 fn request_path_part(
     world: &RetryWorld,
     last: Counts,
-    calls: [u64; 2],
+    calls: [[u64; 2]; 2],
     requests: &RequestLog,
 ) -> Part {
     let (path, services) = (nodes_in_call_order(world), world.roster().all('s'));
@@ -49,7 +50,10 @@ fn request_path_part(
             && carries_calls(world, &path[..=index])
             && stage::loses_calls(world, path[index], service);
         let text = if are_lost { "Calls are lost" } else { "" };
-        row.push(stage::onward_lane(world, &path[..index + 2], last.offered, text));
+        row.push(match index {
+            0 => retry_lane(world, &path[..1], &[service], calls[0]),
+            _ => stage::onward_lane(world, &path[..index + 2], last.offered, text),
+        });
         let mut threads = stage::threads(world, service, 0, stage::no_letter);
         if let PartKind::Places(places) = &mut threads.what {
             // A crashed service has lost a thousand threads, which would fill the picture.
@@ -60,7 +64,7 @@ fn request_path_part(
         let card = Unit::card(LAB.node_name(service)).children(inside);
         row.push(stage::as_node_part(world, service, card));
     }
-    row.push(database_lane(world, &path[..path.len() - 1], calls));
+    row.push(retry_lane(world, &path[..path.len() - 1], world.roster().all('d'), calls[1]));
     let databases = world.roster().all('d').iter().map(|&database| {
         let room = vec![
             database_queue(world, database),
@@ -78,22 +82,27 @@ fn request_path_part(
     Part::along(row)
 }
 
-/// Returns the lane to the databases, with first tries and retries. `callers` lists the client and the services.
-fn database_lane(world: &RetryWorld, callers: &[NodeId], [first, retries]: [u64; 2]) -> Part {
+/// Returns the lane to `callees`, with first tries and retries. `callers` lists the path so far, from the client.
+fn retry_lane(
+    world: &RetryWorld,
+    callers: &[NodeId],
+    callees: &[NodeId],
+    [first, retries]: [u64; 2],
+) -> Part {
     let from = callers[callers.len() - 1];
     let is_sending = world.condition(from) == Some(Condition::Up) && carries_calls(world, callers);
-    let are_lost = world.roster().all('d').iter().all(|to| stage::loses_calls(world, from, *to));
+    let are_lost = callees.iter().all(|to| stage::loses_calls(world, from, *to));
     let stream = |look, count, one, many| {
         let (a_second, text) =
             if is_sending { (count, stage::counted(count, one, many)) } else { (0, String::new()) };
         Stream { look, a_second, back: false, text }
     };
-    let mut first = stream(Look::Waits, first, "first try", "first tries");
+    let mut first = stream(Look::Waits, first, "new/s", "new/s");
     if is_sending && are_lost {
         first.text = "Calls are lost".into();
     }
-    let streams = vec![first, stream(Look::Failed, retries, "retry", "retries")];
-    stage::lane_between(world, from, DATABASE, streams)
+    let streams = vec![first, stream(Look::Failed, retries, "retry/s", "retries/s")];
+    stage::lane_between(world, from, callees[0], streams)
 }
 
 /// Returns the part of the stage that shows the users who are waiting to retry. Returns `None` unless the client calls
@@ -112,7 +121,10 @@ fn database_queue(world: &RetryWorld, database: NodeId) -> Part {
     }
     let held = world.flights().filter(|(flight, _)| flight.to == database).count() as u64;
     let count = held + stage::pool_usage(world, database, 0).waiting;
-    let text = format!("{} up", stage::counted(count, "call piles", "calls pile"));
+    let text = match count {
+        0 => "No calls wait".into(),
+        _ => format!("{} up", stage::counted(count, "call piles", "calls pile")),
+    };
     anonymous_queue("held", count, text)
 }
 
@@ -149,7 +161,7 @@ fn history_plot(world: &RetryWorld, flow: &Flow) -> Part {
     let ended = world.ledger().faults().filter_map(|fault| fault.ended).max();
     let ended = ended.filter(|_| world.ledger().faults().all(|fault| !fault.present));
     let mark = ended.map(|time| (time.0 * 100 / width.us(), "| The fault ends".to_string()));
-    let window = if flow.total.offered > 200 { Span::from_ms(500) } else { Span::ZERO };
+    let window = if flow.total.offered > 200 { Span::from_ms(300) } else { Span::ZERO };
     let plot = stage::history_plot(
         flow,
         world.now(),
@@ -161,8 +173,7 @@ fn history_plot(world: &RetryWorld, flow: &Flow) -> Part {
 }
 
 fn suggested_actions(world: &RetryWorld, last: Counts) -> Vec<SuggestedAction> {
-    let mut acts: Vec<SuggestedAction> =
-        stage::repair_action(world, DATABASE, "the database").into_iter().collect();
+    let mut acts = stage::repair_actions(world, &LAB);
     let is_healthy = acts.is_empty();
     let fails = last.bad > last.good;
     let sends_deadlines = world.config().propagate;

@@ -29,14 +29,16 @@ fn first_tries_and_retries_cover_exactly_one_second() {
             "{settings} work=constant layers={layers}; 1s fault d1 failing 100%; {end}ms stop"
         ));
         let rates: Vec<u64> = picture.streams().iter().map(|it| it.a_second).collect();
-        assert_eq!(rates[layers..], [25, 25], "{layers} layers at {end} ms");
+        assert_eq!(rates[..2], [25, 25], "users, {layers} layers at {end} ms");
+        assert_eq!(rates[rates.len() - 2..], [25, 25], "{layers} layers at {end} ms");
+        assert!(picture.streams()[..2].iter().all(|it| it.text.ends_with("/s")), "no unit");
     }
 }
 
 #[test]
 fn calls_that_never_reached_the_last_service_are_not_counted() {
     let picture = drawn("rate=100 arrivals=constant; 1s crash s1; 3s restart s1; 3100ms stop");
-    assert!((9..=11).contains(&picture.streams()[1].a_second), "{:?}", picture.streams());
+    assert!((9..=11).contains(&picture.streams()[2].a_second), "{:?}", picture.streams());
 }
 
 #[test]

@@ -260,7 +260,7 @@ impl Spec<Node> for SagaSpec {
     }
 
     fn stage(&self, world: &World<Node>) -> Stage {
-        stage::build_stage(world)
+        stage::build_stage(self, world)
     }
 }
 

@@ -13,18 +13,18 @@ use super::message::{
     ANNAS_BANK, BENS_BANK, COORDINATOR, Msg, Operation, STEP_COUNT, TRANSFER_AMOUNT, node_for_step,
 };
 use super::node::Node;
-use super::spec::{TOTAL_MONEY, journal, missing_money, record};
+use super::spec::{SagaSpec, TOTAL_MONEY, journal, missing_money, record};
 use super::step::{StepRecord, StepState};
 
 /// Value of one drawn coin, in dollars.
 const COIN_VALUE: u64 = 10;
 const MONEY_IN_TRANSIT_KEY: Key = Key("transit", 0);
 
-pub fn build_stage(world: &World<Node>) -> Stage {
+pub fn build_stage(spec: &SagaSpec, world: &World<Node>) -> Stage {
     let (journal, missing) = (journal(world), missing_money(world));
     let numbers = if world.config().is_printed() { 1..3 } else { 0..STEP_COUNT };
     let steps: Vec<Step> =
-        numbers.clone().map(|number| step_part(world, journal, number)).collect();
+        numbers.clone().map(|number| step_part(spec, world, journal, number)).collect();
     let keys: Vec<Key> = steps.iter().map(|step| step.key).collect();
     let (doing, tone) = match journal.phase {
         _ if world.node(COORDINATOR).is_none() => ("is down", Tone::Bad),
@@ -54,7 +54,15 @@ pub fn build_stage(world: &World<Node>) -> Stage {
     for (number, pair) in numbers.zip(keys.windows(2)) {
         let wire = |stroke, tone| Wire::new(pair[1], pair[0], stroke, tone).route(Route::ArcBelow);
         let wire = match step_state(world, journal, number) {
-            StepState::Undone => wire(Stroke::Arrow, Tone::Good).reply_label("Undone"),
+            StepState::Undone if was_executed(spec, journal, number) => {
+                wire(Stroke::Arrow, Tone::Good).reply_label("Undone")
+            }
+            StepState::Done
+                if journal.phase == TransferPhase::Undone
+                    || journal.phase == TransferPhase::Undoing && journal.step_index < number =>
+            {
+                wire(Stroke::Dashed, Tone::Bad).label("Not undone")
+            }
             StepState::Done
                 if journal.phase == TransferPhase::Undoing
                     && journal.step_index == number
@@ -67,7 +75,7 @@ pub fn build_stage(world: &World<Node>) -> Stage {
                 }
             }
             StepState::Done if journal.phase == TransferPhase::Undoing => {
-                wire(Stroke::Dashed, Tone::Quiet).label("Undo next")
+                wire(Stroke::Dashed, Tone::Quiet).label("To undo")
             }
             _ => continue,
         };
@@ -99,9 +107,18 @@ pub fn step_state(world: &World<Node>, journal: Journal, step: usize) -> StepSta
     }
 }
 
-fn step_part(world: &World<Node>, journal: Journal, number: usize) -> Step {
-    // Before the first transfer, show the steps that it will take.
-    let node = node_for_step(number, journal.transfer_number.max(1));
+/// Returns whether a step took effect in the latest transfer. A service also acknowledges the undo of a step whose
+/// request it never received.
+fn was_executed(spec: &SagaSpec, journal: Journal, step: usize) -> bool {
+    let service = node_for_step(step, journal.transfer_number);
+    spec.last_executed_transfer[usize::from(service.number()) - 1] == journal.transfer_number
+}
+
+fn step_part(spec: &SagaSpec, world: &World<Node>, journal: Journal, number: usize) -> Step {
+    // After a start without a journal, show the steps that the next transfer will take.
+    let is_new = journal.phase == TransferPhase::Undone
+        && spec.last_undone_transfer != Some(journal.transfer_number);
+    let node = node_for_step(number, journal.transfer_number + u64::from(is_new));
     let (head, key) = match number {
         0 => ("Record".to_string(), Key::node(node)),
         1 => (format!("Take from {}", account_owner(node)), Key("step", 1)),
@@ -114,10 +131,15 @@ fn step_part(world: &World<Node>, journal: Journal, number: usize) -> Step {
         {
             (Some(Sign::Unknown), Tone::Special)
         }
+        StepState::NotRequested
+            if journal.step_index == number && journal.phase == TransferPhase::Undoing =>
+        {
+            (Some(Sign::Unknown), Tone::Bad)
+        }
         StepState::NotRequested => (None, Tone::Pending),
         StepState::Done | StepState::Confirmed => (Some(Sign::Right), Tone::Plain),
-        StepState::Undone => (Some(Sign::Retry), Tone::Plain),
-        StepState::Refused => (Some(Sign::Wrong), Tone::Bad),
+        StepState::Undone if was_executed(spec, journal, number) => (None, Tone::Plain),
+        StepState::Undone | StepState::Refused => (Some(Sign::Wrong), Tone::Bad),
     };
     // The banks show their faults on their own cards.
     let is_faulty = key == Key::node(node)
@@ -237,16 +259,14 @@ fn suggested_actions(world: &World<Node>, journal: Journal) -> Vec<SuggestedActi
         ));
     }
     if faulty.is_none() {
-        // The suggested faults apply to the current transfer if the payee's bank has not been asked yet. Otherwise they
-        // apply to the next transfer.
+        // The undo fails in the current transfer if the payee's bank has not been asked yet, and otherwise
+        // in the next transfer.
         let early = journal.phase == TransferPhase::Executing && journal.step_index < 2;
         let next = journal.transfer_number + u64::from(!early);
         let (payer, payee) = (node_for_step(1, next), node_for_step(2, next));
         let fault = |node, what: &str| Input::Fault(node, what.into());
-        actions.push(SuggestedAction::new(
-            format!("Let {}'s bank refuse", account_owner(payee)),
-            vec![fault(payee, "refuse")],
-        ));
+        actions
+            .push(SuggestedAction::new("Let Ben's bank refuse", vec![fault(BENS_BANK, "refuse")]));
         actions.push(SuggestedAction::new(
             "Refuse, and let the undo fail, too".to_string(),
             vec![fault(payee, "refuse"), fault(payer, "refuse-undo")],
@@ -264,7 +284,7 @@ fn suggested_actions(world: &World<Node>, journal: Journal) -> Vec<SuggestedActi
             ));
         }
         None => actions.push(SuggestedAction::new(
-            "Crash the transfer service",
+            "Kill the transfer service",
             vec![Input::Crash(COORDINATOR)],
         )),
     }

@@ -4,6 +4,7 @@ use faultline_kit::path::flow::{self, Counts};
 use faultline_kit::path::{PathNode, stage};
 use faultline_sim::{Claim, Fact, NodeId, RequestLog, Service, Span, World, claim};
 
+use super::config::SheddingPolicy;
 use super::shedder::{SERVICE, Shedder};
 use super::stage::load;
 
@@ -31,6 +32,9 @@ pub fn claims(world: &ShedWorld, requests: &RequestLog, last: Counts) -> Vec<Cla
     let now = world.clock(CLIENT).unwrap_or_default();
     let is_prompt = requests.waiting(world.now()) == 0
         && open_requests.all(|it| now.since(it.came) < LONG_WAIT);
+    let config = world.config();
+    let is_bound_too_high = config.policy == SheddingPolicy::Bounded
+        && u64::from(config.bound) * 1_000_000 > capacity.saturating_mul(config.user_timeout.us());
     let claim = match () {
         () if load <= capacity && is_served => Some(claim!(within_capacity, load, capacity)),
         () if load <= capacity => {
@@ -40,6 +44,7 @@ pub fn claims(world: &ShedWorld, requests: &RequestLog, last: Counts) -> Vec<Cla
         () if !failed => None,
         () if last.refused == 0 && failing == total => Some(claim!(collapsed, load, capacity)),
         () if last.refused == 0 => Some(claim!(collapsing, load, capacity)),
+        () if last.bad > last.refused && is_bound_too_high => Some(claim!(bound_too_high)),
         () if last.bad > last.refused => Some(claim!(shedding_too_little, load, capacity)),
         () if failing < total && is_prompt => Some(claim!(shedding, load, capacity)),
         () => Some(claim!(rejecting, load, capacity)),
@@ -51,6 +56,8 @@ pub fn claims(world: &ShedWorld, requests: &RequestLog, last: Counts) -> Vec<Cla
 pub fn fact(name: &str, world: &ShedWorld, last: Counts) -> Option<Fact> {
     Some(match name {
         "rate" => world.config().rate.into(),
+        "bound" => world.config().bound.into(),
+        "patience-us" => world.config().user_timeout.us().into(),
         "offered" => last.offered.into(),
         "capacity" => world.config().capacity().into(),
         "threads" => world.node(SERVICE)?.pools[0].room.threads.into(),

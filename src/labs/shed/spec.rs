@@ -146,7 +146,7 @@ impl Spec<PathNode<Shedder>> for ShedSpec {
     }
 
     fn weakness(&self, _: &ShedWorld) -> Option<&'static str> {
-        Some("load spikes")
+        Some("random bursts")
     }
 
     fn holds(&self, goal: &str, world: &ShedWorld) -> Option<bool> {

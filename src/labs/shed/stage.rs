@@ -22,10 +22,11 @@ pub fn build_stage(world: &ShedWorld, flow: &Flow, requests: &RequestLog) -> Sta
     let (last, config) = (flow.last_second(world.now()), world.config());
     let logged = stage::with_logged_outcomes(last, requests);
     let path = [&[NodeId::client(1)], world.roster().all(SERVICE.letter())].concat();
-    let way = stage::users_lane(world, logged, &path);
+    let way = stage::current_users_lane(world, flow, logged, &path);
     let crowd = stage::users_or_waiting(world, last, requests);
     // The wide layout shows served calls in a separate lane that leaves the service.
-    let mut arriving = way.clone();
+    let good = if config.layers == 1 { 0 } else { logged.good };
+    let mut arriving = stage::current_users_lane(world, flow, Counts { good, ..logged }, &path);
     if let PartKind::Lane(lane) = &mut arriving.what {
         lane.streams.retain(|stream| config.layers > 1 || stream.look != Look::Served);
     }
@@ -36,11 +37,8 @@ pub fn build_stage(world: &ShedWorld, flow: &Flow, requests: &RequestLog) -> Sta
     ];
     let capacity = stage::format_with_separators(config.capacity());
     let (note, tone) = match carries_calls(world, &path) && load(world, last) > config.capacity() {
-        true if last.refused > 0 => {
-            (format!("Overloaded: rejects calls beyond its {capacity}/s"), Tone::Doubt)
-        }
-        true => (format!("Overloaded: can serve only {capacity} calls/s"), Tone::Doubt),
-        false => (format!("Can serve {capacity} calls/s"), Tone::Quiet),
+        true => (format!("Overloaded: can serve about {capacity} calls/s"), Tone::Doubt),
+        false => (format!("Can serve about {capacity} calls/s"), Tone::Quiet),
     };
     for (index, &service) in path.iter().enumerate().skip(1) {
         let mut queue = stage::waiting(world, service, 0, stage::no_letter);
@@ -79,13 +77,17 @@ pub fn build_stage(world: &ShedWorld, flow: &Flow, requests: &RequestLog) -> Sta
     row.extend((config.layers == 1).then(|| {
         Part::new(Key("served", 0), PartKind::Lane(lane)).only(VisibilityCondition::Wide)
     }));
-    let rates = stage::history_plot(
+    let mut rates = stage::history_plot(
         flow,
         world.now(),
-        Span::from_secs(1),
+        Span::from_ms(300),
         ["Calls served in time", "Calls sent"],
         |it| [it.good, it.offered],
     );
+    // A bar counts hundredths of a call per interval. The mark at 0 is the vertical axis.
+    let peak = rates.bars.iter().map(|[served, rest]| served + rest).max().unwrap_or(0);
+    let peak = stage::format_with_separators(peak * 10_000 / flow.over_time().0.us());
+    rates.mark = Some((0, format!("Peak: {peak}/s")));
     let below = vec![
         Part::new(Key("rates", 0), PartKind::Plot(rates)).only(VisibilityCondition::Wide),
         wait_gauge(world),
@@ -128,9 +130,7 @@ fn wait_gauge(world: &ShedWorld) -> Part {
 
 fn suggested_actions(world: &ShedWorld, last: Counts) -> Vec<SuggestedAction> {
     let config = world.config();
-    let worker = NodeId::new(SERVICE.letter(), config.layers);
-    let mut acts: Vec<SuggestedAction> =
-        stage::repair_action(world, worker, &LAB.node_in_sentence(worker)).into_iter().collect();
+    let mut acts = stage::repair_actions(world, &LAB);
     let twice = 2 * config.capacity();
     let overloaded = last.offered > config.capacity();
     match config.policy {
@@ -138,7 +138,7 @@ fn suggested_actions(world: &ShedWorld, last: Counts) -> Vec<SuggestedAction> {
         _ if overloaded => acts.push(stage::set("Accept every request", "policy", 0)),
         _ => {}
     }
-    if !overloaded {
+    if !overloaded && config.rate != twice {
         let label = format!("Send {} calls/s", stage::format_with_separators(twice));
         acts.insert(0, stage::set(label, "rate", twice.clamp(1, 5_000)));
     }

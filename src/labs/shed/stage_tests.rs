@@ -39,3 +39,10 @@ fn queue_gauge_accounts_for_a_slow_or_stopped_service() {
         assert_ne!(tank.tone, Tone::Good, "{fault}");
     }
 }
+
+#[test]
+fn chart_shows_an_outage_within_half_a_second() {
+    let picture = drawn("rate=60; 2s pause s1; 2500ms stop");
+    let PartKind::Plot(plot) = picture.part(Key("rates", 0)) else { panic!("not a chart") };
+    assert_eq!(plot.bars.last().unwrap()[0], 0);
+}

@@ -69,16 +69,32 @@ pub fn claims(world: &World<Node>, requests: &RequestLog, restart: Option<Restar
     let workers = world.roster().all('w');
     let mut claims = Vec::new();
     if is_up(CLIENT)
+        && !requests.are_outcomes_outdated()
         && workers.iter().all(|it| is_ready(*it))
         && requests.serves_everybody(world.now())
     {
-        claims.push(claim!(all_serving));
+        // On a lossy network, the latest answers do not show that every request is served.
+        let is_lossy = world.config().network.loss.0 > 0;
+        claims.push(if is_lossy { claim!(all_ready) } else { claim!(all_serving) });
         let node = workers.iter().copied().find(|it| is_misconfigured(*it));
         claims.extend(node.map(|node| claim!(bad_configuration_dormant, node)));
     }
     claims.extend(ended_session(world));
+    if !is_up(SUPERVISOR) {
+        let has_exited = |host: &Host| host.has_failed && host.process.is_none();
+        let node = workers.iter().copied().find(|it| {
+            world.condition(*it) == Some(Condition::Down)
+                || active_host(world, *it).is_some_and(has_exited)
+        });
+        claims.extend(node.map(|node| claim!(unsupervised, node)));
+    }
     let Some(supervisor) = supervisor(world).filter(|_| is_up(SUPERVISOR)) else { return claims };
     claims.extend(match (supervisor.activity, restart) {
+        (SupervisorActivity::GivenUp { acknowledged: false }, Some(Restart { node, .. }))
+            if is_misconfigured(node) =>
+        {
+            Some(claim!(bad_configuration_given_up, node))
+        }
         (SupervisorActivity::GivenUp { acknowledged: false }, _) => Some(claim!(given_up)),
         (SupervisorActivity::GivenUp { .. }, Some(Restart { node, .. }))
             if is_misconfigured(node) =>

@@ -41,12 +41,18 @@ pub fn build_stage(
     history: SupervisorHistory,
 ) -> Stage {
     let (max, window) = (world.config().restarts_max, world.config().window);
+    let timeline = outage_timeline(world, processes, history);
+    // The first marker is the outage itself. Restarts during other outages also count towards the limit.
+    let shown = timeline.posts.len().saturating_sub(1) as u64;
     let (note, tone) = match history.attempts_in_window.min(max) {
         _ if world.condition(SUPERVISOR) == Some(Condition::Down) => {
             ("Has crashed".into(), Tone::Bad)
         }
         _ if world.condition(SUPERVISOR) == Some(Condition::Paused) => {
             ("Is paused".into(), Tone::Bad)
+        }
+        _ if has_given_up(history) && (1..max).contains(&shown) => {
+            (format!("Gave up after {max} restarts ({shown} shown)"), Tone::Bad)
         }
         _ if has_given_up(history) => (format!("Gave up after {max} restarts in total"), Tone::Bad),
         _ if history.attempts_in_window > max => (
@@ -58,8 +64,7 @@ pub fn build_stage(
             if used > 0 { Tone::Doubt } else { Tone::Quiet },
         ),
     };
-    let outage =
-        Part::new(Key("outage", 0), PartKind::Timeline(outage_timeline(world, processes, history)));
+    let outage = Part::new(Key("outage", 0), PartKind::Timeline(timeline));
     let supervisor =
         Unit::card("Supervisor").note(note, tone).children(vec![outage]).into_node_part(SUPERVISOR);
     let figures = processes
@@ -100,7 +105,7 @@ pub fn build_stage(
         parts.extend([figures].into_iter().chain(wires));
     }
     parts.push(operator_figure(world, history).only(VisibilityCondition::Upright));
-    let page = if history.operator_pages > 0 {
+    let page = if is_page_open(history) {
         (Stroke::Arrow, Tone::Bad)
     } else {
         (Stroke::Dashed, Tone::Quiet)
@@ -158,6 +163,10 @@ fn process_figure(
                     .note(format!("leaks: memory {} %", process.memory_percent), Tone::Doubt)
             }
         }
+        // A supervisor that gives up also stops its healthy processes.
+        (Some(host), None) if !host.has_failed && has_given_up(history) && count <= 3 => {
+            figure.note("supervisor gave up", Tone::Quiet)
+        }
         _ => figure,
     };
     figure.into_node_part(node)
@@ -165,6 +174,11 @@ fn process_figure(
 
 fn has_given_up(history: SupervisorHistory) -> bool {
     matches!(history.activity, Some(SupervisorActivity::GivenUp { .. }))
+}
+
+/// Returns whether the operator has been paged, and the supervisor still waits for a reset.
+fn is_page_open(history: SupervisorHistory) -> bool {
+    history.operator_pages > 0 && has_given_up(history)
 }
 
 /// A period in which a process is not ready.
@@ -212,14 +226,17 @@ fn outage_timeline(
         .iter()
         .filter(|it| it.ended.is_none_or(|end| end >= latest))
         .min_by_key(|it| (it.ended.is_some(), it.from));
-    // An outage without any restart attempt does not explain why the supervisor gave up.
+    // An outage without any restart attempt does not explain why the supervisor gave up. If it is over, the process
+    // may not have failed at all: a supervisor that restarts also replaces its processes.
     let is_relevant = |it: &&Outage<'_>| {
-        !has_given_up(history) || it.process.attempt_times.iter().any(|at| *at >= it.from)
+        (!has_given_up(history) && (it.ended.is_none() || it.is_pause))
+            || it.process.attempt_times.iter().any(|at| *at >= it.from)
     };
     let Some(&Outage { process, from, ended, is_pause }) = current.filter(is_relevant) else {
         // The supervisor also tries to restart a running process that it cannot hear.
         let (text, tone) = match processes.iter().all(|it| it.attempt_times.is_empty()) {
             _ if has_given_up(history) => ("Gave up", Tone::Bad),
+            _ if current.is_some() => ("All stopped processes run again", Tone::Quiet),
             true => ("No restart so far", Tone::Good),
             false => ("No running process has stopped", Tone::Quiet),
         };
@@ -308,13 +325,14 @@ fn operator_figure(world: &World<Node>, history: SupervisorHistory) -> Part {
             ("is paused".into(), Tone::Bad)
         }
         0 => ("not paged".to_string(), Tone::Quiet),
+        _ if !is_page_open(history) => ("paged earlier".to_string(), Tone::Quiet),
         1 => ("paged".to_string(), Tone::Bad),
         calls => (format!("paged {calls} times"), Tone::Bad),
     };
     Figure::person()
         .title("Operator", Tone::Plain)
         .note(note, tone)
-        .sign((history.operator_pages > 0).then_some(Sign::Alert))
+        .sign(is_page_open(history).then_some(Sign::Alert))
         .into_node_part(OPERATOR)
 }
 
@@ -360,7 +378,7 @@ fn suggested_actions(
         (None, false) if down.is_none() => {
             let inputs = vec![fault(node, "bad-config"), fault(node, "exit")];
             actions.push(SuggestedAction::new(
-                format!("Break {node}'s configuration and kill it"),
+                format!("Break {node}'s configuration and crash it"),
                 inputs,
             ));
             actions.push(SuggestedAction::new(

@@ -52,3 +52,18 @@ fn restarts_of_a_process_that_is_cut_off_are_not_denied() {
 fn a_process_that_the_supervisor_stopped_is_not_blamed_for_giving_up() {
     assert_eq!(signs("1s partition s1 | w3; 5s stop"), []);
 }
+
+#[test]
+fn the_alert_of_the_operator_ends_with_the_reset() {
+    let is_alert =
+        |part: &&Part| matches!(&part.what, PartKind::Figure(it) if it.sign == Some(Sign::Alert));
+    let outage = "1s fault w2 bad-config; +0ms fault w2 exit";
+    assert!(parts(&stage_after(&format!("{outage}; 5s stop"))).iter().any(is_alert));
+    let reset = format!("{outage}; 5s command w2 mend; +0ms command s1 reset; 7s stop");
+    assert!(!parts(&stage_after(&reset)).iter().any(is_alert));
+}
+
+#[test]
+fn a_restart_of_the_supervisor_is_not_shown_as_a_fault_of_a_process() {
+    assert_eq!(signs("1s crash s1; +1ms restart s1; 5s stop"), []);
+}

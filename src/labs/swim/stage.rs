@@ -15,9 +15,11 @@ use super::node::Node;
 /// Caption for each gossip hop. The stage shows it after the number of members reached at that hop. The last caption
 /// also covers all further hops.
 const HOP_CAPTIONS: [&str; 4] =
-    ["got no answer", "heard from them", "heard third-hand", "heard later"];
+    ["got no answer", "heard by gossip", "heard third-hand", "heard later"];
 /// Number of periods for which an indirect probe is shown.
 const INDIRECT_PROBE_PERIODS: u64 = 8;
+/// Maximum number of members for which a direct probe is shown. In a larger cluster, its arrow would cross members.
+const DIRECT_PROBE_MEMBERS_MAX: usize = 14;
 /// How long the restart of a member is shown.
 const RESTART_DISPLAY_TIME: Span = Span::from_secs(10);
 
@@ -27,7 +29,11 @@ pub struct GossipTrace {
     subject: Option<GossipSubject>,
     /// Members in the order in which they learned of the event.
     informed: Rc<Vec<InformedMember>>,
+    /// Whether some members already doubted the subject before the event, for reasons that were not traced.
+    has_earlier_doubts: bool,
     indirect_probe: Option<Rc<IndirectProbe>>,
+    /// The prober, the target and the time of one recent direct probe, which the idle cluster shows as an example.
+    direct_probe: Option<(NodeId, NodeId, Time)>,
 }
 
 /// A probe that got no direct answer, and was repeated through other members.
@@ -88,17 +94,26 @@ impl GossipTrace {
     pub fn observe(&mut self, world: &World<Node>) {
         let last = world.last();
         let Some(id) = last.node else { return };
-        self.observe_indirect_probe(world, id);
+        self.observe_probes(world, id);
         let gone = world.condition(id) != Some(Condition::Up);
         let back =
             last.happening == StepKind::Start && self.subject.is_some_and(|it| it.node == id);
-        if last.happening == StepKind::Disturbed && gone || back {
+        // A further fault of a stopped member does not change how the others learned of its silence.
+        let is_traced = self.subject.is_some_and(|it| it.node == id && !it.has_restarted)
+            && !self.informed.is_empty();
+        if last.happening == StepKind::Disturbed && gone && !is_traced || back {
             let about = GossipSubject { node: id, has_restarted: back, since: world.now() };
-            // Members may know already, for example if a paused member crashes.
+            // Members may know already, for example if the member was cut off.
             let knowing = world.roster().ids().iter().filter(|it| about.is_known_to(world, **it));
             let informed = knowing.map(|&node| InformedMember { node, hop: 0, source: None });
-            let informed = Rc::new(informed.collect());
-            *self = GossipTrace { subject: Some(about), informed, indirect_probe: None };
+            let informed: Rc<Vec<_>> = Rc::new(informed.collect());
+            let has_earlier_doubts = !informed.is_empty();
+            *self = GossipTrace {
+                subject: Some(about),
+                informed,
+                has_earlier_doubts,
+                ..GossipTrace::default()
+            };
             return;
         }
         let Some(about) = self.subject.filter(|about| about.node != id) else { return };
@@ -143,7 +158,7 @@ impl GossipTrace {
         self.indirect_probe.as_deref().filter(|it| !is_spreading && is_recent_probe(world, it))
     }
 
-    fn observe_indirect_probe(&mut self, world: &World<Node>, sender: NodeId) {
+    fn observe_probes(&mut self, world: &World<Node>, sender: NodeId) {
         for (flight, msg) in world.last_sent() {
             let current = self.indirect_probe.as_mut();
             match msg.kind {
@@ -178,7 +193,17 @@ impl GossipTrace {
                             .for_each(|(helper, has_answered)| *has_answered |= *helper == sender);
                     }
                 }
-                MessageKind::Ping(_) | MessageKind::Heartbeat => {}
+                MessageKind::Ping(_) => {
+                    let is_recent = |it: &(NodeId, NodeId, Time)| {
+                        world.now().since(it.2) < world.config().period
+                    };
+                    self.direct_probe = self.direct_probe.filter(is_recent).or(Some((
+                        sender,
+                        flight.to,
+                        world.now(),
+                    )));
+                }
+                MessageKind::Heartbeat => {}
             }
         }
     }
@@ -192,7 +217,9 @@ fn is_recent_probe(world: &World<Node>, indirect_probe: &IndirectProbe) -> bool 
 pub fn stage(world: &World<Node>, trace: &GossipTrace) -> Stage {
     let ids = world.roster().ids();
     let is_split = ids.iter().any(|id| world.is_cut(ids[0], *id) || world.is_cut(*id, ids[0]));
-    let is_old_news = is_split && trace.informed.len() + 1 == ids.len();
+    // While a member is stopped, that matters more than the restart of another.
+    let has_stopped = ids.iter().any(|id| world.condition(*id) != Some(Condition::Up));
+    let is_old_news = has_stopped || (is_split && trace.informed.len() + 1 == ids.len());
     let about =
         trace.subject.filter(|it| it.is_current(world) && !(is_old_news && it.has_restarted));
     let ripples = match about {
@@ -204,8 +231,16 @@ pub fn stage(world: &World<Node>, trace: &GossipTrace) -> Stage {
         },
     };
     let indirect_probe = trace.shown_probe(world);
+    let is_idle =
+        about.is_none() && indirect_probe.is_none() && ids.len() <= DIRECT_PROBE_MEMBERS_MAX;
+    let direct_probe = trace.direct_probe.filter(|it| is_idle && world.reaches(it.0, it.1));
+    let direct_probe = direct_probe.map(|(prober, target, _)| {
+        let wire = Wire::new(prober, target, Stroke::Arrow, Tone::Special);
+        wire.label("Probe").route(Route::Straight).into_part()
+    });
     let parts = [Part::new(Key("members", 0), PartKind::Ripples(ripples))]
         .into_iter()
+        .chain(direct_probe)
         .chain(indirect_probe.into_iter().flat_map(|probe| indirect_probe_wires(world, probe)))
         .collect();
     Stage { parts, acts: suggested_actions(world, trace.subject), ..Stage::default() }
@@ -227,6 +262,9 @@ fn idle_cluster_caption(world: &World<Node>) -> String {
     match (count_mistaken(MemberStatus::Failed), count_mistaken(MemberStatus::Suspect)) {
         (0, 0) if !stopped.is_empty() => {
             format!("{all} members, {}", describe_stopped(world, &stopped))
+        }
+        (0, 0) if world.config().all_to_all => {
+            format!("{all} members. Each sends heartbeats to all others.")
         }
         (0, 0) => format!("{all} members. In each period, each one probes one other."),
         (0, 1) => "One member suspects a running member.".into(),
@@ -257,7 +295,8 @@ fn gossip_ripples(
             .map(|informed| (informed.node, informed.source))
             .collect();
         let title = match (hop, back) {
-            (0, true) => "heard from it",
+            (0, true) => "heard it is back",
+            (0, false) if trace.has_earlier_doubts => "doubted it first",
             _ => title,
         };
         (!members.is_empty()).then(|| Hop { title: format!("{} {title}", members.len()), members })
@@ -325,7 +364,7 @@ fn suggested_actions(world: &World<Node>, about: Option<GossipSubject>) -> Vec<S
     let node = about.map_or(ids[ids.len() / 3], |about| about.node);
     let mut acts = vec![match world.condition(node) {
         Some(Condition::Up) => {
-            SuggestedAction::new(format!("Crash member {node}"), vec![Input::Crash(node)])
+            SuggestedAction::new(format!("Kill member {node}"), vec![Input::Crash(node)])
         }
         Some(Condition::Paused) => {
             SuggestedAction::new(format!("Resume member {node}"), vec![Input::Resume(node)])

@@ -22,3 +22,21 @@ fn the_caption_accounts_for_stopped_members() {
     assert_eq!(counts(&format!("{crashes}; +1ms stop")), [3, 2]);
     assert_eq!(counts(&format!("{crashes}; +0ms resume n3; +1ms stop")), [6, 2]);
 }
+
+#[test]
+fn a_restart_is_not_shown_while_another_member_is_down() {
+    let scene = scene_after("members=6; 1s crash n3; 2s crash n2; 5s restart n2; 8s stop");
+    assert!(matches!(&scene.stage.parts[0].what, PartKind::Ripples(it) if it.subject.is_none()));
+}
+
+#[test]
+fn an_idle_cluster_shows_a_probe() {
+    let parts = scene_after("members=6; 2s stop").stage.parts;
+    assert!(parts.iter().any(|part| matches!(part.what, PartKind::Wire(_))));
+}
+
+#[test]
+fn the_crash_of_a_paused_member_keeps_the_paths_of_the_gossip() {
+    let scene = scene_after("members=8; 1s pause n6; 4s crash n6; 5s stop");
+    assert!(matches!(&scene.stage.parts[0].what, PartKind::Ripples(it) if it.hops.len() > 1));
+}

@@ -1,10 +1,11 @@
 //! Chooses the lab's headlines. Their words and conditions are in `headlines.txt`.
 
-use faultline_kit::path::{PathNode, carries_calls, stage};
+use faultline_kit::path::{Arrivals, PathNode, carries_calls, stage};
 use faultline_kit::words::format_list;
 use faultline_sim::{Claim, Condition, Fact, NodeId, RequestLog, World, claim};
 
-use super::feature::{ALL_FEATURES, Feature};
+use super::feature::{ALL_FEATURES, Feature, PAGE_FEATURES};
+use super::mechanism::Health;
 use super::shop::{GATEWAY, Shop};
 
 type ToggleWorld = World<PathNode<Shop>>;
@@ -19,12 +20,21 @@ pub fn claims(world: &ToggleWorld, requests: &RequestLog) -> Vec<Claim> {
     let is_allowed = |feature: &Feature| shop.enabled_by_operator[feature.index()];
     let is_dimmed = |feature: &Feature| shop.toggles[feature.index()].dimmed;
     // Saving threads is the reason only for a feature that could otherwise be served.
-    let is_available =
-        |feature: &Feature| carries_calls(world, &[GATEWAY, feature.service(), GATEWAY]);
+    let is_available = |feature: &Feature| {
+        carries_calls(world, &[GATEWAY, feature.service(), GATEWAY])
+            && matches!(shop.toggles[feature.index()].health, Health::Healthy)
+    };
     let is_brownout = off.iter().all(|it| is_allowed(it) && is_dimmed(it) && is_available(it));
     let has_failed =
         |it: &Feature| is_allowed(it) && !is_dimmed(it) && shop.failure_counts[it.index()] > 0;
+    let config = world.config();
+    let is_beyond_help = PAGE_FEATURES.iter().all(|it| off.contains(it))
+        && matches!(config.arrivals, Arrivals::Constant | Arrivals::Poisson)
+        && config.rate >= bare_page_capacity(world);
     let claim = match off[..] {
+        _ if requests.service().failed && is_beyond_help => {
+            claim!(load_too_high, rate = stage::format_with_separators(config.rate))
+        }
         [] if requests.service().failed && lost > 0 => claim!(threads_gone_all_on, lost),
         [_, ..] if requests.service().failed && is_brownout && lost > 0 => {
             claim!(threads_gone_failing, lost, features)
@@ -54,6 +64,12 @@ pub fn claims(world: &ToggleWorld, requests: &RequestLog) -> Vec<Claim> {
     vec![claim]
 }
 
+/// Returns how many pages without any feature the gateway can build per second.
+fn bare_page_capacity(world: &ToggleWorld) -> u64 {
+    let page_time = world.config().page_time(std::iter::empty());
+    stage::pool_usage(world, GATEWAY, 0).threads * 1_000_000 / page_time.us()
+}
+
 /// Lists the names of features.
 fn list(features: impl Iterator<Item = Feature>) -> String {
     format_list(&features.map(Feature::display_name).collect::<Vec<_>>())
@@ -78,6 +94,9 @@ pub fn fact(name: &str, arguments: &[Fact], world: &ToggleWorld) -> Option<Fact>
             list(arguments.first()?.nodes().iter().copied().filter_map(Feature::from_service))
                 .into()
         }
+        "rate" => world.config().rate.into(),
+        "rate-text" => stage::format_with_separators(world.config().rate).into(),
+        "bare-page-capacity" => bare_page_capacity(world).into(),
         "lost-threads" => {
             let threads = world.config().gateway_threads;
             (threads - gateway.health.threads(threads)).into()

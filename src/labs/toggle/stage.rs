@@ -10,7 +10,7 @@ use faultline_sim::stage::{
 use faultline_sim::{Condition, Input, NodeId, RequestLog, Service, World};
 
 use super::feature::{ALL_FEATURES, Feature};
-use super::shop::{GATEWAY, Gateway, Shop};
+use super::shop::{BANK, GATEWAY, Gateway, Shop};
 use super::{LAB, view};
 
 type ToggleWorld = World<PathNode<Shop>>;
@@ -34,12 +34,12 @@ pub fn stage(world: &ToggleWorld, requests: &RequestLog, worth: (u64, u64)) -> S
         vec![
             feature_switch(shop, feature),
             cost_gauge(shop, feature),
-            service_figure(world, feature),
+            service_figure(world, feature.service(), ""),
             page_block(feature, block),
         ]
     };
-    let heads =
-        vec![title.clone(), threads.clone(), Part::note("Service", Tone::Quiet), page.clone()];
+    let bank = service_figure(world, BANK, "for payments");
+    let heads = vec![title.clone(), threads.clone(), bank, page.clone()];
     let table = ResponsiveTable {
         headings: heads,
         rows: features().map(row).collect(),
@@ -83,9 +83,11 @@ fn answers(world: &ToggleWorld, caller: NodeId, callee: NodeId) -> bool {
 fn page_heading(world: &ToggleWorld, requests: &RequestLog, worth: Option<(u64, u64)>) -> Part {
     let (Service { failing, total, .. }, waiting) =
         (requests.service(), requests.waiting(world.now()));
+    // Failed requests lower the value too, which would make a full page look like a reduced one.
     let value = worth
+        .filter(|_| failing == 0)
         .and_then(|(served, requested)| (served * 100).checked_div(requested))
-        .map_or(String::new(), |value| format!(", value {} %", value.min(100)));
+        .map_or(String::new(), |value| format!(", page value {} %", value.min(100)));
     let served = match (total, waiting) {
         (0, 0) => "No requests".into(),
         (0, _) => format!("{waiting} waiting"),
@@ -167,14 +169,15 @@ fn cost_gauge(shop: Option<&Gateway>, feature: Feature) -> Part {
     Part::new(Key("cost", feature.index() as u64), PartKind::Tank(tank))
 }
 
-fn service_figure(world: &ToggleWorld, feature: Feature) -> Part {
-    let is_faulty = world.node(feature.service()).is_some_and(|it| !it.health.is_healthy());
+fn service_figure(world: &ToggleWorld, service: NodeId, note: &str) -> Part {
+    let is_faulty = world.node(service).is_some_and(|it| !it.health.is_healthy());
     Figure::new(Shape::Disc)
-        .title(LAB.node_name(feature.service()), Tone::Quiet)
+        .title(LAB.node_name(service), Tone::Quiet)
+        .note(note, Tone::Quiet)
         .caption_side(Side::Right)
         .scale(Scale::Small)
         .sign(is_faulty.then_some(Sign::Fault))
-        .into_node_part(feature.service())
+        .into_node_part(service)
 }
 
 fn page_block(feature: Feature, block: Option<&Block>) -> Part {
@@ -198,15 +201,14 @@ fn page_block(feature: Feature, block: Option<&Block>) -> Part {
 
 fn suggested_actions(world: &ToggleWorld) -> Vec<SuggestedAction> {
     let first = Feature::Recommendations.service();
-    let cured = stage::repair_action(world, first, "the recommender");
-    let Some(gateway) = world.node(GATEWAY) else {
-        return stage::repair_action(world, GATEWAY, "the gateway").into_iter().collect();
-    };
-    let room = stage::pool_usage(world, GATEWAY, 0);
-    let mut acts = Vec::new();
+    let mut acts = stage::repair_actions(world, &LAB);
+    let Some(gateway) = world.node(GATEWAY) else { return acts };
+    // A running gateway is repaired without a restart, which would reset its switches.
+    acts.retain(|action| !action.inputs.contains(&Input::Crash(GATEWAY)));
+    let (is_rest_healthy, room) = (acts.is_empty(), stage::pool_usage(world, GATEWAY, 0));
     if room.lost > 0 || !gateway.health.is_healthy() {
         acts.push(SuggestedAction::new(
-            "Give the threads back",
+            if room.lost > 0 { "Give the threads back" } else { "Repair the gateway" },
             vec![Input::Command(GATEWAY, "mend".into())],
         ));
     } else {
@@ -214,9 +216,8 @@ fn suggested_actions(world: &ToggleWorld) -> Vec<SuggestedAction> {
         let label = format!("Take away {} of {} threads", room.threads - left, room.threads);
         acts.push(SuggestedAction::new(label, vec![Input::Fault(GATEWAY, "capacity 60%".into())]));
     }
-    match cured {
-        Some(cure) => acts.insert(0, cure),
-        None => acts.push(SuggestedAction::new("Crash the recommender", vec![Input::Crash(first)])),
+    if is_rest_healthy {
+        acts.push(SuggestedAction::new("Kill the recommender", vec![Input::Crash(first)]));
     }
     acts
 }

@@ -1,10 +1,10 @@
 //! Tests that the picture shows only what is true while nodes are stopped, slow or cut off.
 
-use faultline_sim::NodeId;
 use faultline_sim::stage::{Key, PartKind, Sign, Tone};
+use faultline_sim::{Input, NodeId};
 use faultline_testkit::drawn::Drawn;
 
-use crate::shop::GATEWAY;
+use crate::shop::{BANK, GATEWAY};
 
 fn drawn_after(fault: &str) -> Drawn {
     Drawn::after(&format!("lab toggle seed=1; 2s {fault}; 2020ms stop"))
@@ -45,4 +45,22 @@ fn stopped_gateway_does_not_report_reduced_answers() {
     let error = |lines: &str| Drawn::after(&format!("lab toggle seed=1; {lines}")).scene.error;
     let reduced = "1s command g1 off reviews; 2200ms stop";
     assert_ne!(error(&reduced.replace("; ", "; 2s crash g1; ")), error(reduced));
+}
+
+#[test]
+fn feature_whose_service_failed_is_not_said_to_save_threads() {
+    let note = |lines: &str| {
+        let picture = Drawn::after(&format!("lab toggle seed=1; {lines}; 4s stop"));
+        let PartKind::Toggle { note, .. } = picture.part(Key("feature", 0)) else {
+            panic!("not a switch")
+        };
+        note.clone()
+    };
+    let overload = "2s fault g1 capacity 12%";
+    assert_ne!(note(&format!("1s crash s1; {overload}")), note(overload));
+}
+
+#[test]
+fn crashed_bank_can_be_restarted_from_the_dock() {
+    assert_eq!(drawn_after("crash d1").scene.stage.acts[0].inputs, [Input::Restart(BANK)]);
 }

@@ -54,11 +54,12 @@ impl Gateway {
             self.last_failure_causes[index],
         ) {
             (false, _, _, _) => "off: operator".into(),
-            (true, true, _, _) => "off to save threads".into(),
+            (true, true, Health::Healthy, _) => "off to save threads".into(),
             (true, false, Health::Healthy, _) => "on".into(),
+            (true, true, Health::Probing { .. }, _) => "off".into(),
             (true, false, Health::Probing { .. }, _) => "being tested".into(),
-            (true, false, Health::Unhealthy { .. }, None) => "off".into(),
-            (true, false, Health::Unhealthy { .. }, Some(cause)) => {
+            (true, _, Health::Unhealthy { .. }, None) => "off".into(),
+            (true, _, Health::Unhealthy { .. }, Some(cause)) => {
                 format!("off: {}", cause.word())
             }
         }

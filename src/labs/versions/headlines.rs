@@ -7,7 +7,8 @@ use super::guard::{Decision, Guard, VersionAttempt};
 use super::node::{GUARD, Node, USERS, VERSIONS, version_index};
 use super::programs::Numbers;
 use super::spec::{
-    ComparisonWithSingleVersion, Tally, guard_state, is_correct, users_state, version_state,
+    ComparisonWithSingleVersion, Tally, first_wrong_version, guard_state, is_correct, users_state,
+    version_state,
 };
 use super::stage::MAX_PAUSE_FOR_STATISTICS_VIEW;
 
@@ -26,7 +27,7 @@ pub fn claim(world: &World<Node>, requests: &RequestLog, tally: &Tally) -> Optio
         && requests.serves_everybody(world.now())
         && world.ledger().faults().all(|fault| !fault.present);
     specific.or_else(|| match guard.method {
-        _ if !is_calm => None,
+        _ if !is_calm || guard.method != config.method() => None,
         ToleranceMethod::Vote => Some(claim!(voting)),
         ToleranceMethod::RecoveryBlock => has_test(config).then(|| claim!(testing)),
     })
@@ -55,18 +56,29 @@ fn statistics_claim(world: &World<Node>, tally: &Tally) -> Option<Claim> {
 
 /// Describes the latest request, once the user has received the guard's decision.
 fn request_claim(world: &World<Node>, guard: &Guard, is_failing: bool) -> Option<Claim> {
-    let (last, config) = (users_state(world)?.last_finished.as_ref()?, world.config());
+    let users = users_state(world).filter(|it| it.pending.is_none())?;
+    let (last, config) = (users.last_finished.as_ref()?, world.config());
     let answer = match &guard.decision {
         Decision::Pending => return None,
         Decision::Answer(answer) => Some(answer),
         Decision::NoAnswer => None,
     };
     let is_right = answer.is_some_and(|answer| is_correct(&guard.checkpoint, answer, config));
-    if last.input != guard.checkpoint || last.answer.as_ref() != answer || is_right == is_failing {
+    if guard.method != config.method()
+        || last.input != guard.checkpoint
+        || last.answer.as_ref() != answer
+        || is_right == is_failing
+    {
         return None;
     }
     match guard.method {
         ToleranceMethod::Vote => vote_claim(guard, config, answer, is_right),
+        // The general headline would report the wrong answer of a version that this request did not use.
+        ToleranceMethod::RecoveryBlock
+            if is_right && matches!(guard.attempts[0], VersionAttempt::Answered(_)) =>
+        {
+            first_wrong_version(world).map(|_| claim!(first_suffices))
+        }
         ToleranceMethod::RecoveryBlock => recovery_block_claim(guard, config, answer, is_right),
     }
 }
@@ -114,7 +126,13 @@ fn recovery_block_claim(
     let version = VERSIONS[0];
     match answer {
         Some(_) if is_right => match guard.attempts[0] {
-            VersionAttempt::Refused(_) => Some(claim!(rejected_then_right, version)),
+            VersionAttempt::Refused(_) => {
+                let is_refused = |node: &NodeId| {
+                    matches!(guard.attempts[version_index(*node)], VersionAttempt::Refused(_))
+                };
+                let versions: Vec<NodeId> = VERSIONS.into_iter().filter(is_refused).collect();
+                Some(claim!(rejected_then_right, versions))
+            }
             VersionAttempt::Threw(_) => Some(claim!(exception_then_right, version)),
             VersionAttempt::TimedOut => Some(claim!(timeout_then_right, version)),
             VersionAttempt::NotStarted | VersionAttempt::Working | VersionAttempt::Answered(_) => {

@@ -156,7 +156,7 @@ pub static LAB: Lab = Lab {
     labels: &[
         ("node=c1", "User | the user"),
         ("node=g1", "Checker | the checker"),
-        ("program", "{0} gets the “{1}” bug"),
+        ("program", "{0} gets a faulty program"),
         ("test=in-order", "is sorted"),
         ("test=as-many", "sorted, same length"),
         ("test=strict", "strictly increasing"),

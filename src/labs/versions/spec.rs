@@ -175,6 +175,23 @@ impl Spec<Node> for VersionsSpec {
         Some(format!("{erring}'s last answer was wrong").into())
     }
 
+    /// Returns whether bugs keep failing a share of a fast stream of requests. The gaps between such failures are longer
+    /// than the settling time, but they are not recoveries.
+    fn is_repairing(&self, world: &World<Node>) -> bool {
+        let config = world.config();
+        let has_bugs = |node: &NodeId| {
+            version_state(world, *node).is_some_and(|it| it.bugs_injected_at.is_some())
+        };
+        config.pause < stage::MAX_PAUSE_FOR_STATISTICS_VIEW
+            && config.errs > 0
+            && match config.method() {
+                ToleranceMethod::Vote => VERSIONS.into_iter().filter(has_bugs).count() > 1,
+                ToleranceMethod::RecoveryBlock => {
+                    VERSIONS.iter().any(has_bugs) && self.tally.wrong_answers > 0
+                }
+            }
+    }
+
     fn audience(&self, _: &World<Node>) -> Audience {
         Audience::Clients("users", 1)
     }
@@ -374,7 +391,7 @@ fn is_failure(last: &FinishedRequest, config: &Config) -> bool {
     last.answer.as_ref().is_none_or(|answer| !is_correct(&last.input, answer, config))
 }
 
-fn first_wrong_version(world: &World<Node>) -> Option<NodeId> {
+pub fn first_wrong_version(world: &World<Node>) -> Option<NodeId> {
     VERSIONS
         .into_iter()
         .find(|node| version_state(world, *node).is_some_and(|it| it.last_answer_was_wrong))

@@ -33,9 +33,18 @@ struct StageBuilder<'a> {
 }
 
 pub fn stage(world: &World<Node>, requests: &RequestLog, tally: &Tally) -> Stage {
-    // A crashed checker has forgotten the request.
-    let idle = Guard::new(world.config().method());
-    let guard = guard_state(world).unwrap_or(&idle);
+    let latest_input = users_state(world).and_then(|users| match &users.pending {
+        Some((_, input)) => Some(input),
+        None => users.last_finished.as_ref().map(|last| &last.input),
+    });
+    // If the checker has crashed or has not received the user's latest request, show that request without results.
+    let mut idle = Guard::new(world.config().method());
+    if let Some(input) = latest_input {
+        idle.checkpoint.clone_from(input);
+    }
+    let guard = guard_state(world)
+        .filter(|guard| latest_input.is_none_or(|input| *input == guard.checkpoint))
+        .unwrap_or(&idle);
     let view = StageBuilder { world, config: world.config(), guard, tally, requests };
     let parts =
         if view.shows_statistics() { view.statistics_parts() } else { view.single_request_parts() };
@@ -63,7 +72,7 @@ fn version_card(world: &World<Node>, node: NodeId) -> Unit {
         Some(it) if it.bugs_injected_at.is_some() => {
             unit.note(format!("Bug: {}", it.program.bug_description()), Tone::Bad).sign(Sign::Fault)
         }
-        Some(it) => unit.note(format!("Sorts {}", it.program.sorting_technique()), Tone::Quiet),
+        Some(_) => unit.note("Has no bug", Tone::Quiet),
     }
 }
 
@@ -120,14 +129,17 @@ impl StageBuilder<'_> {
         Some((format!("is {}", condition.word()), Tone::Bad))
     }
 
-    /// Returns whether the decided request on the stage involved a node that has since stopped or been cut off.
+    /// Returns whether the decided request on the stage involved a node that has since stopped or been cut off, or
+    /// used a method that has since been replaced.
     fn is_outdated(&self) -> bool {
         let attempts = VERSIONS.into_iter().zip(&self.guard.attempts);
         let mut answered = attempts.filter(|(_, attempt)| {
             !matches!(attempt, VersionAttempt::NotStarted | VersionAttempt::TimedOut)
         });
         self.guard.decision != Decision::Pending
-            && (!self.is_connected(USERS) || answered.any(|(node, _)| !self.is_connected(node)))
+            && (self.guard.method != self.config.method()
+                || !self.is_connected(USERS)
+                || answered.any(|(node, _)| !self.is_connected(node)))
     }
 
     // ---- Single requests ----
@@ -235,6 +247,9 @@ impl StageBuilder<'_> {
         let (title, note) = match self.is_vote() {
             true => ("Checker: voter", "takes the majority"),
             false if self.config.is_printed() => ("Checker: no test", "only catches exceptions"),
+            false if self.config.test == AcceptanceTest::Off => {
+                ("Checker: no test", "only catches exceptions")
+            }
             false => ("Checker: test", "takes the first that passes"),
         };
         let note = if self.is_outdated() { "in the last request" } else { note };

@@ -57,3 +57,9 @@ fn no_requests_flow_through_a_stopped_node() {
     assert_eq!(flowing("crash v1"), [VERSIONS[2], VERSIONS[1]].map(Key::node));
     assert_eq!(flowing("pause c1"), []);
 }
+
+#[test]
+fn a_lost_request_does_not_show_the_previous_answer() {
+    let scene = scene_after("; 2s cut c1 g1; 2s command c1 sort 4 2 7 4; 2500ms stop");
+    assert_eq!(figure(&scene, USERS).sign, None);
+}

@@ -112,6 +112,7 @@ pub static LAB: Lab = Lab {
         "one-leader-per-term" from "523e26e";
         "two-winners" from "523e26e";
         "one-crash-too-many" from "523e26e";
+        "one-crash-too-many" from "f98ab79d";
         "survive-a-lost-coordinator" from "f98ab79d";
         "retry-without-harm" from "f98ab79d";
         "one-recovery-per-crash" from "f98ab79d";

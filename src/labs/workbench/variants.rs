@@ -118,6 +118,12 @@ pub fn is_course_program(text: &str) -> bool {
     PROGRAMS[..5].as_flattened().contains(&text)
 }
 
+/// Returns whether a program is exactly the mutation that never checks on its leader.
+pub fn lacks_leader_timeout(text: &str) -> bool {
+    let (right, wrong) = mutation_edit(Flaw::LooksOnce);
+    text == PROGRAMS[ProgramClass::Bully as usize][1].replace(right, wrong)
+}
+
 /// Returns the program that comes with the lab for this setup.
 pub fn program_source(setup: &Setup) -> Arc<str> {
     let [printed, corrected] = PROGRAMS[effective_class(setup) as usize];

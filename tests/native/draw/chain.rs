@@ -191,6 +191,7 @@ fn a_fault_is_not_shown_as_masked_if_nobody_could_have_noticed_it() {
         steps.iter().any(|it| it.step.stage == FaultStage::Masked)
     };
     assert!(is_masked("lab raft seed=1; 1s crash n1"));
+    assert!(!is_masked("lab request seed=1092; 1052ms pause c1; 2687ms resume c1"));
     assert!(!is_masked("lab checkpoint seed=1; 1s crash c1"));
     assert!(!is_masked(
         "lab request seed=1; 1s cut s1 c1; 3s crash s1; 6s restart s1; 7s heal all"
@@ -210,4 +211,43 @@ fn a_fault_does_not_quote_the_error_of_an_earlier_one() {
     let session = session_at(script, 8_418);
     let error = step(&last_chain(&session), FaultStage::Error).clone();
     assert!(error.time.is_some() && error.step.detail == error.brief, "{error:?}");
+}
+
+#[test]
+fn the_chain_shows_when_a_stage_was_first_reached() {
+    use FaultStage::{Detected, Failure, FalseAlarm, Recovered};
+    for (script, stages) in [
+        ("lab bully seed=1\n2s crash n5\n5s restart n5", &[Failure, Detected, Recovered][..]),
+        ("lab detectors seed=1\n1s link n1 m1 loss=40%", &[FalseAlarm]),
+    ] {
+        let session = session_at(script, 9_000);
+        let (steps, record) = (last_chain(&session), faults(&session).pop().unwrap().record);
+        let times =
+            |stage| record.history.iter().filter(move |it| it.stage == stage).map(|it| it.time);
+        assert!(times(stages[0]).count() > 1, "{record:?}");
+        for &stage in stages {
+            assert_eq!(step(&steps, stage).time, times(stage).next(), "{script}: {stage:?}");
+        }
+    }
+}
+
+#[test]
+fn a_fault_that_ended_without_harm_gives_way_to_one_that_is_present() {
+    let script = "lab raft seed=1\n1s crash n1\n2s pause n2\n2010ms resume n2";
+    assert_eq!(most_relevant_fault(&faults(&session_at(script, 6_000))), Some(0));
+}
+
+#[test]
+fn a_recovery_follows_the_detection_that_led_to_it() {
+    let script = "lab prevention seed=1\n1s fault r1 bug\n+0ms command r1 release";
+    let last = &last_chain(&session_at(script, 16_000))[4];
+    assert_eq!((last.step.stage, last.time.is_some()), (FaultStage::Recovered, true));
+}
+
+#[test]
+fn a_recovery_that_waited_for_another_fault_states_no_duration() {
+    let script = "lab heartbeat seed=2175\n1413ms crash n2\n1432ms cut n1 m1\n1438ms heal n1 m1";
+    let steps = last_chain(&session_at(script, 2_472));
+    let recovered = step(&steps, FaultStage::Recovered);
+    assert!(recovered.time.is_some() && recovered.step.detail.is_empty(), "{recovered:?}");
 }

@@ -33,7 +33,7 @@ fn bit_flip_is_shown_as_detected_only_after_a_read() {
     };
     let (unread, read) = (scene_at(script, 1_500), scene_at(script, 2_100));
     assert!(picture_texts(&unread).contains("Not read yet"), "{}", picture_texts(&unread));
-    assert!(picture_texts(&read).contains("Flip bit 5 back"), "{}", picture_texts(&read));
+    assert!(picture_texts(&read).contains("Repaired bit 5"), "{}", picture_texts(&read));
     assert_eq!((shows_detection(&unread), shows_detection(&read)), (false, true));
 }
 
@@ -68,7 +68,8 @@ fn headline_names_the_first_leader_immediately_after_the_election() {
 #[test]
 fn retry_storm_shows_the_retry_label_on_a_mobile_viewport() {
     let storm = faultline::labs::system::LAB.scenario("retry-storm").expect("the scenario exists");
-    let marks = picture(&scene_at(storm.script, 1_000), 358.0, 272.0).marks;
-    let is_label = |ink: &MarkShape| matches!(ink, MarkShape::Text { text, .. } if text.starts_with("2 retries"));
+    let marks = picture(&scene_at(storm.script, 12_000), 358.0, 272.0).marks;
+    let is_label =
+        |ink: &MarkShape| matches!(ink, MarkShape::Text { text, .. } if text.contains("2 retries"));
     assert!(marks.iter().any(|mark| is_label(&mark.ink)));
 }

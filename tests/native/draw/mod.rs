@@ -10,6 +10,7 @@ mod legend;
 mod link_labels;
 mod preview;
 mod reader;
+mod review;
 mod stage;
 mod streams;
 mod worksheet;

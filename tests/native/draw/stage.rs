@@ -159,6 +159,30 @@ fn stage_marks_a_node_with_a_cut_link() {
     assert_eq!((cuts_at(900), cuts_at(1_100)), (0, 2));
 }
 
+fn picture_after(script: &str) -> Picture {
+    let mut session = Session::play_script(&script.parse().unwrap()).unwrap();
+    session.seek_time(Time(100_000));
+    picture(&session.scene(), 1_376.0, 520.0)
+}
+
+#[test]
+fn each_direction_of_a_cut_looks_different() {
+    let [there, back, both] = ["cut n1 n3", "cut n3 n1", "partition n1 | n3"].map(|cut| {
+        let marks = picture_after(&format!("lab pbft seed=1\n99ms {cut}")).marks;
+        marks.into_iter().filter(|mark| mark.key.0.0 == "wire").collect::<Vec<_>>()
+    });
+    assert!(there != back && there != both && back != both);
+}
+
+#[test]
+fn a_partition_marks_both_sides_unless_it_isolates_one_node() {
+    let badges = ["n1 n2 | n3 n4 n5", "n1 | n2 n3 n4 n5"].map(|groups| {
+        let marks = picture_after(&format!("lab bully seed=1\n99ms partition {groups}")).marks;
+        marks.iter().filter(|it| matches!(it.ink, MarkShape::Sign { sign: Sign::Cut, .. })).count()
+    });
+    assert_eq!(badges, [5, 1]);
+}
+
 #[test]
 fn stage_elements_have_unique_keys() {
     for NamedScene { name, scene } in edge_case_scenes(&[2_500]) {

@@ -73,13 +73,16 @@ impl Canvas<'_> {
         self.draw_polyline(&line, Pen::new(Paint::Seen, 1.4).dashed(true));
         self.draw_polyline(&past, Pen::new(Paint::Seen, self.scaled(3.6)));
         self.draw_polyline(&[axis.at(0.0, 1.0), axis.at(1.0, 1.0)], Pen::thin(Paint::Line));
+        if curve.now.0 > curve.until {
+            self.draw_axis_break(axis.at(0.98, 1.0));
+        }
         let pulse = [(0.0, 0.0), (5.0, -34.0), (12.0, 14.0), (17.0, 0.0)]
             .map(|(dx, dy)| axis.at(0.0, 1.0).moved(self.scaled(dx), self.scaled(dy)));
         self.draw_polyline(&pulse, Pen::new(Paint::Blue, 2.4));
         let pile = self.draw_dot_plot(curve, Rect { top: plot.bottom + self.scaled(14.0), ..axis });
         if let Some((timeout, _)) = &curve.timeout {
             self.draw_polyline(
-                &[plot.top, axis.bottom].map(|y| Point { x: x(*timeout), y }),
+                &[plot.bottom, axis.bottom].map(|y| Point { x: x(*timeout), y }),
                 Pen::new(Paint::DoubtLine, 2.0).dashed(true),
             );
         }
@@ -100,8 +103,11 @@ impl Canvas<'_> {
             y: area.bottom - label.size,
         };
         self.draw_pill(below, silence, (Tone::Seen, !is_suspected), None);
+        // Lift the value above the threshold line if the line would cross it.
+        let (above, level) = (now.y - size * 0.85, y(threshold));
+        let above = if (above - level).abs() < size * 0.4 { level - size * 0.4 } else { above };
         self.try_draw_text(
-            now.moved(0.0, -size * 0.85),
+            Point { y: above, ..now },
             value,
             self.style.font(21.0, true, Paint::Seen),
             axis,
@@ -135,7 +141,9 @@ impl Canvas<'_> {
                 Rect { left: x(*timeout) + 4.0, ..area },
                 Rect { right: x(*timeout) - 4.0, ..area },
             ];
-            let _ = self.try_draw_text(beside(1.0, row), text, font, limits[0])
+            // Once the silence exceeds the timeout, the line of the present would cross a label on the right.
+            let is_right_free = now.x <= x(*timeout) || font.width(text) > limits[1].width();
+            let _ = (is_right_free && self.try_draw_text(beside(1.0, row), text, font, limits[0]))
                 || self.try_draw_text(beside(-1.0, row), text, font, limits[1]);
         }
         let font = self.style.label_font(Tone::Special);
@@ -143,12 +151,17 @@ impl Canvas<'_> {
             x: pile - font.width(&curve.intervals_text) / 2.0 - self.scaled(14.0),
             y: (plot.bottom + axis.bottom * 2.0) / 3.0,
         };
-        self.try_draw_text(
+        let fits_left = self.try_draw_text(
             at,
             &curve.intervals_text,
             font,
             Rect { left: axis.left + self.scaled(24.0), right: pile, ..axis },
         );
+        if !fits_left && let Some(longest) = curve.intervals.iter().max() {
+            let timeout = curve.timeout.as_ref().map_or(Span::ZERO, |it| it.0);
+            let left = x(timeout.max(*longest)) + self.scaled(24.0);
+            self.try_draw_text(at, &curve.intervals_text, font, Rect { left, ..axis });
+        }
         if self.is_area_free(Rect::from_origin_size(
             area.left,
             below.y - 8.0,

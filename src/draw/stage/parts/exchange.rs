@@ -48,7 +48,7 @@ impl Canvas<'_> {
             (from.towards(to, progress * reach), Pen::new(Paint::Blue, self.scaled(2.8).max(1.8)));
         self.draw_polyline(&[tip, to], Pen::thin(Paint::Line).dashed(true));
         let note = self.style.note_font(message.reason.1);
-        let above = left.moved(note.width(&message.reason.0) / 2.0, -note.size * 1.9);
+        let above = left.moved(note.width(&message.reason.0) / 2.0 + 6.0, -note.size * 1.9);
         self.try_draw_text(above, &message.reason.0, note, strip);
         match &message.loss {
             _ if progress < 1.0 => self.draw_polyline(&[from, tip], pen),

@@ -43,7 +43,14 @@ impl<'a> Style<'a> {
             .with_min_ideal_width(self.scaled(150.0))
             .with_background(move |canvas, area| canvas.draw_meter(tank, area));
         let text = Frame::text(&tank.text, self.label_font(tank.tone), Anchor::Start);
-        let frames = vec![text, bar, Frame::text(limit, self.note_font(Tone::Quiet), Anchor::End)];
+        let mut frames = vec![text, bar];
+        if let Some((at, _)) = tank.limit.as_ref().filter(|_| !limit.is_empty()) {
+            // Dividing the free space as the tick divides the bar keeps the label under the tick.
+            let share = fraction(*at, tank.max).clamp(0.01, 0.99);
+            let space = |weight: f64| Frame::fixed(1.0, 0.0).fill_width(weight);
+            let label = Frame::text(limit, self.note_font(Tone::Quiet), Anchor::Middle);
+            frames.push(Frame::row(vec![space(share), label, space(1.0 - share)], 0.0));
+        }
         Frame::column(frames, self.scaled(9.0))
             .with_align(Align::Stretch)
             .round_width_up(self.scaled(40.0))
@@ -244,7 +251,7 @@ impl Canvas<'_> {
         }
     }
 
-    /// Draws a horizontal bar. The part beyond the limit is red.
+    /// Draws a horizontal bar, which is red if it exceeds the limit.
     fn draw_meter(&mut self, tank: &Tank, area: Rect) {
         let x = |value| area.left + area.width() * fraction(value, tank.max);
         let (limit, round) = (tank.limit.as_ref().map(|(at, _)| *at), area.height());
@@ -272,15 +279,6 @@ impl Canvas<'_> {
             Pen::NONE,
         );
         let Some(limit) = limit else { return };
-        if is_over {
-            self.draw_rect(Rect { right: x(limit), ..area }, round, Paint::Blue, Pen::NONE);
-            self.draw_rect(
-                Rect { left: area.left.max(x(limit) - round), right: x(limit), ..area },
-                0.0,
-                Paint::Blue,
-                Pen::NONE,
-            );
-        }
         self.draw_rect(
             Rect::from_centre_size(
                 Point { x: x(limit), ..area.centre() },

@@ -6,8 +6,9 @@ use faultline_sim::panel::BreakerState;
 use faultline_sim::stage::{Barrier, Figure, Key, Lane, Look, Scale, Sign, Stream, Tone};
 
 use crate::stage::canvas::{Canvas, Pen};
+use crate::stage::cuts::Cut;
 use crate::stage::frame::{Align, Frame, UNLIMITED_HEIGHT_SLACK};
-use crate::stage::mark::{Anchor, MarkShape};
+use crate::stage::mark::{Anchor, Mark, MarkShape};
 use crate::stage::palette::Paint;
 use crate::stage::shapes::arc_points;
 use crate::stage::style::Style;
@@ -16,6 +17,9 @@ use crate::{Point, Rect};
 /// The width of one track of a lane, at scale 1.
 const TRACK_WIDTH: f64 = 32.0;
 const TRACK_PITCH: f64 = 52.0;
+
+/// Requests per second from which a stream is drawn even while single messages are on its track.
+const BUSY_STREAM_RATE: u64 = 20;
 
 /// Returns whether a stream consists of retries: failed requests that travel forward again.
 fn is_retry_stream(stream: &Stream) -> bool {
@@ -203,19 +207,39 @@ impl Canvas<'_> {
                 ]
             })
             .collect();
-        let is_cut = self.record_shown_cut(lane.between) || lane.cut;
+        let cut = self.record_shown_cut(lane.between, true);
+        let cut = if lane.cut && !cut.is_any() { Cut::BOTH } else { cut };
+        let first_track = self.marks.len();
         if turns {
             self.draw_polyline(&arc_points(turn, (radius, radius), -PI / 2.0, PI / 2.0), pen);
         }
         paths.iter().for_each(|path| self.draw_polyline(path, pen));
+        // The badge of the part before the lane may reach into it, and must stay on top.
+        let is_covered = |mark: &Mark| {
+            matches!(mark.ink, MarkShape::Sign { .. }) && mark.area().overlaps(&area.inset(-half))
+        };
+        if let Some(badge) = self.marks[..first_track].iter().rposition(is_covered) {
+            self.marks[badge..].rotate_left(1);
+        }
         for (index, (stream, [from, to])) in lane.streams.iter().zip(paths).enumerate() {
             let reach = -half * 0.7 / from.distance(to).max(1.0);
             let path = [from.towards(to, reach), to.towards(from, reach)];
-            let has_messages = index == 0
-                && lane.between.is_some_and(|link| self.draw_messages(&path, link, true));
-            let path = if stream.back { [path[1], path[0]] } else { path };
+            let has_return_track = lane.streams.get(1).is_some_and(|stream| stream.back);
+            let reversed = [path[1], path[0]];
+            let has_messages = lane.between.is_some_and(|(caller, callee)| match index {
+                0 => self.draw_messages(&path, (caller, callee), true, !has_return_track),
+                _ => stream.back && self.draw_messages(&reversed, (callee, caller), true, false),
+            });
+            let path = if stream.back { reversed } else { path };
             let size = self.scaled(24.0);
-            if !has_messages && !is_cut {
+            // With a track for each direction, a one-way cut blocks only its own track.
+            let has_own_cut = has_return_track && cut.forward != cut.backward;
+            let cut = match has_own_cut {
+                true if stream.back == cut.backward => Cut::BOTH,
+                true => Cut::default(),
+                false => cut,
+            };
+            if (!has_messages || stream.a_second >= BUSY_STREAM_RATE) && !cut.is_any() {
                 self.draw_stream(
                     &path,
                     stream.a_second,
@@ -226,8 +250,8 @@ impl Canvas<'_> {
                     },
                 );
             }
-            if is_cut && index == 0 {
-                self.draw_cut(&path);
+            if has_own_cut || index == 0 || !stream.back {
+                self.draw_cut(&[from, to], cut, if has_own_cut { 18.0 } else { 30.0 });
             }
         }
     }

@@ -36,6 +36,15 @@ impl<'a> Style<'a> {
             .collect()
     }
 
+    /// Returns the frames of the stage's graphs.
+    pub(super) fn graph_frames(self) -> Vec<Frame<'a>> {
+        let frame = |part: &'a Part| match &part.what {
+            PartKind::Graph(graph) => Some(self.graph_frame(graph).with_key(part.key)),
+            _ => None,
+        };
+        self.scene.stage.parts.iter().filter_map(frame).collect()
+    }
+
     fn visible_parts(self, parts: &'a [Part]) -> impl Iterator<Item = &'a Part> {
         parts.iter().filter_map(move |mut part| {
             while let PartKind::Only(when, inner) = &part.what {

@@ -78,20 +78,19 @@ impl Canvas<'_> {
             self.style.label_font(if count == 0 { Tone::Good } else { Tone::Bad }),
         );
         let room = ((row.width() - font.width("000") - 6.0) / (size * 1.12)).max(1.0) as u64;
-        let shown = count.min(room);
+        let (shown, text) = match count {
+            0 => (0, "none".to_string()),
+            _ if count > room && room > 2 => (room - 1, format!("{count} …")),
+            _ => (count.min(room), count.to_string()),
+        };
         let at = |index: u64| row.at(1.0, 0.5).moved(-(index as f64) * size * 1.12, 0.0);
-        self.draw_text(
-            at(shown).moved(-2.0, 0.0),
-            &if count == 0 { "none".into() } else { count.to_string() },
-            font,
-            Anchor::End,
-        );
+        self.draw_text(at(shown).moved(-2.0, 0.0), &text, font, Anchor::End);
         (0..shown)
             .for_each(|index| self.draw_sign(at(index).moved(-size / 2.0, 0.0), size, Sign::Wrong));
     }
 
-    /// Draws a competitor's bar, with an eye icon at the bar's end once the competitor has finished. The time label is
-    /// placed to the right of both the bar and the competitors' names, whose width is `names`.
+    /// Draws a competitor's bar. The time label is placed to the right of both the bar and the competitors' names,
+    /// whose width is `names`.
     fn draw_competitor_bar(&mut self, runner: &Runner, row: Rect, most: u64, names: f64) {
         let (size, font) = (row.height(), self.style.label_font(Tone::Plain));
         let room = row.width() - font.width("0000 ms") - size;
@@ -108,13 +107,10 @@ impl Canvas<'_> {
             ..row.centre()
         };
         self.draw_text(
-            at.moved(size * 0.5 + 5.0, 0.0),
+            at.moved(5.0, 0.0),
             &runner.time_text,
-            self.style.label_font(Tone::Seen),
+            self.style.label_font(if runner.has_finished { Tone::Seen } else { Tone::Doubt }),
             Anchor::Start,
         );
-        if runner.has_finished {
-            self.draw_sign(at, size, Sign::Seen);
-        }
     }
 }

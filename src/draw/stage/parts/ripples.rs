@@ -2,9 +2,9 @@
 
 use std::f64::consts::{PI, TAU};
 
-use faultline_play::words::partition_groups;
-use faultline_sim::NodeId;
+use faultline_play::words::{SceneExt, partition_groups};
 use faultline_sim::stage::{Key, Ripples, Route, Sign, Stroke, Tone, Wire};
+use faultline_sim::{Condition, NodeId, Scene, Value};
 
 use crate::stage::canvas::{Canvas, Pen};
 use crate::stage::frame::{Frame, UNLIMITED_HEIGHT_SLACK};
@@ -22,6 +22,38 @@ const DRAWN_MESSAGES_MAX: usize = 16;
 const MAX_MEMBERS_WITHOUT_CROWDING: usize = 24;
 /// Width of the captions beside the groups of an upright picture, in pixels.
 const CAPTION_GUTTER_WIDTH: f64 = 88.0;
+
+/// Returns each member's side of a partition, or nothing if any link between two sides is intact.
+fn separated_sides(scene: &Scene) -> Vec<(NodeId, char)> {
+    let sides = partition_groups(scene);
+    let is_separated =
+        |a: &(NodeId, char)| sides.iter().all(|b| a.1 == b.1 || scene.is_cut(a.0, b.0));
+    if sides.len() == scene.nodes.len() && sides.iter().all(is_separated) {
+        sides
+    } else {
+        Vec::new()
+    }
+}
+
+/// Returns whether any running member considers `member` failed.
+fn is_declared_failed(scene: &Scene, member: NodeId) -> bool {
+    let name = member.to_string();
+    let running = scene.nodes.iter().filter(|it| it.condition == Condition::Up);
+    running
+        .flat_map(|it| &it.beliefs)
+        .any(|it| it.about == name && matches!(it.believes, Value::Word("failed")))
+}
+
+/// Returns whether `member` is suspected by a running member that has not itself been declared failed.
+fn is_suspected(scene: &Scene, member: NodeId) -> bool {
+    let running = scene.nodes.iter().filter(|it| it.condition == Condition::Up);
+    running.filter(|it| !is_declared_failed(scene, it.id)).flat_map(|it| &it.view.fields).any(
+        |it| {
+            it.name == "suspects"
+                && matches!(&it.value, Value::Nodes(nodes) if nodes.contains(&member))
+        },
+    )
+}
 
 impl<'a> Style<'a> {
     pub(super) fn ripples_frame(self, ripples: &'a Ripples) -> Frame<'a> {
@@ -88,7 +120,7 @@ impl Canvas<'_> {
     /// Draws the members while no update is spreading. Each side of a partition is drawn separately.
     fn draw_idle_cluster(&mut self, (nodes, text): &(Vec<NodeId>, String), area: Rect) {
         let (area, sides) =
-            (self.draw_caption(text, Tone::Quiet, area), partition_groups(self.style.scene));
+            (self.draw_caption(text, Tone::Quiet, area), separated_sides(self.style.scene));
         let side =
             |node: &NodeId| sides.iter().find(|(id, _)| id == node).map(|(_, letter)| *letter);
         let mut nodes = nodes.clone();
@@ -117,14 +149,50 @@ impl Canvas<'_> {
                 .max(12.0);
             let ry = room.height() / 2.0 - radius - 6.0;
             let rx = (room.width() / 2.0 - radius - 10.0).min(ry * 2.0);
-            for (index, node) in group.iter().enumerate() {
+            let centre = |index: usize| {
                 let angle = TAU * index as f64 / group.len() as f64 - PI / 2.0;
-                self.draw_member(
-                    *node,
-                    room.centre().moved(rx * libm::cos(angle), ry * libm::sin(angle)),
-                    radius,
-                    Tone::Plain,
-                );
+                room.centre().moved(rx * libm::cos(angle), ry * libm::sin(angle))
+            };
+            let scene = self.style.scene;
+            for (index, &node) in group.iter().enumerate() {
+                let at = centre(index);
+                let tone = match is_declared_failed(scene, node) {
+                    true => Tone::Seen,
+                    false if is_suspected(scene, node) => Tone::Doubt,
+                    false => Tone::Plain,
+                };
+                self.draw_member(node, at, radius, tone);
+                if !self.style.is_upright {
+                    // Keep the labels of the probes off the member.
+                    self.text_areas.push(Rect::around(at, radius * 0.9));
+                }
+                if tone == Tone::Seen {
+                    self.draw_sign(at.moved(radius * 0.7, radius * 0.7), radius * 0.7, Sign::Seen);
+                }
+            }
+            self.draw_cuts_between_members(group);
+        }
+    }
+
+    /// Draws the cut links between members that have already been placed.
+    fn draw_cuts_between_members(&mut self, members: &[NodeId]) {
+        let scene = self.style.scene;
+        for (index, &node) in members.iter().enumerate() {
+            let is_cut = |it: &&NodeId| scene.is_cut(node, **it) || scene.is_cut(**it, node);
+            for &other in members[index + 1..].iter().filter(is_cut) {
+                let spots = [node, other].map(|it| self.bounds_of(Key::node(it)));
+                let [Some(from), Some(to)] = spots else { continue };
+                let (a, b) = (from.symbol_area.centre(), to.symbol_area.centre());
+                let gap = |spot: Rect| spot.width() / 2.0 / a.distance(b).max(1.0);
+                let line = [a.towards(b, gap(from.symbol_area)), b.towards(a, gap(to.symbol_area))];
+                self.paint_underneath(|canvas| {
+                    canvas.draw_polyline(&line, Pen::thin(Paint::Bad).dashed(true))
+                });
+                // The label of a probe takes the middle of a link.
+                let at = a.towards(b, 0.3);
+                if self.is_area_free(Rect::around(at, 8.0)) {
+                    self.draw_sign(at, 16.0, Sign::Cut);
+                }
             }
         }
     }
@@ -200,6 +268,10 @@ impl Canvas<'_> {
                 self.slice_along_flow(area, start, 1.0),
             );
             self.scatter_members(&ripples.rest.0, room, Tone::Plain, all);
+        }
+        if all <= MAX_MEMBERS_IN_CIRCLE && separated_sides(self.style.scene).is_empty() {
+            let members: Vec<NodeId> = self.style.scene.nodes.iter().map(|it| it.id).collect();
+            self.draw_cuts_between_members(&members);
         }
     }
 

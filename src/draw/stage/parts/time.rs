@@ -67,7 +67,9 @@ impl Canvas<'_> {
             .iter()
             .filter(|ago| **ago < ticks.span && (skipped == 0 || ago.us() < longest))
         {
-            self.draw_polyline(&pulse(lost), Pen::new(Paint::Line, 1.2).dashed(true));
+            // A lost heartbeat is drawn low, so that it stays below the label.
+            let low = pulse(lost).map(|it| Point { y: base + (it.y - base) * 0.4, ..it });
+            self.draw_polyline(&low, Pen::new(Paint::Line, 1.2).dashed(true));
         }
         let end = if is_silent || heard.is_empty() { since } else { area.right };
         let trace = [on_base(area.left)]
@@ -82,6 +84,9 @@ impl Canvas<'_> {
             &[on_base(end), on_base(area.right)],
             Pen::new(Paint::Line, 2.4).dashed(true),
         );
+        if skipped > 0 {
+            self.draw_axis_break(on_base(area.right - width));
+        }
         let size = self.scaled(32.0).max(18.0);
         if limit.is_some() {
             self.draw_sign(
@@ -93,11 +98,24 @@ impl Canvas<'_> {
         if is_silent {
             let font = self.style.label_font(Tone::Seen);
             let y = (base - size / 2.0 - font.size * 0.7).max(area.top + font.size * 0.4);
+            // The label belongs to the present, not to the moment of the suspicion.
             self.try_draw_text(
-                Point { x: (since + area.right) / 2.0, y },
+                Point { x: area.right, y },
                 &ticks.silence,
                 font,
-                area,
+                Rect { left: since, ..area },
+            );
+        }
+        // Keep later notes off the pulses.
+        self.text_areas.push(area);
+    }
+
+    /// Marks the place at which a time axis is shortened.
+    pub(super) fn draw_axis_break(&mut self, at: Point) {
+        for dx in [-6.0, 0.0] {
+            self.draw_polyline(
+                &[at.moved(dx - 3.0, 7.0), at.moved(dx + 3.0, -7.0)],
+                Pen::new(Paint::Ink, 1.6),
             );
         }
     }

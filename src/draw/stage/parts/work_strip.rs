@@ -61,7 +61,7 @@ impl Canvas<'_> {
                 x(most),
                 Paint::PaleBad,
                 Pen::new(Paint::Bad, 1.0).dashed(true),
-                format!("{} lost", most - done),
+                format!("{} {}", most - done, if done > saved { "to redo" } else { "lost" }),
                 Tone::Bad,
             ),
             (x(most), area.right, Paint::Sunken, Pen::NONE, String::new(), Tone::Quiet),
@@ -139,7 +139,9 @@ impl Canvas<'_> {
         }
         let now = post(x(done), self.scaled(22.0).max(15.0));
         self.draw_polyline(&now, Pen::new(Paint::Ink, 2.0));
-        if self.is_area_free(self.pill_area(now[1], "Now", false)) {
+        let pill = self.pill_area(now[1], "Now", false);
+        let covers_crash = most > done && pill.right > crash[1].x - size * 0.45;
+        if !covers_crash && self.is_area_free(pill) {
             self.draw_pill(now[1], "Now", (Tone::Plain, false), None);
         }
     }

@@ -22,10 +22,20 @@ fn leader_claim<P: ElectionParticipant>(world: &World<P>, leader: NodeId) -> Opt
     let others = || live_members(world).filter(|(id, _)| *id != leader);
     let is_cut_off = |id: &NodeId| !world.reaches(*id, leader) || !world.reaches(leader, *id);
     let nodes: Vec<NodeId> = others().map(|(id, _)| id).filter(is_cut_off).collect();
+    let rival = others().find(|(id, node)| {
+        nodes.contains(id) && node.known_leader() == Some(*id) && !node.is_electing()
+    });
+    if let Some((elected, _)) = rival {
+        return Some(claim!(rival_without_quorum, leader, elected));
+    }
     if !nodes.is_empty() {
         return Some(claim!(leader_unreachable, leader, nodes));
     }
-    if others().any(|(_, node)| node.known_leader() != Some(leader)) {
+    if let Some((node, _)) = others().find(|(_, node)| node.known_leader() != Some(leader)) {
+        // Without a name, a paused node would be mistaken for the one that does not follow.
+        if world.nodes().any(|(_, condition, _)| condition == Condition::Paused) {
+            return Some(claim!(node_not_following, leader, node));
+        }
         return Some(claim!(leader_not_followed, leader));
     }
     // A lower node that stopped while it claimed to lead has not been replaced: it would have lost anyway.

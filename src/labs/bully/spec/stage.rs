@@ -45,23 +45,32 @@ pub fn stage_parts<P: ElectionParticipant>(
             }
             (None, _) => continue,
         };
+        // One label explains all of these arrows.
+        let is_labelled = wires.is_empty() && wire.stroke == Stroke::Arrow;
+        let wire = if is_labelled { wire.label("I lead") } else { wire };
         wires.push(wire.route(Route::ArcAbove));
     }
-    // A request is left out once a later fault or repair would have changed its outcome.
-    let asked = || {
-        election.iter().flat_map(|it| &it.election_pairs).filter(|(from, to, was_reachable)| {
+    // Hide the whole election once a fault or repair would have changed it. A part of it would look like a new one.
+    let unchanged = election.filter(|it| {
+        it.election_pairs.iter().all(|(from, to, was_reachable)| {
             world.condition(*from) == Some(Condition::Up)
                 && world.reaches(*from, *to) == *was_reachable
         })
-    };
+    });
+    let asked = || unchanged.iter().flat_map(|it| &it.election_pairs);
     // In a large cluster the arcs would overlap, so draw only the arcs of the sender with the lowest id.
     let only =
         asked().map(|(from, ..)| *from).min().filter(|_| nodes.len() > MAX_NODES_WITH_CAPTIONS);
+    let is_electing = |node: &NodeId| {
+        world.condition(*node) == Some(Condition::Up)
+            && world.node(*node).is_some_and(|it| it.is_electing())
+    };
+    let tone = if nodes.iter().any(is_electing) { Tone::Doubt } else { Tone::Quiet };
     for &(from, to, was_reachable) in
         asked().filter(|(from, ..)| only.is_none_or(|only| only == *from))
     {
         let wire = match was_reachable {
-            true => Wire::new(from, to, Stroke::Arrow, Tone::Doubt).link(from, to),
+            true => Wire::new(from, to, Stroke::Arrow, tone).link(from, to),
             false if world.node(to).is_none() => {
                 Wire::new(from, to, Stroke::Dashed, Tone::Quiet).link(from, to).sign(Sign::Wrong)
             }
@@ -71,11 +80,13 @@ pub fn stage_parts<P: ElectionParticipant>(
     }
     let figures = nodes.iter().map(|node| node_figure(world, *node, nodes.len())).collect();
     let legend = match only {
-        Some(only) => format!("Below: whom {only} asked in the last election"),
-        None if asked().next().is_some() => "Below: who asked whom in the last election".into(),
+        Some(only) => format!("Lower arcs: whom {only} asked in the last election"),
+        None if asked().next().is_some() => {
+            "Lower arcs: who asked “Anyone higher?” in the last election".into()
+        }
         None => String::new(),
     };
-    let legend = Part::note(legend, Tone::Doubt).only(VisibilityCondition::Wide);
+    let legend = Part::note(legend, tone).only(VisibilityCondition::Wide);
     [Part::unkeyed(PartKind::Ranks(figures)), legend]
         .into_iter()
         .chain(wires.into_iter().map(Wire::into_part))

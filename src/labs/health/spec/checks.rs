@@ -24,11 +24,9 @@ impl HealthSpec {
             }
             for (probe, good) in last_check_results(world, history.node) {
                 history.last_result_at = now;
-                if probe == Probe::Readiness {
-                    history.recent_readiness_results.rotate_left(1);
-                    history.recent_readiness_results[history.recent_readiness_results.len() - 1] =
-                        Some(good);
-                }
+                let recent = &mut history.recent_results[probe as usize];
+                recent[0] = Some(good);
+                recent.rotate_left(1);
                 let run = &mut history.result_streaks[probe as usize];
                 *run = if run.0 == good { (good, run.1 + 1) } else { (good, 1) };
             }

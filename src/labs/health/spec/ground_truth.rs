@@ -81,7 +81,7 @@ impl ServerProblem {
     /// Returns a word or two for a table or the stage.
     pub fn label(self) -> &'static str {
         match self {
-            ServerProblem::Starting => "starts",
+            ServerProblem::Starting => "starting",
             ServerProblem::Zombie => "answers wrongly",
             ServerProblem::Hung => "hangs",
             ServerProblem::Down => "crashed",

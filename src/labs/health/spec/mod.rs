@@ -129,7 +129,10 @@ struct ServerHistory {
     node: NodeId,
     /// For each probe, the last result and the number of times in a row that this result has occurred.
     result_streaks: [(bool, u64); 2],
-    recent_readiness_results: stage::RecentChecks,
+    /// The latest results of each probe.
+    recent_results: [stage::RecentChecks; 2],
+    /// Whether the server has restarted since the checker last considered it live.
+    has_restarted: bool,
     /// The checker's two verdicts after the last step: whether the server is live, and whether the server is ready.
     verdicts: [bool; 2],
     /// Time of the last result.
@@ -146,12 +149,20 @@ struct ServerHistory {
     restart_backoff: Option<RestartBackoff>,
 }
 
+impl ServerHistory {
+    /// Returns the probe whose results explain whether the server is in rotation.
+    fn deciding_probe(&self) -> Probe {
+        if self.verdicts == [false, true] { Probe::Liveness } else { Probe::Readiness }
+    }
+}
+
 impl Spec<Node> for HealthSpec {
     fn new(world: &World<Node>) -> HealthSpec {
         let history = |&node: &NodeId| ServerHistory {
             node,
             result_streaks: [(true, 0); 2],
-            recent_readiness_results: Default::default(),
+            recent_results: Default::default(),
+            has_restarted: false,
             verdicts: [true; 2],
             last_result_at: Time::ZERO,
             last_unhealthy_at: Time::ZERO,
@@ -402,8 +413,9 @@ impl HealthSpec {
             is_taken_out: out.as_ref().is_some_and(|out| out.contains(&history.node)),
             problem: server_problem(world, history.node),
             verdicts: history.verdicts,
+            has_restarted: history.has_restarted,
             recent_checks: match world.condition(BALANCER) {
-                Some(Condition::Up) => history.recent_readiness_results,
+                Some(Condition::Up) => history.recent_results[history.deciding_probe() as usize],
                 Some(Condition::Paused | Condition::Down) | None => stage::RecentChecks::default(),
             },
         };
@@ -451,8 +463,10 @@ impl HealthSpec {
                 history.unresponsive_since.or(Some(now))
             };
             let touched = last.node == Some(history.node) && disturbed;
-            let is_healthy = server_problem(world, history.node).is_none();
-            if !is_healthy || lacks || !reliable || of_all || touched {
+            let problem = server_problem(world, history.node);
+            history.has_restarted |= problem == Some(ServerProblem::Starting);
+            history.has_restarted &= !history.verdicts[Probe::Liveness as usize];
+            if problem.is_some() || lacks || !reliable || of_all || touched {
                 history.last_unhealthy_at = now;
             }
         }

@@ -18,7 +18,8 @@ impl Computer {
             None => ("stopped", Look::Follower),
             Some(_) if shown.leader == Some(self.me) => ("leader", Look::Leader),
             Some(WaitingFor::Answer(_)) => ("calling", Look::Candidate),
-            Some(WaitingFor::Until(_)) => ("asleep", Look::Follower),
+            Some(_) if self.class.is_election() => ("follower", Look::Follower),
+            Some(WaitingFor::Until(_)) => ("waiting", Look::Follower),
             Some(WaitingFor::Idle) => ("listening", Look::Follower),
         };
         let is_first = self.me.number() == 1;
@@ -76,6 +77,11 @@ impl Computer {
         };
         let text = self.reported_state.state.clone().or_else(field)?;
         Some(NodeCaption::new(truncate_text(&text, MAX_CAPTION_CHARS)))
+    }
+
+    /// Returns the text of the program.
+    pub fn source(&self) -> &str {
+        &self.source
     }
 
     /// Returns the error that has ended the program.

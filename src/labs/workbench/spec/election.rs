@@ -86,7 +86,11 @@ impl ClassChecker for ElectionChecker {
     }
 
     fn error(&self, world: &World<Node>) -> Option<Cow<'static, str>> {
-        if self.last_leader.is_none() || all_agree_on_leader(world) {
+        let is_followed = |leader| awake_computers(world).all(|(_, it)| follows(it, &[leader]));
+        if self.last_leader.is_none()
+            || all_agree_on_leader(world)
+            || awake_leaders(world).any(is_followed)
+        {
             return None;
         }
         Some("no agreed leader".into())
@@ -99,8 +103,9 @@ impl ClassChecker for ElectionChecker {
         if world.config().class == ProgramClass::Bully {
             leaders.drain(..leaders.len().saturating_sub(1));
         }
-        // A paused node is never served, but it counts as failing only if its leader has been replaced.
-        let failing = live_computers(world).filter(|(_, it)| !follows(it, &leaders)).count() as u32;
+        // A paused node cannot learn of a new leader, so it is not counted.
+        let failing =
+            awake_computers(world).filter(|(_, it)| !follows(it, &leaders)).count() as u32;
         let total = failing + count_followers(world, &leaders);
         // Ignore missing leaders during startup, because every node begins with an election of its own, even if it has
         // already heard of a leader.

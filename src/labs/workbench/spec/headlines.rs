@@ -8,6 +8,7 @@ use crate::config::ProgramClass;
 use crate::node::{COMPUTER_PREFIX, Node, PAYMENT_SERVICE};
 use crate::python::truncate_text;
 use crate::reported_state::BreakerState;
+use crate::variants::lacks_leader_timeout;
 
 /// The node with a role of its own: the breaker, the monitor or the coordinator.
 const FIRST_COMPUTER: NodeId = NodeId::new(COMPUTER_PREFIX, 1);
@@ -88,6 +89,14 @@ impl WorkbenchSpec {
                     live_computers(world).filter(|(_, it)| it.reported_state.leader == node);
                 Fact::Nodes(followers.map(|(id, _)| id).collect())
             }
+            "line-has-timeout" => live_computers(world)
+                .next()?
+                .1
+                .source()
+                .lines()
+                .nth(59)?
+                .contains("last_heard")
+                .into(),
             "error-line" => error()?.line()?.into(),
             "error-message" => truncate_text(&error()?.message, MESSAGE_CHARS_MAX).into(),
             "invariant-failure" => self.invariant_failure()?.into(),
@@ -108,14 +117,26 @@ fn election_claim(world: &World<Node>) -> Claim {
         running(world).next().is_some()
             && running(world).all(|(_, it)| it.reported_state.leader == Some(*leader))
     };
+    let reaches_all = |leader: NodeId| {
+        running(world)
+            .all(|(id, _)| id == leader || (world.reaches(leader, id) && world.reaches(id, leader)))
+    };
     match leaders[..] {
         [] => match stopped_leaders.find(is_followed) {
-            Some(former) if world.node(former).is_none() => claim!(leader_down, former),
+            Some(former) if world.node(former).is_none() => {
+                match running(world).all(|(_, it)| lacks_leader_timeout(it.source())) {
+                    true => claim!(timeout_removed, former),
+                    false => claim!(leader_down, former),
+                }
+            }
             Some(former) => claim!(leader_paused, former),
             None => claim!(no_leader),
         },
         [leader] if !is_followed(&leader) => claim!(leader_not_followed, leader),
-        [leader] if stopped_leaders.next().is_some() => claim!(new_leader, leader),
+        // A cut is more important news than the new leader, and its general headline outranks `leader`.
+        [leader] if stopped_leaders.next().is_some() && reaches_all(leader) => {
+            claim!(new_leader, leader)
+        }
         [leader] => claim!(leader, leader),
         _ => claim!(split_brain, leaders),
     }

@@ -143,7 +143,7 @@ impl ClassChecker for HeartbeatMonitorChecker {
         }
         if let Some(worker) = workers(world).find(|worker| is_up(*worker, world)) {
             acts.push(SuggestedAction::new(
-                format!("Crash the worker {worker}"),
+                format!("Kill the worker {worker}"),
                 vec![Input::Crash(worker)],
             ));
             acts.push(match world.is_cut(worker, MONITOR) {

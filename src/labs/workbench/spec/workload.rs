@@ -274,7 +274,7 @@ impl ClassChecker for WorkloadChecker {
                 Some(SuggestedAction::new(format!("Restart {down}"), vec![Input::Restart(down)]))
             }
             (None, first) => {
-                first.map(|it| SuggestedAction::new(format!("Crash {it}"), vec![Input::Crash(*it)]))
+                first.map(|it| SuggestedAction::new(format!("Kill {it}"), vec![Input::Crash(*it)]))
             }
         });
         if nodes.iter().any(is_cut) {

@@ -1,6 +1,6 @@
 //! The cards of a graph's nodes, and the frame around replicas.
 
-use faultline_sim::stage::{ClickAction, GraphSlot, Key, NodeCard, NodeGroup, Sign, Tone};
+use faultline_sim::stage::{ClickAction, GraphSlot, Key, NodeCard, NodeGroup, Tone};
 
 use super::PositionedSlot;
 use crate::stage::canvas::{Canvas, Pen};
@@ -11,6 +11,24 @@ use crate::{Point, Rect};
 
 /// Maximum number of replicas with detailed cards. In a larger group, each card has only a name and a gauge.
 const DETAILED_REPLICAS_MAX: usize = 3;
+
+/// Maximum number of slots in a column whose cards still have a line for details.
+const DETAILED_SLOTS_MAX: usize = 4;
+
+/// Maximum factor by which a card grows to use spare height.
+const CARD_STRETCH_MAX: f64 = 1.25;
+
+/// Returns the icon for a kind of part, as polylines separated by spaces. A point is two hexadecimal digits from 0 to
+/// 12.
+fn icon_strokes(kind: &str) -> &'static str {
+    match kind {
+        "balancer" => "06c6 c181368bcb",
+        "cache" => "0460c46804 086cc8",
+        "database" => "132160a1b3a4652413192b6cabb9b3",
+        "queue" => "020a 323a 626a 93c699",
+        _ => "00c0c50500 07c7cc0c07",
+    }
+}
 
 /// The size of a graph slot, which holds a group of replicas, and the grid in which their cards are arranged.
 #[derive(Clone, Copy, Default)]
@@ -24,6 +42,25 @@ pub(super) struct GroupSize {
     padding_and_heading_height: (f64, f64),
     /// Whether a single card puts its contents side by side, which saves height.
     has_horizontal_contents: bool,
+    /// The number of lines of text under a card's name.
+    note_lines: usize,
+    /// The factor by which the rows of a card are spread.
+    card_stretch: f64,
+}
+
+impl GroupSize {
+    /// Returns the size with up to `factor` times the height. The cards grow a little, and the gaps between replicas
+    /// take the rest.
+    pub fn stretched(mut self, factor: f64) -> GroupSize {
+        self.card_stretch = factor.min(CARD_STRETCH_MAX);
+        self.card_size.1 *= self.card_stretch;
+        self.height *= if self.note_lines == 1 && self.padding_and_heading_height.0 > 0.0 {
+            factor
+        } else {
+            self.card_stretch
+        };
+        self
+    }
 }
 
 impl PositionedSlot<'_> {
@@ -36,9 +73,14 @@ impl PositionedSlot<'_> {
             ..
         } = self.size;
         let (column, row) = ((index % across) as f64, (index / across) as f64);
+        let last_row = match self.slot {
+            GraphSlot::Group(group) => (group.cards.len() - 1) / across,
+            GraphSlot::Lane(_) => 0,
+        };
+        let pitch = (self.area.height() - heading - 2.0 * pad - height) / last_row.max(1) as f64;
         Rect::from_origin_size(
             self.area.left + pad + column * (width + pad),
-            self.area.top + pad + heading + row * (height + pad),
+            self.area.top + pad + heading + row * pitch,
             width,
             height,
         )
@@ -80,18 +122,22 @@ impl Style<'_> {
         self.scaled(18.0)
     }
 
-    /// Returns the size of a slot. `is_only_slot_in_rank` means that the slot is alone in its row or column of the
-    /// graph.
+    /// Returns the width that an icon takes, with the gap after it.
+    fn icon_width(self) -> f64 {
+        self.card_title_font().size * 1.3
+    }
+
+    /// Returns the size of a slot. `slot_count` is the number of slots in its column of the graph.
     pub(super) fn slot_size(
         self,
         slot: &GraphSlot,
         is_vertical: bool,
-        is_only_slot_in_rank: bool,
+        slot_count: usize,
     ) -> GroupSize {
         let GraphSlot::Group(group) = slot else {
             // The slot holds no nodes, only a lane that passes through it. The lane needs space for its click handle
             // and for the badge that marks a cut link.
-            let side = self.scaled(66.0);
+            let side = self.scaled(44.0).max(24.0);
             return GroupSize { width: side, height: side, ..GroupSize::default() };
         };
         let (title, note, pad, count) = (
@@ -105,35 +151,50 @@ impl Style<'_> {
             .last()
             .map_or(0.0, |card| title.width(&card.node.to_string()))
             .min(self.scaled(170.0));
-        let usual = self
-            .scaled(if is_vertical && count > 1 { 120.0 } else { 162.0 })
-            .max(if is_vertical && count == 1 { 124.0 } else { 92.0 });
+        let usual = self.scaled(if is_vertical && count > 1 { 120.0 } else { 162.0 }).max(
+            if is_vertical && count == 1 {
+                124.0
+            } else if count == 1 {
+                92.0
+            } else {
+                84.0
+            },
+        );
         let head = 1.5 * pad
             + title.line_height()
             + if group.has_gauge { self.gauge_row_height() } else { 0.0 };
-        let is_flat = self.is_upright && is_only_slot_in_rank && count == 1;
+        let is_flat = self.is_upright && slot_count == 1 && count == 1;
         // On a phone, a wider card would leave no room for the labels of the node's calls.
         let flat_width = self.scaled(280.0).max(186.0).min(self.width);
+        let is_crowded = slot_count > if is_vertical { 1 } else { DETAILED_SLOTS_MAX };
+        let note_lines = match count {
+            1 if is_flat || slot_count > DETAILED_SLOTS_MAX => 1,
+            1 => 2,
+            _ => usize::from(count <= DETAILED_REPLICAS_MAX && !is_crowded),
+        };
+        let frame =
+            if count > 1 { (self.scaled(12.0), note + self.scaled(6.0)) } else { (0.0, 0.0) };
+        let height = head + note_lines as f64 * note;
         let card = match count {
             _ if is_flat && group.is_crowd => {
                 (flat_width, (title.line_height() + note).max(self.scaled(62.0)))
             }
-            _ if is_flat => (flat_width, head + note),
+            _ if is_flat => (flat_width, height),
             _ if group.is_crowd => (
                 name.max(self.scaled(100.0)).max(66.0),
                 self.scaled(66.0) + title.line_height() + 2.0 * note,
             ),
-            1 => (usual.max(name + 2.0 * pad), head + 2.0 * note),
-            ..=DETAILED_REPLICAS_MAX => (usual.max(name + 2.0 * pad), head + note),
-            _ => ((name + 2.0 * pad).max(self.scaled(84.0)), head - 0.5 * pad),
+            1 => (usual.max(name + self.icon_width() + 2.0 * pad), height),
+            _ if note_lines == 0 => (self.scaled(75.0).max(44.0), height - 0.5 * pad),
+            _ => (usual.max(name + 2.0 * pad), height),
         };
-        let frame =
-            if count > 1 { (self.scaled(12.0), note + self.scaled(4.0)) } else { (0.0, 0.0) };
-        let across = match is_vertical {
-            true => count.div_ceil(
-                count.div_ceil((((self.width - frame.0) / (card.0 + frame.0)) as usize).max(1)),
-            ),
-            false => count.div_ceil(5),
+        let across = if is_vertical {
+            let room = self.width / if is_crowded { 2.0 } else { 1.0 } - frame.0;
+            count.div_ceil(count.div_ceil(((room / (card.0 + frame.0)) as usize).max(2)))
+        } else if note_lines == 0 {
+            count.div_ceil(6).max(2)
+        } else {
+            1
         };
         let (width, height) = (
             across as f64 * (card.0 + frame.0),
@@ -146,6 +207,8 @@ impl Style<'_> {
             columns: across,
             padding_and_heading_height: frame,
             has_horizontal_contents: is_flat,
+            note_lines,
+            card_stretch: 1.0,
         }
     }
 }
@@ -165,14 +228,24 @@ impl Canvas<'_> {
                 format!("× {}", group.cards.len()),
                 Font { bold: true, paint: Paint::Ink, ..font },
             );
-            let kind = shorten_to_fit(
-                group.kind,
-                font,
-                area.width() - 2.0 * pad - bold.width(&count) - 8.0,
-            );
-            canvas.draw_text(Point { x: area.left + pad + 2.0, y }, &kind, font, Anchor::Start);
-            canvas.draw_text(Point { x: area.right - pad - 2.0, y }, &count, bold, Anchor::End);
+            let (at, icon) = (Point { x: area.left + pad + 2.0, y }, canvas.style.icon_width());
+            let room = area.width() - 2.0 * pad - icon - font.width(&count) - 8.0;
+            canvas.draw_kind_icon(at, group.kind);
+            let name = shorten_to_fit(&group.id.to_string(), bold, room);
+            canvas.draw_text(at.moved(icon, 0.0), &name, bold, Anchor::Start);
+            canvas.draw_text(Point { x: area.right - pad - 2.0, y }, &count, font, Anchor::End);
         });
+    }
+
+    /// Draws the icon for a kind of part to the right of `at`.
+    fn draw_kind_icon(&mut self, at: Point, kind: &str) {
+        let unit = self.style.card_title_font().size / 13.5;
+        let offset = |digit: u8| unit * f64::from(char::from(digit).to_digit(16).unwrap_or(0));
+        for stroke in icon_strokes(kind).split(' ') {
+            let point = |xy: &[u8]| at.moved(offset(xy[0]), offset(xy[1]) - 6.0 * unit);
+            let points: Vec<Point> = stroke.as_bytes().chunks(2).map(point).collect();
+            self.draw_polyline(&points, Pen::new(Paint::Soft, 1.4));
+        }
     }
 
     /// Draws the nodes of a group, and reserves their area so that no label covers them.
@@ -185,7 +258,7 @@ impl Canvas<'_> {
                 if group.is_crowd {
                     canvas.draw_crowd(card, area, placed.size.has_horizontal_contents);
                 } else {
-                    canvas.draw_node_card(group, card, area, placed.size.has_horizontal_contents);
+                    canvas.draw_node_card(group, card, area, placed.size);
                 }
                 canvas.add_click_target(
                     area,
@@ -223,7 +296,7 @@ impl Canvas<'_> {
         } else {
             self.add_mark(symbol.at(0.0, 0.0), MarkShape::Users { size });
         }
-        if let Some(sign) = card.sign.or(self.style.scene.service.failed.then_some(Sign::Wrong)) {
+        if let Some(sign) = card.sign {
             self.draw_badge(symbol, true, sign);
         }
         if is_flat {
@@ -273,7 +346,8 @@ impl Canvas<'_> {
         );
     }
 
-    fn draw_node_card(&mut self, group: &NodeGroup, card: &NodeCard, area: Rect, is_flat: bool) {
+    fn draw_node_card(&mut self, group: &NodeGroup, card: &NodeCard, area: Rect, size: GroupSize) {
+        let GroupSize { has_horizontal_contents: is_flat, note_lines, card_stretch, .. } = size;
         let (note, pad, count, is_down) = (
             self.style.card_note_font(),
             self.style.card_padding(),
@@ -285,27 +359,35 @@ impl Canvas<'_> {
         } else {
             Paint::Ink
         });
+        let pad = if note_lines == 0 { pad * 0.7 } else { pad };
         let (left, room) = (area.left + pad, area.width() - 2.0 * pad);
-        let mut top = area.top + pad * if count > DETAILED_REPLICAS_MAX { 0.5 } else { 0.75 };
+        let mut top = area.top + pad * 0.75 * card_stretch;
         let mut next_row = |height: f64| {
-            top += height;
-            Point { x: left, y: top - height / 2.0 }
+            top += height * card_stretch;
+            Point { x: left, y: top - height * card_stretch / 2.0 }
         };
-        self.draw_card(area, Tone::Plain);
-        let (name, at) =
-            (shorten_to_fit(&card.node.to_string(), title, room), next_row(title.line_height()));
-        self.draw_text(at, &name, title, Anchor::Start);
+        self.draw_card(area, if card.tone == Tone::Pending { card.tone } else { Tone::Plain });
+        let icon = if count == 1 { self.style.icon_width() } else { 0.0 };
+        let (name, at) = (card.node.to_string(), next_row(title.line_height()));
+        // The frame's heading names the group, so a small card needs only the replica's number.
+        let is_numbered = note_lines == 0 && title.width(&format!("{}{count}", group.id)) > room;
+        let name = if is_numbered { name.trim_start_matches(char::is_alphabetic) } else { &name };
+        let name = shorten_to_fit(name, title, room - icon);
+        if count == 1 {
+            self.draw_kind_icon(at, group.kind);
+        }
+        self.draw_text(at.moved(icon, 0.0), &name, title, Anchor::Start);
         if count == 1 && name != group.kind {
             let small = self.style.font(13.0, false, Paint::Soft);
             self.draw_first_fitting_text(
                 at.moved(room, 0.5),
                 &[group.kind.into()],
                 small,
-                room - title.width(&name) - 6.0,
+                room - icon - title.width(&name) - 6.0,
                 Anchor::End,
             );
         }
-        if count <= DETAILED_REPLICAS_MAX {
+        if note_lines > 0 {
             let paint =
                 if card.tone == Tone::Special { Paint::Soft } else { palette(card.tone).text };
             let at = next_row(note.line_height());
@@ -337,7 +419,7 @@ impl Canvas<'_> {
                 Pen::NONE,
             );
         }
-        if count == 1 && !is_flat {
+        if note_lines == 2 {
             self.draw_first_fitting_text(
                 next_row(note.line_height()),
                 &card.details,
@@ -348,7 +430,9 @@ impl Canvas<'_> {
         }
         if is_down {
             let radius = self.scaled(13.0).max(8.0);
-            self.draw_cracked_disc(area.at(1.0, 1.0).moved(-radius - 5.0, -radius - 4.0), radius);
+            // On a small card, the disc straddles the corner so that the name stays visible.
+            let inset = if note_lines == 0 { 3.0 } else { radius + 4.0 };
+            self.draw_cracked_disc(area.at(1.0, 1.0).moved(-inset - 1.0, -inset), radius);
         } else if let Some(sign) = card.sign {
             self.draw_sign(area.at(1.0, 0.0).moved(-4.0, 2.0), self.scaled(24.0).max(15.0), sign);
         }

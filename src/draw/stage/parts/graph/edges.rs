@@ -6,6 +6,7 @@ use faultline_sim::{Condition, NodeId};
 
 use super::PositionedSlot;
 use crate::stage::canvas::{Canvas, Pen};
+use crate::stage::cuts::Cut;
 use crate::stage::palette::{Paint, palette};
 use crate::stage::shapes::{point_along, s_curve};
 use crate::{Point, Rect};
@@ -114,7 +115,8 @@ impl Canvas<'_> {
             });
         }
         if is_cut {
-            self.draw_cut(path);
+            let cut = Cut { forward: scene.is_cut(from, to), backward: scene.is_cut(to, from) };
+            self.draw_cut(path, cut, 30.0);
         }
         let is_on_lane = |one: NodeId, other: NodeId| from.covers(one) && to.covers(other);
         let messages = scene.messages.iter().filter(|it| {
@@ -132,13 +134,24 @@ impl Canvas<'_> {
         paths: &[Vec<Point>],
         is_vertical: bool,
     ) {
-        for (index, (edge, path)) in
-            graph.edges.iter().zip(paths).enumerate().filter(|(_, (_, path))| !path.is_empty())
-        {
-            let (middle, select) =
-                (point_along(path, 0.5).0, ClickAction::Link(edge.from, edge.to));
+        // A lane may pass behind cards, where its handle would cover them. The handles are placed before any label, so
+        // that they stay where they are when a label appears.
+        let handle_position = |path: &Vec<Point>| {
+            let points = [0.5, 0.7, 0.3, 0.85, 0.15, 0.95].map(|share| point_along(path, share).0);
+            points
+                .into_iter()
+                .find(|at| self.is_area_free(Rect::around(*at, 4.0)))
+                .unwrap_or(points[0])
+        };
+        let handles: Vec<Option<Point>> =
+            paths.iter().map(|path| (!path.is_empty()).then(|| handle_position(path))).collect();
+        for (index, (edge, middle)) in graph.edges.iter().zip(handles).enumerate() {
+            let Some(middle) = middle else { continue };
+            let select = ClickAction::Link(edge.from, edge.to);
             let words = format!("Call from {} to {}", edge.from, edge.to);
-            let placed = [LABELS_PER_EDGE_MAX, 1].into_iter().find_map(|most| {
+            let mut limits =
+                [LABELS_PER_EDGE_MAX, 1].into_iter().filter(|_| !edge.labels.is_empty());
+            let placed = limits.find_map(|most| {
                 let labels = shown_labels(edge, most);
                 self.free_label_area(&labels, middle, is_vertical).map(|area| (labels, area))
             });

@@ -30,6 +30,9 @@ struct Rank<'a> {
 /// The scale below which a picture is never drawn.
 const SCALE_MIN: f64 = 0.52;
 
+/// Maximum factor by which a group of replicas grows to use spare height.
+const GROUP_STRETCH_MAX: f64 = 1.5;
+
 /// Returns a size as its extents along and across the flow.
 fn flow_extents(size: GroupSize, is_vertical: bool) -> (f64, f64) {
     if is_vertical { (size.height, size.width) } else { (size.width, size.height) }
@@ -52,12 +55,14 @@ impl<'a> Style<'a> {
                 .with_height_slack(gaps * self.scaled(50.0)),
             // Labels may be placed above and below the cards.
             false => Frame::fixed(length, breadth)
-                .with_min_ideal_width(length + gaps * self.scaled(18.0))
-                .with_growth(1.0, gaps * self.scaled(220.0))
-                .with_height_slack(self.scaled(320.0)),
+                .with_min_ideal_width(length + gaps * self.scaled(4.0))
+                .with_growth(1.0, gaps * self.scaled(340.0))
+                .with_height_slack(self.scaled(520.0)),
         };
         frame.with_background(move |canvas, area| {
-            let placed = self.place_ranks(&ranks, area, is_vertical);
+            let spare = if is_vertical { 1.0 } else { 0.94 * area.height() / breadth };
+            let placed =
+                self.place_ranks(&ranks, area, is_vertical, spare.clamp(1.0, GROUP_STRETCH_MAX));
             let groups: Vec<(&NodeGroup, &PositionedSlot<'_>)> = placed
                 .iter()
                 .filter_map(|placed| match placed.slot {
@@ -87,7 +92,7 @@ impl<'a> Style<'a> {
         let mut ranks: Vec<Rank<'a>> = Vec::new();
         for column in &graph.columns {
             for (index, slot) in column.iter().enumerate() {
-                let size = self.slot_size(slot, is_vertical, column.len() == 1);
+                let size = self.slot_size(slot, is_vertical, column.len());
                 let (depth, breadth) = flow_extents(size, is_vertical);
                 let has_room = |rank: &&mut Rank<'_>| {
                     index > 0
@@ -108,12 +113,14 @@ impl<'a> Style<'a> {
         ranks
     }
 
-    /// Spreads the ranks over an area, and centres each rank perpendicular to the flow.
+    /// Spreads the ranks over an area, and centres each rank perpendicular to the flow. The slots become up to `stretch`
+    /// times as tall.
     fn place_ranks(
         self,
         ranks: &[Rank<'a>],
         area: Rect,
         is_vertical: bool,
+        stretch: f64,
     ) -> Vec<PositionedSlot<'a>> {
         let (length, breadth) =
             if is_vertical { (area.height(), area.width()) } else { (area.width(), area.height()) };
@@ -122,9 +129,16 @@ impl<'a> Style<'a> {
         let (mut placed, mut along) = (Vec::new(), 0.0);
         for rank in ranks {
             let gaps = rank.slots.len() as f64 - 1.0;
-            let gap = ((breadth - rank.breadth) / gaps.max(1.0)).min(self.scaled(70.0));
-            let mut across = (breadth - rank.breadth - gap * gaps) / 2.0;
-            for &(slot, size) in &rank.slots {
+            let slots = rank.slots.iter().map(|&(slot, size)| match slot {
+                GraphSlot::Group(group) if !group.is_crowd => (slot, size.stretched(stretch)),
+                _ => (slot, size),
+            });
+            let spare =
+                breadth - slots.clone().map(|it| flow_extents(it.1, is_vertical).1).sum::<f64>();
+            // Leave half a gap at each end, unless the slots would then be too close.
+            let gap = (spare / (gaps + 1.0)).max(self.slot_gap()).min(self.scaled(170.0));
+            let mut across = (spare - gap * gaps) / 2.0;
+            for (slot, size) in slots {
                 let (depth, extent) = flow_extents(size, is_vertical);
                 let depth = if matches!(slot, GraphSlot::Lane(_)) { rank.depth } else { depth };
                 let start = along + (rank.depth - depth) / 2.0;

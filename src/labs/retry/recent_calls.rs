@@ -1,4 +1,4 @@
-//! Counts the calls that were sent to the databases in the last second, for the stage.
+//! Counts the calls of the last second on the first and the last link of the path, for the stage.
 
 use std::collections::VecDeque;
 
@@ -11,28 +11,34 @@ use super::retrier::Retrier;
 
 type RetryWorld = World<PathNode<Retrier>>;
 
-/// The times at which recent first tries and retries were sent, oldest first.
+/// The times at which recent first tries and retries were sent, oldest first: by the users to a service, and to the
+/// databases.
 #[derive(Clone, Debug, Default)]
-pub struct DatabaseCalls([VecDeque<Time>; 2]);
+pub struct RecentCalls([[VecDeque<Time>; 2]; 2]);
 
-impl DatabaseCalls {
+impl RecentCalls {
     /// Records the calls of the simulation's last step.
     pub fn observe(&mut self, world: &RetryWorld) {
-        for (flight, msg) in world.last_sent().filter(|(flight, _)| is_database(flight.to)) {
+        for (flight, msg) in world.last_sent() {
+            let is_last_link = is_database(flight.to);
+            if !is_last_link && flight.from != NodeId::client(1) {
+                continue;
+            }
             let Msg::Request(request) = msg else { continue };
             let is_retry =
                 request.attempt > 1 || is_caused_by_retry(world, flight.from, request.call);
-            let times = &mut self.0[usize::from(is_retry)];
+            let times = &mut self.0[usize::from(is_last_link)][usize::from(is_retry)];
             while times.pop_front_if(|sent| *sent + WINDOW <= world.now()).is_some() {}
             times.push_back(world.now());
         }
     }
 
-    /// Returns the numbers of first tries and of retries in the last second.
-    pub fn last_second(&self, now: Time) -> [u64; 2] {
-        self.0
-            .each_ref()
-            .map(|times| (times.len() - times.partition_point(|sent| *sent + WINDOW <= now)) as u64)
+    /// Returns the numbers of first tries and of retries in the last second, for both links.
+    pub fn last_second(&self, now: Time) -> [[u64; 2]; 2] {
+        let count = |times: &VecDeque<Time>| {
+            (times.len() - times.partition_point(|sent| *sent + WINDOW <= now)) as u64
+        };
+        self.0.each_ref().map(|[first, retries]| [count(first), count(retries)])
     }
 }
 
