@@ -47,6 +47,8 @@ pub mod docs {
     pub mod stage {}
     #[doc = include_str!("../docs/embedding.md")]
     pub mod embedding {}
+    #[doc = include_str!("../docs/course_pages.md")]
+    pub mod course_pages {}
     #[doc = include_str!("../docs/frames.md")]
     pub mod frames {}
     #[doc = include_str!("../docs/scripts.md")]

@@ -1,4 +1,5 @@
-//! `faultline check`: validates scripts and rule files without running them, and lessons by running them.
+//! `faultline check`: validates scripts and rule files without running them, and lessons and Markdown pages by running
+//! them.
 
 use std::io::{self, Write};
 
@@ -7,10 +8,10 @@ use serde::{Deserialize, Serialize};
 use faultline_kit::catalogue;
 use faultline_kit::{Lab, Rulebook};
 use faultline_play::jobs::Task;
-use faultline_play::{lesson, script};
+use faultline_play::{ScriptError, lesson, script};
 
 use super::progress::{self, TaskListJob};
-use super::{CheckArgs, ExitStatus, display_name, format_located_error, read_text};
+use super::{CheckArgs, ExitStatus, display_name, format_located_error, markdown, read_text};
 
 /// A script, lesson or rule file to check. If the file cannot be read, `text` holds the error message.
 #[derive(Clone, PartialEq, Serialize, Deserialize)]
@@ -24,6 +25,8 @@ struct DocumentToCheck {
 struct CheckFindings {
     warnings: Vec<String>,
     errors: Vec<String>,
+    /// Number of blocks, if the file is a Markdown page.
+    block_count: Option<usize>,
 }
 
 impl Task for DocumentToCheck {
@@ -35,7 +38,13 @@ impl Task for DocumentToCheck {
 
     async fn run(self) -> CheckFindings {
         let (file, mut warnings) = (&self.name, Vec::new());
+        let mut block_count = None;
         let errors = match self.text {
+            Ok(text) if markdown::is_page(file, &text) => {
+                let report = markdown::check(&text);
+                (warnings, block_count) = (report.warnings, Some(report.block_count));
+                report.errors.iter().map(|error| format_located_error(file, error)).collect()
+            }
             Ok(text) if is_rulebook(&text) => Rulebook::parse(&text)
                 .err()
                 .map(|error| format!("{}: {error}", display_name(file)))
@@ -43,22 +52,24 @@ impl Task for DocumentToCheck {
                 .collect(),
             Ok(text) if lesson::is_lesson(&text) => {
                 if !self.is_built_in {
-                    let read = lesson::read(&text, &catalogue::labs());
-                    for mut warning in lesson::warnings(&text)
-                        .into_iter()
-                        .chain(read.iter().flat_map(lesson::giveaway_warnings))
-                    {
-                        warning.message.insert_str(0, "warning: ");
-                        warnings.push(format_located_error(file, &warning));
-                    }
+                    warnings = lesson_warnings(&text);
                 }
                 errors_in_lesson(file, &text)
             }
             Ok(text) => errors_in_script(file, &text),
             Err(error) => vec![error],
         };
-        CheckFindings { warnings, errors }
+        let warnings = warnings.iter().map(|it| format_located_error(file, it)).collect();
+        CheckFindings { warnings, errors, block_count }
     }
+}
+
+/// Returns the warnings about a lesson, each marked as a warning.
+pub(super) fn lesson_warnings(text: &str) -> Vec<ScriptError> {
+    let read = lesson::read(text, &catalogue::labs());
+    let all =
+        lesson::warnings(text).into_iter().chain(read.iter().flat_map(lesson::giveaway_warnings));
+    all.map(|it| ScriptError { message: format!("warning: {}", it.message), ..it }).collect()
 }
 
 pub(super) fn check(args: &CheckArgs, out: &mut impl Write) -> io::Result<ExitStatus> {
@@ -81,15 +92,20 @@ pub(super) fn check(args: &CheckArgs, out: &mut impl Write) -> io::Result<ExitSt
         .for_each(|warning| eprintln!("{warning}"));
     let total = job.outputs.len();
     let valid = job.outputs.iter().filter(|findings| findings.errors.is_empty()).count();
+    let block_count = job.outputs.iter().filter_map(|it| it.block_count).reduce(|a, b| a + b);
     let errors: Vec<String> =
         job.outputs.into_iter().flat_map(|findings| findings.errors).collect();
     for error in &errors {
         eprintln!("{error}");
     }
+    if let Some(count) = block_count {
+        writeln!(out, "Blocks checked: {count}")?;
+    }
     match (&args.files[..], valid) {
         ([one], 1) => writeln!(out, "{} is valid", display_name(one))?,
         ([one], _) => writeln!(out, "{} is invalid", display_name(one))?,
         _ if valid < total => writeln!(out, "Invalid files: {} of {total}", total - valid)?,
+        _ if block_count.is_some() => writeln!(out, "{valid} files are valid")?,
         _ => writeln!(out, "{valid} scripts are valid")?,
     }
     Ok(if errors.is_empty() { ExitStatus::Success } else { ExitStatus::InvalidInput })

@@ -4,7 +4,7 @@
 use std::io::{self, Write};
 
 use faultline_kit::Setup;
-use faultline_kit::design::{DesignSearch, SearchReport};
+use faultline_kit::design::DesignSearch;
 use faultline_play::search::DesignJob;
 use serde_json::json;
 
@@ -23,32 +23,50 @@ pub(super) fn run_design_search(
     });
     let report = search.report();
     if as_json {
-        writeln!(out, "{}", to_json(&report))?;
+        writeln!(out, "{}", to_json(search))?;
     } else {
         let points = if report.single_points_of_failure.is_empty() {
-            "none".into()
+            "none found".into()
         } else {
             report.single_points_of_failure.join(", ")
         };
         let points = format!("Single points of failure: {points}.");
-        for line in [&report.description, report.advice, &points, &report.search_scope]
-            .into_iter()
-            .filter(|line| !line.is_empty())
+        let (explanation, advice) = search
+            .advice()
+            .map(|it| (it.explanation, format!("Advice: {}.", it.label)))
+            .unwrap_or_default();
+        for line in [
+            &report.description,
+            report.advice,
+            &explanation,
+            &advice,
+            &points,
+            &report.search_scope,
+        ]
+        .into_iter()
+        .filter(|line| !line.is_empty())
         {
             writeln!(out, "# {line}")?;
         }
         write!(out, "{}", report.script.as_deref().unwrap_or_default())?;
     }
-    Ok(if report.is_broken { ExitStatus::Failed } else { ExitStatus::Success })
+    Ok(match (report.is_broken, search.is_complete()) {
+        (true, _) => ExitStatus::Failed,
+        (false, true) => ExitStatus::Success,
+        (false, false) => ExitStatus::Incomplete,
+    })
 }
 
-fn to_json(report: &SearchReport) -> serde_json::Value {
+fn to_json(search: &dyn DesignSearch) -> serde_json::Value {
+    let report = search.report();
     json!({
         "found": report.script.as_ref().map(|script| json!({ "script": script, "why": report.description })),
         "verdict": report.verdict,
         "sentence": report.description,
         "single_points_of_failure": report.single_points_of_failure,
         "tried": report.search_scope,
+        "advice": search.advice().map(|it| json!({ "explanation": it.explanation, "label": it.label, "design": it.design })),
+        "complete": search.is_complete(),
         "runs": report.runs,
         "events": report.events,
     })

@@ -20,6 +20,7 @@ mod design_search;
 mod flaws;
 mod grade;
 mod list;
+mod markdown;
 mod progress;
 mod run;
 mod search;
@@ -69,7 +70,7 @@ enum Command {
     /// Search for a failing run and print it as a script
     #[command(after_help = BREAK_HELP)]
     Break(BreakArgs),
-    /// Validate scripts, rule files and lessons
+    /// Validate scripts, rule files, lessons and the blocks of Markdown files
     #[command(after_help = CHECK_HELP)]
     Check(CheckArgs),
     /// Grade submissions by replaying them
@@ -114,8 +115,8 @@ struct RunArgs {
     /// Print one JSON object per line: each step, then the result
     #[arg(long)]
     json: bool,
-    /// Export the run: csv, or shiviz for a log with vector clocks
-    #[arg(long, value_name = "FORMAT", value_parser = ["csv", "shiviz"], conflicts_with = "json")]
+    /// Export the run: csv, shiviz for a log with vector clocks, or otlp for the traces of a design
+    #[arg(long, value_name = "FORMAT", value_parser = ["csv", "shiviz", "otlp"], conflicts_with = "json")]
     export: Option<String>,
     /// Print only the turning points
     #[arg(long, conflicts_with_all = ["json", "export"])]
@@ -213,8 +214,8 @@ struct BreakArgs {
 
 #[derive(Args)]
 struct CheckArgs {
-    /// Scripts, lessons or `rules.txt` files; `-` reads standard input. By default, checks all built-in scripts and
-    /// lessons
+    /// Scripts, lessons, Markdown or `rules.txt` files; `-` reads standard input. By default, checks all built-in
+    /// scripts and lessons
     files: Vec<String>,
 }
 
@@ -354,16 +355,21 @@ if the corrected variant survives the same actions. The same arguments always gi
 With --json, the object is {found, runs, events}; found is null, or {script, why, acts, step, time_us, end_us, \
 corrected_survives}.
 
-For a design in the lab `system`, the search tries single temporary faults, and prints the mildest one that does the \
-most harm. Its JSON object is {found, verdict, sentence, single_points_of_failure, tried, runs, events}, where found \
-is null or {script, why}. A design that recovers from everything counts as no failure. With --what, --for or \
+For a design in the lab `system`, the search tries temporary faults, and prints the mildest one that does the most \
+harm, with advice if a change to the design has helped in a rerun. Its JSON object is {found, verdict, sentence, \
+single_points_of_failure, tried, advice, complete, runs, events}, where found is null or {script, why}, and advice is \
+null or {explanation, label, design}. A design that recovers from everything counts as no failure. With --what, --for or \
 --lose-disks, the random adversary is used instead.
 
-Exit status: 0 no failure found; 1 a failure was found; 2 invalid arguments.";
+Exit status: 0 no failure found; 1 a failure was found; 2 invalid arguments; 3 the search of a design reached a \
+limit before it had tried everything, and found no failure.";
 
 const CHECK_HELP: &str = "\
 Scripts and rule files are checked without running them. Lessons are run: each question must have exactly one \
 correct choice at its answer, each solution must reach its goals, and each attempt must not.
+
+In a Markdown file, every `faultline` block is checked and run, and its `expect` lines must hold. Buttons, values \
+and highlights in the prose must fit the figure that they name.
 
 Exit status: 0 all files are valid; 2 a file is invalid. Errors name file, line and column.";
 
@@ -440,6 +446,8 @@ enum ExitStatus {
     Failed,
     /// The script or another argument is invalid.
     InvalidInput,
+    /// A search reached one of its limits without finding a failure.
+    Incomplete,
 }
 
 impl ExitStatus {
@@ -448,6 +456,7 @@ impl ExitStatus {
             ExitStatus::Success => 0,
             ExitStatus::Failed => 1,
             ExitStatus::InvalidInput => 2,
+            ExitStatus::Incomplete => 3,
         }
     }
 }

@@ -11,6 +11,7 @@ use faultline_play::headline::CheckedHeadline;
 use faultline_play::lesson;
 use faultline_play::narrate::{Narrator, PRINT_RULE};
 use faultline_play::script::{self, Finding};
+use faultline_play::tracing::{TraceLog, write_otlp};
 use faultline_play::{Limits, Outcome, Problem, ProblemKind, Script, ScriptError, watch_script};
 use faultline_sim::{Firing, Scene, Step, StepIndex, Time, Violation};
 
@@ -41,6 +42,14 @@ pub(super) fn run(args: &RunArgs, out: &mut impl Write) -> io::Result<ExitStatus
     if let Some(seeds) = args.seeds {
         return super::seeds::run_with_seeds(script, seeds, args, out);
     }
+    let mut traces = (args.export.as_deref() == Some("otlp")).then(TraceLog::default);
+    if traces.is_some() && script.setup.lab().designer.is_none() {
+        eprintln!(
+            "The lab `{lab}` has no traces. --export otlp needs a design in the lab `system`; use csv or shiviz here.",
+            lab = script.setup.lab().id
+        );
+        return Ok(ExitStatus::InvalidInput);
+    }
     let narrator = Narrator::new(script.setup.lab());
     let mut exporter = requested_exporter(&script, args);
     let mut written = Ok(());
@@ -49,7 +58,9 @@ pub(super) fn run(args: &RunArgs, out: &mut impl Write) -> io::Result<ExitStatus
     }
     let limits = Limits { steps: args.max_steps, ..Limits::default() };
     let outcome = watch_script(&script, limits, &mut |step, run| {
-        if written.is_ok() {
+        if let Some(traces) = &mut traces {
+            traces.observe(run);
+        } else if written.is_ok() {
             written = match &mut exporter {
                 Some(exporter) => out.write_all(exporter.step(step).as_bytes()),
                 None => print_step(step, run, &narrator, args, out),
@@ -59,9 +70,13 @@ pub(super) fn run(args: &RunArgs, out: &mut impl Write) -> io::Result<ExitStatus
     written?;
     match outcome {
         Ok(outcome) => {
+            if let Some(traces) = &traces {
+                let run_id = u64::from_str_radix(&outcome.digest, 16).unwrap_or_default();
+                write_otlp(traces, run_id, outcome.time, out)?;
+            }
             // Skip the script lines for which a warning was already printed.
             let late = outcome.late.iter().filter(|late| !warned.contains(&late.line));
-            if exporter.is_none() {
+            if args.export.is_none() {
                 print_summary(&outcome, &script, args, out)?;
                 late.for_each(|late| eprintln!("{}", format_problem(late)));
             } else {

@@ -1,7 +1,10 @@
 //! The five-step chain from fault to recovery, with a short caption for each step.
 
+mod episode;
 mod pending;
+mod review;
 mod shown;
+mod trial;
 
 use faultline_kit::Lab;
 use faultline_sim::faults::{FaultRecord, FaultStage, HistoryEntry, NOT_SERVED};
@@ -12,6 +15,7 @@ use crate::labels;
 use crate::strip::{Cell, strip_row};
 use crate::words::{format_span, violated_invariant};
 
+pub use review::BlameReview;
 pub use shown::{ShownFault, most_relevant_fault, shown_faults};
 
 /// Maximum number of words that a caption quotes from a lab. A longer text appears only in the step's details.
@@ -55,6 +59,10 @@ pub fn chain_in_order(lab: &Lab, scene: &Scene, fault: Option<&ShownFault>) -> [
     for (place, step) in steps.iter_mut().filter(|it| it.time.is_some()).zip(reached) {
         *place = step;
     }
+    // A failure that has not happened must not stand before its error.
+    if steps[3].step.stage == FaultStage::Error && steps[2].time.is_none() {
+        steps.swap(2, 3);
+    }
     steps
 }
 
@@ -66,12 +74,13 @@ pub fn chain(lab: &Lab, fault: Option<&FaultRecord>) -> [ChainStep; 5] {
     let shown = fault.map(|record| ShownFault {
         label: labels::fault_label(lab, &record.what),
         record: record.clone(),
+        is_bystander: false,
     });
     timed_steps(lab, None, shown.as_ref()).map(|timed| timed.step)
 }
 
 fn timed_steps(lab: &Lab, scene: Option<&Scene>, fault: Option<&ShownFault>) -> [TimedStep; 5] {
-    let mut row = strip_row(fault.map(|fault| &fault.record));
+    let mut row = strip_row(fault.map(|fault| episode::main_episode(&fault.record)).as_ref());
     if scene.zip(fault).is_some_and(|(scene, it)| pending::is_harm_unknown(scene, &it.record)) {
         row.exit.take_if(|exit| exit.stage == FaultStage::Masked);
     }
@@ -123,8 +132,15 @@ fn stage_title(stage: FaultStage) -> &'static str {
 fn captions(lab: &Lab, scene: Option<&Scene>, fault: &ShownFault, cell: &Cell) -> (String, String) {
     let both = |caption: &str| (caption.to_string(), caption.to_string());
     let Some(entry) = &cell.reached else {
-        return both(pending::caption(scene, &fault.record, cell.stage));
+        return both(match cell.stage {
+            FaultStage::Failure if fault.is_bystander => "also without it",
+            FaultStage::Recovered if fault.is_bystander => "",
+            stage => pending::caption(scene, &fault.record, stage),
+        });
     };
+    if scene.is_some_and(|scene| has_foreign_time(scene, &fault.record, entry)) {
+        return both("");
+    }
     let delay = cell.gap.filter(|gap| *gap > Span::ZERO).map(format_span);
     let when = delay.as_ref().map_or("at once".to_string(), |delay| format!("after {delay}"));
     let by = entry.by.map(|node| lab.node_in_sentence(node));
@@ -133,6 +149,9 @@ fn captions(lab: &Lab, scene: Option<&Scene>, fault: &ShownFault, cell: &Cell) -
             // A record that no input caused describes the setup, often in a long sentence.
             let is_quotable = is_quotable(&fault.label) || fault.label != fault.record.what;
             return both(if is_quotable { &fault.label } else { "in the setup" });
+        }
+        (FaultStage::Recovered, _, Some(delay)) if episode::has_relapsed(&fault.record, entry) => {
+            return both(&format!("first after {delay}"));
         }
         (FaultStage::Masked, ..) => return both("no harm found"),
         (FaultStage::Error, ..) => error_caption(lab, scene, &fault.record, entry),
@@ -169,6 +188,20 @@ fn error_caption(
         true => is_unchanged.then_some(text),
         false => Some(format!("was “{text}”")),
     }
+}
+
+/// Returns whether a recovery had to wait for the end of another fault's failure, so that its time says nothing about
+/// this fault.
+fn has_foreign_time(scene: &Scene, fault: &FaultRecord, entry: &HistoryEntry) -> bool {
+    let outlasts = |other: &FaultRecord| {
+        fault.ended.is_some_and(|ended| other.ended.is_none_or(|it| it > ended))
+            && other.has(FaultStage::Failure)
+            && other.history.iter().any(|it| (it.stage, it.time) == (entry.stage, entry.time))
+    };
+    let overlaps = |it: &(Time, Time)| it.0 < entry.time && it.1 > fault.introduced().time;
+    entry.stage == FaultStage::Recovered
+        && (scene.faults.iter().any(outlasts)
+            || !fault.has(FaultStage::Failure) && scene.failures.iter().any(overlaps))
 }
 
 /// Returns whether the lab was already describing this error for another fault when this one joined in.

@@ -6,6 +6,7 @@ use faultline_sim::view::Envelope;
 use faultline_sim::{Input, MessageLabel, Metric, MsgId, NodeId, Span, Topic};
 
 use crate::narrate::capitalized;
+use crate::words::format_percent;
 
 /// Returns the label of an action given in script syntax: "Kill n4" for `crash n4`. Nodes have their
 /// [display names](Lab::node_name).
@@ -18,9 +19,43 @@ pub fn action_label(lab: &Lab, words: &str) -> String {
         ("duplicate", Ok(id)) => format!("Duplicate message {}", id.0),
         ("corrupt", Ok(id)) => format!("Damage message {}", id.0),
         ("hurry", Ok(id)) => format!("Deliver message {} now", id.0),
-        ("delay", Ok(id)) => format!("Delay message {} by {more}", id.0),
+        ("delay", Ok(id)) => format!("Delay message {} by {}", id.0, quantity_label(more)),
         _ => lab.with_node_names(&action_label_with_ids(lab, words)),
     }
+}
+
+/// Like [`action_label`], but with enough detail to repeat the action: the groups of a partition, or a link's settings.
+pub(crate) fn detailed_action_label(lab: &Lab, words: &str) -> String {
+    match words.split_once(' ') {
+        Some(("partition", groups)) if groups.split(' ').count() > 3 => {
+            let groups = groups.replace(" | ", "|").replace(' ', ", ").replace('|', ") and (");
+            lab.with_node_names(&format!("Split the network into ({groups})"))
+        }
+        Some(("link", rest)) if let Some(settings) = rest.splitn(3, ' ').nth(2) => {
+            let settings = settings.replace(' ', ", ").replace('=', " ").replace("..", " to ");
+            let settings: Vec<String> = settings.split(' ').map(quantity_label).collect();
+            format!("{}: {}", action_label(lab, words), settings.join(" "))
+        }
+        Some(("crash", "leader")) => "Kill the leader".into(),
+        _ => action_label(lab, words),
+    }
+}
+
+/// Replaces the actions in the description of an edit with their quoted labels: `without “Kill n4”` for
+/// `without crash n4`. Actions are separated by commas, and each may be followed by "at" and a time.
+pub fn edit_label(lab: &Lab, description: &str) -> String {
+    if let Some(rest) = description.strip_prefix("without ") {
+        return format!("without {}", edit_label(lab, rest));
+    }
+    let label = |part: &str| {
+        let (action, time) = part.split_at(part.find(" at ").unwrap_or(part.len()));
+        let verb = action.split(' ').next();
+        match crate::script::suggest::action_verbs().any(|known| Some(known) == verb) {
+            true => format!("“{}”{time}", action_label(lab, action)),
+            false => note_with_names(lab, part),
+        }
+    };
+    description.split(", ").map(label).collect::<Vec<_>>().join(", ")
 }
 
 /// Returns the label of inputs that were applied together: "Cut 3 links". There must be at least one input.
@@ -67,6 +102,32 @@ pub fn with_setting_labels(lab: &Lab, message: &str) -> String {
     })
 }
 
+/// Replaces each pair of backticks in a message with quotation marks.
+pub fn with_quotation_marks(message: &str) -> String {
+    let mut is_open = false;
+    let quote = |character| {
+        is_open ^= character == '`';
+        match character {
+            '`' if is_open => '“',
+            '`' => '”',
+            other => other,
+        }
+    };
+    message.chars().map(quote).collect()
+}
+
+/// Shortens a duration or a clock skew in script syntax: "681 ms" for `681770us`. Other words are unchanged.
+fn quantity_label(word: &str) -> String {
+    match (word.parse::<Span>(), word.strip_suffix("ppm").map(str::parse::<i32>)) {
+        (Ok(Span(0)), _) => "0 ms".into(),
+        (Ok(Span(us @ 10_000..)), _) => Span::from_ms(us / 1_000).to_string(),
+        (Ok(span), _) => span.to_string(),
+        (_, Some(Ok(ppm @ -9_999..=9_999))) => format_percent(ppm),
+        (_, Some(Ok(ppm))) => format_percent(ppm - ppm % 1_000),
+        _ => word.into(),
+    }
+}
+
 /// Returns whether the lab gives this node a display name that differs from its id.
 pub fn has_name(lab: &Lab, node: NodeId) -> bool {
     lab.node_name(node) != node.to_string()
@@ -75,19 +136,27 @@ pub fn has_name(lab: &Lab, node: NodeId) -> bool {
 fn action_label_with_ids(lab: &Lab, words: &str) -> String {
     let (verb, rest) = words.split_once(' ').unwrap_or((words, ""));
     let (first, more) = rest.split_once(' ').unwrap_or((rest, ""));
+    let amount = quantity_label(more);
+    let is_zero = more.contains('0') && !more.contains(|it| matches!(it, '1'..='9'));
     match verb {
+        "slow" if is_zero => format!("Restore the speed of {first}"),
+        "slow-disk" if is_zero => format!("Restore the disk speed of {first}"),
+        "skew" if is_zero => format!("Restore the clock rate of {first}"),
         "crash" => format!("Kill {rest}"),
         "partition" => match rest.split(" | ").collect::<Vec<_>>()[..] {
             [one, other] if let (Ok(one), Ok(other)) = (one.parse(), other.parse()) => {
                 format!("Cut {}", link_name(lab, one, other))
             }
-            [one, _] if !one.contains(' ') => format!("Cut off {one}"),
+            // The node keeps its links to all nodes that the partition does not list.
+            [one, others] if !one.contains(' ') => {
+                format!("Cut {} links of {one}", others.split(' ').count())
+            }
             _ => "Split the network".into(),
         },
         "wipe" => format!("Wipe the disk of {rest}"),
-        "slow" if !more.is_empty() => format!("Slow {first} by {more}"),
-        "slow-disk" if !more.is_empty() => format!("Slow the disk of {first} by {more}"),
-        "skew" if !more.is_empty() => format!("Skew the clock of {first} by {more}"),
+        "slow" if !more.is_empty() => format!("Slow {first} by {amount}"),
+        "slow-disk" if !more.is_empty() => format!("Slow the disk of {first} by {amount}"),
+        "skew" if !more.is_empty() => format!("Skew the clock of {first} by {amount}"),
         "heal" if rest == "all" => "Heal the network".into(),
         "heal" => format!("Heal the link from {first} to {more}"),
         "cut" => format!("Cut the link from {first} to {more}"),
@@ -127,7 +196,9 @@ fn lab_action_label(lab: &Lab, node: &str, words: &str) -> String {
     let known = lab.labels.iter().chain(COMMON_LABELS).find(|(key, _)| *key == keyword);
     let label = known.map(|(_, label)| {
         let values = [node].into_iter().chain(arguments.split_whitespace());
-        let fill = |label: String, (placeholder, value)| label.replace(placeholder, value);
+        let fill = |label: String, (placeholder, value)| {
+            label.replace(placeholder, &quantity_label(value))
+        };
         ["{0}", "{1}", "{2}"].into_iter().zip(values).fold(label.to_string(), fill)
     });
     match label {
@@ -258,7 +329,12 @@ mod tests {
             ("restart n4", "Restart n4"),
             ("fire n4 election", "Fire the election timer of n4"),
             ("partition n1 | n2", "Cut n1–n2"),
-            ("partition n1 | n2 n3", "Cut off n1"),
+            ("partition n1 | n2 n3", "Cut 2 links of n1"),
+            ("slow n1 0ms", "Restore the speed of n1"),
+            ("slow n1 681770us", "Slow n1 by 681 ms"),
+            ("fault s1 slow 1500ms", "Slow s1 by 1.5 s"),
+            ("skew n1 +118408ppm", "Skew the clock of n1 by +11.8 %"),
+            ("skew n1 -1ppm", "Skew the clock of n1 by -0.0001 %"),
             ("partition n1 n2 | n3 n4", "Split the network"),
             ("link n1 n2 loss=30%", "Change the link from n1 to n2"),
             ("fault s1 race-condition", "s1: race condition"),
@@ -277,6 +353,26 @@ mod tests {
         assert_eq!(fault_label(&LAB, "crash n4"), "n4 crashed");
         assert_eq!(fault_label(&LAB, "crash m1"), "the monitor crashed");
         assert_eq!(fault_label(&LAB, "a weakness of the setup"), "a weakness of the setup");
+    }
+
+    #[test]
+    fn edits_and_solutions_have_no_script_syntax() {
+        assert_eq!(edit_label(&LAB, "without heal all"), "without “Heal the network”");
+        assert_eq!(edit_label(&LAB, "crash n1, crash n2 at 2 s"), "“Kill n1”, “Kill n2” at 2 s");
+        assert_eq!(
+            detailed_action_label(&LAB, "partition n1 n2 n5 | n3 n4"),
+            "Split the network into (n1, n2, n5) and (n3, n4)"
+        );
+        assert_eq!(
+            detailed_action_label(&LAB, "link n1 n2 latency=10ms..250ms"),
+            "Change the link from n1 to n2: latency 10 ms to 250 ms"
+        );
+    }
+
+    #[test]
+    fn errors_quote_labels_and_values_without_backticks() {
+        let error = with_setting_labels(&LAB, "`lag_ms` is a number, not `x`");
+        assert_eq!(with_quotation_marks(&error), "“Replication lag” is a number, not “x”");
     }
 
     #[test]

@@ -78,6 +78,7 @@ pub mod story;
 pub mod strip;
 #[cfg(test)]
 mod testing;
+pub mod tracing;
 pub mod words;
 
 pub use faultline_rulebook::sources;

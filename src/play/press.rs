@@ -27,7 +27,7 @@ pub struct Press {
 }
 
 impl Press {
-    /// Returns the button's text, or else a description of the inputs: "Cut off n1".
+    /// Returns the button's text, or else a description of the inputs: "Cut 3 links".
     pub fn label(&self, lab: &Lab) -> String {
         let inputs: Vec<&Input> = self.inputs.iter().map(|recorded| &recorded.input).collect();
         self.button.clone().unwrap_or_else(|| labels::inputs_label(lab, &inputs))

@@ -4,11 +4,11 @@
 
 use faultline_kit::Setup;
 use faultline_sim::stage::SuggestedAction;
-use faultline_sim::{Input, Scene};
+use faultline_sim::{Input, Scene, Span, Time};
 
 use crate::headline::suggested_actions;
 use crate::lesson::expand_placeholders;
-use crate::script::{change_setup, read_condition};
+use crate::script::{any_input, change_setup, read_condition};
 use crate::script_runner::{condition_holds, sends_matching_message};
 use crate::{Recorded, Script, Session};
 
@@ -88,11 +88,15 @@ impl Story {
         self.steps.get(made).filter(|step| made > 0 || step.settings.is_none())
     }
 
-    /// Returns the button that continues the story, if the run accepts its actions now.
+    /// Returns the button that continues the story, if its actions are permitted. While the press would have to wait,
+    /// only [`StoryStep::prepare`] knows on which nodes it acts.
     pub fn next_press(&self, session: &Session) -> Option<SuggestedAction> {
         let step = self.next_step(session)?;
-        let label = session.lab().with_node_names(&expand_placeholders(step.label, session.run()));
-        Some(SuggestedAction::new(label, step.inputs(session).ok()?))
+        let (label, inputs) = match step.inputs(session) {
+            Ok(inputs) => (expand_placeholders(step.label, session.run()), inputs),
+            Err(_) => step.waiting_press(session)?,
+        };
+        Some(SuggestedAction::new(session.lab().with_node_names(&label), inputs))
     }
 
     /// Returns the actions to offer, and whether the first one continues the story. The lab's suggestions follow it.
@@ -148,12 +152,16 @@ impl Story {
 
 impl StoryStep {
     /// Brings the session to the moment of this press, and returns the inputs to apply. This begins a new run if the
-    /// step has settings, and then advances to the step's trigger.
+    /// step has settings, and then advances to the step's trigger, and until each selector selects a node.
     pub fn prepare(&self, session: &mut Session) -> Result<Vec<Input>, String> {
         if self.settings.is_some() {
             let script = Script { setup: self.setup(session)?, lines: Vec::new(), digest: None };
             session.open_run(&script, self.label.into()).map_err(|why| why.message)?;
             session.run_until_healthy();
+            // A cluster agrees on its leader before its start-up elections are over.
+            if session.clock().since(Time::ZERO) < Span::from_secs(1) {
+                session.play_for(Span::from_secs(1), TRIGGER_STEPS_MAX as u64);
+            }
         }
         if let Some(trigger) = self.trigger {
             let condition = read_condition(trigger, session.lab())?;
@@ -167,7 +175,27 @@ impl StoryStep {
                 return Err("the moment for this action does not come in this run".into());
             }
         }
+        for _ in 0..TRIGGER_STEPS_MAX {
+            if self.inputs(session).is_ok() || self.waiting_press(session).is_none() {
+                break;
+            }
+            session.step();
+        }
         self.inputs(session)
+    }
+
+    /// Returns the label and inputs of the right kind for a press whose selectors select no node yet. The label must be
+    /// complete without its selector, like `Kill {leader}, the leader`.
+    fn waiting_press(&self, session: &Session) -> Option<(String, Vec<Input>)> {
+        let label = match self.label.split_once('{') {
+            Some((before, rest)) => [before, rest.split_once("}, ")?.1].concat(),
+            None => self.label.to_string(),
+        };
+        let input = |action: &&str| {
+            let input = any_input(&action.replace(['{', '}'], ""), session.lab()).ok();
+            input.filter(|input| session.permits(input))
+        };
+        Some((label, self.actions.iter().map(input).collect::<Option<Vec<Input>>>()?))
     }
 
     /// Returns the setup of a run that begins with this step, with the session's seed.

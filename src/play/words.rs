@@ -127,7 +127,7 @@ pub fn impairments(node: &SceneNode) -> Vec<String> {
 }
 
 /// Formats parts per million as a percentage: 5000 is "+0.5 %". Avoids floats, whose formatting code is large.
-fn format_percent(ppm: i32) -> String {
+pub(crate) fn format_percent(ppm: i32) -> String {
     let (sign, parts) = (if ppm < 0 { '-' } else { '+' }, ppm.unsigned_abs());
     let text = format!("{sign}{}.{:04}", parts / 10_000, parts % 10_000);
     format!("{} %", text.trim_end_matches('0').trim_end_matches('.'))

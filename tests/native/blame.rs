@@ -28,7 +28,28 @@ const RAFT: &str = "lab raft seed=1; 1ms fire n1 election";
 #[test]
 fn a_failure_belongs_to_the_faults_that_harm_clients() {
     // Each case lists the numbers of the faults that reach the stage "failure".
-    let cases: [(&str, &str, &[u32]); 14] = [
+    let cases: [(&str, &str, &[u32]); 19] = [
+        (
+            "lab heartbeat seed=1040",
+            "1020ms crash n2; 1036ms cut n1 m1; +0ms cut n1 m2; 2145ms",
+            &[1],
+        ),
+        (
+            "lab redundancy seed=1191",
+            "1013ms fault s3 half-speed; 2939ms skew s3 -194917ppm; 3450ms",
+            &[1],
+        ),
+        (
+            "lab bully seed=1104",
+            "4813ms crash n5; 5036ms cut n2 n3; 8165ms heal all; +0ms restart n5; 9s",
+            &[1],
+        ),
+        (
+            "lab ecc seed=2114",
+            "1356ms pause c1; 1381ms fault s1 flip 1 5; 1722ms set loss_percent 84; 2898ms resume c1; 4361ms",
+            &[3],
+        ),
+        ("lab shed seed=1046", "3602ms set rate 200; 4910ms", &[1, 2]),
         (WEB, "4s fault web1 slow 1ms; 5s crash web3; 9s", &[2]),
         (WEB, "2s crash web3; 3s fault web1 capacity 90%; 3s skew lb +5%; 9s", &[1]),
         (WEB, "2s crash web3; 5s crash web2; 7s", &[1, 2]),
@@ -86,6 +107,7 @@ fn a_detection_belongs_to_the_fault_that_caused_the_symptom() {
     for run in [
         "lab system seed=1002; 3887ms fault items flush; 6289ms crash web3; 6800ms",
         "lab redundancy seed=1000; 2451ms cut s1 b1; 2814ms fault s1 half-speed; 4516ms",
+        "lab breaker seed=1064; 1017ms fault s1 slow 30s; 3185ms partition s1 | c1 g1; 3500ms",
         "lab request seed=1000; 2451ms cut c1 s1; 2814ms crash s1; 4516ms",
         "lab swim seed=1008; 1065ms crash n3; 3902ms slow-disk n2 5ms; 4320ms fault n1 slander n2; 6s",
     ] {
@@ -93,6 +115,14 @@ fn a_detection_belongs_to_the_fault_that_caused_the_symptom() {
             "{run} expect not fault 2 detected; +0ms expect fault 1 detected; +0ms stop"
         ));
     }
+}
+
+#[test]
+fn a_monitor_that_was_paused_detects_nothing_that_is_over() {
+    play(
+        "lab detectors seed=2044; 1436ms pause m1; 3541ms pause n4; 5290ms resume n4; +0ms resume m1; \
+         7s expect fault 1 false-alarm; +0ms expect not fault 2 detected; +0ms stop",
+    );
 }
 
 #[test]
@@ -109,6 +139,42 @@ fn a_setting_that_accompanies_a_repair_is_not_blamed_for_what_the_repair_exposes
     play(
         "lab bully seed=11000; 2335ms crash n5; 6115ms set coordinator_timeout_ms 400; +0ms restart n5; \
          6417ms expect faults 1; +0ms stop",
+    );
+}
+
+#[test]
+fn a_setting_is_blamed_only_if_it_made_things_worse() {
+    for (run, is_blamed) in [
+        (
+            "lab shed seed=1100; 1163ms crash c1; 8427ms set important_percent 56; +0ms restart c1; 20s",
+            false,
+        ),
+        (
+            "lab health seed=1 check_ms=5000 loss_percent=5; 2s fault s2 zombie; 3s set check_ms 500; 9s",
+            false,
+        ),
+        (
+            "lab replication seed=1 write_quorum=1 read_quorum=2 read_ms=300; 3s set write_quorum 4; 5s crash n1; 12s restart n1; 32s",
+            false,
+        ),
+        (
+            "lab supervisor seed=1074; 3829ms set loss_percent 77; 3902ms link c1 w3 latency=252ms loss=77%; 8s",
+            true,
+        ),
+    ] {
+        let faults = play(&format!("{run} stop")).faults;
+        assert_eq!(
+            faults.iter().any(|it| it.what.starts_with("set ")),
+            is_blamed,
+            "{run}: {faults:?}"
+        );
+    }
+}
+
+#[test]
+fn an_error_that_outlives_one_fault_belongs_to_the_fault_that_remains() {
+    play(
+        "lab raid seed=1194; 1255ms crash a1; 2391ms crash d1; 6926ms restart a1; 9s expect fault 2 error; +0ms stop",
     );
 }
 

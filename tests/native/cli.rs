@@ -217,6 +217,16 @@ fn run_command_exports_csv_and_shiviz_formats() {
     assert_eq!(exit_code(&run_faultline(&["run", "-", "--export", "pdf"], RAFT_SCRIPT)), 2);
 }
 
+#[test]
+fn run_command_exports_traces_only_from_a_lab_that_has_them() {
+    let export = |script| run_faultline(&["run", "-", "--export", "otlp"], script);
+    let lines = json_lines(&export("lab system\n1s stop\n"));
+    assert!(matches!(&lines[..], [only] if only["resourceSpans"][0].is_object()));
+    let refused = export(RAFT_SCRIPT);
+    assert!(stderr_of(&refused).contains("`raft` has no traces"), "{}", stderr_of(&refused));
+    assert_eq!((exit_code(&refused), stdout_of(&refused).as_str()), (2, ""));
+}
+
 // ---- slides ----
 
 #[test]

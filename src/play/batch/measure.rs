@@ -100,9 +100,9 @@ impl Measure {
             stage(FaultStage::Introduced, FaultStage::Recovered),
             stage(FaultStage::Failure, FaultStage::Recovered),
         ];
-        offered.extend(
-            lab.selectors.iter().map(|definition| to(Condition::MeansSome(definition.name))),
-        );
+        // A selector that only ranks nodes by the age of their data is not an event to wait for.
+        let selectors = lab.selectors.iter().filter(|it| !it.name.ends_with("oldest"));
+        offered.extend(selectors.map(|definition| to(Condition::MeansSome(definition.name))));
         offered.extend(lab.goals.iter().map(|definition| to(Condition::Goal(definition.name))));
         offered.extend(figures.iter().map(|figure| Measure::Figure(figure.name, figure.unit)));
         offered.push(Measure::Violations);

@@ -2,6 +2,7 @@
 //! left out whenever another fault could make that untrue.
 
 use faultline_sim::faults::{FaultRecord, FaultStage};
+use faultline_sim::view::SceneNode;
 use faultline_sim::{Look, Scene};
 
 use crate::fault_action::FaultAction;
@@ -16,10 +17,14 @@ pub(super) fn caption(
         scene.is_some_and(|scene| condition(scene, fault))
     };
     let has_settled = fault.has(FaultStage::Masked) || fault.has(FaultStage::Recovered);
-    let is_open = fault.harms() || fault.present && !has_settled;
+    let is_open =
+        fault.harms() || !has_settled && (fault.present || !fault.has(FaultStage::Latent));
     match stage {
         FaultStage::Recovered if !fault.harms() => "",
-        FaultStage::Recovered if holds(has_just_worked_again) => "being confirmed",
+        // While the fault is present and undetected, a quiet moment is no sign of a recovery.
+        FaultStage::Recovered if holds(has_just_worked_again) => {
+            if fault.present && !fault.has(FaultStage::Detected) { "" } else { "being confirmed" }
+        }
         FaultStage::Recovered if holds(is_outlasted) => "",
         FaultStage::Recovered => "not yet",
         // Any caption would deny what happened in an earlier episode.
@@ -30,7 +35,7 @@ pub(super) fn caption(
         FaultStage::Error | FaultStage::Failure if holds(is_harm_unknown) => "",
         FaultStage::Error if holds(|scene, fault| fault.present && scene.error.is_some()) => "",
         FaultStage::Error | FaultStage::Failure if !is_open => "none",
-        FaultStage::Error => "none so far",
+        FaultStage::Error if fault.present => "none so far",
         FaultStage::Failure if fault.harms() => "none so far",
         _ => "",
     }
@@ -40,13 +45,20 @@ pub(super) fn caption(
 /// present, or because it stopped the client that would have noticed.
 pub(super) fn is_harm_unknown(scene: &Scene, fault: &FaultRecord) -> bool {
     let action = FaultAction::of(fault);
-    let stops_client = action.is_stop()
-        && scene.nodes.iter().any(|it| it.view.look == Look::Client && action.targets(it.id));
+    let is_client = |it: &&SceneNode| it.view.look == Look::Client || it.id.letter() == 'c';
+    let stops_client =
+        action.is_stop() && scene.nodes.iter().filter(is_client).any(|it| action.targets(it.id));
+    // A request that met the fault can fail after the fault has ended.
+    let settled = fault
+        .reached(FaultStage::Masked)
+        .or(fault.reached(FaultStage::Recovered))
+        .map(|it| it.time);
+    let until = fault.ended.map(|ended| settled.map_or(ended, |settled| settled.max(ended)));
     let since = fault.introduced().time;
     let overlaps_failure = scene
         .failures
         .iter()
-        .any(|(start, end)| *end > since && fault.ended.is_none_or(|ended| *start <= ended));
+        .any(|(start, end)| *end > since && until.is_none_or(|until| *start <= until));
     stops_client || overlaps_failure || scene.service.failed && (fault.present || fault.harms())
 }
 

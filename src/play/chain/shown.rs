@@ -15,16 +15,15 @@ pub struct ShownFault {
     pub label: String,
     /// The ledger's record. The records of a press with several inputs are merged.
     pub record: FaultRecord,
+    /// Whether a [replay](super::BlameReview) has shown that the failure also occurs without this fault.
+    pub is_bystander: bool,
 }
 
 /// Returns the faults of a scene in the ledger's order. `presses` must belong to the scene's run.
 pub fn shown_faults(lab: &Lab, scene: &Scene, presses: &Presses) -> Vec<ShownFault> {
     let mut groups: Vec<(Option<&Press>, Vec<&FaultRecord>)> = Vec::new();
     for record in &scene.faults {
-        // A fault of the setup is dated to step 0, which may have applied an unrelated input.
-        let is_cause =
-            |press: &&Press| press.inputs.iter().any(|it| it.input.to_string() == record.what);
-        let press = presses.at_step(record.introduced().step).filter(is_cause);
+        let press = press_of(record, presses);
         match groups.iter_mut().find(|(other, _)| press.is_some() && *other == press) {
             Some((_, records)) => records.push(record),
             None => groups.push((press, vec![record])),
@@ -35,18 +34,40 @@ pub fn shown_faults(lab: &Lab, scene: &Scene, presses: &Presses) -> Vec<ShownFau
             Some(press) if press.button.is_some() || press.inputs.len() > 1 => press.label(lab),
             Some(_) | None => labels::fault_label(lab, &records[0].what),
         };
-        ShownFault { label, record: merge(&records) }
+        ShownFault { label, record: merge(&records), is_bystander: false }
     };
     groups.into_iter().map(shown).collect()
 }
 
-/// Returns the index of the fault that best explains the present state: one with an ongoing failure, or else with an
-/// error, or else any. A fault that is still present comes before one that has ended, and then the newest.
+/// Returns the press that injected a fault.
+pub(super) fn press_of<'a>(record: &FaultRecord, presses: &'a Presses) -> Option<&'a Press> {
+    // A fault of the setup is dated to step 0, which may have applied an unrelated input.
+    let is_cause =
+        |press: &&Press| press.inputs.iter().any(|it| it.input.to_string() == record.what);
+    presses.at_step(record.introduced().step).filter(is_cause)
+}
+
+/// Returns the index of the fault that best explains the present state: one with an ongoing failure, or else a present
+/// one with an error, or else the newest. A weakness of the setup gives way to an action, and a fault that has ended
+/// without harm comes last.
 pub fn most_relevant_fault(faults: &[ShownFault]) -> Option<usize> {
     let relevance = |index: &usize| {
         let record = &faults[*index].record;
-        let harms = record.harms();
-        (harms && record.has(FaultStage::Failure), harms, harms && record.present)
+        let fails = record.harms() && record.has(FaultStage::Failure);
+        let is_action = record.introduced().step > 0;
+        let has_mattered =
+            (record.has(FaultStage::Error) || record.present) && !faults[*index].is_bystander;
+        (
+            fails && is_action,
+            record.harms() && record.present && is_action,
+            fails,
+            has_mattered,
+            is_action,
+            // Of two faults that have ended, the one that lasted longer explains more.
+            record
+                .ended
+                .filter(|_| faults.iter().all(|it| it.record.harms() && !it.record.present)),
+        )
     };
     (0..faults.len()).max_by_key(relevance)
 }

@@ -7,6 +7,7 @@
 //! the [metrics](Figure).
 
 mod actions;
+mod designs;
 mod difference;
 mod metrics;
 pub mod pairs;
@@ -26,6 +27,7 @@ use super::script::{Line, Script, TIME_MAX, Trigger};
 use super::{ActionFilter, CHANGE_MAX, Halt, RunId, STEPS_MAX, Session};
 
 pub use actions::ActionResults;
+pub use designs::DesignBaseline;
 pub use difference::{Difference, Divergence};
 pub use metrics::{Figure, FigureCell, NOT_APPLICABLE};
 pub use playback::Move;
@@ -154,7 +156,8 @@ impl Comparison {
         };
         let through = self.sides.iter().map(|side| side.script_end()).max().unwrap_or(Time::ZERO);
         // Compute the target time only once. Otherwise every later call would add the settling time again.
-        let ready_at = *self.precompute_target.get_or_insert((through + settle).max(self.end()));
+        let end = self.end().max(self.design_end().unwrap_or(Time::ZERO));
+        let ready_at = *self.precompute_target.get_or_insert((through + settle).max(end));
         self.advance(ready_at, &mut left)
     }
 

@@ -1,13 +1,17 @@
-//! Embedding Faultline in another page: URL options, the message protocol, embed snippets and course packages.
+//! Embedding Faultline in another page: code blocks, URL options, the message protocol, embed snippets and course packages.
 //!
 //! ```text
 //! #/embed/lab/raft?seed=42&f=k1@1000~r1@2500&ui=min&actions=kill,cut&theme=light
 //! ```
 
+pub mod block;
+pub mod figure;
+pub mod generators;
 pub mod goals;
 pub mod messages;
 pub mod options;
 pub mod package;
+pub mod prose;
 pub mod snippets;
 
 pub use goals::goals;

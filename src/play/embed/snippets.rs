@@ -44,7 +44,7 @@ pub static SNIPPETS: &[Snippet] = &[
     Snippet {
         place: "Jupyter Book",
         how: "As a separate block in a chapter. The book sets the frame's height. Before version 2, use the \
-            HTML snippet.",
+            code block for Sphinx.",
         write: myst_directive,
     },
     Snippet {
@@ -76,7 +76,7 @@ fn iframe_html(frame: &Frame) -> String {
     let Frame { url, title, height } = frame;
     format!(
         "<iframe src=\"{}\" title=\"{}\" width=\"100%\" height=\"{height}\" loading=\"lazy\" \
-         allow=\"clipboard-write\"></iframe>",
+         allow=\"clipboard-write\" style=\"border:0\"></iframe>",
         escape_attribute(url),
         escape_attribute(title),
     )
@@ -86,7 +86,7 @@ fn iframe_jsx(frame: &Frame) -> String {
     let Frame { url, title, height } = frame;
     format!(
         "<iframe src=\"{}\" title=\"{}\" width=\"100%\" height={{{height}}} loading=\"lazy\" \
-         allow=\"clipboard-write\" />",
+         allow=\"clipboard-write\" style={{{{border: 0}}}} />",
         escape_attribute(url),
         escape_attribute(title),
     )
@@ -162,7 +162,7 @@ mod tests {
         let line = iframe_html(&sample_frame());
         let expected = "<iframe src=\"https://host/#/embed/lab/raft?seed=42&amp;f=k1@1000\" \
                         title=\"Raft: &quot;kill&quot; the leader\" width=\"100%\" height=\"600\" \
-                        loading=\"lazy\" allow=\"clipboard-write\"></iframe>";
+                        loading=\"lazy\" allow=\"clipboard-write\" style=\"border:0\"></iframe>";
         assert_eq!(line, expected);
     }
 

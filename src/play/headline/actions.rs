@@ -25,11 +25,12 @@ pub fn suggested_actions(lab: &Lab, scene: &Scene) -> Vec<SuggestedAction> {
 fn leader_actions(scene: &Scene) -> Vec<SuggestedAction> {
     let is_candidate =
         |node: &&SceneNode| node.condition == Condition::Up && node.view.look == Look::Candidate;
-    let leader = super::leader(scene).map(|id| (id, "leader"));
-    let target = leader.or_else(|| Some((scene.nodes.iter().find(is_candidate)?.id, "candidate")));
-    let kill = target.map(|(id, role)| {
-        SuggestedAction::new(format!("Kill {id}, the {role}"), vec![Input::Crash(id)])
-    });
+    let leader = super::leader(scene).map(|id| (id, format!("Kill {id}, the leader")));
+    // A leader without a quorum also looks like a candidate, so this label names no role.
+    let candidate =
+        scene.nodes.iter().find(is_candidate).map(|it| (it.id, format!("Kill {}", it.id)));
+    let kill =
+        leader.or(candidate).map(|(id, label)| SuggestedAction::new(label, vec![Input::Crash(id)]));
     let is_cut = scene.links.iter().any(|link| link.cut);
     let heal = is_cut.then(|| SuggestedAction::new("Heal the network", vec![Input::HealAll]));
     let repairs =

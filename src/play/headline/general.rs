@@ -4,7 +4,7 @@
 use faultline_kit::Lab;
 use faultline_sim::faults::{FaultRecord, FaultStage, NOT_SERVED};
 use faultline_sim::view::SceneNode;
-use faultline_sim::{Claim, Condition, NodeId, Scene, Span, Time, claim};
+use faultline_sim::{Claim, Condition, FaultId, NodeId, Scene, Span, Time, claim};
 
 use super::served::{clients, user_noun};
 use crate::fault_action::FaultAction;
@@ -23,6 +23,10 @@ pub(super) struct Situation<'a> {
     pub scene: &'a Scene,
     /// Number of users who are waiting for an answer.
     pub waiting: u32,
+    /// Whether the latest requests were served, although the service still counts as failing.
+    pub is_fading: bool,
+    /// The faults that stood in the way of the latest harmed request.
+    pub obstacles: Vec<FaultId>,
 }
 
 impl Situation<'_> {
@@ -38,10 +42,15 @@ impl Situation<'_> {
         }
         candidates.push(about_users);
         if !service.failed {
-            let present: Vec<&FaultRecord> = faults.iter().filter(|fault| fault.present).collect();
-            let is_dormant = !present.iter().any(|fault| fault.has(FaultStage::Activated))
+            // A setting or a weakness of the setup is worth naming only while users suffer from it.
+            let is_injected =
+                |fault: &&FaultRecord| fault.present && fault.known == fault.introduced().step;
+            let present: Vec<&FaultRecord> = faults.iter().filter(is_injected).collect();
+            let is_dormant = !faults.iter().any(|it| it.present && it.has(FaultStage::Activated))
                 && !faults.iter().any(FaultRecord::harms);
-            candidates.extend((is_dormant && !present.is_empty()).then(|| vec![claim!(dormant)]));
+            candidates.extend(
+                present.last().filter(|_| is_dormant).map(|it| vec![self.about("dormant", it)]),
+            );
             candidates.extend(self.tolerated_faults(&present));
             let harmful: Vec<&FaultRecord> =
                 present.iter().copied().filter(|it| it.harms()).collect();
@@ -64,6 +73,7 @@ impl Situation<'_> {
         let has_just_recovered =
             failures.last().is_some_and(|(_, end)| time.since(*end) <= RECOVERY_DISPLAY_TIME);
         match () {
+            () if self.is_fading => claim!(failed_earlier),
             () if service.failed && service.failing == service.total => claim!(none_served, user),
             () if service.failed => claim!(some_not_served, user),
             () if *time == Time::ZERO => claim!(starting),
@@ -92,9 +102,16 @@ impl Situation<'_> {
     pub fn causes(&self, named: &[NodeId]) -> Vec<Claim> {
         let faults = || self.scene.faults.iter();
         let blamed: Vec<&FaultRecord> = faults().filter(is_blamed).collect();
+        // If the latest harmed request met an older fault that is over, a present fault is not the whole cause.
+        let met = || blamed.iter().filter(|it| self.obstacles.contains(&it.id));
+        let oldest_present = blamed.iter().find(|it| it.present && it.introduced().step > 0);
+        let ended = met()
+            .rfind(|it| !it.present && oldest_present.is_none_or(|present| it.id < present.id));
+        // The same holds if the failure fades after the fault that began it has ended.
+        let ended = ended.or(blamed.first().filter(|it| self.is_fading && !it.present));
         let mut present: Vec<&FaultRecord> =
             blamed.iter().copied().filter(|it| it.present).collect();
-        if present.is_empty() {
+        if present.is_empty() && ended.is_none() {
             // Users who only wait have no failure yet, and a failure can outlive the fault that began it.
             let is_active = |it: &&FaultRecord| it.present && it.has(FaultStage::Activated);
             present.extend(faults().filter(is_active).filter(|it| it.harms() || blamed.is_empty()));
@@ -108,14 +125,21 @@ impl Situation<'_> {
         let is_alone = claims.is_empty();
         let other = present.iter().rfind(|it| self.node_and_link_faults(&[it]).is_empty());
         let other = other.filter(|it| is_alone || FaultAction::of(it).keyword == "fault");
-        if let Some(other) =
-            other.filter(|it| !named.iter().any(|node| FaultAction::of(it).targets(*node)))
-        {
-            let (fault, label) = (other.what.as_str(), fault_label(self.lab, &other.what));
-            claims.push(match is_alone && is_blamed(other) {
-                true => claim!(caused_by, fault, label),
-                false => claim!(fault_present, fault, label),
-            });
+        let is_unnamed =
+            |it: &&&FaultRecord| !named.iter().any(|node| FaultAction::of(it).targets(*node));
+        if let Some(ended) = ended.filter(is_unnamed).filter(|_| self.scene.damage.is_none()) {
+            claims.insert(0, self.about("began_with", ended));
+        } else if let Some(other) = other.filter(is_unnamed) {
+            let is_rival = |it: &&FaultRecord| {
+                is_blamed(it) || it.present && it.stage() == FaultStage::Activated
+            };
+            let is_sole_cause = is_alone
+                && is_blamed(other)
+                && faults()
+                    .filter(is_rival)
+                    .all(|it| it.id == other.id || it.introduced().time == Time::ZERO);
+            claims
+                .push(self.about(if is_sole_cause { "caused_by" } else { "fault_present" }, other));
         }
         claims.into_iter().filter_map(|claim| without_nodes(claim, named)).collect()
     }
@@ -131,19 +155,22 @@ impl Situation<'_> {
             let mut peers = self.scene.nodes.iter().filter(|it| it.id.letter() == node.id.letter());
             peers.any(|peer| FaultAction::of(cause).mentions(peer.id))
         };
-        causes.is_empty()
+        causes.iter().all(|cause| cause.introduced().step == 0)
             || causes.iter().any(is_related)
             || clients(self.scene).any(|client| client.id == node.id)
+    }
+
+    /// Returns a claim that names a fault.
+    fn about(&self, id: &'static str, fault: &FaultRecord) -> Claim {
+        let label = fault_label(self.lab, &fault.what);
+        Claim::new(id, vec![("fault", fault.what.as_str().into()), ("label", label.into())])
     }
 
     /// Explains a failure whose faults are over.
     fn explanation(&self) -> Option<Claim> {
         let damage = || self.scene.damage.as_deref().map(|damage| claim!(damage_done, damage));
-        let earlier_fault = || {
-            let fault = self.scene.faults.iter().find(is_blamed)?;
-            let (fault, label) = (fault.what.as_str(), fault_label(self.lab, &fault.what));
-            Some(claim!(began_with, fault, label))
-        };
+        let earlier_fault =
+            || Some(self.about("began_with", self.scene.faults.iter().rfind(is_blamed)?));
         self.error().or_else(damage).or_else(earlier_fault)
     }
 
@@ -152,8 +179,7 @@ impl Situation<'_> {
         let mut claims = self.node_and_link_faults(present);
         if claims.is_empty() {
             let fault = present.iter().rfind(|fault| fault.has(FaultStage::Activated))?;
-            let (fault, label) = (fault.what.as_str(), fault_label(self.lab, &fault.what));
-            claims.push(claim!(fault_present, fault, label));
+            claims.push(self.about("fault_present", fault));
         }
         claims.truncate(2);
         // Right after a fault, users merely have not been affected yet.

@@ -120,7 +120,14 @@ struct Composer<'a> {
 impl<'a> Composer<'a> {
     fn new(lab: &'a Lab, run: Option<&'a dyn Run>, scene: &'a Scene) -> Composer<'a> {
         let facts = Facts::new(run, scene);
-        let situation = Situation { lab, scene, waiting: facts.waiting() };
+        let obstacles = run.and_then(Run::requests).map(|log| log.latest_obstacles().collect());
+        let situation = Situation {
+            lab,
+            scene,
+            waiting: facts.waiting(),
+            is_fading: facts.is_fading(),
+            obstacles: obstacles.unwrap_or_default(),
+        };
         Composer { situation, run, facts, general: HeadlineFile::cached(GENERAL_HEADLINES) }
     }
 
@@ -145,6 +152,9 @@ impl<'a> Composer<'a> {
         let file = HeadlineFile::cached(run.headlines());
         let candidate = |claim: &Claim| {
             let entry = file.entry(claim.id).filter(|it| it.may_be_shown(claim, &self.facts))?;
+            if self.situation.is_fading && entry.priority == Priority::Failing {
+                return None;
+            }
             let headline = self.compose(entry, claim, &self.completion(entry, claim));
             let length = headline.sentence.text.chars().count();
             (headline.added.is_empty() || length <= COMPLETED_LENGTH_MAX).then_some(headline)

@@ -26,13 +26,20 @@ const USER_NOUNS: &[(&str, &str, &str)] = &[
     ("processes that serve", "request", "requests"),
     ("programs", "program", "programs"),
     ("records", "record", "records"),
-    ("requests of the last 5 s", "request", "requests"),
+    (GOAL_WINDOW_USERS, "request", "requests"),
+    (GOAL_WINDOW_JOBS, "job", "jobs"),
     ("requests of the last second", "request", "requests"),
     ("servers", "server", "servers"),
     ("shards that need an owner", "shard", "shards"),
     ("users", "user", "users"),
     ("users of the nodes", "user", "users"),
 ];
+
+/// The key in [`USER_NOUNS`] of a design's service, which is measured over the window of its goal.
+const GOAL_WINDOW_USERS: &str = "requests of the last 5 s";
+
+/// The same for the goal of a queue.
+const GOAL_WINDOW_JOBS: &str = "jobs of the last 5 s";
 
 /// Returns what the service's users are called.
 pub(crate) fn user_noun(service: &Service) -> UserNoun {
@@ -59,22 +66,40 @@ pub struct ServedCount {
     pub total: u32,
     /// The count in words: "63 of 64 requests served".
     pub text: String,
+    /// Whether the count covers the requests that ended in the last second, rather than users.
+    pub covers_last_second: bool,
+    /// The period that the count covers, as a note for `text`: "(last 5 s)".
+    pub period: Option<&'static str>,
 }
 
 impl ServedCount {
     /// Counts the users of a run in its current scene.
     pub fn new(run: &dyn Run, scene: &Scene) -> ServedCount {
         let service = &scene.service;
-        let waiting = Facts::new(Some(run), scene).waiting();
+        let log = run.requests();
+        let is_crowd = log.is_some_and(|log| matches!(log.audience(), Audience::Crowd(_)));
+        // A crowd's window holds only the requests that have ended, so it looks perfect until the first deadline passes.
+        let held_up = log
+            .filter(|_| is_crowd && !service.failed)
+            .map_or(0, |log| log.held_up(scene.time, scene.error.is_some()));
+        let waiting = Facts::new(Some(run), scene).waiting().max(held_up);
         let stopped = clients(scene).filter(|node| node.condition != Condition::Up).count() as u32;
         let unharmed = service.total.saturating_sub(service.failing);
         let has_no_client = stopped > 0 && stopped as usize == clients(scene).count();
         // A stopped client gets no answers, but that is not a failure of the service.
-        let (served, total) = match run.requests().map(|log| log.audience()) {
+        let (served, total) = match log.map(|log| log.audience()) {
             Some(Audience::Clients(_, count))
                 if count == clients(scene).count() && !service.failed =>
             {
                 (unharmed.saturating_sub(waiting + stopped), service.total)
+            }
+            Some(Audience::Clients(_, count)) if count == clients(scene).count() => {
+                let is_served = |(index, node): &(usize, &SceneNode)| {
+                    node.condition == Condition::Up
+                        && log.is_some_and(|log| log.serves_client(*index))
+                };
+                let served = clients(scene).enumerate().filter(is_served).count() as u32;
+                (served.min(unharmed.saturating_sub(waiting)), service.total)
             }
             Some(Audience::Clients(..) | Audience::Items(..)) => {
                 (if has_no_client { 0 } else { unharmed.saturating_sub(waiting) }, service.total)
@@ -83,8 +108,11 @@ impl ServedCount {
             _ if has_no_client && !service.failed && waiting == 0 => (0, 0),
             _ => (unharmed, service.total + waiting),
         };
-        let has_outcome = service.failed || scene.requests.totals().served() > 0;
-        let served = if has_outcome { served } else { 0 };
+        let has_restarted = !has_no_client && log.is_some_and(|log| log.are_outcomes_outdated());
+        let has_outcome =
+            service.failed || (!has_restarted && scene.requests.totals().served() > 0);
+        let is_stalled = log.is_some_and(|log| log.is_stalled(scene.time));
+        let served = if has_outcome && !is_stalled && !has_restarted { served } else { 0 };
         let noun = user_noun(service);
         let users = if total == 1 { noun.singular } else { noun.plural };
         let text = match (served, waiting) {
@@ -92,8 +120,14 @@ impl ServedCount {
             (_, 0) if !has_outcome => "No answers yet".into(),
             (_, 0) if total == 0 => "No requests".into(),
             (_, 0) => format!("{served} of {total} {users} served"),
+            _ if is_crowd && !service.failed => format!("{served} served, {waiting} waiting"),
             _ => format!("{served} of {total} {users} served, {waiting} waiting"),
         };
-        ServedCount { served, waiting, total, text }
+        let covers_last_second = is_crowd && waiting == 0 && served > 0;
+        let period = match service.users {
+            GOAL_WINDOW_USERS | GOAL_WINDOW_JOBS if served > 0 => Some("(last 5 s)"),
+            _ => covers_last_second.then_some("(last second)"),
+        };
+        ServedCount { served, waiting, total, text, covers_last_second, period }
     }
 }

@@ -24,7 +24,8 @@ pub struct CriterionStatus {
     pub(super) holds: bool,
     /// The time at which `holds` last changed.
     pub(super) changed_at: Time,
-    /// The longest time for which the criterion has held without interruption since the learner first acted.
+    /// The longest time for which the criterion has held without interruption since the last action. Earlier
+    /// periods may precede the fault or the load that the goal is about.
     pub(super) longest_hold: Span,
     pub changed_by: Option<Step>,
     /// The time at which the criterion was first satisfied.
@@ -68,6 +69,7 @@ impl CriteriaTracker {
         if let Cause::Input { .. } = step.cause {
             self.fired_rules.clear();
             self.last_action_at = step.time;
+            self.statuses.iter_mut().for_each(|status| status.longest_hold = Span::ZERO);
         }
         if let Some(node) = step.node {
             self.fired_rules.extend(step.fired.iter().map(|firing| (node, firing.rule)));

@@ -10,6 +10,7 @@ use std::sync::Arc;
 use serde::{Deserialize, Serialize};
 
 use crate::embed::options::Action;
+use crate::script::{Condition, Script, Trigger};
 use crate::{ActionFilter, Session, labels};
 use faultline_sim::{Input, Span, StepIndex, Time};
 
@@ -283,10 +284,8 @@ impl LessonPlayer {
         let is_new_card = matches!(to, Move::Next | Move::Back);
         self.hints_revealed = if is_new_card { 0 } else { self.hints_revealed };
         let mut session = self.open_card(to == Move::ShowHow)?;
-        if let (true, Some(&choice)) = (is_new_card, self.answers.get(&self.card_index)) {
-            self.choose(choice, &mut session);
-            session.follow_script(crate::REPLAY_MAX);
-            self.follow(&session);
+        if is_new_card {
+            self.replay_answer(&mut session);
         }
         if let (Move::ShowHow, Some(task)) = (to, self.task()) {
             let solution = task.solution.clone();
@@ -343,7 +342,7 @@ impl LessonPlayer {
         match std::mem::replace(&mut self.phase, Phase::Reading) {
             Phase::AwaitingAnswer(key) if choice < key.options.len() => {
                 let took = key.time_to_answer;
-                session.continue_with(until);
+                self.continue_to_answer(until, session);
                 self.answers.insert(self.card_index, choice);
                 // Record the choice by its index in the lesson's text, not in the shuffled order.
                 let choice = key.display_order[choice];
@@ -571,7 +570,48 @@ impl LessonPlayer {
         self.recorder.work = work;
     }
 
+    /// Shows the questions up to the current step as answered, with the [restored](LessonPlayer::restore) answers.
+    pub fn show_restored_answers(&mut self, session: &mut Session) {
+        for (&index, done) in &self.recorder.work {
+            if let (CardWork::Answered(choice), Some(card)) = (done, self.lesson.cards.get(index))
+                && let Prompt::Ask(question) = &card.then
+                && card.step <= self.card.step
+                && let Ok(key) = answer_key(card, question)
+            {
+                let shown = key.display_order.iter().position(|it| it == choice);
+                self.answers.extend(shown.map(|shown| (index, shown)));
+            }
+        }
+        self.replay_answer(session);
+    }
+
     // ---- internals ----
+
+    /// Plays the current question to its outcome, if it has been answered before.
+    fn replay_answer(&mut self, session: &mut Session) {
+        if let Some(&choice) = self.answers.get(&self.card_index) {
+            self.choose(choice, session);
+            session.follow_script(crate::REPLAY_MAX);
+            self.follow(session);
+        }
+    }
+
+    /// Lets the session follow a question's whole script, from which the answer key was computed. A trigger directly
+    /// after the question can match events that the card's run has already passed, so the run is then played again.
+    fn continue_to_answer(&self, script: Script, session: &mut Session) {
+        let next = script.lines.get(self.card.script.lines.len().saturating_sub(1));
+        if let Some(Trigger::Every(_) | Trigger::When(Condition::Sent { .. })) =
+            next.map(|line| &line.trigger)
+            && let Ok(mut replayed) = Session::play_script(&script)
+        {
+            replayed.end_at_stop();
+            replayed.forbid(self.forbids());
+            replayed.play_for(session.clock().since(Time::ZERO), u64::MAX);
+            *session = replayed;
+        } else {
+            session.continue_with(script);
+        }
+    }
 
     /// If the attempt was judged at the time limit, truncates the recorded work at that time, so that a replay gets the
     /// same result.
@@ -734,7 +774,6 @@ fn describe_solution(task: &Task, session: &Session) -> Vec<String> {
         let setting =
             solution_step.words.strip_prefix("set ").and_then(|rest| rest.split_once(' '));
         let setting = setting.and_then(|(name, value)| Some((session.lab().param(name)?, value)));
-        let verb = solution_step.words.split(' ').next();
         let action = match (
             task.buttons.iter().find(|button| button.action == solution_step.words),
             setting,
@@ -745,12 +784,7 @@ fn describe_solution(task: &Task, session: &Session) -> Vec<String> {
                 let value = labels::choice_label(session.lab(), param, &value);
                 format!("Set “{}” to {value} {}", param.label, param.unit).trim_end().into()
             }
-            (None, None) if matches!(verb, Some("command" | "fault")) => {
-                labels::action_label(session.lab(), &solution_step.words)
-            }
-            (None, None) => {
-                session.lab().with_node_names(&crate::narrate::capitalized(&solution_step.words))
-            }
+            (None, None) => labels::detailed_action_label(session.lab(), &solution_step.words),
         };
         if solution_step.after > Span::ZERO {
             format!("After {}: {action}", solution_step.after)

@@ -53,10 +53,15 @@ pub(super) fn missed_goal_reason(
             let (held, needed) = (format_span(status.longest_hold), format_span(*needed));
             if status.holds {
                 return format!(
-                    "The goal held for at most {held} at a time, and must hold for {needed}."
+                    "After the last action, the goal held for at most {held} at a time, and must hold for {needed}."
                 );
             }
-            (format!("The goal held for only {held} of the required {needed}."), judged_at)
+            (
+                format!(
+                    "After the last action, the goal held for only {held} of the required {needed}."
+                ),
+                judged_at,
+            )
         }
         _ => (String::new(), judged_at),
     };

@@ -23,6 +23,7 @@
 pub(super) mod action;
 mod check;
 pub(super) mod clean;
+mod design;
 mod normalize;
 pub(super) mod parse;
 pub(super) mod setup;

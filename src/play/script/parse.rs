@@ -1,13 +1,13 @@
 //! The script parser.
 
-use faultline_kit::{Definition, Lab, check_live_param};
+use faultline_kit::{Definition, Lab, Setup, check_live_param};
 use faultline_sim::{Input, Latency, LinkSettings, MsgId, NodeId, Span, StepIndex, Time};
 
 use super::action::{Names, ParseError, ParseResult, Template, Word, locate_error_at_word, words};
 use super::setup::parse_first_line;
 use super::{
     Action, Condition, LINES_MAX, Line, Party, Script, ScriptError, TEXT_MAX, TEXT_MAX_LABEL,
-    TIME_MAX, Trigger, VERDICTS, VerdictCondition, clean, normalize, suggest, values,
+    TIME_MAX, Trigger, VERDICTS, VerdictCondition, clean, design, normalize, suggest, values,
 };
 
 pub(super) fn parse_script(text: &str, labs: &[&'static Lab]) -> Result<Script, ScriptError> {
@@ -19,7 +19,13 @@ pub(super) fn parse_script(text: &str, labs: &[&'static Lab]) -> Result<Script, 
     if text.len() > TEXT_MAX {
         return Err(too_long());
     }
-    let mut script: Option<Script> = None;
+    let design_lab =
+        labs.iter().find(|lab| lab.id == design::LAB_ID && design::lacks_lab_line(text));
+    let mut script =
+        design_lab.map(|lab| Script { setup: Setup::new(lab, 1), lines: Vec::new(), digest: None });
+    // The first invalid action in a script with a design. It is reported after the design has been checked, because a
+    // mistake in the design may be its cause.
+    let mut action_error: Option<ScriptError> = None;
     let mut program: Vec<String> = Vec::new();
     // For each line of the program: its line number in the script, and the number of characters that precede the
     // program text on that line.
@@ -34,6 +40,15 @@ pub(super) fn parse_script(text: &str, labs: &[&'static Lab]) -> Result<Script, 
         {
             origins.push((line.number, line.original().chars().count() - source.chars().count()));
             program.push(source);
+            continue;
+        }
+        let has_design = script.as_ref().is_some_and(|it| it.setup.lab().designer.is_some());
+        let mut add_to_design = || {
+            origins.push((line.number, 0));
+            program.push(line.text.to_string());
+        };
+        if has_design && design::is_statement(&line) {
+            add_to_design();
             continue;
         }
         let (number, words) = (line.number, line.words());
@@ -57,9 +72,13 @@ pub(super) fn parse_script(text: &str, labs: &[&'static Lab]) -> Result<Script, 
                         Some(parse_digest(&without_slash_comment(&words)[index..]).map_err(on)?);
                     continue;
                 }
-                let (trigger, act) =
-                    parse_line_leniently(&words, script.setup.lab()).map_err(on)?;
-                script.lines.push(Line { number, trigger, act });
+                let lab = script.setup.lab();
+                match parse_line_leniently(&words, lab) {
+                    Ok((trigger, act)) => script.lines.push(Line { number, trigger, act }),
+                    Err(error) if !has_design => return Err(on(error)),
+                    Err(_) if design::may_begin_statement(first.text, lab) => add_to_design(),
+                    Err(error) => action_error = action_error.or(Some(on(error))),
+                }
             }
         }
     }
@@ -77,6 +96,10 @@ pub(super) fn parse_script(text: &str, labs: &[&'static Lab]) -> Result<Script, 
         }
         let set = script.setup.set_program(&program);
         set.map_err(|message| ScriptError { line: 1, column: 1, message })?;
+    }
+    if let (Some(error), Some(script)) = (action_error, &script) {
+        let message = design::fill_in_part(&error.message, &script.setup).unwrap_or(error.message);
+        return Err(ScriptError { message, ..error });
     }
     let message = "expected a first line such as `lab raft seed=42`".to_string();
     script.ok_or(ScriptError { line: 1, column: 1, message })
@@ -149,7 +172,7 @@ pub(crate) fn parse_line_leniently(
 
 /// Returns the words before a `//` comment. Such comments are not stripped earlier, when the line is cleaned, because
 /// `//` is ordinary text in a `say` caption.
-fn without_slash_comment<'a, 'b>(words: &'a [Word<'b>]) -> &'a [Word<'b>] {
+pub(super) fn without_slash_comment<'a, 'b>(words: &'a [Word<'b>]) -> &'a [Word<'b>] {
     words.split(|word| word.text.starts_with("//")).next().unwrap_or_default()
 }
 

@@ -5,10 +5,13 @@ use faultline_kit::{Lab, Listing, Setup};
 
 use super::action::{ParseResult, Word, locate_error_at_word};
 use super::parse::{end_column, error_at_column, parse_timed_trigger, require_words};
-use super::{clean, normalize, suggest, values};
+use super::{clean, design, normalize, suggest, values};
 
 /// Returns the catalogue entry of a script's lab, which need not be loaded.
 pub(super) fn lab_of(text: &str) -> Result<&'static Listing, String> {
+    if design::lacks_lab_line(text) {
+        return suggest::lab_named(design::LAB_ID);
+    }
     let names: Vec<(&str, &'static str)> = catalogue::listing()
         .iter()
         .flat_map(|lab| [(lab.id, lab.id), (lab.title, lab.id)])

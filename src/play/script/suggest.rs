@@ -6,7 +6,7 @@ use faultline_sim::NodeId;
 
 use super::action::{ParseError, Word};
 use super::parse::join_words;
-use super::{ACTS, values};
+use super::{ACTS, design, values};
 
 /// Homoglyphs: an alphabet, its letters that look Latin, and the Latin letters that they resemble.
 const HOMOGLYPHS: [(&str, &str, &str); 2] =
@@ -131,6 +131,9 @@ pub(super) fn diagnose_first_line(words: &[Word<'_>]) -> Option<String> {
     if first.eq_ignore_ascii_case("lesson") {
         return Some("this is a lesson, not a script: `faultline check` reads it".into());
     }
+    if first == "users" {
+        return Some("this design has no calls; add a line such as `people -> web`".into());
+    }
     if first.starts_with('<') {
         return Some(
             "this is the source of a web page; copy the script from the page itself".into(),
@@ -216,6 +219,11 @@ pub(super) fn diagnose_action(words: &[Word<'_>], lab: &Lab) -> Option<ParseErro
             let suggestion = format!("{verb} {}", join_words(&words[2..]));
             return error_at(first.column, format!("did you mean `{}`?", suggestion.trim_end()));
         }
+    }
+    if lab.designer.is_some()
+        && let Some(error) = design::diagnose_action(words, lab)
+    {
+        return Some(error);
     }
     let client = lab.params.iter().any(|param| param.name == "clients");
     let command_index = words

@@ -3,6 +3,7 @@
 //! the last one.
 
 use faultline_kit::{Lab, Run};
+use faultline_sim::stage::Priority;
 use faultline_sim::{Audience, Span, Time};
 
 use super::Session;
@@ -32,6 +33,8 @@ const HOLD_US: u64 = 4_000_000;
 /// Minimum simulated time that passes while a point about many users is held. Their served count covers the last
 /// second, so in slow motion it would keep showing the time before the point.
 const CROWD_HOLD_MIN: Span = Span::from_secs(3);
+/// Maximum simulated time by which a jump goes beyond a point about a failure, so that users have noticed it.
+const HARM_WAIT_MAX: Span = Span::from_secs(3);
 
 /// A period in which one headline is the most important.
 struct Moment {
@@ -61,6 +64,45 @@ impl Session {
         });
         Rhythm::from_segments(pace(&look_ahead(lab, self.run(), tempo, hold, point), tempo, hold))
     }
+
+    /// Jumps to the last moment that [`direct`](Session::direct) would hold. Returns `false` if there is none.
+    pub fn skip_to_result(&mut self, tempo: Span) -> bool {
+        let Some(rhythm) = self.direct(tempo) else { return false };
+        let story = Story::of(self);
+        let point = story.current_step(self).map_or(&[][..], |step| &step.point);
+        self.seek_time(rhythm.end());
+        let scene = self.run().outline();
+        let headline = CheckedHeadline::of(self.lab(), self.run(), &scene);
+        let better = if !point.contains(&headline.id) {
+            // Headlines were examined at events, and one about the last second can expire between two of them.
+            let last = self.marks().get(self.position().saturating_sub(1));
+            last.map(|mark| mark.time).filter(|_| !point.is_empty())
+        } else if matches!(headline.priority, Priority::Failing) && !scene.service.failed {
+            time_of_harm(self.lab(), self.run(), point)
+        } else {
+            None
+        };
+        if let Some(time) = better {
+            self.seek_time(time);
+        }
+        true
+    }
+}
+
+/// Returns the next time at which a headline in `point` is shown while users are not served, if that comes soon.
+fn time_of_harm(lab: &Lab, run: &dyn Run, point: &[&str]) -> Option<Time> {
+    let (mut run, horizon) = (run.snapshot(), run.now() + HARM_WAIT_MAX);
+    for _ in 0..LOOK_AHEAD_STEPS {
+        let next = run.next_at().filter(|next| *next <= horizon)?;
+        if next > run.now()
+            && run.requests()?.service().failed
+            && point.contains(&CheckedHeadline::of(lab, &*run, &run.outline()).id)
+        {
+            return Some(run.now());
+        }
+        run.skip();
+    }
+    None
 }
 
 /// Returns the first period of each headline to come. The last one is the first period of a headline in `point` that is

@@ -28,6 +28,9 @@ pub const STEPS_MAX: StepIndex = 1_000_000;
 /// steps are formatted only on request.
 const FORMATTED_STEPS_PER_MOVE: u64 = 512;
 
+/// Time for which a cluster serves its clients before its lab opens.
+const CLUSTER_WARM_UP: Span = Span::from_ms(1_200);
+
 impl Session {
     /// Takes one step forward.
     pub fn step(&mut self) -> MoveResult {
@@ -186,7 +189,8 @@ impl Session {
 
     /// Advances until the system works and every server's beliefs are correct, so that the user first sees a working system
     /// to break. A system that works from the start is advanced by one second. So that a lab's own picture is not
-    /// empty, its run is also advanced to the first answer, by at most ten seconds.
+    /// empty, its run is also advanced to the first answer, by at most ten seconds. A cluster with clients runs a little
+    /// longer, so that its logs hold their first few requests.
     pub fn run_until_healthy(&mut self) {
         self.seek_time(Time::ZERO);
         let goal = self.lab().recovers_to;
@@ -207,14 +211,21 @@ impl Session {
         if self.clock() == Time::ZERO {
             self.play_for(Span::from_secs(1), 10_000);
         }
-        let is_empty = |session: &Session| {
-            session.clock() < Time(1_000_000)
-                || session.run.outline().requests.totals().served() == 0
-        };
-        let has_picture = !self.scene().stage.parts.is_empty();
+        let has_no_answer =
+            |session: &Session| session.run.outline().requests.totals().served() == 0;
+        let scene = self.scene();
+        let has_picture = !scene.stage.parts.is_empty();
+        if !has_picture && scene.nodes.iter().any(|node| node.view.look == Look::Client) {
+            self.play_for(CLUSTER_WARM_UP, 10_000);
+        }
         for _ in 0..100 {
-            if has_picture && is_empty(self) {
+            if has_picture && (self.clock() < Time(1_000_000) || has_no_answer(self)) {
                 self.play_for(Span::from_ms(100), 10_000);
+            } else if !has_picture && has_no_answer(self) && works(self) {
+                // A cluster without clients counts its first answers in a step after its start-up.
+                self.step();
+            } else {
+                break;
             }
         }
     }

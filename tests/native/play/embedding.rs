@@ -77,7 +77,7 @@ fn documented_notifications_match_the_serialized_messages() {
 
 #[test]
 fn every_embed_option_is_a_custom_element_attribute() {
-    let element = include_str!("../../../assets/embed.js");
+    let element = include_str!("../../../assets/embed/address.js");
     let (_, list) = element.split_once("const OPTIONS = [").unwrap();
     let (list, _) = list.split_once(']').unwrap();
     let (_, options) = FRAMES_MANUAL.split_once("\n## Options").unwrap();

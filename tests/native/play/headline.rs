@@ -49,6 +49,10 @@ const GENERAL_CASES: &[(&str, &str)] = &[
     ("none_served", "lab request seed=1; 1s crash s1; 6s stop"),
     ("some_not_served", "lab breaker seed=1; 2s fault s1 failing 30%; 3s stop"),
     (
+        "failed_earlier",
+        "lab breaker seed=1; 2s fault s1 failing 100%; 2300ms command s1 mend; 3s stop",
+    ),
+    (
         "interrupted_repeatedly",
         "lab request seed=1; 1s crash s1; 6s restart s1; 9s crash s1; 15s stop",
     ),
@@ -147,6 +151,29 @@ fn the_last_requests_of_a_stopped_client_do_not_count_as_served() {
 }
 
 #[test]
+fn a_crashed_client_is_not_served_while_the_other_one_fails() {
+    let lines = "lab raft seed=1; 2s crash c1; 3s crash n1; +0ms crash n2; +0ms crash n3; 9s stop";
+    assert_eq!(Ending::of(lines).count.served, 0);
+}
+
+#[test]
+fn requests_that_a_fault_holds_up_count_as_waiting_before_their_deadline() {
+    let waiting = |action| {
+        Ending::of(&format!("lab redundancy seed=1; 2s {action}; 2600ms stop")).count.waiting
+    };
+    assert!(waiting("crash s3") > 0 && waiting("pause s3") > 0);
+    assert_eq!(waiting("slow s3 1ms"), 0);
+}
+
+#[test]
+fn a_failure_is_put_down_to_the_ended_fault_that_its_requests_met() {
+    let ids =
+        Ending::of("lab shed seed=1181; 1002ms partition c1 | s1; 1500ms heal all; 2300ms stop")
+            .ids();
+    assert!(ids.contains("began_with") && !ids.contains("caused_by"), "{ids:?}");
+}
+
+#[test]
 fn nobody_is_served_before_the_first_answer() {
     assert_eq!(Ending::of("lab raft seed=1; 10ms stop").count.served, 0);
 }
@@ -199,4 +226,17 @@ fn headline_reports_the_newer_of_two_leaders() {
     let leading = scene.nodes.iter().filter(|node| node.view.role == "leader").count();
     assert_eq!(leading, 2);
     assert!(leader(&scene) != Some(old) && leader(&scene) == run.find("leader"), "{old}");
+}
+
+#[test]
+fn nobody_counts_as_served_merely_because_they_have_not_noticed_an_outage() {
+    let count =
+        Ending::of("lab progression seed=22054; 3607ms partition w1 s1 s2 | c1; 6413ms stop").count;
+    assert_eq!((count.served, count.total), (0, 10));
+}
+
+#[test]
+fn a_fault_that_came_and_went_during_an_outage_is_not_named_as_its_origin() {
+    let ids = Ending::of("lab prevention seed=3109; 1.006s pause s1; 1.041s fault r1 typo; 1.041s command r1 release; 1.065s pause g1; 5.130s resume g1; 5.258s stop").ids();
+    assert!(ids.contains("paused") && !ids.contains("began_with"), "{ids:?}");
 }

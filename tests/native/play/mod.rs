@@ -1,5 +1,6 @@
 //! Tests of `faultline-play` that need real labs.
 
+mod blocks;
 mod changes;
 mod comparison;
 mod course;

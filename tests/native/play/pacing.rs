@@ -2,9 +2,10 @@
 
 use faultline::labs::{self, ALL, Setup};
 use faultline::play::Session;
-use faultline::play::headline::ServedCount;
+use faultline::play::headline::{CheckedHeadline, ServedCount};
+use faultline::play::lesson::submission::{Key, LessonRef, Replay, Work};
 use faultline::play::lesson::{
-    CHALLENGES, Lesson, LessonPlayer, Prompt, SolutionStep, Task, read, text_of,
+    CHALLENGES, Lesson, LessonPlayer, Move, Prompt, SolutionStep, Task, read, text_of,
 };
 use faultline::play::story::Story;
 use faultline::sim::{Input, Span};
@@ -23,9 +24,33 @@ fn challenges() -> impl Iterator<Item = (Lesson, Task)> {
     lessons.filter_map(with_task).step_by(effort(6, 1))
 }
 
+#[test]
+fn a_resumed_lesson_shows_the_earlier_answer() {
+    let lesson = read(text_of("leader-in-the-minority").unwrap(), ALL).unwrap();
+    let step = lesson.cards.iter().find(|card| matches!(card.then, Prompt::Ask(_))).unwrap().step;
+    let at_question = || {
+        let (mut player, mut session) = LessonPlayer::begin(lesson.clone(), step).unwrap();
+        while player.card_view(&session).question.is_none() {
+            session = player.go(Move::Next).unwrap().unwrap();
+        }
+        (player, session)
+    };
+    let (mut player, mut session) = at_question();
+    player.choose(1, &mut session).unwrap();
+    let (mut resumed, mut session) = at_question();
+    resumed.restore(player.record().work.clone());
+    resumed.show_restored_answers(&mut session);
+    let question = resumed.card_view(&session).question.unwrap();
+    assert_eq!((question.chosen, question.outcome.is_some()), (Some(1), true));
+}
+
 /// Performs the actions, and plays in frames until the try is judged. `fixed` is the simulated time per frame, if the
-/// pace is not automatic. Returns the state of each goal and the real time that the verdict took.
-fn judge(lesson: &Lesson, actions: &[SolutionStep], fixed: Option<Span>) -> (Vec<bool>, Span) {
+/// pace is not automatic. Returns the state of each goal, the real time that the verdict took, and the recorded work.
+fn judge(
+    lesson: &Lesson,
+    actions: &[SolutionStep],
+    fixed: Option<Span>,
+) -> (Vec<bool>, Span, Work) {
     let (mut player, mut session) = LessonPlayer::begin(lesson.clone(), 0).unwrap();
     let tempo = session.tempo().unwrap_or(Span::from_secs(1));
     for action in actions {
@@ -44,7 +69,7 @@ fn judge(lesson: &Lesson, actions: &[SolutionStep], fixed: Option<Span>) -> (Vec
         let task = player.card_view(&session).task.unwrap();
         let goals: Vec<bool> = task.goals.iter().map(|goal| goal.is_reached).collect();
         if task.missed.is_some() || !goals.contains(&false) {
-            return (goals, Span(FRAME.us() * frame));
+            return (goals, Span(FRAME.us() * frame), player.record().work.clone());
         }
         let directed = rhythm.as_ref().and_then(|it| it.passes(session.clock(), FRAME));
         let usual = Span(tempo.us() * FRAME.us() / 1_000_000);
@@ -53,16 +78,30 @@ fn judge(lesson: &Lesson, actions: &[SolutionStep], fixed: Option<Span>) -> (Vec
     panic!("{}: the try is never judged", lesson.title)
 }
 
+/// Returns the numbers of goals and seeds that grading awards to the work. Uses at most one other seed, to save time.
+fn mark(lesson: &Lesson, work: Work) -> (u64, u64) {
+    let mut lesson = lesson.clone();
+    if let Prompt::Try(task) = &mut lesson.cards[0].then {
+        task.seeds = task.seeds.min(1);
+    }
+    let key = Key::new(LessonRef::new(None, ""), lesson);
+    let score = Replay::new(key.into(), work).finish().unwrap();
+    (score.goals.got, score.seeds.got)
+}
+
 #[test]
 fn a_finished_try_is_judged_within_five_seconds_and_alike_at_every_speed() {
     for (lesson, task) in challenges() {
         for actions in [&task.solution, &task.attempt].into_iter().filter(|it| !it.is_empty()) {
-            let (goals, took) = judge(&lesson, actions, None);
+            let (goals, took, work) = judge(&lesson, actions, None);
+            let expected_mark = mark(&lesson, work);
             assert!(took <= Span::from_secs(5), "{}: {took} after {actions:?}", lesson.title);
             assert_eq!(!goals.contains(&false), *actions == task.solution, "{}", lesson.title);
             for per_frame in [Span::from_ms(70), Span::from_secs(6)] {
-                let (other, _) = judge(&lesson, actions, Some(per_frame));
-                assert_eq!(other.contains(&false), goals.contains(&false), "{}", lesson.title);
+                let (other, _, work) = judge(&lesson, actions, Some(per_frame));
+                let case = format!("{}, {per_frame} per frame", lesson.title);
+                assert_eq!(other, goals, "{case}");
+                assert_eq!(mark(&lesson, work), expected_mark, "{case}");
             }
         }
     }
@@ -115,12 +154,15 @@ fn a_story_is_not_offered_with_other_settings() {
 }
 
 #[test]
-fn a_lab_with_its_own_picture_opens_after_its_first_answer() {
+fn every_lab_opens_after_its_first_answer() {
     for lab in ALL {
         let mut session = Session::new(Setup::new(lab, 1)).unwrap();
         session.run_until_healthy();
         let scene = session.scene();
-        assert!(scene.stage.parts.is_empty() || scene.requests.totals().served() > 0, "{}", lab.id);
+        assert!(scene.requests.totals().served() > 0, "{}", lab.id);
+        if lab.id == "raft" {
+            assert!(format!("{:?}", scene.nodes[0]).contains("put z 21"), "n1 has logged a write");
+        }
     }
 }
 
@@ -157,6 +199,22 @@ fn a_press_waits_for_its_trigger() {
 }
 
 #[test]
+fn a_press_is_offered_during_an_election_and_waits_for_the_leader() {
+    let mut session = Session::new(Setup::new(labs::find("raft").unwrap(), 1)).unwrap();
+    let text = "press: Kill {leader}, the leader\ndo: crash {leader}\npoint: x\n\
+        press: Again\ndo: crash {leader}\npoint: x";
+    let story = Story::parse(text).unwrap();
+    for step in &story.steps {
+        assert!(session.input_of("crash leader").is_err() && story.next_press(&session).is_some());
+        let inputs = step.prepare(&mut session).unwrap();
+        assert_eq!(inputs[0], session.input_of("crash leader").unwrap());
+        for input in inputs {
+            session.act(input).unwrap();
+        }
+    }
+}
+
+#[test]
 fn a_solved_task_stops_where_its_goal_held_although_the_frame_ended_later() {
     let text = "challenge Idle\nlab raft seed=1 load=0\n1s try Stop it.\nallow crash\n\
         goal not agreed: Nobody leads.\nsolution crash leader\n";
@@ -177,4 +235,19 @@ fn the_served_count_catches_up_while_a_point_is_held() {
     }
     session.seek_time(session.direct(session.tempo().unwrap()).unwrap().end());
     assert_eq!(ServedCount::new(session.run(), &session.scene()).served, 0);
+}
+
+#[test]
+fn a_jump_lands_where_the_point_holds_and_users_have_noticed() {
+    for (lab, index) in [("bulkhead", 1), ("raft", 1), ("raft", 2)] {
+        let mut session = Session::new(Setup::new(labs::find(lab).unwrap(), 1)).unwrap();
+        let step = Story::of(&session).steps.remove(index);
+        for input in step.prepare(&mut session).unwrap() {
+            session.act(input).unwrap();
+        }
+        assert!(session.skip_to_result(Span::from_ms(50)));
+        let scene = session.scene();
+        let id = CheckedHeadline::of(session.lab(), session.run(), &scene).id;
+        assert!(step.point.contains(&id) && scene.service.failed, "{}: {id}", step.label);
+    }
 }

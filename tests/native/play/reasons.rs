@@ -28,14 +28,15 @@ fn an_explanation_does_not_change_the_version_of_a_task() {
 }
 
 #[test]
-fn every_built_in_goal_that_is_reached_by_acting_has_an_explanation() {
+fn every_built_in_goal_that_is_reached_by_acting_or_programming_has_an_explanation() {
     for listed in LESSONS.iter().chain(CHALLENGES) {
         let text = text_of(listed.id).unwrap();
         let lesson = read(text, ALL).unwrap();
         let explanations = GoalExplanations::new(&lesson, text);
         for card in &lesson.cards {
             let Prompt::Try(task) = &card.then else { continue };
-            for goal in task.goals.iter().filter(|_| task.assignment.is_none()) {
+            let is_design = task.assignment.is_some() && card.script.setup.lab().designer.is_some();
+            for goal in task.goals.iter().filter(|_| !is_design) {
                 let shown = card.script.setup.lab().with_node_names(&goal.text);
                 assert!(
                     explanations.get(card.step + 1, &shown).is_some(),
@@ -60,4 +61,25 @@ fn the_reason_quotes_the_headline_at_the_time_limit_however_far_the_run_has_play
         let headline = CheckedHeadline::of(session.lab(), session.run(), &session.scene());
         assert!(reason.contains("4.000 s") && reason.contains(&headline.sentence.text), "{reason}");
     }
+}
+
+#[test]
+fn a_goal_about_an_overload_gets_no_credit_for_the_time_before_it() {
+    let lesson = read(text_of("a-queue-for-a-burst").unwrap(), ALL).unwrap();
+    let (mut player, mut session) = LessonPlayer::begin(lesson, 0).unwrap();
+    session.act_from_text("set bound 500").unwrap();
+    session.play_for(Span::from_secs(26), u64::MAX);
+    player.follow(&session);
+    let reason = player.card_view(&session).task.unwrap().missed.unwrap().reason.unwrap();
+    assert!(reason.contains("held for only 2.3 s"), "{reason}");
+}
+
+#[test]
+fn the_run_after_a_question_is_the_one_that_decided_its_answer() {
+    let text = "lesson Lost\nlab bully seed=1\nstep Start\nask Do they agree?\nif agreed: Yes\n\
+        if not agreed: No\nevery sent ELECTION n1 *: drop it\n+1ms answer Not yet.\n";
+    let (mut player, mut session) = LessonPlayer::begin(read(text, ALL).unwrap(), 0).unwrap();
+    player.choose(0, &mut session);
+    session.follow_script(1_000);
+    assert_eq!(session.inputs().len(), 4, "the messages that n1 sends at its start are dropped");
 }

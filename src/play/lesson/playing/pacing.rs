@@ -1,6 +1,6 @@
 //! Paces a learner's try, so that its verdict comes within seconds.
 
-use faultline_sim::{Span, StepIndex};
+use faultline_sim::{Span, StepIndex, Time};
 
 use super::{LessonPlayer, Phase};
 use crate::lesson::judge::Attempt;
@@ -9,8 +9,13 @@ use crate::lesson::{SolutionStep, Task};
 use crate::session::Segment;
 use crate::{Rhythm, Session};
 
-/// Maximum real microseconds from the last action of a try to its verdict.
-const VERDICT_US: u64 = 4_000_000;
+/// Maximum real microseconds of playback from the last action of a try to its verdict. The verdict is due within 5 s,
+/// which must also cover computing the try in advance, and frames that fall behind under heavy traffic.
+const VERDICT_US: u64 = 2_500_000;
+
+/// The seconds after the last fault in which a design's recovery is looked for. A goal covers the last five seconds, so
+/// it may still be met just after a fault that will make it fail.
+const RECOVERY_SECONDS: std::ops::Range<u64> = 6..30;
 
 impl LessonPlayer {
     /// Returns whether the run should start playing after the learner's latest action. It stays paused if the next action
@@ -42,6 +47,23 @@ impl LessonPlayer {
             return None;
         };
         attempt.solved_position().filter(|_| self.task().is_some_and(|it| it.assignment.is_none()))
+    }
+
+    /// Returns when the run of a design that solves its task has recovered from the task's faults, unless `session` is
+    /// already past that time. The checks often finish while the run still shows the outage.
+    pub fn design_recovery(&self, session: &Session) -> Option<Time> {
+        session.lab().designer?;
+        let is_design_task = self.task()?.assignment.is_some();
+        if !is_design_task || !matches!(self.phase, Phase::GoalsReached(_)) {
+            return None;
+        }
+        let mut ahead = Session::play_script(session.followed()?).ok()?;
+        ahead.follow_script(crate::REPLAY_MAX);
+        let last_action = ahead.inputs().last()?.time;
+        let mut times = RECOVERY_SECONDS.map(|seconds| last_action + Span::from_secs(seconds));
+        let recovery =
+            times.find(|time| ahead.seek_time_fully(*time).is_ok() && !ahead.service().failed);
+        recovery.filter(|time| *time > session.clock())
     }
 
     /// Returns whether the try will succeed, and the pacing that shortens the wait for that verdict.

@@ -1,0 +1,41 @@
+//! Chooses the entries of a fault's history that the chain shows. A fault can do harm in several episodes, each of which
+//! ends with a recovery.
+
+use faultline_sim::faults::{FaultRecord, FaultStage, HistoryEntry};
+
+/// Returns the record with its first failure, detection and false alarm, and the error that led to the failure. The
+/// recovery from that episode is kept unless the fault is doing harm again.
+pub(super) fn main_episode(fault: &FaultRecord) -> FaultRecord {
+    let history = &fault.history;
+    let first = |stage| history.iter().position(|it| it.stage == stage);
+    let harm = first(FaultStage::Failure).or(first(FaultStage::Error));
+    let end = harm.and_then(|harm| {
+        (harm..history.len()).find(|it| history[*it].stage == FaultStage::Recovered)
+    });
+    let is_kept = |(index, entry): &(usize, &HistoryEntry)| {
+        let is_in_time = end.is_none_or(|end| *index < end);
+        match entry.stage {
+            FaultStage::Error => is_in_time,
+            FaultStage::FalseAlarm => is_in_time && Some(*index) == first(entry.stage),
+            FaultStage::Failure | FaultStage::Detected => Some(*index) == first(entry.stage),
+            FaultStage::Recovered => Some(*index) == end && !fault.harms(),
+            FaultStage::Introduced
+            | FaultStage::Activated
+            | FaultStage::Latent
+            | FaultStage::Masked => true,
+        }
+    };
+    let mut history: Vec<HistoryEntry> =
+        history.iter().enumerate().filter(is_kept).map(|(_, it)| it.clone()).collect();
+    // The ledger dates a recovery to the last harm, which can precede the detection that ended it.
+    if let Some(end) = history.iter().position(|it| it.stage == FaultStage::Recovered) {
+        history[end].time =
+            history[..=end].iter().fold(history[end].time, |time, it| time.max(it.time));
+    }
+    FaultRecord { history, what: fault.what.clone(), ..*fault }
+}
+
+/// Returns whether users were harmed again after this recovery.
+pub(super) fn has_relapsed(fault: &FaultRecord, recovery: &HistoryEntry) -> bool {
+    fault.reached(FaultStage::Failure).is_some_and(|failure| failure.step > recovery.step)
+}

@@ -1,0 +1,153 @@
+//! Checks the ledger's blame when faults overlap.
+//!
+//! The ledger judges a single run, in which a bystander can look like a cause. A [trial](super::trial) overrules it
+//! where the result is clear. Scripts and marks use the ledger alone, because they must judge every step quickly.
+
+use faultline_sim::faults::{FaultRecord, FaultStage, HOLD_MAX, HistoryEntry, NOT_SERVED};
+use faultline_sim::{Input, Scene, Time};
+
+use super::shown::{ShownFault, press_of, shown_faults};
+use super::trial::{Tally, Trial};
+use crate::Session;
+use crate::press::{Press, Presses};
+
+/// How many of the newest faults are checked.
+const REVIEWED_MAX: usize = 4;
+
+/// The replays that check the faults of one setup's runs. Keeping them makes the next frame cheap, and never changes
+/// the result.
+#[derive(Default)]
+pub struct BlameReview {
+    presses: Presses,
+    trials: Vec<(Press, Trial)>,
+}
+
+impl BlameReview {
+    /// Returns the [faults of the session's scene](shown_faults), each blamed only for the failures that it caused.
+    pub fn faults(
+        &mut self,
+        session: &Session,
+        scene: &Scene,
+        presses: &Presses,
+    ) -> Vec<ShownFault> {
+        self.forget_outdated_trials(presses);
+        let mut faults = shown_faults(session.lab(), scene, presses);
+        // A step of a learner's program can take too long to repeat it.
+        if faults.len() < 2 || scene.failures.is_empty() || session.run().program().is_some() {
+            return faults;
+        }
+        let (mut bystanders, mut causes) = (Vec::new(), Vec::new());
+        for index in (0..faults.len()).rev().take(REVIEWED_MAX) {
+            let record = &faults[index].record;
+            let Some(press) = press_of(record, presses) else { continue };
+            let end = end_of_influence(record, scene.time);
+            let overlaps = |it: &(Time, Time)| it.0 < end && it.1 > record.introduced().time;
+            if !record.has(FaultStage::Activated) || !scene.failures.iter().any(overlaps) {
+                continue;
+            }
+            let trial = self.trial(session, press);
+            let is_covered = trial.cover(session, end);
+            if let Some(failure) = record.reached(FaultStage::Failure) {
+                bystanders
+                    .extend((is_covered && trial.fails_anyway(failure.time)).then_some(index));
+            } else if let Some((first, last)) = trial.added_harm(is_destructive(press))
+                && !was_tolerated(record, first.time, scene)
+            {
+                causes.push((index, first, last));
+            }
+        }
+        // If either of two faults would have been enough, the older one keeps the blame.
+        for index in bystanders {
+            if faults.iter().any(|other| explains(&other.record, &faults[index].record)) {
+                clear(&mut faults[index]);
+            }
+        }
+        for (index, first, last) in causes {
+            blame(&mut faults[index].record, first, last, scene);
+        }
+        faults
+    }
+
+    fn forget_outdated_trials(&mut self, presses: &Presses) {
+        let (old, new) = (self.presses.all(), presses.all());
+        let same = old.iter().zip(new).take_while(|(old, new)| old == new).count();
+        let changes = [old.get(same), new.get(same)].into_iter().flatten();
+        if let Some(time) = changes.map(|press| press.inputs[0].time).min() {
+            self.trials.retain(|(_, trial)| !trial.has_reached(time));
+            self.presses = presses.clone();
+        }
+    }
+
+    /// Returns the trial of a press. The least recently used trial makes room for a new one.
+    fn trial(&mut self, session: &Session, press: &Press) -> &mut Trial {
+        let entry = match self.trials.iter().position(|(other, _)| other == press) {
+            Some(index) => self.trials.remove(index),
+            None => (press.clone(), Trial::new(session, press)),
+        };
+        self.trials.truncate(REVIEWED_MAX);
+        self.trials.insert(0, entry);
+        &mut self.trials[0].1
+    }
+}
+
+/// Returns the time after which a difference between the replays is attributed to chance.
+fn end_of_influence(fault: &FaultRecord, now: Time) -> Time {
+    let recovered = fault.reached(FaultStage::Recovered).map_or(Time::ZERO, |it| it.time);
+    let ended = fault.ended.filter(|_| !fault.harms());
+    ended.map_or(now, |ended| now.min(recovered.max(ended + HOLD_MAX)))
+}
+
+/// Returns whether the press does more than shift events in time.
+fn is_destructive(press: &Press) -> bool {
+    use Input::{Crash, Cut, Partition, Pause};
+    press.inputs.iter().any(|it| matches!(it.input, Crash(_) | Pause(_) | Cut(..) | Partition(_)))
+}
+
+/// Returns whether the system had coped with the fault until a later one arrived, which then takes the blame alone.
+fn was_tolerated(fault: &FaultRecord, failed_at: Time, scene: &Scene) -> bool {
+    let coped = fault.reached(FaultStage::Masked).or(fault.reached(FaultStage::Recovered));
+    coped.is_some_and(|coped| {
+        scene.faults.iter().any(|it| (coped.time..=failed_at).contains(&it.introduced().time))
+    })
+}
+
+/// Returns whether `other` is blamed for a failure at the time of the bystander's, and for as long.
+fn explains(other: &FaultRecord, bystander: &FaultRecord) -> bool {
+    let time = |fault: &FaultRecord, stage| fault.reached(stage).map(|it| it.time);
+    let outlasts = !bystander.harms()
+        && time(other, FaultStage::Recovered) >= time(bystander, FaultStage::Recovered);
+    other.id != bystander.id && other.has(FaultStage::Failure) && (other.harms() || outlasts)
+}
+
+/// Adds a failure to a record. It ends with the first recovery from a failure that the ledger confirmed after `last`.
+fn blame(fault: &mut FaultRecord, first: Tally, last: Time, scene: &Scene) {
+    let Tally { time, step, .. } = first;
+    let entry = |stage, note: &str| HistoryEntry { stage, time, step, by: None, note: note.into() };
+    let history = &mut fault.history;
+    history.retain(|it| !matches!(it.stage, FaultStage::Masked | FaultStage::Recovered));
+    history.retain(|it| it.stage != FaultStage::Error || it.time <= time);
+    let place = history.iter().position(|it| it.time > time).unwrap_or(history.len());
+    let note = "a replay without this fault harms fewer requests";
+    history.insert(place, entry(FaultStage::Failure, note));
+    if history.iter().all(|it| it.stage != FaultStage::Error) {
+        history.insert(place, entry(FaultStage::Error, NOT_SERVED));
+    }
+    let failed = scene.faults.iter().filter(|it| it.has(FaultStage::Failure));
+    let recoveries = failed.flat_map(|it| &it.history);
+    let recoveries = recoveries.filter(|it| it.stage == FaultStage::Recovered && it.time >= last);
+    history.extend(recoveries.min_by_key(|it| it.time).cloned());
+}
+
+/// Removes a bystander's failures, and the errors that were inferred from them.
+fn clear(fault: &mut ShownFault) {
+    let record = &mut fault.record;
+    let failures = record.history.iter().filter(|it| it.stage == FaultStage::Failure);
+    let failures: Vec<Time> = failures.map(|it| it.time).collect();
+    record.history.retain(|it| {
+        !matches!(it.stage, FaultStage::Error | FaultStage::Failure) || !failures.contains(&it.time)
+    });
+    if !record.has(FaultStage::Error) {
+        record.history.retain(|it| it.stage != FaultStage::Recovered);
+    }
+    fault.is_bystander = true;
+}

@@ -1,0 +1,177 @@
+//! Measures what one press did to the users, by replaying the run with and without it.
+
+use faultline_kit::Run;
+use faultline_sim::{Audience, Span, StepIndex, Time};
+
+use crate::press::Press;
+use crate::{Recorded, Session};
+
+/// Maximum number of steps in one replay. This bounds the work of a frame that follows a long seek.
+const STEPS_MAX: StepIndex = 30_000;
+
+/// The harm in the two replays is compared in sliding windows of this length.
+const WINDOW: Span = Span::from_secs(1);
+
+/// Harm that occurs this much earlier or later in the other replay counts as the same harm.
+const TOLERANCE: Span = Span::from_ms(100);
+
+/// The outcomes from the start of the run to an instant.
+#[derive(Clone, Copy)]
+pub(super) struct Tally {
+    pub time: Time,
+    pub step: StepIndex,
+    harmed: u64,
+    served: u64,
+    is_failing: bool,
+}
+
+impl Tally {
+    fn of(run: &dyn Run, step: StepIndex) -> Tally {
+        let totals = run.requests().map(|log| log.history().totals()).unwrap_or_default();
+        let (harmed, served, is_failing) = (totals.harmed(), totals.served(), run.service().failed);
+        Tally { time: run.now(), step, harmed, served, is_failing }
+    }
+}
+
+struct Replay {
+    run: Box<dyn Run>,
+    /// Index of the next input to apply.
+    next_input: usize,
+    /// The first tally, and each one that differs from its predecessor.
+    tallies: Vec<Tally>,
+}
+
+impl Replay {
+    fn new(run: Box<dyn Run>, next_input: usize) -> Replay {
+        Replay { tallies: vec![Tally::of(&*run, run.next_step())], run, next_input }
+    }
+
+    /// Plays everything before `end`. Returns the time before which the tallies are complete.
+    fn advance(&mut self, inputs: &[Recorded], end: Time) -> Time {
+        loop {
+            let (input, event) = (inputs.get(self.next_input), self.run.next_at());
+            let deadline = self.run.requests().and_then(|log| log.next_change());
+            let times =
+                [input.map(|it| it.time), event, deadline.filter(|it| *it > self.run.now())];
+            let Some(next) = times.into_iter().flatten().min().filter(|it| *it < end) else {
+                return end;
+            };
+            let step = self.run.next_step();
+            if step >= self.tallies[0].step + STEPS_MAX {
+                return next;
+            }
+            self.run.wait_until(next);
+            let has_event = event == Some(next);
+            if let Some(due) = input.filter(|it| it.time == next && (it.crowded || !has_event)) {
+                // The run refuses to repair a fault that was left out.
+                self.run.apply(&due.input).ok();
+                self.next_input += 1;
+            } else if has_event {
+                self.run.skip();
+            }
+            let tally = Tally::of(&*self.run, step);
+            let counts = |it: &Tally| (it.harmed, it.served, it.is_failing);
+            if self.tallies.last().map(counts) != Some(counts(&tally)) {
+                self.tallies.push(tally);
+            }
+        }
+    }
+
+    fn before(&self, time: Time) -> Tally {
+        self.tallies[self.tallies.partition_point(|it| it.time < time).saturating_sub(1)]
+    }
+
+    /// Counts the harmed requests in the window that ends at `time`, extended by `margin` at both ends.
+    fn harmed_around(&self, time: Time, margin: Span) -> u64 {
+        let start = Time(time.0.saturating_sub(WINDOW.0 + margin.0));
+        self.before(time + margin + Span(1)).harmed - self.before(start).harmed
+    }
+}
+
+/// The two replays of one press.
+pub(super) struct Trial {
+    /// The inputs from the press on.
+    inputs: Vec<Recorded>,
+    with: Replay,
+    without: Replay,
+    /// The comparison covers everything before this time.
+    end: Time,
+}
+
+impl Trial {
+    pub fn new(session: &Session, press: &Press) -> Trial {
+        let run = session.run_before(&press.inputs[0]);
+        Trial {
+            inputs: press.inputs.clone(),
+            end: run.now(),
+            with: Replay::new(run.snapshot(), 0),
+            without: Replay::new(run, press.inputs.len()),
+        }
+    }
+
+    /// Returns whether the replays have reached this time, so that a changed input would invalidate them.
+    pub fn has_reached(&self, time: Time) -> bool {
+        time <= self.with.run.now().max(self.without.run.now())
+    }
+
+    /// Makes the comparison cover the time before `end`, or as much of it as the step limit allows. Returns whether it
+    /// covers every input before `end`.
+    pub fn cover(&mut self, session: &Session, end: Time) -> bool {
+        let first = self.inputs[0].step;
+        let inputs = || session.inputs().filter(|it| it.step >= first);
+        if !inputs().eq(&self.inputs) {
+            self.inputs = inputs().cloned().collect();
+        }
+        self.end =
+            self.with.advance(&self.inputs, end).min(self.without.advance(&self.inputs, end));
+        self.inputs.iter().all(|it| !(self.end..end).contains(&it.time))
+    }
+
+    /// Returns the instants of a failure at which the press has added harm, with the harm in each replay.
+    fn excesses(&self) -> impl Iterator<Item = (Tally, u64, u64)> {
+        let pairs = self.with.tallies.windows(2).take_while(|it| it[1].time + TOLERANCE < self.end);
+        pairs.filter(|it| it[1].is_failing && it[1].harmed > it[0].harmed).filter_map(|pair| {
+            let with = self.with.harmed_around(pair[1].time, Span::ZERO);
+            let without = self.without.harmed_around(pair[1].time, TOLERANCE);
+            (with > without).then_some((pair[1], with, without))
+        })
+    }
+
+    /// Returns whether the failure at `time` also occurs without the press, and users are no better off without it.
+    pub fn fails_anyway(&self, time: Time) -> bool {
+        let served = |it: &Replay| it.before(self.end).served - it.tallies[0].served;
+        let fails = |delay: Span| self.without.before(self.end.min(time + delay)).is_failing;
+        // A client that is stuck is harmed only once. Dependent nodes are harmed all the time, and stop counting if they
+        // crash.
+        let is_sampled =
+            self.with.run.requests().is_some_and(|log| log.audience() == Audience::Dependents);
+        time < self.end
+            && (fails(Span(1)) || fails(TOLERANCE))
+            && (is_sampled || served(&self.without) <= served(&self.with) * 11 / 10)
+            && self.excesses().next().is_none()
+    }
+
+    /// Returns whether users have been failing for half a window, and would have been served without the press.
+    fn is_prolonged(&self, time: Time) -> bool {
+        let start = Time(time.0.saturating_sub(WINDOW.0 / 2));
+        let [first, last] = [start, time + TOLERANCE].map(|it| self.without.before(it));
+        self.with.before(start).is_failing && !first.is_failing && first.harmed == last.harmed
+    }
+
+    /// Returns the first and the last harm that the press has added, if chance cannot explain the difference.
+    ///
+    /// Any fault shifts later random events, so the difference must exceed three standard deviations. If
+    /// `is_destructive` is true, it also suffices that nobody is harmed without the press, or that it prolongs a failure.
+    pub fn added_harm(&self, is_destructive: bool) -> Option<(Tally, Time)> {
+        let is_proof = |&(at, with, without): &(Tally, u64, u64)| {
+            let later = self.without.before(self.end.min(at.time + WINDOW));
+            let is_spared = later.harmed == self.without.tallies[0].harmed && !later.is_failing;
+            is_destructive && (is_spared || self.is_prolonged(at.time))
+                || (with - without).pow(2) >= 9 * (with + without)
+        };
+        let mut proofs = self.excesses().filter(is_proof).map(|(at, ..)| at.time);
+        let proven_at = proofs.next()?;
+        let (first, ..) = self.excesses().find(|(at, ..)| at.time + WINDOW >= proven_at)?;
+        Some((first, proofs.last().unwrap_or(proven_at)))
+    }
+}

@@ -1,0 +1,136 @@
+//! The comparison of two designs: which design is the previous one, how they differ, and which did better.
+
+use std::sync::Arc;
+
+use faultline_kit::Setup;
+use faultline_kit::design::GoalStatus;
+use faultline_sim::{Scene, Span, Time};
+
+use super::{Comparison, Request};
+use crate::script::Action;
+use crate::{RunId, Script, Session};
+
+/// Simulated time for which designs are compared after the last action, to show whether they recover.
+const RECOVERY_TIME: Span = Span::from_secs(30);
+
+/// Remembers the design that an edited design is compared with: the one that was last opened, searched or broken.
+#[derive(Default)]
+pub struct DesignBaseline {
+    previous: Option<Setup>,
+    /// The runs that edits have opened since the previous design was chosen or a search began.
+    drafts: Vec<RunId>,
+}
+
+impl DesignBaseline {
+    /// Returns the previous design, once there has been an edit.
+    pub fn previous(&self) -> Option<&Setup> {
+        self.previous.as_ref()
+    }
+
+    /// Notes that the current design is being searched.
+    pub fn note_search(&mut self) {
+        self.drafts.clear();
+    }
+
+    /// Notes that the design of `session` is about to be edited.
+    pub fn before_edit(&mut self, session: &Session) {
+        if !self.drafts.contains(&session.run_id()) || session.inputs().any(|it| !it.is_scripted())
+        {
+            self.previous = Some(session.setup().clone());
+            self.drafts.clear();
+        }
+    }
+
+    /// Notes that `session` has opened the run of the edited design.
+    pub fn after_edit(&mut self, session: &Session) {
+        self.drafts.push(session.run_id());
+    }
+}
+
+impl Request {
+    /// Compares a previous design with the design of `script`, under the script's actions.
+    pub fn of_designs(script: &Script, previous: &Setup) -> Request {
+        let mut script = script.clone();
+        script.lines.retain(|line| !matches!(line.act, Action::Expect(_)));
+        let mut previous = previous.clone();
+        previous.seed = script.setup.seed;
+        Request::of_setups(&script, &[previous, script.setup.clone()])
+    }
+}
+
+impl Comparison {
+    /// Returns the texts of the previous and the current design, if two different designs are compared.
+    pub fn designs(&self) -> Option<[Arc<str>; 2]> {
+        let [before, now] = self.sides() else { return None };
+        before.session.lab().designer?;
+        let designs = [before.session.setup().program()?, now.session.setup().program()?];
+        (designs[0] != designs[1]).then_some(designs)
+    }
+
+    /// Returns the lines that only the design of this side has.
+    pub fn changed_design_lines(&self, side: usize) -> Vec<String> {
+        self.designs().map_or(Vec::new(), |both| own_lines(&both[side], &both[1 - side]))
+    }
+
+    /// Returns a sentence with the share of requests that each design has served in time so far, by its first goal.
+    pub fn design_result(&self) -> Option<String> {
+        self.designs()?;
+        let scenes = [0, 1].map(|side| self.sides[side].session.scene());
+        let (before, now) = (share_in_time(&scenes[0])?, share_in_time(&scenes[1])?);
+        Some(match &GoalStatus::from_scene(&scenes[1])[..] {
+            [first, _, ..] => format!(
+                "{before} of the requests of {part} were served in time before, and {now} now.",
+                part = first.part
+            ),
+            _ => format!("{before} of the requests were served in time before, and {now} now."),
+        })
+    }
+
+    /// Returns the time until which two designs must run to show their results.
+    pub(super) fn design_end(&self) -> Option<Time> {
+        self.designs()?;
+        let actions = self.sides.iter().filter_map(|side| side.session.inputs().last());
+        Some(actions.map(|it| it.time).max().unwrap_or(Time::ZERO) + RECOVERY_TIME)
+    }
+}
+
+fn own_lines(design: &str, other: &str) -> Vec<String> {
+    let is_shared = |line: &str| other.lines().any(|it| it.trim() == line);
+    design
+        .lines()
+        .map(str::trim)
+        .filter(|line| !line.is_empty() && !is_shared(line))
+        .map(String::from)
+        .collect()
+}
+
+fn share_in_time(scene: &Scene) -> Option<String> {
+    let metric = |name: &str| Some(scene.metrics.iter().find(|it| it.name == name)?.value);
+    let in_time = metric("served in time")?;
+    format_share(in_time, in_time + metric("late or failed")?)
+}
+
+/// Formats a share. It is rounded down, so that 100 % means all.
+fn format_share(part: u64, total: u64) -> Option<String> {
+    Some(match (part * 1_000).checked_div(total)? {
+        permille @ 900..1_000 => format!("{}.{} %", permille / 10, permille % 10),
+        permille => format!("{} %", permille / 10),
+    })
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_share_is_100_percent_only_if_nothing_is_missing() {
+        let shares = [(55, 100), (9_999, 10_000), (7, 7), (0, 0)].map(|(a, b)| format_share(a, b));
+        let expected = [Some("55 %"), Some("99.9 %"), Some("100 %"), None];
+        assert_eq!(shares.each_ref().map(Option::as_deref), expected);
+    }
+
+    #[test]
+    fn moved_and_indented_lines_are_not_changes() {
+        assert_eq!(own_lines("a\n\n  b\nc x=1", "c x=2\nb\na"), ["c x=1"]);
+    }
+}

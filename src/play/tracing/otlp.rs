@@ -1,0 +1,117 @@
+//! Exports traces in the [JSON encoding of OTLP](https://opentelemetry.io/docs/specs/otlp/#json-protobuf-encoding),
+//! the OpenTelemetry protocol.
+
+use std::collections::BTreeMap;
+use std::io::{self, Write};
+
+use serde_json::{Value, json};
+
+use faultline_sim::tracing::{SpanKind, SpanOutcome};
+use faultline_sim::{NodeId, Time};
+
+use super::{Trace, TraceLog};
+
+/// The Unix time at which every exported run starts: 2025-01-01 00:00 UTC. OTLP reads a time of 0 as missing.
+const EPOCH_NS: u64 = 1_735_689_600_000_000_000;
+
+// The values of the protocol's `SpanKind` and `StatusCode`.
+const KIND_INTERNAL: u8 = 1;
+const KIND_SERVER: u8 = 2;
+const KIND_CLIENT: u8 = 3;
+const STATUS_UNSET: u8 = 0;
+const STATUS_ERROR: u8 = 2;
+
+/// Writes all traces as one line of JSON, with a resource for each node. Open spans last until `end`. Each trace id
+/// begins with `run_id`, so that a tool can hold the traces of several runs.
+pub fn write_otlp(log: &TraceLog, run_id: u64, end: Time, out: &mut dyn Write) -> io::Result<()> {
+    let mut nodes: BTreeMap<NodeId, Vec<(usize, &Trace, usize)>> = BTreeMap::new();
+    for (number, trace) in log.traces().enumerate() {
+        for (index, span) in trace.spans.iter().enumerate() {
+            nodes.entry(span.node).or_default().push((number + 1, trace, index));
+        }
+    }
+    // The spans are written one by one, because a whole run as a `Value` would take gigabytes.
+    let comma = |position: usize| if position == 0 { "" } else { "," };
+    write!(out, r#"{{"resourceSpans":["#)?;
+    for (position, (node, spans)) in nodes.iter().enumerate() {
+        let resource = json!({ "attributes": [
+            attribute("service.name", &node.group().to_string()),
+            attribute("service.instance.id", &node.to_string()),
+        ] });
+        write!(out, r#"{}{{"resource":{resource},"#, comma(position))?;
+        write!(out, r#""scopeSpans":[{{"scope":{{"name":"faultline"}},"spans":["#)?;
+        for (position, &(number, trace, index)) in spans.iter().enumerate() {
+            write!(out, "{}{}", comma(position), span_json(run_id, number, trace, index, end))?;
+        }
+        write!(out, "]}}]}}")?;
+    }
+    writeln!(out, "]}}")
+}
+
+fn span_json(run_id: u64, number: usize, trace: &Trace, index: usize, end: Time) -> Value {
+    let span = &trace.spans[index];
+    let span_id = |index: usize| format!("{number:08x}{:08x}", index + 1);
+    let nanoseconds = |time: Time| (EPOCH_NS + time.0 * 1_000).to_string();
+    let callee = span.callee.unwrap_or(span.node);
+    let (name, kind) = match span.id.kind {
+        SpanKind::Request => ("request".into(), KIND_INTERNAL),
+        SpanKind::Job => ("job".into(), KIND_INTERNAL),
+        SpanKind::Attempt => (format!("call {}", callee.group()), KIND_CLIENT),
+        SpanKind::Hedge => (format!("hedge {}", callee.group()), KIND_CLIENT),
+        SpanKind::Handling => ("handle".into(), KIND_SERVER),
+        SpanKind::Backoff => ("backoff".into(), KIND_INTERNAL),
+        SpanKind::Waiting => ("wait".into(), KIND_INTERNAL),
+        _ => ("work".into(), KIND_INTERNAL),
+    };
+    let outcome = span.end.map_or("unfinished", |(_, outcome)| outcome_name(outcome));
+    let mut attributes = vec![attribute("faultline.outcome", outcome)];
+    match span.id.kind {
+        SpanKind::Request | SpanKind::Job => {
+            attributes.push(integer_attribute("faultline.number", trace.id.number));
+        }
+        SpanKind::Attempt => {
+            attributes.push(integer_attribute("faultline.attempt", span.id.attempt.into()));
+        }
+        _ => {}
+    }
+    attributes.extend(span.callee.map(|it| attribute("server.address", &it.to_string())));
+    let status = match span.has_failed() {
+        true => json!({ "code": STATUS_ERROR, "message": outcome }),
+        false => json!({ "code": STATUS_UNSET }),
+    };
+    json!({
+        "traceId": format!("{run_id:016x}{number:016x}"),
+        "spanId": span_id(index),
+        "parentSpanId": span.parent.map(span_id).unwrap_or_default(),
+        "name": name,
+        "kind": kind,
+        "startTimeUnixNano": nanoseconds(span.start),
+        "endTimeUnixNano": nanoseconds(span.end.map_or(end, |(end, _)| end)),
+        "attributes": attributes,
+        "status": status,
+    })
+}
+
+fn attribute(key: &str, value: &str) -> Value {
+    json!({ "key": key, "value": { "stringValue": value } })
+}
+
+fn integer_attribute(key: &str, value: u64) -> Value {
+    json!({ "key": key, "value": { "intValue": value.to_string() } })
+}
+
+fn outcome_name(outcome: SpanOutcome) -> &'static str {
+    match outcome {
+        SpanOutcome::Done => "done",
+        SpanOutcome::CacheHit => "cache-hit",
+        SpanOutcome::Degraded => "degraded",
+        SpanOutcome::Refused => "refused",
+        SpanOutcome::TimedOut => "timed-out",
+        SpanOutcome::Cancelled => "cancelled",
+        SpanOutcome::BreakerOpen => "breaker-open",
+        SpanOutcome::BulkheadFull => "bulkhead-full",
+        SpanOutcome::NoReplica => "no-replica",
+        SpanOutcome::Crashed => "crashed",
+        _ => "failed",
+    }
+}

@@ -1,0 +1,65 @@
+//! The comparison of a design with its previous version.
+
+use faultline_kit::Setup;
+use faultline_play::compare::{Comparison, DesignBaseline, Request};
+use faultline_play::lesson::{LessonPlayer, read};
+use faultline_play::script::read_with;
+use faultline_play::{Script, Session};
+use faultline_sim::Time;
+use faultline_system::LAB;
+
+fn retry_storm(queue: u32) -> Script {
+    let text = LAB.scenario("retry-storm").unwrap().script;
+    read_with(&text.replace("queue=200", &format!("queue={queue}")), &[&LAB]).unwrap()
+}
+
+#[test]
+fn the_cure_of_the_retry_storm_is_reported_as_an_improvement() {
+    let request = Request::of_designs(&retry_storm(15), &retry_storm(200).setup);
+    let mut runs = Comparison::new(request.kind, &request.parts).unwrap();
+    while !runs.prepare(5_000) {}
+    let names: Vec<&str> = runs.sides().iter().map(|side| side.name.as_str()).collect();
+    assert_eq!(names, ["Previous design", "This design"]);
+    assert_eq!(runs.changed_design_lines(0), ["database db threads=5 work=50ms queue=200"]);
+    assert_eq!(runs.changed_design_lines(1), ["database db threads=5 work=50ms queue=15"]);
+    assert_eq!(runs.clock(), Time(43_000_000), "the last action is at 13 s");
+    let result = runs.design_result().unwrap();
+    let shares: Vec<f64> = result.split(' ').filter_map(|word| word.parse().ok()).collect();
+    assert!(matches!(shares[..], [before, now] if before < 30.0 && now > 85.0), "{result}");
+}
+
+#[test]
+fn the_previous_design_is_the_last_one_that_was_opened_searched_or_broken() {
+    let mut session = Session::play_script(&retry_storm(200)).unwrap();
+    let mut baseline = DesignBaseline::default();
+    let edit = |baseline: &mut DesignBaseline, session: &mut Session, queue| -> Setup {
+        baseline.before_edit(session);
+        session.open_run(&retry_storm(queue), String::new()).unwrap();
+        baseline.after_edit(session);
+        baseline.previous().unwrap().clone()
+    };
+    for queue in [100, 90, 80] {
+        assert!(edit(&mut baseline, &mut session, queue) == retry_storm(200).setup);
+    }
+    baseline.note_search();
+    for queue in [70, 60] {
+        assert!(edit(&mut baseline, &mut session, queue) == retry_storm(80).setup);
+    }
+    session.act_from_text("crash db").unwrap();
+    assert!(edit(&mut baseline, &mut session, 50) == retry_storm(60).setup);
+}
+
+#[test]
+fn a_solved_design_challenge_finds_the_recovery_of_its_run() {
+    let text = LAB.challenges.iter().find(|it| it.id == "calm-the-storm").unwrap().text;
+    let (mut player, given) = LessonPlayer::begin(read(text, &[&LAB]).unwrap(), 0).unwrap();
+    let cured = given.setup().program().unwrap().replace("queue=200", "queue=14");
+    let mut session = player.run_program(&cured).unwrap();
+    session.seek_time_fully(Time(8_000_000)).unwrap();
+    assert_eq!(player.design_recovery(&session), None, "the design has not been checked yet");
+    while player.examine() {}
+    player.follow(&session);
+    assert!(session.service().failed);
+    session.seek_time_fully(player.design_recovery(&session).unwrap()).unwrap();
+    assert_eq!(session.holds("goal-met"), Some(true));
+}
