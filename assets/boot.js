@@ -55,7 +55,8 @@ function download() {
   const wasm = fetch(urlOf("page_bg.wasm"));
   wasm.then(showSize, () => {}); // `start` reports any error.
   const styles = (script.dataset.preload?.split(" ") ?? []).map(preload);
-  const all = Promise.all([import(urlOf("page.js")), wasm, ...styles]);
+  const frame = route().isEmbedded && import(urlOf("frame.js"));
+  const all = Promise.all([import(urlOf("page.js")), wasm, frame, ...styles]);
   all.catch(() => {});
   return all;
 }

@@ -47,7 +47,8 @@ export async function fetch(url) {
 
 // The parts of the first route are downloaded in parallel with the main file.
 const [, framed, route, lab] = location.hash.match(/^#\/(embed\/)?(lab|compare)\/(\w+)/) ?? [];
-for (const part of lab ? [lab, route, framed && "embed"] : ["front"]) {
+const other = location.hash.startsWith("#/embed/block") ? "block" : "front";
+for (const part of lab ? [lab, route, framed && "embed"] : [other]) {
   // A worker has no route.
   if (globalThis.document && Object.hasOwn(parts, part)) download(part);
 }

@@ -3,7 +3,7 @@
 import { closeBrackets, closeBracketsKeymap } from "@codemirror/autocomplete";
 import { defaultKeymap, history, historyKeymap, indentLess, indentMore, indentWithTab } from "@codemirror/commands";
 import { pythonLanguage } from "@codemirror/lang-python";
-import { bracketMatching, indentOnInput, indentUnit, syntaxHighlighting } from "@codemirror/language";
+import { bracketMatching, forceParsing, indentOnInput, indentUnit, syntaxHighlighting } from "@codemirror/language";
 import { EditorState } from "@codemirror/state";
 import { EditorView, highlightActiveLineGutter, keymap, lineNumbers } from "@codemirror/view";
 import { tagHighlighter, tags } from "@lezer/highlight";
@@ -50,6 +50,16 @@ function run() {
   return true;
 }
 
+/**
+ * Completes the syntax tree, from which the next line's indentation is derived. On a busy computer, the parser can run
+ * out of the 20 ms that it gets after each edit.
+ * @param {EditorView} view
+ */
+function parseBeforeIndenting(view) {
+  forceParsing(view, view.state.doc.length, 5000);
+  return false;
+}
+
 // When typing replaces a selection, Chromium copies the selection's styles into a style attribute, which a content
 // security policy reports as an error. The editor therefore replaces the selection itself.
 const typeOverSelection = EditorView.domEventHandlers({
@@ -80,6 +90,7 @@ function stateOf(text) {
       closeBrackets(),
       marks,
       typeOverSelection,
+      keymap.of([{ key: "Enter", run: parseBeforeIndenting }]),
       keymap.of([{ key: "Mod-Enter", run }, ...closeBracketsKeymap, ...defaultKeymap, ...historyKeymap, indentWithTab]),
       EditorView.contentAttributes.of({ "aria-label": "Program", "aria-describedby": "editor-keys", tabindex: "0" }),
       EditorView.updateListener.of((update) => {
@@ -110,6 +121,19 @@ function holds(text) {
   return normal(view.state.doc.toString()) === normal(text);
 }
 
+/**
+ * Scrolls to the changed line and puts the cursor there, if the text differs from the previous one in only one line.
+ * @param {import("@codemirror/state").Text} previous
+ */
+function revealChangedLine(previous) {
+  const before = previous.toString().trimEnd().split("\n");
+  const after = view.state.doc.toString().trimEnd().split("\n");
+  const [line, another] = after.flatMap((text, index) => (text === before[index] ? [] : [index + 1]));
+  if (!line || another || before.length !== after.length) return;
+  view.dispatch({ selection: { anchor: view.state.doc.line(line).to } });
+  requestAnimationFrame(() => goToLine(view, line, false));
+}
+
 const editor = {
   /**
    * Shows the editor in an element.
@@ -125,7 +149,9 @@ const editor = {
       view.dispatch({ effects: scroll });
       if (hadFocus) view.focus();
     } else {
+      const previous = view.state.doc;
       view.setState(stateOf(text));
+      revealChangedLine(previous);
     }
     listener = { changed, run };
   },
@@ -150,9 +176,11 @@ const editor = {
    */
   setText(text) {
     if (holds(text)) return;
+    const previous = view.state.doc;
     const muted = listener;
     listener = undefined;
     view.dispatch({ changes: { from: 0, to: view.state.doc.length, insert: text }, selection: { anchor: 0 } });
+    revealChangedLine(previous);
     listener = muted;
   },
 

@@ -13,7 +13,7 @@ use faultline_play::narrate::capital;
 use super::browser;
 use super::chunk::{AnyChunk, Chunk, lazy_render, lazy_view};
 use super::diagnostics::DIAGNOSTICS;
-use super::embed::EMBED;
+use super::embed::{BLOCK, EMBED};
 use super::home::{FRONT, HomeProps};
 use super::import;
 use super::labs;
@@ -196,7 +196,9 @@ fn render_error(why: &str, close: Callback<MouseEvent>) -> Html {
 
 fn page_title(route: &Route) -> String {
     match route {
-        Route::Home | Route::Course(_) | Route::Unknown(_) => "Faultline".to_string(),
+        Route::Home | Route::Course(_) | Route::Block(_) | Route::Unknown(_) => {
+            "Faultline".to_string()
+        }
         Route::Lab { id, .. } | Route::Embed { id, .. } => find_listing(id)
             .map_or("Faultline".to_string(), |lab| format!("{} · Faultline", lab.title)),
         Route::Compare { id: what, .. } => format!("Compare {what} · Faultline"),
@@ -246,6 +248,7 @@ fn render_route(route: &Route, settings: &Settings, set_settings: &Callback<Sett
                 (COMPARE.get().open)(at, settings.clone(), set_settings.clone(), None)
             })
         }
+        Route::Block(query) => lazy_render(&BLOCK, |block| block.render, query.clone()),
         Route::Learn(id) => lesson_page(id, settings, set_settings),
         Route::CustomLesson(text) => custom_lesson_page(text, settings, set_settings),
         Route::Grade => lazy_render(&GRADE, |grade| grade.page, ()),

@@ -1,7 +1,10 @@
 //! Embedding: the page inside an iframe, its URL options, and communication with the host page.
+//!
+//! `assets/frame` does what all kinds of frame share: it reports the height, adopts the host's colours and turns slides.
 
+mod block;
 mod channel;
-mod height;
+mod figure;
 mod protocol;
 
 use std::cell::{Cell, RefCell};
@@ -16,6 +19,7 @@ use faultline_play::compare::pairs::find_pair;
 use faultline_play::embed::messages::Grade;
 use faultline_play::embed::options::{Action, Control, LOCKED, Open, Part};
 use faultline_play::embed::{Embed, Keys, ParsedOptions, Public, Ui};
+use faultline_play::lesson::Spotlight;
 use faultline_play::{ActionFilter, ExpectationResult, Recorded, Session};
 use faultline_sim::{Input, StepIndex, Time};
 
@@ -32,8 +36,8 @@ use super::state::{
 };
 use super::widgets::Icon;
 
+pub use block::BLOCK;
 use channel::Channel;
-use height::HeightObserver;
 
 chunk! {
     /// The chunk for embedded pages.
@@ -167,7 +171,6 @@ struct Frame {
     /// Pauses the frame while it is scrolled out of view, just as playback pauses in a hidden tab.
     visibility_observer: RefCell<Option<VisibilityObserver>>,
     is_visible: Cell<bool>,
-    height_observer: RefCell<Option<HeightObserver>>,
 }
 
 thread_local! {
@@ -227,7 +230,6 @@ impl Frame {
             listeners: RefCell::new(Vec::new()),
             visibility_observer: RefCell::new(None),
             is_visible: Cell::new(true),
-            height_observer: RefCell::new(None),
         });
         *frame.listeners.borrow_mut() = frame.clone().create_listeners();
         CURRENT_FRAME.with(|here| *here.borrow_mut() = Some(frame.clone()));
@@ -366,9 +368,6 @@ impl Frame {
         if forwarded || leaves {
             protocol::report_key(self, key);
         }
-        if forwarded {
-            channel::forward_slide_key(key);
-        }
         if leaves {
             channel::focus_parent();
         }
@@ -393,7 +392,13 @@ impl Frame {
             msgs.push(Msg::Playback(PlaybackMsg::SetStride(StepUnit::Message)));
         }
         let is_there = match self.options.open {
-            Open::Beginning => true,
+            Open::Beginning => {
+                // A lab opens after a warm-up, which may already be past the time at which playback should stop.
+                if self.options.until.is_some_and(|until| session.clock() >= until) {
+                    msgs.push(self.seek_time(session, Time::ZERO));
+                }
+                true
+            }
             Open::Moment(time) => {
                 msgs.push(self.seek_time(session, time));
                 session.clock() >= time
@@ -452,9 +457,6 @@ impl Host for Frame {
         }
         let version = env!("CARGO_PKG_VERSION");
         self.channel.broadcast(Public::Ready { version, lab: self.content.id });
-        let channel = self.channel.clone();
-        let report_height = move |px| channel.broadcast(Public::Height { px });
-        *self.height_observer.borrow_mut() = Some(HeightObserver::observe(report_height));
         for message in self.queued_messages.take() {
             page.emit(Msg::FromHost(message));
         }
@@ -485,6 +487,14 @@ impl Host for Frame {
             && (browser::viewport_rem().0 >= 45.0 || !has_any_panel(&self.options, &[Part::Stage]))
     }
 
+    fn spotlight(&self, session: &Session) -> Spotlight {
+        self.channel.spotlight(session)
+    }
+
+    fn compares_pictures(&self) -> bool {
+        self.content.is_comparison
+    }
+
     fn offers_setup(&self) -> bool {
         self.options.ui == Ui::Full && !self.options.lock
     }
@@ -495,10 +505,8 @@ impl Host for Frame {
             Tab::Inspector => has_any_panel(&self.options, &[Part::State]),
             Tab::Charts => has_any_panel(&self.options, &[Part::Metrics]),
             Tab::Rules => has_any_panel(&self.options, &[Part::Rules]),
-            Tab::Log => has_any_panel(&self.options, &[Part::Log]),
-            // The "Why" and "Script" tabs have no option of their own. They are shown whenever the rules, state, log or
-            // metrics panel is shown.
-            Tab::Why | Tab::Script => has_any_panel(&self.options, &SIDE_PANELS[1..]),
+            // The "Why" and "Script" tabs have no option of their own. Like the log, they list events.
+            Tab::Log | Tab::Why | Tab::Script => has_any_panel(&self.options, &[Part::Log]),
         }
     }
 

@@ -6,7 +6,7 @@ use std::rc::Rc;
 use yew::prelude::{Callback, Html};
 
 use faultline_kit::catalogue::Listed;
-use faultline_play::lesson::Guidance;
+use faultline_play::lesson::{Guidance, Spotlight};
 use faultline_play::{ActionFilter, Rhythm, Session};
 use faultline_sim::Span;
 
@@ -89,6 +89,16 @@ pub trait Host {
     /// Returns the elements that a lesson highlights, offers and hides.
     fn guidance(&self) -> Option<Guidance> {
         None
+    }
+
+    /// Returns the elements to highlight in a run's picture.
+    fn spotlight(&self, _session: &Session) -> Spotlight {
+        self.guidance().unwrap_or_default().spotlight
+    }
+
+    /// Returns whether a comparison shows the lab's own picture instead of the ring of nodes.
+    fn compares_pictures(&self) -> bool {
+        false
     }
 
     /// Returns the lesson and its menu items, if this host is a lesson.

@@ -2,7 +2,9 @@
 
 use std::sync::OnceLock;
 
-use faultline_draw::stage::{Picture, fit_to_area_with_names};
+use faultline_draw::stage::{
+    Picture, fit_graph_to_area, fit_to_area_with_names, graph_height_range, height_range,
+};
 use faultline_kit::{Lab, catalogue};
 use faultline_sim::Scene;
 
@@ -45,17 +47,32 @@ pub fn loaded_labs() -> Vec<&'static Lab> {
 /// Lays out a scene's picture, given the previous picture and the available size.
 type LayoutFn = fn(&Lab, &Scene, Option<&Picture>, (f64, f64)) -> Picture;
 
-static LAYOUT_FN: OnceLock<LayoutFn> = OnceLock::new();
+/// Returns the least and the ideal height of a scene's picture at a width.
+type HeightFn = fn(&Lab, &Scene, f64) -> (f64, f64);
+
+static ALL_PARTS: OnceLock<(LayoutFn, HeightFn)> = OnceLock::new();
+static ONLY_GRAPHS: OnceLock<(LayoutFn, HeightFn)> = OnceLock::new();
 
 /// Enables the picture layout code, and returns `lab` unchanged. Only the chunks of labs with their own pictures call
 /// this. The layout code is therefore downloaded with those labs, and not with a lab that is [always drawn as a
 /// ring](Lab::ring_only).
 pub fn enable_picture_layout(lab: &'static Lab) -> &'static Lab {
-    LAYOUT_FN.get_or_init(|| fit_to_area_with_names);
+    ALL_PARTS.get_or_init(|| (fit_to_area_with_names, height_range));
+    lab
+}
+
+/// Like [`enable_picture_layout`], for *Build your own*. Its picture is a single graph, and its download is the largest.
+pub fn enable_graph_layout(lab: &'static Lab) -> &'static Lab {
+    ONLY_GRAPHS.get_or_init(|| (fit_graph_to_area, graph_height_range));
     lab
 }
 
 /// Returns the function that lays out pictures, or `None` until a lab with its own pictures has loaded.
 pub(crate) fn layout_fn() -> Option<LayoutFn> {
-    LAYOUT_FN.get().copied()
+    ALL_PARTS.get().or(ONLY_GRAPHS.get()).map(|it| it.0)
+}
+
+/// Like [`layout_fn`], for the function that measures pictures.
+pub(crate) fn height_fn() -> Option<HeightFn> {
+    ALL_PARTS.get().or(ONLY_GRAPHS.get()).map(|it| it.1)
 }

@@ -136,7 +136,9 @@ macro_rules! page {
             static LABS: [$crate::labs::LabChunk; [$(stringify!($id)),+].len()] = [$(
                 $crate::chunk::Chunk::new($crate::fetch!(
                     &'static $crate::kit::Lab =
-                        if const { $lab.ring_only } { &$lab } else { $crate::labs::enable_picture_layout(&$lab) },
+                        if const { $lab.ring_only } { &$lab }
+                        else if const { matches!($lab.id.as_bytes(), b"system") } { $crate::labs::enable_graph_layout(&$lab) }
+                        else { $crate::labs::enable_picture_layout(&$lab) },
                     in $id
                 ))
             ),+];

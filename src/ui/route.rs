@@ -37,6 +37,8 @@ pub enum Route {
         id: String,
         query: Vec<(String, String)>,
     },
+    /// `#/embed/block?text=…`: a code block of a course page. An embedded lab with `ui=figure` is a block too.
+    Block(Vec<(String, String)>),
     /// `#/glossary/split-brain`: the glossary, optionally with the given term shown first.
     Glossary(Option<String>),
     /// `#/learn/leader-in-the-minority`: a lesson; `#/embed/learn/…` in a frame.
@@ -61,6 +63,7 @@ impl Route {
     pub fn is_embedded(&self) -> bool {
         match self {
             Route::Learn(_) | Route::CustomLesson(_) => is_framed(),
+            Route::Block(_) => true,
             _ => matches!(self, Route::Embed { .. } | Route::Compare { is_embedded: true, .. }),
         }
     }
@@ -112,6 +115,10 @@ impl Route {
                 query: pairs(query),
                 is_embedded: parts.len() > 2,
             },
+            ["embed", "block"] => Route::Block(pairs(query)),
+            ["embed", "lab", id] if query.split('&').any(|part| part == "ui=figure") => {
+                Route::Block(pairs(&format!("lab={id}&{query}")))
+            }
             ["embed", "lab", id] => {
                 Route::Embed { id: browser::percent_decode(id), query: pairs(query) }
             }

@@ -12,6 +12,7 @@ use yew::prelude::{
 use faultline_draw::qr;
 use faultline_draw::slides::{Slide, caption_series, has_captions, series};
 use faultline_play::Session;
+use faultline_play::embed::generators::{GENERATORS, block_text};
 use faultline_play::embed::options::{Action, Part, Theme};
 use faultline_play::embed::package::Lessons;
 use faultline_play::embed::{Embed, Frame, SNIPPETS, Ui};
@@ -172,8 +173,10 @@ struct ShareDialog {
     /// Which display options the link includes, in the order of [`display_option_labels`].
     includes_option: [bool; 3],
     embed: Embed,
-    /// The platform to embed the frame in, as an index into `SNIPPETS`.
+    /// The platform to embed the frame in, as an index into `SNIPPETS` followed by `GENERATORS`.
     snippet_index: usize,
+    /// Whether a code block shows a small figure instead of the lab.
+    is_figure: bool,
     /// The frame's height, as typed.
     height: String,
     /// Title of the packaged exercise, if the user has entered a title. Otherwise the run's title is used.
@@ -191,6 +194,7 @@ enum ShareMsg {
     ToggleAction(usize, bool),
     Lock(bool),
     SetPlatform(usize),
+    Figure(bool),
     Height(String),
     Title(String),
     Task(String),
@@ -207,6 +211,7 @@ impl Component for ShareDialog {
             includes_option: [false; 3],
             embed: Embed::default(),
             snippet_index: 0,
+            is_figure: false,
             height: DEFAULT_FRAME_HEIGHT.to_string(),
             title: None,
             task: String::new(),
@@ -236,6 +241,7 @@ impl Component for ShareDialog {
             }
             ShareMsg::Lock(on) => self.embed.lock = on,
             ShareMsg::SetPlatform(index) => self.snippet_index = index,
+            ShareMsg::Figure(on) => self.is_figure = on,
             ShareMsg::Height(height) => self.height = height,
             ShareMsg::Title(title) => self.title = Some(title).filter(|title| !title.is_empty()),
             ShareMsg::Task(task) => self.task = task,
@@ -395,10 +401,23 @@ impl ShareDialog {
         for (name, value) in self.embed.query() {
             hash.push_str(&format!("&{name}={}", browser::percent_encode(&value)));
         }
-        let url = browser::absolute_url(&hash);
-        let snippet = &SNIPPETS[self.snippet_index];
-        let frame = Frame { url: url.clone(), title: share.title.clone(), height: self.height() };
-        let code = (snippet.write)(&frame);
+        let generator =
+            self.snippet_index.checked_sub(SNIPPETS.len()).map(|index| &GENERATORS[index]);
+        let (url, how, code, copied) = match generator {
+            Some(generator) => {
+                let text = block_text(&link, &self.embed, self.is_figure);
+                let route = format!("/embed/block?text={}%0A", browser::percent_encode(&text));
+                (browser::absolute_url(&route), generator.how, generator.wrap(&text), "The code")
+            }
+            None => {
+                let (url, snippet) = (browser::absolute_url(&hash), &SNIPPETS[self.snippet_index]);
+                let frame =
+                    Frame { url: url.clone(), title: share.title.clone(), height: self.height() };
+                (url, snippet.how, (snippet.write)(&frame), "The frame")
+            }
+        };
+        let figure =
+            ctx.link().callback(|event: Event| ShareMsg::Figure(browser::is_checked(&event)));
         let height = ctx
             .link()
             .callback(|event: InputEvent| ShareMsg::Height(browser::target_value(&event)));
@@ -418,10 +437,16 @@ impl ShareDialog {
                     <input type="checkbox" checked={self.embed.lock} onchange={lock} />{ "View only" }
                 </label>
                 { self.platform_menu(ctx) }
-                <p class="soft small">{ snippet.how }</p>
+                <p class="soft small">{ how }</p>
+                if let Some(generator) = generator {
+                    <label class="check">
+                        <input type="checkbox" checked={self.is_figure} onchange={figure} />{ "Only the picture, in a loop" }
+                    </label>
+                    { render_readonly_text("Set-up", &generator.setup(&browser::resolve_url("embed.js"))) }
+                }
                 { render_readonly_text("Code to paste", &code) }
-                { length_notice(&url) }
-                <div class="row">{ copy_button(share, code, "The frame") }</div>
+                if generator.is_none() { { length_notice(&url) } }
+                <div class="row">{ copy_button(share, code, copied) }</div>
                 { self.render_exercise_form(ctx, share, link, hash) }
                 <iframe class="share-preview" title="Preview" src={url} loading="lazy" />
             </>
@@ -466,11 +491,12 @@ impl ShareDialog {
         let onchange = ctx.link().callback(|event: Event| {
             ShareMsg::SetPlatform(browser::target_value(&event).parse().unwrap_or_default())
         });
+        let names = SNIPPETS.iter().map(|it| it.place).chain(GENERATORS.iter().map(|it| it.name));
         html! {
             <label class="field"><span>{ "Paste into" }</span>
                 <select {onchange}>
-                    { for SNIPPETS.iter().enumerate().map(|(index, snippet)| html! {
-                        <option value={index.to_string()} selected={index == self.snippet_index}>{ snippet.place }</option>
+                    { for names.enumerate().map(|(index, name)| html! {
+                        <option value={index.to_string()} selected={index == self.snippet_index}>{ name }</option>
                     }) }
                 </select>
             </label>

@@ -2,17 +2,17 @@
 
 use yew::prelude::*;
 
-use faultline_kit::Setup;
-use faultline_kit::design::{GoalStatus, SearchReport};
+use faultline_kit::design::{Advice, GoalStatus, SearchReport};
+use faultline_kit::{Lab, Setup};
 use faultline_play::script::read_with;
 use faultline_sim::{Scene, Time};
 
 use super::DesignContext;
 use crate::browser;
 use crate::chunk::lazy_view;
-use crate::fault_search::FAULT_SEARCH;
+use crate::fault_search::{DesignSearchResult, FAULT_SEARCH};
 use crate::shared::Shared;
-use crate::state::{Edit, Msg, NewRun, NotifyMsg, PlaybackMsg, StartPosition};
+use crate::state::{ComparisonMsg, Edit, Msg, NewRun, NotifyMsg, PlaybackMsg, StartPosition};
 use crate::widgets::Icon;
 
 /// The properties of [`Findings`].
@@ -29,7 +29,7 @@ pub struct FindingsProps {
 enum SearchState {
     Idle,
     Searching,
-    Done(SearchReport),
+    Done(Box<SearchReport>, Option<Advice>),
 }
 
 /// The card that shows the search result and the goal's status.
@@ -46,7 +46,7 @@ pub enum FindingsMsg {
     /// Starts a search.
     StartSearch,
     /// The search has ended, or could not start.
-    SearchFinished(Result<SearchReport, String>),
+    SearchFinished(Box<DesignSearchResult>),
 }
 
 impl Component for Findings {
@@ -74,17 +74,19 @@ impl Component for Findings {
                     (SearchState::Searching, Some(editor.setup.clone()));
                 editor.dispatch.emit(Msg::Playback(PlaybackMsg::SetPlaying(false)));
             }
-            FindingsMsg::SearchFinished(Ok(report)) => {
-                if !browser::prefers_reduced_motion() && !self.is_outdated(ctx) {
-                    replay_callback(editor, &report).inspect(|replay| replay.emit(()));
+            FindingsMsg::SearchFinished(result) => match *result {
+                Ok((report, advice)) => {
+                    if !browser::prefers_reduced_motion() && !self.is_outdated(ctx) {
+                        replay_callback(editor, &report).inspect(|replay| replay.emit(()));
+                    }
+                    self.state = SearchState::Done(Box::new(report), advice);
+                    self.search_ended_at = ctx.props().scene.time;
                 }
-                self.state = SearchState::Done(report);
-                self.search_ended_at = ctx.props().scene.time;
-            }
-            FindingsMsg::SearchFinished(Err(why)) => {
-                self.state = SearchState::Idle;
-                editor.dispatch.emit(Msg::Notify(NotifyMsg::ShowError(why)));
-            }
+                Err(why) => {
+                    self.state = SearchState::Idle;
+                    editor.dispatch.emit(Msg::Notify(NotifyMsg::ShowError(why)));
+                }
+            },
         }
         true
     }
@@ -96,7 +98,7 @@ impl Component for Findings {
             <div class={classes!("card", "findings", self.is_current_task(ctx).then_some("is-current"))}>
                 <div class="finding">
                     { self.render_search_result(ctx) }
-                    <p class="unseen" role="status">if let SearchState::Done(report) = &self.state { { &report.description } }</p>
+                    <p class="unseen" role="status">if let SearchState::Done(report, _) = &self.state { { &report.description } }</p>
                 </div>
                 { goal.map(|goal| goal_gauge(goal, goals.len() > 1)) }
             </div>
@@ -110,7 +112,7 @@ impl Findings {
         match self.state {
             SearchState::Idle => false,
             SearchState::Searching => true,
-            SearchState::Done(_) => {
+            SearchState::Done(..) => {
                 !self.is_outdated(ctx) && ctx.props().scene.time == self.search_ended_at
             }
         }
@@ -128,27 +130,33 @@ impl Findings {
                     <p class="eyebrow">{ "Not searched yet" }</p>
                     <h2 class="prompt">{ "What is the smallest fault that brings it down?" }</h2>
                     <p class="soft prompt">{ "Break it for me tries temporary faults: slow servers, errors, crashes, surges, flushes." }</p>
+                    // A task has no dock, and so no other button for the search.
+                    if editor.is_lesson_task {
+                        <p><button type="button" class="link" onclick={ctx.link().callback(|_| FindingsMsg::StartSearch)}>{ "Search now" }{ Icon::Arrow.html() }</button></p>
+                    }
                 </>
             },
             SearchState::Searching => {
-                let (setup, on_end) =
-                    (editor.setup.clone(), ctx.link().callback(FindingsMsg::SearchFinished));
+                let (setup, on_end) = (
+                    editor.setup.clone(),
+                    ctx.link().callback(|result| FindingsMsg::SearchFinished(Box::new(result))),
+                );
                 lazy_view(vec![&FAULT_SEARCH], move || {
                     (FAULT_SEARCH.get().render_design_search)(setup.clone(), on_end.clone())
                 })
             }
-            SearchState::Done(_) if self.is_outdated(ctx) => html! {
+            SearchState::Done(..) if self.is_outdated(ctx) => html! {
                 <>
                     <p class="eyebrow">{ "The design has changed since the last search" }</p>
                     <h2>{ "Does it hold now?" }</h2>
                     <p><button type="button" class="link" onclick={ctx.link().callback(|_| FindingsMsg::StartSearch)}>{ "Search again" }{ Icon::Arrow.html() }</button></p>
                 </>
             },
-            SearchState::Done(report) => {
+            SearchState::Done(report, advice) => {
                 let replay =
                     replay_callback(editor, report).map(|it| it.reform(|_: MouseEvent| ()));
                 let points = if report.single_points_of_failure.is_empty() {
-                    "none".into()
+                    "none found".into()
                 } else {
                     report.single_points_of_failure.join(", ")
                 };
@@ -160,7 +168,13 @@ impl Findings {
                             { &report.description }{ " " }
                             if let Some(onclick) = replay { <button type="button" class="link" {onclick}>{ "Replay" }{ Icon::Arrow.html() }</button> }
                         </p>
-                        if !report.advice.is_empty() { <p class="soft">{ report.advice }</p> }
+                        // Advice would give away the solution of a lesson's task.
+                        if let Some(advice) = advice.as_ref().filter(|_| !editor.is_lesson_task) {
+                            <p class="advice">
+                                <span class="soft">{ &advice.explanation }</span>
+                                <button type="button" class="button small" onclick={advice_callback(editor, report, advice)}>{ Icon::Columns.html() }{ &advice.label }</button>
+                            </p>
+                        }
                         <details open={report.script.is_none()}>
                             <summary>{ format!("Single points of failure: {points}. What was tried") }</summary>
                             <p class="soft">{ &report.search_scope }</p>
@@ -176,16 +190,42 @@ impl Findings {
 fn replay_callback(editor: &DesignContext, report: &SearchReport) -> Option<Callback<()>> {
     let script = report.script.clone().filter(|_| !editor.is_lesson_task)?;
     let lab = editor.setup.lab();
-    Some(editor.dispatch.reform(move |()| match read_with(&script, &[lab]) {
+    // Start the replay shortly before the fault is injected.
+    Some(
+        editor.dispatch.reform(move |()| {
+            open_finding(&script, lab, StartPosition::PlayingFrom(Time(3_000_000)))
+        }),
+    )
+}
+
+/// Returns the callback that applies the advice, and compares both designs in the run that the search has found.
+fn advice_callback(
+    editor: &DesignContext,
+    report: &SearchReport,
+    advice: &Advice,
+) -> Callback<MouseEvent> {
+    let (editor, script, design) = (editor.clone(), report.script.clone(), advice.design.clone());
+    Callback::from(move |_| {
+        let DesignContext { setup, selection, dispatch, .. } = &editor;
+        if let Some(script) = &script {
+            dispatch.emit(open_finding(script, setup.lab(), StartPosition::PausedAt(0)));
+        }
+        dispatch.emit(Msg::Edit(Edit::Design { text: design.clone(), selection: *selection }));
+        dispatch.emit(Msg::Comparison(ComparisonMsg::CompareWith(setup.clone(), None)));
+    })
+}
+
+/// Returns the message that opens the script of a finding as a new run.
+fn open_finding(script: &str, lab: &'static Lab, start: StartPosition) -> Msg {
+    match read_with(script, &[lab]) {
         Ok(script) => Msg::Edit(Edit::Open(Box::new(NewRun {
             script,
             name: "found by \u{201c}Break it for me\u{201d}".into(),
-            // Start the replay shortly before the fault is injected.
-            start: StartPosition::PlayingFrom(Time(3_000_000)),
+            start,
             finding: None,
         }))),
         Err(why) => Msg::Notify(NotifyMsg::ShowError(why.to_string())),
-    }))
+    }
 }
 
 fn goal_gauge(goal: &GoalStatus, names_part: bool) -> Html {

@@ -3,16 +3,20 @@
 //! The views hold no copy of the design. A control rewrites the text of the run's setup, and the player runs the new
 //! text.
 
+mod chart;
+mod charts;
 mod controls;
 mod findings;
 mod panel;
 mod text;
+mod waterfall;
 
 use yew::prelude::{Callback, Html, MouseEvent, Properties, component, html};
 
 use faultline_kit::Setup;
 use faultline_kit::design::{Control, Designer, Form, FormSubject};
-use faultline_sim::Scene;
+use faultline_play::Recorded;
+use faultline_sim::{Scene, Time};
 
 use crate::chunk::chunk;
 use crate::shared::Shared;
@@ -26,7 +30,7 @@ use panel::Panel;
 chunk! {
     /// The design editor's views. They are downloaded when a lab first needs them.
     pub DESIGN: DesignViews = DesignViews {
-        panel: |editor, previous| html! { <Panel {editor} {previous} /> },
+        panel: |editor, previous, run| html! { <Panel {editor} {previous} {run} /> },
         tools: |editor| html! { <Tools {editor} /> },
         findings: |editor, scene, requests| html! { <Findings {editor} {scene} {requests} /> },
     }, in design
@@ -37,7 +41,7 @@ chunk! {
 pub struct DesignViews {
     /// Renders the panel beside the picture. If a previous design is given, the panel offers to compare it with the
     /// current design.
-    pub panel: fn(DesignContext, Option<Setup>) -> Html,
+    pub panel: fn(DesignContext, Option<Setup>, RunSoFar) -> Html,
     /// The buttons in the dock.
     pub tools: fn(DesignContext) -> Html,
     /// Renders the findings card under the picture. The last argument counts the searches requested, and a new search
@@ -56,6 +60,15 @@ pub struct DesignContext {
     pub is_lesson_task: bool,
     /// Sends a message to the player.
     pub dispatch: Callback<Msg>,
+}
+
+/// The run that the charts replay.
+#[derive(Clone, PartialEq)]
+pub struct RunSoFar {
+    /// The run's inputs.
+    pub inputs: Vec<Recorded>,
+    /// The playhead, rounded down to a whole second so that the panel does not render with every frame.
+    pub clock: Time,
 }
 
 fn selection_for_subject(subject: FormSubject) -> Selection {
@@ -94,14 +107,10 @@ impl DesignContext {
         let (editor, key) = (self.clone(), key.to_string());
         self.dispatch.reform(move |value: String| {
             match (editor.designer().edit)(&editor.design_text(), editor.subject(), &key, &value) {
-                Ok(edited) => {
-                    let source = format!("{:?} {key}", editor.subject());
-                    Msg::Edit(Edit::Design {
-                        text: edited.text,
-                        selection: selection_for_subject(edited.subject),
-                        source,
-                    })
-                }
+                Ok(edited) => Msg::Edit(Edit::Design {
+                    text: edited.text,
+                    selection: selection_for_subject(edited.subject),
+                }),
                 Err(error) => Msg::Notify(NotifyMsg::ShowError(error.to_string())),
             }
         })

@@ -1,14 +1,16 @@
-//! The panel beside the picture: the form for the selected item, or the design as text.
+//! The panel beside the picture: the form for the selected item, the design as text, or the charts.
 
 use yew::prelude::*;
 
 use faultline_kit::Setup;
 use faultline_kit::design::{Control, Form, FormSubject, Section};
 
-use super::DesignContext;
+use super::charts::CHARTS;
 use super::controls::render_control;
 use super::text::TextEditor;
+use super::{DesignContext, RunSoFar};
 use crate::browser;
+use crate::chunk::lazy_view;
 use crate::state::{ComparisonMsg, Msg, Selection, SelectionMsg};
 use crate::widgets::Icon;
 
@@ -17,28 +19,45 @@ use crate::widgets::Icon;
 pub struct PanelProps {
     /// The design, and the callback for changing it.
     pub editor: DesignContext,
-    /// The design before the latest change, if there was one.
+    /// The design to compare with, if there is one.
     pub previous: Option<Setup>,
+    /// The run that the charts show.
+    pub run: RunSoFar,
 }
 
-/// The design panel, with a tab for the form and a tab for the text.
+/// The id and the label of each tab.
+const TABS: [(&str, &str); 3] =
+    [("design-tab", "Design"), ("text-tab", "Text"), ("charts-tab", "Charts")];
+
+/// The design panel, with tabs for the form, the text and the charts.
 #[component]
-pub fn Panel(PanelProps { editor, previous }: &PanelProps) -> Html {
-    let shows_text = use_state_eq(|| false);
+pub fn Panel(PanelProps { editor, previous, run }: &PanelProps) -> Html {
+    let chosen = use_state_eq(|| 0);
     let form = editor.form();
-    let tab = |is_text: bool, id: &'static str, word: &'static str| {
-        let (is_chosen, clicked, pressed) =
-            (*shows_text == is_text, shows_text.clone(), shows_text.clone());
+    let tab = |index: usize| {
+        let (id, word) = TABS[index];
+        let (is_chosen, clicked, pressed) = (*chosen == index, chosen.clone(), chosen.clone());
         let onkeydown = move |event: KeyboardEvent| {
-            if matches!(event.key().as_str(), "ArrowLeft" | "ArrowRight") {
-                event.stop_propagation();
-                pressed.set(!is_text);
-                browser::focus(if is_text { "#design-tab" } else { "#text-tab" });
-            }
+            let next = match event.key().as_str() {
+                "ArrowLeft" => index + TABS.len() - 1,
+                "ArrowRight" => index + 1,
+                _ => return,
+            } % TABS.len();
+            event.stop_propagation();
+            pressed.set(next);
+            browser::focus(&format!("#{}", TABS[next].0));
         };
         html! {
             <button type="button" class="tab" role="tab" {id} aria-selected={is_chosen.to_string()} aria-controls="design-panel"
-                tabindex={if is_chosen { "0" } else { "-1" }} onclick={move |_| clicked.set(is_text)} {onkeydown}>{ word }</button>
+                tabindex={if is_chosen { "0" } else { "-1" }} onclick={move |_| clicked.set(index)} {onkeydown}>{ word }</button>
+        }
+    };
+    let body = match *chosen {
+        0 => render_form(editor, &form),
+        1 => html! { <TextEditor editor={editor.clone()} line={form.line} /> },
+        _ => {
+            let (editor, run) = (editor.clone(), run.clone());
+            lazy_view(vec![&CHARTS], move || CHARTS.get()(editor.clone(), run.clone()))
         }
     };
     let compare = previous.clone().map(|setup| {
@@ -55,14 +74,8 @@ pub fn Panel(PanelProps { editor, previous }: &PanelProps) -> Html {
     });
     html! {
         <>
-            <div class="tab-list" role="tablist" aria-label="Design">{ tab(false, "design-tab", "Design") }{ tab(true, "text-tab", "Text") }</div>
-            <div class="design-body" id="design-panel" role="tabpanel" aria-labelledby={if *shows_text { "text-tab" } else { "design-tab" }}>
-                if *shows_text {
-                    <TextEditor editor={editor.clone()} line={form.line} />
-                } else {
-                    { render_form(editor, &form) }
-                }
-            </div>
+            <div class="tab-list" role="tablist" aria-label="Design">{ for (0..TABS.len()).map(tab) }</div>
+            <div class="design-body" id="design-panel" role="tabpanel" aria-labelledby={TABS[*chosen].0}>{ body }</div>
             <footer class="design-foot">
                 if let Some(onclick) = compare {
                     <button type="button" class="button" {onclick}>{ Icon::Columns.html() }{ "Compare with my previous design" }</button>

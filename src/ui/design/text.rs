@@ -95,7 +95,6 @@ impl Component for TextEditor {
                 editor.dispatch.emit(Msg::Edit(Edit::Design {
                     text: self.text.clone(),
                     selection: editor.selection,
-                    source: "text".into(),
                 }));
             }
             TextMsg::Revert => {

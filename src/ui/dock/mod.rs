@@ -8,6 +8,7 @@ use yew::prelude::{
 };
 
 use faultline_draw::stage::SuggestedAction;
+use faultline_play::RunId;
 use faultline_play::compare::Move;
 use faultline_play::embed::options::Action;
 use faultline_play::labels::action_label;
@@ -25,9 +26,6 @@ pub use selection::{cut_both_directions, drop_request_input, isolation_inputs};
 pub use settings::DockSettings;
 use settings::{InlineSettings, MenuSettings};
 
-/// How long the suggested actions stay unchanged after the pointer has moved over one of them, in milliseconds.
-const AIMING_MS: f64 = 1_000.0;
-
 /// Properties of [`Dock`].
 #[derive(Clone, PartialEq, Properties)]
 pub struct DockProps {
@@ -44,6 +42,8 @@ pub struct DockProps {
     pub is_task: bool,
     pub allowed: AllowedActions,
     pub is_playing: bool,
+    /// The run, and the number of its actions before the playhead.
+    pub past_actions: (RunId, usize),
     pub settings: DockSettings,
     /// Time until the next visible event, if the run is only waiting for a timer.
     pub idle_time: Option<Span>,
@@ -55,25 +55,22 @@ pub struct DockProps {
 /// The actions and settings below the stage.
 #[component]
 pub fn Dock(props: &DockProps) -> Html {
-    // The suggestions that the user is aiming at, and the time until which they are kept.
-    let aim = use_mut_ref(|| None::<(Vec<SuggestedAction>, bool, f64)>);
-    let kept =
-        aim.borrow().clone().filter(|(.., until)| props.is_playing && browser::now_ms() < *until);
-    let kept = kept.map(|(suggested_actions, is_story, _)| DockProps {
-        suggested_actions,
-        is_story,
-        ..props.clone()
-    });
-    let props = kept.as_ref().unwrap_or(props);
-    let onpointermove = {
-        let (aim, actions, is_story) =
-            (aim.clone(), props.suggested_actions.clone(), props.is_story);
-        move |event: PointerEvent| {
-            let button = browser::closest(&event, ".offered");
-            aim.replace(button.map(|_| (actions.clone(), is_story, browser::now_ms() + AIMING_MS)));
-        }
-    };
-    let onpointerup = move |_: PointerEvent| drop(aim.take());
+    // While the pointer rests on a suggestion, only an action changes the suggestions. A touch leaves `:hover` behind.
+    let (shown, can_hover) = (use_mut_ref(|| props.clone()), use_mut_ref(|| false));
+    let is_kept = props.is_playing
+        && *can_hover.borrow()
+        && !props.is_task
+        && shown.borrow().past_actions == props.past_actions
+        && browser::query_selector(".dock .offered:hover").is_some();
+    let mut props = props.clone();
+    if is_kept {
+        props.suggested_actions.clone_from(&shown.borrow().suggested_actions);
+        props.is_story = shown.borrow().is_story;
+    }
+    *shown.borrow_mut() = props.clone();
+    let props = &props;
+    let onpointerover =
+        move |event: PointerEvent| *can_hover.borrow_mut() = event.pointer_type() != "touch";
     let (mode, content) = match (&props.groups, props.selection) {
         (None, Selection::Nothing) => ("idle", props.render_without_selection()),
         // A task's buttons stay visible while something is selected.
@@ -93,7 +90,7 @@ pub fn Dock(props: &DockProps) -> Html {
     };
     html! {
         <div class={classes!("dock", mode)} data-room={props.layout.id()} data-dock="" data-stage="" role="group" aria-label="Actions"
-            {onpointermove} {onpointerup}>
+            {onpointerover}>
             { content }
         </div>
     }
@@ -104,12 +101,13 @@ impl DockProps {
         self.dispatch.reform(move |_| msg())
     }
 
-    fn on_action(&self, act: &SuggestedAction) -> Callback<MouseEvent> {
+    fn on_action(&self, act: &SuggestedAction, is_main: bool) -> Callback<MouseEvent> {
         if self.is_story && self.suggested_actions.first() == Some(act) {
             return self.on_click(|| Msg::Edit(Edit::ContinueStory));
         }
         let inputs = act.inputs.clone();
-        self.on_click(move || Msg::Edit(Edit::ApplyInputs(inputs.clone())))
+        let edit = if is_main { Edit::ApplyMainAction } else { Edit::ApplyInputs };
+        self.on_click(move || Msg::Edit(edit(inputs.clone())))
     }
 
     /// Returns whether the first two actions fit side by side on a phone, each on at most two lines.
@@ -148,7 +146,7 @@ impl DockProps {
             && self.suggested_actions.iter().all(|action| action.inputs != heal.inputs))
         .then_some(heal);
         let items = others.iter().chain(&heal).map(|act| {
-            html! { <div class={action_class(act)}>{ MenuItem::new(action_icon(act), act.label.clone()).into_button(self.on_action(act)) }</div> }
+            html! { <div class={action_class(act)}>{ MenuItem::new(action_icon(act), act.label.clone()).into_button(self.on_action(act, false)) }</div> }
         });
         let items: Vec<Html> = items.collect();
         let in_dock = if self.layout == Layout::Wide { 2 } else { 0 };
@@ -194,7 +192,7 @@ impl DockProps {
         let label = &act.label[..act.label.len() - qualifier.len()];
         html! {
             <button type="button" class={classes!("button", "offered", is_main.then_some("break"), action_class(act))}
-                onclick={self.on_action(act)} title={act.label.clone()} aria-label={act.label.clone()}>
+                onclick={self.on_action(act, is_main)} title={act.label.clone()} aria-label={act.label.clone()}>
                 { action_icon(act).html() }
                 <span>{ label.to_string() }<span class="qualifier">{ qualifier.to_string() }</span></span>
             </button>

@@ -6,10 +6,16 @@ use gloo_events::EventListener;
 use wasm_bindgen::JsCast;
 use web_sys::MessageEvent;
 
+use faultline_play::Session;
 use faultline_play::embed::messages::{NAMESPACE, Public, Topic};
+use faultline_play::embed::prose::Prose;
+use faultline_play::lesson::Spotlight;
 
 use crate::browser;
 use crate::state::HostMessage;
+
+/// The reason for rejecting a request before the handshake.
+pub const HELLO_FIRST: &str = "send `hello` first; the page then replies only to your origin";
 
 /// The connection to the host: its origin and the topics it subscribed to.
 pub struct Channel {
@@ -20,6 +26,7 @@ pub struct Channel {
     pub topics: RefCell<Vec<Topic>>,
     /// The frame's id, included in outgoing messages.
     frame_id: String,
+    prose: RefCell<Prose>,
 }
 
 impl Channel {
@@ -29,6 +36,7 @@ impl Channel {
             host_origin: RefCell::new(None),
             topics: RefCell::new(Vec::new()),
             frame_id: name,
+            prose: RefCell::default(),
         }
     }
 
@@ -68,6 +76,28 @@ impl Channel {
         &self.frame_id
     }
 
+    /// Answers the host's `watch` or `spotlight` request. Returns false for any other message.
+    pub fn answer_prose(&self, message: &HostMessage) -> bool {
+        if !self.has_host() {
+            return false;
+        }
+        let Some(answer) = self.prose.borrow_mut().answer(&message.text) else { return false };
+        reply(&answer, &message.origin);
+        true
+    }
+
+    /// Sends the values that the host watches, if any has changed.
+    pub fn report_values(&self, session: &Session) {
+        if let Some(message) = self.prose.borrow_mut().report(session, &self.frame_id) {
+            self.send_to_host(&message);
+        }
+    }
+
+    /// Returns the parts that the host highlights.
+    pub fn spotlight(&self, session: &Session) -> Spotlight {
+        self.prose.borrow().spotlight(session)
+    }
+
     /// Sends a JSON message to the host. Does nothing before `hello`.
     pub fn send_to_host(&self, text: &str) {
         if let Some(host) = &*self.host_origin.borrow() {
@@ -101,21 +131,6 @@ fn parent_window() -> Option<web_sys::Window> {
     let window = browser::window();
     let parent = window.parent().ok()??;
     (!js_sys::Object::is(&parent, &window)).then_some(parent)
-}
-
-/// Forwards a key press from a presenter remote to a parent page that uses reveal.js. The parent gets no key events of
-/// its own while the frame has the focus. Other hosts ignore the message.
-pub fn forward_slide_key(key: &str) {
-    let method = match key {
-        "PageDown" => "next",
-        "PageUp" => "prev",
-        // `b` and `.` blank the screen, as in other presentation software.
-        _ => "togglePause",
-    };
-    if let Some(parent) = parent_window() {
-        // This message is safe to send to any origin, because it reveals nothing about the learner.
-        let _ = parent.post_message(&format!("{{\"method\":\"{method}\"}}").into(), "*");
-    }
 }
 
 /// Returns the focus to the parent window.

@@ -14,7 +14,7 @@ use crate::route::lab_hash;
 use crate::settings::Theme;
 use crate::state::{BrowserEvent, Edit, HostMessage, Msg, PlaybackMsg};
 
-use super::channel::{Channel, reply};
+use super::channel::{Channel, HELLO_FIRST, reply};
 use super::{Frame, navigate, unscripted_actions};
 
 /// Maximum number of steps reported at once.
@@ -31,6 +31,7 @@ pub fn report_changes(frame: &Frame, session: &mut Session) {
     frame.report_actions(session);
     frame.report_checks(session);
     frame.report_completion(session);
+    frame.channel.report_values(session);
 }
 
 /// Notifies the host of a forwarded key.
@@ -154,6 +155,9 @@ pub fn handle_host_message(
     message: &HostMessage,
     session: &mut Session,
 ) -> Vec<Msg> {
+    if frame.channel.answer_prose(message) {
+        return Vec::new();
+    }
     let (id, result) = match HostRequest::read(&message.text) {
         Ok(HostRequest { id, request }) => {
             (id, answer_request(frame, request, &message.origin, session))
@@ -182,7 +186,7 @@ fn answer_request(
         frame.channel.set_host_origin(origin);
     }
     if !frame.channel.has_host() {
-        return Err("send `hello` first; the page then replies only to your origin".into());
+        return Err(HELLO_FIRST.into());
     }
     handle_request(frame, request, session)
 }
@@ -264,7 +268,7 @@ fn handle_request(frame: &Frame, request: Request, session: &mut Session) -> Req
 }
 
 /// Converts the host's time in milliseconds. Returns `None` if it is out of range.
-fn time_from_ms(ms: f64) -> Option<Time> {
+pub fn time_from_ms(ms: f64) -> Option<Time> {
     let fits = ms.is_finite() && (0.0..=1e11).contains(&ms);
     fits.then_some(Time((ms * 1_000.0) as u64))
 }

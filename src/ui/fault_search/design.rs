@@ -3,17 +3,20 @@
 use yew::prelude::{Callback, Component, Context, Html, Properties, html};
 
 use faultline_kit::Setup;
-use faultline_kit::design::{DesignError, DesignSearch, SearchReport};
+use faultline_kit::design::{Advice, DesignError, DesignSearch, SearchReport};
 use faultline_play::search::{DesignJob, DesignTrial};
 
 use crate::jobs::{JobRunner, TaskKind};
+
+/// The report and the advice of a search, or the reason why it cannot start.
+pub type DesignSearchResult = Result<(SearchReport, Option<Advice>), String>;
 
 #[derive(Properties, PartialEq)]
 pub struct DesignProgressProps {
     /// The setup to search. Changes after the component is created are ignored.
     pub setup: Setup,
     /// Receives the report when the search ends or is stopped, or the reason why it cannot start.
-    pub on_end: Callback<Result<SearchReport, String>>,
+    pub on_end: Callback<DesignSearchResult>,
 }
 
 pub struct DesignSearchProgress {
@@ -51,7 +54,10 @@ impl Component for DesignSearchProgress {
         }
         self.runner.cancel();
         ctx.props().on_end.emit(
-            self.search.as_ref().map(|search| search.report()).map_err(DesignError::to_string),
+            self.search
+                .as_ref()
+                .map(|search| (search.report(), search.advice()))
+                .map_err(DesignError::to_string),
         );
         false
     }

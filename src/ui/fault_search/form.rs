@@ -14,9 +14,9 @@ use crate::browser;
 const GROUP_HEADINGS: [&str; 5] = [
     "The lab’s promises",
     "Anything",
-    "Make this false",
-    "Keep this true",
-    "Violate this invariant",
+    "Disrupt normal operation",
+    "Cause a lasting state",
+    "Violate an invariant",
 ];
 
 #[derive(Properties, PartialEq)]
@@ -163,11 +163,13 @@ impl SearchObjective {
             SearchObjective::Target(Target::Users) => (1, "Leave users unserved".into()),
             SearchObjective::Target(Target::Invariants) => (1, "Violate any invariant".into()),
             SearchObjective::Target(Target::Goal(name)) => {
-                (2, format!("No longer true: {}", meaning(lab.goals, name)))
+                (2, format!("Break the goal “{}”", meaning(lab.goals, name)))
             }
-            SearchObjective::Target(Target::Not(name)) => (3, meaning(lab.goals, name)),
+            SearchObjective::Target(Target::Not(name)) => {
+                (3, format!("Cause the state “{}”", meaning(lab.goals, name)))
+            }
             SearchObjective::Target(Target::Invariant(name)) => {
-                (4, format!("Violate: {}", meaning(lab.invariants, name)))
+                (4, format!("Break the rule “{}”", meaning(lab.invariants, name)))
             }
         }
     }

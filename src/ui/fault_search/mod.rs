@@ -6,7 +6,6 @@ mod form;
 use yew::prelude::{Callback, Component, Context, Html, MouseEvent, Properties, html};
 
 use faultline_kit::Setup;
-use faultline_kit::design::SearchReport;
 use faultline_play::jobs::run_serialized;
 use faultline_play::search::{DesignTrial, Progress, RUNS_MAX, Search, SearchRound};
 use faultline_sim::Time;
@@ -17,6 +16,7 @@ use crate::jobs::{JobRunner, TaskFn, TaskKind};
 use crate::state::{Edit, Finding, Msg, NewRun, NotifyMsg, StartPosition};
 use crate::widgets::Icon;
 use design::DesignSearchProgress;
+pub use design::DesignSearchResult;
 use form::SearchForm;
 
 /// Time after which a search pauses and offers to continue, in milliseconds.
@@ -43,7 +43,7 @@ pub struct SearchChunk {
     /// The dialog's body, given the setup.
     pub render_dialog: fn(Setup, Callback<Msg>) -> Html,
     /// Renders the component that searches a system design for faults and shows the progress.
-    pub render_design_search: fn(Setup, Callback<Result<SearchReport, String>>) -> Html,
+    pub render_design_search: fn(Setup, Callback<DesignSearchResult>) -> Html,
     pub run_task: TaskFn,
     pub run_design_task: TaskFn,
 }

@@ -7,6 +7,7 @@ mod licences;
 mod outages;
 mod pages;
 mod progress_transfer;
+mod read;
 
 use yew::prelude::*;
 
@@ -72,7 +73,7 @@ fn Home(HomeProps { settings, set_settings, scroll_to_lab }: &HomeProps) -> Html
         let progress = progress.clone();
         Callback::from(move |more| progress.set(more))
     };
-    let build = build::render_section();
+    let (read, build) = (read::render_section(), build::render_section());
     let reference = html! {
         <>
             { MenuItem::new(Icon::Book, "Glossary").into_link("/glossary") }
@@ -87,6 +88,9 @@ fn Home(HomeProps { settings, set_settings, scroll_to_lab }: &HomeProps) -> Html
                     { render_logo_link("#/".into()) }
                     <span class="spread" />
                     { section_button("course", "Course") }
+                    if read.is_some() {
+                        { section_button("read", "Read") }
+                    }
                     if !catalogue::outages().is_empty() {
                         { section_button("outages", "Real outages") }
                     }
@@ -100,6 +104,7 @@ fn Home(HomeProps { settings, set_settings, scroll_to_lab }: &HomeProps) -> Html
                 <div class="top night"><Hero /></div>
                 { render_entry_points(&progress) }
                 <Course progress={(*progress).clone()} />
+                <>{ for read }</>
                 { outages::render_outage_row(&progress) }
                 <>{ for build }</>
             </main>

@@ -3,7 +3,7 @@
 use yew::html::Scope;
 use yew::prelude::{Html, MouseEvent, html};
 
-use faultline_play::lesson::{CardView, CheckReport, ChecksView, Listed, Move, TaskView};
+use faultline_play::lesson::{CheckReport, ChecksView, Listed, Move, TaskView};
 
 use super::{Lesson, LessonMsg, hints};
 use crate::browser;
@@ -15,14 +15,14 @@ const SHORT_WINDOW_REM: f64 = 52.0;
 /// Renders the task and the checks. `learner` is the markup that shows the learner's name, and `footer` contains the
 /// summary and the navigation.
 pub fn render_card(
-    view: &CardView,
+    lesson: &Lesson,
     task: &TaskView,
     exercise: &Listed,
     learner: Html,
     footer: Html,
     link: &Scope<Lesson>,
 ) -> Html {
-    let minutes = exercise.minutes;
+    let (view, minutes) = (&lesson.card, exercise.minutes);
     let title = if view.steps > 1 { &view.heading } else { exercise.title };
     let kind = match view.steps {
         1 if minutes == 0 => "The task".to_string(),
@@ -31,10 +31,9 @@ pub fn render_card(
     };
     let count = check_count(task);
     let texts = task.goals.iter().map(|it| it.text.as_str()).chain([CheckReport::RUN_CHECK]);
-    let goals = texts
-        .take(count)
-        .enumerate()
-        .map(|(index, it)| render_check(index, it, task.checks.as_ref(), link));
+    let goals = texts.take(count).enumerate().map(|(index, it)| {
+        render_check(index, it, lesson.explanations.get(view.step, it), task.checks.as_ref(), link)
+    });
     // The task makes room for the picture once a program runs. The learner can unfold it again.
     let is_open = task.checks.is_none() || browser::viewport_rem().1 >= SHORT_WINDOW_REM;
     html! { <>
@@ -88,6 +87,7 @@ fn render_checks_header(task: &TaskView) -> Html {
 fn render_check(
     index: usize,
     goal: &str,
+    explanation: Option<&str>,
     checks: Option<&ChecksView>,
     link: &Scope<Lesson>,
 ) -> Html {
@@ -103,7 +103,9 @@ fn render_check(
                 <button type="button" aria-describedby={format!("check-{index}")} onclick={link.callback(move |_: MouseEvent| LessonMsg::ShowFailingRun(index))}>
                     { "Watch" }<span class="unseen">{ " a failing run" }</span><span aria-hidden="true">{ " one" }</span>
                 </button>
-                if checks.explained_goal == Some(index) { <span class="check-why">{ why }</span> }
+                if checks.explained_goal == Some(index) {
+                    <span class="check-why">{ explanation.map(|text| format!("{text} ")) }{ why }</span>
+                }
             </li>
         },
         Some((checks, _)) if checks.finished_runs == checks.total_runs => html! {

@@ -80,7 +80,7 @@ pub fn render_card(
         return html! { <section class="lesson-card" aria-label="Lesson">{ header }{ footer }</section> };
     }
     if let Some(task) = view.task.as_ref().filter(is_program) {
-        return assignment::render_card(view, task, exercise, header, footer, link);
+        return assignment::render_card(lesson, task, exercise, header, footer, link);
     }
     html! {
         <section class="lesson-card" aria-label="Lesson">

@@ -260,6 +260,12 @@ impl Host for LessonHost {
             }));
         }
         let view = playing.card_view(session);
+        if view.is_done
+            && self.card.borrow().as_ref().is_some_and(|card| !card.is_done)
+            && let Some(time) = playing.design_recovery(session)
+        {
+            self.send(Msg::Playback(PlaybackMsg::Seek(time)));
+        }
         let stage = match session.inputs().filter(|it| !it.is_scripted()).count() {
             0 if session.end().0 == self.start_position.get() => TryStage::Untouched,
             0 => TryStage::Watched,

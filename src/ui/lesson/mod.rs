@@ -209,10 +209,13 @@ impl Component for Lesson {
         let mut programs = guide::stored_programs(&programs_id, lesson.cards.len());
         programs
             .retain(|_, text| lab.id != program::LAB || program::watchdog::try_start_program(text));
-        let (mut playing, session) =
-            LessonPlayer::resume(lesson, stored_step(&step_storage_key(ctx.props())), programs)
-                .unwrap_or_else(|why| panic!("{}: {why}", exercise.id));
+        let step = stored_step(&step_storage_key(ctx.props()));
+        let (mut playing, mut session) = LessonPlayer::resume(lesson, step.unwrap_or(0), programs)
+            .unwrap_or_else(|why| panic!("{}: {why}", exercise.id));
         playing.restore(work_store.load());
+        if step.is_some() && !classroom::is_enabled() {
+            playing.show_restored_answers(&mut session);
+        }
         let view = playing.card_view(&session);
         let link = ctx.link().clone();
         let on_change =
@@ -492,9 +495,9 @@ fn assign_hash(exercise: &Listed) -> String {
     }
 }
 
-/// Returns the stored step at which to resume. A finished lesson restarts from the first step.
-fn stored_step(key: &str) -> usize {
-    store::get(key).and_then(|kept| kept.parse().ok()).unwrap_or(0)
+/// Returns the stored step at which to resume, or `None` if the lesson is new or was finished.
+fn stored_step(key: &str) -> Option<usize> {
+    store::get(key).and_then(|kept| kept.parse().ok())
 }
 
 /// Returns whether the exercise counts as done. A challenge counts only if the learner solved it, not if its solution

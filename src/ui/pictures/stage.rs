@@ -164,7 +164,13 @@ fn click_message(touch: &ClickAction) -> Msg {
 /// Returns a mark's unique key, which is stable across renders.
 fn mark_key(mark: &Mark) -> String {
     let (key, number) = mark.key;
-    format!("{}-{}-{number}", key.0, key.1)
+    // A badge that appears or vanishes renumbers the later marks. A title must not glide from the badge's position.
+    let role = match mark.ink {
+        MarkShape::Text { bold: true, .. } => "title",
+        MarkShape::Text { .. } => "note",
+        _ => "",
+    };
+    format!("{}-{}-{number}{role}", key.0, key.1)
 }
 
 /// The kinds of marks that move with a CSS transition. Others, such as messages, already move with simulated time.
@@ -193,5 +199,6 @@ fn Shape(props: &ShapeProps) -> Html {
         decimal(at.y, 1),
         decimal(turn.unwrap_or(0.0), 0)
     );
-    html! { <g class={glides.then_some("glides")} {transform} ~innerHTML={shape}></g> }
+    let queued = (key.0.0 == "request").then_some("");
+    html! { <g class={glides.then_some("glides")} data-queued={queued} {transform} ~innerHTML={shape}></g> }
 }

@@ -4,6 +4,7 @@
 use gloo_timers::callback::Timeout;
 use wasm_bindgen_futures::spawn_local;
 
+use faultline_kit::Lab;
 use faultline_kit::{Setup, Witness};
 use faultline_play::EditResult;
 use faultline_play::compare::{
@@ -31,6 +32,8 @@ const STEPS_PER_SLICE: u64 = 1_500;
 const RUNS_PER_SLICE: usize = 3;
 /// Initial playback speed of a comparison, as simulated time per wall-clock second.
 const INITIAL_SPEED: Span = Span::from_ms(100);
+/// Initial playback speed for two designs, whose faults last for seconds.
+const DESIGN_SPEED: Span = Span::from_secs(1);
 const INITIAL_ZOOM: usize = 4;
 /// Height of an embedded comparison in pixels, enough for the stages and the diagrams.
 const FRAME_HEIGHT: u32 = 900;
@@ -159,6 +162,11 @@ impl Player {
             Some(witness) => read_with(witness.script, &[session.lab()]),
         };
         match script {
+            Ok(script)
+                if setup.lab().designer.is_some() && setup.program() != script.setup.program() =>
+            {
+                self.open_comparison(Request::of_designs(&script, &setup));
+            }
             Ok(script) => {
                 let mut other = setup;
                 if witness.is_some() {
@@ -181,7 +189,7 @@ impl Player {
     fn open_comparison(&mut self, request: Request) {
         let mut runs = match Comparison::new(request.kind, &request.parts) {
             Ok(runs) => runs,
-            Err(why) => return self.notifier.show_error(&why),
+            Err(why) => return self.show_input_error(&why),
         };
         if let Some(host) = &self.host {
             runs.forbid(&host.0.action_filter());
@@ -232,7 +240,7 @@ impl Player {
         match session.add_actions(actions.clone()) {
             Ok(changed) => {
                 self.reset_view_after_edit();
-                self.notifier.notify(carry_over_message(&changed));
+                self.notifier.notify(carry_over_message(self.session(0).lab(), &changed));
             }
             Err(why) => self.notifier.show_error(&why.to_string()),
         }
@@ -255,7 +263,7 @@ impl Player {
                 match sweep.run_next() {
                     Ok(true) => {}
                     Ok(false) => return,
-                    Err(why) => return self.notifier.show_error(&why),
+                    Err(why) => return self.show_input_error(&why),
                 }
             }
         } else {
@@ -272,11 +280,11 @@ impl Player {
         }
     }
 
-    /// Seeks to the time that the request names, if any. Otherwise seeks to the most informative time: the point where
-    /// the outcomes diverge or, failing that, the first difference between the runs.
+    /// Seeks to the time that the request names, if any. Otherwise seeks to the most informative time: the end for two
+    /// designs, or else the point where the outcomes diverge or, failing that, the first difference between the runs.
     fn seek_to_divergence(&mut self) {
         let Some(comparison_state) = &self.comparison_state else { return };
-        let at = comparison_state.request.at;
+        let at = comparison_state.request.at.or(self.runs.designs().map(|_| self.runs.end()));
         let divergence = self.runs.first_divergence().map(|divergence| divergence.time);
         let differs = self.runs.sides().iter().filter_map(|side| Some(side.differs()?.time)).min();
         let to = match self.runs.kind {
@@ -284,6 +292,9 @@ impl Player {
             Kind::Setups | Kind::Labs(_) => at.or(divergence).or(differs),
         };
         let begin = to.unwrap_or(Time::ZERO);
+        if self.runs.designs().is_some() {
+            self.playback = Playback::new(DESIGN_SPEED, (0, Time::ZERO));
+        }
         self.playback.initial_position = (0, begin);
         self.runs.go_to(begin);
         self.notifier.announce("The runs are ready. Press Play, or step through them.");
@@ -296,7 +307,7 @@ impl Player {
         match (Sweep::new(pair, &labs), &mut self.comparison_state) {
             (Ok(sweep), Some(comparison_state)) => comparison_state.sweep = Some(sweep),
             (Ok(_), None) => return,
-            (Err(why), _) => return self.notifier.show_error(&why),
+            (Err(why), _) => return self.show_input_error(&why),
         }
         self.pending_focus = Some("#measured".to_string());
         self.schedule_slice();
@@ -341,8 +352,8 @@ fn first_differences(sides: &[Side]) -> Vec<Option<(Time, String)>> {
 
 /// Returns the message shown after a comparison's actions are applied to the lab's run. It lists any actions that are
 /// now invalid, whether they were taken in the comparison or in the lab.
-fn carry_over_message(changed: &EditResult) -> String {
+fn carry_over_message(lab: &Lab, changed: &EditResult) -> String {
     let as_far = if changed.refused.is_empty() { "" } else { ", where it applies" };
-    let invalid_actions = describe_invalid_actions(&changed.refused);
+    let invalid_actions = describe_invalid_actions(lab, &changed.refused);
     format!("The run now has what you did in the comparison{as_far}.{invalid_actions}")
 }

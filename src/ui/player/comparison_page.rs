@@ -41,10 +41,15 @@ impl Player {
 
     /// Renders the comparison's description, and buttons that seek to where the runs diverge.
     fn comparison_header(&self, comparison_state: &ComparisonState) -> Html {
+        let result = if self.is_preparing() { None } else { self.runs.design_result() };
         let about = match self.runs.kind {
             Kind::Labs(pair) => match comparison_state.request.story {
                 Some(id) => story_for(pair, Some(id)).shows,
                 None => pair.summary,
+            },
+            Kind::Setups if self.runs.designs().is_some() => match &result {
+                Some(result) => result,
+                None => "Both designs get the same requests and the same faults.",
             },
             Kind::Setups => {
                 "The same actions at the same times and the same random seed, with different settings. Your actions apply to all runs."
@@ -89,13 +94,22 @@ impl Player {
         let (onpointerover, onfocusin) = highlight::hover_listeners(&self.dispatch(side));
         let fate = if outcome.failed || outcome.broken > 0 { "ill" } else { "well" };
         let difference = comparison_state.differences.get(side).cloned().flatten();
+        // An event is a detail that belongs to "Look inside".
+        let difference = difference.filter(|_| self.panels.is_side_panel_open);
         html! {
             <section class="compare-side" aria-label={run.name.clone()} tabindex="-1" data-side={side.to_string()} {onpointerover} {onfocusin}>
                 <header class="compare-side-head">
                     <h2>{ &run.name }</h2>
-                    <p class="small soft">{ render_prose(&run.what) }</p>
+                    if self.runs.designs().is_none() {
+                        <p class="small soft">{ render_prose(&run.what) }</p>
+                    }
                     <p class="compare-outcome" data-fate={fate}>{ outcome.words(self.runs.has_leaders()) }</p>
                 </header>
+                if self.runs.designs().is_some() {
+                    <ul class="compare-lines" tabindex="0" aria-label="Lines that only this design has">
+                        { for self.runs.changed_design_lines(side).into_iter().map(|line| html! { <li>{ line }</li> }) }
+                    </ul>
+                }
                 <p class="compare-parted">
                     if let Some((time, words)) = difference {
                         { Icon::Flag.html() }<span class="number">{ format_clock(time) }</span><span>{ words }</span>

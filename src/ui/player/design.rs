@@ -3,12 +3,12 @@
 
 use yew::prelude::{Html, html};
 
-use faultline_kit::Setup;
+use faultline_play::compare::DesignBaseline;
 use faultline_play::script::Action;
 use faultline_sim::{Span, Time};
 
 use crate::chunk::lazy_view;
-use crate::design::{DESIGN, DesignContext};
+use crate::design::{DESIGN, DesignContext, RunSoFar};
 use crate::state::{Dialog, Selection};
 
 use super::Player;
@@ -19,8 +19,8 @@ const MAX_REPLAY_AFTER_LAST_ACTION: Span = Span::from_secs(20);
 /// The player's state for editing a design.
 #[derive(Default)]
 pub struct DesignState {
-    /// The design before the latest edit, and the control that made the edit.
-    previous_design: Option<(Setup, String)>,
+    /// The design that the current one is compared with.
+    baseline: DesignBaseline,
     /// Number of searches requested so far.
     search_requests: u32,
 }
@@ -52,12 +52,17 @@ impl Player {
         let editor = self.design_context()?;
         let previous = self
             .design_state
-            .previous_design
-            .as_ref()
-            .map(|(setup, _)| setup.clone())
-            .filter(|setup| *setup != editor.setup);
+            .baseline
+            .previous()
+            .filter(|setup| setup.program() != editor.setup.program())
+            .cloned();
+        let session = self.session(0);
+        let run = RunSoFar {
+            inputs: session.inputs().cloned().collect(),
+            clock: Time(session.clock().0 / 1_000_000 * 1_000_000),
+        };
         let panel = lazy_view(vec![&DESIGN], move || {
-            (DESIGN.get().panel)(editor.clone(), previous.clone())
+            (DESIGN.get().panel)(editor.clone(), previous.clone(), run.clone())
         });
         Some(
             html! { <aside class="side design" id="region-side" tabindex="-1" aria-label="Design">{ panel }</aside> },
@@ -68,7 +73,7 @@ impl Player {
     pub fn design_findings(&self) -> Option<Html> {
         let (editor, scene, searches) = (
             self.design_context()?,
-            self.views[0].panel_data.scene.clone(),
+            self.views[0].scene.clone(),
             self.design_state.search_requests,
         );
         Some(lazy_view(vec![&DESIGN], move || {
@@ -88,13 +93,14 @@ impl Player {
         let is_redirected = dialog == Dialog::FaultSearch && self.design_context().is_some();
         if is_redirected {
             self.design_state.search_requests += 1;
+            self.design_state.baseline.note_search();
         }
         is_redirected
     }
 
     /// Runs an edited design with the current run's actions, and seeks to the current time, subject to a limit on the
     /// replay's length. Undo restores the previous design.
-    pub fn run_design(&mut self, text: &str, selection: Selection, source: String) {
+    pub fn run_design(&mut self, text: &str, selection: Selection) {
         let mut script = self.session(0).story();
         let before = script.setup.clone();
         if let Err(why) = script.setup.set_program(text) {
@@ -106,16 +112,14 @@ impl Player {
         {
             return;
         }
-        // Consecutive moves of one slider count as one change.
-        if self.design_state.previous_design.as_ref().is_none_or(|(_, last)| *last != source) {
-            self.design_state.previous_design = Some((before, source));
-        }
+        self.design_state.baseline.before_edit(self.runs.session(0));
         script.lines.retain(|line| !matches!(line.act, Action::Expect(_)));
         let last_action = self.session(0).inputs().last().map_or(Time::ZERO, |action| action.time);
         let replayed =
             if script.lines.is_empty() { Span::from_secs(6) } else { MAX_REPLAY_AFTER_LAST_ACTION };
         let time = self.runs.clock().min(last_action + replayed);
         if self.open_script(&script, "with an edited design".into()) {
+            self.design_state.baseline.after_edit(self.runs.session(0));
             self.runs.session(0).seek_time(time);
             self.notifier.announce("The edited design is running.");
         }

@@ -1,6 +1,9 @@
 //! Changes to the runs: actions, the partition editor, undo and redo, and editing the timeline's markers.
 
-use faultline_play::labels::{note_with_names, with_setting_labels};
+use faultline_kit::Lab;
+use faultline_play::labels::{
+    action_label, edit_label, note_with_names, with_quotation_marks, with_setting_labels,
+};
 use faultline_play::link::Link;
 use faultline_play::press::Press;
 use faultline_play::script::Action;
@@ -27,6 +30,8 @@ pub struct EditState {
     pub draft_partition: Option<Shared<PartitionDraft>>,
     /// Index of the marker that keyboard commands apply to.
     pub focused_marker: usize,
+    /// Whether the user has focused or edited that marker since their last action.
+    pub is_marker_chosen: bool,
     /// Index and current time of the marker being dragged.
     pub drag: Option<(usize, Time)>,
     /// The marker under a pressed pointer: its index, the pointer's initial x, and the marker's original time.
@@ -36,11 +41,16 @@ pub struct EditState {
 }
 
 impl EditState {
+    fn choose_marker(&mut self, index: usize) {
+        (self.focused_marker, self.is_marker_chosen) = (index, true);
+    }
+
     pub fn new() -> EditState {
         let (groups, drag, held) = (None, None, None);
         EditState {
             draft_partition: groups,
             focused_marker: 0,
+            is_marker_chosen: false,
             drag,
             pressed_marker: held,
             has_dragged: false,
@@ -62,7 +72,10 @@ impl Player {
     pub fn handle_edit(&mut self, side: usize, msg: Edit) -> Redraw {
         match msg {
             Edit::ApplyInputs(inputs) => self.apply_inputs(side, &inputs),
-            Edit::ContinueStory => self.continue_story(),
+            Edit::ContinueStory => self.act_and_show_result(Player::continue_story),
+            Edit::ApplyMainAction(inputs) => {
+                self.act_and_show_result(|player| player.apply_inputs(side, &inputs));
+            }
             Edit::SendCommand(node, words) => {
                 self.close_dialog();
                 self.apply_inputs(side, &[Input::Command(node, words)]);
@@ -81,7 +94,7 @@ impl Player {
                 navigate(&setup_hash(&setup));
             }
             Edit::SetProgram(text) => self.run_program(side, &text),
-            Edit::Design { text, selection, source } => self.run_design(&text, selection, source),
+            Edit::Design { text, selection } => self.run_design(&text, selection),
             Edit::Open(run) => self.open_run(*run),
         }
         Redraw::All
@@ -105,22 +118,23 @@ impl Player {
     pub fn apply_inputs(&mut self, side: usize, inputs: &[Input]) {
         let (clock, run) = (format_clock(self.runs.clock()), self.session(0).run_id());
         let acted = self.runs.act(side, inputs);
+        self.editing.is_marker_chosen = false;
         self.notifier.toast = None;
         let what: Vec<String> = inputs.iter().map(Input::to_string).collect();
-        let what = what.join(", ");
+        let what = edit_label(self.session(side).lab(), &what.join(", "));
         if let (true, Err(why)) = (acted.is_refused(), &acted.told[side]) {
             let why = with_setting_labels(self.session(side).lab(), &why.to_string());
             return self.notifier.show_error(&match self.runs.has_single_side() {
                 true => self.session(side).lab().with_node_names(&why),
-                false => format!("no run accepts “{what}”: {why}"),
+                false => format!("no run accepts {what}: {why}"),
             });
         }
         let sides = self.runs.sides().iter().zip(&acted.told);
         let refusals = sides.filter_map(|(side, told)| {
             let why = told.as_ref().err()?;
-            Some(format!("{} refuses “{what}”: {why}.", side.name))
+            Some(format!("{} refuses {what}: {why}.", side.name))
         });
-        let refusals = refusals.collect::<Vec<_>>().join(" ");
+        let refusals = with_quotation_marks(&refusals.collect::<Vec<_>>().join(" "));
         let results = self.merge_descriptions(acted.told.into_iter().map(Result::ok).collect());
         let mut announcement = format!("{results} {refusals}");
         let changed = format!("You changed what happened at {clock}.");
@@ -167,14 +181,14 @@ impl Player {
         }
     }
 
-    /// Returns the button's text for an action in script syntax, or else the action with the nodes' display names.
+    /// Returns the quoted label of an action or edit that is given in script syntax.
     fn action_in_words(&self, action: &str) -> String {
         let is_action = |press: &&Press| {
             press.inputs.iter().map(|it| it.input.to_string()).eq(action.split(", "))
         };
         match self.views[0].panel_data.presses.all().iter().rfind(is_action) {
-            Some(Press { button: Some(button), .. }) => format!("“{button}”"),
-            Some(_) | None => note_with_names(self.session(0).lab(), action),
+            Some(press) => format!("“{}”", press.label(self.session(0).lab())),
+            None => edit_label(self.session(0).lab(), action),
         }
     }
 
@@ -201,7 +215,7 @@ impl Player {
         match self.runs.redo_last() {
             Ok(redone) => self.report_undo_or_redo(match redone.kept {
                 Some(_) => "Redone.".into(),
-                None => format!("Redone in all runs: {}.", redone.what),
+                None => format!("Redone in all runs: {}.", self.action_in_words(&redone.what)),
             }),
             Err(refused) => self.notifier.show_error(&refused.to_string()),
         }
@@ -226,7 +240,7 @@ impl Player {
     /// Reports that an edit has caused the run to be replayed. `kept` identifies the saved copy of the run before the
     /// edit.
     fn report_change(&mut self, mut text: String, refused: &[(String, String)], kept: RunId) {
-        text.push_str(&describe_invalid_actions(refused));
+        text.push_str(&describe_invalid_actions(self.session(0).lab(), refused));
         if self.runs.clock() < self.views[0].scene.time {
             let reached = format_clock(self.runs.clock());
             text.push_str(&format!(
@@ -287,7 +301,7 @@ impl Player {
         match msg {
             ChipMsg::Press(..) | ChipMsg::Change(..) | ChipMsg::Move(..) | ChipMsg::Add(..)
                 if !self.can_edit_past() => {}
-            ChipMsg::Focus(index) => self.editing.focused_marker = index,
+            ChipMsg::Focus(index) => self.editing.choose_marker(index),
             ChipMsg::Press(index, x) => {
                 self.editing.has_dragged = false;
                 let chip = self.views[side].panel_data.markers.get(index);
@@ -318,7 +332,8 @@ impl Player {
             ChipMsg::Add(time, words) => match self.runs.session(side).add_chip(time, &words) {
                 Ok(changed) => {
                     self.close_dialog();
-                    self.report_replay(format!("{words} at {}.", format_clock(time)), changed);
+                    let label = action_label(self.session(side).lab(), &words);
+                    self.report_replay(format!("{label} at {}.", format_clock(time)), changed);
                 }
                 Err(why) => self.notifier.show_error(&why.to_string()),
             },
@@ -372,10 +387,12 @@ impl Player {
                 (session.move_press(press, *time), text)
             }
             (ChipEdit::Change { time, words }, _) => {
-                (session.edit_chip(index, &edit), format!("{words} at {}.", format_clock(*time)))
+                let label = action_label(session.lab(), words);
+                (session.edit_chip(index, &edit), format!("{label} at {}.", format_clock(*time)))
             }
             (ChipEdit::Delete, _) => {
-                (session.edit_chip(index, &edit), format!("Without {}.", old.words))
+                let label = action_label(session.lab(), &old.words);
+                (session.edit_chip(index, &edit), format!("Without “{label}”."))
             }
         };
         match edited {
@@ -387,8 +404,8 @@ impl Player {
     /// Reports the result of a script edit, and keeps the focus on the edited marker.
     fn report_replay(&mut self, text: String, changed: EditResult) {
         let text = format!("{text} The run was replayed. The earlier run is saved.");
-        self.editing.focused_marker =
-            changed.chip.unwrap_or(self.editing.focused_marker.saturating_sub(1));
+        let previous = self.editing.focused_marker.saturating_sub(1);
+        self.editing.choose_marker(changed.chip.unwrap_or(previous));
         self.report_change(text, &changed.refused, changed.kept);
         match self.panels.dialog {
             Some(Dialog::EditAction(_)) => match changed.chip {
@@ -409,6 +426,7 @@ impl Player {
 
     /// Focuses the current marker after the next render, or the marker track if there are no markers.
     pub fn focus_marker(&mut self) {
+        self.editing.is_marker_chosen = true;
         let none = self.session(0).chips().is_empty();
         self.pending_focus = Some(match none {
             true => "#region-script".to_string(),
@@ -425,7 +443,7 @@ impl Player {
         let index = chips.iter().position(|chip| chip.step == Some(step));
         match index.filter(|_| self.can_edit_past()) {
             Some(index) => {
-                self.editing.focused_marker = index;
+                self.editing.choose_marker(index);
                 self.editing.drag = Some((index, chips[index].time));
             }
             None => self.go_to_step(side, step + 1),
@@ -526,8 +544,10 @@ impl Player {
 }
 
 /// Returns a sentence, with the reason, for each action that an edit has made invalid.
-pub fn describe_invalid_actions(refused: &[(String, String)]) -> String {
-    let describe =
-        |(words, why): &(String, String)| format!(" “{words}” no longer applies: {why}.");
+pub fn describe_invalid_actions(lab: &Lab, refused: &[(String, String)]) -> String {
+    let describe = |(words, why): &(String, String)| {
+        let why = with_quotation_marks(&note_with_names(lab, &with_setting_labels(lab, why)));
+        format!(" “{}” no longer applies: {why}.", action_label(lab, words))
+    };
     refused.iter().map(describe).collect()
 }

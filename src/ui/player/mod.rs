@@ -136,8 +136,12 @@ impl Component for Player {
     fn update(&mut self, _ctx: &Context<Player>, (side, msg): (usize, Msg)) -> bool {
         let acts = matches!(
             msg,
-            Msg::Edit(Edit::ApplyInputs(_) | Edit::ContinueStory | Edit::Partition(_))
-                | Msg::Selection(SelectionMsg::Select(_))
+            Msg::Edit(
+                Edit::ApplyInputs(_)
+                    | Edit::ApplyMainAction(_)
+                    | Edit::ContinueStory
+                    | Edit::Partition(_)
+            ) | Msg::Selection(SelectionMsg::Select(_))
         );
         self.acted_from_dock |= acts && keyboard_nav::is_dock_focused();
         if keyboard_nav::deselects_in_dock(&msg) {

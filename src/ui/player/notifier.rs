@@ -6,14 +6,14 @@ use yew::prelude::AttrValue;
 
 use faultline_play::RunId;
 use faultline_play::announce::{Announcer, Level};
-use faultline_play::labels::with_setting_labels;
+use faultline_play::labels::{with_quotation_marks, with_setting_labels};
 use faultline_play::link::{Link, Look};
 use faultline_play::narrate::capital;
 
 use crate::browser;
 use crate::chunk::{AnyChunk, LOAD_ERROR_MESSAGE};
 use crate::share::SHARE;
-use crate::state::{Msg, NotifyMsg, Toast};
+use crate::state::{Msg, NotifyMsg, Tab, Toast};
 
 use super::{Player, Redraw};
 
@@ -93,7 +93,7 @@ impl Notifier {
 
     /// Shows and announces the reason why a request was rejected.
     pub fn show_error(&mut self, why: &str) {
-        let text = to_sentence(why);
+        let text = to_sentence(&with_quotation_marks(why));
         self.announce(&text);
         self.toast = Some(Toast { text, is_error: true, return_to_run: None });
     }
@@ -103,18 +103,21 @@ impl Player {
     pub fn handle_notify(&mut self, msg: NotifyMsg) -> Redraw {
         match msg {
             NotifyMsg::Confirm(text) => self.notifier.notify(text),
-            // "Look inside" has the script, in which parameters have their ids.
-            NotifyMsg::ShowError(why) if self.is_side_panel_visible() => {
-                self.notifier.show_error(&why)
-            }
-            NotifyMsg::ShowError(why) => {
-                self.notifier.show_error(&with_setting_labels(self.session(0).lab(), &why))
-            }
+            NotifyMsg::ShowError(why) => self.show_input_error(&why),
             NotifyMsg::Dismiss => self.notifier.toast = None,
             NotifyMsg::Copy(text, what) => self.copy_to_clipboard(&text, what),
             NotifyMsg::CopyLink => self.copy_link(),
         }
         Redraw::All
+    }
+
+    /// Shows why a typed value was rejected. Settings have their labels, except beside the script, which uses their ids.
+    pub fn show_input_error(&mut self, why: &str) {
+        let shows_script = self.is_side_panel_visible() && self.panels.tab == Tab::Script;
+        match shows_script && self.panels.dialog.is_none() {
+            true => self.notifier.show_error(why),
+            false => self.notifier.show_error(&with_setting_labels(self.session(0).lab(), why)),
+        }
     }
 
     /// Copies a link to the current position, downloading the share chunk first if necessary.

@@ -4,6 +4,7 @@ use yew::prelude::*;
 
 use faultline_kit::Lab;
 use faultline_play::compare::{self, Comparison};
+use faultline_play::labels::with_quotation_marks;
 use faultline_play::link::{CUT, other_version};
 use faultline_play::narrate::capital;
 use faultline_play::script::comments;
@@ -273,8 +274,11 @@ fn new_player(
     let dispatch = [0, 1, 2, 3].map(|side| link.callback(move |msg: Msg| (side, msg)));
     let mut notifier = Notifier::new(settings.announcement_level);
     if !notices_shown.is_empty() {
-        notifier.toast =
-            Some(Toast { text: notices_shown.join(" "), is_error: true, return_to_run: None });
+        notifier.toast = Some(Toast {
+            text: with_quotation_marks(&notices_shown.join(" ")),
+            is_error: true,
+            return_to_run: None,
+        });
     }
     let session = runs.sides()[0].session();
     let address = UrlState::new(runs.sides());

@@ -2,7 +2,7 @@
 
 use yew::prelude::{Context, Html, MouseEvent, NodeRef, Properties, classes, component, html};
 
-use faultline_draw::stage::{Priority, SuggestedAction};
+use faultline_draw::stage::{Priority, SuggestedAction, text_metrics};
 use faultline_kit::Lab;
 use faultline_play::announce::Level;
 use faultline_play::headline::leader;
@@ -21,6 +21,17 @@ use crate::widgets::{Toasts, render_prose};
 use crate::{browser, highlight, program};
 
 use super::Player;
+
+/// Renders a text so that no line ends inside "88 %" or "service A".
+fn render_unbroken(text: &str) -> Html {
+    let (mut parts, mut rest) = (Vec::new(), text);
+    for word in text_metrics::unbreakable_words(text).filter(|word| word.contains(' ')) {
+        let (before, after) = rest.split_once(word).unwrap_or_default();
+        parts.push(html! { <>{ before }<span class="unbroken">{ word }</span></> });
+        rest = after;
+    }
+    html! { <><>{ for parts }</>{ rest }</> }
+}
 
 impl Player {
     pub fn lab_page(&self, ctx: &Context<Player>) -> Html {
@@ -105,7 +116,9 @@ impl Player {
         html! {
             <div class="headline">
                 <p class="say" title={text.clone()}>
-                    { &text[..phrase.start] }<span class={tone}>{ &text[phrase.clone()] }</span>{ &text[phrase.end..] }
+                    { render_unbroken(&text[..phrase.start]) }
+                    <span class={tone}>{ render_unbroken(&text[phrase.clone()]) }</span>
+                    { render_unbroken(&text[phrase.end..]) }
                 </p>
                 if view.picture.is_some() {
                     <button type="button" class="button small quiet" onclick={show} aria-pressed={nodes.to_string()}
@@ -158,20 +171,22 @@ impl Player {
     }
 
     /// Returns whether to show the ring of nodes instead of the lab-specific stage. The ring is always used while a
-    /// partition is being edited. It is also used in a comparison and while a link is selected, except in a lab with a
-    /// design editor.
+    /// partition is being edited. It is also used in a comparison outside a frame and while a link is selected, except
+    /// in a lab with a design editor.
     pub fn shows_nodes(&self, side: usize) -> bool {
+        let compares_rings = !self.runs.has_single_side()
+            && self.host.as_ref().is_none_or(|host| !host.0.compares_pictures());
         self.views[side].picture.is_none()
             || self.panels.shows_ring
             || self.editing.draft_partition.is_some()
             || !self.has_designer()
-                && (!self.runs.has_single_side()
-                    || matches!(self.selection_state.selection, Selection::Link(..)))
+                && (compares_rings || matches!(self.selection_state.selection, Selection::Link(..)))
     }
 
     pub fn render_stage(&self, side: usize) -> Html {
         let view = &self.views[side];
-        let spotlight = self.guidance().unwrap_or_default().spotlight;
+        let spotlight =
+            self.host.as_ref().map(|host| host.0.spotlight(self.session(side))).unwrap_or_default();
         if let Some(picture) = view.picture.as_ref().filter(|_| !self.shows_nodes(side)) {
             return html! {
                 <CustomStage
@@ -263,6 +278,7 @@ impl Player {
                 tools={self.design_tools()}
                 suggested_actions={actions}
                 {is_story}
+                past_actions={self.past_actions()}
                 is_task={guidance.is_some()}
                 allowed={self.allowed_actions()}
                 is_playing={self.playback.is_playing()}

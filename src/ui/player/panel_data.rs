@@ -3,7 +3,7 @@
 use std::collections::BTreeMap;
 
 use faultline_draw::sequence::{Sequence, SequenceOptions};
-use faultline_play::chain::{ShownFault, shown_faults};
+use faultline_play::chain::{BlameReview, ShownFault};
 use faultline_play::press::Presses;
 use faultline_play::{Chip, Finder, LogFilter, RunId, RunTab, Samples, Session, WhyLink, labels};
 use faultline_sim::{Metric, Panel, Scene, Step, StepIndex};
@@ -46,6 +46,7 @@ pub struct PanelData {
     pub presses: Shared<Presses>,
     /// The faults of the current frame, one for each press.
     pub faults: Shared<Vec<ShownFault>>,
+    blame_review: BlameReview,
     /// The session's saved runs.
     pub runs: Shared<Vec<RunTab>>,
 }
@@ -86,6 +87,7 @@ impl PanelData {
             markers: Shared::new(Vec::new()),
             presses: Shared::new(Presses::default()),
             faults: Shared::new(Vec::new()),
+            blame_review: BlameReview::default(),
             runs: Shared::new(Vec::new()),
         }
     }
@@ -113,7 +115,7 @@ impl PanelData {
     }
 
     pub fn update_faults(&mut self, session: &Session, scene: &Scene) {
-        self.faults.update(shown_faults(session.lab(), scene, &self.presses));
+        self.faults.update(self.blame_review.faults(session, scene, &self.presses));
     }
 
     /// Updates the data for the open panel and the tables dialog.

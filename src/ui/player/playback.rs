@@ -6,10 +6,12 @@ use gloo_render::AnimationFrame;
 
 use faultline_play::announce::Level;
 use faultline_play::compare::Move;
+use faultline_play::headline::CheckedHeadline;
 use faultline_play::words::format_clock;
 use faultline_play::{Halt, Rhythm, RunId};
 use faultline_sim::{Condition, Span, StepIndex, Time};
 
+use crate::browser;
 use crate::diagram::zoom_span;
 use crate::keyboard_nav::selected_node;
 use crate::state::{Finding, Msg, PlaybackMsg, SPEEDS, StepUnit, ZOOM_LEVELS};
@@ -21,6 +23,8 @@ const MAX_FRAME_DURATION_MS: f64 = 100.0;
 /// Maximum number of steps per frame, across all runs. When the limit is reached, playback is slower than the selected
 /// speed.
 const MAX_STEPS_PER_FRAME: u64 = 400;
+/// Factor by which both limits grow while a lesson's try plays to its verdict, so that slow frames do not delay it.
+const VERDICT_FRAME_FACTOR: u64 = 10;
 /// The diagram spans the simulated time that this many wall-clock seconds of playback cover, unless the user zooms.
 const DIAGRAM_PLAYBACK_SECONDS: u64 = 5;
 
@@ -109,9 +113,9 @@ impl Playback {
         (self.directed_rhythm, self.directed_for) = (None, None);
     }
 
-    /// Returns the real time that has passed before the frame with timestamp `now` (milliseconds).
-    fn advance_frame_clock(&mut self, now: f64) -> Span {
-        let elapsed = (now - self.last_frame_at.unwrap_or(now)).clamp(0.0, MAX_FRAME_DURATION_MS);
+    /// Returns the real time that has passed before the frame with timestamp `now`, up to `most` (milliseconds).
+    fn advance_frame_clock(&mut self, now: f64, most: f64) -> Span {
+        let elapsed = (now - self.last_frame_at.unwrap_or(now)).clamp(0.0, most);
         self.last_frame_at = Some(now);
         Span((elapsed * 1_000.0) as u64)
     }
@@ -174,6 +178,24 @@ impl Player {
         self.notifier.announce("Playing.");
     }
 
+    /// Performs the main button's action. A paused run then plays or, with reduced motion, jumps to the result. It stays
+    /// paused for a user who is stepping through it.
+    pub fn act_and_show_result(&mut self, act: impl FnOnce(&mut Player)) {
+        let is_idle = !self.playback.is_playing() && !self.notifier.is_stepping;
+        let before = self.past_actions();
+        act(self);
+        if !is_idle || !self.runs.has_single_side() || self.past_actions() == before {
+            return;
+        }
+        let (session, tempo) = (self.runs.session(0), SPEEDS[self.playback.speed]);
+        if browser::prefers_reduced_motion() && session.skip_to_result(tempo) {
+            let headline = CheckedHeadline::of(session.lab(), session.run(), &session.scene());
+            self.notifier.announce(&headline.sentence.text);
+        } else if !self.playback.is_playing() {
+            self.toggle_play();
+        }
+    }
+
     fn request_frame(&mut self) {
         let dispatch = self.dispatch(0);
         self.playback.animation_frame = Some(gloo_render::request_animation_frame(move |now| {
@@ -188,15 +210,18 @@ impl Player {
         }
         let before = self.positions();
         self.direct_latest_action();
-        let (on_screen, pace) = (self.playback.advance_frame_clock(now), self.pace());
+        let awaits_verdict = self.playback.directed_rhythm.is_some() && self.guidance().is_some();
+        let factor = if awaits_verdict { VERDICT_FRAME_FACTOR } else { 1 };
+        let (most, steps) = (MAX_FRAME_DURATION_MS * factor as f64, MAX_STEPS_PER_FRAME * factor);
+        let (on_screen, pace) = (self.playback.advance_frame_clock(now, most), self.pace());
         let span = self.rhythm().and_then(|rhythm| rhythm.passes(self.runs.clock(), on_screen));
         let span = span.unwrap_or(Span(pace.us() * on_screen.us() / 1_000_000));
         self.playback.effective_speed = nearest_index(&SPEEDS, pace);
-        let mut halt = self.runs.play_for(span, MAX_STEPS_PER_FRAME);
+        let mut halt = self.runs.play_for(span, steps);
         // Playback started at a `stop` line of the script, so continue past that line instead of stopping again.
         if halt == Halt::Stop && self.positions() == self.playback.start_positions {
             self.warn_of_digest_mismatch();
-            halt = self.runs.play_for(span, MAX_STEPS_PER_FRAME);
+            halt = self.runs.play_for(span, steps);
         }
         let after = self.positions();
         self.announce_events(before.iter().zip(&after).map(|(from, to)| *from..*to).collect());
@@ -207,7 +232,12 @@ impl Player {
             }
             Halt::Quiet | Halt::Stop | Halt::Full => {
                 self.playback.pause();
-                self.report_halt(halt);
+                // A notice would distract from the result of an action. It appears if the user presses Play again.
+                let shows_result = self.playback.directed_rhythm.is_some()
+                    && after != self.playback.start_positions;
+                if halt != Halt::Quiet || !shows_result {
+                    self.report_halt(halt);
+                }
                 Redraw::All
             }
         }
@@ -303,7 +333,7 @@ impl Player {
     }
 
     /// Identifies the actions before the playhead.
-    fn past_actions(&self) -> (RunId, usize) {
+    pub fn past_actions(&self) -> (RunId, usize) {
         let session = self.session(0);
         (session.run_id(), session.inputs().take_while(|it| it.step < session.position()).count())
     }

@@ -9,6 +9,7 @@ use faultline_play::words::format_clock;
 
 use crate::browser;
 use crate::chunk::AnyChunk;
+use crate::route::is_framed;
 use crate::settings::Theme;
 use crate::share::SHARE;
 use crate::state::{self, Dialog, Layout};
@@ -42,7 +43,9 @@ impl Player {
             }
             return if screen.is_some() || tables { Redraw::All } else { Redraw::Nothing };
         }
-        if self.panels.dialog.is_some() || self.saved_screen_layout.is_some() {
+        // A frame is printed as a part of its host page, in the room that it has there.
+        let is_inset = is_framed() && browser::query_selector(".frame-full").is_none();
+        if is_inset || self.panels.dialog.is_some() || self.saved_screen_layout.is_some() {
             return Redraw::Nothing;
         }
         if self.runs.has_single_side() {

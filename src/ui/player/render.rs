@@ -62,6 +62,9 @@ impl Player {
             return Redraw::Animated;
         }
         self.throttle.page_rendered_at = now;
+        // Yew postpones `rendered` for as long as every frame is slow, which would freeze the playhead.
+        self.views[0].attach_clocks();
+        self.paint();
         Redraw::All
     }
 

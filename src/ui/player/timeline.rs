@@ -93,10 +93,12 @@ impl Player {
             planned.skip(session.inputs().len()).map(|(time, words)| (*time, words.clone()));
         Markers {
             lab: session.lab(),
+            scene: self.views[0].panel_data.scene.clone(),
             chips: self.views[0].panel_data.markers.clone(),
             presses: self.views[0].panel_data.presses.clone(),
             upcoming: upcoming.collect(),
             focused_index: self.editing.focused_marker,
+            is_focus_chosen: self.editing.is_marker_chosen,
             drag: self.editing.drag,
             can_drag: self.can_edit_past(),
             dispatch: self.dispatch(0),

@@ -136,7 +136,21 @@ impl RunView {
         self.diagram.update(diagram);
     }
 
-    fn update_headline(&mut self, session: &Session, is_playing: bool) {
+    /// Rebuilds only the stage, for a figure. A picture keeps its scale for as long as the scene fits.
+    pub fn show_scene(&mut self, lab: &Lab, scene: Scene) {
+        self.scene.update(scene);
+        self.update_picture(lab, true);
+        if self.picture.is_none() {
+            self.update_ring(false);
+        }
+    }
+
+    /// Updates the traces on a figure's ring. `speed` is an index into [`SPEEDS`].
+    pub fn show_traces(&mut self, session: &mut Session, speed: usize) {
+        self.traced_steps.update(playback_traces(session, speed, &mut self.flows));
+    }
+
+    pub fn update_headline(&mut self, session: &Session, is_playing: bool) {
         if !is_playing {
             self.headline_pacer.reset();
         }

@@ -35,10 +35,12 @@ pub fn Logs(props: &LogsProps) -> Html {
             </g>
         }
     };
+    let has_entries = props.rows.iter().any(|row| !row.cells.is_empty());
     let row = |(index, row): (usize, &LogRow)| {
+        let note = if has_entries && row.cells.is_empty() { " is behind" } else { "" };
         html! {
             <g class={classes!("log", row.is_down.then_some("down"))} transform={format!("translate(0 {})", px(HEADING_HEIGHT + pitch * index as f64))}>
-                <text y={px(pitch / 2.0 + 1.0)}>{ row.node.to_string() }</text>
+                <text y={px(pitch / 2.0 + 1.0)}>{ row.node.to_string() + note }</text>
                 <>{ for row.cells.iter().map(cell) }</>
             </g>
         }

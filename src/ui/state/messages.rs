@@ -75,6 +75,8 @@ pub enum Edit {
     ApplyInputs(Vec<Input>),
     /// Performs the next press of the lab's story.
     ContinueStory,
+    /// Applies the inputs of the main button outside a story, and shows their result.
+    ApplyMainAction(Vec<Input>),
     /// Sends one of the lab's commands to a node.
     SendCommand(NodeId, String),
     Undo,
@@ -98,8 +100,6 @@ pub enum Edit {
         text: String,
         /// The selection after the edit.
         selection: Selection,
-        /// The control that made the edit. Consecutive edits by one control count as one change.
-        source: String,
     },
     /// Opens a script as a new run, and keeps the current one.
     Open(Box<NewRun>),

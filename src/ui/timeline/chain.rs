@@ -95,7 +95,9 @@ impl ChainProps {
         };
         let seek =
             self.dispatch.reform(move |_: MouseEvent| Msg::Playback(PlaybackMsg::ToStep(position)));
-        let name = with_run_name(&self.run_name, &format!("{} {}", step.title, step.detail));
+        // Voice control needs the visible words in the name, also when the caption is shortened.
+        let spoken = if caption.is_empty() { step.detail.as_str() } else { caption };
+        let name = with_run_name(&self.run_name, &format!("{} {spoken}", step.title));
         let is_quoted = step.stage == FaultStage::Introduced || step.detail == step.note;
         html! {
             <li key={step.title} class="reached" data-stage-name={stage} data-step={self.run_name.is_empty().then(|| event.to_string())}>
@@ -153,7 +155,8 @@ pub fn Chain(props: &ChainProps) -> Html {
                     <p>{ format!("Lasting damage: {damage}") }</p>
                 </Menu>
             }
-            <p class={classes!("status", props.status_tone())} title={props.concern.clone()}>
+            <p class={classes!("status", props.status_tone())} title={props.concern.clone()}
+                data-period={props.served.period}>
                 { Icon::Person.html() }{ &props.served.text }
                 <span class="unseen">{ props.concern.as_ref().map(|concern| format!(". {}", capitalized(concern))) }</span>
             </p>

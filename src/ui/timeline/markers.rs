@@ -4,12 +4,13 @@
 use yew::prelude::{Callback, FocusEvent, Html, MouseEvent, PointerEvent, classes, html};
 
 use faultline_draw::stage::text_metrics;
-use faultline_draw::timeline::{TimeScale, group_overlapping};
+use faultline_draw::timeline::{ActionEffect, TimeScale, group_overlapping};
 use faultline_kit::Lab;
 use faultline_play::press::{Press, Presses};
+use faultline_play::script::any_input;
 use faultline_play::words::format_clock;
 use faultline_play::{Chip, labels};
-use faultline_sim::Time;
+use faultline_sim::{Scene, Time};
 
 use crate::browser;
 use crate::number::px;
@@ -23,18 +24,18 @@ use crate::widgets::filter_map_callback;
 const ICON_MARKER_WIDTH: f64 = 40.0;
 const LABEL_PADDING: f64 = 42.0;
 
-/// The verbs of repairs and normal operations. All other actions are faults.
-const HARMLESS_VERBS: [&str; 5] = ["restart", "resume", "heal", "command", "set"];
-
 #[derive(Clone, PartialEq)]
 pub struct Markers {
     pub lab: &'static Lab,
+    pub scene: Shared<Scene>,
     pub chips: Shared<Vec<Chip>>,
     pub presses: Shared<Presses>,
     /// Time and text of each action that the scenario has yet to perform.
     pub upcoming: Vec<(Time, String)>,
     /// Index of the marker that is the tab stop.
     pub focused_index: usize,
+    /// Whether the user chose that marker. It then represents its group.
+    pub is_focus_chosen: bool,
     /// Index and current time of the marker being dragged.
     pub drag: Option<(usize, Time)>,
     pub can_drag: bool,
@@ -68,7 +69,7 @@ fn accessible_name(label: &str, chip: &Chip, time: Time) -> String {
 
 impl Markers {
     /// Renders the markers on a track of the given `width`. Markers that would overlap are merged into a single marker
-    /// that shows their count.
+    /// that shows their count and the most important of them.
     pub fn render(&self, scale: TimeScale, width: f64) -> Html {
         let unit = browser::text_scale();
         let press_of = |chip: &Chip| self.presses.at_step(chip.step?);
@@ -101,11 +102,17 @@ impl Markers {
             (scale.fraction_at(it.time) * width).min(width - ICON_MARKER_WIDTH * unit).max(0.0)
         };
         let offsets: Vec<f64> = all.iter().map(left).collect();
-        let held = self.drag.map_or(self.focused_index, |(index, _)| index);
+        let held = self.drag.map(|it| it.0).or(self.is_focus_chosen.then_some(self.focused_index));
         let marker = |range: std::ops::Range<usize>| {
             let room = offsets.get(range.end).unwrap_or(&width) - offsets[range.start];
             let (group, x) = (&all[range.clone()], offsets[range.start]);
-            let shown = group.iter().find(|it| it.chip_index == Some(held)).unwrap_or(&group[0]);
+            // Reversed, so that the earliest of equally important actions wins.
+            let shown = group.iter().rev().max_by_key(|it| {
+                let is_held = held.is_some() && it.chip_index == held;
+                (is_held, it.chip_index.is_some(), it.press.is_some(), self.effect_of(it))
+            });
+            let shown = shown.unwrap_or(&group[0]);
+            let is_tab_stop = group.iter().any(|it| it.chip_index == Some(self.focused_index));
             let presses =
                 group.chunk_by(|one, next| one.press.is_some() && one.press == next.press).count();
             let label = shown.label(self.lab);
@@ -118,7 +125,7 @@ impl Markers {
                 .map_or_else(|| format!("at {}", range.start), |index| index.to_string());
             let done: Vec<&str> =
                 group.iter().filter(|it| it.chip_index.is_some()).map(|it| it.text).collect();
-            html! { <li {key} data-actions={done.join("\n")} ~style={format!("left:{}px", px(x))}>{ self.render_marker(shown, text, fits, scale, width) }</li> }
+            html! { <li {key} data-actions={done.join("\n")} ~style={format!("left:{}px", px(x))}>{ self.render_marker(shown, text, fits, is_tab_stop, scale, width) }</li> }
         };
         html! {
             <ul class="markers" id="region-script" tabindex="-1" aria-label="Actions in this run">
@@ -127,19 +134,36 @@ impl Markers {
         }
     }
 
+    /// Returns the greatest effect of an action's press.
+    fn effect_of(&self, action: &TrackAction<'_>) -> ActionEffect {
+        let effect = match action.press {
+            Some(press) => press
+                .inputs
+                .iter()
+                .map(|it| ActionEffect::of(&it.input, it.time, &self.scene))
+                .max(),
+            None => any_input(action.text, self.lab)
+                .ok()
+                .map(|input| ActionEffect::of(&input, action.time, &self.scene)),
+        };
+        effect.unwrap_or(ActionEffect::Neutral)
+    }
+
     fn render_marker(
         &self,
         placed: &TrackAction<'_>,
         text: Option<String>,
         is_wide: bool,
+        is_tab_stop: bool,
         scale: TimeScale,
         width: f64,
     ) -> Html {
-        let is_harmless = HARMLESS_VERBS
-            .contains(&placed.text.split(' ').next().unwrap_or_default())
-            && !placed.press.is_some_and(|press| press.inputs.iter().any(|it| it.input.is_fault()));
-        let icon = if is_harmless { Icon::Restart } else { Icon::Bolt };
-        let class = classes!("marker", is_harmless.then_some("harmless"));
+        let (icon, tone) = match self.effect_of(placed) {
+            ActionEffect::Neutral => (Icon::Sliders, Some("neutral")),
+            ActionEffect::Repair => (Icon::Restart, Some("repair")),
+            _ => (Icon::Bolt, None),
+        };
+        let class = classes!("marker", tone);
         let Some(index) = placed.chip_index else {
             let name = format!("{} at {}", placed.label(self.lab), format_clock(placed.time));
             return html! { <span class={classes!(class, "ahead")} role="img" aria-label={name.clone()} title={name}>{ icon.html() }{ text }</span> };
@@ -161,7 +185,7 @@ impl Markers {
         html! {
             <button type="button" class={classes!(class, chip.ahead.then_some("ahead"), chip.refused.as_ref().map(|_| "refused"))}
                 data-chip={index.to_string()} data-step={chip.step.map(|step| step.to_string())}
-                aria-label={name.clone()} title={name} tabindex={if index == self.focused_index { "0" } else { "-1" }}
+                aria-label={name.clone()} title={name} tabindex={if is_tab_stop { "0" } else { "-1" }}
                 onclick={edit.reform(move |_: MouseEvent| ChipMsg::Click(index))}
                 onfocus={edit.reform(move |_: FocusEvent| ChipMsg::Focus(index))}
                 {onpointerdown} {onpointermove} onpointerup={drop.clone()} onpointercancel={drop}>

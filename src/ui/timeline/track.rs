@@ -6,7 +6,7 @@ use std::fmt::Write;
 use web_sys::Element;
 use yew::prelude::*;
 
-use faultline_draw::timeline::{RequestBar, TimeScale};
+use faultline_draw::timeline::{RequestBar, TimeScale, silent_outages};
 use faultline_play::compare::Move;
 use faultline_play::words::format_clock;
 use faultline_sim::{Scene, Time};
@@ -130,8 +130,14 @@ fn render_track_svg(props: &TrackProps, width: f64, height: f64) -> Html {
     let band = |(index, band): (usize, &RunBand)| {
         let y = FIRST_LINE_Y + LINE_SPACING * index as f64;
         let bars = props.scale.request_bars(&band.scene.requests, width);
+        let mut outages = String::new();
+        for (from, to) in silent_outages(&band.scene) {
+            let (from, to) = (px(x(from)), px(x(to)));
+            let _ = write!(outages, "M{from} {}H{to}v{BAR_HEIGHT_BELOW}H{from}z", y + 2.0);
+        }
         html! {
             <g>
+                <path class="still-unserved" d={outages} />
                 <path class="past" d={format!("M0 {y}H{}", px(now))} />
                 <path class="future" d={format!("M{} {y}H{}", px(width), px(now))} />
                 <path class="served" d={bars_svg_path(&bars, width, y - 2.0, |bar| -bar.served * BAR_HEIGHT_ABOVE)} />
@@ -163,7 +169,8 @@ fn render_track_svg(props: &TrackProps, width: f64, height: f64) -> Html {
             "middle"
         };
         // Omit an axis label if the playhead's time label would cover it.
-        html! { if (at - now).abs() > 52.0 { <text x={px(at)} y={px(height - 5.0)} text-anchor={anchor}>{ label }</text> } }
+        let clearance = if anchor == "middle" { 58.0 } else { 76.0 };
+        html! { if (at - now).abs() > clearance { <text x={px(at)} y={px(height - 5.0)} text-anchor={anchor}>{ label }</text> } }
     };
     html! {
         <svg class="track-picture" viewBox={format!("0 0 {} {}", px(width.max(1.0)), px(height))} aria-hidden="true">

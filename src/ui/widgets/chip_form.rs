@@ -4,6 +4,7 @@ use yew::prelude::{Callback, Html, MouseEvent, Properties, SubmitEvent, componen
 
 use faultline_draw::{ActionField, FieldKind, GROUPS, action_fields, action_text};
 use faultline_kit::Lab;
+use faultline_play::labels::with_quotation_marks;
 use faultline_play::script::{ACTS, Line, Trigger, read_line, values};
 use faultline_play::{Chip, ChipEdit};
 use faultline_sim::Time;
@@ -44,7 +45,7 @@ fn render_edit_view(props: &ChipFormProps, index: usize, chip: &Chip) -> Html {
     html! {
         <div class="stack" key={format!("{} {}", chip.words, chip.time)}>
             if let Some(why) = &chip.refused {
-                <p class="notice">{ format!("Not done: {why}.") }</p>
+                <p class="notice">{ with_quotation_marks(&format!("Not done: {why}.")) }</p>
             }
             if chip.scripted {
                 <p class="soft">{ "This action is part of the scenario. If you change it, it becomes your own action." }</p>

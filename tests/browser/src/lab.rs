@@ -47,13 +47,22 @@ impl Page {
 
     fn step_by(&self, stride: &str) {
         // Do all five clicks in one script, because each separate call to `click` would read the whole accessibility
-        // tree.
+        // tree. A busy page postpones rendering, so wait for each click's effect: Step keeps its old stride until then.
         self.eval_async(&format!(
-            "(async () => {{ for (const css of ['.pace > button', '[data-segment={stride}]', '.transport .step', '[data-segment=Event]', '.pace > button']) {{
-                while (!document.querySelector(css)) await new Promise(requestAnimationFrame);
-                document.querySelector(css).click();
-                await new Promise(requestAnimationFrame);
-            }}
+            "(async () => {{
+                const until = async (test) => {{ do await new Promise(requestAnimationFrame); while (!test()); }};
+                const find = (css) => document.querySelector(css);
+                const click = async (css) => {{ await until(() => find(css)); find(css).click(); }};
+                const choose = async (stride) => {{
+                    await click(`[data-segment=${{stride}}]`);
+                    await until(() => find(`.transport .step[title$=${{stride}} i]`));
+                }};
+                await click('.pace > button');
+                await choose('{stride}');
+                await click('.transport .step');
+                await choose('Event');
+                await click('.pace > button');
+                await until(() => !find('[data-segment=Event]'));
             }})().then(done);"
         ));
         self.wait_until_loaded();

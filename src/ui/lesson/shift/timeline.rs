@@ -40,7 +40,7 @@ pub fn render_footer(
     html! {
         <footer class="timeline">
             <div class="stories"><div>{ render_fault_chain(dashboard) }</div></div>
-            <div class="playback">
+            <div class="playback" data-playing={is_playing.to_string()}>
                 <div class="transport">
                     <button type="button" class="button main play" disabled={is_over} onclick={on_click(send, Msg::SetPlaying(!is_playing))}>{ icon.html() }{ word }</button>
                     <button type="button" class="button quiet" disabled={is_over} onclick={on_click(send, Msg::Advance(skip))}>{ Icon::Step.html() }{ format!("Skip {skip} min") }</button>

@@ -18,7 +18,7 @@ fn follower_number(page: &Page) -> String {
 
 #[test]
 fn raft_cluster_recovers_after_the_user_kills_the_leader() {
-    let page = Page::open("#/lab/raft");
+    let page = Page::open(crate::RAFT_AFTER_ELECTION);
     let killed = leader_number(&page);
     page.kill(&killed);
     page.wait_for_control(&format!("Fault n{killed} crashed…"));
@@ -37,7 +37,7 @@ fn raft_cluster_recovers_after_the_user_kills_the_leader() {
 
 #[test]
 fn step_buttons_move_playback_forward_and_backward() {
-    let page = Page::open("#/lab/raft");
+    let page = Page::open(crate::RAFT_AFTER_ELECTION);
     let start = page.position();
     page.click("Step");
     assert_eq!(page.position(), start + 1);
@@ -109,7 +109,7 @@ fn a_partition_is_built_by_clicking_nodes() {
 
 #[test]
 fn a_selected_message_can_be_dropped() {
-    let page = Page::open("#/lab/raft");
+    let page = Page::open(crate::RAFT_AFTER_ELECTION);
     page.step_to_next_message();
     let controls = page.controls();
     let message = controls.iter().find(|control| control.name.starts_with("Message "));
@@ -123,7 +123,7 @@ fn a_selected_message_can_be_dropped() {
 
 #[test]
 fn an_action_after_a_rewind_saves_the_earlier_run() {
-    let page = Page::open("#/lab/raft");
+    let page = Page::open(crate::RAFT_AFTER_ELECTION);
     let (first, second) = (leader_number(&page), follower_number(&page));
     page.kill(&first);
     page.step_to_next_change();
@@ -150,7 +150,7 @@ fn the_last_fault_can_be_undone() {
 
 #[test]
 fn rules_tab_highlights_the_fired_rule_and_why_tab_shows_the_fault() {
-    let page = Page::open("#/lab/raft");
+    let page = Page::open(crate::RAFT_AFTER_ELECTION);
     let killed = leader_number(&page);
     page.kill(&killed);
     for _ in 0..6 {
@@ -202,8 +202,8 @@ fn invalid_url_shows_an_error_and_valid_alternatives() {
     page.click("Raft");
     page.wait_for_control("Play");
     page.goto("#/lab/raft?nodes=99&colour=red");
-    page.wait_for_text("`nodes` ranges from 3 to 25");
-    page.wait_for_text("has no `colour`");
+    page.wait_for_text("“nodes” ranges from 3 to 25");
+    page.wait_for_text("has no “colour”");
     page.goto("#/nowhere");
     page.wait_for_text("leads nowhere");
 }

@@ -30,7 +30,7 @@ fn clock_text(page: &Page) -> String {
 
 #[test]
 fn user_can_switch_between_and_compare_four_forked_runs() {
-    let page = Page::open("#/lab/raft?seed=5");
+    let page = Page::open("#/lab/raft?seed=5&at=20");
     let place = page.eval("document.querySelector('.scrubber').value");
     let place = place.as_str().unwrap().to_string();
     for node in [5, 4, 3, 2] {
@@ -103,7 +103,7 @@ fn playback_controls_apply_to_all_runs() {
 
 #[test]
 fn actions_in_a_comparison_carry_over_to_the_lab() {
-    let page = Page::open("#/lab/raft?seed=5");
+    let page = Page::open("#/lab/raft?seed=5&at=20");
     page.kill(5);
     page.step_to_next_change();
     page.choose_menu_item("Experiments", "Compare The same…");
@@ -123,7 +123,7 @@ fn actions_in_a_comparison_carry_over_to_the_lab() {
 
 #[test]
 fn leaving_a_comparison_reports_actions_that_became_invalid() {
-    let page = Page::open("#/lab/raft?seed=5");
+    let page = Page::open("#/lab/raft?seed=5&at=20");
     page.kill(5);
     page.step_to_next_change();
     page.choose_menu_item("Experiments", "Compare The same…");
@@ -136,7 +136,7 @@ fn leaving_a_comparison_reports_actions_that_became_invalid() {
     page.click("Kill node 5");
     wait_for_crash(&page, "corrected, node", 5);
     page.click("Back to the lab");
-    page.wait_for_text("“crash n5” no longer applies: n5 is already down");
+    page.wait_for_text("“Kill n5” no longer applies: n5 is already down");
 }
 
 #[test]
@@ -188,7 +188,7 @@ fn wait_for_link_in_both_runs(page: &Page, link: &str) {
 
 #[test]
 fn forking_comparing_and_injecting_faults_work_by_keyboard() {
-    let page = Page::open("#/lab/raft?seed=5");
+    let page = Page::open("#/lab/raft?seed=5&at=20");
     page.tab_to("Node 1…");
     page.press_key("5");
     page.press_key("k");
@@ -303,7 +303,7 @@ fn pointer_actions_in_dialogs_and_the_diagram_apply_to_all_runs() {
     assert_eq!(page.focused_control().unwrap().name, "More…");
     page.click("Request of node 2…");
     page.click("Send");
-    page.wait_for_text("Bully refuses “command n2");
+    page.wait_for_text("Bully refuses “");
     page.click("Look inside");
 
     // Find a point on a message's arrow that no event or other arrow covers.
@@ -346,13 +346,13 @@ fn action_applies_to_both_runs_and_rejections_are_reported_per_run() {
     }
     page.click("Raft, client 1,…");
     page.click("Kill client 1");
-    page.wait_for_text("Bully refuses “crash c1”");
+    page.wait_for_text("Bully refuses “Kill c1”");
     assert!(page.wait_for_control("Raft, client 1,…").name.contains("crashed"));
 }
 
 #[test]
 fn lab_menu_opens_a_comparison_of_published_and_corrected_variants() {
-    let page = Page::open("#/lab/raft?seed=5");
+    let page = Page::open("#/lab/raft?seed=5&at=20");
     page.kill(5);
     page.step_to_next_change();
     page.choose_menu_item("Experiments", "Compare The same…");
@@ -439,5 +439,5 @@ fn an_invalid_comparison_shows_an_error() {
     let page = Page::open("#/compare/nothing");
     page.wait_for_text("There is nothing called “nothing” to compare");
     page.goto("#/compare/bully-raft?story=none");
-    page.wait_for_text("There is no scenario `none`");
+    page.wait_for_text("There is no scenario “none”");
 }

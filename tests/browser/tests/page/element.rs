@@ -129,11 +129,14 @@ fn iframe_releases_focus_on_escape_and_allows_clipboard_writes() {
 fn focused_lab_forwards_slide_navigation_keys_to_the_host() {
     let page =
         open_host_page("<fault-line lab=\"bully\" run=\"seed=1\" keys=\"forward\"></fault-line>");
-    await_promise(&page, "lab.focusLab()");
     // Record the messages that reveal.js would receive.
     page.eval("(window.heard = [], addEventListener('message', ({ data }) => typeof data === 'string' && heard.push(JSON.parse(data).method)))");
     for key in ["PageDown", "PageUp", "."] {
+        await_promise(&page, "lab.focusLab()");
         page.press_key(key);
+        // A key that changes the slide also returns the focus, so that the host receives the next key.
+        let has_focus = "(document.activeElement.tagName === 'IFRAME')";
+        page.wait_until("the focus", &format!("{has_focus} === {}", key == "."));
     }
     page.wait_until("the slides turn", "heard.join() === 'next,prev,togglePause'");
 }

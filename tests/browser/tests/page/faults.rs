@@ -214,7 +214,7 @@ fn assert_last_action(page: &Page, case: &ActionCase, input_method: &str) {
 /// Reopens the lab with no actions.
 fn reopen_lab(page: &Page) {
     page.goto("#/");
-    page.goto("#/lab/raft?seed=1");
+    page.goto(crate::RAFT_AFTER_ELECTION);
     page.wait_for_control("Play");
 }
 
@@ -246,7 +246,7 @@ fn perform_all_by_tapping(page: &Page, input_method: &str, tap: impl Fn(&Page, &
 
 #[test]
 fn every_action_works_by_pointer() {
-    let page = Page::open("#/lab/raft?seed=1");
+    let page = Page::open(crate::RAFT_AFTER_ELECTION);
     perform_all_by_tapping(&page, "pointer", |page, name| page.click(name));
 }
 
@@ -254,7 +254,7 @@ fn every_action_works_by_pointer() {
 fn every_action_works_by_touch() {
     let page = Page::blank();
     page.set_viewport_size(390, 844);
-    page.goto("#/lab/raft?seed=1");
+    page.goto(crate::RAFT_AFTER_ELECTION);
     perform_all_by_tapping(&page, "finger", |page, name| page.touch_tap(name));
 }
 
@@ -269,7 +269,7 @@ fn has_focus(page: &Page, name: &str) -> bool {
 
 #[test]
 fn every_action_works_by_keyboard() {
-    let page = Page::open("#/lab/raft?seed=1");
+    let page = Page::open(crate::RAFT_AFTER_ELECTION);
     for case in ACTION_CASES {
         reopen_lab(&page);
         perform_by_keyboard(&page, case);
@@ -405,7 +405,7 @@ fn open_run_with_crashed_leader(page: &Page) {
 
 #[test]
 fn a_message_can_be_selected_in_the_diagram_and_dropped() {
-    let page = Page::open("#/lab/raft?seed=1");
+    let page = Page::open(crate::RAFT_AFTER_ELECTION);
     open_run_with_crashed_leader(&page);
     page.click("Zoom in");
     page.click("Zoom in");
@@ -441,7 +441,7 @@ fn a_message_can_be_selected_in_the_diagram_and_dropped() {
 
 #[test]
 fn action_marker_can_be_dragged_in_the_diagram() {
-    let page = Page::open("#/lab/raft?seed=1");
+    let page = Page::open(crate::RAFT_AFTER_ELECTION);
     open_run_with_crashed_leader(&page);
     let (clock, before) = (text_content(&page, ".clock"), page.first_action_ms());
     let (x, y) = page.centre_of("document.querySelector('.point.input')");
@@ -457,7 +457,7 @@ fn action_marker_can_be_dragged_in_the_diagram() {
 
 #[test]
 fn releasing_the_mouse_outside_the_diagram_ends_the_drag() {
-    let page = Page::open("#/lab/raft?seed=1");
+    let page = Page::open(crate::RAFT_AFTER_ELECTION);
     open_run_with_crashed_leader(&page);
     let before = page.first_action_ms();
     let (x, y) = page.centre_of("document.querySelector('.point.input')");
@@ -476,7 +476,7 @@ fn releasing_the_mouse_outside_the_diagram_ends_the_drag() {
 fn action_marker_can_be_dragged_by_touch() {
     let page = Page::blank();
     page.set_viewport_size(390, 844);
-    page.goto("#/lab/raft?seed=1");
+    page.goto(crate::RAFT_AFTER_ELECTION);
     page.kill(4);
     page.step_to_next_change();
     page.open_diagram();
@@ -496,7 +496,7 @@ fn action_marker_can_be_dragged_by_touch() {
 
 #[test]
 fn moving_or_deleting_a_marker_by_keyboard_replays_the_run() {
-    let page = Page::open("#/lab/raft?seed=1");
+    let page = Page::open(crate::RAFT_AFTER_ELECTION);
     open_run_with_crashed_leader(&page);
     let (clock, before) = (text_content(&page, ".clock"), page.first_action_ms());
     page.tab_to("Kill n4 at…");
@@ -526,7 +526,7 @@ fn moving_or_deleting_a_marker_by_keyboard_replays_the_run() {
 
 #[test]
 fn an_action_can_be_edited_in_a_form_or_as_text() {
-    let page = Page::open("#/lab/raft?seed=1");
+    let page = Page::open(crate::RAFT_AFTER_ELECTION);
     open_run_with_crashed_leader(&page);
     page.click("Kill n4 at…");
     page.set_value("Node", "n1");
@@ -540,7 +540,7 @@ fn an_action_can_be_edited_in_a_form_or_as_text() {
     );
     page.set_value("As text", "soon pause n2");
     page.click("Change to this");
-    page.wait_for_text("`soon` is not a trigger");
+    page.wait_for_text("“soon” is not a trigger");
     assert_eq!(page.timeline_actions(), ["pause n2"], "nothing is lost");
     page.click("Delete");
     assert_eq!(page.timeline_actions(), Vec::<String>::new());
@@ -548,7 +548,7 @@ fn an_action_can_be_edited_in_a_form_or_as_text() {
 
 #[test]
 fn marker_of_an_invalidated_action_shows_the_rejection_reason() {
-    let page = Page::open("#/lab/raft?seed=1");
+    let page = Page::open(crate::RAFT_AFTER_ELECTION);
     open_run_with_crashed_leader(&page);
     page.restart(4);
     page.eval("document.querySelector('[data-chip]').focus()");
@@ -560,7 +560,7 @@ fn marker_of_an_invalidated_action_shows_the_rejection_reason() {
 
 #[test]
 fn an_action_can_be_added_at_any_time() {
-    let page = Page::open("#/lab/raft?seed=1");
+    let page = Page::open(crate::RAFT_AFTER_ELECTION);
     page.choose_menu_item("Playhead…", "Add an action at…");
     page.set_value("At, time", "0.1s");
     page.click("Add");
@@ -582,7 +582,7 @@ fn an_action_can_be_added_at_any_time() {
 
 #[test]
 fn undo_clear_and_restart_have_different_effects() {
-    let page = Page::open("#/lab/raft?seed=1");
+    let page = Page::open(crate::RAFT_AFTER_ELECTION);
     open_run_with_crashed_leader(&page);
     page.kill(1);
     page.click("Undo");
@@ -605,7 +605,7 @@ fn undo_clear_and_restart_have_different_effects() {
 
 #[test]
 fn kill_leader_button_injects_a_fault_with_one_click() {
-    let page = Page::open("#/lab/raft?seed=1");
+    let page = Page::open(crate::RAFT_AFTER_ELECTION);
     page.click("Kill n4, the leader");
     page.step_to_next_change();
     page.wait_for_control("Fault n4 crashed…");
@@ -665,7 +665,7 @@ fn why_tab_traces_bully_split_brain_to_the_partition() {
 
 #[test]
 fn the_diagram_is_navigable_by_keyboard() {
-    let page = Page::open("#/lab/raft?seed=1");
+    let page = Page::open(crate::RAFT_AFTER_ELECTION);
     open_run_with_crashed_leader(&page);
     page.tab_to("Events. Arrow keys…");
     let clock = || text_content(&page, ".clock");

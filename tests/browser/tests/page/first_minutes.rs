@@ -175,6 +175,7 @@ impl Student {
     fn kill_leader_and_check_detection(&self) {
         self.open("#/lab/raft");
         let killed = self.leader_number();
+        self.activate_control("Step");
         self.press_dock_button(&format!("Kill n{}, the leader", self.leader_number()));
         self.wait_for_text("Nobody has noticed yet");
 
@@ -188,7 +189,7 @@ impl Student {
     }
 
     fn write_on_both_sides_of_a_partition(&self) {
-        self.open("#/lab/raft");
+        self.open(crate::RAFT_AFTER_ELECTION);
         let old = self.leader_number();
         self.partition_leader_into_minority();
         self.send_request(&old, "put x 111");
@@ -233,7 +234,7 @@ impl Student {
     }
 
     fn fork_and_compare_runs(&self) {
-        self.open("#/lab/raft");
+        self.open(crate::RAFT_AFTER_ELECTION);
         let leader = self.leader_number();
         let other = if leader == "1" { "2" } else { "1" };
         self.kill(&leader);
@@ -276,7 +277,7 @@ impl Student {
     }
 
     fn drop_message(&self) {
-        self.open("#/lab/raft");
+        self.open(crate::RAFT_AFTER_ELECTION);
         self.step_by_unit("Message");
         if self.uses_keyboard {
             self.focus_stage();
@@ -305,6 +306,7 @@ impl Student {
     fn share_run_and_open_its_link(&self) {
         self.open("#/lab/raft");
         let leader = self.leader_number();
+        self.activate_control("Step");
         self.press_dock_button(&format!("Kill n{}, the leader", self.leader_number()));
         self.press_menu_item("Share", "Embed, QR code, present, file");
         self.page.wait_until("the link", "!!document.querySelector('.share textarea')?.value");

@@ -4,7 +4,7 @@ use browser::Page;
 
 /// Opens Raft, kills the leader, steps to the next change twice, and opens `panel`.
 fn open_lab_with_panel(panel: &str) -> Page {
-    let page = Page::open("#/lab/raft?seed=1");
+    let page = Page::open(crate::RAFT_AFTER_ELECTION);
     page.kill(4);
     page.step_to_next_change();
     page.step_to_next_change();
@@ -83,7 +83,7 @@ fn hovering_a_fault_stage_or_marker_highlights_the_matching_event() {
 
 #[test]
 fn focusing_an_in_flight_message_highlights_the_send_event() {
-    let page = Page::open("#/lab/raft?seed=1");
+    let page = Page::open(crate::RAFT_AFTER_ELECTION);
     page.open_diagram();
     page.step_to_next_message();
     page.eval("document.querySelector('[data-hit]').focus()");

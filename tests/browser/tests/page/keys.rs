@@ -32,7 +32,7 @@ fn leader_can_be_killed_and_restarted_with_three_keystrokes() {
 
 #[test]
 fn keyboard_shortcuts_control_playback() {
-    let page = Page::open("#/lab/raft");
+    let page = Page::open(crate::RAFT_AFTER_ELECTION);
     focus_stage(&page);
     let start = page.position();
     page.press_key(".");
@@ -81,7 +81,7 @@ fn a_partition_can_be_created_by_keyboard() {
 
 #[test]
 fn messages_can_be_selected_and_dropped_by_keyboard() {
-    let page = Page::open("#/lab/raft");
+    let page = Page::open(crate::RAFT_AFTER_ELECTION);
     focus_stage(&page);
     page.press_key("n");
     page.press_key("m");
@@ -126,7 +126,7 @@ fn enter_focuses_the_action_buttons_and_escape_refocuses_the_node() {
 
 #[test]
 fn f6_reaches_every_region_and_the_stage_does_not_trap_focus() {
-    let page = Page::open("#/lab/raft");
+    let page = Page::open(crate::RAFT_AFTER_ELECTION);
     let here = "document.activeElement.closest('[id^=region]')?.id";
     page.open_diagram();
     let mut regions: Vec<String> = Vec::new();
@@ -157,7 +157,7 @@ fn focus_region(page: &Page, region: &str) {
 
 #[test]
 fn region_shortcuts_work_after_focusing_the_region_with_f6() {
-    let page = Page::open("#/lab/raft");
+    let page = Page::open(crate::RAFT_AFTER_ELECTION);
     focus_region(&page, "#region-stage");
     page.press_key("1");
     page.press_key("k");
@@ -193,7 +193,7 @@ fn single_key_shortcuts_can_be_disabled() {
 
 #[test]
 fn arrow_keys_move_the_scrubber_by_one_event() {
-    let page = Page::open("#/lab/raft");
+    let page = Page::open(crate::RAFT_AFTER_ELECTION);
     page.tab_to("slider:Position in the run");
     let start = page.position();
     page.press_key("ArrowLeft");
@@ -219,7 +219,7 @@ fn shared_run_shows_action_markers_before_playback() {
 
 #[test]
 fn the_scrubber_and_the_diagram_show_the_same_time() {
-    let page = Page::open("#/lab/raft?seed=1");
+    let page = Page::open(crate::RAFT_AFTER_ELECTION);
     page.kill(4);
     page.step_to_next_change();
     page.step_to_next_change();
@@ -315,7 +315,7 @@ fn the_close_button_of_a_dialog_restores_the_focus() {
 fn arrow_keys_follow_the_orientation_of_the_vertical_diagram() {
     let page = Page::blank();
     page.set_viewport_size(390, 844);
-    page.goto("#/lab/raft");
+    page.goto(crate::RAFT_AFTER_ELECTION);
     page.open_diagram();
     page.eval("document.querySelector('.diagram-surface').focus()");
     page.press_key("ArrowUp");
@@ -330,7 +330,7 @@ fn arrow_keys_follow_the_orientation_of_the_vertical_diagram() {
 
 #[test]
 fn shortcuts_work_when_no_element_is_focused() {
-    let page = Page::open("#/lab/raft?seed=1");
+    let page = Page::open(crate::RAFT_AFTER_ELECTION);
     page.click("Kill n4, the leader");
     page.eval("document.activeElement.blur()");
     let killed = page.position();
@@ -347,7 +347,7 @@ fn shortcuts_work_when_no_element_is_focused() {
 
 #[test]
 fn page_down_and_page_up_keys_jump_between_state_changes() {
-    let page = Page::open("#/lab/raft?seed=1");
+    let page = Page::open(crate::RAFT_AFTER_ELECTION);
     page.kill(4);
     let mut changes = Vec::new();
     for _ in 0..3 {

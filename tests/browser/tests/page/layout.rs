@@ -35,7 +35,7 @@ fn lab_autoplays_and_keeps_playing_after_a_fault() {
     let page = Page::open_with_motion("#/lab/raft?seed=1");
     page.wait_for_control("Pause");
     page.click("Kill n4, the leader");
-    page.wait_for_control("Detected by n…");
+    page.wait_for_control("Detected…");
     assert!(page.has_control("Pause"));
 }
 

@@ -88,6 +88,11 @@ fn complete_lesson_by_keyboard(size: (u32, u32)) {
     assert_eq!(page.eval("!document.querySelector('.ending')"), true, "it is a step of its own");
     activate_by_keyboard(&page, "Next");
     page.wait_for_text("3 of 4 predictions right, 1 of 2 tasks solved, 1 shown");
+    activate_by_keyboard(&page, "Previous");
+    page.wait_until("the last card", "!document.querySelector('.ending')");
+    page.wait_for_text("how many follow");
+    activate_by_keyboard(&page, "Next");
+    page.wait_for_text("1 of 2 tasks solved");
     activate_by_keyboard(&page, "All lessons");
     page.wait_for_control("1 of 4 done: lesson and challenges of Raft");
     assert_eq!(page.console_errors(), Vec::<String>::new());

@@ -48,7 +48,8 @@ fn every_lab_meets_the_download_size_budget() {
     let page = Page::blank();
     page.send_cdp_command("Network.enable", json!({}));
     page.send_cdp_command("Network.setBypassServiceWorker", json!({ "bypass": true }));
-    let labs = crate::sample::labs_under_test().map(|lab| lab.id);
+    // Apart from the workbench, `system` is the largest lab.
+    let labs = crate::sample::labs_under_test().map(|lab| lab.id).chain(["system"]);
     let framed = |lab| format!("#/embed/lab/{lab}?seed=1");
     let sizes: Vec<_> = labs
         .flat_map(|lab| [(format!("#/lab/{lab}"), WINDOW_SIZE), (framed(lab), FRAME_SIZE)])

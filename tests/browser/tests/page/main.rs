@@ -5,6 +5,7 @@
 
 mod actions;
 mod axe;
+mod chapters;
 mod compare;
 mod course;
 mod deployment;
@@ -13,8 +14,10 @@ mod element;
 mod embed;
 mod fault_search;
 mod faults;
+mod figures;
 mod first_minutes;
 mod fuzz;
+mod generators;
 mod harness;
 mod heavy_traffic;
 mod highlighting;
@@ -46,6 +49,10 @@ mod system;
 mod timeline_markers;
 mod unusual_conditions;
 mod workbench;
+
+/// Raft at 0.214 s: n4 has just been elected, four replies are in flight, and no client has sent a request. For tests
+/// that depend on exact times or on the order of the next events.
+const RAFT_AFTER_ELECTION: &str = "#/lab/raft?seed=1&at=20";
 
 /// Returns how many runs the Experiments menu lists, and the name of the current one.
 fn run_count_and_current_name(page: &browser::Page) -> (usize, String) {

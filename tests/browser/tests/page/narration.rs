@@ -46,7 +46,7 @@ fn record_transcript(page: &Page, keys: &str) -> String {
 
 #[test]
 fn raft_split_brain_narration_matches_the_saved_transcript() {
-    let page = Page::open("#/lab/raft?seed=1");
+    let page = Page::open(crate::RAFT_AFTER_ELECTION);
     page.wait_for_control("Play");
     let announcements = record_transcript(&page, SPLIT_BRAIN_KEYS);
     let file = Path::new(env!("CARGO_MANIFEST_DIR")).join("narration/raft-split-brain.txt");

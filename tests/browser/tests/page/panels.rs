@@ -12,7 +12,7 @@ fn element_texts(page: &Page, css: &str) -> Vec<String> {
 
 #[test]
 fn the_log_is_filtered_by_kind_node_and_text() {
-    let page = Page::open("#/lab/raft?seed=1");
+    let page = Page::open(crate::RAFT_AFTER_ELECTION);
     page.kill(4);
     (0..4).for_each(|_| page.step_to_next_change());
     page.open_tab("Events");
@@ -36,7 +36,7 @@ fn the_log_is_filtered_by_kind_node_and_text() {
 
 #[test]
 fn message_can_be_selected_from_the_incoming_messages_list() {
-    let page = Page::open("#/lab/raft?seed=1");
+    let page = Page::open(crate::RAFT_AFTER_ELECTION);
     let to = "[...document.querySelectorAll('[data-hit]')].map(it => it.getAttribute('aria-label').match(/to n(\\d)/)?.[1])[0]";
     let to = page.eval(to);
     page.open_tab("State");
@@ -48,7 +48,7 @@ fn message_can_be_selected_from_the_incoming_messages_list() {
 
 #[test]
 fn table_view_shows_links_node_state_timers_faults_and_metrics() {
-    let page = Page::open("#/lab/raft?seed=1");
+    let page = Page::open(crate::RAFT_AFTER_ELECTION);
     page.click("Link 1 to 2…");
     page.click("Lose 30 %");
     page.click("Deselect");
@@ -84,7 +84,7 @@ fn the_load_can_be_raised_during_a_run() {
 fn mobile_diagram_shows_the_causal_chain_until_the_selection_changes() {
     let page = Page::blank();
     page.set_viewport_size(390, 844);
-    page.goto("#/lab/raft?seed=1");
+    page.goto(crate::RAFT_AFTER_ELECTION);
     page.kill(4);
     page.step_to_next_change();
     page.open_tab("Why");

@@ -80,7 +80,7 @@ fn a_batch_can_be_stopped_and_reports_invalid_settings() {
     page.click("Advanced");
     page.set_value("Other settings with…", "colour=red");
     page.click("Run them");
-    page.wait_for_text("no `colour`");
+    page.wait_for_text("no “colour”");
 }
 
 /// Each chart of "Exponential backoff and jitter" on AWS's architecture blog can be reproduced with one click.

@@ -251,7 +251,8 @@ fn importing_an_invalid_file_shows_an_error_message() {
     page.wait_for_text("his is not a script");
     assert!(!drop_file(&page, ".share", "{\"end\":{\"script\":\"<img src=x onerror=alert(1)>\"}}"));
     drop_file(&page, ".share", "lab <b>none</b> seed=1");
-    page.wait_for_text("here is no lab `<b>none</b>`");
+    page.wait_for_text("here is no lab");
+    page.wait_for_text("<b>none</b>");
     upload_file(&page, "lab bully seed=3\n1s crash n5\n2s fly\n");
     page.wait_for_text("he script: line 3");
     assert!(page.route().starts_with("#/lab/raft"), "it stays where it is");

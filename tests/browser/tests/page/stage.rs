@@ -73,12 +73,12 @@ fn no_node_moves_when_faults_are_injected() {
             page.set_viewport_size(width, height);
             page.goto("#/");
             page.choose_theme(theme);
-            page.goto("#/lab/raft?seed=1");
+            page.goto(crate::RAFT_AFTER_ELECTION);
             page.wait_until("the stage", "document.querySelector('.stage-picture .node')");
             page.wait_for_next_frame();
             let before = page.eval(NODE_POSITIONS_JS);
             assert_eq!(before.as_array().map(Vec::len), Some(7), "{before}");
-            page.click("Kill n4, the leader");
+            page.kill(4);
             page.step_to_next_change();
             page.wait_for_next_frame();
             assert_eq!(page.eval(NODE_POSITIONS_JS), before, "{width}×{height}, {theme}");
@@ -99,7 +99,7 @@ fn no_node_moves_when_faults_are_injected() {
 
 #[test]
 fn clicking_anywhere_along_a_network_link_selects_the_link() {
-    let page = Page::open("#/lab/raft?seed=1");
+    let page = Page::open(crate::RAFT_AFTER_ELECTION);
     let (from, to) = (
         page.centre_of("document.querySelector('[data-node=n5]')"),
         page.centre_of("document.querySelector('[data-node=n2]')"),
@@ -191,7 +191,7 @@ const TERM_BADGE_OVERLAPS_JS: &str = "(() => {
 fn diagram_message_labels_do_not_overlap_raft_term_badges() {
     let page = Page::blank();
     page.set_viewport_size(1440, 900);
-    page.goto("#/lab/raft?seed=1");
+    page.goto(crate::RAFT_AFTER_ELECTION);
     page.open_diagram();
     page.kill(4);
     let mut named = 0;
@@ -210,7 +210,7 @@ fn diagram_message_labels_do_not_overlap_raft_term_badges() {
 
 #[test]
 fn the_marker_of_an_undelivered_message_fades_without_further_events() {
-    let page = Page::open("#/lab/raft?seed=1");
+    let page = Page::open(crate::RAFT_AFTER_ELECTION);
     page.kill(4);
     page.click("Play");
     page.wait_until("the last messages to have found nobody", "document.querySelector('.death')");

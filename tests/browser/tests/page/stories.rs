@@ -52,6 +52,10 @@ fn the_second_press_repeats_the_fault_without_the_mechanism() {
     assert_eq!(page.eval(shows_event), false);
     page.click("Step");
     assert_eq!(page.eval(shows_event), true);
+    page.click("Undo");
+    page.wait_until("the first run's address", "!location.hash.includes('breaker=off')");
+    assert_eq!(page.timeline_actions(), ["fault s1 slow 30s"]);
+    page.wait_for_control("Try the same…");
 }
 
 #[test]
@@ -91,4 +95,28 @@ fn a_small_projector_gives_most_of_its_height_to_the_picture() {
     let edges = |css: &str| format!("document.querySelector('{css}').getBoundingClientRect()");
     page.wait_until("a large picture", &format!("{}.height > 0.55 * innerHeight", edges(".stage")));
     assert_eq!(page.eval(&format!("{}.right <= {}.left", edges(".status"), edges(".undo"))), true);
+}
+
+#[test]
+fn the_main_button_does_not_change_under_a_resting_pointer() {
+    let page = Page::open("#/lab/raft?seed=1&at=7");
+    page.wait_for_control("Kill the leader");
+    page.send_mouse_event("mouseMoved", page.centre_of(MAIN_BUTTON));
+    page.eval("document.querySelector('.transport .play').click()");
+    page.wait_until("a leader", "document.querySelector('.stage-picture .node.leader')");
+    page.wait_until("an answer", "document.querySelector('.track .served').getAttribute('d')");
+    assert!(page.has_control("Kill the leader"));
+    page.send_mouse_event("mouseMoved", (1.0, 1.0));
+    page.wait_for_control("Kill n4, the leader");
+}
+
+#[test]
+fn a_press_shows_its_result_although_the_run_is_paused() {
+    let page = Page::open("#/lab/raft?seed=1");
+    page.click("Kill n4, the leader");
+    page.wait_for_text("(term 2)");
+    assert!(page.has_control("Play"), "with reduced motion, the run jumps to the result");
+    page.emulate_media("prefers-reduced-motion", "no-preference");
+    page.eval(&format!("{MAIN_BUTTON}.click()"));
+    page.wait_for_control("Pause");
 }

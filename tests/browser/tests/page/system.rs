@@ -6,7 +6,7 @@ use browser::Page;
 fn the_fault_search_finds_an_outage_in_the_retry_storm_design() {
     let page = Page::open("#/lab/system?scenario=retry-storm");
     page.click("Break it for me");
-    page.wait_for_text("still down 30 s later");
+    page.wait_for_text("Shorten the queue of db");
 }
 
 #[test]
@@ -31,4 +31,24 @@ fn a_replay_on_a_phone_shows_the_whole_design() {
          document.querySelector('.stage').getBoundingClientRect().bottom \
          <= document.querySelector('.dock').getBoundingClientRect().top",
     );
+}
+
+#[test]
+fn a_trace_shows_where_a_request_waits_for_a_slow_database() {
+    let page = Page::open(
+        "#/lab/system?script=lab%20system%0A1s%20fault%20db%20slow%20900ms%0A6s%20stop&at=6000",
+    );
+    page.click("Charts");
+    page.wait_for_text("timed out: still waiting in the queue of db");
+    page.wait_for_control("Errors of people");
+}
+
+#[test]
+fn advice_opens_a_finished_comparison_of_both_designs() {
+    let page = Page::open("#/lab/system?scenario=retry-storm");
+    page.click("Break it for me");
+    page.wait_until("the search has advice", "!!document.querySelector('.advice button')");
+    page.eval("document.querySelector('.advice button').click()");
+    page.wait_for_text("of the requests were served in time before");
+    assert!(page.text_of("[data-side='0'] h2").contains("Previous design"));
 }

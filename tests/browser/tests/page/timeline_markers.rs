@@ -24,7 +24,7 @@ fn assert_action_moved_earlier(page: &Page, before: f64) {
 
 #[test]
 fn a_marker_is_dragged_by_pointer() {
-    let page = Page::open("#/lab/raft?seed=1");
+    let page = Page::open(crate::RAFT_AFTER_ELECTION);
     crash_leader_and_advance(&page);
     let before = page.first_action_ms();
     let (x, y) = page.centre_of("document.querySelector('[data-chip=\"0\"]')");
@@ -44,7 +44,7 @@ fn a_marker_is_dragged_by_pointer() {
 fn a_marker_is_dragged_by_touch() {
     let page = Page::blank();
     page.set_viewport_size(390, 844);
-    page.goto("#/lab/raft?seed=1");
+    page.goto(crate::RAFT_AFTER_ELECTION);
     page.kill(4);
     page.step_to_next_change();
     page.step_to_next_change();
@@ -61,7 +61,7 @@ fn a_marker_is_dragged_by_touch() {
 
 #[test]
 fn dragging_a_marker_stops_at_time_zero() {
-    let page = Page::open("#/lab/raft?seed=1");
+    let page = Page::open(crate::RAFT_AFTER_ELECTION);
     crash_leader_and_advance(&page);
     let (x, y) = first_marker_centre(&page);
     page.send_mouse_event("mousePressed", (x, y));
@@ -74,12 +74,12 @@ fn dragging_a_marker_stops_at_time_zero() {
 
 #[test]
 fn form_fields_accept_the_same_lenient_syntax_as_scripts() {
-    let page = Page::open("#/lab/raft?seed=1");
+    let page = Page::open(crate::RAFT_AFTER_ELECTION);
     crash_leader_and_advance(&page);
     page.click("Kill n4 at…");
     page.set_value("As text", "• 0,1 s Kill Node 3");
     page.click("Change to this");
-    page.wait_for_text("crash n3 at 0.100 s.");
+    page.wait_for_text("Kill n3 at 0.100 s.");
     page.set_value("At, time", "1250");
     page.click("button:Change");
     page.wait_for_text("write 1250ms, or 1250s");
@@ -92,4 +92,16 @@ fn form_fields_accept_the_same_lenient_syntax_as_scripts() {
     page.set_value("Heartbeat interval…", "0,04 s");
     page.click("Restart with these settings");
     page.wait_until("the other set-up", "location.hash.includes('heartbeat_ms=40')");
+}
+
+#[test]
+fn a_group_is_named_after_its_fault_and_arrow_keys_reach_its_other_actions() {
+    let page = Page::open(crate::RAFT_AFTER_ELECTION);
+    page.choose_menu_item("Playhead…", "Add an action at…");
+    page.set_value("Do", "command c1 put x 1");
+    page.click("Add");
+    page.kill(4);
+    page.tab_to("Kill n4 at…");
+    page.press_key("ArrowLeft");
+    page.wait_until("the write", "document.activeElement.matches('.marker.neutral')");
 }

@@ -105,7 +105,7 @@ fn user_can_cause_a_failure_three_clicks_from_the_front_page() {
 
 #[test]
 fn table_view_lists_nodes_links_messages_and_events_with_action_buttons() {
-    let page = Page::open("#/lab/raft?seed=1");
+    let page = Page::open(crate::RAFT_AFTER_ELECTION);
     page.step_to_next_message();
     page.choose_menu_item("Menu", "Everything as tables");
     let text = page.text_of("dialog");
@@ -139,7 +139,7 @@ fn the_fault_chain_shows_a_false_alarm_without_an_injected_fault() {
 fn reduced_motion_disables_message_animation_but_the_diagram_still_advances() {
     let page = Page::blank();
     page.emulate_media("prefers-reduced-motion", "reduce");
-    page.goto("#/lab/raft?seed=1");
+    page.goto(crate::RAFT_AFTER_ELECTION);
     page.open_diagram();
     page.step_to_next_message();
     let shift = "document.querySelector('[data-moving]').getAttribute('transform') + document.querySelector('[data-present]').getAttribute('transform')";
@@ -156,9 +156,9 @@ fn reduced_motion_disables_message_animation_but_the_diagram_still_advances() {
 
 #[test]
 fn active_fault_bar_tracks_the_playhead_between_events() {
-    let page = Page::open("#/lab/raft?seed=1");
+    let page = Page::open(crate::RAFT_AFTER_ELECTION);
     page.open_diagram();
-    page.click("Kill n4, the leader");
+    page.kill(4);
     page.click("Play");
     // At this speed (50 simulated ms per second), no event triggers a redraw during the measurement. A busy machine may
     // draw the fault bar and the line that marks the current time one frame apart. Therefore check the upper quartile
@@ -209,7 +209,7 @@ const NON_SYSTEM_COLOURS_JS: &str = "(() => {
 fn forced_colours_apply_to_the_stage_and_the_diagram() {
     let page = Page::blank();
     page.emulate_media("forced-colors", "active");
-    page.goto("#/lab/raft?seed=1");
+    page.goto(crate::RAFT_AFTER_ELECTION);
     page.kill(4);
     page.step_to_next_change();
     page.open_diagram();

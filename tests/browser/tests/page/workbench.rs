@@ -38,7 +38,10 @@ fn drop_program_file(page: &Page, text: &str) {
 #[test]
 fn program_can_be_edited_executed_and_shared_by_url() {
     let page = Page::open("#/lab/workbench?nodes=2");
-    // The editor indents the second and the third line.
+    // The editor indents the second and the third line, even if a busy computer makes the parser run out of time.
+    page.eval(
+        "(() => { const now = Date.now; let lost = 0; Date.now = () => now() + (lost += 21); })()",
+    );
     replace_editor_text(&page, "def start():\nif me == 1:\nprint('hello from', me)");
     assert_eq!(
         editor_text(&page),

@@ -1,0 +1,27 @@
+// Applies the site's saved theme to a chapter, and copies its source. The figures need only `embed.js`.
+
+try {
+  const theme = localStorage.getItem("theme");
+  if (theme && theme !== "auto") document.documentElement.dataset.theme = theme;
+} catch {
+  // Without access to the storage, the system's theme applies.
+}
+
+addEventListener("DOMContentLoaded", () => {
+  const [setup, source, button, status] = ["setup", "markdown", "copy", "copied"].map((id) => document.getElementById(id));
+  if (!(setup && source instanceof HTMLTextAreaElement && button && status)) return;
+  const site = new URL("../../", location.href).href;
+  setup.textContent = (setup.textContent ?? "").replace("https://HOST/", site);
+  button.hidden = false;
+  button.addEventListener("click", async () => {
+    // The copy will be on another site, so its links to the labs and to other chapters must be absolute.
+    source.value = source.value.replaceAll("](../../", `](${site}`).replaceAll("](../", `](${site}read/`);
+    try {
+      await navigator.clipboard.writeText(source.value);
+      status.textContent = "Copied.";
+    } catch {
+      source.select();
+      status.textContent = "The browser does not allow copying. The text is selected, so that you can copy it yourself.";
+    }
+  });
+});

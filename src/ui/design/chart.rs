@@ -1,0 +1,216 @@
+//! The small charts of a part, with one line per replica and a shared cursor.
+
+use std::fmt::Write;
+use std::ops::Range;
+
+use web_sys::Element;
+use yew::prelude::*;
+
+use faultline_play::tracing::{Part, Recorder, SecondMetrics, format_duration};
+use faultline_sim::{NodeId, Span};
+
+/// The time axis spans at least and at most this many seconds.
+const AXIS_SECONDS: Range<usize> = 10..300;
+
+/// A change of the cursor. Each variant holds a second, or `None` to release the cursor.
+pub enum CursorMove {
+    Hover(Option<usize>),
+    Pin(Option<usize>),
+}
+
+#[derive(Clone, Copy)]
+enum Unit {
+    Count,
+    PerSecond,
+    Microseconds,
+}
+
+impl Unit {
+    fn format(self, value: u64) -> String {
+        match self {
+            Unit::Count => value.to_string(),
+            Unit::PerSecond => format!("{value}/s"),
+            Unit::Microseconds => format_duration(Span(value)),
+        }
+    }
+}
+
+/// The definition of one chart.
+struct Measure {
+    title: &'static str,
+    unit: Unit,
+    value: fn(SecondMetrics) -> Option<u64>,
+    /// Returns whether the chart applies to a part, given the largest value that it would show.
+    applies: fn(&Part, u64) -> bool,
+}
+
+const MEASURES: [Measure; 7] = [
+    Measure {
+        title: "Requests",
+        unit: Unit::PerSecond,
+        value: |it| Some(it.requests),
+        applies: |_, _| true,
+    },
+    Measure {
+        title: "Errors",
+        unit: Unit::PerSecond,
+        value: |it| Some(it.errors),
+        applies: |_, _| true,
+    },
+    Measure {
+        title: "Waiting",
+        unit: Unit::Count,
+        value: |it| Some(it.waiting),
+        applies: |part, _| !part.is_users,
+    },
+    Measure {
+        title: "Latency, p50",
+        unit: Unit::Microseconds,
+        value: |it| it.p50.map(Span::us),
+        applies: |_, _| true,
+    },
+    Measure {
+        title: "Latency, p99",
+        unit: Unit::Microseconds,
+        value: |it| it.p99.map(Span::us),
+        applies: |_, _| true,
+    },
+    Measure {
+        title: "Cache hits",
+        unit: Unit::PerSecond,
+        value: |it| Some(it.cache_hits),
+        applies: |_, peak| peak > 0,
+    },
+    Measure {
+        title: "Oldest job",
+        unit: Unit::Microseconds,
+        value: |it| it.oldest_job.map(Span::us),
+        applies: |_, peak| peak > 0,
+    },
+];
+
+/// The charts of one part.
+pub struct Charts<'a> {
+    /// The recording, which must have at least one second.
+    pub recorder: &'a Recorder,
+    pub part: &'a Part,
+    /// The replica to emphasize, or the part itself.
+    pub node: NodeId,
+    /// The second whose values are shown.
+    pub cursor: usize,
+    pub on_move: Callback<CursorMove>,
+}
+
+impl Charts<'_> {
+    pub fn render(&self) -> Html {
+        html! { <div class="part-charts">{ for MEASURES.iter().filter_map(|it| self.render_chart(it)) }</div> }
+    }
+
+    fn seconds(&self) -> Range<usize> {
+        self.recorder.seconds().saturating_sub(AXIS_SECONDS.end)..self.recorder.seconds()
+    }
+
+    /// Returns the length of the time axis in seconds. A second's value is drawn at the end of that second.
+    fn axis_length(&self) -> usize {
+        self.seconds().len().max(AXIS_SECONDS.start)
+    }
+
+    fn render_chart(&self, measure: &Measure) -> Option<Html> {
+        let Charts { recorder, part, node, cursor, .. } = *self;
+        let (seconds, length) = (self.seconds(), self.axis_length());
+        let value = |node: NodeId, second: usize| (measure.value)(recorder.metrics(node, second));
+        let lines: Vec<Vec<Option<u64>>> = part
+            .replicas
+            .iter()
+            .map(|it| seconds.clone().map(|second| value(*it, second)).collect())
+            .collect();
+        let peak = lines.iter().flatten().flatten().copied().max().unwrap_or(0);
+        if !(measure.applies)(part, peak) {
+            return None;
+        }
+        let top = axis_top(peak);
+        let reading = value(node, cursor).map_or("none".into(), |it| measure.unit.format(it));
+        let path = |(replica, values): (&NodeId, &Vec<Option<u64>>)| {
+            let class = classes!(node.covers(*replica).then_some("is-chosen"));
+            html! { <path {class} d={path_data(values, top)} /> }
+        };
+        // The chosen replica is drawn last, over the others.
+        let paths = |is_chosen: bool| {
+            part.replicas
+                .iter()
+                .zip(&lines)
+                .filter(move |(it, _)| node.covers(**it) == is_chosen)
+                .map(path)
+        };
+        let dot = value(node, cursor).filter(|_| part.replicas.contains(&node));
+        let across = (cursor + 1).saturating_sub(seconds.start) as f64 / length as f64;
+        let up = dot.unwrap_or(0) as f64 / top as f64;
+        let (onpointermove, onpointerdown) = (self.on_pointer(), self.on_pointer());
+        let onpointerleave = self.on_move.reform(|_| CursorMove::Hover(None));
+        let (title, time) = (measure.title, cursor + 1);
+        Some(html! {
+            <div class="part-chart" key={title}>
+                <p aria-hidden="true"><b>{ title }</b><span><b class="number">{ &reading }</b>{ format!(" at {time} s") }</span></p>
+                <div role="slider" tabindex="0" aria-label={format!("{title} of {node}")} aria-valuetext={format!("{reading} at {time} s")}
+                    aria-valuemin={(seconds.start + 1).to_string()} aria-valuemax={seconds.end.to_string()} aria-valuenow={time.to_string()}
+                    ~style={format!("--across:{across:.4};--up:{up:.4}")} {onpointermove} {onpointerdown} {onpointerleave} onkeydown={self.on_key()}>
+                    <small>{ measure.unit.format(top) }</small>
+                    <svg viewBox={format!("0 0 {length} 100")} preserveAspectRatio="none" aria-hidden="true">{ for paths(false).chain(paths(true)) }</svg>
+                    if dot.is_some() { <i /> }
+                </div>
+                <p aria-hidden="true"><small>{ format!("{} s", seconds.start) }</small><small>{ format!("{} s", seconds.start + length) }</small></p>
+            </div>
+        })
+    }
+
+    /// Returns the handler that pins the cursor while a button or a finger is down, and otherwise previews a second.
+    fn on_pointer(&self) -> Callback<PointerEvent> {
+        let (seconds, length) = (self.seconds(), self.axis_length() as f64);
+        self.on_move.reform(move |event: PointerEvent| {
+            let area = event.target_unchecked_into::<Element>().get_bounding_client_rect();
+            let offset = ((f64::from(event.client_x()) - area.left()) / area.width() * length - 0.5)
+                as usize;
+            let second = Some(seconds.start + offset.min(seconds.len() - 1));
+            if event.buttons() == 0 { CursorMove::Hover(second) } else { CursorMove::Pin(second) }
+        })
+    }
+
+    fn on_key(&self) -> Callback<KeyboardEvent> {
+        let (seconds, cursor, on_move) = (self.seconds(), self.cursor, self.on_move.clone());
+        Callback::from(move |event: KeyboardEvent| {
+            let second = match event.key().as_str() {
+                "ArrowLeft" | "ArrowDown" => cursor.saturating_sub(1),
+                "ArrowRight" | "ArrowUp" => cursor + 1,
+                "PageDown" => cursor.saturating_sub(10),
+                "PageUp" => cursor + 10,
+                "Home" => seconds.start,
+                "End" => seconds.end,
+                _ => return,
+            };
+            event.prevent_default();
+            event.stop_propagation();
+            on_move.emit(CursorMove::Pin(Some(second.clamp(seconds.start, seconds.end - 1))));
+        })
+    }
+}
+
+/// Returns the smallest round number that is at least `peak`.
+fn axis_top(peak: u64) -> u64 {
+    let power = 10u64.pow(peak.max(1).ilog10());
+    let tops = [10, 15, 20, 30, 40, 50, 60, 80, 100].map(|tenths| tenths * power / 10);
+    tops.into_iter().find(|top| *top >= peak).unwrap_or(peak)
+}
+
+/// Returns the SVG path of a line, which has a gap for each second without a value.
+fn path_data(values: &[Option<u64>], top: u64) -> String {
+    let (mut data, mut is_drawing) = (String::new(), false);
+    for (index, value) in values.iter().enumerate() {
+        if let Some(value) = value {
+            let (x, y) = (index + 1, 100 - value * 100 / top);
+            // A segment of no length makes an isolated value visible as a dot.
+            let _ = if is_drawing { write!(data, "L{x} {y}") } else { write!(data, "M{x} {y}h0") };
+        }
+        is_drawing = value.is_some();
+    }
+    data
+}

@@ -1,0 +1,99 @@
+//! The sampled requests of one second, and the waterfall of the chosen one.
+
+use yew::prelude::*;
+
+use faultline_play::tracing::{
+    Recorder, RequestResult, Trace, Waterfall, WaterfallRow, format_duration,
+};
+use faultline_sim::Span;
+use faultline_sim::tracing::{SpanKind, TraceId};
+
+/// A retry storm can give one request hundreds of spans.
+const ROWS_MAX: usize = 80;
+
+/// Renders the list of requests, and the waterfall of `chosen` or else of the first request.
+pub fn render_requests(
+    recorder: &Recorder,
+    second: usize,
+    chosen: Option<TraceId>,
+    on_choose: &Callback<TraceId>,
+) -> Html {
+    let traces = recorder.traces(second);
+    let Some(shown) = traces.iter().find(|it| Some(it.id) == chosen).or(traces.first()) else {
+        return html! { <p class="soft">{ "No request ended in this second." }</p> };
+    };
+    let time_limit = |trace: &Trace| {
+        recorder.parts().iter().find(|part| part.id == trace.id.source.group())?.time_limit
+    };
+    let has_several_sources = traces.iter().any(|it| it.id.source != shown.id.source);
+    let button = |trace: &Trace| {
+        let (id, result) = (trace.id, RequestResult::of(trace, time_limit(trace)));
+        let name = match has_several_sources {
+            true => format!("{} {}", id.source, id.number),
+            false => format!("no. {}", id.number),
+        };
+        html! {
+            <button type="button" aria-pressed={(id == shown.id).to_string()} onclick={on_choose.reform(move |_| id)}>
+                <span class="soft">{ name }</span>{ " " }
+                <span class="number">{ trace.root().duration().map(format_duration) }</span>{ " " }
+                <span class={classes!("tag", tone(result))}>{ result.word() }</span>
+            </button>
+        }
+    };
+    html! {
+        <>
+            <div class="trace-list" role="group" aria-label="Requests">{ for traces.iter().map(button) }</div>
+            { render_waterfall(recorder, shown, time_limit(shown)) }
+        </>
+    }
+}
+
+fn tone(result: RequestResult) -> &'static str {
+    match result {
+        RequestResult::Served => "is-good",
+        RequestResult::Late => "is-doubt",
+        _ => "is-fault",
+    }
+}
+
+fn render_waterfall(recorder: &Recorder, trace: &Trace, time_limit: Option<Span>) -> Html {
+    let Waterfall { rows, axis, .. } = Waterfall::new(trace, time_limit, recorder.now());
+    let share = |time: Span| time.us() as f64 / axis.us() as f64;
+    let render_row = |row: &WaterfallRow| {
+        let (from, to) = (share(row.extent.0), share(row.extent.1));
+        let class = match row.span.id.kind {
+            SpanKind::Request | SpanKind::Job => tone(RequestResult::of(trace, time_limit)),
+            _ if row.span.has_failed() => "is-fault",
+            SpanKind::Waiting => "is-doubt",
+            SpanKind::Backoff => "is-backoff",
+            SpanKind::Work => "is-own-work",
+            _ => "is-work",
+        };
+        // The label goes where there is the most room: in the bar, after it, or before it.
+        let place = match (from, to - from, 1.0 - to) {
+            (before, inside, after) if inside >= before.max(after) => "inside",
+            (before, _, after) if after >= before => "after",
+            _ => "before",
+        };
+        html! {
+            <li ~style={format!("--depth:{};--from:{from:.4};--to:{to:.4}", row.depth)}>
+                <span>{ &row.name }</span>{ " " }
+                <div {class}><i /><span class={place}>{ &row.label }</span></div>
+            </li>
+        }
+    };
+    let goal = time_limit.filter(|limit| *limit <= axis);
+    html! {
+        <div class={classes!("waterfall", goal.map(|_| "has-goal"))} ~style={format!("--goal:{:.4}", goal.map_or(0.0, share))}>
+            <p>
+                <small>{ "0" }</small>{ " " }
+                if let Some(goal) = goal { <b>{ format!("goal: {goal}") }</b>{ " " } }
+                if goal.is_none_or(|goal| share(goal) < 0.75) { <small>{ format_duration(axis) }</small> }
+            </p>
+            <ol aria-label={format!("Trace of request {} from {}", trace.id.number, trace.id.source)}>{ for rows.iter().take(ROWS_MAX).map(render_row) }</ol>
+            if rows.len() > ROWS_MAX {
+                <span class="soft">{ format!("These are the first {ROWS_MAX} of {} rows.", rows.len()) }</span>
+            }
+        </div>
+    }
+}

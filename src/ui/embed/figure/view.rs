@@ -1,0 +1,232 @@
+//! Renders a figure: its picture, chart, caption and controls.
+
+use yew::prelude::{AttrValue, Context, Html, InputEvent, MouseEvent, classes, html};
+
+use faultline_draw::{LOG_COLUMNS, LogRow, log_rows};
+use faultline_play::chain::{chain_in_order, most_relevant_fault, shown_faults};
+use faultline_play::embed::figure::{Chart, Slider};
+use faultline_play::labels;
+use faultline_play::lesson::Button;
+use faultline_play::narrate::capital;
+use faultline_play::press::Presses;
+use faultline_play::words::{format_metric, format_span, summary};
+use faultline_sim::{Metric, Span, Time};
+
+use super::{FigureMsg, FigurePage};
+use crate::browser;
+use crate::number::{decimal, svg_polyline_path};
+use crate::pictures::CustomStage;
+use crate::stage::{RingStage, RingStageProps};
+use crate::state::Selection;
+use crate::widgets::{Icon, icon_button};
+
+/// Width and height of a chart's view box.
+const CHART_SIZE: f64 = 1_000.0;
+
+impl FigurePage {
+    pub(super) fn render(&self, ctx: &Context<FigurePage>) -> Html {
+        let (figure, offers) = (&self.figure, &ctx.props().block.offers);
+        let (icon, name) = match (self.is_playing, figure.has_ended()) {
+            (true, _) => (Icon::Pause, "Pause"),
+            (false, true) => (Icon::Restart, "Replay"),
+            (false, false) => (Icon::Play, "Play"),
+        };
+        let toggle = ctx.link().callback(|_: MouseEvent| FigureMsg::TogglePlayback);
+        let reset = ctx.link().callback(|_: MouseEvent| FigureMsg::Reset);
+        let progress = format!("--progress:{}", decimal(figure.progress().unwrap_or_default(), 2));
+        let has_controls = !offers.is_empty() || !figure.sliders.is_empty();
+        let preview_end = figure.preview.last().map_or(figure.start, |scene| scene.time);
+        html! {
+            <main class="figure" data-playing={self.is_running().to_string()} data-changed={figure.is_changed().to_string()}
+                data-lab={figure.session.lab().id} data-end={(preview_end.0 / 1_000).to_string()}>
+                <h1 class="unseen">{ figure.session.lab().title }</h1>
+                if figure.has_picture() { { self.render_picture() } }
+                // A wide ring has the logs beside it already.
+                if figure.has_logs && self.view.ring.logs.is_none() { { render_logs(&log_rows(&self.view.scene)) } }
+                if figure.has_chain { { self.render_chain() } }
+                { figure.chart.as_ref().map(render_chart).unwrap_or_default() }
+                if has_controls {
+                    <div class="figure-controls">
+                        <>{ for offers.iter().map(|offer| render_offer(ctx, offer)) }</>
+                        <>{ for figure.sliders.iter().map(|slider| self.render_slider(ctx, slider)) }</>
+                    </div>
+                }
+                <div class="figure-bar">
+                    <span class="figure-progress" ~style={progress}>{ icon_button("figure-play", icon, name, toggle) }</span>
+                    { self.render_caption() }
+                    { icon_button("figure-reset", Icon::Undo, "Undo my changes", reset) }
+                </div>
+            </main>
+        }
+    }
+
+    fn render_picture(&self) -> Html {
+        let (view, lab) = (&self.view, self.figure.session.lab());
+        let spotlight = self.channel.spotlight(&self.figure.session);
+        let (node_ref, dispatch) = (view.node_refs.0.clone(), self.dispatch.clone());
+        let stage = match &view.picture {
+            Some(picture) => html! {
+                <CustomStage {lab} run_name={AttrValue::default()} scene={view.scene.clone()} picture={picture.clone()}
+                    {spotlight} selection={Selection::Nothing} {node_ref} {dispatch} />
+            },
+            None => {
+                let props = RingStageProps {
+                    lab,
+                    run_name: AttrValue::default(),
+                    scene: view.scene.clone(),
+                    recent: view.traced_steps.clone(),
+                    streams: view.flows.clone(),
+                    ring: view.ring.clone(),
+                    selection: Selection::Nothing,
+                    groups: None,
+                    highlighted_node: None,
+                    is_step_hovered: false,
+                    is_playing: true,
+                    spotlight,
+                    is_demo: true,
+                    is_measured: view.measured.0,
+                    node_ref,
+                    dispatch,
+                };
+                html! { <RingStage ..props /> }
+            }
+        };
+        let (least, ideal) = (self.heights.0.ceil(), self.heights.1.ceil());
+        let style =
+            format!("--least:{least}px;--ideal:{ideal}px;--nodes:{}", view.scene.nodes.len());
+        let class = classes!("figure-picture", view.picture.is_none().then_some("figure-ring"));
+        html! { <div {class} role="img" aria-label={self.describe_picture()} ~style={style}>{ stage }</div> }
+    }
+
+    /// Renders the stages that the most relevant fault has reached.
+    fn render_chain(&self) -> Html {
+        let (lab, scene) = (self.figure.session.lab(), &*self.view.scene);
+        let faults = shown_faults(lab, scene, &Presses::default());
+        let fault = faults.get(most_relevant_fault(&faults).unwrap_or_default());
+        let steps = chain_in_order(lab, scene, fault).into_iter().map(|timed| {
+            let step = timed.step;
+            let is_reached = step.reached.is_some();
+            html! {
+                <li class={is_reached.then_some("reached")} data-stage-name={step.stage.word().replace(' ', "-")}>
+                    <span class="sign">{ Icon::for_fault_stage(step.stage).html() }</span>
+                    <b>{ step.title }</b>
+                    <small>{ step.detail.clone() }</small>
+                    if !is_reached { <span class="unseen">{ "not reached" }</span> }
+                </li>
+            }
+        });
+        html! { <ol class="figure-chain" aria-label="From fault to recovery">{ for steps }</ol> }
+    }
+
+    /// Describes the picture for screen readers. A moving picture changes too quickly to be read out.
+    fn describe_picture(&self) -> String {
+        if self.is_running() {
+            return "A running simulation. Pause it for a description.".to_string();
+        }
+        let rows = self.view.scene.stage.table().into_iter();
+        let parts = rows.map(|(part, state)| format!("{part} {state}."));
+        let sentences: Vec<String> = [summary(&self.view.scene)].into_iter().chain(parts).collect();
+        self.figure.session.lab().with_node_names(&sentences.join(" "))
+    }
+
+    /// Renders the script's caption or, once the reader has changed the run, the lab's own headline. Hidden copies of
+    /// all captions reserve room for the longest.
+    fn render_caption(&self) -> Html {
+        let session = &self.figure.session;
+        let text = match &self.rejection {
+            Some((why, _)) => {
+                let why = session.lab().with_node_names(&labels::with_quotation_marks(why));
+                format!("{}{}", capital(&why), if why.ends_with(['.', '?']) { "" } else { "." })
+            }
+            None if self.figure.is_changed() => self.view.headline.sentence.text.clone(),
+            None => session.caption(&[]).unwrap_or_default().to_string(),
+        };
+        // A figure that plays by itself must not interrupt a screen reader.
+        let live =
+            if self.figure.is_changed() || self.rejection.is_some() { "polite" } else { "off" };
+        html! {
+            <div class="figure-captions">
+                <p class={classes!("figure-say", self.rejection.is_some().then_some("is-fault"))} aria-live={live}>{ text }</p>
+                <>{ for self.figure.captions().map(|text| html! { <p aria-hidden="true">{ text.to_string() }</p> }) }</>
+            </div>
+        }
+    }
+
+    fn render_slider(&self, ctx: &Context<FigurePage>, slider: &Slider) -> Html {
+        let (param, stops) = (slider.param, slider.stops.clone());
+        let (value, last) = (self.figure.session.param(param.name), stops.len() - 1);
+        let index = stops.partition_point(|stop| *stop < value).min(last);
+        let text = match param.choices.is_empty() {
+            true => labels::setting_label(param, value),
+            false => labels::choice_label(self.figure.session.lab(), param, &param.text(value)),
+        };
+        let oninput = ctx.link().callback(move |event: InputEvent| {
+            let index = browser::target_value(&event).parse::<usize>().unwrap_or_default();
+            FigureMsg::Act(format!("set {} {}", param.name, param.text(stops[index.min(last)])))
+        });
+        let filled = format!("--from:0;--to:{}", decimal(index as f64 / last.max(1) as f64, 3));
+        html! {
+            <div class="setting">
+                <span aria-hidden="true">{ param.label }</span>
+                <span class="value number" aria-hidden="true">{ text.clone() }</span>
+                <div class="slider" ~style={filled}>
+                    <input type="range" min="0" max={last.to_string()} value={index.to_string()}
+                        aria-label={param.label} aria-valuetext={text.clone()} {oninput} />
+                </div>
+            </div>
+        }
+    }
+}
+
+fn render_offer(ctx: &Context<FigurePage>, offer: &Button) -> Html {
+    let action = offer.action.clone();
+    let onclick = ctx.link().callback(move |_: MouseEvent| FigureMsg::Act(action.clone()));
+    html! { <button type="button" class="button figure-offer" {onclick}>{ offer.label.clone() }</button> }
+}
+
+fn render_logs(rows: &[LogRow]) -> Html {
+    let render_row = |row: &LogRow| {
+        let cells = (0..LOG_COLUMNS).map(|column| {
+            let Some(cell) = row.cells.iter().find(|cell| cell.column == column) else {
+                return html! { <td></td> };
+            };
+            let state = if cell.is_committed { "committed" } else { "uncommitted" };
+            html! { <td class={state}>{ cell.text.clone() }<span class="unseen">{ format!(", {state}") }</span></td> }
+        });
+        let cells: Html = cells.collect();
+        html! { <tr class={row.is_down.then_some("down")}><th scope="row">{ row.node.to_string() }</th>{ cells }</tr> }
+    };
+    html! {
+        <table class="figure-logs">
+            <caption>{ "End of each log. Dashed: not known to be committed." }</caption>
+            <tbody>{ for rows.iter().map(render_row) }</tbody>
+        </table>
+    }
+}
+
+fn render_chart(chart: &Chart) -> Html {
+    let from = chart.points.first().map_or(Time::ZERO, |(time, _)| *time);
+    let position = |&(time, value): &(Time, u64)| {
+        let across = time.since(from).us() as f64 / chart.window.us() as f64;
+        (across * CHART_SIZE, (1.0 - value as f64 / chart.top as f64) * CHART_SIZE)
+    };
+    let points: Vec<(f64, f64)> = chart.points.iter().map(position).collect();
+    let line = svg_polyline_path(&points);
+    let area = if points.is_empty() { String::new() } else { format!("{line}V{CHART_SIZE}H0z") };
+    let label = |time: Time| match time.0 {
+        0 => "0 s".to_string(),
+        us => format_span(Span(us)),
+    };
+    let top = format_metric(&Metric { value: chart.top, ..chart.metric.clone() });
+    html! {
+        <div class="figure-chart">
+            <p><span>{ capital(chart.metric.name) }</span><b class="number">{ format_metric(&chart.metric) }</b></p>
+            <div class="figure-levels" aria-hidden="true"><span>{ top }</span><span>{ "0" }</span></div>
+            <svg class="trend" viewBox={format!("0 0 {CHART_SIZE} {CHART_SIZE}")} preserveAspectRatio="none" aria-hidden="true">
+                <path class="area" d={area} />
+                <path class="line" d={line} />
+            </svg>
+            <div class="figure-times" aria-hidden="true"><span>{ label(from) }</span><span>{ label(from + chart.window) }</span></div>
+        </div>
+    }
+}
