@@ -68,7 +68,7 @@ pub const TOOLS_DIR: &str = "tools";
 
 /// Returns the path in the environment variable `variable`. If that variable is not set, returns the first of `names`
 /// that exists. Relative names are looked up in `PATH`.
-fn find_program(variable: &str, names: &[&str]) -> Option<PathBuf> {
+pub(crate) fn find_program(variable: &str, names: &[&str]) -> Option<PathBuf> {
     if let Some(named) = std::env::var_os(variable) {
         return Some(named.into());
     }

@@ -22,6 +22,11 @@ pub fn bundle(entry: &str) -> Result<String> {
     ]))
 }
 
+/// Like [`bundle`], for a script that is loaded as a module.
+pub fn bundle_module(entry: &str) -> Result<String> {
+    run_esbuild(esbuild_command()?.args([entry, "--bundle", "--format=esm", "--target=es2022"]))
+}
+
 /// Returns a style sheet, minified and in the syntax of the oldest supported browsers.
 pub fn style_sheet(file: &Path) -> Result<String> {
     run_esbuild(esbuild_command()?.arg(file).arg(CSS_TARGET))

@@ -2,9 +2,11 @@
 //! `faultline` library.
 
 pub mod browsers;
+pub mod chapters;
 pub mod editor;
 pub mod esbuild;
 pub mod font;
+pub mod generators;
 pub mod index;
 pub mod notices;
 pub mod npm;

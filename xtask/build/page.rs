@@ -21,6 +21,9 @@ pub const BINARY_NAME: &str = "page";
 /// The script that loads the wasm, and explains what to do when that fails.
 pub const BOOT_SCRIPT: &str = "boot.js";
 
+/// The script that fits an embedded page to its host. Only frames load it.
+pub const FRAME_SCRIPT: &str = "frame.js";
+
 /// The script of the Web Workers that run long jobs.
 pub const JOB_WORKER_SCRIPT: &str = "jobs.js";
 
@@ -132,6 +135,8 @@ pub fn assemble(
         fs::write(&file, esbuild::style_sheet(&file)?)?;
     }
     fs::write(unnamed.join(BOOT_SCRIPT), bundle_boot_script()?)?;
+    fs::write(unnamed.join(FRAME_SCRIPT), esbuild::bundle_module("assets/frame/main.js")?)?;
+    fs::write(folder.join("embed.js"), esbuild::bundle_module("assets/embed/main.js")?)?;
     fs::write(unnamed.join(JOB_WORKER_SCRIPT), read_asset(JOB_WORKER_SCRIPT)?)?;
     // This copy of the service worker has no file list and caches nothing. It is written anyway, to replace any worker
     // that an optimized build left in the browser.

@@ -15,7 +15,7 @@ use anyhow::{Context, Result};
 use clap::Parser;
 use faultline_build::page::{self, BOOT_SCRIPT, Bindgen, BuildProfile, SERVICE_WORKER_SCRIPT};
 use faultline_build::site_url::SiteUrl;
-use faultline_build::{esbuild, output, shell, sources};
+use faultline_build::{chapters, esbuild, output, shell, sources};
 use std::fs;
 use std::path::{Path, PathBuf};
 use std::process::ExitCode;
@@ -92,6 +92,7 @@ fn build(profile: BuildProfile, whole: bool, site: Option<&SiteUrl>, dist: &Path
     let html = stills::with_front_page(&fs::read_to_string(&index)?)?;
     fs::write(&index, landing_pages::with_canonical_url(&html, "", site)?)?;
     landing_pages::write_landing_pages(&new, site)?;
+    chapters::write_chapters(&new, &program)?;
     offline::write_offline_support(&new, &program)?;
     if profile != BuildProfile::Quick {
         single_file::write_single_file(&unsplit, &new)?;
@@ -117,6 +118,7 @@ fn complete_trunk_build() -> Result<()> {
     faultline_build::editor::write_script(&folder)?;
     offline::write_manifest(&folder)?;
     landing_pages::write_landing_pages(&folder, None)?;
+    chapters::write_chapters(&folder, ".")?;
     sources::write_source_files(&sources::lab_ids()?, &folder)
 }
 

@@ -14,7 +14,7 @@ use std::path::Path;
 use crate::landing_pages;
 use faultline::labs::{self, Lab};
 use faultline_build::page::{self, SERVICE_WORKER_SCRIPT};
-use faultline_build::shell;
+use faultline_build::{chapters, output, shell};
 
 /// The web app manifest.
 pub const MANIFEST_FILE_NAME: &str = "manifest.webmanifest";
@@ -57,6 +57,7 @@ fn cached_files(dist: &Path, program: &str) -> Result<(FileHashes, FileHashes)> 
     let mut files = vec![
         "index.html".to_owned(),
         "favicon.svg".to_owned(),
+        "embed.js".to_owned(),
         landing_pages::REDIRECT_SCRIPT.to_owned(),
     ];
     files.extend(
@@ -64,6 +65,12 @@ fn cached_files(dist: &Path, program: &str) -> Result<(FileHashes, FileHashes)> 
     );
     for lab in page::file_names(&dist.join(landing_pages::LANDING_PAGES_DIR))? {
         files.push(format!("{}/{lab}/index.html", landing_pages::LANDING_PAGES_DIR));
+    }
+    for file in output::list_files_recursively(&dist.join(chapters::CHAPTERS_DIR))? {
+        // Some hosts convert Markdown files, and one file with the wrong hash would prevent all caching.
+        if file.extension().is_some_and(|extension| extension != "md") {
+            files.push(file.strip_prefix(dist)?.to_string_lossy().replace('\\', "/"));
+        }
     }
     let hashed = files.into_iter().map(|file| {
         let content =

@@ -2,8 +2,8 @@
 //!
 //! Browsers load no modules and fetch nothing from `file://`, so everything is inlined. The style sheets are inlined as
 //! text, and the program's script as a classic script. The wasm and the files that the page would fetch are compressed
-//! with XZ and encoded in base64. XZ's output is a quarter smaller than that of the formats that browsers can
-//! decompress natively, so the file also includes an XZ decompressor.
+//! with XZ and encoded in base 85. XZ's output is a quarter smaller than that of the formats that browsers can
+//! decompress natively, so the file also includes an XZ decompressor. Base 85 is 6 % shorter than base64.
 
 use anyhow::{Context, Result};
 use base64::Engine;
@@ -23,11 +23,23 @@ pub const HTML_FILE_NAME: &str = "faultline.html";
 /// The compressor's dictionary size, in bytes.
 const XZ_DICTIONARY_BYTES: u32 = 1 << 22;
 
+/// The character of the digit 0 in base 85. The digits follow in ASCII order, without `<`, which could end the element.
+const FIRST_DIGIT: u8 = b'#';
+
 /// The script that starts the inlined program. It also answers the program's fetches with the inlined files, or with
 /// the page's original HTML.
 const STARTUP_JS: &str = r#"
 const unpacked = (id) => {
-  const packed = Uint8Array.from(atob(document.getElementById(id).textContent), (c) => c.charCodeAt(0));
+  const text = document.getElementById(id).textContent;
+  const packed = new DataView(new ArrayBuffer((text.length / 5) * 4));
+  for (let group = 0; group < text.length / 5; group++) {
+    let value = 0;
+    for (let at = group * 5; at < group * 5 + 5; at++) {
+      const code = text.charCodeAt(at);
+      value = value * 85 + code - (code > 60 ? 36 : 35);
+    }
+    packed.setUint32(group * 4, value);
+  }
   return new Response(new window["xz-decompress"].XzReadableStream(new Blob([packed]).stream()));
 };
 const page = document.documentElement.cloneNode(true);
@@ -127,7 +139,7 @@ fn embedded_files() -> Result<BTreeMap<String, String>> {
         .collect()
 }
 
-/// Returns an element that holds these bytes, compressed and in base64.
+/// Returns an element that holds these bytes, compressed and in base 85.
 fn compressed_element(id: &str, bytes: &[u8]) -> Result<String> {
     let mut options = XzOptions::with_preset(9);
     options.lzma_options.dict_size = XZ_DICTIONARY_BYTES;
@@ -135,8 +147,20 @@ fn compressed_element(id: &str, bytes: &[u8]) -> Result<String> {
     options.set_check_sum_type(CheckType::Crc32);
     let mut packed = XzWriter::new(Vec::new(), options)?;
     packed.write_all(bytes)?;
-    let packed = STANDARD.encode(packed.finish()?);
+    let packed = encode_base85(&packed.finish()?);
     Ok(format!("<script type=\"application/x-xz\" id=\"{id}\">{packed}</script>"))
+}
+
+/// Encodes every four bytes as five digits, the most significant first. An XZ stream needs no padding, because its
+/// length is a multiple of four.
+fn encode_base85(bytes: &[u8]) -> String {
+    let (groups, rest) = bytes.as_chunks::<4>();
+    assert!(rest.is_empty(), "the length is a multiple of four");
+    let digits = groups.iter().flat_map(|group| {
+        let value = u32::from_be_bytes(*group);
+        [4, 3, 2, 1, 0].map(|place| FIRST_DIGIT + (value / 85_u32.pow(place) % 85) as u8)
+    });
+    digits.map(|code| char::from(code + u8::from(code >= b'<'))).collect()
 }
 
 /// Escapes a script so that it cannot close its `<script>` element early.
@@ -147,6 +171,12 @@ fn escape_script(script: &str) -> String {
 #[cfg(test)]
 mod tests {
     use super::*;
+
+    #[test]
+    fn base85_has_five_digits_for_four_bytes_and_cannot_start_a_tag() {
+        assert_eq!(encode_base85(&[0, 0, 0, 24, 0, 0, 0, 25, 0, 0, 0, 85]), "####;####=###$#");
+        assert_eq!(encode_base85(&[255; 4]), "v:Z/#");
+    }
 
     #[test]
     fn closing_script_tags_are_escaped_in_inline_scripts() {

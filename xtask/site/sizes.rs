@@ -76,8 +76,9 @@ pub fn print_size_report(dist: &Path, program: &str, parts: &[String]) -> Result
         print_row(file, in_program(file)?);
         let is_part = parts.iter().any(|part| *part == file.trim_end_matches(".wasm"));
         // The initial download excludes the editor, the font (a lab plays before the font arrives) and the worker
-        // script (only long jobs need it).
+        // script (only long jobs need it). Only frames load their script.
         if !is_part
+            && file != page::FRAME_SCRIPT
             && ![editor::SCRIPT_FILE_NAME, font::FONT_FILE_NAME, page::JOB_WORKER_SCRIPT]
                 .contains(&file.as_str())
         {

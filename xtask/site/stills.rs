@@ -98,6 +98,20 @@ mod tests {
     }
 
     #[test]
+    fn the_front_page_links_every_chapter_by_its_title() {
+        let (front, folder) =
+            (prerender::front_page(), faultline_build::shell::repo_root().join("docs/read"));
+        let files = faultline_build::page::file_names(&folder).unwrap();
+        assert_eq!(count_elements(&front, "#read a"), files.len());
+        for file in files {
+            let (_, name) = file.trim_end_matches(".md").split_once('-').unwrap();
+            assert_eq!(count_elements(&front, &format!("a[href='read/{name}/']")), 1, "{file}");
+            let text = fs::read_to_string(folder.join(&file)).unwrap();
+            assert!(front.contains(&text.lines().next().unwrap()[2..]), "{file}");
+        }
+    }
+
+    #[test]
     fn the_prerendered_front_page_fills_every_thumbnail_slot() {
         let index = with_front_page("<div id=\"loading\"></div>").unwrap();
         let front = front_page_with_pictures().unwrap();

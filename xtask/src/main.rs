@@ -80,7 +80,8 @@ enum Task {
         /// Only format, lints and native tests: leaves out the documentation, the build and the browser.
         #[arg(long)]
         quick: bool,
-        /// Add the exhaustive tests: thousands of seeds, every lab and lesson at every size, and both installs.
+        /// Add the exhaustive tests: thousands of seeds, every lab and lesson at every size, site generators, and both
+        /// installs.
         #[arg(long, conflicts_with = "quick")]
         full: bool,
     },

@@ -4,7 +4,7 @@ use anyhow::{Context, Result};
 use clap::Args;
 use faultline_build::page::{self, Bindgen, BuildProfile};
 use faultline_build::shell::{repo_root, target_dir};
-use faultline_build::sources;
+use faultline_build::{chapters, sources};
 use faultline_server::{Server, Site};
 use notify::{Event, RecursiveMode, Watcher};
 use serde_json::json;
@@ -158,7 +158,8 @@ impl DevBuild {
         let (new, build) = (self.folder.join("new"), SystemTime::UNIX_EPOCH.elapsed()?.as_millis());
         let head =
             format!("<script type=\"module\" src=\"{RELOAD_SCRIPT}?build={build}\"></script>");
-        page::assemble(&new, &labs, &head, |out| page::copy_folder(&bindings, out))?;
+        let program = page::assemble(&new, &labs, &head, |out| page::copy_folder(&bindings, out))?;
+        chapters::write_chapters(&new, &program)?;
         fs::write(new.join(RELOAD_SCRIPT), page::read_asset(RELOAD_SCRIPT)?)?;
         fs::write(new.join(STATUS_FILE), status_json(build, "ready"))?;
         page::remove_folder(&self.site_dir())?;

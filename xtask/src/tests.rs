@@ -1,10 +1,10 @@
 //! `cargo xtask test`: every check, with the time that each stage takes.
 
 use anyhow::Result;
-use faultline_build::npm;
 use faultline_build::page::{self, BuildProfile};
 use faultline_build::setup::{self};
 use faultline_build::shell::{cargo_command, repo_root, run, target_dir};
+use faultline_build::{generators, npm};
 use serde_json::json;
 use std::fs;
 use std::panic;
@@ -90,6 +90,8 @@ fn ensure_prerequisites(scope: TestScope) -> Result<()> {
     }
     if scope == TestScope::Full {
         checks.push(setup::ensure_webkit);
+        checks.push(|| generators::python().map(drop));
+        checks.push(|| generators::mdbook().map(drop));
     }
     setup::ensure_all(&checks)
 }
