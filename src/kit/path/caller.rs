@@ -77,12 +77,16 @@ impl<M: Mechanism> PathNode<M> {
         let Reply { call, outcome, pushback } = reply;
         self.timeout_history.record_reply(from, self.clock);
         cx.trust(from);
-        if self.calls.get(call).is_none() {
+        let Some(&Attempt { job_id, .. }) = self.calls.get(call) else {
             self.tally.late += u64::from(outcome.is_good());
             cx.fire(Rule::Path(PathRule::LateAnswer), || format!("{call} has already ended"));
             return;
-        }
+        };
         self.end_call(call, outcome, pushback, cx);
+        // A caller that tries again has detected the fault, whereas one that passes the error on has not acted on it.
+        if outcome == Outcome::Failed && self.jobs.get(job_id).is_some() {
+            cx.doubt(from);
+        }
     }
 
     pub(super) fn on_call_timeout(&mut self, call: CallId, cx: &mut Cx<'_, Self>) {

@@ -131,6 +131,9 @@ pub static LAB: Lab = Lab {
         "one-slow-neighbour" from "523e26e";
     },
     labels: &[
+        ("metric=A latency p99", "p99 of served A requests"),
+        ("metric=B latency p99", "p99 of served B requests"),
+        ("metric=C latency p99", "p99 of served C requests"),
         ("node=c1", "Users | the users' client"),
         ("node=g1", "Gateway | the gateway"),
         ("node=s1", "Service A | service A"),

@@ -10,7 +10,7 @@ use faultline_sim::{Input, NodeId, RequestLog, World};
 
 use super::LAB;
 use super::config::{DEPENDENCIES, Isolation};
-use super::gate::{Bulkheads, DEPENDENCY_NAMES, GATEWAY};
+use super::gate::{Bulkheads, DEPENDENCY_NAMES, GATEWAY, dependency_index};
 use super::headlines::{chain, waiting_requests};
 
 type PathWorld = World<PathNode<Bulkheads>>;
@@ -132,9 +132,17 @@ fn loses_replies(world: &PathWorld, dependency: usize) -> bool {
         && carries_answers(world, &path[1..])
 }
 
+/// Returns whether the gateway is in trouble, and a request for this dependency waits for one of its threads.
+fn is_held_up(world: &PathWorld, dependency: usize) -> bool {
+    let Some(gateway) = world.node(GATEWAY) else { return false };
+    let queued = gateway.pools.iter().flat_map(|pool| pool.queue.iter());
+    let mut jobs = queued.filter_map(|id| gateway.jobs.get(*id));
+    world.ledger().error().is_some() && jobs.any(|job| dependency_index(job.class) == dependency)
+}
+
 /// Returns a dependency's card. It shows the share of served requests, and leaves their number to the served count.
 fn service_card(world: &PathWorld, dependency: usize, (good, bad): (u64, u64)) -> Part {
-    let is_waiting = waiting_requests(world)[dependency] > 0;
+    let is_waiting = waiting_requests(world)[dependency] > 0 || is_held_up(world, dependency);
     let (text, tone, sign) = match (good, bad) {
         _ if loses_replies(world, dependency) => ("Replies lost".into(), Tone::Bad, None),
         _ if !world.reaches(NodeId::client(1), GATEWAY) => {

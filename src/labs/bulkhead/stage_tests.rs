@@ -1,6 +1,6 @@
 //! Tests that the picture shows only what is true while nodes are stopped, slow or cut off.
 
-use faultline_sim::stage::Sign;
+use faultline_sim::stage::{Part, PartKind, Sign};
 use faultline_sim::{Input, NodeId};
 use faultline_testkit::drawn::Drawn;
 
@@ -54,4 +54,20 @@ fn services_keep_working_when_only_the_replies_to_the_users_are_lost() {
 fn answering_service_is_not_marked_for_requests_lost_at_the_gateway() {
     let picture = Drawn::after("lab bulkhead seed=1; 2s crash g1; 3500ms restart g1; 5800ms stop");
     assert!(!picture.has_badge(SERVICE_A, Sign::Wrong));
+}
+
+#[test]
+fn service_is_not_marked_as_served_while_its_requests_wait_behind_stuck_threads() {
+    let mut blocked_moments = 0;
+    for ms in (1_100..4_000).step_by(100) {
+        let picture = Drawn::after(&format!(
+            "lab bulkhead seed=1 walls=shared; 1s fault s1 slow 30s; {ms}ms stop"
+        ));
+        let is_long_queue = |part: &&Part| matches!(&part.what, PartKind::Places(it) if part.key.0 == "queue" && it.dots.len() > 10);
+        if picture.parts().iter().any(is_long_queue) {
+            blocked_moments += 1;
+            assert!(!picture.has_badge(SERVICE_B, Sign::Right), "{ms} ms");
+        }
+    }
+    assert!(blocked_moments > 0);
 }

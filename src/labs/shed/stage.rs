@@ -87,7 +87,7 @@ pub fn build_stage(world: &ShedWorld, flow: &Flow, requests: &RequestLog) -> Sta
     // A bar counts hundredths of a call per interval. The mark at 0 is the vertical axis.
     let peak = rates.bars.iter().map(|[served, rest]| served + rest).max().unwrap_or(0);
     let peak = stage::format_with_separators(peak * 10_000 / flow.over_time().0.us());
-    rates.mark = Some((0, format!("Peak: {peak}/s")));
+    rates.mark = Some((0, format!("Top bar: {peak}/s")));
     let below = vec![
         Part::new(Key("rates", 0), PartKind::Plot(rates)).only(VisibilityCondition::Wide),
         wait_gauge(world),

@@ -34,6 +34,14 @@ pub(super) fn caption(
         }
         FaultStage::Error | FaultStage::Failure if holds(is_harm_unknown) => "",
         FaultStage::Error if holds(|scene, fault| fault.present && scene.error.is_some()) => "",
+        // The system has noticed something wrong, such as a flipped bit that it corrected in the same step.
+        FaultStage::Error if fault.has(FaultStage::Detected) => {
+            if is_open {
+                ""
+            } else {
+                "none that lasted"
+            }
+        }
         FaultStage::Error | FaultStage::Failure if !is_open => "none",
         FaultStage::Error if fault.present => "none so far",
         FaultStage::Failure if fault.harms() => "none so far",

@@ -131,6 +131,7 @@ impl Core {
         let Some(suspect) = self.roster.slot(suspect_id) else { return };
         if self.cannot_answer(nodes, suspect, slot) {
             let (by, (fault, _)) = (self.slots[slot].id, self.silence_cause(slot, suspect));
+            let fault = fault.or_else(|| self.newest_triggered_fault(suspect));
             self.record_detection(fault, slot, suspect, &|| format!("{by} suspects {suspect_id}"));
         }
     }

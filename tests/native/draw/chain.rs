@@ -168,7 +168,7 @@ fn the_chain_denies_nothing_that_another_fault_may_have_made_true() {
         ("lab raft seed=1; 1s crash n4", 1_010, Detected, true),
         ("lab raft seed=1; 1s crash n1", 3_000, Failure, true),
         ("lab raft seed=1; 1s crash c1", 9_000, Failure, false),
-        ("lab retry seed=1; 1s fault d1 failing 100%", 3_000, Detected, false),
+        ("lab retry seed=1 attempts=1; 1s fault d1 failing 100%", 3_000, Detected, false),
         ("lab request seed=1; 1s cut c1 s1; 2s crash s1", 4_000, Error, false),
         (
             "lab redundancy seed=1; 1s pause s2; 4s crash b1; 4400ms restart b1",
@@ -250,4 +250,19 @@ fn a_recovery_that_waited_for_another_fault_states_no_duration() {
     let steps = last_chain(&session_at(script, 2_472));
     let recovered = step(&steps, FaultStage::Recovered);
     assert!(recovered.time.is_some() && recovered.step.detail.is_empty(), "{recovered:?}");
+}
+
+#[test]
+fn a_fault_is_detected_when_a_mechanism_reacts_to_it() {
+    for script in [
+        "lab retry seed=1\n1s fault d1 pattern FSS",
+        "lab versions seed=1\n1s set method 1\n1s fault v1 program set\n1s command c1 sort 4 2 7 4\n\
+         2s fault v2 program set\n2s command c1 sort 4 2 7 4",
+    ] {
+        let faults = faults(&session_at(script, 4_000));
+        assert!(
+            !faults.is_empty() && faults.iter().all(|it| it.record.has(FaultStage::Detected)),
+            "{faults:#?}"
+        );
+    }
 }
