@@ -58,7 +58,7 @@ pub use caption::{CaptionLine, caption, caption_with_names};
 pub use card::{BeliefCrown, DataMiniature, NodeCard, StripEntry, short_badge};
 pub use chart::{
     Bar, BarFill, Chart, ChartLabel, Limit, Polyline, SAMPLE as CHART_SAMPLE, Tick, VerticalLine,
-    WIDTH as CHART_WIDTH, chart, spark_line,
+    WIDTH as CHART_WIDTH, chart, place_line_names, spark_line,
 };
 pub use cursor::{Cursor, Direction};
 pub use density::{Density, DensityBin};

@@ -83,6 +83,11 @@ pub trait Run {
     /// Passes the [span events](faultline_sim::tracing) of the last step to `report`, each with the step's node.
     fn report_spans(&self, _report: &mut dyn FnMut(NodeId, SpanEvent)) {}
 
+    /// Returns the labels that an edge of the stage gains while it is selected.
+    fn edge_labels(&self, _from: NodeId, _to: NodeId) -> Vec<String> {
+        Vec::new()
+    }
+
     /// Returns the lab's candidates for the headline.
     fn claims(&self) -> Vec<Claim> {
         Vec::new()

@@ -206,6 +206,10 @@ impl<P: Protocol, S: Spec<P>> Run for Running<P, S> {
         self.spec.story()
     }
 
+    fn edge_labels(&self, from: NodeId, to: NodeId) -> Vec<String> {
+        self.spec.edge_labels(&self.world, from, to)
+    }
+
     fn report_spans(&self, report: &mut dyn FnMut(NodeId, SpanEvent)) {
         self.spec.report_spans(&self.world, &mut |event| match (event, self.world.last().node) {
             (SpanEvent::Reset(node), _) | (_, Some(node)) => report(node, event),

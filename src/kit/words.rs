@@ -1,4 +1,5 @@
-//! Text helpers: converting Rust names to script keywords (`AdoptsLower` to `adopts-lower`), and formatting lists.
+//! Text helpers: converting Rust names to script keywords (`AdoptsLower` to `adopts-lower`), and formatting lists
+//! and shares.
 
 /// Formats a list for a sentence: `n1`, `n1 and n2`, `n1, n2 and n3`. An empty list gives an empty string.
 pub fn format_list<T: ToString>(items: &[T]) -> String {
@@ -7,6 +8,21 @@ pub fn format_list<T: ToString>(items: &[T]) -> String {
         [] => String::new(),
         [only] => only.clone(),
         [first @ .., last] => format!("{} and {last}", first.join(", ")),
+    }
+}
+
+/// Formats a share, given in parts per million. It is rounded down, so that a missed goal never looks met.
+///
+/// ```
+/// let shares = [559_000, 945_000, 999_999, 1_000_000].map(faultline_kit::words::format_share);
+/// assert_eq!(shares, ["55%", "94.5%", "99.99%", "100%"]);
+/// ```
+pub fn format_share(ppm: u64) -> String {
+    let (percent, hundredths) = (ppm / 10_000, ppm % 10_000 / 100);
+    match percent {
+        99 if hundredths > 90 => format!("99.{hundredths}%"),
+        90.. if hundredths >= 10 => format!("{percent}.{}%", hundredths / 10),
+        _ => format!("{percent}%"),
     }
 }
 

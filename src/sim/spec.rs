@@ -140,6 +140,11 @@ pub trait Spec<P: Protocol>: Clone + 'static {
     /// Passes the [span events](crate::tracing) of the last step to `report`, in a lab that traces its requests.
     fn report_spans(&self, _world: &World<P>, _report: &mut dyn FnMut(crate::tracing::SpanEvent)) {}
 
+    /// Returns the labels that an [edge](crate::stage::Edge) of the stage gains while it is selected.
+    fn edge_labels(&self, _world: &World<P>, _from: NodeId, _to: NodeId) -> Vec<String> {
+        Vec::new()
+    }
+
     /// Returns the candidates for the headline. Of two with the same priority, the later one is shown.
     fn claims(&self, _world: &World<P>, _requests: &RequestLog) -> Vec<Claim> {
         Vec::new()

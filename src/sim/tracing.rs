@@ -120,4 +120,6 @@ pub enum SpanEvent {
     /// This node is down or has just started, so its open spans other than jobs have ended as
     /// [`Crashed`](SpanOutcome::Crashed).
     Reset(NodeId),
+    /// The node has started with an empty disk, so its jobs have ended as [`Crashed`](SpanOutcome::Crashed).
+    JobsLost,
 }

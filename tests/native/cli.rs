@@ -486,3 +486,16 @@ fn serve_command_prints_build_instructions_if_no_site_is_embedded() {
     assert_eq!(exit_code(&output), 2);
     assert!(stderr_of(&output).contains("cargo xtask serve"), "{}", stderr_of(&output));
 }
+
+#[test]
+fn the_exit_status_of_a_design_search_tells_broken_and_unfinished_apart() {
+    let overloaded = "users people rate=20\nservice web threads=1 work=1s\npeople -> web\n";
+    // This search takes a minute to reach its limit.
+    let endless = include_str!("../../src/labs/system/tests/searches/unfinished-search.txt");
+    for (design, status) in
+        [(overloaded, 1), (endless, 3)].into_iter().take(faultline_testkit::effort(1, 2))
+    {
+        let output = run_faultline(&["break", "-"], design);
+        assert_eq!(exit_code(&output), status, "{}", stdout_of(&output));
+    }
+}

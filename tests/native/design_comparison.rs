@@ -24,7 +24,7 @@ fn the_cure_of_the_retry_storm_is_reported_as_an_improvement() {
     assert_eq!(runs.changed_design_lines(1), ["database db threads=5 work=50ms queue=15"]);
     assert_eq!(runs.clock(), Time(43_000_000), "the last action is at 13 s");
     let result = runs.design_result().unwrap();
-    let shares: Vec<f64> = result.split(' ').filter_map(|word| word.parse().ok()).collect();
+    let shares: Vec<f64> = result.split([' ', '%']).filter_map(|word| word.parse().ok()).collect();
     assert!(matches!(shares[..], [before, now] if before < 30.0 && now > 85.0), "{result}");
 }
 

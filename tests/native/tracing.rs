@@ -170,3 +170,51 @@ fn the_export_conforms_to_otlp() {
         }
     }
 }
+
+/// Returns the session at the end of a script of `system`, in which `;` separates the lines.
+fn played(lines: &str, seconds: u64) -> (Session, Recorder) {
+    let text = format!("lab system seed=1; {lines}; {seconds}s stop").replace("; ", "\n");
+    let mut session = Session::play_script(&read_with(&text, &[&LAB]).unwrap()).unwrap();
+    session.seek_time_fully(Time(seconds * 1_000_000)).unwrap();
+    let mut recorder = Recorder::new(session.setup()).unwrap();
+    catch_up(&mut recorder, &session);
+    (session, recorder)
+}
+
+const SHOP_WITH_JOBS: &str = "| users people; | service web; | queue jobs; | service worker; | database db; \
+    | people -> web; | web -> jobs; | web -> db; | jobs -> worker; | goal 99% within 500ms; | goal jobs 95% within 1s";
+
+#[test]
+fn a_relayed_refusal_names_the_part_that_refused() {
+    let design =
+        "| users people; | balancer lb probe=none; | database db; | people -> lb; | lb -> db";
+    let (_, recorder) = played(&format!("{design}; 1s fault db refusing"), 3);
+    let rows = Waterfall::new(&recorder.traces(2)[0], None, recorder.now()).rows;
+    let calls = rows.iter().filter(|row| row.span.id.kind == SpanKind::Attempt);
+    let names_db: Vec<bool> = calls.map(|row| row.label.contains("db")).collect();
+    assert_eq!(names_db, [true, true], "{rows:?}");
+}
+
+#[test]
+fn jobs_survive_a_crash_but_not_an_erased_disk() {
+    for (wipe, is_lost) in [("", false), ("3s wipe jobs; ", true)] {
+        let faults =
+            format!("1s pause worker; 3s crash jobs; {wipe}3s restart jobs; 3s resume worker");
+        let (session, recorder) = played(&format!("{SHOP_WITH_JOBS}; {faults}"), 8);
+        let jobs = series(&recorder, "jobs");
+        assert!(jobs[2].waiting > 50 && jobs[7].waiting < 5, "{jobs:?}");
+        assert_eq!(jobs[3].errors, if is_lost { jobs[2].waiting } else { 0 });
+        assert_eq!(session.scene().damage.is_some(), is_lost);
+    }
+}
+
+#[test]
+fn finished_jobs_are_not_drawn_as_served_requests() {
+    let (session, _) = played(&format!("{SHOP_WITH_JOBS}; 1s fault db refusing"), 4);
+    let history = session.scene().requests;
+    let (width, bars) = history.intervals();
+    let outage = &bars[(2_000_000 / width.us()) as usize..];
+    assert!(outage.iter().any(|bar| bar.harmed() > 0));
+    assert!(outage.iter().all(|bar| bar.served() == 0));
+    assert!(history.totals().served() > 200, "the totals include the jobs");
+}

@@ -14,6 +14,7 @@
 //! neither theme-aware colours nor accessible names.
 
 mod axis;
+mod line_names;
 
 use faultline_sim::panel::{Line, Mark, Scale};
 use faultline_sim::{Panel, Span, Time};
@@ -21,6 +22,7 @@ use faultline_sim::{Panel, Span, Time};
 use super::panel_summary::queue_note;
 pub(super) use axis::round_step_size;
 use axis::{axis_max, axis_ticks, axis_title, format_value, fraction_of_range, without_unit};
+pub use line_names::place_line_names;
 
 /// The width of a chart in its own units. The page scales it to the available space.
 pub const WIDTH: f64 = 340.0;

@@ -110,6 +110,8 @@ struct NodeObservation {
     backlog: usize,
     /// Whether a job has waited for a worker for longer than [`RECENT_WINDOW`].
     has_stale_job: bool,
+    /// The number of unfinished jobs when the node last ran. It is kept while the node is down.
+    stored_jobs: usize,
 }
 
 impl NodeObservation {
@@ -182,7 +184,7 @@ impl SystemSpec {
     fn refresh_all_nodes(&mut self, world: &World<Node>) {
         for (observed, &id) in self.nodes.iter_mut().zip(world.roster().ids()) {
             let node = world.node(id).zip(world.clock(id));
-            *observed = NodeObservation::default();
+            *observed = NodeObservation { stored_jobs: observed.stored_jobs, ..Default::default() };
             if let Some((node, now)) = node {
                 observed.update(node, now);
             }
@@ -320,8 +322,14 @@ impl Spec<Node> for SystemSpec {
                     as u64;
             self.nodes[slot].update(node, clock);
         }
-        if matches!(node.role, Role::Queue(_)) && world.fired().any(|rule| rule == Rule::DropJob) {
-            (self.dropped_jobs, self.dropped_at) = (self.dropped_jobs + 1, Some(now));
+        if let Role::Queue(queue) = &node.role {
+            let stored = std::mem::replace(&mut self.nodes[slot].stored_jobs, queue.backlog());
+            let erased = if queue.store.is_blank() { stored } else { 0 };
+            let dropped = erased + world.fired().filter(|rule| *rule == Rule::DropJob).count();
+            if dropped > 0 {
+                (self.dropped_jobs, self.dropped_at) =
+                    (self.dropped_jobs + dropped as u64, Some(now));
+            }
         }
         self.check_invariants(world, id, node, self.nodes[slot].answers_sent)
     }
@@ -351,10 +359,13 @@ impl Spec<Node> for SystemSpec {
             return;
         };
         let key = |number: u64| (goal.part as u64) << 56 | number;
+        let is_queue = |part: usize| design.parts[part].kind == DesignPartKind::Queue;
+        let is_background = is_queue(goal.part) && design.goals.iter().any(|it| !is_queue(it.part));
         for &event in &node.base.events {
             match event {
                 RequestEvent::Began(number) => {
-                    log.send(Request::new(key(number), goal.time_limit).gives_up())
+                    let request = Request::new(key(number), goal.time_limit).gives_up();
+                    log.send(if is_background { request.in_background() } else { request })
                 }
                 RequestEvent::Ended(number, Outcome::Good, _) => {
                     log.answer(key(number), Verdict::Correct)
@@ -423,6 +434,10 @@ impl Spec<Node> for SystemSpec {
         stage::stage(world, self)
     }
 
+    fn edge_labels(&self, world: &World<Node>, from: NodeId, to: NodeId) -> Vec<String> {
+        stage::call_labels(world, from, to)
+    }
+
     fn story(&self) -> &'static str {
         include_str!("story.txt")
     }
@@ -436,6 +451,9 @@ impl Spec<Node> for SystemSpec {
         if let Some((id, node)) = active_node(world) {
             if matches!(last.happening, StepKind::Start) {
                 report(SpanEvent::Reset(id));
+                if matches!(&node.role, Role::Queue(queue) if queue.store.is_blank()) {
+                    report(SpanEvent::JobsLost);
+                }
             }
             node.base.caller.tracer.spans.iter().copied().for_each(report);
         }

@@ -4,6 +4,7 @@ use std::sync::Arc;
 
 use faultline_kit::Setup;
 use faultline_kit::design::GoalStatus;
+use faultline_kit::words::format_share;
 use faultline_sim::{Scene, Span, Time};
 
 use super::{Comparison, Request};
@@ -107,27 +108,12 @@ fn own_lines(design: &str, other: &str) -> Vec<String> {
 fn share_in_time(scene: &Scene) -> Option<String> {
     let metric = |name: &str| Some(scene.metrics.iter().find(|it| it.name == name)?.value);
     let in_time = metric("served in time")?;
-    format_share(in_time, in_time + metric("late or failed")?)
-}
-
-/// Formats a share. It is rounded down, so that 100 % means all.
-fn format_share(part: u64, total: u64) -> Option<String> {
-    Some(match (part * 1_000).checked_div(total)? {
-        permille @ 900..1_000 => format!("{}.{} %", permille / 10, permille % 10),
-        permille => format!("{} %", permille / 10),
-    })
+    (in_time * 1_000_000).checked_div(in_time + metric("late or failed")?).map(format_share)
 }
 
 #[cfg(test)]
 mod tests {
     use super::*;
-
-    #[test]
-    fn a_share_is_100_percent_only_if_nothing_is_missing() {
-        let shares = [(55, 100), (9_999, 10_000), (7, 7), (0, 0)].map(|(a, b)| format_share(a, b));
-        let expected = [Some("55 %"), Some("99.9 %"), Some("100 %"), None];
-        assert_eq!(shares.each_ref().map(Option::as_deref), expected);
-    }
 
     #[test]
     fn moved_and_indented_lines_are_not_changes() {

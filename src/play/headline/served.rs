@@ -3,7 +3,7 @@
 use faultline_kit::Run;
 use faultline_kit::headline::Facts;
 use faultline_sim::view::SceneNode;
-use faultline_sim::{Audience, Condition, Scene, Service};
+use faultline_sim::{Audience, Condition, RequestLog, Scene, Service};
 
 /// The noun for a lab's users.
 #[derive(Clone, Copy)]
@@ -68,6 +68,8 @@ pub struct ServedCount {
     pub text: String,
     /// Whether the count covers the requests that ended in the last second, rather than users.
     pub covers_last_second: bool,
+    /// Whether no request has ended since a fault that has caused an error, so that the count may no longer hold.
+    pub predates_fault: bool,
     /// The period that the count covers, as a note for `text`: "(last 5 s)".
     pub period: Option<&'static str>,
 }
@@ -78,10 +80,14 @@ impl ServedCount {
         let service = &scene.service;
         let log = run.requests();
         let is_crowd = log.is_some_and(|log| matches!(log.audience(), Audience::Crowd(_)));
-        // A crowd's window holds only the requests that have ended, so it looks perfect until the first deadline passes.
-        let held_up = log
-            .filter(|_| is_crowd && !service.failed)
-            .map_or(0, |log| log.held_up(scene.time, scene.error.is_some()));
+        // Only the requests that have ended are judged, so the service looks perfect until the first deadline passes.
+        let held_up = log.map_or(0, |log| match log.audience() {
+            Audience::Crowd(_) if !service.failed => log.held_up(scene.time, scene.error.is_some()),
+            Audience::Clients(..) | Audience::Items(..) if scene.error.is_some() => {
+                log.delayed_clients(scene.time)
+            }
+            _ => 0,
+        });
         let waiting = Facts::new(Some(run), scene).waiting().max(held_up);
         let stopped = clients(scene).filter(|node| node.condition != Condition::Up).count() as u32;
         let unharmed = service.total.saturating_sub(service.failing);
@@ -124,10 +130,19 @@ impl ServedCount {
             _ => format!("{served} of {total} {users} served, {waiting} waiting"),
         };
         let covers_last_second = is_crowd && waiting == 0 && served > 0;
+        let predates_fault = served > 0 && log.is_some_and(|log| predates_fault(log, scene));
         let period = match service.users {
+            _ if predates_fault => Some("(before the fault)"),
             GOAL_WINDOW_USERS | GOAL_WINDOW_JOBS if served > 0 => Some("(last 5 s)"),
             _ => covers_last_second.then_some("(last second)"),
         };
-        ServedCount { served, waiting, total, text, covers_last_second, period }
+        ServedCount { served, waiting, total, text, covers_last_second, predates_fault, period }
     }
+}
+
+fn predates_fault(log: &RequestLog, scene: &Scene) -> bool {
+    let Some(served_at) = log.latest_served_at().filter(|_| !scene.service.failed) else {
+        return false;
+    };
+    scene.faults.iter().any(|fault| fault.harms() && fault.introduced().time > served_at)
 }

@@ -130,6 +130,10 @@ impl TraceLog {
                 let lost = self.open.keys().filter(|it| it.0 == node && it.1.kind != SpanKind::Job);
                 (lost.copied().collect(), SpanOutcome::Crashed)
             }
+            SpanEvent::JobsLost => (
+                self.open.keys().filter(|it| it.0 == node).copied().collect(),
+                SpanOutcome::Crashed,
+            ),
             _ => return,
         };
         for mut live in keys.iter().filter_map(|key| self.open.remove(key)) {

@@ -179,7 +179,24 @@ fn describe_attempt(trace: &Trace, index: usize) -> String {
         (SpanOutcome::NoReplica, _) => format!("{attempt} was not sent: no replica is in rotation"),
         (SpanOutcome::Crashed, _) => format!("{attempt} was lost: {caller} crashed"),
         (SpanOutcome::Refused, _) | (SpanOutcome::Failed, Some(SpanOutcome::Refused)) => {
-            format!("{attempt} was refused by {callee}")
+            let source = refusal_source(trace, index);
+            let (node, refuser) = (source.node, source.callee.unwrap_or(callee));
+            match source.end.map(|(_, outcome)| outcome) {
+                Some(SpanOutcome::BreakerOpen) => {
+                    format!("{attempt} failed: the breaker of {node} is open")
+                }
+                Some(SpanOutcome::BulkheadFull) => {
+                    format!("{attempt} failed: the bulkhead of {node} is full")
+                }
+                Some(SpanOutcome::NoReplica) => {
+                    format!("{attempt} failed: {node} has no replica in rotation")
+                }
+                _ if source.id.kind == SpanKind::Waiting => {
+                    format!("{attempt} failed with the call that it shared at {node}")
+                }
+                _ if refuser == callee => format!("{attempt} was refused by {callee}"),
+                _ => format!("{attempt} failed: {refuser} refused a call"),
+            }
         }
         _ if span.has_failed() => format!("{attempt} failed after {time}"),
         (SpanOutcome::CacheHit, _) | (_, Some(SpanOutcome::CacheHit)) => {
@@ -188,6 +205,21 @@ fn describe_attempt(trace: &Trace, index: usize) -> String {
         _ if span.id.kind == SpanKind::Attempt && span.id.attempt == 1 => time,
         _ => format!("{attempt}: {time}"),
     }
+}
+
+/// Follows a refused attempt through the parts that only passed the refusal on. Returns the attempt with which it began,
+/// or the wait of a merged cache miss, whose call belongs to another trace.
+fn refusal_source(trace: &Trace, attempt: usize) -> &TraceSpan {
+    let handling = children(trace, attempt).find(|(_, it)| it.id.kind == SpanKind::Handling);
+    let cause = handling.and_then(|(index, handling)| {
+        let (end, _) = handling.end?;
+        children(trace, index).rfind(|(_, it)| {
+            let is_call = it.callee.is_some();
+            let is_merged = it.id.kind == SpanKind::Waiting && !it.has_failed();
+            (is_merged || is_call && it.has_failed()) && it.end.is_some_and(|(at, _)| at == end)
+        })
+    });
+    cause.map_or(&trace.spans[attempt], |(index, _)| refusal_source(trace, index))
 }
 
 /// Says what the callee was doing with a call when its caller gave up at `time`.

@@ -61,6 +61,7 @@ pub struct Request {
     /// Whether the rest of this request's group is still open.
     is_part: bool,
     is_unattended: bool,
+    is_background: bool,
 }
 
 impl Request {
@@ -78,6 +79,7 @@ impl Request {
             obstacles: Obstacles::default(),
             is_part: false,
             is_unattended: false,
+            is_background: false,
         }
     }
 
@@ -104,6 +106,12 @@ impl Request {
     /// Marks a request that has a deadline, but whose client does not count as [waiting](RequestLog::waiting).
     pub fn unattended(self) -> Request {
         Request { is_unattended: true, ..self }
+    }
+
+    /// Marks a job that runs beside the users' requests. Its success serves no user, so it counts in the
+    /// [totals](RequestHistory::totals), but in no [interval](RequestHistory::intervals).
+    pub fn in_background(self) -> Request {
+        Request { is_background: true, ..self }
     }
 
     /// Returns the first instant at which an answer is late.
@@ -392,7 +400,11 @@ impl RequestLog {
             if self.is_starting && outcome.is_harmful() {
                 return;
             }
-            self.history.add(self.now, outcome, request.count);
+            if request.is_background && !outcome.is_harmful() {
+                self.history.add_to_totals(outcome, request.count);
+            } else {
+                self.history.add(self.now, outcome, request.count);
+            }
             self.record_outcome(&request, outcome, is_flawed);
         } else if let Some(request) = take_requests(&mut self.overdue_requests, id, count) {
             let outcome = if outcome.is_harmful() { outcome } else { Outcome::Late };

@@ -54,6 +54,11 @@ impl RequestLog {
         self.open_requests.iter().filter(is_held_up).map(|it| it.count as u32).sum()
     }
 
+    /// Counts the clients or items that are not failing, but have waited for a noticeable time.
+    pub fn delayed_clients(&self, now: Time) -> u32 {
+        self.waiting_for(OBSTRUCTING_DELAY, now)
+    }
+
     /// Returns the obstacles of each request that was harmed (`true`), or served despite an obstacle (`false`), since
     /// the clock was last advanced.
     pub(crate) fn fresh_outcomes(&self) -> &[(Obstacles, bool)] {

@@ -135,6 +135,10 @@ impl RequestHistory {
         self.interval_at_mut(time).add(outcome, count);
     }
 
+    pub(super) fn add_to_totals(&mut self, outcome: Outcome, count: u64) {
+        self.totals.add(outcome, count);
+    }
+
     /// Changes the outcome of requests that were counted as unanswered at `time`.
     pub(super) fn reclassify(&mut self, time: Time, outcome: Outcome, count: u64) {
         self.totals.remove(Outcome::Unanswered, count);

@@ -25,7 +25,11 @@ impl RequestLog {
     /// Returns how many users are waiting: they have had no answer for a whole [`WINDOW`], but their deadline has not
     /// passed. If a crowd has had no outcome in that time, all of its open requests count.
     pub fn waiting(&self, now: Time) -> u32 {
-        let is_old = |request: &&Request| now.since(request.sent_at) >= WINDOW;
+        self.waiting_for(WINDOW, now)
+    }
+
+    pub(super) fn waiting_for(&self, least: Span, now: Time) -> u32 {
+        let is_old = |request: &&Request| now.since(request.sent_at) >= least;
         let open = self.open_requests.iter().filter(|request| !request.is_unattended);
         match self.audience {
             Audience::Clients(..) | Audience::Items(..) => {
@@ -79,6 +83,11 @@ impl RequestLog {
         let status = self.client_statuses.get(client);
         status.is_some_and(|it| it.last_outcome.is_some() && !it.is_failing())
             && self.overdue_requests.iter().all(|it| it.client != client)
+    }
+
+    /// Returns when the latest request ended, if it was served.
+    pub fn latest_served_at(&self) -> Option<Time> {
+        self.latest_status.served_at
     }
 
     /// Returns the users of the service.

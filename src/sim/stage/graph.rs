@@ -1,6 +1,6 @@
 //! A directed graph of named parts.
 
-use super::{Sign, Tone};
+use super::{PartKind, Sign, Stage, Tone};
 use crate::id::NodeId;
 
 /// Groups of nodes in columns, with edges from earlier columns to later ones.
@@ -68,6 +68,20 @@ pub struct Edge {
     pub calls_per_second: u64,
     /// The colour of the lane.
     pub tone: Tone,
+}
+
+impl Stage {
+    /// Gives an edge of the stage's graph those of `labels` that it does not have yet.
+    pub fn add_edge_labels(&mut self, from: NodeId, to: NodeId, mut labels: Vec<String>) {
+        for part in &mut self.parts {
+            if let PartKind::Graph(graph) = &mut part.what
+                && let Some(edge) = graph.edges.iter_mut().find(|it| (it.from, it.to) == (from, to))
+            {
+                labels.retain(|label| !edge.labels.contains(label));
+                edge.labels.append(&mut labels);
+            }
+        }
+    }
 }
 
 impl Graph {

@@ -6,11 +6,15 @@ use std::ops::Range;
 use web_sys::Element;
 use yew::prelude::*;
 
+use faultline_draw::place_line_names;
 use faultline_play::tracing::{Part, Recorder, SecondMetrics, format_duration};
 use faultline_sim::{NodeId, Span};
 
 /// The time axis spans at least and at most this many seconds.
 const AXIS_SECONDS: Range<usize> = 10..300;
+
+/// A replica with a longer name is shown by its number beside its line.
+const NAME_LENGTH_MAX: usize = 5;
 
 /// A change of the cursor. Each variant holds a second, or `None` to release the cursor.
 pub enum CursorMove {
@@ -147,9 +151,10 @@ impl Charts<'_> {
         let up = dot.unwrap_or(0) as f64 / top as f64;
         let (onpointermove, onpointerdown) = (self.on_pointer(), self.on_pointer());
         let onpointerleave = self.on_move.reform(|_| CursorMove::Hover(None));
+        let has_names = lines.len() > 1;
         let (title, time) = (measure.title, cursor + 1);
         Some(html! {
-            <div class="part-chart" key={title}>
+            <div class={classes!("part-chart", has_names.then_some("has-names"))} key={title}>
                 <p aria-hidden="true"><b>{ title }</b><span><b class="number">{ &reading }</b>{ format!(" at {time} s") }</span></p>
                 <div role="slider" tabindex="0" aria-label={format!("{title} of {node}")} aria-valuetext={format!("{reading} at {time} s")}
                     aria-valuemin={(seconds.start + 1).to_string()} aria-valuemax={seconds.end.to_string()} aria-valuenow={time.to_string()}
@@ -157,10 +162,23 @@ impl Charts<'_> {
                     <small>{ measure.unit.format(top) }</small>
                     <svg viewBox={format!("0 0 {length} 100")} preserveAspectRatio="none" aria-hidden="true">{ for paths(false).chain(paths(true)) }</svg>
                     if dot.is_some() { <i /> }
+                    if has_names { { self.render_names(&lines, top) } }
                 </div>
                 <p aria-hidden="true"><small>{ format!("{} s", seconds.start) }</small><small>{ format!("{} s", seconds.start + length) }</small></p>
             </div>
         })
+    }
+
+    fn render_names(&self, lines: &[Vec<Option<u64>>], top: u64) -> Html {
+        let replicas = &self.part.replicas;
+        let ends: Vec<_> = lines.iter().map(|line| Some((*line.last()?)? * 100 / top)).collect();
+        let chosen = replicas.iter().position(|it| *it == self.node);
+        let render = |(index, height): (usize, u64)| {
+            let name = Some(replicas[index].to_string()).filter(|it| it.len() <= NAME_LENGTH_MAX);
+            let class = classes!((chosen == Some(index)).then_some("is-chosen"));
+            html! { <em {class} ~style={format!("--height:{height}")}>{ name.unwrap_or_else(|| format!("#{}", index + 1)) }</em> }
+        };
+        place_line_names(&ends, chosen).into_iter().map(render).collect()
     }
 
     /// Returns the handler that pins the cursor while a button or a finger is down, and otherwise previews a second.

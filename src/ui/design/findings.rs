@@ -3,6 +3,7 @@
 use yew::prelude::*;
 
 use faultline_kit::design::{Advice, GoalStatus, SearchReport};
+use faultline_kit::words::format_share;
 use faultline_kit::{Lab, Setup};
 use faultline_play::script::read_with;
 use faultline_sim::{Scene, Time};
@@ -229,17 +230,13 @@ fn open_finding(script: &str, lab: &'static Lab, start: StartPosition) -> Msg {
 }
 
 fn goal_gauge(goal: &GoalStatus, names_part: bool) -> Html {
-    let permille = (goal.served_in_time * 1_000).checked_div(goal.total_requests);
+    let ppm = (goal.served_in_time * 1_000_000).checked_div(goal.total_requests);
     let (tone, icon, word) = if goal.is_met() {
         ("is-good", Icon::Check, "Met")
     } else {
         ("is-fault", Icon::Cross, "Missed")
     };
-    let figure = match permille {
-        Some(permille @ 900..1_000) => format!("{}.{}%", permille / 10, permille % 10),
-        Some(permille) => format!("{}%", permille / 10),
-        None => "–".into(),
-    };
+    let figure = ppm.map_or("–".into(), format_share);
     let part = if names_part { format!(" for {}", goal.part) } else { String::new() };
     html! {
         <div class="goal-gauge">
@@ -248,7 +245,7 @@ fn goal_gauge(goal: &GoalStatus, names_part: bool) -> Html {
                 <span class={classes!("tag", tone)}>{ icon.html() }{ word }</span>
             </p>
             <p><b class="number">{ figure }</b>{ " " }<span class="soft">{ "in the last 5 s" }</span></p>
-            <div class={tone} aria-hidden="true" ~style={format!("--to:{:.3};--goal:{:.3}", permille.unwrap_or(0) as f64 / 1e3, f64::from(goal.required_fraction.0) / 1e6)} />
+            <div class={tone} aria-hidden="true" ~style={format!("--to:{:.3};--goal:{:.3}", ppm.unwrap_or(0) as f64 / 1e6, f64::from(goal.required_fraction.0) / 1e6)} />
         </div>
     }
 }

@@ -10,6 +10,7 @@ mod findings;
 mod panel;
 mod text;
 mod waterfall;
+mod wiring;
 
 use yew::prelude::{Callback, Html, MouseEvent, Properties, component, html};
 

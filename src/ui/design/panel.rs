@@ -8,7 +8,7 @@ use faultline_kit::design::{Control, Form, FormSubject, Section};
 use super::charts::CHARTS;
 use super::controls::render_control;
 use super::text::TextEditor;
-use super::{DesignContext, RunSoFar};
+use super::{DesignContext, RunSoFar, wiring};
 use crate::browser;
 use crate::chunk::lazy_view;
 use crate::state::{ComparisonMsg, Msg, Selection, SelectionMsg};
@@ -34,6 +34,7 @@ const TABS: [(&str, &str); 3] =
 pub fn Panel(PanelProps { editor, previous, run }: &PanelProps) -> Html {
     let chosen = use_state_eq(|| 0);
     let form = editor.form();
+    *use_mut_ref(|| None).borrow_mut() = Some(wiring::listen(editor));
     let tab = |index: usize| {
         let (id, word) = TABS[index];
         let (is_chosen, clicked, pressed) = (*chosen == index, chosen.clone(), chosen.clone());

@@ -126,6 +126,7 @@ impl Component for Hero {
             view.update(
                 session,
                 ViewOptions {
+                    selection: Selection::Nothing,
                     playing,
                     hovered_step: None,
                     is_only_run: true,

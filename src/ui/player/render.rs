@@ -104,6 +104,7 @@ impl Player {
             let moment = ViewOptions {
                 playing: playing.map(|speed| (speed, from)),
                 hovered_step: self.selection_state.hovered_step_in(side),
+                selection: self.selection_state.selection_in(side),
                 is_only_run: alone,
                 shows_nodes: shows_nodes[side],
                 hides_answer: is_concealed,

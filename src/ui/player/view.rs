@@ -17,7 +17,7 @@ use crate::browser::{self, SizeObserver};
 use crate::diagram::frame_updater;
 use crate::shared::Shared;
 use crate::stage::Painter;
-use crate::state::{BrowserEvent, Msg, SPEEDS};
+use crate::state::{BrowserEvent, Msg, SPEEDS, Selection};
 
 use super::panel_data::PanelData;
 
@@ -68,6 +68,7 @@ pub struct ViewOptions {
     pub playing: Option<(usize, StepIndex)>,
     /// The step under the pointer.
     pub hovered_step: Option<StepIndex>,
+    pub selection: Selection,
     /// Whether this is the only run, and not part of a comparison.
     pub is_only_run: bool,
     /// Whether the stage shows the ring of nodes instead of the lab-specific picture. The ring needs the recent steps.
@@ -114,6 +115,9 @@ impl RunView {
         let mut scene = session.scene();
         if options.hides_answer {
             scene.stage.conceal();
+        }
+        if let Selection::Link(from, to) = options.selection {
+            scene.stage.add_edge_labels(from, to, session.run().edge_labels(from, to));
         }
         self.scene.update(scene);
         // The fault chain and the served count follow every frame, so that they never contradict the stage.

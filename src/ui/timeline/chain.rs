@@ -64,10 +64,10 @@ impl ChainProps {
     }
 
     fn status_tone(&self) -> &'static str {
-        let ServedCount { served, total, .. } = self.served;
+        let ServedCount { served, total, predates_fault, .. } = self.served;
         match () {
             () if self.is_failing => "is-fault",
-            () if served < total || total == 0 => "is-doubt",
+            () if served < total || total == 0 || predates_fault => "is-doubt",
             () => "is-good",
         }
     }

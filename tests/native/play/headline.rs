@@ -240,3 +240,21 @@ fn a_fault_that_came_and_went_during_an_outage_is_not_named_as_its_origin() {
     let ids = Ending::of("lab prevention seed=3109; 1.006s pause s1; 1.041s fault r1 typo; 1.041s command r1 release; 1.065s pause g1; 5.130s resume g1; 5.258s stop").ids();
     assert!(ids.contains("paused") && !ids.contains("began_with"), "{ids:?}");
 }
+
+#[test]
+fn no_count_vouches_for_a_service_that_a_fault_has_just_ended() {
+    for (lab, crashes) in
+        [("raft", "n3; +0ms crash n4; +0ms crash n5"), ("raid", "d1; +0ms crash d2; +0ms crash d3")]
+    {
+        for ms in (300..1_500).step_by(100) {
+            let count =
+                Ending::of(&format!("lab {lab} seed=1; 3s crash {crashes}; +{ms}ms stop")).count;
+            assert!(
+                count.served < count.total || count.predates_fault,
+                "{lab}, {ms} ms: {count:?}"
+            );
+        }
+    }
+    let count = Ending::of("lab raft seed=1; 3s crash n4; 9s stop").count;
+    assert_eq!((count.served, count.predates_fault), (2, false));
+}

@@ -40,6 +40,11 @@ pub struct JobStore {
 }
 
 impl JobStore {
+    /// Returns whether no job was ever stored, as on a new or erased disk.
+    pub fn is_blank(&self) -> bool {
+        self.stored_count == 0
+    }
+
     fn push(&mut self, job: Job) {
         self.stored_count += 1;
         match self.chunks.last_mut().filter(|chunk| chunk.len() < JOBS_PER_CHUNK) {

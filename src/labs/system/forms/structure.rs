@@ -163,13 +163,39 @@ pub fn connect_parts(
     let part = &design.parts[from];
     let to = connectable_targets(design, from)
         .find(|to| to.name == name)
-        .ok_or_else(|| format!("{} cannot call {name}", part.name))?;
+        .ok_or_else(|| connection_error(design, from, name))?;
     match design.calls_from(from).next().filter(|_| part.kind != DesignPartKind::Service) {
         Some(call) => document.redirect_call(call.line, name),
         None => document
             .insert_after(last_call_line(design), format!("{} -> {name}: timeout 1s", part.name)),
     }
     Ok(FormSubject::Call(part.id, to.id))
+}
+
+/// Says why the part `from` cannot be connected to the part called `name`.
+fn connection_error(design: &Design, from: usize, name: &str) -> String {
+    let Part { name: caller, kind, .. } = &design.parts[from];
+    let Some(to) = design.parts.iter().position(|part| part.name == name) else {
+        return format!("there is no part called {name}");
+    };
+    match kind {
+        _ if design.calls_from(from).any(|call| call.to == to) => {
+            format!("{caller} already calls {name}")
+        }
+        DesignPartKind::Database => {
+            format!("{caller} cannot call {name}: a database makes no calls")
+        }
+        _ if design.parts[to].kind == DesignPartKind::Users => {
+            format!("{caller} cannot call {name}: users only send requests")
+        }
+        _ if design.reaches(to, from) => {
+            format!("{caller} cannot call {name}: the calls would form a cycle")
+        }
+        DesignPartKind::Service => {
+            format!("a design has at most {CALLS_MAX} calls; remove one first")
+        }
+        _ => format!("{caller} can call only a service or a database"),
+    }
 }
 
 /// Renames a part in all statements.

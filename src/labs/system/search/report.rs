@@ -1,7 +1,7 @@
 //! Turns the result of a search into a description and a script that reproduces it.
 
 use faultline_kit::design::{DesignSearch, SearchReport};
-use faultline_kit::words::format_list;
+use faultline_kit::words::{format_list, format_share};
 
 use super::faults::{FaultKind, TimedFault};
 use super::judge::Weakness;
@@ -12,18 +12,8 @@ use crate::goals::Tally;
 use crate::language::DesignPartKind;
 use crate::sorted::sort_by_key;
 
-/// Formats a share as a percentage, rounded down so that a missed goal never looks met.
-fn format_percent(ppm: u64) -> String {
-    let (percent, hundredths) = (ppm / 10_000, ppm % 10_000 / 100);
-    match percent {
-        99 if hundredths > 90 => format!("99.{hundredths}%"),
-        90.. if hundredths >= 10 => format!("{percent}.{}%", hundredths / 10),
-        _ => format!("{percent}%"),
-    }
-}
-
 fn format_served(tally: Tally) -> String {
-    format_percent(tally.served_in_time * 1_000_000 / tally.total.max(1))
+    format_share(tally.served_in_time * 1_000_000 / tally.total.max(1))
 }
 
 /// Returns the report of a search, which may still be in progress.
@@ -176,7 +166,7 @@ fn describe_finding(
             let faults = timed.candidates(&search.candidates);
             let (parts, share) = (
                 faults.map(|it| it.target.to_string()).collect::<Vec<_>>().join(" or "),
-                format_percent(judged.collateral_ppm),
+                format_share(judged.collateral_ppm),
             );
             (
                 "Spreads",

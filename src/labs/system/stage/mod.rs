@@ -235,6 +235,14 @@ fn call_edge(world: &World<Node>, traffic: &Traffic, call: &Call) -> Edge {
     Edge { from: from.id, to: to.id, labels, calls_per_second: calls, tone }
 }
 
+/// Returns the labels of a call's current clauses, which a command may have changed. A queue's call has none.
+pub fn call_labels(world: &World<Node>, from: NodeId, to: NodeId) -> Vec<String> {
+    let callers =
+        world.living().filter(|(id, it)| from.covers(*id) && !matches!(it.role, Role::Queue(_)));
+    let mut routes = callers.flat_map(|(_, node)| &node.base.caller.routes);
+    routes.find(|route| route.callee == to).map_or(Vec::new(), |it| clause_labels(&it.clauses))
+}
+
 /// Returns a short label for each clause of a call. The policies come first, from outermost to innermost.
 pub fn clause_labels(clauses: &Clauses) -> Vec<String> {
     labelled_clauses(clauses).map(|(_, label)| label).collect()

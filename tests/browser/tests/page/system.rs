@@ -52,3 +52,23 @@ fn advice_opens_a_finished_comparison_of_both_designs() {
     page.wait_for_text("of the requests were served in time before");
     assert!(page.text_of("[data-side='0'] h2").contains("Previous design"));
 }
+
+#[test]
+fn dragging_between_parts_connects_them_and_shows_the_policies_of_the_new_call() {
+    let page = Page::open("#/lab/system");
+    let drag = |from: &str, to: &str| {
+        let [from, to] = [from, to].map(|node| {
+            page.centre_of(&format!("document.querySelector('.stage [data-node={node}]')"))
+        });
+        page.send_mouse_event("mousePressed", from);
+        page.send_mouse_event("mouseMoved", to);
+        page.send_mouse_event("mouseReleased", to);
+    };
+    drag("db", "lb");
+    page.wait_for_text("db cannot call lb");
+    drag("web1", "db");
+    page.wait_until(
+        "the new call is selected and labelled",
+        "!!document.querySelector('.stage [aria-pressed=true][aria-label$=\"web to db: timeout 1 s\"]')",
+    );
+}
