@@ -43,7 +43,7 @@ pub fn partition_groups(scene: &Scene) -> Vec<(NodeId, char)> {
     let Some(partition) = partitions.find(|groups| groups.concat().len() > 2) else {
         return Vec::new();
     };
-    let joined = |a: NodeId, b: NodeId| !scene.is_cut(a, b) && !scene.is_cut(b, a);
+    let joined = |a: NodeId, b: NodeId| !scene.is_cut(a, b) || !scene.is_cut(b, a);
     // Each group is represented by its first node.
     let mut firsts: Vec<NodeId> = Vec::new();
     let mut groups = Vec::new();

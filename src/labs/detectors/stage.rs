@@ -72,8 +72,9 @@ pub fn stage(world: &World<Node>, results: &[DetectorResult], beats: &Beats) -> 
         Part::side_by_side(vec![node, Part::new(Key("beats", 0), ticks), monitor]),
         Part::new(Key("detectors", 0), PartKind::Race(race)),
     ];
-    if is_suspected(watched) && world.is_cut(watched, MONITOR) {
-        let note = "Suspecting a node whose link is cut does not count as a false alarm.";
+    let is_slow = world.condition(watched) == Some(Condition::Up) && !world.is_prompt(watched);
+    if is_suspected(watched) && (world.is_cut(watched, MONITOR) || is_slow) {
+        let note = "Suspecting a stalled or cut-off node does not count as a false alarm.";
         parts.push(Part::note(note, Tone::Quiet).only(VisibilityCondition::Wide));
     }
     let others = world.roster().all('n').iter().filter(|node| **node != watched);

@@ -37,6 +37,9 @@ pub fn build_stage(world: &ShedWorld, flow: &Flow, requests: &RequestLog) -> Sta
     ];
     let capacity = stage::format_with_separators(config.capacity());
     let (note, tone) = match carries_calls(world, &path) && load(world, last) > config.capacity() {
+        _ if !path[1..].iter().all(|id| world.is_prompt(*id)) => {
+            (format!("Normally serves about {capacity} calls/s"), Tone::Quiet)
+        }
         true => (format!("Overloaded: can serve about {capacity} calls/s"), Tone::Doubt),
         false => (format!("Can serve about {capacity} calls/s"), Tone::Quiet),
     };

@@ -139,6 +139,9 @@ impl StageBuilder<'_> {
         self.guard.decision != Decision::Pending
             && (self.guard.method != self.config.method()
                 || !self.is_connected(USERS)
+                || self.world.ledger().faults().any(|it| {
+                    self.requests.served_as_of().is_some_and(|at| at < it.introduced().time)
+                })
                 || answered.any(|(node, _)| !self.is_connected(node)))
     }
 

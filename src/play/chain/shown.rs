@@ -1,5 +1,7 @@
 //! The faults as a learner counts them: one for each press, even if the ledger has a record for each of its inputs.
 
+use std::cmp::Reverse;
+
 use faultline_kit::Lab;
 use faultline_sim::Scene;
 use faultline_sim::faults::{FaultRecord, FaultStage, HistoryEntry};
@@ -34,9 +36,30 @@ pub fn shown_faults(lab: &Lab, scene: &Scene, presses: &Presses) -> Vec<ShownFau
             Some(press) if press.button.is_some() || press.inputs.len() > 1 => press.label(lab),
             Some(_) | None => labels::fault_label(lab, &records[0].what),
         };
-        ShownFault { label, record: merge(&records), is_bystander: false }
+        let mut record = merge(&records);
+        share_detection(&mut record, scene);
+        ShownFault { label, record, is_bystander: false }
     };
     groups.into_iter().map(shown).collect()
+}
+
+/// Copies the detection of an identical fault that overlapped this one, because no node can tell the two apart.
+fn share_detection(fault: &mut FaultRecord, scene: &Scene) {
+    let start = fault.introduced();
+    let is_twin = |it: &&FaultRecord| {
+        it.what == fault.what
+            && it.ended.is_none_or(|end| end >= start.time)
+            && fault.ended.is_none_or(|end| end >= it.introduced().time)
+    };
+    let detection =
+        scene.faults.iter().filter(is_twin).find_map(|it| it.reached(FaultStage::Detected));
+    if let Some(entry) =
+        detection.filter(|_| fault.has(FaultStage::Activated) && !fault.has(FaultStage::Detected))
+    {
+        let (time, step) = (entry.time.max(start.time), entry.step.max(start.step));
+        let place = fault.history.partition_point(|it| it.step <= step);
+        fault.history.insert(place, HistoryEntry { time, step, ..entry.clone() });
+    }
 }
 
 /// Returns the press that injected a fault.
@@ -47,10 +70,11 @@ pub(super) fn press_of<'a>(record: &FaultRecord, presses: &'a Presses) -> Option
     presses.at_step(record.introduced().step).filter(is_cause)
 }
 
-/// Returns the index of the fault that best explains the present state: one with an ongoing failure, or else a present
-/// one with an error, or else the newest. A weakness of the setup gives way to an action, and a fault that has ended
-/// without harm comes last.
+/// Returns the index of the fault that best explains the present state: the first present one with an ongoing failure,
+/// or else a present one with an error or an unsettled effect, or else the newest. A weakness of the setup gives way to
+/// an action, and a fault that has ended without harm comes last.
 pub fn most_relevant_fault(faults: &[ShownFault]) -> Option<usize> {
+    let is_newest_idle = !faults.last()?.record.has(FaultStage::Activated);
     let relevance = |index: &usize| {
         let record = &faults[*index].record;
         let fails = record.harms() && record.has(FaultStage::Failure);
@@ -61,8 +85,13 @@ pub fn most_relevant_fault(faults: &[ShownFault]) -> Option<usize> {
             fails && is_action,
             record.harms() && record.present && is_action,
             fails,
+            record
+                .reached(FaultStage::Failure)
+                .filter(|_| fails && record.present)
+                .map(|it| Reverse(it.time)),
             has_mattered,
             is_action,
+            is_newest_idle && record.present && record.stage() == FaultStage::Activated,
             // Of two faults that have ended, the one that lasted longer explains more.
             record
                 .ended

@@ -2,7 +2,7 @@
 //! conditions are in `headlines.txt`.
 
 use faultline_kit::Lab;
-use faultline_sim::faults::{FaultRecord, FaultStage, NOT_SERVED};
+use faultline_sim::faults::{FaultRecord, FaultStage, HOLD_MAX, NOT_SERVED};
 use faultline_sim::view::SceneNode;
 use faultline_sim::{Claim, Condition, FaultId, NodeId, Scene, Span, Time, claim};
 
@@ -16,6 +16,9 @@ const VIOLATION_DISPLAY_TIME: Span = Span::from_secs(5);
 
 /// How long the headline says that users are served *again*.
 const RECOVERY_DISPLAY_TIME: Span = Span::from_secs(10);
+
+/// A node that is this slow is named during a failure, if it has fallen behind with its messages.
+const NOTABLE_SLOWDOWN: Span = Span::from_ms(20);
 
 /// The state from which the general claims are chosen.
 pub(super) struct Situation<'a> {
@@ -107,8 +110,13 @@ impl Situation<'_> {
         let oldest_present = blamed.iter().find(|it| it.present && it.introduced().step > 0);
         let ended = met()
             .rfind(|it| !it.present && oldest_present.is_none_or(|present| it.id < present.id));
-        // The same holds if the failure fades after the fault that began it has ended.
-        let ended = ended.or(blamed.first().filter(|it| self.is_fading && !it.present));
+        // The same holds if the failure fades after the fault that began it has ended, or had long outlasted that fault.
+        let was_outlasted =
+            |end: Time| oldest_present.is_some_and(|it| it.introduced().time > end + HOLD_MAX);
+        let origin = blamed
+            .first()
+            .filter(|it| !it.present && (self.is_fading || it.ended.is_some_and(was_outlasted)));
+        let ended = ended.or(origin);
         let mut present: Vec<&FaultRecord> =
             blamed.iter().copied().filter(|it| it.present).collect();
         if present.is_empty() && ended.is_none() {
@@ -116,12 +124,9 @@ impl Situation<'_> {
             let is_active = |it: &&FaultRecord| it.present && it.has(FaultStage::Activated);
             present.extend(faults().filter(is_active).filter(|it| it.harms() || blamed.is_empty()));
         }
-        let is_stop = |it: &&FaultRecord| {
-            it.present && FaultAction::of(it).is_stop() && self.may_share_blame(it, &present)
-        };
-        let with_stops: Vec<&FaultRecord> =
-            faults().filter(is_stop).chain(present.iter().copied()).collect();
-        let mut claims = self.node_and_link_faults(&with_stops);
+        let accomplices = faults().filter(|it| it.present && self.may_share_blame(it, &present));
+        let present: Vec<&FaultRecord> = present.iter().copied().chain(accomplices).collect();
+        let mut claims = self.node_and_link_faults(&present);
         let is_alone = claims.is_empty();
         let other = present.iter().rfind(|it| self.node_and_link_faults(&[it]).is_empty());
         let other = other.filter(|it| is_alone || FaultAction::of(it).keyword == "fault");
@@ -140,17 +145,40 @@ impl Situation<'_> {
                     .all(|it| it.id == other.id || it.introduced().time == Time::ZERO);
             claims
                 .push(self.about(if is_sole_cause { "caused_by" } else { "fault_present" }, other));
+            let second = present.iter().filter(is_unnamed).find(|it| {
+                FaultAction::of(it).keyword == "fault"
+                    && it.introduced().time < other.introduced().time
+                    && it.what != other.what
+            });
+            claims
+                .extend(second.filter(|_| !is_sole_cause).map(|it| self.about("also_present", it)));
         }
         claims.into_iter().filter_map(|claim| without_nodes(claim, named)).collect()
     }
 
-    /// Returns whether to name a stopped node although the ledger may have no evidence against it. Repairing only the
-    /// `causes` may not help if they concern this node or one of its kind, or if it is a client.
-    fn may_share_blame(&self, stop: &FaultRecord, causes: &[&FaultRecord]) -> bool {
-        let mut nodes = self.scene.nodes.iter();
-        let Some(node) = nodes.find(|it| FaultAction::of(stop).targets(it.id)) else {
-            return false;
-        };
+    /// Returns whether to name a present fault although the ledger may have no evidence against it.
+    fn may_share_blame(&self, fault: &FaultRecord, causes: &[&FaultRecord]) -> bool {
+        let action = FaultAction::of(fault);
+        let is_unexplained = causes.iter().all(|cause| cause.introduced().step == 0)
+            && fault.has(FaultStage::Activated);
+        match (action.keyword, self.scene.nodes.iter().find(|it| action.targets(it.id))) {
+            ("crash" | "pause", Some(node)) => self.may_stop_matter(node, causes),
+            ("slow", Some(node)) => {
+                let mut messages = self.scene.messages.iter().map(|it| &it.message);
+                node.slow >= NOTABLE_SLOWDOWN
+                    && messages
+                        .any(|it| it.to == node.id && self.scene.time.since(it.sent_at) > node.slow)
+            }
+            ("cut" | "partition", _) => {
+                is_unexplained && clients(self.scene).any(|it| action.mentions(it.id))
+            }
+            ("fault", _) => is_unexplained && !causes.is_empty(),
+            _ => false,
+        }
+    }
+
+    /// Repairing only the `causes` may not help if they concern this stopped node or one of its kind, or if it is a client.
+    fn may_stop_matter(&self, node: &SceneNode, causes: &[&FaultRecord]) -> bool {
         let is_related = |cause: &&FaultRecord| {
             let mut peers = self.scene.nodes.iter().filter(|it| it.id.letter() == node.id.letter());
             peers.any(|peer| FaultAction::of(cause).mentions(peer.id))

@@ -68,9 +68,9 @@ pub struct ServedCount {
     pub text: String,
     /// Whether the count covers the requests that ended in the last second, rather than users.
     pub covers_last_second: bool,
-    /// Whether no request has ended since a fault that has caused an error, so that the count may no longer hold.
+    /// Whether the count rests on an answer from before a fault that has caused an error, and so may no longer hold.
     pub predates_fault: bool,
-    /// The period that the count covers, as a note for `text`: "(last 5 s)".
+    /// The period that the count covers, as a note for `text`: "(5 s window)".
     pub period: Option<&'static str>,
 }
 
@@ -83,7 +83,9 @@ impl ServedCount {
         // Only the requests that have ended are judged, so the service looks perfect until the first deadline passes.
         let held_up = log.map_or(0, |log| match log.audience() {
             Audience::Crowd(_) if !service.failed => log.held_up(scene.time, scene.error.is_some()),
-            Audience::Clients(..) | Audience::Items(..) if scene.error.is_some() => {
+            Audience::Clients(..) | Audience::Items(..)
+                if scene.error.is_some() || log.held_up(scene.time, false) > 0 =>
+            {
                 log.delayed_clients(scene.time)
             }
             _ => 0,
@@ -112,6 +114,12 @@ impl ServedCount {
             }
             // The last window of requests can be long past, because it advances only with the steps of a node.
             _ if has_no_client && !service.failed && waiting == 0 => (0, 0),
+            _ if has_no_client
+                && waiting == 0
+                && log.is_some_and(|log| log.is_crowd_silent(scene.time)) =>
+            {
+                (0, 0)
+            }
             _ => (unharmed, service.total + waiting),
         };
         let has_restarted = !has_no_client && log.is_some_and(|log| log.are_outcomes_outdated());
@@ -132,8 +140,8 @@ impl ServedCount {
         let covers_last_second = is_crowd && waiting == 0 && served > 0;
         let predates_fault = served > 0 && log.is_some_and(|log| predates_fault(log, scene));
         let period = match service.users {
-            _ if predates_fault => Some("(before the fault)"),
-            GOAL_WINDOW_USERS | GOAL_WINDOW_JOBS if served > 0 => Some("(last 5 s)"),
+            _ if predates_fault => Some("(unconfirmed)"),
+            GOAL_WINDOW_USERS | GOAL_WINDOW_JOBS if served > 0 => Some("(5 s window)"),
             _ => covers_last_second.then_some("(last second)"),
         };
         ServedCount { served, waiting, total, text, covers_last_second, predates_fault, period }
@@ -141,7 +149,7 @@ impl ServedCount {
 }
 
 fn predates_fault(log: &RequestLog, scene: &Scene) -> bool {
-    let Some(served_at) = log.latest_served_at().filter(|_| !scene.service.failed) else {
+    let Some(served_at) = log.served_as_of().filter(|_| !scene.service.failed) else {
         return false;
     };
     scene.faults.iter().any(|fault| fault.harms() && fault.introduced().time > served_at)

@@ -23,7 +23,8 @@ impl RequestLog {
     }
 
     /// Returns how many users are waiting: they have had no answer for a whole [`WINDOW`], but their deadline has not
-    /// passed. If a crowd has had no outcome in that time, all of its open requests count.
+    /// passed. If a crowd has had no outcome in that time, all of its open requests count as soon as one of them
+    /// is [held up](RequestLog::held_up).
     pub fn waiting(&self, now: Time) -> u32 {
         self.waiting_for(WINDOW, now)
     }
@@ -38,7 +39,7 @@ impl RequestLog {
                 clients.filter(|(client, it)| !it.is_failing() && waits(*client)).count() as u32
             }
             Audience::Crowd(_) | Audience::Dependents => {
-                let is_silent = self.service().total == 0;
+                let is_silent = self.service().total == 0 && self.held_up(now, true) > 0;
                 open.filter(|it| is_silent || is_old(it)).map(|it| it.count as u32).sum()
             }
         }
@@ -85,9 +86,16 @@ impl RequestLog {
             && self.overdue_requests.iter().all(|it| it.client != client)
     }
 
-    /// Returns when the latest request ended, if it was served.
-    pub fn latest_served_at(&self) -> Option<Time> {
-        self.latest_status.served_at
+    /// Returns the time of the oldest answer on which a client or an item counts as served. For anonymous users, it is
+    /// the time of the latest answer.
+    pub fn served_as_of(&self) -> Option<Time> {
+        self.client_statuses.iter().chain([&self.latest_status]).filter_map(|it| it.served_at).min()
+    }
+
+    /// Returns whether a crowd has had no outcome for a whole [`WINDOW`].
+    pub fn is_crowd_silent(&self, now: Time) -> bool {
+        matches!(self.audience, Audience::Crowd(_))
+            && self.crowd_outcomes.back().is_none_or(|(at, ..)| now.since(*at) >= WINDOW)
     }
 
     /// Returns the users of the service.

@@ -256,6 +256,7 @@ fn a_recovery_that_waited_for_another_fault_states_no_duration() {
 fn a_fault_is_detected_when_a_mechanism_reacts_to_it() {
     for script in [
         "lab retry seed=1\n1s fault d1 pattern FSS",
+        "lab system seed=1\n| users people\n| service web\n| people -> web: retry\n1s fault web failing 30%",
         "lab versions seed=1\n1s set method 1\n1s fault v1 program set\n1s command c1 sort 4 2 7 4\n\
          2s fault v2 program set\n2s command c1 sort 4 2 7 4",
     ] {
@@ -265,4 +266,31 @@ fn a_fault_is_detected_when_a_mechanism_reacts_to_it() {
             "{faults:#?}"
         );
     }
+}
+
+#[test]
+fn the_chain_shows_the_fault_that_began_the_trouble() {
+    let shown = [
+        ("lab system seed=1; 1s fault web2 slow 700ms; 4s fault db refusing", 9_000),
+        ("lab progression seed=902; 3657ms crash w1; 4036ms slow w1 200ms", 4_678),
+    ]
+    .map(|(script, ms)| most_relevant_fault(&faults(&session_at(&script.replace("; ", "\n"), ms))));
+    assert_eq!(shown, [Some(0); 2]);
+}
+
+#[test]
+fn a_repeated_fault_shares_the_detection_of_its_twin() {
+    let script = "lab breaker seed=1\n1s fault s1 slow 30s\n1200ms fault s1 slow 30s";
+    let detected: Vec<bool> = faults(&session_at(script, 6_000))
+        .iter()
+        .map(|it| it.record.has(FaultStage::Detected))
+        .collect();
+    assert_eq!(detected, [true, true]);
+}
+
+#[test]
+fn a_one_way_cut_adds_no_group_to_a_partition() {
+    let script = "lab saga seed=1\n1s partition o1 | s1 s2 s3 s4\n2s cut s1 s4";
+    let groups = faultline::play::words::partition_groups(&session_at(script, 3_000).scene());
+    assert_eq!(groups.iter().map(|(_, letter)| letter).collect::<String>(), "ABBBB");
 }

@@ -65,6 +65,7 @@ const GENERAL_CASES: &[(&str, &str)] = &[
     ("cut_off_from_all", "lab raft seed=1; 1s partition n1 | n2 n3 n4 n5 c1 c2; 2s stop"),
     ("links_cut", "lab raft seed=1; 1s partition n1 n2 | n3 n4 n5; 2s stop"),
     ("fault_present", "lab raft seed=1; 1s link n4 n1 loss=10%; 5s stop"),
+    ("also_present", "lab system seed=1; 1s fault web2 slow 700ms; 4s fault db refusing; 9s stop"),
     ("caused_by", "lab breaker seed=1; 2s fault s1 failing 100%; 3s stop"),
     (
         "began_with",
@@ -246,7 +247,7 @@ fn no_count_vouches_for_a_service_that_a_fault_has_just_ended() {
     for (lab, crashes) in
         [("raft", "n3; +0ms crash n4; +0ms crash n5"), ("raid", "d1; +0ms crash d2; +0ms crash d3")]
     {
-        for ms in (300..1_500).step_by(100) {
+        for ms in (100..1_500).step_by(100) {
             let count =
                 Ending::of(&format!("lab {lab} seed=1; 3s crash {crashes}; +{ms}ms stop")).count;
             assert!(
@@ -257,4 +258,32 @@ fn no_count_vouches_for_a_service_that_a_fault_has_just_ended() {
     }
     let count = Ending::of("lab raft seed=1; 3s crash n4; 9s stop").count;
     assert_eq!((count.served, count.predates_fault), (2, false));
+}
+
+#[test]
+fn a_failure_names_each_fault_that_contributes_to_it() {
+    let overloaded = "lab system; | users people; | service web work=200ms; | people -> web";
+    let cases = [
+        ("lab system seed=1; 1s fault items flush; 14s fault web1 slow 200ms; 18s stop".into(), "items"),
+        ("lab system seed=1; 1s fault web2 slow 700ms; 4s fault db refusing; 9s stop".into(), "web2"),
+        (format!("{overloaded}; 7500ms fault web failing 50%; 10500ms stop"), "50%"),
+        ("lab bully seed=1052; 2457ms crash n3; 2719ms slow n1 200ms; 4029ms pause n5; 4644ms stop".into(), "n1"),
+        ("lab phi seed=6493; 2855ms slow m1 200ms; 3559ms crash n3; 8291ms stop".into(), "monitor"),
+        ("lab checkpoint seed=5401; 1958ms partition w1 | c1; 3008ms fault w1 die; 8108ms stop".into(), "cut"),
+    ];
+    let omission = |(lines, name): (String, &str)| {
+        let mut candidates = Ending::of(&lines).candidates.into_iter();
+        let general = candidates.find(|it| matches!(it.id, "none_served" | "some_not_served"));
+        Some(general.expect(&lines).sentence.text).filter(|text| !text.contains(name))
+    };
+    assert_eq!(cases.into_iter().filter_map(omission).collect::<Vec<_>>(), [""; 0]);
+}
+
+#[test]
+fn the_served_count_covers_neither_stale_nor_brand_new_requests() {
+    let stale = Ending::of("lab shed seed=8918; 1296ms crash s1; 3340ms crash c1; 6631ms stop");
+    let new =
+        Ending::of("lab redundancy seed=3171; 3734ms crash c1; 8712ms restart c1; 8839ms stop");
+    let lost = Ending::of("lab progression seed=902; 3657ms crash w1; 4678ms stop");
+    assert_eq!((stale.count.total, new.count.waiting, lost.count.waiting > 0), (0, 0, true));
 }
