@@ -25,12 +25,7 @@ pub(super) fn run_design_search(
     if as_json {
         writeln!(out, "{}", to_json(search))?;
     } else {
-        let points = if report.single_points_of_failure.is_empty() {
-            "none found".into()
-        } else {
-            report.single_points_of_failure.join(", ")
-        };
-        let points = format!("Single points of failure: {points}.");
+        let points = report.single_points_sentence();
         let (explanation, advice) = search
             .advice()
             .map(|it| (it.explanation, format!("Advice: {}.", it.label)))

@@ -296,6 +296,20 @@ pub struct SearchReport {
     pub events: u64,
 }
 
+impl SearchReport {
+    /// Returns the sentence that lists the single points of failure. A crash proves nothing about a design that fails
+    /// anyway.
+    pub fn single_points_sentence(&self) -> String {
+        match (&self.single_points_of_failure[..], self.verdict) {
+            ([], "misses-without-fault" | "incomplete") => {
+                "Single points of failure: not known.".into()
+            }
+            ([], _) => "Single points of failure: none found.".into(),
+            (parts, _) => format!("Single points of failure: {}.", parts.join(", ")),
+        }
+    }
+}
+
 /// The check of a design against one goal of a lesson. It runs incrementally.
 pub trait Audit {
     /// Simulates at most `events` events. Returns the result once it is known; an error says why the goal is missed.
@@ -314,6 +328,8 @@ pub const PART_METRICS_TITLE: &str = "Parts in the last second";
 
 /// The title of the table that [`GoalStatus::to_table_panel`] returns.
 const GOALS_TITLE: &str = "Goals in the last five seconds";
+
+const WHOLE_RUN_TITLE: &str = "Goals in the whole run";
 
 /// The state of one goal of a design.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -336,8 +352,22 @@ impl GoalStatus {
         self.served_in_time * 1_000_000 >= self.total_requests * u64::from(self.required_fraction.0)
     }
 
+    /// Returns the share that was served in time, in parts per million, or `None` if there were no requests.
+    pub fn share_ppm(&self) -> Option<u64> {
+        (self.served_in_time * 1_000_000).checked_div(self.total_requests)
+    }
+
     /// Returns the panel that shows these goals.
-    pub fn to_table_panel(goals: impl Iterator<Item = GoalStatus>) -> Panel {
+    pub fn to_table_panel(mut goals: impl Iterator<Item = GoalStatus>) -> Panel {
+        GoalStatus::table(GOALS_TITLE, &mut goals)
+    }
+
+    /// Returns the panel for goals whose window is the whole run.
+    pub fn to_whole_run_panel(mut goals: impl Iterator<Item = GoalStatus>) -> Panel {
+        GoalStatus::table(WHOLE_RUN_TITLE, &mut goals)
+    }
+
+    fn table(title: &'static str, goals: &mut dyn Iterator<Item = GoalStatus>) -> Panel {
         let row = |goal: GoalStatus| {
             vec![
                 goal.part.into(),
@@ -348,7 +378,7 @@ impl GoalStatus {
             ]
         };
         Panel::Table {
-            title: GOALS_TITLE,
+            title,
             columns: vec!["part", "goal", "within", "requests", "in time"],
             rows: goals.map(row).collect(),
         }
@@ -356,6 +386,15 @@ impl GoalStatus {
 
     /// Returns the goals that a scene shows.
     pub fn from_scene(scene: &Scene) -> Vec<GoalStatus> {
+        GoalStatus::from_table(scene, GOALS_TITLE)
+    }
+
+    /// Returns the goals of a scene, with the whole run as their window.
+    pub fn of_whole_run(scene: &Scene) -> Vec<GoalStatus> {
+        GoalStatus::from_table(scene, WHOLE_RUN_TITLE)
+    }
+
+    fn from_table(scene: &Scene, wanted: &str) -> Vec<GoalStatus> {
         let goal = |row: &Vec<Value>| match &row[..] {
             [
                 Value::Node(part),
@@ -373,7 +412,7 @@ impl GoalStatus {
             _ => None,
         };
         let rows = scene.panels.iter().filter_map(|panel| match panel {
-            Panel::Table { title: GOALS_TITLE, rows, .. } => Some(rows),
+            Panel::Table { title, rows, .. } if *title == wanted => Some(rows),
             _ => None,
         });
         rows.flatten().filter_map(goal).collect()

@@ -63,3 +63,51 @@ fn a_solved_design_challenge_finds_the_recovery_of_its_run() {
     session.seek_time_fully(player.design_recovery(&session).unwrap()).unwrap();
     assert_eq!(session.holds("goal-met"), Some(true));
 }
+
+const WITH_JOBS: &str = "users people\nservice web\nservice api\nqueue jobs\nservice worker\npeople -> web\n\
+    web -> api: retry attempts=2 replica=other, timeout 100ms\nweb -> jobs\njobs -> worker\n\
+    goal 99% within 500ms\ngoal jobs 95% within 1s\n";
+
+/// Applies an action to a design, edits the design as the page does, and compares both.
+fn compared(design: &str, action: &str, edited: &str) -> Comparison {
+    let [before, after] = [design, edited].map(|text| read_with(text, &[&LAB]).unwrap().setup);
+    let script = read_with(&format!("{before}\n1s {action}\n"), &[&LAB]).unwrap();
+    let request = Request::of_designs(&script.for_design(after), &before);
+    let mut runs = Comparison::new(request.kind, &request.parts).unwrap();
+    while !runs.prepare(5_000) {}
+    runs
+}
+
+#[test]
+fn a_fault_of_one_server_hits_one_server_of_each_design() {
+    let with =
+        |replicas| WITH_JOBS.replace("service api", &format!("service api replicas={replicas}"));
+    for (design, action, edited, expected) in [
+        (with(1), "crash api", with(3), ["crash api", "crash api1"]),
+        (with(3), "crash api3", with(2), ["crash api2", "crash api2"]),
+        (with(2), "crash api2", with(1), ["crash api1", "crash api"]),
+        (with(2), "crash api", with(3), ["crash api", "crash api"]),
+        (with(1), "crash api", with(1).replace("api", "backend"), ["crash api", "crash backend"]),
+    ] {
+        let runs = compared(&design, action, &edited);
+        let inputs = runs.sides().iter().flat_map(|side| side.session().inputs());
+        assert_eq!(inputs.map(|it| it.input.to_string()).collect::<Vec<_>>(), expected);
+    }
+}
+
+#[test]
+fn designs_with_different_faults_have_no_result() {
+    let without_api: Vec<&str> = WITH_JOBS.lines().filter(|line| !line.contains("api")).collect();
+    assert_eq!(compared(WITH_JOBS, "crash api", &without_api.join("\n")).decisive_goal(), None);
+}
+
+#[test]
+fn the_result_is_about_the_goal_that_changed_most() {
+    let edited = WITH_JOBS.replace("service worker", "service worker threads=32");
+    let [before, now] =
+        compared(WITH_JOBS, "fault worker slow 200ms", &edited).decisive_goal().unwrap();
+    assert_eq!(
+        (now.part.to_string().as_str(), before.is_met(), now.is_met()),
+        ("jobs", false, true)
+    );
+}

@@ -150,6 +150,11 @@ impl GoalTracker {
         (now - self.goal.time_limit).0 / 1_000_000
     }
 
+    /// Returns the tally of all evaluated requests.
+    pub fn total_tally(&self) -> Tally {
+        self.tallies_by_second.iter().copied().sum()
+    }
+
     /// Returns the tally of the evaluated requests that began in these seconds.
     pub fn tally(&self, seconds: std::ops::Range<u64>) -> Tally {
         seconds.filter_map(|second| self.tallies_by_second.get(second as usize).copied()).sum()

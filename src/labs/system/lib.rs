@@ -116,6 +116,11 @@ pub static LAB: Lab = Lab {
             means: "The users send this share of their usual rate, up to 1000%. Example: 200%.",
         },
     ],
+    labels: &[
+        ("refusing", "{0} refuses all calls"),
+        ("flush", "Flush {0}"),
+        ("surge", "Load of {0} at {1}"),
+    ],
     scenarios: scenarios::SCENARIOS,
     outages: faultline_kit::outages! {
         in "system";

@@ -5,6 +5,7 @@ use faultline_sim::panel::{Line, Scale};
 use faultline_sim::{Metric, NodeId, Panel, Span, Time, Value, World};
 
 use crate::engine::{Node, RequestCounts, Role};
+use crate::goals::{GoalTracker, Tally};
 use crate::spec::SystemSpec;
 
 /// The chart of the first goal covers at most this many seconds.
@@ -16,8 +17,8 @@ pub fn last_second_counts(world: &World<Node>, id: NodeId, node: &Node) -> Reque
 }
 
 /// Returns the metrics of the whole run, measured for the first goal.
-pub fn metrics(world: &World<Node>, spec: &SystemSpec) -> Vec<Metric> {
-    let tally = spec.trackers[0].tally(0..world.now().0 / 1_000_000 + 1);
+pub fn metrics(spec: &SystemSpec) -> Vec<Metric> {
+    let tally = spec.trackers[0].total_tally();
     let [median, _, tail] = spec.latencies.metrics();
     vec![
         Metric { name: "served in time", unit: "requests", value: tally.served_in_time },
@@ -34,13 +35,15 @@ pub fn metrics(world: &World<Node>, spec: &SystemSpec) -> Vec<Metric> {
 /// Returns the panels: the goals, a table of per-node metrics, and the charts.
 pub fn panels(world: &World<Node>, spec: &SystemSpec) -> Vec<Panel> {
     let design = &world.config().design;
-    let goals = spec.trackers.iter().map(|tracker| GoalStatus {
+    let status = |tracker: &GoalTracker, tally: Tally| GoalStatus {
         part: design.parts[tracker.goal.part].id,
         required_fraction: tracker.goal.share,
         time_limit: tracker.goal.time_limit,
-        total_requests: tracker.window_tally.total,
-        served_in_time: tracker.window_tally.served_in_time,
-    });
+        total_requests: tally.total,
+        served_in_time: tally.served_in_time,
+    };
+    let goals = spec.trackers.iter().map(|it| status(it, it.window_tally));
+    let totals = spec.trackers.iter().map(|it| status(it, it.total_tally()));
     let parts = Panel::Table {
         title: PART_METRICS_TITLE,
         columns: vec![
@@ -58,7 +61,13 @@ pub fn panels(world: &World<Node>, spec: &SystemSpec) -> Vec<Panel> {
         rows: world.living().map(|(id, node)| node_row(world, id, node)).collect(),
     };
     let [latency, _] = spec.latencies.panels(world.now());
-    vec![GoalStatus::to_table_panel(goals), parts, request_rate_chart(world, spec), latency]
+    vec![
+        GoalStatus::to_table_panel(goals),
+        parts,
+        request_rate_chart(world, spec),
+        latency,
+        GoalStatus::to_whole_run_panel(totals),
+    ]
 }
 
 fn node_row(world: &World<Node>, id: NodeId, node: &Node) -> Vec<Value> {

@@ -422,8 +422,8 @@ impl Spec<Node> for SystemSpec {
         Vec::new()
     }
 
-    fn metrics(&self, world: &World<Node>) -> Vec<Metric> {
-        metrics::metrics(world, self)
+    fn metrics(&self, _: &World<Node>) -> Vec<Metric> {
+        metrics::metrics(self)
     }
 
     fn panels(&self, world: &World<Node>) -> Vec<Panel> {

@@ -5,10 +5,9 @@ use std::sync::Arc;
 use faultline_kit::Setup;
 use faultline_kit::design::GoalStatus;
 use faultline_kit::words::format_share;
-use faultline_sim::{Scene, Span, Time};
+use faultline_sim::{Look, Span, Time};
 
 use super::{Comparison, Request};
-use crate::script::Action;
 use crate::{RunId, Script, Session};
 
 /// Simulated time for which designs are compared after the last action, to show whether they recover.
@@ -51,11 +50,10 @@ impl DesignBaseline {
 impl Request {
     /// Compares a previous design with the design of `script`, under the script's actions.
     pub fn of_designs(script: &Script, previous: &Setup) -> Request {
-        let mut script = script.clone();
-        script.lines.retain(|line| !matches!(line.act, Action::Expect(_)));
         let mut previous = previous.clone();
         previous.seed = script.setup.seed;
-        Request::of_setups(&script, &[previous, script.setup.clone()])
+        let setups = [previous, script.setup.clone()];
+        Request::of_sides(script, &setups, &|setup| script.for_design(setup))
     }
 }
 
@@ -73,17 +71,47 @@ impl Comparison {
         self.designs().map_or(Vec::new(), |both| own_lines(&both[side], &both[1 - side]))
     }
 
-    /// Returns a sentence with the share of requests that each design has served in time so far, by its first goal.
+    /// Returns the goal whose share served in time differs most, as each design has met it so far. Returns `None` if the
+    /// designs have not had the same actions, because the shares would then say nothing about the designs.
+    pub fn decisive_goal(&self) -> Option<[GoalStatus; 2]> {
+        self.designs().filter(|_| self.has_same_actions())?;
+        let [before, now] =
+            [0, 1].map(|side| GoalStatus::of_whole_run(&self.sides[side].session.scene()));
+        let pairs = now
+            .iter()
+            .filter_map(|new| Some([*before.iter().find(|old| old.part == new.part)?, *new]));
+        let change =
+            |[old, new]: &[GoalStatus; 2]| Some(old.share_ppm()?.abs_diff(new.share_ppm()?));
+        pairs.rev().max_by_key(change).or_else(|| Some([*before.first()?, *now.first()?]))
+    }
+
+    fn has_same_actions(&self) -> bool {
+        self.sides[0].session.inputs().len() == self.sides[1].session.inputs().len()
+    }
+
+    /// Returns a sentence with the share that each design has served in time so far, by the
+    /// [decisive goal](Comparison::decisive_goal).
     pub fn design_result(&self) -> Option<String> {
         self.designs()?;
-        let scenes = [0, 1].map(|side| self.sides[side].session.scene());
-        let (before, now) = (share_in_time(&scenes[0])?, share_in_time(&scenes[1])?);
-        Some(match &GoalStatus::from_scene(&scenes[1])[..] {
-            [first, _, ..] => format!(
-                "{before} of the requests of {part} were served in time before, and {now} now.",
-                part = first.part
-            ),
-            _ => format!("{before} of the requests were served in time before, and {now} now."),
+        if !self.has_same_actions() {
+            return Some("The results are not comparable, because an action applies to only one of the designs.".into());
+        }
+        let ([old, new], scene) = (self.decisive_goal()?, self.sides[1].session.scene());
+        let (before, now) = (format_share(old.share_ppm()?), format_share(new.share_ppm()?));
+        let (part, old_limit, limit) = (new.part, old.time_limit, new.time_limit);
+        let is_queue = scene.nodes.iter().any(|it| it.id == part && it.view.look != Look::Client);
+        Some(if old_limit != limit {
+            format!(
+                "The goal for {part} has changed: {before} were served within {old_limit} before, and {now} within {limit} now."
+            )
+        } else if is_queue {
+            format!(
+                "In the queue {part}, {before} of the jobs were done in time before, and {now} now."
+            )
+        } else if GoalStatus::from_scene(&scene).len() > 1 {
+            format!("{before} of the requests of {part} were served in time before, and {now} now.")
+        } else {
+            format!("{before} of the requests were served in time before, and {now} now.")
         })
     }
 
@@ -103,12 +131,6 @@ fn own_lines(design: &str, other: &str) -> Vec<String> {
         .filter(|line| !line.is_empty() && !is_shared(line))
         .map(String::from)
         .collect()
-}
-
-fn share_in_time(scene: &Scene) -> Option<String> {
-    let metric = |name: &str| Some(scene.metrics.iter().find(|it| it.name == name)?.value);
-    let in_time = metric("served in time")?;
-    (in_time * 1_000_000).checked_div(in_time + metric("late or failed")?).map(format_share)
 }
 
 #[cfg(test)]

@@ -134,10 +134,19 @@ impl Request {
 
     /// Compares one script under several setups of its lab.
     pub fn of_setups(script: &Script, setups: &[Setup]) -> Request {
+        Request::of_sides(script, setups, &|setup| Script { setup, digest: None, ..script.clone() })
+    }
+
+    /// Like [`Request::of_setups`], with a function that adapts the script to each setup.
+    pub(super) fn of_sides(
+        script: &Script,
+        setups: &[Setup],
+        adapt: &dyn Fn(Setup) -> Script,
+    ) -> Request {
         let part = |setup: &Setup| SideSetup {
             name: distinguishing_name(setup, setups),
             what: setup.variant().what.to_string(),
-            script: Script { setup: setup.clone(), digest: None, ..script.clone() },
+            script: adapt(setup.clone()),
         };
         let mut query = vec![query_pair("script", script.to_string())];
         let sides = setups.iter().zip(SIDE_PARAMS);

@@ -26,6 +26,7 @@ pub(super) mod clean;
 mod design;
 mod normalize;
 pub(super) mod parse;
+mod retarget;
 pub(super) mod setup;
 pub(super) mod suggest;
 pub mod values;

@@ -85,7 +85,11 @@ impl Waterfall {
                 span,
                 depth,
                 name,
-                label,
+                label: if span.end.is_some() {
+                    label
+                } else {
+                    format!("{label} (at {})", now.since(Time::ZERO))
+                },
                 extent,
             }));
         }

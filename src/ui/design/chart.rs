@@ -155,7 +155,7 @@ impl Charts<'_> {
         let (title, time) = (measure.title, cursor + 1);
         Some(html! {
             <div class={classes!("part-chart", has_names.then_some("has-names"))} key={title}>
-                <p aria-hidden="true"><b>{ title }</b><span><b class="number">{ &reading }</b>{ format!(" at {time} s") }</span></p>
+                <p aria-hidden="true"><b>{ title }</b><span><b class="number">{ &reading }</b>{ if has_names && node == part.id { format!(" overall at {time} s") } else { format!(" at {time} s") } }</span></p>
                 <div role="slider" tabindex="0" aria-label={format!("{title} of {node}")} aria-valuetext={format!("{reading} at {time} s")}
                     aria-valuemin={(seconds.start + 1).to_string()} aria-valuemax={seconds.end.to_string()} aria-valuenow={time.to_string()}
                     ~style={format!("--across:{across:.4};--up:{up:.4}")} {onpointermove} {onpointerdown} {onpointerleave} onkeydown={self.on_key()}>

@@ -167,7 +167,7 @@ impl ChartsTab {
                 { Charts { recorder, part, node, cursor, on_move }.render() }
                 <section class="traces" aria-labelledby="traces-title">
                     <header>
-                        <h3 id="traces-title">{ format!("Requests that ended between {second} s and {} s", second + 1) }</h3>
+                        <h3 id="traces-title">{ format!("Traces that ended between {second} s and {} s", second + 1) }</h3>
                         if self.pinned.is_some() {
                             <button type="button" class="link" onclick={follow}>{ "Show the latest" }</button>
                         } else {

@@ -156,11 +156,6 @@ impl Findings {
             SearchState::Done(report, advice) => {
                 let replay =
                     replay_callback(editor, report).map(|it| it.reform(|_: MouseEvent| ()));
-                let points = if report.single_points_of_failure.is_empty() {
-                    "none found".into()
-                } else {
-                    report.single_points_of_failure.join(", ")
-                };
                 html! {
                     <>
                         <p class="eyebrow">{ format!("Break it for me: the result of {} runs", report.runs) }</p>
@@ -177,7 +172,7 @@ impl Findings {
                             </p>
                         }
                         <details open={report.script.is_none()}>
-                            <summary>{ format!("Single points of failure: {points}. What was tried") }</summary>
+                            <summary>{ report.single_points_sentence() }{ " What was tried" }</summary>
                             <p class="soft">{ &report.search_scope }</p>
                         </details>
                     </>
@@ -230,8 +225,10 @@ fn open_finding(script: &str, lab: &'static Lab, start: StartPosition) -> Msg {
 }
 
 fn goal_gauge(goal: &GoalStatus, names_part: bool) -> Html {
-    let ppm = (goal.served_in_time * 1_000_000).checked_div(goal.total_requests);
-    let (tone, icon, word) = if goal.is_met() {
+    let ppm = goal.share_ppm();
+    let (tone, icon, word) = if ppm.is_none() {
+        ("", Icon::Clock, "No data")
+    } else if goal.is_met() {
         ("is-good", Icon::Check, "Met")
     } else {
         ("is-fault", Icon::Cross, "Missed")
@@ -244,7 +241,7 @@ fn goal_gauge(goal: &GoalStatus, names_part: bool) -> Html {
                 <span class="eyebrow">{ format!("Goal{part}: {} within {}", goal.required_fraction, goal.time_limit) }</span>{ " " }
                 <span class={classes!("tag", tone)}>{ icon.html() }{ word }</span>
             </p>
-            <p><b class="number">{ figure }</b>{ " " }<span class="soft">{ "in the last 5 s" }</span></p>
+            <p><b class="number">{ figure }</b>{ " " }<span class="soft">{ "in a 5 s window" }</span></p>
             <div class={tone} aria-hidden="true" ~style={format!("--to:{:.3};--goal:{:.3}", ppm.unwrap_or(0) as f64 / 1e6, f64::from(goal.required_fraction.0) / 1e6)} />
         </div>
     }

@@ -68,9 +68,16 @@ pub fn Panel(PanelProps { editor, previous, run }: &PanelProps) -> Html {
     });
     // Opening another form removes the focused control, so move the focus to the new form's title.
     let is_first = use_mut_ref(|| true);
+    let has_selection = editor.subject() != FormSubject::Whole;
     use_effect_with(form.title.clone(), move |_| {
         if !is_first.replace(false) && browser::focus_is_lost() {
             browser::focus("#design-title");
+        }
+        // On a phone, the form of a selection would open below the screen.
+        if has_selection
+            && let Some(form) = browser::query_selector("[data-layout=phone] .design-form")
+        {
+            form.scroll_into_view();
         }
     });
     html! {

@@ -7,7 +7,7 @@ use faultline_play::words::{format_clock, summary};
 use faultline_sim::Time;
 
 use crate::highlight;
-use crate::state::{ComparisonMsg, Msg, PlaybackMsg};
+use crate::state::{ComparisonMsg, Layout, Msg, PlaybackMsg};
 use crate::widgets::{Icon, render_prose};
 
 use super::Player;
@@ -49,7 +49,7 @@ impl Player {
             },
             Kind::Setups if self.runs.designs().is_some() => match &result {
                 Some(result) => result,
-                None => "Both designs get the same requests and the same faults.",
+                None => "Your actions are replayed with both designs.",
             },
             Kind::Setups => {
                 "The same actions at the same times and the same random seed, with different settings. Your actions apply to all runs."
@@ -63,6 +63,12 @@ impl Player {
             <section class="compare-head" id="region-head" tabindex="-1" aria-label="Where the runs diverge">
                 <p class="compare-about">{ about }</p>
                 <div class="row partings">
+                    // The bar of a phone has no room for this button, and a designer needs it after every change.
+                    if result.is_some() && self.suspended_lab.is_some() && self.window_state.layout == Layout::Phone {
+                        <button type="button" class="button small" onclick={self.dispatch(0).reform(|_: MouseEvent| Msg::Comparison(ComparisonMsg::Close))}>
+                            { Icon::Back.html() }{ "Back to my design" }
+                        </button>
+                    }
                     if let Kind::Labs(_) = self.runs.kind {
                         <button type="button" class="button small" onclick={self.dispatch(0).reform(|_: MouseEvent| Msg::Comparison(ComparisonMsg::MeasureLabPair))}>
                             { Icon::Table.html() }{ "Measure the course’s table" }

@@ -4,7 +4,6 @@
 use yew::prelude::{Html, html};
 
 use faultline_play::compare::DesignBaseline;
-use faultline_play::script::Action;
 use faultline_sim::{Span, Time};
 
 use crate::chunk::lazy_view;
@@ -101,19 +100,19 @@ impl Player {
     /// Runs an edited design with the current run's actions, and seeks to the current time, subject to a limit on the
     /// replay's length. Undo restores the previous design.
     pub fn run_design(&mut self, text: &str, selection: Selection) {
-        let mut script = self.session(0).story();
-        let before = script.setup.clone();
-        if let Err(why) = script.setup.set_program(text) {
+        let story = self.session(0).story();
+        let mut setup = story.setup.clone();
+        if let Err(why) = setup.set_program(text) {
             return self.notifier.show_error(&why);
         }
         self.selection_state.selection = selection;
-        if script.setup == before
+        if setup == story.setup
             || self.host.as_ref().is_some_and(|host| host.0.handles_program(text))
         {
             return;
         }
         self.design_state.baseline.before_edit(self.runs.session(0));
-        script.lines.retain(|line| !matches!(line.act, Action::Expect(_)));
+        let script = story.for_design(setup);
         let last_action = self.session(0).inputs().last().map_or(Time::ZERO, |action| action.time);
         let replayed =
             if script.lines.is_empty() { Span::from_secs(6) } else { MAX_REPLAY_AFTER_LAST_ACTION };

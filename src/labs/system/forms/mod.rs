@@ -267,7 +267,8 @@ fn fault_section(part: &Part, node: faultline_sim::NodeId) -> Section {
         faults.iter().map(|(label, words)| action(label, Input::Fault(node, words.to_string()))),
     );
     if part.kind.is_server() || part.kind == DesignPartKind::Users {
-        controls.push(action("End the fault", Input::Command(node, "mend".into())));
+        let label = if part.kind.is_server() { "End slowness and errors" } else { "End the surge" };
+        controls.push(action(label, Input::Command(node, "mend".into())));
     }
     Section::new(format!("Faults of {node}"), controls)
 }

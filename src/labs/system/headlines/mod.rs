@@ -37,7 +37,9 @@ pub fn claim(world: &World<Node>, spec: &SystemSpec, requests: &RequestLog) -> O
         || claim!(goal_met, goals = spec.trackers.len(), goal = tracker.goal.to_string());
     let protected =
         || world.config().design.parts.iter().find_map(|it| bulkhead_effect(world, it, true));
-    Some(tolerated_symptom(world).or_else(protected).unwrap_or_else(goal_met))
+    // A goal without traffic is not missed, but nothing shows that it is met.
+    let are_all_measured = spec.trackers.iter().all(|it| it.window_tally.total > 0);
+    tolerated_symptom(world).or_else(protected).or_else(|| are_all_measured.then(goal_met))
 }
 
 /// Describes the most informative symptom of a running node.

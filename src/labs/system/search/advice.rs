@@ -25,14 +25,15 @@ impl Search {
                 |key| Ok(self.judged(key)?.verdict > Verdict::Spreads),
                 format!("With this change, the fault did not spread in {RERUNS} reruns."),
             ),
-            (Verdict::Withstands, _, Some((fault, _))) => self.advise_during(
-                fault,
-                |key| {
-                    Ok(self.judged(key)?.verdict == Verdict::Withstands
-                        && self.measurements[&key].dropped_jobs == 0)
-                },
-                format!("With this change, no job was dropped in {RERUNS} reruns."),
-            ),
+            (verdict @ (Verdict::MissesGoal | Verdict::Withstands), _, Some((fault, _))) => self
+                .advise_during(
+                    fault,
+                    |key| {
+                        Ok(self.judged(key)?.verdict >= verdict
+                            && self.measurements[&key].dropped_jobs == 0)
+                    },
+                    format!("With this change, no job was dropped in {RERUNS} reruns."),
+                ),
             _ => Ok(None),
         }
     }

@@ -40,9 +40,13 @@ pub fn build_report(search: &Search) -> SearchReport {
             1 => format!(" There is lasting damage when {fault}: 1 job is dropped."),
             count => format!(" There is lasting damage when {fault}: {count} jobs are dropped."),
         };
-        if search.is_complete && verdict == Verdict::Withstands {
-            (title, script) =
-                ("Meets its goal, but drops jobs", Some(replay_script(search, timed)));
+        if search.is_complete && verdict >= Verdict::MissesGoal {
+            title = if verdict == Verdict::Withstands {
+                "Meets its goal, but drops jobs"
+            } else {
+                "Drops jobs"
+            };
+            script = Some(replay_script(search, timed));
         }
     }
     let name = |part: &usize| match &search.design.parts[*part] {
@@ -243,15 +247,9 @@ fn describe_scope(search: &Search) -> String {
         }
     });
     sentences.extend(match search.single_points_of_failure {
-        Some(_)
-            if search.measurements[&Plan::Baseline.with_seed(0)]
-                .tallies
-                .iter()
-                .flatten()
-                .all(|it| it.served_in_time == 0) =>
-        {
-            Some("Single points of failure cannot be found while nothing is served in time.".into())
-        }
+        Some(_) if search.weakness.is_some() => Some(
+            "A design that fails without a fault can hide its single points of failure.".into(),
+        ),
         Some(_) => Some(
             "To find the single points of failure, one replica of each part was crashed for good."
                 .into(),

@@ -25,6 +25,12 @@ pub fn stage(world: &World<Node>, spec: &SystemSpec) -> Stage {
             if spec.trackers.iter().any(|it| it.goal.part == index && !it.is_met()) {
                 group.cards[0].sign.get_or_insert(Sign::Wrong);
             }
+            if !group.is_crowd && design.calls_to(index).next().is_none() {
+                for card in group.cards.iter_mut().filter(|card| card.tone != Tone::Bad) {
+                    (card.notes, card.tone) =
+                        (vec!["nothing calls it".into(), "unused".into()], Tone::Doubt);
+                }
+            }
             GraphSlot::Group(group)
         }
         Slot::Lane(call) => GraphSlot::Lane(call),

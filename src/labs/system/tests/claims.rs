@@ -223,3 +223,15 @@ proptest! {
         }
     }
 }
+
+#[test]
+fn dropped_jobs_outrank_a_goal_that_is_missed_for_a_moment() {
+    let design = "users people rate=20\nservice web threads=32\nqueue jobs\nservice worker threads=32\n\
+        people -> web: timeout 2s\nweb -> jobs: timeout 1s\njobs -> worker";
+    assert_finds(
+        setup_with_design(design, 1),
+        "misses-goal",
+        "fault worker",
+        Some("queue jobs delay=3s"),
+    );
+}

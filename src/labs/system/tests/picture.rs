@@ -1,7 +1,7 @@
 //! Tests that the picture shows only what is true while nodes are stopped, slow or cut off.
 
 use faultline_draw::stage::{Key, MarkShape, ZOOM_MIN, fit_to_area};
-use faultline_sim::stage::{Graph, NodeCard, PartKind, Sign};
+use faultline_sim::stage::{Graph, NodeCard, PartKind, Sign, Tone};
 use faultline_testkit::drawn::Drawn;
 use faultline_testkit::pictures::picture_problems;
 
@@ -158,4 +158,10 @@ fn late_jobs_are_counted_as_jobs_and_do_not_mark_the_users() {
         (None, Some(Sign::Wrong))
     );
     assert!(picture.scene.service.users.starts_with("jobs"));
+}
+
+#[test]
+fn part_that_nothing_calls_is_marked() {
+    let picture = drawn("| database spare; 2s stop");
+    assert_eq!(["db", "spare"].map(|name| card(&picture, name).tone == Tone::Doubt), [false, true]);
 }

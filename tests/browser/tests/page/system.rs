@@ -72,3 +72,19 @@ fn dragging_between_parts_connects_them_and_shows_the_policies_of_the_new_call()
         "!!document.querySelector('.stage [aria-pressed=true][aria-label$=\"web to db: timeout 1 s\"]')",
     );
 }
+
+#[test]
+fn a_phone_shows_the_form_of_a_tapped_part_and_a_way_back_from_the_comparison() {
+    let page = Page::blank();
+    page.set_viewport_size(390, 844);
+    page.goto("#/lab/system");
+    page.touch_tap("db, database…");
+    page.wait_until(
+        "the form is in the upper part of the screen",
+        "document.querySelector('#design-title').getBoundingClientRect().top < 500",
+    );
+    page.set_value("Threads per server, value", "9");
+    page.click("Compare with my previous design");
+    page.click("Back to my design");
+    page.wait_for_control("tab:Charts");
+}

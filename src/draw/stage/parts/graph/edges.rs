@@ -1,7 +1,7 @@
 //! The lanes between a graph's groups, and their labels.
 
 use faultline_play::words::SceneExt;
-use faultline_sim::stage::{ClickAction, Edge, Graph, GraphSlot, Key, Tone};
+use faultline_sim::stage::{ClickAction, Edge, Graph, GraphSlot, Key, NodeCard, Tone};
 use faultline_sim::{Condition, NodeId};
 
 use super::PositionedSlot;
@@ -67,12 +67,24 @@ impl Canvas<'_> {
                     && to.columns() == 1
                     && group.cards.len() > 1
                 {
+                    // The failures are those of the troubled replicas, unless all replicas depend on a failing call.
+                    let is_troubled =
+                        |card: &NodeCard| card.sign.is_some() || card.tone != Tone::Special;
+                    let is_local = edge.tone == Tone::Bad
+                        && group
+                            .cards
+                            .iter()
+                            .any(|card| card.sign.is_some() || card.tone == Tone::Bad)
+                        && graph
+                            .edges
+                            .iter()
+                            .all(|it| it.from != edge.to || it.tone == Tone::Special);
                     for (index, card) in group.cards.iter().enumerate() {
                         canvas.draw_lane_between(
                             &path_to(to.card_area(index)),
                             (edge.from, card.node),
                             card.requests_per_second,
-                            edge.tone,
+                            if is_local && !is_troubled(card) { Tone::Special } else { edge.tone },
                         );
                     }
                 } else {
