@@ -256,7 +256,6 @@ fn a_recovery_that_waited_for_another_fault_states_no_duration() {
 fn a_fault_is_detected_when_a_mechanism_reacts_to_it() {
     for script in [
         "lab retry seed=1\n1s fault d1 pattern FSS",
-        "lab system seed=1\n| users people\n| service web\n| people -> web: retry\n1s fault web failing 30%",
         "lab versions seed=1\n1s set method 1\n1s fault v1 program set\n1s command c1 sort 4 2 7 4\n\
          2s fault v2 program set\n2s command c1 sort 4 2 7 4",
     ] {

@@ -236,15 +236,7 @@ impl Caller {
             self.calls.insert(attempt.call, call);
         } else {
             self.stop_waiting(attempt.call, &mut call, SpanOutcome::Cancelled, cx);
-            let callee =
-                answered.map(|sent| self.routes[call.route_index].targets[sent.target].node);
             self.unwind_layers(attempt.call, call, outcome, cx);
-            // A call that is still open will be retried, so its caller has detected the fault.
-            if let Some(callee) = callee
-                .filter(|_| outcome == Outcome::Failed && self.calls.contains_key(&attempt.call))
-            {
-                cx.doubt(callee);
-            }
         }
     }
 
