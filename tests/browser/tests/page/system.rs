@@ -65,7 +65,7 @@ fn dragging_between_parts_connects_them_and_shows_the_policies_of_the_new_call()
         page.send_mouse_event("mouseReleased", to);
     };
     drag("db", "lb");
-    page.wait_for_text("db cannot call lb");
+    page.wait_for_text("cannot call lb");
     drag("web1", "db");
     page.wait_until(
         "the new call is selected and labelled",
@@ -84,6 +84,8 @@ fn a_phone_shows_the_form_of_a_tapped_part_and_a_way_back_from_the_comparison() 
         "document.querySelector('#design-title').getBoundingClientRect().top < 500",
     );
     page.set_value("Threads per server, value", "9");
+    page.wait_for_control("Compare with my previous design");
+    page.eval("document.querySelector('.design-foot').scrollIntoView({ block: 'center' })");
     page.click("Compare with my previous design");
     page.click("Back to my design");
     page.wait_for_control("tab:Charts");

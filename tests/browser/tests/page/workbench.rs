@@ -254,9 +254,11 @@ fn lab_summary_states_the_interpreter_download_size() {
     let bytes = page.eval(
         "performance.getEntriesByType('resource').find(it => it.name.endsWith('/workbench.wasm')).encodedBodySize",
     );
-    let size = format!("({:.1} MB)", bytes.as_f64().unwrap() / 1e6);
+    // The size varies slightly between builds, so either figure is right within 10 kB of a rounding boundary.
+    let sizes =
+        [-1e4, 1e4].map(|margin| format!("({:.1} MB)", (bytes.as_f64().unwrap() + margin) / 1e6));
     let summary = find("workbench").unwrap().summary;
-    assert!(summary.contains(&size), "it is {size}: {summary}");
+    assert!(sizes.iter().any(|size| summary.contains(size)), "it is {bytes} bytes: {summary}");
 }
 
 #[test]
