@@ -89,7 +89,7 @@ fn page_heading(world: &ToggleWorld, requests: &RequestLog, worth: Option<(u64, 
         .and_then(|(served, requested)| (served * 100).checked_div(requested))
         .map_or(String::new(), |value| format!(", page value {} %", value.min(100)));
     let served = match (total, waiting) {
-        (0, 0) => "No requests".into(),
+        (0, 0) => "No answers".into(),
         (0, _) => format!("{waiting} waiting"),
         (_, 0) => format!("{} of {total} served{value}", total - failing),
         _ => format!("{} of {} served, {waiting} waiting", total - failing, total + waiting),

@@ -132,7 +132,7 @@ impl ServedCount {
         let text = match (served, waiting) {
             (0, 1..) if waiting == total => format!("{waiting} {users} waiting"),
             (_, 0) if !has_outcome => "No answers yet".into(),
-            (_, 0) if total == 0 => "No requests".into(),
+            (_, 0) if total == 0 => "No recent answers".into(),
             (_, 0) => format!("{served} of {total} {users} served"),
             _ if is_crowd && !service.failed => format!("{served} served, {waiting} waiting"),
             _ => format!("{served} of {total} {users} served, {waiting} waiting"),
