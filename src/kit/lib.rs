@@ -8,6 +8,8 @@
 //! |---|---|
 //! | [`params!`], [`choices!`], [`variants!`], [`rules!`], [`goals!`] | declare a lab's settings, variants, rules and goals |
 //! | [`Message`] | derives the kinds of a lab's messages from their enum |
+//! | [`Syntax`] | derives the definitions, parser and printer of commands and faults |
+//! | [`fire!`], [`roles!`], [`scenarios!`] | report a decision, dispatch to a node's role, and list scenario files |
 //! | [`Running`] | combines a protocol and its spec into a [`Run`] |
 //! | [`catalogue`](mod@catalogue) | the list of labs and lessons, for the layers above the labs |
 //! | [`detection`] | failure detectors, and their suspicions compared with the truth |
@@ -53,6 +55,7 @@ pub mod config;
 mod definition;
 pub mod design;
 pub mod detection;
+mod fire;
 pub mod headline;
 pub mod jobs;
 mod lab;
@@ -60,26 +63,32 @@ mod listing;
 mod node_names;
 mod param;
 pub mod path;
+mod placeholder;
 mod promise;
 mod recipients;
 pub mod records;
+mod roles;
 mod run;
 mod running;
 mod scenario;
 mod setup;
+#[doc(hidden)]
+pub mod syntax;
 mod variants;
 pub mod words;
 
 /// Like `std::concat!`, but also accepts constants such as [`path::RULES`].
 pub use constcat::concat as join;
 pub use definition::{DOWN, Definition};
-pub use faultline_macros::{Message, rules};
+pub use faultline_macros::{Message, Syntax, rules};
 pub use faultline_rulebook::{RuleText, Rulebook, say_why};
 pub use lab::{Lab, PROGRAM_PLACE};
 pub use listing::{BREAKS, LabTopic, Listing};
 pub use param::{Param, SWITCH};
+pub use placeholder::Placeholder;
 pub use promise::{Assumption, Promise};
 pub use recipients::Recipients;
+pub use roles::NodeRole;
 pub use run::{Run, run_until};
 pub use running::Running;
 pub use scenario::{Formula, Scenario, Study};

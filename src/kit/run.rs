@@ -131,6 +131,12 @@ pub trait Run {
     fn last_rules(&self) -> Option<(NodeId, u64)> {
         None
     }
+
+    /// Returns the line of source code that decided each rule of the last step, if that step was recorded with its text.
+    fn deciding_lines(&self) -> &[&'static std::panic::Location<'static>] {
+        &[]
+    }
+
     /// Returns the number of messages in flight or waiting.
     fn messages_in_flight(&self) -> usize;
 

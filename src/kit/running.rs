@@ -267,6 +267,10 @@ impl<P: Protocol, S: Spec<P>> Run for Running<P, S> {
         Some((node, digest.value()))
     }
 
+    fn deciding_lines(&self) -> &[&'static std::panic::Location<'static>] {
+        self.world.deciding_lines()
+    }
+
     fn messages_in_flight(&self) -> usize {
         self.world.in_flight()
     }

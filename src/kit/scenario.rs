@@ -14,6 +14,43 @@ pub struct Scenario {
     pub script: &'static str,
 }
 
+impl Scenario {
+    /// Reads a scenario's file: a line `# title: …`, a line `# shows: …`, and the script. Panics, at compile time if
+    /// the result is a constant, if one of the two lines is missing.
+    ///
+    /// ```
+    /// let it = faultline_kit::Scenario::from_file("a", "# title: A\r\n# shows: B.\nlab raft");
+    /// assert_eq!((it.title, it.shows, it.script), ("A", "B.", "lab raft"));
+    /// ```
+    pub const fn from_file(id: &'static str, file: &'static str) -> Scenario {
+        let (title, rest) = take_header(file, b"# title:");
+        let (shows, script) = take_header(rest, b"# shows:");
+        Scenario { id, title, shows, script }
+    }
+}
+
+/// Returns the first line without `key`, and the remaining lines.
+const fn take_header(text: &'static str, key: &[u8]) -> (&'static str, &'static str) {
+    let (bytes, mut end) = (text.as_bytes(), 0);
+    while end < key.len() || bytes[end - 1] != b'\n' {
+        assert!(
+            end < bytes.len() && (end >= key.len() || bytes[end] == key[end]),
+            "a scenario's file must start with the lines `# title: …` and `# shows: …`"
+        );
+        end += 1;
+    }
+    let (line, rest) = text.split_at(end);
+    (line.split_at(key.len()).1.trim_ascii(), rest)
+}
+
+/// Lists a lab's scenarios in order: `scenarios!["lost-reply"]` [reads](Scenario::from_file) `scenarios/lost-reply.txt`.
+#[macro_export]
+macro_rules! scenarios {
+    ($($id:literal),* $(,)?) => {
+        &[$($crate::Scenario::from_file($id, include_str!(concat!("scenarios/", $id, ".txt")))),*]
+    };
+}
+
 /// A predefined experiment: many runs of a scenario, compared by a measure.
 #[derive(PartialEq)]
 pub struct Study {

@@ -1,20 +1,26 @@
 //! The procedural macros that labs use through `faultline-kit`: [`rules!`] generates a lab's `Rule` enum from its
-//! `rules.txt`, and [`Message`] derives the kinds of its messages.
+//! `rules.txt`, [`Message`] derives the kinds of its messages, and [`Syntax`] its commands and faults.
 //!
 //! ```
 //! // A lab writes `rules!(Rule)`, which reads the file from its own folder.
-//! faultline_macros::rules!(Rule in "../labs/request");
+//! mod rules {
+//!     faultline_macros::rules!(Rule in "../labs/request");
+//! }
+//! use rules::Rule;
 //!
 //! assert_eq!(<&'static str>::from(Rule::AskAgain), "ask_again");
 //! ```
 
 mod message;
+mod reasons;
 mod rules;
+mod syntax;
 
 /// Declares an enum with one variant for each `[rule]` of the crate's `rules.txt`.
 ///
 /// `rules!(Rule)` declares `Rule::GrantVote` for `[grant_vote]`. The rule's pseudo-code becomes the variant's
-/// documentation, and a malformed file is a compile error that names the line.
+/// documentation, and a malformed file is a compile error that names the line. The `because` lines become the module
+/// `reasons`, which `fire!` uses.
 ///
 /// | where | what | effect |
 /// |---|---|---|
@@ -40,4 +46,19 @@ pub fn rules(input: proc_macro::TokenStream) -> proc_macro::TokenStream {
 pub fn derive_message(input: proc_macro::TokenStream) -> proc_macro::TokenStream {
     let input = syn::parse_macro_input!(input as syn::DeriveInput);
     message::expand(&input).unwrap_or_else(syn::Error::into_compile_error).into()
+}
+
+/// Derives `DEFINITIONS`, `FromStr` and `Display` for an enum of commands (its name ends in `Command`) or of faults.
+///
+/// A variant's keyword is its name, `lose-write` for `LoseWrite`. Learners see the first paragraph of its doc comment.
+///
+/// | where | what | effect |
+/// |---|---|---|
+/// | on a variant | `#[syntax("flip RECORD BIT")]` | one placeholder for each field; the last takes all remaining words |
+/// | on the enum | `#[syntax(check = validate)]` | calls `fn(&Self) -> Result<(), String>` after parsing |
+/// | on the enum | `#[syntax(besides = KEYWORDS)]` | adds keywords that other code parses to the list in an error |
+#[proc_macro_derive(Syntax, attributes(syntax))]
+pub fn derive_syntax(input: proc_macro::TokenStream) -> proc_macro::TokenStream {
+    let input = syn::parse_macro_input!(input as syn::DeriveInput);
+    syntax::expand(&input).unwrap_or_else(syn::Error::into_compile_error).into()
 }

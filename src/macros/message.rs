@@ -28,7 +28,7 @@ pub fn expand(input: &DeriveInput) -> syn::Result<TokenStream> {
 }
 
 /// Converts `PingReq` to `PING-REQ`.
-fn kind_name(variant: &str) -> String {
+pub fn kind_name(variant: &str) -> String {
     let mut kind = String::new();
     for character in variant.chars() {
         if character.is_uppercase() && !kind.is_empty() {

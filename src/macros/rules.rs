@@ -3,7 +3,7 @@
 use std::fs;
 use std::path::{Path, PathBuf};
 
-use faultline_rulebook::{RuleText, Rulebook, variant_name};
+use faultline_rulebook::{RuleText, Rulebook, reasons, variant_name};
 use proc_macro2::TokenStream;
 use quote::{format_ident, quote};
 use syn::parse::{Parse, ParseStream};
@@ -48,14 +48,20 @@ pub fn expand(
     let order = order_file.as_deref().map(read_file).transpose()?;
 
     let (mut listed, mut unlisted, mut arms) = (Vec::new(), Vec::new(), Vec::new());
+    let mut reason_enums = Vec::new();
     for path in &rule_files {
         let in_file = |message: String| format!("{}: {message}", path.display());
         let text = read_file(path)?;
+        let reasons = reasons::parse(&text).map_err(in_file)?;
         for rule in Rulebook::parse(&text).map_err(in_file)?.rules {
             let (word, doc) = (&rule.name, variant_documentation(&rule));
             let variant = variant_name(&text, word).map_err(|error| in_file(error.to_string()))?;
             let variant = format_ident!("{variant}");
             arms.push(quote!(#name::#variant => #word));
+            let own: Vec<_> = reasons.iter().filter(|reason| reason.rule == word).collect();
+            if !own.is_empty() {
+                reason_enums.push(crate::reasons::expand(name, &variant, &own));
+            }
             let index = |order: &String| order.split_whitespace().position(|known| known == word);
             match order.as_ref().map_or(Some(0), index) {
                 Some(index) => listed.push((index, quote!(#[doc = #doc] #variant))),
@@ -68,8 +74,11 @@ pub fn expand(
     let listed = listed.iter().map(|(_, variant)| variant);
     let (wrappers, enums): (Vec<_>, Vec<_>) = wrapped.iter().cloned().unzip();
     let files = rule_files.iter().chain(&order_file).map(|path| path.display().to_string());
+    let reasons = crate::reasons::module(&reason_enums);
 
     Ok(quote! {
+        #reasons
+
         // Makes Cargo rebuild the crate when one of the files changes.
         #(const _: &str = include_str!(#files);)*
 

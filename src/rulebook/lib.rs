@@ -13,11 +13,13 @@
 //!       votedFor ← candidate; reply granted
 //! why: Each server votes once per term, so two candidates cannot both win a majority.
 //! say: grants its vote
+//! because: {me} has not voted in term {term}
 //! ";
 //! let book = Rulebook::parse(text).unwrap();
 //! assert_eq!(book.get("grant_vote").unwrap().say, "grants its vote");
 //! ```
 
+pub mod reasons;
 pub mod sources;
 
 /// The parsed rules of one lab.
@@ -126,13 +128,15 @@ impl Rulebook {
             } else if let Some(say) = line.strip_prefix("say: ") {
                 rule.say = say.to_string();
                 in_code = false;
+            } else if reasons::split_line(line).is_some() {
+                in_code = false;
             } else if line == "code:" {
                 in_code = true;
             } else if let (true, Some(code)) = (in_code, line.strip_prefix("  ")) {
                 rule.code.push(code.to_string());
             } else {
                 return Err(error(
-                    "expected `[rule]`, `cite: `, `code:`, `why: `, `say: ` or indented code",
+                    "expected `[rule]`, `cite: `, `code:`, `why: `, `say: `, `because: ` or indented code",
                 ));
             }
         }

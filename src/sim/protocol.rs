@@ -1,9 +1,12 @@
 //! The interface between a protocol and the world. A protocol is a deterministic state machine without I/O.
 
+mod roster;
+
 use std::borrow::Cow;
 use std::fmt::{Debug, Display};
 use std::hash::Hash;
 use std::ops::Range;
+use std::panic::Location;
 use std::str::FromStr;
 
 use super::id::{NodeId, StepIndex};
@@ -12,6 +15,8 @@ use super::panel::Panel;
 use super::rng::{Purpose, Rng};
 use super::time::{Span, Time};
 use super::view::NodeView;
+
+pub use roster::Roster;
 
 /// A node of a distributed protocol.
 ///
@@ -340,25 +345,38 @@ impl<P: Protocol> Cx<'_, P> {
     }
 
     /// Reports that a rule has fired. `because` describes the facts that triggered the rule, and is called only if the
-    /// step is being recorded.
+    /// step's text is needed. A lab uses `faultline_kit::fire!`, which takes the words from its `rules.txt`.
+    #[track_caller]
     pub fn fire(&mut self, rule: P::Rule, because: impl FnOnce() -> String) {
         if self.record_rule(rule) {
-            let is_read = self.effects.reasons.len() < RULE_REASONS_PER_STEP_MAX;
-            self.record_reason(if is_read { because() } else { String::new() });
+            self.record_reason(because());
         }
     }
 
-    /// Records the rule, and returns whether an explanation is needed. This is separate from [`fire`](Cx::fire) to keep
-    /// the code small, since `fire` is instantiated for every call site.
+    /// Records the rule and the calling line, and returns whether [`Cx::record_reason`] should follow.
+    #[doc(hidden)]
+    #[track_caller]
     #[inline(never)]
-    fn record_rule(&mut self, rule: P::Rule) -> bool {
-        self.effects.fired_rules.push(rule);
-        self.is_recording
+    pub fn record_rule(&mut self, rule: impl Into<P::Rule>) -> bool {
+        self.effects.fired_rules.push(rule.into());
+        if self.is_recording {
+            self.effects.deciding_lines.push(Location::caller());
+        }
+        self.is_recording && self.effects.reasons.len() < RULE_REASONS_PER_STEP_MAX
     }
 
+    #[doc(hidden)]
     #[inline(never)]
-    fn record_reason(&mut self, because: String) {
+    pub fn record_reason(&mut self, because: String) {
         self.effects.reasons.push(because);
+    }
+
+    /// Attributes the rule that has just fired to another line. Use it to report the decision of a state machine that
+    /// has no access to this context.
+    pub fn decided_at(&mut self, line: &'static Location<'static>) {
+        if let Some(last) = self.effects.deciding_lines.last_mut() {
+            *last = line;
+        }
     }
 
     /// Reports that this node now considers `node` failed. A node that finds a fault in itself passes its own id. The
@@ -457,8 +475,10 @@ pub(super) struct Effects<P: Protocol> {
     /// Clearing the field then writes only one machine word.
     pub reports: Option<Box<Reports>>,
     pub fired_rules: Vec<P::Rule>,
-    /// The explanation of each rule in `fired_rules`. Empty unless the step is being recorded.
+    /// The explanations of the first rules in `fired_rules`. Empty unless the step is being recorded.
     pub reasons: Vec<String>,
+    /// The line of source code that decided each rule. Empty unless the step is being recorded.
+    pub deciding_lines: Vec<&'static Location<'static>>,
     pub random_picks: Vec<u64>,
     /// The request that the handler has begun or resumed.
     pub resumed: Option<RequestTrace>,
@@ -473,6 +493,7 @@ impl<P: Protocol> Effects<P> {
             reports: None,
             fired_rules: Vec::new(),
             reasons: Vec::new(),
+            deciding_lines: Vec::new(),
             random_picks: Vec::new(),
             resumed: None,
         }
@@ -486,6 +507,7 @@ impl<P: Protocol> Effects<P> {
         self.reports = None;
         self.fired_rules.clear();
         self.reasons.clear();
+        self.deciding_lines.clear();
         self.random_picks.clear();
         self.resumed = None;
     }
@@ -514,74 +536,4 @@ pub(super) struct Reports {
 pub(super) enum TimerEffect<T> {
     Set(T, Range<Span>),
     Cancel(T),
-}
-
-/// The list of nodes in a world, shared by all of its snapshots.
-#[derive(Debug)]
-pub struct Roster {
-    /// All nodes in slot order: grouped by letter in the order given to `new`, then sorted by number.
-    ids: Vec<NodeId>,
-    /// For each letter, the index of its first node in `ids` and the number of its nodes.
-    ranges_by_letter: [(usize, usize); 26],
-    /// For each node, the other nodes with the same letter.
-    peers: Vec<Vec<NodeId>>,
-}
-
-impl Roster {
-    /// Creates a roster from the number of nodes of each letter, such as `[('n', 5), ('c', 2)]`. Panics if a letter
-    /// appears twice.
-    pub fn new(kinds: &[(char, u8)]) -> Roster {
-        let mut ids = Vec::new();
-        let mut ranges = [(0, 0); 26];
-        for &(letter, count) in kinds {
-            let range = &mut ranges[letter_index(letter)];
-            assert_eq!(range.1, 0, "the letter {letter} is named twice");
-            *range = (ids.len(), usize::from(count));
-            ids.extend((1..=count).map(|number| NodeId::new(letter, number)));
-        }
-        let peers = ids
-            .iter()
-            .map(|me: &NodeId| {
-                let same = |id: &&NodeId| id.letter() == me.letter() && *id != me;
-                ids.iter().filter(same).copied().collect()
-            })
-            .collect();
-        Roster { ids, ranges_by_letter: ranges, peers }
-    }
-
-    /// Creates a roster of [named](NodeId::named) nodes, in this order. They have no peers.
-    pub fn named(ids: Vec<NodeId>) -> Roster {
-        Roster { peers: vec![Vec::new(); ids.len()], ids, ranges_by_letter: [(0, 0); 26] }
-    }
-
-    /// Returns the nodes that an id [covers](NodeId::covers).
-    pub fn members(&self, id: NodeId) -> Vec<NodeId> {
-        self.ids.iter().copied().filter(|node| id.covers(*node)).collect()
-    }
-
-    /// Returns all nodes in slot order.
-    pub fn ids(&self) -> &[NodeId] {
-        &self.ids
-    }
-
-    /// Returns all nodes with this letter, sorted.
-    pub fn all(&self, letter: char) -> &[NodeId] {
-        let (start, count) = self.ranges_by_letter[letter_index(letter)];
-        &self.ids[start..start + count]
-    }
-
-    /// Returns the node's slot, which is its index in `ids`, or `None` if it is not in this world.
-    #[inline(always)]
-    pub fn slot(&self, id: NodeId) -> Option<usize> {
-        if id.is_named() {
-            return self.ids.iter().position(|node| *node == id);
-        }
-        let (start, count) = self.ranges_by_letter[letter_index(id.letter())];
-        let index = usize::from(id.number()) - 1;
-        (index < count).then_some(start + index)
-    }
-}
-
-fn letter_index(letter: char) -> usize {
-    letter as usize - 'a' as usize
 }

@@ -6,8 +6,9 @@
 use faultline_sim::{Cx, Field, Look, NodeId, NodeView, Span, Time, Value, exactly};
 
 use super::message::{Answer, JobMsg, JobTimer, Request, StorageWrite, TaskId};
-use super::rules::JobRule;
+use super::rules::reasons;
 use super::{Job, JobProtocol, Jobs, node_index};
+use crate::fire;
 
 /// A node that uses the leader for a job.
 #[derive(Clone, Debug, PartialEq)]
@@ -115,9 +116,7 @@ impl JobClient {
             (JobTimer::Work, Activity::Working { task }) => self.deliver_result(task, cx),
             (JobTimer::Write, Activity::LeaseChecked { token, until, writes }) => {
                 let storage = cx.all('s')[0];
-                cx.fire(JobRule::WriteUnderLease.into(), || {
-                    format!("it checked its clock {WRITE_DELAY} ago; its token is {token}")
-                });
+                fire!(cx, WriteUnderLease, write_delay = WRITE_DELAY, token);
                 self.doing = Activity::Writing { token, until, writes: writes - 1 };
                 cx.send(storage, JobMsg::Store(StorageWrite::WithToken(token)).into());
                 cx.set_timer(JobTimer::Answer.into(), exactly(job_settings(cx).patience));
@@ -141,9 +140,7 @@ impl JobClient {
                 self.send_new_request(Request::Finish(task), cx);
             }
             (JobMsg::Fenced(seen), Activity::Writing { token, .. }) => {
-                cx.fire(JobRule::FencedOff.into(), || {
-                    format!("its token is {token}, and {from} has already seen {seen}")
-                });
+                fire!(cx, FencedOff, token, from, seen);
                 self.become_idle(cx);
             }
             // Ignore delayed and duplicate messages.
@@ -175,7 +172,7 @@ impl JobClient {
 
     fn send_new_request<P: JobProtocol>(&mut self, request: Request, cx: &mut Cx<'_, P>) {
         let leader = self.leader;
-        cx.fire(JobRule::Ask.into(), || format!("{leader} was the last leader it knew: {request}"));
+        fire!(cx, Ask, leader, request);
         self.send(request, 0, cx);
     }
 
@@ -200,9 +197,7 @@ impl JobClient {
         let members = cx.all('n');
         self.leader = members[usize::from(silent.number()) % members.len()];
         let next = self.leader;
-        cx.fire(JobRule::AskAnother.into(), || {
-            format!("{silent} did not serve it, so it tries {next}")
-        });
+        fire!(cx, AskAnother, silent, next);
         self.send(request, 0, cx);
     }
 
@@ -215,9 +210,7 @@ impl JobClient {
     ) {
         match (answer, request) {
             (Answer::NotLeader(Some(leader)), _) if leader != from && hints < 3 => {
-                cx.fire(JobRule::FollowHint.into(), || {
-                    format!("{from} says that {leader} is the leader")
-                });
+                fire!(cx, FollowHint, from, leader);
                 self.leader = leader;
                 self.send(request, hints + 1, cx);
             }
@@ -286,7 +279,7 @@ impl JobClient {
         answer: Answer,
         cx: &mut Cx<'_, P>,
     ) {
-        cx.fire(JobRule::Answered.into(), || format!("{from} replied: {answer}"));
+        fire!(cx, Answered, from, answer);
         cx.cancel_timer(JobTimer::Answer.into());
         if answer != Answer::Busy {
             self.done += 1;
@@ -297,13 +290,11 @@ impl JobClient {
     fn on_version<P: JobProtocol>(&mut self, from: NodeId, version: u32, cx: &mut Cx<'_, P>) {
         let newest = self.newest;
         if job_settings(cx).monotonic && version < newest {
-            cx.fire(JobRule::RefuseOlder.into(), || {
-                format!("{from} knows version {version}, and it has already seen {newest}")
-            });
+            fire!(cx, RefuseOlder, from, version, newest);
             // Another member may have a newer version.
             return cx.set_timer(JobTimer::Answer.into(), exactly(WRITE_INTERVAL));
         }
-        cx.fire(JobRule::UseVersion.into(), || format!("{from} knows version {version}"));
+        fire!(cx, UseVersion, from, version);
         cx.cancel_timer(JobTimer::Answer.into());
         (self.newest, self.done) = (version, self.done + 1);
         self.become_idle(cx);
@@ -319,14 +310,10 @@ impl JobClient {
     ) {
         let now = cx.now();
         if now + WRITE_DELAY >= until {
-            cx.fire(JobRule::LeaseOver.into(), || {
-                format!("its lease (token {token}) has only {} left", until.since(now))
-            });
+            fire!(cx, LeaseOver, token, now = until.since(now));
             return self.become_idle(cx);
         }
-        cx.fire(JobRule::LookAtClock.into(), || {
-            format!("its lease lasts another {}, and a write takes {WRITE_DELAY}", until.since(now))
-        });
+        fire!(cx, LookAtClock, write_delay = WRITE_DELAY, now = until.since(now));
         self.doing = Activity::LeaseChecked { token, until, writes };
         cx.set_timer(JobTimer::Write.into(), exactly(WRITE_DELAY));
     }
@@ -349,9 +336,7 @@ impl JobClient {
 
     fn deliver_result<P: JobProtocol>(&mut self, task: TaskId, cx: &mut Cx<'_, P>) {
         let storage = cx.all('s')[0];
-        cx.fire(JobRule::DoWork.into(), || {
-            format!("{task} is finished, and the result goes to {storage}")
-        });
+        fire!(cx, DoWork, task, storage);
         self.doing = Activity::Delivering { task };
         cx.send(storage, JobMsg::Store(StorageWrite::TaskResult(task)).into());
         cx.set_timer(JobTimer::Answer.into(), exactly(job_settings(cx).patience));

@@ -40,7 +40,7 @@ pub use client::JobClient;
 pub use leader_state::{Decision, LeaderState};
 pub use message::{Answer, JobMsg, JobTimer, Record, Request};
 pub use monitor::{CONFIG_FORWARD, DONE_ONCE, FENCED, IN_ORDER, JobMonitor, WRITES_KEPT};
-pub use rules::JobRule;
+pub use rules::{JobRule, reasons};
 pub use storage::Storage;
 
 /// Name of the metric that counts a primary's lost writes. Scripts, exports and comparisons identify the metric by it.

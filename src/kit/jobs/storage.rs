@@ -6,7 +6,8 @@ use faultline_sim::{Cx, Field, Look, NodeId, NodeView, Value};
 
 use super::JobProtocol;
 use super::message::{JobMsg, StorageWrite, TaskId};
-use super::rules::JobRule;
+use super::rules::reasons;
+use crate::fire;
 
 /// The storage node. Its own failures are not the subject of these labs, so it keeps everything in memory.
 #[derive(Clone, Debug, Default, PartialEq)]
@@ -44,17 +45,13 @@ impl Storage {
         let jobs = P::jobs(cx.config());
         if let (Some((newest, by)), true) = (older, jobs.fencing && !jobs.takes_any_token) {
             self.fenced += 1;
-            cx.fire(JobRule::Fence.into(), || {
-                format!("{from} has token {token}, but {by} has already used {newest}")
-            });
+            fire!(cx, Fence, from, token, by, newest);
             return cx.send(from, JobMsg::Fenced(newest).into());
         }
-        cx.fire(JobRule::Store.into(), || match older {
-            Some((newest, by)) => {
-                format!("{from} has token {token}; {by} has already used {newest}, but tokens are not checked")
-            }
-            None => format!("{from} has token {token}, the highest so far"),
-        });
+        match older {
+            Some((newest, by)) => fire!(cx, Store, from, token, by, newest),
+            None => fire!(cx, Store::Case2, from, token),
+        }
         if older.is_some() {
             self.late += 1;
         } else {
@@ -73,17 +70,15 @@ impl Storage {
     ) {
         let known = self.effects.keys().find(|known| known.number == task.number).copied();
         if let (Some(known), true) = (known, P::jobs(cx.config()).idempotent) {
-            cx.fire(JobRule::KnowAgain.into(), || {
-                format!("task number {} has already taken effect, as {known}", task.number)
-            });
+            fire!(cx, KnowAgain, known, number = task.number);
         } else {
             let times = self.effects.entry(task).or_insert(0);
             *times += 1;
             let times = *times;
-            cx.fire(JobRule::Store.into(), || match times {
-                1 => format!("{task} takes effect for the first time"),
-                _ => format!("{task} takes effect again: {times} times so far"),
-            });
+            match times {
+                1 => fire!(cx, Store::Case3, task),
+                _ => fire!(cx, Store::Case4, task, times),
+            }
         }
         cx.send(from, JobMsg::Stored.into());
     }

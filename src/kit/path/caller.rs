@@ -6,7 +6,9 @@ use super::forwarded_outcome;
 use super::mechanism::{AfterCall, CallResult, Job, JobState, Mechanism, Step};
 use super::message::{CallId, Msg, Outcome, Reply, Request};
 use super::node::{PathNode, RETRY_DEADLINES, TIMEOUT_DEADLINES};
+use super::rule::reasons;
 use super::rule::{PathRule, Rule};
+use crate::fire;
 
 /// A call that is in progress.
 #[derive(Clone, Copy, Debug)]
@@ -79,7 +81,7 @@ impl<M: Mechanism> PathNode<M> {
         cx.trust(from);
         let Some(&Attempt { job_id, .. }) = self.calls.get(call) else {
             self.tally.late += u64::from(outcome.is_good());
-            cx.fire(Rule::Path(PathRule::LateAnswer), || format!("{call} has already ended"));
+            fire!(cx, LateAnswer, call);
             return;
         };
         self.end_call(call, outcome, pushback, cx);
@@ -104,9 +106,7 @@ impl<M: Mechanism> PathNode<M> {
         if self.timeout_history.record_timeout(to, sent) {
             cx.suspect(to);
         }
-        cx.fire(Rule::Path(PathRule::TimeOut), || {
-            format!("{to} did not answer {call} within {waited}")
-        });
+        fire!(cx, TimeOut, to, call, waited);
         match self.mech.keeps_thread(job, cx) {
             Some(longest) => self.report_timeout_upstream(id, call, longest, cx),
             None => self.end_call(call, Outcome::TimedOut, None, cx),

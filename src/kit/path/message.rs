@@ -230,6 +230,12 @@ pub enum Command<C> {
 /// Maximum number of requests in a batch.
 pub const BATCH_MAX: u32 = 5_000;
 
+/// The keywords of the commands that every lab on the path has.
+pub const COMMAND_KEYWORDS: &[&str] = &["request", "batch", "mend"];
+
+/// The keywords of the faults that every lab on the path has.
+pub const FAULT_KEYWORDS: &[&str] = &["slow", "failing", "pattern", "capacity", "drop", "delay"];
+
 impl<C: FromStr<Err = String>> FromStr for Command<C> {
     type Err = String;
 

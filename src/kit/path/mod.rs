@@ -44,6 +44,8 @@ mod users;
 pub mod validate;
 mod view;
 
+#[doc(hidden)]
+pub use message::{COMMAND_KEYWORDS, FAULT_KEYWORDS};
 pub use super::Nothing;
 pub use flow::Flow;
 pub use latency::Latencies;

@@ -13,12 +13,14 @@ use super::load::DeadlineQueue;
 use super::mechanism::{Capacity, Config, Dequeue, Job, JobState, Load, Mechanism, Rejection};
 use super::message::{CallId, Class, Command, Fault, Msg, Outcome, Reply, Request, Timer};
 use super::meter::{ClientLatencies, Tally};
+use super::rule::reasons;
 use super::rule::{PathRule, Rule};
 use super::sequence_map::SequenceMap;
 use super::timeout_history::TimeoutHistory;
 use super::traffic::{PoolTraffic, RequestLocation};
 use super::users::Users;
 use super::view;
+use crate::fire;
 
 /// Maximum number of requests in progress at one node. Further requests are rejected.
 pub const JOBS_MAX: usize = 20_000;
@@ -436,12 +438,7 @@ impl<M: Mechanism> PathNode<M> {
         let free = busy < room.threads + beyond;
         if !free && (waiting >= room.queue + beyond || self.jobs.len() >= JOBS_MAX) {
             self.record_rejection(Outcome::Refused, cx);
-            cx.fire(Rule::Path(PathRule::RefuseFull), || {
-                format!(
-                    "{busy} of {} threads are busy, and {waiting} of {} queue slots are in use",
-                    room.threads, room.queue
-                )
-            });
+            fire!(cx, RefuseFull, busy, waiting, threads = room.threads, queue = room.queue);
             return Self::send_reply(caller, Outcome::Refused, None, cx);
         }
         let job = Job {
@@ -470,9 +467,7 @@ impl<M: Mechanism> PathNode<M> {
         } else {
             self.pools[pool_index].queue.push_back(id);
             self.schedule_queue_timeout(id, cx);
-            cx.fire(Rule::Path(PathRule::WaitInQueue), || {
-                format!("{busy} of {} threads are busy", room.threads)
-            });
+            fire!(cx, WaitInQueue, busy, threads = room.threads);
         }
     }
 
@@ -528,9 +523,7 @@ impl<M: Mechanism> PathNode<M> {
             cx.activate_fault("capacity");
         }
         self.deadline_queues[WORK_DEADLINES].add(until, id);
-        cx.fire(Rule::Path(PathRule::StartWork), || {
-            format!("{key} has a thread now, and {busy} of {threads} are busy")
-        });
+        fire!(cx, StartWork, key, busy, threads);
     }
 
     /// Starts work on a request that has just arrived, and finishes that work immediately if it takes no time. Requests
@@ -556,7 +549,7 @@ impl<M: Mechanism> PathNode<M> {
         if self.health.fails(&mut || cx.pick(1_000_000)) {
             cx.activate_fault("failing");
             cx.activate_fault("pattern");
-            cx.fire(Rule::Path(PathRule::FailWork), || format!("the work on {key} failed"));
+            fire!(cx, FailWork, key);
             return self.finish_request(id, Outcome::Failed, cx);
         }
         self.advance_request(id, cx);
@@ -615,7 +608,7 @@ impl<M: Mechanism> PathNode<M> {
         }
         let key = job.key;
         if outcome.is_good() {
-            cx.fire(Rule::Path(PathRule::Answer), || format!("the work on {key} is done"));
+            fire!(cx, Answer, key);
         }
         if !job.given_up {
             Self::send_reply(job.caller, outcome, None, cx);

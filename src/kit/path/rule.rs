@@ -18,4 +18,10 @@ impl<R: Into<&'static str>> From<Rule<R>> for &'static str {
     }
 }
 
+impl<R> From<PathRule> for Rule<R> {
+    fn from(rule: PathRule) -> Rule<R> {
+        Rule::Path(rule)
+    }
+}
+
 crate::rules!(PathRule in "path");

@@ -8,7 +8,9 @@ use super::message::{BATCH_MAX, Class, Key, Outcome, Validity};
 use super::node::{
     ARRIVAL_DEADLINES, JOBS_MAX, PathNode, UNIT_INTERVAL_RESOLUTION, to_unit_interval,
 };
+use super::rule::reasons;
 use super::rule::{PathRule, Rule};
+use crate::fire;
 
 /// The state of a client's users. With closed arrivals, each user sends a request, waits for the answer, thinks, and
 /// repeats.
@@ -148,7 +150,7 @@ impl<M: Mechanism> PathNode<M> {
             state: JobState::Calling,
             trace: cx.begin_request(),
         };
-        cx.fire(Rule::Path(PathRule::SendRequest), || format!("a user sent {key}"));
+        fire!(cx, SendRequest, key);
         self.waits.just_changed.push((key, None));
         let id = self.insert_job(job);
         self.advance_request(id, cx);

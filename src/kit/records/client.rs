@@ -6,6 +6,8 @@ use faultline_sim::{Cx, NodeId, Protocol, Span, exactly};
 
 use super::RecordRule;
 use super::message::{Answer, Number, Request};
+use super::reasons;
+use crate::fire;
 
 /// A protocol whose clients are [`Client`]s.
 pub trait RecordProtocol:
@@ -161,9 +163,7 @@ impl Client {
             }
             ClientTimer::Answer => {
                 let waited = settings.patience;
-                cx.fire(RecordRule::WriteAgain.into(), || {
-                    format!("no answer arrived within {waited}")
-                });
+                fire!(cx, WriteAgain, waited);
                 self.send_write(cx);
             }
         }
@@ -182,9 +182,7 @@ impl Client {
                 self.write(record, value, cx);
             }
             Request::Read { .. } | Request::Write { .. } => {
-                cx.fire(RecordRule::NoSuchRecord.into(), || {
-                    format!("records are 1 to {records}, and values 0 to {greatest}")
-                });
+                fire!(cx, NoSuchRecord, records, greatest);
             }
         }
     }
@@ -198,7 +196,7 @@ impl Client {
         let number = self.next_request_number();
         (self.pending_read, self.last_read_record) = (Some(number), record);
         cx.save(self.durable.into());
-        cx.fire(RecordRule::ReadRecord.into(), || format!("it needs the value of record {record}"));
+        fire!(cx, ReadRecord, record);
         cx.send(P::pace(cx.config()).keeper, Request::Read { record, number }.into());
     }
 
@@ -207,9 +205,7 @@ impl Client {
         self.durable.pending_write = Some(PendingWrite { record, number, value });
         self.last_written_record = record;
         cx.save(self.durable.into());
-        cx.fire(RecordRule::WriteRecord.into(), || {
-            format!("record {record} gets the new value {value}")
-        });
+        fire!(cx, WriteRecord, record, value);
         self.send_write(cx);
     }
 
@@ -231,30 +227,22 @@ impl Client {
                 self.durable.pending_write = None;
                 cx.save(self.durable.into());
                 cx.cancel_timer(ClientTimer::Answer.into());
-                cx.fire(RecordRule::HearWritten.into(), || {
-                    format!("the write of record {record} is confirmed")
-                });
+                fire!(cx, HearWritten, record);
             }
             Answer::Value { record, number, value } if self.pending_read == Some(number) => {
                 (self.pending_read, self.last_read_result) = (None, Some((record, Some(value))));
-                cx.fire(RecordRule::HearValue.into(), || {
-                    format!("record {record} is {value} according to the answer")
-                });
+                fire!(cx, HearValue, record, value);
                 cx.trust(server);
             }
             Answer::Lost { record, number } if self.pending_read == Some(number) => {
                 (self.pending_read, self.last_read_result) = (None, Some((record, None)));
-                cx.fire(RecordRule::HearLost.into(), || {
-                    format!("the value of record {record} is lost")
-                });
+                fire!(cx, HearLost, record);
                 cx.suspect(server);
             }
             Answer::Written { number, .. }
             | Answer::Value { number, .. }
             | Answer::Lost { number, .. } => {
-                cx.fire(RecordRule::IgnoreOldAnswer.into(), || {
-                    format!("request {number} is no longer pending")
-                });
+                fire!(cx, IgnoreOldAnswer, number);
             }
         }
     }

@@ -4,6 +4,7 @@
 use std::collections::VecDeque;
 
 use faultline_kit::breaker::{Admission, Breaker, CallOutcome, Decision, State, Ticket};
+use faultline_kit::fire;
 use faultline_kit::path::{
     self, AfterCall, CallId, CallResult, Job, Key, Mechanism, Outcome, PathCx, Rule as PathRule,
     Step, Timer,
@@ -15,7 +16,7 @@ use super::config::Config;
 use super::message::{Command, Fault};
 use super::printed::{AsPrintedBreaker, StateKind, WallTime};
 use super::retries::RetryState;
-use super::rules::Rule;
+use super::rules::{Rule, reasons};
 use super::variants::Flaw;
 use super::{mutations, view};
 
@@ -163,7 +164,7 @@ impl Mechanism for BreakerGuard {
         match command {
             Command::Cancel => {
                 let count = open.len();
-                fire_rule(cx, Rule::CancelCalls, || format!("calls in progress: {count}"));
+                fire!(cx, CancelCalls, count);
                 open
             }
         }
@@ -171,7 +172,7 @@ impl Mechanism for BreakerGuard {
 
     fn fault(&mut self, fault: Fault, cx: PathCx<Self>) {
         let Fault::ClockBack(by) = fault;
-        fire_rule(cx, Rule::SetClockBack, || format!("it is set back by {by}"));
+        fire!(cx, SetClockBack, by);
         if let BreakerImpl::AsPrinted { clock_set_back: back, .. } = &mut self.breaker {
             *back += by;
         }
@@ -241,9 +242,7 @@ impl BreakerGuard {
         let timeout = cx.config().call_timeout;
         match &self.breaker {
             BreakerImpl::None => {
-                fire_rule(cx, Rule::NoBreaker, || {
-                    format!("there is no breaker in front of {SERVICE}")
-                });
+                fire!(cx, NoBreaker, service = SERVICE);
                 call_step(SERVICE, Some(timeout), NO_BREAKER_TICKET)
             }
             BreakerImpl::Corrected(_) => self.admit_corrected(job, cx),
@@ -270,7 +269,7 @@ impl BreakerGuard {
         }
         match (admission, probes) {
             (Admission::Admitted(ticket), None) => {
-                fire_rule(cx, Rule::AdmitClosed, || "the breaker is closed".to_string());
+                fire!(cx, AdmitClosed);
                 self.on_admitted(job, CallTicket { ticket, is_probe: false }, cx)
             }
             (Admission::Admitted(ticket), Some(probes)) => {
@@ -285,12 +284,12 @@ impl BreakerGuard {
                 self.on_admitted(job, CallTicket { ticket, is_probe: true }, cx)
             }
             (Admission::Open(left), _) => {
-                fire_rule(cx, Rule::RefuseOpen, || format!("it stays open for another {left}"));
+                fire!(cx, RefuseOpen, left);
                 self.on_rejected(job, cx)
             }
             (Admission::NoPermit, _) => {
                 let permits = probes.map_or(0, |probes| probes.permits);
-                fire_rule(cx, Rule::RefuseNoPermit, || format!("0 of {permits} permits are free"));
+                fire!(cx, RefuseNoPermit, permits);
                 self.on_rejected(job, cx)
             }
         }
@@ -313,9 +312,7 @@ impl BreakerGuard {
     fn report_half_open(&mut self, now: Time, trigger: &'static str, cx: PathCx<Self>) {
         self.last_change = (now, ChangeReason::WaitOver);
         let permits = cx.config().breaker_settings().permits;
-        fire_rule(cx, Rule::HalfOpen, || {
-            format!("the wait is over, noticed {trigger}, and {permits} calls may test the service")
-        });
+        fire!(cx, HalfOpen, trigger, permits);
     }
 
     pub(super) fn record_result(
@@ -329,9 +326,7 @@ impl BreakerGuard {
         let result = match call_result.outcome {
             Outcome::Ok | Outcome::Degraded => CallOutcome::Success,
             Outcome::Invalid if cx.config().has(Flaw::CallersErrorsCount) => {
-                fire_rule(cx, Rule::CallersErrorsCount, || {
-                    format!("{} was invalid, and still counts", job.key)
-                });
+                fire!(cx, CallersErrorsCount, key = job.key);
                 CallOutcome::Failure
             }
             Outcome::Invalid | Outcome::Cancelled => CallOutcome::Ignored,
@@ -412,14 +407,14 @@ impl BreakerGuard {
                 fire_rule(cx, Rule::TripSlow, || view::describe_slow_rate(&rates, &settings))
             }
             Decision::ConsecutiveFailures(count) => {
-                fire_rule(cx, Rule::TripInARow, || format!("the last {count} calls failed"));
+                fire!(cx, TripInARow, count);
             }
             Decision::ProbesSucceeded => {
-                fire_rule(cx, Rule::ProbesClose, || "the probes succeeded".into());
+                fire!(cx, ProbesClose);
                 return cx.trust(SERVICE);
             }
             Decision::ProbesFailed => {
-                fire_rule(cx, Rule::ProbesReopen, || "the probes failed".into())
+                fire!(cx, ProbesReopen)
             }
             Decision::Counted | Decision::Ignored | Decision::Stale => return,
         }
@@ -448,13 +443,9 @@ impl BreakerGuard {
         if !breaker.try_admit(WallTime::at(now, *back), timeout) {
             let since = now.since(*failed_at);
             if since > timeout {
-                fire_rule(cx, Rule::PrintedWallClock, || {
-                    format!("the last failure was {since} ago, but not by the wall clock")
-                });
+                fire!(cx, PrintedWallClock, since);
             }
-            fire_rule(cx, Rule::PrintedRefuse, || {
-                format!("the state is OPEN, and the timeout of {timeout} is not over")
-            });
+            fire!(cx, PrintedRefuse, timeout);
             return self.reject_call();
         }
         let ticket = Ticket { generation: breaker.transition_count };
@@ -466,16 +457,10 @@ impl BreakerGuard {
         match (before, breaker.state) {
             (StateKind::Open, StateKind::HalfOpen) => {
                 self.last_change = (now, ChangeReason::AsPrinted("the timeout is over"));
-                fire_rule(cx, Rule::PrintedHalfOpen, || {
-                    format!("the last failure was more than {timeout} ago")
-                });
+                fire!(cx, PrintedHalfOpen, timeout);
             }
-            (_, StateKind::HalfOpen) => fire_rule(cx, Rule::PrintedAdmitAll, || {
-                format!(
-                    "the state is HALF_OPEN, and {count} probes are in progress, including this one"
-                )
-            }),
-            _ => fire_rule(cx, Rule::PrintedCall, || "the state is CLOSED".to_string()),
+            (_, StateKind::HalfOpen) => fire!(cx, PrintedAdmitAll, count),
+            _ => fire!(cx, PrintedCall),
         }
         call_step(SERVICE, None, CallTicket { ticket, is_probe: probe })
     }
@@ -543,9 +528,7 @@ impl BreakerGuard {
                 if opened {
                     self.last_change =
                         (now, ChangeReason::AsPrinted("failure_count has reached the threshold"));
-                    fire_rule(cx, Rule::PrintedOpen, || {
-                        format!("failure_count has reached the threshold of {count}")
-                    });
+                    fire!(cx, PrintedOpen, count);
                     cx.suspect(SERVICE);
                 }
             }

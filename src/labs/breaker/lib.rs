@@ -188,79 +188,19 @@ pub static LAB: Lab = Lab {
     ..Lab::EMPTY
 };
 
-static SCENARIOS: &[Scenario] = &[
-    Scenario {
-        id: "outage-with-a-breaker",
-        title: "An outage, with a breaker",
-        shows: "The service hangs for 3 s. The breaker opens, so the gateway keeps its threads, and users are served soon after.",
-        script: include_str!("scenarios/outage-with-a-breaker.txt"),
-    },
-    Scenario {
-        id: "outage-without-one",
-        title: "The same outage without a breaker",
-        shows: "Every call waits for its timeout, and users are served only seconds after the service works again.",
-        script: include_str!("scenarios/outage-without-one.txt"),
-    },
-    Scenario {
-        id: "noise-is-not-an-outage",
-        title: "A few failures are not an outage",
-        shows: "One call in 20 fails, and the breaker stays closed.",
-        script: include_str!("scenarios/noise-is-not-an-outage.txt"),
-    },
-    Scenario {
-        id: "slow-is-an-outage",
-        title: "Slow answers open the breaker",
-        shows: "No call fails, but all are slow: the slow-call rate opens the breaker.",
-        script: include_str!("scenarios/slow-is-an-outage.txt"),
-    },
-    Scenario {
-        id: "four-of-five-in-a-row",
-        title: "Four of five, in a row",
-        shows: "Four of five calls fail, but never five in a row. A breaker that counts failures in a row stays closed.",
-        script: include_str!("scenarios/four-of-five-in-a-row.txt"),
-    },
-    Scenario {
-        id: "cut-off",
-        title: "Slow answers, then a cut link",
-        shows: "The network fails, not the service. The breaker cannot tell the difference, and does not need to.",
-        script: include_str!("scenarios/cut-off.txt"),
-    },
-    Scenario {
-        id: "three-in-a-row",
-        title: "Three services in a chain",
-        shows: "The last one hangs. Threads of all three wait for it until the breaker opens.",
-        script: include_str!("scenarios/three-in-a-row.txt"),
-    },
-    Scenario {
-        id: "retries-outermost",
-        title: "Retries outermost",
-        shows: "The breaker counts every attempt. So it opens early, and that ends the retries.",
-        script: include_str!("scenarios/retries-outermost.txt"),
-    },
-    Scenario {
-        id: "breaker-outermost",
-        title: "Breaker outermost",
-        shows: "Three attempts count as one result, so the same outage opens the breaker later.",
-        script: include_str!("scenarios/breaker-outermost.txt"),
-    },
-    Scenario {
-        id: "retries-hammer-an-open-breaker",
-        title: "Retries hammer an open breaker",
-        shows: "Rejected calls are retried like failed ones. Users wait longer for the same error.",
-        script: include_str!("scenarios/retries-hammer-an-open-breaker.txt"),
-    },
-    Scenario {
-        id: "more-than-it-can-take",
-        title: "Overload opens the breaker",
-        shows: "To the breaker, a full queue looks like a failing service: it opens and closes again and again.",
-        script: include_str!("scenarios/more-than-it-can-take.txt"),
-    },
-    Scenario {
-        id: "as-printed-never-opens",
-        title: "As printed: it never opens",
-        shows: "Four of five calls fail, and the course's breaker stays closed.",
-        script: include_str!("scenarios/as-printed-never-opens.txt"),
-    },
+static SCENARIOS: &[Scenario] = faultline_kit::scenarios![
+    "outage-with-a-breaker",
+    "outage-without-one",
+    "noise-is-not-an-outage",
+    "slow-is-an-outage",
+    "four-of-five-in-a-row",
+    "cut-off",
+    "three-in-a-row",
+    "retries-outermost",
+    "breaker-outermost",
+    "retries-hammer-an-open-breaker",
+    "more-than-it-can-take",
+    "as-printed-never-opens",
 ];
 
 fn start(setup: &Setup) -> Result<Box<dyn Run>, String> {

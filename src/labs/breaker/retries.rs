@@ -4,6 +4,7 @@
 //! outermost, it admits the request once and records only the result of the last attempt.
 
 use faultline_kit::choices;
+use faultline_kit::fire;
 use faultline_kit::path::{self, AfterCall, CallResult, Job, Outcome, PathCx, Step};
 use faultline_sim::panel::Passage;
 use faultline_sim::{Span, Time};
@@ -12,7 +13,7 @@ use super::guard::{
     BreakerGuard, BreakerImpl, CallTicket, GATEWAY, NO_BREAKER_TICKET, SERVICE, call_step,
     fire_rule,
 };
-use super::rules::Rule;
+use super::rules::{Rule, reasons};
 use super::variants::Flaw;
 
 /// The gateway's retry settings.
@@ -62,13 +63,11 @@ impl BreakerGuard {
         }
         let (ticket, _) = job.note.admission?;
         if cx.config().flaw == Some(Flaw::RetryTakesPermit) {
-            fire_rule(cx, Rule::RetryTakesPermit, || format!("{} needs another attempt", job.key));
+            fire!(cx, RetryTakesPermit, key = job.key);
             return None;
         }
         let count = job.note.attempts;
-        fire_rule(cx, Rule::RetryInside, || {
-            format!("{}: attempt {count}, unseen by the breaker", job.key)
-        });
+        fire!(cx, RetryInside, count, key = job.key);
         Some(call_step(SERVICE, Some(cx.config().call_timeout), ticket))
     }
 
@@ -99,9 +98,7 @@ impl BreakerGuard {
         }
         self.rejected_calls += 1;
         self.record_outcome(Passage::Refused);
-        fire_rule(cx, Rule::RetryRejected, || {
-            format!("the next attempt for {} is in {}", job.key, retries.delay)
-        });
+        fire!(cx, RetryRejected, key = job.key, delay = retries.delay);
         Step::Wait(retries.delay)
     }
 
@@ -127,12 +124,15 @@ impl BreakerGuard {
             return AfterCall::Answer(path::forwarded_outcome(GATEWAY, call_result.outcome));
         }
         let (next, ended) = (job.note.attempts + 1, call_result.outcome.ended());
-        fire_rule(cx, Rule::Retry, || {
-            format!(
-                "{} {ended}, and attempt {next} of {} is in {}",
-                job.key, retries.max_attempts, retries.delay
-            )
-        });
+        fire!(
+            cx,
+            Retry,
+            ended,
+            next,
+            key = job.key,
+            max_attempts = retries.max_attempts,
+            delay = retries.delay
+        );
         AfterCall::Again(retries.delay)
     }
 }

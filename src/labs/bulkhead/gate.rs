@@ -2,6 +2,7 @@
 
 use std::collections::VecDeque;
 
+use faultline_kit::fire;
 use faultline_kit::path::shares::ClassCounts;
 use faultline_kit::path::{
     self, AfterCall, CallId, CallResult, Class, Dequeue, Job, Load, Mechanism, Nothing, Outcome,
@@ -12,7 +13,7 @@ use faultline_sim::{Field, NodeId, Panel, Span, Time};
 
 use super::config::{Config, DEPENDENCIES, Isolation, next_in_chain};
 use super::mechanism::{Admission, Permits, has_waited_too_long};
-use super::rules::Rule;
+use super::rules::{Rule, reasons};
 use super::variants::Flaw;
 
 #[derive(Clone, Debug)]
@@ -80,9 +81,7 @@ impl Mechanism for Bulkheads {
             'c' => call_step(GATEWAY, user_timeout),
             'g' => {
                 let index = dependency_index(job.class);
-                fire_rule(cx, Rule::CallDependency, || {
-                    format!("{} needs {}", job.key, DEPENDENCY_NAMES[index])
-                });
+                fire!(cx, CallDependency, key = job.key, index = DEPENDENCY_NAMES[index]);
                 call_step(NodeId::new('s', index as u8 + 1), timeout)
             }
             _ => match next_in_chain(self.me, self.layers) {
@@ -109,15 +108,13 @@ impl Mechanism for Bulkheads {
         let pool = self.pool(request);
         self.has_free_thread[pool] = load.busy + 1 < load.room.threads;
         if self.isolation == Isolation::Pools && pool != index {
-            fire_rule(cx, Rule::Borrow, || {
-                format!("all threads for {} are busy", DEPENDENCY_NAMES[index])
-            });
+            fire!(cx, Borrow, index = DEPENDENCY_NAMES[index]);
         }
         match self.isolation {
             Isolation::Pools
                 if cx.config().has(Flaw::CountsAll) && self.has_free_thread.contains(&false) =>
             {
-                fire_rule(cx, Rule::CountAll, || "the pool of another dependency is full".into());
+                fire!(cx, CountAll);
                 REFUSED
             }
             Isolation::Shared | Isolation::Pools => Ok(()),
@@ -152,9 +149,7 @@ impl Mechanism for Bulkheads {
             return Dequeue::Take(id);
         }
         if cx.config().has(Flaw::WaitsForEver) {
-            fire_rule(cx, Rule::WaitForEver, || {
-                format!("{key} has already waited for {}", now.since(job.came))
-            });
+            fire!(cx, WaitForEver, key, came = now.since(job.came));
             return Dequeue::Take(id);
         }
         Dequeue::Drop(id, self.on_queue_timeout(job, cx))
@@ -162,7 +157,7 @@ impl Mechanism for Bulkheads {
 
     fn on_queue_timeout(&mut self, job: &Job<()>, cx: PathCx<Self>) -> Outcome {
         let age = cx.now().since(job.came);
-        fire_rule(cx, Rule::WaitedTooLong, || format!("{} has waited for {age}", job.key));
+        fire!(cx, WaitedTooLong, age, key = job.key);
         Outcome::Refused
     }
 
@@ -172,14 +167,10 @@ impl Mechanism for Bulkheads {
         }
         let (key, name) = (job.key, DEPENDENCY_NAMES[dependency_index(job.class)]);
         if cx.config().has(Flaw::NoReadTimeout) {
-            fire_rule(cx, Rule::WaitWithoutEnd, || {
-                format!("{key} timed out, but its thread waits for {name} forever")
-            });
+            fire!(cx, WaitWithoutEnd, key, name);
             return Some(FOREVER);
         }
-        fire_rule(cx, Rule::ThreadStaysBusy, || {
-            format!("{key} timed out, and its thread still waits for {name}")
-        });
+        fire!(cx, ThreadStaysBusy, key, name);
         Some(READ_TIMEOUT)
     }
 
@@ -187,7 +178,7 @@ impl Mechanism for Bulkheads {
         let index = dependency_index(job.class);
         if job.given_up {
             let since = cx.now().since(job.came);
-            fire_rule(cx, Rule::ThreadIsFreeAtLast, || format!("{} held it for {since}", job.key));
+            fire!(cx, ThreadIsFreeAtLast, since, key = job.key);
         }
         if job.caller.is_none() {
             self.outcomes.count(job.class.0, outcome.is_good());
@@ -200,15 +191,10 @@ impl Mechanism for Bulkheads {
             return;
         }
         if !self.permits.release(index, outcome == Outcome::Failed, cx.config().flaw) {
-            return fire_rule(cx, Rule::PermitLeaks, || format!("{} ended with an error", job.key));
+            return fire!(cx, PermitLeaks, key = job.key);
         }
         let (all, free) = self.permits.total_and_free[index];
-        fire_rule(cx, Rule::GivePermitBack, || {
-            format!(
-                "the call to {} has ended, and {free} of {all} permits are free",
-                DEPENDENCY_NAMES[index]
-            )
-        });
+        fire!(cx, GivePermitBack, free, all, index = DEPENDENCY_NAMES[index]);
     }
 
     fn command(&mut self, command: Nothing, _: Vec<CallId>, _: PathCx<Self>) -> Vec<CallId> {
@@ -282,17 +268,13 @@ impl Bulkheads {
         let ((total, free), key) = (self.permits.total_and_free[index], request.key);
         match admission {
             Admission::Admitted => {
-                fire_rule(cx, Rule::TakePermit, || {
-                    format!("{key} took one, and {free} of {total} are left")
-                });
+                fire!(cx, TakePermit, key, free, total);
                 return Ok(());
             }
-            Admission::NoPermit => fire_rule(cx, Rule::RefuseNoPermit, || {
-                format!("0 of {total} permits for {} are free", DEPENDENCY_NAMES[index])
-            }),
-            Admission::SharedLimitReached(in_use) => fire_rule(cx, Rule::CountAll, || {
-                format!("{in_use} calls are in progress across all dependencies")
-            }),
+            Admission::NoPermit => {
+                fire!(cx, RefuseNoPermit, total, index = DEPENDENCY_NAMES[index])
+            }
+            Admission::SharedLimitReached(in_use) => fire!(cx, CountAll::Case2, in_use),
         }
         REFUSED
     }

@@ -151,49 +151,14 @@ pub static LAB: Lab = Lab {
     ..Lab::EMPTY
 };
 
-static SCENARIOS: &[Scenario] = &[
-    Scenario {
-        id: "shared",
-        title: "One pool for all",
-        shows: "A becomes slow and uses up all threads. Users of B and C are not served, although B and C work.",
-        script: include_str!("scenarios/shared.txt"),
-    },
-    Scenario {
-        id: "three-pools",
-        title: "Three pools",
-        shows: "The same slow A. Only its own pool is full, and users of B and C are served.",
-        script: include_str!("scenarios/three-pools.txt"),
-    },
-    Scenario {
-        id: "semaphores",
-        title: "Semaphores instead of pools",
-        shows: "The same slow A. When all its permits are in use, further requests for A are rejected at once.",
-        script: include_str!("scenarios/semaphores.txt"),
-    },
-    Scenario {
-        id: "a-timeout-is-half-a-wall",
-        title: "Short timeouts help, too",
-        shows: "One pool, but calls end after 300 ms. By Little's law, A then needs only 2 threads.",
-        script: include_str!("scenarios/a-timeout-is-half-a-wall.txt"),
-    },
-    Scenario {
-        id: "a-timeout-frees-no-thread",
-        title: "A timeout that frees no thread",
-        shows: "The same short timeouts, but the threads keep waiting for A. Once more, users of B and C are not served.",
-        script: include_str!("scenarios/a-timeout-frees-no-thread.txt"),
-    },
-    Scenario {
-        id: "too-small",
-        title: "A pool that is too small",
-        shows: "Requests for B are rejected while threads for A and C are idle. That is the price of bulkheads.",
-        script: include_str!("scenarios/too-small.txt"),
-    },
-    Scenario {
-        id: "the-link-to-a",
-        title: "The link to A fails",
-        shows: "The network fails instead of the service, and the bulkheads help just as well.",
-        script: include_str!("scenarios/the-link-to-a.txt"),
-    },
+static SCENARIOS: &[Scenario] = faultline_kit::scenarios![
+    "shared",
+    "three-pools",
+    "semaphores",
+    "a-timeout-is-half-a-wall",
+    "a-timeout-frees-no-thread",
+    "too-small",
+    "the-link-to-a",
 ];
 
 fn start(setup: &Setup) -> Result<Box<dyn Run>, String> {

@@ -4,6 +4,8 @@
 //! waiting for acknowledgements. A decision is lost if the leader fails before a copy arrives, and two leaders decide
 //! independently of each other.
 
+use faultline_kit::fire;
+use faultline_kit::jobs::reasons;
 use faultline_kit::jobs::{Answer, Decision, JobMsg, JobRule, JobView, Record, Request};
 use faultline_sim::{Cx, NodeId};
 
@@ -32,19 +34,17 @@ impl Member {
         let leads = matches!(self.role, Role::Leader { may_lead: true, .. });
         if !leads && request != Request::Read {
             let leader = self.known_leader().filter(|leader| *leader != me);
-            cx.fire(Rule::Job(JobRule::Refuse), || match leader {
-                Some(leader) => format!("{me} follows {leader}"),
-                None => format!("{me} knows no leader"),
-            });
+            match leader {
+                Some(leader) => fire!(cx, Refuse, leader),
+                None => fire!(cx, Refuse::Case2),
+            }
             return self.send_answer(from, Answer::NotLeader(leader), cx);
         }
         let jobs = Node::jobs(cx.config());
         let token = self.epoch.0 * TOKENS_PER_EPOCH;
         match self.job_state.decide((me, from), request, (now, token), jobs) {
             Decision::Answer(answer) => {
-                cx.fire(Rule::Job(JobRule::AnswerAtOnce), || {
-                    format!("nothing has to be recorded for {from}: {answer}")
-                });
+                fire!(cx, AnswerAtOnce, from, answer);
                 self.send_answer(from, answer, cx);
             }
             Decision::Record { record, again } => self.record_decision(record, again, cx),
@@ -54,12 +54,10 @@ impl Member {
     /// Stores a decision in memory, replies to the client, and sends a copy to each peer.
     fn record_decision(&mut self, record: Record, is_reassignment: bool, cx: &mut Cx<'_, Node>) {
         if is_reassignment {
-            cx.fire(Rule::Job(JobRule::HandOutAgain), || {
-                format!("the first worker took too long: {record}")
-            });
+            fire!(cx, HandOutAgain, record);
         }
-        let (me, now) = (self.me, cx.now());
-        cx.fire(Rule::Job(JobRule::PutOnRecord), || format!("{me} keeps it in memory: {record}"));
+        let now = cx.now();
+        fire!(cx, PutOnRecord, record);
         self.job_state.record(record, now);
         let left = self.job_state.left(now, cx.config().jobs.lease);
         let (from, answer) = record.answer(left);
@@ -75,11 +73,11 @@ impl Member {
     }
 
     fn on_copy(&mut self, from: NodeId, record: Record, cx: &mut Cx<'_, Node>) {
-        let (me, now) = (self.me, cx.now());
+        let now = cx.now();
         if self.known_leader() != Some(from) {
-            return cx.fire(Rule::RefuseCopy, || format!("{me} does not follow {from}"));
+            return fire!(cx, RefuseCopy, from);
         }
-        cx.fire(Rule::AdoptCopy, || format!("{from} is the leader: {record}"));
+        fire!(cx, AdoptCopy, from, record);
         self.job_state.record(record, now);
     }
 }

@@ -192,121 +192,26 @@ pub static LAB: Lab = Lab {
     ..Lab::EMPTY
 };
 
-static SCENARIOS: &[Scenario] = &[
-    Scenario {
-        id: "lowest-notices",
-        title: "The highest node crashes, the lowest notices",
-        shows: "Every node between n1 and the highest live one holds an election: 19 messages for one new leader.",
-        script: include_str!("scenarios/lowest-notices.txt"),
-    },
-    Scenario {
-        id: "next-in-line-notices",
-        title: "The highest node crashes, the next one notices",
-        shows: "The same crash and the same new leader, but only 4 messages. The cost depends on which node notices first.",
-        script: include_str!("scenarios/next-in-line-notices.txt"),
-    },
-    Scenario {
-        id: "flapping-top-node",
-        title: "The highest node keeps crashing",
-        shows: "Whenever n5 restarts, it takes over from n4, although n4 works well. Whenever it crashes again, there is no leader for a while.",
-        script: include_str!("scenarios/flapping-top-node.txt"),
-    },
-    Scenario {
-        id: "two-bosses",
-        title: "A partition gives you two leaders",
-        shows: "Each side elects its highest node. Nothing in Bully tells the smaller side that it is in the minority.",
-        script: include_str!("scenarios/two-bosses.txt"),
-    },
-    Scenario {
-        id: "one-boss-by-quorum",
-        title: "The same partition, with a quorum",
-        shows: "A leader acts only while a majority acknowledges it, so the smaller side has no leader.",
-        script: include_str!("scenarios/one-boss-by-quorum.txt"),
-    },
-    Scenario {
-        id: "one-way-cut",
-        title: "A one-way cut",
-        shows: "n1 cannot hear the leader, but all others can. So it starts one election after another, and the others have to take part.",
-        script: include_str!("scenarios/one-way-cut.txt"),
-    },
-    Scenario {
-        id: "lost-coordinator",
-        title: "A lost COORDINATOR",
-        shows: "n1 got an OK and waits for a leader that has already been elected. It gives up and tries again in a new epoch.",
-        script: include_str!("scenarios/lost-coordinator.txt"),
-    },
-    Scenario {
-        id: "paused-leader",
-        title: "The leader was only paused",
-        shows: "From outside, a pause looks like a crash. The others elect n4. Then n5 wakes up and still believes that it leads.",
-        script: include_str!("scenarios/paused-leader.txt"),
-    },
-    Scenario {
-        id: "answers-come-too-late",
-        title: "OK arrives too late",
-        shows: "The leader is up and answers, but more slowly than the timeout allows. n2 suspects it and becomes a second leader.",
-        script: include_str!("scenarios/answers-come-too-late.txt"),
-    },
-    Scenario {
-        id: "promoted-by-hand",
-        title: "Promoted by hand",
-        shows: "An operator makes n2 leader without an election. No node with a higher id follows it.",
-        script: include_str!("scenarios/promoted-by-hand.txt"),
-    },
-    Scenario {
-        id: "old-news",
-        title: "Late messages",
-        shows: "A COORDINATOR and an OK arrive long after their election. Their epochs show that they are old.",
-        script: include_str!("scenarios/old-news.txt"),
-    },
-    Scenario {
-        id: "job-two-primaries",
-        title: "Job: two primaries of one database",
-        shows: "Both sides of a partition accept writes. When it heals, every write that the lower leader accepted is lost.",
-        script: include_str!("scenarios/job-two-primaries.txt"),
-    },
-    Scenario {
-        id: "job-paused-holder",
-        title: "Job: a paused lock holder",
-        shows: "w1 checks its lease and is then paused for longer than the lease lasts. It writes although another worker now holds the lock.",
-        script: include_str!("scenarios/job-paused-holder.txt"),
-    },
-    Scenario {
-        id: "job-fencing-token",
-        title: "Job: a fencing token",
-        shows: "The same pause. The storage has seen a higher token, so it rejects the late write. It needs no clock for this.",
-        script: include_str!("scenarios/job-fencing-token.txt"),
-    },
-    Scenario {
-        id: "job-work-twice",
-        title: "Job: work done twice",
-        shows: "A slow worker looks like a dead one. Its task is given to another worker, and both do it.",
-        script: include_str!("scenarios/job-work-twice.txt"),
-    },
-    Scenario {
-        id: "job-idempotent-work",
-        title: "Job: idempotent work and its limit",
-        shows: "A storage that recognizes task numbers applies each task once. But two leaders use the same number for two tasks, and one of them is never done.",
-        script: include_str!("scenarios/job-idempotent-work.txt"),
-    },
-    Scenario {
-        id: "job-stale-reader",
-        title: "Job: a reader goes back in time",
-        shows: "A reader asks a node that was cut off, and gets an older version than before.",
-        script: include_str!("scenarios/job-stale-reader.txt"),
-    },
-    Scenario {
-        id: "job-monotonic-reader",
-        title: "Job: monotonic reads",
-        shows: "The reader remembers the newest version that it has seen, rejects an older one, and asks another node.",
-        script: include_str!("scenarios/job-monotonic-reader.txt"),
-    },
-    Scenario {
-        id: "printed-stuck",
-        title: "As printed: stuck forever",
-        shows: "One message is lost, and n1 in the course's code never takes part in an election again.",
-        script: include_str!("scenarios/printed-stuck.txt"),
-    },
+static SCENARIOS: &[Scenario] = faultline_kit::scenarios![
+    "lowest-notices",
+    "next-in-line-notices",
+    "flapping-top-node",
+    "two-bosses",
+    "one-boss-by-quorum",
+    "one-way-cut",
+    "lost-coordinator",
+    "paused-leader",
+    "answers-come-too-late",
+    "promoted-by-hand",
+    "old-news",
+    "job-two-primaries",
+    "job-paused-holder",
+    "job-fencing-token",
+    "job-work-twice",
+    "job-idempotent-work",
+    "job-stale-reader",
+    "job-monotonic-reader",
+    "printed-stuck",
 ];
 
 fn start(setup: &Setup) -> Result<Box<dyn Run>, String> {

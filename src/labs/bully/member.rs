@@ -4,13 +4,14 @@
 //! an OK or a COORDINATOR, and a leader waits for its next heartbeat interval.
 
 use faultline_kit::detection::watch::Watch;
+use faultline_kit::fire;
 use faultline_kit::jobs::LeaderState;
 use faultline_kit::words::format_list;
 use faultline_sim::{Cx, NodeId, Span, Time, exactly};
 
 use super::message::{Command, Epoch, Fault, Kind, Msg, Timer};
 use super::node::Node;
-use super::rules::Rule;
+use super::rules::reasons;
 use super::variants::Flaw;
 
 /// A cluster member that runs the corrected algorithm or one of its mutations.
@@ -75,7 +76,7 @@ impl Member {
             treats_all_as_higher: false,
             next_send_fails: false,
         };
-        cx.fire(Rule::StartWithElection, || format!("{} starts and knows no leader", node.me));
+        fire!(cx, StartWithElection, other_me = node.me);
         node.hold_election_in_new_epoch(cx);
         node
     }
@@ -120,8 +121,7 @@ impl Member {
             Fault::Claim => self.claim_leadership(cx),
             Fault::AskAll => {
                 self.treats_all_as_higher = true;
-                let me = self.me;
-                cx.fire(Rule::AskEverybody, || format!("the list of members on {me} is wrong"));
+                fire!(cx, AskEverybody);
             }
         }
     }
@@ -144,10 +144,10 @@ impl Member {
         cx.activate_fault("ask-all");
         let asked: Vec<NodeId> =
             cx.peers().iter().copied().filter(|&peer| all || peer > me).collect();
-        cx.fire(Rule::HoldElection, || match asked.as_slice() {
-            [] => format!("{me}'s list of higher nodes is empty ({epoch})"),
-            asked => format!("{me}'s list of higher nodes is {} ({epoch})", format_list(asked)),
-        });
+        match asked.as_slice() {
+            [] => fire!(cx, HoldElection, epoch),
+            asked => fire!(cx, HoldElection::Case2, epoch, asked = format_list(asked)),
+        }
         self.role = Role::Candidate { asked: asked.clone(), answered: Vec::new() };
         if asked.is_empty() {
             return self.become_leader(cx);
@@ -159,13 +159,11 @@ impl Member {
     }
 
     fn on_election_command(&mut self, cx: &mut Cx<'_, Node>) {
-        let (me, held) = (self.me, self.last_election_epoch);
+        let held = self.last_election_epoch;
         if let Role::Candidate { .. } = self.role {
-            return cx.fire(Rule::RefuseSecondElection, || {
-                format!("{me} is already holding one, in {held}")
-            });
+            return fire!(cx, RefuseSecondElection, held);
         }
-        cx.fire(Rule::AskedToElect, || format!("{me} was told to hold an election"));
+        fire!(cx, AskedToElect);
         self.hold_election_in_new_epoch(cx);
     }
 
@@ -174,13 +172,11 @@ impl Member {
         let me = self.me;
         if from > me {
             if !cx.config().has(Flaw::OkToAnyone) {
-                return cx.fire(Rule::RefuseOk, || format!("{from} has a higher id than {me}"));
+                return fire!(cx, RefuseOk, from);
             }
-            cx.fire(Rule::OkToAnyone, || {
-                format!("{me} does not compare ids, although {from} is higher")
-            });
+            fire!(cx, OkToAnyone, from);
         } else {
-            cx.fire(Rule::AnswerOk, || format!("{me} has a higher id than {from}"));
+            fire!(cx, AnswerOk, from);
         }
         let own_epoch = self.epoch;
         self.adopt_epoch(their_epoch, cx);
@@ -201,7 +197,7 @@ impl Member {
         own_epoch: Epoch,
         cx: &mut Cx<'_, Node>,
     ) {
-        let (me, held) = (self.me, self.last_election_epoch);
+        let held = self.last_election_epoch;
         let follows = match self.role {
             Role::Follower { leader, .. } => Some(leader),
             Role::Candidate { .. } | Role::Leader { .. } => None,
@@ -209,25 +205,15 @@ impl Member {
         if their_epoch > own_epoch
             || (their_epoch == own_epoch && held < own_epoch && follows.is_none())
         {
-            cx.fire(Rule::JoinElection, || {
-                format!(
-                    "{from} holds an election in {their_epoch}, and {me} has not held one there yet"
-                )
-            });
+            fire!(cx, JoinElection, from, their_epoch);
             self.hold_election(cx);
         } else if cx.config().has(Flaw::ElectionForEach) {
-            cx.fire(Rule::ElectionForEach, || {
-                format!("{me} got an ELECTION, and answers each one with an election")
-            });
+            fire!(cx, ElectionForEach);
             self.hold_election(cx);
         } else if let Some(leader) = follows {
-            cx.fire(Rule::EpochDecided, || {
-                format!("{leader} is the leader, and {their_epoch} is not new")
-            });
+            fire!(cx, EpochDecided, leader, their_epoch);
         } else {
-            cx.fire(Rule::OneElectionAnEpoch, || {
-                format!("{me} is already holding one in {held}, and {their_epoch} is not new")
-            });
+            fire!(cx, OneElectionAnEpoch, held, their_epoch);
         }
     }
 
@@ -240,49 +226,38 @@ impl Member {
         own_epoch: Epoch,
         cx: &mut Cx<'_, Node>,
     ) {
-        let me = self.me;
         if their_epoch > own_epoch {
-            cx.fire(Rule::RemindOfLeader, || format!("{me} still leads, now in {their_epoch}"));
+            fire!(cx, RemindOfLeader, their_epoch);
             self.announce_leadership(cx);
         } else if their_epoch < own_epoch {
-            cx.fire(Rule::RemindOfLeader, || {
-                format!("{from} is still in {their_epoch}, and {me} leads in {own_epoch}")
-            });
+            fire!(cx, RemindOfLeader::Case2, from, their_epoch, own_epoch);
             self.send(from, Kind::Coordinator, cx);
         } else if cx.config().has(Flaw::ElectionForEach) {
-            cx.fire(Rule::ElectionForEach, || {
-                format!("{me} got an ELECTION, and answers each one with an election")
-            });
+            fire!(cx, ElectionForEach);
             self.hold_election(cx);
         } else {
-            cx.fire(Rule::OneElectionAnEpoch, || {
-                format!("{me} has already announced itself in {own_epoch}")
-            });
+            fire!(cx, OneElectionAnEpoch::Case2, own_epoch);
         }
     }
 
     /// Handles OK: a higher node is up and takes over the election.
     fn on_ok(&mut self, from: NodeId, their_epoch: Epoch, cx: &mut Cx<'_, Node>) {
-        let (me, held) = (self.me, self.last_election_epoch);
+        let held = self.last_election_epoch;
         let Role::Candidate { asked, answered } = &mut self.role else {
-            return cx.fire(Rule::IgnoreOk, || format!("{me} is no longer holding an election"));
+            return fire!(cx, IgnoreOk);
         };
         if their_epoch < held || !asked.contains(&from) || answered.contains(&from) {
-            return cx.fire(Rule::IgnoreOk, || {
-                format!("it is from {their_epoch} or a copy, and {me} is in {held}")
-            });
+            return fire!(cx, IgnoreOk::Case2, their_epoch, held);
         }
         answered.push(from);
         let first = answered.len() == 1;
-        cx.fire(Rule::HearOk, || format!("{from} is up and takes over"));
+        fire!(cx, HearOk, from);
         self.adopt_epoch(their_epoch, cx);
         if !first {
             return;
         }
         if cx.config().has(Flaw::WaitsForEver) {
-            return cx.fire(Rule::WaitForEver, || {
-                format!("{me} waits for a COORDINATOR without a timeout")
-            });
+            return fire!(cx, WaitForEver);
         }
         cx.set_timer(Timer::Coordinator, cx.config().coordinator_timeout_range());
     }
@@ -299,10 +274,12 @@ impl Member {
             cx.suspect(node);
         }
         if !silent.is_empty() {
-            let waited = cx.config().ok_timeout;
-            cx.fire(Rule::TakeSilentForFailed, || {
-                format!("{} did not answer within {waited}", format_list(&silent))
-            });
+            fire!(
+                cx,
+                TakeSilentForFailed,
+                waited = cx.config().ok_timeout,
+                silent = format_list(&silent)
+            );
         }
         if none_answered {
             self.become_leader(cx);
@@ -311,10 +288,8 @@ impl Member {
 
     /// Retries the election when no COORDINATOR follows an OK: the higher node failed, or its message was lost.
     fn on_coordinator_timeout(&mut self, cx: &mut Cx<'_, Node>) {
-        let (me, held) = (self.me, self.last_election_epoch);
-        cx.fire(Rule::RetryInNewEpoch, || {
-            format!("{me} got an OK in {held}, but no COORDINATOR followed")
-        });
+        let held = self.last_election_epoch;
+        fire!(cx, RetryInNewEpoch, held);
         self.hold_election_in_new_epoch(cx);
     }
 
@@ -322,8 +297,8 @@ impl Member {
 
     /// Becomes leader and announces it, because no higher node has answered.
     fn become_leader(&mut self, cx: &mut Cx<'_, Node>) {
-        let (me, epoch) = (self.me, self.epoch);
-        cx.fire(Rule::BecomeLeader, || format!("no node above {me} has answered in {epoch}"));
+        let epoch = self.epoch;
+        fire!(cx, BecomeLeader, epoch);
         self.assume_leadership(cx);
         self.announce_leadership(cx);
     }
@@ -351,11 +326,9 @@ impl Member {
     }
 
     fn on_heartbeat_timer(&mut self, cx: &mut Cx<'_, Node>) {
-        let (me, epoch, every) = (self.me, self.epoch, cx.config().heartbeat);
+        let epoch = self.epoch;
         self.recount_acks(cx);
-        cx.fire(Rule::SendHeartbeat, || {
-            format!("{me} leads in {epoch} and sends one every {every}")
-        });
+        fire!(cx, SendHeartbeat, epoch, every = cx.config().heartbeat);
         let peers = cx.peers().to_vec();
         for peer in peers {
             self.send(peer, Kind::Heartbeat, cx);
@@ -365,8 +338,7 @@ impl Member {
 
     /// Applies the fault `claim`: announces this node as leader to all peers, without an election.
     fn claim_leadership(&mut self, cx: &mut Cx<'_, Node>) {
-        let me = self.me;
-        cx.fire(Rule::ClaimLeadership, || format!("an operator made {me} leader by hand"));
+        fire!(cx, ClaimLeadership);
         self.assume_leadership(cx);
         let peers = cx.peers().to_vec();
         for peer in peers {
@@ -385,12 +357,10 @@ impl Member {
         }
         match self.role {
             Role::Follower { leader, .. } if from < leader && their_epoch <= own_epoch => {
-                cx.fire(Rule::RefuseOutrankedCoordinator, || {
-                    format!("{me} follows {leader}, which has a higher id than {from}, and {their_epoch} is not new")
-                });
+                fire!(cx, RefuseOutrankedCoordinator, leader, from, their_epoch);
             }
             Role::Follower { .. } | Role::Candidate { .. } | Role::Leader { .. } => {
-                cx.fire(Rule::FollowCoordinator, || format!("{from} has a higher id than {me}"));
+                fire!(cx, FollowCoordinator, from);
                 self.become_follower(from, cx);
             }
         }
@@ -399,14 +369,11 @@ impl Member {
     /// Handles a COORDINATOR from a lower node. Either the sender did not know that this node is up, or the message is
     /// stale.
     fn on_lower_coordinator(&mut self, from: NodeId, cx: &mut Cx<'_, Node>) {
-        let me = self.me;
         if cx.config().has(Flaw::AdoptsLower) {
-            cx.fire(Rule::AdoptLower, || {
-                format!("{me} does not compare ids, although {from} is lower")
-            });
+            fire!(cx, AdoptLower, from);
             return self.become_follower(from, cx);
         }
-        cx.fire(Rule::RefuseLowerCoordinator, || format!("{me} has a higher id than {from}"));
+        fire!(cx, RefuseLowerCoordinator, from);
         match self.role {
             // An election is already in progress.
             Role::Candidate { .. } => {}
@@ -428,24 +395,19 @@ impl Member {
 
     /// Handles HEARTBEAT: the sender still considers itself the leader.
     fn on_heartbeat(&mut self, from: NodeId, their_epoch: Epoch, cx: &mut Cx<'_, Node>) {
-        let me = self.me;
         match &mut self.role {
-            Role::Candidate { .. } => cx.fire(Rule::IgnoreHeartbeat, || {
-                format!("{me} is holding an election, which only a COORDINATOR ends")
-            }),
+            Role::Candidate { .. } => fire!(cx, IgnoreHeartbeat),
             Role::Follower { leader, heartbeats: heard } if *leader == from => {
                 heard.beat(cx.now(), false, &cx.config().thresholds());
                 let silence = cx.config().follower_timeout(heard);
-                cx.fire(Rule::HearHeartbeat, || format!("{from}, the leader of {me}, is up"));
+                fire!(cx, HearHeartbeat, from);
                 cx.set_timer(Timer::Silence, silence);
                 self.adopt_epoch(their_epoch, cx);
                 self.acknowledge(from, cx);
             }
             Role::Follower { leader, .. } if from < *leader => {
                 let leader = *leader;
-                cx.fire(Rule::IgnoreHeartbeat, || {
-                    format!("{me} follows {leader}, which has a higher id and hears {from}, too")
-                });
+                fire!(cx, IgnoreHeartbeat::Case2, leader, from);
             }
             Role::Follower { .. } | Role::Leader { .. } => {
                 self.on_rival_leader(from, their_epoch, cx)
@@ -457,7 +419,7 @@ impl Member {
     fn on_rival_leader(&mut self, from: NodeId, their_epoch: Epoch, cx: &mut Cx<'_, Node>) {
         let me = self.me;
         if cx.config().has(Flaw::DeafToRivals) {
-            return cx.fire(Rule::DeafToRivals, || format!("{me} ignores that {from} leads, too"));
+            return fire!(cx, DeafToRivals, from);
         }
         self.adopt_epoch(their_epoch, cx);
         if let Role::Leader { announced_at: announced, .. } = self.role
@@ -466,26 +428,18 @@ impl Member {
             return self.overrule_lower_leader(from, announced, cx);
         }
         let previous_leader = self.known_leader().unwrap_or(me);
-        cx.fire(Rule::MeetRival, || {
-            format!(
-                "{from} leads and has a higher id than {previous_leader}, which {me} considered the leader"
-            )
-        });
+        fire!(cx, MeetRival, from, previous_leader);
         self.hold_election_in_new_epoch(cx);
     }
 
     /// Repeats this node's COORDINATOR broadcast, so that a rival leader with a lower id and the rival's followers all
     /// follow this node. The broadcast is repeated at most once per heartbeat interval.
     fn overrule_lower_leader(&mut self, from: NodeId, announced: Time, cx: &mut Cx<'_, Node>) {
-        let (me, ago) = (self.me, cx.now().since(announced));
+        let ago = cx.now().since(announced);
         if ago < cx.config().heartbeat {
-            return cx.fire(Rule::IgnoreHeartbeat, || {
-                format!("{me} has a higher id than {from} and announced itself {ago} ago")
-            });
+            return fire!(cx, IgnoreHeartbeat::Case3, from, ago);
         }
-        cx.fire(Rule::OutrankRival, || {
-            format!("{me} and {from} both lead, and {me} has the higher id")
-        });
+        fire!(cx, OutrankRival, from);
         self.announce_leadership(cx);
     }
 
@@ -496,7 +450,7 @@ impl Member {
         let leader = *leader;
         let silence = heard.last().map_or(Span::ZERO, |last| cx.now().since(last));
         cx.suspect(leader);
-        cx.fire(Rule::SuspectLeader, || format!("{leader} has sent nothing for {silence}"));
+        fire!(cx, SuspectLeader, leader, silence);
         self.hold_election_in_new_epoch(cx);
     }
 
@@ -522,12 +476,9 @@ impl Member {
     /// Sends a message, unless the fault `send-error` is pending. Every wait has a timer, so a failed send is handled
     /// like a lost message and needs no cleanup.
     pub(super) fn send(&mut self, to: NodeId, kind: Kind, cx: &mut Cx<'_, Node>) {
-        let me = self.me;
         if std::mem::take(&mut self.next_send_fails) {
             cx.activate_fault("send-error");
-            return cx.fire(Rule::SendFailed, || {
-                format!("the operating system of {me} refused to send to {to}")
-            });
+            return fire!(cx, SendFailed, to);
         }
         cx.send(to, Msg { kind, epoch: self.epoch });
     }

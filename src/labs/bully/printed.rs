@@ -20,11 +20,12 @@
 
 mod message;
 
+use faultline_kit::fire;
 use faultline_sim::{Cx, NodeId, NodeView, Protocol, Span, Time, exactly};
 
 use super::config::Config;
 use super::message::{Command, Fault};
-use super::rules::Rule;
+use super::rules::{Rule, reasons};
 use super::view;
 pub use message::{CallId, Msg, Round, Timer};
 
@@ -95,9 +96,7 @@ impl Protocol for PrintedNode {
     /// Models the course's constructor, `__init__`, which initializes the fields but starts no election.
     fn start((): (), cx: &mut Cx<'_, PrintedNode>) -> PrintedNode {
         let me = cx.me();
-        cx.fire(Rule::PrintedIdleStart, || {
-            format!("the constructor of {me} starts no election and watches no leader")
-        });
+        fire!(cx, PrintedIdleStart);
         PrintedNode {
             me,
             leader_id: None,
@@ -115,9 +114,7 @@ impl Protocol for PrintedNode {
         cx.trust(from);
         match msg {
             Msg::Election { call, round } => self.handle_election(from, call, round, cx),
-            Msg::Ok => cx.fire(Rule::PrintedOkUnheard, || {
-                format!("no method receives the OK from {from}; only a call's return value counts")
-            }),
+            Msg::Ok => fire!(cx, PrintedOkUnheard, from),
             Msg::Coordinator { call, leader } => self.handle_coordinator(from, call, leader, cx),
             Msg::Return { call, ok } => self.handle_return(from, call, ok, cx),
         }
@@ -156,10 +153,10 @@ impl Protocol for PrintedNode {
             Fault::SendError => self.next_send_fails = true,
             Fault::AskAll => {
                 self.treats_all_as_higher = true;
-                cx.fire(Rule::AskEverybody, || format!("the list of members on {me} is wrong"));
+                fire!(cx, AskEverybody);
             }
             Fault::Claim => {
-                cx.fire(Rule::ClaimLeadership, || format!("an operator made {me} leader by hand"));
+                fire!(cx, ClaimLeadership);
                 self.leader_id = Some(me);
                 let Some(id) = self.unused_thread_id() else { return };
                 let info = ThreadInfo { id, caller: None, round: self.allocate_round() };
@@ -196,11 +193,9 @@ impl PrintedNode {
         }
         self.election_in_progress = true;
         self.round = info.round;
-        cx.fire(Rule::PrintedStartElection, || format!("{me} has no election in progress"));
+        fire!(cx, PrintedStartElection);
         if let Some(leader) = self.leader_id {
-            cx.fire(Rule::PrintedKeepLeader, || {
-                format!("{me} elects a new leader, and leader_id is still {leader}")
-            });
+            fire!(cx, PrintedKeepLeader, leader);
         }
         let all = self.treats_all_as_higher;
         cx.activate_fault("ask-all");
@@ -212,17 +207,10 @@ impl PrintedNode {
     /// Fires the rule for the course's early return, `if self.election_in_progress: return`. Which rule fires depends
     /// on whether an election is really running or the flag was left set by an earlier election.
     fn report_election_in_progress(&self, cx: &mut Cx<'_, PrintedNode>) {
-        let me = self.me;
         if self.threads.iter().any(Thread::is_electing) {
-            cx.fire(Rule::PrintedInProgress, || {
-                format!("another thread of {me} is in an election already")
-            });
+            fire!(cx, PrintedInProgress);
         } else {
-            cx.fire(Rule::PrintedStuck, || {
-                format!(
-                    "election_in_progress of {me} is still true, although no election is under way"
-                )
-            });
+            fire!(cx, PrintedStuck);
         }
     }
 
@@ -242,8 +230,8 @@ impl PrintedNode {
             };
         }
         let to = remaining.remove(0);
-        let (call, me, round) = (self.allocate_call_id(), self.me, info.round);
-        cx.fire(Rule::PrintedAsk, || format!("{me} calls {to} and waits for the return value"));
+        let (call, round) = (self.allocate_call_id(), info.round);
+        fire!(cx, PrintedAsk, to);
         match self.send(to, Msg::Election { call, round }, cx) {
             Ok(()) => self.block_on_call(
                 info,
@@ -264,22 +252,18 @@ impl PrintedNode {
     ) {
         let me = self.me;
         if from > me {
-            cx.fire(Rule::PrintedOkToHigher, || {
-                format!("{me} does not compare ids, although {from} is higher")
-            });
+            fire!(cx, PrintedOkToHigher, from);
             return self.return_ok(from, call, cx);
         }
         if let Err(OsError) = self.send(from, Msg::Ok, cx) {
             return self.raise_os_error(cx);
         }
         if self.election_in_progress {
-            cx.fire(Rule::PrintedOkAtOnce, || format!("{me} is already in an election"));
+            fire!(cx, PrintedOkAtOnce);
             return self.return_ok(from, call, cx);
         }
         let Some(id) = self.unused_thread_id() else { return };
-        cx.fire(Rule::PrintedNestedElection, || {
-            format!("{me} holds a whole election before the call from {from} returns")
-        });
+        fire!(cx, PrintedNestedElection, from);
         self.start_election(ThreadInfo { id, caller: Some((from, call)), round }, cx);
     }
 
@@ -288,9 +272,7 @@ impl PrintedNode {
         let me = self.me;
         self.leader_id = Some(me);
         self.election_in_progress = false;
-        cx.fire(Rule::PrintedBecomeLeader, || {
-            format!("no call of {me} returned OK; it does not check how many nodes hear it")
-        });
+        fire!(cx, PrintedBecomeLeader);
         let lower = cx.peers().iter().copied().filter(|&peer| peer < me).collect();
         self.notify_next_lower(info, lower, cx);
     }
@@ -307,9 +289,7 @@ impl PrintedNode {
         }
         let to = remaining.remove(0);
         let (call, leader) = (self.allocate_call_id(), self.me);
-        cx.fire(Rule::PrintedAnnounce, || {
-            format!("{leader} notifies {to} and waits until the call returns")
-        });
+        fire!(cx, PrintedAnnounce, leader, to);
         match self.send(to, Msg::Coordinator { call, leader }, cx) {
             Ok(()) => self.block_on_call(info, BlockedAt::Announcing { to, call, remaining }, cx),
             Err(OsError) => self.raise_os_error(cx),
@@ -326,11 +306,9 @@ impl PrintedNode {
     ) {
         let me = self.me;
         if leader < me {
-            cx.fire(Rule::PrintedAdoptLower, || {
-                format!("{leader} says that it leads, although it has a lower id")
-            });
+            fire!(cx, PrintedAdoptLower, leader);
         } else {
-            cx.fire(Rule::PrintedAdopt, || format!("{leader} says that it leads"));
+            fire!(cx, PrintedAdopt, leader);
         }
         self.leader_id = Some(leader);
         self.election_in_progress = false;
@@ -341,13 +319,10 @@ impl PrintedNode {
 
     /// Enters `wait_for_coordinator`.
     fn wait_for_coordinator(&mut self, info: ThreadInfo, cx: &mut Cx<'_, PrintedNode>) {
-        let me = self.me;
         if !self.election_in_progress {
             return self.end_coordinator_wait(info, cx);
         }
-        cx.fire(Rule::PrintedWait, || {
-            format!("a higher node returned OK, so {me} waits for its COORDINATOR")
-        });
+        fire!(cx, PrintedWait);
         let since = cx.now();
         self.sleep(info, since, cx);
     }
@@ -372,10 +347,7 @@ impl PrintedNode {
     }
 
     fn end_coordinator_wait(&mut self, info: ThreadInfo, cx: &mut Cx<'_, PrintedNode>) {
-        let me = self.me;
-        cx.fire(Rule::PrintedWaitOver, || {
-            format!("election_in_progress of {me} is false: a COORDINATOR has arrived")
-        });
+        fire!(cx, PrintedWaitOver);
         self.finish_thread(info, cx);
     }
 
@@ -387,18 +359,15 @@ impl PrintedNode {
         ok: bool,
         cx: &mut Cx<'_, PrintedNode>,
     ) {
-        let me = self.me;
         let Some(index) = self.threads.iter().position(|thread| thread.waits_for(from, call))
         else {
-            return cx.fire(Rule::PrintedLateReturn, || {
-                format!("{me} gave up on {from} before its answer arrived")
-            });
+            return fire!(cx, PrintedLateReturn, from);
         };
         let Thread { info, blocked_at: at } = self.threads.remove(index);
         cx.cancel_timer(Timer::Deadline(info.id));
         match at {
             BlockedAt::Calling { remaining, ok_count: oks, .. } => {
-                cx.fire(Rule::PrintedCountOk, || format!("the call to {from} returned OK in time"));
+                fire!(cx, PrintedCountOk, from);
                 self.call_next_higher(info, remaining, oks + u32::from(ok), cx);
             }
             BlockedAt::Announcing { remaining, .. } => self.notify_next_lower(info, remaining, cx),
@@ -409,10 +378,7 @@ impl PrintedNode {
     /// Ends a thread. If the thread was started by a remote call, the reply to that call is sent only now.
     fn finish_thread(&mut self, info: ThreadInfo, cx: &mut Cx<'_, PrintedNode>) {
         let Some((caller, call)) = info.caller else { return };
-        let me = self.me;
-        cx.fire(Rule::PrintedAnswerLast, || {
-            format!("the election of {me} is over, so the call from {caller} finally returns")
-        });
+        fire!(cx, PrintedAnswerLast, caller);
         self.return_ok(caller, call, cx);
     }
 
@@ -424,19 +390,14 @@ impl PrintedNode {
 
     /// Suspects a node whose call timed out. Models the course's `except NodeUnavailableError: continue`.
     fn on_unavailable(&mut self, node: NodeId, cx: &mut Cx<'_, PrintedNode>) {
-        let waited = cx.config().ok_timeout;
         cx.suspect(node);
-        cx.fire(Rule::PrintedUnavailable, || {
-            format!("the call to {node} has not returned within {waited}")
-        });
+        fire!(cx, PrintedUnavailable, node, waited = cx.config().ok_timeout);
     }
 
     /// Ends the current thread with an uncaught exception, without any cleanup.
     fn raise_os_error(&mut self, cx: &mut Cx<'_, PrintedNode>) {
-        let (me, flag) = (self.me, self.election_in_progress);
-        cx.fire(Rule::PrintedErrorEscapes, || {
-            format!("{me} raises OSError, which nothing catches; election_in_progress stays {flag}")
-        });
+        let flag = self.election_in_progress;
+        fire!(cx, PrintedErrorEscapes, flag);
     }
 
     // ---- helpers ----

@@ -3,32 +3,32 @@
 //!
 //! This is not part of Bully. It is the smallest addition that prevents two leaders during a partition (BU-6).
 
+use faultline_kit::fire;
 use faultline_sim::{Cx, NodeId};
 
 use super::member::{Member, Role};
 use super::message::Kind;
 use super::node::Node;
-use super::rules::Rule;
+use super::rules::{Rule, reasons};
 
 impl Member {
     /// Sends an ACK to the leader, if `quorum` is on.
     pub(super) fn acknowledge(&mut self, leader: NodeId, cx: &mut Cx<'_, Node>) {
         if cx.config().quorum {
-            let me = self.me;
-            cx.fire(Rule::Acknowledge, || format!("{me} follows {leader}, which needs a quorum"));
+            fire!(cx, Acknowledge, leader);
             self.send(leader, Kind::Ack, cx);
         }
     }
 
     /// Handles ACK: the sender follows this node.
     pub(super) fn on_ack(&mut self, from: NodeId, cx: &mut Cx<'_, Node>) {
-        let (me, now) = (self.me, cx.now());
+        let now = cx.now();
         let Role::Leader { acks, .. } = &mut self.role else {
-            return cx.fire(Rule::IgnoreAck, || format!("{me} is no longer leader"));
+            return fire!(cx, IgnoreAck);
         };
         acks.retain(|(node, _)| *node != from);
         acks.push((from, now));
-        cx.fire(Rule::CountAck, || format!("{from} follows {me}"));
+        fire!(cx, CountAck, from);
         self.recount_acks(cx);
     }
 

@@ -193,73 +193,17 @@ static STUDIES: &[Study] = &[Study {
     against: None,
 }];
 
-static SCENARIOS: &[Scenario] = &[
-    Scenario {
-        id: "back-to-the-last",
-        title: "Back to the last checkpoint",
-        shows: "The process fails. It restores its last checkpoint and repeats 7 s of work.",
-        script: include_str!("scenarios/back-to-the-last.txt"),
-    },
-    Scenario {
-        id: "with-a-log",
-        title: "A checkpoint and a log",
-        shows: "The same failure, but all work since the checkpoint is in the log, so nothing is \
-                repeated.",
-        script: include_str!("scenarios/with-a-log.txt"),
-    },
-    Scenario {
-        id: "a-torn-file",
-        title: "A power failure during a checkpoint",
-        shows: "The new file is incomplete. It has only a temporary name, so the program loads the \
-                one before it.",
-        script: include_str!("scenarios/a-torn-file.txt"),
-    },
-    Scenario {
-        id: "too-often",
-        title: "Saving too often",
-        shows: "A third of the time is spent on saving.",
-        script: include_str!("scenarios/too-often.txt"),
-    },
-    Scenario {
-        id: "too-rarely",
-        title: "Saving too rarely",
-        shows: "Each failure destroys minutes of work.",
-        script: include_str!("scenarios/too-rarely.txt"),
-    },
-    Scenario {
-        id: "how-often",
-        title: "The best interval",
-        shows: "Between saving too often and too rarely there is an optimal interval, and a \
-                formula for it.",
-        script: include_str!("scenarios/how-often.txt"),
-    },
-    Scenario {
-        id: "a-bank-is-saved",
-        title: "A snapshot of a bank that keeps working",
-        shows: "Markers go through every channel. Money that arrives before them was in transit \
-                and is saved, too.",
-        script: include_str!("scenarios/a-bank-is-saved.txt"),
-    },
-    Scenario {
-        id: "a-bank-goes-back",
-        title: "One branch crashes, and all roll back",
-        shows: "Only if all branches return to the same snapshot is their state consistent.",
-        script: include_str!("scenarios/a-bank-goes-back.txt"),
-    },
-    Scenario {
-        id: "a-bank-refuses",
-        title: "What a branch refuses",
-        shows: "A branch without money transfers nothing, and one with an empty disk cannot return \
-                to a snapshot.",
-        script: include_str!("scenarios/a-bank-refuses.txt"),
-    },
-    Scenario {
-        id: "printed-cannot-load",
-        title: "As printed: an incomplete file, and no restart",
-        shows: "The newest file is incomplete. Loading it raises an exception, and the valid one \
-                before it is never tried.",
-        script: include_str!("scenarios/printed-cannot-load.txt"),
-    },
+static SCENARIOS: &[Scenario] = faultline_kit::scenarios![
+    "back-to-the-last",
+    "with-a-log",
+    "a-torn-file",
+    "too-often",
+    "too-rarely",
+    "how-often",
+    "a-bank-is-saved",
+    "a-bank-goes-back",
+    "a-bank-refuses",
+    "printed-cannot-load",
 ];
 
 fn start(setup: &Setup) -> Result<Box<dyn Run>, String> {

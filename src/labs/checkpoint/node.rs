@@ -2,12 +2,13 @@
 
 use std::rc::Rc;
 
+use faultline_kit::fire;
 use faultline_sim::{Cx, LinkSettings, NodeId, NodeView, Panel, Protocol};
 
 use super::bank::{self, Branch};
 use super::config::Config;
 use super::message::{Command, Fault, Msg, Timer};
-use super::rules::Rule;
+use super::rules::{Rule, reasons};
 use super::variants::Flaw;
 use super::view;
 use super::worker::{Machine, Worker};
@@ -45,13 +46,11 @@ impl Customer {
         let is_duplicate = piece <= self.newest_piece;
         if is_duplicate && !cx.config().has(Flaw::UsesTwice) {
             self.duplicates += 1;
-            cx.fire(Rule::IgnoreRepeated, || {
-                format!("the result of piece {piece} has already arrived")
-            });
+            fire!(cx, IgnoreRepeated, piece);
         } else {
             self.newest_piece = self.newest_piece.max(piece);
             self.results_used += 1;
-            cx.fire(Rule::UseResult, || format!("the result of piece {piece} is new"));
+            fire!(cx, UseResult, piece);
         }
         cx.save(Durable::Customer(*self));
     }

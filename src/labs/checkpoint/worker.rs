@@ -1,11 +1,12 @@
 //! The worker, which completes one piece of work after another and regularly saves its progress to disk.
 
+use faultline_kit::fire;
 use faultline_sim::{Cx, NodeId, Span, Time, exactly};
 
 use super::disk::{Disk, FileName};
 use super::message::{Fault, Msg, Timer};
 use super::node::{Durable, Node};
-use super::rules::Rule;
+use super::rules::reasons;
 use super::variants::Flaw;
 use super::writer::{
     LoadedCheckpoint, PendingCheckpoint, ProgramVersion, newest_checkpoint,
@@ -85,13 +86,12 @@ impl Worker {
             Some(machine) => {
                 let outcome = cx.pick(machine.disk.power_failure_outcome_count());
                 let disk = machine.disk.after_power_failure(outcome);
-                cx.fire(Rule::LoseCache, || {
-                    format!(
-                        "this is outcome {} of {} possible ones",
-                        outcome + 1,
-                        machine.disk.power_failure_outcome_count()
-                    )
-                });
+                fire!(
+                    cx,
+                    LoseCache,
+                    outcome = outcome + 1,
+                    power_failure_outcome_count = machine.disk.power_failure_outcome_count()
+                );
                 Machine { disk, ..machine }
             }
         };
@@ -112,23 +112,19 @@ impl Worker {
             LoadResult::Loaded(found, mixed) => (found, mixed),
             LoadResult::NoCheckpoint => (LoadedCheckpoint { number: 0, pieces_done: 0 }, false),
             LoadResult::ParseError(name) => {
-                cx.fire(Rule::CannotLoad, || format!("{name} is incomplete"));
+                fire!(cx, CannotLoad, name);
                 cx.set_timer(Timer::Restart, exactly(cx.config().restart));
                 return;
             }
         };
         let LoadedCheckpoint { number, pieces_done: mut done } = found;
         match number {
-            0 => cx.fire(Rule::BeginAnew, || "there is no complete checkpoint".into()),
-            _ => cx.fire(Rule::Restore, || {
-                format!("checkpoint {number} is complete and has {done} pieces of work")
-            }),
+            0 => fire!(cx, BeginAnew),
+            _ => fire!(cx, Restore, number, done),
         }
         if cx.config().has_log() && self.machine.last_logged_piece > done {
             let logged = self.machine.last_logged_piece;
-            cx.fire(Rule::ReplayLog, || {
-                format!("the log contains pieces {} to {logged}", done + 1)
-            });
+            fire!(cx, ReplayLog, logged, done = done + 1);
             done = logged;
         }
         self.last_event = WorkerEvent::Restored { pieces_done: done, has_mixed_blocks: mixed };
@@ -190,13 +186,13 @@ impl Worker {
 
     fn kill_process(&mut self, cx: &mut Cx<'_, Node>) {
         let Some(process) = self.process.take() else {
-            return cx.fire(Rule::NotRunning, || "it is already restarting".into());
+            return fire!(cx, NotRunning::Case2);
         };
         for timer in [Timer::Work, Timer::Save, Timer::Step, Timer::Fail] {
             cx.cancel_timer(timer);
         }
         cx.suspect(cx.me());
-        cx.fire(Rule::Die, || format!("{} pieces of work were in memory", process.pieces_done));
+        fire!(cx, Die, pieces_done = process.pieces_done);
         cx.set_timer(Timer::Restart, exactly(cx.config().restart));
     }
 
@@ -217,9 +213,9 @@ impl Worker {
         if cx.config().has_log() {
             self.machine.last_logged_piece = done;
             self.persist_machine(cx);
-            cx.fire(Rule::LogWork, || format!("piece {done} is complete"));
+            fire!(cx, LogWork, done);
         } else {
-            cx.fire(Rule::Work, || format!("piece {done} is complete"));
+            fire!(cx, Work, done);
         }
         cx.send(CUSTOMER, Msg::Result(done));
     }
@@ -231,9 +227,7 @@ impl Worker {
         let Some(process) =
             self.process.as_mut().filter(|process| process.pending_checkpoint.is_none())
         else {
-            return cx.fire(Rule::NotRunning, || {
-                "it is not running, or is already writing a checkpoint".into()
-            });
+            return fire!(cx, NotRunning::Case3);
         };
         let mut writing = PendingCheckpoint::new(number, process.pieces_done, process.version);
         if cx.config().has(Flaw::InPlace) {
@@ -246,9 +240,7 @@ impl Worker {
         if !cx.config().is_printed() {
             cx.cancel_timer(Timer::Work);
         }
-        cx.fire(Rule::BeginCheckpoint, || {
-            format!("checkpoint {number} is due, with {done} pieces of work")
-        });
+        fire!(cx, BeginCheckpoint, number, done);
         cx.set_timer(Timer::Step, exactly(cx.config().step_duration()));
     }
 
@@ -285,19 +277,13 @@ impl Worker {
         }
         if printed && self.machine.state_contains_set && writing.steps_done == 2 {
             let PendingCheckpoint { name, .. } = *writing;
-            cx.fire(Rule::CannotDump, || format!("JSON has no sets, so {name} is incomplete"));
+            fire!(cx, CannotDump, name);
             return self.kill_process(cx);
         }
         let step = writing.perform_next_step(steps, keep, &mut self.machine.disk);
         let PendingCheckpoint { number, pieces_done: done, steps_done: taken, .. } = *writing;
         let finished = taken == steps.len();
-        cx.fire(Rule::WriteStep, || {
-            format!(
-                "step {taken} of {} for checkpoint {number}: {}",
-                steps.len(),
-                step.description()
-            )
-        });
+        fire!(cx, WriteStep, taken, number, count = steps.len(), description = step.description());
         if finished {
             process.pending_checkpoint = None;
             let left = process.piece_time_left;
@@ -307,7 +293,7 @@ impl Worker {
                 .iter()
                 .filter(|(_, blocks)| parse_complete_checkpoint(blocks).is_some())
                 .count();
-            cx.fire(Rule::EndCheckpoint, || format!("usable checkpoints: {usable}"));
+            fire!(cx, EndCheckpoint, usable);
             cx.set_timer(Timer::Save, exactly(cx.config().interval));
             if !printed {
                 self.resume_work(left, cx);
@@ -323,7 +309,7 @@ impl Worker {
         self.last_event = WorkerEvent::Other;
         self.machine.state_contains_set = true;
         self.persist_machine(cx);
-        cx.fire(Rule::UseSet, || "the program now needs a set, which JSON cannot store".into());
+        fire!(cx, UseSet);
     }
 
     /// Installs a new version of the program, which runs from the next start.
@@ -331,7 +317,7 @@ impl Worker {
         self.last_event = WorkerEvent::Other;
         self.machine.version = ProgramVersion::Tenths;
         self.persist_machine(cx);
-        cx.fire(Rule::Upgrade, || "the new version counts in tenths of a piece".into());
+        fire!(cx, Upgrade);
     }
 
     pub fn on_fault(&mut self, fault: Fault, cx: &mut Cx<'_, Node>) {
@@ -342,7 +328,7 @@ impl Worker {
                 self.machine.clock_offset =
                     Span(self.machine.clock_offset.0.saturating_add(span.0));
                 self.persist_machine(cx);
-                cx.fire(Rule::ClockIsSetBack, || format!("the wall clock was set back by {span}"));
+                fire!(cx, ClockIsSetBack, span);
             }
         }
     }

@@ -181,56 +181,14 @@ static STUDIES: &[Study] = &[Study {
     against: Some("mean detection"),
 }];
 
-static SCENARIOS: &[Scenario] = &[
-    Scenario {
-        id: "the-curve",
-        title: "Detection time against false alarms",
-        shows: "One message in ten is lost, and nodes crash again and again. Every detector trades \
-                speed for accuracy; the curve shows by how much. Run many seeds to get more than a \
-                single run.",
-        script: include_str!("scenarios/the-curve.txt"),
-    },
-    Scenario {
-        id: "a-network-without-surprises",
-        title: "A regular network",
-        shows: "No message is lost or late. Every detector with a moderate timeout is perfect so \
-                far.",
-        script: include_str!("scenarios/a-network-without-surprises.txt"),
-    },
-    Scenario {
-        id: "the-rhythm-changes",
-        title: "The network becomes irregular",
-        shows: "The link of n1 becomes slow and irregular. Phi adapts after a few false alarms; a \
-                fixed timeout never does.",
-        script: include_str!("scenarios/the-rhythm-changes.txt"),
-    },
-    Scenario {
-        id: "one-way-is-cut",
-        title: "A one-way cut",
-        shows: "n1 is up, but its link to the monitor is cut. Detectors that only listen suspect \
-                it. The probe asks other nodes and does not.",
-        script: include_str!("scenarios/one-way-is-cut.txt"),
-    },
-    Scenario {
-        id: "accuracy-is-given-up",
-        title: "Complete, but not accurate",
-        shows: "Four messages in ten are lost all the time. False alarms never stop, so no \
-                detector is eventually perfect. But all of them are complete.",
-        script: include_str!("scenarios/accuracy-is-given-up.txt"),
-    },
-    Scenario {
-        id: "dies-before-it-speaks",
-        title: "Crash before the first heartbeat",
-        shows: "n1 never sent a heartbeat. Its silence counts from when the first one was due.",
-        script: include_str!("scenarios/dies-before-it-speaks.txt"),
-    },
-    Scenario {
-        id: "old-news",
-        title: "Outdated heartbeats and early timers",
-        shows: "A delayed heartbeat does not clear the suspicion of a crashed node, and a timer that \
-                fires too early causes no suspicion.",
-        script: include_str!("scenarios/old-news.txt"),
-    },
+static SCENARIOS: &[Scenario] = faultline_kit::scenarios![
+    "the-curve",
+    "a-network-without-surprises",
+    "the-rhythm-changes",
+    "one-way-is-cut",
+    "accuracy-is-given-up",
+    "dies-before-it-speaks",
+    "old-news",
 ];
 
 fn start(setup: &Setup) -> Result<Box<dyn Run>, String> {

@@ -1,13 +1,14 @@
 //! The monitor, which feeds the same heartbeats and probe results to all detectors.
 
 use faultline_kit::detection::beat::{Beat, BeatStatus};
+use faultline_kit::fire;
 use faultline_sim::{Cx, NodeId, Span, Time, exactly};
 
 use super::config::Config;
 use super::ensemble::{DetectorEnsemble, InstanceSet};
 use super::message::{Msg, Timer};
 use super::node::Node;
-use super::rules::Rule;
+use super::rules::{Rule, reasons};
 use super::variants::Flaw;
 
 /// The monitor's state, shared by all detectors.
@@ -42,7 +43,7 @@ pub struct MonitoredNode {
 
 impl Monitor {
     pub fn start(cx: &mut Cx<'_, Node>) -> Monitor {
-        let (me, now) = (cx.me(), cx.now());
+        let now = cx.now();
         let watched = |&node: &NodeId| MonitoredNode {
             node,
             newest_heartbeat: None,
@@ -52,9 +53,7 @@ impl Monitor {
             probe_answered: true,
         };
         let watched: Vec<MonitoredNode> = cx.all('n').iter().map(watched).collect();
-        cx.fire(Rule::BeginListening, || {
-            format!("{me} has just started and has received no heartbeat yet")
-        });
+        fire!(cx, BeginListening);
         let due = exactly(cx.config().first_heartbeat_timeout());
         watched.iter().for_each(|it| cx.set_timer(Timer::Silent(it.node), due.clone()));
         let every = exactly(cx.config().interval);
@@ -123,13 +122,11 @@ impl Monitor {
         if beat.classify(watched.newest_heartbeat) == BeatStatus::Old
             && !cx.config().has(Flaw::TakesOldBeats)
         {
-            return cx.fire(Rule::RefuseOldBeat, || {
-                format!("{beat} from {from} is not newer than the last one")
-            });
+            return fire!(cx, RefuseOldBeat, beat, from);
         }
         watched.newest_heartbeat = Some(beat);
         let (interval, longest) = (cx.config().interval, cx.config().max_learned_interval());
-        cx.fire(Rule::HearHeartbeat, || format!("{from} sent {beat}"));
+        fire!(cx, HearHeartbeat, from, beat);
         let trust = watched.ensemble.record_heartbeat(cx.now(), interval, longest);
         self.report_suspicions(index, InstanceSet::default(), trust, cx);
         self.set_deadline_timer(index, cx);
@@ -154,12 +151,12 @@ impl Monitor {
         let ensemble = &mut self.monitored[index].ensemble;
         if ensemble.awaits_first_heartbeat() {
             ensemble.mark_first_heartbeat_overdue(cx.now(), interval, longest);
-            cx.fire(Rule::ExpectFirst, || format!("the first heartbeat of {node} is overdue"));
+            fire!(cx, ExpectFirst, node);
             return self.set_deadline_timer(index, cx);
         }
         let due = ensemble.expire_deadlines(cx.now(), interval, longest);
         if due.is_empty() {
-            cx.fire(Rule::NotYet, || format!("no detector has reached its timeout for {node}"));
+            fire!(cx, NotYet, node);
         }
         self.report_suspicions(index, due, InstanceSet::default(), cx);
         self.set_deadline_timer(index, cx);
@@ -171,19 +168,17 @@ impl Monitor {
         let (now, interval) = (cx.now(), cx.config().interval);
         let passed = now.since(self.last_tick_at);
         if passed < interval {
-            cx.fire(Rule::NotYet, || format!("only {passed} of {interval} have passed"));
+            fire!(cx, NotYet::Case2, passed, interval);
             return cx.set_timer(Timer::Tick, exactly(Span(interval.0 - passed.0)));
         }
         self.last_tick_at = now;
-        cx.fire(Rule::Tick, || "an interval has passed in the course's loop".into());
+        fire!(cx, Tick);
         for index in 0..self.monitored.len() {
             let new = self.monitored[index].ensemble.tick_counting_loop(now, interval);
             self.report_suspicions(index, new, InstanceSet::default(), cx);
             let (node, config) = (self.monitored[index].node, cx.config());
             if config.has(Flaw::DeclaresAgain) && self.suspects(&self.monitored[index], config) {
-                cx.fire(Rule::Suspect, || {
-                    format!("{node} is still silent, and the suspicion is reported again")
-                });
+                fire!(cx, Suspect, node);
             }
         }
         cx.set_timer(Timer::Tick, exactly(interval));
@@ -197,7 +192,7 @@ impl Monitor {
         let (now, interval) = (cx.now(), cx.config().interval);
         let passed = now.since(self.period_started_at);
         if passed < interval {
-            cx.fire(Rule::NotYet, || format!("only {passed} of {interval} have passed"));
+            fire!(cx, NotYet::Case2, passed, interval);
             return cx.set_timer(Timer::Period, exactly(Span(interval.0 - passed.0)));
         }
         for index in 0..self.monitored.len() {
@@ -210,7 +205,7 @@ impl Monitor {
         self.probe_period += 1;
         self.period_started_at = now;
         let period = self.probe_period;
-        cx.fire(Rule::Probe, || format!("period {period} begins"));
+        fire!(cx, Probe, period);
         for watched in &self.monitored {
             cx.send(watched.node, Msg::Ping { period });
         }
@@ -225,7 +220,7 @@ impl Monitor {
         let silent = self.monitored.iter().filter(|watched| !watched.probe_answered);
         let silent: Vec<NodeId> = silent.map(|watched| watched.node).collect();
         if silent.is_empty() {
-            return cx.fire(Rule::AllAnswered, || "every node has answered".into());
+            return fire!(cx, AllAnswered);
         }
         let count = self.monitored.len();
         for target in silent {
@@ -233,9 +228,7 @@ impl Monitor {
             // The helpers are the next nodes in the list, wrapping around.
             let others = (1..count).map(|step| self.monitored[(index + step) % count].node);
             let others: Vec<NodeId> = others.take(helpers).collect();
-            cx.fire(Rule::AskHelpers, || {
-                format!("{target} has not answered; helpers asked: {}", others.len())
-            });
+            fire!(cx, AskHelpers, target, count = others.len());
             for helper in others {
                 cx.send(helper, Msg::PingReq { of: target, period });
             }
@@ -246,11 +239,11 @@ impl Monitor {
         self.refresh_setting(cx);
         let index = self.index_of(target);
         if period != self.probe_period {
-            return cx.fire(Rule::IgnoreAck, || format!("period {period} is over"));
+            return fire!(cx, IgnoreAck, period);
         }
         (self.monitored[index].probe_answered, self.monitored[index].last_answered_period) =
             (true, Some(period));
-        cx.fire(Rule::HearAck, || format!("{target} has answered"));
+        fire!(cx, HearAck, target);
         let trust = self.monitored[index].ensemble.record_probe_answer();
         self.report_suspicions(index, InstanceSet::default(), trust, cx);
     }
@@ -272,24 +265,17 @@ impl Monitor {
             let own = new.contains(kind, setting);
             if own {
                 cx.suspect(node);
-                cx.fire(Rule::Suspect, || {
-                    format!(
-                        "the timeout of the detector {} for {node} has expired",
-                        kind.script_name()
-                    )
-                });
+                fire!(cx, Suspect::Case2, node, script_name = kind.script_name());
             }
             let others = new.count() - u32::from(own);
             if others > 0 {
-                cx.fire(Rule::OthersSuspect, || {
-                    format!("{others} other combinations of detector and setting suspect {node}")
-                });
+                fire!(cx, OthersSuspect, others, node);
             }
         }
         if trust.contains(kind, setting) {
             cx.trust(node);
             self.stopped_watching = cx.config().has(Flaw::WatchesOnce);
-            cx.fire(Rule::TrustAgain, || format!("it has heard from {node} again"));
+            fire!(cx, TrustAgain, node);
         }
     }
 }

@@ -2,12 +2,13 @@
 
 use faultline_kit::Nothing;
 use faultline_kit::detection::beat::{Beat, next_incarnation};
+use faultline_kit::fire;
 use faultline_sim::{Cx, NodeId, NodeView, Panel, Protocol};
 
 use super::config::Config;
 use super::message::{Command, Msg, Timer};
 use super::monitor::Monitor;
-use super::rules::Rule;
+use super::rules::{Rule, reasons};
 use super::view;
 
 /// A node of this lab.
@@ -48,9 +49,7 @@ impl Protocol for Node {
         }
         let (me, incarnation) = (cx.me(), next_incarnation(last_incarnation, cx.now()));
         cx.save(incarnation);
-        cx.fire(Rule::BeginLife, || {
-            format!("{me} has started, and this is incarnation {incarnation}")
-        });
+        fire!(cx, BeginLife, incarnation);
         cx.set_timer(Timer::Beat, faultline_sim::Span::ZERO..cx.config().interval);
         Node::Member(Member {
             me,
@@ -98,7 +97,7 @@ impl Protocol for Node {
         match (self, command) {
             (Node::Member(node), Command::Beat) => node.send_heartbeat(cx),
             (Node::Monitor(_), Command::Beat) => {
-                cx.fire(Rule::NotItsBusiness, || "the monitor sends no heartbeats".into());
+                fire!(cx, NotItsBusiness);
             }
         }
     }
@@ -124,14 +123,14 @@ impl Member {
     fn send_heartbeat(&mut self, cx: &mut Cx<'_, Node>) {
         self.last_heartbeat = self.last_heartbeat.next();
         let last = self.last_heartbeat;
-        cx.fire(Rule::SendHeartbeat, || format!("the next heartbeat is due: {last}"));
+        fire!(cx, SendHeartbeat, last);
         cx.send(MONITOR, Msg::Heartbeat(last));
         cx.set_timer(Timer::Beat, cx.config().heartbeat_delay_range());
     }
 
     fn on_ping(&mut self, from: NodeId, period: u64, cx: &mut Cx<'_, Node>) {
         let target = self.me;
-        cx.fire(Rule::AnswerPing, || format!("{from} sent a ping in period {period}"));
+        fire!(cx, AnswerPing, from, period);
         cx.send(from, Msg::Ack { of: target, period });
     }
 
@@ -139,20 +138,17 @@ impl Member {
         self.relayed_pings.push((target, period));
         let surplus = self.relayed_pings.len().saturating_sub(MAX_RELAYED_PINGS);
         self.relayed_pings.drain(..surplus);
-        cx.fire(Rule::PingForOther, || format!("the monitor got no answer from {target}"));
+        fire!(cx, PingForOther, target);
         cx.send(target, Msg::Ping { period });
     }
 
     fn on_ack(&mut self, target: NodeId, period: u64, cx: &mut Cx<'_, Node>) {
         let relayed = self.relayed_pings.iter().position(|relayed| *relayed == (target, period));
         let Some(index) = relayed else {
-            return cx
-                .fire(Rule::IgnoreAck, || format!("the answer of {target} is no longer expected"));
+            return fire!(cx, IgnoreAck::Case2, target);
         };
         self.relayed_pings.remove(index);
-        cx.fire(Rule::PassAckOn, || {
-            format!("{target} has answered, and the monitor is waiting for that")
-        });
+        fire!(cx, PassAckOn, target);
         cx.send(MONITOR, Msg::Ack { of: target, period });
     }
 }

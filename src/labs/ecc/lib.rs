@@ -172,75 +172,17 @@ pub static LAB: Lab = Lab {
     ..Lab::EMPTY
 };
 
-static SCENARIOS: &[Scenario] = &[
-    Scenario {
-        id: "one-flip",
-        title: "One flipped bit is corrected",
-        shows: "The numbers of the odd checks add up to the position of the wrong bit.",
-        script: include_str!("scenarios/one-flip.txt"),
-    },
-    Scenario {
-        id: "two-flips",
-        title: "Two flipped bits are detected",
-        shows: "The code detects an error but cannot locate it. The client gets an error message \
-                instead of a value.",
-        script: include_str!("scenarios/two-flips.txt"),
-    },
-    Scenario {
-        id: "three-flips",
-        title: "Three flipped bits fool the code",
-        shows: "Three flips look like one. The code \"corrects\" a fourth bit, and the client gets \
-                13 instead of 6.",
-        script: include_str!("scenarios/three-flips.txt"),
-    },
-    Scenario {
-        id: "without-scrubbing",
-        title: "Random flips without scrubbing",
-        shows: "One flip per second. Each alone could be corrected, but by the time a record is \
-                read, several have accumulated.",
-        script: include_str!("scenarios/without-scrubbing.txt"),
-    },
-    Scenario {
-        id: "with-scrubbing",
-        title: "The same flips, with scrubbing",
-        shows: "The server regularly checks its records and corrects each flip before the next one \
-                hits the same record.",
-        script: include_str!("scenarios/with-scrubbing.txt"),
-    },
-    Scenario {
-        id: "a-lost-write",
-        title: "A write that was never done",
-        shows: "The disk confirms a write but never executes it. The checksum covers the number of \
-                the write, so it does not match.",
-        script: include_str!("scenarios/a-lost-write.txt"),
-    },
-    Scenario {
-        id: "an-intruder",
-        title: "An attacker, and a checksum without a key",
-        shows: "The attacker writes data and a matching MD5 digest. The check passes: without a \
-                key it detects only accidental changes.",
-        script: include_str!("scenarios/an-intruder.txt"),
-    },
-    Scenario {
-        id: "an-intruder-without-the-key",
-        title: "An attacker without the key",
-        shows: "The same attack. Without the key, the attacker cannot make a matching digest.",
-        script: include_str!("scenarios/an-intruder-without-the-key.txt"),
-    },
-    Scenario {
-        id: "printed-lost-write",
-        title: "As printed: a lost write goes undetected",
-        shows: "After a lost write, the old data still match their old digest, so the integrity \
-                check passes.",
-        script: include_str!("scenarios/printed-lost-write.txt"),
-    },
-    Scenario {
-        id: "refusals",
-        title: "Requests that are refused",
-        shows: "A record that does not exist, a write that was already done, an answer that comes \
-                too late.",
-        script: include_str!("scenarios/refusals.txt"),
-    },
+static SCENARIOS: &[Scenario] = faultline_kit::scenarios![
+    "one-flip",
+    "two-flips",
+    "three-flips",
+    "without-scrubbing",
+    "with-scrubbing",
+    "a-lost-write",
+    "an-intruder",
+    "an-intruder-without-the-key",
+    "printed-lost-write",
+    "refusals",
 ];
 
 fn start(setup: &Setup) -> Result<Box<dyn Run>, String> {

@@ -3,6 +3,7 @@
 
 use std::rc::Rc;
 
+use faultline_kit::fire;
 use faultline_kit::records::{Answer, Number, Request};
 use faultline_sim::{Cx, NodeId, Span, exactly};
 
@@ -10,7 +11,7 @@ use super::bits::Bits;
 use super::code::{DecodeResult, RecordLabel};
 use super::message::{Fault, Msg, Timer};
 use super::node::{Durable, Node};
-use super::rules::Rule;
+use super::rules::{Rule, reasons};
 use super::variants::Flaw;
 
 /// A record as the server stores it.
@@ -130,9 +131,7 @@ impl Server {
                 let newest = self.record_mut(record).write_number;
                 match number > newest {
                     true => self.write_record(record, number, value, cx),
-                    false => cx.fire(Rule::WrittenAlready, || {
-                        format!("write {number} is not newer than write {newest}")
-                    }),
+                    false => fire!(cx, WrittenAlready, number, newest),
                 }
                 Answer::Written { record, number }
             }
@@ -143,7 +142,7 @@ impl Server {
     fn write_record(&mut self, record: u8, number: Number, value: u64, cx: &mut Cx<'_, Node>) {
         let bits =
             cx.config().encode(value, RecordLabel { record_number: record, write_number: number });
-        cx.fire(Rule::StoreRecord, || format!("record {record} is now {value}, stored as {bits}"));
+        fire!(cx, StoreRecord, record, value, bits);
         self.events.push(RecordEvent::Written(record, value));
         let target = match self.next_write_fault.take() {
             None => Some(record),
@@ -180,19 +179,12 @@ impl Server {
         }
         match reading {
             DecodeResult::Clean(value) => {
-                cx.fire(Rule::ReadClean, || {
-                    format!("all checks of record {record} match, and its value is {value}")
-                });
+                fire!(cx, ReadClean, record, value);
             }
             DecodeResult::Corrected(value, position) => {
                 self.corrected_bits += 1;
                 cx.detect_fault(None, format!("the code finds a wrong bit in record {record}"));
-                cx.fire(Rule::CorrectBit, || {
-                    format!(
-                        "the checks of record {record} locate an error in bit {position}; the \
-                             corrected value is {value}"
-                    )
-                });
+                fire!(cx, CorrectBit, record, position, value);
                 if !cx.config().has(Flaw::NoWriteBack) {
                     let stored = self.record_mut(record);
                     (stored.bits, stored.is_damaged) = (bits, false);
@@ -202,9 +194,7 @@ impl Server {
             DecodeResult::Damaged => {
                 self.uncorrectable_reads += 1;
                 cx.suspect(cx.me());
-                cx.fire(Rule::ReportDamage, || {
-                    format!("the checks of record {record} fail but locate no single bit")
-                });
+                fire!(cx, ReportDamage, record);
             }
         }
         self.events.push(RecordEvent::Read(record, reading));
@@ -223,7 +213,7 @@ impl Server {
 
     /// Checks and corrects one record in the background.
     fn scrub_record(&mut self, record: u8, cx: &mut Cx<'_, Node>) {
-        cx.fire(Rule::Scrub, || format!("record {record} is next"));
+        fire!(cx, Scrub, record);
         if cx.config().has(Flaw::ScrubTrustsData) {
             let label = RecordLabel {
                 record_number: record,
@@ -258,7 +248,7 @@ impl Server {
         stored.bits.flip(bit);
         stored.is_damaged = true;
         self.events.push(RecordEvent::Flipped(record, bit));
-        cx.fire(Rule::BitFlips, || format!("bit {bit} of record {record} has flipped"));
+        fire!(cx, BitFlips, bit, record);
         self.persist_records(cx);
     }
 
@@ -288,21 +278,18 @@ impl Server {
                 let stored = self.record_mut(record);
                 (stored.bits, stored.is_damaged) = (bits, true);
                 self.events.push(RecordEvent::Tampered(record));
-                cx.fire(Rule::SomebodyTampers, || {
-                    format!("record {record} was set to {value}, with new checks")
-                });
+                fire!(cx, SomebodyTampers, record, value);
                 self.persist_records(cx);
             }
             Fault::LoseWrite | Fault::MisplaceWrite => {
                 let lost = fault == Fault::LoseWrite;
                 self.next_write_fault =
                     Some(if lost { WriteFault::Lost } else { WriteFault::Misplaced });
-                cx.fire(Rule::WriteWillFail, || {
-                    format!(
-                        "the next write will {}",
-                        if lost { "be lost" } else { "go to another record" }
-                    )
-                });
+                fire!(
+                    cx,
+                    WriteWillFail,
+                    lost = if lost { "be lost" } else { "go to another record" }
+                );
             }
         }
     }

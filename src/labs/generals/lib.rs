@@ -150,55 +150,15 @@ pub static LAB: Lab = Lab {
     ..Lab::EMPTY
 };
 
-static SCENARIOS: &[Scenario] = &[
-    Scenario {
-        id: "one-liar-among-three",
-        title: "One liar among three",
-        shows: "n3 tells n2 the opposite of what it has heard. n2 cannot know who is lying, and retreats alone.",
-        script: include_str!("scenarios/one-liar-among-three.txt"),
-    },
-    Scenario {
-        id: "one-liar-among-four",
-        title: "One liar among four",
-        shows: "A fourth general joins. Now two generals tell n2 the truth, and a search of all lies finds none that works.",
-        script: include_str!("scenarios/one-liar-among-four.txt"),
-    },
-    Scenario {
-        id: "the-commander-lies",
-        title: "The commander lies",
-        shows: "The commander tells the other three different things. They compare what they have heard, and still act together.",
-        script: include_str!("scenarios/the-commander-lies.txt"),
-    },
-    Scenario {
-        id: "two-liars-among-four",
-        title: "Two liars among four",
-        shows: "Two lies outvote one true order. More rounds of reports do not help.",
-        script: include_str!("scenarios/two-liars-among-four.txt"),
-    },
-    Scenario {
-        id: "two-liars-among-seven",
-        title: "Two liars among seven",
-        shows: "There are enough loyal generals, and yet they split. A second round of reports brings them together.",
-        script: include_str!("scenarios/two-liars-among-seven.txt"),
-    },
-    Scenario {
-        id: "with-signatures",
-        title: "With signatures",
-        shows: "Nobody can change a signed order. Three generals are enough, and they can prove who is lying.",
-        script: include_str!("scenarios/with-signatures.txt"),
-    },
-    Scenario {
-        id: "silence-is-a-lie-too",
-        title: "Silence is a lie, too",
-        shows: "Nobody is a traitor. But one of three generals crashes, and that is enough to split the others.",
-        script: include_str!("scenarios/silence-is-a-lie-too.txt"),
-    },
-    Scenario {
-        id: "the-other-side",
-        title: "The other rule, the other traitor",
-        shows: "When in doubt, three generals now believe the commander. Lies by n3 no longer work, but the commander's lies do.",
-        script: include_str!("scenarios/the-other-side.txt"),
-    },
+static SCENARIOS: &[Scenario] = faultline_kit::scenarios![
+    "one-liar-among-three",
+    "one-liar-among-four",
+    "the-commander-lies",
+    "two-liars-among-four",
+    "two-liars-among-seven",
+    "with-signatures",
+    "silence-is-a-lie-too",
+    "the-other-side",
 ];
 
 fn start(setup: &Setup) -> Result<Box<dyn Run>, String> {

@@ -1,5 +1,6 @@
 //! A general as a network node, with messages and timers.
 
+use faultline_kit::fire;
 use faultline_sim::{Cx, Field, Look, NodeId, NodeView, Protocol, Time, exactly};
 
 use super::battle::{
@@ -8,7 +9,7 @@ use super::battle::{
 };
 use super::config::{Config, FIRST_ORDER_AT};
 use super::message::{Command, Fault, Msg, Timer};
-use super::rules::Rule;
+use super::rules::{Rule, reasons};
 
 #[derive(Clone, Debug)]
 pub struct General {
@@ -50,13 +51,7 @@ impl General {
         let settings = cx.config().battle_settings(cx.unique());
         let mut state = BattleState::new(self.me, settings);
         state.received_orders.insert(RelayPath::default(), order);
-        cx.fire(Rule::GiveOrder, || {
-            format!(
-                "{} generals take part, and the order is to {}",
-                settings.general_count,
-                order.as_str()
-            )
-        });
+        fire!(cx, GiveOrder, general_count = settings.general_count, order = order.as_str());
         self.battle = Some(state);
         self.relay_order(RelayPath::default(), cx);
         let wait = cx.config().report_timeout(settings.report_rounds) + cx.config().latency;
@@ -80,9 +75,7 @@ impl General {
         if !is_ordered && !settings.uses_signatures {
             let direct = RelayPath::default().with_speaker(COMMANDER);
             let silence = OrderStatement { order: Order::Retreat, is_forged: false };
-            cx.fire(Rule::LeftOut, || {
-                format!("others report an order, but {COMMANDER} has sent none")
-            });
+            fire!(cx, LeftOut, commander = COMMANDER);
             self.battle.as_mut().map(|state| state.receive(direct, silence, None));
             self.relay_order(direct, cx);
         }
@@ -98,14 +91,10 @@ impl General {
             }
             match statement {
                 Some(statement) if statement.order == truth => {}
-                Some(statement) => cx.fire(Rule::Lie, || {
-                    format!(
-                        "it tells {to} \"{}\" instead of \"{}\"",
-                        statement.order.as_str(),
-                        truth.as_str()
-                    )
-                }),
-                None => cx.fire(Rule::KeepSilent, || format!("it tells {to} nothing")),
+                Some(statement) => {
+                    fire!(cx, Lie, to, order = statement.order.as_str(), truth = truth.as_str())
+                }
+                None => fire!(cx, KeepSilent, to),
             }
             if let Some(statement) = statement {
                 cx.send(to, Msg { settings, path, statement });
@@ -127,9 +116,9 @@ impl General {
         let is_proof = state.settings.uses_signatures && state.distinct_orders().len() > 1;
         match () {
             () if self.me == COMMANDER => {
-                cx.fire(Rule::DoAsOrdered, || format!("its order was to {}", order.as_str()));
+                fire!(cx, DoAsOrdered, order = order.as_str());
             }
-            () if is_proof => cx.fire(Rule::TwoOrders, || format!("{COMMANDER} has signed both")),
+            () if is_proof => fire!(cx, TwoOrders, commander = COMMANDER),
             () if state.settings.uses_signatures => cx.fire(Rule::OneOrder, facts),
             () => cx.fire(Rule::Majority, facts),
         }
@@ -167,7 +156,7 @@ impl General {
     fn on_order_timeout(&mut self, cx: &mut Cx<'_, General>) {
         if self.is_participating(cx) {
             let overdue = cx.config().order_timeout();
-            cx.fire(Rule::NoOrder, || format!("it has received no order for {overdue}"));
+            fire!(cx, NoOrder, overdue);
             cx.suspect(COMMANDER);
             (self.decision, self.order_timed_out) = (Some(Order::Retreat), true);
         }
@@ -208,33 +197,33 @@ impl Protocol for General {
         if settings.battle_id < newest
             || settings.battle_id == newest && !self.is_waiting_for_reports()
         {
-            cx.fire(Rule::TooLate, || "it has already decided".into());
+            fire!(cx, TooLate);
             return;
         }
         let is_order = path == RelayPath::default();
         if settings.battle_id > newest {
             self.join_battle(settings, is_order, cx);
         } else if is_order && self.missed_direct_order {
-            cx.fire(Rule::TooLate, || "it has counted the silence as \"retreat\"".into());
+            fire!(cx, TooLate::Case2);
             return;
         }
         let Some(state) = &mut self.battle else { return };
         let (path, order) = (path.with_speaker(from), statement.order.as_str());
         match state.receive(path, statement, cx.config().flaw) {
             ReceiveResult::New if state.relay_targets(path).next().is_some() => {
-                cx.fire(Rule::Report, || format!("{from} says \"{order}\""));
+                fire!(cx, Report, from, order);
                 self.relay_order(path, cx);
             }
-            ReceiveResult::New => cx.fire(Rule::TakeNote, || format!("{from} says \"{order}\"")),
+            ReceiveResult::New => fire!(cx, TakeNote, from, order),
             ReceiveResult::AlreadyRelayed => {
-                cx.fire(Rule::KnowsOrder, || format!("it has already received \"{order}\""))
+                fire!(cx, KnowsOrder, order)
             }
             ReceiveResult::Duplicate => {
-                cx.fire(Rule::HeardBefore, || format!("{from} has already sent this"))
+                fire!(cx, HeardBefore, from)
             }
             ReceiveResult::Forged => {
                 self.proven_traitor = Some(from);
-                cx.fire(Rule::RejectForged, || format!("{COMMANDER} has not signed \"{order}\""));
+                fire!(cx, RejectForged, commander = COMMANDER, order);
                 cx.suspect(from);
             }
         }
@@ -251,18 +240,18 @@ impl Protocol for General {
     fn on_command(&mut self, command: Command, cx: &mut Cx<'_, General>) {
         match command {
             Command::TryEveryLie => {
-                cx.fire(Rule::TryEveryLie, || "it was told to try every lie".into())
+                fire!(cx, TryEveryLie)
             }
             Command::Mend => {
                 self.lies = LieTable::default();
-                cx.fire(Rule::BeLoyal, || "it was told to stop lying".into());
+                fire!(cx, BeLoyal);
             }
         }
     }
 
     fn on_fault(&mut self, Fault { to, lie }: Fault, cx: &mut Cx<'_, General>) {
         self.lies.set(to, Some(lie));
-        cx.fire(Rule::BeTraitor, || format!("it tells {to} \"{lie}\", whatever it hears"));
+        fire!(cx, BeTraitor, to, lie);
     }
 
     fn accepts_fault(me: NodeId, fault: &Fault) -> Result<(), String> {

@@ -1,11 +1,12 @@
 //! The load balancer: checks the servers, decides which are in rotation, and forwards requests to them.
 
+use faultline_kit::fire;
 use faultline_sim::{Cx, NodeId, Span, Time, exactly};
 
 use super::message::{Command, Msg, PageOutcome, Probe, Timer, expected_check_answer};
 use super::node::{CLIENT, Node, OPERATOR};
 use super::restarts::RestartBackoff;
-use super::rules::Rule;
+use super::rules::{Rule, reasons};
 use super::variants::Flaw;
 
 /// A load balancer with its health checks.
@@ -97,10 +98,8 @@ impl CheckStatus {
 
 impl Balancer {
     pub fn start(cx: &mut Cx<'_, Node>) -> Balancer {
-        let (me, now) = (cx.me(), cx.now());
-        cx.fire(Rule::BeginChecking, || {
-            format!("{me} treats every server as healthy until it has check results")
-        });
+        let now = cx.now();
+        fire!(cx, BeginChecking);
         let (every, floor) = (cx.config().check, cx.config().floor);
         let status = |&node: &NodeId| ServerStatus {
             node,
@@ -155,13 +154,11 @@ impl Balancer {
     pub fn on_starting(&mut self, node: NodeId, cx: &mut Cx<'_, Node>) {
         self.step_check_results.clear();
         if cx.config().has(Flaw::NoStartupProbe) {
-            return cx.fire(Rule::IgnoreStartup, || format!("{node} is checked as if it were up"));
+            return fire!(cx, IgnoreStartup, node);
         }
         let (index, timeout) = (self.index_of(node), cx.config().startup_timeout());
         self.servers[index].starting_since = Some(cx.now());
-        cx.fire(Rule::BeginStartup, || {
-            format!("{node} is starting, and has {timeout} for its first answer")
-        });
+        fire!(cx, BeginStartup, node, timeout);
         self.update_rotation(cx);
     }
 
@@ -171,12 +168,12 @@ impl Balancer {
         cx.set_timer(Timer::Check(node), exactly(cx.config().check));
         let status = &mut self.servers[index];
         if status.unanswered_probes != [false; 2] {
-            return cx.fire(Rule::StillWaiting, || format!("{node} still has time to answer"));
+            return fire!(cx, StillWaiting, node);
         }
         self.last_check_round += 1;
         let (round, now) = (self.last_check_round, cx.now());
         (status.round, status.round_started_at, status.unanswered_probes) = (round, now, [true; 2]);
-        cx.fire(Rule::Check, || format!("round {round} is due for {node}"));
+        fire!(cx, Check, round, node);
         for probe in [Probe::Liveness, Probe::Readiness] {
             cx.send(node, Msg::Check { round, probe });
         }
@@ -190,7 +187,7 @@ impl Balancer {
         if status.starting_since.take().is_some() {
             status.up_since = cx.now();
             let node = status.node;
-            cx.fire(Rule::EndStartup, || format!("{node} has answered for the first time"));
+            fire!(cx, EndStartup, node);
             self.update_rotation(cx);
         }
     }
@@ -207,7 +204,7 @@ impl Balancer {
         let index = self.index_of(from);
         let status = &mut self.servers[index];
         if status.round != round || !status.unanswered_probes[probe as usize] {
-            return cx.fire(Rule::IgnoreLate, || format!("round {round} of {from} is over"));
+            return fire!(cx, IgnoreLate, round, from);
         }
         status.unanswered_probes[probe as usize] = false;
         if status.unanswered_probes == [false; 2] {
@@ -217,12 +214,7 @@ impl Balancer {
         let (ok, reply) = reply;
         let right = reply == expected_check_answer(round) || cx.config().has(Flaw::TakesAnyAnswer);
         if !right {
-            cx.fire(Rule::WrongAnswer, || {
-                format!(
-                    "{from} answered {reply}, and the right answer is {}",
-                    expected_check_answer(round)
-                )
-            });
+            fire!(cx, WrongAnswer, from, reply, round = expected_check_answer(round));
         }
         self.apply_check_result(index, probe, ok && right, cx);
     }
@@ -233,7 +225,7 @@ impl Balancer {
         let (passed, timeout) =
             (cx.now().since(self.servers[index].round_started_at), cx.config().check_timeout());
         if passed < timeout {
-            cx.fire(Rule::NotYet, || format!("only {passed} of {timeout} have passed"));
+            fire!(cx, NotYet, passed, timeout);
             return cx.set_timer(Timer::Overdue(node), exactly(Span(timeout.0 - passed.0)));
         }
         self.record_missing_answers(index, cx);
@@ -249,23 +241,19 @@ impl Balancer {
         if was_starting || starting.is_some_and(|passed| passed < timeout) {
             status.unanswered_probes = [false; 2];
             (status.liveness.updated_at, status.readiness.updated_at) = (now, now);
-            return cx.fire(Rule::StillStarting, || match starting {
-                Some(passed) => format!("{node} has been starting for {passed}"),
-                None => format!("{node} was starting when it was checked, and is up by now"),
-            });
+            return match starting {
+                Some(passed) => fire!(cx, StillStarting, node, passed),
+                None => fire!(cx, StillStarting::Case2, node),
+            };
         }
         if let Some(passed) = starting {
             self.servers[index].starting_since = None;
             // From now on, the check results decide whether the server gets requests.
-            cx.fire(Rule::StartupTooLong, || {
-                format!("{node} has not answered within {passed} of its start")
-            });
+            fire!(cx, StartupTooLong, node, passed);
         }
         for probe in [Probe::Liveness, Probe::Readiness] {
             if std::mem::take(&mut self.servers[index].unanswered_probes[probe as usize]) {
-                cx.fire(Rule::NoAnswer, || {
-                    format!("{node} did not say in time whether it is {}", probe.as_str())
-                });
+                fire!(cx, NoAnswer, node, probe = probe.as_str());
                 self.apply_check_result(index, probe, good, cx);
             }
         }
@@ -353,9 +341,7 @@ impl Balancer {
             if passed < wait {
                 // Try again after the next bad result.
                 status.failed_checks_since_restart = cx.config().down_after;
-                return cx.fire(Rule::WaitToRestart, || {
-                    format!("{node} was restarted {passed} ago, and the wait is {wait}")
-                });
+                return fire!(cx, WaitToRestart, node, passed, wait);
             }
         }
         status.restart_backoff =
@@ -363,7 +349,7 @@ impl Balancer {
         status.failed_checks_since_restart = 0;
         self.restart_sequence += 1;
         let number = self.restart_sequence;
-        cx.fire(Rule::OrderRestart, || format!("{node} is not live"));
+        fire!(cx, OrderRestart, node);
         cx.send(node, Msg::Restart { number });
     }
 
@@ -376,7 +362,7 @@ impl Balancer {
         {
             status.out_of_rotation = false;
             let node = status.node;
-            cx.fire(Rule::TakeIn, || format!("{node} is healthy again"));
+            fire!(cx, TakeIn, node);
         }
         let all = self.servers.len() as u64;
         let floor = if cx.config().has(Flaw::NoFloor) { 0 } else { cx.config().floor };
@@ -390,9 +376,7 @@ impl Balancer {
         {
             status.out_of_rotation = false;
             let node = status.node;
-            cx.fire(Rule::TakeIn, || {
-                format!("{node} is unhealthy, but the panic threshold is {floor} %")
-            });
+            fire!(cx, TakeIn::Case2, node, floor);
         }
         for index in 0..self.servers.len() {
             let status = &self.servers[index];
@@ -402,15 +386,11 @@ impl Balancer {
             let node = status.node;
             let in_rotation = in_rotation(&self.servers);
             if (in_rotation - 1) * 100 < floor * all {
-                cx.fire(Rule::KeepFloor, || {
-                    format!(
-                        "{node} is unhealthy, but only {in_rotation} of {all} servers are left, and the panic threshold is {floor} %"
-                    )
-                });
+                fire!(cx, KeepFloor, node, in_rotation, all, floor);
                 continue;
             }
             self.servers[index].out_of_rotation = true;
-            cx.fire(Rule::TakeOut, || format!("{node} is unhealthy"));
+            fire!(cx, TakeOut, node);
         }
     }
 
@@ -419,11 +399,11 @@ impl Balancer {
         let Some(until) = self.servers[index].ejected_until else { return };
         if cx.now() < until {
             let left = until.since(cx.now());
-            cx.fire(Rule::NotYet, || format!("{left} are left"));
+            fire!(cx, NotYet::Case2, left);
             return cx.set_timer(Timer::Back(node), exactly(left));
         }
         self.servers[index].ejected_until = None;
-        cx.fire(Rule::EndEjection, || format!("the ejection of {node} is over"));
+        fire!(cx, EndEjection, node);
         if self.servers[index].liveness.is_passing {
             cx.trust(node);
         }
@@ -438,12 +418,12 @@ impl Balancer {
             (self.next_server_index..self.next_server_index + count).map(|index| index % count);
         let Some(index) = order.into_iter().find(|index| !self.servers[*index].out_of_rotation)
         else {
-            cx.fire(Rule::NobodyThere, || "no server is in rotation".into());
+            fire!(cx, NobodyThere);
             return cx.send(CLIENT, Msg::Reply { number, page: PageOutcome::Failed });
         };
         self.next_server_index = index + 1;
         let server = self.servers[index].node;
-        cx.fire(Rule::PassOn, || format!("{server} is next in rotation for request {number}"));
+        fire!(cx, PassOn, server, number);
         self.pending_requests.push(ForwardedRequest {
             request_number: number,
             server,
@@ -461,12 +441,11 @@ impl Balancer {
     ) {
         let index = self.pending_requests.iter().position(|asked| asked.request_number == number);
         let Some(index) = index else {
-            return cx
-                .fire(Rule::IgnoreLate, || format!("page {number} arrived after the timeout"));
+            return fire!(cx, IgnoreLate::Case2, number);
         };
         self.pending_requests.remove(index);
         self.record_response(self.index_of(from), cx);
-        cx.fire(Rule::PassBack, || format!("page {number} came from {from}"));
+        fire!(cx, PassBack, number, from);
         cx.send(CLIENT, Msg::Reply { number, page });
         self.record_request_outcome(from, Some(page), cx);
     }
@@ -475,19 +454,19 @@ impl Balancer {
     pub fn expire_requests_and_refresh_settings(&mut self, cx: &mut Cx<'_, Node>) {
         let (now, timeout, every) = (cx.now(), cx.config().check_timeout(), cx.config().check);
         if std::mem::replace(&mut self.check_interval, every) != every {
-            cx.fire(Rule::NewRhythm, || format!("the check interval is now {every}"));
+            fire!(cx, NewRhythm, every);
             self.schedule_staggered_checks(cx);
         }
         let floor = cx.config().floor;
         if std::mem::replace(&mut self.panic_threshold, floor) != floor {
-            cx.fire(Rule::NewFloor, || format!("the panic threshold is now {floor} %"));
+            fire!(cx, NewFloor, floor);
             self.update_rotation(cx);
         }
         let late =
             self.pending_requests.iter().position(|asked| now.since(asked.sent_at) < timeout);
         let late: Vec<ForwardedRequest> =
             self.pending_requests.drain(..late.unwrap_or(self.pending_requests.len())).collect();
-        cx.fire(Rule::Sweep, || format!("requests that timed out: {}", late.len()));
+        fire!(cx, Sweep, count = late.len());
         for ForwardedRequest { request_number: number, server, .. } in late {
             cx.send(CLIENT, Msg::Reply { number, page: PageOutcome::Failed });
             self.record_request_outcome(server, None, cx);
@@ -514,7 +493,7 @@ impl Balancer {
         let lasts = cx.config().eject;
         status.consecutive_failures = 0;
         status.ejected_until = Some(cx.now() + lasts);
-        cx.fire(Rule::Eject, || format!("the last {bad} requests to {server} failed"));
+        fire!(cx, Eject, bad, server);
         if page.is_none() {
             // Only a timeout is grounds for suspicion: a server that returns an error is up.
             cx.suspect(server);
@@ -532,7 +511,7 @@ impl Balancer {
                 }
             }
             Command::Load(_) | Command::Mend => {
-                cx.fire(Rule::NotItsBusiness, || "it is not a server".into())
+                fire!(cx, NotItsBusiness)
             }
         }
     }

@@ -194,78 +194,18 @@ pub static LAB: Lab = Lab {
     ..Lab::EMPTY
 };
 
-static SCENARIOS: &[Scenario] = &[
-    Scenario {
-        id: "printed-one-database-for-all",
-        title: "As printed: one database takes all servers out",
-        shows: "Half of the pages are cached and need no database. But all servers are marked unhealthy at once, so \
-                nobody gets any page.",
-        script: include_str!("scenarios/printed-one-database-for-all.txt"),
-    },
-    Scenario {
-        id: "printed-the-next-one-tips",
-        title: "As printed: taking one out overloads the rest",
-        shows: "One busy server is taken out. Its load makes the others too busy, and they are taken out, too.",
-        script: include_str!("scenarios/printed-the-next-one-tips.txt"),
-    },
-    Scenario {
-        id: "the-floor-keeps-half",
-        title: "A panic threshold keeps half in",
-        shows: "The same broken database and deep check. Two of three servers stay in, and cached pages are served.",
-        script: include_str!("scenarios/the-floor-keeps-half.txt"),
-    },
-    Scenario {
-        id: "shallow-checks-do-not-see-it",
-        title: "Shallow checks miss a broken database",
-        shows: "All servers stay in, every second page fails, and the operator gets no alert.",
-        script: include_str!("scenarios/shallow-checks-do-not-see-it.txt"),
-    },
-    Scenario {
-        id: "liveness-asks-too-much",
-        title: "Deep liveness checks cause restarts",
-        shows: "The liveness check includes the database, which rejects connections. All servers are restarted again and \
-                again, and that does not help.",
-        script: include_str!("scenarios/liveness-asks-too-much.txt"),
-    },
-    Scenario {
-        id: "the-zombie-answers",
-        title: "A zombie that answers",
-        shows: "Server 2 answers every request and every check, but wrongly. The check knows the right answer, so only it \
-                is restarted.",
-        script: include_str!("scenarios/the-zombie-answers.txt"),
-    },
-    Scenario {
-        id: "a-slow-start",
-        title: "A slow start",
-        shows: "Startup takes longer than the liveness check allows. A startup probe keeps servers from being restarted \
-                forever.",
-        script: include_str!("scenarios/a-slow-start.txt"),
-    },
-    Scenario {
-        id: "one-lost-check-is-no-news",
-        title: "One lost check changes nothing",
-        shows: "Two checks of server 1 in a row are lost, then server 2 crashes. A server is taken out only after three bad results in a row.",
-        script: include_str!("scenarios/one-lost-check-is-no-news.txt"),
-    },
-    Scenario {
-        id: "requests-are-checks-too",
-        title: "Failed requests count, too",
-        shows: "Checks are 5 s apart. Failed requests in a row take the crashed server out much earlier.",
-        script: include_str!("scenarios/requests-are-checks-too.txt"),
-    },
-    Scenario {
-        id: "they-check-each-other",
-        title: "Servers check each other",
-        shows: "Each server checks the next one, which answers only for itself. Server 3 is down, and no other server is taken out.",
-        script: include_str!("scenarios/they-check-each-other.txt"),
-    },
-    Scenario {
-        id: "one-check-becomes-many",
-        title: "One check becomes many",
-        shows: "Each server checks the next one before it answers, so the check goes round in a circle. Only a limit of eight \
-                ends it.",
-        script: include_str!("scenarios/one-check-becomes-many.txt"),
-    },
+static SCENARIOS: &[Scenario] = faultline_kit::scenarios![
+    "printed-one-database-for-all",
+    "printed-the-next-one-tips",
+    "the-floor-keeps-half",
+    "shallow-checks-do-not-see-it",
+    "liveness-asks-too-much",
+    "the-zombie-answers",
+    "a-slow-start",
+    "one-lost-check-is-no-news",
+    "requests-are-checks-too",
+    "they-check-each-other",
+    "one-check-becomes-many",
 ];
 
 fn start(setup: &Setup) -> Result<Box<dyn Run>, String> {

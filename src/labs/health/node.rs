@@ -1,12 +1,13 @@
 //! The lab's node type, and its simple nodes: the client, the operator and the servers' dependencies.
 
+use faultline_kit::fire;
 use faultline_sim::{Cx, LinkSettings, NodeId, NodeView, Panel, Protocol, Span, exactly};
 
 use super::balancer::Balancer;
 use super::config::Config;
 use super::message::{Command, Fault, Msg, PageOutcome, Timer};
 use super::printed::PrintedChecker;
-use super::rules::Rule;
+use super::rules::{Rule, reasons};
 use super::server::Server;
 use super::view;
 
@@ -104,28 +105,24 @@ impl Protocol for Node {
                 database.query_count += 1;
                 let ok = !database.refuses_connections;
                 match ok {
-                    true => cx.fire(Rule::AnswerQuery, || format!("{from} gets its rows")),
-                    false => cx.fire(Rule::RefuseQuery, || {
-                        format!("it rejects all connections, including the one from {from}")
-                    }),
+                    true => fire!(cx, AnswerQuery, from),
+                    false => fire!(cx, RefuseQuery, from),
                 }
                 cx.send(from, Msg::Rows { token, ok });
             }
             (Node::OptionalService, Msg::Health { token, .. }) => {
                 let code = cx.config().status;
-                cx.fire(Rule::AnswerForItself, || {
-                    format!("it is healthy, and its status code is {code}")
-                });
+                fire!(cx, AnswerForItself, code);
                 cx.send(from, Msg::Status { token, code });
             }
             (Node::Operator(operator), Msg::Alert { server, healthy }) => {
                 operator.alert_count += 1;
                 let word = if healthy { "healthy again" } else { "not healthy" };
-                cx.fire(Rule::GetAlert, || format!("{server} is {word}"));
+                fire!(cx, GetAlert, server, word);
             }
             (Node::Client(client), Msg::Reply { number, page }) => {
                 client.last_reply = Some((number, page));
-                cx.fire(Rule::GetPage, || format!("page {number} is {}", page.as_str()));
+                fire!(cx, GetPage, number, page = page.as_str());
             }
             (
                 Node::Balancer(_)
@@ -170,7 +167,7 @@ impl Protocol for Node {
             (Node::Server(server), command) => server.on_command(command, cx),
             (Node::Database(database), Command::Mend) => {
                 database.refuses_connections = false;
-                cx.fire(Rule::EndRefusing, || "it has been repaired".into());
+                fire!(cx, EndRefusing);
             }
             (
                 Node::AsPrintedChecker(_)
@@ -188,7 +185,7 @@ impl Protocol for Node {
             (Node::Server(server), fault) => server.inject_fault(fault, cx),
             (Node::Database(database), Fault::Refuse) => {
                 database.refuses_connections = true;
-                cx.fire(Rule::BeginRefusing, || "it has too many connections".into());
+                fire!(cx, BeginRefusing);
             }
             (
                 Node::Balancer(_)
@@ -240,8 +237,7 @@ impl Protocol for Node {
 }
 
 fn reject_command(cx: &mut Cx<'_, Node>) {
-    let me = cx.me();
-    cx.fire(Rule::NotItsBusiness, || format!("{me} does not have this command"));
+    fire!(cx, NotItsBusiness::Case2);
 }
 
 impl Client {
@@ -249,7 +245,7 @@ impl Client {
         self.last_request_number += 1;
         let number = self.last_request_number;
         let fresh = number.is_multiple_of(2);
-        cx.fire(Rule::AskPage, || format!("page {number} is due"));
+        fire!(cx, AskPage, number);
         cx.send(BALANCER, Msg::Request { number, fresh });
         cx.set_timer(Timer::Ask, exactly(cx.config().request.max(Span::from_us(1))));
     }

@@ -10,11 +10,12 @@
 //! * `import requests` and `check_business_logic` exist unless a parameter removes them.
 //! * `trigger_alert` notifies the operator. An exception ends the loop.
 
+use faultline_kit::fire;
 use faultline_sim::{Cx, NodeId, Time, exactly};
 
 use super::message::{Msg, PageOutcome, Timer};
 use super::node::{CLIENT, DATABASE, Node, OPERATOR, OPTIONAL_SERVICE};
-use super::rules::Rule;
+use super::rules::{Rule, reasons};
 use super::server::BUSY_CPU_PERCENT;
 
 /// The course's `HealthChecker`, plus a balancer that routes by its `health_status` dictionary.
@@ -54,7 +55,7 @@ impl PrintedChecker {
         let now = cx.now();
         let service = |&node: &NodeId| ServiceStatus { node, healthy: None, checked_at: now };
         let services = cx.all('s').iter().map(service).collect();
-        cx.fire(Rule::BeginChecking, || "health_status is {}".into());
+        fire!(cx, BeginChecking::Case2);
         cx.set_timer(Timer::Sleep, exactly(cx.config().start + cx.config().start));
         let (ended, index, at, failed) = (None, 0, CheckPhase::Sleep, false);
         PrintedChecker {
@@ -71,7 +72,7 @@ impl PrintedChecker {
     // ---- continuous_health_monitoring ----
 
     pub fn start_round(&mut self, cx: &mut Cx<'_, Node>) {
-        cx.fire(Rule::PrintedRound, || "the sleep between rounds is over".into());
+        fire!(cx, PrintedRound);
         self.check_service(0, cx);
     }
 
@@ -82,7 +83,7 @@ impl PrintedChecker {
             (index, CheckPhase::Database, false);
         self.request_token += 1;
         let node = self.services[index].node;
-        cx.fire(Rule::PrintedDatabase, || format!("{node} needs the database"));
+        fire!(cx, PrintedDatabase, node);
         cx.send(DATABASE, Msg::Query { token: self.request_token });
     }
 
@@ -92,7 +93,7 @@ impl PrintedChecker {
                 if token == self.request_token && self.phase == CheckPhase::Database =>
             {
                 if !ok {
-                    cx.fire(Rule::PrintedDatabaseFalse, || "execute() raised an exception".into());
+                    fire!(cx, PrintedDatabaseFalse);
                     self.has_failed_check = true;
                 }
                 self.check_dependency(0, cx);
@@ -110,11 +111,11 @@ impl PrintedChecker {
             }
             Msg::Request { number, fresh } => self.on_request(number, fresh, cx),
             Msg::Reply { number, page } => {
-                cx.fire(Rule::PassBack, || format!("page {number} came from {from}"));
+                fire!(cx, PassBack, number, from);
                 cx.send(CLIENT, Msg::Reply { number, page });
             }
             Msg::Rows { .. } | Msg::Status { .. } | Msg::Used { .. } => {
-                cx.fire(Rule::IgnoreLate, || "it arrived too late".into());
+                fire!(cx, IgnoreLate::Case3);
             }
             Msg::Check { .. }
             | Msg::Checked { .. }
@@ -141,15 +142,13 @@ impl PrintedChecker {
             return self.request_cpu_usage(cx);
         };
         if !cx.config().requests {
-            cx.fire(Rule::PrintedNoRequests, || {
-                "requests raises a NameError, which the code turns into False".into()
-            });
+            fire!(cx, PrintedNoRequests);
             self.has_failed_check = true;
             return self.request_cpu_usage(cx);
         }
         self.phase = CheckPhase::Dependency(index);
         self.request_token += 1;
-        cx.fire(Rule::PrintedGet, || format!("{dependency} is a dependency"));
+        fire!(cx, PrintedGet, dependency);
         cx.send(dependency, Msg::Health { token: self.request_token, depth: 1 });
         cx.set_timer(Timer::Get, exactly(cx.config().check_timeout()));
     }
@@ -159,11 +158,9 @@ impl PrintedChecker {
         match status {
             Some(200) => return self.check_dependency(index + 1, cx),
             Some(code @ 201..300) => {
-                cx.fire(Rule::PrintedNotExactly200, || format!("{code} is not 200"))
+                fire!(cx, PrintedNotExactly200, code)
             }
-            Some(_) | None => cx.fire(Rule::PrintedDependencyFalse, || {
-                "it answered with an error, or not at all".into()
-            }),
+            Some(_) | None => fire!(cx, PrintedDependencyFalse),
         }
         self.has_failed_check = true;
         self.request_cpu_usage(cx);
@@ -180,7 +177,7 @@ impl PrintedChecker {
         self.phase = CheckPhase::CpuUsage;
         self.request_token += 1;
         let node = self.services[self.service_index].node;
-        cx.fire(Rule::PrintedAskUsage, || format!("{node} has to report its CPU usage"));
+        fire!(cx, PrintedAskUsage, node);
         cx.send(node, Msg::Usage { token: self.request_token });
     }
 
@@ -195,12 +192,12 @@ impl PrintedChecker {
         let service = &mut self.services[index];
         let node = service.node;
         (service.healthy, service.checked_at) = (Some(healthy), now);
-        cx.fire(Rule::PrintedVerdict, || format!("health_status[{node}] = {healthy}"));
+        fire!(cx, PrintedVerdict, node, healthy);
         if healthy {
             cx.trust(node);
         } else {
             cx.suspect(node);
-            cx.fire(Rule::PrintedAlert, || format!("{node} is unhealthy in this round"));
+            fire!(cx, PrintedAlert, node);
             cx.send(OPERATOR, Msg::Alert { server: node, healthy: false });
         }
         if index + 1 < self.services.len() {
@@ -225,12 +222,12 @@ impl PrintedChecker {
         // Servers that have not been checked yet also get requests.
         let index = order.into_iter().find(|it| self.services[*it].healthy != Some(false));
         let Some(index) = index else {
-            cx.fire(Rule::NobodyThere, || "no server is in rotation".into());
+            fire!(cx, NobodyThere);
             return cx.send(CLIENT, Msg::Reply { number, page: PageOutcome::Failed });
         };
         self.next_server_index = index + 1;
         let server = self.services[index].node;
-        cx.fire(Rule::PassOn, || format!("{server} is next in rotation for request {number}"));
+        fire!(cx, PassOn, server, number);
         cx.send(server, Msg::Request { number, fresh });
     }
 }

@@ -1,10 +1,11 @@
 //! A server, which serves pages and answers health checks.
 
+use faultline_kit::fire;
 use faultline_sim::{Cx, NodeId, Span, Time, exactly};
 
 use super::message::{Command, Fault, Msg, PageOutcome, Probe, Timer, expected_check_answer};
 use super::node::{BALANCER, DATABASE, Node, OPTIONAL_SERVICE};
-use super::rules::Rule;
+use super::rules::{Rule, reasons};
 use super::variants::Flaw;
 
 /// A server and the machine that it runs on.
@@ -71,7 +72,7 @@ const MIN_CPU_SAMPLE_PERIOD: Span = Span::from_secs(2);
 impl Server {
     pub fn start(cx: &mut Cx<'_, Node>) -> Server {
         let (me, since) = (cx.me(), cx.now());
-        cx.fire(Rule::ComeUp, || format!("{me} was started"));
+        fire!(cx, ComeUp);
         start_process(cx);
         Server {
             me,
@@ -114,12 +115,11 @@ impl Server {
     pub fn finish_startup(&mut self, cx: &mut Cx<'_, Node>) {
         let (passed, takes) = (cx.now().since(self.started_at), cx.config().start);
         if passed < takes {
-            cx.fire(Rule::NotYet, || format!("only {passed} of {takes} have passed"));
+            fire!(cx, NotYet::Case3, passed, takes);
             return cx.set_timer(Timer::Up, exactly(Span(takes.0 - passed.0)));
         }
-        let me = self.me;
         self.state = ProcessState::Healthy;
-        cx.fire(Rule::BeUp, || format!("{me} has finished starting"));
+        fire!(cx, BeUp);
     }
 
     pub fn on_message(&mut self, from: NodeId, msg: Msg, cx: &mut Cx<'_, Node>) {
@@ -128,7 +128,7 @@ impl Server {
         }
         self.sample_cpu(cx.now());
         if matches!(self.state, ProcessState::Starting | ProcessState::Hung) {
-            return cx.fire(Rule::SayNothing, || "no process is running to answer".into());
+            return fire!(cx, SayNothing);
         }
         match msg {
             Msg::Request { number, fresh } => self.on_request(number, fresh, cx),
@@ -156,7 +156,7 @@ impl Server {
     fn restart(&mut self, number: u64, cx: &mut Cx<'_, Node>) {
         if number <= self.last_restart_order {
             let newest = self.last_restart_order;
-            return cx.fire(Rule::RefuseOldRestart, || format!("restart {newest} is newer"));
+            return fire!(cx, RefuseOldRestart, newest);
         }
         for work in std::mem::take(&mut self.pending_work) {
             cx.cancel_timer(Timer::Work(work.token));
@@ -164,7 +164,7 @@ impl Server {
         (self.last_restart_order, self.state, self.started_at) =
             (number, ProcessState::Starting, cx.now());
         self.cpu_usage_raises = false;
-        cx.fire(Rule::Restart, || "the balancer has asked for a restart".into());
+        fire!(cx, Restart);
         start_process(cx);
     }
 
@@ -173,11 +173,11 @@ impl Server {
     fn on_request(&mut self, number: u64, fresh: bool, cx: &mut Cx<'_, Node>) {
         self.cpu_sample.1 += 1;
         if fresh {
-            cx.fire(Rule::AskDatabase, || format!("page {number} is not in the cache"));
+            fire!(cx, AskDatabase, number);
             let token = self.add_pending_work(WorkKind::Page { number }, true, cx);
             return cx.send(DATABASE, Msg::Query { token });
         }
-        cx.fire(Rule::ServePage, || format!("page {number} is in the cache"));
+        fire!(cx, ServePage, number);
         self.send_page(number, cx);
     }
 
@@ -198,10 +198,10 @@ impl Server {
             Probe::Readiness => cx.config().deep,
         };
         if !deep {
-            cx.fire(Rule::AnswerShallow, || format!("the check in round {round} is shallow"));
+            fire!(cx, AnswerShallow, round);
             return self.answer_check(round, probe, true, cx);
         }
-        cx.fire(Rule::CheckDatabase, || format!("the check in round {round} is deep"));
+        fire!(cx, CheckDatabase, round);
         let token = self.add_pending_work(WorkKind::Check { round, probe }, true, cx);
         cx.send(DATABASE, Msg::Query { token });
     }
@@ -224,7 +224,7 @@ impl Server {
         match self.pending_work[index].kind {
             WorkKind::Page { number } => {
                 self.remove_pending_work(index, cx);
-                cx.fire(Rule::ServePage, || format!("page {number} came from the database"));
+                fire!(cx, ServePage::Case2, number);
                 self.send_page(number, cx);
             }
             WorkKind::Check { round, probe: Probe::Liveness } => {
@@ -244,7 +244,7 @@ impl Server {
         let token = self.pending_work[index].token;
         let others = self.dependencies(cx);
         self.pending_work[index].missing_answers = others.len() as u64;
-        cx.fire(Rule::AskOthers, || "the database has answered".into());
+        fire!(cx, AskOthers);
         for other in others {
             cx.send(other, Msg::Health { token, depth });
         }
@@ -262,14 +262,10 @@ impl Server {
     fn on_health_request(&mut self, from: NodeId, token: u64, depth: u64, cx: &mut Cx<'_, Node>) {
         let passes_on = cx.config().is_printed() || cx.config().has(Flaw::PassesChecksOn);
         if !passes_on || depth >= MAX_CHECK_CASCADE_DEPTH {
-            cx.fire(Rule::AnswerForItself, || {
-                format!("{from} only needs to know about this service")
-            });
+            fire!(cx, AnswerForItself::Case2, from);
             return cx.send(from, Msg::Status { token, code: 200 });
         }
-        cx.fire(Rule::PassCheckOn, || {
-            format!("{from} asked, which is level {depth} of the same check")
-        });
+        fire!(cx, PassCheckOn, from, depth);
         let own = self.add_pending_work(WorkKind::Health { from, token, depth }, false, cx);
         let others = self.dependencies(cx);
         if let Some(work) = self.pending_work.iter_mut().find(|work| work.token == own) {
@@ -289,7 +285,7 @@ impl Server {
         work.dependency_failed |= !(200..300).contains(&code);
         work.missing_answers = work.missing_answers.saturating_sub(1);
         if work.missing_answers > 0 {
-            return cx.fire(Rule::WaitForOthers, || "one of two answers is missing".into());
+            return fire!(cx, WaitForOthers);
         }
         self.answer_pending_work(index, cx);
     }
@@ -302,7 +298,7 @@ impl Server {
         let (passed, timeout) =
             (cx.now().since(self.pending_work[index].started_at), cx.config().query_timeout());
         if passed < timeout {
-            cx.fire(Rule::NotYet, || format!("only {passed} of {timeout} have passed"));
+            fire!(cx, NotYet, passed, timeout);
             return cx.set_timer(Timer::Work(token), exactly(Span(timeout.0 - passed.0)));
         }
         self.pending_work[index].dependency_failed = true;
@@ -314,28 +310,26 @@ impl Server {
         let work = self.remove_pending_work(index, cx);
         match work.kind {
             WorkKind::Page { number } => {
-                cx.fire(Rule::FailPage, || {
-                    format!("page {number} needs the database, which does not answer")
-                });
+                fire!(cx, FailPage, number);
                 cx.send(BALANCER, Msg::Reply { number, page: PageOutcome::Failed });
             }
             WorkKind::Check { round, probe: Probe::Liveness } => {
-                cx.fire(Rule::NotLive, || "the database does not answer".into());
+                fire!(cx, NotLive);
                 self.answer_check(round, Probe::Liveness, false, cx);
             }
             WorkKind::Check { round, probe: Probe::Readiness } => {
                 let ok = match (work.database_ok, work.dependency_failed) {
                     (false, _) => {
                         cx.suspect(DATABASE);
-                        cx.fire(Rule::NotReady, || "the database does not answer".into());
+                        fire!(cx, NotReady);
                         false
                     }
                     (true, true) => {
-                        cx.fire(Rule::Degraded, || "an optional service does not answer".into());
+                        fire!(cx, Degraded);
                         !cx.config().has(Flaw::OptionalIsNeeded)
                     }
                     (true, false) => {
-                        cx.fire(Rule::Ready, || "everything that it needs has answered".into());
+                        fire!(cx, Ready);
                         true
                     }
                 };
@@ -343,11 +337,7 @@ impl Server {
             }
             WorkKind::Health { from, token, .. } => {
                 let code = if work.dependency_failed { 503 } else { 200 };
-                cx.fire(Rule::PassAnswerOn, || {
-                    format!(
-                        "all its dependencies have answered, and the result for {from} is {code}"
-                    )
-                });
+                fire!(cx, PassAnswerOn, from, code);
                 cx.send(from, Msg::Status { token, code });
             }
         }
@@ -381,20 +371,19 @@ impl Server {
     }
 
     fn ignore_late_reply(&self, cx: &mut Cx<'_, Node>) {
-        cx.fire(Rule::IgnoreLate, || "it arrived after the timeout".into());
+        fire!(cx, IgnoreLate::Case4);
     }
 
     // ---- commands and faults ----
 
     pub fn on_command(&mut self, command: Command, cx: &mut Cx<'_, Node>) {
-        let me = self.me;
         match command {
             Command::Load(percent) => {
                 self.background_cpu_percent = percent;
-                cx.fire(Rule::TakeLoad, || format!("other work uses up to {percent} % of its CPU"));
+                fire!(cx, TakeLoad, percent);
             }
             Command::Check | Command::Mend => {
-                cx.fire(Rule::NotItsBusiness, || format!("{me} does not have this command"));
+                fire!(cx, NotItsBusiness::Case2);
             }
         }
     }
@@ -404,18 +393,18 @@ impl Server {
             Fault::Zombie => {
                 self.state = ProcessState::Zombie;
                 cx.cancel_timer(Timer::Up);
-                cx.fire(Rule::TurnZombie, || "its memory is corrupted".into());
+                fire!(cx, TurnZombie);
             }
             Fault::Hang => {
                 self.state = ProcessState::Hung;
                 cx.cancel_timer(Timer::Up);
-                cx.fire(Rule::Hang, || "its process is stuck".into());
+                fire!(cx, Hang);
             }
             Fault::Raise => {
                 self.cpu_usage_raises = true;
-                cx.fire(Rule::Raise, || "get_cpu_usage() raises an exception from now on".into());
+                fire!(cx, Raise);
             }
-            Fault::Refuse => cx.fire(Rule::NotItsBusiness, || "it is not a database".into()),
+            Fault::Refuse => fire!(cx, NotItsBusiness::Case3),
         }
     }
 }

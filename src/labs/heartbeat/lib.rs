@@ -170,49 +170,13 @@ pub static LAB: Lab = Lab {
     ..Lab::EMPTY
 };
 
-static SCENARIOS: &[Scenario] = &[
-    Scenario {
-        id: "five-seconds-times-three",
-        title: "5 s interval, threshold 3",
-        shows: "A crash is detected 15 s after the last heartbeat; the course's loop needs up to \
-                20 s.",
-        script: include_str!("scenarios/five-seconds-times-three.txt"),
-    },
-    Scenario {
-        id: "kill-cut-pause",
-        title: "Crash, cut, one-way cut, pause",
-        shows: "The monitor cannot tell them apart. A second opinion identifies the cut link, and \
-                the first heartbeat afterwards identifies the rest.",
-        script: include_str!("scenarios/kill-cut-pause.txt"),
-    },
-    Scenario {
-        id: "the-zombie-is-fenced",
-        title: "A paused owner comes back",
-        shows: "n1 was only paused. It still believes that it owns its shard, but the spare has \
-                taken over, and the store rejects its writes.",
-        script: include_str!("scenarios/the-zombie-is-fenced.txt"),
-    },
-    Scenario {
-        id: "slow-or-wrong",
-        title: "Fast and wrong, or slow and right",
-        shows: "One link loses half of its messages. A threshold of 2 causes false alarms. A \
-                threshold of 10 stops them, but a real crash takes five times as long to detect.",
-        script: include_str!("scenarios/slow-or-wrong.txt"),
-    },
-    Scenario {
-        id: "old-news-and-strangers",
-        title: "Outdated heartbeats and unknown nodes",
-        shows: "A delayed heartbeat, a node that is not on the list, a timer that fires too early: \
-                the monitor ignores each and says why.",
-        script: include_str!("scenarios/old-news-and-strangers.txt"),
-    },
-    Scenario {
-        id: "printed-cries-every-tick",
-        title: "As printed: one crash, an alarm at every tick",
-        shows: "The counter is never reset, so the course's monitor starts another recovery in \
-                every interval.",
-        script: include_str!("scenarios/printed-cries-every-tick.txt"),
-    },
+static SCENARIOS: &[Scenario] = faultline_kit::scenarios![
+    "five-seconds-times-three",
+    "kill-cut-pause",
+    "the-zombie-is-fenced",
+    "slow-or-wrong",
+    "old-news-and-strangers",
+    "printed-cries-every-tick",
 ];
 
 fn start(setup: &Setup) -> Result<Box<dyn Run>, String> {

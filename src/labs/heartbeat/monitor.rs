@@ -4,13 +4,14 @@
 use faultline_kit::detection::beat::{Beat, BeatStatus};
 use faultline_kit::detection::pairs::Opinion;
 use faultline_kit::detection::{next_beat_within, remaining_wait};
+use faultline_kit::fire;
 use faultline_sim::{Cx, NodeId, Span, Time, exactly};
 
 use super::message::{FencingToken, Msg, Timer};
 use super::node::{
     Durable, Node, SPARE, STORE, ShardOwnership, store_token_if_newer, time_since, token_of,
 };
-use super::rules::Rule;
+use super::rules::reasons;
 use super::variants::Flaw;
 
 /// A node that receives heartbeats and suspects silent nodes.
@@ -81,9 +82,7 @@ impl Monitor {
         let (timeout, interval) = (cx.config().suspicion_timeout(), cx.config().interval);
         let mut monitor =
             Monitor { me, watched_nodes: Vec::new(), timeout, interval, issued_tokens: issued };
-        cx.fire(Rule::BeginListening, || {
-            format!("{me} has just started and has heard no heartbeat yet")
-        });
+        fire!(cx, BeginListening);
         for node in nodes {
             monitor.start_watching(node, cx);
         }
@@ -117,11 +116,9 @@ impl Monitor {
 
     pub fn add_watched_node(&mut self, node: NodeId, cx: &mut Cx<'_, Node>) {
         if self.watched_node(node).is_some() || !cx.all('n').contains(&node) {
-            return cx.fire(Rule::NotItsBusiness, || {
-                format!("{node} is already on the list, or is not a node")
-            });
+            return fire!(cx, NotItsBusiness, node);
         }
-        cx.fire(Rule::AddToList, || format!("{node} was added to the list"));
+        fire!(cx, AddToList, node);
         self.start_watching(node, cx);
     }
 
@@ -159,7 +156,7 @@ impl Monitor {
         if before == timeout && beats == interval {
             return false;
         }
-        cx.fire(Rule::NewPatience, || format!("the timeout is now {timeout} instead of {before}"));
+        fire!(cx, NewPatience, timeout, before);
         // Each node scheduled its next heartbeat with the interval that applied when the node sent its previous
         // heartbeat.
         let due = next_beat_within(beats, interval);
@@ -172,27 +169,23 @@ impl Monitor {
 
     fn on_heartbeat(&mut self, from: NodeId, beat: Beat, cx: &mut Cx<'_, Node>) {
         let Some(index) = self.index_of(from) else {
-            return cx.fire(Rule::RefuseUnknown, || format!("{from} is not on the list"));
+            return fire!(cx, RefuseUnknown, from);
         };
         let watched = &mut self.watched_nodes[index];
         let status = beat.classify(watched.newest_heartbeat);
         if status == BeatStatus::Old && !cx.config().has(Flaw::TakesOldBeats) {
             let newest =
                 watched.newest_heartbeat.expect("an outdated heartbeat implies an earlier one");
-            return cx.fire(Rule::RefuseOldBeat, || {
-                format!("{beat} from {from} is not newer than {newest}")
-            });
+            return fire!(cx, RefuseOldBeat, beat, from, newest);
         }
         (watched.newest_heartbeat, watched.last_heard_at) = (Some(beat), cx.now());
-        cx.fire(Rule::HearHeartbeat, || format!("{from} sent {beat}"));
+        fire!(cx, HearHeartbeat, from, beat);
         cx.set_timer(Timer::Suspect(from), exactly(self.timeout));
         if watched.is_suspected {
             watched.clear_suspicion(status, cx);
         } else if status == BeatStatus::NewLife {
             watched.diagnosis = Diagnosis::Restarted;
-            cx.fire(Rule::NoticeCrash, || {
-                format!("{from} has a new incarnation, and it was never suspected")
-            });
+            fire!(cx, NoticeCrash, from);
         }
         if self.is_recovery_coordinator() {
             self.return_shard_to_owner(index, cx);
@@ -209,15 +202,13 @@ impl Monitor {
         let watched = &mut self.watched_nodes[index];
         let (silence, timeout) = (time_since(cx.now(), watched.last_heard_at), self.timeout);
         if silence < timeout {
-            cx.fire(Rule::NotYet, || {
-                format!("{node} has been silent for {silence}, less than the timeout of {timeout}")
-            });
+            fire!(cx, NotYet, node, silence, timeout);
             return cx.set_timer(Timer::Suspect(node), exactly(Span(timeout.0 - silence.0)));
         }
         watched.is_suspected = true;
         watched.diagnosis = Diagnosis::Unexplained;
         cx.suspect(node);
-        cx.fire(Rule::Suspect, || format!("no heartbeat from {node} for {silence}"));
+        fire!(cx, Suspect, node, silence);
         if cx.config().has(Flaw::DeclaresAgain) {
             cx.set_timer(Timer::Suspect(node), exactly(cx.config().interval));
         }
@@ -234,7 +225,7 @@ impl Monitor {
         if others.is_empty() || cx.config().has(Flaw::AsksNobody) {
             return self.reassign_shard(index, SPARE, cx);
         }
-        cx.fire(Rule::AskAround, || format!("another monitor may still hear {node}"));
+        fire!(cx, AskAround, node);
         self.watched_nodes[index].recovery =
             RecoveryState::AwaitingOpinions { confirming_monitors: Vec::new(), rounds: 0 };
         self.send_opinion_requests(index, cx);
@@ -269,12 +260,12 @@ impl Monitor {
         let hears = self
             .watched_node(node)
             .is_some_and(|own| !own.is_suspected && own.newest_heartbeat > newest);
-        cx.fire(Rule::GiveOpinion, || {
-            format!(
-                "{node} {}",
-                if hears { "has sent newer heartbeats" } else { "has sent nothing newer" }
-            )
-        });
+        fire!(
+            cx,
+            GiveOpinion,
+            node,
+            hears = if hears { "has sent newer heartbeats" } else { "has sent nothing newer" }
+        );
         cx.send(from, Msg::Opinion { node, hears });
     }
 
@@ -285,13 +276,11 @@ impl Monitor {
         let RecoveryState::AwaitingOpinions { confirming_monitors: silent, .. } =
             &mut watched.recovery
         else {
-            return cx.fire(Rule::IgnoreAnswer, || {
-                format!("the question about {node} has been answered")
-            });
+            return fire!(cx, IgnoreAnswer, node);
         };
         if hears {
             watched.diagnosis = Diagnosis::HeardElsewhere(from);
-            cx.fire(Rule::HeardElsewhere, || format!("{from} still hears {node}"));
+            fire!(cx, HeardElsewhere, from, node);
             // Ask again later, because the other monitor may just be slower to notice a failure.
             return cx.set_timer(Timer::Answer(node), exactly(cx.config().suspicion_timeout()));
         }
@@ -299,7 +288,7 @@ impl Monitor {
             silent.push(from);
         }
         let all = silent.len() == others;
-        cx.fire(Rule::SilentElsewhere, || format!("{from} does not hear {node} either"));
+        fire!(cx, SilentElsewhere, from, node);
         if all {
             self.reassign_shard(index, SPARE, cx);
         }
@@ -313,7 +302,7 @@ impl Monitor {
         let token = token_of(&self.issued_tokens, shard) + 1;
         store_token_if_newer(&mut self.issued_tokens, ShardOwnership { shard, token });
         cx.save(Durable { incarnation: 0, tokens: self.issued_tokens.clone() });
-        cx.fire(Rule::FenceFirst, || format!("shard {shard} goes to {to} under token {token}"));
+        fire!(cx, FenceFirst, shard, to, token);
         self.watched_nodes[index].recovery = RecoveryState::Fencing { new_owner: to, token };
         self.send_recovery_step(index, cx);
     }
@@ -360,18 +349,14 @@ impl Monitor {
                     return self.request_opinions(index, cx);
                 }
                 if rounds < MAX_OPINION_REQUEST_ROUNDS {
-                    cx.fire(Rule::SayAgain, || {
-                        format!("not all monitors have said whether they hear {node}")
-                    });
+                    fire!(cx, SayAgain, node);
                     return self.send_opinion_requests(index, cx);
                 }
-                cx.fire(Rule::NobodyHears, || {
-                    format!("{silent} do not hear {node}, and the other monitors do not answer")
-                });
+                fire!(cx, NobodyHears, silent, node);
                 self.reassign_shard(index, SPARE, cx);
             }
             RecoveryState::Fencing { .. } | RecoveryState::HandingOver { .. } => {
-                cx.fire(Rule::SayAgain, || format!("no answer about shard {node} so far"));
+                fire!(cx, SayAgain::Case2, node);
                 self.send_recovery_step(index, cx);
             }
             RecoveryState::Idle | RecoveryState::Done { .. } => {}
@@ -382,16 +367,12 @@ impl Monitor {
         let Some(index) = self.index_of(shard) else { return };
         match self.watched_nodes[index].recovery {
             RecoveryState::Fencing { new_owner: to, token } if token == answered => {
-                cx.fire(Rule::HandOver, || {
-                    format!("the store rejects older owners, so {to} can start")
-                });
+                fire!(cx, HandOver, to);
                 self.watched_nodes[index].recovery =
                     RecoveryState::HandingOver { new_owner: to, token };
                 self.send_recovery_step(index, cx);
             }
-            _ => cx.fire(Rule::IgnoreAnswer, || {
-                format!("the step with token {answered} is already done")
-            }),
+            _ => fire!(cx, IgnoreAnswer::Case2, answered),
         }
     }
 
@@ -407,13 +388,11 @@ impl Monitor {
             RecoveryState::HandingOver { new_owner: to, token }
                 if (to, token) == (from, answered) =>
             {
-                cx.fire(Rule::Recovered, || format!("{from} owns shard {shard}"));
+                fire!(cx, Recovered, from, shard);
                 self.watched_nodes[index].recovery = RecoveryState::Done { new_owner: to };
                 cx.cancel_timer(Timer::Answer(shard));
             }
-            _ => cx.fire(Rule::IgnoreAnswer, || {
-                format!("the step with token {answered} is already done")
-            }),
+            _ => fire!(cx, IgnoreAnswer::Case2, answered),
         }
     }
 }
@@ -442,7 +421,7 @@ impl WatchedNode {
             BeatStatus::First | BeatStatus::Old => Diagnosis::Unexplained,
         };
         let description = self.diagnosis.description();
-        cx.fire(Rule::TrustAgain, || format!("{node} {description}"));
+        fire!(cx, TrustAgain, node, description);
     }
 }
 

@@ -1,13 +1,14 @@
 //! The nodes that send heartbeats and own one shard each, the spare that takes over, and the store that they write to.
 
 use faultline_kit::detection::beat::{Beat, next_incarnation};
+use faultline_kit::fire;
 use faultline_sim::{Cx, LinkSettings, NodeId, NodeView, Protocol, Span, Time, exactly};
 
 use super::config::Config;
 use super::message::{Command, Fault, FencingToken, Msg, Timer};
 use super::monitor::Monitor;
 use super::printed::PrintedMonitor;
-use super::rules::Rule;
+use super::rules::{Rule, reasons};
 use super::variants::Flaw;
 use super::view;
 
@@ -119,8 +120,7 @@ impl Protocol for Node {
             (Node::Monitor(monitor), Command::Add(node)) => monitor.add_watched_node(node, cx),
             (Node::AsPrintedMonitor(printed), Command::Add(node)) => printed.add_node(node, cx),
             (Node::Owner(_) | Node::Store(_) | Node::Monitor(_) | Node::AsPrintedMonitor(_), _) => {
-                let me = cx.me();
-                cx.fire(Rule::NotItsBusiness, || format!("{me} does not have this command"));
+                fire!(cx, NotItsBusiness::Case2);
             }
         }
     }
@@ -128,12 +128,9 @@ impl Protocol for Node {
     fn on_fault(&mut self, fault: Fault, cx: &mut Cx<'_, Node>) {
         match self {
             Node::AsPrintedMonitor(printed) => printed.inject_fault(fault, cx),
-            Node::Monitor(_) => cx.fire(Rule::MonotonicClock, || {
-                "it uses a monotonic clock and a single thread".into()
-            }),
+            Node::Monitor(_) => fire!(cx, MonotonicClock),
             Node::Owner(_) | Node::Store(_) => {
-                let me = cx.me();
-                cx.fire(Rule::NotItsBusiness, || format!("{me} is not a monitor"));
+                fire!(cx, NotItsBusiness::Case3);
             }
         }
     }
@@ -185,9 +182,7 @@ impl Owner {
             held = vec![ShardOwnership { shard: me, token: 0 }];
         }
         cx.save(Durable { incarnation, tokens: held.clone() });
-        cx.fire(Rule::BeginLife, || {
-            format!("{me} has started, and this is incarnation {incarnation}")
-        });
+        fire!(cx, BeginLife, incarnation);
         let every = cx.config().interval;
         cx.set_timer(Timer::Beat, Span::ZERO..every);
         Owner { me, last_heartbeat: Beat { incarnation, number: 0 }, tokens: held }
@@ -198,20 +193,20 @@ impl Owner {
         if me != SPARE {
             self.last_heartbeat = self.last_heartbeat.next();
             let last = self.last_heartbeat;
-            cx.fire(Rule::SendHeartbeat, || format!("the next heartbeat is due: {last}"));
+            fire!(cx, SendHeartbeat, last);
             for monitor in cx.all('m').to_vec() {
                 cx.send(monitor, Msg::Heartbeat(last));
             }
         }
         for &ShardOwnership { shard, token } in &self.tokens {
-            cx.fire(Rule::WriteShard, || format!("{me} owns shard {shard} with token {token}"));
+            fire!(cx, WriteShard, shard, token);
             cx.send(STORE, Msg::Write { shard, token });
         }
         cx.set_timer(Timer::Beat, exactly(cx.config().interval));
     }
 
     fn on_take_over(&mut self, from: NodeId, new: ShardOwnership, cx: &mut Cx<'_, Node>) {
-        let (me, ShardOwnership { shard, token }) = (self.me, new);
+        let ShardOwnership { shard, token } = new;
         let printed = cx.config().is_printed() && !self.tokens.contains(&new);
         if printed || store_token_if_newer(&mut self.tokens, new) {
             if printed {
@@ -221,12 +216,10 @@ impl Owner {
                 incarnation: self.last_heartbeat.incarnation,
                 tokens: self.tokens.clone(),
             });
-            cx.fire(Rule::TakeOver, || {
-                format!("{me} is the new owner of shard {shard}, with token {token}")
-            });
+            fire!(cx, TakeOver, shard, token);
         } else {
             let mine = token_of(&self.tokens, shard);
-            cx.fire(Rule::RefuseOldToken, || format!("token {token} is not newer than {mine}"));
+            fire!(cx, RefuseOldToken, token, mine);
         }
         if token_of(&self.tokens, shard) == token && !cx.config().is_printed() {
             cx.send(from, Msg::Took { shard, token });
@@ -236,18 +229,14 @@ impl Owner {
     fn on_write_refused(&mut self, shard: NodeId, newest: FencingToken, cx: &mut Cx<'_, Node>) {
         let mine = token_of(&self.tokens, shard);
         if mine >= newest {
-            return cx.fire(Rule::RefuseOldToken, || {
-                format!("the rejected write is older than its token {mine}")
-            });
+            return fire!(cx, RefuseOldToken::Case2, mine);
         }
         self.tokens.retain(|holding| holding.shard != shard);
         cx.save(Durable {
             incarnation: self.last_heartbeat.incarnation,
             tokens: self.tokens.clone(),
         });
-        cx.fire(Rule::StepDown, || {
-            format!("shard {shard} has a newer owner (token {newest}, its own is {mine})")
-        });
+        fire!(cx, StepDown, shard, newest, mine);
     }
 }
 
@@ -256,19 +245,17 @@ impl Store {
         let ShardOwnership { shard, token } = write;
         let newest = token_of(&self.newest_tokens, shard);
         if token < newest && !cx.config().has(Flaw::TakesAnyToken) {
-            cx.fire(Rule::RefuseWrite, || {
-                format!("{from} has token {token}, but the newest for shard {shard} is {newest}")
-            });
+            fire!(cx, RefuseWrite, from, token, shard, newest);
             return cx.send(from, Msg::Refused { shard, newest });
         }
         self.update_ownership(write, cx);
         self.last_write = Some((shard, from));
-        cx.fire(Rule::AcceptWrite, || format!("{from} writes to shard {shard} with token {token}"));
+        fire!(cx, AcceptWrite, from, shard, token);
     }
 
     fn on_fence(&mut self, from: NodeId, fence: ShardOwnership, cx: &mut Cx<'_, Node>) {
         let ShardOwnership { shard, token } = fence;
-        cx.fire(Rule::FenceOff, || format!("shard {shard} now needs token {token} or newer"));
+        fire!(cx, FenceOff, shard, token);
         self.update_ownership(fence, cx);
         cx.send(from, Msg::Fenced { shard, token });
     }

@@ -11,11 +11,12 @@
 
 use faultline_kit::detection::beat::{Beat, BeatStatus};
 use faultline_kit::detection::pairs::Opinion;
+use faultline_kit::fire;
 use faultline_sim::{Cx, NodeId, Span, Time, exactly};
 
 use super::message::{Fault, Msg, Timer};
 use super::node::{Node, SPARE};
-use super::rules::Rule;
+use super::rules::{Rule, reasons};
 
 /// The course's `HeartbeatMonitor` class.
 #[derive(Clone, Debug)]
@@ -66,9 +67,7 @@ impl PrintedMonitor {
             last_beat_at: now,
         };
         let entries = nodes.iter().map(entry).collect();
-        cx.fire(Rule::BeginListening, || {
-            format!("{me} has just started and has heard no heartbeat yet")
-        });
+        fire!(cx, BeginListening);
         cx.set_timer(Timer::Tick, exactly(cx.config().interval));
         let (ended, blocked, back, race) = (None, None, Span::ZERO, false);
         PrintedMonitor {
@@ -87,7 +86,7 @@ impl PrintedMonitor {
     }
 
     pub fn add_node(&mut self, node: NodeId, cx: &mut Cx<'_, Node>) {
-        cx.fire(Rule::PrintedAdd, || format!("self.nodes.append({node}), and nothing else"));
+        fire!(cx, PrintedAdd, node);
         self.nodes.push(node);
     }
 
@@ -95,15 +94,11 @@ impl PrintedMonitor {
         match fault {
             Fault::ClockBack(span) => {
                 self.wall_clock_offset += span;
-                cx.fire(Rule::PrintedClockBack, || {
-                    format!("time.time() is {span} less than before")
-                });
+                fire!(cx, PrintedClockBack, span);
             }
             Fault::Race => {
                 self.is_race_pending = true;
-                cx.fire(Rule::PrintedRace, || {
-                    "the loop has read a counter when the thread for heartbeats runs".into()
-                });
+                fire!(cx, PrintedRace);
             }
         }
     }
@@ -112,9 +107,7 @@ impl PrintedMonitor {
     pub fn receive_heartbeat(&mut self, from: NodeId, beat: Beat, cx: &mut Cx<'_, Node>) {
         let (time, now) = (self.wall_time(cx), cx.now());
         if self.find_entry(from).is_none() {
-            cx.fire(Rule::PrintedUnknown, || {
-                format!("{from} is not in self.nodes, but gets an entry")
-            });
+            fire!(cx, PrintedUnknown, from);
             self.entries.push(NodeEntry {
                 node: from,
                 last_heartbeat_wall_time: time,
@@ -133,9 +126,7 @@ impl PrintedMonitor {
             self.is_race_pending = false;
             (entry.last_beat, entry.last_beat_at) = (Some(beat), now);
             entry.last_heartbeat_wall_time = time;
-            cx.fire(Rule::PrintedLostReset, || {
-                format!("failure_count[{from}] = 0 is overwritten by what the loop had read")
-            });
+            fire!(cx, PrintedLostReset, from);
             let declared = entry.increment_failure_count(cx);
             self.initiate_recovery(declared, from, cx);
             return;
@@ -161,7 +152,7 @@ impl PrintedMonitor {
     pub fn resume_after_recovery(&mut self, cx: &mut Cx<'_, Node>) {
         let (index, current) =
             self.blocked_loop_state.take().expect("the loop is blocked during a recovery");
-        cx.fire(Rule::PrintedGoesOn, || "initiate_recovery has returned".into());
+        fire!(cx, PrintedGoesOn);
         self.check_nodes_from(index, current, cx);
     }
 
@@ -171,9 +162,7 @@ impl PrintedMonitor {
             let node = self.nodes[index];
             let Some(entry) = self.entries.iter_mut().find(|entry| entry.node == node) else {
                 self.fatal_exception = Some("KeyError");
-                return cx.fire(Rule::PrintedKeyError, || {
-                    format!("last_heartbeat[{node}] raises KeyError, and the loop ends")
-                });
+                return fire!(cx, PrintedKeyError, node);
             };
             if current - entry.last_heartbeat_wall_time > interval {
                 let declared = entry.increment_failure_count(cx);
@@ -186,7 +175,7 @@ impl PrintedMonitor {
                 entry.clear_suspicion(cx);
             }
         }
-        cx.fire(Rule::PrintedCheck, || "every node was checked".into());
+        fire!(cx, PrintedCheck);
         cx.set_timer(Timer::Tick, exactly(cx.config().interval));
     }
 
@@ -196,7 +185,7 @@ impl PrintedMonitor {
             return false;
         }
         if self.me.number() == 1 {
-            cx.fire(Rule::PrintedRecover, || format!("{SPARE} takes over from {node} at once"));
+            fire!(cx, PrintedRecover, spare = SPARE, node);
             cx.send(SPARE, Msg::TakeOver { shard: node, token: 0 });
         }
         cx.config().recovery > Span::ZERO
@@ -218,7 +207,7 @@ impl NodeEntry {
         self.failure_count += 1;
         let (node, count) = (self.node, self.failure_count);
         if count < cx.config().threshold {
-            cx.fire(Rule::PrintedCount, || format!("failure_count[{node}] = {count}"));
+            fire!(cx, PrintedCount, node, count);
             return false;
         }
         let again = std::mem::replace(&mut self.suspected, true);
@@ -232,7 +221,7 @@ impl NodeEntry {
         if std::mem::take(&mut self.suspected) {
             let node = self.node;
             cx.trust(node);
-            cx.fire(Rule::TrustAgain, || format!("failure_count[{node}] = 0"));
+            fire!(cx, TrustAgain::Case2, node);
         }
     }
 }

@@ -1,10 +1,11 @@
 //! The client. It trusts no single reply, because any replica may lie.
 
+use faultline_kit::fire;
 use faultline_sim::{Cx, NodeId, Span, exactly};
 
 use super::message::{LastReply, Msg, Request, Timer};
 use super::node::Node;
-use super::rules::Rule;
+use super::rules::reasons;
 use super::variants::Flaw;
 
 /// Delay before the first client's first request.
@@ -51,13 +52,13 @@ impl Client {
 
     pub fn send_request(&mut self, amount: u64, cx: &mut Cx<'_, Node>) {
         if let Some(request) = self.request.filter(|_| self.is_waiting) {
-            return cx.fire(Rule::OneAtATime, || format!("{request} has no answer yet"));
+            return fire!(cx, OneAtATime, request);
         }
         let request = Request { client: cx.me(), timestamp: cx.unique(), amount };
         (self.request, self.is_waiting, self.attempts) = (Some(request), true, 1);
         self.replies.clear();
         let primary = cx.config().primary(self.view);
-        cx.fire(Rule::Ask, || format!("{primary} is the primary, as far as it knows"));
+        fire!(cx, Ask, primary);
         cx.cancel_timer(Timer::Ask);
         cx.send(primary, Msg::Request(request));
         cx.set_timer(Timer::Answer, exactly(cx.config().timeout));
@@ -67,9 +68,7 @@ impl Client {
         let Some(request) = self.request else { return };
         self.attempts += 1;
         let (equal, needed) = (self.replies.len(), cx.config().max_faulty() + 1);
-        cx.fire(Rule::AskAll, || {
-            format!("it needs {needed} matching answers, and has received {equal} in total")
-        });
+        fire!(cx, AskAll, needed, equal);
         for replica in cx.all('n').to_vec() {
             cx.send(replica, Msg::Request(request));
         }
@@ -79,7 +78,7 @@ impl Client {
     pub fn on_reply(&mut self, from: NodeId, view: u64, reply: LastReply, cx: &mut Cx<'_, Node>) {
         let LastReply { timestamp: stamp, result } = reply;
         if !self.is_waiting || self.request.is_none_or(|request| request.timestamp != stamp) {
-            return cx.fire(Rule::OldReply, || "it is no longer waiting for that request".into());
+            return fire!(cx, OldReply);
         }
         self.replies.retain(|(replica, ..)| *replica != from);
         self.replies.push((from, result, view));
@@ -90,13 +89,13 @@ impl Client {
             false => cx.config().max_faulty() + 1,
         };
         if matching < needed {
-            return cx.fire(Rule::CountReply, || format!("{matching} of {needed} say {result}"));
+            return fire!(cx, CountReply, matching, needed, result);
         }
         // Adopt only a view that all of these replicas have reached. A single replica may have asked for a view change
         // that nobody else joins, and the client would then keep sending to the wrong primary.
         let view = matching_replies.map(|(.., view)| *view).fold(view, u64::min);
         (self.is_waiting, self.accepted_result, self.view) = (false, result, self.view.max(view));
-        cx.fire(Rule::Believe, || format!("{matching} replicas say {result}"));
+        fire!(cx, Believe, matching, result);
         cx.cancel_timer(Timer::Answer);
         cx.set_timer(Timer::Ask, exactly(cx.config().pause));
     }

@@ -199,61 +199,16 @@ pub static LAB: Lab = Lab {
     ..Lab::EMPTY
 };
 
-static SCENARIOS: &[Scenario] = &[
-    Scenario {
-        id: "one-liar-is-outvoted",
-        title: "One liar is outvoted",
-        shows: "n4 votes for a request that no client has sent. Three equal votes are enough, and no client notices.",
-        script: include_str!("scenarios/one-liar-is-outvoted.txt"),
-    },
-    Scenario {
-        id: "two-liars-stop-everything",
-        title: "Two liars stop everything",
-        shows: "Only two of the four votes are equal now. There is no wrong decision, but no progress either.",
-        script: include_str!("scenarios/two-liars-stop-everything.txt"),
-    },
-    Scenario {
-        id: "two-liars-two-histories",
-        title: "Two liars, two histories",
-        shows: "n1 and n2 agree with every replica. n3 and n4 are honest, but execute different requests.",
-        script: include_str!("scenarios/two-liars-two-histories.txt"),
-    },
-    Scenario {
-        id: "the-primary-crashes",
-        title: "The primary crashes",
-        shows: "The backups hold a request that never gets a number. They time out and replace the primary.",
-        script: include_str!("scenarios/the-primary-crashes.txt"),
-    },
-    Scenario {
-        id: "two-stories",
-        title: "A primary with two stories",
-        shows: "Three backups get one request, and three get another. They compare their proposals and replace the primary.",
-        script: include_str!("scenarios/two-stories.txt"),
-    },
-    Scenario {
-        id: "a-claim-without-proof",
-        title: "A claim without proof",
-        shows: "During a change of primary, a liar claims a different history. It has no signatures to prove it.",
-        script: include_str!("scenarios/a-claim-without-proof.txt"),
-    },
-    Scenario {
-        id: "the-next-one-lies",
-        title: "The next primary lies, too",
-        shows: "n2 takes over and omits requests that were already executed. The others check its proposals and refuse them.",
-        script: include_str!("scenarios/the-next-one-lies.txt"),
-    },
-    Scenario {
-        id: "lies-by-hand",
-        title: "Lies by hand",
-        shows: "n1 tells each replica what you choose. Whatever it says, the honest replicas never disagree.",
-        script: include_str!("scenarios/lies-by-hand.txt"),
-    },
-    Scenario {
-        id: "refusals",
-        title: "What is refused, and why",
-        shows: "Old requests, second votes, numbers that are too high, and a new primary that lies.",
-        script: include_str!("scenarios/refusals.txt"),
-    },
+static SCENARIOS: &[Scenario] = faultline_kit::scenarios![
+    "one-liar-is-outvoted",
+    "two-liars-stop-everything",
+    "two-liars-two-histories",
+    "the-primary-crashes",
+    "two-stories",
+    "a-claim-without-proof",
+    "the-next-one-lies",
+    "lies-by-hand",
+    "refusals",
 ];
 
 fn start(setup: &Setup) -> Result<Box<dyn Run>, String> {

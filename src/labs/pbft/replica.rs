@@ -3,6 +3,7 @@
 
 use std::rc::Rc;
 
+use faultline_kit::fire;
 use faultline_sim::{Cx, NodeId, Span, exactly};
 
 use super::certificate::{Checkpoint, PreparedCertificate};
@@ -10,7 +11,7 @@ use super::lies::LieTable;
 use super::log::ReplicaState;
 use super::message::{Account, Digest, Fault, Msg, Request, Timer, Vote};
 use super::node::Node;
-use super::rules::Rule;
+use super::rules::{Rule, reasons};
 use super::variants::Flaw;
 
 #[derive(Clone, Debug)]
@@ -91,7 +92,7 @@ impl Replica {
         if altered != [msg] {
             let lie = self.lies.for_receiver(to);
             cx.activate_fault("");
-            cx.fire(Rule::Lie, || format!("{to} is told {lie}"));
+            fire!(cx, Lie, to, lie);
         }
         altered.into_iter().for_each(|it| cx.send(to, it));
     }
@@ -107,9 +108,7 @@ impl Replica {
     fn echo_vote(&self, voter: NodeId, vote: Vote, cx: &mut Cx<'_, Node>) {
         if self.lies.echoes_votes_of(voter) {
             cx.activate_fault("");
-            cx.fire(Rule::Lie, || {
-                format!("{voter} is told that no. {} is {}", vote.sequence, vote.digest)
-            });
+            fire!(cx, Lie::Case2, voter, sequence = vote.sequence, digest = vote.digest);
             if cx.config().primary(vote.view) != cx.me() {
                 cx.send(voter, Msg::Prepare(vote));
             }
@@ -128,25 +127,24 @@ impl Replica {
         let Request { client, timestamp: stamp, .. } = request;
         let last = self.state.account.last_reply(client).timestamp;
         if stamp < last {
-            return cx
-                .fire(Rule::OldRequest, || format!("{client} has sent a newer request since"));
+            return fire!(cx, OldRequest, client);
         }
         if stamp == last {
-            cx.fire(Rule::ReplyAgain, || format!("{client}'s request was already executed"));
+            fire!(cx, ReplyAgain, client);
             return self.send_last_reply(client, cx);
         }
         self.state_mut().add_pending_request(request);
         if self.is_primary(cx) {
             return match self.state.sequence_of(request) {
-                Some(number) => cx.fire(Rule::UnderWay, || format!("{request} has no. {number}")),
+                Some(number) => fire!(cx, UnderWay, request, number),
                 None => self.propose_pending_requests(cx),
             };
         }
         let primary = cx.config().primary(self.state.view);
         if self.state.is_changing_view {
-            cx.fire(Rule::KeepRequest, || format!("it waits for {primary}"));
+            fire!(cx, KeepRequest, primary);
         } else {
-            cx.fire(Rule::PassOn, || format!("{primary} gives requests their numbers"));
+            fire!(cx, PassOn, primary);
             if from == client {
                 self.send(primary, Msg::Request(request), cx);
             }
@@ -166,12 +164,12 @@ impl Replica {
             }
             let number = self.state.next_sequence();
             if number > high {
-                cx.fire(Rule::WaitForCheckpoint, || format!("no. {number} is above {high}"));
+                fire!(cx, WaitForCheckpoint, number, high);
                 continue;
             }
             let vote = Vote { view, sequence: number, digest: Digest::Request(request) };
             self.state_mut().slots.entry(number).or_default().proposal = Some((view, vote.digest));
-            cx.fire(Rule::Propose, || format!("{request} gets no. {number}"));
+            fire!(cx, Propose, request, number);
             self.broadcast(&Msg::PrePrepare(vote), cx);
         }
     }
@@ -182,9 +180,7 @@ impl Replica {
         let high = low + cx.config().water_mark_window();
         let inside = low < number && (number <= high || cx.config().has(Flaw::NoWaterMarks));
         if !inside {
-            cx.fire(Rule::OutsideMarks, || {
-                format!("no. {number} is outside the range {} to {high}", low + 1)
-            });
+            fire!(cx, OutsideMarks, number, high, low = low + 1);
         }
         inside
     }
@@ -198,25 +194,25 @@ impl Replica {
             if let Some(new) = self.state.new_view.clone().filter(|new| new.view > view) {
                 self.send(from, Msg::NewView(new), cx);
             }
-            return cx.fire(Rule::OtherView, || match changing {
-                true => format!("it waits for the primary of view {own}"),
-                false => format!("the message is from view {view}, and this is view {own}"),
-            });
+            return match changing {
+                true => fire!(cx, OtherView, own),
+                false => fire!(cx, OtherView::Case2, view, own),
+            };
         }
         if !self.is_within_water_marks(number, cx) {
             return;
         }
         let Digest::Request(request) = digest else {
             cx.doubt(from);
-            return cx.fire(Rule::RefuseForgery, || format!("no client has signed {digest}"));
+            return fire!(cx, RefuseForgery, digest);
         };
         let before = self.state.slots.get(&number).and_then(|slot| slot.proposal);
         if let Some((_, first)) = before.filter(|(before, _)| *before == view)
             && (first == digest || !cx.config().has(Flaw::TwoProposals))
         {
-            return cx.fire(Rule::RefuseSecond, || format!("no. {number} is already {first}"));
+            return fire!(cx, RefuseSecond, number, first);
         }
-        cx.fire(Rule::Accept, || format!("no. {number} is {digest}"));
+        fire!(cx, Accept, number, digest);
         self.state_mut().add_pending_request(request);
         self.start_view_timer_if_waiting(cx);
         self.accept_proposal(vote, cx);
@@ -245,9 +241,7 @@ impl Replica {
         let slot = self.state_mut().slots.entry(vote.sequence).or_default();
         let votes = if is_commit { &mut slot.commits } else { &mut slot.prepares };
         if !votes.add(from, vote, twice) {
-            return cx.fire(Rule::VotedBefore, || {
-                format!("{from} has already voted on no. {}", vote.sequence)
-            });
+            return fire!(cx, VotedBefore, from, sequence = vote.sequence);
         }
         let matching = votes.voters_for(vote.view, vote.digest).len();
         if vote.digest == Digest::Forged {
@@ -279,7 +273,7 @@ impl Replica {
                 let slot = self.state_mut().slots.entry(number).or_default();
                 slot.prepared_certificate = Some(PreparedCertificate { view, digest, signers });
                 slot.commits.add(me, vote, false);
-                cx.fire(Rule::Prepared, || format!("{count} say that no. {number} is {digest}"));
+                fire!(cx, Prepared, count, number, digest);
                 self.broadcast(&Msg::Commit(vote), cx);
             }
         }
@@ -288,7 +282,7 @@ impl Replica {
             && let Some(digest) = slot.commits.quorum_digest(quorum)
         {
             self.state_mut().slots.entry(number).or_default().committed_digest = Some(digest);
-            cx.fire(Rule::Committed, || format!("{quorum} know that no. {number} is {digest}"));
+            fire!(cx, Committed, quorum, number, digest);
             self.execute_committed(cx);
         }
     }
@@ -307,18 +301,16 @@ impl Replica {
                     state.account.execute(request);
                     state.remove_executed_requests();
                     let balance = state.account.balance;
-                    cx.fire(Rule::Execute, || {
-                        format!("no. {number} is {digest}: the account has {balance}")
-                    });
+                    fire!(cx, Execute, number, digest, balance);
                     self.send_last_reply(request.client, cx);
                 }
                 Digest::Request(_) | Digest::Null | Digest::Forged => {
-                    cx.fire(Rule::ExecuteNothing, || format!("no. {number} is {digest}"));
+                    fire!(cx, ExecuteNothing, number, digest);
                 }
             }
             if number.is_multiple_of(cx.config().checkpoint) {
                 let account = self.state.account;
-                cx.fire(Rule::Checkpoint, || format!("{number} requests have been executed"));
+                fire!(cx, Checkpoint, number);
                 self.broadcast(&Msg::Checkpoint { number, account }, cx);
                 self.count_checkpoint_vote(cx.me(), number, account, cx);
             }
@@ -342,7 +334,7 @@ impl Replica {
         account: Account,
         cx: &mut Cx<'_, Node>,
     ) {
-        cx.fire(Rule::CompareState, || format!("{from} has {} after {number}", account.balance));
+        fire!(cx, CompareState, from, number, balance = account.balance);
         self.count_checkpoint_vote(from, number, account, cx);
     }
 
@@ -386,7 +378,7 @@ impl Replica {
         state.stable_checkpoint = stable;
         state.slots = state.slots.split_off(&(number + 1));
         state.unstable_checkpoints.retain(|(_, other, _)| *other > number);
-        cx.fire(Rule::Stable, || format!("the log up to no. {number} can be discarded"));
+        fire!(cx, Stable, number);
         if executed < number {
             state.last_executed = number;
             state.account = account;
@@ -394,9 +386,7 @@ impl Replica {
             if !state.is_changing_view {
                 self.restart_view_timer(cx);
             }
-            cx.fire(Rule::CatchUp, || {
-                format!("it was at no. {executed}, and the others at {number}")
-            });
+            fire!(cx, CatchUp, executed, number);
         }
     }
 
@@ -426,19 +416,19 @@ impl Replica {
 
     pub fn on_fault(&mut self, fault: Fault, cx: &mut Cx<'_, Node>) {
         self.lies.apply_fault(fault, cx.peers());
-        cx.fire(Rule::BeginToLie, || match fault {
-            Fault::Silent => "it sends no more messages".into(),
-            Fault::Equivocate => "it sends conflicting messages to different replicas".into(),
-            Fault::WrongDigest => "it votes for a request that no client has sent".into(),
-            Fault::WrongReply => "it tells clients a wrong result".into(),
-            Fault::WrongNumber => "it gives requests numbers that are far too high".into(),
-            Fault::Tell(node, lie) => format!("it tells {node} {lie}"),
-        });
+        match fault {
+            Fault::Silent => fire!(cx, BeginToLie),
+            Fault::Equivocate => fire!(cx, BeginToLie::Case2),
+            Fault::WrongDigest => fire!(cx, BeginToLie::Case3),
+            Fault::WrongReply => fire!(cx, BeginToLie::Case4),
+            Fault::WrongNumber => fire!(cx, BeginToLie::Case5),
+            Fault::Tell(node, lie) => fire!(cx, BeginToLie::Case6, node, lie),
+        }
     }
 
     pub fn stop_lying(&mut self, cx: &mut Cx<'_, Node>) {
         self.lies = LieTable::default();
-        cx.fire(Rule::Mend, || "it tells everybody the truth".into());
+        fire!(cx, Mend);
     }
 }
 

@@ -3,6 +3,7 @@
 
 use std::rc::Rc;
 
+use faultline_kit::fire;
 use faultline_sim::{Cx, NodeId};
 
 use super::certificate::{
@@ -12,7 +13,7 @@ use super::log::ReplicaState;
 use super::message::{Msg, Vote};
 use super::node::Node;
 use super::replica::Replica;
-use super::rules::Rule;
+use super::rules::reasons;
 use super::variants::Flaw;
 
 impl Replica {
@@ -26,7 +27,7 @@ impl Replica {
         self.is_view_timer_set = false;
         let others = self.state.view_changes.values().filter(|change| change.view >= view).count();
         if changing && others < cx.config().quorum() {
-            cx.fire(Rule::WishAgain, || format!("only {others} want another primary"));
+            fire!(cx, WishAgain, others);
             let own = self.state.view_changes.get(&cx.me()).cloned();
             self.broadcast(
                 &Msg::ViewChange(own.expect("it sent a VIEW-CHANGE when it left the view")),
@@ -34,10 +35,10 @@ impl Replica {
             );
             return self.set_view_timer(cx);
         }
-        cx.fire(Rule::SuspectPrimary, || match (changing, waiting.first()) {
-            (false, Some(request)) => format!("{request} was not executed in time under {primary}"),
-            _ => format!("{primary} has not started view {view}"),
-        });
+        match (changing, waiting.first()) {
+            (false, Some(request)) => fire!(cx, SuspectPrimary, request, primary),
+            _ => fire!(cx, SuspectPrimary::Case2, primary, view),
+        }
         // Report a doubt rather than a suspicion, because the primary may be honest and merely blocked by other
         // replicas.
         if primary != cx.me() {
@@ -76,9 +77,7 @@ impl Replica {
         let (from, wanted) = (change.from, change.view);
         if wanted < view || wanted == view && !changing {
             // The sender has missed this view's NEW-VIEW, or that message is still in flight.
-            cx.fire(Rule::ShowView, || {
-                format!("{from} wants view {wanted}, and this is view {view}")
-            });
+            fire!(cx, ShowView, from, wanted, view);
             if let Some(new) = self.state.new_view.clone() {
                 self.send(from, Msg::NewView(new), cx);
             }
@@ -86,26 +85,23 @@ impl Replica {
         }
         let before = self.state.view_changes.get(&from).map_or(0, |it| it.view);
         if wanted <= before {
-            return cx
-                .fire(Rule::VotedBefore, || format!("{from} has already asked for view {before}"));
+            return fire!(cx, VotedBefore::Case2, from, before);
         }
         let quorum = cx.config().quorum();
         if !change.has_valid_proofs(quorum) && !cx.config().has(Flaw::BelievesClaims) {
             cx.doubt(from);
-            return cx.fire(Rule::RefuseClaim, || format!("{from} has too few signatures"));
+            return fire!(cx, RefuseClaim, from);
         }
         self.state_mut().view_changes.insert(from, change);
         let higher = || self.state.view_changes.values().map(|it| it.view).filter(|it| *it > view);
         let count = higher().count();
         if count > cx.config().max_faulty() {
             let lowest = higher().min().expect("the count is positive");
-            cx.fire(Rule::JoinWish, || {
-                format!("{count} want another primary, so at least one honest replica does")
-            });
+            fire!(cx, JoinWish, count);
             return self.request_view_change(lowest, cx);
         }
         let all = self.state.view_changes.values().filter(|it| it.view >= wanted).count();
-        cx.fire(Rule::CountWish, || format!("{all} want view {wanted}"));
+        fire!(cx, CountWish, all, wanted);
         if changing && all == quorum && wanted == view {
             // A quorum has now requested the new view, so the timeout for the new primary starts here.
             self.set_view_timer(cx);
@@ -128,7 +124,7 @@ impl Replica {
             proposals: proposals_for_new_view(&proofs),
             view_changes: proofs,
         });
-        cx.fire(Rule::BeginView, || format!("{} want view {view}", new.view_changes.len()));
+        fire!(cx, BeginView, view, count = new.view_changes.len());
         self.broadcast(&Msg::NewView(new.clone()), cx);
         self.enter_view(new, cx);
     }
@@ -136,7 +132,7 @@ impl Replica {
     pub(super) fn on_new_view(&mut self, from: NodeId, new: Rc<NewView>, cx: &mut Cx<'_, Node>) {
         let ReplicaState { view, is_changing_view: changing, .. } = *self.state;
         if new.view < view || new.view == view && !changing {
-            return cx.fire(Rule::OtherView, || format!("it is already in view {view}"));
+            return fire!(cx, OtherView::Case3, view);
         }
         let quorum = cx.config().quorum();
         let believes = cx.config().has(Flaw::BelievesClaims);
@@ -146,12 +142,10 @@ impl Replica {
         let are_proofs =
             is_signed_by_quorum(&signers, quorum) && new.view_changes.iter().all(is_proof);
         if !are_proofs || proposals_for_new_view(&new.view_changes) != new.proposals {
-            return cx.fire(Rule::RefuseView, || {
-                format!("the proposals of {from} do not match its proofs")
-            });
+            return fire!(cx, RefuseView, from);
         }
         let primary = cx.config().primary(new.view);
-        cx.fire(Rule::EnterView, || format!("{primary} is the primary of view {}", new.view));
+        fire!(cx, EnterView, primary, view = new.view);
         self.enter_view(new, cx);
     }
 

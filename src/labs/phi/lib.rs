@@ -146,62 +146,15 @@ pub static LAB: Lab = Lab {
     ..Lab::EMPTY
 };
 
-static SCENARIOS: &[Scenario] = &[
-    Scenario {
-        id: "now-moves-into-the-tail",
-        title: "Phi rises during a silence",
-        shows: "n1 crashes. Watch \"now\" leave the bell curve, and phi reach 8 after about 1.6 s.",
-        script: include_str!("scenarios/now-moves-into-the-tail.txt"),
-    },
-    Scenario {
-        id: "one-silence-two-thresholds",
-        title: "One silence, two thresholds",
-        shows: "n1 is silent. A threshold of 16 is not reached; for a threshold of 3 the same \
-                silence is too long.",
-        script: include_str!("scenarios/one-silence-two-thresholds.txt"),
-    },
-    Scenario {
-        id: "jitter-triples",
-        title: "The jitter triples",
-        shows: "The fixed timeout of 1.6 s starts to raise false alarms. Phi has adapted and \
-                raises none.",
-        script: include_str!("scenarios/jitter-triples.txt"),
-    },
-    Scenario {
-        id: "a-pause-is-survived",
-        title: "A pause of two seconds",
-        shows: "With a deviation of 300 ms and a threshold of 6, a pause of two seconds raises no \
-                alarm, and a crash is still detected within 2.6 s.",
-        script: include_str!("scenarios/a-pause-is-survived.txt"),
-    },
-    Scenario {
-        id: "told-apart-afterwards",
-        title: "Crash, cut or pause? Told apart afterwards",
-        shows: "While they last, the three look the same. The first heartbeat afterwards shows \
-                which one it was.",
-        script: include_str!("scenarios/told-apart-afterwards.txt"),
-    },
-    Scenario {
-        id: "dies-before-it-speaks",
-        title: "Crash before the first heartbeat",
-        shows: "No intervals have been recorded for n1. Its silence counts from when its first \
-                heartbeat was due.",
-        script: include_str!("scenarios/dies-before-it-speaks.txt"),
-    },
-    Scenario {
-        id: "cassandra-is-more-patient",
-        title: "Cassandra's phi is a different number",
-        shows: "With the exponential distribution, phi reaches 8 only after 18 mean intervals, \
-                however regular the node is.",
-        script: include_str!("scenarios/cassandra-is-more-patient.txt"),
-    },
-    Scenario {
-        id: "printed-sees-nothing",
-        title: "As printed: down for a minute, but \"available\"",
-        shows: "The list holds an interval of 1 700 000 001 s. Compared to half a century, a \
-                minute does not count.",
-        script: include_str!("scenarios/printed-sees-nothing.txt"),
-    },
+static SCENARIOS: &[Scenario] = faultline_kit::scenarios![
+    "now-moves-into-the-tail",
+    "one-silence-two-thresholds",
+    "jitter-triples",
+    "a-pause-is-survived",
+    "told-apart-afterwards",
+    "dies-before-it-speaks",
+    "cassandra-is-more-patient",
+    "printed-sees-nothing",
 ];
 
 fn start(setup: &Setup) -> Result<Box<dyn Run>, String> {

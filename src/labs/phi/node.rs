@@ -7,13 +7,14 @@ use faultline_kit::detection::beat::{Beat, BeatStatus, next_incarnation};
 use faultline_kit::detection::pairs::Opinion;
 use faultline_kit::detection::phi::Phi;
 use faultline_kit::detection::remaining_wait;
+use faultline_kit::fire;
 use faultline_sim::{Cx, LinkSettings, NodeId, NodeView, Protocol, Span, exactly};
 
 use super::config::{Config, TimerSettings};
 use super::message::{Command, Fault, Heartbeat, Timer};
 use super::panels;
 use super::printed::PrintedMonitor;
-use super::rules::Rule;
+use super::rules::{Rule, reasons};
 use super::variants::Flaw;
 use super::view;
 
@@ -102,7 +103,7 @@ impl Protocol for Node {
         match (self, command) {
             (Node::Sender(sender), Command::Beat) => sender.send_heartbeat(cx),
             (Node::Monitor(_) | Node::AsPrintedMonitor(_), Command::Beat) => {
-                cx.fire(Rule::OnlyListens, || "the monitor sends no heartbeats".into());
+                fire!(cx, OnlyListens);
             }
         }
     }
@@ -111,12 +112,11 @@ impl Protocol for Node {
         let Fault::Stall(span) = fault;
         match self {
             Node::Sender(sender) => {
-                let me = sender.me;
-                cx.fire(Rule::Stall, || format!("{me} sends nothing for {span}"));
+                fire!(cx, Stall, span);
                 cx.set_timer(Timer::Beat, exactly(span));
             }
             Node::Monitor(_) | Node::AsPrintedMonitor(_) => {
-                cx.fire(Rule::OnlyListens, || "the monitor sends no heartbeats".into());
+                fire!(cx, OnlyListens);
             }
         }
     }
@@ -139,9 +139,7 @@ impl Sender {
         let me = cx.me();
         let incarnation = next_incarnation(durable.incarnation, cx.now());
         cx.save(Durable { incarnation });
-        cx.fire(Rule::BeginLife, || {
-            format!("{me} has started, and this is incarnation {incarnation}")
-        });
+        fire!(cx, BeginLife, incarnation);
         let every = cx.config().interval;
         cx.set_timer(Timer::Beat, Span::ZERO..every);
         Sender { me, last_heartbeat: Beat { incarnation, number: 0 } }
@@ -150,7 +148,7 @@ impl Sender {
     fn send_heartbeat(&mut self, cx: &mut Cx<'_, Node>) {
         self.last_heartbeat = self.last_heartbeat.next();
         let last = self.last_heartbeat;
-        cx.fire(Rule::SendHeartbeat, || format!("the next heartbeat is due: {last}"));
+        fire!(cx, SendHeartbeat, last);
         for monitor in cx.all('m').to_vec() {
             cx.send(monitor, Heartbeat(last));
         }
@@ -183,10 +181,8 @@ impl Monitor {
             exception: None,
         };
         let watched: Vec<MonitoredNode> = cx.all('n').iter().map(watched).collect();
-        let (me, due) = (cx.me(), cx.config().first_heartbeat_timeout());
-        cx.fire(Rule::BeginListening, || {
-            format!("{me} has just started and has heard no heartbeat yet")
-        });
+        let due = cx.config().first_heartbeat_timeout();
+        fire!(cx, BeginListening);
         if !cx.config().has(Flaw::NoFirstEstimate) {
             watched.iter().for_each(|it| cx.set_timer(Timer::Suspect(it.node), exactly(due)));
         }
@@ -209,9 +205,7 @@ impl Monitor {
         if std::mem::replace(&mut self.timer_settings, waits) == waits {
             return false;
         }
-        cx.fire(Rule::NewSettings, || {
-            format!("a setting has changed; the threshold is {}", waits.0)
-        });
+        fire!(cx, NewSettings, waits = waits.0);
         self.nodes.iter_mut().for_each(|watched| watched.set_timers(cx));
         true
     }
@@ -223,7 +217,7 @@ impl Monitor {
         if status == BeatStatus::Old && !cx.config().has(Flaw::TakesOldBeats) {
             let newest =
                 watched.newest_heartbeat.expect("an outdated heartbeat implies an earlier one");
-            return cx.fire(Rule::RefuseOldBeat, || format!("{beat} is not newer than {newest}"));
+            return fire!(cx, RefuseOldBeat, beat, newest);
         }
         watched.newest_heartbeat = Some(beat);
         // If no heartbeat is missing, the node was only slow and may remain slow, so the monitor should record the
@@ -249,20 +243,13 @@ impl Monitor {
         let (threshold, settings) = (cx.config().threshold, cx.config().effective_phi_settings());
         let phi = watched.phi_detector.phi(cx.now(), &settings);
         if phi < threshold && !cx.config().has(Flaw::TrustsTimer) {
-            cx.fire(Rule::NotYet, || {
-                format!(
-                    "phi of {node} is {}, below the threshold of {threshold}",
-                    panels::format_phi(phi)
-                )
-            });
+            fire!(cx, NotYet, node, threshold, phi = panels::format_phi(phi));
             return watched.set_timers(cx);
         }
         let silence = watched.silence_duration(cx);
         watched.is_suspected = true;
         cx.suspect(node);
-        cx.fire(Rule::Suspect, || {
-            format!("phi of {node} has reached {threshold} after a silence of {silence}")
-        });
+        fire!(cx, Suspect, node, threshold, silence);
         if cx.config().has(Flaw::DeclaresAgain) {
             cx.set_timer(Timer::Suspect(node), exactly(cx.config().interval));
         }
@@ -276,18 +263,14 @@ impl Monitor {
         let watched = self.monitored_node_mut(node);
         let silence = watched.silence_duration(cx);
         if silence < fixed {
-            cx.fire(Rule::NotYet, || {
-                format!(
-                    "{node} has been silent for {silence}, less than the fixed timeout of {fixed}"
-                )
-            });
+            fire!(cx, NotYet::Case2, node, silence, fixed);
             return watched.set_timers(cx);
         }
         watched.fixed_timeout_suspects = true;
         if cx.config().has(Flaw::CountsSilence) {
             watched.phi_detector.record(silence.0, &cx.config().configured_phi_settings());
         }
-        cx.fire(Rule::TwinSuspects, || format!("no heartbeat from {node} for {fixed}"));
+        fire!(cx, TwinSuspects, node, fixed);
     }
 }
 
@@ -305,7 +288,7 @@ impl MonitoredNode {
     fn mark_first_heartbeat_overdue(&mut self, cx: &mut Cx<'_, Node>) {
         let (node, settings) = (self.node, cx.config().configured_phi_settings());
         self.phi_detector.expect(cx.now(), &settings);
-        cx.fire(Rule::ExpectFirst, || format!("the first heartbeat of {node} is overdue"));
+        fire!(cx, ExpectFirst, node);
         self.set_timers(cx);
     }
 
@@ -313,19 +296,13 @@ impl MonitoredNode {
         let node = self.node;
         self.is_suspected = false;
         cx.trust(node);
-        cx.fire(Rule::TrustAgain, || match status {
-            BeatStatus::NewLife => format!("{node} has a new incarnation, so it had crashed"),
-            BeatStatus::Missed(missed) => format!(
-                "{node} sent {missed} heartbeats that have not arrived: they were lost or are late"
-            ),
-            BeatStatus::Next => {
-                format!("{node} skipped no heartbeat, so it was paused or its heartbeats were slow")
-            }
-            BeatStatus::First => format!("{node} sends its first heartbeat"),
-            BeatStatus::Old => {
-                format!("{node} is heard from again, although its heartbeat is outdated")
-            }
-        });
+        match status {
+            BeatStatus::NewLife => fire!(cx, TrustAgain, node),
+            BeatStatus::Missed(missed) => fire!(cx, TrustAgain::Case2, node, missed),
+            BeatStatus::Next => fire!(cx, TrustAgain::Case3, node),
+            BeatStatus::First => fire!(cx, TrustAgain::Case4, node),
+            BeatStatus::Old => fire!(cx, TrustAgain::Case5, node),
+        }
     }
 
     /// Adds the interval to the window, unless it was an outage.
@@ -337,11 +314,7 @@ impl MonitoredNode {
             if config.has(Flaw::NoFirstEstimate) {
                 settings.window = 0;
             }
-            cx.fire(Rule::FirstHeartbeat, || {
-                format!(
-                    "this is the first heartbeat of {node}; its interval is estimated at {estimate}"
-                )
-            });
+            fire!(cx, FirstHeartbeat, node, estimate);
             return self.phi_detector.beat(now, outage, &settings);
         };
         let interval = now.since(last);
@@ -351,7 +324,7 @@ impl MonitoredNode {
         }
         let skip = !counts && (outage || interval > settings.longest);
         if skip {
-            cx.fire(Rule::SkipOutage, || format!("a silence of {interval} was an outage"));
+            fire!(cx, SkipOutage, interval);
         } else {
             let rule = if outage { Rule::RecordOutage } else { Rule::RecordInterval };
             cx.fire(rule, || format!("the last heartbeat of {node} came {interval} ago"));
@@ -381,25 +354,16 @@ impl MonitoredNode {
         if config.has(Flaw::NoLeastDeviation) && self.phi_detector.deviation_us() == 0.0 {
             self.exception = Some("ZeroDivisionError");
             cx.cancel_timer(Timer::Suspect(node));
-            return cx.fire(Rule::DivideByZero, || {
-                format!("the intervals of {node} are all the same, so y = (x − mean) / 0")
-            });
+            return fire!(cx, DivideByZero, node);
         }
         if config.has(Flaw::NoFirstEstimate) && self.phi_detector.intervals().count() < 2 {
             cx.cancel_timer(Timer::Suspect(node));
-            return cx.fire(Rule::NoOpinion, || {
-                format!("there are fewer than two intervals of {node}, so phi stays 0")
-            });
+            return fire!(cx, NoOpinion, node);
         }
         if config.has(Flaw::OneMinusCdf) && config.threshold > MAX_PHI_FROM_CDF {
             cx.cancel_timer(Timer::Suspect(node));
             self.exception = Some("ValueError: math domain error");
-            return cx.fire(Rule::LogOfZero, || {
-                format!(
-                    "1 − cdf becomes 0 before phi reaches {}, and log10(0) is not defined",
-                    config.threshold
-                )
-            });
+            return fire!(cx, LogOfZero, threshold = config.threshold);
         }
         let timeout = self.phi_detector.timeout(config.threshold, &settings);
         cx.set_timer(Timer::Suspect(node), left(timeout));

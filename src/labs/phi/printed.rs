@@ -13,12 +13,13 @@ use std::collections::VecDeque;
 use std::f64::consts::SQRT_2;
 
 use faultline_kit::detection::pairs::Opinion;
+use faultline_kit::fire;
 use faultline_sim::{Cx, NodeId, exactly};
 
 use super::config::Config;
 use super::message::Timer;
 use super::node::Node;
-use super::rules::Rule;
+use super::rules::{Rule, reasons};
 
 /// The course's `PhiAccrualFailureDetector`, and the loop that polls it.
 #[derive(Clone, Debug)]
@@ -52,10 +53,7 @@ impl PrintedMonitor {
             last_phi: 0.0,
         };
         let entries = cx.all('n').iter().map(entry).collect();
-        let me = cx.me();
-        cx.fire(Rule::BeginListening, || {
-            format!("{me} has just started and has heard no heartbeat yet")
-        });
+        fire!(cx, BeginListening);
         cx.set_timer(Timer::Poll, exactly(cx.config().interval));
         PrintedMonitor { entries, exception: None }
     }
@@ -71,7 +69,7 @@ impl PrintedMonitor {
         let entry = entry.expect("only listed nodes send heartbeats");
         if !entry.is_in_dictionary {
             entry.is_in_dictionary = true;
-            return cx.fire(Rule::PrintedFirst, || format!("arrival_intervals[{from}] = []"));
+            return fire!(cx, PrintedFirst, from);
         }
         let (last_time, interval) = entry.record_arrival(now, window);
         cx.fire(Rule::PrintedInterval, || {
@@ -96,9 +94,7 @@ impl PrintedMonitor {
                 }
             };
             if entry.is_in_dictionary && entry.intervals.len() < 2 {
-                cx.fire(Rule::PrintedNoOpinion, || {
-                    format!("len(arrival_intervals[{}]) < 2, so phi is 0.0", entry.node)
-                });
+                fire!(cx, PrintedNoOpinion, node = entry.node);
             }
             entry.last_phi = phi;
             let suspected = phi >= cx.config().threshold;
@@ -107,14 +103,14 @@ impl PrintedMonitor {
                 let node = entry.node;
                 if suspected {
                     cx.suspect(node);
-                    cx.fire(Rule::Suspect, || format!("phi of {node} is above the threshold"));
+                    fire!(cx, Suspect::Case2, node);
                 } else {
                     cx.trust(node);
-                    cx.fire(Rule::TrustAgain, || format!("phi of {node} is below the threshold"));
+                    fire!(cx, TrustAgain::Case6, node);
                 }
             }
         }
-        cx.fire(Rule::PrintedPoll, || "is_available was called for every node".into());
+        fire!(cx, PrintedPoll);
         cx.set_timer(Timer::Poll, exactly(cx.config().interval));
     }
 }

@@ -194,68 +194,16 @@ pub static LAB: Lab = Lab {
     ..Lab::EMPTY
 };
 
-static SCENARIOS: &[Scenario] = &[
-    Scenario {
-        id: "the-gate-stops-it",
-        title: "The canary gate stops a bad version",
-        shows: "Ten of 100 users have the new version when the gate detects that it fails more \
-                often. All users are sent back to the old one.",
-        script: include_str!("scenarios/the-gate-stops-it.txt"),
-    },
-    Scenario {
-        id: "one-percent-for-a-minute",
-        title: "A canary of 1 % for a minute",
-        shows: "A smaller bug, and one user in a hundred. After a minute the gate cannot tell \
-                whether the version is bad.",
-        script: include_str!("scenarios/one-percent-for-a-minute.txt"),
-    },
-    Scenario {
-        id: "a-sound-version",
-        title: "A good version",
-        shows: "The share of users grows step by step, until all of them have it.",
-        script: include_str!("scenarios/a-sound-version.txt"),
-    },
-    Scenario {
-        id: "what-each-barrier-sees",
-        title: "What each barrier detects",
-        shows: "Validation stops a syntax error, the reviewer a wrong value. No user has noticed \
-                either.",
-        script: include_str!("scenarios/what-each-barrier-sees.txt"),
-    },
-    Scenario {
-        id: "no-validation",
-        title: "Without validation",
-        shows: "The same syntax error reaches users. The canary stops it, but some of their \
-                requests have failed.",
-        script: include_str!("scenarios/no-validation.txt"),
-    },
-    Scenario {
-        id: "the-silent-version",
-        title: "A version that does not answer",
-        shows: "The new version returns no errors and no answers at all. The gate counts missing \
-                answers as failures.",
-        script: include_str!("scenarios/the-silent-version.txt"),
-    },
-    Scenario {
-        id: "in-a-hurry",
-        title: "Skipping the gate",
-        shows: "An operator continues before the gate has enough requests. Then all users have the \
-                bug.",
-        script: include_str!("scenarios/in-a-hurry.txt"),
-    },
-    Scenario {
-        id: "off-in-a-second",
-        title: "Turned off by a feature flag",
-        shows: "The bug appears only when all users have the new version. A feature flag turns the \
-                new code off within a second.",
-        script: include_str!("scenarios/off-in-a-second.txt"),
-    },
-    Scenario {
-        id: "back-in-two-minutes",
-        title: "Rolled back in two minutes",
-        shows: "The same bug, without a flag. The old version has to be reinstalled.",
-        script: include_str!("scenarios/back-in-two-minutes.txt"),
-    },
+static SCENARIOS: &[Scenario] = faultline_kit::scenarios![
+    "the-gate-stops-it",
+    "one-percent-for-a-minute",
+    "a-sound-version",
+    "what-each-barrier-sees",
+    "no-validation",
+    "the-silent-version",
+    "in-a-hurry",
+    "off-in-a-second",
+    "back-in-two-minutes",
 ];
 
 fn start(setup: &Setup) -> Result<Box<dyn Run>, String> {

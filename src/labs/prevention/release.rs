@@ -1,5 +1,6 @@
 //! The release service, which takes a change through validation and review and then rolls it out in steps.
 
+use faultline_kit::fire;
 use faultline_sim::{Cx, NodeId, Span, StepIndex, Time, exactly};
 
 use super::change::{Build, Change, FeatureFlag, ReleaseBarrier};
@@ -7,7 +8,7 @@ use super::gate::{RequestCounts, describe_counts, fails_significantly_more};
 use super::message::{Command, Msg, Timer};
 use super::node::{Durable, Node, ROUTER, SERVERS, server_index};
 use super::router::TrafficSplit;
-use super::rules::Rule;
+use super::rules::{Rule, reasons};
 use super::variants::Flaw;
 
 /// Interval at which the service polls the router and advances the rollout.
@@ -185,7 +186,7 @@ impl ReleaseService {
         if let Some((_, injected_at)) = self.rollout.next_fault.replace((change, cx.unique())) {
             cx.cure_dormant_fault(injected_at);
         }
-        cx.fire(Rule::CommitChange, || format!("the change has {}", change.description()));
+        fire!(cx, CommitChange, description = change.description());
         cx.save(Durable::Rollout(self.rollout));
     }
 
@@ -209,17 +210,12 @@ impl ReleaseService {
                 self.start_rollback(ReleaseBarrier::Operator, cx)
             }
             (Command::RollBack, RolloutPhase::Released) => {
-                let takes = cx.config().redeploy;
-                cx.fire(Rule::Redeploy, || {
-                    format!(
-                        "no server runs the old version any more; reinstalling it takes {takes}"
-                    )
-                });
+                fire!(cx, Redeploy, takes = cx.config().redeploy);
                 self.enter_phase(RolloutPhase::Redeploying, cx);
             }
             (Command::Mend, _) => self.fix_all_builds(cx),
             (Command::Release | Command::Next | Command::Flag(_) | Command::RollBack, phase) => {
-                cx.fire(Rule::NotNow, || format!("status of the last change: {}", phase.label()));
+                fire!(cx, NotNow, phase = phase.label());
             }
         }
     }
@@ -240,7 +236,7 @@ impl ReleaseService {
         let flag = if has_flag { FeatureFlag::On } else { FeatureFlag::None };
         self.rollout.builds[index] = Build { version, change, flag };
         self.is_alarm_raised = false;
-        cx.fire(Rule::BeginRelease, || format!("version {version} is ready to be released"));
+        fire!(cx, BeginRelease, version);
         self.enter_phase(RolloutPhase::Validating, cx);
         self.set_new_version_percent(0, cx);
         cx.set_timer(Timer::Look, exactly(POLL_INTERVAL));
@@ -252,16 +248,16 @@ impl ReleaseService {
         let build = &mut self.rollout.builds[index];
         if build.flag == FeatureFlag::None || build.flag == flag {
             let is = build.flag.label();
-            return cx.fire(Rule::NoFlag, || format!("flag status: {is}"));
+            return fire!(cx, NoFlag, is);
         }
         build.flag = flag;
-        cx.fire(Rule::TurnFlag, || format!("the flag is now {}", flag.label()));
+        fire!(cx, TurnFlag, flag = flag.label());
         self.install_planned_build(index, cx);
         self.set_new_version_percent(self.rollout.traffic_split.new_version_percent, cx);
     }
 
     fn fix_all_builds(&mut self, cx: &mut Cx<'_, Node>) {
-        cx.fire(Rule::Mend, || "every version is fixed, and all users get the old one".into());
+        fire!(cx, Mend);
         if let Some((_, injected_at)) = self.rollout.next_fault.take() {
             cx.cure_dormant_fault(injected_at);
         }
@@ -340,20 +336,20 @@ impl ReleaseService {
             return self.reject_change(barrier, cx);
         }
         if barrier == ReleaseBarrier::Validation {
-            cx.fire(Rule::Validate, || "the configuration can be parsed".into());
+            fire!(cx, Validate);
             self.proceed_to(RolloutPhase::Reviewing, cx);
         } else {
-            cx.fire(Rule::Approve, || "the reviewer has found no problem".into());
+            fire!(cx, Approve);
             self.proceed_to(RolloutPhase::Installing, cx);
         }
     }
 
     fn reject_change(&mut self, by: ReleaseBarrier, cx: &mut Cx<'_, Node>) {
         let change = self.rollout.new_build().change;
-        cx.fire(Rule::Reject, || match by {
-            ReleaseBarrier::Operator => "an operator stopped it before it reached any user".into(),
-            _ => format!("it has {}, and it has not reached any user", change.description()),
-        });
+        match by {
+            ReleaseBarrier::Operator => fire!(cx, Reject),
+            _ => fire!(cx, Reject::Case2, description = change.description()),
+        }
         self.clear_fault(self.rollout.new_server_index(), cx);
         // Until the router confirms the new traffic split, users may still be sent to the new version's server.
         self.enter_phase(
@@ -377,7 +373,7 @@ impl ReleaseService {
     }
 
     fn finish_rollback(&mut self, by: ReleaseBarrier, cx: &mut Cx<'_, Node>) {
-        cx.fire(Rule::RolledBack, || "no user has the new version any more".into());
+        fire!(cx, RolledBack);
         cx.trust(self.new_server());
         self.clear_fault(self.rollout.new_server_index(), cx);
         self.is_alarm_raised = false;
@@ -386,11 +382,11 @@ impl ReleaseService {
 
     pub fn on_installed(&mut self, server: NodeId, build: Build, cx: &mut Cx<'_, Node>) {
         self.installed_builds[server_index(server)] = Some(build);
-        cx.fire(Rule::HearInstalled, || format!("{server} runs version {}", build.version));
+        fire!(cx, HearInstalled, server, version = build.version);
         let is_ready = server == self.new_server() && build == self.rollout.new_build();
         if self.rollout.phase == RolloutPhase::Installing && is_ready {
             let first = cx.config().next_canary_percent(0).unwrap_or(100);
-            cx.fire(Rule::BeginCanary, || format!("{first} % of the users get the new version"));
+            fire!(cx, BeginCanary, first);
             cx.trust(server);
             self.enter_phase(RolloutPhase::Canary, cx);
             self.set_new_version_percent(first, cx);
@@ -405,7 +401,7 @@ impl ReleaseService {
         cx: &mut Cx<'_, Node>,
     ) {
         if order != self.rollout.traffic_split.sequence {
-            cx.fire(Rule::OldCounts, || format!("they belong to order {order}"));
+            fire!(cx, OldCounts, order);
             // The router's sequence number can be higher than this service's only if this service has lost its disk.
             // Continue from the router's sequence number.
             if order > self.rollout.traffic_split.sequence {
@@ -415,9 +411,7 @@ impl ReleaseService {
             return;
         }
         (self.is_split_confirmed, self.old_counts, self.new_counts) = (true, old, new);
-        cx.fire(Rule::HearCounts, || {
-            format!("with the new version, {} of {} requests failed", new.failed, new.total)
-        });
+        fire!(cx, HearCounts, failed = new.failed, total = new.total);
         match self.rollout.phase {
             RolloutPhase::RollingBack(by) => self.finish_rollback(by, cx),
             RolloutPhase::Canary => self.evaluate_gate(false, cx),
@@ -454,15 +448,13 @@ impl ReleaseService {
         match (is_forced, is_over, is_enough) {
             (false, false, _) => return,
             (false, true, false) => {
-                return cx.fire(Rule::TooFew, || match old.total < new.total {
-                    true => {
-                        format!("the old version has answered {} of {needed} requests", old.total)
-                    }
-                    false => format!("the new version has had {} of {needed} requests", new.total),
-                });
+                return match old.total < new.total {
+                    true => fire!(cx, TooFew, needed, total = old.total),
+                    false => fire!(cx, TooFew::Case2, needed, total = new.total),
+                };
             }
             (true, _, false) => {
-                cx.fire(Rule::SkipGate, || "an operator does not want to wait".into())
+                fire!(cx, SkipGate)
             }
             (_, _, true) => cx.fire(Rule::PassGate, || describe_counts(old, new)),
         }

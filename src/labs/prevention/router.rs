@@ -2,12 +2,13 @@
 
 use std::collections::VecDeque;
 
+use faultline_kit::fire;
 use faultline_sim::{Cx, NodeId, Span, Time};
 
 use super::gate::RequestCounts;
 use super::message::Msg;
 use super::node::{Durable, Node, RELEASE_SERVICE, SERVERS, USERS, server_index};
-use super::rules::Rule;
+use super::rules::{Rule, reasons};
 use super::variants::Flaw;
 
 /// Time after which an unanswered request to the new version counts as failed.
@@ -76,7 +77,7 @@ impl Router {
             pending = self.traffic_split.percent_per_server().map(|share| count * share / 100);
         }
         self.last_group_size = count;
-        cx.fire(Rule::Split, || format!("{new} of {count} requests go to the new version"));
+        fire!(cx, Split, new, count);
         for (server, count) in SERVERS.into_iter().zip(pending) {
             if count > 0 {
                 cx.send(server, Msg::Requests { group, first, count });
@@ -111,7 +112,7 @@ impl Router {
         }
         for (server, silent) in SERVERS.into_iter().zip(silent) {
             if silent > 0 {
-                cx.fire(Rule::WriteOff, || format!("{server} has not answered {silent} requests"));
+                fire!(cx, WriteOff, server, silent);
             }
         }
     }
@@ -135,9 +136,7 @@ impl Router {
                     || format!("{} of {} requests to {server} failed", count.failed, count.total);
                 cx.fire(Rule::CountAnswers, why);
             }
-            None => cx.fire(Rule::PassOn, || {
-                format!("the answers of {server} are late, duplicated, or from an earlier share")
-            }),
+            None => fire!(cx, PassOn, server),
         }
         cx.send(USERS, Msg::Answers { group, server, count });
     }
@@ -146,13 +145,9 @@ impl Router {
         if share.sequence > self.traffic_split.sequence {
             *self = Router::new(share);
             cx.save(Durable::TrafficSplit(share));
-            cx.fire(Rule::ChangeShare, || {
-                format!("{} % of the users get the new version", share.new_version_percent)
-            });
+            fire!(cx, ChangeShare, new_version_percent = share.new_version_percent);
         } else {
-            cx.fire(Rule::TellCounts, || {
-                format!("order {} is already applied", self.traffic_split.sequence)
-            });
+            fire!(cx, TellCounts, sequence = self.traffic_split.sequence);
         }
         let TrafficSplit { sequence: order, old_server_index: old, .. } = self.traffic_split;
         let (old, new) = (self.server_counts[old], self.server_counts[1 - old]);

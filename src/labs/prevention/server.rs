@@ -1,12 +1,13 @@
 //! A server, which runs one version.
 
+use faultline_kit::fire;
 use faultline_sim::Cx;
 
 use super::change::Build;
 use super::gate::RequestCounts;
 use super::message::Msg;
 use super::node::{Durable, Node, RELEASE_SERVICE, ROUTER};
-use super::rules::Rule;
+use super::rules::reasons;
 
 #[derive(Clone, Copy, Debug)]
 pub struct Server {
@@ -19,13 +20,7 @@ impl Server {
     pub fn install(&mut self, build: Build, cx: &mut Cx<'_, Node>) {
         self.build = build;
         cx.save(Durable::Build(build));
-        cx.fire(Rule::Install, || {
-            format!(
-                "the release service has sent version {}, with the flag {}",
-                build.version,
-                build.flag.label()
-            )
-        });
+        fire!(cx, Install, version = build.version, flag = build.flag.label());
         cx.send(RELEASE_SERVICE, Msg::Installed(build));
     }
 
@@ -40,7 +35,7 @@ impl Server {
             bad += u64::from(drawn < share);
             self.excess_failures += u64::from((noise..share).contains(&drawn));
         }
-        cx.fire(Rule::Answer, || format!("{bad} of {count} requests fail"));
+        fire!(cx, Answer, bad, count);
         let answers = Msg::Answers {
             group,
             server: cx.me(),

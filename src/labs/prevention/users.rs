@@ -2,12 +2,13 @@
 
 use std::collections::VecDeque;
 
+use faultline_kit::fire;
 use faultline_sim::{Cx, NodeId, Span, exactly};
 
 use super::gate::RequestCounts;
 use super::message::{Msg, Timer};
 use super::node::{Node, ROUTER, server_index};
-use super::rules::Rule;
+use super::rules::reasons;
 
 /// Interval between groups of requests.
 const GROUP_INTERVAL: Span = Span::from_ms(250);
@@ -54,7 +55,7 @@ impl Users {
             self.recent_groups.pop_front();
         }
         self.recent_groups.push_back(RequestGroup { number, size, served_per_server: [None; 2] });
-        cx.fire(Rule::SendRequests, || format!("{size} requests were made in the last 0.25 s"));
+        fire!(cx, SendRequests, size);
         cx.send(ROUTER, Msg::Requests { group: number, first, count: size });
     }
 
@@ -71,9 +72,7 @@ impl Users {
                 known.served_per_server[server_index(server)].replace(count.total - count.failed);
             self.last_answer = before.is_none().then_some((group, server, count));
         }
-        cx.fire(Rule::GetAnswers, || {
-            format!("{} of {} requests failed", count.failed, count.total)
-        });
+        fire!(cx, GetAnswers, failed = count.failed, total = count.total);
     }
 
     /// Returns the request counts of the last five seconds, excluding groups that may still be in flight. An unanswered

@@ -176,60 +176,15 @@ pub static LAB: Lab = Lab {
     ..Lab::EMPTY
 };
 
-static SCENARIOS: &[Scenario] = &[
-    Scenario {
-        id: "a-quiet-night",
-        title: "A quiet night: the fault is dormant",
-        shows: "The code has a memory leak, but there are only two orders per second. No user will \
-                ever notice.",
-        script: include_str!("scenarios/a-quiet-night.txt"),
-    },
-    Scenario {
-        id: "the-day-of-the-sale",
-        title: "The day of the sale",
-        shows: "The same leak, and ten times as many orders. Memory fills up for half a minute \
-                before any user notices.",
-        script: include_str!("scenarios/the-day-of-the-sale.txt"),
-    },
-    Scenario {
-        id: "restart-and-again",
-        title: "A restart does not fix the fault",
-        shows: "A restart clears the memory, but it fills up again. Only fixing the leak helps.",
-        script: include_str!("scenarios/restart-and-again.txt"),
-    },
-    Scenario {
-        id: "a-second-server",
-        title: "A second server masks the failure",
-        shows: "The order service hangs, but no user notices: a second server answers.",
-        script: include_str!("scenarios/a-second-server.txt"),
-    },
-    Scenario {
-        id: "it-stays-in-one-place",
-        title: "A timeout contains the failure",
-        shows: "The website waits at most 0.25 s for an order. Orders fail, but visitors without \
-                an order still get their pages.",
-        script: include_str!("scenarios/it-stays-in-one-place.txt"),
-    },
-    Scenario {
-        id: "sold-twice",
-        title: "Sold twice",
-        shows: "Every order is confirmed, and some articles are sold twice. A wrong answer is a failure too, and fixing the code does not undo it.",
-        script: include_str!("scenarios/sold-twice.txt"),
-    },
-    Scenario {
-        id: "twelve-faults",
-        title: "Twelve dormant faults",
-        shows: "The service has every fault that the course lists, and no user notices. Then a \
-                customer with a very long name places an order.",
-        script: include_str!("scenarios/twelve-faults.txt"),
-    },
-    Scenario {
-        id: "harmless-until-the-restart",
-        title: "Harmless until the restart",
-        shows: "The configuration has been wrong for days. Then the service is restarted for \
-                another reason.",
-        script: include_str!("scenarios/harmless-until-the-restart.txt"),
-    },
+static SCENARIOS: &[Scenario] = faultline_kit::scenarios![
+    "a-quiet-night",
+    "the-day-of-the-sale",
+    "restart-and-again",
+    "a-second-server",
+    "it-stays-in-one-place",
+    "sold-twice",
+    "twelve-faults",
+    "harmless-until-the-restart",
 ];
 
 fn start(setup: &Setup) -> Result<Box<dyn Run>, String> {

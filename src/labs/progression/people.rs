@@ -1,10 +1,11 @@
 //! The people who use the website.
 
+use faultline_kit::fire;
 use faultline_sim::{Cx, Span, Time};
 
 use super::message::{Msg, PERSON_COUNT, Timer, Visit};
 use super::node::{Node, WEBSITE};
-use super::rules::Rule;
+use super::rules::reasons;
 
 /// How long a person waits for a page.
 pub const PAGE_TIMEOUT: Span = Span::from_secs(1);
@@ -55,7 +56,7 @@ impl People {
         for person in &mut self.persons {
             if person.pending_visit.is_some_and(|(_, since)| now.since(since) >= PAGE_TIMEOUT) {
                 *person = Person { pending_visit: None, was_served: false };
-                cx.fire(Rule::GiveUp, || format!("no page arrived within {PAGE_TIMEOUT}"));
+                fire!(cx, GiveUp, page_timeout = PAGE_TIMEOUT);
             }
         }
         self.last_visit_number += 1;
@@ -67,7 +68,7 @@ impl People {
         let since = person.pending_visit.map_or(now, |(_, since)| since);
         person.pending_visit = Some((visit.number, since));
         self.latest_visit = Some(visit);
-        cx.fire(Rule::Visit, || format!("it is time for visit {}", visit.number));
+        fire!(cx, Visit, number = visit.number);
         cx.send(WEBSITE, Msg::Visit(visit));
         self.schedule_visit(cx);
     }
@@ -75,14 +76,13 @@ impl People {
     pub fn on_page(&mut self, visit: Visit, good: bool, cx: &mut Cx<'_, Node>) {
         let person = &mut self.persons[visit.person_index()];
         if person.pending_visit.is_none_or(|(number, _)| number != visit.number) {
-            return cx
-                .fire(Rule::LatePage, || format!("visit {} is no longer waiting", visit.number));
+            return fire!(cx, LatePage, number = visit.number);
         }
         *person = Person { pending_visit: None, was_served: good };
         self.latest_visit = Some(visit);
         match good {
-            true => cx.fire(Rule::GetPage, || format!("visit {} succeeded", visit.number)),
-            false => cx.fire(Rule::GetNothing, || format!("visit {} failed", visit.number)),
+            true => fire!(cx, GetPage, number = visit.number),
+            false => fire!(cx, GetNothing, number = visit.number),
         }
     }
 

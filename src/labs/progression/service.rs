@@ -2,12 +2,13 @@
 
 use std::collections::VecDeque;
 
+use faultline_kit::fire;
 use faultline_sim::{Cx, NodeId, Span, StepIndex, Time, exactly};
 
 use super::faults::{ActivationCondition, FailureEffect, Fault, FaultKind, RestartClears};
 use super::message::{Command, Msg, Timer, Visit};
 use super::node::Node;
-use super::rules::Rule;
+use super::rules::{Rule, reasons};
 use super::variants::Flaw;
 
 /// Processing time of an order.
@@ -55,20 +56,16 @@ impl Defect {
             self.is_active = true;
             cx.activate_dormant_fault(self.injected_at);
             let kind = self.kind();
-            cx.fire(Rule::TakeEffect, || match kind.condition {
-                ActivationCondition::ManyOrders => {
-                    format!("{}: there are too many orders", kind.title)
-                }
+            match kind.condition {
+                ActivationCondition::ManyOrders => fire!(cx, TakeEffect, title = kind.title),
                 ActivationCondition::ConcurrentOrders => {
-                    format!("{}: two orders arrived at the same time", kind.title)
+                    fire!(cx, TakeEffect::Case2, title = kind.title)
                 }
                 ActivationCondition::UnusualOrder => {
-                    format!("{}: the order is unusual", kind.title)
+                    fire!(cx, TakeEffect::Case3, title = kind.title)
                 }
-                ActivationCondition::Restart => {
-                    format!("{}: the service has restarted", kind.title)
-                }
-            });
+                ActivationCondition::Restart => fire!(cx, TakeEffect::Case4, title = kind.title),
+            }
         }
     }
 
@@ -93,7 +90,7 @@ impl OrderService {
         let mut service =
             OrderService { defects, last_order_at: cx.now(), ..OrderService::default() };
         let count = service.defects.len();
-        cx.fire(Rule::StartService, || format!("its memory is cleared; remaining faults: {count}"));
+        fire!(cx, StartService, count);
         for defect in &mut service.defects {
             if defect.kind().condition == ActivationCondition::Restart && !defect.is_fixed {
                 defect.damage = defect.kind().failure_threshold();
@@ -167,10 +164,8 @@ impl OrderService {
         }
         let what = only.map_or("every fault", |fault| fault.kind().title);
         match count {
-            0 => cx.fire(Rule::NothingToFix, || format!("there is nothing to fix ({what})")),
-            _ => cx.fire(Rule::FixFault, || {
-                format!("{what} was fixed; its damage remains until a restart")
-            }),
+            0 => fire!(cx, NothingToFix, what),
+            _ => fire!(cx, FixFault, what),
         }
         self.persist_defects(cx);
     }
@@ -195,9 +190,7 @@ impl OrderService {
 
     pub fn on_order(&mut self, from: NodeId, visit: Visit, cx: &mut Cx<'_, Node>) {
         if let Some(fault) = self.hang_cause {
-            return cx.fire(Rule::NoAnswer, || {
-                format!("it hangs because of a fault: {}", fault.kind().title)
-            });
+            return fire!(cx, NoAnswer, title = fault.kind().title);
         }
         let (since, busy) =
             (cx.now().since(self.last_order_at), !self.orders_in_progress.is_empty());
@@ -217,12 +210,7 @@ impl OrderService {
                 defect.activate(cx);
             }
             if kind.effect == FailureEffect::SellsTwice && busy && !defect.is_fixed {
-                cx.fire(Rule::SellTwice, || {
-                    format!(
-                        "order {} read the stock before the previous order had changed it",
-                        visit.number
-                    )
-                });
+                fire!(cx, SellTwice, number = visit.number);
             }
             if kind.effect == FailureEffect::Hangs && defect.damage >= kind.failure_threshold() {
                 self.hang_cause = Some(defect.fault);
@@ -238,10 +226,10 @@ impl OrderService {
             return cx.fire(Rule::StandStill, || kind.gauge_text(kind.failure_threshold()));
         }
         if busy && cx.config().has(Flaw::RefusesWhenBusy) {
-            cx.fire(Rule::RefuseOrder, || "it is processing another order".into());
+            fire!(cx, RefuseOrder);
             return cx.send(from, Msg::Error(visit));
         }
-        cx.fire(Rule::TakeOrder, || format!("order {} has arrived", visit.number));
+        fire!(cx, TakeOrder, number = visit.number);
         self.orders_in_progress.push_back((from, visit, cx.now() + PROCESSING_TIME));
         if !busy {
             cx.set_timer(Timer::Work, exactly(PROCESSING_TIME));
@@ -253,14 +241,12 @@ impl OrderService {
         let Some((from, visit, _)) = self.orders_in_progress.pop_front() else { return };
         match self.blocking_fault(visit) {
             Some(kind) => {
-                cx.fire(Rule::RefuseOrder, || {
-                    format!("order {} depends on damaged state: {}", visit.number, kind.title)
-                });
+                fire!(cx, RefuseOrder::Case2, number = visit.number, title = kind.title);
                 cx.send(from, Msg::Error(visit));
             }
             None => {
                 self.orders_completed += 1;
-                cx.fire(Rule::AnswerOrder, || format!("order {} is done", visit.number));
+                fire!(cx, AnswerOrder, number = visit.number);
                 cx.send(from, Msg::Done(visit));
             }
         }

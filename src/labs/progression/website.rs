@@ -1,11 +1,12 @@
 //! The website, which serves pages and forwards orders to the order service. Each order blocks one of the website's
 //! threads until the answer arrives.
 
+use faultline_kit::fire;
 use faultline_sim::{Cx, NodeId, Span, Time, exactly};
 
 use super::message::{Msg, Timer, Visit};
 use super::node::{Node, ORDER_SERVICE, PEOPLE, SPARE_SERVICE};
-use super::rules::Rule;
+use super::rules::reasons;
 use super::variants::Flaw;
 
 pub const THREAD_COUNT: usize = 10;
@@ -37,16 +38,14 @@ pub struct BlockedThread {
 impl Website {
     pub fn on_visit(&mut self, visit: Visit, cx: &mut Cx<'_, Node>) {
         if self.blocked_threads.len() == THREAD_COUNT {
-            cx.fire(Rule::NoThread, || {
-                format!("all {THREAD_COUNT} threads wait for the order service")
-            });
+            fire!(cx, NoThread, thread_count = THREAD_COUNT);
             return cx.send(PEOPLE, Msg::Sorry(visit));
         }
         if !visit.has_order() {
-            cx.fire(Rule::ShowPage, || format!("visit {} has no order", visit.number));
+            fire!(cx, ShowPage, number = visit.number);
             return cx.send(PEOPLE, Msg::Page(visit));
         }
-        cx.fire(Rule::PassOrder, || format!("visit {} has an order", visit.number));
+        fire!(cx, PassOrder, number = visit.number);
         cx.send(ORDER_SERVICE, Msg::Order(visit));
         if self.blocked_threads.is_empty() {
             cx.set_timer(Timer::Wait, exactly(CHECK_INTERVAL));
@@ -62,20 +61,18 @@ impl Website {
         cx.trust(from);
         self.suspects_service &= from != ORDER_SERVICE;
         let Some(index) = self.blocked_threads.iter().position(|it| it.visit == visit) else {
-            return cx.fire(Rule::LateAnswer, || {
-                format!("no thread is waiting for order {}", visit.number)
-            });
+            return fire!(cx, LateAnswer, number = visit.number);
         };
         if good {
             self.blocked_threads.remove(index);
-            cx.fire(Rule::ConfirmOrder, || format!("order {} is done", visit.number));
+            fire!(cx, ConfirmOrder, number = visit.number);
             return cx.send(PEOPLE, Msg::Page(visit));
         }
         if cx.config().spare && from == ORDER_SERVICE {
             return self.blocked_threads[index].fail_over_to_spare(cx);
         }
         self.blocked_threads.remove(index);
-        cx.fire(Rule::OrderFailed, || format!("order {} was refused", visit.number));
+        fire!(cx, OrderFailed, number = visit.number);
         cx.send(PEOPLE, Msg::Sorry(visit));
     }
 
@@ -90,7 +87,7 @@ impl Website {
         }
         if !self.suspects_service && longest >= SUSPECT_AFTER {
             self.suspects_service = true;
-            cx.fire(Rule::SuspectService, || format!("it has not answered for {SUSPECT_AFTER}"));
+            fire!(cx, SuspectService, suspect_after = SUSPECT_AFTER);
             cx.suspect(ORDER_SERVICE);
         }
         for waiting in &mut self.blocked_threads {
@@ -101,9 +98,7 @@ impl Website {
         if !cx.config().has(Flaw::WaitsForEver) {
             let is_expired = |it: &BlockedThread| now.since(it.blocked_since) >= timeout;
             for it in self.blocked_threads.iter().filter(|it| is_expired(it)) {
-                cx.fire(Rule::StopWaiting, || {
-                    format!("order {} has reached the timeout of {timeout}", it.visit.number)
-                });
+                fire!(cx, StopWaiting, timeout, number = it.visit.number);
                 cx.send(PEOPLE, Msg::Sorry(it.visit));
             }
             self.blocked_threads.retain(|it| !is_expired(it));
@@ -116,7 +111,7 @@ impl Website {
     /// Restarts the process, which frees all threads.
     pub fn restart(&mut self, cx: &mut Cx<'_, Node>) {
         let freed = self.blocked_threads.len();
-        cx.fire(Rule::FreeThreads, || format!("{freed} threads were waiting"));
+        fire!(cx, FreeThreads, freed);
         cx.cancel_timer(Timer::Wait);
         self.blocked_threads.clear();
     }
@@ -126,9 +121,7 @@ impl BlockedThread {
     fn fail_over_to_spare(&mut self, cx: &mut Cx<'_, Node>) {
         if !self.is_sent_to_spare {
             self.is_sent_to_spare = true;
-            cx.fire(Rule::AskSpare, || {
-                format!("{ORDER_SERVICE} has not completed order {}", self.visit.number)
-            });
+            fire!(cx, AskSpare, order_service = ORDER_SERVICE, number = self.visit.number);
             cx.send(SPARE_SERVICE, Msg::Order(self.visit));
         }
     }

@@ -5,13 +5,14 @@
 
 use std::collections::VecDeque;
 
+use faultline_kit::fire;
 use faultline_sim::{Cx, NodeId, exactly, text};
 
 use super::config::Config;
 use super::kv::{Answer, Command, Key, RequestNumber};
 use super::message::{ClientReply, ClientRequest, Msg, Outcome};
 use super::node::{Durable, Node, ServerSet, Timer};
-use super::rules::Rule;
+use super::rules::{Rule, reasons};
 use super::user_command::{UserCommand, refuse_admin_command};
 
 /// Maximum number of queued commands. Further commands are dropped.
@@ -100,14 +101,12 @@ impl Client {
         } else if self.queue.len() < MAX_QUEUED_COMMANDS {
             self.queue.push_back(command);
             let ahead = self.queue.len();
-            cx.fire(Rule::ClientWait, || match ahead {
-                1 => format!("1 request is ahead of `{command}`"),
-                _ => format!("{ahead} requests are ahead of `{command}`"),
-            });
+            match ahead {
+                1 => fire!(cx, ClientWait, command),
+                _ => fire!(cx, ClientWait::Case2, ahead, command),
+            }
         } else {
-            cx.fire(Rule::ClientWait, || {
-                format!("{MAX_QUEUED_COMMANDS} requests are waiting, so `{command}` is dropped")
-            });
+            fire!(cx, ClientWait::Case3, max_queued_commands = MAX_QUEUED_COMMANDS, command);
         }
     }
 
@@ -157,34 +156,27 @@ impl Client {
         let Some(mut request) = self.pending.filter(|request| request.number == reply.number)
         else {
             let number = reply.number;
-            return cx.fire(Rule::ClientIgnoreReply, || format!("it is not waiting for #{number}"));
+            return fire!(cx, ClientIgnoreReply, number);
         };
         match reply.outcome {
             Outcome::Done(answer) => self.complete_request(from, request, answer, cx),
             Outcome::NotLeader(_) if from != request.server => {
-                cx.fire(Rule::ClientIgnoreReply, || {
-                    format!(
-                        "the reply from {from} is late, and it has since asked {}",
-                        request.server
-                    )
-                });
+                fire!(cx, ClientIgnoreReply::Case2, from, server = request.server);
             }
             Outcome::NotLeader(Some(leader))
                 if leader != from
                     && !self.suspects.contains(leader)
                     && request.redirects < cx.all('n').len() as u32 =>
             {
-                cx.fire(Rule::ClientFollowHint, || {
-                    format!("{from} says that {leader} is the leader")
-                });
+                fire!(cx, ClientFollowHint, from, leader);
                 request.redirects += 1;
                 self.send_attempt(PendingRequest { server: leader, ..request }, cx);
             }
             Outcome::NotLeader(hint) => {
-                cx.fire(Rule::ClientPause, || match hint {
-                    Some(leader) => format!("{from} names {leader}, which it has already tried"),
-                    None => format!("{from} knows no leader"),
-                });
+                match hint {
+                    Some(leader) => fire!(cx, ClientPause, from, leader),
+                    None => fire!(cx, ClientPause::Case2, from),
+                }
                 self.pending = Some(PendingRequest { got_reply: true, ..request });
                 cx.set_timer(Timer::Reply, exactly(cx.config().heartbeat));
             }
@@ -199,9 +191,7 @@ impl Client {
         cx: &mut Cx<'_, Node>,
     ) {
         let PendingRequest { number, command, .. } = request;
-        cx.fire(Rule::ClientAnswered, || {
-            text!(from, " answered #", number, " (", command, "): ", answer)
-        });
+        fire!(cx, ClientAnswered, from, number, command, answer);
         cx.cancel_timer(Timer::Reply);
         self.pending = None;
         self.leader = from;
@@ -218,12 +208,12 @@ impl Client {
         let last = &mut self.disk.last_request;
         if last.count == 0 {
             last.session = cx.unique();
-            cx.fire(Rule::OpenSession, || "it remembers no earlier request".into());
+            fire!(cx, OpenSession);
         }
         last.count += 1;
         let (number, server) = (*last, self.leader);
         cx.save(self.disk.clone());
-        cx.fire(Rule::ClientAsk, || text!("#", number, " (", command, ") goes to ", server));
+        fire!(cx, ClientAsk, number, command, server);
         let fresh =
             PendingRequest { number, command, server, attempts: 0, redirects: 0, got_reply: false };
         self.send_attempt(fresh, cx);

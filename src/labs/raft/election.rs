@@ -1,12 +1,13 @@
 //! Terms and elections (Raft §5.1, §5.2, §5.4.1; Figure 2, "RequestVote RPC" and "Rules for Servers").
 
 use faultline_kit::detection::watch::Detector;
+use faultline_kit::fire;
 use faultline_sim::{Cx, NodeId, Span, exactly};
 
 use super::log::{Entry, Payload, Position, Term};
 use super::message::{Msg, RequestVote, RequestVoteReply};
 use super::node::{LeaderExtensions, Node, Progress, Role, Server, ServerSet, Timer};
-use super::rules::Rule;
+use super::rules::{Rule, reasons};
 use super::variants::Flaw;
 
 /// The reason why a server starts an election.
@@ -24,12 +25,12 @@ impl Server {
     /// "If RPC request or response contains term T > currentTerm: set currentTerm = T, convert to follower" (Figure 2,
     /// all servers). The vote is cleared for the new term.
     pub(super) fn adopt_term(&mut self, term: Term, from: NodeId, cx: &mut Cx<'_, Node>) {
-        let (me, old) = (cx.me(), self.disk.term);
+        let old = self.disk.term;
         let role = self.role.name();
-        cx.fire(Rule::AdoptTerm, || match role {
-            "follower" => format!("{from} is in term {term}, and {me} was in term {old}"),
-            _ => format!("{from} is in term {term}, so {me} is no longer {role} of term {old}"),
-        });
+        match role {
+            "follower" => fire!(cx, AdoptTerm, from, term, old),
+            _ => fire!(cx, AdoptTerm::Case2, from, term, role, old),
+        }
         self.disk.term = term;
         self.disk.voted_for = None;
         self.leader = None;
@@ -149,9 +150,7 @@ impl Server {
         }
         let Some(why) = self.reason_to_block_election(cx) else { return false };
         let me = cx.me();
-        cx.fire(Rule::RefuseVoteLed, || {
-            format!("{}; {from} asks in term {}", why.describe(me), request.term)
-        });
+        fire!(cx, RefuseVoteLed, from, other_me = why.describe(me), term = request.term);
         true
     }
 
@@ -176,16 +175,12 @@ impl Server {
     fn should_grant_vote(&self, from: NodeId, request: RequestVote, cx: &mut Cx<'_, Node>) -> bool {
         let (me, own) = (cx.me(), self.disk.term);
         if request.term < own {
-            cx.fire(Rule::RefuseVoteStaleTerm, || {
-                format!("{from} asks in term {}, but the current term is {own}", request.term)
-            });
+            fire!(cx, RefuseVoteStaleTerm, from, own, term = request.term);
             return false;
         }
         let again = cx.config().has(Flaw::TwoVotes) && self.role == Role::Follower;
         if let Some(other) = self.disk.voted_for.filter(|other| *other != from && !again) {
-            cx.fire(Rule::RefuseVoteTaken, || {
-                format!("it already voted for {other} in term {own}")
-            });
+            fire!(cx, RefuseVoteTaken, other, own);
             return false;
         }
         let mine = self.disk.log.last();
@@ -218,33 +213,27 @@ impl Server {
         reply: RequestVoteReply,
         cx: &mut Cx<'_, Node>,
     ) {
-        let (me, term) = (cx.me(), self.disk.term);
+        let term = self.disk.term;
         let of_this_term = reply.term == term || cx.config().has(Flaw::VotesFromThePast);
         let members = self.members;
         match &mut self.role {
             Role::Candidate { votes, .. } if of_this_term && reply.granted => {
                 votes.insert(from);
                 let votes = *votes;
-                cx.fire(Rule::CountVote, || {
-                    format!("{votes} voted for it in term {term}; {}", members.describe_quorum())
-                });
+                fire!(cx, CountVote, votes, term, describe_quorum = members.describe_quorum());
                 self.become_leader_if_elected(cx);
             }
             Role::Candidate { refusals, .. } if of_this_term => {
                 refusals.insert(from);
                 let refusals = *refusals;
-                cx.fire(Rule::CountRefusal, || {
-                    format!("{refusals} did not vote for it in term {term}")
-                });
+                fire!(cx, CountRefusal, refusals, term);
             }
             Role::Leader { .. } if reply.term == term => {
-                cx.fire(Rule::IgnoreVote, || format!("{me} has already won term {term}"));
+                fire!(cx, IgnoreVote, term);
             }
             role => {
                 let role = role.name();
-                cx.fire(Rule::IgnoreVote, || {
-                    format!("it is from term {}, and {me} is {role} in term {term}", reply.term)
-                });
+                fire!(cx, IgnoreVote::Case2, role, term, other_term = reply.term);
             }
         }
     }
@@ -265,9 +254,7 @@ impl Server {
     fn become_leader(&mut self, votes: ServerSet, cx: &mut Cx<'_, Node>) {
         let term = self.disk.term;
         let members = self.members.voters.len();
-        cx.fire(Rule::BecomeLeader, || {
-            format!("{} of {members} servers voted for it in term {term}: {votes}", votes.len())
-        });
+        fire!(cx, BecomeLeader, members, term, votes, count = votes.len());
         let last = self.disk.log.last_index();
         let now = cx.now();
         let me = cx.me();
@@ -278,9 +265,7 @@ impl Server {
         cx.cancel_timer(Timer::Election);
         if !cx.config().has(Flaw::NoNoOp) {
             // Entries of earlier terms can only be committed together with an entry of the leader's term (§5.4.2, §8).
-            cx.fire(Rule::AppendNoOp, || {
-                format!("term {term} has no entry yet; this is entry {}", last.next())
-            });
+            fire!(cx, AppendNoOp, term, next = last.next());
             self.disk.log.push(Entry { term, payload: Payload::NoOp });
             self.save(cx);
         }

@@ -5,6 +5,8 @@
 //! token is unique. A leader that was deposed without noticing acknowledges nothing, because its entries are never
 //! committed.
 
+use faultline_kit::fire;
+use faultline_kit::jobs::reasons;
 use faultline_kit::jobs::{
     Answer, Decision, JobClient, JobMsg, JobRule, JobView, Jobs, LeaderState,
 };
@@ -33,26 +35,22 @@ impl Server {
     fn on_job_request(&mut self, from: NodeId, request: Request, cx: &mut Cx<'_, Node>) {
         if !self.is_leader() && request != Request::Read {
             let (leader, term) = (self.leader, self.disk.term);
-            cx.fire(Rule::Job(JobRule::Refuse), || match leader {
-                Some(leader) => format!("{leader} leads term {term}"),
-                None => format!("it knows no leader in term {term}"),
-            });
+            match leader {
+                Some(leader) => fire!(cx, Refuse::Case3, leader, term),
+                None => fire!(cx, Refuse::Case4, term),
+            }
             return send_answer(from, Answer::NotLeader(leader), cx);
         }
         let (me, now, next) = (cx.me(), cx.now(), self.disk.log.last_index().next());
         let decision = self.job_state.decide((me, from), request, (now, next.0), &cx.config().jobs);
         match decision {
             Decision::Answer(reply) => {
-                cx.fire(Rule::Job(JobRule::AnswerAtOnce), || {
-                    format!("nothing has to be recorded for {from}: {reply}")
-                });
+                fire!(cx, AnswerAtOnce::Case2, from, reply);
                 send_answer(from, reply, cx);
             }
             Decision::Record { .. } if self.rejects_during_transfer(cx) => {
                 // Reply as if there were no leader, so that the client retries until a leader can record the decision.
-                cx.fire(Rule::Job(JobRule::AnswerAtOnce), || {
-                    "it is handing over its leadership".into()
-                });
+                fire!(cx, AnswerAtOnce::Case3);
                 send_answer(from, Answer::NotLeader(None), cx);
             }
             // The decision could depend on log entries that are not applied yet, so reply that the leader is busy.
@@ -60,20 +58,14 @@ impl Server {
                 if !is_independent_of_earlier_decisions(request)
                     && self.last_applied.next() != next =>
             {
-                cx.fire(Rule::Job(JobRule::AnswerAtOnce), || {
-                    format!("the entries after {} are not applied yet", self.last_applied)
-                });
+                fire!(cx, AnswerAtOnce::Case4, last_applied = self.last_applied);
                 send_answer(from, Answer::Busy, cx);
             }
             Decision::Record { record, again } => {
                 if again {
-                    cx.fire(Rule::Job(JobRule::HandOutAgain), || {
-                        format!("the first worker took too long: {record}")
-                    });
+                    fire!(cx, HandOutAgain, record);
                 }
-                cx.fire(Rule::Job(JobRule::PutOnRecord), || {
-                    format!("the next leader needs this record: {record}")
-                });
+                fire!(cx, PutOnRecord::Case2, record);
                 let term = self.disk.term;
                 self.replicate(Entry { term, payload: Payload::Record(record) }, cx);
             }

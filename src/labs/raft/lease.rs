@@ -5,11 +5,12 @@
 //! leader knows the latest round that each follower has received. No other leader can be elected for a certain time
 //! after the latest round that a majority has received. Clocks of different servers are never compared.
 
+use faultline_kit::fire;
 use faultline_sim::{Cx, NodeId, Span, Time};
 
 use super::config::Reads;
 use super::node::{Node, Progress, Role, Server, Timer};
-use super::rules::Rule;
+use super::rules::{Rule, reasons};
 use super::variants::Flaw;
 
 /// The reason why a server assumes that a leader is alive.
@@ -78,11 +79,7 @@ impl Server {
         if silent <= timeout {
             return false;
         }
-        cx.fire(Rule::Resign, || {
-            format!(
-                "no majority has answered for {silent}, longer than an election timeout ({timeout})"
-            )
-        });
+        fire!(cx, Resign, silent, timeout);
         self.leader = None;
         self.step_down(cx);
         true

@@ -1,13 +1,14 @@
 //! Membership changes: one server at a time, or several through a joint configuration. New servers first catch up as
 //! learners (Raft §6; dissertation §4).
 
+use faultline_kit::fire;
 use faultline_sim::{Cx, NodeId, Time};
 
 use super::config::Changes;
 use super::log::{Entry, Index, Payload};
 use super::membership::Membership;
 use super::node::{LeaderExtensions, Node, Role, Server, ServerSet};
-use super::rules::Rule;
+use super::rules::reasons;
 use super::user_command::{AdminCommand, refuse_admin_command};
 use super::variants::Flaw;
 
@@ -70,9 +71,7 @@ impl Server {
             round_started_at: cx.now(),
             round: 1,
         };
-        cx.fire(Rule::CatchUpFirst, || {
-            format!("{newcomers} must first have all entries up to {goal}")
-        });
+        fire!(cx, CatchUpFirst, newcomers, goal);
         if let Role::Leader { extensions, .. } = &mut self.role {
             extensions.pending_change = Some(catch_up);
         }
@@ -149,9 +148,7 @@ impl Server {
 
     fn append_members(&mut self, members: Membership, cx: &mut Cx<'_, Node>) {
         let (index, term) = (self.disk.log.last_index().next(), self.disk.term);
-        cx.fire(Rule::AppendMembers, || {
-            format!("the cluster is {members} from now on (entry {index})")
-        });
+        fire!(cx, AppendMembers, members, index);
         self.update_members(index, Payload::Members(members));
         self.sync_followers_with_members(cx);
         self.replicate(Entry { term, payload: Payload::Members(members) }, cx);
@@ -200,14 +197,10 @@ impl Server {
                 round_started_at: now,
                 round: round + 1,
             });
-            return cx.fire(Rule::CatchUpRound, || {
-                format!(
-                    "round {round} took {took}, more than {quick}; the next goes up to entry {last}"
-                )
-            });
+            return fire!(cx, CatchUpRound, round, took, quick, last);
         }
         extensions.pending_change = None;
-        cx.fire(Rule::CaughtUp, || format!("{newcomers} caught up in round {round}, in {took}"));
+        fire!(cx, CaughtUp, newcomers, round, took);
         self.propose_members(voters, self.members.learners, cx);
     }
 
@@ -236,7 +229,7 @@ impl Server {
         if let Role::Leader { extensions, .. } = &mut self.role
             && extensions.pending_change.take().is_some()
         {
-            cx.fire(Rule::GiveUpChange, || format!("`{command}` withdraws it"));
+            fire!(cx, GiveUpChange, command);
         }
     }
 
@@ -257,9 +250,7 @@ impl Server {
         }
         extensions.pending_change = None;
         let newcomers = voters.without(self.members.voters);
-        cx.fire(Rule::GiveUpChange, || {
-            format!("{newcomers} did not catch up in {waited} (round {round})")
-        });
+        fire!(cx, GiveUpChange::Case2, newcomers, waited, round);
     }
 
     /// Continues a change once the latest configuration is committed: leaves a joint configuration, or steps down if
@@ -270,16 +261,12 @@ impl Server {
         }
         let members = self.members;
         if members.is_joint() {
-            cx.fire(Rule::LeaveJoint, || {
-                format!("majorities of both clusters have entry {}", self.members_index)
-            });
+            fire!(cx, LeaveJoint, members_index = self.members_index);
             let outgoing = ServerSet::default();
             return self.append_members(Membership { outgoing_voters: outgoing, ..members }, cx);
         }
         if !members.voters.contains(cx.me()) {
-            cx.fire(Rule::StepDownRemoved, || {
-                format!("it is no longer in the cluster ({members})")
-            });
+            fire!(cx, StepDownRemoved, members);
             self.leader = None;
             self.step_down(cx);
         }
@@ -291,7 +278,7 @@ impl Server {
         if self.may_campaign(me) {
             return false;
         }
-        cx.fire(Rule::NoVote, || format!("it has no vote; the cluster is {}", self.members));
+        fire!(cx, NoVote, members = self.members);
         true
     }
 }

@@ -1,12 +1,13 @@
 //! PreVote: a server asks whether it could win before it starts a new term (dissertation §9.6).
 
+use faultline_kit::fire;
 use faultline_sim::{Cx, NodeId};
 
 use super::election::{ElectionCause, is_up_to_date};
 use super::log::Term;
 use super::message::{Msg, PreVote, PreVoteReply};
 use super::node::{Node, Role, Server, ServerSet};
-use super::rules::Rule;
+use super::rules::{Rule, reasons};
 use super::variants::Flaw;
 
 impl Server {
@@ -14,11 +15,7 @@ impl Server {
     pub(super) fn start_pre_vote(&mut self, cx: &mut Cx<'_, Node>) {
         let term = self.disk.term;
         let next = Term(term.0 + 1);
-        cx.fire(Rule::StartPreVote, || {
-            format!(
-                "it hears no leader in term {term} and wants to know if it could win term {next}"
-            )
-        });
+        fire!(cx, StartPreVote, term, next);
         self.role = Role::PreCandidate { votes: ServerSet::singleton(cx.me()) };
         self.reset_election_timer(cx);
         let last = self.disk.log.last();
@@ -38,12 +35,7 @@ impl Server {
     fn should_grant_pre_vote(&self, from: NodeId, request: PreVote, cx: &mut Cx<'_, Node>) -> bool {
         let (me, own) = (cx.me(), self.disk.term);
         if request.next_term <= own {
-            cx.fire(Rule::RefusePreVoteStale, || {
-                format!(
-                    "{from} asks about term {}, but the current term is {own}",
-                    request.next_term
-                )
-            });
+            fire!(cx, RefusePreVoteStale, from, own, next_term = request.next_term);
             return false;
         }
         if let Some(why) = self.recent_leader_evidence(cx)
@@ -73,23 +65,20 @@ impl Server {
         reply: PreVoteReply,
         cx: &mut Cx<'_, Node>,
     ) {
-        let (me, next) = (cx.me(), Term(self.disk.term.0 + 1));
+        let next = Term(self.disk.term.0 + 1);
         match &mut self.role {
             Role::PreCandidate { votes } if reply.granted && reply.next_term == next => {
                 votes.insert(from);
                 let votes = *votes;
-                cx.fire(Rule::CountPreVote, || format!("{votes} would vote for it in term {next}"));
+                fire!(cx, CountPreVote, votes, next);
                 self.count_pre_votes(cx);
             }
             role => {
                 let role = role.name();
-                cx.fire(Rule::IgnorePreVote, || match reply.granted {
-                    true => format!(
-                        "the answer is about term {}, and {me} is {role}; its next term is {next}",
-                        reply.next_term
-                    ),
-                    false => format!("{from} would not vote for it in term {}", reply.next_term),
-                });
+                match reply.granted {
+                    true => fire!(cx, IgnorePreVote, role, next, next_term = reply.next_term),
+                    false => fire!(cx, IgnorePreVote::Case2, from, next_term = reply.next_term),
+                }
             }
         }
     }

@@ -4,6 +4,7 @@
 //! majority to confirm its leadership for each read; a *lease* relies on clocks for a limited time. In both cases a new
 //! leader must first commit an entry of its own term, because until then it does not know the true commit index.
 
+use faultline_kit::fire;
 use faultline_sim::{Cx, Time};
 
 use super::config::Reads;
@@ -11,7 +12,7 @@ use super::kv::{Answer, Key, RequestId};
 use super::log::Index;
 use super::message::{ClientReply, Msg, Outcome};
 use super::node::{Node, Role, Server};
-use super::rules::Rule;
+use super::rules::{Rule, reasons};
 use super::variants::Flaw;
 
 /// A read that is waiting for its reply.
@@ -33,9 +34,7 @@ impl Server {
         extensions.pending_reads.retain(|read| read.request.client != request.client);
         if !self.knows_commit_index(cx) {
             let term = self.disk.term;
-            cx.fire(Rule::ReadWaits, || {
-                format!("no entry of term {term} is committed yet, so the store may be behind ({request})")
-            });
+            fire!(cx, ReadWaits, term, request);
             return self.defer_read(PendingRead { request, key, barrier: None });
         }
         self.begin_read(PendingRead { request, key, barrier: None }, cx);
@@ -57,17 +56,15 @@ impl Server {
                     });
                     return self.answer_read(read, cx);
                 }
-                lease => cx.fire(Rule::LeaseOver, || match lease {
-                    Some(until) => format!("its lease ended {} ago", now.since(until)),
-                    None => "it has no lease".into(),
-                }),
+                lease => match lease {
+                    Some(until) => fire!(cx, LeaseOver, until = now.since(until)),
+                    None => fire!(cx, LeaseOver::Case2),
+                },
             }
         }
         let Role::Leader { extensions, .. } = &self.role else { return };
         let (index, stamp) = (self.commit_index, extensions.round_stamp);
-        cx.fire(Rule::ReadIndex, || {
-            format!("another leader may exist by now; {} reads as of entry {index}", read.request)
-        });
+        fire!(cx, ReadIndex, index, request = read.request);
         self.defer_read(PendingRead { barrier: Some((index, stamp)), ..read });
         self.send_to_all(cx);
         self.answer_reads(cx);
@@ -126,9 +123,7 @@ impl Server {
         let Role::Leader { extensions, .. } = &mut self.role else { return };
         extensions.pending_reads.retain(|read| !ready(read));
         for read in answered {
-            cx.fire(Rule::AnswerRead, || {
-                format!("a majority has confirmed the leader since {} arrived", read.request)
-            });
+            fire!(cx, AnswerRead, request = read.request);
             self.answer_read(read, cx);
         }
     }

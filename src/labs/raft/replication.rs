@@ -1,6 +1,7 @@
 //! Log replication (Raft §5.3, §5.4.2; Figure 2, "AppendEntries RPC" and "Rules for Servers").
 
 use faultline_kit::detection::watch::Watch;
+use faultline_kit::fire;
 use faultline_sim::{Cx, NodeId, append, exactly, text};
 
 use super::log::{Entry, Index, Log, Payload, Position, Term};
@@ -8,7 +9,7 @@ use super::message::{
     AppendEntries, AppendEntriesReply, AppendOutcome, Conflict, ConflictHint, Msg,
 };
 use super::node::{Durable, LeaderExtensions, Node, Progress, Role, Server, ServerSet, Timer};
-use super::rules::Rule;
+use super::rules::{Rule, reasons};
 use super::text::EntryRange;
 use super::variants::Flaw;
 
@@ -28,7 +29,7 @@ impl Server {
 
     pub(super) fn send_heartbeats(&mut self, cx: &mut Cx<'_, Node>) {
         let term = self.disk.term;
-        cx.fire(Rule::SendHeartbeats, || text!("it leads term ", term));
+        fire!(cx, SendHeartbeats, term);
         self.send_to_all(cx);
         cx.set_timer(Timer::Heartbeat, exactly(cx.config().heartbeat));
     }
@@ -48,7 +49,7 @@ impl Server {
         self.disk.log.push(entry);
         self.save(cx);
         let last = self.disk.log.last_index();
-        cx.fire(Rule::SendEntries, || text!("its log now ends with entry ", last));
+        fire!(cx, SendEntries, last);
         self.begin_round(cx);
         let Role::Leader { followers, extensions } = &mut self.role else { return };
         for follower in followers {
@@ -86,7 +87,7 @@ impl Server {
         reply: AppendEntriesReply,
         cx: &mut Cx<'_, Node>,
     ) {
-        let (me, term) = (cx.me(), self.disk.term);
+        let term = self.disk.term;
         if reply.term == term {
             self.record_reply(from, reply.stamp, cx);
         }
@@ -108,7 +109,7 @@ impl Server {
                 if progress.next_index > self.disk.log.compacted_index() {
                     progress.outgoing_snapshot = None;
                 }
-                cx.fire(Rule::AdvanceMatch, || text!(from, "'s log matches up to entry ", index));
+                fire!(cx, AdvanceMatch, from, index);
                 self.send_unsent_entries(from, cx);
                 self.advance_commit(index, cx);
                 self.advance_transfer(cx);
@@ -117,9 +118,7 @@ impl Server {
             (Some(progress), AppendOutcome::Matches(_)) => {
                 progress.is_probing = false;
                 let matched = progress.match_index;
-                cx.fire(Rule::ConfirmMatch, || {
-                    text!(from, "'s log was already known to match up to entry ", matched)
-                });
+                fire!(cx, ConfirmMatch, from, matched);
             }
             (Some(progress), AppendOutcome::Conflict(conflict))
                 if is_current_rejection(progress, conflict, cx) =>
@@ -128,15 +127,11 @@ impl Server {
             }
             (Some(progress), AppendOutcome::Conflict(Conflict { prev_index: prev, .. })) => {
                 let next = progress.next_index;
-                cx.fire(Rule::IgnoreReply, || {
-                    format!(
-                        "it refers to entry {prev}, but the next index for {from} is now {next}"
-                    )
-                });
+                fire!(cx, IgnoreReply, prev, from, next);
             }
-            (None, _) | (Some(_), AppendOutcome::StaleTerm) => cx.fire(Rule::IgnoreReply, || {
-                format!("it is from term {}, and {me} is {role} in term {term}", reply.term)
-            }),
+            (None, _) | (Some(_), AppendOutcome::StaleTerm) => {
+                fire!(cx, IgnoreReply::Case2, role, term, other_term = reply.term)
+            }
         }
     }
 
@@ -160,21 +155,11 @@ impl Server {
         progress.is_probing = true;
         let next = progress.next_index;
         match conflict.hint {
-            None => cx.fire(Rule::BackUp, || {
-                format!("{from} does not have the leader's entry {prev}: next index {old} → {next}")
-            }),
-            Some(ConflictHint { term, first_index: first }) => {
-                cx.fire(Rule::FollowHint, || match term {
-                    None => {
-                        format!("{from}'s log ends before entry {first}: next index {old} → {next}")
-                    }
-                    Some(term) => {
-                        format!(
-                            "{from}'s entry {prev} is of term {term}: next index {old} → {next}"
-                        )
-                    }
-                })
-            }
+            None => fire!(cx, BackUp, from, prev, old, next),
+            Some(ConflictHint { term, first_index: first }) => match term {
+                None => fire!(cx, FollowHint, from, first, old, next),
+                Some(term) => fire!(cx, FollowHint::Case2, from, prev, term, old, next),
+            },
         }
         if needs_snapshot(progress, &self.disk) {
             return self.send_snapshot_chunk(from, cx);
@@ -196,7 +181,7 @@ impl Server {
             return;
         }
         let next = progress.next_index;
-        cx.fire(Rule::SendEntries, || text!(to, " lacks ", EntryRange(next, last)));
+        fire!(cx, SendEntries::Case2, to, last = EntryRange(next, last));
         send_append(progress, extensions, &self.disk, self.commit_index, cx);
         // With pipelining, send as many messages as the window allows.
         while is_pipelining(progress, cx)
@@ -342,11 +327,9 @@ fn has_window_space(to: &Progress, cx: &Cx<'_, Node>) -> bool {
 }
 
 fn report_full_window(to: &Progress, cx: &mut Cx<'_, Node>) {
-    let (id, window) = (to.id, cx.config().window);
+    let id = to.id;
     let first = to.match_index.next();
-    cx.fire(Rule::WindowFull, || {
-        format!("{id} has not acknowledged entry {first}, and {window} entries are in flight")
-    });
+    fire!(cx, WindowFull, id, first, window = cx.config().window);
 }
 
 /// Returns whether a rejection is current. A current rejection refers to the last message sent or, with pipelining, to
@@ -410,26 +393,24 @@ impl Server {
     ) -> LeaderMessageReaction {
         let own = self.disk.term;
         if term < own {
-            cx.fire(Rule::RefuseAppendStaleTerm, || {
-                format!("{from} is in term {term}, but the current term is {own}")
-            });
+            fire!(cx, RefuseAppendStaleTerm, from, term, own);
             return LeaderMessageReaction::StaleTerm;
         }
         match self.role {
             Role::Follower => {}
             Role::Candidate { .. } | Role::PreCandidate { .. } => {
-                cx.fire(Rule::YieldToLeader, || format!("{from} has already won term {own}"));
+                fire!(cx, YieldToLeader, from, own);
                 self.step_down(cx);
             }
             Role::Leader { .. } => {
                 // A message from a second leader of this term should be impossible, because a term has at most one
                 // leader (§5.2, Election Safety). Report the message and ignore it.
-                cx.fire(Rule::SecondLeader, || format!("{from} leads term {own}, too"));
+                fire!(cx, SecondLeader, from, own);
                 return LeaderMessageReaction::RivalLeader;
             }
         }
         if self.leader != Some(from) {
-            cx.fire(Rule::FollowLeader, || format!("{from} leads term {own}"));
+            fire!(cx, FollowLeader, from, own);
             self.leader = Some(from);
             self.heartbeat_watch = Watch::default();
         }
@@ -464,10 +445,12 @@ impl Server {
         if term == Some(prev.term) || term.is_some() && cx.config().has(Flaw::NoConsistencyCheck) {
             return None;
         }
-        cx.fire(Rule::RefuseGap, || match term {
-            None => format!("its log lacks entry {prev}; it {}", log.last().describe_end()),
-            Some(term) => format!("its entry {} is of term {term}, not {}", prev.index, prev.term),
-        });
+        match term {
+            None => fire!(cx, RefuseGap, prev, describe_end = log.last().describe_end()),
+            Some(term) => {
+                fire!(cx, RefuseGap::Case2, term, index = prev.index, other_term = prev.term)
+            }
+        }
         let hint = cx.config().conflict_hint.then(|| ConflictHint {
             term,
             first_index: term
@@ -503,9 +486,7 @@ impl Server {
         let log = &mut self.disk.log;
         if cx.config().has(Flaw::TruncateAlways) && request.prev.index < before {
             let kept = request.prev.index;
-            cx.fire(Rule::TruncateConflict, || {
-                format!("the message covers only entries after {kept}")
-            });
+            fire!(cx, TruncateConflict, kept);
             log.truncate(kept);
         }
         let mut first_new = None;
@@ -560,14 +541,7 @@ impl Server {
     ) {
         let commit = leader_commit.min(last_new);
         if commit > self.commit_index {
-            cx.fire(Rule::FollowCommit, || {
-                text!(
-                    "the leader has committed up to entry ",
-                    leader_commit,
-                    ", and the logs match up to entry ",
-                    last_new
-                )
-            });
+            fire!(cx, FollowCommit, leader_commit, last_new);
             self.commit_to(commit, cx);
         }
     }

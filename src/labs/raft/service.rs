@@ -1,5 +1,6 @@
 //! Client requests on a server: accepting commands, applying committed entries, and replying (Raft §5.3, §8).
 
+use faultline_kit::fire;
 use faultline_sim::{Cx, NodeId, text};
 
 use super::config::Reads;
@@ -7,7 +8,7 @@ use super::kv::{Answer, Command, RequestId, RequestStatus};
 use super::log::{Entry, Index, Payload};
 use super::message::{ClientReply, ClientRequest, Msg, Outcome};
 use super::node::{Node, Server};
-use super::rules::Rule;
+use super::rules::reasons;
 use super::variants::Flaw;
 
 /// The result of the initial checks on a client's request.
@@ -66,9 +67,7 @@ impl Server {
         }
         if let (Command::Get { key }, true) = (command, cx.config().has(Flaw::StaleReads)) {
             let value = self.store.get(key);
-            cx.fire(Rule::AnswerFromOwnStore, || {
-                format!("it believes that it leads, and does not check ({request})")
-            });
+            fire!(cx, AnswerFromOwnStore, request);
             return Admission::ReplyNow(Outcome::Done(Answer::Value(value)));
         }
         if cx.config().has(Flaw::NoDeduplication) {
@@ -78,13 +77,11 @@ impl Server {
         match self.store.request_status(request) {
             RequestStatus::New => Admission::Process,
             RequestStatus::Done(answer) => {
-                cx.fire(Rule::AnswerRepeat, || format!("{request} has already taken effect"));
+                fire!(cx, AnswerRepeat, request);
                 Admission::ReplyNow(Outcome::Done(answer))
             }
             RequestStatus::Outdated { newest } => {
-                cx.fire(Rule::RefuseOutdated, || {
-                    format!("{request} is older than #{newest}, which has taken effect")
-                });
+                fire!(cx, RefuseOutdated, request, newest);
                 Admission::Drop
             }
         }
@@ -95,19 +92,17 @@ impl Server {
     pub(super) fn rejects_during_transfer(&self, cx: &mut Cx<'_, Node>) -> bool {
         let target = self.transfer_target();
         if let Some(target) = target {
-            cx.fire(Rule::HoldDuringTransfer, || {
-                format!("leadership is being transferred to {target}")
-            });
+            fire!(cx, HoldDuringTransfer, target);
         }
         target.is_some()
     }
 
     pub(super) fn refuse_not_leader(&self, cx: &mut Cx<'_, Node>) {
         let (role, term) = (self.role.name(), self.disk.term);
-        cx.fire(Rule::RefuseNotLeader, || match self.leader {
-            Some(leader) => format!("it is {role} in term {term}, and {leader} leads"),
-            None => format!("it is {role} in term {term} and knows no leader"),
-        });
+        match self.leader {
+            Some(leader) => fire!(cx, RefuseNotLeader, role, term, leader),
+            None => fire!(cx, RefuseNotLeader::Case2, role, term),
+        }
     }
 
     pub(super) fn accept_command(
@@ -118,9 +113,7 @@ impl Server {
     ) {
         let term = self.disk.term;
         let index = self.disk.log.last_index().next();
-        cx.fire(Rule::AcceptCommand, || {
-            text!(command, " becomes entry ", index, " of term ", term)
-        });
+        fire!(cx, AcceptCommand, command, index, term);
         self.replicate(Entry { term, payload: Payload::Command { command, request } }, cx);
     }
 
@@ -141,17 +134,15 @@ impl Server {
         let (command, request) = match entry.payload {
             Payload::Command { command, request } => (command, request),
             Payload::Members(members) => {
-                return cx.fire(Rule::Apply, || {
-                    format!("entry {index} is committed: the cluster is {members}")
-                });
+                return fire!(cx, Apply, index, members);
             }
             Payload::Record(record) => {
-                cx.fire(Rule::Apply, || format!("entry {index} is committed: {record}"));
+                fire!(cx, Apply::Case2, index, record);
                 self.store.insert_record(record);
                 return self.apply_job_record(record, cx);
             }
             Payload::NoOp => {
-                return cx.fire(Rule::Apply, || format!("entry {index} is committed: no-op"));
+                return fire!(cx, Apply::Case3, index);
             }
         };
         let known = match request {
@@ -163,25 +154,19 @@ impl Server {
         let outcome = match known {
             RequestStatus::New => {
                 let answer = self.store.execute(command, request);
-                cx.fire(Rule::Apply, || {
-                    text!("entry ", index, " is committed: ", command, " → ", answer)
-                });
+                fire!(cx, Apply::Case4, index, command, answer);
                 Outcome::Done(answer)
             }
             RequestStatus::Done(answer) => {
-                cx.fire(Rule::SkipRepeat, || {
-                    format!("entry {index} repeats {command}, which has already taken effect")
-                });
+                fire!(cx, SkipRepeat, index, command);
                 Outcome::Done(answer)
             }
             RequestStatus::Outdated { newest } => {
-                return cx.fire(Rule::SkipRepeat, || {
-                    format!("entry {index} ({command}) is older than #{newest} of the same client")
-                });
+                return fire!(cx, SkipRepeat::Case2, index, command, newest);
             }
         };
         if let (Some(RequestId { client, number }), true) = (request, self.is_leader()) {
-            cx.fire(Rule::AnswerClient, || text!("it leads, and ", client, " waits for #", number));
+            fire!(cx, AnswerClient, client, number);
             cx.send(client, Msg::ClientReply(ClientReply { number, outcome }));
         }
     }

@@ -4,6 +4,7 @@
 use std::fmt;
 use std::rc::Rc;
 
+use faultline_kit::fire;
 use faultline_sim::{Cx, NodeId, Time};
 
 use super::kv::{SnapshotItem, Store};
@@ -12,7 +13,7 @@ use super::membership::Membership;
 use super::message::{InstallSnapshot, InstallSnapshotReply, Msg, SnapshotProgress};
 use super::node::{Node, Role, Server};
 use super::replication::LeaderMessageReaction;
-use super::rules::Rule;
+use super::rules::{Rule, reasons};
 use super::variants::Flaw;
 
 /// The state machine at a log index. It replaces all entries up to that index.
@@ -76,9 +77,7 @@ impl Server {
             Some(Rc::new(Snapshot { last_included: last, fingerprint, members, items }));
         self.disk.log.compact(index);
         self.save(cx);
-        cx.fire(Rule::TakeSnapshot, || {
-            format!("{count} items of state replace entries {from} to {index}")
-        });
+        fire!(cx, TakeSnapshot, count, from, index);
     }
 
     /// Restores the state machine from the snapshot on disk, if there is one.
@@ -142,11 +141,11 @@ impl Server {
         }
         let role = self.role.name();
         let Role::Leader { followers, .. } = &mut self.role else {
-            return cx.fire(Rule::IgnoreReply, || format!("it is {role} in term {term}"));
+            return fire!(cx, IgnoreReply::Case3, role, term);
         };
         let follower = followers.iter_mut().find(|follower| follower.id == from);
         let Some(follower) = follower.filter(|_| reply.term == term) else {
-            return cx.fire(Rule::IgnoreReply, || format!("it is from term {}", reply.term));
+            return fire!(cx, IgnoreReply::Case4, term = reply.term);
         };
         let known = follower
             .outgoing_snapshot
@@ -164,9 +163,7 @@ impl Server {
                 }
                 follower.last_sent = follower.last_sent.max(follower.match_index);
                 let matched = follower.match_index;
-                cx.fire(Rule::SnapshotArrived, || {
-                    format!("{from}'s log matches up to entry {matched}")
-                });
+                fire!(cx, SnapshotArrived, from, matched);
                 self.send_unsent_entries(from, cx);
                 self.advance_commit(self.match_index(from), cx);
                 self.advance_transfer(cx);
@@ -181,10 +178,10 @@ impl Server {
                 }
                 self.send_snapshot_chunk(from, cx);
             }
-            (SnapshotProgress::Items(count), known) => cx.fire(Rule::IgnoreReply, || match known {
-                Some(_) => format!("{from} was already known to have {count} items"),
-                None => format!("{from} is no longer being sent that snapshot"),
-            }),
+            (SnapshotProgress::Items(count), known) => match known {
+                Some(_) => fire!(cx, IgnoreReply::Case5, from, count),
+                None => fire!(cx, IgnoreReply::Case6, from),
+            },
         }
     }
 }
@@ -224,9 +221,7 @@ impl Server {
         let InstallSnapshot { term, last_included: last, offset, total_items: total, .. } = *chunk;
         if last.index <= self.commit_index {
             let commit = self.commit_index;
-            cx.fire(Rule::SnapshotKnown, || {
-                format!("it ends with entry {last}, and everything up to {commit} is committed")
-            });
+            fire!(cx, SnapshotKnown, last, commit);
             return SnapshotProgress::All;
         }
         // "Create new snapshot file if first chunk (offset is 0)", unless this snapshot or a newer one is already
@@ -246,23 +241,17 @@ impl Server {
         let Some(incoming) =
             self.incoming_snapshot.as_mut().filter(|incoming| incoming.last_included == last)
         else {
-            cx.fire(Rule::RefuseChunk, || {
-                format!("the beginning of the snapshot up to {last} is missing")
-            });
+            fire!(cx, RefuseChunk, last);
             return SnapshotProgress::Items(0);
         };
         let count = incoming.items.len() as u32;
         if offset != count && !cx.config().has(Flaw::ChunksInAnyOrder) {
-            cx.fire(Rule::RefuseChunk, || {
-                format!("it begins with item {}, and {count} have arrived", offset + 1)
-            });
+            fire!(cx, RefuseChunk::Case2, count, offset = offset + 1);
             return SnapshotProgress::Items(count);
         }
         incoming.items.extend_from_slice(&chunk.data);
         let count = incoming.items.len() as u32;
-        cx.fire(Rule::TakeChunk, || {
-            format!("{count} of {total} items have arrived for the snapshot up to {last}")
-        });
+        fire!(cx, TakeChunk, count, total, last);
         if count < total {
             return SnapshotProgress::Items(count);
         }
@@ -278,12 +267,10 @@ impl Server {
         let Some(IncomingSnapshot { items, .. }) = self.incoming_snapshot.take() else { return };
         let keeps = self.disk.log.term(last.index) == Some(last.term);
         let end = self.disk.log.last_index();
-        cx.fire(Rule::InstallSnapshot, || match keeps {
-            true => format!("it replaces the entries up to {last}; later ones stay"),
-            false => {
-                format!("it goes up to entry {last} and replaces the whole log, which ended with entry {end}")
-            }
-        });
+        match keeps {
+            true => fire!(cx, InstallSnapshot, last),
+            false => fire!(cx, InstallSnapshot::Case2, last, end),
+        }
         if keeps {
             self.disk.log.compact(last.index);
         } else {

@@ -1,12 +1,13 @@
 //! Leadership transfer: a leader hands over to a chosen server (dissertation §3.10).
 
+use faultline_kit::fire;
 use faultline_sim::{Cx, NodeId, Time};
 
 use super::election::ElectionCause;
 use super::log::Term;
 use super::message::Msg;
 use super::node::{Node, Role, Server};
-use super::rules::Rule;
+use super::rules::reasons;
 use super::user_command::refuse_admin_command;
 use super::variants::Flaw;
 
@@ -45,11 +46,7 @@ impl Server {
             });
         }
         let deadline = cx.now() + cx.config().election_max;
-        cx.fire(Rule::StartTransfer, || {
-            format!(
-                "{target} will take over; no commands are accepted until then, or until {deadline}"
-            )
-        });
+        fire!(cx, StartTransfer, target, deadline);
         let Role::Leader { extensions, .. } = &mut self.role else { return };
         extensions.transfer = Some(Transfer { target, deadline, timeout_now_sent: false });
         self.advance_transfer(cx);
@@ -72,7 +69,7 @@ impl Server {
         if let Some(transfer) = &mut extensions.transfer {
             transfer.timeout_now_sent = true;
         }
-        cx.fire(Rule::SendTimeoutNow, || format!("{target}'s log matches up to entry {last}"));
+        fire!(cx, SendTimeoutNow, target, last);
         cx.send(target, Msg::TimeoutNow(term));
     }
 
@@ -86,7 +83,7 @@ impl Server {
             && !cx.config().has(Flaw::TransferNeverGivenUp)
         {
             extensions.transfer = None;
-            cx.fire(Rule::AbortTransfer, || format!("{target} has not taken over by {deadline}"));
+            fire!(cx, AbortTransfer, target, deadline);
         }
     }
 
@@ -101,16 +98,16 @@ impl Server {
     /// "This causes the target server to start an election" immediately, regardless of its timer and without a
     /// pre-vote.
     pub(super) fn on_timeout_now(&mut self, from: NodeId, term: Term, cx: &mut Cx<'_, Node>) {
-        let (me, own) = (cx.me(), self.disk.term);
+        let own = self.disk.term;
         let role = self.role.name();
         let has_vote = self.members.voters.contains(cx.me());
         if term < own || self.is_leader() || !has_vote {
-            return cx.fire(Rule::IgnoreTimeoutNow, || match has_vote {
-                true => format!("it is from term {term}, and {me} is {role} in term {own}"),
-                false => format!("{me} has no vote"),
-            });
+            return match has_vote {
+                true => fire!(cx, IgnoreTimeoutNow, term, role, own),
+                false => fire!(cx, IgnoreTimeoutNow::Case2),
+            };
         }
-        cx.fire(Rule::TakeOver, || format!("{from}, the leader of term {term}, hands over to it"));
+        fire!(cx, TakeOver, from, term);
         self.start_election(ElectionCause::Transfer(from), cx);
     }
 }

@@ -3,11 +3,12 @@
 use std::collections::VecDeque;
 use std::rc::Rc;
 
+use faultline_kit::fire;
 use faultline_sim::{Cx, Time, exactly};
 
 use super::message::{ARRAY, Fault, Msg, Sector, Timer};
 use super::node::{Durable, Node};
-use super::rules::Rule;
+use super::rules::reasons;
 
 /// The storage for one sector.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -56,10 +57,10 @@ impl Disk {
             damaged_stripes: vec![false; stripes],
         };
         if !new {
-            cx.fire(Rule::DiskIsBack, || match disk.has_all_sectors() {
-                true => "it has all of its sectors".into(),
-                false => "it is empty, or some of its sectors are unreadable".into(),
-            });
+            match disk.has_all_sectors() {
+                true => fire!(cx, DiskIsBack),
+                false => fire!(cx, DiskIsBack::Case2),
+            }
             cx.send(ARRAY, Msg::Hello { whole: disk.has_all_sectors() });
         }
         disk
@@ -78,10 +79,10 @@ impl Disk {
             return;
         }
         let (before, takes) = (self.queue.len(), cx.config().work);
-        cx.fire(Rule::DiskWorks, || match before {
-            0 => format!("it takes {takes}"),
-            _ => format!("{before} requests are ahead in the queue"),
-        });
+        match before {
+            0 => fire!(cx, DiskWorks, takes),
+            _ => fire!(cx, DiskWorks::Case2, before),
+        }
         self.queue.push_back(msg);
         if before == 0 {
             cx.set_timer(Timer::Work, exactly(takes));
@@ -108,10 +109,10 @@ impl Disk {
                 if misdirects_next_read {
                     cx.activate_fault("lie");
                 }
-                cx.fire(Rule::ReadSector, || match sector {
-                    Some(_) => format!("the sector of stripe {} is readable", stripe + 1),
-                    None => format!("the sector of stripe {} is unreadable", stripe + 1),
-                });
+                match sector {
+                    Some(_) => fire!(cx, ReadSector, stripe = stripe + 1),
+                    None => fire!(cx, ReadSector::Case2, stripe = stripe + 1),
+                }
                 let version = self.slots[usize::from(index)].version;
                 Msg::Chunk { stripe, task, sector, version }
             }
@@ -119,20 +120,16 @@ impl Disk {
                 let slot = &mut Rc::make_mut(&mut self.slots)[usize::from(stripe)];
                 if version < slot.version {
                     let newest = slot.version;
-                    return cx.fire(Rule::RefuseOldSector, || {
-                        format!(
-                            "write {version} is older than write {newest}, which is already on disk"
-                        )
-                    });
+                    return fire!(cx, RefuseOldSector, version, newest);
                 }
                 *slot = SectorSlot { sector: Some(sector), version };
                 self.damaged_stripes[usize::from(stripe)] = false;
                 cx.save(Durable::Disk(self.slots.clone()));
-                cx.fire(Rule::WriteSector, || format!("stripe {} is on disk", stripe + 1));
+                fire!(cx, WriteSector, stripe = stripe + 1);
                 Msg::Done { stripe, task }
             }
             Msg::Ping => {
-                cx.fire(Rule::AnswerPing, || "it is up and can be used".into());
+                fire!(cx, AnswerPing);
                 Msg::Hello { whole: self.has_all_sectors() }
             }
             Msg::Ask(_)
@@ -151,15 +148,13 @@ impl Disk {
         let (stripe, bit) = match fault {
             Fault::Lie => {
                 self.misdirects_next_read = true;
-                return cx.fire(Rule::SectorIsHarmed, || {
-                    "its next answer will contain the wrong sector".into()
-                });
+                return fire!(cx, SectorIsHarmed);
             }
             Fault::LoseSector(stripe) => (stripe, None),
             Fault::Flip(stripe, bit) => (stripe, Some(bit % 16)),
         };
         if !(1..=stripes).contains(&stripe) {
-            return cx.fire(Rule::NoSuchStripe, || format!("stripes are 1 to {stripes}"));
+            return fire!(cx, NoSuchStripe, stripes);
         }
         let index = usize::from(stripe) - 1;
         let sector = &mut Rc::make_mut(&mut self.slots)[index].sector;
@@ -170,9 +165,9 @@ impl Disk {
         }
         self.damaged_stripes[index] = true;
         cx.save(Durable::Disk(self.slots.clone()));
-        cx.fire(Rule::SectorIsHarmed, || match bit {
-            Some(bit) => format!("bit {bit} of stripe {stripe} has flipped, without a read error"),
-            None => format!("the sector of stripe {stripe} can no longer be read"),
-        });
+        match bit {
+            Some(bit) => fire!(cx, SectorIsHarmed::Case2, bit, stripe),
+            None => fire!(cx, SectorIsHarmed::Case3, stripe),
+        }
     }
 }

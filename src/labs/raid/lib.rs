@@ -168,90 +168,19 @@ pub static LAB: Lab = Lab {
     ..Lab::EMPTY
 };
 
-static SCENARIOS: &[Scenario] = &[
-    Scenario {
-        id: "any-two-may-go",
-        title: "Any two of four disks may fail",
-        shows: "Each stripe has two data blocks and two coded chunks. Two disks fail, and every \
-                record can still be computed.",
-        script: include_str!("scenarios/any-two-may-go.txt"),
-    },
-    Scenario {
-        id: "two-copies-may-not",
-        title: "Two copies, for the same disk space",
-        shows: "Four disks again, with two copies of each block. The two disks with the same \
-                blocks fail, and data are lost.",
-        script: include_str!("scenarios/two-copies-may-not.txt"),
-    },
-    Scenario {
-        id: "the-rebuild-window",
-        title: "A second failure during the rebuild",
-        shows: "The new disk does not have all of its chunks yet when the next disk fails. RAID-5 \
-                tolerates only one failure.",
-        script: include_str!("scenarios/the-rebuild-window.txt"),
-    },
-    Scenario {
-        id: "the-rebuild-in-time",
-        title: "The same failures, with a faster rebuild",
-        shows: "When the second disk fails, the first one is already rebuilt. The price: clients \
-                waited longer in the meantime.",
-        script: include_str!("scenarios/the-rebuild-in-time.txt"),
-    },
-    Scenario {
-        id: "a-rack-burns",
-        title: "A whole rack fails",
-        shows: "Each of two racks has two disks. Whichever rack fails, two chunks of every stripe \
-                are left.",
-        script: include_str!("scenarios/a-rack-burns.txt"),
-    },
-    Scenario {
-        id: "a-bad-sector",
-        title: "A bad sector",
-        shows: "The disk cannot read one sector. Its chunk is computed from the others and written \
-                back.",
-        script: include_str!("scenarios/a-bad-sector.txt"),
-    },
-    Scenario {
-        id: "a-silent-flip",
-        title: "A disk that returns wrong data",
-        shows: "A bit is wrong, but the disk reports no error. Only the checksum reveals it.",
-        script: include_str!("scenarios/a-silent-flip.txt"),
-    },
-    Scenario {
-        id: "a-slow-disk",
-        title: "A disk that is only slow",
-        shows: "It answers too late and is marked as failed. Later it comes back and gets the \
-                chunks that it has missed.",
-        script: include_str!("scenarios/a-slow-disk.txt"),
-    },
-    Scenario {
-        id: "a-late-write",
-        title: "A write that arrives too late",
-        shows: "The disk was marked as failed and has already been rebuilt. It ignores the old \
-                write because of its number.",
-        script: include_str!("scenarios/a-late-write.txt"),
-    },
-    Scenario {
-        id: "the-journal-closes-the-hole",
-        title: "A crash between data and parity",
-        shows: "The array writes the stripe again from its journal. Without it, the next disk \
-                failure would lead to wrong data.",
-        script: include_str!("scenarios/the-journal-closes-the-hole.txt"),
-    },
-    Scenario {
-        id: "beyond-repair",
-        title: "More failures than the code tolerates",
-        shows: "Three of four disks are replaced by empty ones. The records are lost until they \
-                are written again.",
-        script: include_str!("scenarios/beyond-repair.txt"),
-    },
-    Scenario {
-        id: "refusals",
-        title: "Too many disks are down",
-        shows: "The array accepts no writes that it could not read again, and declares no record lost \
-                while disks may come back.",
-        script: include_str!("scenarios/refusals.txt"),
-    },
+static SCENARIOS: &[Scenario] = faultline_kit::scenarios![
+    "any-two-may-go",
+    "two-copies-may-not",
+    "the-rebuild-window",
+    "the-rebuild-in-time",
+    "a-rack-burns",
+    "a-bad-sector",
+    "a-silent-flip",
+    "a-slow-disk",
+    "a-late-write",
+    "the-journal-closes-the-hole",
+    "beyond-repair",
+    "refusals",
 ];
 
 fn start(setup: &Setup) -> Result<Box<dyn Run>, String> {

@@ -1,10 +1,11 @@
 //! The load balancer, which divides requests equally among the servers that are healthy and ready.
 
+use faultline_kit::fire;
 use faultline_sim::{Cx, NodeId, Span, exactly};
 
 use super::message::{Msg, RequestGroup, Timer};
 use super::node::{Node, SERVERS_MAX, USERS, server_id, server_index};
-use super::rules::Rule;
+use super::rules::reasons;
 use super::variants::Flaw;
 
 /// Interval between health checks.
@@ -53,9 +54,7 @@ impl Balancer {
                 && !cx.config().has(Flaw::KeepsTheDead)
             {
                 health.is_removed = true;
-                cx.fire(Rule::TakeOut, || {
-                    format!("{node} has not answered {MISSED_CHECKS_MAX} checks")
-                });
+                fire!(cx, TakeOut, node, missed_checks_max = MISSED_CHECKS_MAX);
                 cx.suspect(node);
             }
             health.missed_checks = (health.missed_checks + 1).min(MISSED_CHECKS_MAX);
@@ -66,7 +65,7 @@ impl Balancer {
     pub fn on_ready(&mut self, from: NodeId, wants_requests: bool, cx: &mut Cx<'_, Node>) {
         let health = &mut self.health[server_index(from)];
         if health.is_removed {
-            cx.fire(Rule::PutBack, || format!("{from} answers again"));
+            fire!(cx, PutBack, from);
             cx.trust(from);
         }
         *health = ServerHealth { missed_checks: 0, is_removed: false, is_ready: wants_requests };
@@ -76,13 +75,13 @@ impl Balancer {
         let mut used: Vec<NodeId> = (1..=cx.config().server_count()).map(server_id).collect();
         used.retain(|node| self.is_in_rotation(*node));
         if used.is_empty() {
-            return cx.fire(Rule::NobodyThere, || "no server is ready".into());
+            return fire!(cx, NobodyThere);
         }
         if cx.config().has(Flaw::FillsTheFirst) {
             used.truncate(1);
         }
         let servers = used.len() as u64;
-        cx.fire(Rule::ShareOut, || format!("{} requests for {servers} servers", group.count));
+        fire!(cx, ShareOut, servers, count = group.count);
         for (turn, node) in (0..).zip(used) {
             // Requests are assigned round-robin, continuing from the previous group.
             let before = |sent: u64| (sent + servers - 1 - turn) / servers;
@@ -96,7 +95,7 @@ impl Balancer {
     }
 
     pub fn on_answers(&mut self, server: NodeId, group: RequestGroup, cx: &mut Cx<'_, Node>) {
-        cx.fire(Rule::PassOn, || format!("{server} has answered {}", group.count));
+        fire!(cx, PassOn, server, count = group.count);
         cx.send(USERS, Msg::Answers { server, group });
     }
 }

@@ -145,74 +145,17 @@ pub static LAB: Lab = Lab {
     ..Lab::EMPTY
 };
 
-static SCENARIOS: &[Scenario] = &[
-    Scenario {
-        id: "one-dies-all-fall",
-        title: "One crash takes down all servers",
-        shows: "Three servers run at 80 % load. One crashes, so the other two are overloaded and \
-                crash as well.",
-        script: include_str!("scenarios/one-dies-all-fall.txt"),
-    },
-    Scenario {
-        id: "room-for-one-more",
-        title: "The same crash with spare capacity",
-        shows: "200 requests a second instead of 240. One server crashes, and the other two can \
-                just handle the load.",
-        script: include_str!("scenarios/room-for-one-more.txt"),
-    },
-    Scenario {
-        id: "better-dead-than-slow",
-        title: "Better dead than slow",
-        shows: "A server runs at half speed but gets a full share, so it crashes again and again. \
-                Killing it restores the service.",
-        script: include_str!("scenarios/better-dead-than-slow.txt"),
-    },
-    Scenario {
-        id: "the-standby-takes-over",
-        title: "The standby takes over",
-        shows: "The primary crashes. Requests go unanswered for a second, until the standby takes \
-                over.",
-        script: include_str!("scenarios/the-standby-takes-over.txt"),
-    },
-    Scenario {
-        id: "two-primaries",
-        title: "Two primaries without a crash",
-        shows: "Only the link between them is cut. The storage has seen epoch 34 and refuses 33.",
-        script: include_str!("scenarios/two-primaries.txt"),
-    },
-    Scenario {
-        id: "without-the-check",
-        title: "Two primaries without fencing",
-        shows: "The storage accepts writes from both primaries, and each overwrites the other's \
-                records.",
-        script: include_str!("scenarios/without-the-check.txt"),
-    },
-    Scenario {
-        id: "the-sleeper-wakes",
-        title: "A paused primary resumes",
-        shows: "The primary is paused for a few seconds. When it resumes, it does not know that \
-                it has been replaced.",
-        script: include_str!("scenarios/the-sleeper-wakes.txt"),
-    },
-    Scenario {
-        id: "a-third-voice",
-        title: "The storage breaks the tie",
-        shows: "The storage has a vote. It still gets writes from the primary, so a cut link changes nothing.",
-        script: include_str!("scenarios/a-third-voice.txt"),
-    },
-    Scenario {
-        id: "late-messages",
-        title: "Late messages",
-        shows: "An epoch arrives after a newer one was issued, and requests reach a server that \
-                is no longer primary.",
-        script: include_str!("scenarios/late-messages.txt"),
-    },
-    Scenario {
-        id: "printed-two-for-ever",
-        title: "As printed: two primaries forever",
-        shows: "The link is restored, but neither primary steps down.",
-        script: include_str!("scenarios/printed-two-for-ever.txt"),
-    },
+static SCENARIOS: &[Scenario] = faultline_kit::scenarios![
+    "one-dies-all-fall",
+    "room-for-one-more",
+    "better-dead-than-slow",
+    "the-standby-takes-over",
+    "two-primaries",
+    "without-the-check",
+    "the-sleeper-wakes",
+    "a-third-voice",
+    "late-messages",
+    "printed-two-for-ever",
 ];
 
 fn start(setup: &Setup) -> Result<Box<dyn Run>, String> {

@@ -1,12 +1,13 @@
 //! The lab's node type, which dispatches events to the users, the balancer, the servers and the storage.
 
+use faultline_kit::fire;
 use faultline_sim::{Cx, Field, Look, NodeId, NodeView, Protocol};
 
 use super::balancer::Balancer;
 use super::config::Config;
 use super::message::{HalfSpeedFault, Msg, RepairCommand, Timer};
 use super::pair_member::PairMember;
-use super::rules::Rule;
+use super::rules::{Rule, reasons};
 use super::storage::{Storage, StorageDurable};
 use super::users::Users;
 use super::worker::Worker;
@@ -107,9 +108,9 @@ impl Protocol for Node {
         match self {
             Node::Worker(worker) if worker.is_half_speed => {
                 worker.is_half_speed = false;
-                cx.fire(Rule::Mend, || "it was at half speed".into());
+                fire!(cx, Mend);
             }
-            _ => cx.fire(Rule::NothingToMend, || "it is not slow".into()),
+            _ => fire!(cx, NothingToMend),
         }
     }
 
@@ -117,7 +118,7 @@ impl Protocol for Node {
         let Node::Worker(worker) = self else { panic!("only workers accept this fault") };
         worker.is_half_speed = true;
         let speed = worker.requests_per_second(cx.config().capacity);
-        cx.fire(Rule::SlowDown, || format!("{speed} requests a second from now on"));
+        fire!(cx, SlowDown, speed);
     }
 
     fn accepts_command(me: NodeId, _command: &RepairCommand) -> Result<(), String> {

@@ -1,11 +1,12 @@
 //! A server in the active-passive arrangement. The primary writes to the storage, and the standby takes over when
 //! heartbeats stop.
 
+use faultline_kit::fire;
 use faultline_sim::{Cx, NodeId, exactly};
 
 use super::message::{Msg, RecordWrite, RequestGroup, Timer};
 use super::node::{BALANCER, Node, STORAGE, server_id};
-use super::rules::Rule;
+use super::rules::reasons;
 use super::variants::Flaw;
 
 #[derive(Clone, Debug, Default)]
@@ -42,10 +43,10 @@ impl PairMember {
     fn claim_epoch(&mut self, cx: &mut Cx<'_, Node>) {
         let number = cx.unique();
         self.pending_claim_id = Some(number);
-        cx.fire(Rule::ClaimLead, || match self.epoch {
-            0 => "it knows of no primary".into(),
-            epoch => format!("its last known epoch is {epoch}"),
-        });
+        match self.epoch {
+            0 => fire!(cx, ClaimLead),
+            epoch => fire!(cx, ClaimLead::Case2, epoch),
+        }
         cx.send(STORAGE, Msg::Claim { number, replaced: self.was_replaced });
         // Retry if the storage does not answer.
         cx.set_timer(Timer::Silence, exactly(cx.config().failover_timeout()));
@@ -53,14 +54,14 @@ impl PairMember {
 
     pub fn on_heartbeat_timeout(&mut self, cx: &mut Cx<'_, Node>) {
         let silence = cx.config().failover_timeout();
-        cx.fire(Rule::SuspectPrimary, || format!("no heartbeat for {silence}"));
+        fire!(cx, SuspectPrimary, silence);
         cx.suspect(PairMember::peer(cx));
         self.claim_epoch(cx);
     }
 
     pub fn on_epoch_granted(&mut self, claim: u64, epoch: u64, last: u64, cx: &mut Cx<'_, Node>) {
         if self.pending_claim_id != Some(claim) {
-            return cx.fire(Rule::OldGrant, || format!("epoch {epoch} was for an earlier claim"));
+            return fire!(cx, OldGrant, epoch);
         }
         *self = PairMember {
             is_primary: true,
@@ -69,7 +70,7 @@ impl PairMember {
             pending_claim_id: None,
             was_replaced: false,
         };
-        cx.fire(Rule::Lead, || format!("epoch {epoch}, after record {last}"));
+        fire!(cx, Lead, epoch, last);
         cx.cancel_timer(Timer::Silence);
         cx.send(BALANCER, Msg::Ready(true));
         self.send_heartbeat(cx);
@@ -77,7 +78,7 @@ impl PairMember {
 
     pub fn on_claim_denied(&mut self, cx: &mut Cx<'_, Node>) {
         self.pending_claim_id = None;
-        cx.fire(Rule::GoOnWaiting, || "the storage still gets writes from the primary".into());
+        fire!(cx, GoOnWaiting);
     }
 
     /// Sends a heartbeat to the other server and schedules the next heartbeat.
@@ -92,9 +93,7 @@ impl PairMember {
             // The course's diagram says when a standby takes over, but not when a primary steps down. So in the
             // variant that follows the diagram, a primary never steps down.
             if epoch < self.epoch || cx.config().is_printed() {
-                return cx.fire(Rule::IgnoreHeartbeat, || {
-                    format!("it is primary itself, in epoch {}", self.epoch)
-                });
+                return fire!(cx, IgnoreHeartbeat, epoch = self.epoch);
             }
             return self.step_down(epoch, false, cx);
         }
@@ -105,7 +104,7 @@ impl PairMember {
 
     fn step_down(&mut self, newer: u64, replaced: bool, cx: &mut Cx<'_, Node>) {
         let own = self.epoch;
-        cx.fire(Rule::StepDown, || format!("epoch {newer} is newer than its own, {own}"));
+        fire!(cx, StepDown, newer, own);
         *self = PairMember { epoch: newer, was_replaced: replaced, ..PairMember::default() };
         cx.cancel_timer(Timer::Heartbeat);
         cx.set_timer(Timer::Silence, exactly(cx.config().failover_timeout()));
@@ -114,11 +113,11 @@ impl PairMember {
 
     pub fn on_requests(&mut self, group: RequestGroup, cx: &mut Cx<'_, Node>) {
         if !self.is_primary {
-            return cx.fire(Rule::NotThePrimary, || "it is a standby".into());
+            return fire!(cx, NotThePrimary);
         }
         self.last_record_position += 1;
         let write = RecordWrite { epoch: self.epoch, position: self.last_record_position, group };
-        cx.fire(Rule::WriteRecord, || format!("record {}, epoch {}", write.position, write.epoch));
+        fire!(cx, WriteRecord, position = write.position, epoch = write.epoch);
         cx.send(STORAGE, Msg::Write(write));
         if cx.config().has(Flaw::ConfirmsFirst) {
             self.confirm_requests(group, cx);
@@ -130,7 +129,7 @@ impl PairMember {
     }
 
     fn confirm_requests(&self, group: RequestGroup, cx: &mut Cx<'_, Node>) {
-        cx.fire(Rule::Confirm, || format!("{} requests", group.count));
+        fire!(cx, Confirm, count = group.count);
         cx.send(BALANCER, Msg::Answers { server: cx.me(), group });
     }
 
@@ -138,7 +137,7 @@ impl PairMember {
         if self.is_primary && seen > self.epoch {
             self.step_down(seen, true, cx);
         } else {
-            cx.fire(Rule::OldRefusal, || format!("it knows of epoch {seen}"));
+            fire!(cx, OldRefusal, seen);
         }
     }
 }

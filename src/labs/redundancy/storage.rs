@@ -1,10 +1,11 @@
 //! The storage that both servers of a pair write to. It issues epochs and refuses writes with an old epoch.
 
+use faultline_kit::fire;
 use faultline_sim::{Cx, NodeId, Time};
 
 use super::message::{Msg, RecordWrite};
 use super::node::Node;
-use super::rules::Rule;
+use super::rules::reasons;
 use super::variants::Flaw;
 
 #[derive(Clone, Debug)]
@@ -58,7 +59,7 @@ impl Storage {
         // A former primary may take over again only if its successor has stopped writing. Otherwise the two servers
         // would replace each other forever.
         if let Some((writer, _)) = other.filter(|_| replaced || cx.config().vote) {
-            cx.fire(Rule::KeepPrimary, || format!("{writer} is still writing"));
+            fire!(cx, KeepPrimary, writer);
             return cx.send(from, Msg::Busy);
         }
         if !cx.config().has(Flaw::GivesEpochTwice) {
@@ -67,7 +68,7 @@ impl Storage {
         let StorageDurable { epoch, last_record_position: last } = self.disk;
         self.last_refusal = None;
         self.save(cx);
-        cx.fire(Rule::GiveEpoch, || format!("{from} gets epoch {epoch}"));
+        fire!(cx, GiveEpoch, from, epoch);
         cx.send(from, Msg::Epoch { claim: number, epoch, last });
     }
 
@@ -75,15 +76,13 @@ impl Storage {
         let seen = self.disk.epoch;
         if write.epoch < seen && cx.config().is_fencing_enabled() {
             self.last_refusal = Some(RefusedWrite { from, epoch: write.epoch, at: cx.now() });
-            cx.fire(Rule::RefuseWrite, || {
-                format!("epoch {} is older than the current epoch {seen}", write.epoch)
-            });
+            fire!(cx, RefuseWrite, seen, epoch = write.epoch);
             return cx.send(from, Msg::Refused { seen });
         }
         self.last_writer = Some((from, cx.now()));
         self.disk.last_record_position = self.disk.last_record_position.max(write.position);
         self.save(cx);
-        cx.fire(Rule::TakeWrite, || format!("record {} of {from}", write.position));
+        fire!(cx, TakeWrite, from, position = write.position);
         cx.send(from, Msg::Stored(write));
     }
 }

@@ -2,11 +2,12 @@
 
 use std::collections::VecDeque;
 
+use faultline_kit::fire;
 use faultline_sim::{Cx, NodeId, Span, Time, exactly};
 
 use super::message::{Msg, RequestGroup, Timer};
 use super::node::{BALANCER, Node, SERVERS_MAX, server_index};
-use super::rules::Rule;
+use super::rules::reasons;
 
 /// Interval between groups of requests.
 pub const REQUEST_GROUP_INTERVAL: Span = Span::from_ms(100);
@@ -77,7 +78,7 @@ impl Users {
         if let Some(expired) = self.groups.iter().rev().nth(REQUEST_GROUPS_PER_SECOND) {
             self.failed_requests += expired.unanswered_count();
         }
-        cx.fire(Rule::SendRequests, || format!("{} in a tenth of a second", group.count));
+        fire!(cx, SendRequests, count = group.count);
         cx.send(BALANCER, Msg::Requests(group));
     }
 
@@ -95,9 +96,9 @@ impl Users {
                 );
                 self.newly_answered =
                     Some(RequestGroup { count: group.count.saturating_sub(before), ..group });
-                cx.fire(Rule::GetAnswers, || format!("{} requests were answered", group.count));
+                fire!(cx, GetAnswers, count = group.count);
             }
-            None => cx.fire(Rule::LateAnswers, || format!("users wait at most {REQUEST_TIMEOUT}")),
+            None => fire!(cx, LateAnswers, request_timeout = REQUEST_TIMEOUT),
         }
     }
 

@@ -2,11 +2,12 @@
 
 use std::collections::VecDeque;
 
+use faultline_kit::fire;
 use faultline_sim::{Cx, Span, exactly};
 
 use super::message::{Msg, RequestGroup, Timer};
 use super::node::{BALANCER, Node};
-use super::rules::Rule;
+use super::rules::reasons;
 
 /// Time that a process takes to restart.
 const RESTART_TIME: std::ops::Range<Span> = Span::from_secs(2)..Span::from_secs(4);
@@ -33,14 +34,14 @@ impl Worker {
 
     pub fn on_health_check(&self, cx: &mut Cx<'_, Node>) {
         match self.is_restarting {
-            true => cx.fire(Rule::NoProcess, || "its process is still restarting".into()),
+            true => fire!(cx, NoProcess),
             false => cx.send(BALANCER, Msg::Ready(true)),
         }
     }
 
     pub fn on_requests(&mut self, group: RequestGroup, cx: &mut Cx<'_, Node>) {
         if self.is_restarting {
-            return cx.fire(Rule::NoProcess, || "its process is still restarting".into());
+            return fire!(cx, NoProcess);
         }
         // The queue holds one second of work for a healthy server.
         let queue_max = cx.config().capacity;
@@ -53,11 +54,9 @@ impl Worker {
             };
             cx.cancel_timer(Timer::Work);
             cx.set_timer(Timer::Start, RESTART_TIME);
-            return cx.fire(Rule::RunOut, || {
-                format!("{waiting} requests are waiting, and the queue holds {queue_max}")
-            });
+            return fire!(cx, RunOut, waiting, queue_max);
         }
-        cx.fire(Rule::TakeRequests, || format!("{} are ahead in the queue", self.queued_requests));
+        fire!(cx, TakeRequests, queued_requests = self.queued_requests);
         self.queued_groups.push_back(group);
         self.queued_requests += group.count;
         self.is_falling_behind |= self.queued_requests * 2 > queue_max;
@@ -77,7 +76,7 @@ impl Worker {
         let Some(group) = self.queued_groups.pop_front() else { return };
         self.queued_requests -= group.count;
         self.is_falling_behind &= self.queued_requests * 4 > cx.config().capacity;
-        cx.fire(Rule::AnswerRequests, || format!("{} are still waiting", self.queued_requests));
+        fire!(cx, AnswerRequests, queued_requests = self.queued_requests);
         cx.send(BALANCER, Msg::Answers { server: cx.me(), group });
         if let Some(next) = self.queued_groups.front() {
             self.start_request_group(*next, cx);
@@ -86,7 +85,7 @@ impl Worker {
 
     pub fn finish_restart(&mut self, cx: &mut Cx<'_, Node>) {
         self.is_restarting = false;
-        cx.fire(Rule::StartAgain, || "its memory is empty".into());
+        fire!(cx, StartAgain);
         cx.send(BALANCER, Msg::Ready(true));
     }
 }

@@ -1,12 +1,13 @@
 //! A client, which sends its users' writes in batches, one batch at a time, and performs quorum reads.
 
+use faultline_kit::fire;
 use faultline_sim::{Cx, NodeId, Span, exactly};
 
 use super::config::{Config, RETRIES_MAX};
 use super::log::Version;
 use super::message::{Command, Msg, RequestId, Timer};
 use super::node::{Durable, Node};
-use super::rules::Rule;
+use super::rules::reasons;
 use super::variants::Flaw;
 
 /// Client state that survives a crash.
@@ -109,9 +110,7 @@ impl Client {
                 let existing: Vec<NodeId> =
                     cx.all('n').iter().copied().filter(|it| named.contains(it)).collect();
                 if existing.len() < named.len() {
-                    let last = cx.config().replicas;
-                    return cx
-                        .fire(Rule::NoSuchReplica, || format!("the replicas are n1 to n{last}"));
+                    return fire!(cx, NoSuchReplica, last = cx.config().replicas);
                 }
                 self.latest_read = None;
                 self.start_read(existing, cx);
@@ -145,9 +144,7 @@ impl Client {
     fn send_queued_writes(&mut self, cx: &mut Cx<'_, Node>) {
         let queued = self.queued_writes;
         if self.latest_write.as_ref().is_some_and(|write| !write.is_confirmed) {
-            return cx.fire(Rule::OneAtATime, || {
-                format!("a batch of {queued} will be sent with the next message")
-            });
+            return fire!(cx, OneAtATime, queued);
         }
         self.queued_writes = 0;
         let request = cx.unique();
@@ -162,7 +159,7 @@ impl Client {
         };
         self.latest_write = Some(write);
         if cx.config().primary {
-            cx.fire(Rule::AskPrimary, || format!("a batch of {queued}"));
+            fire!(cx, AskPrimary, queued);
             cx.send(self.presumed_primary, Msg::Write { request, count: queued });
         } else {
             self.send_quorum_write(cx);
@@ -178,7 +175,7 @@ impl Client {
         write.acked_by.clear();
         let some =
             random_replicas(cx.config().effective_write_quorum(), &mut self.rng_position, cx);
-        cx.fire(Rule::PutToSome, || format!("write {version} needs {} of them", some.len()));
+        fire!(cx, PutToSome, version, count = some.len());
         some.into_iter().for_each(|replica| cx.send(replica, Msg::Put(version)));
         if !self.is_propagation_pending {
             self.is_propagation_pending = true;
@@ -191,7 +188,7 @@ impl Client {
         self.is_propagation_pending = false;
         let Some(WriteAttempt { version, acked_by: has, .. }) = &self.latest_write else { return };
         let (version, has) = (*version, has.clone());
-        cx.fire(Rule::PutToRest, || format!("{} of them have write {version} so far", has.len()));
+        fire!(cx, PutToRest, version, count = has.len());
         let others: Vec<NodeId> =
             cx.all('n').iter().copied().filter(|it| !has.contains(it)).collect();
         others.into_iter().for_each(|replica| cx.send(replica, Msg::Put(version)));
@@ -208,7 +205,7 @@ impl Client {
             false => Msg::Put(version),
         };
         let waited = cx.config().write_retry_timeout();
-        cx.fire(Rule::AskAll, || format!("the write is not confirmed after {waited}"));
+        fire!(cx, AskAll, waited);
         send_to_all(&message, cx);
         cx.set_timer(Timer::WriteAgain, exactly(waited));
     }
@@ -228,13 +225,13 @@ impl Client {
             match write.is_confirmed {
                 true => {}
                 false if has < needs => {
-                    cx.fire(Rule::WaitForMore, || format!("{has} of {needs} have write {version}"));
+                    fire!(cx, WaitForMore, has, needs, version);
                 }
                 false => self.on_write_confirmed(version, cx),
             }
         } else if !write.is_confirmed && version.number >= write.version.number {
             let own = write.version;
-            cx.fire(Rule::NumberAnew, || format!("{from} has {version}, so {own} is taken"));
+            fire!(cx, NumberAnew, from, version, own);
             self.send_quorum_write(cx);
         }
     }
@@ -251,10 +248,10 @@ impl Client {
         let epoch = self.durable.newest_seen.epoch;
         if !self.latest_write.as_ref().is_some_and(waits) || version.epoch < epoch {
             let of = version.epoch;
-            return cx.fire(Rule::IgnoreOldAnswer, || match of < epoch {
-                true => format!("it is from epoch {of}, but epoch {epoch} has begun"),
-                false => "these writes are already confirmed".into(),
-            });
+            return match of < epoch {
+                true => fire!(cx, IgnoreOldAnswer, of, epoch),
+                false => fire!(cx, IgnoreOldAnswer::Case2),
+            };
         }
         self.presumed_primary = from;
         self.on_write_confirmed(version, cx);
@@ -270,7 +267,7 @@ impl Client {
         }
         cx.save(Durable::Client(self.durable));
         cx.cancel_timer(Timer::WriteAgain);
-        cx.fire(Rule::HearWritten, || format!("write {version} is confirmed"));
+        fire!(cx, HearWritten, version);
         if self.queued_writes > 0 {
             self.send_queued_writes(cx);
         }
@@ -281,7 +278,7 @@ impl Client {
     /// Starts a read from the `named` replicas, or from R random replicas if `named` is empty.
     fn start_read(&mut self, named: Vec<NodeId>, cx: &mut Cx<'_, Node>) {
         if self.latest_read.as_ref().is_some_and(|read| read.result.is_none()) {
-            return cx.fire(Rule::OneAtATime, || "the last read has no answer yet".into());
+            return fire!(cx, OneAtATime::Case2);
         }
         let asked = match named[..] {
             [] => random_replicas(cx.config().effective_read_quorum(), &mut self.rng_position, cx),
@@ -297,7 +294,7 @@ impl Client {
             read_repair: None,
             retries: 0,
         });
-        cx.fire(Rule::ReadSome, || format!("it asks {needs} of them for their newest version"));
+        fire!(cx, ReadSome, needs);
         asked.into_iter().for_each(|replica| cx.send(replica, Msg::Read(request)));
         cx.set_timer(Timer::ReadAgain, exactly(cx.config().retry));
     }
@@ -313,7 +310,7 @@ impl Client {
         };
         let needs = read.required_answers;
         let waited = cx.config().retry;
-        cx.fire(Rule::AskAll, || format!("{has} of {needs} have answered after {waited}"));
+        fire!(cx, AskAll::Case2, has, needs, waited);
         send_to_all(&message, cx);
         cx.set_timer(Timer::ReadAgain, exactly(waited));
     }
@@ -330,23 +327,18 @@ impl Client {
             read.request == request && read.result.is_none() && read.read_repair.is_none()
         };
         let Some(read) = self.latest_read.as_mut().filter(waits) else {
-            return cx.fire(Rule::IgnoreOldAnswer, || "that read is already complete".into());
+            return fire!(cx, IgnoreOldAnswer::Case3);
         };
         read.answers.retain(|(replica, _)| *replica != from);
         read.answers.push((from, version));
         let (has, needs) = (read.answers.len(), read.required_answers);
         if has < needs {
-            return cx.fire(Rule::WaitForMore, || format!("{has} of {needs} have answered"));
+            return fire!(cx, WaitForMore::Case2, has, needs);
         }
         let newest = read.answers.iter().map(|(_, version)| *version).max().unwrap_or_default();
         let known = self.durable.newest_seen;
         if cx.config().session && newest.order_key() < known.order_key() {
-            cx.fire(Rule::TooOld, || {
-                format!(
-                    "{newest} is older than {known}, which it has \
-                                              already seen"
-                )
-            });
+            fire!(cx, TooOld, newest, known);
             // Immediately ask the replicas that have not answered. The replicas that have already answered are asked
             // again when the retry timer fires.
             if has == needs {
@@ -362,7 +354,7 @@ impl Client {
         if !cx.config().repair || cx.config().primary || outdated.is_empty() {
             return self.finish_read(newest, cx);
         }
-        cx.fire(Rule::ReadRepair, || format!("{} had an older version", outdated.len()));
+        fire!(cx, ReadRepair, count = outdated.len());
         outdated
             .into_iter()
             .for_each(|(replica, _): &(NodeId, Version)| cx.send(*replica, Msg::Put(newest)));
@@ -397,7 +389,7 @@ impl Client {
         self.durable.newest_seen = self.durable.newest_seen.max(newest);
         cx.save(Durable::Client(self.durable));
         cx.cancel_timer(Timer::ReadAgain);
-        cx.fire(Rule::TakeNewest, || format!("the newest of {has} answers is {newest}"));
+        fire!(cx, TakeNewest, has, newest);
     }
 }
 

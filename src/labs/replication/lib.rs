@@ -163,82 +163,18 @@ pub static LAB: Lab = Lab {
     ..Lab::EMPTY
 };
 
-static SCENARIOS: &[Scenario] = &[
-    Scenario {
-        id: "three-and-two",
-        title: "A read that misses the newest write",
-        shows: "Three of five replicas confirm a write, and a read asks two. Sometimes it asks \
-                exactly the other two.",
-        script: include_str!("scenarios/three-and-two.txt"),
-    },
-    Scenario {
-        id: "three-and-three",
-        title: "Overlapping quorums",
-        shows: "Three of five replicas confirm a write and a read asks three, so they must share \
-                one. No read misses a write, even with a crashed replica.",
-        script: include_str!("scenarios/three-and-three.txt"),
-    },
-    Scenario {
-        id: "whoever-reads-repairs",
-        title: "Read repair",
-        shows: "One replica has the write. Reads that find it copy it to the others, long before \
-                the lag has elapsed.",
-        script: include_str!("scenarios/whoever-reads-repairs.txt"),
-    },
-    Scenario {
-        id: "two-writers",
-        title: "Two writes with the same number",
-        shows: "Four replicas, and a write waits for two. When the network splits in half, each \
-                half confirms its own write.",
-        script: include_str!("scenarios/two-writers.txt"),
-    },
-    Scenario {
-        id: "the-lag-is-lost",
-        title: "What a failover loses",
-        shows: "500 writes a second, and the replicas are 200 ms behind. The primary crashes, and \
-                100 confirmed writes are lost.",
-        script: include_str!("scenarios/the-lag-is-lost.txt"),
-    },
-    Scenario {
-        id: "one-more-has-it",
-        title: "Semi-synchronous replication",
-        shows: "The same crash. Each write was confirmed only when another replica had it, and that one takes over.",
-        script: include_str!("scenarios/one-more-has-it.txt"),
-    },
-    Scenario {
-        id: "all-must-have-it",
-        title: "Synchronous replication",
-        shows: "Nothing is ever lost. But when any replica crashes, no write is confirmed until \
-                it is back.",
-        script: include_str!("scenarios/all-must-have-it.txt"),
-    },
-    Scenario {
-        id: "two-primaries",
-        title: "The old primary keeps writing",
-        shows: "The primary is only cut off, and confirms writes that no other replica has. When \
-                the network heals, they are lost.",
-        script: include_str!("scenarios/two-primaries.txt"),
-    },
-    Scenario {
-        id: "an-empty-primary",
-        title: "The primary returns empty",
-        shows: "The primary restarts with an empty disk before its crash is detected. It asks for \
-                a failover, and a replica with the confirmed writes takes over.",
-        script: include_str!("scenarios/an-empty-primary.txt"),
-    },
-    Scenario {
-        id: "my-own-words",
-        title: "Reading your own writes",
-        shows: "A client reads from a replica that does not have its own write yet. With \
-                sessions, it keeps asking until it finds the write.",
-        script: include_str!("scenarios/my-own-words.txt"),
-    },
-    Scenario {
-        id: "refusals",
-        title: "Invalid requests",
-        shows: "There is no ninth replica, and a client sends one write at a time.",
-        script: include_str!("scenarios/refusals.txt"),
-    },
+static SCENARIOS: &[Scenario] = faultline_kit::scenarios![
+    "three-and-two",
+    "three-and-three",
+    "whoever-reads-repairs",
+    "two-writers",
+    "the-lag-is-lost",
+    "one-more-has-it",
+    "all-must-have-it",
+    "two-primaries",
+    "an-empty-primary",
+    "my-own-words",
+    "refusals",
 ];
 
 fn start(setup: &Setup) -> Result<Box<dyn Run>, String> {

@@ -1,12 +1,13 @@
 //! The failover manager, which monitors the primary with heartbeats and promotes another replica if the primary stops
 //! answering.
 
+use faultline_kit::fire;
 use faultline_sim::{Cx, NodeId, exactly};
 
 use super::log::Version;
 use super::message::{Msg, Timer};
 use super::node::{Durable, Node};
-use super::rules::Rule;
+use super::rules::reasons;
 use super::variants::Flaw;
 
 /// The manager's current decision, which survives a crash.
@@ -42,8 +43,7 @@ impl Manager {
             Timer::Beat => self.send_heartbeat(cx),
             Timer::Silence => {
                 let Some(primary) = self.assignment.primary else { return };
-                let waited = cx.config().detect;
-                cx.fire(Rule::SuspectPrimary, || format!("{primary} has been silent for {waited}"));
+                fire!(cx, SuspectPrimary, primary, waited = cx.config().detect);
                 cx.suspect(primary);
                 self.fail_over(cx);
             }
@@ -82,7 +82,7 @@ impl Manager {
     fn request_replica_states(&mut self, cx: &mut Cx<'_, Node>) {
         self.replica_versions.clear();
         let epoch = self.assignment.epoch;
-        cx.fire(Rule::BeginEpoch, || format!("epoch {epoch} begins without a primary"));
+        fire!(cx, BeginEpoch, epoch);
         for replica in cx.all('n').to_vec() {
             cx.send(replica, Msg::Fence { epoch });
         }
@@ -99,16 +99,14 @@ impl Manager {
         cx.trust(from);
         let is_new = !self.replica_versions.iter().any(|(replica, _)| *replica == from);
         if epoch != self.assignment.epoch || self.assignment.primary.is_some() || !is_new {
-            return cx.fire(Rule::IgnoreLateState, || match self.assignment.primary {
-                Some(primary) => format!("{primary} has already been chosen"),
-                None => "it is from another epoch, or was already counted".into(),
-            });
+            return match self.assignment.primary {
+                Some(primary) => fire!(cx, IgnoreLateState, primary),
+                None => fire!(cx, IgnoreLateState::Case2),
+            };
         }
         self.replica_versions.push((from, newest));
         let (has, all) = (self.replica_versions.len(), cx.all('n').len());
-        cx.fire(Rule::CompareStates, || {
-            format!("{from} has {newest}; {has} of {all} have answered")
-        });
+        fire!(cx, CompareStates, from, newest, has, all);
         if has == all || cx.config().has(Flaw::TakesTheFirst) {
             self.choose_primary(cx);
         }
@@ -124,12 +122,7 @@ impl Manager {
         cx.save(Durable::Manager(self.assignment));
         cx.cancel_timer(Timer::Collect);
         let reports = self.replica_versions.len();
-        cx.fire(Rule::ChoosePrimary, || {
-            format!(
-                "{primary} has {version}, the newest of {reports} \
-                                                 answers"
-            )
-        });
+        fire!(cx, ChoosePrimary, primary, version, reports);
         self.monitor_primary(cx);
     }
 

@@ -3,12 +3,13 @@
 
 use std::collections::VecDeque;
 
+use faultline_kit::fire;
 use faultline_sim::{Cx, NodeId, Time, exactly};
 
 use super::log::{Log, Version};
 use super::message::{MANAGER, Msg, RequestId, Timer};
 use super::node::{Durable, Node};
-use super::rules::Rule;
+use super::rules::reasons;
 use super::variants::Flaw;
 
 /// Replica state that survives a crash.
@@ -71,7 +72,7 @@ impl Replica {
 
     pub fn on_read(&mut self, client: NodeId, request: RequestId, cx: &mut Cx<'_, Node>) {
         let version = self.durable.log.newest_version();
-        cx.fire(Rule::AnswerRead, || format!("its newest version is {version}"));
+        fire!(cx, AnswerRead, version);
         cx.send(client, Msg::Value { request, version });
     }
 
@@ -82,9 +83,9 @@ impl Replica {
         if version.number > own.number || takes_ties {
             self.durable.log = Log::from_version(version);
             self.save(cx);
-            cx.fire(Rule::StoreWrite, || format!("{version} is newer than {own}"));
+            fire!(cx, StoreWrite, version, own);
         } else {
-            cx.fire(Rule::KeepOwn, || format!("it has {own}, and {version} is not newer"));
+            fire!(cx, KeepOwn, own, version);
         }
         cx.send(client, Msg::Has(self.durable.log.newest_version()));
     }
@@ -99,7 +100,7 @@ impl Replica {
         // A replica always saves an epoch before it can be chosen as that epoch's primary. If this replica does not
         // know the epoch, it must therefore have lost its disk.
         if self.has_restarted && epoch > self.durable.epoch && !cx.config().has(Flaw::SameEpoch) {
-            cx.fire(Rule::Resign, || format!("its disk has no record of epoch {epoch}"));
+            fire!(cx, Resign, epoch);
             return cx.send(MANAGER, Msg::Resign { epoch });
         }
         if self.primary_state.is_none() || epoch > self.durable.epoch {
@@ -118,9 +119,7 @@ impl Replica {
                 confirmed_writes: 0,
                 latest_client_writes: Vec::new(),
             });
-            cx.fire(Rule::TakeOver, || {
-                format!("it leads epoch {epoch}, and its log has length {has}")
-            });
+            fire!(cx, TakeOver, epoch, has);
             self.ship_log(cx);
             cx.set_timer(Timer::ShipAgain, exactly(cx.config().heartbeat_interval()));
         }
@@ -135,14 +134,12 @@ impl Replica {
         cx: &mut Cx<'_, Node>,
     ) {
         let Some(primary) = &mut self.primary_state else {
-            return cx.fire(Rule::NotPrimary, || "it is not the primary".into());
+            return fire!(cx, NotPrimary);
         };
         if let Some(pending) =
             primary.latest_client_writes.iter().find(|pending| pending.request == request)
         {
-            cx.fire(Rule::WrittenAlready, || {
-                format!("it already appended them, up to write {}", pending.version)
-            });
+            fire!(cx, WrittenAlready, version = pending.version);
             if pending.is_answered {
                 cx.send(client, Msg::Written { request, version: pending.version });
             }
@@ -162,7 +159,7 @@ impl Replica {
             cx.set_timer(Timer::Ship, exactly(lag));
         }
         primary.delayed_writes.push_back((cx.now() + lag, version.number));
-        cx.fire(Rule::AppendWrites, || format!("a batch of {count}, up to {version}"));
+        fire!(cx, AppendWrites, count, version);
         self.save(cx);
         self.confirm_replicated_writes(cx);
     }
@@ -186,7 +183,7 @@ impl Replica {
     fn ship_log(&mut self, cx: &mut Cx<'_, Node>) {
         let Some(primary) = &self.primary_state else { return };
         let (epoch, sent) = (self.durable.epoch, primary.last_shipped);
-        cx.fire(Rule::ShipLog, || format!("up to write {sent}"));
+        fire!(cx, ShipLog, sent);
         cx.broadcast(Msg::Log { epoch, log: self.durable.log.truncated_to(sent) });
     }
 
@@ -205,11 +202,9 @@ impl Replica {
             }
         }
         for &(peer, unanswered) in &behind {
-            cx.fire(Rule::ShipAgain, || format!("{peer} has not confirmed write {due}"));
+            fire!(cx, ShipAgain, peer, due);
             if unanswered == MAX_UNANSWERED_RESENDS {
-                cx.fire(Rule::SuspectReplica, || {
-                    format!("{peer} has not answered {MAX_UNANSWERED_RESENDS} times")
-                });
+                fire!(cx, SuspectReplica, peer, max_unanswered_resends = MAX_UNANSWERED_RESENDS);
                 cx.suspect(peer);
             }
             cx.send(peer, Msg::Log { epoch, log: log.clone() });
@@ -255,10 +250,10 @@ impl Replica {
         for pending in waiting.filter(|it| !it.is_answered && it.version.number <= confirmed) {
             pending.is_answered = true;
             let PendingWrite { client, request, version, .. } = *pending;
-            cx.fire(Rule::ConfirmWrites, || match needs {
-                1 => format!("{version}, without waiting for another replica"),
-                _ => format!("{version}, which {needs} replicas have"),
-            });
+            match needs {
+                1 => fire!(cx, ConfirmWrites, version),
+                _ => fire!(cx, ConfirmWrites::Case2, version, needs),
+            }
             cx.send(client, Msg::Written { request, version });
         }
     }
@@ -271,18 +266,13 @@ impl Replica {
         if self.primary_state.take().is_some() {
             cx.cancel_timer(Timer::Ship);
             cx.cancel_timer(Timer::ShipAgain);
-            cx.fire(Rule::StepDown, || format!("epoch {epoch} has begun"));
+            fire!(cx, StepDown, epoch);
         }
     }
 
     fn refuse_old_epoch(&self, epoch: u64, cx: &mut Cx<'_, Node>) {
         let newest = self.durable.epoch;
-        cx.fire(Rule::RefuseOldEpoch, || {
-            format!(
-                "epoch {epoch} is over; the current epoch is \
-                                                  {newest}"
-            )
-        });
+        fire!(cx, RefuseOldEpoch, epoch, newest);
     }
 
     pub fn on_log(&mut self, from: NodeId, epoch: u64, log: Log, cx: &mut Cx<'_, Node>) {
@@ -297,14 +287,12 @@ impl Replica {
             if new.order_key() > own.order_key() && !keeps_more {
                 let dropped = own.number - self.durable.log.common_prefix_len(&log);
                 self.durable.log = log;
-                cx.fire(Rule::TakeLog, || match dropped {
-                    0 => format!("it has {own} and gets {new}"),
-                    _ => format!(
-                        "it gets {new}, and drops {dropped} of its writes, which {from} does not have"
-                    ),
-                });
+                match dropped {
+                    0 => fire!(cx, TakeLog, own, new),
+                    _ => fire!(cx, TakeLog::Case2, new, dropped, from),
+                }
             } else {
-                cx.fire(Rule::HasLog, || format!("it already has {own}"));
+                fire!(cx, HasLog, own);
             }
             self.save(cx);
         }
@@ -324,9 +312,7 @@ impl Replica {
             self.save(cx);
         }
         let newest = self.durable.log.newest_version();
-        cx.fire(Rule::TellState, || {
-            format!("it has {newest}, and waits for the primary of epoch {epoch}")
-        });
+        fire!(cx, TellState, newest, epoch);
         cx.send(MANAGER, Msg::State { epoch, newest });
     }
 }

@@ -123,49 +123,14 @@ pub static LAB: Lab = Lab {
     ..Lab::EMPTY
 };
 
-static SCENARIOS: &[Scenario] = &[
-    Scenario {
-        id: "the-request-is-lost",
-        title: "The request is lost",
-        shows: "Nothing was charged. The client gets no reply and sends the request again.",
-        script: include_str!("scenarios/the-request-is-lost.txt"),
-    },
-    Scenario {
-        id: "the-reply-is-lost",
-        title: "The reply is lost",
-        shows: "The card was charged. Again the client gets no reply and sends the request again. The server recognizes the number and does not charge twice.",
-        script: include_str!("scenarios/the-reply-is-lost.txt"),
-    },
-    Scenario {
-        id: "charged-twice",
-        title: "Charged twice",
-        shows: "The same lost reply, but this server remembers nothing.",
-        script: include_str!("scenarios/charged-twice.txt"),
-    },
-    Scenario {
-        id: "a-crash-before-the-reply",
-        title: "A crash before the reply",
-        shows: "The server charges the card and crashes. After four requests without a reply, the client suspects it. After the restart, the server's disk shows that this payment was already charged.",
-        script: include_str!("scenarios/a-crash-before-the-reply.txt"),
-    },
-    Scenario {
-        id: "the-client-crashes",
-        title: "The client crashes",
-        shows: "The card is charged, but the client crashes before it gets the reply. Its disk shows which payment is not confirmed, and it sends the request again.",
-        script: include_str!("scenarios/the-client-crashes.txt"),
-    },
-    Scenario {
-        id: "late-messages",
-        title: "Late messages",
-        shows: "A request and a reply arrive long after they are needed. Their numbers show that they are old.",
-        script: include_str!("scenarios/late-messages.txt"),
-    },
-    Scenario {
-        id: "half-of-all-messages",
-        title: "Half of all messages are lost",
-        shows: "Payments take longer, but each one is charged only once.",
-        script: include_str!("scenarios/half-of-all-messages.txt"),
-    },
+static SCENARIOS: &[Scenario] = faultline_kit::scenarios![
+    "the-request-is-lost",
+    "the-reply-is-lost",
+    "charged-twice",
+    "a-crash-before-the-reply",
+    "the-client-crashes",
+    "late-messages",
+    "half-of-all-messages",
 ];
 
 fn start(setup: &Setup) -> Result<Box<dyn Run>, String> {

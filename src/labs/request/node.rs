@@ -3,11 +3,12 @@
 use std::fmt;
 use std::str::FromStr;
 
+use faultline_kit::fire;
 use faultline_kit::{Message, Nothing};
 use faultline_sim::{Cx, Field, Look, NodeId, NodeView, Protocol, Span, exactly};
 
 use super::config::Config;
-use super::rules::Rule;
+use super::rules::{Rule, reasons};
 use super::variants::Flaw;
 
 /// The shop: the client in this exchange.
@@ -108,7 +109,7 @@ impl Protocol for Node {
             initial_payment_number: base,
         };
         if client.is_waiting() {
-            cx.fire(Rule::GoOnAsking, || format!("payment {number} was not confirmed"));
+            fire!(cx, GoOnAsking, number);
             client.send_request(cx);
         } else {
             cx.set_timer(Timer::Pay, exactly(cx.config().pause));
@@ -204,14 +205,14 @@ impl Client {
     fn pay(&mut self, cx: &mut Cx<'_, Node>) {
         let number = self.latest_payment;
         if self.is_waiting() {
-            return cx.fire(Rule::OneAtATime, || format!("payment {number} is not confirmed yet"));
+            return fire!(cx, OneAtATime, number);
         }
         self.latest_payment += 1;
         self.attempts = 0;
         // Save before sending, so that the client does not reuse this number after a crash.
         self.save(cx);
         cx.cancel_timer(Timer::Pay);
-        cx.fire(Rule::Pay, || format!("payment {}", number + 1));
+        fire!(cx, Pay, number = number + 1);
         self.send_request(cx);
     }
 
@@ -225,15 +226,13 @@ impl Client {
 
     fn on_timeout(&mut self, cx: &mut Cx<'_, Node>) {
         let (number, sent) = (self.latest_payment, self.attempts);
-        cx.fire(Rule::AskAgain, || match sent {
-            1 => format!("request {number} had no reply"),
-            _ => format!("request {number} had no reply, although it was sent {sent} times"),
-        });
+        match sent {
+            1 => fire!(cx, AskAgain, number),
+            _ => fire!(cx, AskAgain::Case2, number, sent),
+        }
         cx.time_out(SERVER, Span(cx.config().timeout.0 * sent));
         if sent == SUSPECT_AFTER_ATTEMPTS {
-            cx.fire(Rule::SuspectServer, || {
-                format!("{SUSPECT_AFTER_ATTEMPTS} requests had no reply")
-            });
+            fire!(cx, SuspectServer, suspect_after_attempts = SUSPECT_AFTER_ATTEMPTS);
             cx.suspect(SERVER);
         }
         if cx.config().has(Flaw::NewNumber) {
@@ -247,12 +246,11 @@ impl Client {
         cx.trust(SERVER);
         let expected = number == self.latest_payment || cx.config().has(Flaw::TakesAnyReply);
         if !self.is_waiting() || !expected {
-            return cx
-                .fire(Rule::IgnoreOldReply, || format!("payment {number} is already confirmed"));
+            return fire!(cx, IgnoreOldReply, number);
         }
         self.last_confirmed_payment = self.latest_payment;
         self.save(cx);
-        cx.fire(Rule::TakeReply, || format!("the server has charged payment {number}"));
+        fire!(cx, TakeReply, number);
         cx.cancel_timer(Timer::Reply);
         cx.set_timer(Timer::Pay, exactly(cx.config().pause));
     }
@@ -270,17 +268,17 @@ impl Server {
     fn on_request(&mut self, number: u64, cx: &mut Cx<'_, Node>) {
         let last = self.last_request;
         if number < last {
-            return cx.fire(Rule::IgnoreOldRequest, || format!("request {last} has arrived since"));
+            return fire!(cx, IgnoreOldRequest, last);
         }
         if number == last && !cx.config().has(Flaw::ForgetsNumbers) {
-            cx.fire(Rule::ReplyAgain, || format!("request {number} was already executed"));
+            fire!(cx, ReplyAgain, number);
             return cx.send(CLIENT, Msg::Reply(number));
         }
         self.last_request = number;
         self.charge_count += 1;
         let remembered = if cx.config().has(Flaw::MemoryNotSaved) { 0 } else { number };
         cx.save(Disk { number: remembered, count: self.charge_count, initial_payment_number: 0 });
-        cx.fire(Rule::Charge, || format!("request {number} is new; the last one was {last}"));
+        fire!(cx, Charge, number, last);
         cx.send(CLIENT, Msg::Reply(number));
     }
 }

@@ -212,86 +212,20 @@ pub static LAB: Lab = Lab {
     ..Lab::EMPTY
 };
 
-static SCENARIOS: &[Scenario] = &[
-    Scenario {
-        id: "herd",
-        title: "Clients that fail together retry together",
-        shows: "The database fails for 0.5 s. Forty clients retry at the same times, again and again, and the database has room for only \
-                a few.",
-        script: include_str!("scenarios/herd.txt"),
-    },
-    Scenario {
-        id: "herd-dissolved",
-        title: "The same with full jitter",
-        shows: "The retries are spread out, and all clients are served within seconds.",
-        script: include_str!("scenarios/herd-dissolved.txt"),
-    },
-    Scenario {
-        id: "sixty-four-calls",
-        title: "Sixty-four calls for one request",
-        shows: "Three callers in a chain make four attempts each: 4 × 4 × 4 = 64.",
-        script: include_str!("scenarios/sixty-four-calls.txt"),
-    },
-    Scenario {
-        id: "budget-in-an-outage",
-        title: "A retry budget in an outage",
-        shows: "Everything fails for 2 s. Retries add 10 % to the load instead of 300 %.",
-        script: include_str!("scenarios/budget-in-an-outage.txt"),
-    },
-    Scenario {
-        id: "metastable",
-        title: "Metastable failure: retries keep it down",
-        shows: "The database pauses for 1 s. After that, the retries keep it overloaded.",
-        script: include_str!("scenarios/metastable.txt"),
-    },
-    Scenario {
-        id: "metastable-and-the-way-out",
-        title: "Metastable failure, cured by shedding load",
-        shows: "The same failure. The load is reduced until the queue is empty.",
-        script: include_str!("scenarios/metastable-and-the-way-out.txt"),
-    },
-    Scenario {
-        id: "metastable-and-a-switch",
-        title: "Metastable failure, cured by deadlines",
-        shows: "The same failure. Callers start to send deadlines, and the database drops requests that nobody waits for.",
-        script: include_str!("scenarios/metastable-and-a-switch.txt"),
-    },
-    Scenario {
-        id: "metastable-not-at-all",
-        title: "The same pause without a metastable failure",
-        shows: "The same pause with deadlines on every call and a short queue: users are served again at once.",
-        script: include_str!("scenarios/metastable-not-at-all.txt"),
-    },
-    Scenario {
-        id: "hedged",
-        title: "Hedged requests",
-        shows: "If a call is slow, a second call goes to a replica. Hardly any user notices the slow database.",
-        script: include_str!("scenarios/hedged.txt"),
-    },
-    Scenario {
-        id: "lost-answers",
-        title: "Lost answers, with idempotency keys",
-        shows: "The client retries, and the database recognizes the request: nothing is executed twice.",
-        script: include_str!("scenarios/lost-answers.txt"),
-    },
-    Scenario {
-        id: "without-keys",
-        title: "Lost answers, without idempotency keys",
-        shows: "The request may have been executed, so a retry is not safe, and users get errors.",
-        script: include_str!("scenarios/without-keys.txt"),
-    },
-    Scenario {
-        id: "one-row",
-        title: "Fifty clients write one row",
-        shows: "The experiment of the AWS article: each conflict causes a retry. Try other kinds of jitter.",
-        script: include_str!("scenarios/one-row.txt"),
-    },
-    Scenario {
-        id: "nobody-waits",
-        title: "Wasted work is dropped",
-        shows: "Twice the load that the database can serve. It drops requests that have waited too long.",
-        script: include_str!("scenarios/nobody-waits.txt"),
-    },
+static SCENARIOS: &[Scenario] = faultline_kit::scenarios![
+    "herd",
+    "herd-dissolved",
+    "sixty-four-calls",
+    "budget-in-an-outage",
+    "metastable",
+    "metastable-and-the-way-out",
+    "metastable-and-a-switch",
+    "metastable-not-at-all",
+    "hedged",
+    "lost-answers",
+    "without-keys",
+    "one-row",
+    "nobody-waits",
 ];
 
 /// The two charts from the AWS article, computed from the same runs.

@@ -5,6 +5,7 @@
 //! is running when the alarm fires gets a TimeoutError. In this simulation, the error goes to the newest call in
 //! flight. If no call is in flight, the error goes to the newest request that is sleeping before a retry.
 
+use faultline_kit::fire;
 use faultline_kit::path::{
     self, AfterCall, CallId, CallResult, Job, Outcome, PathCx, SequenceMap, Step, Timer, unit,
 };
@@ -15,7 +16,7 @@ use super::retrier::{
     CallContext, NO_TIME_LIMIT_CLASS, Retrier, RetryDecision, RetryState, WORKER_THREAD_CLASS,
     fire_rule,
 };
-use super::rules::Rule;
+use super::rules::reasons;
 
 /// State of the process-wide `signal.alarm`.
 #[derive(Clone, Copy, Debug, Default)]
@@ -40,9 +41,7 @@ impl Retrier {
             (cx.config().call_timeout_of(self.me), cx.config().deadline, job.key);
         let limited = job.class.0 != NO_TIME_LIMIT_CLASS;
         if job.class.0 == WORKER_THREAD_CLASS {
-            fire_rule(cx, Rule::PrintedTypeError, || {
-                "ValueError: signal only works in the main thread".into()
-            });
+            fire!(cx, PrintedTypeError);
             return Step::Answer(Outcome::Failed);
         }
         let attempt = attempts_made(job);
@@ -53,9 +52,7 @@ impl Retrier {
             self.set_alarm(deadline, "around the retries", cx);
         }
         if cx.config().attempts == 0 {
-            fire_rule(cx, Rule::PrintedNeverCalls, || {
-                "range(0) is empty: the function returns None".into()
-            });
+            fire!(cx, PrintedNeverCalls);
             return Step::Answer(Outcome::Cancelled);
         }
         if limited && alarm_raises_type_error(timeout, cx) {
@@ -67,9 +64,9 @@ impl Retrier {
             };
         }
         if attempt > 0 && self.me.letter() != 'c' {
-            fire_rule(cx, Rule::PrintedEachLayer, || format!("{} retries {key} as well", self.me));
+            fire!(cx, PrintedEachLayer, key);
         } else {
-            fire_rule(cx, Rule::PrintedCall, || format!("attempt is {attempt} for {key}"));
+            fire!(cx, PrintedCall, attempt, key);
         }
         if limited && timeout > Span::ZERO {
             self.set_alarm(timeout, "around the call", cx);
@@ -97,14 +94,10 @@ impl Retrier {
             return AfterCall::Answer(outcome);
         }
         if outcome == Outcome::Expired {
-            fire_rule(cx, Rule::PrintedForeignTimeout, || {
-                format!("{key} ended with the callee's TimeoutError, which looks like the alarm's")
-            });
+            fire!(cx, PrintedForeignTimeout, key);
         }
         if outcome != Outcome::TimedOut && self.alarm.fires_at.is_some() {
-            fire_rule(cx, Rule::PrintedAlarmStays, || {
-                format!("{key} {ended}, and signal.alarm(0) is not reached")
-            });
+            fire!(cx, PrintedAlarmStays, key, ended);
         }
         self.on_exception(job, outcome, result.pushback, cx)
     }
@@ -119,36 +112,28 @@ impl Retrier {
     ) -> AfterCall {
         let (key, ended, attempts_made) = (job.key, outcome.ended(), attempts_made(job));
         if attempts_made >= cx.config().attempts {
-            fire_rule(cx, Rule::PrintedRaise, || format!("{key} {ended} in the last attempt"));
+            fire!(cx, PrintedRaise, key, ended);
             return AfterCall::Answer(path::forwarded_outcome(self.me, outcome));
         }
         if outcome == Outcome::TimedOut {
-            fire_rule(cx, Rule::PrintedSwallow, || {
-                "a TimeoutError is an Exception, too".to_string()
-            });
+            fire!(cx, PrintedSwallow);
         }
         if is_permanent_failure(outcome) {
-            fire_rule(cx, Rule::PrintedAnyError, || {
-                format!("{key} {ended}, and that is an Exception like any other")
-            });
+            fire!(cx, PrintedAnyError, key, ended);
         }
         let waits = cx.config().backoff_policy();
         let retry = attempts_made - 1;
         let before = job.note.previous_delay;
         let wait = waits.sample_delay(retry, before, unit(cx));
         if let Some(retry_after) = pushback {
-            fire_rule(cx, Rule::PrintedNoPushback, || {
-                format!("the server asked for a wait of {retry_after}, and nothing reads that")
-            });
+            fire!(cx, PrintedNoPushback, retry_after);
         }
         if waits.nominal_delay(retry) > waits.cap {
-            fire_rule(cx, Rule::PrintedNoCap, || format!("the delay for {key} is {wait}"));
+            fire!(cx, PrintedNoCap, key, wait);
         } else if waits.nominal_delay(retry) >= Span::from_secs(2) {
-            fire_rule(cx, Rule::PrintedSmallJitter, || {
-                format!("the delay for {key} is {} plus at most 1 s", waits.nominal_delay(retry))
-            });
+            fire!(cx, PrintedSmallJitter, key, retry = waits.nominal_delay(retry));
         } else {
-            fire_rule(cx, Rule::PrintedSleep, || format!("the delay for {key} is {wait}"));
+            fire!(cx, PrintedSleep, key, wait);
         }
         job.note.previous_delay = wait;
         let (slept, limit) = (job.note.total_delay + wait, job.limit());
@@ -169,18 +154,14 @@ impl Retrier {
     fn set_alarm(&mut self, span: Span, scope: &'static str, cx: PathCx<Self>) {
         (self.alarm.timeout_handler_installed, self.alarm.set_by_unrelated_code) = (true, false);
         if span == Span::ZERO {
-            fire_rule(cx, Rule::PrintedZero, || "signal.alarm(0) sets no alarm".into());
+            fire!(cx, PrintedZero);
             self.alarm.fires_at = None;
             return cx.cancel_timer(Timer::Own);
         }
         let fires_at = cx.now() + span;
         match self.alarm.fires_at.replace(fires_at) {
-            Some(other) => fire_rule(cx, Rule::PrintedOneAlarm, || {
-                format!("the alarm {scope} replaces one that would ring at {other}")
-            }),
-            None => fire_rule(cx, Rule::PrintedAlarm, || {
-                format!("the time limit {scope} ends at {fires_at}")
-            }),
+            Some(other) => fire!(cx, PrintedOneAlarm, scope, other),
+            None => fire!(cx, PrintedAlarm, scope, fires_at),
         }
         cx.set_timer(Timer::Own, exactly(span));
     }
@@ -189,7 +170,7 @@ impl Retrier {
     pub fn set_unrelated_alarm(&mut self, span: Span, cx: PathCx<Self>) {
         let fires_at = cx.now() + span;
         (self.alarm.fires_at, self.alarm.set_by_unrelated_code) = (Some(fires_at), true);
-        fire_rule(cx, Rule::SetAlarm, || format!("it will ring at {fires_at}"));
+        fire!(cx, SetAlarm, fires_at);
         cx.set_timer(Timer::Own, exactly(span));
     }
 
@@ -198,13 +179,11 @@ impl Retrier {
     pub fn interrupt_call(&mut self, open: Vec<CallId>, cx: PathCx<Self>) -> Vec<CallId> {
         self.alarm.fires_at = None;
         if !self.alarm.timeout_handler_installed {
-            fire_rule(cx, Rule::OwnHandler, || "the alarm has nothing to do with the calls".into());
+            fire!(cx, OwnHandler);
             return Vec::new();
         }
         if self.alarm.set_by_unrelated_code {
-            fire_rule(cx, Rule::PrintedHandlerStays, || {
-                "timeout_handler has replaced the program's own handler".into()
-            });
+            fire!(cx, PrintedHandlerStays);
         }
         open.last().copied().into_iter().collect()
     }
@@ -219,9 +198,7 @@ impl Retrier {
             self.alarm.timeout_handler_installed && job.sleeps()
         };
         let (id, job) = jobs.iter().rev().find(sleeps)?;
-        fire_rule(cx, Rule::PrintedWakes, || {
-            format!("the alarm rings while {} is in time.sleep()", job.key)
-        });
+        fire!(cx, PrintedWakes, key = job.key);
         Some(id)
     }
 }
@@ -235,9 +212,7 @@ fn attempts_made(job: &Job<RetryState>) -> u32 {
 fn alarm_raises_type_error(span: Span, cx: PathCx<Retrier>) -> bool {
     let raises = !span.us().is_multiple_of(1_000_000);
     if raises {
-        fire_rule(cx, Rule::PrintedTypeError, || {
-            format!("signal.alarm({span}): an integer is required")
-        });
+        fire!(cx, PrintedTypeError::Case2, span);
     }
     raises
 }

@@ -3,6 +3,7 @@
 use std::collections::VecDeque;
 
 use faultline_kit::budget::{Budget, BudgetEvent, RetryCost};
+use faultline_kit::fire;
 use faultline_kit::path::{
     self, AfterCall, CallId, CallResult, Dequeue, Job, Key, Load, Mechanism, Outcome, PathCx,
     Rejection, Request, Rule as PathRule, SequenceMap, Step, Validity, unit,
@@ -13,7 +14,7 @@ use super::config::{Config, is_database};
 use super::mechanism::{FailedCall, Retry, RetryVerdict, is_permanent_failure, may_have_executed};
 use super::message::{Command, Fault};
 use super::printed::Alarm;
-use super::rules::Rule;
+use super::rules::{Rule, reasons};
 use super::store::Store;
 use super::variants::Flaw;
 use super::view;
@@ -149,7 +150,7 @@ impl Mechanism for Retrier {
         } else {
             job.note.retry_scheduled = false;
             let attempt = job.calls + 1;
-            fire_rule(cx, Rule::CallAgain, || format!("it is attempt {attempt} for {}", job.key));
+            fire!(cx, CallAgain, attempt, key = job.key);
             self.send_call(job, to, None, cx)
         }
     }
@@ -195,7 +196,7 @@ impl Mechanism for Retrier {
         if !is_database(self.me) || !full || pushback == Span::ZERO {
             return Ok(());
         }
-        fire_rule(cx, Rule::AskForPeace, || format!("its queue is full; retry after {pushback}"));
+        fire!(cx, AskForPeace, pushback);
         Err(Rejection { outcome: Outcome::Refused, pushback: Some(pushback) })
     }
 
@@ -216,9 +217,7 @@ impl Mechanism for Retrier {
         match expired {
             Some(job) => {
                 let (key, age) = (job.key, cx.now().since(job.came));
-                fire_rule(cx, Rule::DropExpired, || {
-                    format!("{key} has waited for {age}, and too little time is left")
-                });
+                fire!(cx, DropExpired, key, age);
                 Dequeue::Drop(id, Outcome::Expired)
             }
             None => Dequeue::Take(id),
@@ -259,7 +258,7 @@ impl Mechanism for Retrier {
     }
 
     fn fault(&mut self, Fault::TimeoutError: Fault, cx: PathCx<Self>) {
-        fire_rule(cx, Rule::RaiseTimeout, || "the next request will end with it".into());
+        fire!(cx, RaiseTimeout);
         self.store.next_request_times_out = true;
     }
 
@@ -295,11 +294,9 @@ impl Retrier {
     ) -> Step<CallContext> {
         let attempts = cx.config().attempts;
         if attempts == 0 {
-            fire_rule(cx, Rule::AtLeastOne, || {
-                "0 attempts are allowed, and that would drop every request".into()
-            });
+            fire!(cx, AtLeastOne);
         }
-        fire_rule(cx, Rule::FirstCall, || format!("{to} is the next hop for {}", job.key));
+        fire!(cx, FirstCall, to, key = job.key);
         let hedge = cx.config().hedge;
         let hedge_after = (hedge > Span::ZERO && cx.config().may_retry(self.me)).then_some(hedge);
         self.send_call(job, to, hedge_after, cx)
@@ -320,8 +317,7 @@ impl Retrier {
         };
         self.budget_events.push(retry);
         job.note.cost_paid = cost_paid;
-        let hedge = cx.config().hedge;
-        fire_rule(cx, Rule::Hedge, || format!("{} has no answer after {hedge}", job.key));
+        fire!(cx, Hedge, hedge = cx.config().hedge, key = job.key);
         self.send_call(job, to, None, cx)
     }
 
@@ -334,7 +330,7 @@ impl Retrier {
     ) -> Step<CallContext> {
         let left = job.left(cx.now());
         if left == Some(Span::ZERO) {
-            fire_rule(cx, Rule::NoTimeLeft, || format!("the deadline of {} has passed", job.key));
+            fire!(cx, NoTimeLeft, key = job.key);
             return Step::Answer(Outcome::Expired);
         }
         let timeout = cx.config().call_timeout_of(self.me);
@@ -366,9 +362,7 @@ impl Retrier {
         let (now, key, ended) = (cx.now(), job.key, outcome.ended());
         let end = AfterCall::Answer(path::forwarded_outcome(self.me, outcome));
         if !cx.config().may_retry(self.me) {
-            fire_rule(cx, Rule::LeaveRetries, || {
-                format!("{key} {ended}, and only the client retries")
-            });
+            fire!(cx, LeaveRetries, key, ended);
             return end;
         }
         let policy = cx.config().retry_policy();
@@ -380,7 +374,7 @@ impl Retrier {
             time_left: job.left(now),
         };
         if is_permanent_failure(outcome) && policy.flaw == Some(Flaw::RetriesHopeless) {
-            fire_rule(cx, Rule::RetryHopeless, || format!("{key} {ended}, and is retried"));
+            fire!(cx, RetryHopeless, key, ended);
         }
         let retry = match policy.decide(&failure, &mut self.budget, &mut || unit(cx)) {
             RetryVerdict::Retry(retry) => retry,
@@ -390,9 +384,7 @@ impl Retrier {
             }
         };
         if retry.cost_paid.is_none() {
-            fire_rule(cx, Rule::IgnoreBudget, || {
-                format!("the retry budget has no token left for {key}")
-            });
+            fire!(cx, IgnoreBudget, key);
         }
         job.note.cost_paid = retry.cost_paid.unwrap_or_default();
         self.back_off(job, &failure, retry, cx)
@@ -467,24 +459,14 @@ fn explain_giving_up(
 ) {
     match verdict {
         RetryVerdict::Retry(_) => {}
-        RetryVerdict::NotRetryable => fire_rule(cx, Rule::GiveUpHopeless, || {
-            format!("{key} {ended}, and a retry would end the same way")
-        }),
+        RetryVerdict::NotRetryable => fire!(cx, GiveUpHopeless, key, ended),
         RetryVerdict::OutcomeUnknown => {
-            fire_rule(cx, Rule::GiveUpUnknown, || {
-                format!("{key} {ended}, and may have been executed anyway")
-            });
+            fire!(cx, GiveUpUnknown, key, ended);
         }
-        RetryVerdict::AttemptsExhausted(all) => fire_rule(cx, Rule::GiveUpAttempts, || {
-            format!("{key} {ended}, and that was attempt {all} of {all}")
-        }),
-        RetryVerdict::PastDeadline(wait) => fire_rule(cx, Rule::GiveUpDeadline, || {
-            format!("{key} {ended}, and a retry in {wait} would be too late")
-        }),
+        RetryVerdict::AttemptsExhausted(all) => fire!(cx, GiveUpAttempts, key, ended, all),
+        RetryVerdict::PastDeadline(wait) => fire!(cx, GiveUpDeadline, key, ended, wait),
         RetryVerdict::BudgetExhausted => {
-            fire_rule(cx, Rule::GiveUpBudget, || {
-                format!("{key} {ended}, and the retry budget is empty")
-            });
+            fire!(cx, GiveUpBudget, key, ended);
         }
     }
 }

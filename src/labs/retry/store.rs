@@ -2,11 +2,12 @@
 
 use std::collections::{BTreeMap, VecDeque};
 
+use faultline_kit::fire;
 use faultline_kit::path::{Job, Key, Outcome, PathCx, Step};
 use faultline_sim::Time;
 
 use super::retrier::{CallContext, Retrier, RetryState, fire_rule, is_invalid_request};
-use super::rules::Rule;
+use super::rules::reasons;
 use super::variants::Flaw;
 
 /// Number of idempotency keys retained. A real database would keep each key for as long as retries can arrive.
@@ -34,7 +35,7 @@ impl Store {
     ) -> Step<CallContext> {
         let key = job.key;
         if std::mem::take(&mut self.next_request_times_out) {
-            fire_rule(cx, Rule::RaiseTimeout, || format!("the database itself timed out on {key}"));
+            fire!(cx, RaiseTimeout::Case2, key);
             return Step::Answer(Outcome::Expired);
         }
         if is_invalid_request(job) {
@@ -42,20 +43,18 @@ impl Store {
         }
         if self.executions.contains_key(&key) {
             if cx.config().keys && !cx.config().has(Flaw::ForgetsKeys) {
-                fire_rule(cx, Rule::KnowKey, || format!("{key} was already executed"));
+                fire!(cx, KnowKey, key);
                 return Step::Answer(Outcome::Ok);
             }
             self.duplicate_executions += 1;
-            fire_rule(cx, Rule::DoTwice, || {
-                format!("{key} was already executed, but its key is ignored")
-            });
+            fire!(cx, DoTwice, key);
         } else if cx.config().uses_optimistic_concurrency()
             && self.last_write_at.is_some_and(|at| at >= job.came)
         {
-            fire_rule(cx, Rule::LoseRace, || format!("the row was written after {key} arrived"));
+            fire!(cx, LoseRace, key);
             return Step::Answer(Outcome::Conflict);
         } else {
-            fire_rule(cx, Rule::DoIt, || format!("{key} is new"));
+            fire!(cx, DoIt, key);
         }
         self.last_write_at = Some(cx.now());
         self.record_execution(key);

@@ -1,11 +1,12 @@
 //! The transfer service. Before it requests a step, it saves the step to its journal, so that the transfer can resume
 //! after a crash at any moment.
 
+use faultline_kit::fire;
 use faultline_sim::{Cx, NodeId, Span, exactly};
 
 use super::message::{Msg, Operation, STEP_COUNT, Timer, node_for_step};
 use super::node::{Durable, Node};
-use super::rules::Rule;
+use super::rules::reasons;
 use super::variants::Flaw;
 
 #[derive(Clone, Debug)]
@@ -66,7 +67,7 @@ impl Coordinator {
         if phase.is_finished() {
             cx.set_timer(Timer::Next, exactly(cx.config().pause));
         } else {
-            cx.fire(Rule::Resume, || format!("transfer {transfer} was not complete"));
+            fire!(cx, Resume, transfer);
             coordinator.send_request(cx);
         }
         coordinator
@@ -90,11 +91,10 @@ impl Coordinator {
     pub fn begin_transfer(&mut self, cx: &mut Cx<'_, Node>) {
         if !self.journal.phase.is_finished() {
             let transfer = self.journal.transfer_number;
-            return cx
-                .fire(Rule::OneAtATime, || format!("transfer {transfer} is still in progress"));
+            return fire!(cx, OneAtATime, transfer);
         }
         let (transfer, step) = (self.journal.transfer_number + 1, Coordinator::step_range(cx).0);
-        cx.fire(Rule::Begin, || format!("transfer {transfer} is due"));
+        fire!(cx, Begin, transfer);
         cx.cancel_timer(Timer::Next);
         self.enter_phase(TransferPhase::Executing, step, transfer, cx);
     }
@@ -132,20 +132,20 @@ impl Coordinator {
         cx.trust(from);
         let Journal { transfer_number: transfer, phase, step_index: step } = self.journal;
         if (from, Some(operation), number) != (self.current_node(), phase.operation(), transfer) {
-            return cx.fire(Rule::LateAnswer, || format!("transfer {number} has already moved on"));
+            return fire!(cx, LateAnswer, number);
         }
         let (first, last) = Coordinator::step_range(cx);
         match (operation, succeeded) {
             (Operation::Do, true) if cx.config().is_choreography() => {
-                cx.fire(Rule::Passed, || format!("{from} has taken over transfer {transfer}"));
+                fire!(cx, Passed, from, transfer);
                 self.enter_phase(TransferPhase::AwaitingOutcome, step, transfer, cx);
             }
             (Operation::Do, true) if step < last => {
-                cx.fire(Rule::NextStep, || format!("{from} has executed step {}", step + 1));
+                fire!(cx, NextStep, from, step = step + 1);
                 self.enter_phase(TransferPhase::Executing, step + 1, transfer, cx);
             }
             (Operation::Do, true) => {
-                cx.fire(Rule::AllDone, || format!("all steps of transfer {transfer} are done"));
+                fire!(cx, AllDone, transfer);
                 let phase = if cx.config().is_printed() {
                     TransferPhase::Committed
                 } else {
@@ -155,33 +155,29 @@ impl Coordinator {
             }
             (Operation::Do, false) => {
                 cx.doubt(from);
-                cx.fire(Rule::TurnBack, || format!("{from} refuses step {}", step + 1));
+                fire!(cx, TurnBack, from, step = step + 1);
                 self.undo_previous_step(step, cx);
             }
             (Operation::Undo, true) => {
-                cx.fire(Rule::Undone, || format!("{from} has undone step {}", step + 1));
+                fire!(cx, Undone, from, step = step + 1);
                 self.undo_previous_step(step, cx);
             }
             (Operation::Undo, false) if cx.config().exhibits_flaw(Flaw::GivesUpUndoing) => {
-                cx.fire(Rule::SwallowFailure, || format!("{from} cannot undo step {}", step + 1));
+                fire!(cx, SwallowFailure, from, step = step + 1);
                 self.undo_previous_step(step, cx);
             }
             // The undo is retried after the timeout.
             (Operation::Undo, false) => {
                 self.consecutive_timeouts = 0;
                 cx.doubt(from);
-                cx.fire(Rule::UndoFails, || format!("{from} cannot undo step {}", step + 1));
+                fire!(cx, UndoFails, from, step = step + 1);
             }
             (Operation::Confirm, _) if step < last => {
-                cx.fire(Rule::Confirmed, || {
-                    format!("{from} knows that transfer {transfer} is final")
-                });
+                fire!(cx, Confirmed, from, transfer);
                 self.enter_phase(TransferPhase::Confirming, step + 1, transfer, cx);
             }
             (Operation::Confirm, _) => {
-                cx.fire(Rule::Confirmed, || {
-                    format!("all steps know that transfer {transfer} is final")
-                });
+                fire!(cx, Confirmed::Case2, transfer);
                 self.enter_phase(TransferPhase::Committed, step, transfer, cx);
             }
         }
@@ -191,7 +187,7 @@ impl Coordinator {
     fn undo_previous_step(&mut self, step: usize, cx: &mut Cx<'_, Node>) {
         let transfer = self.journal.transfer_number;
         if step == Coordinator::step_range(cx).0 {
-            cx.fire(Rule::TakenBack, || format!("all steps of transfer {transfer} are undone"));
+            fire!(cx, TakenBack, transfer);
             self.enter_phase(TransferPhase::Undone, step, transfer, cx);
         } else {
             self.enter_phase(TransferPhase::Undoing, step - 1, transfer, cx);
@@ -205,7 +201,7 @@ impl Coordinator {
         cx.time_out(target, Span(cx.config().timeout.0 * self.consecutive_timeouts));
         let tries = if cx.config().is_printed() { 1 } else { cx.config().tries };
         if self.consecutive_timeouts == tries.min(2) {
-            cx.fire(Rule::Suspect, || format!("{target} has not answered in time"));
+            fire!(cx, Suspect, target);
             cx.suspect(target);
         }
         match phase {
@@ -214,23 +210,18 @@ impl Coordinator {
             TransferPhase::Executing
                 if self.consecutive_timeouts >= tries && !cx.config().is_choreography() =>
             {
-                cx.fire(Rule::UnknownOutcome, || {
-                    format!(
-                        "it is unknown whether step {} of transfer {transfer} was executed",
-                        step + 1
-                    )
-                });
+                fire!(cx, UnknownOutcome, transfer, step = step + 1);
                 match cx.config().exhibits_flaw(Flaw::SkipsUnknown) {
                     true => self.undo_previous_step(step, cx),
                     false => self.enter_phase(TransferPhase::Undoing, step, transfer, cx),
                 }
             }
             TransferPhase::Undoing if cx.config().exhibits_flaw(Flaw::GivesUpUndoing) => {
-                cx.fire(Rule::SwallowFailure, || format!("{target} does not answer"));
+                fire!(cx, SwallowFailure::Case2, target);
                 self.undo_previous_step(step, cx);
             }
             TransferPhase::Executing | TransferPhase::Undoing | TransferPhase::Confirming => {
-                cx.fire(Rule::AskAgain, || format!("{target} has not answered in time"));
+                fire!(cx, AskAgain, target);
                 self.send_request(cx);
             }
             TransferPhase::Undone | TransferPhase::Committed | TransferPhase::AwaitingOutcome => {}
@@ -248,15 +239,15 @@ impl Coordinator {
         let Journal { transfer_number: transfer, phase, step_index: step } = self.journal;
         cx.send(from, Msg::Answer(operation, number, true));
         if number != transfer || phase.is_finished() {
-            return cx.fire(Rule::OldTransfer, || format!("transfer {number} is already over"));
+            return fire!(cx, OldTransfer, number);
         }
         match operation {
             Operation::Confirm => {
-                cx.fire(Rule::AllDone, || format!("all steps of transfer {transfer} are done"));
+                fire!(cx, AllDone, transfer);
                 self.enter_phase(TransferPhase::Committed, step, transfer, cx);
             }
             Operation::Undo | Operation::Do => {
-                cx.fire(Rule::TakenBack, || format!("all steps of transfer {transfer} are undone"));
+                fire!(cx, TakenBack, transfer);
                 self.enter_phase(TransferPhase::Undone, step, transfer, cx);
             }
         }

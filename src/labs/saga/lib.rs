@@ -163,58 +163,15 @@ pub static LAB: Lab = Lab {
     ..Lab::EMPTY
 };
 
-static SCENARIOS: &[Scenario] = &[
-    Scenario {
-        id: "everybody-sees-the-middle",
-        title: "Others see the intermediate state",
-        shows: "Nothing goes wrong. Still, during each transfer $30 is in neither account for a \
-                moment.",
-        script: include_str!("scenarios/everybody-sees-the-middle.txt"),
-    },
-    Scenario {
-        id: "one-step-back-after-the-other",
-        title: "Compensation in reverse order",
-        shows: "Ben's bank refuses. The steps executed so far are undone, the last one first.",
-        script: include_str!("scenarios/one-step-back-after-the-other.txt"),
-    },
-    Scenario {
-        id: "the-undo-fails",
-        title: "The undo fails",
-        shows: "Ben's bank refuses the money, and Anna's bank refuses to take it back. The undo is \
-                retried until it works.",
-        script: include_str!("scenarios/the-undo-fails.txt"),
-    },
-    Scenario {
-        id: "a-crash-in-the-middle",
-        title: "The transfer service crashes during a transfer",
-        shows: "The transfer service crashes while $30 is in neither account. It resumes the \
-                transfer from its disk.",
-        script: include_str!("scenarios/a-crash-in-the-middle.txt"),
-    },
-    Scenario {
-        id: "spent-before-it-was-his",
-        title: "Spent before the transfer was final",
-        shows: "Ben gets the $30 and spends all his money. Then the transfer has to be undone.",
-        script: include_str!("scenarios/spent-before-it-was-his.txt"),
-    },
-    Scenario {
-        id: "nobody-leads",
-        title: "Choreography: no coordinator",
-        shows: "Each step calls the next. When one refuses, the undo goes back the same way.",
-        script: include_str!("scenarios/nobody-leads.txt"),
-    },
-    Scenario {
-        id: "printed-gives-up",
-        title: "As printed: the undo is tried once",
-        shows: "The code prints \"Compensation failed\", and $30 is lost forever.",
-        script: include_str!("scenarios/printed-gives-up.txt"),
-    },
-    Scenario {
-        id: "printed-makes-money",
-        title: "As printed: money appears from nowhere",
-        shows: "The message that undoes the payment arrives twice, and Anna has $130.",
-        script: include_str!("scenarios/printed-makes-money.txt"),
-    },
+static SCENARIOS: &[Scenario] = faultline_kit::scenarios![
+    "everybody-sees-the-middle",
+    "one-step-back-after-the-other",
+    "the-undo-fails",
+    "a-crash-in-the-middle",
+    "spent-before-it-was-his",
+    "nobody-leads",
+    "printed-gives-up",
+    "printed-makes-money",
 ];
 
 fn start(setup: &Setup) -> Result<Box<dyn Run>, String> {

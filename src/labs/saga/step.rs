@@ -1,6 +1,7 @@
 //! One step of the saga: the record keeper, a bank, or the notification service. Each step saves its state for the
 //! latest transfer, so that duplicated and late requests are harmless.
 
+use faultline_kit::fire;
 use faultline_sim::{Cx, NodeId, exactly};
 
 use super::message::{
@@ -8,7 +9,7 @@ use super::message::{
     TRANSFER_AMOUNT, Timer, node_for_step, step_for_node,
 };
 use super::node::{Durable, Node};
-use super::rules::Rule;
+use super::rules::reasons;
 use super::variants::Flaw;
 
 #[derive(Clone, Debug)]
@@ -93,12 +94,7 @@ impl Step {
     ) {
         let keyless = cx.config().exhibits_flaw(Flaw::NoKeys);
         if transfer < self.record.transfer_number && !keyless {
-            cx.fire(Rule::OldTransfer, || {
-                format!(
-                    "transfer {transfer} is over; the latest one is {}",
-                    self.record.transfer_number
-                )
-            });
+            fire!(cx, OldTransfer::Case2, transfer, transfer_number = self.record.transfer_number);
             return cx.send(from, Msg::Answer(operation, transfer, operation != Operation::Do));
         }
         if transfer > self.record.transfer_number {
@@ -129,12 +125,8 @@ impl Step {
         if is_repeated {
             let done = matches!(state, StepState::Done | StepState::Confirmed);
             match done {
-                true => cx.fire(Rule::DoneBefore, || {
-                    format!("the step of transfer {transfer} was already done")
-                }),
-                false => cx.fire(Rule::RefuseLate, || {
-                    format!("transfer {transfer} was already undone or refused here")
-                }),
+                true => fire!(cx, DoneBefore, transfer),
+                false => fire!(cx, RefuseLate, transfer),
             }
             return done;
         }
@@ -142,10 +134,10 @@ impl Step {
         if self.refuses_step || takes == Some(true) && money < TRANSFER_AMOUNT {
             self.record.state = StepState::Refused;
             cx.activate_fault("refuse");
-            cx.fire(Rule::RefuseStep, || match self.refuses_step {
-                true => format!("it refuses every step, including that of transfer {transfer}"),
-                false => format!("the balance is only ${money}, too low for transfer {transfer}"),
-            });
+            match self.refuses_step {
+                true => fire!(cx, RefuseStep, transfer),
+                false => fire!(cx, RefuseStep::Case2, money, transfer),
+            }
             return false;
         }
         match takes {
@@ -154,13 +146,10 @@ impl Step {
             None => {}
         }
         self.record.state = StepState::Done;
-        cx.fire(Rule::CarryOut, || match takes {
-            Some(_) => format!(
-                "transfer {transfer} changes the balance from ${money} to ${}",
-                self.record.balance
-            ),
-            None => format!("transfer {transfer} needs this step"),
-        });
+        match takes {
+            Some(_) => fire!(cx, CarryOut, transfer, money, balance = self.record.balance),
+            None => fire!(cx, CarryOut::Case2, transfer),
+        }
         if cx.config().is_choreography() {
             let step = step_for_node(cx.me(), transfer);
             self.record.pending_request = Some(match step + 1 {
@@ -181,15 +170,13 @@ impl Step {
             if state == StepState::NotRequested {
                 self.record.state = StepState::Undone;
             }
-            cx.fire(Rule::NothingToUndo, || {
-                format!("the step of transfer {transfer} was not executed here")
-            });
+            fire!(cx, NothingToUndo, transfer);
         } else if self.refuses_undo || takes == Some(false) && money < TRANSFER_AMOUNT {
             cx.activate_fault("refuse-undo");
-            cx.fire(Rule::CannotUndo, || match self.refuses_undo {
-                true => format!("it refuses every undo, including that of transfer {transfer}"),
-                false => format!("only ${money} is left, too little to undo transfer {transfer}"),
-            });
+            match self.refuses_undo {
+                true => fire!(cx, CannotUndo, transfer),
+                false => fire!(cx, CannotUndo::Case2, money, transfer),
+            }
             return false;
         } else {
             match takes {
@@ -198,13 +185,10 @@ impl Step {
                 None => {}
             }
             self.record.state = StepState::Undone;
-            cx.fire(Rule::UndoStep, || match takes {
-                Some(_) => format!(
-                    "undoing transfer {transfer} changes the balance from ${money} to ${}",
-                    self.record.balance
-                ),
-                None => format!("transfer {transfer} is being undone"),
-            });
+            match takes {
+                Some(_) => fire!(cx, UndoStep, transfer, money, balance = self.record.balance),
+                None => fire!(cx, UndoStep::Case2, transfer),
+            }
         }
         if cx.config().is_choreography() {
             let step = step_for_node(cx.me(), transfer);
@@ -216,9 +200,7 @@ impl Step {
     fn confirm(&mut self, cx: &mut Cx<'_, Node>) -> bool {
         let transfer = self.record.transfer_number;
         self.record.state = StepState::Confirmed;
-        cx.fire(Rule::ConfirmStep, || {
-            format!("transfer {transfer} is complete and will not be undone")
-        });
+        fire!(cx, ConfirmStep, transfer);
         if cx.config().is_choreography() {
             let step = step_for_node(cx.me(), transfer);
             self.record.pending_request = Some((predecessor(step, transfer), Operation::Confirm));
@@ -236,7 +218,7 @@ impl Step {
 
     pub fn on_timeout(&mut self, cx: &mut Cx<'_, Node>) {
         if let Some((to, _)) = self.record.pending_request {
-            cx.fire(Rule::AskAgain, || format!("{to} has not answered in time"));
+            fire!(cx, AskAgain::Case2, to);
             cx.time_out(to, cx.config().timeout);
             cx.suspect(to);
             self.send_pending_request(cx);
@@ -253,12 +235,11 @@ impl Step {
         if self.record.pending_request != Some((from, operation))
             || self.record.transfer_number != transfer
         {
-            return cx
-                .fire(Rule::LateAnswer, || format!("transfer {transfer} has already moved on"));
+            return fire!(cx, LateAnswer::Case2, transfer);
         }
         match (operation, succeeded) {
             (_, true) => {
-                cx.fire(Rule::Passed, || format!("{from} has taken over transfer {transfer}"));
+                fire!(cx, Passed, from, transfer);
                 self.record.pending_request = None;
                 cx.cancel_timer(Timer::Answer);
                 self.save(cx);
@@ -266,7 +247,7 @@ impl Step {
             // The next step has refused, so undo this step and pass the undo on to the previous step.
             (Operation::Do, false) => {
                 cx.doubt(from);
-                cx.fire(Rule::TurnBack, || format!("{from} refuses transfer {transfer}"));
+                fire!(cx, TurnBack::Case2, from, transfer);
                 if self.undo(cx) {
                     self.save(cx);
                     self.send_pending_request(cx);
@@ -274,7 +255,7 @@ impl Step {
             }
             // The request is retried after the timeout.
             (Operation::Undo | Operation::Confirm, false) => {
-                cx.fire(Rule::UndoFails, || format!("{from} cannot undo transfer {transfer}"));
+                fire!(cx, UndoFails::Case2, from, transfer);
             }
         }
     }
@@ -286,9 +267,7 @@ impl Step {
                 let spent = std::mem::take(&mut self.record.total_spent);
                 self.record.balance += spent;
                 (self.refuses_step, self.refuses_undo) = (false, false);
-                cx.fire(Rule::Mend, || {
-                    format!("it no longer refuses requests, and ${spent} is refunded")
-                });
+                fire!(cx, Mend, spent);
                 self.save(cx);
             }
             Command::Transfer => panic!("a step begins no transfer"),
@@ -300,16 +279,14 @@ impl Step {
         let arrives = state == StepState::Done && is_debit(cx.me(), transfer) == Some(false);
         let locked = if arrives && cx.config().locks { TRANSFER_AMOUNT } else { 0 };
         if money < TRANSFER_AMOUNT + locked {
-            return cx.fire(Rule::CannotSpend, || match locked {
-                0 => format!("the balance is only ${money}"),
-                _ => format!("${locked} of the ${money} is locked until its transfer is final"),
-            });
+            return match locked {
+                0 => fire!(cx, CannotSpend, money),
+                _ => fire!(cx, CannotSpend::Case2, locked, money),
+            };
         }
         self.record.balance -= TRANSFER_AMOUNT;
         self.record.total_spent += TRANSFER_AMOUNT;
-        cx.fire(Rule::Spend, || {
-            format!("the owner spends $30, which leaves ${}", self.record.balance)
-        });
+        fire!(cx, Spend, balance = self.record.balance);
         self.save(cx);
     }
 
@@ -318,10 +295,10 @@ impl Step {
             Fault::Refuse => self.refuses_step = true,
             Fault::RefuseUndo => self.refuses_undo = true,
         }
-        cx.fire(Rule::BeginToRefuse, || match fault {
-            Fault::Refuse => "it now refuses every step".into(),
-            Fault::RefuseUndo => "it now refuses every undo".into(),
-        });
+        match fault {
+            Fault::Refuse => fire!(cx, BeginToRefuse),
+            Fault::RefuseUndo => fire!(cx, BeginToRefuse::Case2),
+        }
     }
 }
 

@@ -175,74 +175,18 @@ pub static LAB: Lab = Lab {
     ..Lab::EMPTY
 };
 
-static SCENARIOS: &[Scenario] = &[
-    Scenario {
-        id: "unbounded",
-        title: "No request is rejected",
-        shows: "Twice the load that the service can serve, and an unbounded queue: all threads are busy, and hardly anybody is served in time.",
-        script: include_str!("scenarios/unbounded.txt"),
-    },
-    Scenario {
-        id: "expired-dropped",
-        title: "Only expired requests are dropped",
-        shows: "The same unbounded queue, but no work for users who have left. Even those who are served have waited for almost as long as \
-                they can.",
-        script: include_str!("scenarios/expired-dropped.txt"),
-    },
-    Scenario {
-        id: "bounded",
-        title: "A bounded queue rejects half",
-        shows: "The same load with a bounded queue: half of the users are served, and in time.",
-        script: include_str!("scenarios/bounded.txt"),
-    },
-    Scenario {
-        id: "important-first",
-        title: "Low priority first",
-        shows: "Too much load, but hardly any important request is rejected.",
-        script: include_str!("scenarios/important-first.txt"),
-    },
-    Scenario {
-        id: "standing-queue",
-        title: "A standing queue",
-        shows: "CoDel leaves a short burst alone, and drops requests from a queue that never empties.",
-        script: include_str!("scenarios/standing-queue.txt"),
-    },
-    Scenario {
-        id: "newest-first",
-        title: "Newest first",
-        shows: "The newest requests can still be served in time. The oldest cannot, whatever the service does.",
-        script: include_str!("scenarios/newest-first.txt"),
-    },
-    Scenario {
-        id: "learnt-limit",
-        title: "Adaptive concurrency limit",
-        shows: "Vegas learns from response times how many requests the service can take.",
-        script: include_str!("scenarios/learnt-limit.txt"),
-    },
-    Scenario {
-        id: "learns-the-overload",
-        title: "A limit that learns the overload",
-        shows: "Gradient2 comes to treat a long overload as normal. Its limit rises until everybody is served too late.",
-        script: include_str!("scenarios/learns-the-overload.txt"),
-    },
-    Scenario {
-        id: "clients-hold-back",
-        title: "Client-side throttling",
-        shows: "Clients stop sending some of their requests when most are rejected.",
-        script: include_str!("scenarios/clients-hold-back.txt"),
-    },
-    Scenario {
-        id: "a-swept-curve",
-        title: "Goodput versus load, with shedding",
-        shows: "The load rises to twice the capacity. Low-priority requests are rejected, and goodput stays as high as throughput.",
-        script: include_str!("scenarios/a-swept-curve.txt"),
-    },
-    Scenario {
-        id: "a-curve-that-collapses",
-        title: "Goodput versus load, without shedding",
-        shows: "The same load, and no request is rejected: throughput stays high, and goodput falls to zero.",
-        script: include_str!("scenarios/a-curve-that-collapses.txt"),
-    },
+static SCENARIOS: &[Scenario] = faultline_kit::scenarios![
+    "unbounded",
+    "expired-dropped",
+    "bounded",
+    "important-first",
+    "standing-queue",
+    "newest-first",
+    "learnt-limit",
+    "learns-the-overload",
+    "clients-hold-back",
+    "a-swept-curve",
+    "a-curve-that-collapses",
 ];
 
 fn start(setup: &Setup) -> Result<Box<dyn Run>, String> {

@@ -3,6 +3,7 @@
 use std::collections::VecDeque;
 use std::str::FromStr;
 
+use faultline_kit::fire;
 use faultline_kit::path::shares::ClassCounts;
 use faultline_kit::path::{
     self, AfterCall, CallId, CallResult, Class, Dequeue, Job, Load, Mechanism, Nothing, Outcome,
@@ -16,7 +17,7 @@ use super::config::{
 };
 use super::mechanism::{AdmissionControl, Arrival, DequeueDecision, should_serve_newest_first};
 use super::printed::{self, PrintedShedder};
-use super::rules::Rule;
+use super::rules::{Rule, reasons};
 use super::throttle::Throttle;
 use super::variants::Flaw;
 
@@ -120,9 +121,7 @@ impl Mechanism for Shedder {
             return match path::next_service(self.me, self.layers) {
                 Some(_) if left == Span::ZERO => {
                     let (key, age) = (job.key, now.since(job.came));
-                    fire_rule(cx, Rule::DropExpired, || {
-                        format!("{key} has been in the service for {age}, and no time is left")
-                    });
+                    fire!(cx, DropExpired, key, age);
                     Step::Answer(Outcome::Expired)
                 }
                 Some(next) => call(next),
@@ -223,23 +222,18 @@ impl Mechanism for Shedder {
         let late = is_too_late(jobs, &id, now, cx);
         let decision = self.admission.decide_dequeue(now, job.came, late, cx.config());
         if decision == DequeueDecision::DropExpired {
-            fire_rule(cx, Rule::DropExpired, || format!("{key} has waited for {age}"));
+            fire!(cx, DropExpired::Case2, key, age);
             return Dequeue::Drop(id, Outcome::Expired);
         }
         if late && policy != SheddingPolicy::None {
-            fire_rule(cx, Rule::ServeExpired, || format!("{key} has waited for {age}"));
+            fire!(cx, ServeExpired, key, age);
         }
         if decision == DequeueDecision::DropByCodel {
-            let target = cx.config().target;
-            fire_rule(cx, Rule::CodelDrop, || {
-                format!("{key} has waited for {age}, and the target is {target}")
-            });
+            fire!(cx, CodelDrop, key, age, target = cx.config().target);
             return Dequeue::Drop(id, Outcome::Refused);
         }
         if newest {
-            fire_rule(cx, Rule::NewestFirst, || {
-                format!("{key} is the newest, and {} older requests are waiting", queue.len())
-            });
+            fire!(cx, NewestFirst, key, count = queue.len());
         }
         Dequeue::Take(id)
     }
@@ -273,13 +267,11 @@ impl Mechanism for Shedder {
             let (total, cpu) =
                 (self.printed_shedder.total_requests, self.cpu_meter.utilization_percent);
             if verdict == printed::PrintedDecision::ShedForCpu && cpu >= 100 {
-                fire_rule(cx, Rule::PrintedEverything, || {
-                    format!("a health check is rejected, too, since the CPU is at {cpu} %")
-                });
+                fire!(cx, PrintedEverything, cpu);
             }
-            fire_rule(cx, Rule::PrintedTwice, || format!("total_requests is now {total}"));
+            fire!(cx, PrintedTwice, total);
         } else {
-            fire_rule(cx, Rule::Peek, || "a load balancer asked".into());
+            fire!(cx, Peek);
         }
         Vec::new()
     }
@@ -411,9 +403,7 @@ impl Shedder {
         let in_service = load.busy + load.waiting;
         if load.busy >= load.room.threads {
             let waiting = load.waiting;
-            fire_rule(cx, Rule::PrintedNotSeen, || {
-                format!("{waiting} requests are already waiting, and none of them is counted")
-            });
+            fire!(cx, PrintedNotSeen, waiting);
             self.last_decision = None;
             return Ok(());
         }

@@ -1,10 +1,11 @@
 //! A machine and the process that it runs.
 
+use faultline_kit::fire;
 use faultline_sim::{Cx, NodeId, Time, exactly};
 
 use super::message::{Command, Fault, Incarnation, Msg, Timer};
 use super::node::{Durable, Node, SUPERVISOR};
-use super::rules::Rule;
+use super::rules::{Rule, reasons};
 
 /// A machine, which starts and stops its process on the supervisor's commands and reports the process's state.
 #[derive(Clone, Debug)]
@@ -48,7 +49,7 @@ impl Host {
     pub fn start(newest: Incarnation, wanted: bool, cx: &mut Cx<'_, Node>) -> Host {
         let me = cx.me();
         if newest > 0 {
-            cx.fire(Rule::MachineIsBack, || format!("{me} is up again, and its process is gone"));
+            fire!(cx, MachineIsBack);
             cx.send(SUPERVISOR, Msg::Exited { incarnation: newest });
         }
         let (process, failed) = (None, wanted);
@@ -91,9 +92,7 @@ impl Host {
             Msg::Call { client, number, incarnation } => {
                 let known = self.ready_incarnation() == Some(incarnation);
                 if !known {
-                    cx.fire(Rule::RefuseOldSession, || {
-                        format!("the session belongs to incarnation {incarnation}, which has ended")
-                    });
+                    fire!(cx, RefuseOldSession, incarnation);
                 }
                 cx.send(from, Msg::Answer { client, number, known });
             }
@@ -125,12 +124,9 @@ impl Host {
         partner_incarnation: Incarnation,
         cx: &mut Cx<'_, Node>,
     ) {
-        let me = self.me;
         if incarnation <= self.newest_incarnation {
             let newest = self.newest_incarnation;
-            return cx.fire(Rule::RefuseOldOrder, || {
-                format!("incarnation {incarnation} is not newer than incarnation {newest}")
-            });
+            return fire!(cx, RefuseOldOrder, incarnation, newest);
         }
         (self.newest_incarnation, self.should_run) = (incarnation, true);
         self.save(cx);
@@ -140,9 +136,7 @@ impl Host {
             cx.activate_fault("bad-config");
             self.process = None;
             cx.cancel_timer(Timer::Up);
-            cx.fire(Rule::CannotStart, || {
-                format!("{me} cannot read the configuration of incarnation {incarnation}")
-            });
+            fire!(cx, CannotStart, incarnation);
             return cx.send(SUPERVISOR, Msg::Exited { incarnation });
         }
         let since = cx.now();
@@ -153,9 +147,7 @@ impl Host {
             memory_percent: 5,
             started_at: since,
         });
-        cx.fire(Rule::RunProcess, || {
-            format!("{me} starts incarnation {incarnation} with empty memory")
-        });
+        fire!(cx, RunProcess, incarnation);
         cx.send(SUPERVISOR, Msg::Spawned { incarnation });
         cx.set_timer(Timer::Up, exactly(cx.config().start));
     }
@@ -168,14 +160,10 @@ impl Host {
         match self.process {
             Some(process) if process.incarnation < before => {
                 self.end_process(cx);
-                cx.fire(Rule::StopProcess, || {
-                    format!("incarnation {} was still running", process.incarnation)
-                });
+                fire!(cx, StopProcess, incarnation = process.incarnation);
             }
             Some(_) | None => {
-                cx.fire(Rule::NothingToStop, || {
-                    format!("no incarnation before {before} is running")
-                });
+                fire!(cx, NothingToStop, before);
             }
         }
     }
@@ -193,11 +181,11 @@ impl Host {
         let (incarnation, waited, takes) =
             (process.incarnation, now.since(process.started_at), cx.config().start);
         if waited < takes {
-            cx.fire(Rule::NotYet, || format!("only {waited} of {takes} have passed"));
+            fire!(cx, NotYet, waited, takes);
             return cx.set_timer(Timer::Up, exactly(faultline_sim::Span(takes.0 - waited.0)));
         }
         process.state = ProcessState::Ready;
-        cx.fire(Rule::BecomeReady, || format!("incarnation {incarnation} can serve requests"));
+        fire!(cx, BecomeReady, incarnation);
         cx.send(SUPERVISOR, Msg::Ready { incarnation });
         cx.set_timer(Timer::Beat, exactly(cx.config().beat));
     }
@@ -209,13 +197,13 @@ impl Host {
             cx.activate_fault("leak");
             process.memory_percent = (process.memory_percent + leak).min(100);
             let memory = process.memory_percent;
-            cx.fire(Rule::LeakMemory, || format!("{memory} % of its memory is used"));
+            fire!(cx, LeakMemory, memory);
             if memory == 100 {
                 return self.fail_process(Rule::OutOfMemory, "its memory is full", cx);
             }
         }
         let incarnation = process.incarnation;
-        cx.fire(Rule::SayAlive, || format!("incarnation {incarnation} is up"));
+        fire!(cx, SayAlive, incarnation);
         cx.send(SUPERVISOR, Msg::Alive { incarnation });
         cx.set_timer(Timer::Beat, exactly(cx.config().beat));
     }
@@ -223,7 +211,7 @@ impl Host {
     /// Ends the process as a failure, and reports the exit to the supervisor.
     fn fail_process(&mut self, rule: Rule, why: &'static str, cx: &mut Cx<'_, Node>) {
         let Some(process) = self.process else {
-            return cx.fire(Rule::NothingToStop, || "no process is running".into());
+            return fire!(cx, NothingToStop::Case2);
         };
         self.end_process(cx);
         self.has_failed = true;
@@ -236,7 +224,7 @@ impl Host {
             Command::Kill => self.fail_process(Rule::ProcessExits, "it was killed", cx),
             Command::Mend => {
                 (self.leaks_memory, self.has_bad_config) = (false, false);
-                cx.fire(Rule::Mend, || "its program and configuration are correct again".into());
+                fire!(cx, Mend);
             }
             Command::Reset => self.reject_unsupported_input(cx),
         }
@@ -250,27 +238,24 @@ impl Host {
                     process.state = ProcessState::Hung;
                     cx.cancel_timer(Timer::Up);
                     cx.cancel_timer(Timer::Beat);
-                    cx.fire(Rule::ProcessHangs, || "the process exists, but does nothing".into());
+                    fire!(cx, ProcessHangs);
                 }
-                None => cx.fire(Rule::NothingToStop, || "no process is running".into()),
+                None => fire!(cx, NothingToStop::Case2),
             },
             Fault::Leak => {
                 self.leaks_memory = true;
-                cx.fire(Rule::BeginLeak, || {
-                    "the program does not free memory, even after a restart".into()
-                });
+                fire!(cx, BeginLeak);
             }
             Fault::BadConfig => {
                 self.has_bad_config = true;
-                cx.fire(Rule::BadConfig, || "the process reads it at its next start".into());
+                fire!(cx, BadConfig);
             }
             Fault::ClockBack(_) | Fault::Race => self.reject_unsupported_input(cx),
         }
     }
 
     fn reject_unsupported_input(&self, cx: &mut Cx<'_, Node>) {
-        let me = self.me;
-        cx.fire(Rule::NotItsBusiness, || format!("{me} is not a supervisor"));
+        fire!(cx, NotItsBusiness);
     }
 
     // ---- Requests ----
@@ -284,13 +269,13 @@ impl Host {
                     None => self.serve_request(client, number, cx),
                     Some(tied) => {
                         let to = workers[tied];
-                        cx.fire(Rule::AskTied, || format!("{to} is needed for request {number}"));
+                        fire!(cx, AskTied, to, number);
                         cx.send(to, Msg::Call { client, number, incarnation: tie });
                     }
                 }
             }
             Some(Process { state: ProcessState::Hung, .. }) => {
-                cx.fire(Rule::LeaveUnanswered, || "the process hangs".into());
+                fire!(cx, LeaveUnanswered);
             }
             Some(Process { state: ProcessState::Starting, .. }) => {
                 self.fail_request(client, number, "the process is not ready", cx);
@@ -300,7 +285,7 @@ impl Host {
     }
 
     fn serve_request(&self, client: NodeId, number: u64, cx: &mut Cx<'_, Node>) {
-        cx.fire(Rule::ServeRequest, || format!("request {number} of {client} can be served"));
+        fire!(cx, ServeRequest, number, client);
         cx.send(client, Msg::Reply { number, served: true });
     }
 

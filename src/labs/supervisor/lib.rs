@@ -189,55 +189,15 @@ pub static LAB: Lab = Lab {
     ..Lab::EMPTY
 };
 
-static SCENARIOS: &[Scenario] = &[
-    Scenario {
-        id: "a-leak-is-lived-with",
-        title: "Restarts make up for a leak",
-        shows: "w1 leaks memory, is killed, and restarts with empty memory. At least 99 of 100 requests are served.",
-        script: include_str!("scenarios/a-leak-is-lived-with.txt"),
-    },
-    Scenario {
-        id: "a-bad-configuration-is-not",
-        title: "Restarts do not help with a bad configuration",
-        shows: "Three attempts, each after a longer wait. Then the supervisor gives up and pages the operator once.",
-        script: include_str!("scenarios/a-bad-configuration-is-not.txt"),
-    },
-    Scenario {
-        id: "the-first-start-goes-on",
-        title: "A failure during the first start",
-        shows: "w1 fails while all processes are being started. That costs one attempt, and the others start after it.",
-        script: include_str!("scenarios/the-first-start-goes-on.txt"),
-    },
-    Scenario {
-        id: "one-for-one-is-too-few",
-        title: "One-for-one is not enough",
-        shows: "w2 and w3 each have a session with the process before them. Only w1 is restarted, so w2 is ready but cannot serve.",
-        script: include_str!("scenarios/one-for-one-is-too-few.txt"),
-    },
-    Scenario {
-        id: "rest-for-one-keeps-the-chain",
-        title: "Rest-for-one keeps the chain working",
-        shows: "w2 fails. w3, which started after it, is restarted with it, and w1 is not.",
-        script: include_str!("scenarios/rest-for-one-keeps-the-chain.txt"),
-    },
-    Scenario {
-        id: "one-for-all-keeps-the-ring",
-        title: "One-for-all keeps the ring working",
-        shows: "Each process needs another one, in a ring. When one fails, all are restarted.",
-        script: include_str!("scenarios/one-for-all-keeps-the-ring.txt"),
-    },
-    Scenario {
-        id: "silence-old-orders-and-other-people",
-        title: "A hang, a kill and a partition",
-        shows: "A process hangs, another one is killed meanwhile, and a third is cut off until the supervisor gives up.",
-        script: include_str!("scenarios/silence-old-orders-and-other-people.txt"),
-    },
-    Scenario {
-        id: "printed-restarts-for-ever",
-        title: "As printed: endless restarts",
-        shows: "The limit is three restarts, but only successful ones are counted, and none succeeds.",
-        script: include_str!("scenarios/printed-restarts-for-ever.txt"),
-    },
+static SCENARIOS: &[Scenario] = faultline_kit::scenarios![
+    "a-leak-is-lived-with",
+    "a-bad-configuration-is-not",
+    "the-first-start-goes-on",
+    "one-for-one-is-too-few",
+    "rest-for-one-keeps-the-chain",
+    "one-for-all-keeps-the-ring",
+    "silence-old-orders-and-other-people",
+    "printed-restarts-for-ever",
 ];
 
 fn start(setup: &Setup) -> Result<Box<dyn Run>, String> {

@@ -1,5 +1,6 @@
 //! The lab's node type, and its two simple nodes: the client and the operator.
 
+use faultline_kit::fire;
 use faultline_sim::{Cx, LinkSettings, NodeId, NodeView, Panel, Protocol, Span, exactly};
 
 use super::config::Config;
@@ -7,7 +8,7 @@ use super::host::Host;
 use super::message::{Command, Fault, Incarnation, Msg, Timer};
 use super::printed::PrintedSupervisor;
 use super::restart_log::RestartLog;
-use super::rules::Rule;
+use super::rules::{Rule, reasons};
 use super::supervision::Supervisor;
 use super::view;
 
@@ -158,9 +159,7 @@ impl Protocol for Node {
             (Node::Printed(printed), Fault::ClockBack(span)) => printed.set_clock_back(span, cx),
             (Node::Printed(printed), Fault::Race) => printed.inject_race(cx),
             (Node::Supervisor(_), Fault::ClockBack(_) | Fault::Race) => {
-                cx.fire(Rule::MonotonicClock, || {
-                    "it uses a monotonic clock and a single thread".into()
-                });
+                fire!(cx, MonotonicClock);
             }
             (
                 Node::Supervisor(_) | Node::Printed(_) | Node::Operator(_) | Node::Client(_),
@@ -207,8 +206,7 @@ impl Protocol for Node {
 }
 
 fn reject_unsupported_input(cx: &mut Cx<'_, Node>) {
-    let me = cx.me();
-    cx.fire(Rule::NotItsBusiness, || format!("{me} does not have this command"));
+    fire!(cx, NotItsBusiness::Case2);
 }
 
 impl Operator {
@@ -217,11 +215,9 @@ impl Operator {
         if number > self.last_escalation {
             self.last_escalation = number;
             cx.save(Durable::Operator { last_escalation: number });
-            cx.fire(Rule::CallOperator, || {
-                format!("{from} has given up: this is escalation {number}")
-            });
+            fire!(cx, CallOperator, from, number);
         } else {
-            cx.fire(Rule::IgnoreRepeated, || format!("escalation {number} is already known"));
+            fire!(cx, IgnoreRepeated, number);
         }
         cx.send(from, Msg::Noted { number });
     }
@@ -231,7 +227,7 @@ impl Client {
     fn send_requests(&mut self, cx: &mut Cx<'_, Node>) {
         self.rounds_sent += 1;
         let number = self.rounds_sent;
-        cx.fire(Rule::AskService, || format!("request {number} is due, one to each process"));
+        fire!(cx, AskService, number);
         for worker in cx.all('w').to_vec() {
             cx.send(worker, Msg::Request { number });
         }
@@ -245,9 +241,9 @@ impl Client {
             Some(last) => *last = answer,
             None => self.last_replies.push(answer),
         }
-        cx.fire(Rule::TakeAnswer, || match served {
-            true => format!("request {number} was served"),
-            false => format!("request {number} failed"),
-        });
+        match served {
+            true => fire!(cx, TakeAnswer, number),
+            false => fire!(cx, TakeAnswer::Case2, number),
+        }
     }
 }

@@ -10,11 +10,12 @@
 //! * `time.time()` is the node's clock, minus the offset from the `clock-back` fault.
 //! * The constructor starts nothing, so its caller starts the services.
 
+use faultline_kit::fire;
 use faultline_sim::{Cx, NodeId, Span, Time, exactly};
 
 use super::message::{Incarnation, Msg, Timer};
 use super::node::Node;
-use super::rules::Rule;
+use super::rules::reasons;
 
 /// The supervisor node that runs the course's code: one recovery manager per service, and the monitors that call them.
 #[derive(Clone, Debug)]
@@ -69,7 +70,7 @@ impl PrintedSupervisor {
             clock_offset: Span::ZERO,
             race_pending: false,
         };
-        cx.fire(Rule::StartChildren, || "it starts all processes at once".into());
+        fire!(cx, StartChildren);
         for index in 0..printed.managers.len() {
             printed.send_start(index, cx);
         }
@@ -87,12 +88,12 @@ impl PrintedSupervisor {
 
     pub fn set_clock_back(&mut self, span: Span, cx: &mut Cx<'_, Node>) {
         self.clock_offset += span;
-        cx.fire(Rule::PrintedClockBack, || format!("time.time() has jumped back by {span}"));
+        fire!(cx, PrintedClockBack, span);
     }
 
     pub fn inject_race(&mut self, cx: &mut Cx<'_, Node>) {
         self.race_pending = true;
-        cx.fire(Rule::PrintedRace, || "two threads are about to check restart_times".into());
+        fire!(cx, PrintedRace);
     }
 
     pub fn on_message(&mut self, from: NodeId, msg: Msg, cx: &mut Cx<'_, Node>) {
@@ -105,9 +106,7 @@ impl PrintedSupervisor {
                 if manager.is_up && manager.incarnation == incarnation {
                     manager.last_heartbeat = cx.now();
                     cx.set_timer(Timer::Silent(from), exactly(cx.config().heartbeat_timeout()));
-                    cx.fire(Rule::HearChild, || {
-                        format!("{from} is up in incarnation {incarnation}")
-                    });
+                    fire!(cx, HearChild, from, incarnation);
                 }
             }
             Msg::Start { .. }
@@ -125,19 +124,15 @@ impl PrintedSupervisor {
         match timer {
             Timer::Silent(node) => {
                 let index = self.index_of(node);
-                cx.fire(Rule::SuspectChild, || format!("{node} has sent nothing for too long"));
+                fire!(cx, SuspectChild, node);
                 self.on_failure(index, cx);
             }
             Timer::Grace(node) => {
                 let index = self.index_of(node);
-                cx.fire(Rule::PrintedStart, || {
-                    format!("the sleep before starting {node} has ended")
-                });
+                fire!(cx, PrintedStart, node);
                 self.send_start(index, cx);
                 if std::mem::take(&mut self.managers[index].is_racing) {
-                    cx.fire(Rule::PrintedStart, || {
-                        format!("a second thread does the same for {node}")
-                    });
+                    fire!(cx, PrintedStart::Case2, node);
                     self.send_start(index, cx);
                 }
             }
@@ -182,7 +177,7 @@ impl PrintedSupervisor {
         cx.trust(node);
         if let Some(current_time) = manager.attempt_started_at.take() {
             manager.restart_times.push(current_time);
-            cx.fire(Rule::PrintedReturnTrue, || format!("start() has returned for {node}"));
+            fire!(cx, PrintedReturnTrue, node);
         }
     }
 
@@ -193,9 +188,7 @@ impl PrintedSupervisor {
         }
         manager.has_exited = true;
         if manager.is_up {
-            cx.fire(Rule::ChildExited, || {
-                format!("incarnation {incarnation} of {} has ended", manager.node)
-            });
+            fire!(cx, ChildExited, incarnation, node = manager.node);
             return self.on_failure(index, cx);
         }
         self.on_start_exception(index, "the process cannot start", cx);
@@ -216,7 +209,7 @@ impl PrintedSupervisor {
         let node = manager.node;
         cx.cancel_timer(Timer::Ready(node));
         cx.suspect(node);
-        cx.fire(Rule::PrintedRaise, || format!("{why}, and restart_times stays the same"));
+        fire!(cx, PrintedRaise, why);
         self.attempt_recovery(index, cx);
     }
 
@@ -227,24 +220,20 @@ impl PrintedSupervisor {
         let manager = &mut self.managers[index];
         let node = manager.node;
         if manager.restart_times.iter().any(|t| current_time - t == window) {
-            cx.fire(Rule::PrintedForget, || {
-                format!("a restart of {node} was exactly restart_window ago")
-            });
+            fire!(cx, PrintedForget, node);
         }
         manager.restart_times.retain(|t| current_time - t < window);
         if manager.restart_times.len() >= max {
-            cx.fire(Rule::PrintedTooMany, || format!("restart_times has {max} restarts of {node}"));
+            fire!(cx, PrintedTooMany, max, node);
             return cx.set_timer(Timer::Again(node), beat);
         }
         if manager.has_exited && cx.config().stop_raises {
-            cx.fire(Rule::PrintedStopRaises, || {
-                format!("service.stop() raises, since {node} runs no process")
-            });
+            fire!(cx, PrintedStopRaises, node);
             return cx.set_timer(Timer::Again(node), beat);
         }
         manager.attempt_started_at = Some(current_time);
         manager.is_racing = std::mem::take(&mut self.race_pending);
-        cx.fire(Rule::PrintedStop, || format!("{node} has failed"));
+        fire!(cx, PrintedStop, node);
         cx.send(node, Msg::Stop { before: manager.incarnation + 1 });
         cx.set_timer(Timer::Grace(node), exactly(cx.config().grace));
     }

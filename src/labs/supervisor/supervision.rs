@@ -1,11 +1,12 @@
 //! The supervisor, which starts processes in order, restarts those that fail, and gives up at the restart limit.
 
+use faultline_kit::fire;
 use faultline_sim::{Cx, NodeId, Span, Time, exactly};
 
 use super::message::{Incarnation, Msg, Timer};
 use super::node::{Durable, Node, OPERATOR};
 use super::restart_log::{RestartLog, backoff_delay};
-use super::rules::Rule;
+use super::rules::reasons;
 use super::variants::Flaw;
 
 /// A supervisor with its children. Like an OTP supervisor, it works sequentially: while it waits for one process, it
@@ -84,9 +85,7 @@ impl Supervisor {
         match given_up {
             Some(noted) => {
                 supervisor.activity = SupervisorActivity::GivenUp { acknowledged: noted };
-                cx.fire(Rule::StayGivenUp, || {
-                    format!("it has given up (escalation {escalations})")
-                });
+                fire!(cx, StayGivenUp, escalations);
                 if !noted {
                     supervisor.page_operator(cx);
                 }
@@ -99,7 +98,7 @@ impl Supervisor {
     /// Starts every child, in order.
     fn start_all(&mut self, cx: &mut Cx<'_, Node>) {
         self.children.iter_mut().for_each(|child| child.incarnation = 0);
-        cx.fire(Rule::StartChildren, || "every process, one after the other".into());
+        fire!(cx, StartChildren::Case2);
         self.start_children_from(0, cx);
     }
 
@@ -132,9 +131,7 @@ impl Supervisor {
     pub fn on_message(&mut self, from: NodeId, msg: Msg, cx: &mut Cx<'_, Node>) {
         match msg {
             Msg::Spawned { incarnation } => {
-                cx.fire(Rule::SpawnedIsNotReady, || {
-                    format!("incarnation {incarnation} of {from} is running")
-                });
+                fire!(cx, SpawnedIsNotReady, incarnation, from);
                 if cx.config().has(Flaw::SpawnedIsReady) {
                     self.on_ready(from, incarnation, cx);
                 }
@@ -176,7 +173,7 @@ impl Supervisor {
         (child.incarnation, child.is_up) = (incarnation, false);
         let node = child.node;
         cx.cancel_timer(Timer::Silent(node));
-        cx.fire(Rule::StartChild, || format!("{node} starts incarnation {incarnation}"));
+        fire!(cx, StartChild, node, incarnation);
         cx.send(node, Msg::Start { incarnation, tie });
         cx.set_timer(Timer::Ready(node), exactly(cx.config().readiness_timeout()));
         self.activity = SupervisorActivity::Starting { child: index, end, since: now };
@@ -195,7 +192,7 @@ impl Supervisor {
         cx.cancel_timer(Timer::Ready(from));
         cx.set_timer(Timer::Silent(from), exactly(cx.config().heartbeat_timeout()));
         cx.trust(from);
-        cx.fire(Rule::ChildIsReady, || format!("{from} is ready in incarnation {incarnation}"));
+        fire!(cx, ChildIsReady, from, incarnation);
         if index + 1 < end {
             return self.start_child(index + 1, end, cx);
         }
@@ -213,9 +210,7 @@ impl Supervisor {
         incarnation: Incarnation,
         cx: &mut Cx<'_, Node>,
     ) {
-        cx.fire(Rule::IgnoreOldLife, || {
-            format!("incarnation {incarnation} of {from} is not the current one")
-        });
+        fire!(cx, IgnoreOldLife, incarnation, from);
     }
 
     /// Continues after a group has started: restarts a child that failed meanwhile, or resumes an interrupted initial
@@ -227,7 +222,7 @@ impl Supervisor {
         }
         if let Some(next) = self.children.iter().position(|child| !begun(child)) {
             let node = self.children[next].node;
-            cx.fire(Rule::GoOnStarting, || format!("{node} was never started"));
+            fire!(cx, GoOnStarting, node);
             self.start_children_from(next, cx);
         }
     }
@@ -239,7 +234,7 @@ impl Supervisor {
             return rearm_early_timer(waited, max, Timer::Ready(node), cx);
         }
         cx.suspect(node);
-        cx.fire(Rule::NotReadyInTime, || format!("{node} is not ready after {waited}"));
+        fire!(cx, NotReadyInTime, node, waited);
         self.schedule_restart(self.index_of(node), cx);
     }
 
@@ -250,7 +245,7 @@ impl Supervisor {
         let now = cx.now();
         let child = &mut self.children[index];
         if let SupervisorActivity::GivenUp { .. } = self.activity {
-            cx.fire(Rule::StopAgain, || format!("{from} still runs incarnation {incarnation}"));
+            fire!(cx, StopAgain, from, incarnation);
             return cx.send(from, Msg::Stop { before: self.newest_incarnation + 1 });
         }
         if !child.is_up || child.incarnation != incarnation {
@@ -258,7 +253,7 @@ impl Supervisor {
         }
         child.last_heartbeat = now;
         cx.set_timer(Timer::Silent(from), exactly(cx.config().heartbeat_timeout()));
-        cx.fire(Rule::HearChild, || format!("{from} is up in incarnation {incarnation}"));
+        fire!(cx, HearChild, from, incarnation);
     }
 
     pub fn on_heartbeat_timeout(&mut self, node: NodeId, cx: &mut Cx<'_, Node>) {
@@ -268,7 +263,7 @@ impl Supervisor {
         if silence < timeout {
             return rearm_early_timer(silence, timeout, Timer::Silent(node), cx);
         }
-        cx.fire(Rule::SuspectChild, || format!("{node} has sent nothing for {silence}"));
+        fire!(cx, SuspectChild::Case2, node, silence);
         self.on_child_failed(index, cx);
     }
 
@@ -280,7 +275,7 @@ impl Supervisor {
         if child.incarnation != incarnation || !(child.is_up || awaited) {
             return self.ignore_stale_incarnation(from, incarnation, cx);
         }
-        cx.fire(Rule::ChildExited, || format!("incarnation {incarnation} of {from} has ended"));
+        fire!(cx, ChildExited::Case2, incarnation, from);
         self.on_child_failed(index, cx);
     }
 
@@ -298,9 +293,7 @@ impl Supervisor {
                 self.schedule_restart(index, cx);
             }
             SupervisorActivity::Starting { .. } | SupervisorActivity::BackingOff { .. } => {
-                cx.fire(Rule::OneAfterTheOther, || {
-                    format!("another restart is in progress, and {node} has to wait")
-                });
+                fire!(cx, OneAfterTheOther, node);
             }
             SupervisorActivity::GivenUp { .. } => {}
         }
@@ -325,11 +318,7 @@ impl Supervisor {
             false => backoff_delay(base, longest, recent),
         };
         let node = self.children[failed].node;
-        cx.fire(Rule::WaitBeforeRestart, || {
-            format!(
-                "{recent} of {max} attempts in {window} are used, and the wait for {node} is {wait}"
-            )
-        });
+        fire!(cx, WaitBeforeRestart, recent, max, window, node, wait);
         self.activity = SupervisorActivity::BackingOff { failed_child: failed, until: now + wait };
         cx.set_timer(Timer::Backoff, exactly(wait));
     }
@@ -341,7 +330,7 @@ impl Supervisor {
         };
         if cx.now() < until {
             let left = until.since(cx.now());
-            cx.fire(Rule::NotYet, || format!("it has to wait another {left}"));
+            fire!(cx, NotYet::Case2, left);
             return cx.set_timer(Timer::Backoff, exactly(left));
         }
         self.attempt_restart(failed, cx);
@@ -359,7 +348,7 @@ impl Supervisor {
         if !cx.config().has(Flaw::CountsSuccesses) {
             self.restart_log.record_attempt(cx.now(), cx.config().window);
         }
-        cx.fire(Rule::CountAttempt, || format!("it is about to restart {node}"));
+        fire!(cx, CountAttempt, node);
         for index in group.clone().rev().filter(|index| *index != group.start) {
             self.stop_child(index, incarnation, cx);
         }
@@ -372,7 +361,7 @@ impl Supervisor {
         child.is_up = false;
         let node = child.node;
         cx.cancel_timer(Timer::Silent(node));
-        cx.fire(Rule::StopChild, || format!("{node} must end every incarnation before {before}"));
+        fire!(cx, StopChild, node, before);
         cx.send(node, Msg::Stop { before });
     }
 
@@ -381,7 +370,7 @@ impl Supervisor {
     fn give_up(&mut self, recent: u64, cx: &mut Cx<'_, Node>) {
         self.escalation_count += 1;
         let window = cx.config().window;
-        cx.fire(Rule::GiveUp, || format!("the limit of {recent} attempts in {window} is reached"));
+        fire!(cx, GiveUp, recent, window);
         for index in (0..self.children.len()).rev() {
             self.stop_child(index, self.newest_incarnation + 1, cx);
         }
@@ -401,7 +390,7 @@ impl Supervisor {
             self.escalation_count += 1;
         }
         let number = self.escalation_count;
-        cx.fire(Rule::Escalate, || format!("the operator has not confirmed escalation {number}"));
+        fire!(cx, Escalate, number);
         cx.send(OPERATOR, Msg::Escalate { number });
         cx.set_timer(Timer::Page, exactly(cx.config().readiness_timeout()));
     }
@@ -413,16 +402,14 @@ impl Supervisor {
             {
                 self.activity = SupervisorActivity::GivenUp { acknowledged: true };
                 cx.cancel_timer(Timer::Page);
-                cx.fire(Rule::OperatorKnows, || {
-                    format!("the operator has confirmed escalation {number}")
-                });
+                fire!(cx, OperatorKnows, number);
                 self.save(cx);
             }
             SupervisorActivity::GivenUp { .. }
             | SupervisorActivity::Monitoring
             | SupervisorActivity::BackingOff { .. }
             | SupervisorActivity::Starting { .. } => {
-                cx.fire(Rule::IgnoreRepeated, || format!("escalation {number} is closed"));
+                fire!(cx, IgnoreRepeated::Case2, number);
             }
         }
     }
@@ -430,18 +417,18 @@ impl Supervisor {
     /// Clears the record of attempts and starts all processes, if the supervisor has given up.
     pub fn reset(&mut self, cx: &mut Cx<'_, Node>) {
         let SupervisorActivity::GivenUp { .. } = self.activity else {
-            return cx.fire(Rule::NothingToReset, || "it has not given up".into());
+            return fire!(cx, NothingToReset);
         };
         cx.cancel_timer(Timer::Page);
         self.restart_log = RestartLog::default();
         self.activity = SupervisorActivity::Monitoring;
-        cx.fire(Rule::Reset, || "the operator has reset it".into());
+        fire!(cx, Reset);
         self.start_all(cx);
     }
 }
 
 /// Re-arms a timer that fired too early. A timer fires early if the user fires it manually or if the clock is changed.
 fn rearm_early_timer(passed: Span, needed: Span, timer: Timer, cx: &mut Cx<'_, Node>) {
-    cx.fire(Rule::NotYet, || format!("only {passed} of {needed} have passed"));
+    fire!(cx, NotYet::Case3, passed, needed);
     cx.set_timer(timer, exactly(Span(needed.0 - passed.0)));
 }

@@ -144,56 +144,14 @@ pub static LAB: Lab = Lab {
     ..Lab::EMPTY
 };
 
-static SCENARIOS: &[Scenario] = &[
-    Scenario {
-        id: "fifty-nodes",
-        title: "Fifty nodes, two messages each",
-        shows: "A node crashes. One member detects it within about two periods, and gossip informs \
-                the other forty-eight.",
-        script: include_str!("scenarios/fifty-nodes.txt"),
-    },
-    Scenario {
-        id: "all-to-all",
-        title: "The same with all-to-all heartbeats",
-        shows: "Fifty nodes, 2450 messages per period. Every node detects the crash by itself.",
-        script: include_str!("scenarios/all-to-all.txt"),
-    },
-    Scenario {
-        id: "others-have-other-ways",
-        title: "A cut link, and no false alarm",
-        shows: "The link between n1 and n2 is cut. Other members forward their probes, so neither \
-                is suspected.",
-        script: include_str!("scenarios/others-have-other-ways.txt"),
-    },
-    Scenario {
-        id: "a-suspect-refutes",
-        title: "A suspect refutes",
-        shows: "n3 pauses for a moment and is suspected. It resumes, learns of the suspicion, and \
-                refutes it with a higher incarnation.",
-        script: include_str!("scenarios/a-suspect-refutes.txt"),
-    },
-    Scenario {
-        id: "two-clusters-and-one-again",
-        title: "A partition splits the cluster and heals",
-        shows: "During a partition each side declares the other failed. After it heals, the \
-                members find each other again because they still probe failed ones.",
-        script: include_str!("scenarios/two-clusters-and-one-again.txt"),
-    },
-    Scenario {
-        id: "it-died-twice",
-        title: "A node crashes twice",
-        shows: "n1 is cut off while n3 restarts and crashes again. It learns only of the second \
-                crash, and records its incarnation: late updates from between the crashes do not \
-                bring n3 back.",
-        script: include_str!("scenarios/it-died-twice.txt"),
-    },
-    Scenario {
-        id: "a-lie-is-refuted",
-        title: "A false claim is refuted",
-        shows: "n1 claims that n3 has failed. The others believe it until n3 learns of it and \
-                refutes it.",
-        script: include_str!("scenarios/a-lie-is-refuted.txt"),
-    },
+static SCENARIOS: &[Scenario] = faultline_kit::scenarios![
+    "fifty-nodes",
+    "all-to-all",
+    "others-have-other-ways",
+    "a-suspect-refutes",
+    "two-clusters-and-one-again",
+    "it-died-twice",
+    "a-lie-is-refuted",
 ];
 
 fn start(setup: &Setup) -> Result<Box<dyn Run>, String> {

@@ -2,12 +2,13 @@
 
 use faultline_kit::detection::remaining_wait;
 use faultline_kit::detection::suspicion::Suspicion;
+use faultline_kit::fire;
 use faultline_sim::{Cx, NodeId, Span, exactly};
 
 use super::message::{MemberStatus, Timer, Update};
 use super::node::{Durable, Member, Node};
 use super::precedence::{UpdateEffect, refuting_incarnation, update_effect};
-use super::rules::Rule;
+use super::rules::{Rule, reasons};
 use super::variants::Flaw;
 
 impl Node {
@@ -21,7 +22,7 @@ impl Node {
             let update =
                 Update { node: target, status: MemberStatus::Failed, incarnation, origin: me };
             if member.status != MemberStatus::Failed {
-                cx.fire(Rule::DeclareAtOnce, || format!("{target} did not answer a single probe"));
+                fire!(cx, DeclareAtOnce, target);
                 self.declare_failed(update, Rule::Declare, cx);
             }
             return;
@@ -45,22 +46,16 @@ impl Node {
             UpdateEffect::MarkFailed => self.declare_failed(update, Rule::HearDeclared, cx),
             UpdateEffect::RecordLaterFailure => {
                 self.members[index].incarnation = update.incarnation;
-                cx.fire(Rule::HearDeclaredAgain, || {
-                    format!("{update} is newer than incarnation {known}")
-                });
+                fire!(cx, HearDeclaredAgain, update, known);
                 self.enqueue_gossip(update, cx);
             }
-            UpdateEffect::Stale => cx.fire(Rule::IgnoreOldNews, || {
-                format!("{update} is outdated: {node} is in incarnation {known}")
-            }),
+            UpdateEffect::Stale => fire!(cx, IgnoreOldNews, update, node, known),
             UpdateEffect::NoChange => {
                 let is_stale_revival = (update.status, status)
                     == (MemberStatus::Alive, MemberStatus::Failed)
                     && claimed.1 > 0;
                 if is_stale_revival && is_explicit && cx.config().has(Flaw::OldNewsRevives) {
-                    cx.fire(Rule::ReviveByOldNews, || {
-                        format!("an old message says that {node} is alive")
-                    });
+                    fire!(cx, ReviveByOldNews, node);
                     self.revive(index, update, cx);
                 }
             }
@@ -74,16 +69,14 @@ impl Node {
             return;
         }
         if cx.config().has(Flaw::DoesNotRefute) {
-            return cx.fire(Rule::DoNotRefute, || format!("{by} claims: {update}"));
+            return fire!(cx, DoNotRefute, by, update);
         }
         let incarnation = refuting_incarnation(self.incarnation, update.incarnation);
         if incarnation > self.incarnation {
             self.incarnation = incarnation;
             cx.save(Durable { incarnation });
         }
-        cx.fire(Rule::Refute, || {
-            format!("{by} claims: {update}; {me} is now in incarnation {incarnation}")
-        });
+        fire!(cx, Refute, by, update, incarnation);
         self.enqueue_gossip(
             Update { node: me, status: MemberStatus::Alive, incarnation, origin: me },
             cx,
@@ -103,7 +96,7 @@ impl Node {
         }
         if before == MemberStatus::Failed {
             cx.trust(node);
-            cx.fire(Rule::TrustAgain, || format!("{node} is alive in incarnation {incarnation}"));
+            fire!(cx, TrustAgain, node, incarnation);
         }
         self.enqueue_gossip(update, cx);
     }
@@ -119,9 +112,7 @@ impl Node {
         member.suspicion = Some(suspicion);
         let (node, by) = (update.node, update.origin);
         cx.doubt(node);
-        cx.fire(Rule::Suspect, || {
-            format!("{by} got no answer from {node}, which has {timeout} to refute it")
-        });
+        fire!(cx, Suspect, by, node, timeout);
         cx.set_timer(Timer::Suspect(node), exactly(timeout));
         self.enqueue_gossip(update, cx);
     }
@@ -139,11 +130,7 @@ impl Node {
         let (timeout, elapsed) =
             (suspicion.timeout(needed, least, most), cx.now().since(suspicion.since));
         let (node, by) = (update.node, update.origin);
-        cx.fire(Rule::Confirm, || {
-            format!(
-                "{by} got no answer from {node} either, so the suspicion lasts {timeout} in total"
-            )
-        });
+        fire!(cx, Confirm, by, node, timeout);
         cx.set_timer(Timer::Suspect(node), exactly(remaining_wait(timeout, elapsed)));
         self.enqueue_gossip(update, cx);
     }
@@ -155,7 +142,7 @@ impl Node {
             (cx.config().suspicion_range(), cx.config().required_confirmations());
         let Some(member) = self.member(node) else { return };
         if member.status == MemberStatus::Failed && cx.config().has(Flaw::DeclaresAgain) {
-            return cx.fire(Rule::Declare, || format!("{node} has failed, reported a second time"));
+            return fire!(cx, Declare, node);
         }
         let (elapsed, timeout) = match (&member.suspicion, cx.config().all_to_all) {
             (Some(suspicion), false) => {
@@ -167,11 +154,11 @@ impl Node {
             (None, false) | (_, true) => return,
         };
         if elapsed < timeout {
-            cx.fire(Rule::NotYet, || format!("only {elapsed} of {timeout} have passed for {node}"));
+            fire!(cx, NotYet, elapsed, timeout, node);
             return cx.set_timer(Timer::Suspect(node), exactly(Span(timeout.0 - elapsed.0)));
         }
         if cx.config().has(Flaw::NeverDeclares) {
-            return cx.fire(Rule::NotYet, || format!("{node} may still refute it"));
+            return fire!(cx, NotYet::Case2, node);
         }
         let (by, incarnation) = (self.me, member.incarnation);
         self.declare_failed(

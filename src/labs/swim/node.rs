@@ -4,11 +4,12 @@ use faultline_kit::detection::beat::Beat;
 use faultline_kit::detection::pairs::Opinion;
 use faultline_kit::detection::suspicion::Suspicion;
 use faultline_kit::detection::{next_beat_within, remaining_wait};
+use faultline_kit::fire;
 use faultline_sim::{Cx, Field, LinkSettings, Look, NodeId, NodeView, Protocol, Time, exactly};
 
 use super::config::{Config, TimerSettings};
 use super::message::{Command, Fault, MemberStatus, MessageKind, Msg, Timer, Update};
-use super::rules::Rule;
+use super::rules::{Rule, reasons};
 use super::variants::Flaw;
 
 /// A node of the cluster.
@@ -98,7 +99,7 @@ impl Protocol for Node {
             gossip_queue: Vec::new(),
             timer_settings: cx.config().timer_settings(),
         };
-        cx.fire(Rule::Join, || format!("{me} has started, and this is incarnation {incarnation}"));
+        fire!(cx, Join, incarnation);
         node.enqueue_gossip(
             Update { node: me, status: MemberStatus::Alive, incarnation, origin: me },
             cx,
@@ -150,9 +151,7 @@ impl Protocol for Node {
 
     fn on_fault(&mut self, Fault::Slander(node): Fault, cx: &mut Cx<'_, Node>) {
         let (me, incarnation) = (self.me, self.member(node).map_or(0, |member| member.incarnation));
-        cx.fire(Rule::Slander, || {
-            format!("{me} claims that {node} has failed, without any evidence")
-        });
+        fire!(cx, Slander, node);
         self.enqueue_gossip(
             Update { node, status: MemberStatus::Failed, incarnation, origin: me },
             cx,
@@ -213,9 +212,7 @@ impl Node {
             return;
         }
         let [period, least, most, heartbeat_timeout] = waits;
-        cx.fire(Rule::NewSettings, || {
-            format!("a period now lasts {period}, and a suspicion {least} to {most}")
-        });
+        fire!(cx, NewSettings, period, least, most);
         cx.set_timer(Timer::Period, exactly(period));
         // If the period was just shortened, each member's next heartbeat may still come after the old, longer period.
         let due = next_beat_within(before[0], period);
@@ -242,8 +239,8 @@ impl Node {
         let period = cx.config().period;
         cx.set_timer(Timer::Period, exactly(period));
         if cx.config().all_to_all {
-            let (me, incarnation) = (self.me, self.incarnation);
-            cx.fire(Rule::SendHeartbeat, || format!("a new period of {me} starts"));
+            let incarnation = self.incarnation;
+            fire!(cx, SendHeartbeat);
             return cx.broadcast(Msg {
                 kind: MessageKind::Heartbeat,
                 incarnation,
@@ -257,7 +254,7 @@ impl Node {
             self.last_sequence_number += 1;
             let number = self.last_sequence_number;
             self.probe = Some(Probe { target, sequence_number: number });
-            cx.fire(Rule::Probe, || format!("it is {target}'s turn"));
+            fire!(cx, Probe, target);
             self.send_with_gossip(target, MessageKind::Ping(number), cx);
             cx.set_timer(Timer::Answer, exactly(cx.config().timeout));
         }
@@ -302,12 +299,12 @@ impl Node {
         let index = cx.pick(failed.len() as u64) as usize;
         let target = failed[index];
         self.last_sequence_number += 1;
-        cx.fire(Rule::Knock, || format!("{target} may be up or reachable again"));
+        fire!(cx, Knock, target);
         self.send_with_gossip(target, MessageKind::Ping(self.last_sequence_number), cx);
     }
 
     fn on_ping(&mut self, from: NodeId, number: u64, cx: &mut Cx<'_, Node>) {
-        cx.fire(Rule::Answer, || format!("{from} asks whether it is up"));
+        fire!(cx, Answer, from);
         self.send_with_gossip(from, MessageKind::Ack(number), cx);
     }
 
@@ -315,16 +312,14 @@ impl Node {
         if self.probe.is_some_and(|probe| probe.sequence_number == number) {
             self.probe = None;
             cx.cancel_timer(Timer::Answer);
-            return cx.fire(Rule::HearAnswer, || format!("{from} has answered ping {number}"));
+            return fire!(cx, HearAnswer, from, number);
         }
         let relayed = self.relayed_probes.iter().position(|(own, ..)| *own == number);
         let Some(index) = relayed else {
-            return cx.fire(Rule::IgnoreAnswer, || format!("ping {number} is no longer pending"));
+            return fire!(cx, IgnoreAnswer, number);
         };
         let (_, requester, requester_number) = self.relayed_probes.remove(index);
-        cx.fire(Rule::PassOn, || {
-            format!("{from} has answered, and {requester} is waiting for that")
-        });
+        fire!(cx, PassOn, from, requester);
         self.send_with_gossip(requester, MessageKind::Ack(requester_number), cx);
     }
 
@@ -343,9 +338,7 @@ impl Node {
             helpers.push(others.swap_remove(index));
         }
         let count = helpers.len();
-        cx.fire(Rule::AskHelpers, || {
-            format!("{target} has not answered; {count} others are asked to probe it")
-        });
+        fire!(cx, AskHelpers, target, count);
         for helper in helpers {
             self.send_with_gossip(helper, MessageKind::PingReq(number, target), cx);
         }
@@ -364,7 +357,7 @@ impl Node {
             self.relayed_probes.remove(0);
         }
         self.relayed_probes.push((number, from, requester_number));
-        cx.fire(Rule::Help, || format!("{from} got no answer from {target}"));
+        fire!(cx, Help, from, target);
         self.send_with_gossip(target, MessageKind::Ping(number), cx);
     }
 
@@ -382,14 +375,12 @@ impl Node {
                 incarnation: member.incarnation,
                 origin: self.me,
             };
-            cx.fire(Rule::IgnoreOldNews, || {
-                format!("{from} was declared failed and has not refuted it")
-            });
+            fire!(cx, IgnoreOldNews::Case2, from);
             let (incarnation, news) = (self.incarnation, vec![update]);
             return cx.send(from, Msg { kind: MessageKind::Ping(0), incarnation, updates: news });
         }
         member.last_heartbeat = cx.now();
-        cx.fire(Rule::HearHeartbeat, || format!("{from} sent a heartbeat"));
+        fire!(cx, HearHeartbeat, from);
         cx.set_timer(Timer::Suspect(from), exactly(cx.config().heartbeat_timeout()));
     }
 

@@ -2,10 +2,11 @@
 
 use std::collections::{BTreeMap, VecDeque};
 
+use faultline_kit::fire;
 use faultline_kit::path::{Job, Key, Outcome, PathCx, Step, Validity};
 use faultline_sim::Time;
 
-use super::rules::Rule;
+use super::rules::{Rule, reasons};
 use super::shop::{CallPurpose, RequestState, Shop, fire_rule};
 
 /// Number of purchases retained. A real bank would keep their keys for days.
@@ -49,7 +50,7 @@ impl Bank {
             .or_insert_with(|| (now, Vec::new()));
         let (since, first) = (*since, keys.is_empty());
         if keys.contains(&key) && !cx.config().is_printed() {
-            fire_rule(cx, Rule::KnowCharge, || format!("{key} was charged at {since}"));
+            fire!(cx, KnowCharge, key, since);
             return Step::Answer(Outcome::Ok);
         }
         let rule = if cx.config().is_printed() && !first {

@@ -1,11 +1,12 @@
 //! Brownout at the gateway: turns features off when threads run short.
 
+use faultline_kit::fire;
 use faultline_kit::path::PathCx;
 
 use super::config::Config;
 use super::feature::{Feature, PAGE_FEATURES};
 use super::mechanism::{BrownoutOrder, DimmerDecision};
-use super::rules::Rule;
+use super::rules::{Rule, reasons};
 use super::shop::{Gateway, Shop, fire_rule};
 use super::variants::Flaw;
 
@@ -35,9 +36,7 @@ impl Shop {
             }
             DimmerDecision::RestoreOne => {
                 let feature = order[level - 1];
-                fire_rule(cx, Rule::TakeBack, || {
-                    format!("there are enough threads for {} again", feature.name())
-                });
+                fire!(cx, TakeBack, feature = feature.name());
             }
         }
     }

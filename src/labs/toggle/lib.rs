@@ -187,62 +187,16 @@ pub static LAB: Lab = Lab {
     ..Lab::EMPTY
 };
 
-static SCENARIOS: &[Scenario] = &[
-    Scenario {
-        id: "an-outage-that-costs-little",
-        title: "An outage that costs little",
-        shows: "The recommendation service is down. Pages show best sellers instead, nobody waits, and the recommendations come back with \
-                the service.",
-        script: include_str!("scenarios/an-outage-that-costs-little.txt"),
-    },
-    Scenario {
-        id: "one-bad-request",
-        title: "One invalid request",
-        shows: "A request for an unknown user gets the best sellers. All other users still get their recommendations.",
-        script: include_str!("scenarios/one-bad-request.txt"),
-    },
-    Scenario {
-        id: "off-is-off",
-        title: "Off means off",
-        shows: "The operator turns a feature off. Neither a deploy nor a working service turns it on again.",
-        script: include_str!("scenarios/off-is-off.txt"),
-    },
-    Scenario {
-        id: "less-room",
-        title: "Fewer threads",
-        shows: "The gateway loses half of its threads. It turns off the recommendations, and that is enough.",
-        script: include_str!("scenarios/less-room.txt"),
-    },
-    Scenario {
-        id: "less-room-wrong-order",
-        title: "Fewer threads, wrong order",
-        shows: "The least valuable feature goes first. It saves too little thread time, so more have to go.",
-        script: include_str!("scenarios/less-room-wrong-order.txt"),
-    },
-    Scenario {
-        id: "less-room-all-or-nothing",
-        title: "Fewer threads, all features on",
-        shows: "No feature is turned off. Some users get full pages late, and the others get none.",
-        script: include_str!("scenarios/less-room-all-or-nothing.txt"),
-    },
-    Scenario {
-        id: "charged-once",
-        title: "Charged once, despite a failure",
-        shows: "The bank is slow. The wallet charges and times out, and the card charges too. With one key, the bank charges only once.",
-        script: include_str!("scenarios/charged-once.txt"),
-    },
-    Scenario {
-        id: "as-printed-for-ever",
-        title: "As printed: off for ever",
-        shows: "After one exception, the course's manager leaves the recommendations off, although their service works.",
-        script: include_str!("scenarios/as-printed-for-ever.txt"),
-    },
-    Scenario {
-        id: "as-printed-charged-twice",
-        title: "As printed: charged twice",
-        shows: "The same slow bank with the course's manager: one purchase is charged twice, and then the wallet is off.",
-        script: include_str!("scenarios/as-printed-charged-twice.txt"),
-    },
+static SCENARIOS: &[Scenario] = faultline_kit::scenarios![
+    "an-outage-that-costs-little",
+    "one-bad-request",
+    "off-is-off",
+    "less-room",
+    "less-room-wrong-order",
+    "less-room-all-or-nothing",
+    "charged-once",
+    "as-printed-for-ever",
+    "as-printed-charged-twice",
 ];
 
 fn start(setup: &Setup) -> Result<Box<dyn Run>, String> {

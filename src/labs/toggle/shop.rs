@@ -1,6 +1,7 @@
 //! Connects the toggles to the request path: the gateway assembles pages, the services provide features, and the bank
 //! makes charges.
 
+use faultline_kit::fire;
 use faultline_kit::path::shares::ClassCounts;
 use faultline_kit::path::{
     AfterCall, CallId, CallResult, Job, Load, Mechanism, Nothing, Outcome, PathCx, Rejection,
@@ -19,7 +20,7 @@ use super::mechanism::{
 };
 use super::message::{Command, FeatureName};
 use super::printed::{Fallback, PrintedManager};
-use super::rules::Rule;
+use super::rules::{Rule, reasons};
 use super::variants::Flaw;
 use super::view;
 
@@ -233,7 +234,7 @@ impl Mechanism for Shop {
         match (Feature::from_name(&name.0), self.gateway.printed_manager.is_some()) {
             (None, false) => {
                 let FeatureName(name) = name;
-                fire_rule(cx, Rule::RefuseUnknown, || format!("there is no feature “{name}”"));
+                fire!(cx, RefuseUnknown, name);
             }
             (Some(feature), false) => self.on_operator_command(&command, feature, cx),
             (feature, true) => self.on_operator_command_printed(&command, feature, cx),
@@ -314,7 +315,7 @@ impl Shop {
         if cx.config().has(Flaw::NewKey) {
             let old = job.key;
             job.key = Bank::alternate_key(old);
-            fire_rule(cx, Rule::NewKey, || format!("{old} now has the key of {}", job.key));
+            fire!(cx, NewKey, old, key = job.key);
         }
         let timeout = (!cx.config().is_printed()).then_some(cx.config().user_timeout);
         call_step(BANK, timeout, CallPurpose::Card)
@@ -408,21 +409,12 @@ impl Shop {
         let (key, name, simple) = (job.key, feature.name(), feature.labels().1);
         if let Some(printed) = &self.gateway.printed_manager {
             if !printed.has_fallback(name) {
-                fire_rule(cx, Rule::PrintedFalsy, || {
-                    format!(
-                        "the cache of {name} is empty, which ends {key} with a FeatureUnavailableError"
-                    )
-                });
+                fire!(cx, PrintedFalsy, name, key);
                 return Err(Outcome::Failed);
             }
-            fire_rule(cx, Rule::PrintedFallback, || format!("{key} gets the fallback: {simple}"));
+            fire!(cx, PrintedFallback, key, simple);
         } else if let Some(outcome) = failed {
-            fire_rule(cx, Rule::FallBack, || {
-                format!(
-                    "the call for {name} {}, so {key} gets the fallback: {simple}",
-                    outcome.ended()
-                )
-            });
+            fire!(cx, FallBack, name, key, simple, ended = outcome.ended());
         }
         self.counts.bad[feature.index()] += 1;
         job.note.value_served += feature.value_points().1;
@@ -466,14 +458,10 @@ impl Shop {
             HealthDecision::Counted | HealthDecision::ProbeSucceeded(_)
                 if failed == Some(false) => {}
             HealthDecision::Counted | HealthDecision::ProbeSucceeded(_) => {
-                fire_rule(cx, Rule::RecordFailure, || format!("the call for {name} {ended}"));
+                fire!(cx, RecordFailure, name, ended);
             }
-            HealthDecision::Ignored => fire_rule(cx, Rule::IgnoreOutcome, || {
-                format!("{key} {ended}, which says nothing about {name}")
-            }),
-            HealthDecision::Stale => fire_rule(cx, Rule::StaleOutcome, || {
-                format!("the call for {name} {ended}, but started before the toggle last changed")
-            }),
+            HealthDecision::Ignored => fire!(cx, IgnoreOutcome, key, ended, name),
+            HealthDecision::Stale => fire!(cx, StaleOutcome, name, ended),
             HealthDecision::Disabled { failed, calls } => {
                 let few = failed < settings.failures_needed();
                 let rule = if few { Rule::OneFailure } else { Rule::SwitchOff };
@@ -488,12 +476,10 @@ impl Shop {
                 }
             }
             HealthDecision::ProbeFailed => {
-                fire_rule(cx, Rule::StillOff, || format!("the probe of {name} {ended}"))
+                fire!(cx, StillOff, name, ended)
             }
             HealthDecision::Enabled => {
-                fire_rule(cx, Rule::SwitchOn, || {
-                    format!("{} probes of {name} in a row succeeded", settings.probes_needed)
-                });
+                fire!(cx, SwitchOn, name, probes_needed = settings.probes_needed);
                 self.gateway.failure_counts[feature.index()] = 0;
                 cx.trust(feature.service());
             }
@@ -510,9 +496,7 @@ impl Shop {
             Command::On(_) => true,
             Command::Register(_) => {
                 let word = if toggle.enabled_by_operator { "on" } else { "off" };
-                fire_rule(cx, Rule::RegisterAgain, || {
-                    format!("the operator has turned {name} {word}")
-                });
+                fire!(cx, RegisterAgain, name, word);
                 return;
             }
         };
@@ -538,7 +522,7 @@ impl Shop {
     ) -> Option<Ticket> {
         let ticket = Ticket { generation: 0, is_probe: false };
         if enabled {
-            fire_rule(cx, Rule::PrintedPrimary, || format!("{} is enabled", feature.name()));
+            fire!(cx, PrintedPrimary, feature = feature.name());
         }
         enabled.then_some(ticket)
     }
@@ -553,7 +537,7 @@ impl Shop {
         let (took, limit) = (result.took, cx.config().timeout);
         let (key, name, ended) = (job.key, feature.name(), result.outcome.ended());
         if took > limit {
-            fire_rule(cx, Rule::PrintedWaits, || format!("{name} took {took} for {key}"));
+            fire!(cx, PrintedWaits, name, took, key);
         }
         if result.outcome.is_good() {
             return;
@@ -564,12 +548,8 @@ impl Shop {
             cx.suspect(feature.service());
         }
         printed.disable_feature(name);
-        fire_rule(cx, Rule::PrintedException, || {
-            format!("{key} raised an exception, so {name} is off")
-        });
-        fire_rule(cx, Rule::PrintedCauseLost, || {
-            format!("the call for {name} {ended}, and the error is not recorded")
-        });
+        fire!(cx, PrintedException, key, name);
+        fire!(cx, PrintedCauseLost, name, ended);
     }
 
     fn on_operator_command_printed(
@@ -584,27 +564,21 @@ impl Shop {
         let wanted = match (command, feature) {
             (Command::Off(_), None) => {
                 printed.disable_feature(name);
-                return fire_rule(cx, Rule::PrintedGhost, || {
-                    format!("toggles[\"{name}\"] = False")
-                });
+                return fire!(cx, PrintedGhost, name);
             }
             (Command::Off(_), Some(_)) => {
                 printed.disable_feature(name);
-                fire_rule(cx, Rule::PrintedDisable, || format!("toggles[\"{name}\"] = False"));
+                fire!(cx, PrintedDisable, name);
                 false
             }
             (Command::On(_), _) => {
-                fire_rule(cx, Rule::PrintedNoEnable, || {
-                    format!("there is no function that enables {name}")
-                });
+                fire!(cx, PrintedNoEnable, name);
                 true
             }
             (Command::Register(_), Some(feature)) => {
                 let fallback = printed.fallback_behaviors.get(feature.name()).copied();
                 printed.register_feature(feature.name(), fallback.unwrap_or(Fallback::Function));
-                return fire_rule(cx, Rule::PrintedRegister, || {
-                    format!("toggles[\"{name}\"] = True")
-                });
+                return fire!(cx, PrintedRegister, name);
             }
             // A deploy cannot register a feature that does not exist.
             (Command::Register(_), None) => return,

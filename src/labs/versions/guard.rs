@@ -1,13 +1,14 @@
 //! The guard between the users and the versions. It acts as a voter or a recovery block, and checks every answer before
 //! the users get it.
 
+use faultline_kit::fire;
 use faultline_sim::{Cx, NodeId, exactly};
 
 use super::config::{Config, ToleranceMethod};
 use super::message::{Msg, Timer};
 use super::node::{Node, USERS, VERSIONS, version_index};
 use super::programs::Numbers;
-use super::rules::Rule;
+use super::rules::reasons;
 use super::variants::Flaw;
 
 /// The guard's state for the latest request.
@@ -66,7 +67,7 @@ impl Guard {
 
     pub fn on_request(&mut self, request: u64, numbers: Numbers, cx: &mut Cx<'_, Node>) {
         if request <= self.request_id {
-            return cx.fire(Rule::OldRequest, || "it has already received this request".into());
+            return fire!(cx, OldRequest);
         }
         let method = cx.config().method();
         *self = Guard {
@@ -77,11 +78,11 @@ impl Guard {
         };
         match method {
             ToleranceMethod::Vote => {
-                cx.fire(Rule::AskAll, || format!("{} goes to all three", self.checkpoint));
+                fire!(cx, AskAll, checkpoint = self.checkpoint);
                 (0..VERSIONS.len()).for_each(|version| self.start_version(version, cx));
             }
             ToleranceMethod::RecoveryBlock => {
-                cx.fire(Rule::SaveNumbers, || format!("{} is saved", self.checkpoint));
+                fire!(cx, SaveNumbers, checkpoint = self.checkpoint);
                 self.start_version(0, cx);
             }
         }
@@ -107,12 +108,12 @@ impl Guard {
         cx.trust(from);
         let version = version_index(from);
         if request != self.request_id || self.attempts[version] != VersionAttempt::Working {
-            return cx.fire(Rule::LateResult, || format!("it is no longer waiting for {from}"));
+            return fire!(cx, LateResult, from);
         }
         self.attempts[version] = result;
         match self.method {
             ToleranceMethod::Vote if self.attempts.contains(&VersionAttempt::Working) => {
-                cx.fire(Rule::KeepVote, || "other versions are still working".into());
+                fire!(cx, KeepVote);
             }
             ToleranceMethod::Vote => self.count_votes(cx),
             ToleranceMethod::RecoveryBlock => self.run_acceptance_test(version, cx),
@@ -125,7 +126,7 @@ impl Guard {
         for (version, node) in VERSIONS.into_iter().enumerate() {
             if self.attempts[version] == VersionAttempt::Working {
                 self.attempts[version] = VersionAttempt::TimedOut;
-                cx.fire(Rule::Silent, || format!("{node} has not answered for {timeout}"));
+                fire!(cx, Silent, node, timeout);
                 cx.time_out(node, timeout);
                 cx.suspect(node);
                 if self.method == ToleranceMethod::RecoveryBlock {
@@ -158,11 +159,11 @@ impl Guard {
         let enough = votes > voters / 2 || config.has(Flaw::TakesFirst);
         match best.filter(|_| enough) {
             Some(answer) => {
-                cx.fire(Rule::Majority, || format!("{votes} of {voters} say {answer}"));
+                fire!(cx, Majority, votes, voters, answer);
                 self.reply(answer, cx);
             }
             None => {
-                cx.fire(Rule::NoMajority, || format!("at most {votes} of {voters} agree"));
+                fire!(cx, NoMajority, votes, voters);
                 self.reply_with_error(cx);
             }
         }
@@ -180,7 +181,7 @@ impl Guard {
         let answer = match &self.attempts[version] {
             VersionAttempt::Answered(answer) => answer.clone(),
             VersionAttempt::Threw(left) => {
-                cx.fire(Rule::Catch, || format!("{node} left the numbers as {left}"));
+                fire!(cx, Catch, node, left);
                 self.working_copy = left.clone();
                 return self.try_next_version(version, cx);
             }
@@ -194,14 +195,14 @@ impl Guard {
         self.working_copy = answer.clone();
         let is_last = version + 1 == VERSIONS.len();
         if cx.config().is_printed() || is_last && cx.config().has(Flaw::TrustsLast) {
-            cx.fire(Rule::NoTest, || format!("{node} threw no exception"));
+            fire!(cx, NoTest, node);
             return self.reply(answer, cx);
         }
         let Some(rejection_reason) = test.rejection_reason(&self.checkpoint, &answer) else {
-            cx.fire(Rule::Accept, || format!("{answer}: {}", test.description()));
+            fire!(cx, Accept, answer, description = test.description());
             return self.reply(answer, cx);
         };
-        cx.fire(Rule::Refuse, || format!("{answer}: {rejection_reason}"));
+        fire!(cx, Refuse, answer, rejection_reason);
         self.attempts[version] = VersionAttempt::Refused(answer);
         self.try_next_version(version, cx);
     }
@@ -212,15 +213,15 @@ impl Guard {
         let next = failed + 1;
         let has_next = next < VERSIONS.len();
         if cx.config().is_printed() || cx.config().has(Flaw::SkipsRestore) {
-            cx.fire(Rule::LeaveNumbers, || format!("the numbers are now {}", self.working_copy));
+            fire!(cx, LeaveNumbers, working_copy = self.working_copy);
         } else if has_next || !cx.config().has(Flaw::LeavesMess) {
-            cx.fire(Rule::Restore, || format!("the numbers are {} again", self.checkpoint));
+            fire!(cx, Restore, checkpoint = self.checkpoint);
             self.working_copy = self.checkpoint.clone();
         }
         if has_next {
             return self.start_version(next, cx);
         }
-        cx.fire(Rule::AllFailed, || "no version is left".into());
+        fire!(cx, AllFailed);
         self.reply_with_error(cx);
     }
 

@@ -184,77 +184,18 @@ static STUDIES: &[Study] = &[Study {
     against: None,
 }];
 
-static SCENARIOS: &[Scenario] = &[
-    Scenario {
-        id: "one-errs-two-know-better",
-        title: "Two versions outvote the third",
-        shows: "Each version has a different mistake, so the one that is wrong is outvoted.",
-        script: include_str!("scenarios/one-errs-two-know-better.txt"),
-    },
-    Scenario {
-        id: "a-shared-mistake-wins",
-        title: "A shared mistake wins",
-        shows: "Two versions have the same mistake. The vote takes their answer, and the right one is outvoted.",
-        script: include_str!("scenarios/a-shared-mistake-wins.txt"),
-    },
-    Scenario {
-        id: "three-answers",
-        title: "Three answers, and no majority",
-        shows: "The input triggers a different mistake in each version. The checker reports that it \
-                has no answer.",
-        script: include_str!("scenarios/three-answers.txt"),
-    },
-    Scenario {
-        id: "a-thousand-requests",
-        title: "A thousand requests",
-        shows: "Each version is wrong on one request in ten. The vote fails on about 28 in 1000.",
-        script: include_str!("scenarios/a-thousand-requests.txt"),
-    },
-    Scenario {
-        id: "all-mistakes-are-shared",
-        title: "All mistakes are shared",
-        shows: "The versions are wrong as often as before, but on the same requests. The vote is \
-                no better than one version.",
-        script: include_str!("scenarios/all-mistakes-are-shared.txt"),
-    },
-    Scenario {
-        id: "the-test-notices",
-        title: "The acceptance test catches a mistake",
-        shows: "In a recovery block, the first answer lacks a number, so the input is restored \
-                and the second version runs.",
-        script: include_str!("scenarios/the-test-notices.txt"),
-    },
-    Scenario {
-        id: "printed-try-and-catch",
-        title: "As printed: try and catch",
-        shows: "Without an exception, a wrong answer reaches the users. With an exception, a \
-                number is still lost.",
-        script: include_str!("scenarios/printed-try-and-catch.txt"),
-    },
-    Scenario {
-        id: "too-strict",
-        title: "A test that is too strict",
-        shows: "The test rejects correct answers, so the users get none.",
-        script: include_str!("scenarios/too-strict.txt"),
-    },
-    Scenario {
-        id: "nearly-the-same",
-        title: "Nearly the same",
-        shows: "Three correct answers differ slightly. Without a tolerance, no two of them agree.",
-        script: include_str!("scenarios/nearly-the-same.txt"),
-    },
-    Scenario {
-        id: "two-versions-are-down",
-        title: "Two versions are down",
-        shows: "Two of three versions are a majority. One is not, even if its answer is correct.",
-        script: include_str!("scenarios/two-versions-are-down.txt"),
-    },
-    Scenario {
-        id: "refusals",
-        title: "What is ignored, and why",
-        shows: "Duplicated and late messages, and a fix for a version that has no mistake.",
-        script: include_str!("scenarios/refusals.txt"),
-    },
+static SCENARIOS: &[Scenario] = faultline_kit::scenarios![
+    "one-errs-two-know-better",
+    "a-shared-mistake-wins",
+    "three-answers",
+    "a-thousand-requests",
+    "all-mistakes-are-shared",
+    "the-test-notices",
+    "printed-try-and-catch",
+    "too-strict",
+    "nearly-the-same",
+    "two-versions-are-down",
+    "refusals",
 ];
 
 fn start(setup: &Setup) -> Result<Box<dyn Run>, String> {

@@ -1,11 +1,12 @@
 //! The users, who request one sort at a time.
 
+use faultline_kit::fire;
 use faultline_sim::{Cx, Span, exactly};
 
 use super::message::{Msg, Timer};
 use super::node::{GUARD, Node};
 use super::programs::{Numbers, generate_request};
-use super::rules::Rule;
+use super::rules::reasons;
 
 /// Maximum delay before the first request.
 const FIRST_REQUEST_DELAY: Span = Span::from_ms(500);
@@ -45,7 +46,7 @@ impl Users {
 
     pub fn send_request(&mut self, numbers: Numbers, cx: &mut Cx<'_, Node>) {
         let number = cx.unique();
-        cx.fire(Rule::Ask, || format!("the input is {numbers}"));
+        fire!(cx, Ask, numbers);
         cx.send(GUARD, Msg::Request(number, numbers.clone()));
         self.pending = Some((number, numbers));
         cx.cancel_timer(Timer::Ask);
@@ -54,18 +55,18 @@ impl Users {
 
     pub fn on_answer(&mut self, number: u64, answer: Option<Numbers>, cx: &mut Cx<'_, Node>) {
         if self.pending.as_ref().is_none_or(|(open, _)| *open != number) {
-            return cx.fire(Rule::LateAnswer, || "the request is no longer pending".into());
+            return fire!(cx, LateAnswer);
         }
         match &answer {
-            Some(answer) => cx.fire(Rule::GetAnswer, || format!("it is {answer}")),
-            None => cx.fire(Rule::GetNothing, || "no answer can be trusted".into()),
+            Some(answer) => fire!(cx, GetAnswer, answer),
+            None => fire!(cx, GetNothing),
         }
         self.finish_request(answer, cx);
     }
 
     pub fn on_timeout(&mut self, cx: &mut Cx<'_, Node>) {
         let request_timeout = cx.config().request_timeout();
-        cx.fire(Rule::GiveUp, || format!("no answer after {request_timeout}"));
+        fire!(cx, GiveUp, request_timeout);
         self.finish_request(None, cx);
     }
 

@@ -1,12 +1,13 @@
 //! One version of the sorting program, running on its own machine.
 
+use faultline_kit::fire;
 use faultline_sim::{Cx, Span, StepIndex};
 
 use super::config::FailureMode;
 use super::message::{Msg, Timer};
 use super::node::{Durable, GUARD, Node, initial_program};
 use super::programs::{Numbers, Program};
-use super::rules::Rule;
+use super::rules::reasons;
 
 #[derive(Clone, Debug)]
 pub struct Version {
@@ -33,7 +34,7 @@ impl Version {
 
     pub fn on_sort(&mut self, request: u64, numbers: Numbers, middle: bool, cx: &mut Cx<'_, Node>) {
         let technique = self.program.sorting_technique();
-        cx.fire(Rule::BeginSort, || format!("{numbers}, {technique}"));
+        fire!(cx, BeginSort, numbers, technique);
         self.task = Some(Task { request, numbers, wants_median: middle });
         let work = cx.config().work;
         cx.set_timer(Timer::Work, Span(work.0.div_ceil(2))..Span(work.0 + 1));
@@ -54,11 +55,11 @@ impl Version {
             cx.activate_dormant_fault(injected_at);
         }
         if self.last_answer_was_wrong && cx.config().mistakes == FailureMode::Exceptions {
-            cx.fire(Rule::Throw, || format!("it has turned {numbers} into {sorted}"));
+            fire!(cx, Throw, numbers, sorted);
             return cx.send(GUARD, Msg::Exception(request, sorted));
         }
         let answer = if middle { self.program.median(&sorted) } else { sorted };
-        cx.fire(Rule::Answer, || format!("{numbers} gives {answer}"));
+        fire!(cx, Answer, numbers, answer);
         cx.send(GUARD, Msg::Result(request, answer));
     }
 
@@ -68,9 +69,12 @@ impl Version {
             cx.cure_dormant_fault(before);
         }
         (self.program, self.bugs_injected_at) = (program, Some(cx.unique()));
-        cx.fire(Rule::NewProgram, || {
-            format!("it sorts {}, and {}", program.sorting_technique(), program.bug_description())
-        });
+        fire!(
+            cx,
+            NewProgram,
+            sorting_technique = program.sorting_technique(),
+            bug_description = program.bug_description()
+        );
         self.save(cx);
     }
 
@@ -80,10 +84,10 @@ impl Version {
             Some(injected_at) => {
                 self.program = initial_program(cx.me());
                 cx.cure_dormant_fault(injected_at);
-                cx.fire(Rule::Mend, || "all of its mistakes are fixed".into());
+                fire!(cx, Mend);
                 self.save(cx);
             }
-            None => cx.fire(Rule::NothingToMend, || "its program is already correct".into()),
+            None => fire!(cx, NothingToMend),
         }
     }
 

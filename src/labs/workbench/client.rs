@@ -2,6 +2,7 @@
 
 use std::ops::Range;
 
+use faultline_kit::fire;
 use faultline_sim::rng::mix;
 use faultline_sim::{Field, Look, NodeId, NodeView, Span, Time, exactly};
 use monty_types::MontyObject;
@@ -9,7 +10,7 @@ use monty_types::MontyObject;
 use crate::config::ProgramClass;
 use crate::message::{MessageKind, Msg, PlainValue};
 use crate::node::{COMPUTER_PREFIX, Context, Timer};
-use crate::rules::Rule;
+use crate::rules::{Rule, reasons};
 
 /// The pause between an answer and the next request.
 const THINK_TIME: Range<Span> = Span::from_ms(200)..Span::from_ms(500);
@@ -67,7 +68,7 @@ impl Client {
 
     pub fn on_timer(&mut self, cx: Context<'_, '_>) {
         if let Some(request) = self.request.filter(|_| self.is_waiting) {
-            cx.fire(Rule::NotServed, || format!("{} has not answered", request.to));
+            fire!(cx, NotServed, to = request.to);
             (self.is_waiting, self.was_served) = (false, Some(false));
             return cx.set_timer(Timer::Wake, THINK_TIME);
         }
@@ -89,7 +90,7 @@ impl Client {
         };
         let request = ClientRequest { id: cx.unique(), to, sent_at: cx.now(), operation };
         let msg = request.to_message();
-        cx.fire(Rule::Request, || format!("{msg} at {to}"));
+        fire!(cx, Request, msg, to);
         cx.send(to, msg);
         cx.set_timer(Timer::Wake, exactly(REQUEST_TIMEOUT));
         (self.request, self.answer, self.is_waiting) = (Some(request), None, true);
@@ -103,7 +104,7 @@ impl Client {
             {
                 (value, request)
             }
-            _ => return cx.fire(Rule::TooLate, || "the request is no longer pending".into()),
+            _ => return fire!(cx, TooLate),
         };
         let is_served = request.is_success_answer(&value, cx);
         let rule = if is_served { Rule::Served } else { Rule::NotServed };

@@ -2,12 +2,13 @@
 
 use monty_types::MontyObject;
 
+use faultline_kit::fire;
 use faultline_sim::rng::mix;
 use faultline_sim::{Field, Look, NodeId, NodeView, Ppm, SharedVec};
 
 use super::message::{Msg, PaymentError, PlainValue};
 use super::node::{Context, Disk};
-use super::rules::Rule;
+use super::rules::reasons;
 
 #[derive(Clone, Debug)]
 pub struct PaymentService {
@@ -63,14 +64,14 @@ impl PaymentService {
         };
         let is_valid = request.get("valid") == Some(&MontyObject::Bool(true));
         let Some(order) = self.last_order.filter(|_| is_valid) else {
-            cx.fire(Rule::RefuseInvalid, || format!("{request} is not a valid order"));
+            fire!(cx, RefuseInvalid, request);
             return Err(PaymentError::Invalid);
         };
         let all = Ppm::percent(100).0;
         self.success_credit += all.saturating_sub(self.failure_rate.0);
         if self.success_credit < all {
             cx.activate_fault("failing");
-            cx.fire(Rule::Unavailable, || format!("{} of its calls fail", self.failure_rate));
+            fire!(cx, Unavailable, failure_rate = self.failure_rate);
             return Err(PaymentError::Unavailable);
         }
         self.success_credit -= all;
@@ -78,10 +79,10 @@ impl PaymentService {
         if key.is_some()
             && let Some(earlier) = self.charges.iter().rfind(|charge| charge.key == key)
         {
-            cx.fire(Rule::RepeatReceipt, || format!("order {} had the same key", earlier.order));
+            fire!(cx, RepeatReceipt, order = earlier.order);
             return Ok(receipt(earlier.order));
         }
-        cx.fire(Rule::Charge, || format!("order {order}"));
+        fire!(cx, Charge, order);
         self.charges.push(Charge { order, key });
         cx.save(Disk { charges: self.charges.clone(), ..Disk::default() });
         Ok(receipt(order))

@@ -1,12 +1,13 @@
 //! A user who places one order after another, and is served when the receipt comes back.
 
+use faultline_kit::fire;
 use faultline_sim::{Field, Look, NodeId, NodeView, Span, exactly};
 
 use super::config::ProgramClass;
 use super::message::{MessageKind, Msg, PlainValue};
 use super::node::{COMPUTER_PREFIX, Context, Timer};
 use super::payments::receipt;
-use super::rules::Rule;
+use super::rules::reasons;
 
 /// The pause between an answer and the next order.
 const THINK_TIME: std::ops::Range<Span> = Span::from_ms(400)..Span::from_ms(800);
@@ -33,7 +34,7 @@ impl User {
 
     pub fn on_timer(&mut self, cx: Context<'_, '_>) {
         if let Some(order) = self.pending_order {
-            cx.fire(Rule::NotServed, || format!("order {order} has no answer"));
+            fire!(cx, NotServed::Case2, order);
             self.last_answer = None;
             return self.finish_order(false, cx);
         }
@@ -44,9 +45,7 @@ impl User {
 
     pub fn send_order(&self, is_valid: bool, cx: Context<'_, '_>) {
         let order = cx.unique();
-        cx.fire(Rule::Order, || {
-            format!("order {order}{}", if is_valid { "" } else { ", invalid" })
-        });
+        fire!(cx, Order, order, is_valid = if is_valid { "" } else { ", invalid" });
         let value = PlainValue::new_order(order, is_valid);
         cx.send(
             self.shop,
@@ -59,14 +58,14 @@ impl User {
             Msg::Answer { value, call } if self.pending_order == Some(call) => {
                 let is_served = value == receipt(call);
                 if is_served {
-                    cx.fire(Rule::Served, || format!("{value} for order {call}"));
+                    fire!(cx, Served, value, call);
                 } else {
-                    cx.fire(Rule::NotServed, || format!("the answer is \"{value}\""));
+                    fire!(cx, NotServed::Case3, value);
                 }
                 self.last_answer = Some(value);
                 self.finish_order(is_served, cx);
             }
-            _ => cx.fire(Rule::TooLate, || "the order is no longer pending".into()),
+            _ => fire!(cx, TooLate::Case4),
         }
     }
 

@@ -184,6 +184,11 @@ impl<P: Protocol> World<P> {
         self.nodes.effects.fired_rules.iter().copied()
     }
 
+    /// Returns the line of source code that decided each rule of the last step, if that step was recorded with its text.
+    pub fn deciding_lines(&self) -> &[&'static std::panic::Location<'static>] {
+        &self.nodes.effects.deciding_lines
+    }
+
     /// Returns the messages that the last step sent, with their content. Duplicates made by the network are excluded.
     pub fn last_sent(&self) -> impl Iterator<Item = (&Flight, &P::Msg)> {
         self.core.last_step.sent.iter().filter_map(|&index| {

@@ -249,7 +249,9 @@ impl<P: Protocol> ProtocolNodes<P> {
         let Some(record) = core.full_record() else { return };
         record.picks.append(&mut self.effects.random_picks);
         reserve_if_empty(&mut record.fired, self.effects.fired_rules.len());
-        for (rule, because) in self.effects.fired_rules.iter().zip(self.effects.reasons.drain(..)) {
+        let mut reasons = self.effects.reasons.drain(..);
+        for rule in &self.effects.fired_rules {
+            let because = reasons.next().unwrap_or_default();
             record.fired.push(Firing { rule: (*rule).into(), because });
         }
     }

@@ -2,11 +2,12 @@
 
 use std::rc::Rc;
 
+use faultline_kit::fire;
 use faultline_sim::{Cx, NodeId, Time, exactly};
 
 use super::super::message::{Msg, Timer};
 use super::super::node::{Durable, Node};
-use super::super::rules::Rule;
+use super::super::rules::reasons;
 use super::super::variants::Flaw;
 use super::channel::{Channel, MAX_UNACKNOWLEDGED_MESSAGES};
 use super::{ChannelMsg, INITIAL_BALANCE, SnapshotId};
@@ -108,7 +109,7 @@ impl Branch {
             branch.restore_snapshot(0, cx);
         } else if branch.durable.snapshots.is_empty() {
             cx.suspect(cx.me());
-            cx.fire(Rule::NothingLeft, || "its disk is empty".into());
+            fire!(cx, NothingLeft);
         } else if cx.me() == INITIATOR {
             branch.roll_back_all(cx);
         } else {
@@ -173,7 +174,7 @@ impl Branch {
             })
             .collect();
         if !open.is_empty() {
-            cx.fire(Rule::SendAgain, || format!("unacknowledged messages: {}", open.len()));
+            fire!(cx, SendAgain, count = open.len());
         }
         for (to, number, payload) in open {
             cx.send(to, Msg::Sequenced { epoch, number, payload });
@@ -195,16 +196,14 @@ impl Branch {
                 if let Some(state) = &mut self.volatile {
                     state.channels[branch_index(from)].acknowledge(number);
                 }
-                cx.fire(Rule::LetterIsHeard, || format!("{from} has received message {number}"));
+                fire!(cx, LetterIsHeard, from, number);
             }
             Msg::Help { epoch } if epoch == self.durable.epoch && self.volatile.is_some() => {
                 self.roll_back_all(cx);
             }
             Msg::Sequenced { epoch, .. } | Msg::Ack { epoch, .. } | Msg::Help { epoch } => {
                 let own = self.durable.epoch;
-                cx.fire(Rule::IgnoreEpoch, || {
-                    format!("it is from epoch {epoch}, and this is epoch {own}")
-                });
+                fire!(cx, IgnoreEpoch, epoch, own);
             }
             Msg::Result(_) => panic!("results are never sent to a branch"),
         }
@@ -219,17 +218,17 @@ impl Branch {
     ) {
         let epoch = self.durable.epoch;
         let Some(state) = &mut self.volatile else {
-            return cx.fire(Rule::IgnoreEpoch, || "this branch does not know its balance".into());
+            return fire!(cx, IgnoreEpoch::Case2);
         };
         let channel = &mut state.channels[branch_index(from)];
         let ready = channel.receive(number, payload);
         let received = channel.delivered_count;
         cx.send(from, Msg::Ack { epoch, number: received });
         if ready.is_empty() {
-            cx.fire(Rule::NotInOrder, || match number > received {
-                true => format!("a message before no. {number} is missing"),
-                false => format!("message {number} is a duplicate"),
-            });
+            match number > received {
+                true => fire!(cx, NotInOrder, number),
+                false => fire!(cx, NotInOrder::Case2, number),
+            }
         }
         for payload in ready {
             match payload {
@@ -258,14 +257,14 @@ impl Branch {
         let state = self.volatile.as_mut().expect("the balance was checked above");
         let open = state.channels[branch_index(to)].unacknowledged.len();
         if money == 0 || open >= MAX_UNACKNOWLEDGED_MESSAGES {
-            return cx.fire(Rule::KeepMoney, || match money {
-                0 => "its balance is 0".into(),
-                _ => format!("{to} has not acknowledged {open} messages"),
-            });
+            return match money {
+                0 => fire!(cx, KeepMoney),
+                _ => fire!(cx, KeepMoney::Case2, to, open),
+            };
         }
         let amount = 1 + cx.pick(money.min(MAX_TRANSFER_AMOUNT));
         state.balance -= amount;
-        cx.fire(Rule::GiveMoney, || format!("{to} gets {amount} of its {money}"));
+        fire!(cx, GiveMoney, to, amount, money);
         self.send_reliably(to, ChannelMsg::Money(amount), cx);
     }
 
@@ -280,16 +279,10 @@ impl Branch {
             Some(recording) if !cx.config().has(Flaw::ForgetsMessages) => {
                 recording.snapshot.in_transit.push((from, money));
                 let active_recording = recording.snapshot.id;
-                cx.fire(Rule::NoteUnderWay, || {
-                    format!(
-                        "{money} from {from} were in transit during snapshot {active_recording}"
-                    )
-                });
+                fire!(cx, NoteUnderWay, money, from, active_recording);
             }
             Some(_) | None => {
-                cx.fire(Rule::GetMoney, || {
-                    format!("{from} sent {money}; the balance is now {now}")
-                });
+                fire!(cx, GetMoney, from, money, now);
             }
         }
     }
@@ -304,13 +297,13 @@ impl Branch {
         let others = cx.peers().to_vec();
         let Some(state) = self.volatile.as_mut().filter(|state| state.pending_branches.is_empty())
         else {
-            return cx.fire(Rule::NotRunning, || "the last snapshot is not complete yet".into());
+            return fire!(cx, NotRunning);
         };
         state.pending_branches = [vec![INITIATOR], others].concat();
         let (snapshot_id, last) =
             (self.durable.last_started_snapshot + 1, self.durable.last_complete_snapshot);
         self.durable_mut().last_started_snapshot = snapshot_id;
-        cx.fire(Rule::BeginCut, || format!("a new snapshot is due, no. {snapshot_id}"));
+        fire!(cx, BeginCut, snapshot_id);
         self.record_local_snapshot(snapshot_id, last, None, cx);
     }
 
@@ -333,7 +326,7 @@ impl Branch {
         state.recording = Some(SnapshotInProgress { snapshot, awaited_markers: open });
         self.durable_mut().snapshots.retain(|snapshot| snapshot.id >= last);
         self.persist(cx);
-        cx.fire(Rule::SaveBalance, || format!("its balance is {money} at this moment"));
+        fire!(cx, SaveBalance, money);
         if !alone || cx.me() == INITIATOR {
             for to in others {
                 self.send_reliably(to, ChannelMsg::Marker { snapshot_id, last_complete: last }, cx);
@@ -354,9 +347,7 @@ impl Branch {
         match state.recording.as_mut().filter(|recording| recording.snapshot.id == snapshot_id) {
             Some(recording) => {
                 recording.awaited_markers.retain(|open| *open != from);
-                cx.fire(Rule::CloseChannel, || {
-                    format!("messages that {from} sends from now on are not part of snapshot {snapshot_id}")
-                });
+                fire!(cx, CloseChannel, from, snapshot_id);
                 self.finish_local_snapshot(cx);
             }
             None => self.record_local_snapshot(snapshot_id, last, Some(from), cx),
@@ -375,9 +366,7 @@ impl Branch {
         let (snapshot_id, all) = (snapshot.id, snapshot.total());
         self.durable_mut().snapshots.push(snapshot);
         self.persist(cx);
-        cx.fire(Rule::EndShare, || {
-            format!("all markers have arrived; its part of snapshot {snapshot_id} is {all}")
-        });
+        fire!(cx, EndShare, snapshot_id, all);
         match cx.me() == INITIATOR {
             true => self.on_snapshot_saved(INITIATOR, snapshot_id, cx),
             false => self.send_reliably(INITIATOR, ChannelMsg::Saved(snapshot_id), cx),
@@ -390,19 +379,19 @@ impl Branch {
         state.pending_branches.retain(|missing| *missing != from);
         let left = state.pending_branches.len();
         if left > 0 {
-            return cx.fire(Rule::ShareIsSaved, || format!("{left} of them have not saved it yet"));
+            return fire!(cx, ShareIsSaved, left);
         }
         self.durable_mut().last_complete_snapshot = snapshot_id;
         self.persist(cx);
         self.last_event = BranchEvent::SnapshotComplete(snapshot_id);
-        cx.fire(Rule::CutIsComplete, || format!("all branches have saved snapshot {snapshot_id}"));
+        fire!(cx, CutIsComplete, snapshot_id);
     }
 
     // ---- Rollback ----
 
     fn request_rollback(&mut self, cx: &mut Cx<'_, Node>) {
         let epoch = self.durable.epoch;
-        cx.fire(Rule::AskToGoBack, || "its balance was only in memory".into());
+        fire!(cx, AskToGoBack);
         cx.send(INITIATOR, Msg::Help { epoch });
     }
 
@@ -417,11 +406,7 @@ impl Branch {
         self.restore_snapshot(snapshot_id, cx);
         self.last_event = BranchEvent::RolledBack(snapshot_id);
         cx.trust(cx.me());
-        cx.fire(Rule::TakeAllBack, || {
-            format!(
-                "a branch has lost its balance; epoch {epoch} starts from snapshot {snapshot_id}"
-            )
-        });
+        fire!(cx, TakeAllBack, epoch, snapshot_id);
         for to in cx.peers().to_vec() {
             self.send_reliably(to, ChannelMsg::RollBack(snapshot_id), cx);
         }
@@ -435,9 +420,7 @@ impl Branch {
         cx: &mut Cx<'_, Node>,
     ) {
         if !self.restore_snapshot(snapshot_id, cx) {
-            return cx.fire(Rule::NothingLeft, || {
-                format!("there is no part of snapshot {snapshot_id} on its disk")
-            });
+            return fire!(cx, NothingLeft::Case2, snapshot_id);
         }
         let durable = self.durable_mut();
         durable.epoch = epoch;
@@ -448,8 +431,6 @@ impl Branch {
         let money = state.balance;
         cx.trust(cx.me());
         cx.send(from, Msg::Ack { epoch, number: 1 });
-        cx.fire(Rule::GoBack, || {
-            format!("its balance in snapshot {snapshot_id} was {money}, with the money in transit")
-        });
+        fire!(cx, GoBack, snapshot_id, money);
     }
 }

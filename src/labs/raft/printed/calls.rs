@@ -1,5 +1,6 @@
 //! The election thread and the heartbeat thread. Each makes blocking calls to one peer at a time.
 
+use faultline_kit::fire;
 use faultline_sim::{Cx, NodeId, Time, exactly};
 
 use super::super::log::{Index, Position, Term};
@@ -7,7 +8,7 @@ use super::super::message::{AppendEntries, RequestVote, RequestVoteReply};
 use super::super::node::{LeaderExtensions, Node, Progress, Role, Timer};
 use super::message::RpcBody;
 use super::node::{PrintedServer, fire_rule, report_false_majority, send_rpc};
-use super::rules::Rule;
+use super::rules::reasons;
 
 /// State of the thread that checks the election timeout.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -55,13 +56,9 @@ impl PrintedServer {
         let timeout = self.election_timeout;
         let waited = cx.now().since(self.timeout_drawn_at);
         let term = self.become_candidate(cx.me());
-        fire_rule(cx, Rule::StartElection, || {
-            format!("no heartbeat for longer than {timeout}; the new term is {term}")
-        });
+        fire!(cx, StartElection, timeout, term);
         if waited < timeout {
-            fire_rule(cx, Rule::SkipNewDraw, || {
-                format!("the new timeout was {timeout}, but it has waited only {waited}")
-            });
+            fire!(cx, SkipNewDraw, timeout, waited);
         }
         self.reset_election_timeout(cx);
         self.report_timeout_not_restarted(cx);
@@ -105,9 +102,7 @@ impl PrintedServer {
         };
         let own = self.server.term();
         if reply.term > own {
-            fire_rule(cx, Rule::IgnoreTermOfVote, || {
-                format!("{from} is in term {}, but this node stays in term {own}", reply.term)
-            });
+            fire!(cx, IgnoreTermOfVote, from, own, term = reply.term);
         }
         if let Role::Candidate { votes, refusals } = &mut self.server.role {
             let side = if reply.granted { votes } else { refusals };
@@ -132,17 +127,15 @@ impl PrintedServer {
         self.election_thread = ElectionThread::Idle;
         if usize::from(votes) <= cx.peers().len() / 2 {
             let leader = self.server.leader;
-            fire_rule(cx, Rule::GiveUpAtOnce, || match leader {
-                Some(leader) => format!("{votes} votes are too few; {leader} is forgotten"),
-                None => format!("{votes} votes are too few"),
-            });
+            match leader {
+                Some(leader) => fire!(cx, GiveUpAtOnce, votes, leader),
+                None => fire!(cx, GiveUpAtOnce::Case2, votes),
+            }
             return self.become_follower();
         }
         let (role, own) = (self.server.role.name(), self.server.term());
         if own != term || !matches!(self.server.role, Role::Candidate { .. }) {
-            fire_rule(cx, Rule::CountRegardless, || {
-                format!("the first votes were for term {term}; it is {role} in term {own} now")
-            });
+            fire!(cx, CountRegardless, term, role, own);
         }
         report_false_majority(usize::from(votes), cx);
         self.become_leader(votes, cx);
@@ -151,7 +144,7 @@ impl PrintedServer {
     /// Implements the course's `become_leader`.
     fn become_leader(&mut self, votes: u8, cx: &mut Cx<'_, Node>) {
         let term = self.server.term();
-        fire_rule(cx, Rule::BecomeLeader, || format!("{votes} votes; the term is {term}"));
+        fire!(cx, BecomeLeader, votes, term);
         let last = self.server.log().last_index();
         let now = cx.now();
         let unheard = |&id: &NodeId| Progress::new(id, last, now);
@@ -161,9 +154,7 @@ impl PrintedServer {
         self.heartbeat_thread = HeartbeatThread::Idle;
         cx.cancel_timer(Timer::HeartbeatCall);
         let interval = cx.config().heartbeat;
-        fire_rule(cx, Rule::NoFirstHeartbeat, || {
-            format!("its log stays as it is, and for {interval} it sends no heartbeat")
-        });
+        fire!(cx, NoFirstHeartbeat, interval);
         cx.set_timer(Timer::Heartbeat, exactly(interval));
     }
 
@@ -173,9 +164,7 @@ impl PrintedServer {
     pub(super) fn send_heartbeat(&mut self, cx: &mut Cx<'_, Node>) {
         if self.server.is_leader() {
             let (peers, term) = (cx.peers().len(), self.server.term());
-            fire_rule(cx, Rule::SendHeartbeat, || {
-                format!("it leads term {term}: {peers} calls, one at a time")
-            });
+            fire!(cx, SendHeartbeat, term, peers);
             self.call_next_peer(0, 0, cx);
         }
     }
@@ -232,9 +221,7 @@ impl PrintedServer {
         };
         let (role, own) = (self.server.role.name(), self.server.term());
         if reply_term > own {
-            fire_rule(cx, Rule::IgnoreTermOfAck, || {
-                format!("{from} is in term {reply_term}; this node is still {role} of term {own}")
-            });
+            fire!(cx, IgnoreTermOfAck, from, reply_term, role, own);
         }
         cx.cancel_timer(Timer::HeartbeatCall);
         if let Role::Leader { followers, .. } = &mut self.server.role
@@ -266,22 +253,17 @@ impl PrintedServer {
         let all = cx.peers().len() + 1;
         let heard = usize::from(answered) + 1;
         if heard * 2 <= all {
-            fire_rule(cx, Rule::LeadMinority, || {
-                format!("only {heard} of {all} nodes are on its side, but it does not step down")
-            });
+            fire!(cx, LeadMinority, heard, all);
         }
         cx.set_timer(Timer::Heartbeat, exactly(cx.config().heartbeat));
     }
 }
 
 fn report_call_timeout(silent: NodeId, peer: u8, cx: &mut Cx<'_, Node>) {
-    let limit = cx.config().rpc_timeout;
     let after = cx.peers().len() - usize::from(peer) - 1;
-    fire_rule(cx, Rule::WaitForSilent, || {
-        format!("{silent} did not answer for {limit}, and {after} other nodes had to wait")
-    });
+    fire!(cx, WaitForSilent, silent, limit = cx.config().rpc_timeout, after);
 }
 
 fn drop_late_reply(from: NodeId, cx: &mut Cx<'_, Node>) {
-    fire_rule(cx, Rule::DropLate, || format!("the call to {from} had already timed out"));
+    fire!(cx, DropLate, from);
 }

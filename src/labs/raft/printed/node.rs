@@ -1,5 +1,6 @@
 //! The fields and request handlers of the course's `class RaftNode`.
 
+use faultline_kit::fire;
 use faultline_sim::{Cx, Field, NodeId, NodeView, Span, Time, exactly};
 
 use super::super::kv::{Answer, Command, RequestId};
@@ -12,7 +13,7 @@ use super::super::service::Admission;
 use super::super::user_command::{UserCommand, refuse_admin_command};
 use super::calls::{ElectionThread, HeartbeatThread};
 use super::message::{Rpc, RpcBody};
-use super::rules::Rule;
+use super::rules::{Rule, reasons};
 
 /// Interval at which the election timeout is checked. The course does not specify this interval, but it must be short.
 pub const TIMEOUT_CHECK_INTERVAL: Span = Span::from_ms(1);
@@ -55,9 +56,7 @@ impl PrintedServer {
             next_timeout_check_at: None,
         };
         if now > Time::ZERO {
-            fire_rule(cx, Rule::ForgetEverything, || {
-                "it starts at term 0, without a vote or a log, whatever it promised before".into()
-            });
+            fire!(cx, ForgetEverything);
         }
         node.reset_election_timeout(cx);
         node.schedule_timeout_check(cx);
@@ -137,25 +136,21 @@ impl PrintedServer {
         let granted = term == own && other.is_none() && is_up_to_date(last, mine);
         if granted {
             self.server.disk.voted_for = Some(candidate);
-            fire_rule(cx, Rule::GrantVote, || {
-                format!("it has no other vote in term {term}, and {candidate}'s log is up to date")
-            });
+            fire!(cx, GrantVote, term, candidate);
             self.reset_election_timeout(cx);
             self.report_timeout_not_restarted(cx);
         } else {
-            fire_rule(cx, Rule::RefuseVote, || match other {
-                _ if term < own => {
-                    format!("{candidate} asks in term {term}, but the current term is {own}")
-                }
-                Some(other) => format!("it already voted for {other} in term {term}"),
-                None => {
-                    format!(
-                        "{candidate}'s log {}, and its own {}",
-                        last.describe_end(),
-                        mine.describe_end()
-                    )
-                }
-            });
+            match other {
+                _ if term < own => fire!(cx, RefuseVote, candidate, term, own),
+                Some(other) => fire!(cx, RefuseVote::Case2, other, term),
+                None => fire!(
+                    cx,
+                    RefuseVote::Case3,
+                    candidate,
+                    describe_end = last.describe_end(),
+                    other_describe_end = mine.describe_end()
+                ),
+            }
         }
         RequestVoteReply { term: own, granted }
     }
@@ -169,32 +164,23 @@ impl PrintedServer {
     ) -> bool {
         let (term, own) = (request.term, self.server.term());
         if self.server.is_leader() && term == own {
-            fire_rule(cx, Rule::LeaderFollowsEqual, || {
-                format!("{leader} also leads term {term}, which is impossible, but is not reported")
-            });
+            fire!(cx, LeaderFollowsEqual, leader, term);
         }
         if term > own {
             self.update_term(term, cx);
         }
         if term < own {
-            fire_rule(cx, Rule::RefuseAppend, || {
-                format!("{leader} is in term {term}, but the current term is {own}")
-            });
+            fire!(cx, RefuseAppend, leader, term, own);
             return false;
         }
         self.become_follower();
         self.server.leader = Some(leader);
         self.last_heartbeat = cx.now();
-        fire_rule(cx, Rule::FollowLeader, || format!("{leader} leads term {term}"));
+        fire!(cx, FollowLeader, leader, term);
         let (prev, entries) = (request.prev, request.entries.len());
         if entries > 0 || self.server.log().term(prev.index) != Some(prev.term) {
             let mine = self.server.log().last();
-            fire_rule(cx, Rule::AcknowledgeUnread, || {
-                format!(
-                    "{entries} entries after {prev} are discarded; its log still {}",
-                    mine.describe_end()
-                )
-            });
+            fire!(cx, AcknowledgeUnread, entries, prev, describe_end = mine.describe_end());
         }
         true
     }
@@ -249,9 +235,7 @@ impl PrintedServer {
         let log = &mut self.server.disk.log;
         log.push(Entry { term, payload: Payload::Command { command, request } });
         let index = log.last_index();
-        fire_rule(cx, Rule::AppendCommand, || {
-            format!("{command} becomes entry {index} of term {term}")
-        });
+        fire!(cx, AppendCommand, command, index, term);
     }
 
     /// Commits the entries that a majority has acknowledged (the course's "commits when majority acknowledges"). The
@@ -271,11 +255,9 @@ impl PrintedServer {
         let own = self.server.term();
         let term = self.server.log().term(index).unwrap_or_default();
         let holders = held.iter().filter(|&&other| other >= index).count();
-        fire_rule(cx, Rule::Commit, || format!("{holders} nodes have acknowledged entry {index}"));
+        fire!(cx, Commit, holders, index);
         if term < own {
-            fire_rule(cx, Rule::CommitOldTerm, || {
-                format!("entry {index} is of term {term}, and a later leader may not have it")
-            });
+            fire!(cx, CommitOldTerm, index, term);
         }
         report_false_majority(holders, cx);
         self.server.commit_to(index, cx);
@@ -302,9 +284,7 @@ impl PrintedServer {
 
     fn update_term(&mut self, term: Term, cx: &mut Cx<'_, Node>) {
         let own = self.server.term();
-        fire_rule(cx, Rule::UpdateTerm, || {
-            format!("the message is from term {term}, and its own term was {own}")
-        });
+        fire!(cx, UpdateTerm, term, own);
         self.server.disk.term = term;
         self.server.disk.voted_for = None;
     }
@@ -362,14 +342,12 @@ impl PrintedServer {
 
     pub(super) fn report_timeout_not_restarted(&self, cx: &mut Cx<'_, Node>) {
         let (heard, timeout) = (self.last_heartbeat, self.election_timeout);
-        fire_rule(cx, Rule::KeepOldClock, || {
-            format!("the timeout of {timeout} still counts from the last heartbeat at {heard}")
-        });
+        fire!(cx, KeepOldClock, timeout, heard);
     }
 
     fn report_read(&self, cx: &mut Cx<'_, Node>) {
         let commit = self.server.commit_index;
-        fire_rule(cx, Rule::ReadLocally, || format!("it has applied entries up to {commit}"));
+        fire!(cx, ReadLocally, commit);
     }
 }
 
@@ -383,7 +361,7 @@ fn is_up_to_date(candidate: Position, own: Position) -> bool {
 pub(super) fn report_false_majority(nodes: usize, cx: &mut Cx<'_, Node>) {
     let all = cx.peers().len() + 1;
     if nodes * 2 <= all {
-        fire_rule(cx, Rule::HalfIsEnough, || format!("{nodes} of {all} nodes are not a majority"));
+        fire!(cx, HalfIsEnough, nodes, all);
     }
 }
 

@@ -9,12 +9,13 @@ mod write;
 use std::collections::VecDeque;
 use std::rc::Rc;
 
+use faultline_kit::fire;
 use faultline_kit::records::{Answer, Number, Request};
 use faultline_sim::{Cx, NodeId, Span, exactly};
 
 use super::message::{Msg, Stripe, Timer};
 use super::node::{Durable, Node};
-use super::rules::Rule;
+use super::rules::reasons;
 use super::task::{JournalEntry, StripeJob, StripeTask};
 use super::variants::Flaw;
 
@@ -120,9 +121,7 @@ impl Array {
         }
         for entry in array.durable.journal.clone() {
             let stripe = entry.stripe;
-            cx.fire(Rule::ReplayJournal, || {
-                format!("the write of stripe {} was interrupted", stripe + 1)
-            });
+            fire!(cx, ReplayJournal, stripe = stripe + 1);
             array.submit_job(stripe, StripeJob::Replay(entry), cx);
         }
         array
@@ -165,9 +164,7 @@ impl Array {
             }
         };
         let (stripe, block) = cx.config().locate_record(record);
-        cx.fire(Rule::FindStripe, || {
-            format!("record {record} is block {} of stripe {}", block + 1, stripe + 1)
-        });
+        fire!(cx, FindStripe, record, block = block + 1, stripe = stripe + 1);
         self.submit_job(stripe, job, cx);
     }
 
@@ -205,7 +202,7 @@ impl Array {
         }
         let stale = known.stale_stripes.iter().filter(|stale| **stale).count();
         self.save(cx);
-        cx.fire(Rule::TakeBack, || format!("{disk} is up again and needs {stale} chunks"));
+        fire!(cx, TakeBack, disk, stale);
         if stale == 0 {
             cx.trust(disk);
         }
@@ -217,7 +214,7 @@ impl Array {
         cx.set_timer(Timer::Ping, exactly(PING_INTERVAL));
         let out = self.durable.disks.iter().zip(1..).filter(|(known, _)| !known.is_up);
         for disk in out.map(|(_, number)| NodeId::new('d', number)) {
-            cx.fire(Rule::PingDisk, || format!("{disk} has not answered so far"));
+            fire!(cx, PingDisk, disk);
             cx.send(disk, Msg::Ping);
         }
     }
@@ -229,9 +226,7 @@ impl Array {
         let is_free = |entry: &&JournalEntry| self.tasks[usize::from(entry.stripe)].is_none();
         if let Some(entry) = self.durable.journal.iter().find(is_free).cloned() {
             let stripe = entry.stripe;
-            cx.fire(Rule::ReplayJournal, || {
-                format!("stripe {} is not completely on disk yet", stripe + 1)
-            });
+            fire!(cx, ReplayJournal::Case2, stripe = stripe + 1);
             return self.submit_job(stripe, StripeJob::Replay(entry), cx);
         }
         let missing = self.durable.disks.iter().zip(1..).filter(|(known, _)| known.is_up);
@@ -242,9 +237,7 @@ impl Array {
             })
             .find(|(stripe, _)| self.tasks[usize::from(*stripe)].is_none());
         if let Some((stripe, disk)) = next {
-            cx.fire(Rule::Rebuild, || {
-                format!("{disk} lacks the newest chunk of stripe {}", stripe + 1)
-            });
+            fire!(cx, Rebuild, disk, stripe = stripe + 1);
             self.submit_job(stripe, StripeJob::Rebuild(disk), cx);
         }
     }
@@ -254,9 +247,7 @@ impl Array {
             if self.queued_jobs.len() < QUEUED_JOBS_MAX {
                 self.queued_jobs.push_back((stripe, job));
             }
-            return cx.fire(Rule::OneAtATime, || {
-                format!("another request is using stripe {}", stripe + 1)
-            });
+            return fire!(cx, OneAtATime, stripe = stripe + 1);
         }
         self.start_job(stripe, job, cx);
     }
@@ -265,15 +256,13 @@ impl Array {
         if let StripeJob::Write { client, record, number, .. } = job
             && number <= self.durable.last_write_numbers[usize::from(record) - 1]
         {
-            cx.fire(Rule::WrittenAlready, || {
-                format!("write {number} of record {record} was already done")
-            });
+            fire!(cx, WrittenAlready, number, record);
             cx.send(client, Msg::Answer(Answer::Written { record, number }));
             return self.start_next_job(stripe, cx);
         }
         let unfinished = self.durable.journal.iter().any(|entry| entry.stripe == stripe);
         if unfinished && matches!(job, StripeJob::Write { .. } | StripeJob::Rebuild(_)) {
-            cx.fire(Rule::CannotWrite, || "the last write of the stripe is not on disk yet".into());
+            fire!(cx, CannotWrite);
             return self.start_next_job(stripe, cx);
         }
         let chunks = cx.config().code().chunk_count();

@@ -3,13 +3,14 @@
 
 use std::fmt;
 
+use faultline_kit::fire;
 use faultline_kit::records::{Answer, Number};
 use faultline_sim::{Cx, NodeId, exactly};
 
 use super::super::code::{Chunk, Code};
 use super::super::message::{Msg, Sector, Stripe, Timer, format_chunk};
 use super::super::node::Node;
-use super::super::rules::Rule;
+use super::super::rules::{Rule, reasons};
 use super::super::task::{ChunkStatus, StripeJob, StripeTask};
 use super::super::variants::Flaw;
 use super::{Array, RecordEvent};
@@ -79,9 +80,7 @@ impl Array {
             .as_mut()
             .filter(|task| task.id == number && task.chunk_status[chunk] == ChunkStatus::Requested)
         else {
-            return cx.fire(Rule::IgnoreOldChunk, || {
-                format!("the request to {disk} is already complete")
-            });
+            return fire!(cx, IgnoreOldChunk, disk);
         };
         let trusts = cx.config().has(Flaw::NoChecksums);
         let is_intact = |sector: &Sector| {
@@ -89,26 +88,20 @@ impl Array {
         };
         task.chunk_status[chunk] = match sector {
             Some(sector) if is_intact(&sector) => {
-                cx.fire(Rule::ChunkIsGood, || {
-                    format!("{disk} returned {}", format_chunk(sector.chunk))
-                });
+                fire!(cx, ChunkIsGood, disk, chunk = format_chunk(sector.chunk));
                 ChunkStatus::Received(sector.chunk)
             }
             Some(_) => {
-                cx.fire(Rule::ChunkIsDamaged, || {
-                    format!("the chunk of {disk} does not match its checksum")
-                });
+                fire!(cx, ChunkIsDamaged, disk);
                 cx.suspect(disk);
                 ChunkStatus::Missing
             }
             None if is_outdated => {
-                cx.fire(Rule::ChunkIsOld, || {
-                    format!("{disk} has missed the last write of this chunk")
-                });
+                fire!(cx, ChunkIsOld, disk);
                 ChunkStatus::Missing
             }
             None => {
-                cx.fire(Rule::ChunkIsLost, || format!("{disk} cannot read its sector"));
+                fire!(cx, ChunkIsLost, disk);
                 cx.suspect(disk);
                 ChunkStatus::Missing
             }
@@ -130,8 +123,7 @@ impl Array {
         let silent: Vec<usize> = (0..task.chunk_status.len()).filter(silent).collect();
         for &chunk in &silent {
             let disk = cx.config().disk_for_chunk(stripe, chunk);
-            let timeout = cx.config().disk_timeout;
-            cx.fire(Rule::GiveUpDisk, || format!("{disk} has not answered for {timeout}"));
+            fire!(cx, GiveUpDisk, disk, timeout = cx.config().disk_timeout);
             cx.suspect(disk);
             let known = self.disk_state_mut(disk);
             known.is_up = false;
@@ -222,16 +214,11 @@ impl Array {
         self.events.push(RecordEvent::ReadAnswered(record, value));
         match value {
             Some(value) => {
-                cx.fire(Rule::AnswerRead, || format!("record {record} is {value}"));
+                fire!(cx, AnswerRead, record, value);
                 cx.send(client, Msg::Answer(Answer::Value { record, number, value }));
             }
             None => {
-                cx.fire(Rule::CannotAnswer, || {
-                    format!(
-                        "{} chunks are not enough to compute record {record}",
-                        task.arrived_chunks().len()
-                    )
-                });
+                fire!(cx, CannotAnswer, record, count = task.arrived_chunks().len());
                 cx.send(client, Msg::Answer(Answer::Lost { record, number }));
             }
         }
@@ -239,9 +226,7 @@ impl Array {
         match found {
             // The disk is up and only this sector was bad, so write the chunk back.
             Some(chunk) if missing && self.is_up(cx.config().disk_for_chunk(stripe, block)) => {
-                cx.fire(Rule::MendSector, || {
-                    "the disk is up, and only this sector was unreadable or damaged".into()
-                });
+                fire!(cx, MendSector);
                 self.tasks[usize::from(stripe)] = Some(task);
                 self.write_chunks(stripe, &[(block, chunk)], None, cx);
             }
@@ -258,9 +243,7 @@ impl Array {
         mut task: StripeTask,
         cx: &mut Cx<'_, Node>,
     ) {
-        cx.fire(Rule::LookAgain, || {
-            format!("{} available chunks are not enough", task.arrived_chunks().len())
-        });
+        fire!(cx, LookAgain, count = task.arrived_chunks().len());
         let is_new = |chunk| {
             task.chunk_status[chunk] == ChunkStatus::NotRequested
                 && self.is_up(cx.config().disk_for_chunk(stripe, chunk))

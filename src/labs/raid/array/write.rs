@@ -1,12 +1,13 @@
 //! The array's write path: updates the chunks of a stripe together, and rebuilds the chunks that a disk has missed.
 
+use faultline_kit::fire;
 use faultline_kit::records::{Answer, Number};
 use faultline_sim::{Cx, NodeId, exactly};
 
 use super::super::code::Chunk;
 use super::super::message::{Msg, Stripe, Timer};
 use super::super::node::Node;
-use super::super::rules::Rule;
+use super::super::rules::reasons;
 use super::super::task::{ChunkStatus, JournalEntry, StripeJob, StripeTask};
 use super::super::variants::Flaw;
 use super::{Array, RecordEvent};
@@ -65,7 +66,7 @@ impl Array {
         let waits = !self.all_disks_up() && !cx.config().has(Flaw::GivesUpEarly);
         let out = !unknown.is_empty() && waits;
         if out || code.recovery_equation(block, &left).is_none() {
-            cx.fire(Rule::CannotWrite, || "too many disks have failed".into());
+            fire!(cx, CannotWrite::Case2);
             return self.start_next_job(stripe, cx);
         }
         self.mark_lost(stripe, &unknown, cx);
@@ -75,9 +76,7 @@ impl Array {
         if !cx.config().has(Flaw::NoJournal) {
             self.durable_mut().journal.push(entry.clone());
         }
-        cx.fire(Rule::WriteJournal, || {
-            format!("the {} new chunks must be written together", entry.chunks.len())
-        });
+        fire!(cx, WriteJournal, count = entry.chunks.len());
         self.tasks[usize::from(stripe)] = Some(task);
         self.write_chunks(stripe, &entry.chunks, Some(version), cx);
     }
@@ -98,7 +97,7 @@ impl Array {
             return self.retry_missing_chunks(stripe, task, cx);
         }
         if !self.all_disks_up() {
-            cx.fire(Rule::RebuildLater, || "other disks have failed and may come back".into());
+            fire!(cx, RebuildLater);
             return self.start_next_job(stripe, cx);
         }
         // All disks are up, but the chunk still cannot be reconstructed. Reset the unknown blocks to 0.
@@ -125,9 +124,7 @@ impl Array {
                 true,
             ) {
                 self.events.push(RecordEvent::Lost(record));
-                cx.fire(Rule::GiveUpRecord, || {
-                    format!("all disks are up, but record {record} cannot be computed")
-                });
+                fire!(cx, GiveUpRecord, record);
             }
         }
     }
@@ -179,18 +176,14 @@ impl Array {
         let chunk = cx.config().chunk_index(stripe, disk);
         let slot = &mut self.tasks[usize::from(stripe)];
         let Some(task) = slot.as_mut().filter(|task| task.id == number) else {
-            return cx.fire(Rule::IgnoreOldChunk, || {
-                format!("the request to {disk} is already complete")
-            });
+            return fire!(cx, IgnoreOldChunk, disk);
         };
         task.unconfirmed_writes.retain(|writing| *writing != chunk);
         let left = task.unconfirmed_writes.len();
         let known = self.disk_state_mut(disk);
         known.stale_stripes[usize::from(stripe)] = false;
         let whole = !known.stale_stripes.contains(&true);
-        cx.fire(Rule::ChunkIsWritten, || {
-            format!("{disk} has written it; {left} disks have not answered yet")
-        });
+        fire!(cx, ChunkIsWritten, disk, left);
         if whole {
             cx.trust(disk);
         }
@@ -222,7 +215,7 @@ impl Array {
                 .is_none()
             {
                 // The write's entry stays in the journal, so the write will be replayed.
-                cx.fire(Rule::CannotWrite, || "too few disks have confirmed it".into());
+                fire!(cx, CannotWrite::Case3);
                 return self.start_next_job(stripe, cx);
             }
             let durable = self.durable_mut();
@@ -231,9 +224,7 @@ impl Array {
             durable.lost_records[usize::from(record) - 1] = false;
             self.save(cx);
             self.events.push(RecordEvent::WriteCompleted(record, value));
-            cx.fire(Rule::StripeIsWritten, || {
-                format!("all available disks have written record {record} = {value}")
-            });
+            fire!(cx, StripeIsWritten, record, value);
             if let Some(client) = client {
                 cx.send(client, Msg::Answer(Answer::Written { record, number }));
             }

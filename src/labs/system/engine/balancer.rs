@@ -1,5 +1,6 @@
 //! A balancer's health checks. Its [`Route`] picks the replicas.
 
+use faultline_kit::fire;
 use faultline_sim::{NodeId, Span, exactly};
 
 use super::message::{Attempt, Msg, Purpose, Timer};
@@ -8,7 +9,7 @@ use super::scaler::Scaler;
 use super::tracing::Origin;
 use super::{BaseState, Context};
 use crate::language::settings::{SettingValues, Value};
-use crate::rules::Rule;
+use crate::rules::reasons;
 
 /// The state of the health checks of one replica.
 #[derive(Clone, Copy, Debug, Default)]
@@ -77,7 +78,7 @@ impl Balancer {
                 },
             );
         }
-        cx.fire(Rule::CheckHealth, || format!("it checks every {}", self.check_interval));
+        fire!(cx, CheckHealth, check_interval = self.check_interval);
         cx.set_timer(Timer::Check, exactly(self.check_interval));
     }
 
@@ -116,9 +117,9 @@ impl Balancer {
         target.is_healthy = passed;
         if passed {
             target.joined_at = Some(cx.now());
-            cx.fire(Rule::Readmit, || format!("{node} passed {count} checks in a row"));
+            fire!(cx, Readmit, node, count);
         } else {
-            cx.fire(Rule::Eject, || format!("{node} failed {count} checks in a row"));
+            fire!(cx, Eject, node, count);
             cx.doubt(node);
             cx.report_detection(format!("{} takes {node} out of rotation", cx.me()));
         }

@@ -1,12 +1,13 @@
 //! A read-through cache.
 
+use faultline_kit::fire;
 use faultline_sim::tracing::{SpanKind, SpanOutcome};
 use faultline_sim::{Span, Time};
 
 use super::caller::FinishedCall;
 use super::{BaseState, CONNECTIONS_MAX, Context, Outcome, Request};
 use crate::language::settings::SettingValues;
-use crate::rules::Rule;
+use crate::rules::reasons;
 use crate::sorted::SortedMap;
 use crate::variants::Flaw;
 
@@ -70,17 +71,17 @@ impl Cache {
         if let Some(age) = self.age(key, cx.now()).filter(|age| *age < self.ttl || keeps_all) {
             self.last_hit_age = age;
             base.meter.record(cx.now(), |counts| counts.hits += 1);
-            cx.fire(Rule::Hit, || format!("key {key} is {age} old"));
+            fire!(cx, Hit, key, age);
             base.answer_as(request, Outcome::Good, SpanOutcome::CacheHit, cx);
         } else if let Some((_, waiting)) = call.and_then(|call| self.merged.by_call.get_mut(&call))
         {
-            cx.fire(Rule::MergeMiss, || format!("a call for key {key} is in progress"));
+            fire!(cx, MergeMiss, key);
             base.caller.tracer.begin_phase(SpanKind::Waiting, &request);
             base.caller.tracer.need(request.origin, base.caller.routes[0].callee);
             waiting.push(request);
             self.merged.count += 1;
         } else {
-            cx.fire(Rule::Miss, || format!("key {key} is missing or expired"));
+            fire!(cx, Miss, key);
             if let Some(call) = base.forward(request, cx).filter(|_| self.merges_misses) {
                 self.merged.call_by_key.insert(key, call);
                 self.merged.by_call.insert(call, (key, Vec::new()));

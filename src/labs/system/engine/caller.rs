@@ -8,6 +8,7 @@ use std::collections::{BTreeMap, VecDeque};
 
 use faultline_kit::breaker::{self, Admission, Decision, State, Ticket};
 use faultline_kit::budget::BudgetEvent;
+use faultline_kit::fire;
 use faultline_kit::path::load::DeadlineQueue;
 use faultline_sim::tracing::{SpanId, SpanKind, SpanOutcome};
 use faultline_sim::{RequestTrace, Span, Time};
@@ -17,7 +18,7 @@ use super::route::{LAYERS_MAX, Mechanism, PolicyLayer, Route};
 use super::tracing::{Origin, Tracer};
 use super::{Context, Request, draw_uniform};
 use crate::language::{Clauses, DesignPartKind};
-use crate::rules::Rule;
+use crate::rules::{Rule, reasons};
 use crate::variants::Flaw;
 
 /// A call in progress.
@@ -220,9 +221,7 @@ impl Caller {
                 && matches!(call.waiting_for, WaitingFor::Answer { copies, .. } if copies[copy].is_some())
         };
         if !self.calls.get(&attempt.call).is_some_and(is_awaited) {
-            return cx.fire(Rule::IgnoreLateAnswer, || {
-                format!("no request is waiting for call {} any more", attempt.call)
-            });
+            return fire!(cx, IgnoreLateAnswer, call = attempt.call);
         }
         let Some(mut call) = self.calls.remove(&attempt.call) else { return };
         let WaitingFor::Answer { copies, .. } = &mut call.waiting_for else { return };
@@ -265,9 +264,7 @@ impl Caller {
         let (id, layer) = (entry / LAYERS_MAX as u64, (entry % LAYERS_MAX as u64) as usize);
         let Some(mut call) = self.calls.remove(&id) else { return };
         cx.resume(call.trace);
-        cx.fire(Rule::TimeOut, || {
-            format!("{} has not answered call {id} in time", self.routes[call.route_index].callee)
-        });
+        fire!(cx, TimeOut, id, callee = self.routes[call.route_index].callee);
         if cx.config().flaw == Some(Flaw::AnswersOnTimeout) && call.request.from != cx.me() {
             cx.send(
                 call.request.from,
@@ -329,17 +326,13 @@ impl Caller {
                 PolicyLayer::Retry { budget, .. } => _ = budget.apply(BudgetEvent::Request),
                 PolicyLayer::Breaker(breaker, settings) => {
                     let Admission::Admitted(ticket) = breaker.admit(now, settings) else {
-                        cx.fire(Rule::BreakerRejects, || {
-                            format!("the breaker for {} is open", route.callee)
-                        });
+                        fire!(cx, BreakerRejects, callee = route.callee);
                         return self.reject(id, call, SpanOutcome::BreakerOpen, cx);
                     };
                     call.breaker_ticket = ticket;
                 }
                 PolicyLayer::Bulkhead { permits, taken } if *taken >= *permits => {
-                    cx.fire(Rule::BulkheadRejects, || {
-                        format!("{taken} calls to {} are in flight", route.callee)
-                    });
+                    fire!(cx, BulkheadRejects, taken, callee = route.callee);
                     cx.report_overload();
                     route.fire(Mechanism::Bulkhead, now);
                     return self.reject(id, call, SpanOutcome::BulkheadFull, cx);
@@ -350,7 +343,7 @@ impl Caller {
         }
         let avoided = if call.avoids_tried_replicas { call.tried_replicas } else { 0 };
         let Some(target) = call.fixed_target.or_else(|| route.pick_replica(avoided, now)) else {
-            cx.fire(Rule::NoReplica, || format!("no replica of {} is in rotation", route.callee));
+            fire!(cx, NoReplica, callee = route.callee);
             return self.reject(id, call, SpanOutcome::NoReplica, cx);
         };
         let hedge_at = route.clauses.hedge.map(|delay| now + delay);
@@ -424,22 +417,18 @@ impl Caller {
             {
                 let attempt = call.attempt;
                 if attempt >= *attempts {
-                    cx.fire(Rule::GiveUp, || {
-                        format!("attempt {attempt} of {attempts} {}", outcome.label())
-                    });
+                    fire!(cx, GiveUp, attempt, attempts, outcome = outcome.label());
                 } else if call.is_past_deadline(cx.now()) {
-                    cx.fire(Rule::GiveUp, || "the deadline of the request has passed".into());
+                    fire!(cx, GiveUp::Case2);
                 } else if budget
                     .apply(BudgetEvent::Retry { after_timeout: outcome == Outcome::TimedOut })
                     .is_none()
                 {
-                    cx.fire(Rule::GiveUp, || "the retry budget is spent".into());
+                    fire!(cx, GiveUp::Case3);
                 } else {
                     let wait =
                         waits.sample_delay(u32::from(attempt - 1), Span::ZERO, draw_uniform(cx));
-                    cx.fire(Rule::Retry, || {
-                        format!("attempt {} of {attempts} follows in {wait}", attempt + 1)
-                    });
+                    fire!(cx, Retry, attempts, wait, attempt = attempt + 1);
                     self.retry_deadlines.add(cx.now() + wait, id);
                     self.routes[call.route_index].fire(Mechanism::Retry, cx.now());
                     self.tracer.begin(
@@ -537,20 +526,16 @@ impl Caller {
             PolicyLayer::Breaker(breaker, settings) => {
                 match breaker.record(cx.now(), call.breaker_ticket, result, Span::ZERO, settings) {
                     Decision::TooManyFailed(rates) => {
-                        cx.fire(Rule::OpenBreaker, || {
-                            format!("{} of {} calls to {callee} failed", rates.failed, rates.calls)
-                        });
+                        fire!(cx, OpenBreaker, callee, failed = rates.failed, calls = rates.calls);
                         for target in &self.routes[call.route_index].targets {
                             cx.doubt(target.node);
                         }
                         cx.report_detection(format!("{} opens its breaker for {callee}", cx.me()));
                     }
                     Decision::ProbesFailed => {
-                        cx.fire(Rule::OpenBreaker, || format!("the trial calls to {callee} failed"))
+                        fire!(cx, OpenBreaker::Case2, callee)
                     }
-                    Decision::ProbesSucceeded => cx.fire(Rule::CloseBreaker, || {
-                        format!("the trial calls to {callee} succeeded")
-                    }),
+                    Decision::ProbesSucceeded => fire!(cx, CloseBreaker, callee),
                     _ => {}
                 }
             }

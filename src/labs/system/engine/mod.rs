@@ -17,11 +17,12 @@ mod view;
 
 use std::rc::Rc;
 
+use faultline_kit::fire;
 use faultline_sim::tracing::{SpanId, SpanOutcome};
 use faultline_sim::{Cx, NodeId, Ppm, RequestTrace, Span, Time, exactly};
 
 use crate::language::{Design, DesignPartKind};
-use crate::rules::Rule;
+use crate::rules::reasons;
 use crate::variants::Flaw;
 use balancer::Balancer;
 use cache::Cache;
@@ -128,7 +129,7 @@ impl BaseState {
         if self.caller.open_call_count() < CONNECTIONS_MAX {
             return Some(self.caller.start(0, 0, request, cx));
         }
-        cx.fire(Rule::Refuse, || format!("{CONNECTIONS_MAX} connections are open"));
+        fire!(cx, Refuse, connections_max = CONNECTIONS_MAX);
         self.answer(request, Outcome::Refused, cx);
         None
     }
@@ -137,7 +138,7 @@ impl BaseState {
     fn relay(&mut self, request: Request, outcome: Outcome, cx: &mut Context<'_>) {
         let outcome = if outcome == Outcome::TimedOut { Outcome::Failed } else { outcome };
         let took = cx.now().since(request.arrived_at);
-        cx.fire(Rule::Answer, || format!("{}, after {took}", outcome.label()));
+        fire!(cx, Answer, took, outcome = outcome.label());
         self.answer(request, outcome, cx);
     }
 }

@@ -3,6 +3,7 @@
 use std::collections::{BTreeMap, VecDeque};
 use std::rc::Rc;
 
+use faultline_kit::fire;
 use faultline_kit::path::load::DeadlineQueue;
 use faultline_sim::tracing::{SpanId, SpanKind, SpanOutcome};
 use faultline_sim::{RequestTrace, Span, Time};
@@ -12,7 +13,7 @@ use super::route::Route;
 use super::tracing::Origin;
 use super::{BaseState, Context, Request, RequestEvent};
 use crate::language::settings::SettingValues;
-use crate::rules::Rule;
+use crate::rules::{Rule, reasons};
 use crate::variants::Flaw;
 
 /// The number of jobs in one chunk of a [`JobStore`].
@@ -179,7 +180,7 @@ impl Queue {
     /// Stores a job, or refuses it.
     pub fn on_request(&mut self, request: Request, base: &mut BaseState, cx: &mut Context<'_>) {
         if self.backlog() >= self.max_jobs {
-            cx.fire(Rule::Refuse, || format!("it already holds {} jobs", self.backlog()));
+            fire!(cx, Refuse::Case2, backlog = self.backlog());
             cx.report_overload();
             return base.answer(request, Outcome::Refused, cx);
         }
@@ -187,7 +188,7 @@ impl Queue {
         self.store.push(Job { id, item: request.item, stored_at: cx.now(), failed_deliveries: 0 });
         self.is_dirty = true;
         self.waiting.push_back(id);
-        cx.fire(Rule::StoreJob, || format!("it holds {} jobs", self.backlog()));
+        fire!(cx, StoreJob, backlog = self.backlog());
         base.events.push(RequestEvent::Began(id));
         base.caller.tracer.begin(job_span(id, cx), Origin::root(cx.me(), id), None);
         base.answer(request, Outcome::Good, cx);
@@ -207,7 +208,7 @@ impl Queue {
                 self.worker_threads[delivery.worker_index] = u64::from(threads).max(1);
                 self.end_delivery(call, outcome, base, cx);
             }
-            None => cx.fire(Rule::IgnoreLateAnswer, || format!("delivery {call} was abandoned")),
+            None => fire!(cx, IgnoreLateAnswer::Case2, call),
         }
     }
 
@@ -299,13 +300,11 @@ impl Queue {
         self.is_dirty = true;
         if outcome.is_served() {
             self.store.completed_count += 1;
-            cx.fire(Rule::FinishJob, || format!("job {id} is done"));
+            fire!(cx, FinishJob, id);
         } else if let failures = self.store.count_failure(id)
             && failures < self.deliveries_max
         {
-            cx.fire(Rule::ReturnJob, || {
-                format!("delivery {failures} of job {id} {}", outcome.label())
-            });
+            fire!(cx, ReturnJob, failures, id, outcome = outcome.label());
             self.redelivered_at = Some(now);
             if self.redelivery_delay > Span::ZERO {
                 self.delayed.add(now + self.redelivery_delay, id);
@@ -321,9 +320,7 @@ impl Queue {
             return;
         } else {
             self.store.dead_letter_count += 1;
-            cx.fire(Rule::DropJob, || {
-                format!("all {} deliveries of job {id} failed", self.deliveries_max)
-            });
+            fire!(cx, DropJob, id, deliveries_max = self.deliveries_max);
         }
         base.caller.tracer.end(job_span(id, cx), outcome);
         base.events.push(RequestEvent::Ended(

@@ -2,13 +2,14 @@
 
 use std::collections::VecDeque;
 
+use faultline_kit::fire;
 use faultline_sim::{Ppm, Span, exactly};
 
 use super::Context;
 use super::message::Timer;
 use super::route::Route;
 use crate::language::settings::SettingValues;
-use crate::rules::Rule;
+use crate::rules::reasons;
 
 /// The time between two measurements of the load.
 const INTERVAL: Span = Span::from_secs(1);
@@ -69,7 +70,7 @@ impl Scaler {
         self.needed.push_back(needed.clamp(self.replicas_min, route.targets.len()));
         let due = self.needed.iter().rev().skip(self.lag).max();
         if let Some(&count) = due.filter(|count| **count != route.active_count) {
-            cx.fire(Rule::Scale, || format!("from {} to {count}", route.active_count));
+            fire!(cx, Scale, count, active_count = route.active_count);
             route.activate(count, cx.now());
         }
         cx.set_timer(Timer::Scale, exactly(INTERVAL));

@@ -2,6 +2,7 @@
 
 use std::collections::{BTreeMap, VecDeque};
 
+use faultline_kit::fire;
 use faultline_kit::path::health::Health;
 use faultline_kit::path::load::DeadlineQueue;
 use faultline_kit::path::{Work, is_too_late};
@@ -12,7 +13,7 @@ use super::caller::FinishedCall;
 use super::message::{Outcome, Purpose};
 use super::{BaseState, Context, Request, draw_bool, draw_uniform};
 use crate::language::settings::{SettingValues, Value};
-use crate::rules::Rule;
+use crate::rules::reasons;
 use crate::variants::Flaw;
 
 /// Maximum factor by which a long queue slows work down, in parts per million.
@@ -166,7 +167,7 @@ impl Server {
             base.answer(request, Outcome::Good, cx);
         } else if self.is_refusing {
             cx.activate_fault("refusing");
-            cx.fire(Rule::Refuse, || "it is faulty".into());
+            fire!(cx, Refuse::Case3);
             base.answer(request, Outcome::Refused, cx);
         } else if self.busy_threads() < self.usable_threads() + extra {
             self.start_job(request, base, cx);
@@ -174,16 +175,9 @@ impl Server {
             self.waiting.push_back(request);
             base.caller.tracer.begin_phase(SpanKind::Waiting, &request);
             base.meter.record(cx.now(), |counts| counts.queued += 1);
-            cx.fire(Rule::Enqueue, || {
-                format!("all threads are busy, and the queue length is {}", self.waiting.len())
-            });
+            fire!(cx, Enqueue, count = self.waiting.len());
         } else {
-            cx.fire(Rule::Refuse, || {
-                format!(
-                    "all threads are busy, and the queue of {} is full",
-                    self.settings.queue_capacity
-                )
-            });
+            fire!(cx, Refuse::Case4, queue_capacity = self.settings.queue_capacity);
             cx.report_overload();
             base.answer(request, Outcome::Refused, cx);
         }
@@ -229,9 +223,7 @@ impl Server {
             Outcome::Degraded => job.outcome = Outcome::Degraded,
             outcome if finished.is_optional => {
                 (job.outcome, self.last_fallback_at) = (Outcome::Degraded, Some(cx.now()));
-                cx.fire(Rule::FallBack, || {
-                    format!("optional call {} {}", finished.call_id, outcome.label())
-                });
+                fire!(cx, FallBack, call_id = finished.call_id, outcome = outcome.label());
             }
             _ => return self.finish_job(id, Outcome::Failed, base, cx),
         }
@@ -283,13 +275,13 @@ impl Server {
             Job { request, next_route: 0, open_calls: Vec::new(), outcome: Outcome::Good },
         );
         base.meter.record(now, |counts| counts.queued_us += now.since(request.arrived_at).us());
-        cx.fire(Rule::StartWork, || {
-            format!(
-                "it takes {work}; {} of {} threads are busy",
-                self.busy_threads(),
-                self.usable_threads()
-            )
-        });
+        fire!(
+            cx,
+            StartWork,
+            work,
+            busy_threads = self.busy_threads(),
+            usable_threads = self.usable_threads()
+        );
     }
 
     /// Returns the time that a cold replica needs in addition to `work`. It falls linearly during the warm-up.
@@ -333,7 +325,7 @@ impl Server {
         let Some(job) = self.jobs.remove(&id) else { return };
         job.open_calls.into_iter().for_each(|call| base.caller.cancel(call, cx));
         let took = cx.now().since(job.request.arrived_at);
-        cx.fire(Rule::Answer, || format!("{}, after {took}", outcome.label()));
+        fire!(cx, Answer, took, outcome = outcome.label());
         base.answer(job.request, outcome, cx);
         self.start_waiting_requests(base, cx);
     }
@@ -342,7 +334,7 @@ impl Server {
 fn shed_request(request: Request, base: &mut BaseState, cx: &mut Context<'_>) {
     let waited = cx.now().since(request.arrived_at);
     base.caller.tracer.end(request.phase(SpanKind::Waiting), SpanOutcome::Refused);
-    cx.fire(Rule::Shed, || format!("it has waited for {waited}"));
+    fire!(cx, Shed, waited);
     cx.report_overload();
     base.answer(request, Outcome::Refused, cx);
 }

@@ -1,5 +1,6 @@
 //! Users: an open-loop load, which does not slow down when the system slows down.
 
+use faultline_kit::fire;
 use faultline_kit::path::load::exponential;
 use faultline_sim::tracing::{SpanId, SpanKind};
 use faultline_sim::{Ppm, Span, exactly};
@@ -10,7 +11,7 @@ use super::{
     BaseState, Context, Request, RequestEvent, UNIFORM_DRAW_RANGE, draw_bool, to_unit_interval,
 };
 use crate::language::settings::SettingValues;
-use crate::rules::Rule;
+use crate::rules::reasons;
 
 /// The number of distinct items that users request. It is large enough that items map almost uniformly to cache keys,
 /// whatever the size of the cache.
@@ -86,9 +87,7 @@ impl Users {
         if draw_bool(self.admitted_share, cx) {
             base.caller.start(0, 0, request, cx);
         } else {
-            cx.fire(Rule::TurnAway, || {
-                format!("only {} of the users are admitted", self.admitted_share)
-            });
+            fire!(cx, TurnAway, admitted_share = self.admitted_share);
             Users::on_finished(request, Outcome::Refused, base, cx);
         }
         self.schedule_next_arrival(cx);
@@ -102,7 +101,7 @@ impl Users {
         cx: &mut Context<'_>,
     ) {
         let took = cx.now().since(request.arrived_at);
-        cx.fire(Rule::Complete, || format!("{}, after {took}", outcome.label()));
+        fire!(cx, Complete, took, outcome = outcome.label());
         base.meter.count_completion(cx.now(), request.arrived_at, outcome.is_served());
         base.caller.tracer.end(request.span, outcome);
         base.events.push(RequestEvent::Ended(request.id, outcome, took));

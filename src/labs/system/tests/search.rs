@@ -53,8 +53,8 @@ verdicts! {
 
 #[test]
 fn lesson_text_does_not_reveal_the_answers() {
-    let lesson = faultline_play::lesson::read(LAB.lessons[0].text, &[&LAB]).unwrap();
-    assert_eq!(faultline_play::lesson::giveaway_warnings(&lesson), []);
+    let lesson = faultline_course::lesson::read(LAB.lessons[0].text, &[&LAB]).unwrap();
+    assert_eq!(faultline_course::lesson::giveaway_warnings(&lesson), []);
 }
 
 #[test]
@@ -106,7 +106,7 @@ fn a_thread_budget_allows_policy_changes_but_not_workload_changes() {
 fn lessons_and_challenges_behave_as_described() {
     let all = LAB.lessons.iter().chain(LAB.challenges);
     let errors = all.take(faultline_testkit::effort(2, usize::MAX)).flat_map(|it| {
-        faultline_play::lesson::check(it.text, &[&LAB])
+        faultline_course::lesson::check(it.text, &[&LAB])
             .into_iter()
             .map(move |error| format!("{}: {error}", it.id))
     });

@@ -9,6 +9,7 @@ use std::collections::{BTreeMap, VecDeque};
 use std::rc::Rc;
 use std::sync::Arc;
 
+use faultline_kit::fire;
 use faultline_sim::program::ProgramError;
 use faultline_sim::{NodeId, Span, StepIndex, Time, exactly};
 use monty_types::MontyObject;
@@ -20,7 +21,7 @@ use crate::names::NameInterner;
 use crate::node::{COMPUTER_PREFIX, Context, Disk, Timer, USER_PREFIX};
 use crate::python::{self, Budget, Program, ProgramInputs, RunResult};
 use crate::reported_state::ReportedState;
-use crate::rules::Rule;
+use crate::rules::{Rule, reasons};
 use output::{HostServices, Output};
 
 /// A simulated computer that runs a learner's program.
@@ -112,7 +113,7 @@ impl Computer {
             database: Database::recover(&disk.transaction_log),
             disk,
         };
-        cx.fire(Rule::Begin, || format!("{} lines of Python", text.lines().count()));
+        fire!(cx, Begin, count = text.lines().count());
         let run_result = python::compile(&text)
             .and_then(|compiled| Program::start(compiled, inputs, &mut computer.host_services(cx)));
         computer.run_until_waiting(run_result, cx);
@@ -122,19 +123,17 @@ impl Computer {
     pub fn on_message(&mut self, from: NodeId, msg: Msg, cx: Context<'_, '_>) {
         self.finish_save(cx);
         if !self.is_running() {
-            return cx.fire(Rule::NobodyServes, || "the program has ended with an error".into());
+            return fire!(cx, NobodyServes);
         }
         if from != self.me {
             cx.trust(from);
         }
         match msg {
             Msg::Word { call: Some(call), .. } if self.is_repeated_request(from, call, cx) => {
-                cx.fire(Rule::TooLate, || {
-                    format!("it has already seen this request or a newer one from {from}")
-                });
+                fire!(cx, TooLate::Case2, from);
             }
             Msg::Word { word, value, call } => {
-                cx.fire(Rule::Receive, || format!("{word} from {from}"));
+                fire!(cx, Receive, word, from);
                 self.resume(
                     message_event(node_to_python(from), &word.text, value.to_python(), call),
                     cx,
@@ -167,12 +166,12 @@ impl Computer {
         cx: Context<'_, '_>,
     ) {
         if self.pending_calls.remove(&call).is_none() {
-            return cx.fire(Rule::TooLate, || format!("{from} took too long"));
+            return fire!(cx, TooLate::Case3, from);
         }
-        cx.fire(Rule::TakeAnswer, || match &answer {
-            Ok(value) => format!("{from} has answered {value}"),
-            Err(error) => format!("{from} has answered with an error: {error}"),
-        });
+        match &answer {
+            Ok(value) => fire!(cx, TakeAnswer, from, value),
+            Err(error) => fire!(cx, TakeAnswer::Case2, from, error),
+        }
         self.has_failed_call = answer == Err(PaymentError::Unavailable);
         if self.has_failed_call {
             cx.doubt(from);
@@ -210,7 +209,7 @@ impl Computer {
     /// Handles `command NODE ask WORD` by passing WORD to the program's `receive` function.
     pub fn on_ask_command(&mut self, word: &str, cx: Context<'_, '_>) {
         self.finish_save(cx);
-        cx.fire(Rule::Asked, || format!("\"{word}\""));
+        fire!(cx, Asked, word);
         if self.is_running() {
             self.resume(message_event(MontyObject::None, word, MontyObject::None, None), cx);
         }
@@ -294,7 +293,7 @@ impl Computer {
     fn time_out(&mut self, call: u64, cx: Context<'_, '_>) -> MontyObject {
         if let Some(PendingCall { to: node, timeout, .. }) = self.pending_calls.remove(&call) {
             self.has_failed_call = true;
-            cx.fire(Rule::GiveUp, || format!("{node} has not answered within {timeout}"));
+            fire!(cx, GiveUp, node, timeout);
             if node != self.me {
                 cx.suspect(node);
             }

@@ -1,5 +1,6 @@
 //! Implements the `__host_` functions that `runtime/world.py` calls.
 
+use faultline_kit::fire;
 use faultline_sim::program::ProgramError;
 use faultline_sim::{Cx, NodeId, Span, Time, exactly};
 use monty_types::MontyObject::{Float, Int, String as Text, Tuple};
@@ -11,7 +12,7 @@ use crate::message::{MessageKind, Msg, PlainValue, RECOVER_MESSAGE_KIND};
 use crate::node::{COMPUTER_PREFIX, Context, Node, PAYMENT_SERVICE, Timer, TimerName, USER_PREFIX};
 use crate::python::{HostRequest, Program, truncate_text};
 use crate::reported_state::ReportedState;
-use crate::rules::Rule;
+use crate::rules::{Rule, reasons};
 
 /// The longest wait, in seconds: a year.
 const MAX_WAIT_SECONDS: f64 = 31_536_000.0;
@@ -157,9 +158,9 @@ impl Computer {
         if let Some((call, timeout)) = call.zip(timeout) {
             self.pending_calls
                 .insert(call, PendingCall { to, timeout, deadline: cx.now() + timeout });
-            cx.fire(Rule::Call, || format!("{word} to {to}"));
+            fire!(cx, Call, word, to);
         } else {
-            cx.fire(Rule::Send, || format!("{word} to {to}"));
+            fire!(cx, Send, word, to);
         }
         if self.class == ProgramClass::Heartbeat
             && &*word.text == RECOVER_MESSAGE_KIND
@@ -183,7 +184,7 @@ impl Computer {
         };
         let [to, Int(call)] = &parts[..] else { return Err(invalid_request_error()) };
         let (to, value) = (resolve_receiver(to, cx)?, PlainValue::new(value)?);
-        cx.fire(Rule::Answer, || format!("its program returned {value}"));
+        fire!(cx, Answer, value);
         self.transmit(to, Msg::Answer { value, call: *call as u64 }, cx);
         Ok(MontyObject::None)
     }
@@ -216,7 +217,7 @@ impl Computer {
         let (transaction, log) = (transaction as u64, &mut self.disk.transaction_log);
         let is_refused = cx.config().votes_against(self.me, transaction);
         let status = self.database.apply(operation, transaction, is_refused, log)?;
-        cx.fire(Rule::Database, || format!("transaction {transaction} is {status}"));
+        fire!(cx, Database, transaction, status);
         self.write_disk(cx);
         Ok(MontyObject::Bool(status != crate::database::TransactionStatus::Aborted))
     }

@@ -1,6 +1,6 @@
 //! Tests that a failed check names the time, the nodes and the real reason, and does so once.
 
-use faultline_play::lesson::AssignmentChecks;
+use faultline_course::lesson::AssignmentChecks;
 
 use super::grading::assignment_card;
 

@@ -2,7 +2,7 @@
 
 use std::collections::BTreeSet;
 
-use faultline_play::lesson::{AssignmentChecks, Card, CheckReport, Failure, read, text_of};
+use faultline_course::lesson::{AssignmentChecks, Card, CheckReport, Failure, read, text_of};
 use faultline_testkit::effort;
 
 use super::feedback::named_nodes;

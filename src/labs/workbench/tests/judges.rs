@@ -2,10 +2,10 @@
 
 use std::rc::Rc;
 
-use faultline_play::lesson::submission::{
+use faultline_course::lesson::submission::{
     CardWork, Grading, Key, LessonRef, Replay, Score, TaskWork, Work,
 };
-use faultline_play::lesson::{
+use faultline_course::lesson::{
     AssignmentChecks, CheckReport, Failure, Lesson, LessonPlayer, check, read, text_of,
 };
 use faultline_testkit::effort;

@@ -1,0 +1,93 @@
+//! The `because` lines of a `rules.txt`: templates that say why a rule fired.
+//!
+//! ```text
+//! [hold_election]
+//! because: {me} asks {higher} in {epoch}
+//! because highest: {me} has nobody to ask in {epoch}
+//! ```
+
+/// The name of the case that a plain `because:` line declares.
+const DEFAULT_CASE: &str = "Usual";
+
+/// One way to explain a rule.
+#[derive(Clone, Debug, PartialEq, Eq)]
+#[non_exhaustive]
+pub struct Reason<'a> {
+    /// The rule's name, such as `hold_election`.
+    pub rule: &'a str,
+    /// The name of the case in Rust, such as `Highest`.
+    pub case: String,
+    /// The text, in the syntax of `format!`.
+    pub template: &'a str,
+    /// The names of the template's arguments, sorted.
+    pub arguments: Vec<&'a str>,
+}
+
+/// Splits a `because` line into its case, which may be empty, and its template.
+pub(crate) fn split_line(line: &str) -> Option<(&str, &str)> {
+    let (case, template) = line.strip_prefix("because")?.split_once(':')?;
+    Some((case.trim(), template.trim()))
+}
+
+/// Returns the reasons of a `rules.txt`, in order. An error names the offending line.
+pub fn parse(text: &str) -> Result<Vec<Reason<'_>>, String> {
+    let (mut rule, mut reasons) = ("", Vec::<Reason>::new());
+    for (index, line) in text.lines().enumerate() {
+        let error = |what: &str| format!("line {}: {what}", index + 1);
+        if let Some(name) = line.strip_prefix('[') {
+            rule = name.trim_end_matches(']');
+        }
+        let Some((case, template)) = split_line(line) else { continue };
+        let case = match case {
+            "" => DEFAULT_CASE.into(),
+            _ => crate::to_camel_case(case)
+                .ok_or_else(|| error("name the case in lower_case_words"))?,
+        };
+        if reasons.iter().any(|known| known.rule == rule && known.case == case) {
+            return Err(error("give each reason its own name, as in `because too_old: `"));
+        }
+        let arguments = argument_names(template)
+            .ok_or_else(|| error("write an argument as `{name}`, and a brace as `{{`"))?;
+        reasons.push(Reason { rule, case, template, arguments });
+    }
+    Ok(reasons)
+}
+
+fn argument_names(mut template: &str) -> Option<Vec<&str>> {
+    let mut names = Vec::new();
+    while let Some((_, rest)) = template.split_once('{') {
+        if let Some(rest) = rest.strip_prefix('{') {
+            template = rest;
+            continue;
+        }
+        let (argument, rest) = rest.split_once('}')?;
+        let name = argument.split(':').next()?;
+        crate::to_camel_case(name)?;
+        names.push(name);
+        template = rest;
+    }
+    names.sort_unstable();
+    names.dedup();
+    Some(names)
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn each_case_has_its_rule_and_its_distinct_arguments() {
+        let text = "[a]\r\nbecause: {y} {{z}} {x:.1} {y}\r\n[b]\r\nbecause too_old: no: never\r\n";
+        let found: Vec<_> =
+            parse(text).unwrap().into_iter().map(|it| (it.rule, it.case, it.arguments)).collect();
+        assert_eq!(found, [("a", "Usual".into(), vec!["x", "y"]), ("b", "TooOld".into(), vec![])]);
+    }
+
+    #[test]
+    fn a_malformed_reason_is_reported_with_its_line() {
+        for line in ["because: again", "because b: {}", "because b: {x", "because Too Old: x"] {
+            let error = parse(&format!("[a]\nbecause: x\n{line}")).map(drop).unwrap_err();
+            assert!(error.starts_with("line 3:"), "{line}: {error}");
+        }
+    }
+}
