@@ -1,8 +1,10 @@
 //! The keywords that a lab adds to the script language, and the `goals!` macro.
 
+use crate::Placeholder;
+
 /// A named invariant, goal, selector, command or fault, with its description.
 pub struct Definition {
-    /// The name in scripts. For a command or a fault, this is its syntax, with placeholders in capitals.
+    /// The name in scripts. For a command or a fault, this is its syntax, with [`Placeholder`]s in capitals.
     pub name: &'static str,
     /// The description that learners see.
     pub means: &'static str,
@@ -16,24 +18,12 @@ impl Definition {
 
     /// Returns whether this fault applies to a single request in progress, as `drop REQUEST` does.
     pub fn needs_request(&self) -> bool {
-        self.name.split(' ').any(|word| word == "REQUEST")
+        Placeholder::all_in(self).any(|placeholder| placeholder == Placeholder::Request)
     }
 
     /// Returns a valid example of the syntax, with the placeholders filled in: `slow 200ms` for `slow SPAN`.
     pub fn example(&self) -> String {
-        let value = |word: &'static str| match word {
-            "KEY" => "x",
-            "VALUE" | "RECORD" | "STRIPE" | "BIT" | "REQUEST" => "1",
-            "NUMBERS" => "4 2 7 4",
-            "SPAN" | "TIME" => "200ms",
-            "SHARE" => "50%",
-            "FACTOR" => "200%",
-            "SETTING" => "threads=16",
-            "SERVER" | "NODE" => "n2",
-            "SERVERS" => "n1 n2 n3",
-            word => word.split_once('|').map_or(word, |(first, _)| first),
-        };
-        self.name.split(' ').map(value).collect::<Vec<_>>().join(" ")
+        Placeholder::fill(self, &mut |placeholder| placeholder.example().into())
     }
 }
 

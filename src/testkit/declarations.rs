@@ -1,8 +1,8 @@
-//! Checks a lab's declared topics and targets against real runs.
+//! Checks a lab's declared topics, targets and placeholders.
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use faultline_kit::{Definition, Lab, LabTopic, Run, Setup, VariantKind};
+use faultline_kit::{Definition, Lab, LabTopic, Placeholder, Run, Setup, VariantKind};
 use faultline_play::{Limits, Script, watch_script};
 use faultline_sim::{Cause, Input, NodeId, Step, Time};
 
@@ -44,6 +44,29 @@ pub fn topics_match_the_scenarios(suite: &Suite) {
 pub fn targets_match_the_nodes(suite: &Suite) {
     let errors = target_errors(suite.lab);
     assert!(errors.is_empty(), "{}: correct `targets`:\n{}", suite.lab.id, errors.join("\n"));
+}
+
+/// Checks that the examples, the adversary and the fault search leave no placeholder in a command or a fault.
+pub fn every_placeholder_is_filled(suite: &Suite) {
+    let is_unfilled = |word: &str| {
+        let is_own_value =
+            [Placeholder::Pattern, Placeholder::Word].iter().any(|it| it.example() == word);
+        !is_own_value && word.contains(|c: char| c.is_ascii_uppercase() || c == '|')
+    };
+    let last = &mut |n: u64| n - 1;
+    for syntax in suite.lab.commands.iter().chain(suite.lab.faults) {
+        for text in [
+            syntax.example(),
+            Placeholder::fill(syntax, &mut |it| it.arbitrary_value(3, last).unwrap_or_default()),
+            Placeholder::fill(syntax, &mut |it| it.round_value(&[NodeId::server(1)], last)),
+        ] {
+            assert!(
+                !text.split(' ').any(is_unfilled),
+                "{}: `{text}` still has a placeholder; use one that `Placeholder` lists",
+                suite.lab.id
+            );
+        }
+    }
 }
 
 /// A node's reaction to a command or a fault.

@@ -3,14 +3,15 @@
 //! Each adversary uses only a random subset of the action kinds. An adversary that uses every kind undoes its own
 //! faults too soon. A set of specialized adversaries therefore finds more failures (swarm testing, Groce et al. 2012).
 
-use faultline_kit::{Definition, Lab, Param, Run, Setup};
+use faultline_kit::{Definition, Lab, Param, Placeholder, Run, Setup};
 use faultline_sim::rng::{Purpose, Rng};
 use faultline_sim::view::{DeliveryOutcome, SceneNode};
 use faultline_sim::{Condition, Input, Latency, Look, NodeId, Ppm, Scene, Span};
 
 use super::Attack;
 
-pub(crate) struct Adversary {
+#[doc(hidden)]
+pub struct Adversary {
     lab: &'static Lab,
     seed: u64,
     random_draws: u64,
@@ -137,6 +138,13 @@ impl Adversary {
     /// Like [`choose_action`](Adversary::choose_action), for a scene that the caller has already built. This method
     /// ignores `spares_clients`.
     pub fn choose_action_in_scene(&mut self, run: &dyn Run, scene: &Scene) -> Option<Input> {
+        self.draw_action(run, scene).filter(|input| match input {
+            Input::Command(_, words) | Input::Fault(_, words) => !words.is_empty(),
+            _ => true,
+        })
+    }
+
+    fn draw_action(&mut self, run: &dyn Run, scene: &Scene) -> Option<Input> {
         match self.follow_up.take() {
             Some((_, Input::Command(recipient, words))) => {
                 self.plan_follow_up(recipient, scene);
@@ -281,37 +289,20 @@ impl Adversary {
         if now > Span::ZERO { Span::ZERO } else { self.random_span(Span::from_ms(60)) }
     }
 
-    /// Picks one of `forms` and fills its uppercase placeholders with random values.
+    /// Picks one of `forms` and fills its placeholders with random values. The text is empty if a placeholder has no
+    /// arbitrary value: such an action uses up its turn, and is then dropped.
     fn random_command_or_fault(&mut self, forms: &[Definition], scene: &Scene) -> Option<String> {
         // Skip forms that need a request id, which cannot be guessed.
-        let forms: Vec<&Definition> =
-            forms.iter().filter(|form| !form.name.contains("REQUEST")).collect();
-        let form = self.pick(&forms)?.name;
+        let forms: Vec<&Definition> = forms.iter().filter(|form| !form.needs_request()).collect();
+        let form = *self.pick(&forms)?;
         let servers = scene.nodes.iter().filter(|node| node.id.letter() == 'n').count() as u64;
-        let words = form.split(' ').map(|word| match word {
-            // Include `lock` and `config`, to provoke collisions with keys that a lab uses internally.
-            "KEY" => {
-                ["x", "y", "x", "y", "lock", "config"][self.random_below(6) as usize].to_string()
-            }
-            "VALUE" => self.random_below(10).to_string(),
-            "NUMBERS" => [(); 4].map(|()| self.random_below(10).to_string()).join(" "),
-            "SERVERS" => {
-                let first = 1 + self.random_below(servers);
-                (first..=first + self.random_below(servers + 1 - first))
-                    .map(|it| format!("n{it}"))
-                    .collect::<Vec<_>>()
-                    .join(" ")
-            }
-            "SERVER" | "NODE" => format!("n{}", 1 + self.random_below(servers)),
-            "SPAN" | "TIME" => self.random_span(Span::from_secs(1)).to_script(),
-            "SHARE" => format!("{}%", self.random_below(101)),
-            word if word.contains('|') => {
-                let these: Vec<&str> = word.split('|').collect();
-                these[self.random_below(these.len() as u64) as usize].to_string()
-            }
-            word => word.to_string(),
+        let mut is_complete = true;
+        let words = Placeholder::fill(form, &mut |placeholder| {
+            let value = placeholder.arbitrary_value(servers, &mut |n| self.random_below(n));
+            is_complete &= value.is_some();
+            value.unwrap_or_default()
         });
-        Some(words.collect::<Vec<_>>().join(" "))
+        Some(if is_complete { words } else { String::new() })
     }
 }
 

@@ -28,7 +28,8 @@ pub struct DesignTrial {
 
 impl DesignTrial {
     /// Lists the upcoming trials of a search.
-    pub(crate) fn upcoming<'a>(
+    #[doc(hidden)]
+    pub fn upcoming<'a>(
         setup: &'a Setup,
         search: &dyn DesignSearch,
     ) -> impl Iterator<Item = DesignTrial> + use<'a> {

@@ -16,7 +16,6 @@ mod counterexample;
 mod coverage;
 mod design;
 mod explain;
-mod healing;
 mod monitored_run;
 mod moves;
 mod objective;
@@ -30,14 +29,15 @@ mod weaken;
 
 pub use faultline_kit::run_until;
 
-pub(crate) use adversary::Adversary;
+#[doc(hidden)]
+pub use adversary::Adversary;
 pub use attack::{Attack, AttackResult, Failure, TimedInput, attack, replay, script};
 pub use coordinator::Search;
 pub use counterexample::Counterexample;
 pub use design::{DesignJob, DesignTrial};
 pub use explain::Walkthrough;
-pub use healing::{heal_everything, healing};
 pub use plan::{Plan, Progress, RUNS, RUNS_MAX, applicable_promises};
+pub use repairs::{heal_everything, healing};
 pub use round::{RoundReport, SearchRound};
 pub use shrink::shrink;
 pub use target::{DEFAULT_FAILURE_DURATION, Target};

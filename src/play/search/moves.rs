@@ -3,7 +3,7 @@
 //! Deep flaws need a fault in a narrow window, such as a crash between a commit and its announcement. The plain
 //! [`Adversary`](super::Adversary) picks nodes and times independently, and so rarely hits such a window.
 
-use faultline_kit::{Definition, Lab};
+use faultline_kit::{Definition, Lab, Placeholder};
 use faultline_sim::rng::Rng;
 use faultline_sim::view::SceneNode;
 use faultline_sim::{Condition, Input, Latency, Look, NodeId, Ppm, Scene, Span};
@@ -93,17 +93,7 @@ impl Tactic {
             Tactic::CrashOrPause => {
                 vec![if rng.below(4) == 0 { Input::Pause(node) } else { Input::Crash(node) }]
             }
-            Tactic::CrashAndRestart => {
-                let others = random_one_of(rng, [0, 0, 0, 60]);
-                let is_hit = |other: &&SceneNode| {
-                    other.id == node
-                        || other.id.letter() == node.letter() && rng.below(100) < others
-                };
-                let bounce = |it: &SceneNode| {
-                    [Input::Crash(it.id), Input::Wipe(it.id), Input::Restart(it.id)]
-                };
-                scene.nodes.iter().filter(is_hit).flat_map(bounce).collect()
-            }
+            Tactic::CrashAndRestart => crash_and_restart(node, scene, rng),
             Tactic::Repair if rng.below(2) == 0 => monitored.pending_repairs.clone(),
             Tactic::Repair => vec![pick_random(rng, &monitored.pending_repairs)?.clone()],
             Tactic::DropMessages => {
@@ -114,54 +104,71 @@ impl Tactic {
                 let then = (rng.below(2) == 0).then_some(Input::Crash(node));
                 [Input::Delay(message.id, random_span(rng))].into_iter().chain(then).collect()
             }
-            Tactic::Degrade => {
-                let mut link = scene.default_link;
-                match rng.below(3) {
-                    0 => link.loss = Ppm::percent(random_one_of(rng, [10, 20, 50, 80])),
-                    1 => link.latency = Latency::Constant(random_span(rng)),
-                    _ => {
-                        return Some(AttackMove::ApplyAll(vec![Input::Slow(
-                            node,
-                            random_span(rng),
-                        )]));
-                    }
-                }
-                vec![Input::Link(node, any.id, link)]
-            }
+            Tactic::Degrade => vec![degrade(node, any.id, scene, rng)],
             Tactic::FireTimer => {
                 let fire = Input::FireTimer(any.id, pick_random(rng, &any.timers)?.name.clone());
                 vec![fire; random_one_of(rng, [1, 1, 2])]
             }
             Tactic::Command | Tactic::Fault => {
-                let (forms, input): (_, fn(NodeId, String) -> Input) = match self {
-                    Tactic::Command => (lab.commands, Input::Command),
-                    _ => (lab.faults, Input::Fault),
-                };
-                let form = pick_random(rng, forms)?;
-                let words = fill_placeholders(form, scene, rng);
-                // Prefer clients: servers may accept commands too, but only the replies to clients are checked.
-                let clients: Vec<&SceneNode> =
-                    scene.nodes.iter().filter(|it| it.view.look == Look::Client).collect();
-                let client = pick_random(rng, &clients)
-                    .map(|it| it.id)
-                    .filter(|_| matches!(self, Tactic::Command) && rng.below(4) > 0);
-                let nodes = client
-                    .into_iter()
-                    .chain([node, any.id])
-                    .chain(scene.nodes.iter().map(|node| node.id));
-                let times = if matches!(self, Tactic::Command) {
-                    random_one_of(rng, [1, 1, 1, 1, 2, 6])
-                } else {
-                    1
-                };
-                return Some(AttackMove::ApplyFirstAccepted(
-                    nodes.map(|node| input(node, words.clone())).collect(),
-                    times,
-                ));
+                return self.command_or_fault(lab, [node, any.id], scene, rng);
             }
             Tactic::SetParam => vec![set_random_param(lab, rng)?],
         }))
     }
+
+    /// Chooses one of the lab's commands or faults. The `preferred` nodes are offered it before the other servers.
+    fn command_or_fault(
+        self,
+        lab: &Lab,
+        preferred: [NodeId; 2],
+        scene: &Scene,
+        rng: &mut Rng,
+    ) -> Option<AttackMove> {
+        let (forms, input): (_, fn(NodeId, String) -> Input) = match self {
+            Tactic::Command => (lab.commands, Input::Command),
+            _ => (lab.faults, Input::Fault),
+        };
+        let form = pick_random(rng, forms)?;
+        let words = fill_placeholders(form, scene, rng);
+        // Prefer clients: servers may accept commands too, but only the replies to clients are checked.
+        let clients: Vec<&SceneNode> =
+            scene.nodes.iter().filter(|it| it.view.look == Look::Client).collect();
+        let client = pick_random(rng, &clients)
+            .map(|it| it.id)
+            .filter(|_| matches!(self, Tactic::Command) && rng.below(4) > 0);
+        let nodes =
+            client.into_iter().chain(preferred).chain(scene.nodes.iter().map(|node| node.id));
+        let times = if matches!(self, Tactic::Command) {
+            random_one_of(rng, [1, 1, 1, 1, 2, 6])
+        } else {
+            1
+        };
+        Some(AttackMove::ApplyFirstAccepted(
+            nodes.map(|node| input(node, words.clone())).collect(),
+            times,
+        ))
+    }
+}
+
+/// Crashes, wipes and restarts `node`, and sometimes other nodes of its kind.
+fn crash_and_restart(node: NodeId, scene: &Scene, rng: &mut Rng) -> Vec<Input> {
+    let others = random_one_of(rng, [0, 0, 0, 60]);
+    let is_hit = |other: &&SceneNode| {
+        other.id == node || other.id.letter() == node.letter() && rng.below(100) < others
+    };
+    let bounce = |it: &SceneNode| [Input::Crash(it.id), Input::Wipe(it.id), Input::Restart(it.id)];
+    scene.nodes.iter().filter(is_hit).flat_map(bounce).collect()
+}
+
+/// Slows `node` down, or makes its link to `peer` slow or lossy.
+fn degrade(node: NodeId, peer: NodeId, scene: &Scene, rng: &mut Rng) -> Input {
+    let mut link = scene.default_link;
+    match rng.below(3) {
+        0 => link.loss = Ppm::percent(random_one_of(rng, [10, 20, 50, 80])),
+        1 => link.latency = Latency::Constant(random_span(rng)),
+        _ => return Input::Slow(node, random_span(rng)),
+    }
+    Input::Link(node, peer, link)
 }
 
 fn partition_isolating(node: NodeId, scene: &Scene, rng: &mut Rng) -> Input {
@@ -174,7 +181,7 @@ fn partition_isolating(node: NodeId, scene: &Scene, rng: &mut Rng) -> Input {
 }
 
 fn random_span(rng: &mut Rng) -> Span {
-    Span::from_ms(random_one_of(rng, [20, 50, 100, 200, 500, 1_000, 2_000, 5_000]))
+    Placeholder::round_span(&mut |n| rng.below(n))
 }
 
 /// Sets a live parameter to a round value within a factor of ten of its default.
@@ -199,31 +206,6 @@ fn set_random_param(lab: &'static Lab, rng: &mut Rng) -> Option<Input> {
 fn fill_placeholders(form: &Definition, scene: &Scene, rng: &mut Rng) -> String {
     let is_server =
         |node: &&SceneNode| node.view.look != Look::Client && node.condition != Condition::Down;
-    let servers: Vec<String> =
-        scene.nodes.iter().filter(is_server).map(|node| node.id.to_string()).collect();
-    let value = |word: &'static str| match word {
-        "KEY" => random_one_of(rng, ["x", "x", "x", "y"]).into(),
-        "VALUE" => random_one_of(rng, [1, 2, 3, 5, 10, 50, 100]).to_string(),
-        "RECORD" | "STRIPE" => random_one_of(rng, [1, 1, 1, 2, 3, 4]).to_string(),
-        "BIT" => rng.below(8).to_string(),
-        "SERVER" | "NODE" => pick_random(rng, &servers).cloned().unwrap_or_default(),
-        "SERVERS" => {
-            servers.iter().filter(|_| rng.below(2) == 0).cloned().collect::<Vec<_>>().join(" ")
-        }
-        "SPAN" | "TIME" => random_span(rng).to_script(),
-        "SHARE" => format!("{}%", random_one_of(rng, [10, 20, 50, 80, 100])),
-        "FFFFS" => random_one_of(rng, ["F", "F", "FS", "SF", "FFS", "FFFFS"]).into(),
-        choices if choices.contains('|') => {
-            let mut choice = pick_random(rng, &choices.split('|').collect::<Vec<_>>())
-                .map(|it| it.to_string())
-                .unwrap_or_default();
-            // Simulate an operator's typo, which a correct lab rejects.
-            if rng.below(10) == 0 {
-                choice.pop();
-            }
-            choice
-        }
-        word => word.into(),
-    };
-    form.name.split(' ').map(value).collect::<Vec<String>>().join(" ")
+    let servers: Vec<NodeId> = scene.nodes.iter().filter(is_server).map(|node| node.id).collect();
+    Placeholder::fill(form, &mut |it| it.round_value(&servers, &mut |n| rng.below(n)))
 }

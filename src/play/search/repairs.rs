@@ -1,12 +1,49 @@
 //! Pairs faults with the actions that end them, and rates how severe a list of actions is.
 
-use faultline_kit::Setup;
-use faultline_sim::{Input, Span};
+use faultline_kit::{Run, Setup};
+use faultline_sim::{Input, NodeId, Span};
 
+use super::adversary::live_params;
 use super::trace::Trace;
 
 /// The command that ends a lab-specific fault.
 pub(super) const REPAIR_COMMAND: &str = "mend";
+
+type FaultFilter = fn(&Input) -> bool;
+
+/// Returns each kind of lasting fault of a node, with the action that ends it.
+fn node_repairs(node: NodeId) -> [(FaultFilter, Input); 6] {
+    [
+        (|fault| matches!(fault, Input::Crash(..)), Input::Restart(node)),
+        (|fault| matches!(fault, Input::Pause(..)), Input::Resume(node)),
+        (|fault| matches!(fault, Input::Slow(..)), Input::Slow(node, Span::ZERO)),
+        (|fault| matches!(fault, Input::SlowDisk(..)), Input::SlowDisk(node, Span::ZERO)),
+        (|fault| matches!(fault, Input::Skew(..)), Input::Skew(node, 0)),
+        (|fault| matches!(fault, Input::Fault(..)), Input::Command(node, REPAIR_COMMAND.into())),
+    ]
+}
+
+/// Heals all faults that can be healed: restarts and resumes nodes, heals links, resets clocks, repairs lab-specific
+/// faults, and restores the initial parameters.
+pub fn heal_everything(run: &mut dyn Run, setup: &Setup) {
+    for input in healing(run, setup) {
+        // Repairing something that is not broken is rejected, which is harmless.
+        let _ = run.apply(&input);
+    }
+}
+
+/// Returns the inputs that [`heal_everything`] applies.
+pub fn healing(run: &dyn Run, setup: &Setup) -> Vec<Input> {
+    let scene = run.outline();
+    let mut inputs = vec![Input::HealAll];
+    inputs.extend(
+        live_params(setup.lab()).map(|it| Input::Set(it.name.into(), setup.param(it.name))),
+    );
+    inputs.extend(
+        scene.nodes.iter().flat_map(|node| node_repairs(node.id)).map(|(_, repair)| repair),
+    );
+    inputs
+}
 
 /// Returns the action that ends a fault, or `None` if the input has no lasting effect that could be ended.
 pub(super) fn repair_for(input: &Input, setup: &Setup) -> Option<Input> {
@@ -19,17 +56,10 @@ pub(super) fn repair_for(input: &Input, setup: &Setup) -> Option<Input> {
             Input::Set(name.clone(), setup.param(name))
         }
         _ if !input.is_fault() => return None,
-        Input::Crash(node) => Input::Restart(node),
-        Input::Pause(node) => Input::Resume(node),
-        Input::Slow(node, _) => Input::Slow(node, Span::ZERO),
-        Input::SlowDisk(node, _) => Input::SlowDisk(node, Span::ZERO),
-        Input::Skew(node, _) => Input::Skew(node, 0),
         Input::Cut(from, to) => Input::Heal(from, to),
         Input::Partition(_) | Input::Link(..) => Input::HealAll,
-        Input::Fault(node, _) if has_repair_command() => {
-            Input::Command(node, REPAIR_COMMAND.into())
-        }
-        _ => return None,
+        Input::Fault(..) if !has_repair_command() => return None,
+        _ => node_repairs(input.node()?).into_iter().find(|(ends, _)| ends(input))?.1,
     })
 }
 
