@@ -25,7 +25,8 @@ pub fn action_label(lab: &Lab, words: &str) -> String {
 }
 
 /// Like [`action_label`], but with enough detail to repeat the action: the groups of a partition, or a link's settings.
-pub(crate) fn detailed_action_label(lab: &Lab, words: &str) -> String {
+#[doc(hidden)]
+pub fn detailed_action_label(lab: &Lab, words: &str) -> String {
     match words.split_once(' ') {
         Some(("partition", groups)) if groups.split(' ').count() > 3 => {
             let groups = groups.replace(" | ", "|").replace(' ', ", ").replace('|', ") and (");

@@ -7,6 +7,7 @@
 use std::collections::BTreeMap;
 use std::fmt;
 
+pub use faultline_kit::words::capitalized as capital;
 use faultline_kit::words::format_list;
 use faultline_kit::{Lab, Param, say_why};
 use faultline_sim::faults::{FaultStage, StageChange};
@@ -294,18 +295,12 @@ fn describe_stage_change(change: &StageChange) -> String {
     }
 }
 
-/// Capitalizes the first letter, unless the text begins with the name of a node, a message or a parameter.
+/// Capitalizes the first letter, unless the text begins with a symbol, or the name of a node, a message or a parameter.
 pub fn capitalized(text: &str) -> String {
     let is_name = |word: &str| word.contains(|c: char| c.is_ascii_digit() || c == '_');
     let first = text.split(' ').next().unwrap_or_default();
-    if is_name(first) { text.to_string() } else { capital(text) }
-}
-
-/// Capitalizes the first letter.
-pub fn capital(text: &str) -> String {
-    let mut chars = text.chars();
-    let first = chars.next().map(|first| first.to_ascii_uppercase().to_string());
-    first.unwrap_or_default() + chars.as_str()
+    let is_symbol = first.starts_with(|c: char| !c.is_ascii());
+    if is_symbol || is_name(first) { text.to_string() } else { capital(text) }
 }
 
 #[cfg(test)]

@@ -4,6 +4,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use faultline_draw::Diagram;
+use faultline_kit::words::capitalized;
 use faultline_kit::{Lab, Run, Setup};
 use faultline_play::compare::{Comparison, Kind, SideSetup};
 use faultline_play::narrate::Narrator;
@@ -97,10 +98,6 @@ fn summarize_stages(stages: &[FaultStage]) -> (Option<FaultStage>, BTreeSet<Faul
     };
     let last = stages.iter().rev().copied().find(trouble).filter(|it| *it != FaultStage::Recovered);
     (last, stages.iter().copied().filter(|stage| *stage != FaultStage::Recovered).collect())
-}
-
-fn capitalized(word: &str) -> String {
-    word[..1].to_uppercase() + &word[1..]
 }
 
 fn build_diagram(scene: &Scene) -> Diagram {

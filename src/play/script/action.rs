@@ -36,7 +36,7 @@ enum TemplateForm {
 
 /// A word of a line and its starting column, counted from 1.
 #[derive(Clone, Copy, Debug)]
-pub(crate) struct Word<'a> {
+pub struct Word<'a> {
     pub column: usize,
     pub text: &'a str,
     /// The word as part of a text for readers. Unlike `text`, it keeps full-width punctuation and joiners.
@@ -51,12 +51,12 @@ impl<'a> Word<'a> {
 
 /// An error message and the column that it refers to.
 #[derive(Debug)]
-pub(crate) struct ParseError {
+pub struct ParseError {
     pub column: usize,
     pub message: String,
 }
 
-pub(crate) type ParseResult<T> = Result<T, ParseError>;
+pub type ParseResult<T> = Result<T, ParseError>;
 
 impl Template {
     /// Resolves the template to a concrete input.

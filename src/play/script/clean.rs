@@ -6,7 +6,7 @@ use std::borrow::Cow;
 use super::action::{Word, words};
 
 /// A cleaned line, ready for parsing.
-pub(crate) struct CleanLine<'a> {
+pub struct CleanLine<'a> {
     /// Line number, starting at 1.
     pub number: usize,
     pub text: Cow<'a, str>,
@@ -19,7 +19,7 @@ pub(crate) struct CleanLine<'a> {
 }
 
 /// Splits a text into cleaned lines. Markdown code fences become empty lines.
-pub(crate) fn lines(text: &str) -> impl Iterator<Item = CleanLine<'_>> {
+pub fn lines(text: &str) -> impl Iterator<Item = CleanLine<'_>> {
     // A UTF-16 byte order mark that is decoded as UTF-8 becomes replacement characters.
     let mut rest = Some(text.trim_start_matches(['\u{feff}', '\u{fffd}']));
     let next = move || {
@@ -95,7 +95,7 @@ impl CleanLine<'_> {
 }
 
 /// Returns a line up to its comment. A `#` begins a comment at the start of a line or after a space.
-pub(crate) fn without_comment(line: &str) -> &str {
+pub fn without_comment(line: &str) -> &str {
     let begins = |&(offset, _): &(usize, &str)| {
         line[..offset].chars().next_back().is_none_or(char::is_whitespace)
     };
@@ -109,7 +109,7 @@ fn is_line_break(c: char) -> bool {
 }
 
 /// Returns whether `c` is a formatting or control character. This includes the NULs left over from misdecoded UTF-16.
-pub(crate) fn is_invisible(c: char) -> bool {
+pub fn is_invisible(c: char) -> bool {
     match c {
         '\t' => false,
         '\u{ad}' | '\u{34f}' | '\u{61c}' | '\u{180e}' | '\u{feff}' => true,

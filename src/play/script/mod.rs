@@ -20,15 +20,20 @@
 //! programs insert, `normalize` rewrites words into canonical form, [`values`] parses numbers and units, and `suggest`
 //! finds close matches.
 
-pub(super) mod action;
+#[doc(hidden)]
+pub mod action;
 mod check;
-pub(super) mod clean;
+#[doc(hidden)]
+pub mod clean;
 mod design;
 mod normalize;
-pub(super) mod parse;
+#[doc(hidden)]
+pub mod parse;
 mod retarget;
-pub(super) mod setup;
-pub(super) mod suggest;
+#[doc(hidden)]
+pub mod setup;
+#[doc(hidden)]
+pub mod suggest;
 pub mod values;
 mod verdict;
 
@@ -92,7 +97,8 @@ pub static ACTS: &[Definition] = &[
 pub const TEXT_MAX: usize = 4 << 20;
 
 /// [`TEXT_MAX`] formatted for error messages.
-pub(crate) const TEXT_MAX_LABEL: &str = "4 MiB";
+#[doc(hidden)]
+pub const TEXT_MAX_LABEL: &str = "4 MiB";
 
 /// Maximum number of lines in a script, including comments. The limit is large enough for the recording of a run in
 /// which the `every` lines have fired the maximum number of times.

@@ -28,7 +28,7 @@ pub(super) fn lab_of(text: &str) -> Result<&'static Listing, String> {
 }
 
 /// Parses the first line as written, or else in its normalized form.
-pub(crate) fn parse_first_line(words: &[Word<'_>], labs: &[&'static Lab]) -> ParseResult<Setup> {
+pub fn parse_first_line(words: &[Word<'_>], labs: &[&'static Lab]) -> ParseResult<Setup> {
     parse_setup(words, labs).or_else(|_| {
         let names: Vec<(&str, &'static str)> =
             labs.iter().flat_map(|lab| [(lab.id, lab.id), (lab.title, lab.id)]).collect();

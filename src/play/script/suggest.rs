@@ -31,10 +31,7 @@ const VERB_SYNONYMS: &[(&str, &str)] = &[
 ];
 
 /// Returns the known word closest to `word`, ignoring case, dashes and spaces, and allowing up to two typos.
-pub(crate) fn nearest_match<'a>(
-    word: &str,
-    known: impl Iterator<Item = &'a str>,
-) -> Option<&'a str> {
+pub fn nearest_match<'a>(word: &str, known: impl Iterator<Item = &'a str>) -> Option<&'a str> {
     let typed = normalize_name(word);
     let max_distance = match typed.chars().count() {
         0..=2 => 0,
@@ -106,7 +103,7 @@ pub fn no_scenario(lab: &Lab, id: &str) -> String {
 }
 
 /// Returns the verb of every action.
-pub(crate) fn action_verbs() -> impl Iterator<Item = &'static str> {
+pub fn action_verbs() -> impl Iterator<Item = &'static str> {
     ACTS.iter().filter_map(|act| act.name.split(' ').next())
 }
 
@@ -255,7 +252,12 @@ pub(super) fn diagnose_action(words: &[Word<'_>], lab: &Lab) -> Option<ParseErro
             format!("the action comes first; did you mean `{}`?", suggestion.trim_end()),
         );
     }
-    // Detect a single-node action that was given several nodes.
+    diagnose_several_nodes(words)
+}
+
+/// Detects a single-node action that was given several nodes.
+fn diagnose_several_nodes(words: &[Word<'_>]) -> Option<ParseError> {
+    let first = words.first()?;
     let one = ["crash", "restart", "wipe", "pause", "resume"].contains(&first.text);
     let rest = join_words(words.get(1..)?).replace(" and ", " ").replace(',', " ");
     let nodes: Vec<NodeId> =
@@ -265,7 +267,7 @@ pub(super) fn diagnose_action(words: &[Word<'_>], lab: &Lab) -> Option<ParseErro
         let column = words.get(2).unwrap_or(&words[1]).column;
         let message =
             format!("one node per action; write `+0ms {verb} {second}` on a line of its own");
-        return error_at(column, message);
+        return Some(ParseError { column, message });
     }
     None
 }

@@ -1,14 +1,23 @@
 //! The script interpreter, which decides when each line is due as the run advances.
 
+mod conditions;
+mod names;
+mod problem;
+
 use std::collections::VecDeque;
 use std::rc::Rc;
 
-use serde::Serialize;
+use faultline_kit::Run;
+use faultline_sim::{Cause, Input, MsgId, Step, StepIndex, Time};
 
-use faultline_kit::{DOWN, Run};
-use faultline_sim::{Cause, Input, LinkSettings, MsgId, NodeId, Step, StepIndex, Time, Value};
-
-use super::script::{Action, Condition, Line, Names, Party, Script, Template, Trigger};
+use crate::script::{Action, Condition, Line, Script, Trigger};
+pub(super) use conditions::sends_matching_message;
+use conditions::{SentMessage, describe_actual_state, triggering_messages};
+pub use conditions::{condition_holds, field_matches};
+use names::RunNames;
+pub(super) use names::resolve_input;
+use problem::problem_at_position;
+pub use problem::{Problem, ProblemKind};
 
 /// Maximum total number of firings of a script's `every` lines. Without a limit, lines that trigger each other would
 /// never stop. Exceeding the limit is reported once as a [problem](ProblemKind::Limit).
@@ -17,7 +26,7 @@ pub const FIRINGS_MAX: u32 = 50_000;
 /// Interprets a script. The runner never modifies the run. Instead, it returns an [effect](ScriptEffect) for the caller
 /// to apply.
 #[derive(Clone)]
-pub(super) struct ScriptRunner {
+pub struct ScriptRunner {
     script: Rc<Script>,
     state: RunnerState,
     /// Whether any line has a `sent` trigger.
@@ -26,7 +35,7 @@ pub(super) struct ScriptRunner {
 
 /// The interpreter's progress through a script.
 #[derive(Clone, Debug, Default)]
-pub(super) struct RunnerState {
+pub struct RunnerState {
     /// Index of the next line.
     next_line_index: usize,
     /// The time at which the previous line ran.
@@ -62,16 +71,8 @@ struct PendingFiring {
     message: Option<MsgId>,
 }
 
-#[derive(Clone, Copy, Debug)]
-struct SentMessage {
-    id: MsgId,
-    kind: &'static str,
-    from: NodeId,
-    to: NodeId,
-}
-
 /// The effect of a script line, which the caller must apply to the run.
-pub(super) enum ScriptEffect {
+pub enum ScriptEffect {
     /// Apply this input. If the run rejects it, call [`ScriptRunner::handle_rejection`].
     Input { line: usize, input: Input },
     /// End the run here.
@@ -80,40 +81,6 @@ pub(super) enum ScriptEffect {
     Problem(Problem),
     /// No visible effect.
     Nothing,
-}
-
-/// A deviation of a run from its script.
-#[derive(Clone, Debug, PartialEq, Serialize)]
-pub struct Problem {
-    /// The category of the problem.
-    pub kind: ProblemKind,
-    /// Line number in the script, starting at 1, or 0 for a digest mismatch.
-    pub line: usize,
-    /// The position in the run at which the problem occurred.
-    pub step: StepIndex,
-    /// The simulated time at which the problem occurred.
-    #[serde(rename = "time_us")]
-    pub time: Time,
-    /// Description for the user.
-    pub message: String,
-}
-
-/// The category of a [`Problem`].
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
-#[serde(rename_all = "kebab-case")]
-pub enum ProblemKind {
-    /// An action was invalid at that moment and was skipped.
-    Refused,
-    /// An `expect` condition did not hold.
-    Expectation,
-    /// A line's trigger never fired.
-    NeverReached,
-    /// The same inputs no longer produce the recorded run.
-    Digest,
-    /// The `every` lines reached [`FIRINGS_MAX`] and were disabled.
-    Limit,
-    /// A line ran later than written, because its time had already passed when the preceding line finished.
-    Late,
 }
 
 impl RunnerState {
@@ -502,136 +469,4 @@ fn contains_sent_trigger(script: &Script) -> bool {
         }
         Trigger::At(_) | Trigger::After(_) | Trigger::Before(_) => false,
     })
-}
-
-/// Returns the messages of a step that can match a `sent` trigger. Copies made by a `duplicate` action are excluded,
-/// because a line that duplicates every message would otherwise trigger itself forever.
-fn triggering_messages(step: &Step) -> impl Iterator<Item = SentMessage> {
-    let by_input = matches!(step.cause, Cause::Input { .. });
-    let own = move |sent: &&faultline_sim::SentMessage| !(by_input && sent.copy_of.is_some());
-    step.sent.iter().filter(own).map(|sent| {
-        let faultline_sim::view::Envelope { id, from, to, kind, .. } = sent.message;
-        SentMessage { id, kind, from, to }
-    })
-}
-
-/// Returns whether a step sends a message that matches a `sent` condition.
-pub(super) fn sends_matching_message(step: &Step, condition: &Condition, run: &dyn Run) -> bool {
-    triggering_messages(step).any(|message| message.matches(condition, run))
-}
-
-impl SentMessage {
-    fn matches(&self, condition: &Condition, run: &dyn Run) -> bool {
-        let Condition::Sent { kind, from, to } = condition else { return false };
-        let fits = |party: &Party, node: NodeId| match party {
-            Party::Anybody => true,
-            Party::Node(known) => known.covers(node),
-            Party::Selector(selector) => run.find(selector) == Some(node),
-        };
-        run.is_kind(self.kind, kind) && fits(from, self.from) && fits(to, self.to)
-    }
-}
-
-/// Returns whether a condition on the state currently holds.
-pub(super) fn condition_holds(condition: &Condition, run: &dyn Run) -> bool {
-    match condition {
-        Condition::Sent { .. } => false,
-        Condition::Means(selector, node) => {
-            run.find(selector).is_some_and(|found| node.covers(found))
-        }
-        Condition::MeansSome(selector) => run.find(selector).is_some(),
-        Condition::Goal(goal) => run.holds(goal) == Some(true),
-        Condition::Shows(node, what) => field_matches(*node, what, run) == Some(true),
-        Condition::Verdict(verdict) => verdict.holds(run),
-        Condition::Not(condition) => !condition_holds(condition, run),
-    }
-}
-
-/// Returns whether a node's field matches `pattern`. The pattern is a field name, optionally followed by a value. A
-/// field name alone matches any non-empty value. Returns `None` if the node has no such field.
-pub(super) fn field_matches(node: NodeId, pattern: &str, run: &dyn Run) -> Option<bool> {
-    let scene = run.scene();
-    scene.nodes.iter().find(|shown| node.covers(shown.id))?.view.fields.iter().find_map(|field| {
-        match pattern.strip_prefix(field.name)? {
-            "" => Some(match &field.value {
-                Value::None | Value::Flag(false) | Value::Number(0) => false,
-                Value::Nodes(nodes) => !nodes.is_empty(),
-                Value::Flag(true)
-                | Value::Number(_)
-                | Value::Word(_)
-                | Value::Node(_)
-                | Value::Text(_) => true,
-            }),
-            value => {
-                Some(value.strip_prefix(' ')? == field.value.to_string().trim_end_matches('.'))
-            }
-        }
-    })
-}
-
-/// Describes the actual state after a failed expectation, as a clause that begins with "but".
-fn describe_actual_state(condition: &Condition, run: &dyn Run) -> String {
-    match condition {
-        Condition::Means(selector, _) | Condition::MeansSome(selector) => {
-            match run.find(selector) {
-                Some(node) => format!("but `{selector}` is {node}"),
-                None => format!("but there is no `{selector}`"),
-            }
-        }
-        Condition::Sent { .. } | Condition::Goal(_) => "but it does not hold".into(),
-        Condition::Shows(node, _) => format!("but {node} shows something else"),
-        Condition::Verdict(verdict) => format!("but {}", verdict.describe_actual(run)),
-        Condition::Not(condition) => match **condition {
-            Condition::Verdict(_) => describe_actual_state(condition, run),
-            Condition::MeansSome(selector) => {
-                describe_actual_state(&Condition::MeansSome(selector), run)
-            }
-            _ => "but it holds".into(),
-        },
-    }
-}
-
-fn problem_at_position(kind: ProblemKind, line: usize, message: String, run: &dyn Run) -> Problem {
-    Problem { kind, line, step: run.next_step(), time: run.now(), message }
-}
-
-/// Resolves an action against the current state of the run.
-pub(super) fn resolve_input(template: &Template, run: &dyn Run) -> Result<Input, String> {
-    template.input(&RunNames { run, trigger_message: None })
-}
-
-/// Resolves names against a running lab.
-struct RunNames<'a> {
-    run: &'a dyn Run,
-    trigger_message: Option<MsgId>,
-}
-
-impl Names for RunNames<'_> {
-    fn node(&self, word: &str) -> Result<NodeId, String> {
-        // Ask the lab first, because the name of a design's component can look like a node id.
-        self.run.find(word).or_else(|| word.parse().ok()).ok_or_else(|| match word == DOWN.name {
-            true => "no node is down now".into(),
-            false => format!("there is no {word} now"),
-        })
-    }
-
-    fn message(&self, word: &str) -> Result<MsgId, String> {
-        match (word, self.trigger_message) {
-            ("it", Some(it)) => Ok(it),
-            _ => word.parse(),
-        }
-    }
-
-    fn link(&self) -> LinkSettings {
-        self.run.scene().default_link
-    }
-
-    // Commands, faults and parameters were validated when the script was parsed.
-    fn request(&self, _: &str, _: bool) -> Result<(), String> {
-        Ok(())
-    }
-
-    fn set(&self, _: &str, _: u64) -> Result<(), String> {
-        Ok(())
-    }
 }

@@ -1,0 +1,180 @@
+//! Parses the condition after `when`, `every` or `expect`.
+
+use faultline_kit::Lab;
+
+use super::names::{find_definition, parse_node_id, parse_node_with_suggestions};
+use super::words::{end_column, error_at_column, join_words, reject_extra_words, require_words};
+use crate::script::action::{ParseError, ParseResult, Word, locate_error_at_word};
+use crate::script::{Condition, Party, VERDICTS, VerdictCondition, clean, normalize, suggest};
+
+pub(crate) fn parse_single_condition(text: &str, lab: &'static Lab) -> Result<Condition, String> {
+    let line = clean::clean_line(text);
+    let words = line.words();
+    parse_condition_leniently(&words, 1, lab).map_err(|parse_error| parse_error.message)
+}
+
+/// Parses a condition as written, or else in its normalized form. If `words` is empty, the error is reported at
+/// `column`.
+pub fn parse_condition_leniently(
+    words: &[Word<'_>],
+    column: usize,
+    lab: &'static Lab,
+) -> ParseResult<Condition> {
+    parse_condition(words, column, lab)
+        .or_else(|_| parse_condition(&normalize::normalize_condition(words).words(), column, lab))
+}
+
+/// Parses the condition between the first word and the colon. Also returns the words after the colon.
+pub(super) fn parse_condition_and_rest<'a>(
+    words: &[Word<'a>],
+    lab: &'static Lab,
+) -> ParseResult<(Condition, Vec<Word<'a>>)> {
+    let Some(last) = words.iter().position(|word| word.text.contains(':')) else {
+        return error_at_column(end_column(words), "expected a `:` after the condition");
+    };
+    let colon = words[last];
+    let (before, after) = colon.text.split_once(':').expect("the word contains a colon");
+    let mut inside = words[1..last.max(1)].to_vec();
+    if last > 0 && !before.is_empty() {
+        inside.push(Word::new(colon.column, before));
+    }
+    let mut rest = Vec::new();
+    if !after.is_empty() {
+        let column = colon.column + before.chars().count() + 1;
+        let (_, prose) = colon.prose.split_once([':', '：']).unwrap_or_default();
+        rest.push(Word { column, text: after, prose });
+    }
+    rest.extend_from_slice(&words[last + 1..]);
+    let column = words[0].column + words[0].text.chars().count() + 1;
+    Ok((parse_condition(&inside, column, lab)?, rest))
+}
+
+/// Parses all of `words` as one condition. If `words` is empty, the error is reported at `column`.
+pub(super) fn parse_condition(
+    words: &[Word<'_>],
+    column: usize,
+    lab: &'static Lab,
+) -> ParseResult<Condition> {
+    let Some(&first) = words.first() else {
+        return error_at_column(column, format!("expected a condition: {}", list_conditions(lab)));
+    };
+    match first.text {
+        "not" => match parse_condition(&words[1..], end_column(&words[..1]), lab)? {
+            Condition::Sent { .. } | Condition::Not(_) => {
+                error_at_column(words[1].column, "expected a goal or a selector after `not`")
+            }
+            inner @ (Condition::Means(..)
+            | Condition::MeansSome(_)
+            | Condition::Goal(_)
+            | Condition::Verdict(_)
+            | Condition::Shows(..)) => Ok(Condition::Not(Box::new(inner))),
+        },
+        "sent" => {
+            let Some(kind) = words.get(1) else {
+                return error_at_column(
+                    end_column(words),
+                    "expected a kind of message, a sender and a receiver",
+                );
+            };
+            let from = parse_endpoint(words, 2, "a sender", lab)?;
+            let to = parse_endpoint(words, 3, "a receiver", lab)?;
+            reject_extra_words(words, 4)?;
+            Ok(Condition::Sent { kind: kind.text.to_string(), from, to })
+        }
+        name => {
+            if let Some(selector) = find_definition(lab.all_selectors(), name) {
+                reject_extra_words(words, 2)?;
+                return match words.get(1) {
+                    None => Ok(Condition::MeansSome(selector)),
+                    Some(&node) => Ok(Condition::Means(
+                        selector,
+                        locate_error_at_word(node, parse_node_id(lab, node.text))?,
+                    )),
+                };
+            }
+            // In a design, any word could be a component's name, so goals and verdicts take precedence.
+            let is_keyword = || {
+                find_definition(lab.goals.iter(), name).is_some()
+                    || words.len() < 2
+                    || !matches!(VerdictCondition::read(words), Ok(None))
+            };
+            if let Ok(node) = parse_node_id(lab, name)
+                && !(node.is_named() && is_keyword())
+            {
+                require_words(&words[1..], "").map_err(|_| ParseError {
+                    column: end_column(words),
+                    message: format!("expected what {node} shows, such as `{node} term 2`"),
+                })?;
+                // A final full stop is punctuation, not part of the field's value.
+                let what = join_words(&words[1..]).trim_end_matches(['.', ' ']).to_string();
+                return Ok(Condition::Shows(node, what));
+            }
+            let Some(goal) = find_definition(lab.goals.iter(), name) else {
+                return match VerdictCondition::read(words)? {
+                    Some(verdict) => Ok(Condition::Verdict(verdict)),
+                    None => error_at_column(first.column, unknown_condition_error(words, lab)),
+                };
+            };
+            reject_extra_words(words, 1)?;
+            Ok(Condition::Goal(goal))
+        }
+    }
+}
+
+/// Returns the error for an unknown condition, with a suggestion if there is a close match.
+fn unknown_condition_error(words: &[Word<'_>], lab: &Lab) -> String {
+    let verdicts = || VERDICTS.iter().filter(|definition| !definition.name.contains(' '));
+    let definitions = || {
+        lab.goals
+            .iter()
+            .chain(lab.all_selectors())
+            .chain(verdicts())
+            .map(|definition| definition.name)
+    };
+    let typed = join_words(words);
+    let (not, rest) = match typed.strip_prefix('!').or_else(|| typed.strip_prefix("no ")) {
+        Some(rest) => ("not ", rest.trim_start()),
+        None => ("", typed.as_str()),
+    };
+    let first = words.first().map_or("", |word| word.text);
+    match suggest::nearest_match(rest, definitions())
+        .or_else(|| suggest::nearest_match(first, definitions()))
+    {
+        Some(suggestion) => {
+            format!("`{typed}` is not a condition; did you mean `{not}{suggestion}`?")
+        }
+        None => format!("`{first}` is not a condition; expected {}", list_conditions(lab)),
+    }
+}
+
+/// Lists the conditions that this lab's scripts accept, for an error message.
+fn list_conditions(lab: &Lab) -> String {
+    let mut names = vec!["`sent KIND FROM TO`".to_string()];
+    names.extend(lab.all_selectors().map(|definition| format!("`{}`", definition.name)));
+    names.extend(lab.goals.iter().map(|definition| format!("`{}`", definition.name)));
+    format!("{}, or a verdict such as `failure`", names.join(", "))
+}
+
+fn parse_endpoint(
+    words: &[Word<'_>],
+    index: usize,
+    expected: &str,
+    lab: &'static Lab,
+) -> ParseResult<Party> {
+    let Some(&word) = words.get(index) else {
+        return error_at_column(
+            end_column(words),
+            format!("expected {expected}: a node, a selector or *"),
+        );
+    };
+    if word.text == "*" {
+        return Ok(Party::Anybody);
+    }
+    match find_definition(lab.all_selectors(), word.text) {
+        Some(selector) => Ok(Party::Selector(selector)),
+        None => Ok(Party::Node(locate_error_at_word(
+            word,
+            parse_node_with_suggestions(lab, word.text),
+        )?)),
+    }
+}

@@ -1,0 +1,18 @@
+//! Text for the elements of the stage, used in accessible names and tooltips.
+
+mod format;
+mod network;
+mod nodes;
+mod scene;
+#[cfg(test)]
+mod tests;
+
+pub(crate) use format::format_percent;
+pub use format::{cropped, format_clock, format_metric, format_span};
+pub use network::{describe_link, flight_name, format_kind, initials, link_differences, link_name};
+pub use nodes::{
+    describe_node, impairments, node_name, node_states, role_badge, short, short_in, spoken_name,
+    spoken_name_in,
+};
+pub(crate) use scene::violated_invariant;
+pub use scene::{SceneExt, partition_groups, summary};

@@ -1,0 +1,103 @@
+//! Names and descriptions of links and messages.
+
+use faultline_kit::Lab;
+use faultline_sim::view::{DeliveryOutcome, Envelope, Flight};
+use faultline_sim::{LinkSettings, NodeId, Scene};
+
+use super::nodes::short_in;
+use super::scene::SceneExt;
+
+/// Returns a link's accessible name: "Link 1 to 2, cut from 1 to 2".
+pub fn link_name(scene: &Scene, a: NodeId, b: NodeId) -> String {
+    describe_link(&Lab::EMPTY, scene, a, b)
+}
+
+/// Like [`link_name`], with the lab's display names: "Link Gateway to Database, open".
+pub fn describe_link(lab: &Lab, scene: &Scene, a: NodeId, b: NodeId) -> String {
+    let short = |id| short_in(lab, id);
+    let state = match (scene.is_cut(a, b), scene.is_cut(b, a)) {
+        (false, false) => "open".to_string(),
+        (true, true) => "cut both ways".to_string(),
+        (true, false) => format!("cut from {} to {}", short(a), short(b)),
+        (false, true) => format!("cut from {} to {}", short(b), short(a)),
+    };
+    let altered = scene
+        .links
+        .iter()
+        .filter(|link| (link.from, link.to) == (a, b) || (link.from, link.to) == (b, a));
+    let settings: Vec<String> = altered
+        .filter_map(|link| {
+            let settings = link.settings.as_ref()?;
+            Some(format!(", {} to {}: {settings}", short(link.from), short(link.to)))
+        })
+        .collect();
+    format!("Link {} to {}, {state}{}", short(a), short(b), settings.concat())
+}
+
+/// Lists the link settings that differ from `usual`: `40ms, loss 30 %`. The result is empty if no setting differs.
+pub fn link_differences(settings: &LinkSettings, usual: &LinkSettings) -> String {
+    let mut parts = Vec::new();
+    if settings.latency != usual.latency {
+        parts.push(settings.latency.to_string());
+    }
+    for (name, share, usual) in [
+        ("loss", settings.loss, usual.loss),
+        ("twice", settings.duplication, usual.duplication),
+        ("damage", settings.corruption, usual.corruption),
+    ] {
+        if share != usual {
+            parts.push(format!("{name} {share}"));
+        }
+    }
+    parts.join(", ")
+}
+
+/// Returns a message's accessible name: "Message 17, RequestVote from n1 to n3, in flight".
+pub fn flight_name(flight: &Flight) -> String {
+    let message = &flight.message;
+    let fate = match flight.fate {
+        // Do not reveal a loss while the message is still in flight.
+        DeliveryOutcome::Travelling
+        | DeliveryOutcome::Lost
+        | DeliveryOutcome::Cut
+        | DeliveryOutcome::Overflow => "in flight",
+        DeliveryOutcome::Waiting => "waiting at a paused node",
+        DeliveryOutcome::Dropped => "dropped",
+        DeliveryOutcome::Corrupted => "damaged",
+    };
+    let number = message.id.0;
+    let kind = format_kind(message);
+    format!("Message {number}, {kind} from {} to {}, {fate}", message.from, message.to)
+}
+
+/// Returns a message's kind and, if it is split, its part number: `InstallSnapshot 4/7`.
+pub fn format_kind(message: &Envelope) -> String {
+    match message.part {
+        None => message.kind.to_string(),
+        Some((part, of)) => format!("{} {part}/{of}", message.kind),
+    }
+}
+
+/// Abbreviates a message kind to two or three letters: `RV` for `RequestVote`, `CRQ` and `CRP` for `ClientRequest` and
+/// `ClientReply`, `ACQ` and `ATD` for `Acquire` and `Accepted`, `PIN` and `PRQ` for `PING` and `PING-REQ`.
+pub fn initials(kind: &str) -> String {
+    let first = |word: &str| word.chars().next();
+    if let Some((start, end)) = kind.split_once('-') {
+        return [first(start), first(end), end.chars().last()].into_iter().flatten().collect();
+    }
+    let is_uppercase = !kind.contains(|letter: char| letter.is_ascii_lowercase());
+    let capitals: String = kind.chars().filter(char::is_ascii_uppercase).take(3).collect();
+    if !is_uppercase && capitals.len() >= 2 {
+        return match capitals.len() {
+            2 if kind.ends_with("Request") => capitals + "Q",
+            2 if kind.ends_with("Reply") => capitals + "P",
+            _ => capitals,
+        };
+    }
+    let short: String = match kind.strip_suffix("ed").or(kind.strip_suffix("ED")) {
+        // Distinguish a past participle from its verb, such as `Stored` from `Store`.
+        Some(stem) => [first(stem), stem.chars().last(), Some('d')].into_iter().flatten().collect(),
+        None => kind.chars().take(if kind.len() > 3 { 3 } else { 2 }).collect(),
+    };
+    short.to_ascii_uppercase()
+}
