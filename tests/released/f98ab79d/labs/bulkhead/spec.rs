@@ -1,0 +1,292 @@
+//! The lab's invariants, goals, selectors and metrics, checked from outside the nodes.
+
+use std::borrow::Cow;
+
+use faultline_kit::path::flow::{self, Flow};
+use faultline_kit::path::latency::{self, Latencies};
+use faultline_kit::path::shares::Shares;
+use faultline_kit::path::{self, Mechanism, PathNode, Rule as PathRule};
+use faultline_kit::{Definition, goals};
+use faultline_sim::stage::Stage;
+use faultline_sim::{
+    Audience, Belief, Broken, Metric, NodeId, Panel, RequestLog, Span, Spec, Time, Value, World,
+};
+
+use super::config::{DEPENDENCIES, Isolation};
+use super::gate::{Bulkheads, DEPENDENCY_NAMES, GATEWAY, dependency_index};
+use super::rules::Rule;
+use super::stage;
+
+pub static INVARIANTS: &[Definition] = &[
+    Definition {
+        name: "in-flight-within-wall",
+        means: "With pools or semaphores, no dependency has more calls in progress than its threads or permits.",
+    },
+    Definition {
+        name: "permits-conserved",
+        means: "Free permits and permits in use add up to all permits.",
+    },
+    Definition {
+        name: "refused-only-when-full",
+        means: "No request is rejected while a thread is free for it. With pools or semaphores, only those of its \
+                own dependency count.",
+    },
+    Definition {
+        name: "begun-in-time",
+        means: "No work starts on a request that has waited for a thread for too long.",
+    },
+    path::THREADS_HOLD,
+    path::QUEUE_HOLDS,
+];
+
+goals! {
+    Serving: "At least 9 of 10 requests in the last second were served.",
+    Working: "In the last second, at least one request was served, or none arrived.",
+    AServed: "At least 9 of 10 requests for A in the last second were served.",
+    BServed: "At least 9 of 10 requests for B in the last second were served.",
+    CServed: "At least 9 of 10 requests for C in the last second were served.",
+}
+
+pub static SELECTORS: &[Definition] = &[
+    Definition { name: "gateway", means: "The gateway, which calls A, B and C." },
+    Definition { name: "ailing", means: "The first node that is down, slow or failing." },
+];
+
+#[derive(Clone)]
+pub struct BulkheadSpec {
+    flow: Flow,
+    shares: Shares,
+    /// Latencies of served requests, per dependency.
+    latencies: [Latencies; DEPENDENCIES],
+    /// Peak number of busy gateway threads.
+    peak_busy_threads: u32,
+    /// Number of calls in flight to each dependency after the gateway's last step.
+    in_flight: [u32; DEPENDENCIES],
+}
+
+type PathWorld = World<PathNode<Bulkheads>>;
+
+impl Spec<PathNode<Bulkheads>> for BulkheadSpec {
+    fn new(world: &PathWorld) -> BulkheadSpec {
+        let flow = Flow::new(world);
+        BulkheadSpec {
+            flow,
+            shares: Shares::default(),
+            latencies: Default::default(),
+            peak_busy_threads: 0,
+            in_flight: [0; DEPENDENCIES],
+        }
+    }
+
+    fn observe(&mut self, world: &PathWorld) -> Result<(), Broken> {
+        self.flow.observe(world);
+        let Some((id, node)) = flow::active_node(world) else { return Ok(()) };
+        if node.is_client() {
+            self.shares.observe(world.now(), &node.mech.outcomes);
+            for &(class, latency) in &node.waits.just_served {
+                self.latencies[usize::from(class.0).min(DEPENDENCIES - 1)]
+                    .add(world.now(), latency);
+            }
+        }
+        let capacity_check = self.flow.check_within_capacity(world);
+        if id != GATEWAY {
+            return capacity_check;
+        }
+        self.peak_busy_threads =
+            self.peak_busy_threads.max(node.pools.iter().map(|pool| pool.busy).sum());
+        self.check_concurrency_limits(world, node)
+            .and_then(|()| check_rejection(world, node))
+            .and_then(|()| check_queue_wait_limit(world, node))
+            .and(capacity_check)
+    }
+
+    fn error(&self, world: &PathWorld) -> Option<Cow<'static, str>> {
+        let gateway = world.node(GATEWAY)?;
+        let full = gateway.pools.iter().any(|pool| pool.busy >= pool.room.threads);
+        let spent = gateway.mech.permits.total_and_free.iter().any(|(_, free)| *free <= 0);
+        (full || spent).then(|| "a pool of the gateway has no thread left".into())
+    }
+
+    fn audience(&self, _: &PathWorld) -> Audience {
+        faultline_kit::path::USERS
+    }
+
+    fn record(&mut self, world: &PathWorld, log: &mut RequestLog) {
+        faultline_kit::path::record_requests(world, log);
+    }
+
+    fn settle(&self, _: &PathWorld) -> Span {
+        Span::from_secs(3)
+    }
+
+    fn holds(&self, goal: &str, world: &PathWorld) -> Option<bool> {
+        let served = |index: usize| {
+            let (good, bad) = self.shares.last_second(world.now(), index..index + 1);
+            bad * 10 <= good + bad && good > 0
+        };
+        Some(match Goal::named(goal)? {
+            Goal::Serving => self.flow.serves(world.now()),
+            Goal::Working => {
+                let last = self.flow.last_second(world.now());
+                last.good > 0 || last.offered == 0
+            }
+            Goal::AServed => served(0),
+            Goal::BServed => served(1),
+            Goal::CServed => served(2),
+        })
+    }
+
+    fn find(&self, selector: &str, world: &PathWorld) -> Option<NodeId> {
+        match selector {
+            "gateway" => Some(GATEWAY),
+            "ailing" => flow::unhealthy_node(world),
+            _ => None,
+        }
+    }
+
+    fn beliefs(&self, _: &PathWorld, _: NodeId) -> Vec<Belief> {
+        Vec::new()
+    }
+
+    fn metrics(&self, _: &PathWorld) -> Vec<Metric> {
+        let bad = self.shares.total.bad;
+        let p99 = |name, index: usize| {
+            let value = self.latencies[index].percentile(99).unwrap_or_default().us();
+            Metric { name, unit: "µs", value }
+        };
+        vec![
+            Metric { name: "A not served", unit: "requests", value: bad[0] },
+            Metric { name: "B not served", unit: "requests", value: bad[1] },
+            Metric { name: "C not served", unit: "requests", value: bad[2] },
+            Metric { name: "most threads taken", unit: "", value: self.peak_busy_threads.into() },
+            p99("A latency p99", 0),
+            p99("B latency p99", 1),
+            p99("C latency p99", 2),
+        ]
+    }
+
+    fn node_panels(&self, world: &PathWorld, node: NodeId) -> Vec<Panel> {
+        path::panels(world, node)
+    }
+
+    fn stage(&self, world: &PathWorld) -> Stage {
+        stage::stage(world, &self.shares, self.flow.last_second(world.now()))
+    }
+
+    fn panels(&self, world: &PathWorld) -> Vec<Panel> {
+        let row = |index: usize| {
+            let (good, bad) = self.shares.last_second(world.now(), index..index + 1);
+            vec![Value::Word(DEPENDENCY_NAMES[index]), good.into(), bad.into()]
+        };
+        let dependencies = Panel::Table {
+            title: "Dependencies, last second",
+            columns: vec!["dependency", "served", "not served"],
+            rows: (0..DEPENDENCIES).map(row).collect(),
+        };
+        let mut panels = world.node(GATEWAY).map_or_else(Vec::new, |part| part.mech.panels());
+        if panels.is_empty() {
+            panels.push(path::pools(world, GATEWAY, "Threads of the gateway"));
+        }
+        // Plot the 99th percentile, because tail latency is where a slow dependency visibly affects the others.
+        let names = ["A p99", "B p99", "C p99"];
+        let tails =
+            self.latencies.iter().zip(names).map(|(of, name)| of.line(name, 99, world.now()));
+        let kinds: Vec<(&'static str, &Latencies)> =
+            DEPENDENCY_NAMES.into_iter().zip(&self.latencies).collect();
+        panels.extend([
+            self.flow.panel(world.now()),
+            latency::over_time(tails.collect()),
+            latency::of_run(&kinds),
+            dependencies,
+            path::littles_law(world, GATEWAY),
+        ]);
+        panels
+    }
+}
+
+impl BulkheadSpec {
+    /// Checks that each dependency stays within its limit and that no permit is lost.
+    fn check_concurrency_limits(
+        &mut self,
+        world: &PathWorld,
+        gateway: &PathNode<Bulkheads>,
+    ) -> Result<(), Broken> {
+        let config = world.config();
+        let mut in_flight = [0; DEPENDENCIES];
+        for job in gateway.jobs.values().filter(|job| job.began.is_some()) {
+            in_flight[dependency_index(job.class)] += 1;
+        }
+        let before = std::mem::replace(&mut self.in_flight, in_flight);
+        if config.walls == Isolation::Shared {
+            return Ok(());
+        }
+        for (index, count) in in_flight.into_iter().enumerate() {
+            // Calls that started before the limit was lowered may still be in flight. A count above the limit is
+            // therefore a violation only if the count has grown in this step.
+            if count > config.pool_sizes()[index].max(before[index]) {
+                let why = format!("{count} calls to {} are in progress", DEPENDENCY_NAMES[index]);
+                return violation("in-flight-within-wall", why);
+            }
+            let (all, free) = gateway.mech.permits.total_and_free[index];
+            if config.walls == Isolation::Semaphores && free + i64::from(count) != all {
+                let why = format!(
+                    "{free} permits for {} are free and {} are in use",
+                    DEPENDENCY_NAMES[index], count
+                );
+                return violation("permits-conserved", why);
+            }
+        }
+        Ok(())
+    }
+}
+
+fn violation(invariant: &'static str, why: String) -> Result<(), Broken> {
+    Err(Broken { invariant, why })
+}
+
+/// Checks that the gateway rejected a request only if no thread or permit was free for it.
+fn check_rejection(world: &PathWorld, gateway: &PathNode<Bulkheads>) -> Result<(), Broken> {
+    let refuses = |rule| {
+        matches!(
+            rule,
+            PathRule::Own(Rule::CountAll | Rule::RefuseNoPermit)
+                | PathRule::Path(path::PathRule::RefuseFull)
+        )
+    };
+    if !world.fired().any(refuses) {
+        return Ok(());
+    }
+    let index = dependency_index(gateway.turned);
+    let (pool_index, permit) = match world.config().walls {
+        Isolation::Shared => (0, true),
+        Isolation::Pools => (index, true),
+        Isolation::Semaphores => (0, gateway.mech.permits.total_and_free[index].1 > 0),
+    };
+    let pool = &gateway.pools[pool_index];
+    // After a capacity fault, the gateway may have a free permit but no free thread.
+    if permit && pool.busy < gateway.health.threads(pool.room.threads) {
+        let why = format!(
+            "a request for {} was rejected while a thread was free for it",
+            DEPENDENCY_NAMES[index]
+        );
+        return violation("refused-only-when-full", why);
+    }
+    Ok(())
+}
+
+/// Checks that the gateway did not start work, in the last step, on a request that had exceeded the queue wait limit.
+fn check_queue_wait_limit(world: &PathWorld, gateway: &PathNode<Bulkheads>) -> Result<(), Broken> {
+    let now: Time = gateway.clock;
+    if !world.fired().any(|rule| rule == PathRule::Path(path::PathRule::StartWork)) {
+        return Ok(());
+    }
+    let wait = world.config().wait;
+    let late = |job: &&path::Job<()>| job.began == Some(now) && now.since(job.came) > wait;
+    match gateway.jobs.values().find(late) {
+        Some(job) => violation(
+            "begun-in-time",
+            format!("work on {} started after a wait of {}", job.key, now.since(job.came)),
+        ),
+        None => Ok(()),
+    }
+}

@@ -1,0 +1,57 @@
+//! The lab's variants, with the witness scripts that distinguish each flawed variant from the corrected variant.
+//!
+//! The course has a diagram of bulkheads but no code, so there is no `as-printed` variant. The diagram corresponds to
+//! the default setup: `walls=pools`, with three pools of ten threads.
+
+use faultline_kit::path;
+use faultline_kit::variants;
+
+variants! {
+    corrected: "Bulkheads as configured.",
+    mutations: {
+        Borrows {
+            what: "When its own pool is full, a call takes a thread from another pool.",
+            shows: "A is slow. Its calls use up their own pool, and then those of B and C.",
+            script: include_str!("witnesses/borrows.txt"),
+            breaks: "in-flight-within-wall",
+        }
+        PermitLeaks {
+            what: "A failed call does not release its permit.",
+            shows: "Ten calls to A fail. A works again, but no permit is left to call it.",
+            script: include_str!("witnesses/permit-leaks.txt"),
+            breaks: "permits-conserved",
+        }
+        WaitsForEver {
+            what: "Requests wait for a thread without a time limit.",
+            shows: "A request waits for 2 s, and work on it starts when its user is about to leave.",
+            script: include_str!("witnesses/waits-for-ever.txt"),
+            breaks: "begun-in-time",
+        }
+        CountsAll {
+            what: "One limit for all dependencies together.",
+            shows: "A is slow, and requests for B are rejected although all permits for B are free.",
+            script: include_str!("witnesses/counts-all.txt"),
+            breaks: "refused-only-when-full",
+            flaw: "counts-all, pools",
+            shows: "A's pool is full, and requests for B are rejected although B's pool is nearly idle.",
+            script: include_str!("witnesses/borrows.txt"),
+            breaks: "refused-only-when-full",
+        }
+        NoReadTimeout {
+            what: "After a timeout, the thread waits for the answer forever.",
+            shows: "A is down for 1 s. It is up again, but no thread is left to call it.",
+            script: include_str!("witnesses/no-read-timeout.txt"),
+            breaks: "a-served",
+        }
+        OffByOne {
+            what: "Compares with ≤ instead of <: when all threads are busy or the queue is full, it accepts one more.",
+            shows: "The gateway has three threads and works on four requests.",
+            script: include_str!("witnesses/off-by-one.txt"),
+            breaks: path::THREADS_HOLD.name,
+            flaw: "off-by-one, queue",
+            shows: "The queue has room for three requests, and four wait in it.",
+            script: include_str!("witnesses/off-by-one.txt"),
+            breaks: path::QUEUE_HOLDS.name,
+        }
+    }
+}
