@@ -91,12 +91,11 @@ mod stage_tests;
 mod variants;
 mod view;
 
-use faultline_kit::{
-    Definition, Lab, LabTopic, Promise, Recipients, Run, Running, Scenario, Setup,
-};
+use faultline_kit::{Lab, LabTopic, Promise, Recipients, Run, Running, Scenario, Setup};
 use faultline_sim::{Roster, World};
 
 use config::Config;
+use message::{Command, Fault};
 use node::Node;
 use spec::HeartbeatSpec;
 
@@ -122,21 +121,8 @@ pub static LAB: Lab = Lab {
     )
     .with_failure_description("the spare takes over from a node that another monitor can hear")],
     selectors: spec::SELECTORS,
-    commands: &[
-        Definition { name: "beat", means: "A node: send a heartbeat now." },
-        Definition { name: "add NODE", means: "A monitor: add this node to its list." },
-    ],
-    faults: &[
-        Definition {
-            name: "clock-back TIME",
-            means: "The monitor's wall clock is set back: `clock-back 3600s`.",
-        },
-        Definition {
-            name: "race",
-            means: "The monitor's loop and a heartbeat's thread use the same counter at the same \
-                    time.",
-        },
-    ],
+    commands: Command::DEFINITIONS,
+    faults: Fault::DEFINITIONS,
     targets: &[
         Recipients::with_letter('n', &["beat"]),
         Recipients::with_letter('r', &["beat"]),

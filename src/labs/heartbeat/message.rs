@@ -1,10 +1,9 @@
 //! Messages, timers, commands and faults.
 
 use std::fmt;
-use std::str::FromStr;
 
-use faultline_kit::Message;
 use faultline_kit::detection::beat::Beat;
+use faultline_kit::{Message, Syntax};
 use faultline_sim::{NodeId, Span};
 
 /// A fencing token. The node with the highest token owns the shard, and 0 means no token.
@@ -101,47 +100,21 @@ impl fmt::Display for Timer {
 }
 
 /// Commands that a user can send to a node.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Syntax)]
 pub enum Command {
-    /// Makes a node send a heartbeat now.
+    /// A node: send a heartbeat now.
     Beat,
-    /// Adds this node to a monitor's list.
+    /// A monitor: add this node to its list.
+    #[syntax("add NODE")]
     Add(NodeId),
 }
 
-impl FromStr for Command {
-    type Err = String;
-
-    fn from_str(text: &str) -> Result<Command, String> {
-        match text.split_once(' ') {
-            None if text == "beat" => Ok(Command::Beat),
-            Some(("add", node)) => node.parse().map(Command::Add),
-            None | Some(_) => Err(format!(
-                "there is no command `{text}`; use `beat` for a node, or `add n3` for a monitor"
-            )),
-        }
-    }
-}
-
 /// Faults specific to this lab.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Syntax)]
 pub enum Fault {
-    /// Sets the monitor's wall clock back by the given duration.
+    /// The monitor's wall clock is set back: `clock-back 3600s`.
+    #[syntax("clock-back TIME")]
     ClockBack(Span),
     /// The monitor's loop and a heartbeat's thread use the same counter at the same time.
     Race,
-}
-
-impl FromStr for Fault {
-    type Err = String;
-
-    fn from_str(text: &str) -> Result<Fault, String> {
-        match text.split_once(' ') {
-            None if text == "race" => Ok(Fault::Race),
-            Some(("clock-back", span)) => span.parse().map(Fault::ClockBack),
-            None | Some(_) => {
-                Err(format!("this lab has no fault `{text}`; it has `clock-back 3600s` and `race`"))
-            }
-        }
-    }
 }

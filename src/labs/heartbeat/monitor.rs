@@ -4,10 +4,10 @@
 use faultline_kit::detection::beat::{Beat, BeatStatus};
 use faultline_kit::detection::pairs::Opinion;
 use faultline_kit::detection::{next_beat_within, remaining_wait};
-use faultline_kit::fire;
+use faultline_kit::{NodeRole, fire};
 use faultline_sim::{Cx, NodeId, Span, Time, exactly};
 
-use super::message::{FencingToken, Msg, Timer};
+use super::message::{Command, Fault, FencingToken, Msg, Timer};
 use super::node::{
     Durable, Node, SPARE, STORE, ShardOwnership, store_token_if_newer, time_since, token_of,
 };
@@ -74,6 +74,49 @@ pub enum RecoveryState {
 /// Number of times m1 asks the other monitors before it proceeds without their answers.
 const MAX_OPINION_REQUEST_ROUNDS: u32 = 5;
 
+impl NodeRole<Node> for Monitor {
+    fn on_message(&mut self, from: NodeId, msg: Msg, cx: &mut Cx<'_, Node>) {
+        let before = self.interval;
+        let changed = self.refresh_settings(cx);
+        match msg {
+            Msg::Heartbeat(beat) => {
+                self.on_heartbeat(from, beat, cx);
+                // The heartbeat interval was just shortened. This heartbeat was sent before the change, so the node's
+                // next heartbeat still follows the old, longer interval.
+                if changed && before > self.interval && self.index_of(from).is_some() {
+                    cx.set_timer(Timer::Suspect(from), exactly(before + self.timeout));
+                }
+            }
+            Msg::DoYouHear { node, newest } => self.on_opinion_request(from, node, newest, cx),
+            Msg::Opinion { node, hears } => self.on_opinion(from, node, hears, cx),
+            Msg::Fenced { shard, token } => self.on_fenced(shard, token, cx),
+            Msg::Took { shard, token } => self.on_takeover_ack(from, shard, token, cx),
+            Msg::Write { .. } | Msg::Refused { .. } | Msg::Fence { .. } | Msg::TakeOver { .. } => {
+                panic!("this is never sent to a monitor")
+            }
+        }
+    }
+
+    fn on_timer(&mut self, timer: Timer, cx: &mut Cx<'_, Node>) {
+        match timer {
+            Timer::Suspect(node) => self.on_heartbeat_timeout(node, cx),
+            Timer::Answer(node) => self.on_answer_timeout(node, cx),
+            _ => panic!("this node never sets this timer"),
+        }
+    }
+
+    fn on_command(&mut self, command: Command, cx: &mut Cx<'_, Node>) {
+        match command {
+            Command::Add(node) => self.add_watched_node(node, cx),
+            _ => fire!(cx, NotItsBusiness::Unsupported),
+        }
+    }
+
+    fn on_fault(&mut self, _: Fault, cx: &mut Cx<'_, Node>) {
+        fire!(cx, MonotonicClock);
+    }
+}
+
 impl Monitor {
     pub fn start(issued: Vec<ShardOwnership>, cx: &mut Cx<'_, Node>) -> Monitor {
         let me = cx.me();
@@ -114,34 +157,12 @@ impl Monitor {
         cx.set_timer(Timer::Suspect(node), exactly(self.timeout));
     }
 
-    pub fn add_watched_node(&mut self, node: NodeId, cx: &mut Cx<'_, Node>) {
+    fn add_watched_node(&mut self, node: NodeId, cx: &mut Cx<'_, Node>) {
         if self.watched_node(node).is_some() || !cx.all('n').contains(&node) {
-            return fire!(cx, NotItsBusiness, node);
+            return fire!(cx, NotItsBusiness::CannotAdd, node);
         }
         fire!(cx, AddToList, node);
         self.start_watching(node, cx);
-    }
-
-    pub fn on_message(&mut self, from: NodeId, msg: Msg, cx: &mut Cx<'_, Node>) {
-        let before = self.interval;
-        let changed = self.refresh_settings(cx);
-        match msg {
-            Msg::Heartbeat(beat) => {
-                self.on_heartbeat(from, beat, cx);
-                // The heartbeat interval was just shortened. This heartbeat was sent before the change, so the node's
-                // next heartbeat still follows the old, longer interval.
-                if changed && before > self.interval && self.index_of(from).is_some() {
-                    cx.set_timer(Timer::Suspect(from), exactly(before + self.timeout));
-                }
-            }
-            Msg::DoYouHear { node, newest } => self.on_opinion_request(from, node, newest, cx),
-            Msg::Opinion { node, hears } => self.on_opinion(from, node, hears, cx),
-            Msg::Fenced { shard, token } => self.on_fenced(shard, token, cx),
-            Msg::Took { shard, token } => self.on_takeover_ack(from, shard, token, cx),
-            Msg::Write { .. } | Msg::Refused { .. } | Msg::Fence { .. } | Msg::TakeOver { .. } => {
-                panic!("this is never sent to a monitor")
-            }
-        }
     }
 
     // ---- heartbeats ----
@@ -192,7 +213,7 @@ impl Monitor {
         }
     }
 
-    pub fn on_heartbeat_timeout(&mut self, node: NodeId, cx: &mut Cx<'_, Node>) {
+    fn on_heartbeat_timeout(&mut self, node: NodeId, cx: &mut Cx<'_, Node>) {
         if self.refresh_settings(cx)
             && !self.watched_node(node).is_some_and(|watched| watched.is_suspected)
         {
@@ -260,12 +281,10 @@ impl Monitor {
         let hears = self
             .watched_node(node)
             .is_some_and(|own| !own.is_suspected && own.newest_heartbeat > newest);
-        fire!(
-            cx,
-            GiveOpinion,
-            node,
-            hears = if hears { "has sent newer heartbeats" } else { "has sent nothing newer" }
-        );
+        match hears {
+            true => fire!(cx, GiveOpinion::Heard, node),
+            false => fire!(cx, GiveOpinion::Silent, node),
+        }
         cx.send(from, Msg::Opinion { node, hears });
     }
 
@@ -276,7 +295,7 @@ impl Monitor {
         let RecoveryState::AwaitingOpinions { confirming_monitors: silent, .. } =
             &mut watched.recovery
         else {
-            return fire!(cx, IgnoreAnswer, node);
+            return fire!(cx, IgnoreAnswer::Opinion, node);
         };
         if hears {
             watched.diagnosis = Diagnosis::HeardElsewhere(from);
@@ -338,7 +357,7 @@ impl Monitor {
         cx.set_timer(Timer::Answer(shard), exactly(cx.config().answer));
     }
 
-    pub fn on_answer_timeout(&mut self, node: NodeId, cx: &mut Cx<'_, Node>) {
+    fn on_answer_timeout(&mut self, node: NodeId, cx: &mut Cx<'_, Node>) {
         let index = self.index_of(node).expect("only watched nodes have timers");
         match &self.watched_nodes[index].recovery {
             RecoveryState::AwaitingOpinions { confirming_monitors: silent, rounds } => {
@@ -349,14 +368,14 @@ impl Monitor {
                     return self.request_opinions(index, cx);
                 }
                 if rounds < MAX_OPINION_REQUEST_ROUNDS {
-                    fire!(cx, SayAgain, node);
+                    fire!(cx, SayAgain::Opinions, node);
                     return self.send_opinion_requests(index, cx);
                 }
                 fire!(cx, NobodyHears, silent, node);
                 self.reassign_shard(index, SPARE, cx);
             }
             RecoveryState::Fencing { .. } | RecoveryState::HandingOver { .. } => {
-                fire!(cx, SayAgain::Case2, node);
+                fire!(cx, SayAgain::RecoveryStep, node);
                 self.send_recovery_step(index, cx);
             }
             RecoveryState::Idle | RecoveryState::Done { .. } => {}
@@ -372,7 +391,7 @@ impl Monitor {
                     RecoveryState::HandingOver { new_owner: to, token };
                 self.send_recovery_step(index, cx);
             }
-            _ => fire!(cx, IgnoreAnswer::Case2, answered),
+            _ => fire!(cx, IgnoreAnswer::RecoveryStep, token = answered),
         }
     }
 
@@ -392,7 +411,7 @@ impl Monitor {
                 self.watched_nodes[index].recovery = RecoveryState::Done { new_owner: to };
                 cx.cancel_timer(Timer::Answer(shard));
             }
-            _ => fire!(cx, IgnoreAnswer::Case2, answered),
+            _ => fire!(cx, IgnoreAnswer::RecoveryStep, token = answered),
         }
     }
 }
@@ -420,31 +439,12 @@ impl WatchedNode {
             BeatStatus::Next => Diagnosis::NoHeartbeatsMissing,
             BeatStatus::First | BeatStatus::Old => Diagnosis::Unexplained,
         };
-        let description = self.diagnosis.description();
-        fire!(cx, TrustAgain, node, description);
-    }
-}
-
-impl Diagnosis {
-    /// Returns the explanation as a clause, with the node as its subject.
-    pub fn description(self) -> String {
-        match self {
-            Diagnosis::Unexplained => {
-                "sends its first heartbeat, so its silence cannot be explained".into()
-            }
-            Diagnosis::HeardElsewhere(by) => {
-                format!("was heard by {by}, so its heartbeats to this monitor were lost or late")
-            }
-            Diagnosis::Restarted => "has a new incarnation, so it had crashed".into(),
-            Diagnosis::HeartbeatsMissing(missed) => {
-                format!(
-                    "sent {missed} heartbeats that have not arrived: the link was cut or lossy, or \
-                     they are late"
-                )
-            }
-            Diagnosis::NoHeartbeatsMissing => {
-                "skipped no heartbeat, so it was paused or its heartbeats were slow".into()
-            }
+        match self.diagnosis {
+            Diagnosis::Unexplained => fire!(cx, TrustAgain::FirstHeartbeat, node),
+            Diagnosis::HeardElsewhere(by) => fire!(cx, TrustAgain::HeardElsewhere, node, by),
+            Diagnosis::Restarted => fire!(cx, TrustAgain::Restarted, node),
+            Diagnosis::HeartbeatsMissing(missed) => fire!(cx, TrustAgain::Missed, node, missed),
+            Diagnosis::NoHeartbeatsMissing => fire!(cx, TrustAgain::Slow, node),
         }
     }
 }

@@ -1,7 +1,7 @@
 //! The nodes that send heartbeats and own one shard each, the spare that takes over, and the store that they write to.
 
 use faultline_kit::detection::beat::{Beat, next_incarnation};
-use faultline_kit::fire;
+use faultline_kit::{NodeRole, fire, roles};
 use faultline_sim::{Cx, LinkSettings, NodeId, NodeView, Protocol, Span, Time, exactly};
 
 use super::config::Config;
@@ -74,66 +74,7 @@ impl Protocol for Node {
         }
     }
 
-    fn on_message(&mut self, from: NodeId, msg: Msg, cx: &mut Cx<'_, Node>) {
-        match (self, msg) {
-            (Node::Owner(owner), Msg::TakeOver { shard, token }) => {
-                owner.on_take_over(from, ShardOwnership { shard, token }, cx);
-            }
-            (Node::Owner(owner), Msg::Refused { shard, newest }) => {
-                owner.on_write_refused(shard, newest, cx);
-            }
-            (Node::Store(store), Msg::Write { shard, token }) => {
-                store.on_write(from, ShardOwnership { shard, token }, cx);
-            }
-            (Node::Store(store), Msg::Fence { shard, token }) => {
-                store.on_fence(from, ShardOwnership { shard, token }, cx);
-            }
-            (Node::Monitor(monitor), msg) => monitor.on_message(from, msg, cx),
-            (Node::AsPrintedMonitor(printed), Msg::Heartbeat(beat)) => {
-                printed.receive_heartbeat(from, beat, cx);
-            }
-            // Ignore all other messages. For example, the course's monitor expects no reply to its takeover message.
-            (Node::Owner(_) | Node::Store(_) | Node::AsPrintedMonitor(_), _) => {}
-        }
-    }
-
-    fn on_timer(&mut self, timer: Timer, cx: &mut Cx<'_, Node>) {
-        match (self, timer) {
-            (Node::Owner(owner), Timer::Beat) => owner.send_heartbeat_and_writes(cx),
-            (Node::Monitor(monitor), Timer::Suspect(node)) => {
-                monitor.on_heartbeat_timeout(node, cx)
-            }
-            (Node::Monitor(monitor), Timer::Answer(node)) => monitor.on_answer_timeout(node, cx),
-            (Node::AsPrintedMonitor(printed), Timer::Tick) => printed.check_heartbeats(cx),
-            (Node::AsPrintedMonitor(printed), Timer::Recovered) => {
-                printed.resume_after_recovery(cx)
-            }
-            (Node::Owner(_) | Node::Store(_) | Node::Monitor(_) | Node::AsPrintedMonitor(_), _) => {
-                panic!("this node never sets this timer")
-            }
-        }
-    }
-
-    fn on_command(&mut self, command: Command, cx: &mut Cx<'_, Node>) {
-        match (self, command) {
-            (Node::Owner(owner), Command::Beat) => owner.send_heartbeat_and_writes(cx),
-            (Node::Monitor(monitor), Command::Add(node)) => monitor.add_watched_node(node, cx),
-            (Node::AsPrintedMonitor(printed), Command::Add(node)) => printed.add_node(node, cx),
-            (Node::Owner(_) | Node::Store(_) | Node::Monitor(_) | Node::AsPrintedMonitor(_), _) => {
-                fire!(cx, NotItsBusiness::Case2);
-            }
-        }
-    }
-
-    fn on_fault(&mut self, fault: Fault, cx: &mut Cx<'_, Node>) {
-        match self {
-            Node::AsPrintedMonitor(printed) => printed.inject_fault(fault, cx),
-            Node::Monitor(_) => fire!(cx, MonotonicClock),
-            Node::Owner(_) | Node::Store(_) => {
-                fire!(cx, NotItsBusiness::Case3);
-            }
-        }
-    }
+    roles!(Owner, Store, Monitor, AsPrintedMonitor);
 
     fn can_harm(command: &Command) -> bool {
         matches!(command, Command::Add(_))
@@ -172,6 +113,34 @@ pub fn token_of(held: &[ShardOwnership], shard: NodeId) -> FencingToken {
     held.iter().find(|holding| holding.shard == shard).map_or(0, |holding| holding.token)
 }
 
+impl NodeRole<Node> for Owner {
+    fn on_message(&mut self, from: NodeId, msg: Msg, cx: &mut Cx<'_, Node>) {
+        match msg {
+            Msg::TakeOver { shard, token } => {
+                self.on_take_over(from, ShardOwnership { shard, token }, cx)
+            }
+            Msg::Refused { shard, newest } => self.on_write_refused(shard, newest, cx),
+            _ => {}
+        }
+    }
+
+    fn on_timer(&mut self, timer: Timer, cx: &mut Cx<'_, Node>) {
+        let Timer::Beat = timer else { panic!("this node never sets this timer") };
+        self.send_heartbeat_and_writes(cx);
+    }
+
+    fn on_command(&mut self, command: Command, cx: &mut Cx<'_, Node>) {
+        match command {
+            Command::Beat => self.send_heartbeat_and_writes(cx),
+            _ => fire!(cx, NotItsBusiness::Unsupported),
+        }
+    }
+
+    fn on_fault(&mut self, _: Fault, cx: &mut Cx<'_, Node>) {
+        fire!(cx, NotItsBusiness::NotMonitor);
+    }
+}
+
 impl Owner {
     fn start(durable: Durable, cx: &mut Cx<'_, Node>) -> Owner {
         let me = cx.me();
@@ -192,10 +161,10 @@ impl Owner {
         let me = self.me;
         if me != SPARE {
             self.last_heartbeat = self.last_heartbeat.next();
-            let last = self.last_heartbeat;
-            fire!(cx, SendHeartbeat, last);
+            let beat = self.last_heartbeat;
+            fire!(cx, SendHeartbeat, beat);
             for monitor in cx.all('m').to_vec() {
-                cx.send(monitor, Msg::Heartbeat(last));
+                cx.send(monitor, Msg::Heartbeat(beat));
             }
         }
         for &ShardOwnership { shard, token } in &self.tokens {
@@ -218,8 +187,7 @@ impl Owner {
             });
             fire!(cx, TakeOver, shard, token);
         } else {
-            let mine = token_of(&self.tokens, shard);
-            fire!(cx, RefuseOldToken, token, mine);
+            fire!(cx, RefuseOldToken::Takeover, token, mine = token_of(&self.tokens, shard));
         }
         if token_of(&self.tokens, shard) == token && !cx.config().is_printed() {
             cx.send(from, Msg::Took { shard, token });
@@ -229,7 +197,7 @@ impl Owner {
     fn on_write_refused(&mut self, shard: NodeId, newest: FencingToken, cx: &mut Cx<'_, Node>) {
         let mine = token_of(&self.tokens, shard);
         if mine >= newest {
-            return fire!(cx, RefuseOldToken::Case2, mine);
+            return fire!(cx, RefuseOldToken::Rejection, mine);
         }
         self.tokens.retain(|holding| holding.shard != shard);
         cx.save(Durable {
@@ -237,6 +205,24 @@ impl Owner {
             tokens: self.tokens.clone(),
         });
         fire!(cx, StepDown, shard, newest, mine);
+    }
+}
+
+impl NodeRole<Node> for Store {
+    fn on_message(&mut self, from: NodeId, msg: Msg, cx: &mut Cx<'_, Node>) {
+        match msg {
+            Msg::Write { shard, token } => self.on_write(from, ShardOwnership { shard, token }, cx),
+            Msg::Fence { shard, token } => self.on_fence(from, ShardOwnership { shard, token }, cx),
+            _ => {}
+        }
+    }
+
+    fn on_command(&mut self, _: Command, cx: &mut Cx<'_, Node>) {
+        fire!(cx, NotItsBusiness::Unsupported);
+    }
+
+    fn on_fault(&mut self, _: Fault, cx: &mut Cx<'_, Node>) {
+        fire!(cx, NotItsBusiness::NotMonitor);
     }
 }
 

@@ -11,12 +11,12 @@
 
 use faultline_kit::detection::beat::{Beat, BeatStatus};
 use faultline_kit::detection::pairs::Opinion;
-use faultline_kit::fire;
+use faultline_kit::{NodeRole, fire};
 use faultline_sim::{Cx, NodeId, Span, Time, exactly};
 
-use super::message::{Fault, Msg, Timer};
+use super::message::{Command, Fault, Msg, Timer};
 use super::node::{Node, SPARE};
-use super::rules::{Rule, reasons};
+use super::rules::reasons;
 
 /// The course's `HeartbeatMonitor` class.
 #[derive(Clone, Debug)]
@@ -52,6 +52,43 @@ pub struct NodeEntry {
     pub last_beat_at: Time,
 }
 
+impl NodeRole<Node> for PrintedMonitor {
+    fn on_message(&mut self, from: NodeId, msg: Msg, cx: &mut Cx<'_, Node>) {
+        // The course's monitor expects no reply to its takeover message.
+        if let Msg::Heartbeat(beat) = msg {
+            self.receive_heartbeat(from, beat, cx);
+        }
+    }
+
+    fn on_timer(&mut self, timer: Timer, cx: &mut Cx<'_, Node>) {
+        match timer {
+            Timer::Tick => self.check_heartbeats(cx),
+            Timer::Recovered => self.resume_after_recovery(cx),
+            _ => panic!("this node never sets this timer"),
+        }
+    }
+
+    fn on_command(&mut self, command: Command, cx: &mut Cx<'_, Node>) {
+        match command {
+            Command::Add(node) => self.add_node(node, cx),
+            _ => fire!(cx, NotItsBusiness::Unsupported),
+        }
+    }
+
+    fn on_fault(&mut self, fault: Fault, cx: &mut Cx<'_, Node>) {
+        match fault {
+            Fault::ClockBack(span) => {
+                self.wall_clock_offset += span;
+                fire!(cx, PrintedClockBack, span);
+            }
+            Fault::Race => {
+                self.is_race_pending = true;
+                fire!(cx, PrintedRace);
+            }
+        }
+    }
+}
+
 impl PrintedMonitor {
     /// Models `__init__` and the first lines of `start_monitoring`.
     pub fn start(cx: &mut Cx<'_, Node>) -> PrintedMonitor {
@@ -69,15 +106,14 @@ impl PrintedMonitor {
         let entries = nodes.iter().map(entry).collect();
         fire!(cx, BeginListening);
         cx.set_timer(Timer::Tick, exactly(cx.config().interval));
-        let (ended, blocked, back, race) = (None, None, Span::ZERO, false);
         PrintedMonitor {
             me,
             nodes,
             entries,
-            fatal_exception: ended,
-            blocked_loop_state: blocked,
-            wall_clock_offset: back,
-            is_race_pending: race,
+            fatal_exception: None,
+            blocked_loop_state: None,
+            wall_clock_offset: Span::ZERO,
+            is_race_pending: false,
         }
     }
 
@@ -85,26 +121,13 @@ impl PrintedMonitor {
         self.entries.iter().find(|entry| entry.node == node)
     }
 
-    pub fn add_node(&mut self, node: NodeId, cx: &mut Cx<'_, Node>) {
+    fn add_node(&mut self, node: NodeId, cx: &mut Cx<'_, Node>) {
         fire!(cx, PrintedAdd, node);
         self.nodes.push(node);
     }
 
-    pub fn inject_fault(&mut self, fault: Fault, cx: &mut Cx<'_, Node>) {
-        match fault {
-            Fault::ClockBack(span) => {
-                self.wall_clock_offset += span;
-                fire!(cx, PrintedClockBack, span);
-            }
-            Fault::Race => {
-                self.is_race_pending = true;
-                fire!(cx, PrintedRace);
-            }
-        }
-    }
-
     /// Records a heartbeat. Models the course's `receive_heartbeat`.
-    pub fn receive_heartbeat(&mut self, from: NodeId, beat: Beat, cx: &mut Cx<'_, Node>) {
+    fn receive_heartbeat(&mut self, from: NodeId, beat: Beat, cx: &mut Cx<'_, Node>) {
         let (time, now) = (self.wall_time(cx), cx.now());
         if self.find_entry(from).is_none() {
             fire!(cx, PrintedUnknown, from);
@@ -135,21 +158,22 @@ impl PrintedMonitor {
         entry.failure_count = 0;
         let old = beat.classify(entry.last_beat) == BeatStatus::Old;
         (entry.last_beat, entry.last_beat_at) = (Some(beat), now);
-        cx.fire(if old { Rule::PrintedOldBeat } else { Rule::PrintedReceive }, || {
-            format!("last_heartbeat[{from}] = now, failure_count = 0")
-        });
+        match old {
+            true => fire!(cx, PrintedOldBeat, from),
+            false => fire!(cx, PrintedReceive, from),
+        }
         entry.clear_suspicion(cx);
     }
 
     /// Models `check_heartbeats` and the `time.sleep` that follows it.
-    pub fn check_heartbeats(&mut self, cx: &mut Cx<'_, Node>) {
+    fn check_heartbeats(&mut self, cx: &mut Cx<'_, Node>) {
         let current = self.wall_time(cx);
         self.check_nodes_from(0, current, cx);
     }
 
     /// Resumes the loop after `initiate_recovery` returns. The loop keeps using the `current_time` that it read before
     /// the call, which is now outdated.
-    pub fn resume_after_recovery(&mut self, cx: &mut Cx<'_, Node>) {
+    fn resume_after_recovery(&mut self, cx: &mut Cx<'_, Node>) {
         let (index, current) =
             self.blocked_loop_state.take().expect("the loop is blocked during a recovery");
         fire!(cx, PrintedGoesOn);
@@ -212,8 +236,10 @@ impl NodeEntry {
         }
         let again = std::mem::replace(&mut self.suspected, true);
         cx.suspect(node);
-        let rule = if again { Rule::PrintedDeclareAgain } else { Rule::PrintedDeclare };
-        cx.fire(rule, || format!("failure_count[{node}] = {count}"));
+        match again {
+            true => fire!(cx, PrintedDeclareAgain, node, count),
+            false => fire!(cx, PrintedDeclare, node, count),
+        }
         true
     }
 
@@ -221,7 +247,7 @@ impl NodeEntry {
         if std::mem::take(&mut self.suspected) {
             let node = self.node;
             cx.trust(node);
-            fire!(cx, TrustAgain::Case2, node);
+            fire!(cx, TrustAgain::Printed, node);
         }
     }
 }

@@ -37,19 +37,7 @@ pub fn stage(
     let taken_over = if world.reaches(SPARE, STORE) { taken_over } else { &[] };
     let trace = |node: NodeId| Key("beats", node.number().into());
     let row = |&node: &NodeId| {
-        let mut verdict = match suspected(node) {
-            Some(suspected) => stage::belief(node, suspected, stage::truth(world, node, MONITOR)),
-            None => Part::note("No verdict", Tone::Quiet),
-        };
-        if let PartKind::Figure(figure) = &mut verdict.what
-            && taken_over.contains(&node)
-        {
-            let works = world.is_prompt(node) && suspected(node) == Some(true);
-            figure.note = match works {
-                true => ("Works, but the spare took over".into(), Tone::Bad),
-                false => ("The spare took over".into(), Tone::Special),
-            };
-        }
+        let verdict = verdict_figure(world, node, suspected(node), taken_over);
         let mut ticks = beats.ticks(node, world.now(), interval, timeout);
         if let PartKind::Ticks(ticks) = &mut ticks {
             // Mark the actual suspicion: the timeout may have changed, or the monitor may have been late.
@@ -88,6 +76,29 @@ pub fn stage(
     let table = Part::unkeyed(PartKind::ResponsiveTable(table));
     let parts = [table, others].into_iter().chain(links).collect();
     Stage { parts, acts: suggested_actions(world, nodes, monitors), ..Stage::default() }
+}
+
+/// Returns the monitor's verdict on `node`. `suspected` is `None` if it has none.
+fn verdict_figure(
+    world: &World<Node>,
+    node: NodeId,
+    suspected: Option<bool>,
+    taken_over: &[NodeId],
+) -> Part {
+    let mut verdict = match suspected {
+        Some(suspected) => stage::belief(node, suspected, stage::truth(world, node, MONITOR)),
+        None => Part::note("No verdict", Tone::Quiet),
+    };
+    if let PartKind::Figure(figure) = &mut verdict.what
+        && taken_over.contains(&node)
+    {
+        let works = world.is_prompt(node) && suspected == Some(true);
+        figure.note = match works {
+            true => ("Works, but the spare took over".into(), Tone::Bad),
+            false => ("The spare took over".into(), Tone::Special),
+        };
+    }
+    verdict
 }
 
 /// Returns the caption of a node that has crashed or is paused.

@@ -2,6 +2,7 @@
 
 use faultline_sim::{Field, Look, NodeId, NodeView, Value};
 
+use super::monitor::Diagnosis;
 use super::node::{Node, SPARE, ShardOwnership};
 
 /// Returns a node's view. It runs after every step, so it avoids formatting text.
@@ -62,5 +63,29 @@ fn monitor_view(
             Field::notable("suspects", suspects),
             Field::notable("ended by", ended.map_or(Value::None, Value::Word)),
         ],
+    }
+}
+
+impl Diagnosis {
+    /// Returns the explanation as a clause, with the node as its subject.
+    pub fn description(self) -> String {
+        match self {
+            Diagnosis::Unexplained => {
+                "sends its first heartbeat, so its silence cannot be explained".into()
+            }
+            Diagnosis::HeardElsewhere(by) => {
+                format!("was heard by {by}, so its heartbeats to this monitor were lost or late")
+            }
+            Diagnosis::Restarted => "has a new incarnation, so it had crashed".into(),
+            Diagnosis::HeartbeatsMissing(missed) => {
+                format!(
+                    "sent {missed} heartbeats that have not arrived: the link was cut or lossy, or \
+                     they are late"
+                )
+            }
+            Diagnosis::NoHeartbeatsMissing => {
+                "skipped no heartbeat, so it was paused or its heartbeats were slow".into()
+            }
+        }
     }
 }
