@@ -1,12 +1,12 @@
 //! The load balancer: checks the servers, decides which are in rotation, and forwards requests to them.
 
-use faultline_kit::fire;
+use faultline_kit::{NodeRole, fire};
 use faultline_sim::{Cx, NodeId, Span, Time, exactly};
 
-use super::message::{Command, Msg, PageOutcome, Probe, Timer, expected_check_answer};
+use super::message::{Command, Fault, Msg, PageOutcome, Probe, Timer, expected_check_answer};
 use super::node::{CLIENT, Node, OPERATOR};
 use super::restarts::RestartBackoff;
-use super::rules::{Rule, reasons};
+use super::rules::reasons;
 use super::variants::Flaw;
 
 /// A load balancer with its health checks.
@@ -96,6 +96,46 @@ impl CheckStatus {
     }
 }
 
+impl NodeRole<Node> for Balancer {
+    fn on_message(&mut self, from: NodeId, msg: Msg, cx: &mut Cx<'_, Node>) {
+        match msg {
+            Msg::Checked { round, probe, ok, answer } => {
+                self.on_check_reply(from, round, probe, (ok, answer), cx)
+            }
+            Msg::Request { number, fresh } => self.on_request(number, fresh, cx),
+            Msg::Reply { number, page } => self.on_reply(from, number, page, cx),
+            Msg::Starting => self.on_starting(from, cx),
+            _ => panic!("this node never receives this message"),
+        }
+    }
+
+    fn on_timer(&mut self, timer: Timer, cx: &mut Cx<'_, Node>) {
+        match timer {
+            Timer::Check(node) => self.send_checks(node, cx),
+            Timer::Overdue(node) => self.on_check_timeout(node, cx),
+            Timer::Back(node) => self.end_ejection(node, cx),
+            Timer::Sweep => self.expire_requests_and_refresh_settings(cx),
+            _ => panic!("this node never sets this timer"),
+        }
+    }
+
+    fn on_command(&mut self, command: Command, cx: &mut Cx<'_, Node>) {
+        match command {
+            Command::Check => {
+                let nodes: Vec<NodeId> = self.servers.iter().map(|status| status.node).collect();
+                for node in nodes {
+                    self.send_checks(node, cx);
+                }
+            }
+            Command::Load(_) | Command::Mend => fire!(cx, NotItsBusiness::NotServer),
+        }
+    }
+
+    fn on_fault(&mut self, _: Fault, cx: &mut Cx<'_, Node>) {
+        fire!(cx, NotItsBusiness::Unsupported);
+    }
+}
+
 impl Balancer {
     pub fn start(cx: &mut Cx<'_, Node>) -> Balancer {
         let now = cx.now();
@@ -121,11 +161,10 @@ impl Balancer {
         cx.set_timer(Timer::Sweep, exactly(cx.config().check_timeout()));
         // Initialize the counters from the clock, so that they keep increasing across a crash of the balancer.
         let (round, orders) = (now.0, now.0);
-        let (waiting, results) = (Vec::new(), Vec::new());
         let balancer = Balancer {
             servers,
-            pending_requests: waiting,
-            step_check_results: results,
+            pending_requests: Vec::new(),
+            step_check_results: Vec::new(),
             next_server_index: 0,
             last_check_round: round,
             restart_sequence: orders,
@@ -151,18 +190,18 @@ impl Balancer {
     // ---- checks ----
 
     /// Handles a server's announcement that its process is starting and cannot answer yet.
-    pub fn on_starting(&mut self, node: NodeId, cx: &mut Cx<'_, Node>) {
+    fn on_starting(&mut self, node: NodeId, cx: &mut Cx<'_, Node>) {
         self.step_check_results.clear();
         if cx.config().has(Flaw::NoStartupProbe) {
             return fire!(cx, IgnoreStartup, node);
         }
-        let (index, timeout) = (self.index_of(node), cx.config().startup_timeout());
+        let index = self.index_of(node);
         self.servers[index].starting_since = Some(cx.now());
-        fire!(cx, BeginStartup, node, timeout);
+        fire!(cx, BeginStartup, node, timeout = cx.config().startup_timeout());
         self.update_rotation(cx);
     }
 
-    pub fn send_checks(&mut self, node: NodeId, cx: &mut Cx<'_, Node>) {
+    fn send_checks(&mut self, node: NodeId, cx: &mut Cx<'_, Node>) {
         self.step_check_results.clear();
         let index = self.index_of(node);
         cx.set_timer(Timer::Check(node), exactly(cx.config().check));
@@ -186,13 +225,12 @@ impl Balancer {
         status.has_answered = true;
         if status.starting_since.take().is_some() {
             status.up_since = cx.now();
-            let node = status.node;
-            fire!(cx, EndStartup, node);
+            fire!(cx, EndStartup, node = status.node);
             self.update_rotation(cx);
         }
     }
 
-    pub fn on_check_reply(
+    fn on_check_reply(
         &mut self,
         from: NodeId,
         round: u64,
@@ -204,7 +242,7 @@ impl Balancer {
         let index = self.index_of(from);
         let status = &mut self.servers[index];
         if status.round != round || !status.unanswered_probes[probe as usize] {
-            return fire!(cx, IgnoreLate, round, from);
+            return fire!(cx, IgnoreLate::Check, round, from);
         }
         status.unanswered_probes[probe as usize] = false;
         if status.unanswered_probes == [false; 2] {
@@ -214,18 +252,18 @@ impl Balancer {
         let (ok, reply) = reply;
         let right = reply == expected_check_answer(round) || cx.config().has(Flaw::TakesAnyAnswer);
         if !right {
-            fire!(cx, WrongAnswer, from, reply, round = expected_check_answer(round));
+            fire!(cx, WrongAnswer, from, reply, expected = expected_check_answer(round));
         }
         self.apply_check_result(index, probe, ok && right, cx);
     }
 
-    pub fn on_check_timeout(&mut self, node: NodeId, cx: &mut Cx<'_, Node>) {
+    fn on_check_timeout(&mut self, node: NodeId, cx: &mut Cx<'_, Node>) {
         self.step_check_results.clear();
         let index = self.index_of(node);
         let (passed, timeout) =
             (cx.now().since(self.servers[index].round_started_at), cx.config().check_timeout());
         if passed < timeout {
-            fire!(cx, NotYet, passed, timeout);
+            fire!(cx, NotYet::Timeout, passed, timeout);
             return cx.set_timer(Timer::Overdue(node), exactly(Span(timeout.0 - passed.0)));
         }
         self.record_missing_answers(index, cx);
@@ -243,7 +281,7 @@ impl Balancer {
             (status.liveness.updated_at, status.readiness.updated_at) = (now, now);
             return match starting {
                 Some(passed) => fire!(cx, StillStarting, node, passed),
-                None => fire!(cx, StillStarting::Case2, node),
+                None => fire!(cx, StillStarting::UpByNow, node),
             };
         }
         if let Some(passed) = starting {
@@ -280,12 +318,11 @@ impl Balancer {
             Probe::Readiness => &mut status.readiness,
         };
         let flipped = verdict.record_result(good, now, needed);
-        let word = probe.as_str();
         if !flipped {
-            cx.fire(Rule::KeepVerdict, || {
-                let result = if good { "good" } else { "bad" };
-                format!("one {result} result is not enough to change whether {node} is {word}")
-            });
+            match good {
+                true => fire!(cx, KeepVerdict::Good, node, probe = probe.as_str()),
+                false => fire!(cx, KeepVerdict::Bad, node, probe = probe.as_str()),
+            }
             if probe == Probe::Liveness {
                 self.restart_again_if_needed(index, good, cx);
             }
@@ -294,10 +331,10 @@ impl Balancer {
             }
             return;
         }
-        cx.fire(if good { Rule::TurnGood } else { Rule::TurnBad }, || {
-            let not = if good { "" } else { "not " };
-            format!("after {needed} results in a row, {node} is {not}{word}")
-        });
+        match good {
+            true => fire!(cx, TurnGood, needed, node, probe = probe.as_str()),
+            false => fire!(cx, TurnBad, needed, node, probe = probe.as_str()),
+        }
         cx.send(OPERATOR, Msg::Alert { server: node, healthy: good });
         match (probe, good) {
             (Probe::Liveness, true) => cx.trust(node),
@@ -361,8 +398,7 @@ impl Balancer {
             self.servers.iter_mut().filter(|status| status.out_of_rotation && status.is_healthy())
         {
             status.out_of_rotation = false;
-            let node = status.node;
-            fire!(cx, TakeIn, node);
+            fire!(cx, TakeIn::Healthy, node = status.node);
         }
         let all = self.servers.len() as u64;
         let floor = if cx.config().has(Flaw::NoFloor) { 0 } else { cx.config().floor };
@@ -375,8 +411,7 @@ impl Balancer {
             && let Some(status) = self.servers.iter_mut().find(|status| status.out_of_rotation)
         {
             status.out_of_rotation = false;
-            let node = status.node;
-            fire!(cx, TakeIn::Case2, node, floor);
+            fire!(cx, TakeIn::PanicThreshold, node = status.node, floor);
         }
         for index in 0..self.servers.len() {
             let status = &self.servers[index];
@@ -394,12 +429,12 @@ impl Balancer {
         }
     }
 
-    pub fn end_ejection(&mut self, node: NodeId, cx: &mut Cx<'_, Node>) {
+    fn end_ejection(&mut self, node: NodeId, cx: &mut Cx<'_, Node>) {
         let index = self.index_of(node);
         let Some(until) = self.servers[index].ejected_until else { return };
         if cx.now() < until {
             let left = until.since(cx.now());
-            fire!(cx, NotYet::Case2, left);
+            fire!(cx, NotYet::Ejection, left);
             return cx.set_timer(Timer::Back(node), exactly(left));
         }
         self.servers[index].ejected_until = None;
@@ -412,7 +447,7 @@ impl Balancer {
 
     // ---- requests ----
 
-    pub fn on_request(&mut self, number: u64, fresh: bool, cx: &mut Cx<'_, Node>) {
+    fn on_request(&mut self, number: u64, fresh: bool, cx: &mut Cx<'_, Node>) {
         let count = self.servers.len();
         let order =
             (self.next_server_index..self.next_server_index + count).map(|index| index % count);
@@ -432,16 +467,10 @@ impl Balancer {
         cx.send(server, Msg::Request { number, fresh });
     }
 
-    pub fn on_reply(
-        &mut self,
-        from: NodeId,
-        number: u64,
-        page: PageOutcome,
-        cx: &mut Cx<'_, Node>,
-    ) {
+    fn on_reply(&mut self, from: NodeId, number: u64, page: PageOutcome, cx: &mut Cx<'_, Node>) {
         let index = self.pending_requests.iter().position(|asked| asked.request_number == number);
         let Some(index) = index else {
-            return fire!(cx, IgnoreLate::Case2, number);
+            return fire!(cx, IgnoreLate::Page, number);
         };
         self.pending_requests.remove(index);
         self.record_response(self.index_of(from), cx);
@@ -451,7 +480,7 @@ impl Balancer {
     }
 
     /// Applies changed settings, and fails the requests that have timed out.
-    pub fn expire_requests_and_refresh_settings(&mut self, cx: &mut Cx<'_, Node>) {
+    fn expire_requests_and_refresh_settings(&mut self, cx: &mut Cx<'_, Node>) {
         let (now, timeout, every) = (cx.now(), cx.config().check_timeout(), cx.config().check);
         if std::mem::replace(&mut self.check_interval, every) != every {
             fire!(cx, NewRhythm, every);
@@ -466,7 +495,7 @@ impl Balancer {
             self.pending_requests.iter().position(|asked| now.since(asked.sent_at) < timeout);
         let late: Vec<ForwardedRequest> =
             self.pending_requests.drain(..late.unwrap_or(self.pending_requests.len())).collect();
-        fire!(cx, Sweep, count = late.len());
+        fire!(cx, Sweep, expired = late.len());
         for ForwardedRequest { request_number: number, server, .. } in late {
             cx.send(CLIENT, Msg::Reply { number, page: PageOutcome::Failed });
             self.record_request_outcome(server, None, cx);
@@ -486,34 +515,20 @@ impl Balancer {
         let index = self.index_of(server);
         let status = &mut self.servers[index];
         status.consecutive_failures = if good { 0 } else { status.consecutive_failures + 1 };
-        let bad = status.consecutive_failures;
-        if bad < cx.config().eject_after || status.ejected_until.is_some() {
+        let failures = status.consecutive_failures;
+        if failures < cx.config().eject_after || status.ejected_until.is_some() {
             return;
         }
         let lasts = cx.config().eject;
         status.consecutive_failures = 0;
         status.ejected_until = Some(cx.now() + lasts);
-        fire!(cx, Eject, bad, server);
+        fire!(cx, Eject, failures, server);
         if page.is_none() {
             // Only a timeout is grounds for suspicion: a server that returns an error is up.
             cx.suspect(server);
         }
         cx.set_timer(Timer::Back(server), exactly(lasts));
         self.update_rotation(cx);
-    }
-
-    pub fn on_command(&mut self, command: Command, cx: &mut Cx<'_, Node>) {
-        match command {
-            Command::Check => {
-                let nodes: Vec<NodeId> = self.servers.iter().map(|status| status.node).collect();
-                for node in nodes {
-                    self.send_checks(node, cx);
-                }
-            }
-            Command::Load(_) | Command::Mend => {
-                fire!(cx, NotItsBusiness)
-            }
-        }
     }
 }
 

@@ -105,12 +105,11 @@ mod stage_tests;
 mod variants;
 mod view;
 
-use faultline_kit::{
-    Definition, Lab, LabTopic, Promise, Recipients, Run, Running, Scenario, Setup,
-};
+use faultline_kit::{Lab, LabTopic, Promise, Recipients, Run, Running, Scenario, Setup};
 use faultline_sim::{Roster, Span, World};
 
 use config::Config;
+use message::{Command, Fault};
 use node::Node;
 use spec::HealthSpec;
 
@@ -137,27 +136,8 @@ pub static LAB: Lab = Lab {
         Promise::new("Serve wrong pages", "nobody-deceived"),
     ],
     selectors: spec::SELECTORS,
-    commands: &[
-        Definition { name: "check", means: "The balancer: check all servers now." },
-        Definition {
-            name: "load VALUE",
-            means: "A server: other work uses up to this share of its CPU, in percent. Example: load 90. Pages come \
-                    first, and take 40 ms of CPU each.",
-        },
-        Definition { name: "mend", means: "The database: accept connections again." },
-    ],
-    faults: &[
-        Definition { name: "zombie", means: "A server: the process answers, but wrongly." },
-        Definition { name: "hang", means: "A server: the process hangs." },
-        Definition {
-            name: "refuse",
-            means: "The database: it rejects connections until it is repaired or restarted.",
-        },
-        Definition {
-            name: "raise",
-            means: "A server, as printed: get_cpu_usage() raises an exception.",
-        },
-    ],
+    commands: Command::DEFINITIONS,
+    faults: Fault::DEFINITIONS,
     targets: &[
         Recipients::with_letter('b', &["check"]),
         Recipients::with_letter('s', &["load", "zombie", "hang", "raise"]),

@@ -1,9 +1,8 @@
 //! Messages, timers, commands and faults.
 
 use std::fmt;
-use std::str::FromStr;
 
-use faultline_kit::Message;
+use faultline_kit::{Message, Syntax};
 use faultline_sim::NodeId;
 
 /// The kind of health check.
@@ -180,63 +179,37 @@ impl fmt::Display for Timer {
 }
 
 /// Commands that a user can send to a node.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Syntax)]
+#[syntax(check = check_load)]
 pub enum Command {
-    /// Makes the balancer check all servers now.
+    /// The balancer: check all servers now.
     Check,
-    /// Sets a server's background CPU load, in percent.
+    /// A server: other work uses up to this share of its CPU, in percent. Example: load 90. Pages come first, and take
+    /// 40 ms of CPU each.
+    #[syntax("load VALUE")]
     Load(u64),
-    /// Makes the database accept connections again.
+    /// The database: accept connections again.
     Mend,
 }
 
-impl FromStr for Command {
-    type Err = String;
-
-    fn from_str(text: &str) -> Result<Command, String> {
-        let load = |percent: &str| percent.parse::<u64>().ok().filter(|percent| *percent <= 100);
-        match text.split_once(' ') {
-            None if text == "check" => return Ok(Command::Check),
-            None if text == "mend" => return Ok(Command::Mend),
-            Some(("load", percent)) => {
-                if let Some(percent) = load(percent) {
-                    return Ok(Command::Load(percent));
-                }
-            }
-            None | Some(_) => {}
+fn check_load(command: &Command) -> Result<(), String> {
+    match command {
+        Command::Load(percent @ 101..) => {
+            Err(format!("a load of {percent} % is too high; use 0 to 100"))
         }
-        Err(format!(
-            "there is no command `{text}`; the commands are `check` for the balancer, `load 95` for a server, and `mend` \
-             for the database"
-        ))
+        _ => Ok(()),
     }
 }
 
 /// Faults specific to this lab.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Syntax)]
 pub enum Fault {
-    /// The process keeps answering, but its answers are wrong.
+    /// A server: the process answers, but wrongly.
     Zombie,
-    /// The process stops responding. Its machine can still restart it.
+    /// A server: the process hangs.
     Hang,
-    /// The server's `get_cpu_usage()`, which only the course's checker calls, raises an exception.
-    Raise,
-    /// The database refuses connections until it is repaired or restarted.
+    /// The database: it rejects connections until it is repaired or restarted.
     Refuse,
-}
-
-impl FromStr for Fault {
-    type Err = String;
-
-    fn from_str(text: &str) -> Result<Fault, String> {
-        match text {
-            "zombie" => Ok(Fault::Zombie),
-            "hang" => Ok(Fault::Hang),
-            "raise" => Ok(Fault::Raise),
-            "refuse" => Ok(Fault::Refuse),
-            _ => Err(format!(
-                "this lab has no fault `{text}`; it has `zombie`, `hang`, `raise` and `refuse`"
-            )),
-        }
-    }
+    /// A server, as printed: get_cpu_usage() raises an exception.
+    Raise,
 }

@@ -1,6 +1,6 @@
 //! The lab's node type, and its simple nodes: the client, the operator and the servers' dependencies.
 
-use faultline_kit::fire;
+use faultline_kit::{NodeRole, fire, roles};
 use faultline_sim::{Cx, LinkSettings, NodeId, NodeView, Panel, Protocol, Span, exactly};
 
 use super::balancer::Balancer;
@@ -20,8 +20,7 @@ pub enum Node {
     Client(Client),
     Operator(Operator),
     Database(Database),
-    /// An optional service, which improves pages but is not required for them.
-    OptionalService,
+    OptionalService(OptionalService),
 }
 
 /// The load balancer, which also runs the health checks.
@@ -49,6 +48,10 @@ pub struct Database {
     pub query_count: u64,
     pub refuses_connections: bool,
 }
+
+/// An optional service, which improves pages but is not required for them.
+#[derive(Clone, Debug)]
+pub struct OptionalService;
 
 /// A person who gets alerts.
 #[derive(Clone, Debug)]
@@ -81,139 +84,13 @@ impl Protocol for Node {
                 Node::Client(Client { last_request_number: cx.now().0, last_reply: None })
             }
             DATABASE => Node::Database(Database { query_count: 0, refuses_connections: false }),
-            OPTIONAL_SERVICE => Node::OptionalService,
+            OPTIONAL_SERVICE => Node::OptionalService(OptionalService),
             OPERATOR => Node::Operator(Operator { alert_count: 0 }),
             _ => Node::Server(Server::start(cx)),
         }
     }
 
-    fn on_message(&mut self, from: NodeId, msg: Msg, cx: &mut Cx<'_, Node>) {
-        match (self, msg) {
-            (Node::Server(server), msg) => server.on_message(from, msg, cx),
-            (Node::AsPrintedChecker(printed), msg) => printed.on_message(from, msg, cx),
-            (Node::Balancer(balancer), Msg::Checked { round, probe, ok, answer }) => {
-                balancer.on_check_reply(from, round, probe, (ok, answer), cx);
-            }
-            (Node::Balancer(balancer), Msg::Request { number, fresh }) => {
-                balancer.on_request(number, fresh, cx);
-            }
-            (Node::Balancer(balancer), Msg::Reply { number, page }) => {
-                balancer.on_reply(from, number, page, cx);
-            }
-            (Node::Balancer(balancer), Msg::Starting) => balancer.on_starting(from, cx),
-            (Node::Database(database), Msg::Query { token }) => {
-                database.query_count += 1;
-                let ok = !database.refuses_connections;
-                match ok {
-                    true => fire!(cx, AnswerQuery, from),
-                    false => fire!(cx, RefuseQuery, from),
-                }
-                cx.send(from, Msg::Rows { token, ok });
-            }
-            (Node::OptionalService, Msg::Health { token, .. }) => {
-                let code = cx.config().status;
-                fire!(cx, AnswerForItself, code);
-                cx.send(from, Msg::Status { token, code });
-            }
-            (Node::Operator(operator), Msg::Alert { server, healthy }) => {
-                operator.alert_count += 1;
-                let word = if healthy { "healthy again" } else { "not healthy" };
-                fire!(cx, GetAlert, server, word);
-            }
-            (Node::Client(client), Msg::Reply { number, page }) => {
-                client.last_reply = Some((number, page));
-                fire!(cx, GetPage, number, page = page.as_str());
-            }
-            (
-                Node::Balancer(_)
-                | Node::Database(_)
-                | Node::OptionalService
-                | Node::Operator(_)
-                | Node::Client(_),
-                _,
-            ) => panic!("this node never receives this message"),
-        }
-    }
-
-    fn on_timer(&mut self, timer: Timer, cx: &mut Cx<'_, Node>) {
-        match (self, timer) {
-            (Node::Balancer(balancer), Timer::Check(node)) => balancer.send_checks(node, cx),
-            (Node::Balancer(balancer), Timer::Overdue(node)) => balancer.on_check_timeout(node, cx),
-            (Node::Balancer(balancer), Timer::Back(node)) => balancer.end_ejection(node, cx),
-            (Node::Balancer(balancer), Timer::Sweep) => {
-                balancer.expire_requests_and_refresh_settings(cx)
-            }
-            (Node::Server(server), Timer::Work(token)) => server.on_work_timeout(token, cx),
-            (Node::Server(server), Timer::Up) => server.finish_startup(cx),
-            (Node::AsPrintedChecker(printed), Timer::Sleep) => printed.start_round(cx),
-            (Node::AsPrintedChecker(printed), Timer::Get) => printed.on_http_timeout(cx),
-            (Node::Client(client), Timer::Ask) => client.request_page(cx),
-            (
-                Node::Balancer(_)
-                | Node::Server(_)
-                | Node::AsPrintedChecker(_)
-                | Node::Client(_)
-                | Node::Operator(_)
-                | Node::Database(_)
-                | Node::OptionalService,
-                _,
-            ) => panic!("this node never sets this timer"),
-        }
-    }
-
-    fn on_command(&mut self, command: Command, cx: &mut Cx<'_, Node>) {
-        match (self, command) {
-            (Node::Balancer(balancer), command) => balancer.on_command(command, cx),
-            (Node::Server(server), command) => server.on_command(command, cx),
-            (Node::Database(database), Command::Mend) => {
-                database.refuses_connections = false;
-                fire!(cx, EndRefusing);
-            }
-            (
-                Node::AsPrintedChecker(_)
-                | Node::Client(_)
-                | Node::Operator(_)
-                | Node::Database(_)
-                | Node::OptionalService,
-                Command::Check | Command::Load(_) | Command::Mend,
-            ) => reject_command(cx),
-        }
-    }
-
-    fn on_fault(&mut self, fault: Fault, cx: &mut Cx<'_, Node>) {
-        match (self, fault) {
-            (Node::Server(server), fault) => server.inject_fault(fault, cx),
-            (Node::Database(database), Fault::Refuse) => {
-                database.refuses_connections = true;
-                fire!(cx, BeginRefusing);
-            }
-            (
-                Node::Balancer(_)
-                | Node::AsPrintedChecker(_)
-                | Node::Client(_)
-                | Node::Operator(_)
-                | Node::Database(_)
-                | Node::OptionalService,
-                Fault::Zombie | Fault::Hang | Fault::Raise | Fault::Refuse,
-            ) => reject_command(cx),
-        }
-    }
-
-    fn has_active_fault(&self) -> bool {
-        match self {
-            Node::Server(server) => server.has_active_fault(),
-            Node::Database(database) => database.refuses_connections,
-            Node::Balancer(_)
-            | Node::AsPrintedChecker(_)
-            | Node::Client(_)
-            | Node::Operator(_)
-            | Node::OptionalService => false,
-        }
-    }
-
-    fn overloaded(&self) -> bool {
-        matches!(self, Node::Server(server) if server.is_busy())
-    }
+    roles!(Balancer, AsPrintedChecker, Server, Client, Operator, Database, OptionalService);
 
     fn can_harm(command: &Command) -> bool {
         matches!(command, Command::Load(_))
@@ -236,8 +113,27 @@ impl Protocol for Node {
     }
 }
 
-fn reject_command(cx: &mut Cx<'_, Node>) {
-    fire!(cx, NotItsBusiness::Case2);
+impl NodeRole<Node> for Client {
+    fn on_message(&mut self, _: NodeId, msg: Msg, cx: &mut Cx<'_, Node>) {
+        let Msg::Reply { number, page } = msg else {
+            panic!("this node never receives this message")
+        };
+        self.last_reply = Some((number, page));
+        fire!(cx, GetPage, number, page = page.as_str());
+    }
+
+    fn on_timer(&mut self, timer: Timer, cx: &mut Cx<'_, Node>) {
+        let Timer::Ask = timer else { panic!("this node never sets this timer") };
+        self.request_page(cx);
+    }
+
+    fn on_command(&mut self, _: Command, cx: &mut Cx<'_, Node>) {
+        fire!(cx, NotItsBusiness::Unsupported);
+    }
+
+    fn on_fault(&mut self, _: Fault, cx: &mut Cx<'_, Node>) {
+        fire!(cx, NotItsBusiness::Unsupported);
+    }
 }
 
 impl Client {
@@ -248,5 +144,82 @@ impl Client {
         fire!(cx, AskPage, number);
         cx.send(BALANCER, Msg::Request { number, fresh });
         cx.set_timer(Timer::Ask, exactly(cx.config().request.max(Span::from_us(1))));
+    }
+}
+
+impl NodeRole<Node> for Database {
+    fn on_message(&mut self, from: NodeId, msg: Msg, cx: &mut Cx<'_, Node>) {
+        let Msg::Query { token } = msg else { panic!("this node never receives this message") };
+        self.query_count += 1;
+        let ok = !self.refuses_connections;
+        match ok {
+            true => fire!(cx, AnswerQuery, from),
+            false => fire!(cx, RefuseQuery, from),
+        }
+        cx.send(from, Msg::Rows { token, ok });
+    }
+
+    fn on_command(&mut self, command: Command, cx: &mut Cx<'_, Node>) {
+        match command {
+            Command::Mend => {
+                self.refuses_connections = false;
+                fire!(cx, EndRefusing);
+            }
+            _ => fire!(cx, NotItsBusiness::Unsupported),
+        }
+    }
+
+    fn on_fault(&mut self, fault: Fault, cx: &mut Cx<'_, Node>) {
+        match fault {
+            Fault::Refuse => {
+                self.refuses_connections = true;
+                fire!(cx, BeginRefusing);
+            }
+            _ => fire!(cx, NotItsBusiness::Unsupported),
+        }
+    }
+
+    fn has_active_fault(&self) -> bool {
+        self.refuses_connections
+    }
+}
+
+impl NodeRole<Node> for OptionalService {
+    fn on_message(&mut self, from: NodeId, msg: Msg, cx: &mut Cx<'_, Node>) {
+        let Msg::Health { token, .. } = msg else {
+            panic!("this node never receives this message")
+        };
+        let code = cx.config().status;
+        fire!(cx, AnswerForItself::OptionalService, code);
+        cx.send(from, Msg::Status { token, code });
+    }
+
+    fn on_command(&mut self, _: Command, cx: &mut Cx<'_, Node>) {
+        fire!(cx, NotItsBusiness::Unsupported);
+    }
+
+    fn on_fault(&mut self, _: Fault, cx: &mut Cx<'_, Node>) {
+        fire!(cx, NotItsBusiness::Unsupported);
+    }
+}
+
+impl NodeRole<Node> for Operator {
+    fn on_message(&mut self, _: NodeId, msg: Msg, cx: &mut Cx<'_, Node>) {
+        let Msg::Alert { server, healthy } = msg else {
+            panic!("this node never receives this message")
+        };
+        self.alert_count += 1;
+        match healthy {
+            true => fire!(cx, GetAlert::Healthy, server),
+            false => fire!(cx, GetAlert::Unhealthy, server),
+        }
+    }
+
+    fn on_command(&mut self, _: Command, cx: &mut Cx<'_, Node>) {
+        fire!(cx, NotItsBusiness::Unsupported);
+    }
+
+    fn on_fault(&mut self, _: Fault, cx: &mut Cx<'_, Node>) {
+        fire!(cx, NotItsBusiness::Unsupported);
     }
 }

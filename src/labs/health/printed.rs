@@ -10,12 +10,12 @@
 //! * `import requests` and `check_business_logic` exist unless a parameter removes them.
 //! * `trigger_alert` notifies the operator. An exception ends the loop.
 
-use faultline_kit::fire;
+use faultline_kit::{NodeRole, fire};
 use faultline_sim::{Cx, NodeId, Time, exactly};
 
-use super::message::{Msg, PageOutcome, Timer};
+use super::message::{Command, Fault, Msg, PageOutcome, Timer};
 use super::node::{CLIENT, DATABASE, Node, OPERATOR, OPTIONAL_SERVICE};
-use super::rules::{Rule, reasons};
+use super::rules::reasons;
 use super::server::BUSY_CPU_PERCENT;
 
 /// The course's `HealthChecker`, plus a balancer that routes by its `health_status` dictionary.
@@ -50,44 +50,8 @@ enum CheckPhase {
     Sleep,
 }
 
-impl PrintedChecker {
-    pub fn start(cx: &mut Cx<'_, Node>) -> PrintedChecker {
-        let now = cx.now();
-        let service = |&node: &NodeId| ServiceStatus { node, healthy: None, checked_at: now };
-        let services = cx.all('s').iter().map(service).collect();
-        fire!(cx, BeginChecking::Case2);
-        cx.set_timer(Timer::Sleep, exactly(cx.config().start + cx.config().start));
-        let (ended, index, at, failed) = (None, 0, CheckPhase::Sleep, false);
-        PrintedChecker {
-            services,
-            fatal_exception: ended,
-            service_index: index,
-            phase: at,
-            has_failed_check: failed,
-            request_token: now.0,
-            next_server_index: 0,
-        }
-    }
-
-    // ---- continuous_health_monitoring ----
-
-    pub fn start_round(&mut self, cx: &mut Cx<'_, Node>) {
-        fire!(cx, PrintedRound);
-        self.check_service(0, cx);
-    }
-
-    /// Models the course's `check_service_health`, which runs all four checks even if an earlier one has failed (flaw
-    /// HC-4).
-    fn check_service(&mut self, index: usize, cx: &mut Cx<'_, Node>) {
-        (self.service_index, self.phase, self.has_failed_check) =
-            (index, CheckPhase::Database, false);
-        self.request_token += 1;
-        let node = self.services[index].node;
-        fire!(cx, PrintedDatabase, node);
-        cx.send(DATABASE, Msg::Query { token: self.request_token });
-    }
-
-    pub fn on_message(&mut self, from: NodeId, msg: Msg, cx: &mut Cx<'_, Node>) {
+impl NodeRole<Node> for PrintedChecker {
+    fn on_message(&mut self, from: NodeId, msg: Msg, cx: &mut Cx<'_, Node>) {
         match msg {
             Msg::Rows { token, ok }
                 if token == self.request_token && self.phase == CheckPhase::Database =>
@@ -115,7 +79,7 @@ impl PrintedChecker {
                 cx.send(CLIENT, Msg::Reply { number, page });
             }
             Msg::Rows { .. } | Msg::Status { .. } | Msg::Used { .. } => {
-                fire!(cx, IgnoreLate::Case3);
+                fire!(cx, IgnoreLate::Printed)
             }
             Msg::Check { .. }
             | Msg::Checked { .. }
@@ -126,6 +90,58 @@ impl PrintedChecker {
             | Msg::Starting
             | Msg::Alert { .. } => panic!("this is never sent to a checker"),
         }
+    }
+
+    fn on_timer(&mut self, timer: Timer, cx: &mut Cx<'_, Node>) {
+        match timer {
+            Timer::Sleep => self.start_round(cx),
+            Timer::Get => self.on_http_timeout(cx),
+            _ => panic!("this node never sets this timer"),
+        }
+    }
+
+    fn on_command(&mut self, _: Command, cx: &mut Cx<'_, Node>) {
+        fire!(cx, NotItsBusiness::Unsupported);
+    }
+
+    fn on_fault(&mut self, _: Fault, cx: &mut Cx<'_, Node>) {
+        fire!(cx, NotItsBusiness::Unsupported);
+    }
+}
+
+impl PrintedChecker {
+    pub fn start(cx: &mut Cx<'_, Node>) -> PrintedChecker {
+        let now = cx.now();
+        let service = |&node: &NodeId| ServiceStatus { node, healthy: None, checked_at: now };
+        let services = cx.all('s').iter().map(service).collect();
+        fire!(cx, BeginChecking::Printed);
+        cx.set_timer(Timer::Sleep, exactly(cx.config().start + cx.config().start));
+        PrintedChecker {
+            services,
+            fatal_exception: None,
+            service_index: 0,
+            phase: CheckPhase::Sleep,
+            has_failed_check: false,
+            request_token: now.0,
+            next_server_index: 0,
+        }
+    }
+
+    // ---- continuous_health_monitoring ----
+
+    fn start_round(&mut self, cx: &mut Cx<'_, Node>) {
+        fire!(cx, PrintedRound);
+        self.check_service(0, cx);
+    }
+
+    /// Models the course's `check_service_health`, which runs all four checks even if an earlier one has failed (flaw
+    /// HC-4).
+    fn check_service(&mut self, index: usize, cx: &mut Cx<'_, Node>) {
+        (self.service_index, self.phase, self.has_failed_check) =
+            (index, CheckPhase::Database, false);
+        self.request_token += 1;
+        fire!(cx, PrintedDatabase, node = self.services[index].node);
+        cx.send(DATABASE, Msg::Query { token: self.request_token });
     }
 
     fn dependencies(&self, cx: &Cx<'_, Node>) -> Vec<NodeId> {
@@ -157,9 +173,7 @@ impl PrintedChecker {
     fn on_dependency_status(&mut self, index: usize, status: Option<u64>, cx: &mut Cx<'_, Node>) {
         match status {
             Some(200) => return self.check_dependency(index + 1, cx),
-            Some(code @ 201..300) => {
-                fire!(cx, PrintedNotExactly200, code)
-            }
+            Some(code @ 201..300) => fire!(cx, PrintedNotExactly200, code),
             Some(_) | None => fire!(cx, PrintedDependencyFalse),
         }
         self.has_failed_check = true;
@@ -167,7 +181,7 @@ impl PrintedChecker {
     }
 
     /// Handles the timeout of the HTTP request to a dependency (`timeout=5` in the course's code).
-    pub fn on_http_timeout(&mut self, cx: &mut Cx<'_, Node>) {
+    fn on_http_timeout(&mut self, cx: &mut Cx<'_, Node>) {
         if let CheckPhase::Dependency(index) = self.phase {
             self.on_dependency_status(index, None, cx);
         }
@@ -182,9 +196,13 @@ impl PrintedChecker {
     }
 
     fn on_cpu_usage(&mut self, cpu: Option<u64>, cx: &mut Cx<'_, Node>) {
-        let Some(cpu) = cpu else { return self.abort_loop("get_cpu_usage", Rule::PrintedEnd, cx) };
+        let Some(cpu) = cpu else {
+            fire!(cx, PrintedEnd);
+            return self.abort_loop("get_cpu_usage");
+        };
         if !cx.config().business {
-            return self.abort_loop("AttributeError", Rule::PrintedNoBusinessLogic, cx);
+            fire!(cx, PrintedNoBusinessLogic);
+            return self.abort_loop("AttributeError");
         }
         self.has_failed_check |= cpu >= BUSY_CPU_PERCENT;
         let (index, healthy) = (self.service_index, !self.has_failed_check);
@@ -207,10 +225,9 @@ impl PrintedChecker {
         cx.set_timer(Timer::Sleep, exactly(cx.config().check));
     }
 
-    fn abort_loop(&mut self, by: &'static str, rule: Rule, cx: &mut Cx<'_, Node>) {
+    fn abort_loop(&mut self, by: &'static str) {
         self.fatal_exception = Some(by);
         self.phase = CheckPhase::Sleep;
-        cx.fire(rule, || format!("{by} raised an exception, and nothing catches it"));
     }
 
     // ---- requests ----

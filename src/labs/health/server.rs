@@ -1,11 +1,11 @@
 //! A server, which serves pages and answers health checks.
 
-use faultline_kit::fire;
+use faultline_kit::{NodeRole, fire};
 use faultline_sim::{Cx, NodeId, Span, Time, exactly};
 
 use super::message::{Command, Fault, Msg, PageOutcome, Probe, Timer, expected_check_answer};
 use super::node::{BALANCER, DATABASE, Node, OPTIONAL_SERVICE};
-use super::rules::{Rule, reasons};
+use super::rules::reasons;
 use super::variants::Flaw;
 
 /// A server and the machine that it runs on.
@@ -69,6 +69,87 @@ const CPU_PER_PAGE: Span = Span::from_ms(40);
 /// Minimum period over which CPU usage is measured.
 const MIN_CPU_SAMPLE_PERIOD: Span = Span::from_secs(2);
 
+impl NodeRole<Node> for Server {
+    fn on_message(&mut self, from: NodeId, msg: Msg, cx: &mut Cx<'_, Node>) {
+        if let Msg::Restart { number } = msg {
+            return self.restart(number, cx);
+        }
+        self.sample_cpu(cx.now());
+        if matches!(self.state, ProcessState::Starting | ProcessState::Hung) {
+            return fire!(cx, SayNothing);
+        }
+        match msg {
+            Msg::Request { number, fresh } => self.on_request(number, fresh, cx),
+            Msg::Check { round, probe } => self.on_check(round, probe, cx),
+            Msg::Rows { token, ok } => self.on_database_reply(token, ok, cx),
+            Msg::Health { token, depth } => self.on_health_request(from, token, depth, cx),
+            Msg::Status { token, code } => self.on_dependency_status(token, code, cx),
+            Msg::Usage { token } => {
+                let cpu = (!self.cpu_usage_raises).then_some(self.cpu_percent());
+                match cpu {
+                    Some(percent) => fire!(cx, PrintedUsage, percent),
+                    None => fire!(cx, PrintedUsage::Raises),
+                }
+                cx.send(from, Msg::Used { token, cpu });
+            }
+            Msg::Reply { .. }
+            | Msg::Checked { .. }
+            | Msg::Query { .. }
+            | Msg::Used { .. }
+            | Msg::Restart { .. }
+            | Msg::Starting
+            | Msg::Alert { .. } => panic!("this is never sent to a server"),
+        }
+    }
+
+    fn on_timer(&mut self, timer: Timer, cx: &mut Cx<'_, Node>) {
+        match timer {
+            Timer::Work(token) => self.on_work_timeout(token, cx),
+            Timer::Up => self.finish_startup(cx),
+            _ => panic!("this node never sets this timer"),
+        }
+    }
+
+    fn on_command(&mut self, command: Command, cx: &mut Cx<'_, Node>) {
+        match command {
+            Command::Load(percent) => {
+                self.background_cpu_percent = percent;
+                fire!(cx, TakeLoad, percent);
+            }
+            Command::Check | Command::Mend => fire!(cx, NotItsBusiness::Unsupported),
+        }
+    }
+
+    fn on_fault(&mut self, fault: Fault, cx: &mut Cx<'_, Node>) {
+        match fault {
+            Fault::Zombie => {
+                self.state = ProcessState::Zombie;
+                cx.cancel_timer(Timer::Up);
+                fire!(cx, TurnZombie);
+            }
+            Fault::Hang => {
+                self.state = ProcessState::Hung;
+                cx.cancel_timer(Timer::Up);
+                fire!(cx, Hang);
+            }
+            Fault::Raise => {
+                self.cpu_usage_raises = true;
+                fire!(cx, Raise);
+            }
+            Fault::Refuse => fire!(cx, NotItsBusiness::NotDatabase),
+        }
+    }
+
+    /// Returns whether the server has one of this lab's faults, or is still starting.
+    fn has_active_fault(&self) -> bool {
+        self.state != ProcessState::Healthy || self.cpu_usage_raises
+    }
+
+    fn overloaded(&self) -> bool {
+        self.is_busy()
+    }
+}
+
 impl Server {
     pub fn start(cx: &mut Cx<'_, Node>) -> Server {
         let (me, since) = (cx.me(), cx.now());
@@ -107,56 +188,19 @@ impl Server {
         }
     }
 
-    /// Returns whether the server has one of this lab's faults, or is still starting.
-    pub fn has_active_fault(&self) -> bool {
-        self.state != ProcessState::Healthy || self.cpu_usage_raises
-    }
-
-    pub fn finish_startup(&mut self, cx: &mut Cx<'_, Node>) {
+    fn finish_startup(&mut self, cx: &mut Cx<'_, Node>) {
         let (passed, takes) = (cx.now().since(self.started_at), cx.config().start);
         if passed < takes {
-            fire!(cx, NotYet::Case3, passed, takes);
+            fire!(cx, NotYet::Startup, passed, takes);
             return cx.set_timer(Timer::Up, exactly(Span(takes.0 - passed.0)));
         }
         self.state = ProcessState::Healthy;
         fire!(cx, BeUp);
     }
 
-    pub fn on_message(&mut self, from: NodeId, msg: Msg, cx: &mut Cx<'_, Node>) {
-        if let Msg::Restart { number } = msg {
-            return self.restart(number, cx);
-        }
-        self.sample_cpu(cx.now());
-        if matches!(self.state, ProcessState::Starting | ProcessState::Hung) {
-            return fire!(cx, SayNothing);
-        }
-        match msg {
-            Msg::Request { number, fresh } => self.on_request(number, fresh, cx),
-            Msg::Check { round, probe } => self.on_check(round, probe, cx),
-            Msg::Rows { token, ok } => self.on_database_reply(token, ok, cx),
-            Msg::Health { token, depth } => self.on_health_request(from, token, depth, cx),
-            Msg::Status { token, code } => self.on_dependency_status(token, code, cx),
-            Msg::Usage { token } => {
-                let cpu = (!self.cpu_usage_raises).then_some(self.cpu_percent());
-                cx.fire(Rule::PrintedUsage, || {
-                    cpu.map_or("it raises an exception".into(), |it| format!("{it} %"))
-                });
-                cx.send(from, Msg::Used { token, cpu });
-            }
-            Msg::Reply { .. }
-            | Msg::Checked { .. }
-            | Msg::Query { .. }
-            | Msg::Used { .. }
-            | Msg::Restart { .. }
-            | Msg::Starting
-            | Msg::Alert { .. } => panic!("this is never sent to a server"),
-        }
-    }
-
     fn restart(&mut self, number: u64, cx: &mut Cx<'_, Node>) {
         if number <= self.last_restart_order {
-            let newest = self.last_restart_order;
-            return fire!(cx, RefuseOldRestart, newest);
+            return fire!(cx, RefuseOldRestart, newest = self.last_restart_order);
         }
         for work in std::mem::take(&mut self.pending_work) {
             cx.cancel_timer(Timer::Work(work.token));
@@ -177,7 +221,7 @@ impl Server {
             let token = self.add_pending_work(WorkKind::Page { number }, true, cx);
             return cx.send(DATABASE, Msg::Query { token });
         }
-        fire!(cx, ServePage, number);
+        fire!(cx, ServePage::Cached, number);
         self.send_page(number, cx);
     }
 
@@ -214,7 +258,7 @@ impl Server {
 
     fn on_database_reply(&mut self, token: u64, ok: bool, cx: &mut Cx<'_, Node>) {
         let Some(index) = self.pending_work.iter().position(|work| work.token == token) else {
-            return self.ignore_late_reply(cx);
+            return fire!(cx, IgnoreLate::Dependency);
         };
         self.pending_work[index].database_ok = ok;
         if !ok {
@@ -224,7 +268,7 @@ impl Server {
         match self.pending_work[index].kind {
             WorkKind::Page { number } => {
                 self.remove_pending_work(index, cx);
-                fire!(cx, ServePage::Case2, number);
+                fire!(cx, ServePage::FromDatabase, number);
                 self.send_page(number, cx);
             }
             WorkKind::Check { round, probe: Probe::Liveness } => {
@@ -234,7 +278,7 @@ impl Server {
             WorkKind::Check { probe: Probe::Readiness, .. } => {
                 self.check_dependencies(index, 1, cx)
             }
-            WorkKind::Health { .. } => self.ignore_late_reply(cx),
+            WorkKind::Health { .. } => fire!(cx, IgnoreLate::Dependency),
         }
     }
 
@@ -262,7 +306,7 @@ impl Server {
     fn on_health_request(&mut self, from: NodeId, token: u64, depth: u64, cx: &mut Cx<'_, Node>) {
         let passes_on = cx.config().is_printed() || cx.config().has(Flaw::PassesChecksOn);
         if !passes_on || depth >= MAX_CHECK_CASCADE_DEPTH {
-            fire!(cx, AnswerForItself::Case2, from);
+            fire!(cx, AnswerForItself::Server, from);
             return cx.send(from, Msg::Status { token, code: 200 });
         }
         fire!(cx, PassCheckOn, from, depth);
@@ -278,7 +322,7 @@ impl Server {
 
     fn on_dependency_status(&mut self, token: u64, code: u64, cx: &mut Cx<'_, Node>) {
         let Some(index) = self.pending_work.iter().position(|work| work.token == token) else {
-            return self.ignore_late_reply(cx);
+            return fire!(cx, IgnoreLate::Dependency);
         };
         let work = &mut self.pending_work[index];
         // Every code from 200 to 299 is a success (RFC 9110, §15.3).
@@ -291,14 +335,14 @@ impl Server {
     }
 
     /// Handles the timeout of pending work.
-    pub fn on_work_timeout(&mut self, token: u64, cx: &mut Cx<'_, Node>) {
+    fn on_work_timeout(&mut self, token: u64, cx: &mut Cx<'_, Node>) {
         let Some(index) = self.pending_work.iter().position(|work| work.token == token) else {
             return;
         };
         let (passed, timeout) =
             (cx.now().since(self.pending_work[index].started_at), cx.config().query_timeout());
         if passed < timeout {
-            fire!(cx, NotYet, passed, timeout);
+            fire!(cx, NotYet::Timeout, passed, timeout);
             return cx.set_timer(Timer::Work(token), exactly(Span(timeout.0 - passed.0)));
         }
         self.pending_work[index].dependency_failed = true;
@@ -368,44 +412,6 @@ impl Server {
         let work = self.pending_work.remove(index);
         cx.cancel_timer(Timer::Work(work.token));
         work
-    }
-
-    fn ignore_late_reply(&self, cx: &mut Cx<'_, Node>) {
-        fire!(cx, IgnoreLate::Case4);
-    }
-
-    // ---- commands and faults ----
-
-    pub fn on_command(&mut self, command: Command, cx: &mut Cx<'_, Node>) {
-        match command {
-            Command::Load(percent) => {
-                self.background_cpu_percent = percent;
-                fire!(cx, TakeLoad, percent);
-            }
-            Command::Check | Command::Mend => {
-                fire!(cx, NotItsBusiness::Case2);
-            }
-        }
-    }
-
-    pub fn inject_fault(&mut self, fault: Fault, cx: &mut Cx<'_, Node>) {
-        match fault {
-            Fault::Zombie => {
-                self.state = ProcessState::Zombie;
-                cx.cancel_timer(Timer::Up);
-                fire!(cx, TurnZombie);
-            }
-            Fault::Hang => {
-                self.state = ProcessState::Hung;
-                cx.cancel_timer(Timer::Up);
-                fire!(cx, Hang);
-            }
-            Fault::Raise => {
-                self.cpu_usage_raises = true;
-                fire!(cx, Raise);
-            }
-            Fault::Refuse => fire!(cx, NotItsBusiness::Case3),
-        }
     }
 }
 

@@ -64,42 +64,7 @@ pub fn stage(
         true => users.note(format!("{rate} pages/s"), Tone::Quiet),
         false => users.note("Send no requests", Tone::Bad),
     };
-    let Service { failing, total, .. } = requests.service();
-    let (served, waiting) = (total - failing, requests.waiting(world.now()));
-    // A request that the network loses is not rejected.
-    let rejects_all = servers.iter().all(|server| server.is_taken_out)
-        && world.is_prompt(BALANCER)
-        && world.config().network.loss.0 == 0;
-    // The counts cover the last second, but answers are drawn only while they can still flow.
-    let is_answering = world.reaches(CLIENT, BALANCER) && world.reaches(BALANCER, CLIENT);
-    let is_serving = is_answering && inside > 0 && served > 0;
-    let answers = |look, count: u32, text: String| Stream {
-        look,
-        a_second: if is_answering { count.into() } else { 0 },
-        back: true,
-        text,
-    };
-    let successes = is_serving.then(|| answers(Look::Served, served, format!("{served} served")));
-    let failures = match failing {
-        0 if is_serving => None,
-        0 => Some(answers(Look::Served, 0, "No answers".into())),
-        _ if rejects_all => Some(answers(Look::Rejected, failing, format!("{failing} rejected"))),
-        _ if requests.is_failure_fading() => {
-            Some(answers(Look::Failed, 0, format!("{failing} failed earlier")))
-        }
-        _ => Some(answers(Look::Failed, failing, format!("{failing} failed"))),
-    };
-    let arriving = Stream {
-        look: Look::Waits,
-        a_second: if is_sending { offered } else { 0 },
-        back: false,
-        text: if waiting > 0 { format!("{waiting} waiting") } else { String::new() },
-    };
-    let lane = Lane {
-        between: Some((CLIENT, BALANCER)),
-        streams: [arriving].into_iter().chain(successes).chain(failures).collect(),
-        cut: false,
-    };
+    let lane = request_lane(world, servers, requests, if is_sending { offered } else { 0 });
     let [wide, upright] = MAX_SERVERS_WITH_OWN_WIRES
         .map(|(when, most)| server_pool_part(servers, when, all <= most).only(when));
     let path = vec![
@@ -126,6 +91,51 @@ pub fn stage(
         parts.extend(wires.into_iter().map(|wire| wire.into_part().only(when)));
     }
     Stage { parts, acts: suggested_actions(world, servers, database_answers), ..Stage::default() }
+}
+
+/// Returns the traffic between the users and the balancer. `offered` is in requests per second.
+fn request_lane(
+    world: &World<Node>,
+    servers: &[ServerView],
+    requests: &RequestLog,
+    offered: u64,
+) -> Lane {
+    let Service { failing, total, .. } = requests.service();
+    let (served, waiting) = (total - failing, requests.waiting(world.now()));
+    // A request that the network loses is not rejected.
+    let rejects_all = servers.iter().all(|server| server.is_taken_out)
+        && world.is_prompt(BALANCER)
+        && world.config().network.loss.0 == 0;
+    // The counts cover the last second, but answers are drawn only while they can still flow.
+    let is_answering = world.reaches(CLIENT, BALANCER) && world.reaches(BALANCER, CLIENT);
+    let is_serving = is_answering && servers.iter().any(|server| server.in_rotation) && served > 0;
+    let answers = |look, count: u32, text: String| Stream {
+        look,
+        a_second: if is_answering { count.into() } else { 0 },
+        back: true,
+        text,
+    };
+    let successes = is_serving.then(|| answers(Look::Served, served, format!("{served} served")));
+    let failures = match failing {
+        0 if is_serving => None,
+        0 => Some(answers(Look::Served, 0, "No answers".into())),
+        _ if rejects_all => Some(answers(Look::Rejected, failing, format!("{failing} rejected"))),
+        _ if requests.is_failure_fading() => {
+            Some(answers(Look::Failed, 0, format!("{failing} failed earlier")))
+        }
+        _ => Some(answers(Look::Failed, failing, format!("{failing} failed"))),
+    };
+    let arriving = Stream {
+        look: Look::Waits,
+        a_second: offered,
+        back: false,
+        text: if waiting > 0 { format!("{waiting} waiting") } else { String::new() },
+    };
+    Lane {
+        between: Some((CLIENT, BALANCER)),
+        streams: [arriving].into_iter().chain(successes).chain(failures).collect(),
+        cut: false,
+    }
 }
 
 /// Returns the drawing of all servers. If each server has its own wires (`is_wired`), the servers are drawn in a single

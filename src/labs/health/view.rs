@@ -72,7 +72,7 @@ pub fn node_view(node: &Node) -> NodeView {
                 Field::notable("refuses", database.refuses_connections),
             ],
         },
-        Node::OptionalService => {
+        Node::OptionalService(_) => {
             NodeView { role: "optional", look: Look::Store, badge: "", fields: Vec::new() }
         }
     }
@@ -102,7 +102,7 @@ pub fn panels(node: &Node) -> Vec<Panel> {
         | Node::Client(_)
         | Node::Operator(_)
         | Node::Database(_)
-        | Node::OptionalService => Vec::new(),
+        | Node::OptionalService(_) => Vec::new(),
     }
 }
 

@@ -225,7 +225,7 @@ pub(super) fn check_no_probes_after_failure(world: &World<Node>) -> Result<(), B
             | Node::Client(_)
             | Node::Operator(_)
             | Node::Database(_)
-            | Node::OptionalService,
+            | Node::OptionalService(_),
         )
         | None => false,
     };
@@ -262,7 +262,7 @@ fn last_check_results(world: &World<Node>, node: NodeId) -> Vec<(Probe, bool)> {
             | Node::Client(_)
             | Node::Operator(_)
             | Node::Database(_)
-            | Node::OptionalService,
+            | Node::OptionalService(_),
         )
         | None => Vec::new(),
     }

@@ -20,7 +20,7 @@ pub(super) fn checker_verdicts(world: &World<Node>, node: NodeId) -> Option<[boo
         | Node::Client(_)
         | Node::Operator(_)
         | Node::Database(_)
-        | Node::OptionalService => None,
+        | Node::OptionalService(_) => None,
     }
 }
 
@@ -39,7 +39,7 @@ pub(super) fn servers_out_of_rotation(world: &World<Node>) -> Option<Vec<NodeId>
         | Node::Client(_)
         | Node::Operator(_)
         | Node::Database(_)
-        | Node::OptionalService => None,
+        | Node::OptionalService(_) => None,
     }
 }
 
