@@ -3,7 +3,8 @@
 use faultline_kit::detection::stage::suspicion_claim;
 use faultline_sim::{Claim, Condition, Fact, NodeId, RequestLog, World, claim};
 
-use super::node::{Monitor, Node};
+use super::monitor::Monitor;
+use super::node::Node;
 use super::spec::{FalseAlarms, MONITOR, phi_opinion};
 use super::stage::phi_readings;
 

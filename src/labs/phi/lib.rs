@@ -79,6 +79,8 @@
 mod config;
 mod headlines;
 mod message;
+mod monitor;
+mod mutations;
 mod node;
 mod panels;
 mod printed;
@@ -90,12 +92,11 @@ mod stage_tests;
 mod variants;
 mod view;
 
-use faultline_kit::{
-    Definition, Lab, LabTopic, Promise, Recipients, Run, Running, Scenario, Setup,
-};
+use faultline_kit::{Lab, LabTopic, Promise, Recipients, Run, Running, Scenario, Setup};
 use faultline_sim::{Roster, World};
 
 use config::Config;
+use message::{Command, Fault};
 use node::Node;
 use spec::PhiSpec;
 
@@ -118,11 +119,8 @@ pub static LAB: Lab = Lab {
     promises: &[Promise::new("Make the monitor suspect a node that is up", "all-judged-right")
         .with_actions(&["link", "drop", "delay"])],
     selectors: spec::SELECTORS,
-    commands: &[Definition { name: "beat", means: "Send a heartbeat now." }],
-    faults: &[Definition {
-        name: "stall TIME",
-        means: "The node is paused for this time, as by a garbage collection: `stall 2s`.",
-    }],
+    commands: Command::DEFINITIONS,
+    faults: Fault::DEFINITIONS,
     targets: &[Recipients::with_letter('n', &["beat", "stall"])],
     scenarios: SCENARIOS,
     lessons: faultline_kit::lessons! {

@@ -1,8 +1,8 @@
 //! Messages, timers, commands and faults.
 
 use std::fmt;
-use std::str::FromStr;
 
+use faultline_kit::Syntax;
 use faultline_kit::detection::beat::Beat;
 use faultline_sim::{Message, NodeId, Span};
 
@@ -49,36 +49,16 @@ impl fmt::Display for Timer {
 }
 
 /// Commands that a user can send to a node.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Syntax)]
 pub enum Command {
-    /// Makes the node send a heartbeat now.
+    /// Send a heartbeat now.
     Beat,
 }
 
-impl FromStr for Command {
-    type Err = String;
-
-    fn from_str(text: &str) -> Result<Command, String> {
-        match text {
-            "beat" => Ok(Command::Beat),
-            _ => Err(format!("there is no command `{text}`; the only command is `beat`")),
-        }
-    }
-}
-
 /// Faults specific to this lab.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Syntax)]
 pub enum Fault {
-    /// The node stalls for this long, as in a garbage collection, and then resumes by itself.
+    /// The node is paused for this time, as by a garbage collection: `stall 2s`.
+    #[syntax("stall TIME")]
     Stall(Span),
-}
-
-impl FromStr for Fault {
-    type Err = String;
-
-    fn from_str(text: &str) -> Result<Fault, String> {
-        let span = text.strip_prefix("stall ");
-        let wrong = || format!("this lab has no fault `{text}`; it has `stall 2s`");
-        span.ok_or_else(wrong)?.parse().map(Fault::Stall)
-    }
 }

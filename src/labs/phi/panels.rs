@@ -6,7 +6,8 @@ use faultline_kit::detection::phi::{Phi, Settings, Shape};
 use faultline_sim::panel::{Curve, Mark, NOW, Scale};
 use faultline_sim::{NodeId, Panel, Span, Value, World};
 
-use super::node::{Monitor, MonitoredNode, Node};
+use super::monitor::{Monitor, MonitoredNode};
+use super::node::Node;
 use super::spec::MONITOR;
 
 /// Returns the panels for one node, from the monitor's point of view.

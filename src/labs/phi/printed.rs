@@ -13,13 +13,13 @@ use std::collections::VecDeque;
 use std::f64::consts::SQRT_2;
 
 use faultline_kit::detection::pairs::Opinion;
-use faultline_kit::fire;
+use faultline_kit::{NodeRole, fire};
 use faultline_sim::{Cx, NodeId, exactly};
 
 use super::config::Config;
-use super::message::Timer;
+use super::message::{Command, Fault, Heartbeat, Timer};
 use super::node::Node;
-use super::rules::{Rule, reasons};
+use super::rules::reasons;
 
 /// The course's `PhiAccrualFailureDetector`, and the loop that polls it.
 #[derive(Clone, Debug)]
@@ -43,6 +43,25 @@ pub struct NodeEntry {
     pub last_phi: f64,
 }
 
+impl NodeRole<Node> for PrintedMonitor {
+    fn on_message(&mut self, from: NodeId, _: Heartbeat, cx: &mut Cx<'_, Node>) {
+        self.on_heartbeat(from, cx);
+    }
+
+    fn on_timer(&mut self, timer: Timer, cx: &mut Cx<'_, Node>) {
+        let Timer::Poll = timer else { panic!("this node never sets this timer") };
+        self.poll(cx);
+    }
+
+    fn on_command(&mut self, _: Command, cx: &mut Cx<'_, Node>) {
+        fire!(cx, OnlyListens);
+    }
+
+    fn on_fault(&mut self, _: Fault, cx: &mut Cx<'_, Node>) {
+        fire!(cx, OnlyListens);
+    }
+}
+
 impl PrintedMonitor {
     pub fn start(cx: &mut Cx<'_, Node>) -> PrintedMonitor {
         let entry = |&node: &NodeId| NodeEntry {
@@ -62,7 +81,7 @@ impl PrintedMonitor {
         self.entries.iter().find(|entry| entry.node == node)
     }
 
-    pub fn on_heartbeat(&mut self, from: NodeId, cx: &mut Cx<'_, Node>) {
+    fn on_heartbeat(&mut self, from: NodeId, cx: &mut Cx<'_, Node>) {
         let now = wall_clock_seconds(cx);
         let window = cx.config().configured_phi_settings().window;
         let entry = self.entries.iter_mut().find(|entry| entry.node == from);
@@ -72,25 +91,27 @@ impl PrintedMonitor {
             return fire!(cx, PrintedFirst, from);
         }
         let (last_time, interval) = entry.record_arrival(now, window);
-        cx.fire(Rule::PrintedInterval, || {
-            let (now, last) = (format_seconds(now), format_seconds(last_time));
-            format!("interval = {now} − {last} = {}", format_seconds(interval))
-        });
+        fire!(
+            cx,
+            PrintedInterval,
+            now = format_seconds(now),
+            last_time = format_seconds(last_time),
+            interval = format_seconds(interval)
+        );
     }
 
     /// Calls `is_available` for every node.
-    pub fn poll(&mut self, cx: &mut Cx<'_, Node>) {
+    fn poll(&mut self, cx: &mut Cx<'_, Node>) {
         let now = wall_clock_seconds(cx);
         for entry in &mut self.entries {
             let phi = match entry.phi(now, cx.config()) {
                 Ok(phi) => phi,
                 Err(exception) => {
                     self.exception = Some(exception);
-                    let none = !cx.config().cdf;
-                    let rule = if none { Rule::PrintedNoCdf } else { Rule::PrintedLogOfZero };
-                    return cx.fire(rule, || {
-                        format!("phi({}) raises {exception}, and the loop ends", entry.node)
-                    });
+                    return match cx.config().cdf {
+                        true => fire!(cx, PrintedLogOfZero, node = entry.node, exception),
+                        false => fire!(cx, PrintedNoCdf, node = entry.node, exception),
+                    };
                 }
             };
             if entry.is_in_dictionary && entry.intervals.len() < 2 {
@@ -103,10 +124,10 @@ impl PrintedMonitor {
                 let node = entry.node;
                 if suspected {
                     cx.suspect(node);
-                    fire!(cx, Suspect::Case2, node);
+                    fire!(cx, Suspect::Printed, node);
                 } else {
                     cx.trust(node);
-                    fire!(cx, TrustAgain::Case6, node);
+                    fire!(cx, TrustAgain::Printed, node);
                 }
             }
         }

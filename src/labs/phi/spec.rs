@@ -13,7 +13,8 @@ use faultline_sim::{
 };
 
 use super::headlines;
-use super::node::{Monitor, Node};
+use super::monitor::Monitor;
+use super::node::Node;
 use super::panels;
 use super::rules::Rule;
 use super::stage;

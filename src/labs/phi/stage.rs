@@ -7,7 +7,8 @@ use faultline_sim::stage::{
 };
 use faultline_sim::{Condition, Input, Latency, LinkSettings, NodeId, Span, World};
 
-use super::node::{Monitor, MonitoredNode, Node};
+use super::monitor::{Monitor, MonitoredNode};
+use super::node::Node;
 use super::spec::{FalseAlarms, MONITOR};
 
 /// The number of segments of the curve.

@@ -17,7 +17,7 @@ pub fn node_view(node: &Node) -> NodeView {
             ],
         },
         Node::Monitor(monitor) => {
-            let suspects = |is: fn(&super::node::MonitoredNode) -> bool| -> Vec<NodeId> {
+            let suspects = |is: fn(&super::monitor::MonitoredNode) -> bool| -> Vec<NodeId> {
                 monitor.nodes.iter().filter(|w| is(w)).map(|w| w.node).collect()
             };
             let ended = monitor.nodes.iter().find_map(|watched| watched.exception);
