@@ -78,6 +78,7 @@ mod config;
 mod headlines;
 mod membership;
 mod message;
+mod mutations;
 mod node;
 mod precedence;
 mod rules;
@@ -89,10 +90,11 @@ mod stage_tests;
 mod tests;
 mod variants;
 
-use faultline_kit::{Definition, Lab, LabTopic, Promise, Run, Running, Scenario, Setup};
+use faultline_kit::{Lab, LabTopic, Promise, Run, Running, Scenario, Setup};
 use faultline_sim::{Roster, World};
 
 use config::Config;
+use message::{Command, Fault};
 use node::Node;
 use spec::SwimSpec;
 
@@ -115,11 +117,8 @@ pub static LAB: Lab = Lab {
         .with_actions(&["pause", "slow", "cut", "link", "drop", "delay"])
         .with_failure_description("a member that never crashed is declared failed")],
     selectors: spec::SELECTORS,
-    commands: &[Definition { name: "probe", means: "Start a new period now, with a new probe." }],
-    faults: &[Definition {
-        name: "slander NODE",
-        means: "The node falsely claims that another one has failed: `slander n3`.",
-    }],
+    commands: Command::DEFINITIONS,
+    faults: Fault::DEFINITIONS,
     scenarios: SCENARIOS,
     lessons: faultline_kit::lessons! {
         "others-have-other-ways": "Others have other ways", 6 minutes;

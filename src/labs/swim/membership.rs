@@ -8,7 +8,7 @@ use faultline_sim::{Cx, NodeId, Span, exactly};
 use super::message::{MemberStatus, Timer, Update};
 use super::node::{Durable, Member, Node};
 use super::precedence::{UpdateEffect, refuting_incarnation, update_effect};
-use super::rules::{Rule, reasons};
+use super::rules::reasons;
 use super::variants::Flaw;
 
 impl Node {
@@ -16,18 +16,12 @@ impl Node {
     pub fn suspect(&mut self, target: NodeId, cx: &mut Cx<'_, Node>) {
         let Some(member) = self.member(target) else { return };
         let raised = u64::from(cx.config().has(Flaw::SpeaksForOthers));
-        let (me, incarnation) = (self.me, member.incarnation + raised);
-        let status = MemberStatus::Suspect;
+        let (status, incarnation) = (MemberStatus::Suspect, member.incarnation + raised);
+        let update = Update { node: target, status, incarnation, origin: self.me };
         if cx.config().has(Flaw::NoSuspicion) {
-            let update =
-                Update { node: target, status: MemberStatus::Failed, incarnation, origin: me };
-            if member.status != MemberStatus::Failed {
-                fire!(cx, DeclareAtOnce, target);
-                self.declare_failed(update, Rule::Declare, cx);
-            }
-            return;
+            return self.declare_without_suspicion(update, cx);
         }
-        self.apply_update(Update { node: target, status, incarnation, origin: me }, true, cx);
+        self.apply_update(update, true, cx);
     }
 
     /// Applies an update if it takes precedence over the stored status. `is_explicit` is false if the update is only
@@ -43,22 +37,20 @@ impl Node {
             UpdateEffect::MarkAlive => self.revive(index, update, cx),
             UpdateEffect::StartSuspicion => self.begin_suspicion(index, update, cx),
             UpdateEffect::ConfirmSuspicion => self.confirm_suspicion(index, update, cx),
-            UpdateEffect::MarkFailed => self.declare_failed(update, Rule::HearDeclared, cx),
+            UpdateEffect::MarkFailed => {
+                fire!(cx, HearDeclared, node, by = update.origin);
+                self.declare_failed(update, cx);
+            }
             UpdateEffect::RecordLaterFailure => {
                 self.members[index].incarnation = update.incarnation;
                 fire!(cx, HearDeclaredAgain, update, known);
                 self.enqueue_gossip(update, cx);
             }
             UpdateEffect::Stale => fire!(cx, IgnoreOldNews, update, node, known),
-            UpdateEffect::NoChange => {
-                let is_stale_revival = (update.status, status)
-                    == (MemberStatus::Alive, MemberStatus::Failed)
-                    && claimed.1 > 0;
-                if is_stale_revival && is_explicit && cx.config().has(Flaw::OldNewsRevives) {
-                    fire!(cx, ReviveByOldNews, node);
-                    self.revive(index, update, cx);
-                }
+            UpdateEffect::NoChange if is_explicit && cx.config().has(Flaw::OldNewsRevives) => {
+                self.revive_by_stale_update(index, update, cx);
             }
+            UpdateEffect::NoChange => {}
         }
     }
 
@@ -83,7 +75,7 @@ impl Node {
         );
     }
 
-    fn revive(&mut self, index: usize, update: Update, cx: &mut Cx<'_, Node>) {
+    pub fn revive(&mut self, index: usize, update: Update, cx: &mut Cx<'_, Node>) {
         let member = &mut self.members[index];
         let (node, incarnation) = (member.node, update.incarnation);
         let before = std::mem::replace(&mut member.status, MemberStatus::Alive);
@@ -142,7 +134,7 @@ impl Node {
             (cx.config().suspicion_range(), cx.config().required_confirmations());
         let Some(member) = self.member(node) else { return };
         if member.status == MemberStatus::Failed && cx.config().has(Flaw::DeclaresAgain) {
-            return fire!(cx, Declare, node);
+            return fire!(cx, Declare::Again, node);
         }
         let (elapsed, timeout) = match (&member.suspicion, cx.config().all_to_all) {
             (Some(suspicion), false) => {
@@ -158,32 +150,30 @@ impl Node {
             return cx.set_timer(Timer::Suspect(node), exactly(Span(timeout.0 - elapsed.0)));
         }
         if cx.config().has(Flaw::NeverDeclares) {
-            return fire!(cx, NotYet::Case2, node);
+            return fire!(cx, NotYet::NeverDeclares, node);
+        }
+        match cx.config().all_to_all {
+            true => fire!(cx, Declare::NoHeartbeats, node, missed = cx.config().missed),
+            false => fire!(cx, Declare::Unrefuted, node),
         }
         let (by, incarnation) = (self.me, member.incarnation);
         self.declare_failed(
             Update { node, status: MemberStatus::Failed, incarnation, origin: by },
-            Rule::Declare,
             cx,
         );
     }
 
-    fn declare_failed(&mut self, update: Update, rule: Rule, cx: &mut Cx<'_, Node>) {
+    pub fn declare_failed(&mut self, update: Update, cx: &mut Cx<'_, Node>) {
         let Some(index) = self.index_of(update.node) else { return };
         let member = &mut self.members[index];
         (member.status, member.suspicion) = (MemberStatus::Failed, None);
         member.incarnation = update.incarnation;
-        let (node, by) = (update.node, update.origin);
+        let node = update.node;
         cx.cancel_timer(Timer::Suspect(node));
         if cx.config().has(Flaw::DeclaresAgain) {
             cx.set_timer(Timer::Suspect(node), exactly(cx.config().period));
         }
         cx.suspect(node);
-        if cx.config().all_to_all {
-            let missed = cx.config().missed;
-            return cx.fire(rule, || format!("{missed} heartbeats from {node} are missing"));
-        }
-        cx.fire(rule, || format!("{node} has not refuted the claim of {by} in time"));
         self.enqueue_gossip(update, cx);
     }
 }

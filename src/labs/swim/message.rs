@@ -1,8 +1,8 @@
 //! Messages, timers, commands and faults.
 
 use std::fmt;
-use std::str::FromStr;
 
+use faultline_kit::Syntax;
 use faultline_sim::{Message, NodeId};
 
 /// A member's status, as another member sees it.
@@ -112,35 +112,16 @@ impl fmt::Display for Timer {
 }
 
 /// Commands that a user can send to a member.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Syntax)]
 pub enum Command {
-    /// Immediately starts a new period and sends that period's probe.
+    /// Start a new period now, with a new probe.
     Probe,
 }
 
-impl FromStr for Command {
-    type Err = String;
-
-    fn from_str(text: &str) -> Result<Command, String> {
-        match text {
-            "probe" => Ok(Command::Probe),
-            _ => Err(format!("there is no command `{text}`; the only command is `probe`")),
-        }
-    }
-}
-
 /// Faults specific to this lab.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Syntax)]
 pub enum Fault {
-    /// The member falsely claims that the given node has failed.
+    /// The node falsely claims that another one has failed: `slander n3`.
+    #[syntax("slander NODE")]
     Slander(NodeId),
-}
-
-impl FromStr for Fault {
-    type Err = String;
-
-    fn from_str(text: &str) -> Result<Fault, String> {
-        let wrong = || format!("this lab has no fault `{text}`; it has `slander n3`");
-        text.strip_prefix("slander ").ok_or_else(wrong)?.parse().map(Fault::Slander)
-    }
 }

@@ -337,8 +337,7 @@ impl Node {
             let index = cx.pick(others.len() as u64) as usize;
             helpers.push(others.swap_remove(index));
         }
-        let count = helpers.len();
-        fire!(cx, AskHelpers, target, count);
+        fire!(cx, AskHelpers, target, helpers = helpers.len());
         for helper in helpers {
             self.send_with_gossip(helper, MessageKind::PingReq(number, target), cx);
         }
@@ -375,7 +374,7 @@ impl Node {
                 incarnation: member.incarnation,
                 origin: self.me,
             };
-            fire!(cx, IgnoreOldNews::Case2, from);
+            fire!(cx, IgnoreOldNews::Heartbeat, from);
             let (incarnation, news) = (self.incarnation, vec![update]);
             return cx.send(from, Msg { kind: MessageKind::Ping(0), incarnation, updates: news });
         }
