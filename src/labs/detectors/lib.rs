@@ -115,12 +115,11 @@ mod stage_tests;
 mod variants;
 mod view;
 
-use faultline_kit::{
-    Definition, Lab, LabTopic, Promise, Recipients, Run, Running, Scenario, Setup, Study,
-};
+use faultline_kit::{Lab, LabTopic, Promise, Recipients, Run, Running, Scenario, Setup, Study};
 use faultline_sim::{Roster, World};
 
 use config::Config;
+use message::Command;
 use node::Node;
 use spec::DetectorsSpec;
 
@@ -142,7 +141,7 @@ pub static LAB: Lab = Lab {
     recovers_to: "all-judged-right",
     promises: &[Promise::new("Make the detector raise a false alarm", "no-false-alarm")],
     selectors: spec::SELECTORS,
-    commands: &[Definition { name: "beat", means: "Make the node send a heartbeat now." }],
+    commands: Command::DEFINITIONS,
     targets: &[Recipients::with_letter('n', &["beat"])],
     scenarios: SCENARIOS,
     lessons: faultline_kit::lessons! {

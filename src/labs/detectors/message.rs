@@ -1,10 +1,9 @@
 //! Messages, timers and commands.
 
 use std::fmt;
-use std::str::FromStr;
 
-use faultline_kit::Message;
 use faultline_kit::detection::beat::Beat;
+use faultline_kit::{Message, Syntax};
 use faultline_sim::NodeId;
 
 /// A message between the lab's nodes.
@@ -59,19 +58,8 @@ impl fmt::Display for Timer {
 }
 
 /// Commands that a user can send to a node.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Syntax)]
 pub enum Command {
-    /// Makes a node send a heartbeat now.
+    /// Make the node send a heartbeat now.
     Beat,
-}
-
-impl FromStr for Command {
-    type Err = String;
-
-    fn from_str(text: &str) -> Result<Command, String> {
-        match text {
-            "beat" => Ok(Command::Beat),
-            _ => Err(format!("there is no command `{text}`; the only command is `beat`")),
-        }
-    }
 }

@@ -1,14 +1,14 @@
 //! The monitor, which feeds the same heartbeats and probe results to all detectors.
 
 use faultline_kit::detection::beat::{Beat, BeatStatus};
-use faultline_kit::fire;
+use faultline_kit::{NodeRole, fire};
 use faultline_sim::{Cx, NodeId, Span, Time, exactly};
 
 use super::config::Config;
 use super::ensemble::{DetectorEnsemble, InstanceSet};
-use super::message::{Msg, Timer};
+use super::message::{Command, Msg, Timer};
 use super::node::Node;
-use super::rules::{Rule, reasons};
+use super::rules::reasons;
 use super::variants::Flaw;
 
 /// The monitor's state, shared by all detectors.
@@ -39,6 +39,30 @@ pub struct MonitoredNode {
     pub last_answered_period: Option<u64>,
     /// Whether the probe of this period was answered.
     probe_answered: bool,
+}
+
+impl NodeRole<Node> for Monitor {
+    fn on_message(&mut self, from: NodeId, msg: Msg, cx: &mut Cx<'_, Node>) {
+        match msg {
+            Msg::Heartbeat(beat) => self.on_heartbeat(from, beat, cx),
+            Msg::Ack { of: target, period } => self.on_ack(target, period, cx),
+            _ => panic!("this node never receives this message"),
+        }
+    }
+
+    fn on_timer(&mut self, timer: Timer, cx: &mut Cx<'_, Node>) {
+        match timer {
+            Timer::Silent(node) => self.on_heartbeat_deadline(node, cx),
+            Timer::Tick => self.tick(cx),
+            Timer::Period => self.start_next_period(cx),
+            Timer::Indirect => self.request_indirect_pings(cx),
+            _ => panic!("this node never sets this timer"),
+        }
+    }
+
+    fn on_command(&mut self, _: Command, cx: &mut Cx<'_, Node>) {
+        fire!(cx, NotItsBusiness);
+    }
 }
 
 impl Monitor {
@@ -93,15 +117,14 @@ impl Monitor {
         self.setting_changed = old != new;
         for watched in self.monitored.iter().filter(|_| old != new) {
             let (node, suspect) = (watched.node, watched.ensemble.suspecting_instances());
-            let because = || format!("the setting is now {}", new + 1);
             match (suspect.contains(kind, old), suspect.contains(kind, new)) {
                 (false, true) => {
                     cx.suspect(node);
-                    cx.fire(Rule::Suspect, because);
+                    fire!(cx, Suspect::NewSetting, setting = new + 1);
                 }
                 (true, false) => {
                     cx.trust(node);
-                    cx.fire(Rule::TrustAgain, because);
+                    fire!(cx, TrustAgain::NewSetting, setting = new + 1);
                 }
                 (false, false) | (true, true) => {}
             }
@@ -115,7 +138,7 @@ impl Monitor {
 
     // ---- heartbeats ----
 
-    pub fn on_heartbeat(&mut self, from: NodeId, beat: Beat, cx: &mut Cx<'_, Node>) {
+    fn on_heartbeat(&mut self, from: NodeId, beat: Beat, cx: &mut Cx<'_, Node>) {
         self.refresh_setting(cx);
         let index = self.index_of(from);
         let watched = &mut self.monitored[index];
@@ -144,7 +167,7 @@ impl Monitor {
         }
     }
 
-    pub fn on_heartbeat_deadline(&mut self, node: NodeId, cx: &mut Cx<'_, Node>) {
+    fn on_heartbeat_deadline(&mut self, node: NodeId, cx: &mut Cx<'_, Node>) {
         self.refresh_setting(cx);
         let index = self.index_of(node);
         let (interval, longest) = (cx.config().interval, cx.config().max_learned_interval());
@@ -156,19 +179,19 @@ impl Monitor {
         }
         let due = ensemble.expire_deadlines(cx.now(), interval, longest);
         if due.is_empty() {
-            fire!(cx, NotYet, node);
+            fire!(cx, NotYet::Deadline, node);
         }
         self.report_suspicions(index, due, InstanceSet::default(), cx);
         self.set_deadline_timer(index, cx);
     }
 
     /// Runs one tick of the course's loop.
-    pub fn tick(&mut self, cx: &mut Cx<'_, Node>) {
+    fn tick(&mut self, cx: &mut Cx<'_, Node>) {
         self.refresh_setting(cx);
         let (now, interval) = (cx.now(), cx.config().interval);
         let passed = now.since(self.last_tick_at);
         if passed < interval {
-            fire!(cx, NotYet::Case2, passed, interval);
+            fire!(cx, NotYet::Interval, passed, interval);
             return cx.set_timer(Timer::Tick, exactly(Span(interval.0 - passed.0)));
         }
         self.last_tick_at = now;
@@ -178,7 +201,7 @@ impl Monitor {
             self.report_suspicions(index, new, InstanceSet::default(), cx);
             let (node, config) = (self.monitored[index].node, cx.config());
             if config.has(Flaw::DeclaresAgain) && self.suspects(&self.monitored[index], config) {
-                fire!(cx, Suspect, node);
+                fire!(cx, Suspect::Again, node);
             }
         }
         cx.set_timer(Timer::Tick, exactly(interval));
@@ -187,12 +210,12 @@ impl Monitor {
     // ---- probes ----
 
     /// Counts the unanswered probes of the period that has just ended, and pings all nodes to start the next period.
-    pub fn start_next_period(&mut self, cx: &mut Cx<'_, Node>) {
+    fn start_next_period(&mut self, cx: &mut Cx<'_, Node>) {
         self.refresh_setting(cx);
         let (now, interval) = (cx.now(), cx.config().interval);
         let passed = now.since(self.period_started_at);
         if passed < interval {
-            fire!(cx, NotYet::Case2, passed, interval);
+            fire!(cx, NotYet::Interval, passed, interval);
             return cx.set_timer(Timer::Period, exactly(Span(interval.0 - passed.0)));
         }
         for index in 0..self.monitored.len() {
@@ -214,7 +237,7 @@ impl Monitor {
     }
 
     /// Asks helpers to ping the nodes that have not answered.
-    pub fn request_indirect_pings(&mut self, cx: &mut Cx<'_, Node>) {
+    fn request_indirect_pings(&mut self, cx: &mut Cx<'_, Node>) {
         self.refresh_setting(cx);
         let (period, helpers) = (self.probe_period, cx.config().helpers as usize);
         let silent = self.monitored.iter().filter(|watched| !watched.probe_answered);
@@ -228,18 +251,18 @@ impl Monitor {
             // The helpers are the next nodes in the list, wrapping around.
             let others = (1..count).map(|step| self.monitored[(index + step) % count].node);
             let others: Vec<NodeId> = others.take(helpers).collect();
-            fire!(cx, AskHelpers, target, count = others.len());
+            fire!(cx, AskHelpers, target, helpers = others.len());
             for helper in others {
                 cx.send(helper, Msg::PingReq { of: target, period });
             }
         }
     }
 
-    pub fn on_ack(&mut self, target: NodeId, period: u64, cx: &mut Cx<'_, Node>) {
+    fn on_ack(&mut self, target: NodeId, period: u64, cx: &mut Cx<'_, Node>) {
         self.refresh_setting(cx);
         let index = self.index_of(target);
         if period != self.probe_period {
-            return fire!(cx, IgnoreAck, period);
+            return fire!(cx, IgnoreAck::OldPeriod, period);
         }
         (self.monitored[index].probe_answered, self.monitored[index].last_answered_period) =
             (true, Some(period));
@@ -265,7 +288,7 @@ impl Monitor {
             let own = new.contains(kind, setting);
             if own {
                 cx.suspect(node);
-                fire!(cx, Suspect::Case2, node, script_name = kind.script_name());
+                fire!(cx, Suspect::Timeout, node, detector = kind.script_name());
             }
             let others = new.count() - u32::from(own);
             if others > 0 {

@@ -1,8 +1,7 @@
 //! The lab's node type, and the monitored nodes, which send heartbeats and answer or relay pings.
 
-use faultline_kit::Nothing;
 use faultline_kit::detection::beat::{Beat, next_incarnation};
-use faultline_kit::fire;
+use faultline_kit::{NodeRole, Nothing, fire, roles};
 use faultline_sim::{Cx, NodeId, NodeView, Panel, Protocol};
 
 use super::config::Config;
@@ -58,53 +57,7 @@ impl Protocol for Node {
         })
     }
 
-    fn on_message(&mut self, from: NodeId, msg: Msg, cx: &mut Cx<'_, Node>) {
-        match (self, msg) {
-            (Node::Monitor(monitor), Msg::Heartbeat(beat)) => monitor.on_heartbeat(from, beat, cx),
-            (Node::Monitor(monitor), Msg::Ack { of: target, period }) => {
-                monitor.on_ack(target, period, cx);
-            }
-            (Node::Member(node), Msg::Ping { period }) => node.on_ping(from, period, cx),
-            (Node::Member(node), Msg::PingReq { of: target, period }) => {
-                node.on_ping_req(target, period, cx)
-            }
-            (Node::Member(node), Msg::Ack { of: target, period }) => {
-                node.on_ack(target, period, cx)
-            }
-            (Node::Member(_), Msg::Heartbeat(_))
-            | (Node::Monitor(_), Msg::Ping { .. } | Msg::PingReq { .. }) => {
-                panic!("this node never receives this message")
-            }
-        }
-    }
-
-    fn on_timer(&mut self, timer: Timer, cx: &mut Cx<'_, Node>) {
-        match (self, timer) {
-            (Node::Member(node), Timer::Beat) => node.send_heartbeat(cx),
-            (Node::Monitor(monitor), Timer::Silent(node)) => {
-                monitor.on_heartbeat_deadline(node, cx)
-            }
-            (Node::Monitor(monitor), Timer::Tick) => monitor.tick(cx),
-            (Node::Monitor(monitor), Timer::Period) => monitor.start_next_period(cx),
-            (Node::Monitor(monitor), Timer::Indirect) => monitor.request_indirect_pings(cx),
-            (Node::Member(_), _) | (Node::Monitor(_), Timer::Beat) => {
-                panic!("this node never sets this timer")
-            }
-        }
-    }
-
-    fn on_command(&mut self, command: Command, cx: &mut Cx<'_, Node>) {
-        match (self, command) {
-            (Node::Member(node), Command::Beat) => node.send_heartbeat(cx),
-            (Node::Monitor(_), Command::Beat) => {
-                fire!(cx, NotItsBusiness);
-            }
-        }
-    }
-
-    fn on_fault(&mut self, fault: Nothing, _cx: &mut Cx<'_, Node>) {
-        match fault {}
-    }
+    roles!(Member, Monitor);
 
     fn view(&self) -> NodeView {
         view::node_view(self)
@@ -119,12 +72,32 @@ impl Protocol for Node {
     }
 }
 
+impl NodeRole<Node> for Member {
+    fn on_message(&mut self, from: NodeId, msg: Msg, cx: &mut Cx<'_, Node>) {
+        match msg {
+            Msg::Ping { period } => self.on_ping(from, period, cx),
+            Msg::PingReq { of: target, period } => self.on_ping_req(target, period, cx),
+            Msg::Ack { of: target, period } => self.on_ack(target, period, cx),
+            _ => panic!("this node never receives this message"),
+        }
+    }
+
+    fn on_timer(&mut self, timer: Timer, cx: &mut Cx<'_, Node>) {
+        let Timer::Beat = timer else { panic!("this node never sets this timer") };
+        self.send_heartbeat(cx);
+    }
+
+    fn on_command(&mut self, Command::Beat: Command, cx: &mut Cx<'_, Node>) {
+        self.send_heartbeat(cx);
+    }
+}
+
 impl Member {
     fn send_heartbeat(&mut self, cx: &mut Cx<'_, Node>) {
         self.last_heartbeat = self.last_heartbeat.next();
-        let last = self.last_heartbeat;
-        fire!(cx, SendHeartbeat, last);
-        cx.send(MONITOR, Msg::Heartbeat(last));
+        let beat = self.last_heartbeat;
+        fire!(cx, SendHeartbeat, beat);
+        cx.send(MONITOR, Msg::Heartbeat(beat));
         cx.set_timer(Timer::Beat, cx.config().heartbeat_delay_range());
     }
 
@@ -145,7 +118,7 @@ impl Member {
     fn on_ack(&mut self, target: NodeId, period: u64, cx: &mut Cx<'_, Node>) {
         let relayed = self.relayed_pings.iter().position(|relayed| *relayed == (target, period));
         let Some(index) = relayed else {
-            return fire!(cx, IgnoreAck::Case2, target);
+            return fire!(cx, IgnoreAck::Unexpected, target);
         };
         self.relayed_pings.remove(index);
         fire!(cx, PassAckOn, target);
