@@ -1,11 +1,11 @@
 //! A machine and the process that it runs.
 
-use faultline_kit::fire;
+use faultline_kit::{NodeRole, fire};
 use faultline_sim::{Cx, NodeId, Time, exactly};
 
 use super::message::{Command, Fault, Incarnation, Msg, Timer};
 use super::node::{Durable, Node, SUPERVISOR};
-use super::rules::{Rule, reasons};
+use super::rules::reasons;
 
 /// A machine, which starts and stops its process on the supervisor's commands and reports the process's state.
 #[derive(Clone, Debug)]
@@ -45,6 +45,99 @@ pub enum ProcessState {
     Hung,
 }
 
+impl NodeRole<Node> for Host {
+    fn on_message(&mut self, from: NodeId, msg: Msg, cx: &mut Cx<'_, Node>) {
+        match msg {
+            Msg::Start { incarnation, tie } => self.start_process(incarnation, tie, cx),
+            Msg::Stop { before } => self.stop_process(before, cx),
+            Msg::Request { number } => self.on_request(from, number, cx),
+            Msg::Call { client, number, incarnation } => {
+                let known = self.ready_incarnation() == Some(incarnation);
+                if !known {
+                    fire!(cx, RefuseOldSession, incarnation);
+                }
+                cx.send(from, Msg::Answer { client, number, known });
+            }
+            Msg::Answer { client, number, known } => {
+                if known && self.ready_incarnation().is_some() {
+                    self.serve_request(client, number, cx);
+                } else {
+                    fire!(cx, FailRequest::StaleSession);
+                    cx.send(client, Msg::Reply { number, served: false });
+                }
+            }
+            Msg::Spawned { .. }
+            | Msg::Ready { .. }
+            | Msg::Exited { .. }
+            | Msg::Alive { .. }
+            | Msg::Escalate { .. }
+            | Msg::Noted { .. }
+            | Msg::Reply { .. } => panic!("this is never sent to a machine"),
+        }
+    }
+
+    fn on_timer(&mut self, timer: Timer, cx: &mut Cx<'_, Node>) {
+        match timer {
+            Timer::Up => self.on_start_timer(cx),
+            Timer::Beat => self.send_heartbeat(cx),
+            _ => panic!("this node never sets this timer"),
+        }
+    }
+
+    fn on_command(&mut self, command: Command, cx: &mut Cx<'_, Node>) {
+        match command {
+            Command::Kill => match self.process {
+                Some(Process { incarnation, .. }) => {
+                    fire!(cx, ProcessExits::Killed, incarnation);
+                    self.fail_process(incarnation, cx);
+                }
+                None => fire!(cx, NothingToStop::NoProcess),
+            },
+            Command::Mend => {
+                (self.leaks_memory, self.has_bad_config) = (false, false);
+                fire!(cx, Mend);
+            }
+            Command::Reset => fire!(cx, NotItsBusiness::NotSupervisor),
+        }
+    }
+
+    fn on_fault(&mut self, fault: Fault, cx: &mut Cx<'_, Node>) {
+        match fault {
+            Fault::Exit => match self.process {
+                Some(Process { incarnation, .. }) => {
+                    fire!(cx, ProcessExits::TransientError, incarnation);
+                    self.fail_process(incarnation, cx);
+                }
+                None => fire!(cx, NothingToStop::NoProcess),
+            },
+            Fault::Hang => match &mut self.process {
+                Some(process) => {
+                    process.state = ProcessState::Hung;
+                    cx.cancel_timer(Timer::Up);
+                    cx.cancel_timer(Timer::Beat);
+                    fire!(cx, ProcessHangs);
+                }
+                None => fire!(cx, NothingToStop::NoProcess),
+            },
+            Fault::Leak => {
+                self.leaks_memory = true;
+                fire!(cx, BeginLeak);
+            }
+            Fault::BadConfig => {
+                self.has_bad_config = true;
+                fire!(cx, BadConfig);
+            }
+            Fault::ClockBack(_) | Fault::Race => fire!(cx, NotItsBusiness::NotSupervisor),
+        }
+    }
+
+    /// Returns whether any of the lab's faults still affects this machine.
+    fn has_active_fault(&self) -> bool {
+        let hangs = self.process.is_some_and(|process| process.state == ProcessState::Hung);
+        self.leaks_memory || self.has_bad_config || self.has_failed || hangs
+    }
+}
+
 impl Host {
     pub fn start(newest: Incarnation, wanted: bool, cx: &mut Cx<'_, Node>) -> Host {
         let me = cx.me();
@@ -71,51 +164,11 @@ impl Host {
         });
     }
 
-    /// Returns whether any of the lab's faults still affects this machine.
-    pub fn has_active_fault(&self) -> bool {
-        let hangs = self.process.is_some_and(|process| process.state == ProcessState::Hung);
-        self.leaks_memory || self.has_bad_config || self.has_failed || hangs
-    }
-
     /// Returns the incarnation of the process, if it is ready.
     pub fn ready_incarnation(&self) -> Option<Incarnation> {
         self.process
             .filter(|process| process.state == ProcessState::Ready)
             .map(|process| process.incarnation)
-    }
-
-    pub fn on_message(&mut self, from: NodeId, msg: Msg, cx: &mut Cx<'_, Node>) {
-        match msg {
-            Msg::Start { incarnation, tie } => self.start_process(incarnation, tie, cx),
-            Msg::Stop { before } => self.stop_process(before, cx),
-            Msg::Request { number } => self.on_request(from, number, cx),
-            Msg::Call { client, number, incarnation } => {
-                let known = self.ready_incarnation() == Some(incarnation);
-                if !known {
-                    fire!(cx, RefuseOldSession, incarnation);
-                }
-                cx.send(from, Msg::Answer { client, number, known });
-            }
-            Msg::Answer { client, number, known } => {
-                if known && self.ready_incarnation().is_some() {
-                    self.serve_request(client, number, cx);
-                } else {
-                    self.fail_request(
-                        client,
-                        number,
-                        "its session is with a process that has ended",
-                        cx,
-                    );
-                }
-            }
-            Msg::Spawned { .. }
-            | Msg::Ready { .. }
-            | Msg::Exited { .. }
-            | Msg::Alive { .. }
-            | Msg::Escalate { .. }
-            | Msg::Noted { .. }
-            | Msg::Reply { .. } => panic!("this is never sent to a machine"),
-        }
     }
 
     fn start_process(
@@ -125,8 +178,7 @@ impl Host {
         cx: &mut Cx<'_, Node>,
     ) {
         if incarnation <= self.newest_incarnation {
-            let newest = self.newest_incarnation;
-            return fire!(cx, RefuseOldOrder, incarnation, newest);
+            return fire!(cx, RefuseOldOrder, incarnation, newest = self.newest_incarnation);
         }
         (self.newest_incarnation, self.should_run) = (incarnation, true);
         self.save(cx);
@@ -162,9 +214,7 @@ impl Host {
                 self.end_process(cx);
                 fire!(cx, StopProcess, incarnation = process.incarnation);
             }
-            Some(_) | None => {
-                fire!(cx, NothingToStop, before);
-            }
+            Some(_) | None => fire!(cx, NothingToStop::NoOlderIncarnation, before),
         }
     }
 
@@ -175,14 +225,14 @@ impl Host {
     }
 
     /// Marks the process as ready once its start time has elapsed.
-    pub fn on_start_timer(&mut self, cx: &mut Cx<'_, Node>) {
+    fn on_start_timer(&mut self, cx: &mut Cx<'_, Node>) {
         let now = cx.now();
         let process = self.process.as_mut().expect("the timer is set only while a process exists");
-        let (incarnation, waited, takes) =
+        let (incarnation, waited, needed) =
             (process.incarnation, now.since(process.started_at), cx.config().start);
-        if waited < takes {
-            fire!(cx, NotYet, waited, takes);
-            return cx.set_timer(Timer::Up, exactly(faultline_sim::Span(takes.0 - waited.0)));
+        if waited < needed {
+            fire!(cx, NotYet, waited, needed);
+            return cx.set_timer(Timer::Up, exactly(faultline_sim::Span(needed.0 - waited.0)));
         }
         process.state = ProcessState::Ready;
         fire!(cx, BecomeReady, incarnation);
@@ -190,72 +240,30 @@ impl Host {
         cx.set_timer(Timer::Beat, exactly(cx.config().beat));
     }
 
-    pub fn send_heartbeat(&mut self, cx: &mut Cx<'_, Node>) {
+    fn send_heartbeat(&mut self, cx: &mut Cx<'_, Node>) {
         let leak = cx.config().leak;
         let process = self.process.as_mut().expect("the timer is set only while a process exists");
+        let incarnation = process.incarnation;
         if self.leaks_memory {
             cx.activate_fault("leak");
             process.memory_percent = (process.memory_percent + leak).min(100);
             let memory = process.memory_percent;
             fire!(cx, LeakMemory, memory);
             if memory == 100 {
-                return self.fail_process(Rule::OutOfMemory, "its memory is full", cx);
+                fire!(cx, OutOfMemory, incarnation);
+                return self.fail_process(incarnation, cx);
             }
         }
-        let incarnation = process.incarnation;
         fire!(cx, SayAlive, incarnation);
         cx.send(SUPERVISOR, Msg::Alive { incarnation });
         cx.set_timer(Timer::Beat, exactly(cx.config().beat));
     }
 
     /// Ends the process as a failure, and reports the exit to the supervisor.
-    fn fail_process(&mut self, rule: Rule, why: &'static str, cx: &mut Cx<'_, Node>) {
-        let Some(process) = self.process else {
-            return fire!(cx, NothingToStop::Case2);
-        };
+    fn fail_process(&mut self, incarnation: Incarnation, cx: &mut Cx<'_, Node>) {
         self.end_process(cx);
         self.has_failed = true;
-        cx.fire(rule, || format!("incarnation {} ends: {why}", process.incarnation));
-        cx.send(SUPERVISOR, Msg::Exited { incarnation: process.incarnation });
-    }
-
-    pub fn on_command(&mut self, command: Command, cx: &mut Cx<'_, Node>) {
-        match command {
-            Command::Kill => self.fail_process(Rule::ProcessExits, "it was killed", cx),
-            Command::Mend => {
-                (self.leaks_memory, self.has_bad_config) = (false, false);
-                fire!(cx, Mend);
-            }
-            Command::Reset => self.reject_unsupported_input(cx),
-        }
-    }
-
-    pub fn on_fault(&mut self, fault: Fault, cx: &mut Cx<'_, Node>) {
-        match fault {
-            Fault::Exit => self.fail_process(Rule::ProcessExits, "a transient error", cx),
-            Fault::Hang => match &mut self.process {
-                Some(process) => {
-                    process.state = ProcessState::Hung;
-                    cx.cancel_timer(Timer::Up);
-                    cx.cancel_timer(Timer::Beat);
-                    fire!(cx, ProcessHangs);
-                }
-                None => fire!(cx, NothingToStop::Case2),
-            },
-            Fault::Leak => {
-                self.leaks_memory = true;
-                fire!(cx, BeginLeak);
-            }
-            Fault::BadConfig => {
-                self.has_bad_config = true;
-                fire!(cx, BadConfig);
-            }
-            Fault::ClockBack(_) | Fault::Race => self.reject_unsupported_input(cx),
-        }
-    }
-
-    fn reject_unsupported_input(&self, cx: &mut Cx<'_, Node>) {
-        fire!(cx, NotItsBusiness);
+        cx.send(SUPERVISOR, Msg::Exited { incarnation });
     }
 
     // ---- Requests ----
@@ -274,23 +282,20 @@ impl Host {
                     }
                 }
             }
-            Some(Process { state: ProcessState::Hung, .. }) => {
-                fire!(cx, LeaveUnanswered);
-            }
+            Some(Process { state: ProcessState::Hung, .. }) => fire!(cx, LeaveUnanswered),
             Some(Process { state: ProcessState::Starting, .. }) => {
-                self.fail_request(client, number, "the process is not ready", cx);
+                fire!(cx, FailRequest::NotReady);
+                cx.send(client, Msg::Reply { number, served: false });
             }
-            None => self.fail_request(client, number, "no process is running", cx),
+            None => {
+                fire!(cx, FailRequest::NoProcess);
+                cx.send(client, Msg::Reply { number, served: false });
+            }
         }
     }
 
     fn serve_request(&self, client: NodeId, number: u64, cx: &mut Cx<'_, Node>) {
         fire!(cx, ServeRequest, number, client);
         cx.send(client, Msg::Reply { number, served: true });
-    }
-
-    fn fail_request(&self, client: NodeId, number: u64, why: &'static str, cx: &mut Cx<'_, Node>) {
-        cx.fire(Rule::FailRequest, || why.into());
-        cx.send(client, Msg::Reply { number, served: false });
     }
 }

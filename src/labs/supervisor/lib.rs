@@ -98,12 +98,11 @@ mod supervision;
 mod variants;
 mod view;
 
-use faultline_kit::{
-    Definition, Lab, LabTopic, Promise, Recipients, Run, Running, Scenario, Setup,
-};
+use faultline_kit::{Lab, LabTopic, Promise, Recipients, Run, Running, Scenario, Setup};
 use faultline_sim::{Roster, World};
 
 use config::Config;
+use message::{Command, Fault};
 use node::Node;
 use spec::SupervisorSpec;
 
@@ -129,31 +128,8 @@ pub static LAB: Lab = Lab {
         "bad-config",
     ])],
     selectors: spec::SELECTORS,
-    commands: &[
-        Definition { name: "kill", means: "Kill a worker's process." },
-        Definition { name: "mend", means: "Repair a worker's program and configuration." },
-        Definition {
-            name: "reset",
-            means: "Make the supervisor start over after it has given up.",
-        },
-    ],
-    faults: &[
-        Definition { name: "exit", means: "The process fails once, because of a transient error." },
-        Definition { name: "hang", means: "The process hangs: it runs, but does nothing." },
-        Definition { name: "leak", means: "The process leaks memory, even after a restart." },
-        Definition {
-            name: "bad-config",
-            means: "The process keeps running, but cannot be started again.",
-        },
-        Definition {
-            name: "clock-back TIME",
-            means: "The supervisor's wall clock is set back: `clock-back 7200s`.",
-        },
-        Definition {
-            name: "race",
-            means: "As printed: two threads handle the next failure at the same time.",
-        },
-    ],
+    commands: Command::DEFINITIONS,
+    faults: Fault::DEFINITIONS,
     targets: &[
         Recipients::with_letter('w', &["kill", "mend", "exit", "hang", "leak", "bad-config"]),
         Recipients::with_letter('s', &["reset", "clock-back", "race"]),

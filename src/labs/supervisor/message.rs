@@ -1,9 +1,8 @@
 //! Messages, timers, commands and faults.
 
 use std::fmt;
-use std::str::FromStr;
 
-use faultline_kit::Message;
+use faultline_kit::{Message, Syntax};
 use faultline_sim::{NodeId, Span};
 
 /// Identifies one start of a process. The supervisor assigns increasing numbers.
@@ -135,66 +134,30 @@ impl fmt::Display for Timer {
 }
 
 /// Commands for the machines and the supervisor.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Syntax)]
 pub enum Command {
-    /// Kills a machine's process, as an operator would.
+    /// Kill a worker's process.
     Kill,
-    /// Repairs a machine's program and configuration.
+    /// Repair a worker's program and configuration.
     Mend,
-    /// Makes the supervisor start over after it has given up.
+    /// Make the supervisor start over after it has given up.
     Reset,
 }
 
-impl FromStr for Command {
-    type Err = String;
-
-    fn from_str(text: &str) -> Result<Command, String> {
-        match text {
-            "kill" => Ok(Command::Kill),
-            "mend" => Ok(Command::Mend),
-            "reset" => Ok(Command::Reset),
-            _ => Err(format!(
-                "there is no command `{text}`; there are `kill` and `mend` for a worker, and `reset` for the \
-                 supervisor"
-            )),
-        }
-    }
-}
-
 /// The faults that are specific to this lab.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Syntax)]
 pub enum Fault {
-    /// The process exits once, because of a transient error.
+    /// The process fails once, because of a transient error.
     Exit,
-    /// The process stops responding and sends no heartbeats.
+    /// The process hangs: it runs, but does nothing.
     Hang,
-    /// The process leaks memory, in this and all later incarnations.
+    /// The process leaks memory, even after a restart.
     Leak,
     /// The process keeps running, but cannot be started again.
     BadConfig,
-    /// The supervisor's wall clock is set back by this duration.
+    /// The supervisor's wall clock is set back: `clock-back 7200s`.
+    #[syntax("clock-back TIME")]
     ClockBack(Span),
-    /// Two threads notice the next failure at the same time. Only affects the course's code (the as-printed variant).
+    /// As printed: two threads handle the next failure at the same time.
     Race,
-}
-
-impl FromStr for Fault {
-    type Err = String;
-
-    fn from_str(text: &str) -> Result<Fault, String> {
-        if let Some(("clock-back", span)) = text.split_once(' ') {
-            return span.parse().map(Fault::ClockBack);
-        }
-        match text {
-            "exit" => Ok(Fault::Exit),
-            "hang" => Ok(Fault::Hang),
-            "leak" => Ok(Fault::Leak),
-            "bad-config" => Ok(Fault::BadConfig),
-            "race" => Ok(Fault::Race),
-            _ => Err(format!(
-                "this lab has no fault `{text}`; it has `exit`, `hang`, `leak`, `bad-config`, \
-                 `clock-back 7200s` and `race`"
-            )),
-        }
-    }
 }

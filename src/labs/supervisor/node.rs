@@ -1,6 +1,6 @@
 //! The lab's node type, and its two simple nodes: the client and the operator.
 
-use faultline_kit::fire;
+use faultline_kit::{NodeRole, fire, roles};
 use faultline_sim::{Cx, LinkSettings, NodeId, NodeView, Panel, Protocol, Span, exactly};
 
 use super::config::Config;
@@ -103,82 +103,7 @@ impl Protocol for Node {
         }
     }
 
-    fn on_message(&mut self, from: NodeId, msg: Msg, cx: &mut Cx<'_, Node>) {
-        match self {
-            Node::Supervisor(supervisor) => supervisor.on_message(from, msg, cx),
-            Node::Printed(printed) => printed.on_message(from, msg, cx),
-            Node::Host(host) => host.on_message(from, msg, cx),
-            Node::Operator(operator) => operator.on_message(from, msg, cx),
-            Node::Client(client) => client.on_message(from, msg, cx),
-        }
-    }
-
-    fn on_timer(&mut self, timer: Timer, cx: &mut Cx<'_, Node>) {
-        match (self, timer) {
-            (Node::Supervisor(supervisor), Timer::Silent(node)) => {
-                supervisor.on_heartbeat_timeout(node, cx)
-            }
-            (Node::Supervisor(supervisor), Timer::Backoff) => supervisor.on_backoff_elapsed(cx),
-            (Node::Supervisor(supervisor), Timer::Ready(node)) => {
-                supervisor.on_readiness_timeout(node, cx)
-            }
-            (Node::Supervisor(supervisor), Timer::Page) => supervisor.page_operator(cx),
-            (Node::Printed(printed), timer) => printed.on_timer(timer, cx),
-            (Node::Host(host), Timer::Up) => host.on_start_timer(cx),
-            (Node::Host(host), Timer::Beat) => host.send_heartbeat(cx),
-            (Node::Client(client), Timer::Ask) => client.send_requests(cx),
-            (
-                Node::Supervisor(_) | Node::Host(_) | Node::Operator(_) | Node::Client(_),
-                Timer::Silent(_)
-                | Timer::Backoff
-                | Timer::Ready(_)
-                | Timer::Page
-                | Timer::Up
-                | Timer::Beat
-                | Timer::Ask
-                | Timer::Grace(_)
-                | Timer::Again(_),
-            ) => panic!("unexpected timer for this node type"),
-        }
-    }
-
-    fn on_command(&mut self, command: Command, cx: &mut Cx<'_, Node>) {
-        match (self, command) {
-            (Node::Host(host), command) => host.on_command(command, cx),
-            (Node::Supervisor(supervisor), Command::Reset) => supervisor.reset(cx),
-            (
-                Node::Supervisor(_) | Node::Printed(_) | Node::Operator(_) | Node::Client(_),
-                Command::Kill | Command::Mend | Command::Reset,
-            ) => reject_unsupported_input(cx),
-        }
-    }
-
-    fn on_fault(&mut self, fault: Fault, cx: &mut Cx<'_, Node>) {
-        match (self, fault) {
-            (Node::Host(host), fault) => host.on_fault(fault, cx),
-            (Node::Printed(printed), Fault::ClockBack(span)) => printed.set_clock_back(span, cx),
-            (Node::Printed(printed), Fault::Race) => printed.inject_race(cx),
-            (Node::Supervisor(_), Fault::ClockBack(_) | Fault::Race) => {
-                fire!(cx, MonotonicClock);
-            }
-            (
-                Node::Supervisor(_) | Node::Printed(_) | Node::Operator(_) | Node::Client(_),
-                Fault::Exit
-                | Fault::Hang
-                | Fault::Leak
-                | Fault::BadConfig
-                | Fault::ClockBack(_)
-                | Fault::Race,
-            ) => reject_unsupported_input(cx),
-        }
-    }
-
-    fn has_active_fault(&self) -> bool {
-        match self {
-            Node::Host(host) => host.has_active_fault(),
-            Node::Supervisor(_) | Node::Printed(_) | Node::Operator(_) | Node::Client(_) => false,
-        }
-    }
+    roles!(Supervisor, Printed, Host, Operator, Client);
 
     fn is_latent(fault: &Fault) -> bool {
         matches!(fault, Fault::Leak | Fault::BadConfig)
@@ -205,11 +130,7 @@ impl Protocol for Node {
     }
 }
 
-fn reject_unsupported_input(cx: &mut Cx<'_, Node>) {
-    fire!(cx, NotItsBusiness::Case2);
-}
-
-impl Operator {
+impl NodeRole<Node> for Operator {
     fn on_message(&mut self, from: NodeId, msg: Msg, cx: &mut Cx<'_, Node>) {
         let Msg::Escalate { number } = msg else { panic!("this is never sent to the operator") };
         if number > self.last_escalation {
@@ -217,9 +138,45 @@ impl Operator {
             cx.save(Durable::Operator { last_escalation: number });
             fire!(cx, CallOperator, from, number);
         } else {
-            fire!(cx, IgnoreRepeated, number);
+            fire!(cx, IgnoreRepeated::Known, number);
         }
         cx.send(from, Msg::Noted { number });
+    }
+
+    fn on_command(&mut self, _: Command, cx: &mut Cx<'_, Node>) {
+        fire!(cx, NotItsBusiness::Unsupported);
+    }
+
+    fn on_fault(&mut self, _: Fault, cx: &mut Cx<'_, Node>) {
+        fire!(cx, NotItsBusiness::Unsupported);
+    }
+}
+
+impl NodeRole<Node> for Client {
+    fn on_message(&mut self, from: NodeId, msg: Msg, cx: &mut Cx<'_, Node>) {
+        let Msg::Reply { number, served } = msg else { panic!("this is never sent to a client") };
+        let answer = ProcessReply { from, request_number: number, was_served: served };
+        match self.last_replies.iter_mut().find(|answer| answer.from == from) {
+            Some(last) => *last = answer,
+            None => self.last_replies.push(answer),
+        }
+        match served {
+            true => fire!(cx, TakeAnswer::Served, number),
+            false => fire!(cx, TakeAnswer::Failed, number),
+        }
+    }
+
+    fn on_timer(&mut self, timer: Timer, cx: &mut Cx<'_, Node>) {
+        let Timer::Ask = timer else { panic!("this node never sets this timer") };
+        self.send_requests(cx);
+    }
+
+    fn on_command(&mut self, _: Command, cx: &mut Cx<'_, Node>) {
+        fire!(cx, NotItsBusiness::Unsupported);
+    }
+
+    fn on_fault(&mut self, _: Fault, cx: &mut Cx<'_, Node>) {
+        fire!(cx, NotItsBusiness::Unsupported);
     }
 }
 
@@ -232,18 +189,5 @@ impl Client {
             cx.send(worker, Msg::Request { number });
         }
         cx.set_timer(Timer::Ask, exactly(cx.config().request));
-    }
-
-    fn on_message(&mut self, from: NodeId, msg: Msg, cx: &mut Cx<'_, Node>) {
-        let Msg::Reply { number, served } = msg else { panic!("this is never sent to a client") };
-        let answer = ProcessReply { from, request_number: number, was_served: served };
-        match self.last_replies.iter_mut().find(|answer| answer.from == from) {
-            Some(last) => *last = answer,
-            None => self.last_replies.push(answer),
-        }
-        match served {
-            true => fire!(cx, TakeAnswer, number),
-            false => fire!(cx, TakeAnswer::Case2, number),
-        }
     }
 }

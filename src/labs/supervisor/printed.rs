@@ -10,10 +10,10 @@
 //! * `time.time()` is the node's clock, minus the offset from the `clock-back` fault.
 //! * The constructor starts nothing, so its caller starts the services.
 
-use faultline_kit::fire;
+use faultline_kit::{NodeRole, fire};
 use faultline_sim::{Cx, NodeId, Span, Time, exactly};
 
-use super::message::{Incarnation, Msg, Timer};
+use super::message::{Command, Fault, Incarnation, Msg, Timer};
 use super::node::Node;
 use super::rules::reasons;
 
@@ -47,56 +47,8 @@ pub struct RecoveryManager {
     is_racing: bool,
 }
 
-impl PrintedSupervisor {
-    pub fn start(cx: &mut Cx<'_, Node>) -> PrintedSupervisor {
-        let now = cx.now();
-        let manager = |&node: &NodeId| RecoveryManager {
-            node,
-            restart_times: Vec::new(),
-            incarnation: 0,
-            is_up: false,
-            last_heartbeat: now,
-            has_exited: false,
-            attempt_started_at: None,
-            is_racing: false,
-        };
-        let managers = cx.all('w').iter().map(manager).collect();
-        // The course's code saves nothing to disk. Incarnations must still increase after a crash, so their numbering
-        // starts at the current clock time.
-        let incarnation = now.0;
-        let mut printed = PrintedSupervisor {
-            managers,
-            incarnation,
-            clock_offset: Span::ZERO,
-            race_pending: false,
-        };
-        fire!(cx, StartChildren);
-        for index in 0..printed.managers.len() {
-            printed.send_start(index, cx);
-        }
-        printed
-    }
-
-    fn index_of(&self, node: NodeId) -> usize {
-        let index = self.managers.iter().position(|manager| manager.node == node);
-        index.expect("the node is one of the supervised machines")
-    }
-
-    fn wall_clock(&self, cx: &Cx<'_, Node>) -> i64 {
-        cx.now().0 as i64 - self.clock_offset.0 as i64
-    }
-
-    pub fn set_clock_back(&mut self, span: Span, cx: &mut Cx<'_, Node>) {
-        self.clock_offset += span;
-        fire!(cx, PrintedClockBack, span);
-    }
-
-    pub fn inject_race(&mut self, cx: &mut Cx<'_, Node>) {
-        self.race_pending = true;
-        fire!(cx, PrintedRace);
-    }
-
-    pub fn on_message(&mut self, from: NodeId, msg: Msg, cx: &mut Cx<'_, Node>) {
+impl NodeRole<Node> for PrintedSupervisor {
+    fn on_message(&mut self, from: NodeId, msg: Msg, cx: &mut Cx<'_, Node>) {
         let index = self.index_of(from);
         match msg {
             Msg::Spawned { incarnation } => self.on_start_returned(index, incarnation, cx),
@@ -120,11 +72,11 @@ impl PrintedSupervisor {
         }
     }
 
-    pub fn on_timer(&mut self, timer: Timer, cx: &mut Cx<'_, Node>) {
+    fn on_timer(&mut self, timer: Timer, cx: &mut Cx<'_, Node>) {
         match timer {
             Timer::Silent(node) => {
                 let index = self.index_of(node);
-                fire!(cx, SuspectChild, node);
+                fire!(cx, SuspectChild::Printed, node);
                 self.on_failure(index, cx);
             }
             Timer::Grace(node) => {
@@ -132,18 +84,81 @@ impl PrintedSupervisor {
                 fire!(cx, PrintedStart, node);
                 self.send_start(index, cx);
                 if std::mem::take(&mut self.managers[index].is_racing) {
-                    fire!(cx, PrintedStart::Case2, node);
+                    fire!(cx, PrintedStart::SecondThread, node);
                     self.send_start(index, cx);
                 }
             }
             Timer::Ready(node) => {
-                self.on_start_exception(self.index_of(node), "the process does not answer", cx)
+                fire!(cx, PrintedRaise::NoAnswer);
+                self.on_start_exception(self.index_of(node), cx);
             }
             Timer::Again(node) => self.attempt_recovery(self.index_of(node), cx),
             Timer::Backoff | Timer::Page | Timer::Up | Timer::Beat | Timer::Ask => {
                 panic!("the as-printed variant sets no such timer")
             }
         }
+    }
+
+    fn on_command(&mut self, _: Command, cx: &mut Cx<'_, Node>) {
+        fire!(cx, NotItsBusiness::Unsupported);
+    }
+
+    fn on_fault(&mut self, fault: Fault, cx: &mut Cx<'_, Node>) {
+        match fault {
+            Fault::ClockBack(span) => self.set_clock_back(span, cx),
+            Fault::Race => self.inject_race(cx),
+            _ => fire!(cx, NotItsBusiness::Unsupported),
+        }
+    }
+}
+
+impl PrintedSupervisor {
+    pub fn start(cx: &mut Cx<'_, Node>) -> PrintedSupervisor {
+        let now = cx.now();
+        let manager = |&node: &NodeId| RecoveryManager {
+            node,
+            restart_times: Vec::new(),
+            incarnation: 0,
+            is_up: false,
+            last_heartbeat: now,
+            has_exited: false,
+            attempt_started_at: None,
+            is_racing: false,
+        };
+        let managers = cx.all('w').iter().map(manager).collect();
+        // The course's code saves nothing to disk. Incarnations must still increase after a crash, so their numbering
+        // starts at the current clock time.
+        let incarnation = now.0;
+        let mut printed = PrintedSupervisor {
+            managers,
+            incarnation,
+            clock_offset: Span::ZERO,
+            race_pending: false,
+        };
+        fire!(cx, StartChildren::Printed);
+        for index in 0..printed.managers.len() {
+            printed.send_start(index, cx);
+        }
+        printed
+    }
+
+    fn index_of(&self, node: NodeId) -> usize {
+        let index = self.managers.iter().position(|manager| manager.node == node);
+        index.expect("the node is one of the supervised machines")
+    }
+
+    fn wall_clock(&self, cx: &Cx<'_, Node>) -> i64 {
+        cx.now().0 as i64 - self.clock_offset.0 as i64
+    }
+
+    fn set_clock_back(&mut self, span: Span, cx: &mut Cx<'_, Node>) {
+        self.clock_offset += span;
+        fire!(cx, PrintedClockBack, span);
+    }
+
+    fn inject_race(&mut self, cx: &mut Cx<'_, Node>) {
+        self.race_pending = true;
+        fire!(cx, PrintedRace);
     }
 
     fn send_start(&mut self, index: usize, cx: &mut Cx<'_, Node>) {
@@ -191,7 +206,8 @@ impl PrintedSupervisor {
             fire!(cx, ChildExited, incarnation, node = manager.node);
             return self.on_failure(index, cx);
         }
-        self.on_start_exception(index, "the process cannot start", cx);
+        fire!(cx, PrintedRaise::CannotStart);
+        self.on_start_exception(index, cx);
     }
 
     fn on_failure(&mut self, index: usize, cx: &mut Cx<'_, Node>) {
@@ -203,13 +219,12 @@ impl PrintedSupervisor {
     }
 
     /// Models `except Exception as e: raise RecoveryFailedError`, which does not record the attempt.
-    fn on_start_exception(&mut self, index: usize, why: &'static str, cx: &mut Cx<'_, Node>) {
+    fn on_start_exception(&mut self, index: usize, cx: &mut Cx<'_, Node>) {
         let manager = &mut self.managers[index];
         manager.attempt_started_at = None;
         let node = manager.node;
         cx.cancel_timer(Timer::Ready(node));
         cx.suspect(node);
-        fire!(cx, PrintedRaise, why);
         self.attempt_recovery(index, cx);
     }
 

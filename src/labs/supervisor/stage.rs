@@ -40,33 +40,7 @@ pub fn build_stage(
     processes: &[ProcessHistory<'_>],
     history: SupervisorHistory,
 ) -> Stage {
-    let (max, window) = (world.config().restarts_max, world.config().window);
-    let timeline = outage_timeline(world, processes, history);
-    // The first marker is the outage itself. Restarts during other outages also count towards the limit.
-    let shown = timeline.posts.len().saturating_sub(1) as u64;
-    let (note, tone) = match history.attempts_in_window.min(max) {
-        _ if world.condition(SUPERVISOR) == Some(Condition::Down) => {
-            ("Has crashed".into(), Tone::Bad)
-        }
-        _ if world.condition(SUPERVISOR) == Some(Condition::Paused) => {
-            ("Is paused".into(), Tone::Bad)
-        }
-        _ if has_given_up(history) && (1..max).contains(&shown) => {
-            (format!("Gave up after {max} restarts ({shown} shown)"), Tone::Bad)
-        }
-        _ if has_given_up(history) => (format!("Gave up after {max} restarts in total"), Tone::Bad),
-        _ if history.attempts_in_window > max => (
-            format!("{} attempts in {window}; the limit is {max}", history.attempts_in_window),
-            Tone::Bad,
-        ),
-        used => (
-            format!("{used} of {max} restarts used in {window}"),
-            if used > 0 { Tone::Doubt } else { Tone::Quiet },
-        ),
-    };
-    let outage = Part::new(Key("outage", 0), PartKind::Timeline(timeline));
-    let supervisor =
-        Unit::card("Supervisor").note(note, tone).children(vec![outage]).into_node_part(SUPERVISOR);
+    let supervisor = supervisor_card(world, processes, history);
     let figures = processes
         .iter()
         .map(|it| process_figure(world, it, processes.len(), history))
@@ -118,6 +92,40 @@ pub fn build_stage(
             .only(VisibilityCondition::Wide),
     );
     Stage { parts, acts: suggested_actions(world, processes, history), ..Stage::default() }
+}
+
+/// Returns the supervisor's card, with its use of the restart limit and the latest outage.
+fn supervisor_card(
+    world: &World<Node>,
+    processes: &[ProcessHistory<'_>],
+    history: SupervisorHistory,
+) -> Part {
+    let (max, window) = (world.config().restarts_max, world.config().window);
+    let timeline = outage_timeline(world, processes, history);
+    // The first marker is the outage itself. Restarts during other outages also count towards the limit.
+    let shown = timeline.posts.len().saturating_sub(1) as u64;
+    let (note, tone) = match history.attempts_in_window.min(max) {
+        _ if world.condition(SUPERVISOR) == Some(Condition::Down) => {
+            ("Has crashed".into(), Tone::Bad)
+        }
+        _ if world.condition(SUPERVISOR) == Some(Condition::Paused) => {
+            ("Is paused".into(), Tone::Bad)
+        }
+        _ if has_given_up(history) && (1..max).contains(&shown) => {
+            (format!("Gave up after {max} restarts ({shown} shown)"), Tone::Bad)
+        }
+        _ if has_given_up(history) => (format!("Gave up after {max} restarts in total"), Tone::Bad),
+        _ if history.attempts_in_window > max => (
+            format!("{} attempts in {window}; the limit is {max}", history.attempts_in_window),
+            Tone::Bad,
+        ),
+        used => (
+            format!("{used} of {max} restarts used in {window}"),
+            if used > 0 { Tone::Doubt } else { Tone::Quiet },
+        ),
+    };
+    let outage = Part::new(Key("outage", 0), PartKind::Timeline(timeline));
+    Unit::card("Supervisor").note(note, tone).children(vec![outage]).into_node_part(SUPERVISOR)
 }
 
 /// Returns the figure of a process. `count` is the total number of processes. If the process leaks, a ring shows its
@@ -211,13 +219,12 @@ impl<'a> Outage<'a> {
     }
 }
 
-/// Returns the latest outage, from the failure through each wait and restart.
+/// Returns the timeline of the latest outage, or a single caption if there is none to show.
 fn outage_timeline(
     world: &World<Node>,
     processes: &[ProcessHistory<'_>],
     history: SupervisorHistory,
 ) -> Timeline {
-    let now = world.now();
     // Prefer an ongoing outage. Among overlapping outages, choose the one that began first.
     let outages: Vec<Outage<'_>> =
         processes.iter().filter_map(|it| Outage::latest(world, it)).collect();
@@ -232,7 +239,7 @@ fn outage_timeline(
         (!has_given_up(history) && (it.ended.is_none() || it.is_pause))
             || it.process.attempt_times.iter().any(|at| *at >= it.from)
     };
-    let Some(&Outage { process, from, ended, is_pause }) = current.filter(is_relevant) else {
+    let Some(&outage) = current.filter(is_relevant) else {
         // The supervisor also tries to restart a running process that it cannot hear.
         let (text, tone) = match processes.iter().all(|it| it.attempt_times.is_empty()) {
             _ if has_given_up(history) => ("Gave up", Tone::Bad),
@@ -249,6 +256,16 @@ fn outage_timeline(
             posts: Vec::new(),
         };
     };
+    restart_timeline(world, outage, history)
+}
+
+/// Returns one outage, from the failure through each wait and restart.
+fn restart_timeline(
+    world: &World<Node>,
+    outage: Outage<'_>,
+    history: SupervisorHistory,
+) -> Timeline {
+    let (Outage { process, from, ended, is_pause }, now) = (outage, world.now());
     let attempts: Vec<Time> = process
         .attempt_times
         .iter()

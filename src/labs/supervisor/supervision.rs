@@ -1,9 +1,9 @@
 //! The supervisor, which starts processes in order, restarts those that fail, and gives up at the restart limit.
 
-use faultline_kit::fire;
+use faultline_kit::{NodeRole, fire};
 use faultline_sim::{Cx, NodeId, Span, Time, exactly};
 
-use super::message::{Incarnation, Msg, Timer};
+use super::message::{Command, Fault, Incarnation, Msg, Timer};
 use super::node::{Durable, Node, OPERATOR};
 use super::restart_log::{RestartLog, backoff_delay};
 use super::rules::reasons;
@@ -55,6 +55,54 @@ pub enum SupervisorActivity {
     },
 }
 
+impl NodeRole<Node> for Supervisor {
+    fn on_message(&mut self, from: NodeId, msg: Msg, cx: &mut Cx<'_, Node>) {
+        match msg {
+            Msg::Spawned { incarnation } => {
+                fire!(cx, SpawnedIsNotReady, incarnation, from);
+                if cx.config().has(Flaw::SpawnedIsReady) {
+                    self.on_ready(from, incarnation, cx);
+                }
+            }
+            Msg::Ready { incarnation } => self.on_ready(from, incarnation, cx),
+            Msg::Alive { incarnation } => self.on_heartbeat(from, incarnation, cx),
+            Msg::Exited { incarnation } => self.on_exited(from, incarnation, cx),
+            Msg::Noted { number } => self.on_page_acknowledged(number, cx),
+            Msg::Start { .. }
+            | Msg::Stop { .. }
+            | Msg::Escalate { .. }
+            | Msg::Request { .. }
+            | Msg::Reply { .. }
+            | Msg::Call { .. }
+            | Msg::Answer { .. } => panic!("this is never sent to a supervisor"),
+        }
+    }
+
+    fn on_timer(&mut self, timer: Timer, cx: &mut Cx<'_, Node>) {
+        match timer {
+            Timer::Silent(node) => self.on_heartbeat_timeout(node, cx),
+            Timer::Backoff => self.on_backoff_elapsed(cx),
+            Timer::Ready(node) => self.on_readiness_timeout(node, cx),
+            Timer::Page => self.page_operator(cx),
+            _ => panic!("this node never sets this timer"),
+        }
+    }
+
+    fn on_command(&mut self, command: Command, cx: &mut Cx<'_, Node>) {
+        match command {
+            Command::Reset => self.reset(cx),
+            _ => fire!(cx, NotItsBusiness::Unsupported),
+        }
+    }
+
+    fn on_fault(&mut self, fault: Fault, cx: &mut Cx<'_, Node>) {
+        match fault {
+            Fault::ClockBack(_) | Fault::Race => fire!(cx, MonotonicClock),
+            _ => fire!(cx, NotItsBusiness::Unsupported),
+        }
+    }
+}
+
 impl Supervisor {
     pub fn start(durable: Durable, cx: &mut Cx<'_, Node>) -> Supervisor {
         let now = cx.now();
@@ -98,7 +146,7 @@ impl Supervisor {
     /// Starts every child, in order.
     fn start_all(&mut self, cx: &mut Cx<'_, Node>) {
         self.children.iter_mut().for_each(|child| child.incarnation = 0);
-        fire!(cx, StartChildren::Case2);
+        fire!(cx, StartChildren);
         self.start_children_from(0, cx);
     }
 
@@ -126,28 +174,6 @@ impl Supervisor {
             escalations,
             page_acknowledged_after_giving_up: given_up,
         });
-    }
-
-    pub fn on_message(&mut self, from: NodeId, msg: Msg, cx: &mut Cx<'_, Node>) {
-        match msg {
-            Msg::Spawned { incarnation } => {
-                fire!(cx, SpawnedIsNotReady, incarnation, from);
-                if cx.config().has(Flaw::SpawnedIsReady) {
-                    self.on_ready(from, incarnation, cx);
-                }
-            }
-            Msg::Ready { incarnation } => self.on_ready(from, incarnation, cx),
-            Msg::Alive { incarnation } => self.on_heartbeat(from, incarnation, cx),
-            Msg::Exited { incarnation } => self.on_exited(from, incarnation, cx),
-            Msg::Noted { number } => self.on_page_acknowledged(number, cx),
-            Msg::Start { .. }
-            | Msg::Stop { .. }
-            | Msg::Escalate { .. }
-            | Msg::Request { .. }
-            | Msg::Reply { .. }
-            | Msg::Call { .. }
-            | Msg::Answer { .. } => panic!("this is never sent to a supervisor"),
-        }
     }
 
     fn index_of(&self, node: NodeId) -> usize {
@@ -182,10 +208,10 @@ impl Supervisor {
     fn on_ready(&mut self, from: NodeId, incarnation: Incarnation, cx: &mut Cx<'_, Node>) {
         let index = self.index_of(from);
         let SupervisorActivity::Starting { child, end, .. } = self.activity else {
-            return self.ignore_stale_incarnation(from, incarnation, cx);
+            return fire!(cx, IgnoreOldLife, incarnation, from);
         };
         if child != index || incarnation != self.children[index].incarnation {
-            return self.ignore_stale_incarnation(from, incarnation, cx);
+            return fire!(cx, IgnoreOldLife, incarnation, from);
         }
         let child = &mut self.children[index];
         (child.is_up, child.last_heartbeat) = (true, cx.now());
@@ -204,15 +230,6 @@ impl Supervisor {
         self.start_remaining_children(cx);
     }
 
-    fn ignore_stale_incarnation(
-        &self,
-        from: NodeId,
-        incarnation: Incarnation,
-        cx: &mut Cx<'_, Node>,
-    ) {
-        fire!(cx, IgnoreOldLife, incarnation, from);
-    }
-
     /// Continues after a group has started: restarts a child that failed meanwhile, or resumes an interrupted initial
     /// start.
     fn start_remaining_children(&mut self, cx: &mut Cx<'_, Node>) {
@@ -221,13 +238,12 @@ impl Supervisor {
             return self.schedule_restart(failed, cx);
         }
         if let Some(next) = self.children.iter().position(|child| !begun(child)) {
-            let node = self.children[next].node;
-            fire!(cx, GoOnStarting, node);
+            fire!(cx, GoOnStarting, node = self.children[next].node);
             self.start_children_from(next, cx);
         }
     }
 
-    pub fn on_readiness_timeout(&mut self, node: NodeId, cx: &mut Cx<'_, Node>) {
+    fn on_readiness_timeout(&mut self, node: NodeId, cx: &mut Cx<'_, Node>) {
         let SupervisorActivity::Starting { since, .. } = self.activity else { return };
         let (waited, max) = (cx.now().since(since), cx.config().readiness_timeout());
         if waited < max {
@@ -249,21 +265,21 @@ impl Supervisor {
             return cx.send(from, Msg::Stop { before: self.newest_incarnation + 1 });
         }
         if !child.is_up || child.incarnation != incarnation {
-            return self.ignore_stale_incarnation(from, incarnation, cx);
+            return fire!(cx, IgnoreOldLife, incarnation, from);
         }
         child.last_heartbeat = now;
         cx.set_timer(Timer::Silent(from), exactly(cx.config().heartbeat_timeout()));
         fire!(cx, HearChild, from, incarnation);
     }
 
-    pub fn on_heartbeat_timeout(&mut self, node: NodeId, cx: &mut Cx<'_, Node>) {
+    fn on_heartbeat_timeout(&mut self, node: NodeId, cx: &mut Cx<'_, Node>) {
         let index = self.index_of(node);
         let silence = cx.now().since(self.children[index].last_heartbeat);
         let timeout = cx.config().heartbeat_timeout();
         if silence < timeout {
             return rearm_early_timer(silence, timeout, Timer::Silent(node), cx);
         }
-        fire!(cx, SuspectChild::Case2, node, silence);
+        fire!(cx, SuspectChild, node, silence);
         self.on_child_failed(index, cx);
     }
 
@@ -273,9 +289,9 @@ impl Supervisor {
         let awaited =
             matches!(self.activity, SupervisorActivity::Starting { child, .. } if child == index);
         if child.incarnation != incarnation || !(child.is_up || awaited) {
-            return self.ignore_stale_incarnation(from, incarnation, cx);
+            return fire!(cx, IgnoreOldLife, incarnation, from);
         }
-        fire!(cx, ChildExited::Case2, incarnation, from);
+        fire!(cx, ChildExited, incarnation, node = from);
         self.on_child_failed(index, cx);
     }
 
@@ -293,7 +309,7 @@ impl Supervisor {
                 self.schedule_restart(index, cx);
             }
             SupervisorActivity::Starting { .. } | SupervisorActivity::BackingOff { .. } => {
-                fire!(cx, OneAfterTheOther, node);
+                fire!(cx, OneAfterTheOther, node)
             }
             SupervisorActivity::GivenUp { .. } => {}
         }
@@ -317,20 +333,19 @@ impl Supervisor {
             true => Span::from_us(1),
             false => backoff_delay(base, longest, recent),
         };
-        let node = self.children[failed].node;
-        fire!(cx, WaitBeforeRestart, recent, max, window, node, wait);
+        fire!(cx, WaitBeforeRestart, recent, max, window, node = self.children[failed].node, wait);
         self.activity = SupervisorActivity::BackingOff { failed_child: failed, until: now + wait };
         cx.set_timer(Timer::Backoff, exactly(wait));
     }
 
     /// Makes the restart attempt once the backoff has elapsed.
-    pub fn on_backoff_elapsed(&mut self, cx: &mut Cx<'_, Node>) {
+    fn on_backoff_elapsed(&mut self, cx: &mut Cx<'_, Node>) {
         let SupervisorActivity::BackingOff { failed_child: failed, until } = self.activity else {
             return;
         };
         if cx.now() < until {
             let left = until.since(cx.now());
-            fire!(cx, NotYet::Case2, left);
+            fire!(cx, NotYet::Backoff, left);
             return cx.set_timer(Timer::Backoff, exactly(left));
         }
         self.attempt_restart(failed, cx);
@@ -385,7 +400,7 @@ impl Supervisor {
     }
 
     /// Pages the operator, and sets a timer to repeat the page until it is acknowledged.
-    pub fn page_operator(&mut self, cx: &mut Cx<'_, Node>) {
+    fn page_operator(&mut self, cx: &mut Cx<'_, Node>) {
         if cx.config().has(Flaw::NewNumbers) {
             self.escalation_count += 1;
         }
@@ -408,14 +423,12 @@ impl Supervisor {
             SupervisorActivity::GivenUp { .. }
             | SupervisorActivity::Monitoring
             | SupervisorActivity::BackingOff { .. }
-            | SupervisorActivity::Starting { .. } => {
-                fire!(cx, IgnoreRepeated::Case2, number);
-            }
+            | SupervisorActivity::Starting { .. } => fire!(cx, IgnoreRepeated::Closed, number),
         }
     }
 
     /// Clears the record of attempts and starts all processes, if the supervisor has given up.
-    pub fn reset(&mut self, cx: &mut Cx<'_, Node>) {
+    fn reset(&mut self, cx: &mut Cx<'_, Node>) {
         let SupervisorActivity::GivenUp { .. } = self.activity else {
             return fire!(cx, NothingToReset);
         };
@@ -428,7 +441,7 @@ impl Supervisor {
 }
 
 /// Re-arms a timer that fired too early. A timer fires early if the user fires it manually or if the clock is changed.
-fn rearm_early_timer(passed: Span, needed: Span, timer: Timer, cx: &mut Cx<'_, Node>) {
-    fire!(cx, NotYet::Case3, passed, needed);
-    cx.set_timer(timer, exactly(Span(needed.0 - passed.0)));
+fn rearm_early_timer(waited: Span, needed: Span, timer: Timer, cx: &mut Cx<'_, Node>) {
+    fire!(cx, NotYet, waited, needed);
+    cx.set_timer(timer, exactly(Span(needed.0 - waited.0)));
 }
