@@ -3,6 +3,7 @@
 
 use std::collections::BTreeMap;
 use std::fmt;
+use std::str::FromStr;
 
 use faultline_kit::choices;
 use faultline_sim::NodeId;
@@ -103,6 +104,21 @@ pub struct OrderStatement {
 pub enum Lie {
     Order(Order),
     Silence,
+}
+
+impl FromStr for Lie {
+    type Err = String;
+
+    fn from_str(text: &str) -> Result<Lie, String> {
+        match text {
+            "attack" => Ok(Lie::Order(Order::Attack)),
+            "retreat" => Ok(Lie::Order(Order::Retreat)),
+            "nothing" => Ok(Lie::Silence),
+            _ => {
+                Err(format!("a general cannot say `{text}`; use `attack`, `retreat` or `nothing`"))
+            }
+        }
+    }
 }
 
 impl fmt::Display for Lie {

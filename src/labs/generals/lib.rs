@@ -86,10 +86,11 @@ mod stage_tests;
 mod tests;
 mod variants;
 
-use faultline_kit::{Definition, Lab, LabTopic, Promise, Run, Running, Scenario, Setup};
+use faultline_kit::{Lab, LabTopic, Promise, Run, Running, Scenario, Setup};
 use faultline_sim::{Latency, LinkSettings, Roster, World};
 
 use config::Config;
+use message::{Command, Fault};
 use node::General;
 use spec::GeneralsSpec;
 
@@ -115,17 +116,8 @@ pub static LAB: Lab = Lab {
     recovers_to: "together",
     promises: &[Promise::new("Mislead a loyal general", "not split").with_actions(&["tell"])],
     selectors: spec::SELECTORS,
-    commands: &[
-        Definition {
-            name: "try-every-lie",
-            means: "Simulate a battle for every lie that this general and the existing traitors could tell.",
-        },
-        Definition { name: "mend", means: "Make the general tell the truth from now on." },
-    ],
-    faults: &[Definition {
-        name: "tell NODE attack|retreat|nothing",
-        means: "From now on, tell another general this, regardless of the true order.",
-    }],
+    commands: Command::DEFINITIONS,
+    faults: Fault::DEFINITIONS,
     scenarios: SCENARIOS,
     lessons: faultline_kit::lessons! {
         "who-is-lying": "Who is lying?", 7 minutes;

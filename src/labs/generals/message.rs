@@ -1,13 +1,11 @@
 //! Messages, timers, commands and faults.
 
 use std::fmt;
-use std::str::FromStr;
 
+use faultline_kit::Syntax;
 use faultline_sim::{Message, NodeId};
 
-use super::battle::{
-    BattleSettings, COMMANDER, GENERALS_MAX, Lie, Order, OrderStatement, RelayPath,
-};
+use super::battle::{BattleSettings, COMMANDER, GENERALS_MAX, Lie, OrderStatement, RelayPath};
 
 /// An order from the commander, or another general's report of an order.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
@@ -67,59 +65,27 @@ impl fmt::Display for Timer {
     }
 }
 
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Syntax)]
 pub enum Command {
-    /// Try every lie that this general could tell together with the existing traitors.
+    /// Simulate a battle for every lie that this general and the existing traitors could tell.
     TryEveryLie,
-    /// Tell the truth from now on.
+    /// Make the general tell the truth from now on.
     Mend,
 }
 
-impl FromStr for Command {
-    type Err = String;
-
-    fn from_str(text: &str) -> Result<Command, String> {
-        match text {
-            "try-every-lie" => Ok(Command::TryEveryLie),
-            "mend" => Ok(Command::Mend),
-            _ => Err(format!(
-                "`{text}` is not a command; use `try-every-lie`, or `mend` to make a general loyal again"
-            )),
-        }
-    }
+/// Faults specific to this lab.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Syntax)]
+#[syntax(check = check_receiver)]
+pub enum Fault {
+    /// From now on, tell another general this, regardless of the true order.
+    #[syntax("tell NODE attack|retreat|nothing")]
+    Tell { to: NodeId, lie: Lie },
 }
 
-/// Makes a general tell `to` this lie from now on, regardless of what it has heard.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct Fault {
-    pub to: NodeId,
-    pub lie: Lie,
-}
-
-impl FromStr for Fault {
-    type Err = String;
-
-    fn from_str(text: &str) -> Result<Fault, String> {
-        let wrong = || {
-            format!(
-                "`{text}` is not a fault; use, for example, `tell n2 retreat`, `tell n2 attack` or `tell n2 nothing`"
-            )
-        };
-        let words: Vec<&str> = text.split_whitespace().collect();
-        let ["tell", to, what] = words[..] else { return Err(wrong()) };
-        let to: NodeId = to.parse()?;
-        let lie = match what {
-            "attack" => Lie::Order(Order::Attack),
-            "retreat" => Lie::Order(Order::Retreat),
-            "nothing" => Lie::Silence,
-            _ => return Err(wrong()),
-        };
-        if to == COMMANDER {
-            return Err(format!(
-                "nobody reports to the commander {COMMANDER}; name another general"
-            ));
-        }
-        let is_general = to.letter() == 'n' && usize::from(to.number()) <= GENERALS_MAX;
-        is_general.then_some(Fault { to, lie }).ok_or_else(|| format!("{to} is not a general"))
+fn check_receiver(&Fault::Tell { to, .. }: &Fault) -> Result<(), String> {
+    if to == COMMANDER {
+        return Err(format!("nobody reports to the commander {COMMANDER}; name another general"));
     }
+    let is_general = to.letter() == 'n' && usize::from(to.number()) <= GENERALS_MAX;
+    is_general.then_some(()).ok_or_else(|| format!("{to} is not a general"))
 }

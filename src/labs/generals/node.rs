@@ -107,23 +107,17 @@ impl General {
             return;
         };
         let order = state.decide(cx.config().flaw);
-        let of = |order: Order| {
-            let has_order = |path: &RelayPath| state.received_order(*path) == order;
-            state.received_orders.keys().filter(|path| has_order(path)).count()
-        };
-        let (attack, retreat) = (of(Order::Attack), of(Order::Retreat));
-        let facts = || format!("it counts {attack} for \"attack\" and {retreat} for \"retreat\"");
+        let votes = |order| state.received_orders.values().filter(|it| **it == order).count();
         let is_proof = state.settings.uses_signatures && state.distinct_orders().len() > 1;
-        match () {
-            () if self.me == COMMANDER => {
-                fire!(cx, DoAsOrdered, order = order.as_str());
-            }
-            () if is_proof => fire!(cx, TwoOrders, commander = COMMANDER),
-            () if state.settings.uses_signatures => cx.fire(Rule::OneOrder, facts),
-            () => cx.fire(Rule::Majority, facts),
-        }
-        if is_proof && self.me != COMMANDER {
+        if self.me == COMMANDER {
+            fire!(cx, DoAsOrdered, order = order.as_str());
+        } else if is_proof {
+            fire!(cx, TwoOrders, commander = COMMANDER);
             self.proven_traitor = Some(COMMANDER);
+        } else if state.settings.uses_signatures {
+            fire!(cx, OneOrder, attack = votes(Order::Attack), retreat = votes(Order::Retreat));
+        } else {
+            fire!(cx, Majority, attack = votes(Order::Attack), retreat = votes(Order::Retreat));
         }
         let silent: Vec<(NodeId, bool)> = state
             .settings
@@ -155,8 +149,7 @@ impl General {
 
     fn on_order_timeout(&mut self, cx: &mut Cx<'_, General>) {
         if self.is_participating(cx) {
-            let overdue = cx.config().order_timeout();
-            fire!(cx, NoOrder, overdue);
+            fire!(cx, NoOrder, timeout = cx.config().order_timeout());
             cx.suspect(COMMANDER);
             (self.decision, self.order_timed_out) = (Some(Order::Retreat), true);
         }
@@ -197,14 +190,14 @@ impl Protocol for General {
         if settings.battle_id < newest
             || settings.battle_id == newest && !self.is_waiting_for_reports()
         {
-            fire!(cx, TooLate);
+            fire!(cx, TooLate::Decided);
             return;
         }
         let is_order = path == RelayPath::default();
         if settings.battle_id > newest {
             self.join_battle(settings, is_order, cx);
         } else if is_order && self.missed_direct_order {
-            fire!(cx, TooLate::Case2);
+            fire!(cx, TooLate::CountedSilence);
             return;
         }
         let Some(state) = &mut self.battle else { return };
@@ -215,12 +208,8 @@ impl Protocol for General {
                 self.relay_order(path, cx);
             }
             ReceiveResult::New => fire!(cx, TakeNote, from, order),
-            ReceiveResult::AlreadyRelayed => {
-                fire!(cx, KnowsOrder, order)
-            }
-            ReceiveResult::Duplicate => {
-                fire!(cx, HeardBefore, from)
-            }
+            ReceiveResult::AlreadyRelayed => fire!(cx, KnowsOrder, order),
+            ReceiveResult::Duplicate => fire!(cx, HeardBefore, from),
             ReceiveResult::Forged => {
                 self.proven_traitor = Some(from);
                 fire!(cx, RejectForged, commander = COMMANDER, order);
@@ -239,9 +228,7 @@ impl Protocol for General {
 
     fn on_command(&mut self, command: Command, cx: &mut Cx<'_, General>) {
         match command {
-            Command::TryEveryLie => {
-                fire!(cx, TryEveryLie)
-            }
+            Command::TryEveryLie => fire!(cx, TryEveryLie),
             Command::Mend => {
                 self.lies = LieTable::default();
                 fire!(cx, BeLoyal);
@@ -249,23 +236,21 @@ impl Protocol for General {
         }
     }
 
-    fn on_fault(&mut self, Fault { to, lie }: Fault, cx: &mut Cx<'_, General>) {
+    fn on_fault(&mut self, Fault::Tell { to, lie }: Fault, cx: &mut Cx<'_, General>) {
         self.lies.set(to, Some(lie));
         fire!(cx, BeTraitor, to, lie);
     }
 
-    fn accepts_fault(me: NodeId, fault: &Fault) -> Result<(), String> {
-        match fault.to == me {
+    fn accepts_fault(me: NodeId, &Fault::Tell { to, .. }: &Fault) -> Result<(), String> {
+        match to == me {
             true => Err(format!("{me} cannot lie to itself; name another general")),
             false => Ok(()),
         }
     }
 
-    fn accepts_fault_now(&self, fault: &Fault) -> Result<(), String> {
-        match fault.to.number() > self.max_generals {
-            true => {
-                Err(format!("there is no {}; the last general is n{}", fault.to, self.max_generals))
-            }
+    fn accepts_fault_now(&self, &Fault::Tell { to, .. }: &Fault) -> Result<(), String> {
+        match to.number() > self.max_generals {
+            true => Err(format!("there is no {to}; the last general is n{}", self.max_generals)),
             false => Ok(()),
         }
     }
