@@ -1,5 +1,6 @@
 //! The twelve faults that the course lists, each with its activation condition and its effect.
 
+use std::fmt;
 use std::str::FromStr;
 
 use faultline_kit::Definition;
@@ -231,13 +232,15 @@ pub static FAULT_KEYWORDS: [&str; FAULT_KINDS.len()] = {
     keywords
 };
 
-/// Syntax of the command that removes a fault.
-pub const FIX_COMMAND_SYNTAX: &str = "fix memory-leak|race-condition|deadlock|buffer-overflow|overheating|bad-sector|\
-                       bit-flip|packet-corruption|bad-config|bad-deployment|wrong-command|design-flaw";
-
 impl Fault {
     pub fn kind(self) -> &'static FaultKind {
         &FAULT_KINDS[self.0]
+    }
+}
+
+impl fmt::Display for Fault {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        f.write_str(self.kind().name)
     }
 }
 
@@ -283,11 +286,12 @@ impl FaultKind {
 
 #[cfg(test)]
 mod tests {
-    use super::{FAULT_KINDS, FIX_COMMAND_SYNTAX};
+    use super::FAULT_KINDS;
+    use crate::message::Command;
 
     #[test]
     fn fix_command_syntax_lists_every_fault() {
         let names = FAULT_KINDS.iter().map(|kind| kind.name).collect::<Vec<_>>().join("|");
-        assert_eq!(FIX_COMMAND_SYNTAX, format!("fix {names}"));
+        assert_eq!(Command::DEFINITIONS[2].name, format!("fix {names}"));
     }
 }

@@ -83,12 +83,11 @@ mod tests;
 mod variants;
 mod website;
 
-use faultline_kit::{
-    Definition, Lab, LabTopic, Promise, Recipients, Run, Running, Scenario, Setup,
-};
+use faultline_kit::{Lab, LabTopic, Promise, Recipients, Run, Running, Scenario, Setup};
 use faultline_sim::{Latency, LinkSettings, Roster, Span, World};
 
 use config::Config;
+use message::Command;
 use node::Node;
 use spec::ProgressionSpec;
 
@@ -124,14 +123,7 @@ pub static LAB: Lab = Lab {
         "set rate",
     ])],
     selectors: spec::SELECTORS,
-    commands: &[
-        Definition { name: "restart", means: "Restart the process, with empty memory." },
-        Definition { name: "mend", means: "Fix every fault, and restart." },
-        Definition {
-            name: faults::FIX_COMMAND_SYNTAX,
-            means: "Fix this fault. Its damage remains until a restart.",
-        },
-    ],
+    commands: Command::DEFINITIONS,
     faults: &faults::FAULT_DEFINITIONS,
     targets: &[
         Recipients::with_letter('w', &["restart", "mend"]),

@@ -1,9 +1,8 @@
 //! Messages, timers and commands.
 
 use std::fmt;
-use std::str::FromStr;
 
-use faultline_kit::Message;
+use faultline_kit::{Message, Syntax};
 
 use super::faults::Fault;
 
@@ -82,28 +81,17 @@ impl fmt::Display for Timer {
     }
 }
 
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+/// The lab's commands.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Syntax)]
 pub enum Command {
-    /// Restarts the process.
+    /// Restart the process, with empty memory.
     Restart,
-    /// Removes all faults and restarts the process.
+    /// Fix every fault, and restart.
     Mend,
-    /// Removes this fault, but not the damage that it has done.
+    /// Fix this fault. Its damage remains until a restart.
+    #[syntax(
+        "fix memory-leak|race-condition|deadlock|buffer-overflow|overheating|bad-sector|\
+         bit-flip|packet-corruption|bad-config|bad-deployment|wrong-command|design-flaw"
+    )]
     Fix(Fault),
-}
-
-impl FromStr for Command {
-    type Err = String;
-
-    fn from_str(text: &str) -> Result<Command, String> {
-        match text.split_once(' ') {
-            None if text == "restart" => Ok(Command::Restart),
-            None if text == "mend" => Ok(Command::Mend),
-            Some(("fix", fault)) => fault.parse().map(Command::Fix),
-            _ => Err(format!(
-                "there is no command `{text}`; there are `restart`, `mend` and, for example, `fix \
-                 memory-leak`"
-            )),
-        }
-    }
 }

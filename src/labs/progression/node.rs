@@ -1,5 +1,6 @@
 //! The lab's node type, which dispatches events to the people, the website and the order services.
 
+use faultline_kit::roles;
 use faultline_sim::{Cx, Field, Look, NodeId, NodeView, Protocol};
 
 use super::config::Config;
@@ -42,43 +43,7 @@ impl Protocol for Node {
         }
     }
 
-    fn on_message(&mut self, from: NodeId, msg: Msg, cx: &mut Cx<'_, Node>) {
-        match (self, msg) {
-            (Node::People(people), Msg::Page(visit)) => people.on_page(visit, true, cx),
-            (Node::People(people), Msg::Sorry(visit)) => people.on_page(visit, false, cx),
-            (Node::Website(website), Msg::Visit(visit)) => website.on_visit(visit, cx),
-            (Node::Website(website), Msg::Done(visit)) => website.on_answer(from, visit, true, cx),
-            (Node::Website(website), Msg::Error(visit)) => {
-                website.on_answer(from, visit, false, cx)
-            }
-            (Node::Service(service), Msg::Order(visit)) => service.on_order(from, visit, cx),
-            (_, msg) => panic!("unexpected message {} at {}", msg, cx.me()),
-        }
-    }
-
-    fn on_timer(&mut self, timer: Timer, cx: &mut Cx<'_, Node>) {
-        match (self, timer) {
-            (Node::People(people), Timer::Visit) => people.send_next_visit(cx),
-            (Node::Website(website), Timer::Wait) => website.check_timeouts(cx),
-            (Node::Service(service), Timer::Work) => service.complete_next_order(cx),
-            (_, timer) => panic!("{} has no timer {timer}", cx.me()),
-        }
-    }
-
-    fn on_command(&mut self, command: Command, cx: &mut Cx<'_, Node>) {
-        match self {
-            Node::Service(service) => service.on_command(command, cx),
-            Node::Website(website) => website.restart(cx),
-            Node::People(_) => panic!("people accept no commands"),
-        }
-    }
-
-    fn on_fault(&mut self, fault: Fault, cx: &mut Cx<'_, Node>) {
-        match self {
-            Node::Service(service) => service.on_fault(fault, cx),
-            Node::Website(_) | Node::People(_) => panic!("only order services have these faults"),
-        }
-    }
+    roles!(People, Website, Service);
 
     fn accepts_command(me: NodeId, command: &Command) -> Result<(), String> {
         match (me.letter(), command) {
@@ -103,10 +68,6 @@ impl Protocol for Node {
 
     fn is_dormant(_fault: &Fault) -> bool {
         true
-    }
-
-    fn has_active_fault(&self) -> bool {
-        matches!(self, Node::Service(service) if service.hang_cause.is_some())
     }
 
     fn can_harm(command: &Command) -> bool {

@@ -1,7 +1,7 @@
 //! The people who use the website.
 
-use faultline_kit::fire;
-use faultline_sim::{Cx, Span, Time};
+use faultline_kit::{NodeRole, fire};
+use faultline_sim::{Cx, NodeId, Span, Time};
 
 use super::message::{Msg, PERSON_COUNT, Timer, Visit};
 use super::node::{Node, WEBSITE};
@@ -29,6 +29,20 @@ pub struct Person {
     pub was_served: bool,
 }
 
+impl NodeRole<Node> for Box<People> {
+    fn on_message(&mut self, _: NodeId, msg: Msg, cx: &mut Cx<'_, Node>) {
+        match msg {
+            Msg::Page(visit) => self.on_page(visit, true, cx),
+            Msg::Sorry(visit) => self.on_page(visit, false, cx),
+            _ => panic!("unexpected message {msg} at {}", cx.me()),
+        }
+    }
+
+    fn on_timer(&mut self, _: Timer, cx: &mut Cx<'_, Node>) {
+        self.send_next_visit(cx);
+    }
+}
+
 impl People {
     pub fn start(cx: &mut Cx<'_, Node>) -> People {
         // Start the visit numbers at the current time in milliseconds. There is less than one visit per millisecond on
@@ -51,12 +65,12 @@ impl People {
     }
 
     /// Expires overdue visits and sends the next visit.
-    pub fn send_next_visit(&mut self, cx: &mut Cx<'_, Node>) {
+    fn send_next_visit(&mut self, cx: &mut Cx<'_, Node>) {
         let now = cx.now();
         for person in &mut self.persons {
             if person.pending_visit.is_some_and(|(_, since)| now.since(since) >= PAGE_TIMEOUT) {
                 *person = Person { pending_visit: None, was_served: false };
-                fire!(cx, GiveUp, page_timeout = PAGE_TIMEOUT);
+                fire!(cx, GiveUp, timeout = PAGE_TIMEOUT);
             }
         }
         self.last_visit_number += 1;
@@ -73,7 +87,7 @@ impl People {
         self.schedule_visit(cx);
     }
 
-    pub fn on_page(&mut self, visit: Visit, good: bool, cx: &mut Cx<'_, Node>) {
+    fn on_page(&mut self, visit: Visit, good: bool, cx: &mut Cx<'_, Node>) {
         let person = &mut self.persons[visit.person_index()];
         if person.pending_visit.is_none_or(|(number, _)| number != visit.number) {
             return fire!(cx, LatePage, number = visit.number);

@@ -2,13 +2,13 @@
 
 use std::collections::VecDeque;
 
-use faultline_kit::fire;
+use faultline_kit::{NodeRole, fire};
 use faultline_sim::{Cx, NodeId, Span, StepIndex, Time, exactly};
 
 use super::faults::{ActivationCondition, FailureEffect, Fault, FaultKind, RestartClears};
 use super::message::{Command, Msg, Timer, Visit};
 use super::node::Node;
-use super::rules::{Rule, reasons};
+use super::rules::reasons;
 use super::variants::Flaw;
 
 /// Processing time of an order.
@@ -55,16 +55,16 @@ impl Defect {
         if !self.is_active {
             self.is_active = true;
             cx.activate_dormant_fault(self.injected_at);
-            let kind = self.kind();
-            match kind.condition {
-                ActivationCondition::ManyOrders => fire!(cx, TakeEffect, title = kind.title),
+            let FaultKind { title: fault, condition, .. } = self.kind();
+            match condition {
+                ActivationCondition::ManyOrders => fire!(cx, TakeEffect::ManyOrders, fault),
                 ActivationCondition::ConcurrentOrders => {
-                    fire!(cx, TakeEffect::Case2, title = kind.title)
+                    fire!(cx, TakeEffect::ConcurrentOrders, fault)
                 }
                 ActivationCondition::UnusualOrder => {
-                    fire!(cx, TakeEffect::Case3, title = kind.title)
+                    fire!(cx, TakeEffect::UnusualOrder, fault)
                 }
-                ActivationCondition::Restart => fire!(cx, TakeEffect::Case4, title = kind.title),
+                ActivationCondition::Restart => fire!(cx, TakeEffect::Restart, fault),
             }
         }
     }
@@ -81,6 +81,52 @@ impl Defect {
     }
 }
 
+impl NodeRole<Node> for OrderService {
+    fn on_message(&mut self, from: NodeId, msg: Msg, cx: &mut Cx<'_, Node>) {
+        match msg {
+            Msg::Order(visit) => self.on_order(from, visit, cx),
+            _ => panic!("unexpected message {msg} at {}", cx.me()),
+        }
+    }
+
+    fn on_timer(&mut self, _: Timer, cx: &mut Cx<'_, Node>) {
+        self.complete_next_order(cx);
+    }
+
+    fn on_command(&mut self, command: Command, cx: &mut Cx<'_, Node>) {
+        match command {
+            Command::Restart => self.restart(cx),
+            Command::Mend => {
+                self.fix_faults(None, cx);
+                self.restart(cx);
+            }
+            Command::Fix(fault) => self.fix_faults(Some(fault), cx),
+        }
+    }
+
+    fn on_fault(&mut self, fault: Fault, cx: &mut Cx<'_, Node>) {
+        let injected_at = cx.unique();
+        let index = self.defects.iter().position(|defect| defect.fault == fault);
+        if index.is_some_and(|index| !self.defects[index].is_fixed) {
+            cx.cure_dormant_fault(injected_at);
+            return fire!(cx, FaultIsThere, fault = fault.kind().title);
+        }
+        // An earlier, fixed fault of the same kind may have left damage behind.
+        let damage = index.map_or(0, |index| self.defects.remove(index).damage);
+        let mut defect = Defect { fault, injected_at, is_active: false, is_fixed: false, damage };
+        fire!(cx, AddFault, description = fault.kind().description.trim_end_matches('.'));
+        if cx.config().has(Flaw::ActsAtOnce) {
+            defect.activate(cx);
+        }
+        self.defects.push(defect);
+        self.persist_defects(cx);
+    }
+
+    fn has_active_fault(&self) -> bool {
+        self.hang_cause.is_some()
+    }
+}
+
 impl OrderService {
     /// Starts the process with the faults that persist in its code, files and hardware.
     pub fn start(mut defects: Vec<Defect>, cx: &mut Cx<'_, Node>) -> OrderService {
@@ -89,8 +135,7 @@ impl OrderService {
         cleared.iter().for_each(|defect| cx.cure_dormant_fault(defect.injected_at));
         let mut service =
             OrderService { defects, last_order_at: cx.now(), ..OrderService::default() };
-        let count = service.defects.len();
-        fire!(cx, StartService, count);
+        fire!(cx, StartService, faults = service.defects.len());
         for defect in &mut service.defects {
             if defect.kind().condition == ActivationCondition::Restart && !defect.is_fixed {
                 defect.damage = defect.kind().failure_threshold();
@@ -140,17 +185,6 @@ impl OrderService {
         *self = OrderService::start(defects, cx);
     }
 
-    pub fn on_command(&mut self, command: Command, cx: &mut Cx<'_, Node>) {
-        match command {
-            Command::Restart => self.restart(cx),
-            Command::Mend => {
-                self.fix_faults(None, cx);
-                self.restart(cx);
-            }
-            Command::Fix(fault) => self.fix_faults(Some(fault), cx),
-        }
-    }
-
     /// Fixes the fault given in `only`, or all faults if `only` is `None`.
     fn fix_faults(&mut self, only: Option<Fault>, cx: &mut Cx<'_, Node>) {
         let these = |defect: &&mut Defect| {
@@ -162,35 +196,18 @@ impl OrderService {
             cx.cure_dormant_fault(defect.injected_at);
             count += 1;
         }
-        let what = only.map_or("every fault", |fault| fault.kind().title);
-        match count {
-            0 => fire!(cx, NothingToFix, what),
-            _ => fire!(cx, FixFault, what),
+        match (count, only) {
+            (0, None) => fire!(cx, NothingToFix::All),
+            (0, Some(fault)) => fire!(cx, NothingToFix::One, fault = fault.kind().title),
+            (_, None) => fire!(cx, FixFault::All),
+            (_, Some(fault)) => fire!(cx, FixFault::One, fault = fault.kind().title),
         }
         self.persist_defects(cx);
     }
 
-    pub fn on_fault(&mut self, fault: Fault, cx: &mut Cx<'_, Node>) {
-        let injected_at = cx.unique();
-        let index = self.defects.iter().position(|defect| defect.fault == fault);
-        if index.is_some_and(|index| !self.defects[index].is_fixed) {
-            cx.cure_dormant_fault(injected_at);
-            return cx.fire(Rule::FaultIsThere, || fault.kind().title.into());
-        }
-        // An earlier, fixed fault of the same kind may have left damage behind.
-        let damage = index.map_or(0, |index| self.defects.remove(index).damage);
-        let mut defect = Defect { fault, injected_at, is_active: false, is_fixed: false, damage };
-        cx.fire(Rule::AddFault, || fault.kind().description.trim_end_matches('.').into());
-        if cx.config().has(Flaw::ActsAtOnce) {
-            defect.activate(cx);
-        }
-        self.defects.push(defect);
-        self.persist_defects(cx);
-    }
-
-    pub fn on_order(&mut self, from: NodeId, visit: Visit, cx: &mut Cx<'_, Node>) {
+    fn on_order(&mut self, from: NodeId, visit: Visit, cx: &mut Cx<'_, Node>) {
         if let Some(fault) = self.hang_cause {
-            return fire!(cx, NoAnswer, title = fault.kind().title);
+            return fire!(cx, NoAnswer, fault = fault.kind().title);
         }
         let (since, busy) =
             (cx.now().since(self.last_order_at), !self.orders_in_progress.is_empty());
@@ -223,10 +240,10 @@ impl OrderService {
             let kind = fault.kind();
             self.orders_in_progress.clear();
             cx.cancel_timer(Timer::Work);
-            return cx.fire(Rule::StandStill, || kind.gauge_text(kind.failure_threshold()));
+            return fire!(cx, StandStill, reading = kind.gauge_text(kind.failure_threshold()));
         }
         if busy && cx.config().has(Flaw::RefusesWhenBusy) {
-            fire!(cx, RefuseOrder);
+            fire!(cx, RefuseOrder::Busy);
             return cx.send(from, Msg::Error(visit));
         }
         fire!(cx, TakeOrder, number = visit.number);
@@ -237,11 +254,11 @@ impl OrderService {
     }
 
     /// Completes the oldest order in progress.
-    pub fn complete_next_order(&mut self, cx: &mut Cx<'_, Node>) {
+    fn complete_next_order(&mut self, cx: &mut Cx<'_, Node>) {
         let Some((from, visit, _)) = self.orders_in_progress.pop_front() else { return };
         match self.blocking_fault(visit) {
             Some(kind) => {
-                fire!(cx, RefuseOrder::Case2, number = visit.number, title = kind.title);
+                fire!(cx, RefuseOrder::Damaged, number = visit.number, fault = kind.title);
                 cx.send(from, Msg::Error(visit));
             }
             None => {

@@ -1,10 +1,10 @@
 //! The website, which serves pages and forwards orders to the order service. Each order blocks one of the website's
 //! threads until the answer arrives.
 
-use faultline_kit::fire;
+use faultline_kit::{NodeRole, fire};
 use faultline_sim::{Cx, NodeId, Span, Time, exactly};
 
-use super::message::{Msg, Timer, Visit};
+use super::message::{Command, Msg, Timer, Visit};
 use super::node::{Node, ORDER_SERVICE, PEOPLE, SPARE_SERVICE};
 use super::rules::reasons;
 use super::variants::Flaw;
@@ -35,10 +35,29 @@ pub struct BlockedThread {
     is_sent_to_spare: bool,
 }
 
+impl NodeRole<Node> for Website {
+    fn on_message(&mut self, from: NodeId, msg: Msg, cx: &mut Cx<'_, Node>) {
+        match msg {
+            Msg::Visit(visit) => self.on_visit(visit, cx),
+            Msg::Done(visit) => self.on_answer(from, visit, true, cx),
+            Msg::Error(visit) => self.on_answer(from, visit, false, cx),
+            _ => panic!("unexpected message {msg} at {}", cx.me()),
+        }
+    }
+
+    fn on_timer(&mut self, _: Timer, cx: &mut Cx<'_, Node>) {
+        self.check_timeouts(cx);
+    }
+
+    fn on_command(&mut self, _: Command, cx: &mut Cx<'_, Node>) {
+        self.restart(cx);
+    }
+}
+
 impl Website {
-    pub fn on_visit(&mut self, visit: Visit, cx: &mut Cx<'_, Node>) {
+    fn on_visit(&mut self, visit: Visit, cx: &mut Cx<'_, Node>) {
         if self.blocked_threads.len() == THREAD_COUNT {
-            fire!(cx, NoThread, thread_count = THREAD_COUNT);
+            fire!(cx, NoThread, threads = THREAD_COUNT);
             return cx.send(PEOPLE, Msg::Sorry(visit));
         }
         if !visit.has_order() {
@@ -57,7 +76,7 @@ impl Website {
         });
     }
 
-    pub fn on_answer(&mut self, from: NodeId, visit: Visit, good: bool, cx: &mut Cx<'_, Node>) {
+    fn on_answer(&mut self, from: NodeId, visit: Visit, good: bool, cx: &mut Cx<'_, Node>) {
         cx.trust(from);
         self.suspects_service &= from != ORDER_SERVICE;
         let Some(index) = self.blocked_threads.iter().position(|it| it.visit == visit) else {
@@ -78,7 +97,7 @@ impl Website {
 
     /// Checks how long each thread has waited for the order service. Depending on the wait, suspects the service, sends
     /// the order to the second server, or fails the order.
-    pub fn check_timeouts(&mut self, cx: &mut Cx<'_, Node>) {
+    fn check_timeouts(&mut self, cx: &mut Cx<'_, Node>) {
         let (now, timeout) = (cx.now(), cx.config().timeout);
         let longest =
             self.blocked_threads.first().map_or(Span::ZERO, |it| now.since(it.blocked_since));
@@ -87,7 +106,7 @@ impl Website {
         }
         if !self.suspects_service && longest >= SUSPECT_AFTER {
             self.suspects_service = true;
-            fire!(cx, SuspectService, suspect_after = SUSPECT_AFTER);
+            fire!(cx, SuspectService, silence = SUSPECT_AFTER);
             cx.suspect(ORDER_SERVICE);
         }
         for waiting in &mut self.blocked_threads {
@@ -109,9 +128,8 @@ impl Website {
     }
 
     /// Restarts the process, which frees all threads.
-    pub fn restart(&mut self, cx: &mut Cx<'_, Node>) {
-        let freed = self.blocked_threads.len();
-        fire!(cx, FreeThreads, freed);
+    fn restart(&mut self, cx: &mut Cx<'_, Node>) {
+        fire!(cx, FreeThreads, freed = self.blocked_threads.len());
         cx.cancel_timer(Timer::Wait);
         self.blocked_threads.clear();
     }
@@ -121,7 +139,7 @@ impl BlockedThread {
     fn fail_over_to_spare(&mut self, cx: &mut Cx<'_, Node>) {
         if !self.is_sent_to_spare {
             self.is_sent_to_spare = true;
-            fire!(cx, AskSpare, order_service = ORDER_SERVICE, number = self.visit.number);
+            fire!(cx, AskSpare, service = ORDER_SERVICE, number = self.visit.number);
             cx.send(SPARE_SERVICE, Msg::Order(self.visit));
         }
     }
