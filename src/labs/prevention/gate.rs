@@ -48,12 +48,16 @@ pub fn fails_significantly_more(old: RequestCounts, new: RequestCounts) -> bool 
     q - p - 0.5 * (1.0 / n + 1.0 / m) > Z_THRESHOLD * standard_error
 }
 
-/// Describes the counts behind a verdict, for the narration.
+/// Formats the failures and the total, as in `3 of 100`.
+impl std::fmt::Display for RequestCounts {
+    fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
+        write!(f, "{} of {}", self.failed, self.total)
+    }
+}
+
+/// Describes the counts behind a verdict that violates an invariant.
 pub fn describe_counts(old: RequestCounts, new: RequestCounts) -> String {
-    format!(
-        "{} of {} requests failed, compared to {} of {} with the old version",
-        new.failed, new.total, old.failed, old.total
-    )
+    format!("{new} requests failed, compared to {old} with the old version")
 }
 
 #[cfg(test)]

@@ -72,6 +72,7 @@ mod config;
 mod gate;
 mod headlines;
 mod message;
+mod mutations;
 mod node;
 mod release;
 mod router;
@@ -92,6 +93,7 @@ use faultline_kit::{
 use faultline_sim::{Latency, LinkSettings, Roster, Span, World};
 
 use config::Config;
+use message::Command;
 use node::Node;
 use spec::PreventionSpec;
 
@@ -116,17 +118,7 @@ pub static LAB: Lab = Lab {
         .with_effect_delay(Span::from_secs(90))
         .with_actions(&["typo", "wrong-value", "bug", "load-bug", "release"])],
     selectors: spec::SELECTORS,
-    commands: &[
-        Definition { name: "release", means: "Release the change that was committed last." },
-        Definition {
-            name: "next",
-            means: "Continue with the next step now, unless the new version has already failed the gate.",
-        },
-        Definition { name: "flag-off", means: "Turn the new code off. It stays installed." },
-        Definition { name: "flag-on", means: "Turn the new code on again." },
-        Definition { name: "roll-back", means: "Send all users back to the old version." },
-        Definition { name: "mend", means: "Fix every version, and send all users to the old one." },
-    ],
+    commands: Command::DEFINITIONS,
     faults: &[
         Definition {
             name: "typo",

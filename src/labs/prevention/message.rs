@@ -1,9 +1,8 @@
 //! Messages, timers and commands.
 
 use std::fmt;
-use std::str::FromStr;
 
-use faultline_kit::Message;
+use faultline_kit::{Message, Syntax};
 use faultline_sim::NodeId;
 
 use super::change::Build;
@@ -73,35 +72,19 @@ impl fmt::Display for Timer {
     }
 }
 
-/// Commands for the release service.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+/// The lab's commands.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Syntax)]
 pub enum Command {
-    /// Releases the latest committed change.
+    /// Release the change that was committed last.
     Release,
-    /// Advances to the next canary step early.
+    /// Continue with the next step now, unless the new version has already failed the gate.
     Next,
-    /// Turns the new code's feature flag on or off.
-    Flag(bool),
+    /// Turn the new code off. It stays installed.
+    FlagOff,
+    /// Turn the new code on again.
+    FlagOn,
+    /// Send all users back to the old version.
     RollBack,
-    /// Removes all faults and sends all users to the old version.
+    /// Fix every version, and send all users to the old one.
     Mend,
-}
-
-impl FromStr for Command {
-    type Err = String;
-
-    fn from_str(text: &str) -> Result<Command, String> {
-        match text {
-            "release" => Ok(Command::Release),
-            "next" => Ok(Command::Next),
-            "flag-on" => Ok(Command::Flag(true)),
-            "flag-off" => Ok(Command::Flag(false)),
-            "roll-back" => Ok(Command::RollBack),
-            "mend" => Ok(Command::Mend),
-            _ => Err(format!(
-                "there is no command `{text}`; the release service accepts `release`, `next`, \
-                 `flag-off`, `flag-on`, `roll-back` and `mend`"
-            )),
-        }
-    }
 }

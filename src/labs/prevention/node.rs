@@ -1,5 +1,6 @@
 //! The lab's node type, which dispatches events to the users, the router, the servers and the release service.
 
+use faultline_kit::roles;
 use faultline_sim::{Cx, Field, Look, NodeId, NodeView, Protocol};
 
 use super::change::{Build, Change};
@@ -65,51 +66,7 @@ impl Protocol for Node {
         }
     }
 
-    fn on_message(&mut self, from: NodeId, msg: Msg, cx: &mut Cx<'_, Node>) {
-        match (self, msg) {
-            (Node::Users(it), Msg::Answers { group, server, count }) => {
-                it.on_answers(group, server, count, cx);
-            }
-            (Node::Router(it), Msg::Requests { group, first, count }) => {
-                it.on_requests(group, first, count, cx);
-            }
-            (Node::Router(it), Msg::Answers { group, server, count }) => {
-                it.on_answers(group, server, count, cx);
-            }
-            (Node::Router(it), Msg::Share(share)) => it.on_traffic_split(share, cx),
-            (Node::Server(it), Msg::Requests { group, count, .. }) => {
-                it.on_requests(group, count, cx);
-            }
-            (Node::Server(it), Msg::Install(build)) => it.install(build, cx),
-            (Node::ReleaseService(it), Msg::Installed(build)) => it.on_installed(from, build, cx),
-            (Node::ReleaseService(it), Msg::Counts { order, old, new }) => {
-                it.on_counts(order, old, new, cx);
-            }
-            (_, msg) => panic!("unexpected message {msg} at {}", cx.me()),
-        }
-    }
-
-    fn on_timer(&mut self, timer: Timer, cx: &mut Cx<'_, Node>) {
-        match (self, timer) {
-            (Node::Users(users), Timer::Send) => users.send_request_group(cx),
-            (Node::ReleaseService(release), Timer::Look) => release.poll(cx),
-            (_, timer) => panic!("{} has no timer {timer}", cx.me()),
-        }
-    }
-
-    fn on_command(&mut self, command: Command, cx: &mut Cx<'_, Node>) {
-        match self {
-            Node::ReleaseService(release) => release.on_command(command, cx),
-            _ => panic!("only the release service accepts commands"),
-        }
-    }
-
-    fn on_fault(&mut self, change: Change, cx: &mut Cx<'_, Node>) {
-        match self {
-            Node::ReleaseService(release) => release.on_fault(change, cx),
-            _ => panic!("only the next change can have these faults"),
-        }
-    }
+    roles!(Users, Router, Server, ReleaseService);
 
     fn accepts_command(me: NodeId, _command: &Command) -> Result<(), String> {
         match me {
@@ -133,11 +90,6 @@ impl Protocol for Node {
 
     fn is_dormant(_change: &Change) -> bool {
         true
-    }
-
-    /// A server with a bad build counts as impaired, so suspecting it is not a false alarm.
-    fn overloaded(&self) -> bool {
-        matches!(self, Node::Server(server) if server.build.has_enabled_fault())
     }
 
     fn view(&self) -> NodeView {

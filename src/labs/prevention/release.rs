@@ -1,14 +1,15 @@
 //! The release service, which takes a change through validation and review and then rolls it out in steps.
 
-use faultline_kit::fire;
+use faultline_kit::{NodeRole, fire};
 use faultline_sim::{Cx, NodeId, Span, StepIndex, Time, exactly};
 
 use super::change::{Build, Change, FeatureFlag, ReleaseBarrier};
-use super::gate::{RequestCounts, describe_counts, fails_significantly_more};
+use super::gate::{RequestCounts, fails_significantly_more};
 use super::message::{Command, Msg, Timer};
+use super::mutations;
 use super::node::{Durable, Node, ROUTER, SERVERS, server_index};
 use super::router::TrafficSplit;
-use super::rules::{Rule, reasons};
+use super::rules::reasons;
 use super::variants::Flaw;
 
 /// Interval at which the service polls the router and advances the rollout.
@@ -96,6 +97,57 @@ impl Rollout {
     }
 }
 
+impl NodeRole<Node> for ReleaseService {
+    fn on_message(&mut self, from: NodeId, msg: Msg, cx: &mut Cx<'_, Node>) {
+        match msg {
+            Msg::Installed(build) => self.on_installed(from, build, cx),
+            Msg::Counts { order, old, new } => self.on_counts(order, old, new, cx),
+            _ => panic!("unexpected message {msg} at {}", cx.me()),
+        }
+    }
+
+    fn on_timer(&mut self, _: Timer, cx: &mut Cx<'_, Node>) {
+        self.poll(cx);
+    }
+
+    fn on_command(&mut self, command: Command, cx: &mut Cx<'_, Node>) {
+        match (command, self.rollout.phase) {
+            (
+                Command::Release,
+                RolloutPhase::Idle | RolloutPhase::Released | RolloutPhase::Stopped(_),
+            ) => self.start_release(cx),
+            (Command::Next, RolloutPhase::Canary) => self.evaluate_gate(true, cx),
+            (
+                Command::FlagOn | Command::FlagOff,
+                RolloutPhase::Canary | RolloutPhase::Released | RolloutPhase::Redeploying,
+            ) => {
+                let is_on = command == Command::FlagOn;
+                self.set_flag(if is_on { FeatureFlag::On } else { FeatureFlag::Off }, cx);
+            }
+            (Command::RollBack, RolloutPhase::Validating | RolloutPhase::Reviewing) => {
+                self.reject_change(ReleaseBarrier::Operator, cx);
+            }
+            (Command::RollBack, RolloutPhase::Installing | RolloutPhase::Canary) => {
+                self.start_rollback(ReleaseBarrier::Operator, cx)
+            }
+            (Command::RollBack, RolloutPhase::Released) => {
+                fire!(cx, Redeploy, duration = cx.config().redeploy);
+                self.enter_phase(RolloutPhase::Redeploying, cx);
+            }
+            (Command::Mend, _) => self.fix_all_builds(cx),
+            (_, phase) => fire!(cx, NotNow, phase = phase.label()),
+        }
+    }
+
+    fn on_fault(&mut self, change: Change, cx: &mut Cx<'_, Node>) {
+        if let Some((_, injected_at)) = self.rollout.next_fault.replace((change, cx.unique())) {
+            cx.cure_dormant_fault(injected_at);
+        }
+        fire!(cx, CommitChange, fault = change.description());
+        cx.save(Durable::Rollout(self.rollout));
+    }
+}
+
 impl ReleaseService {
     pub fn start(plan: Rollout, cx: &mut Cx<'_, Node>) -> ReleaseService {
         cx.set_timer(Timer::Look, exactly(POLL_INTERVAL));
@@ -180,45 +232,7 @@ impl ReleaseService {
         }
     }
 
-    // ---- Faults and commands ----
-
-    pub fn on_fault(&mut self, change: Change, cx: &mut Cx<'_, Node>) {
-        if let Some((_, injected_at)) = self.rollout.next_fault.replace((change, cx.unique())) {
-            cx.cure_dormant_fault(injected_at);
-        }
-        fire!(cx, CommitChange, description = change.description());
-        cx.save(Durable::Rollout(self.rollout));
-    }
-
-    pub fn on_command(&mut self, command: Command, cx: &mut Cx<'_, Node>) {
-        match (command, self.rollout.phase) {
-            (
-                Command::Release,
-                RolloutPhase::Idle | RolloutPhase::Released | RolloutPhase::Stopped(_),
-            ) => self.start_release(cx),
-            (Command::Next, RolloutPhase::Canary) => self.evaluate_gate(true, cx),
-            (
-                Command::Flag(on),
-                RolloutPhase::Canary | RolloutPhase::Released | RolloutPhase::Redeploying,
-            ) => {
-                self.set_flag(if on { FeatureFlag::On } else { FeatureFlag::Off }, cx);
-            }
-            (Command::RollBack, RolloutPhase::Validating | RolloutPhase::Reviewing) => {
-                self.reject_change(ReleaseBarrier::Operator, cx);
-            }
-            (Command::RollBack, RolloutPhase::Installing | RolloutPhase::Canary) => {
-                self.start_rollback(ReleaseBarrier::Operator, cx)
-            }
-            (Command::RollBack, RolloutPhase::Released) => {
-                fire!(cx, Redeploy, takes = cx.config().redeploy);
-                self.enter_phase(RolloutPhase::Redeploying, cx);
-            }
-            (Command::Mend, _) => self.fix_all_builds(cx),
-            (Command::Release | Command::Next | Command::Flag(_) | Command::RollBack, phase) => {
-                fire!(cx, NotNow, phase = phase.label());
-            }
-        }
-    }
+    // ---- Commands ----
 
     fn start_release(&mut self, cx: &mut Cx<'_, Node>) {
         self.rollout.baseline = self.old_counts;
@@ -247,8 +261,7 @@ impl ReleaseService {
         let index = self.rollout.new_server_index();
         let build = &mut self.rollout.builds[index];
         if build.flag == FeatureFlag::None || build.flag == flag {
-            let is = build.flag.label();
-            return fire!(cx, NoFlag, is);
+            return fire!(cx, NoFlag, flag = build.flag.label());
         }
         build.flag = flag;
         fire!(cx, TurnFlag, flag = flag.label());
@@ -275,7 +288,7 @@ impl ReleaseService {
 
     // ---- Rollout ----
 
-    pub fn poll(&mut self, cx: &mut Cx<'_, Node>) {
+    fn poll(&mut self, cx: &mut Cx<'_, Node>) {
         cx.set_timer(Timer::Look, exactly(POLL_INTERVAL));
         cx.send(ROUTER, Msg::Share(self.rollout.traffic_split));
         (0..2).for_each(|index| self.install_planned_build(index, cx));
@@ -347,8 +360,8 @@ impl ReleaseService {
     fn reject_change(&mut self, by: ReleaseBarrier, cx: &mut Cx<'_, Node>) {
         let change = self.rollout.new_build().change;
         match by {
-            ReleaseBarrier::Operator => fire!(cx, Reject),
-            _ => fire!(cx, Reject::Case2, description = change.description()),
+            ReleaseBarrier::Operator => fire!(cx, Reject::ByOperator),
+            _ => fire!(cx, Reject::FaultFound, fault = change.description()),
         }
         self.clear_fault(self.rollout.new_server_index(), cx);
         // Until the router confirms the new traffic split, users may still be sent to the new version's server.
@@ -380,20 +393,20 @@ impl ReleaseService {
         self.enter_phase(RolloutPhase::Stopped(by), cx);
     }
 
-    pub fn on_installed(&mut self, server: NodeId, build: Build, cx: &mut Cx<'_, Node>) {
+    fn on_installed(&mut self, server: NodeId, build: Build, cx: &mut Cx<'_, Node>) {
         self.installed_builds[server_index(server)] = Some(build);
         fire!(cx, HearInstalled, server, version = build.version);
         let is_ready = server == self.new_server() && build == self.rollout.new_build();
         if self.rollout.phase == RolloutPhase::Installing && is_ready {
             let first = cx.config().next_canary_percent(0).unwrap_or(100);
-            fire!(cx, BeginCanary, first);
+            fire!(cx, BeginCanary, percent = first);
             cx.trust(server);
             self.enter_phase(RolloutPhase::Canary, cx);
             self.set_new_version_percent(first, cx);
         }
     }
 
-    pub fn on_counts(
+    fn on_counts(
         &mut self,
         order: u64,
         old: RequestCounts,
@@ -432,15 +445,12 @@ impl ReleaseService {
         let (old, new, config) = (self.old_counts, self.new_counts, cx.config());
         let (needed, bake) = (config.samples, config.bake);
         let next = config.next_canary_percent(self.rollout.traffic_split.new_version_percent);
-        let is_enough = config.has(Flaw::IgnoresGate) || old.total.min(new.total) >= needed;
-        let fails = match config.flaw {
-            Some(Flaw::IgnoresGate) => false,
-            Some(Flaw::TwoErrors) => new.failed >= 2,
-            _ => fails_significantly_more(old, new),
-        };
+        let is_enough = old.total.min(new.total) >= needed || config.has(Flaw::IgnoresGate);
+        let fails =
+            mutations::gate_fails(config, new).unwrap_or(fails_significantly_more(old, new));
         self.evaluated_counts = (old, new);
         if fails {
-            cx.fire(Rule::FailGate, || describe_counts(old, new));
+            fire!(cx, FailGate, new, old);
             cx.suspect(self.new_server());
             return self.start_rollback(ReleaseBarrier::Canary, cx);
         }
@@ -449,14 +459,12 @@ impl ReleaseService {
             (false, false, _) => return,
             (false, true, false) => {
                 return match old.total < new.total {
-                    true => fire!(cx, TooFew, needed, total = old.total),
-                    false => fire!(cx, TooFew::Case2, needed, total = new.total),
+                    true => fire!(cx, TooFew::OldVersion, needed, total = old.total),
+                    false => fire!(cx, TooFew::NewVersion, needed, total = new.total),
                 };
             }
-            (true, _, false) => {
-                fire!(cx, SkipGate)
-            }
-            (_, _, true) => cx.fire(Rule::PassGate, || describe_counts(old, new)),
+            (true, _, false) => fire!(cx, SkipGate),
+            (_, _, true) => fire!(cx, PassGate, new, old),
         }
         self.rollout.baseline.add(old);
         if next.is_none() {
@@ -471,7 +479,7 @@ impl ReleaseService {
         let (before, new) = (self.rollout.baseline, self.new_counts);
         let is_worse = fails_significantly_more(before, new);
         if is_worse && !self.is_alarm_raised {
-            cx.fire(Rule::Alarm, || describe_counts(before, new));
+            fire!(cx, Alarm, new, old = before);
             cx.suspect(self.new_server());
         } else if self.is_alarm_raised && !is_worse {
             cx.trust(self.new_server());

@@ -2,13 +2,13 @@
 
 use std::collections::VecDeque;
 
-use faultline_kit::fire;
+use faultline_kit::{NodeRole, fire};
 use faultline_sim::{Cx, NodeId, Span, Time};
 
 use super::gate::RequestCounts;
 use super::message::Msg;
 use super::node::{Durable, Node, RELEASE_SERVICE, SERVERS, USERS, server_index};
-use super::rules::{Rule, reasons};
+use super::rules::reasons;
 use super::variants::Flaw;
 
 /// Time after which an unanswered request to the new version counts as failed.
@@ -59,13 +59,24 @@ impl TrafficSplit {
     }
 }
 
+impl NodeRole<Node> for Router {
+    fn on_message(&mut self, _: NodeId, msg: Msg, cx: &mut Cx<'_, Node>) {
+        match msg {
+            Msg::Requests { group, first, count } => self.on_requests(group, first, count, cx),
+            Msg::Answers { group, server, count } => self.on_answers(group, server, count, cx),
+            Msg::Share(share) => self.on_traffic_split(share, cx),
+            _ => panic!("unexpected message {msg} at {}", cx.me()),
+        }
+    }
+}
+
 impl Router {
     /// Returns a router that applies the traffic split `share` and has counted no requests yet.
     pub fn new(share: TrafficSplit) -> Router {
         Router { traffic_split: share, ..Router::default() }
     }
 
-    pub fn on_requests(&mut self, group: u64, first: u64, count: u64, cx: &mut Cx<'_, Node>) {
+    fn on_requests(&mut self, group: u64, first: u64, count: u64, cx: &mut Cx<'_, Node>) {
         self.expire_pending_groups(cx);
         let TrafficSplit { new_version_percent: percent, old_server_index: old, .. } =
             self.traffic_split;
@@ -77,7 +88,7 @@ impl Router {
             pending = self.traffic_split.percent_per_server().map(|share| count * share / 100);
         }
         self.last_group_size = count;
-        fire!(cx, Split, new, count);
+        fire!(cx, Split, new, total = count);
         for (server, count) in SERVERS.into_iter().zip(pending) {
             if count > 0 {
                 cx.send(server, Msg::Requests { group, first, count });
@@ -112,12 +123,12 @@ impl Router {
         }
         for (server, silent) in SERVERS.into_iter().zip(silent) {
             if silent > 0 {
-                fire!(cx, WriteOff, server, silent);
+                fire!(cx, WriteOff, server, unanswered = silent);
             }
         }
     }
 
-    pub fn on_answers(
+    fn on_answers(
         &mut self,
         group: u64,
         server: NodeId,
@@ -132,20 +143,18 @@ impl Router {
             Some(waiting) => {
                 waiting.unanswered_per_server[index] = 0;
                 self.server_counts[index].add(count);
-                let why =
-                    || format!("{} of {} requests to {server} failed", count.failed, count.total);
-                cx.fire(Rule::CountAnswers, why);
+                fire!(cx, CountAnswers, server, failed = count.failed, total = count.total);
             }
             None => fire!(cx, PassOn, server),
         }
         cx.send(USERS, Msg::Answers { group, server, count });
     }
 
-    pub fn on_traffic_split(&mut self, share: TrafficSplit, cx: &mut Cx<'_, Node>) {
+    fn on_traffic_split(&mut self, share: TrafficSplit, cx: &mut Cx<'_, Node>) {
         if share.sequence > self.traffic_split.sequence {
             *self = Router::new(share);
             cx.save(Durable::TrafficSplit(share));
-            fire!(cx, ChangeShare, new_version_percent = share.new_version_percent);
+            fire!(cx, ChangeShare, percent = share.new_version_percent);
         } else {
             fire!(cx, TellCounts, sequence = self.traffic_split.sequence);
         }

@@ -1,7 +1,7 @@
 //! A server, which runs one version.
 
-use faultline_kit::fire;
-use faultline_sim::Cx;
+use faultline_kit::{NodeRole, fire};
+use faultline_sim::{Cx, NodeId};
 
 use super::change::Build;
 use super::gate::RequestCounts;
@@ -16,8 +16,23 @@ pub struct Server {
     pub excess_failures: u64,
 }
 
+impl NodeRole<Node> for Server {
+    fn on_message(&mut self, _: NodeId, msg: Msg, cx: &mut Cx<'_, Node>) {
+        match msg {
+            Msg::Requests { group, count, .. } => self.on_requests(group, count, cx),
+            Msg::Install(build) => self.install(build, cx),
+            _ => panic!("unexpected message {msg} at {}", cx.me()),
+        }
+    }
+
+    /// A server with a bad build counts as impaired, so suspecting it is not a false alarm.
+    fn overloaded(&self) -> bool {
+        self.build.has_enabled_fault()
+    }
+}
+
 impl Server {
-    pub fn install(&mut self, build: Build, cx: &mut Cx<'_, Node>) {
+    fn install(&mut self, build: Build, cx: &mut Cx<'_, Node>) {
         self.build = build;
         cx.save(Durable::Build(build));
         fire!(cx, Install, version = build.version, flag = build.flag.label());
@@ -25,7 +40,7 @@ impl Server {
     }
 
     /// Answers a group of requests, which covers 250 ms of traffic.
-    pub fn on_requests(&mut self, group: u64, count: u64, cx: &mut Cx<'_, Node>) {
+    fn on_requests(&mut self, group: u64, count: u64, cx: &mut Cx<'_, Node>) {
         let config = cx.config();
         let share = config.noise + self.build.failure_percent(config, 4 * count);
         let (noise, mut bad) = (config.noise, 0);
@@ -35,7 +50,7 @@ impl Server {
             bad += u64::from(drawn < share);
             self.excess_failures += u64::from((noise..share).contains(&drawn));
         }
-        fire!(cx, Answer, bad, count);
+        fire!(cx, Answer, failed = bad, total = count);
         let answers = Msg::Answers {
             group,
             server: cx.me(),

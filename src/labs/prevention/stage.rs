@@ -76,6 +76,15 @@ pub fn stage(world: &World<Node>, requests: &RequestLog, failed_requests: u64) -
     }
     row.extend(user_groups(world, requests, &plan, is_stopped && passed == 2));
     let mut parts = vec![Part::along(row)];
+    parts.extend(progress_wires(world, &plan, passed, is_bad));
+    parts.push(Part::along(statistics_row(release_service(world), &plan, failed_requests)));
+    parts.push(machines_row(world).only(VisibilityCondition::Wide));
+    Stage { parts, acts: suggested_actions(world, phase), sayings: Vec::new() }
+}
+
+/// Returns the wires that show how far the version has come, after `passed` barriers.
+fn progress_wires(world: &World<Node>, plan: &Rollout, passed: usize, is_bad: bool) -> Vec<Part> {
+    let (phase, mut parts) = (plan.phase, Vec::new());
     let stops = [VERSION_KEY, BARRIER_KEYS[0], BARRIER_KEYS[1], CANARY_KEY];
     let reached = match phase {
         RolloutPhase::Idle
@@ -84,7 +93,7 @@ pub fn stage(world: &World<Node>, requests: &RequestLog, failed_requests: u64) -
         _ => (passed + 1).min(3),
     };
     let is_on_its_way = matches!(phase, RolloutPhase::Installing | RolloutPhase::Canary)
-        && new_version_percent(world, &plan) == 0;
+        && new_version_percent(world, plan) == 0;
     let tone = if is_bad { Tone::Bad } else { Tone::Special };
     for (index, pair) in stops.windows(2).enumerate().take(reached) {
         let stroke = match index {
@@ -94,16 +103,14 @@ pub fn stage(world: &World<Node>, requests: &RequestLog, failed_requests: u64) -
         };
         parts.push(Wire::new(pair[0], pair[1], stroke, tone).into_part());
     }
-    if phase == RolloutPhase::Released && new_version_percent(world, &plan) == 100 {
+    if phase == RolloutPhase::Released && new_version_percent(world, plan) == 100 {
         let onward = [
             Wire::new(CANARY_KEY, GATE_KEY, Stroke::Line, tone),
             Wire::new(GATE_KEY, OTHERS_KEY, Stroke::Arrow, tone),
         ];
         parts.extend(onward.map(|wire| wire.into_part().only(VisibilityCondition::Wide)));
     }
-    parts.push(Part::along(statistics_row(release_service(world), &plan, failed_requests)));
-    parts.push(machines_row(world).only(VisibilityCondition::Wide));
-    Stage { parts, acts: suggested_actions(world, phase), sayings: Vec::new() }
+    parts
 }
 
 /// Returns the nodes behind the release, each with its job or the version that it runs.
@@ -376,14 +383,9 @@ fn suggested_actions(world: &World<Node>, phase: RolloutPhase) -> Vec<SuggestedA
         return vec![SuggestedAction::new(label, vec![Input::Restart(down)])];
     }
     let config = world.config();
-    let change = |label: &str, fault: &str| {
-        SuggestedAction::new(
-            label,
-            vec![Input::Fault(RELEASE_SERVICE, fault.into()), release_command("release")],
-        )
-    };
+
     let with_steps = |label: &str, percent: u64, fault: &str| {
-        let mut action = change(label, fault);
+        let mut action = release_action(label, fault);
         action.inputs.insert(0, set_param_input("step_percent", percent));
         action
     };
@@ -391,8 +393,8 @@ fn suggested_actions(world: &World<Node>, phase: RolloutPhase) -> Vec<SuggestedA
     let load = with_steps("Release a bug that needs many users", 25, "load-bug");
     match phase {
         RolloutPhase::Idle => vec![
-            change("Release a version with a bug", "bug"),
-            change("Release a syntax error", "typo"),
+            release_action("Release a version with a bug", "bug"),
+            release_action("Release a syntax error", "typo"),
             load,
         ],
         RolloutPhase::Stopped(by) => {
@@ -401,9 +403,9 @@ fn suggested_actions(world: &World<Node>, phase: RolloutPhase) -> Vec<SuggestedA
                     with_steps("Release a bug to 1 % of the users first", 1, "bug")
                 }
                 (_, 1) => with_steps("Release a bug to 10 % of the users first", 10, "bug"),
-                _ => change("Release a version with a bug", "bug"),
+                _ => release_action("Release a version with a bug", "bug"),
             };
-            vec![again, load, change("Release a wrong value", "wrong-value")]
+            vec![again, load, release_action("Release a wrong value", "wrong-value")]
         }
         RolloutPhase::Canary => {
             let next = match config.next_canary_percent(
@@ -423,7 +425,7 @@ fn suggested_actions(world: &World<Node>, phase: RolloutPhase) -> Vec<SuggestedA
             let flag = SuggestedAction::new("Turn the flag off", vec![release_command("flag-off")]);
             let back = format!("Reinstall the old version ({})", config.redeploy);
             let back = SuggestedAction::new(back, vec![release_command("roll-back")]);
-            let next = change("Release a version with a bug", "bug");
+            let next = release_action("Release a version with a bug", "bug");
             match plan {
                 Some((true, FeatureFlag::On)) => vec![flag, back],
                 Some((true, FeatureFlag::None | FeatureFlag::Off)) => vec![back],
@@ -440,4 +442,12 @@ fn suggested_actions(world: &World<Node>, phase: RolloutPhase) -> Vec<SuggestedA
             )]
         }
     }
+}
+
+/// Returns the action that commits a change with this fault and releases it.
+fn release_action(label: &str, fault: &str) -> SuggestedAction {
+    SuggestedAction::new(
+        label,
+        vec![Input::Fault(RELEASE_SERVICE, fault.into()), release_command("release")],
+    )
 }

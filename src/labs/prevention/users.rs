@@ -2,7 +2,7 @@
 
 use std::collections::VecDeque;
 
-use faultline_kit::fire;
+use faultline_kit::{NodeRole, fire};
 use faultline_sim::{Cx, NodeId, Span, exactly};
 
 use super::gate::RequestCounts;
@@ -38,13 +38,26 @@ struct RequestGroup {
     served_per_server: [Option<u64>; 2],
 }
 
+impl NodeRole<Node> for Users {
+    fn on_message(&mut self, _: NodeId, msg: Msg, cx: &mut Cx<'_, Node>) {
+        match msg {
+            Msg::Answers { group, server, count } => self.on_answers(group, server, count, cx),
+            _ => panic!("unexpected message {msg} at {}", cx.me()),
+        }
+    }
+
+    fn on_timer(&mut self, _: Timer, cx: &mut Cx<'_, Node>) {
+        self.send_request_group(cx);
+    }
+}
+
 impl Users {
     pub fn start(cx: &mut Cx<'_, Node>) -> Users {
         cx.set_timer(Timer::Send, exactly(GROUP_INTERVAL));
         Users::default()
     }
 
-    pub fn send_request_group(&mut self, cx: &mut Cx<'_, Node>) {
+    fn send_request_group(&mut self, cx: &mut Cx<'_, Node>) {
         cx.set_timer(Timer::Send, exactly(GROUP_INTERVAL));
         self.fractional_request += cx.config().rate * GROUP_INTERVAL.us();
         let size = self.fractional_request / 1_000_000;
@@ -59,7 +72,7 @@ impl Users {
         cx.send(ROUTER, Msg::Requests { group: number, first, count: size });
     }
 
-    pub fn on_answers(
+    fn on_answers(
         &mut self,
         group: u64,
         server: NodeId,
