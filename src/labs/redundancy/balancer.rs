@@ -1,6 +1,6 @@
 //! The load balancer, which divides requests equally among the servers that are healthy and ready.
 
-use faultline_kit::fire;
+use faultline_kit::{NodeRole, fire};
 use faultline_sim::{Cx, NodeId, Span, exactly};
 
 use super::message::{Msg, RequestGroup, Timer};
@@ -31,6 +31,21 @@ struct ServerHealth {
     is_ready: bool,
 }
 
+impl NodeRole<Node> for Balancer {
+    fn on_message(&mut self, from: NodeId, msg: Msg, cx: &mut Cx<'_, Node>) {
+        match msg {
+            Msg::Requests(group) => self.on_requests(group, cx),
+            Msg::Answers { server, group } => self.on_answers(server, group, cx),
+            Msg::Ready(wants) => self.on_ready(from, wants, cx),
+            _ => panic!("unexpected message {msg} at {}", cx.me()),
+        }
+    }
+
+    fn on_timer(&mut self, _: Timer, cx: &mut Cx<'_, Node>) {
+        self.check_servers(cx);
+    }
+}
+
 impl Balancer {
     pub fn start(cx: &mut Cx<'_, Node>) -> Balancer {
         let mut balancer = Balancer::default();
@@ -44,7 +59,7 @@ impl Balancer {
         health.is_ready && !health.is_removed
     }
 
-    pub fn check_servers(&mut self, cx: &mut Cx<'_, Node>) {
+    fn check_servers(&mut self, cx: &mut Cx<'_, Node>) {
         cx.set_timer(Timer::Check, exactly(HEALTH_CHECK_INTERVAL));
         for number in 1..=cx.config().server_count() {
             let node = server_id(number);
@@ -54,7 +69,7 @@ impl Balancer {
                 && !cx.config().has(Flaw::KeepsTheDead)
             {
                 health.is_removed = true;
-                fire!(cx, TakeOut, node, missed_checks_max = MISSED_CHECKS_MAX);
+                fire!(cx, TakeOut, node, checks = MISSED_CHECKS_MAX);
                 cx.suspect(node);
             }
             health.missed_checks = (health.missed_checks + 1).min(MISSED_CHECKS_MAX);
@@ -62,7 +77,7 @@ impl Balancer {
         }
     }
 
-    pub fn on_ready(&mut self, from: NodeId, wants_requests: bool, cx: &mut Cx<'_, Node>) {
+    fn on_ready(&mut self, from: NodeId, wants_requests: bool, cx: &mut Cx<'_, Node>) {
         let health = &mut self.health[server_index(from)];
         if health.is_removed {
             fire!(cx, PutBack, from);
@@ -71,7 +86,7 @@ impl Balancer {
         *health = ServerHealth { missed_checks: 0, is_removed: false, is_ready: wants_requests };
     }
 
-    pub fn on_requests(&mut self, group: RequestGroup, cx: &mut Cx<'_, Node>) {
+    fn on_requests(&mut self, group: RequestGroup, cx: &mut Cx<'_, Node>) {
         let mut used: Vec<NodeId> = (1..=cx.config().server_count()).map(server_id).collect();
         used.retain(|node| self.is_in_rotation(*node));
         if used.is_empty() {
@@ -81,7 +96,7 @@ impl Balancer {
             used.truncate(1);
         }
         let servers = used.len() as u64;
-        fire!(cx, ShareOut, servers, count = group.count);
+        fire!(cx, ShareOut, servers, requests = group.count);
         for (turn, node) in (0..).zip(used) {
             // Requests are assigned round-robin, continuing from the previous group.
             let before = |sent: u64| (sent + servers - 1 - turn) / servers;
@@ -94,8 +109,8 @@ impl Balancer {
         self.forwarded_requests += group.count;
     }
 
-    pub fn on_answers(&mut self, server: NodeId, group: RequestGroup, cx: &mut Cx<'_, Node>) {
-        fire!(cx, PassOn, server, count = group.count);
+    fn on_answers(&mut self, server: NodeId, group: RequestGroup, cx: &mut Cx<'_, Node>) {
+        fire!(cx, PassOn, server, requests = group.count);
         cx.send(USERS, Msg::Answers { server, group });
     }
 }

@@ -80,12 +80,11 @@ mod users;
 mod variants;
 mod worker;
 
-use faultline_kit::{
-    Definition, Lab, LabTopic, Promise, Recipients, Run, Running, Scenario, Setup,
-};
+use faultline_kit::{Lab, LabTopic, Promise, Recipients, Run, Running, Scenario, Setup};
 use faultline_sim::{Latency, LinkSettings, Roster, Span, World};
 
 use config::Config;
+use message::{Command, Fault};
 use node::Node;
 use spec::RedundancySpec;
 
@@ -115,11 +114,8 @@ pub static LAB: Lab = Lab {
             .with_min_duration(Span::from_secs(1)),
     ],
     selectors: spec::SELECTORS,
-    commands: &[Definition { name: "mend", means: "Restore the server to full speed." }],
-    faults: &[Definition {
-        name: "half-speed",
-        means: "The server needs twice as long for each request, until it is repaired.",
-    }],
+    commands: Command::DEFINITIONS,
+    faults: Fault::DEFINITIONS,
     targets: &[Recipients::with_letter('s', &["mend", "half-speed"])],
     scenarios: SCENARIOS,
     lessons: faultline_kit::lessons! {

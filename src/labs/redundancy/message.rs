@@ -1,9 +1,8 @@
 //! Messages, timers, commands and faults.
 
 use std::fmt;
-use std::str::FromStr;
 
-use faultline_kit::Message;
+use faultline_kit::{Message, Syntax};
 use faultline_sim::NodeId;
 
 /// The requests of a 100 ms interval, which travel together. Group numbers increase over time.
@@ -112,32 +111,16 @@ impl fmt::Display for Timer {
     }
 }
 
-/// The command that restores a server to full speed.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct RepairCommand;
-
-impl FromStr for RepairCommand {
-    type Err = String;
-
-    fn from_str(text: &str) -> Result<RepairCommand, String> {
-        match text {
-            "mend" => Ok(RepairCommand),
-            _ => Err(format!("there is no command `{text}`; a server accepts only `mend`")),
-        }
-    }
+/// The lab's commands.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Syntax)]
+pub enum Command {
+    /// Restore the server to full speed.
+    Mend,
 }
 
-/// The fault that halves a server's speed.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct HalfSpeedFault;
-
-impl FromStr for HalfSpeedFault {
-    type Err = String;
-
-    fn from_str(text: &str) -> Result<HalfSpeedFault, String> {
-        match text {
-            "half-speed" => Ok(HalfSpeedFault),
-            _ => Err(format!("there is no fault `{text}`; there is `half-speed`")),
-        }
-    }
+/// The lab's faults.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Syntax)]
+pub enum Fault {
+    /// The server needs twice as long for each request, until it is repaired.
+    HalfSpeed,
 }

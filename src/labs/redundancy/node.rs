@@ -1,13 +1,13 @@
 //! The lab's node type, which dispatches events to the users, the balancer, the servers and the storage.
 
-use faultline_kit::fire;
+use faultline_kit::roles;
 use faultline_sim::{Cx, Field, Look, NodeId, NodeView, Protocol};
 
 use super::balancer::Balancer;
 use super::config::Config;
-use super::message::{HalfSpeedFault, Msg, RepairCommand, Timer};
+use super::message::{Command, Fault, Msg, Timer};
 use super::pair_member::PairMember;
-use super::rules::{Rule, reasons};
+use super::rules::Rule;
 use super::storage::{Storage, StorageDurable};
 use super::users::Users;
 use super::worker::Worker;
@@ -45,8 +45,8 @@ impl Protocol for Node {
     type Config = Config;
     type Msg = Msg;
     type Timer = Timer;
-    type Command = RepairCommand;
-    type Fault = HalfSpeedFault;
+    type Command = Command;
+    type Fault = Fault;
     /// Only the storage has durable state.
     type Durable = StorageDurable;
     type Rule = Rule;
@@ -61,75 +61,17 @@ impl Protocol for Node {
         }
     }
 
-    fn on_message(&mut self, from: NodeId, msg: Msg, cx: &mut Cx<'_, Node>) {
-        match (self, msg) {
-            (Node::Users(users), Msg::Answers { server, group }) => {
-                users.on_answers(server, group, cx);
-            }
-            (Node::Balancer(balancer), Msg::Requests(group)) => balancer.on_requests(group, cx),
-            (Node::Balancer(balancer), Msg::Answers { server, group }) => {
-                balancer.on_answers(server, group, cx);
-            }
-            (Node::Balancer(balancer), Msg::Ready(wants)) => balancer.on_ready(from, wants, cx),
-            (Node::Worker(worker), Msg::Check) => worker.on_health_check(cx),
-            (Node::Worker(worker), Msg::Requests(group)) => worker.on_requests(group, cx),
-            (Node::Member(member), Msg::Check) => cx.send(from, Msg::Ready(member.is_primary)),
-            (Node::Member(member), Msg::Requests(group)) => member.on_requests(group, cx),
-            (Node::Member(member), Msg::Heartbeat { epoch }) => {
-                member.on_heartbeat(from, epoch, cx)
-            }
-            (Node::Member(member), Msg::Epoch { claim, epoch, last }) => {
-                member.on_epoch_granted(claim, epoch, last, cx);
-            }
-            (Node::Member(member), Msg::Busy) => member.on_claim_denied(cx),
-            (Node::Member(member), Msg::Stored(write)) => member.on_write_stored(write, cx),
-            (Node::Member(member), Msg::Refused { seen }) => member.on_write_refused(seen, cx),
-            (Node::Storage(storage), Msg::Claim { number, replaced }) => {
-                storage.on_claim(from, number, replaced, cx);
-            }
-            (Node::Storage(storage), Msg::Write(write)) => storage.on_write(from, write, cx),
-            (_, msg) => panic!("unexpected message {msg} at {}", cx.me()),
-        }
-    }
+    roles!(Users, Balancer, Worker, Member, Storage);
 
-    fn on_timer(&mut self, timer: Timer, cx: &mut Cx<'_, Node>) {
-        match (self, timer) {
-            (Node::Users(users), Timer::Send) => users.send_request_group(cx),
-            (Node::Balancer(balancer), Timer::Check) => balancer.check_servers(cx),
-            (Node::Worker(worker), Timer::Work) => worker.finish_request_group(cx),
-            (Node::Worker(worker), Timer::Start) => worker.finish_restart(cx),
-            (Node::Member(member), Timer::Heartbeat) => member.send_heartbeat(cx),
-            (Node::Member(member), Timer::Silence) => member.on_heartbeat_timeout(cx),
-            (_, timer) => panic!("{} has no timer {timer}", cx.me()),
-        }
-    }
-
-    fn on_command(&mut self, RepairCommand: RepairCommand, cx: &mut Cx<'_, Node>) {
-        match self {
-            Node::Worker(worker) if worker.is_half_speed => {
-                worker.is_half_speed = false;
-                fire!(cx, Mend);
-            }
-            _ => fire!(cx, NothingToMend),
-        }
-    }
-
-    fn on_fault(&mut self, HalfSpeedFault: HalfSpeedFault, cx: &mut Cx<'_, Node>) {
-        let Node::Worker(worker) = self else { panic!("only workers accept this fault") };
-        worker.is_half_speed = true;
-        let speed = worker.requests_per_second(cx.config().capacity);
-        fire!(cx, SlowDown, speed);
-    }
-
-    fn accepts_command(me: NodeId, _command: &RepairCommand) -> Result<(), String> {
+    fn accepts_command(me: NodeId, _command: &Command) -> Result<(), String> {
         require_server(me)
     }
 
-    fn accepts_fault(me: NodeId, _fault: &HalfSpeedFault) -> Result<(), String> {
+    fn accepts_fault(me: NodeId, _fault: &Fault) -> Result<(), String> {
         require_server(me)
     }
 
-    fn accepts_fault_now(&self, _fault: &HalfSpeedFault) -> Result<(), String> {
+    fn accepts_fault_now(&self, _fault: &Fault) -> Result<(), String> {
         match self {
             Node::Worker(_) => Ok(()),
             _ => Err("in active-passive, a server can handle any load even at half speed; this \
@@ -138,15 +80,7 @@ impl Protocol for Node {
         }
     }
 
-    fn has_active_fault(&self) -> bool {
-        matches!(self, Node::Worker(worker) if worker.is_half_speed)
-    }
-
-    fn overloaded(&self) -> bool {
-        matches!(self, Node::Worker(worker) if worker.is_restarting)
-    }
-
-    fn is_latent(_: &HalfSpeedFault) -> bool {
+    fn is_latent(_: &Fault) -> bool {
         true
     }
 

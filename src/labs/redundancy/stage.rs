@@ -12,6 +12,7 @@ use super::config::RATE_RANGE;
 use super::node::{BALANCER, Node, STORAGE, USERS, server_id};
 use super::spec::{balancer, pair_members, primaries, storage, workers};
 use super::storage::RefusedWrite;
+use super::worker::Worker;
 
 /// Builds the stage. `lost` is the number of requests that were stored and then overwritten.
 pub fn build_stage(world: &World<Node>, requests: &RequestLog, lost: u64) -> Stage {
@@ -127,7 +128,6 @@ fn server_load(world: &World<Node>, node: NodeId) -> u64 {
 }
 
 fn worker_card(world: &World<Node>, node: NodeId) -> Part {
-    const MAX_QUEUE_DOTS: u64 = 60;
     let (capacity, is_crowded) = (world.config().capacity, world.config().server_count() > 3);
     let unit = Unit::card(format!("Server {node}"));
     let Some((_, worker)) = workers(world).find(|(id, _)| *id == node) else {
@@ -155,32 +155,7 @@ fn worker_card(world: &World<Node>, node: NodeId) -> Part {
         if worker.is_restarting { "Queue lost".into() } else { format!("{waiting} waiting") },
         Tone::Doubt,
     );
-    let each = capacity.div_ceil(MAX_QUEUE_DOTS);
-    let dot = |index: u64| Dot {
-        key: Key("waiting", u64::from(node.number()) << 16 | index),
-        look: Look::Waits,
-        letter: None,
-        place: index as u32,
-        touch: None,
-    };
-    let dots = Places::bare(
-        (0..waiting / each).map(dot).collect(),
-        match worker.is_restarting {
-            true => "The queue overflowed and is lost".into(),
-            false if each > 1 => format!("{waiting} waiting ({each} per dot), limit {capacity}"),
-            false => format!("{waiting} waiting; it crashes above {capacity}"),
-        },
-    );
-    let (places, limit) = (Some(capacity), Some((capacity, String::new())));
-    let queue = Places {
-        kind: PlaceKind::Queue,
-        places,
-        limit,
-        each,
-        across: 17,
-        tone: Tone::Doubt,
-        ..dots
-    };
+    let queue = queue_dots(node, worker, capacity);
     let can_answer = world.is_prompt(node) && !worker.is_restarting;
     let limit_text = format!("{} {speed}/s", if can_answer { "can answer" } else { "capacity" });
     let wide = match is_crowded {
@@ -217,6 +192,30 @@ fn worker_card(world: &World<Node>, node: NodeId) -> Part {
         }
     }
     .into_node_part(node)
+}
+
+/// Returns a server's queue, drawn as dots.
+fn queue_dots(node: NodeId, worker: &Worker, capacity: u64) -> Places {
+    const MAX_QUEUE_DOTS: u64 = 60;
+    let waiting = worker.queued_requests;
+    let each = capacity.div_ceil(MAX_QUEUE_DOTS);
+    let dot = |index: u64| Dot {
+        key: Key("waiting", u64::from(node.number()) << 16 | index),
+        look: Look::Waits,
+        letter: None,
+        place: index as u32,
+        touch: None,
+    };
+    let dots = Places::bare(
+        (0..waiting / each).map(dot).collect(),
+        match worker.is_restarting {
+            true => "The queue overflowed and is lost".into(),
+            false if each > 1 => format!("{waiting} waiting ({each} per dot), limit {capacity}"),
+            false => format!("{waiting} waiting; it crashes above {capacity}"),
+        },
+    );
+    let (places, limit) = (Some(capacity), Some((capacity, String::new())));
+    Places { kind: PlaceKind::Queue, places, limit, each, across: 17, tone: Tone::Doubt, ..dots }
 }
 
 fn active_active_actions(world: &World<Node>) -> Vec<SuggestedAction> {

@@ -1,6 +1,6 @@
 //! The storage that both servers of a pair write to. It issues epochs and refuses writes with an old epoch.
 
-use faultline_kit::fire;
+use faultline_kit::{NodeRole, fire};
 use faultline_sim::{Cx, NodeId, Time};
 
 use super::message::{Msg, RecordWrite};
@@ -41,6 +41,16 @@ impl Default for StorageDurable {
     }
 }
 
+impl NodeRole<Node> for Storage {
+    fn on_message(&mut self, from: NodeId, msg: Msg, cx: &mut Cx<'_, Node>) {
+        match msg {
+            Msg::Claim { number, replaced } => self.on_claim(from, number, replaced, cx),
+            Msg::Write(write) => self.on_write(from, write, cx),
+            _ => panic!("unexpected message {msg} at {}", cx.me()),
+        }
+    }
+}
+
 impl Storage {
     pub fn start(disk: StorageDurable) -> Storage {
         Storage { disk, last_writer: None, last_refusal: None }
@@ -52,7 +62,7 @@ impl Storage {
         cx.save(StorageDurable { epoch, ..self.disk });
     }
 
-    pub fn on_claim(&mut self, from: NodeId, number: u64, replaced: bool, cx: &mut Cx<'_, Node>) {
+    fn on_claim(&mut self, from: NodeId, number: u64, replaced: bool, cx: &mut Cx<'_, Node>) {
         let (now, silence) = (cx.now(), cx.config().failover_timeout());
         let other =
             self.last_writer.filter(|(writer, at)| *writer != from && now.since(*at) < silence);
@@ -72,7 +82,7 @@ impl Storage {
         cx.send(from, Msg::Epoch { claim: number, epoch, last });
     }
 
-    pub fn on_write(&mut self, from: NodeId, write: RecordWrite, cx: &mut Cx<'_, Node>) {
+    fn on_write(&mut self, from: NodeId, write: RecordWrite, cx: &mut Cx<'_, Node>) {
         let seen = self.disk.epoch;
         if write.epoch < seen && cx.config().is_fencing_enabled() {
             self.last_refusal = Some(RefusedWrite { from, epoch: write.epoch, at: cx.now() });

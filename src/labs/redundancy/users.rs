@@ -2,7 +2,7 @@
 
 use std::collections::VecDeque;
 
-use faultline_kit::fire;
+use faultline_kit::{NodeRole, fire};
 use faultline_sim::{Cx, NodeId, Span, Time, exactly};
 
 use super::message::{Msg, RequestGroup, Timer};
@@ -53,13 +53,26 @@ pub struct RequestCounts {
     pub failed: u64,
 }
 
+impl NodeRole<Node> for Users {
+    fn on_message(&mut self, _: NodeId, msg: Msg, cx: &mut Cx<'_, Node>) {
+        match msg {
+            Msg::Answers { server, group } => self.on_answers(server, group, cx),
+            _ => panic!("unexpected message {msg} at {}", cx.me()),
+        }
+    }
+
+    fn on_timer(&mut self, _: Timer, cx: &mut Cx<'_, Node>) {
+        self.send_request_group(cx);
+    }
+}
+
 impl Users {
     pub fn start(cx: &mut Cx<'_, Node>) -> Users {
         cx.set_timer(Timer::Send, exactly(REQUEST_GROUP_INTERVAL));
         Users::default()
     }
 
-    pub fn send_request_group(&mut self, cx: &mut Cx<'_, Node>) {
+    fn send_request_group(&mut self, cx: &mut Cx<'_, Node>) {
         cx.set_timer(Timer::Send, exactly(REQUEST_GROUP_INTERVAL));
         self.request_remainder_millionths += cx.config().rate * REQUEST_GROUP_INTERVAL.us();
         let group = RequestGroup {
@@ -78,12 +91,12 @@ impl Users {
         if let Some(expired) = self.groups.iter().rev().nth(REQUEST_GROUPS_PER_SECOND) {
             self.failed_requests += expired.unanswered_count();
         }
-        fire!(cx, SendRequests, count = group.count);
+        fire!(cx, SendRequests, requests = group.count);
         cx.send(BALANCER, Msg::Requests(group));
     }
 
     /// Records the answers that `server` has given to `group`.
-    pub fn on_answers(&mut self, server: NodeId, group: RequestGroup, cx: &mut Cx<'_, Node>) {
+    fn on_answers(&mut self, server: NodeId, group: RequestGroup, cx: &mut Cx<'_, Node>) {
         let now = cx.now();
         let waits = |sent: &&mut SentRequestGroup| {
             sent.group.number == group.number && now.since(sent.sent_at) < REQUEST_TIMEOUT
@@ -96,9 +109,9 @@ impl Users {
                 );
                 self.newly_answered =
                     Some(RequestGroup { count: group.count.saturating_sub(before), ..group });
-                fire!(cx, GetAnswers, count = group.count);
+                fire!(cx, GetAnswers, requests = group.count);
             }
-            None => fire!(cx, LateAnswers, request_timeout = REQUEST_TIMEOUT),
+            None => fire!(cx, LateAnswers, timeout = REQUEST_TIMEOUT),
         }
     }
 

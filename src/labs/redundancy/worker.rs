@@ -2,10 +2,10 @@
 
 use std::collections::VecDeque;
 
-use faultline_kit::fire;
-use faultline_sim::{Cx, Span, exactly};
+use faultline_kit::{NodeRole, fire};
+use faultline_sim::{Cx, NodeId, Span, exactly};
 
-use super::message::{Msg, RequestGroup, Timer};
+use super::message::{Command, Fault, Msg, RequestGroup, Timer};
 use super::node::{BALANCER, Node};
 use super::rules::reasons;
 
@@ -26,20 +26,59 @@ pub struct Worker {
     pub is_half_speed: bool,
 }
 
+impl NodeRole<Node> for Worker {
+    fn on_message(&mut self, _: NodeId, msg: Msg, cx: &mut Cx<'_, Node>) {
+        match msg {
+            Msg::Check => self.on_health_check(cx),
+            Msg::Requests(group) => self.on_requests(group, cx),
+            _ => panic!("unexpected message {msg} at {}", cx.me()),
+        }
+    }
+
+    fn on_timer(&mut self, timer: Timer, cx: &mut Cx<'_, Node>) {
+        match timer {
+            Timer::Work => self.finish_request_group(cx),
+            Timer::Start => self.finish_restart(cx),
+            _ => panic!("unexpected timer {timer} at {}", cx.me()),
+        }
+    }
+
+    fn on_command(&mut self, _: Command, cx: &mut Cx<'_, Node>) {
+        if !self.is_half_speed {
+            return fire!(cx, NothingToMend);
+        }
+        self.is_half_speed = false;
+        fire!(cx, Mend);
+    }
+
+    fn on_fault(&mut self, _: Fault, cx: &mut Cx<'_, Node>) {
+        self.is_half_speed = true;
+        fire!(cx, SlowDown, speed = self.requests_per_second(cx.config().capacity));
+    }
+
+    fn has_active_fault(&self) -> bool {
+        self.is_half_speed
+    }
+
+    fn overloaded(&self) -> bool {
+        self.is_restarting
+    }
+}
+
 impl Worker {
     /// Returns the number of requests that this server can answer per second.
     pub fn requests_per_second(&self, capacity: u64) -> u64 {
         if self.is_half_speed { capacity / 2 } else { capacity }
     }
 
-    pub fn on_health_check(&self, cx: &mut Cx<'_, Node>) {
+    fn on_health_check(&self, cx: &mut Cx<'_, Node>) {
         match self.is_restarting {
             true => fire!(cx, NoProcess),
             false => cx.send(BALANCER, Msg::Ready(true)),
         }
     }
 
-    pub fn on_requests(&mut self, group: RequestGroup, cx: &mut Cx<'_, Node>) {
+    fn on_requests(&mut self, group: RequestGroup, cx: &mut Cx<'_, Node>) {
         if self.is_restarting {
             return fire!(cx, NoProcess);
         }
@@ -56,7 +95,7 @@ impl Worker {
             cx.set_timer(Timer::Start, RESTART_TIME);
             return fire!(cx, RunOut, waiting, queue_max);
         }
-        fire!(cx, TakeRequests, queued_requests = self.queued_requests);
+        fire!(cx, TakeRequests, queued = self.queued_requests);
         self.queued_groups.push_back(group);
         self.queued_requests += group.count;
         self.is_falling_behind |= self.queued_requests * 2 > queue_max;
@@ -72,18 +111,18 @@ impl Worker {
     }
 
     /// Answers the oldest group of requests and starts work on the next group.
-    pub fn finish_request_group(&mut self, cx: &mut Cx<'_, Node>) {
+    fn finish_request_group(&mut self, cx: &mut Cx<'_, Node>) {
         let Some(group) = self.queued_groups.pop_front() else { return };
         self.queued_requests -= group.count;
         self.is_falling_behind &= self.queued_requests * 4 > cx.config().capacity;
-        fire!(cx, AnswerRequests, queued_requests = self.queued_requests);
+        fire!(cx, AnswerRequests, queued = self.queued_requests);
         cx.send(BALANCER, Msg::Answers { server: cx.me(), group });
         if let Some(next) = self.queued_groups.front() {
             self.start_request_group(*next, cx);
         }
     }
 
-    pub fn finish_restart(&mut self, cx: &mut Cx<'_, Node>) {
+    fn finish_restart(&mut self, cx: &mut Cx<'_, Node>) {
         self.is_restarting = false;
         fire!(cx, StartAgain);
         cx.send(BALANCER, Msg::Ready(true));
