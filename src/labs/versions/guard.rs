@@ -1,7 +1,7 @@
 //! The guard between the users and the versions. It acts as a voter or a recovery block, and checks every answer before
 //! the users get it.
 
-use faultline_kit::fire;
+use faultline_kit::{NodeRole, fire};
 use faultline_sim::{Cx, NodeId, exactly};
 
 use super::config::{Config, ToleranceMethod};
@@ -52,6 +52,25 @@ pub enum Decision {
     NoAnswer,
 }
 
+impl NodeRole<Node> for Guard {
+    fn on_message(&mut self, from: NodeId, msg: Msg, cx: &mut Cx<'_, Node>) {
+        match msg {
+            Msg::Request(number, numbers) => self.on_request(number, numbers, cx),
+            Msg::Result(number, answer) => {
+                self.on_result(from, number, VersionAttempt::Answered(answer), cx)
+            }
+            Msg::Exception(number, left) => {
+                self.on_result(from, number, VersionAttempt::Threw(left), cx)
+            }
+            _ => panic!("unexpected message {msg} at {}", cx.me()),
+        }
+    }
+
+    fn on_timer(&mut self, _: Timer, cx: &mut Cx<'_, Node>) {
+        self.on_timeout(cx);
+    }
+}
+
 impl Guard {
     pub fn new(method: ToleranceMethod) -> Guard {
         Guard {
@@ -65,7 +84,7 @@ impl Guard {
         }
     }
 
-    pub fn on_request(&mut self, request: u64, numbers: Numbers, cx: &mut Cx<'_, Node>) {
+    fn on_request(&mut self, request: u64, numbers: Numbers, cx: &mut Cx<'_, Node>) {
         if request <= self.request_id {
             return fire!(cx, OldRequest);
         }
@@ -78,7 +97,7 @@ impl Guard {
         };
         match method {
             ToleranceMethod::Vote => {
-                fire!(cx, AskAll, checkpoint = self.checkpoint);
+                fire!(cx, AskAll, numbers = self.checkpoint);
                 (0..VERSIONS.len()).for_each(|version| self.start_version(version, cx));
             }
             ToleranceMethod::RecoveryBlock => {
@@ -98,7 +117,7 @@ impl Guard {
     }
 
     /// Handles a version's answer or exception.
-    pub fn on_result(
+    fn on_result(
         &mut self,
         from: NodeId,
         request: u64,
@@ -121,7 +140,7 @@ impl Guard {
     }
 
     /// Marks the versions that are still working as timed out, and continues without them.
-    pub fn on_timeout(&mut self, cx: &mut Cx<'_, Node>) {
+    fn on_timeout(&mut self, cx: &mut Cx<'_, Node>) {
         let timeout = cx.config().timeout();
         for (version, node) in VERSIONS.into_iter().enumerate() {
             if self.attempts[version] == VersionAttempt::Working {
@@ -198,11 +217,11 @@ impl Guard {
             fire!(cx, NoTest, node);
             return self.reply(answer, cx);
         }
-        let Some(rejection_reason) = test.rejection_reason(&self.checkpoint, &answer) else {
-            fire!(cx, Accept, answer, description = test.description());
+        let Some(defect) = test.rejection_reason(&self.checkpoint, &answer) else {
+            fire!(cx, Accept, answer, criterion = test.description());
             return self.reply(answer, cx);
         };
-        fire!(cx, Refuse, answer, rejection_reason);
+        fire!(cx, Refuse, answer, defect);
         self.attempts[version] = VersionAttempt::Refused(answer);
         self.try_next_version(version, cx);
     }

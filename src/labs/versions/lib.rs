@@ -97,11 +97,12 @@ mod variants;
 mod version;
 
 use faultline_kit::{
-    Definition, Formula, Lab, LabTopic, Promise, Recipients, Run, Running, Scenario, Setup, Study,
+    Formula, Lab, LabTopic, Promise, Recipients, Run, Running, Scenario, Setup, Study,
 };
 use faultline_sim::{Latency, LinkSettings, Roster, Span, World};
 
 use config::Config;
+use message::{Command, Fault};
 use node::Node;
 use spec::VersionsSpec;
 
@@ -125,17 +126,8 @@ pub static LAB: Lab = Lab {
         .with_effect_delay(Span::from_secs(60))
         .with_actions(&["program", "crash", "pause"])],
     selectors: spec::SELECTORS,
-    commands: &[
-        Definition {
-            name: "sort NUMBERS",
-            means: "Ask for two to eight numbers to be sorted now.",
-        },
-        Definition { name: "mend", means: "Restore the version's own program, without mistakes." },
-    ],
-    faults: &[Definition {
-        name: "program set|text|swaps",
-        means: "The version gets the program of v1, v2 or v3, including its mistakes.",
-    }],
+    commands: Command::DEFINITIONS,
+    faults: Fault::DEFINITIONS,
     targets: &[
         Recipients::with_letter('c', &["sort"]),
         Recipients::with_letter('v', &["mend", "program"]),

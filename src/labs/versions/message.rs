@@ -1,11 +1,10 @@
-//! Messages, timers and commands.
+//! Messages, timers, commands and faults.
 
 use std::fmt;
-use std::str::FromStr;
 
-use faultline_kit::Message;
+use faultline_kit::{Message, Syntax};
 
-use super::programs::Numbers;
+use super::programs::{Numbers, Program};
 
 /// The lab's messages. Each carries the sequence number of the request that it belongs to.
 #[derive(Clone, Debug, PartialEq, Eq, Hash, Message)]
@@ -63,25 +62,20 @@ impl fmt::Display for Timer {
     }
 }
 
-#[derive(Clone, Debug, PartialEq, Eq)]
+/// The lab's commands.
+#[derive(Clone, Debug, PartialEq, Eq, Syntax)]
 pub enum Command {
-    /// Makes the users request these numbers now.
+    /// Ask for two to eight numbers to be sorted now.
+    #[syntax("sort NUMBERS")]
     Sort(Numbers),
-    /// Removes all bugs from a version.
+    /// Restore the version's own program, without mistakes.
     Mend,
 }
 
-impl FromStr for Command {
-    type Err = String;
-
-    fn from_str(text: &str) -> Result<Command, String> {
-        match text.split_once(' ') {
-            Some(("sort", numbers)) => numbers.parse().map(Command::Sort),
-            None if text == "mend" => Ok(Command::Mend),
-            _ => Err(format!(
-                "there is no command `{text}`; the users accept `sort 4 2 7 4`, and a version \
-                 accepts `mend`"
-            )),
-        }
-    }
+/// The lab's faults.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Syntax)]
+pub enum Fault {
+    /// The version gets the program of v1, v2 or v3, including its mistakes.
+    #[syntax("program set|text|swaps")]
+    Program(Program),
 }

@@ -1,10 +1,11 @@
 //! The lab's node type, which dispatches events to the users, the guard and the versions.
 
+use faultline_kit::roles;
 use faultline_sim::{Cx, Field, Look, NodeId, NodeView, Protocol, StepIndex};
 
 use super::config::{Config, ToleranceMethod};
-use super::guard::{Decision, Guard, VersionAttempt};
-use super::message::{Command, Msg, Timer};
+use super::guard::{Decision, Guard};
+use super::message::{Command, Fault, Msg, Timer};
 use super::programs::Program;
 use super::rules::Rule;
 use super::users::Users;
@@ -43,8 +44,7 @@ impl Protocol for Node {
     type Command = Command;
 
     const TIMEOUTS: &'static [&'static str] = &["give-up", "wait"];
-    /// A fault installs a program together with its bugs.
-    type Fault = Program;
+    type Fault = Fault;
     type Durable = Durable;
     type Rule = Rule;
 
@@ -59,52 +59,7 @@ impl Protocol for Node {
         }
     }
 
-    fn on_message(&mut self, from: NodeId, msg: Msg, cx: &mut Cx<'_, Node>) {
-        match (self, msg) {
-            (Node::Users(users), Msg::Answer(number, answer)) => {
-                users.on_answer(number, Some(answer), cx);
-            }
-            (Node::Users(users), Msg::Sorry(number)) => users.on_answer(number, None, cx),
-            (Node::Guard(guard), Msg::Request(number, numbers)) => {
-                guard.on_request(number, numbers, cx);
-            }
-            (Node::Guard(guard), Msg::Result(number, answer)) => {
-                guard.on_result(from, number, VersionAttempt::Answered(answer), cx);
-            }
-            (Node::Guard(guard), Msg::Exception(number, left)) => {
-                guard.on_result(from, number, VersionAttempt::Threw(left), cx);
-            }
-            (Node::Version(version), Msg::Sort { request, numbers, middle }) => {
-                version.on_sort(request, numbers, middle, cx);
-            }
-            (_, msg) => panic!("unexpected message {msg} at {}", cx.me()),
-        }
-    }
-
-    fn on_timer(&mut self, timer: Timer, cx: &mut Cx<'_, Node>) {
-        match (self, timer) {
-            (Node::Users(users), Timer::Ask) => users.send_next_request(cx),
-            (Node::Users(users), Timer::GiveUp) => users.on_timeout(cx),
-            (Node::Guard(guard), Timer::Wait) => guard.on_timeout(cx),
-            (Node::Version(version), Timer::Work) => version.finish_task(cx),
-            (_, timer) => panic!("{} has no timer {timer}", cx.me()),
-        }
-    }
-
-    fn on_command(&mut self, command: Command, cx: &mut Cx<'_, Node>) {
-        match (self, command) {
-            (Node::Users(users), Command::Sort(numbers)) => users.send_request(numbers, cx),
-            (Node::Version(version), Command::Mend) => version.remove_bugs(cx),
-            (_, command) => panic!("{} does not understand {command:?}", cx.me()),
-        }
-    }
-
-    fn on_fault(&mut self, program: Program, cx: &mut Cx<'_, Node>) {
-        match self {
-            Node::Version(version) => version.install_buggy_program(program, cx),
-            Node::Users(_) | Node::Guard(_) => panic!("only versions have such a program"),
-        }
-    }
+    roles!(Users, Guard, Version);
 
     fn accepts_command(me: NodeId, command: &Command) -> Result<(), String> {
         match (command, me.letter()) {
@@ -114,21 +69,15 @@ impl Protocol for Node {
         }
     }
 
-    fn accepts_fault(me: NodeId, _program: &Program) -> Result<(), String> {
+    fn accepts_fault(me: NodeId, _fault: &Fault) -> Result<(), String> {
         match me.letter() {
             'v' => Ok(()),
             _ => Err(format!("{me} does not sort; v1, v2 and v3 do")),
         }
     }
 
-    fn is_dormant(_program: &Program) -> bool {
+    fn is_dormant(_fault: &Fault) -> bool {
         true
-    }
-
-    /// Returns true for a version whose last answer was wrong. Such a version counts as impaired, so it is not a false
-    /// alarm if the guard suspects that version.
-    fn overloaded(&self) -> bool {
-        matches!(self, Node::Version(version) if version.last_answer_was_wrong)
     }
 
     fn view(&self) -> NodeView {

@@ -113,15 +113,6 @@ impl Program {
         }
     }
 
-    /// Returns the name of the fault that installs this program.
-    pub fn fault_name(self) -> &'static str {
-        match self {
-            Program::Set => "program set",
-            Program::Text => "program text",
-            Program::Swaps => "program swaps",
-        }
-    }
-
     /// Returns a short description of the program's bug.
     pub fn bug_description(self) -> &'static str {
         match self {
@@ -173,13 +164,23 @@ fn read_numbers_without_signs(numbers: &Numbers) -> Vec<i16> {
     numbers.as_slice().iter().map(|number| number.abs()).collect()
 }
 
+impl fmt::Display for Program {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        f.write_str(match self {
+            Program::Set => "set",
+            Program::Text => "text",
+            Program::Swaps => "swaps",
+        })
+    }
+}
+
 impl FromStr for Program {
     type Err = String;
 
     fn from_str(text: &str) -> Result<Program, String> {
-        let program = Program::ALL.into_iter().find(|program| program.fault_name() == text);
+        let program = Program::ALL.into_iter().find(|program| program.to_string() == text);
         program.ok_or_else(|| {
-            format!("there is no fault `{text}`; there are `program set`, `program text` and `program swaps`")
+            format!("there is no program `{text}`; there are `set`, `text` and `swaps`")
         })
     }
 }

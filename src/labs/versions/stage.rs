@@ -11,6 +11,7 @@ use faultline_sim::{Condition, Input, NodeId, RequestLog, Span, World};
 use super::LAB;
 use super::config::{AcceptanceTest, Config, FailureMode, ToleranceMethod};
 use super::guard::{Decision, Guard, VersionAttempt};
+use super::message::Fault;
 use super::node::{GUARD, Node, USERS, VERSIONS, initial_program, version_index};
 use super::programs::Numbers;
 use super::spec::{RequestResult, Tally, guard_state, is_correct, users_state, version_state};
@@ -93,7 +94,7 @@ fn action_with_request(label: impl Into<String>, mut inputs: Vec<Input>) -> Sugg
 
 /// Returns the input that installs the program of version `source`, with its bugs, on `node`.
 fn install_program_input(node: NodeId, source: NodeId) -> Input {
-    Input::Fault(node, initial_program(source).fault_name().into())
+    Input::Fault(node, Fault::Program(initial_program(source)).to_string())
 }
 
 fn number_cells(name: &'static str, numbers: &Numbers, tone: Tone, text: &str) -> Part {
@@ -159,63 +160,8 @@ impl StageBuilder<'_> {
             _ => number_cells("asked", &self.guard.checkpoint, Tone::Plain, "To be sorted"),
         };
         let input = asked.key;
-        let (mut units, mut wires) = (Vec::new(), Vec::new());
-        for node in VERSIONS {
-            let (numbers, tone, verdict) = self.version_verdict(version_index(node));
-            let name = ["answer 1", "answer 2", "answer 3"][version_index(node)];
-            let answer = numbers.map_or_else(
-                || self.empty_cells(name),
-                |it| {
-                    number_cells(
-                        name,
-                        it,
-                        if tone == Tone::Good { Tone::Special } else { Tone::Plain },
-                        "",
-                    )
-                },
-            );
-            let mut unit = version_card(self.world, node)
-                .corner(answer)
-                .tone(if tone == Tone::Bad { Tone::Bad } else { Tone::Plain });
-            let is_asked = self.guard.attempts[version_index(node)] != VersionAttempt::NotStarted;
-            let inputs = &self.guard.inputs[version_index(node)];
-            if !self.is_vote() && is_asked && *inputs != self.guard.checkpoint {
-                unit.children
-                    .push(Part::note(format!("Got the damaged input {inputs}"), Tone::Bad));
-            }
-            if tone == Tone::Bad {
-                unit.children.push(Part::note(capitalized(&verdict), Tone::Bad).only(
-                    if self.is_vote() {
-                        VisibilityCondition::Upright
-                    } else {
-                        VisibilityCondition::Revealed
-                    },
-                ));
-            }
-            units.push(unit.into_node_part(node));
-            let asking = if is_asked && self.is_connected(node) {
-                (Stroke::Line, Tone::Special)
-            } else {
-                (Stroke::Dashed, Tone::Quiet)
-            };
-            wires.push(Wire::new(input, node, asking.0, asking.1));
-            wires.push(
-                match tone {
-                    Tone::Good if self.is_connected(node) => {
-                        Wire::new(node, GUARD, Stroke::Line, Tone::Special)
-                    }
-                    Tone::Bad if self.is_vote() => {
-                        Wire::new(node, GUARD, Stroke::Dashed, Tone::Bad)
-                            .reply_label(capitalized(&verdict))
-                    }
-                    Tone::Bad => {
-                        Wire::new(node, GUARD, Stroke::Dashed, Tone::Bad).sign(Sign::Wrong)
-                    }
-                    _ => Wire::new(node, GUARD, Stroke::Dashed, Tone::Quiet),
-                }
-                .link(node, GUARD),
-            );
-        }
+        let units = VERSIONS.map(|node| self.answer_card(node)).into();
+        let wires = VERSIONS.into_iter().flat_map(|node| self.version_wires(input, node));
         let (checker, result) = (self.checker_figure(), self.user_result_part());
         let end = Part::side_by_side(vec![checker.clone(), result.clone()])
             .only(VisibilityCondition::Upright);
@@ -232,8 +178,68 @@ impl StageBuilder<'_> {
             .only(VisibilityCondition::Wide);
         [Part::along(row), out]
             .into_iter()
-            .chain(wires.into_iter().map(|wire| wire.into_part().only(VisibilityCondition::Wide)))
+            .chain(wires.map(|wire| wire.into_part().only(VisibilityCondition::Wide)))
             .collect()
+    }
+
+    /// Returns a version's card with its answer.
+    fn answer_card(&self, node: NodeId) -> Part {
+        let (numbers, tone, verdict) = self.version_verdict(version_index(node));
+        let name = ["answer 1", "answer 2", "answer 3"][version_index(node)];
+        let answer = numbers.map_or_else(
+            || self.empty_cells(name),
+            |it| {
+                number_cells(
+                    name,
+                    it,
+                    if tone == Tone::Good { Tone::Special } else { Tone::Plain },
+                    "",
+                )
+            },
+        );
+        let mut unit = version_card(self.world, node).corner(answer).tone(if tone == Tone::Bad {
+            Tone::Bad
+        } else {
+            Tone::Plain
+        });
+        let is_asked = self.guard.attempts[version_index(node)] != VersionAttempt::NotStarted;
+        let inputs = &self.guard.inputs[version_index(node)];
+        if !self.is_vote() && is_asked && *inputs != self.guard.checkpoint {
+            unit.children.push(Part::note(format!("Got the damaged input {inputs}"), Tone::Bad));
+        }
+        if tone == Tone::Bad {
+            unit.children.push(Part::note(capitalized(&verdict), Tone::Bad).only(
+                if self.is_vote() {
+                    VisibilityCondition::Upright
+                } else {
+                    VisibilityCondition::Revealed
+                },
+            ));
+        }
+        unit.into_node_part(node)
+    }
+
+    /// Returns the wires from the input to a version, and from that version to the guard.
+    fn version_wires(&self, input: Key, node: NodeId) -> [Wire; 2] {
+        let (_, tone, verdict) = self.version_verdict(version_index(node));
+        let is_asked = self.guard.attempts[version_index(node)] != VersionAttempt::NotStarted;
+        let asking = if is_asked && self.is_connected(node) {
+            (Stroke::Line, Tone::Special)
+        } else {
+            (Stroke::Dashed, Tone::Quiet)
+        };
+        let request = Wire::new(input, node, asking.0, asking.1);
+        let reply = match tone {
+            Tone::Good if self.is_connected(node) => {
+                Wire::new(node, GUARD, Stroke::Line, Tone::Special)
+            }
+            Tone::Bad if self.is_vote() => {
+                Wire::new(node, GUARD, Stroke::Dashed, Tone::Bad).reply_label(capitalized(&verdict))
+            }
+            Tone::Bad => Wire::new(node, GUARD, Stroke::Dashed, Tone::Bad).sign(Sign::Wrong),
+            _ => Wire::new(node, GUARD, Stroke::Dashed, Tone::Quiet),
+        };
+        [request, reply.link(node, GUARD)]
     }
 
     /// Returns the figure of the voter or of the acceptance test, showing its decision.

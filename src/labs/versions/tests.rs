@@ -5,6 +5,7 @@ use faultline_sim::{Input, Span, Time};
 
 use super::LAB;
 use super::config::{AcceptanceTest, Config};
+use super::message::Fault;
 use super::node::{GUARD, USERS, VERSIONS, initial_program};
 
 fn setup(params: &[(&str, u64)]) -> Setup {
@@ -20,7 +21,7 @@ fn start_with_faulty_versions(setup: &Setup) -> Box<dyn Run> {
     let mut run = setup.start().expect("the setup is valid");
     run_until(run.as_mut(), Time(1));
     for node in VERSIONS {
-        run.apply(&Input::Fault(node, initial_program(node).fault_name().into()))
+        run.apply(&Input::Fault(node, Fault::Program(initial_program(node)).to_string()))
             .expect("a version accepts this fault");
     }
     run

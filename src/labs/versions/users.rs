@@ -1,9 +1,9 @@
 //! The users, who request one sort at a time.
 
-use faultline_kit::fire;
-use faultline_sim::{Cx, Span, exactly};
+use faultline_kit::{NodeRole, fire};
+use faultline_sim::{Cx, NodeId, Span, exactly};
 
-use super::message::{Msg, Timer};
+use super::message::{Command, Msg, Timer};
 use super::node::{GUARD, Node};
 use super::programs::{Numbers, generate_request};
 use super::rules::reasons;
@@ -29,6 +29,30 @@ pub struct FinishedRequest {
     pub answer: Option<Numbers>,
 }
 
+impl NodeRole<Node> for Users {
+    fn on_message(&mut self, _: NodeId, msg: Msg, cx: &mut Cx<'_, Node>) {
+        match msg {
+            Msg::Answer(number, answer) => self.on_answer(number, Some(answer), cx),
+            Msg::Sorry(number) => self.on_answer(number, None, cx),
+            _ => panic!("unexpected message {msg} at {}", cx.me()),
+        }
+    }
+
+    fn on_timer(&mut self, timer: Timer, cx: &mut Cx<'_, Node>) {
+        match timer {
+            Timer::Ask => self.send_next_request(cx),
+            Timer::GiveUp => self.on_timeout(cx),
+            _ => panic!("unexpected timer {timer} at {}", cx.me()),
+        }
+    }
+
+    fn on_command(&mut self, command: Command, cx: &mut Cx<'_, Node>) {
+        if let Command::Sort(numbers) = command {
+            self.send_request(numbers, cx);
+        }
+    }
+}
+
 impl Users {
     pub fn start(cx: &mut Cx<'_, Node>) -> Users {
         cx.set_timer(Timer::Ask, exactly(cx.config().pause.min(FIRST_REQUEST_DELAY)));
@@ -37,14 +61,14 @@ impl Users {
     }
 
     /// Generates and sends the next request.
-    pub fn send_next_request(&mut self, cx: &mut Cx<'_, Node>) {
+    fn send_next_request(&mut self, cx: &mut Cx<'_, Node>) {
         let (errs, common) = (cx.config().errs, cx.config().common);
         let drawn = &mut self.rng_position;
         let numbers = generate_request(errs, common, &mut |below| cx.pick_for_users(drawn, below));
         self.send_request(numbers, cx);
     }
 
-    pub fn send_request(&mut self, numbers: Numbers, cx: &mut Cx<'_, Node>) {
+    fn send_request(&mut self, numbers: Numbers, cx: &mut Cx<'_, Node>) {
         let number = cx.unique();
         fire!(cx, Ask, numbers);
         cx.send(GUARD, Msg::Request(number, numbers.clone()));
@@ -53,7 +77,7 @@ impl Users {
         cx.set_timer(Timer::GiveUp, exactly(cx.config().request_timeout()));
     }
 
-    pub fn on_answer(&mut self, number: u64, answer: Option<Numbers>, cx: &mut Cx<'_, Node>) {
+    fn on_answer(&mut self, number: u64, answer: Option<Numbers>, cx: &mut Cx<'_, Node>) {
         if self.pending.as_ref().is_none_or(|(open, _)| *open != number) {
             return fire!(cx, LateAnswer);
         }
@@ -64,9 +88,8 @@ impl Users {
         self.finish_request(answer, cx);
     }
 
-    pub fn on_timeout(&mut self, cx: &mut Cx<'_, Node>) {
-        let request_timeout = cx.config().request_timeout();
-        fire!(cx, GiveUp, request_timeout);
+    fn on_timeout(&mut self, cx: &mut Cx<'_, Node>) {
+        fire!(cx, GiveUp, timeout = cx.config().request_timeout());
         self.finish_request(None, cx);
     }
 
