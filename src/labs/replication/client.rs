@@ -1,11 +1,11 @@
 //! A client, which sends its users' writes in batches, one batch at a time, and performs quorum reads.
 
-use faultline_kit::fire;
+use faultline_kit::{NodeRole, fire};
 use faultline_sim::{Cx, NodeId, Span, exactly};
 
 use super::config::{Config, RETRIES_MAX};
 use super::log::Version;
-use super::message::{Command, Msg, RequestId, Timer};
+use super::message::{Command, Msg, ReplicaList, RequestId, Timer};
 use super::node::{Durable, Node};
 use super::rules::reasons;
 use super::variants::Flaw;
@@ -65,6 +65,61 @@ pub struct ReadAttempt {
     retries: u64,
 }
 
+impl NodeRole<Node> for Client {
+    fn on_message(&mut self, from: NodeId, msg: Msg, cx: &mut Cx<'_, Node>) {
+        match msg {
+            Msg::Has(version) => self.on_put_ack(from, version, cx),
+            Msg::Written { request, version } => {
+                self.on_primary_confirmation(from, request, version, cx)
+            }
+            Msg::Value { request, version } => self.on_read_reply(from, request, version, cx),
+            _ => panic!("unexpected message {msg} at {}", cx.me()),
+        }
+    }
+
+    fn on_timer(&mut self, timer: Timer, cx: &mut Cx<'_, Node>) {
+        match timer {
+            Timer::Write => {
+                cx.set_timer(Timer::Write, exactly(cx.config().write));
+                self.queued_writes += cx.config().batch;
+                self.send_queued_writes(cx);
+            }
+            Timer::Read => {
+                cx.set_timer(Timer::Read, exactly(cx.config().read));
+                self.start_read(Vec::new(), cx);
+            }
+            Timer::WriteAgain => self.retry_write(cx),
+            Timer::ReadAgain => self.retry_read(cx),
+            Timer::Spread => self.propagate_write(cx),
+            Timer::Ship | Timer::ShipAgain | Timer::Beat | Timer::Silence | Timer::Collect => {
+                panic!("a client sets no such timer")
+            }
+        }
+    }
+
+    fn on_command(&mut self, command: Command, cx: &mut Cx<'_, Node>) {
+        match command {
+            Command::Write => {
+                self.queued_writes += cx.config().batch;
+                self.send_queued_writes(cx);
+            }
+            Command::Read => {
+                self.latest_read = None;
+                self.start_read(Vec::new(), cx);
+            }
+            Command::ReadFrom(ReplicaList(named)) => {
+                let existing: Vec<NodeId> =
+                    cx.all('n').iter().copied().filter(|it| named.contains(it)).collect();
+                if existing.len() < named.len() {
+                    return fire!(cx, NoSuchReplica, last = cx.config().replicas);
+                }
+                self.latest_read = None;
+                self.start_read(existing, cx);
+            }
+        }
+    }
+}
+
 impl Client {
     pub fn start(durable: ClientDurable, cx: &mut Cx<'_, Node>) -> Client {
         let Config { write, read, .. } = *cx.config();
@@ -100,51 +155,13 @@ impl Client {
         write || read
     }
 
-    pub fn on_command(&mut self, command: Command, cx: &mut Cx<'_, Node>) {
-        match command {
-            Command::Write => {
-                self.queued_writes += cx.config().batch;
-                self.send_queued_writes(cx);
-            }
-            Command::Read(named) => {
-                let existing: Vec<NodeId> =
-                    cx.all('n').iter().copied().filter(|it| named.contains(it)).collect();
-                if existing.len() < named.len() {
-                    return fire!(cx, NoSuchReplica, last = cx.config().replicas);
-                }
-                self.latest_read = None;
-                self.start_read(existing, cx);
-            }
-        }
-    }
-
-    pub fn on_timer(&mut self, timer: Timer, cx: &mut Cx<'_, Node>) {
-        match timer {
-            Timer::Write => {
-                cx.set_timer(Timer::Write, exactly(cx.config().write));
-                self.queued_writes += cx.config().batch;
-                self.send_queued_writes(cx);
-            }
-            Timer::Read => {
-                cx.set_timer(Timer::Read, exactly(cx.config().read));
-                self.start_read(Vec::new(), cx);
-            }
-            Timer::WriteAgain => self.retry_write(cx),
-            Timer::ReadAgain => self.retry_read(cx),
-            Timer::Spread => self.propagate_write(cx),
-            Timer::Ship | Timer::ShipAgain | Timer::Beat | Timer::Silence | Timer::Collect => {
-                panic!("a client sets no such timer")
-            }
-        }
-    }
-
     // ---- Writing ----
 
     /// Sends the queued writes, unless the previous batch is still unconfirmed.
     fn send_queued_writes(&mut self, cx: &mut Cx<'_, Node>) {
         let queued = self.queued_writes;
         if self.latest_write.as_ref().is_some_and(|write| !write.is_confirmed) {
-            return fire!(cx, OneAtATime, queued);
+            return fire!(cx, OneAtATime::Write, queued);
         }
         self.queued_writes = 0;
         let request = cx.unique();
@@ -175,7 +192,7 @@ impl Client {
         write.acked_by.clear();
         let some =
             random_replicas(cx.config().effective_write_quorum(), &mut self.rng_position, cx);
-        fire!(cx, PutToSome, version, count = some.len());
+        fire!(cx, PutToSome, version, quorum = some.len());
         some.into_iter().for_each(|replica| cx.send(replica, Msg::Put(version)));
         if !self.is_propagation_pending {
             self.is_propagation_pending = true;
@@ -188,7 +205,7 @@ impl Client {
         self.is_propagation_pending = false;
         let Some(WriteAttempt { version, acked_by: has, .. }) = &self.latest_write else { return };
         let (version, has) = (*version, has.clone());
-        fire!(cx, PutToRest, version, count = has.len());
+        fire!(cx, PutToRest, version, acks = has.len());
         let others: Vec<NodeId> =
             cx.all('n').iter().copied().filter(|it| !has.contains(it)).collect();
         others.into_iter().for_each(|replica| cx.send(replica, Msg::Put(version)));
@@ -205,14 +222,14 @@ impl Client {
             false => Msg::Put(version),
         };
         let waited = cx.config().write_retry_timeout();
-        fire!(cx, AskAll, waited);
+        fire!(cx, AskAll::Write, waited);
         send_to_all(&message, cx);
         cx.set_timer(Timer::WriteAgain, exactly(waited));
     }
 
     /// Handles a replica's report of its newest version. The report serves as the acknowledgement of a write or a read
     /// repair.
-    pub fn on_put_ack(&mut self, from: NodeId, version: Version, cx: &mut Cx<'_, Node>) {
+    fn on_put_ack(&mut self, from: NodeId, version: Version, cx: &mut Cx<'_, Node>) {
         self.highest_write_number = self.highest_write_number.max(version.number);
         self.record_repair_ack(from, version, cx);
         let Some(write) = &mut self.latest_write else { return };
@@ -225,19 +242,18 @@ impl Client {
             match write.is_confirmed {
                 true => {}
                 false if has < needs => {
-                    fire!(cx, WaitForMore, has, needs, version);
+                    fire!(cx, WaitForMore::Write, has, needs, version);
                 }
                 false => self.on_write_confirmed(version, cx),
             }
         } else if !write.is_confirmed && version.number >= write.version.number {
-            let own = write.version;
-            fire!(cx, NumberAnew, from, version, own);
+            fire!(cx, NumberAnew, from, version, own = write.version);
             self.send_quorum_write(cx);
         }
     }
 
     /// Handles a primary's confirmation of a write.
-    pub fn on_primary_confirmation(
+    fn on_primary_confirmation(
         &mut self,
         from: NodeId,
         request: RequestId,
@@ -247,10 +263,9 @@ impl Client {
         let waits = |write: &WriteAttempt| write.request == request && !write.is_confirmed;
         let epoch = self.durable.newest_seen.epoch;
         if !self.latest_write.as_ref().is_some_and(waits) || version.epoch < epoch {
-            let of = version.epoch;
-            return match of < epoch {
-                true => fire!(cx, IgnoreOldAnswer, of, epoch),
-                false => fire!(cx, IgnoreOldAnswer::Case2),
+            return match version.epoch < epoch {
+                true => fire!(cx, IgnoreOldAnswer::OldEpoch, answer_epoch = version.epoch, epoch),
+                false => fire!(cx, IgnoreOldAnswer::WriteConfirmed),
             };
         }
         self.presumed_primary = from;
@@ -278,7 +293,7 @@ impl Client {
     /// Starts a read from the `named` replicas, or from R random replicas if `named` is empty.
     fn start_read(&mut self, named: Vec<NodeId>, cx: &mut Cx<'_, Node>) {
         if self.latest_read.as_ref().is_some_and(|read| read.result.is_none()) {
-            return fire!(cx, OneAtATime::Case2);
+            return fire!(cx, OneAtATime::Read);
         }
         let asked = match named[..] {
             [] => random_replicas(cx.config().effective_read_quorum(), &mut self.rng_position, cx),
@@ -310,12 +325,12 @@ impl Client {
         };
         let needs = read.required_answers;
         let waited = cx.config().retry;
-        fire!(cx, AskAll::Case2, has, needs, waited);
+        fire!(cx, AskAll::Read, has, needs, waited);
         send_to_all(&message, cx);
         cx.set_timer(Timer::ReadAgain, exactly(waited));
     }
 
-    pub fn on_read_reply(
+    fn on_read_reply(
         &mut self,
         from: NodeId,
         request: RequestId,
@@ -327,13 +342,13 @@ impl Client {
             read.request == request && read.result.is_none() && read.read_repair.is_none()
         };
         let Some(read) = self.latest_read.as_mut().filter(waits) else {
-            return fire!(cx, IgnoreOldAnswer::Case3);
+            return fire!(cx, IgnoreOldAnswer::ReadComplete);
         };
         read.answers.retain(|(replica, _)| *replica != from);
         read.answers.push((from, version));
         let (has, needs) = (read.answers.len(), read.required_answers);
         if has < needs {
-            return fire!(cx, WaitForMore::Case2, has, needs);
+            return fire!(cx, WaitForMore::Read, has, needs);
         }
         let newest = read.answers.iter().map(|(_, version)| *version).max().unwrap_or_default();
         let known = self.durable.newest_seen;
@@ -354,7 +369,7 @@ impl Client {
         if !cx.config().repair || cx.config().primary || outdated.is_empty() {
             return self.finish_read(newest, cx);
         }
-        fire!(cx, ReadRepair, count = outdated.len());
+        fire!(cx, ReadRepair, outdated = outdated.len());
         outdated
             .into_iter()
             .for_each(|(replica, _): &(NodeId, Version)| cx.send(*replica, Msg::Put(newest)));
@@ -384,12 +399,11 @@ impl Client {
 
     fn finish_read(&mut self, newest: Version, cx: &mut Cx<'_, Node>) {
         let Some(read) = &mut self.latest_read else { return };
-        let has = read.answers.len();
         read.result = Some(newest);
         self.durable.newest_seen = self.durable.newest_seen.max(newest);
         cx.save(Durable::Client(self.durable));
         cx.cancel_timer(Timer::ReadAgain);
-        fire!(cx, TakeNewest, has, newest);
+        fire!(cx, TakeNewest, answers = read.answers.len(), newest);
     }
 }
 

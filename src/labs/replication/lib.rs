@@ -86,12 +86,12 @@ mod tests;
 mod variants;
 
 use faultline_kit::{
-    Assumption, Definition, Formula, Lab, LabTopic, Promise, Recipients, Run, Running, Scenario,
-    Setup, Study,
+    Assumption, Formula, Lab, LabTopic, Promise, Recipients, Run, Running, Scenario, Setup, Study,
 };
 use faultline_sim::{Roster, Span, World};
 
 use config::Config;
+use message::Command;
 use node::Node;
 use spec::ReplicationSpec;
 
@@ -118,11 +118,7 @@ pub static LAB: Lab = Lab {
         Promise::new("Lose a confirmed write", "nothing-lost").relying_on(Assumption::DisksSurvive),
     ],
     selectors: spec::SELECTORS,
-    commands: &[
-        Definition { name: "write", means: "Write something now." },
-        Definition { name: "read", means: "Read now, from randomly chosen replicas." },
-        Definition { name: "read SERVERS", means: "Read now from these replicas." },
-    ],
+    commands: Command::DEFINITIONS,
     targets: &[Recipients::with_letter('c', &["write", "read"])],
     scenarios: SCENARIOS,
     lessons: faultline_kit::lessons! {

@@ -1,7 +1,7 @@
 //! The failover manager, which monitors the primary with heartbeats and promotes another replica if the primary stops
 //! answering.
 
-use faultline_kit::fire;
+use faultline_kit::{NodeRole, fire};
 use faultline_sim::{Cx, NodeId, exactly};
 
 use super::log::Version;
@@ -25,20 +25,17 @@ pub struct Manager {
     pub replica_versions: Vec<(NodeId, Version)>,
 }
 
-impl Manager {
-    pub fn start(saved: Option<PrimaryAssignment>, cx: &mut Cx<'_, Node>) -> Manager {
-        let first = PrimaryAssignment { epoch: 1, primary: Some(NodeId::server(1)) };
-        let mut manager =
-            Manager { assignment: saved.unwrap_or(first), replica_versions: Vec::new() };
-        cx.save(Durable::Manager(manager.assignment));
-        match manager.assignment.primary {
-            Some(_) => manager.monitor_primary(cx),
-            None => manager.request_replica_states(cx),
+impl NodeRole<Node> for Manager {
+    fn on_message(&mut self, from: NodeId, msg: Msg, cx: &mut Cx<'_, Node>) {
+        match msg {
+            Msg::State { epoch, newest } => self.on_replica_state(from, epoch, newest, cx),
+            Msg::Alive { epoch } => self.on_heartbeat_reply(from, epoch, cx),
+            Msg::Resign { epoch } => self.on_resign(from, epoch, cx),
+            _ => panic!("unexpected message {msg} at {}", cx.me()),
         }
-        manager
     }
 
-    pub fn on_timer(&mut self, timer: Timer, cx: &mut Cx<'_, Node>) {
+    fn on_timer(&mut self, timer: Timer, cx: &mut Cx<'_, Node>) {
         match timer {
             Timer::Beat => self.send_heartbeat(cx),
             Timer::Silence => {
@@ -58,9 +55,23 @@ impl Manager {
             | Timer::ShipAgain => panic!("the manager sets no such timer"),
         }
     }
+}
+
+impl Manager {
+    pub fn start(saved: Option<PrimaryAssignment>, cx: &mut Cx<'_, Node>) -> Manager {
+        let first = PrimaryAssignment { epoch: 1, primary: Some(NodeId::server(1)) };
+        let mut manager =
+            Manager { assignment: saved.unwrap_or(first), replica_versions: Vec::new() };
+        cx.save(Durable::Manager(manager.assignment));
+        match manager.assignment.primary {
+            Some(_) => manager.monitor_primary(cx),
+            None => manager.request_replica_states(cx),
+        }
+        manager
+    }
 
     /// Handles a primary's report that it has lost its log.
-    pub fn on_resign(&mut self, from: NodeId, epoch: u64, cx: &mut Cx<'_, Node>) {
+    fn on_resign(&mut self, from: NodeId, epoch: u64, cx: &mut Cx<'_, Node>) {
         if self.assignment == (PrimaryAssignment { epoch, primary: Some(from) }) {
             cx.cancel_timer(Timer::Silence);
             cx.doubt(from);
@@ -89,7 +100,7 @@ impl Manager {
         cx.set_timer(Timer::Collect, exactly(cx.config().heartbeat_interval()));
     }
 
-    pub fn on_replica_state(
+    fn on_replica_state(
         &mut self,
         from: NodeId,
         epoch: u64,
@@ -100,8 +111,8 @@ impl Manager {
         let is_new = !self.replica_versions.iter().any(|(replica, _)| *replica == from);
         if epoch != self.assignment.epoch || self.assignment.primary.is_some() || !is_new {
             return match self.assignment.primary {
-                Some(primary) => fire!(cx, IgnoreLateState, primary),
-                None => fire!(cx, IgnoreLateState::Case2),
+                Some(primary) => fire!(cx, IgnoreLateState::AlreadyChosen, primary),
+                None => fire!(cx, IgnoreLateState::Stale),
             };
         }
         self.replica_versions.push((from, newest));
@@ -121,8 +132,7 @@ impl Manager {
         self.assignment.primary = Some(primary);
         cx.save(Durable::Manager(self.assignment));
         cx.cancel_timer(Timer::Collect);
-        let reports = self.replica_versions.len();
-        fire!(cx, ChoosePrimary, primary, version, reports);
+        fire!(cx, ChoosePrimary, primary, version, reports = self.replica_versions.len());
         self.monitor_primary(cx);
     }
 
@@ -138,7 +148,7 @@ impl Manager {
         cx.set_timer(Timer::Beat, exactly(cx.config().heartbeat_interval()));
     }
 
-    pub fn on_heartbeat_reply(&mut self, from: NodeId, epoch: u64, cx: &mut Cx<'_, Node>) {
+    fn on_heartbeat_reply(&mut self, from: NodeId, epoch: u64, cx: &mut Cx<'_, Node>) {
         if self.assignment == (PrimaryAssignment { epoch, primary: Some(from) }) {
             cx.trust(from);
             cx.set_timer(Timer::Silence, exactly(cx.config().detect));

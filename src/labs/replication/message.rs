@@ -3,7 +3,7 @@
 use std::fmt;
 use std::str::FromStr;
 
-use faultline_kit::Message;
+use faultline_kit::{Message, Syntax};
 use faultline_sim::NodeId;
 
 use super::log::{Log, Version};
@@ -124,30 +124,33 @@ impl fmt::Display for Timer {
     }
 }
 
-/// Commands for a client.
-#[derive(Clone, Debug, PartialEq, Eq)]
+/// The lab's commands.
+#[derive(Clone, Debug, PartialEq, Eq, Syntax)]
 pub enum Command {
+    /// Write something now.
     Write,
-    /// Reads from these replicas, or from R random replicas if the list is empty.
-    Read(Vec<NodeId>),
+    /// Read now, from randomly chosen replicas.
+    Read,
+    /// Read now from these replicas.
+    #[syntax("read SERVERS")]
+    ReadFrom(ReplicaList),
 }
 
-impl FromStr for Command {
+/// Replica ids, separated by spaces in a script.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct ReplicaList(pub Vec<NodeId>);
+
+impl FromStr for ReplicaList {
     type Err = String;
 
-    fn from_str(text: &str) -> Result<Command, String> {
-        let mut words = text.split_whitespace();
-        let (command, rest) = (words.next(), words.collect::<Vec<&str>>());
-        let replicas = rest.iter().map(|word| word.parse::<NodeId>());
-        match (command, replicas.collect::<Result<Vec<NodeId>, String>>()) {
-            (Some("write"), _) if rest.is_empty() => Ok(Command::Write),
-            (Some("read"), Ok(replicas)) => Ok(Command::Read(replicas)),
-            (Some("read"), Err(error)) => Err(error),
-            (_, _) => Err(format!(
-                "there is no command `{text}`; a client accepts `write`, `read` or `read n1 n2` \
-                 (from these replicas)"
-            )),
-        }
+    fn from_str(text: &str) -> Result<ReplicaList, String> {
+        text.split_whitespace().map(str::parse).collect::<Result<_, _>>().map(ReplicaList)
+    }
+}
+
+impl fmt::Display for ReplicaList {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        f.write_str(&self.0.iter().map(NodeId::to_string).collect::<Vec<_>>().join(" "))
     }
 }
 

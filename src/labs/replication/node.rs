@@ -1,6 +1,6 @@
 //! The lab's node type, which dispatches events to the replicas, the failover manager and the clients.
 
-use faultline_kit::Nothing;
+use faultline_kit::{Nothing, roles};
 use faultline_sim::{Cx, Field, LinkSettings, Look, NodeId, NodeView, Protocol, Value};
 
 use super::client::{Client, ClientDurable};
@@ -49,63 +49,7 @@ impl Protocol for Node {
         }
     }
 
-    fn on_message(&mut self, from: NodeId, msg: Msg, cx: &mut Cx<'_, Node>) {
-        match (self, msg) {
-            (Node::Replica(replica), msg) => match msg {
-                Msg::Read(request) => replica.on_read(from, request, cx),
-                Msg::Put(version) => replica.on_put(from, version, cx),
-                Msg::Write { request, count } => replica.on_write(from, request, count, cx),
-                Msg::Log { epoch, log } => replica.on_log(from, epoch, log, cx),
-                Msg::Ack { epoch, number } => replica.on_ack(from, epoch, number, cx),
-                Msg::Fence { epoch } => replica.on_fence(epoch, cx),
-                Msg::Lead { epoch } => replica.on_manager_heartbeat(epoch, cx),
-                Msg::Written { .. }
-                | Msg::Has(_)
-                | Msg::Value { .. }
-                | Msg::State { .. }
-                | Msg::Alive { .. }
-                | Msg::Resign { .. } => panic!("this is never sent to a replica"),
-            },
-            (Node::Manager(manager), Msg::State { epoch, newest }) => {
-                manager.on_replica_state(from, epoch, newest, cx);
-            }
-            (Node::Manager(manager), Msg::Alive { epoch }) => {
-                manager.on_heartbeat_reply(from, epoch, cx)
-            }
-            (Node::Manager(manager), Msg::Resign { epoch }) => manager.on_resign(from, epoch, cx),
-            (Node::Client(client), Msg::Has(version)) => client.on_put_ack(from, version, cx),
-            (Node::Client(client), Msg::Written { request, version }) => {
-                client.on_primary_confirmation(from, request, version, cx);
-            }
-            (Node::Client(client), Msg::Value { request, version }) => {
-                client.on_read_reply(from, request, version, cx);
-            }
-            (Node::Manager(_) | Node::Client(_), _) => {
-                panic!("unexpected message for this node type")
-            }
-        }
-    }
-
-    fn on_timer(&mut self, timer: Timer, cx: &mut Cx<'_, Node>) {
-        match (self, timer) {
-            (Node::Client(client), timer) => client.on_timer(timer, cx),
-            (Node::Manager(manager), timer) => manager.on_timer(timer, cx),
-            (Node::Replica(replica), Timer::Ship) => replica.ship_due_writes(cx),
-            (Node::Replica(replica), Timer::ShipAgain) => replica.resend_log(cx),
-            (Node::Replica(_), _) => panic!("a replica sets no such timer"),
-        }
-    }
-
-    fn on_command(&mut self, command: Command, cx: &mut Cx<'_, Node>) {
-        match self {
-            Node::Client(client) => client.on_command(command, cx),
-            Node::Replica(_) | Node::Manager(_) => panic!("only clients accept commands"),
-        }
-    }
-
-    fn on_fault(&mut self, fault: Nothing, _: &mut Cx<'_, Node>) {
-        match fault {}
-    }
+    roles!(Replica, Manager, Client);
 
     fn accepts_command(me: NodeId, _: &Command) -> Result<(), String> {
         match me.letter() {

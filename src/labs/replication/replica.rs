@@ -3,7 +3,7 @@
 
 use std::collections::VecDeque;
 
-use faultline_kit::fire;
+use faultline_kit::{NodeRole, fire};
 use faultline_sim::{Cx, NodeId, Time, exactly};
 
 use super::log::{Log, Version};
@@ -59,6 +59,34 @@ struct PendingWrite {
 /// Number of unanswered resends after which a replica is suspected.
 const MAX_UNANSWERED_RESENDS: u64 = 4;
 
+impl NodeRole<Node> for Replica {
+    fn on_message(&mut self, from: NodeId, msg: Msg, cx: &mut Cx<'_, Node>) {
+        match msg {
+            Msg::Read(request) => self.on_read(from, request, cx),
+            Msg::Put(version) => self.on_put(from, version, cx),
+            Msg::Write { request, count } => self.on_write(from, request, count, cx),
+            Msg::Log { epoch, log } => self.on_log(from, epoch, log, cx),
+            Msg::Ack { epoch, number } => self.on_ack(from, epoch, number, cx),
+            Msg::Fence { epoch } => self.on_fence(epoch, cx),
+            Msg::Lead { epoch } => self.on_manager_heartbeat(epoch, cx),
+            Msg::Written { .. }
+            | Msg::Has(_)
+            | Msg::Value { .. }
+            | Msg::State { .. }
+            | Msg::Alive { .. }
+            | Msg::Resign { .. } => panic!("this is never sent to a replica"),
+        }
+    }
+
+    fn on_timer(&mut self, timer: Timer, cx: &mut Cx<'_, Node>) {
+        match timer {
+            Timer::Ship => self.ship_due_writes(cx),
+            Timer::ShipAgain => self.resend_log(cx),
+            _ => panic!("unexpected timer {timer} at {}", cx.me()),
+        }
+    }
+}
+
 impl Replica {
     pub fn start(durable: ReplicaDurable, cx: &Cx<'_, Node>) -> Replica {
         Replica { durable, primary_state: None, has_restarted: cx.now() > Time::ZERO }
@@ -70,14 +98,14 @@ impl Replica {
 
     // ---- All replicas ----
 
-    pub fn on_read(&mut self, client: NodeId, request: RequestId, cx: &mut Cx<'_, Node>) {
+    fn on_read(&mut self, client: NodeId, request: RequestId, cx: &mut Cx<'_, Node>) {
         let version = self.durable.log.newest_version();
         fire!(cx, AnswerRead, version);
         cx.send(client, Msg::Value { request, version });
     }
 
     /// Stores a client's version if it is newer than the replica's own version. Used when there is no primary.
-    pub fn on_put(&mut self, client: NodeId, version: Version, cx: &mut Cx<'_, Node>) {
+    fn on_put(&mut self, client: NodeId, version: Version, cx: &mut Cx<'_, Node>) {
         let own = self.durable.log.newest_version();
         let takes_ties = cx.config().has(Flaw::TakesTies) && version.number == own.number;
         if version.number > own.number || takes_ties {
@@ -93,7 +121,7 @@ impl Replica {
     // ---- Primary ----
 
     /// Handles the failover manager's heartbeat, which appoints this replica as the primary of `epoch`.
-    pub fn on_manager_heartbeat(&mut self, epoch: u64, cx: &mut Cx<'_, Node>) {
+    fn on_manager_heartbeat(&mut self, epoch: u64, cx: &mut Cx<'_, Node>) {
         if epoch < self.durable.epoch {
             return self.refuse_old_epoch(epoch, cx);
         }
@@ -119,20 +147,14 @@ impl Replica {
                 confirmed_writes: 0,
                 latest_client_writes: Vec::new(),
             });
-            fire!(cx, TakeOver, epoch, has);
+            fire!(cx, TakeOver, epoch, length = has);
             self.ship_log(cx);
             cx.set_timer(Timer::ShipAgain, exactly(cx.config().heartbeat_interval()));
         }
         cx.send(MANAGER, Msg::Alive { epoch });
     }
 
-    pub fn on_write(
-        &mut self,
-        client: NodeId,
-        request: RequestId,
-        count: u64,
-        cx: &mut Cx<'_, Node>,
-    ) {
+    fn on_write(&mut self, client: NodeId, request: RequestId, count: u64, cx: &mut Cx<'_, Node>) {
         let Some(primary) = &mut self.primary_state else {
             return fire!(cx, NotPrimary);
         };
@@ -159,13 +181,13 @@ impl Replica {
             cx.set_timer(Timer::Ship, exactly(lag));
         }
         primary.delayed_writes.push_back((cx.now() + lag, version.number));
-        fire!(cx, AppendWrites, count, version);
+        fire!(cx, AppendWrites, writes = count, version);
         self.save(cx);
         self.confirm_replicated_writes(cx);
     }
 
     /// Ships the writes whose replication lag has elapsed.
-    pub fn ship_due_writes(&mut self, cx: &mut Cx<'_, Node>) {
+    fn ship_due_writes(&mut self, cx: &mut Cx<'_, Node>) {
         let Some(primary) = &mut self.primary_state else { return };
         while let Some((due, number)) = primary.delayed_writes.front().copied()
             && due <= cx.now()
@@ -188,7 +210,7 @@ impl Replica {
     }
 
     /// Resends the log to the replicas that have not acknowledged it.
-    pub fn resend_log(&mut self, cx: &mut Cx<'_, Node>) {
+    fn resend_log(&mut self, cx: &mut Cx<'_, Node>) {
         let Some(primary) = &mut self.primary_state else { return };
         let (epoch, due) = (self.durable.epoch, primary.expected_acked);
         let log = self.durable.log.truncated_to(primary.last_shipped);
@@ -204,7 +226,7 @@ impl Replica {
         for &(peer, unanswered) in &behind {
             fire!(cx, ShipAgain, peer, due);
             if unanswered == MAX_UNANSWERED_RESENDS {
-                fire!(cx, SuspectReplica, peer, max_unanswered_resends = MAX_UNANSWERED_RESENDS);
+                fire!(cx, SuspectReplica, peer, resends = MAX_UNANSWERED_RESENDS);
                 cx.suspect(peer);
             }
             cx.send(peer, Msg::Log { epoch, log: log.clone() });
@@ -212,7 +234,7 @@ impl Replica {
         cx.set_timer(Timer::ShipAgain, exactly(cx.config().heartbeat_interval()));
     }
 
-    pub fn on_ack(&mut self, from: NodeId, epoch: u64, number: u64, cx: &mut Cx<'_, Node>) {
+    fn on_ack(&mut self, from: NodeId, epoch: u64, number: u64, cx: &mut Cx<'_, Node>) {
         if epoch > self.durable.epoch {
             self.adopt_epoch(epoch, cx);
             return self.save(cx);
@@ -251,8 +273,8 @@ impl Replica {
             pending.is_answered = true;
             let PendingWrite { client, request, version, .. } = *pending;
             match needs {
-                1 => fire!(cx, ConfirmWrites, version),
-                _ => fire!(cx, ConfirmWrites::Case2, version, needs),
+                1 => fire!(cx, ConfirmWrites::Alone, version),
+                _ => fire!(cx, ConfirmWrites::Replicated, version, needs),
             }
             cx.send(client, Msg::Written { request, version });
         }
@@ -271,11 +293,10 @@ impl Replica {
     }
 
     fn refuse_old_epoch(&self, epoch: u64, cx: &mut Cx<'_, Node>) {
-        let newest = self.durable.epoch;
-        fire!(cx, RefuseOldEpoch, epoch, newest);
+        fire!(cx, RefuseOldEpoch, epoch, newest = self.durable.epoch);
     }
 
-    pub fn on_log(&mut self, from: NodeId, epoch: u64, log: Log, cx: &mut Cx<'_, Node>) {
+    fn on_log(&mut self, from: NodeId, epoch: u64, log: Log, cx: &mut Cx<'_, Node>) {
         if epoch < self.durable.epoch {
             self.refuse_old_epoch(epoch, cx);
         } else {
@@ -288,8 +309,8 @@ impl Replica {
                 let dropped = own.number - self.durable.log.common_prefix_len(&log);
                 self.durable.log = log;
                 match dropped {
-                    0 => fire!(cx, TakeLog, own, new),
-                    _ => fire!(cx, TakeLog::Case2, new, dropped, from),
+                    0 => fire!(cx, TakeLog::Appended, own, new),
+                    _ => fire!(cx, TakeLog::Diverged, new, dropped, from),
                 }
             } else {
                 fire!(cx, HasLog, own);
@@ -303,7 +324,7 @@ impl Replica {
     }
 
     /// Adopts the failover manager's new epoch and reports this replica's newest version.
-    pub fn on_fence(&mut self, epoch: u64, cx: &mut Cx<'_, Node>) {
+    fn on_fence(&mut self, epoch: u64, cx: &mut Cx<'_, Node>) {
         if epoch < self.durable.epoch {
             return self.refuse_old_epoch(epoch, cx);
         }

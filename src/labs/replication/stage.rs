@@ -173,19 +173,7 @@ impl StageBuilder<'_> {
             };
             brackets.push(Bracket { over: members(&asked), text, below: true, tone: Tone::Doubt });
         }
-        let scales = if self.replicas.len() > MAX_FULL_SIZE_REPLICAS {
-            [Scale::Medium, Scale::Small]
-        } else {
-            [Scale::Large, Scale::Medium]
-        };
-        let drums = |id: &NodeId| {
-            [(scales[0], VisibilityCondition::Wide), (scales[1], VisibilityCondition::Upright)].map(
-                |(scale, when)| {
-                    self.replica_figure(*id).scale(scale).into_node_part(*id).only(when)
-                },
-            )
-        };
-        let parts = self.replicas.iter().map(|id| Part::stacked(drums(id).into())).collect();
+        let parts = self.replica_row();
         let [one, other] = [(1, Side::Left), (2, Side::Right)].map(|(number, side)| {
             self.client_figure(number).caption_side(side).into_node_part(NodeId::client(number))
         });
@@ -202,6 +190,23 @@ impl StageBuilder<'_> {
         .collect()
     }
 
+    /// Returns the replicas of the quorum layout, scaled to fit in one row.
+    fn replica_row(&self) -> Vec<Part> {
+        let scales = if self.replicas.len() > MAX_FULL_SIZE_REPLICAS {
+            [Scale::Medium, Scale::Small]
+        } else {
+            [Scale::Large, Scale::Medium]
+        };
+        let drums = |id: &NodeId| {
+            [(scales[0], VisibilityCondition::Wide), (scales[1], VisibilityCondition::Upright)].map(
+                |(scale, when)| {
+                    self.replica_figure(*id).scale(scale).into_node_part(*id).only(when)
+                },
+            )
+        };
+        self.replicas.iter().map(|id| Part::stacked(drums(id).into())).collect()
+    }
+
     // ---- With a primary ----
 
     fn primary_layout(&self) -> Vec<Part> {
@@ -216,30 +221,7 @@ impl StageBuilder<'_> {
             drum.scale(if leaders.len() > 1 { Scale::Medium } else { Scale::Large })
                 .into_node_part(id)
         };
-        let follower = |&id: &NodeId| {
-            let drum = self.replica_figure(id).scale(Scale::Small);
-            let (note, tone) = match replica(self.world, id)
-                .map(|replica| self.spec.epochs.writes_lost_if_promoted(&replica.durable.log))
-            {
-                None => ("is down".into(), Tone::Bad),
-                Some(_) if self.condition(id) == Condition::Paused => {
-                    ("is paused".into(), Tone::Bad)
-                }
-                Some(0) if self.spec.lost_writes > 0 => {
-                    ("has the remaining writes".into(), Tone::Good)
-                }
-                Some(0) => ("has every confirmed write".into(), Tone::Good),
-                Some(missing) => (format!("lacks {missing} confirmed"), Tone::Doubt),
-            };
-            [
-                drum.clone()
-                    .note(note, tone)
-                    .caption_side(Side::Right)
-                    .into_node_part(id)
-                    .only(VisibilityCondition::Wide),
-                drum.into_node_part(id).only(VisibilityCondition::Upright),
-            ]
-        };
+
         let followers: Vec<NodeId> =
             self.replicas.iter().copied().filter(|id| !leaders.contains(id)).collect();
         let mut middle: Vec<Part> = leaders.iter().map(leader).collect();
@@ -250,7 +232,7 @@ impl StageBuilder<'_> {
         }
         let clients =
             [1, 2].map(|number| self.client_figure(number).into_node_part(NodeId::client(number)));
-        let rest = Part::across(followers.iter().flat_map(follower).collect());
+        let rest = Part::across(followers.iter().flat_map(|id| self.follower_parts(*id)).collect());
         let row = vec![
             Part::across(clients.into()),
             Part::space().only(VisibilityCondition::Wide),
@@ -285,6 +267,28 @@ impl StageBuilder<'_> {
             );
         }
         parts
+    }
+
+    /// Returns a follower's figure for the wide layout and for the upright one.
+    fn follower_parts(&self, id: NodeId) -> [Part; 2] {
+        let drum = self.replica_figure(id).scale(Scale::Small);
+        let (note, tone) = match replica(self.world, id)
+            .map(|replica| self.spec.epochs.writes_lost_if_promoted(&replica.durable.log))
+        {
+            None => ("is down".into(), Tone::Bad),
+            Some(_) if self.condition(id) == Condition::Paused => ("is paused".into(), Tone::Bad),
+            Some(0) if self.spec.lost_writes > 0 => ("has the remaining writes".into(), Tone::Good),
+            Some(0) => ("has every confirmed write".into(), Tone::Good),
+            Some(missing) => (format!("lacks {missing} confirmed"), Tone::Doubt),
+        };
+        [
+            drum.clone()
+                .note(note, tone)
+                .caption_side(Side::Right)
+                .into_node_part(id)
+                .only(VisibilityCondition::Wide),
+            drum.into_node_part(id).only(VisibilityCondition::Upright),
+        ]
     }
 
     fn replication_mode_text(&self) -> Part {
