@@ -1,9 +1,9 @@
 //! The client. It trusts no single reply, because any replica may lie.
 
-use faultline_kit::fire;
+use faultline_kit::{NodeRole, fire};
 use faultline_sim::{Cx, NodeId, Span, exactly};
 
-use super::message::{LastReply, Msg, Request, Timer};
+use super::message::{Command, LastReply, Msg, Request, Timer};
 use super::node::Node;
 use super::rules::reasons;
 use super::variants::Flaw;
@@ -28,6 +28,29 @@ pub struct Client {
     random_draw_count: u64,
 }
 
+impl NodeRole<Node> for Client {
+    fn on_message(&mut self, from: NodeId, msg: Msg, cx: &mut Cx<'_, Node>) {
+        match msg {
+            Msg::Reply { view, done } => self.on_reply(from, view, done, cx),
+            _ => panic!("unexpected message {msg} at {}", cx.me()),
+        }
+    }
+
+    fn on_timer(&mut self, timer: Timer, cx: &mut Cx<'_, Node>) {
+        match timer {
+            Timer::Ask => self.send_next_request(cx),
+            Timer::Answer => self.on_timeout(cx),
+            _ => panic!("unexpected timer {timer} at {}", cx.me()),
+        }
+    }
+
+    fn on_command(&mut self, command: Command, cx: &mut Cx<'_, Node>) {
+        if let Command::Add(amount) = command {
+            self.send_request(amount, cx);
+        }
+    }
+}
+
 impl Client {
     pub fn start(cx: &mut Cx<'_, Node>) -> Client {
         let (view, draws, attempts, result) = (0, 0, 0, 0);
@@ -45,12 +68,12 @@ impl Client {
         }
     }
 
-    pub fn send_next_request(&mut self, cx: &mut Cx<'_, Node>) {
+    fn send_next_request(&mut self, cx: &mut Cx<'_, Node>) {
         let amount = 1 + cx.pick_for_users(&mut self.random_draw_count, 9);
         self.send_request(amount, cx);
     }
 
-    pub fn send_request(&mut self, amount: u64, cx: &mut Cx<'_, Node>) {
+    fn send_request(&mut self, amount: u64, cx: &mut Cx<'_, Node>) {
         if let Some(request) = self.request.filter(|_| self.is_waiting) {
             return fire!(cx, OneAtATime, request);
         }
@@ -64,18 +87,17 @@ impl Client {
         cx.set_timer(Timer::Answer, exactly(cx.config().timeout));
     }
 
-    pub fn on_timeout(&mut self, cx: &mut Cx<'_, Node>) {
+    fn on_timeout(&mut self, cx: &mut Cx<'_, Node>) {
         let Some(request) = self.request else { return };
         self.attempts += 1;
-        let (equal, needed) = (self.replies.len(), cx.config().max_faulty() + 1);
-        fire!(cx, AskAll, needed, equal);
+        fire!(cx, AskAll, needed = cx.config().max_faulty() + 1, replies = self.replies.len());
         for replica in cx.all('n').to_vec() {
             cx.send(replica, Msg::Request(request));
         }
         cx.set_timer(Timer::Answer, exactly(cx.config().timeout));
     }
 
-    pub fn on_reply(&mut self, from: NodeId, view: u64, reply: LastReply, cx: &mut Cx<'_, Node>) {
+    fn on_reply(&mut self, from: NodeId, view: u64, reply: LastReply, cx: &mut Cx<'_, Node>) {
         let LastReply { timestamp: stamp, result } = reply;
         if !self.is_waiting || self.request.is_none_or(|request| request.timestamp != stamp) {
             return fire!(cx, OldReply);

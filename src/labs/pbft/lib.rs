@@ -105,11 +105,12 @@ mod variants;
 mod view_change;
 
 use faultline_kit::{
-    Assumption, Definition, Lab, LabTopic, Promise, Recipients, Run, Running, Scenario, Setup,
+    Assumption, Lab, LabTopic, Promise, Recipients, Run, Running, Scenario, Setup,
 };
 use faultline_sim::{Latency, LinkSettings, Roster, Span, World};
 
 use config::Config;
+use message::{Command, Fault};
 use node::Node;
 use spec::PbftSpec;
 
@@ -133,28 +134,8 @@ pub static LAB: Lab = Lab {
         .with_effect_delay(Span::from_secs(10))
         .relying_on(Assumption::LiarsWithinLimit)],
     selectors: spec::SELECTORS,
-    commands: &[
-        Definition { name: "add VALUE", means: "Make a client add this amount to the account." },
-        Definition { name: "mend", means: "Make the replica tell the truth again." },
-    ],
-    faults: &[
-        Definition { name: "silent", means: "Sends no messages, although it is up." },
-        Definition {
-            name: "equivocate",
-            means: "Sends conflicting messages to different replicas, and agrees with each of them.",
-        },
-        Definition { name: "wrong-digest", means: "Votes for a request that no client has sent." },
-        Definition { name: "wrong-reply", means: "Tells clients a wrong result." },
-        Definition {
-            name: "wrong-number",
-            means: "As primary, gives requests numbers that are far too high.",
-        },
-        Definition {
-            name: "tell NODE forgery|another|agree|nothing|truth",
-            means: "Selects what it tells one replica: a forged request, a different request than the others get, \
-                    an echo of that replica's votes, nothing, or the truth.",
-        },
-    ],
+    commands: Command::DEFINITIONS,
+    faults: Fault::DEFINITIONS,
     targets: &[
         Recipients::with_letter('c', &["add"]),
         Recipients::with_letter(

@@ -5,11 +5,15 @@ use std::fmt;
 use std::rc::Rc;
 use std::str::FromStr;
 
-use faultline_sim::NodeId;
+use faultline_kit::fire;
+use faultline_sim::{Cx, NodeId};
 
 use super::certificate::{NewView, PreparedCertificate, ViewChange};
 use super::log::ReplicaState;
 use super::message::{Account, Digest, Fault, Msg, Vote};
+use super::node::Node;
+use super::replica::Replica;
+use super::rules::reasons;
 
 /// Offset that a primary with [`Fault::WrongNumber`] adds to sequence numbers. It exceeds every possible high water
 /// mark.
@@ -47,6 +51,18 @@ impl Lie {
         let own = Lie::KEYWORDS.iter().position(|(_, lie)| *lie == self);
         Lie::KEYWORDS[own.map_or(0, |index| (index + 1) % Lie::KEYWORDS.len())].0
     }
+
+    /// Returns a noun phrase for what the receiver is told.
+    fn label(self) -> &'static str {
+        match self {
+            Lie::Truth => "the truth",
+            Lie::ConflictingRequest => "a different request than the others",
+            Lie::EchoVotes => "an echo of its own votes",
+            Lie::Forgery => "a forged request",
+            Lie::HighSequenceNumber => "numbers that are far too high",
+            Lie::Silence => "nothing",
+        }
+    }
 }
 
 impl FromStr for Lie {
@@ -63,14 +79,9 @@ impl FromStr for Lie {
 
 impl fmt::Display for Lie {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        f.write_str(match self {
-            Lie::Truth => "the truth",
-            Lie::ConflictingRequest => "a different request than the others",
-            Lie::EchoVotes => "an echo of its own votes",
-            Lie::Forgery => "a forged request",
-            Lie::HighSequenceNumber => "numbers that are far too high",
-            Lie::Silence => "nothing",
-        })
+        // No script can select `HighSequenceNumber` for one receiver, so it has no keyword.
+        let found = Lie::KEYWORDS.iter().find(|(_, lie)| lie == self);
+        f.write_str(found.map_or(self.label(), |(keyword, _)| keyword))
     }
 }
 
@@ -169,6 +180,48 @@ impl LieTable {
             ) => msg,
         };
         vec![altered]
+    }
+}
+
+impl Replica {
+    pub(super) fn start_lying(&mut self, fault: Fault, cx: &mut Cx<'_, Node>) {
+        self.lies.apply_fault(fault, cx.peers());
+        match fault {
+            Fault::Silent => fire!(cx, BeginToLie::Silent),
+            Fault::Equivocate => fire!(cx, BeginToLie::Equivocate),
+            Fault::WrongDigest => fire!(cx, BeginToLie::WrongDigest),
+            Fault::WrongReply => fire!(cx, BeginToLie::WrongReply),
+            Fault::WrongNumber => fire!(cx, BeginToLie::WrongNumber),
+            Fault::Tell(node, lie) => fire!(cx, BeginToLie::Tell, node, lie = lie.label()),
+        }
+    }
+
+    pub(super) fn stop_lying(&mut self, cx: &mut Cx<'_, Node>) {
+        self.lies = LieTable::default();
+        fire!(cx, Mend);
+    }
+
+    /// Sends what this liar tells `to` instead of the honest `msg`.
+    pub(super) fn send_altered(&self, to: NodeId, msg: Msg, cx: &mut Cx<'_, Node>) {
+        let altered = self.lies.alter_message(to, msg.clone(), &self.state);
+        if altered != [msg] {
+            cx.activate_fault("");
+            fire!(cx, Lie::Altered, to, lie = self.lies.for_receiver(to).label());
+        }
+        altered.into_iter().for_each(|it| cx.send(to, it));
+    }
+
+    /// Sends `vote` back to `voter` as if it were this replica's own vote. Does nothing unless this replica's lie to
+    /// `voter` is to echo votes.
+    pub(super) fn echo_vote(&self, voter: NodeId, vote: Vote, cx: &mut Cx<'_, Node>) {
+        if self.lies.echoes_votes_of(voter) {
+            cx.activate_fault("");
+            fire!(cx, Lie::Echo, voter, sequence = vote.sequence, digest = vote.digest);
+            if cx.config().primary(vote.view) != cx.me() {
+                cx.send(voter, Msg::Prepare(vote));
+            }
+            cx.send(voter, Msg::Commit(vote));
+        }
     }
 }
 

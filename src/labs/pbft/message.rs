@@ -2,9 +2,8 @@
 
 use std::fmt;
 use std::rc::Rc;
-use std::str::FromStr;
 
-use faultline_kit::Message;
+use faultline_kit::{Message, Syntax};
 use faultline_sim::NodeId;
 
 use super::certificate::{NewView, ViewChange};
@@ -150,68 +149,41 @@ impl fmt::Display for Timer {
     }
 }
 
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+/// The lab's commands.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Syntax)]
+#[syntax(check = check_amount)]
 pub enum Command {
-    /// Makes a client send a request to add this amount to the account.
+    /// Make a client add this amount to the account.
+    #[syntax("add VALUE")]
     Add(u64),
-    /// Makes a replica stop lying.
+    /// Make the replica tell the truth again.
     Mend,
 }
 
-impl FromStr for Command {
-    type Err = String;
-
-    fn from_str(text: &str) -> Result<Command, String> {
-        if text == "mend" {
-            return Ok(Command::Mend);
+fn check_amount(command: &Command) -> Result<(), String> {
+    match *command {
+        Command::Add(amount) if amount > MAX_REQUEST_AMOUNT => {
+            Err(format!("a client can add 0 to {MAX_REQUEST_AMOUNT}, not `{amount}`"))
         }
-        let Some(amount) = text.strip_prefix("add ") else {
-            return Err(format!(
-                "`{text}` is not a command; use `add 5` for a client, or `mend` for a replica"
-            ));
-        };
-        match amount.trim().parse() {
-            Ok(amount) if amount <= MAX_REQUEST_AMOUNT => Ok(Command::Add(amount)),
-            _ => {
-                Err(format!("a client can add 0 to {MAX_REQUEST_AMOUNT}, not `{}`", amount.trim()))
-            }
-        }
+        _ => Ok(()),
     }
 }
 
-/// The ways in which a replica can lie.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+/// The lab's faults.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Syntax)]
 pub enum Fault {
-    /// Sends no messages.
+    /// Sends no messages, although it is up.
     Silent,
-    /// Sends conflicting messages to different replicas.
+    /// Sends conflicting messages to different replicas, and agrees with each of them.
     Equivocate,
     /// Votes for a request that no client has sent.
     WrongDigest,
-    /// Sends clients a wrong result.
+    /// Tells clients a wrong result.
     WrongReply,
-    /// As primary, assigns sequence numbers that are far too high.
+    /// As primary, gives requests numbers that are far too high.
     WrongNumber,
-    /// Tells the given replica the given lie, which the user has selected.
+    /// Selects what it tells one replica: a forged request, a different request than the others get, an echo of that
+    /// replica's votes, nothing, or the truth.
+    #[syntax("tell NODE forgery|another|agree|nothing|truth")]
     Tell(NodeId, Lie),
-}
-
-impl FromStr for Fault {
-    type Err = String;
-
-    fn from_str(text: &str) -> Result<Fault, String> {
-        let words: Vec<&str> = text.split_whitespace().collect();
-        match words[..] {
-            ["silent"] => Ok(Fault::Silent),
-            ["equivocate"] => Ok(Fault::Equivocate),
-            ["wrong-digest"] => Ok(Fault::WrongDigest),
-            ["wrong-reply"] => Ok(Fault::WrongReply),
-            ["wrong-number"] => Ok(Fault::WrongNumber),
-            ["tell", node, lie] => Ok(Fault::Tell(node.parse()?, lie.parse()?)),
-            _ => Err(format!(
-                "`{text}` is not a fault; use `silent`, `equivocate`, `wrong-digest`, `wrong-reply`, \
-                 `wrong-number`, or a lie to one replica, such as `tell n2 another`"
-            )),
-        }
-    }
 }

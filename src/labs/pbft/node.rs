@@ -2,6 +2,7 @@
 
 use std::rc::Rc;
 
+use faultline_kit::roles;
 use faultline_sim::{Cx, Field, Look, NodeId, NodeView, Protocol};
 
 use super::client::Client;
@@ -34,43 +35,7 @@ impl Protocol for Node {
         }
     }
 
-    fn on_message(&mut self, from: NodeId, msg: Msg, cx: &mut Cx<'_, Node>) {
-        match (self, msg) {
-            (Node::Client(client), Msg::Reply { view, done }) => {
-                client.on_reply(from, view, done, cx);
-            }
-            (Node::Client(_), _) => panic!("a client receives only replies"),
-            (Node::Replica(replica), msg) => replica.on_message(from, msg, cx),
-        }
-    }
-
-    fn on_timer(&mut self, timer: Timer, cx: &mut Cx<'_, Node>) {
-        match (self, timer) {
-            (Node::Client(client), Timer::Ask) => client.send_next_request(cx),
-            (Node::Client(client), Timer::Answer) => client.on_timeout(cx),
-            (Node::Replica(replica), Timer::Primary) => replica.on_timer(cx),
-            (Node::Client(_), Timer::Primary) | (Node::Replica(_), Timer::Ask | Timer::Answer) => {
-                panic!("a node sets only the timers of its own kind")
-            }
-        }
-    }
-
-    fn on_command(&mut self, command: Command, cx: &mut Cx<'_, Node>) {
-        match (self, command) {
-            (Node::Client(client), Command::Add(amount)) => client.send_request(amount, cx),
-            (Node::Replica(replica), Command::Mend) => replica.stop_lying(cx),
-            (Node::Client(_), Command::Mend) | (Node::Replica(_), Command::Add(_)) => {
-                panic!("`accepts_command` rejects commands for the wrong kind of node")
-            }
-        }
-    }
-
-    fn on_fault(&mut self, fault: Fault, cx: &mut Cx<'_, Node>) {
-        match self {
-            Node::Client(_) => panic!("clients do not lie"),
-            Node::Replica(replica) => replica.on_fault(fault, cx),
-        }
-    }
+    roles!(Replica, Client);
 
     fn accepts_command(me: NodeId, command: &Command) -> Result<(), String> {
         match (me.letter(), command) {
@@ -91,10 +56,6 @@ impl Protocol for Node {
             }
             _ => Ok(()),
         }
-    }
-
-    fn has_active_fault(&self) -> bool {
-        matches!(self, Node::Replica(replica) if replica.lies.is_liar())
     }
 
     fn is_latent(_: &Fault) -> bool {

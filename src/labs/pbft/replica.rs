@@ -3,15 +3,15 @@
 
 use std::rc::Rc;
 
-use faultline_kit::fire;
+use faultline_kit::{NodeRole, fire};
 use faultline_sim::{Cx, NodeId, Span, exactly};
 
 use super::certificate::{Checkpoint, PreparedCertificate};
 use super::lies::LieTable;
 use super::log::ReplicaState;
-use super::message::{Account, Digest, Fault, Msg, Request, Timer, Vote};
+use super::message::{Account, Command, Digest, Fault, Msg, Request, Timer, Vote};
 use super::node::Node;
-use super::rules::{Rule, reasons};
+use super::rules::reasons;
 use super::variants::Flaw;
 
 #[derive(Clone, Debug)]
@@ -24,6 +24,41 @@ pub struct Replica {
     pub is_current_primary: bool,
     /// Whether the view-change timer is running.
     pub(super) is_view_timer_set: bool,
+}
+
+impl NodeRole<Node> for Replica {
+    fn on_message(&mut self, from: NodeId, msg: Msg, cx: &mut Cx<'_, Node>) {
+        let before = Rc::as_ptr(&self.state);
+        match msg {
+            Msg::Request(request) => self.on_request(from, request, cx),
+            Msg::PrePrepare(vote) => self.on_pre_prepare(from, vote, cx),
+            Msg::Prepare(vote) => self.on_vote(from, vote, false, cx),
+            Msg::Commit(vote) => self.on_vote(from, vote, true, cx),
+            Msg::Checkpoint { number, account } => self.on_checkpoint(from, number, account, cx),
+            Msg::ViewChange(change) => self.on_view_change(change, cx),
+            Msg::NewView(new) => self.on_new_view(from, new, cx),
+            Msg::Reply { .. } => panic!("replicas do not answer each other"),
+        }
+        self.save_if_changed(before, cx);
+    }
+
+    fn on_timer(&mut self, _: Timer, cx: &mut Cx<'_, Node>) {
+        let before = Rc::as_ptr(&self.state);
+        self.on_view_timeout(cx);
+        self.save_if_changed(before, cx);
+    }
+
+    fn on_command(&mut self, _: Command, cx: &mut Cx<'_, Node>) {
+        self.stop_lying(cx);
+    }
+
+    fn on_fault(&mut self, fault: Fault, cx: &mut Cx<'_, Node>) {
+        self.start_lying(fault, cx);
+    }
+
+    fn has_active_fault(&self) -> bool {
+        self.lies.is_liar()
+    }
 }
 
 impl Replica {
@@ -41,27 +76,6 @@ impl Replica {
             replica.set_view_timer(cx);
         }
         replica
-    }
-
-    pub fn on_message(&mut self, from: NodeId, msg: Msg, cx: &mut Cx<'_, Node>) {
-        let before = Rc::as_ptr(&self.state);
-        match msg {
-            Msg::Request(request) => self.on_request(from, request, cx),
-            Msg::PrePrepare(vote) => self.on_pre_prepare(from, vote, cx),
-            Msg::Prepare(vote) => self.on_vote(from, vote, false, cx),
-            Msg::Commit(vote) => self.on_vote(from, vote, true, cx),
-            Msg::Checkpoint { number, account } => self.on_checkpoint(from, number, account, cx),
-            Msg::ViewChange(change) => self.on_view_change(change, cx),
-            Msg::NewView(new) => self.on_new_view(from, new, cx),
-            Msg::Reply { .. } => panic!("replicas do not answer each other"),
-        }
-        self.save_if_changed(before, cx);
-    }
-
-    pub fn on_timer(&mut self, cx: &mut Cx<'_, Node>) {
-        let before = Rc::as_ptr(&self.state);
-        self.on_view_timeout(cx);
-        self.save_if_changed(before, cx);
     }
 
     /// Persists the state if it has changed. The simulated disk shares the `Rc` with this replica, so any modification
@@ -85,34 +99,15 @@ impl Replica {
     // ---- sending ----
 
     pub(super) fn send(&mut self, to: NodeId, msg: Msg, cx: &mut Cx<'_, Node>) {
-        if !self.lies.is_liar() {
-            return cx.send(to, msg);
+        if self.lies.is_liar() {
+            return self.send_altered(to, msg, cx);
         }
-        let altered = self.lies.alter_message(to, msg.clone(), &self.state);
-        if altered != [msg] {
-            let lie = self.lies.for_receiver(to);
-            cx.activate_fault("");
-            fire!(cx, Lie, to, lie);
-        }
-        altered.into_iter().for_each(|it| cx.send(to, it));
+        cx.send(to, msg);
     }
 
     pub(super) fn broadcast(&mut self, msg: &Msg, cx: &mut Cx<'_, Node>) {
         for peer in cx.peers().to_vec() {
             self.send(peer, msg.clone(), cx);
-        }
-    }
-
-    /// Sends `vote` back to `voter` as if it were this replica's own vote. Does nothing unless this replica's lie to
-    /// `voter` is to echo votes.
-    fn echo_vote(&self, voter: NodeId, vote: Vote, cx: &mut Cx<'_, Node>) {
-        if self.lies.echoes_votes_of(voter) {
-            cx.activate_fault("");
-            fire!(cx, Lie::Case2, voter, sequence = vote.sequence, digest = vote.digest);
-            if cx.config().primary(vote.view) != cx.me() {
-                cx.send(voter, Msg::Prepare(vote));
-            }
-            cx.send(voter, Msg::Commit(vote));
         }
     }
 
@@ -195,8 +190,8 @@ impl Replica {
                 self.send(from, Msg::NewView(new), cx);
             }
             return match changing {
-                true => fire!(cx, OtherView, own),
-                false => fire!(cx, OtherView::Case2, view, own),
+                true => fire!(cx, OtherView::Changing, own),
+                false => fire!(cx, OtherView::Mismatch, view, own),
             };
         }
         if !self.is_within_water_marks(number, cx) {
@@ -241,15 +236,17 @@ impl Replica {
         let slot = self.state_mut().slots.entry(vote.sequence).or_default();
         let votes = if is_commit { &mut slot.commits } else { &mut slot.prepares };
         if !votes.add(from, vote, twice) {
-            return fire!(cx, VotedBefore, from, sequence = vote.sequence);
+            return fire!(cx, VotedBefore::OnRequest, from, sequence = vote.sequence);
         }
         let matching = votes.voters_for(vote.view, vote.digest).len();
         if vote.digest == Digest::Forged {
             cx.doubt(from);
         }
-        let rule = if is_commit { Rule::CountCommit } else { Rule::CountPrepare };
-        cx.fire(rule, || format!("{matching} say that no. {} is {}", vote.sequence, vote.digest));
-        if !is_commit {
+        let Vote { sequence: number, digest, .. } = vote;
+        if is_commit {
+            fire!(cx, CountCommit, matching, number, digest);
+        } else {
+            fire!(cx, CountPrepare, matching, number, digest);
             self.echo_vote(from, vote, cx);
         }
         self.advance_phase(vote.sequence, cx);
@@ -273,7 +270,7 @@ impl Replica {
                 let slot = self.state_mut().slots.entry(number).or_default();
                 slot.prepared_certificate = Some(PreparedCertificate { view, digest, signers });
                 slot.commits.add(me, vote, false);
-                fire!(cx, Prepared, count, number, digest);
+                fire!(cx, Prepared, votes = count, number, digest);
                 self.broadcast(&Msg::Commit(vote), cx);
             }
         }
@@ -300,8 +297,7 @@ impl Replica {
                     let state = self.state_mut();
                     state.account.execute(request);
                     state.remove_executed_requests();
-                    let balance = state.account.balance;
-                    fire!(cx, Execute, number, digest, balance);
+                    fire!(cx, Execute, number, digest, balance = state.account.balance);
                     self.send_last_reply(request.client, cx);
                 }
                 Digest::Request(_) | Digest::Null | Digest::Forged => {
@@ -390,7 +386,7 @@ impl Replica {
         }
     }
 
-    // ---- timer, faults and commands ----
+    // ---- timer ----
 
     /// Starts the timer if a backup is waiting for a request or a new view, and the timer is not running yet.
     pub(super) fn start_view_timer_if_waiting(&mut self, cx: &mut Cx<'_, Node>) {
@@ -412,23 +408,6 @@ impl Replica {
             Span(cx.config().timeout.0 << self.failed_view_changes.min(TIMEOUT_DOUBLINGS_MAX));
         self.is_view_timer_set = true;
         cx.set_timer(Timer::Primary, exactly(wait));
-    }
-
-    pub fn on_fault(&mut self, fault: Fault, cx: &mut Cx<'_, Node>) {
-        self.lies.apply_fault(fault, cx.peers());
-        match fault {
-            Fault::Silent => fire!(cx, BeginToLie),
-            Fault::Equivocate => fire!(cx, BeginToLie::Case2),
-            Fault::WrongDigest => fire!(cx, BeginToLie::Case3),
-            Fault::WrongReply => fire!(cx, BeginToLie::Case4),
-            Fault::WrongNumber => fire!(cx, BeginToLie::Case5),
-            Fault::Tell(node, lie) => fire!(cx, BeginToLie::Case6, node, lie),
-        }
-    }
-
-    pub fn stop_lying(&mut self, cx: &mut Cx<'_, Node>) {
-        self.lies = LieTable::default();
-        fire!(cx, Mend);
     }
 }
 

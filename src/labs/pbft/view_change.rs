@@ -27,7 +27,7 @@ impl Replica {
         self.is_view_timer_set = false;
         let others = self.state.view_changes.values().filter(|change| change.view >= view).count();
         if changing && others < cx.config().quorum() {
-            fire!(cx, WishAgain, others);
+            fire!(cx, WishAgain, votes = others);
             let own = self.state.view_changes.get(&cx.me()).cloned();
             self.broadcast(
                 &Msg::ViewChange(own.expect("it sent a VIEW-CHANGE when it left the view")),
@@ -36,8 +36,8 @@ impl Replica {
             return self.set_view_timer(cx);
         }
         match (changing, waiting.first()) {
-            (false, Some(request)) => fire!(cx, SuspectPrimary, request, primary),
-            _ => fire!(cx, SuspectPrimary::Case2, primary, view),
+            (false, Some(request)) => fire!(cx, SuspectPrimary::RequestStalled, request, primary),
+            _ => fire!(cx, SuspectPrimary::ViewNotStarted, primary, view),
         }
         // Report a doubt rather than a suspicion, because the primary may be honest and merely blocked by other
         // replicas.
@@ -85,7 +85,7 @@ impl Replica {
         }
         let before = self.state.view_changes.get(&from).map_or(0, |it| it.view);
         if wanted <= before {
-            return fire!(cx, VotedBefore::Case2, from, before);
+            return fire!(cx, VotedBefore::OnView, from, before);
         }
         let quorum = cx.config().quorum();
         if !change.has_valid_proofs(quorum) && !cx.config().has(Flaw::BelievesClaims) {
@@ -97,11 +97,11 @@ impl Replica {
         let count = higher().count();
         if count > cx.config().max_faulty() {
             let lowest = higher().min().expect("the count is positive");
-            fire!(cx, JoinWish, count);
+            fire!(cx, JoinWish, votes = count);
             return self.request_view_change(lowest, cx);
         }
         let all = self.state.view_changes.values().filter(|it| it.view >= wanted).count();
-        fire!(cx, CountWish, all, wanted);
+        fire!(cx, CountWish, votes = all, wanted);
         if changing && all == quorum && wanted == view {
             // A quorum has now requested the new view, so the timeout for the new primary starts here.
             self.set_view_timer(cx);
@@ -124,7 +124,7 @@ impl Replica {
             proposals: proposals_for_new_view(&proofs),
             view_changes: proofs,
         });
-        fire!(cx, BeginView, view, count = new.view_changes.len());
+        fire!(cx, BeginView, view, votes = new.view_changes.len());
         self.broadcast(&Msg::NewView(new.clone()), cx);
         self.enter_view(new, cx);
     }
@@ -132,7 +132,7 @@ impl Replica {
     pub(super) fn on_new_view(&mut self, from: NodeId, new: Rc<NewView>, cx: &mut Cx<'_, Node>) {
         let ReplicaState { view, is_changing_view: changing, .. } = *self.state;
         if new.view < view || new.view == view && !changing {
-            return fire!(cx, OtherView::Case3, view);
+            return fire!(cx, OtherView::AlreadyEntered, view);
         }
         let quorum = cx.config().quorum();
         let believes = cx.config().has(Flaw::BelievesClaims);
@@ -144,8 +144,7 @@ impl Replica {
         if !are_proofs || proposals_for_new_view(&new.view_changes) != new.proposals {
             return fire!(cx, RefuseView, from);
         }
-        let primary = cx.config().primary(new.view);
-        fire!(cx, EnterView, primary, view = new.view);
+        fire!(cx, EnterView, primary = cx.config().primary(new.view), view = new.view);
         self.enter_view(new, cx);
     }
 
