@@ -72,9 +72,11 @@
 
 mod bank;
 mod config;
+mod customer;
 mod disk;
 mod headlines;
 mod message;
+mod mutations;
 mod node;
 mod rules;
 mod spec;
@@ -89,11 +91,12 @@ mod worker;
 mod writer;
 
 use faultline_kit::{
-    Definition, Formula, Lab, LabTopic, Promise, Recipients, Run, Running, Scenario, Setup, Study,
+    Formula, Lab, LabTopic, Promise, Recipients, Run, Running, Scenario, Setup, Study,
 };
 use faultline_sim::{Roster, Span, World};
 
 use config::{CheckpointedSystem, Config};
+use message::{Command, Fault};
 use node::Node;
 use spec::CheckpointSpec;
 
@@ -119,28 +122,8 @@ pub static LAB: Lab = Lab {
         .with_effect_delay(Span::from_secs(80))
         .with_actions(&["die"])],
     selectors: spec::SELECTORS,
-    commands: &[
-        Definition {
-            name: "save",
-            means: "Write a checkpoint now, or take a snapshot of the bank.",
-        },
-        Definition {
-            name: "use-set",
-            means: "The program adds a set to its state, which JSON cannot store.",
-        },
-        Definition {
-            name: "upgrade",
-            means: "After its next start, a new version of the program runs, which counts its work \
-                    in another unit.",
-        },
-    ],
-    faults: &[
-        Definition {
-            name: "die",
-            means: "The process fails. The machine stays up and restarts it.",
-        },
-        Definition { name: "clock-back SPAN", means: "The wall clock is set back by this time." },
-    ],
+    commands: Command::DEFINITIONS,
+    faults: Fault::DEFINITIONS,
     targets: &[
         Recipients::with_letter('w', &["save", "use-set", "upgrade", "die", "clock-back"]),
         Recipients::node(bank::INITIATOR, &["save"]),

@@ -1,8 +1,8 @@
 //! Messages, timers, commands and faults.
 
 use std::fmt;
-use std::str::FromStr;
 
+use faultline_kit::Syntax;
 use faultline_sim::{Message, Span};
 use faultline_sim::{MessageLabel, Topic};
 
@@ -97,51 +97,23 @@ impl fmt::Display for Timer {
     }
 }
 
-/// Commands for the worker. The bank's first branch also accepts `save`.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+/// The lab's commands.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Syntax)]
 pub enum Command {
-    /// Writes a checkpoint now.
+    /// Write a checkpoint now, or take a snapshot of the bank.
     Save,
-    /// Adds a set to the program's state. JSON has no set type, so the course's code can no longer save the state.
+    /// The program adds a set to its state, which JSON cannot store.
     UseSet,
-    /// Installs a new version of the program, which runs from the next start.
+    /// After its next start, a new version of the program runs, which counts its work in another unit.
     Upgrade,
 }
 
-impl FromStr for Command {
-    type Err = String;
-
-    fn from_str(text: &str) -> Result<Command, String> {
-        match text {
-            "save" => Ok(Command::Save),
-            "use-set" => Ok(Command::UseSet),
-            "upgrade" => Ok(Command::Upgrade),
-            _ => Err(format!(
-                "there is no command `{text}`; the worker accepts `save`, `use-set` and `upgrade`"
-            )),
-        }
-    }
-}
-
-/// The faults that are specific to this lab.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+/// The lab's faults.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Syntax)]
 pub enum Fault {
-    /// The process fails, but the machine stays up.
+    /// The process fails. The machine stays up and restarts it.
     Die,
-    /// The wall clock is set back by this duration.
+    /// The wall clock is set back by this time.
+    #[syntax("clock-back SPAN")]
     ClockBack(Span),
-}
-
-impl FromStr for Fault {
-    type Err = String;
-
-    fn from_str(text: &str) -> Result<Fault, String> {
-        match text.split_once(' ') {
-            Some(("clock-back", span)) => span.parse().map(Fault::ClockBack),
-            None if text == "die" => Ok(Fault::Die),
-            Some(_) | None => {
-                Err(format!("this lab has no fault `{text}`; it has `die` and `clock-back 3600s`"))
-            }
-        }
-    }
 }

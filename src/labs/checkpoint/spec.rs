@@ -14,8 +14,9 @@ use faultline_sim::world::StepKind;
 
 use super::bank::{self, audit};
 use super::config::CheckpointedSystem;
+use super::customer::Customer;
 use super::headlines::{self, Recovery};
-use super::node::{Customer, Node};
+use super::node::Node;
 use super::stage;
 use super::worker::{CUSTOMER, Worker, WorkerEvent};
 

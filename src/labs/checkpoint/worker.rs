@@ -1,15 +1,16 @@
 //! The worker, which completes one piece of work after another and regularly saves its progress to disk.
 
-use faultline_kit::fire;
+use faultline_kit::{NodeRole, fire};
 use faultline_sim::{Cx, NodeId, Span, Time, exactly};
 
 use super::disk::{Disk, FileName};
-use super::message::{Fault, Msg, Timer};
+use super::message::{Command, Fault, Msg, Timer};
+use super::mutations;
 use super::node::{Durable, Node};
 use super::rules::reasons;
 use super::variants::Flaw;
 use super::writer::{
-    LoadedCheckpoint, PendingCheckpoint, ProgramVersion, newest_checkpoint,
+    LoadedCheckpoint, PendingCheckpoint, ProgramVersion, WriteStep, newest_checkpoint,
     parse_complete_checkpoint,
 };
 
@@ -70,11 +71,53 @@ pub enum WorkerEvent {
 }
 
 /// The result of loading a checkpoint.
-enum LoadResult {
+pub enum LoadResult {
     Loaded(LoadedCheckpoint, bool),
     NoCheckpoint,
     /// Only in the course's code: the newest file cannot be parsed, and the exception ends the program.
     ParseError(FileName),
+}
+
+impl NodeRole<Node> for Worker {
+    fn on_message(&mut self, _: NodeId, msg: Msg, cx: &mut Cx<'_, Node>) {
+        panic!("unexpected message {msg} at {}", cx.me())
+    }
+
+    fn on_timer(&mut self, timer: Timer, cx: &mut Cx<'_, Node>) {
+        match timer {
+            Timer::Work => self.complete_piece(cx),
+            Timer::Save => self.begin_checkpoint(cx),
+            Timer::Step => self.write_next_step(cx),
+            Timer::Fail => self.on_failure_timer(cx),
+            Timer::Restart => self.restart(cx),
+            _ => panic!("unexpected timer {timer} at {}", cx.me()),
+        }
+    }
+
+    fn on_command(&mut self, command: Command, cx: &mut Cx<'_, Node>) {
+        match command {
+            Command::Save => self.begin_checkpoint(cx),
+            Command::UseSet => self.add_set_to_state(cx),
+            Command::Upgrade => self.upgrade(cx),
+        }
+    }
+
+    fn on_fault(&mut self, fault: Fault, cx: &mut Cx<'_, Node>) {
+        self.last_event = WorkerEvent::Other;
+        match fault {
+            Fault::Die => self.kill_process(cx),
+            Fault::ClockBack(span) => {
+                self.machine.clock_offset =
+                    Span(self.machine.clock_offset.0.saturating_add(span.0));
+                self.persist_machine(cx);
+                fire!(cx, ClockIsSetBack, span);
+            }
+        }
+    }
+
+    fn has_active_fault(&self) -> bool {
+        self.process.is_none()
+    }
 }
 
 impl Worker {
@@ -90,7 +133,7 @@ impl Worker {
                     cx,
                     LoseCache,
                     outcome = outcome + 1,
-                    power_failure_outcome_count = machine.disk.power_failure_outcome_count()
+                    outcomes = machine.disk.power_failure_outcome_count()
                 );
                 Machine { disk, ..machine }
             }
@@ -124,7 +167,7 @@ impl Worker {
         }
         if cx.config().has_log() && self.machine.last_logged_piece > done {
             let logged = self.machine.last_logged_piece;
-            fire!(cx, ReplayLog, logged, done = done + 1);
+            fire!(cx, ReplayLog, last = logged, first = done + 1);
             done = logged;
         }
         self.last_event = WorkerEvent::Restored { pieces_done: done, has_mixed_blocks: mixed };
@@ -140,26 +183,11 @@ impl Worker {
     }
 
     fn load_checkpoint(&self, cx: &Cx<'_, Node>) -> LoadResult {
-        if !cx.config().is_printed() {
-            return newest_checkpoint(&self.machine.disk)
-                .map_or(LoadResult::NoCheckpoint, |it| LoadResult::Loaded(it, false));
+        if cx.config().is_printed() {
+            return mutations::load_unchecked(&self.machine.disk, self.machine.version);
         }
-        let files = self.machine.disk.files();
-        let Some((name, blocks)) = files.last() else { return LoadResult::NoCheckpoint };
-        let parts: Option<Vec<_>> = blocks.iter().copied().collect();
-        match parts.as_deref() {
-            Some([first, middle, last]) => {
-                let mixed =
-                    first.work_done != middle.work_done || first.work_done != last.work_done;
-                // The file records which program version wrote it, but the course's code does not check that version.
-                let done = self.machine.version.to_pieces(first.work_done);
-                LoadResult::Loaded(
-                    LoadedCheckpoint { number: first.checkpoint_number, pieces_done: done },
-                    mixed,
-                )
-            }
-            Some(_) | None => LoadResult::ParseError(*name),
-        }
+        newest_checkpoint(&self.machine.disk)
+            .map_or(LoadResult::NoCheckpoint, |it| LoadResult::Loaded(it, false))
     }
 
     /// Schedules the next random failure. The delay is exponentially distributed.
@@ -176,7 +204,7 @@ impl Worker {
     }
 
     /// Handles the failure timer: ends the process, or polls again if random failures are off.
-    pub fn on_failure_timer(&mut self, cx: &mut Cx<'_, Node>) {
+    fn on_failure_timer(&mut self, cx: &mut Cx<'_, Node>) {
         self.last_event = WorkerEvent::Other;
         match cx.config().failures {
             Span::ZERO => self.schedule_failure(cx),
@@ -186,7 +214,7 @@ impl Worker {
 
     fn kill_process(&mut self, cx: &mut Cx<'_, Node>) {
         let Some(process) = self.process.take() else {
-            return fire!(cx, NotRunning::Case2);
+            return fire!(cx, NotRunning::Restarting);
         };
         for timer in [Timer::Work, Timer::Save, Timer::Step, Timer::Fail] {
             cx.cancel_timer(timer);
@@ -204,7 +232,7 @@ impl Worker {
     }
 
     /// Completes the current piece of work, logs it if the log is on, and sends its result.
-    pub fn complete_piece(&mut self, cx: &mut Cx<'_, Node>) {
+    fn complete_piece(&mut self, cx: &mut Cx<'_, Node>) {
         self.last_event = WorkerEvent::Other;
         let process = self.process.as_mut().expect("the timer is set only while the process runs");
         process.pieces_done += 1;
@@ -213,21 +241,21 @@ impl Worker {
         if cx.config().has_log() {
             self.machine.last_logged_piece = done;
             self.persist_machine(cx);
-            fire!(cx, LogWork, done);
+            fire!(cx, LogWork, piece = done);
         } else {
-            fire!(cx, Work, done);
+            fire!(cx, Work, piece = done);
         }
         cx.send(CUSTOMER, Msg::Result(done));
     }
 
     /// Starts writing a checkpoint. Both the timer and the `save` command call this method.
-    pub fn begin_checkpoint(&mut self, cx: &mut Cx<'_, Node>) {
+    fn begin_checkpoint(&mut self, cx: &mut Cx<'_, Node>) {
         self.last_event = WorkerEvent::Other;
         let number = self.next_checkpoint_number(cx);
         let Some(process) =
             self.process.as_mut().filter(|process| process.pending_checkpoint.is_none())
         else {
-            return fire!(cx, NotRunning::Case3);
+            return fire!(cx, NotRunning::Busy);
         };
         let mut writing = PendingCheckpoint::new(number, process.pieces_done, process.version);
         if cx.config().has(Flaw::InPlace) {
@@ -248,10 +276,7 @@ impl Worker {
     /// uses the wall-clock time in seconds instead.
     fn next_checkpoint_number(&self, cx: &Cx<'_, Node>) -> u64 {
         if cx.config().is_printed() {
-            // The wall clock starts at a large value, so that it can be set back without becoming negative.
-            const WALL_CLOCK_EPOCH: u64 = 1_000_000;
-            return WALL_CLOCK_EPOCH + cx.now().0 / 1_000_000
-                - self.machine.clock_offset.0 / 1_000_000;
+            return mutations::wall_clock_seconds(cx.now(), self.machine.clock_offset);
         }
         let number = |blocks: &[Option<super::disk::Block>]| {
             blocks.iter().flatten().map(|block| block.checkpoint_number).max()
@@ -261,7 +286,7 @@ impl Worker {
     }
 
     /// Performs the next step of writing the checkpoint.
-    pub fn write_next_step(&mut self, cx: &mut Cx<'_, Node>) {
+    fn write_next_step(&mut self, cx: &mut Cx<'_, Node>) {
         self.last_event = WorkerEvent::Other;
         let (steps, keep) = (cx.config().write_steps(), cx.config().keep);
         let printed = cx.config().is_printed();
@@ -282,9 +307,18 @@ impl Worker {
         }
         let step = writing.perform_next_step(steps, keep, &mut self.machine.disk);
         let PendingCheckpoint { number, pieces_done: done, steps_done: taken, .. } = *writing;
-        let finished = taken == steps.len();
-        fire!(cx, WriteStep, taken, number, count = steps.len(), description = step.description());
-        if finished {
+        let total = steps.len();
+        match step {
+            WriteStep::Create => fire!(cx, WriteStep::Create, taken, total, number),
+            WriteStep::Write => fire!(cx, WriteStep::Write, taken, total, number),
+            WriteStep::SyncFile => fire!(cx, WriteStep::SyncFile, taken, total, number),
+            WriteStep::Rename => fire!(cx, WriteStep::Rename, taken, total, number),
+            WriteStep::SyncDirectory => fire!(cx, WriteStep::SyncDirectory, taken, total, number),
+            WriteStep::DeleteOldCheckpoints => {
+                fire!(cx, WriteStep::DeleteOldCheckpoints, taken, total, number)
+            }
+        }
+        if taken == total {
             process.pending_checkpoint = None;
             let left = process.piece_time_left;
             self.last_event = WorkerEvent::Saved { number, pieces_done: done };
@@ -305,7 +339,7 @@ impl Worker {
     }
 
     /// Adds a set to the program's state, which the course's code cannot save as JSON.
-    pub fn add_set_to_state(&mut self, cx: &mut Cx<'_, Node>) {
+    fn add_set_to_state(&mut self, cx: &mut Cx<'_, Node>) {
         self.last_event = WorkerEvent::Other;
         self.machine.state_contains_set = true;
         self.persist_machine(cx);
@@ -313,23 +347,10 @@ impl Worker {
     }
 
     /// Installs a new version of the program, which runs from the next start.
-    pub fn upgrade(&mut self, cx: &mut Cx<'_, Node>) {
+    fn upgrade(&mut self, cx: &mut Cx<'_, Node>) {
         self.last_event = WorkerEvent::Other;
         self.machine.version = ProgramVersion::Tenths;
         self.persist_machine(cx);
         fire!(cx, Upgrade);
-    }
-
-    pub fn on_fault(&mut self, fault: Fault, cx: &mut Cx<'_, Node>) {
-        self.last_event = WorkerEvent::Other;
-        match fault {
-            Fault::Die => self.kill_process(cx),
-            Fault::ClockBack(span) => {
-                self.machine.clock_offset =
-                    Span(self.machine.clock_offset.0.saturating_add(span.0));
-                self.persist_machine(cx);
-                fire!(cx, ClockIsSetBack, span);
-            }
-        }
     }
 }

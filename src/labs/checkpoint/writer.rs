@@ -40,19 +40,6 @@ pub enum WriteStep {
     DeleteOldCheckpoints,
 }
 
-impl WriteStep {
-    pub fn description(self) -> &'static str {
-        match self {
-            WriteStep::Create => "create the file",
-            WriteStep::Write => "write a block",
-            WriteStep::SyncFile => "wait until the contents are on disk",
-            WriteStep::Rename => "rename the file",
-            WriteStep::SyncDirectory => "wait until the name is on disk",
-            WriteStep::DeleteOldCheckpoints => "delete old checkpoints",
-        }
-    }
-}
-
 /// The steps that write a checkpoint safely.
 pub const SAFE_WRITE_STEPS: &[WriteStep] = &[
     WriteStep::Create,

@@ -2,10 +2,10 @@
 
 use std::rc::Rc;
 
-use faultline_kit::fire;
+use faultline_kit::{NodeRole, fire};
 use faultline_sim::{Cx, NodeId, Time, exactly};
 
-use super::super::message::{Msg, Timer};
+use super::super::message::{Command, Msg, Timer};
 use super::super::node::{Durable, Node};
 use super::super::rules::reasons;
 use super::super::variants::Flaw;
@@ -87,6 +87,52 @@ fn branch_index(branch: NodeId) -> usize {
     usize::from(branch.number()) - 1
 }
 
+impl NodeRole<Node> for Branch {
+    fn on_message(&mut self, from: NodeId, msg: Msg, cx: &mut Cx<'_, Node>) {
+        self.last_event = BranchEvent::Other;
+        match msg {
+            Msg::Sequenced { epoch, number: 1, payload: ChannelMsg::RollBack(snapshot_id) }
+                if epoch > self.durable.epoch =>
+            {
+                self.roll_back(from, epoch, snapshot_id, cx);
+            }
+            Msg::Sequenced { epoch, number, payload } if epoch == self.durable.epoch => {
+                self.on_sequenced_message(from, number, payload, cx);
+            }
+            Msg::Ack { epoch, number } if epoch == self.durable.epoch => {
+                if let Some(state) = &mut self.volatile {
+                    state.channels[branch_index(from)].acknowledge(number);
+                }
+                fire!(cx, LetterIsHeard, from, number);
+            }
+            Msg::Help { epoch } if epoch == self.durable.epoch && self.volatile.is_some() => {
+                self.roll_back_all(cx);
+            }
+            Msg::Sequenced { epoch, .. } | Msg::Ack { epoch, .. } | Msg::Help { epoch } => {
+                fire!(cx, IgnoreEpoch::OtherEpoch, epoch, own = self.durable.epoch);
+            }
+            Msg::Result(_) => panic!("results are never sent to a branch"),
+        }
+    }
+
+    fn on_timer(&mut self, timer: Timer, cx: &mut Cx<'_, Node>) {
+        match timer {
+            Timer::Save => self.begin_snapshot(cx),
+            Timer::Transfer => self.transfer_random_amount(cx),
+            Timer::Resend => self.resend_unacknowledged(cx),
+            _ => panic!("unexpected timer {timer} at {}", cx.me()),
+        }
+    }
+
+    fn on_command(&mut self, _: Command, cx: &mut Cx<'_, Node>) {
+        self.begin_snapshot(cx);
+    }
+
+    fn has_active_fault(&self) -> bool {
+        self.volatile.is_none()
+    }
+}
+
 impl Branch {
     pub fn start(saved: Option<Rc<BranchDurable>>, cx: &mut Cx<'_, Node>) -> Branch {
         let durable = saved.unwrap_or_default();
@@ -109,7 +155,7 @@ impl Branch {
             branch.restore_snapshot(0, cx);
         } else if branch.durable.snapshots.is_empty() {
             cx.suspect(cx.me());
-            fire!(cx, NothingLeft);
+            fire!(cx, NothingLeft::EmptyDisk);
         } else if cx.me() == INITIATOR {
             branch.roll_back_all(cx);
         } else {
@@ -152,7 +198,7 @@ impl Branch {
     }
 
     /// Resends unacknowledged messages. A branch that has lost its balance repeats its request for a rollback instead.
-    pub fn resend_unacknowledged(&mut self, cx: &mut Cx<'_, Node>) {
+    fn resend_unacknowledged(&mut self, cx: &mut Cx<'_, Node>) {
         self.last_event = BranchEvent::Other;
         cx.set_timer(Timer::Resend, exactly(cx.config().resend_interval()));
         let epoch = self.durable.epoch;
@@ -174,38 +220,10 @@ impl Branch {
             })
             .collect();
         if !open.is_empty() {
-            fire!(cx, SendAgain, count = open.len());
+            fire!(cx, SendAgain, unacknowledged = open.len());
         }
         for (to, number, payload) in open {
             cx.send(to, Msg::Sequenced { epoch, number, payload });
-        }
-    }
-
-    pub fn on_message(&mut self, from: NodeId, msg: Msg, cx: &mut Cx<'_, Node>) {
-        self.last_event = BranchEvent::Other;
-        match msg {
-            Msg::Sequenced { epoch, number: 1, payload: ChannelMsg::RollBack(snapshot_id) }
-                if epoch > self.durable.epoch =>
-            {
-                self.roll_back(from, epoch, snapshot_id, cx);
-            }
-            Msg::Sequenced { epoch, number, payload } if epoch == self.durable.epoch => {
-                self.on_sequenced_message(from, number, payload, cx);
-            }
-            Msg::Ack { epoch, number } if epoch == self.durable.epoch => {
-                if let Some(state) = &mut self.volatile {
-                    state.channels[branch_index(from)].acknowledge(number);
-                }
-                fire!(cx, LetterIsHeard, from, number);
-            }
-            Msg::Help { epoch } if epoch == self.durable.epoch && self.volatile.is_some() => {
-                self.roll_back_all(cx);
-            }
-            Msg::Sequenced { epoch, .. } | Msg::Ack { epoch, .. } | Msg::Help { epoch } => {
-                let own = self.durable.epoch;
-                fire!(cx, IgnoreEpoch, epoch, own);
-            }
-            Msg::Result(_) => panic!("results are never sent to a branch"),
         }
     }
 
@@ -218,7 +236,7 @@ impl Branch {
     ) {
         let epoch = self.durable.epoch;
         let Some(state) = &mut self.volatile else {
-            return fire!(cx, IgnoreEpoch::Case2);
+            return fire!(cx, IgnoreEpoch::NoBalance);
         };
         let channel = &mut state.channels[branch_index(from)];
         let ready = channel.receive(number, payload);
@@ -226,8 +244,8 @@ impl Branch {
         cx.send(from, Msg::Ack { epoch, number: received });
         if ready.is_empty() {
             match number > received {
-                true => fire!(cx, NotInOrder, number),
-                false => fire!(cx, NotInOrder::Case2, number),
+                true => fire!(cx, NotInOrder::Gap, number),
+                false => fire!(cx, NotInOrder::Duplicate, number),
             }
         }
         for payload in ready {
@@ -248,7 +266,7 @@ impl Branch {
     // ---- Transfers ----
 
     /// Transfers a random amount to a random other branch.
-    pub fn transfer_random_amount(&mut self, cx: &mut Cx<'_, Node>) {
+    fn transfer_random_amount(&mut self, cx: &mut Cx<'_, Node>) {
         self.last_event = BranchEvent::Other;
         cx.set_timer(Timer::Transfer, exactly(cx.config().transfer));
         let Some(money) = self.volatile.as_ref().map(|state| state.balance) else { return };
@@ -258,8 +276,8 @@ impl Branch {
         let open = state.channels[branch_index(to)].unacknowledged.len();
         if money == 0 || open >= MAX_UNACKNOWLEDGED_MESSAGES {
             return match money {
-                0 => fire!(cx, KeepMoney),
-                _ => fire!(cx, KeepMoney::Case2, to, open),
+                0 => fire!(cx, KeepMoney::Empty),
+                _ => fire!(cx, KeepMoney::ChannelFull, to, unacknowledged = open),
             };
         }
         let amount = 1 + cx.pick(money.min(MAX_TRANSFER_AMOUNT));
@@ -272,17 +290,15 @@ impl Branch {
         let state =
             self.volatile.as_mut().expect("only a branch with a balance processes messages");
         state.balance += money;
-        let now = state.balance;
         let active_recording =
             state.recording.as_mut().filter(|recording| recording.awaited_markers.contains(&from));
         match active_recording {
             Some(recording) if !cx.config().has(Flaw::ForgetsMessages) => {
                 recording.snapshot.in_transit.push((from, money));
-                let active_recording = recording.snapshot.id;
-                fire!(cx, NoteUnderWay, money, from, active_recording);
+                fire!(cx, NoteUnderWay, money, from, snapshot_id = recording.snapshot.id);
             }
             Some(_) | None => {
-                fire!(cx, GetMoney, from, money, now);
+                fire!(cx, GetMoney, from, money, balance = state.balance);
             }
         }
     }
@@ -291,13 +307,13 @@ impl Branch {
 
     /// Starts a snapshot, unless the previous snapshot is still incomplete. Both the timer and the `save` command call
     /// this method.
-    pub fn begin_snapshot(&mut self, cx: &mut Cx<'_, Node>) {
+    fn begin_snapshot(&mut self, cx: &mut Cx<'_, Node>) {
         self.last_event = BranchEvent::Other;
         cx.set_timer(Timer::Save, exactly(cx.config().interval));
         let others = cx.peers().to_vec();
         let Some(state) = self.volatile.as_mut().filter(|state| state.pending_branches.is_empty())
         else {
-            return fire!(cx, NotRunning);
+            return fire!(cx, NotRunning::SnapshotPending);
         };
         state.pending_branches = [vec![INITIATOR], others].concat();
         let (snapshot_id, last) =
@@ -366,7 +382,7 @@ impl Branch {
         let (snapshot_id, all) = (snapshot.id, snapshot.total());
         self.durable_mut().snapshots.push(snapshot);
         self.persist(cx);
-        fire!(cx, EndShare, snapshot_id, all);
+        fire!(cx, EndShare, snapshot_id, total = all);
         match cx.me() == INITIATOR {
             true => self.on_snapshot_saved(INITIATOR, snapshot_id, cx),
             false => self.send_reliably(INITIATOR, ChannelMsg::Saved(snapshot_id), cx),
@@ -420,7 +436,7 @@ impl Branch {
         cx: &mut Cx<'_, Node>,
     ) {
         if !self.restore_snapshot(snapshot_id, cx) {
-            return fire!(cx, NothingLeft::Case2, snapshot_id);
+            return fire!(cx, NothingLeft::MissingSnapshot, snapshot_id);
         }
         let durable = self.durable_mut();
         durable.epoch = epoch;
