@@ -1,10 +1,10 @@
 //! The transfer service. Before it requests a step, it saves the step to its journal, so that the transfer can resume
 //! after a crash at any moment.
 
-use faultline_kit::fire;
+use faultline_kit::{NodeRole, fire};
 use faultline_sim::{Cx, NodeId, Span, exactly};
 
-use super::message::{Msg, Operation, STEP_COUNT, Timer, node_for_step};
+use super::message::{Command, Msg, Operation, STEP_COUNT, Timer, node_for_step};
 use super::node::{Durable, Node};
 use super::rules::reasons;
 use super::variants::Flaw;
@@ -57,6 +57,28 @@ impl TransferPhase {
     }
 }
 
+impl NodeRole<Node> for Coordinator {
+    fn on_message(&mut self, from: NodeId, msg: Msg, cx: &mut Cx<'_, Node>) {
+        match msg {
+            Msg::Ask(operation, number) => self.on_outcome_report(from, operation, number, cx),
+            Msg::Answer(operation, number, succeeded) => {
+                self.on_answer(from, (operation, number, succeeded), cx)
+            }
+        }
+    }
+
+    fn on_timer(&mut self, timer: Timer, cx: &mut Cx<'_, Node>) {
+        match timer {
+            Timer::Next => self.begin_transfer(cx),
+            Timer::Answer => self.on_timeout(cx),
+        }
+    }
+
+    fn on_command(&mut self, _: Command, cx: &mut Cx<'_, Node>) {
+        self.begin_transfer(cx);
+    }
+}
+
 impl Coordinator {
     pub fn start(journal: Option<Journal>, cx: &mut Cx<'_, Node>) -> Coordinator {
         // Without a journal, derive an unused transfer number from the clock.
@@ -88,10 +110,9 @@ impl Coordinator {
         node_for_step(self.journal.step_index, self.journal.transfer_number)
     }
 
-    pub fn begin_transfer(&mut self, cx: &mut Cx<'_, Node>) {
+    fn begin_transfer(&mut self, cx: &mut Cx<'_, Node>) {
         if !self.journal.phase.is_finished() {
-            let transfer = self.journal.transfer_number;
-            return fire!(cx, OneAtATime, transfer);
+            return fire!(cx, OneAtATime, transfer = self.journal.transfer_number);
         }
         let (transfer, step) = (self.journal.transfer_number + 1, Coordinator::step_range(cx).0);
         fire!(cx, Begin, transfer);
@@ -123,7 +144,7 @@ impl Coordinator {
         }
     }
 
-    pub fn on_answer(
+    fn on_answer(
         &mut self,
         from: NodeId,
         (operation, number, succeeded): (Operation, u64, bool),
@@ -132,7 +153,7 @@ impl Coordinator {
         cx.trust(from);
         let Journal { transfer_number: transfer, phase, step_index: step } = self.journal;
         if (from, Some(operation), number) != (self.current_node(), phase.operation(), transfer) {
-            return fire!(cx, LateAnswer, number);
+            return fire!(cx, LateAnswer, transfer = number);
         }
         let (first, last) = Coordinator::step_range(cx);
         match (operation, succeeded) {
@@ -155,7 +176,7 @@ impl Coordinator {
             }
             (Operation::Do, false) => {
                 cx.doubt(from);
-                fire!(cx, TurnBack, from, step = step + 1);
+                fire!(cx, TurnBack::Orchestrated, from, step = step + 1);
                 self.undo_previous_step(step, cx);
             }
             (Operation::Undo, true) => {
@@ -163,21 +184,21 @@ impl Coordinator {
                 self.undo_previous_step(step, cx);
             }
             (Operation::Undo, false) if cx.config().exhibits_flaw(Flaw::GivesUpUndoing) => {
-                fire!(cx, SwallowFailure, from, step = step + 1);
+                fire!(cx, SwallowFailure::Refused, from, step = step + 1);
                 self.undo_previous_step(step, cx);
             }
             // The undo is retried after the timeout.
             (Operation::Undo, false) => {
                 self.consecutive_timeouts = 0;
                 cx.doubt(from);
-                fire!(cx, UndoFails, from, step = step + 1);
+                fire!(cx, UndoFails::Orchestrated, from, step = step + 1);
             }
             (Operation::Confirm, _) if step < last => {
-                fire!(cx, Confirmed, from, transfer);
+                fire!(cx, Confirmed::OneStep, from, transfer);
                 self.enter_phase(TransferPhase::Confirming, step + 1, transfer, cx);
             }
             (Operation::Confirm, _) => {
-                fire!(cx, Confirmed::Case2, transfer);
+                fire!(cx, Confirmed::AllSteps, transfer);
                 self.enter_phase(TransferPhase::Committed, step, transfer, cx);
             }
         }
@@ -194,7 +215,7 @@ impl Coordinator {
         }
     }
 
-    pub fn on_timeout(&mut self, cx: &mut Cx<'_, Node>) {
+    fn on_timeout(&mut self, cx: &mut Cx<'_, Node>) {
         let (Journal { transfer_number: transfer, phase, step_index: step }, target) =
             (self.journal, self.current_node());
         self.consecutive_timeouts += 1;
@@ -217,7 +238,7 @@ impl Coordinator {
                 }
             }
             TransferPhase::Undoing if cx.config().exhibits_flaw(Flaw::GivesUpUndoing) => {
-                fire!(cx, SwallowFailure::Case2, target);
+                fire!(cx, SwallowFailure::TimedOut, target);
                 self.undo_previous_step(step, cx);
             }
             TransferPhase::Executing | TransferPhase::Undoing | TransferPhase::Confirming => {
@@ -229,7 +250,7 @@ impl Coordinator {
     }
 
     /// Handles the first step's report of how a choreographed transfer has ended.
-    pub fn on_outcome_report(
+    fn on_outcome_report(
         &mut self,
         from: NodeId,
         operation: Operation,
@@ -239,7 +260,7 @@ impl Coordinator {
         let Journal { transfer_number: transfer, phase, step_index: step } = self.journal;
         cx.send(from, Msg::Answer(operation, number, true));
         if number != transfer || phase.is_finished() {
-            return fire!(cx, OldTransfer, number);
+            return fire!(cx, OldTransfer::Finished, transfer = number);
         }
         match operation {
             Operation::Confirm => {

@@ -87,11 +87,12 @@ mod tests;
 mod variants;
 
 use faultline_kit::{
-    Assumption, Definition, Lab, LabTopic, Promise, Recipients, Run, Running, Scenario, Setup,
+    Assumption, Lab, LabTopic, Promise, Recipients, Run, Running, Scenario, Setup,
 };
 use faultline_sim::{Latency, LinkSettings, Roster, Span, World};
 
 use config::Config;
+use message::{Command, Fault};
 use node::Node;
 use spec::SagaSpec;
 
@@ -119,15 +120,8 @@ pub static LAB: Lab = Lab {
         Promise::new("Execute a step twice", "done-once").relying_on(Assumption::DisksSurvive),
     ],
     selectors: spec::SELECTORS,
-    commands: &[
-        Definition { name: "transfer", means: "Start a transfer now." },
-        Definition { name: "spend", means: "The owner of the account spends $30." },
-        Definition { name: "mend", means: "Stop refusing requests, and refund what was spent." },
-    ],
-    faults: &[
-        Definition { name: "refuse", means: "Refuse every requested step." },
-        Definition { name: "refuse-undo", means: "Refuse every undo." },
-    ],
+    commands: Command::DEFINITIONS,
+    faults: Fault::DEFINITIONS,
     targets: &[
         Recipients::with_letter('o', &["transfer"]),
         Recipients::node(message::ANNAS_BANK, &["spend"]),

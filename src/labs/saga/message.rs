@@ -1,8 +1,8 @@
 //! Messages, timers, commands and faults, and the assignment of steps to nodes.
 
 use std::fmt;
-use std::str::FromStr;
 
+use faultline_kit::Syntax;
 use faultline_sim::{Message, NodeId};
 
 /// Number of steps in a transfer: record the transfer, debit the payer, credit the payee, and send a notification.
@@ -89,48 +89,22 @@ impl fmt::Display for Timer {
     }
 }
 
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+/// The lab's commands.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Syntax)]
 pub enum Command {
-    /// Starts a transfer now.
+    /// Start a transfer now.
     Transfer,
-    /// Makes the owner of an account spend $30.
+    /// The owner of the account spends $30.
     Spend,
-    /// Clears a step's refusal faults, and refunds what was spent.
+    /// Stop refusing requests, and refund what was spent.
     Mend,
 }
 
-impl FromStr for Command {
-    type Err = String;
-
-    fn from_str(text: &str) -> Result<Command, String> {
-        match text {
-            "transfer" => Ok(Command::Transfer),
-            "spend" => Ok(Command::Spend),
-            "mend" => Ok(Command::Mend),
-            _ => Err(format!(
-                "there is no command `{text}`; {COORDINATOR} accepts `transfer`, {ANNAS_BANK} and {BENS_BANK} \
-                 accept `spend`, and every step accepts `mend`"
-            )),
-        }
-    }
-}
-
-/// Faults that make a step refuse requests. `Refuse` applies to every request to execute the step, and `RefuseUndo`
-/// applies to every request to undo the step.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+/// The lab's faults.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Syntax)]
 pub enum Fault {
+    /// Refuse every requested step.
     Refuse,
+    /// Refuse every undo.
     RefuseUndo,
-}
-
-impl FromStr for Fault {
-    type Err = String;
-
-    fn from_str(text: &str) -> Result<Fault, String> {
-        match text {
-            "refuse" => Ok(Fault::Refuse),
-            "refuse-undo" => Ok(Fault::RefuseUndo),
-            _ => Err(format!("there is no fault `{text}`; there are `refuse` and `refuse-undo`")),
-        }
-    }
 }

@@ -1,5 +1,6 @@
 //! The lab's node type, which dispatches events to the transfer service and the steps.
 
+use faultline_kit::roles;
 use faultline_sim::{Cx, Field, Look, NodeId, NodeView, Protocol};
 
 use super::config::Config;
@@ -43,45 +44,7 @@ impl Protocol for Node {
         }
     }
 
-    fn on_message(&mut self, from: NodeId, msg: Msg, cx: &mut Cx<'_, Node>) {
-        match (self, msg) {
-            (Node::Coordinator(it), Msg::Ask(operation, number)) => {
-                it.on_outcome_report(from, operation, number, cx)
-            }
-            (Node::Coordinator(it), Msg::Answer(operation, number, succeeded)) => {
-                it.on_answer(from, (operation, number, succeeded), cx);
-            }
-            (Node::Step(it), Msg::Ask(operation, number)) => {
-                it.on_request(from, operation, number, cx)
-            }
-            (Node::Step(it), Msg::Answer(operation, number, succeeded)) => {
-                it.on_answer(from, (operation, number, succeeded), cx);
-            }
-        }
-    }
-
-    fn on_timer(&mut self, timer: Timer, cx: &mut Cx<'_, Node>) {
-        match (self, timer) {
-            (Node::Coordinator(coordinator), Timer::Next) => coordinator.begin_transfer(cx),
-            (Node::Coordinator(coordinator), Timer::Answer) => coordinator.on_timeout(cx),
-            (Node::Step(step), Timer::Answer) => step.on_timeout(cx),
-            (Node::Step(_), Timer::Next) => panic!("a step begins no transfer"),
-        }
-    }
-
-    fn on_command(&mut self, command: Command, cx: &mut Cx<'_, Node>) {
-        match self {
-            Node::Coordinator(coordinator) => coordinator.begin_transfer(cx),
-            Node::Step(step) => step.on_command(command, cx),
-        }
-    }
-
-    fn on_fault(&mut self, fault: Fault, cx: &mut Cx<'_, Node>) {
-        match self {
-            Node::Coordinator(_) => panic!("only steps have these faults"),
-            Node::Step(step) => step.on_fault(fault, cx),
-        }
-    }
+    roles!(Coordinator, Step);
 
     fn accepts_command(me: NodeId, command: &Command) -> Result<(), String> {
         match command {
@@ -99,10 +62,6 @@ impl Protocol for Node {
             COORDINATOR => Err(format!("{me} executes no steps; s1 to s4 do")),
             _ => Ok(()),
         }
-    }
-
-    fn has_active_fault(&self) -> bool {
-        matches!(self, Node::Step(step) if step.refuses_step || step.refuses_undo)
     }
 
     fn is_latent(_: &Fault) -> bool {

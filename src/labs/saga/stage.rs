@@ -162,35 +162,7 @@ pub fn has_refusal_fault(world: &World<Node>, node: NodeId, is_undo: bool) -> bo
 fn money_parts(world: &World<Node>, journal: Journal, missing: i64) -> Vec<Part> {
     let [anna, ben] = [ANNAS_BANK, BENS_BANK].map(|node| record(world, node).balance / COIN_VALUE);
     let between = missing.max(0) as u64 / COIN_VALUE;
-    let bank = |node: NodeId, ids: Vec<u64>| {
-        let StepRecord { balance: money, total_spent: spent, .. } = record(world, node);
-        let unit = Unit::card(LAB.node_name(node)).corner(Part::text(
-            Key::NONE,
-            format!("${money}"),
-            Size::Large,
-            Tone::Plain,
-        ));
-        let unit = match () {
-            () if let Some(stopped) = world.condition(node).filter(|it| *it != Condition::Up) => {
-                unit.note(format!("Is {}", stopped.word()), Tone::Bad)
-            }
-            () if has_refusal_fault(world, node, false) => {
-                unit.note("Refuses its step", Tone::Bad).tone(Tone::Bad).sign(Sign::Fault)
-            }
-            () if has_refusal_fault(world, node, true) => {
-                unit.note("Refuses to undo", Tone::Bad).tone(Tone::Bad).sign(Sign::Fault)
-            }
-            () if spent > 0 => unit.note(format!("${spent} spent"), Tone::Doubt),
-            () => unit,
-        };
-        let coins = Coins {
-            empty_slots: 10_u64.saturating_sub(ids.len() as u64),
-            ids,
-            value: COIN_VALUE,
-            tone: Tone::Special,
-        };
-        unit.children(vec![Part::unkeyed(PartKind::Coins(coins))]).into_node_part(node)
-    };
+
     let (title, tone) = match missing {
         0 => ("No money is in transit".into(), Tone::Quiet),
         1.. if journal.phase.is_finished() => (format!("${missing} is lost"), Tone::Bad),
@@ -215,9 +187,9 @@ fn money_parts(world: &World<Node>, journal: Journal, missing: i64) -> Vec<Part>
     ];
     let all = anna + between + ben;
     let row = vec![
-        bank(ANNAS_BANK, (0..anna).collect()),
+        bank_card(world, ANNAS_BANK, (0..anna).collect()),
         Unit::band(Tone::Plain, inside).into_part(MONEY_IN_TRANSIT_KEY),
-        bank(BENS_BANK, (all - ben..all).rev().collect()),
+        bank_card(world, BENS_BANK, (all - ben..all).rev().collect()),
     ];
     let flow = |step, tone| {
         let bank = node_for_step(step, journal.transfer_number);
@@ -238,6 +210,37 @@ fn money_parts(world: &World<Node>, journal: Journal, missing: i64) -> Vec<Part>
         .into_iter()
         .chain(arrow.map(|wire| wire.route(Route::AxisAligned).into_part()))
         .collect()
+}
+
+/// Returns a bank's card, which holds the coins with these `ids`.
+fn bank_card(world: &World<Node>, node: NodeId, ids: Vec<u64>) -> Part {
+    let StepRecord { balance: money, total_spent: spent, .. } = record(world, node);
+    let unit = Unit::card(LAB.node_name(node)).corner(Part::text(
+        Key::NONE,
+        format!("${money}"),
+        Size::Large,
+        Tone::Plain,
+    ));
+    let unit = match () {
+        () if let Some(stopped) = world.condition(node).filter(|it| *it != Condition::Up) => {
+            unit.note(format!("Is {}", stopped.word()), Tone::Bad)
+        }
+        () if has_refusal_fault(world, node, false) => {
+            unit.note("Refuses its step", Tone::Bad).tone(Tone::Bad).sign(Sign::Fault)
+        }
+        () if has_refusal_fault(world, node, true) => {
+            unit.note("Refuses to undo", Tone::Bad).tone(Tone::Bad).sign(Sign::Fault)
+        }
+        () if spent > 0 => unit.note(format!("${spent} spent"), Tone::Doubt),
+        () => unit,
+    };
+    let coins = Coins {
+        empty_slots: 10_u64.saturating_sub(ids.len() as u64),
+        ids,
+        value: COIN_VALUE,
+        tone: Tone::Special,
+    };
+    unit.children(vec![Part::unkeyed(PartKind::Coins(coins))]).into_node_part(node)
 }
 
 fn suggested_actions(world: &World<Node>, journal: Journal) -> Vec<SuggestedAction> {

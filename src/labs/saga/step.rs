@@ -1,7 +1,7 @@
 //! One step of the saga: the record keeper, a bank, or the notification service. Each step saves its state for the
 //! latest transfer, so that duplicated and late requests are harmless.
 
-use faultline_kit::fire;
+use faultline_kit::{NodeRole, fire};
 use faultline_sim::{Cx, NodeId, exactly};
 
 use super::message::{
@@ -48,13 +48,13 @@ pub enum StepState {
 
 impl StepRecord {
     pub fn new(me: NodeId) -> StepRecord {
-        let money = match me {
+        let balance = match me {
             ANNAS_BANK => 100,
             BENS_BANK => 50,
             _ => 0,
         };
         StepRecord {
-            balance: money,
+            balance,
             total_spent: 0,
             transfer_number: 0,
             state: StepState::NotRequested,
@@ -73,6 +73,52 @@ fn is_debit(me: NodeId, transfer: u64) -> Option<bool> {
     }
 }
 
+impl NodeRole<Node> for Step {
+    fn on_message(&mut self, from: NodeId, msg: Msg, cx: &mut Cx<'_, Node>) {
+        match msg {
+            Msg::Ask(operation, number) => self.on_request(from, operation, number, cx),
+            Msg::Answer(operation, number, succeeded) => {
+                self.on_answer(from, (operation, number, succeeded), cx)
+            }
+        }
+    }
+
+    fn on_timer(&mut self, _: Timer, cx: &mut Cx<'_, Node>) {
+        self.on_timeout(cx);
+    }
+
+    fn on_command(&mut self, command: Command, cx: &mut Cx<'_, Node>) {
+        match command {
+            Command::Spend => self.spend(cx),
+            Command::Mend => {
+                let spent = std::mem::take(&mut self.record.total_spent);
+                self.record.balance += spent;
+                (self.refuses_step, self.refuses_undo) = (false, false);
+                fire!(cx, Mend, spent);
+                self.save(cx);
+            }
+            Command::Transfer => panic!("a step begins no transfer"),
+        }
+    }
+
+    fn on_fault(&mut self, fault: Fault, cx: &mut Cx<'_, Node>) {
+        match fault {
+            Fault::Refuse => {
+                self.refuses_step = true;
+                fire!(cx, BeginToRefuse::Steps);
+            }
+            Fault::RefuseUndo => {
+                self.refuses_undo = true;
+                fire!(cx, BeginToRefuse::Undos);
+            }
+        }
+    }
+
+    fn has_active_fault(&self) -> bool {
+        self.refuses_step || self.refuses_undo
+    }
+}
+
 impl Step {
     pub fn start(record: Option<StepRecord>, cx: &mut Cx<'_, Node>) -> Step {
         let record = record.unwrap_or_else(|| StepRecord::new(cx.me()));
@@ -85,7 +131,7 @@ impl Step {
         cx.save(Durable::Step(self.record));
     }
 
-    pub fn on_request(
+    fn on_request(
         &mut self,
         from: NodeId,
         operation: Operation,
@@ -94,7 +140,7 @@ impl Step {
     ) {
         let keyless = cx.config().exhibits_flaw(Flaw::NoKeys);
         if transfer < self.record.transfer_number && !keyless {
-            fire!(cx, OldTransfer::Case2, transfer, transfer_number = self.record.transfer_number);
+            fire!(cx, OldTransfer::Superseded, transfer, latest = self.record.transfer_number);
             return cx.send(from, Msg::Answer(operation, transfer, operation != Operation::Do));
         }
         if transfer > self.record.transfer_number {
@@ -116,7 +162,7 @@ impl Step {
     }
 
     fn execute(&mut self, cx: &mut Cx<'_, Node>) -> bool {
-        let StepRecord { transfer_number: transfer, state, balance: money, .. } = self.record;
+        let StepRecord { transfer_number: transfer, state, balance, .. } = self.record;
         let is_repeated = match state {
             StepState::NotRequested => false,
             StepState::Undone | StepState::Refused => !cx.config().exhibits_flaw(Flaw::LateStep),
@@ -131,12 +177,12 @@ impl Step {
             return done;
         }
         let takes = is_debit(cx.me(), transfer);
-        if self.refuses_step || takes == Some(true) && money < TRANSFER_AMOUNT {
+        if self.refuses_step || takes == Some(true) && balance < TRANSFER_AMOUNT {
             self.record.state = StepState::Refused;
             cx.activate_fault("refuse");
             match self.refuses_step {
-                true => fire!(cx, RefuseStep, transfer),
-                false => fire!(cx, RefuseStep::Case2, money, transfer),
+                true => fire!(cx, RefuseStep::Faulty, transfer),
+                false => fire!(cx, RefuseStep::LowBalance, balance, transfer),
             }
             return false;
         }
@@ -147,8 +193,10 @@ impl Step {
         }
         self.record.state = StepState::Done;
         match takes {
-            Some(_) => fire!(cx, CarryOut, transfer, money, balance = self.record.balance),
-            None => fire!(cx, CarryOut::Case2, transfer),
+            Some(_) => {
+                fire!(cx, CarryOut::AtBank, transfer, before = balance, after = self.record.balance)
+            }
+            None => fire!(cx, CarryOut::WithoutAccount, transfer),
         }
         if cx.config().is_choreography() {
             let step = step_for_node(cx.me(), transfer);
@@ -162,7 +210,7 @@ impl Step {
 
     /// Undoes the step. Returns `true` if it is now undone or was never carried out.
     fn undo(&mut self, cx: &mut Cx<'_, Node>) -> bool {
-        let StepRecord { transfer_number: transfer, state, balance: money, .. } = self.record;
+        let StepRecord { transfer_number: transfer, state, balance, .. } = self.record;
         let takes = is_debit(cx.me(), transfer);
         if state != StepState::Done
             && !(cx.config().exhibits_flaw(Flaw::NoKeys) && state == StepState::Undone)
@@ -171,11 +219,11 @@ impl Step {
                 self.record.state = StepState::Undone;
             }
             fire!(cx, NothingToUndo, transfer);
-        } else if self.refuses_undo || takes == Some(false) && money < TRANSFER_AMOUNT {
+        } else if self.refuses_undo || takes == Some(false) && balance < TRANSFER_AMOUNT {
             cx.activate_fault("refuse-undo");
             match self.refuses_undo {
-                true => fire!(cx, CannotUndo, transfer),
-                false => fire!(cx, CannotUndo::Case2, money, transfer),
+                true => fire!(cx, CannotUndo::Faulty, transfer),
+                false => fire!(cx, CannotUndo::LowBalance, balance, transfer),
             }
             return false;
         } else {
@@ -186,8 +234,14 @@ impl Step {
             }
             self.record.state = StepState::Undone;
             match takes {
-                Some(_) => fire!(cx, UndoStep, transfer, money, balance = self.record.balance),
-                None => fire!(cx, UndoStep::Case2, transfer),
+                Some(_) => fire!(
+                    cx,
+                    UndoStep::AtBank,
+                    transfer,
+                    before = balance,
+                    after = self.record.balance
+                ),
+                None => fire!(cx, UndoStep::WithoutAccount, transfer),
             }
         }
         if cx.config().is_choreography() {
@@ -216,16 +270,16 @@ impl Step {
         }
     }
 
-    pub fn on_timeout(&mut self, cx: &mut Cx<'_, Node>) {
+    fn on_timeout(&mut self, cx: &mut Cx<'_, Node>) {
         if let Some((to, _)) = self.record.pending_request {
-            fire!(cx, AskAgain::Case2, to);
+            fire!(cx, AskAgain, target = to);
             cx.time_out(to, cx.config().timeout);
             cx.suspect(to);
             self.send_pending_request(cx);
         }
     }
 
-    pub fn on_answer(
+    fn on_answer(
         &mut self,
         from: NodeId,
         (operation, transfer, succeeded): (Operation, u64, bool),
@@ -235,7 +289,7 @@ impl Step {
         if self.record.pending_request != Some((from, operation))
             || self.record.transfer_number != transfer
         {
-            return fire!(cx, LateAnswer::Case2, transfer);
+            return fire!(cx, LateAnswer, transfer);
         }
         match (operation, succeeded) {
             (_, true) => {
@@ -247,7 +301,7 @@ impl Step {
             // The next step has refused, so undo this step and pass the undo on to the previous step.
             (Operation::Do, false) => {
                 cx.doubt(from);
-                fire!(cx, TurnBack::Case2, from, transfer);
+                fire!(cx, TurnBack::Choreographed, from, transfer);
                 if self.undo(cx) {
                     self.save(cx);
                     self.send_pending_request(cx);
@@ -255,50 +309,25 @@ impl Step {
             }
             // The request is retried after the timeout.
             (Operation::Undo | Operation::Confirm, false) => {
-                fire!(cx, UndoFails::Case2, from, transfer);
+                fire!(cx, UndoFails::Choreographed, from, transfer);
             }
-        }
-    }
-
-    pub fn on_command(&mut self, command: Command, cx: &mut Cx<'_, Node>) {
-        match command {
-            Command::Spend => self.spend(cx),
-            Command::Mend => {
-                let spent = std::mem::take(&mut self.record.total_spent);
-                self.record.balance += spent;
-                (self.refuses_step, self.refuses_undo) = (false, false);
-                fire!(cx, Mend, spent);
-                self.save(cx);
-            }
-            Command::Transfer => panic!("a step begins no transfer"),
         }
     }
 
     fn spend(&mut self, cx: &mut Cx<'_, Node>) {
-        let StepRecord { balance: money, transfer_number: transfer, state, .. } = self.record;
+        let StepRecord { balance, transfer_number: transfer, state, .. } = self.record;
         let arrives = state == StepState::Done && is_debit(cx.me(), transfer) == Some(false);
         let locked = if arrives && cx.config().locks { TRANSFER_AMOUNT } else { 0 };
-        if money < TRANSFER_AMOUNT + locked {
+        if balance < TRANSFER_AMOUNT + locked {
             return match locked {
-                0 => fire!(cx, CannotSpend, money),
-                _ => fire!(cx, CannotSpend::Case2, locked, money),
+                0 => fire!(cx, CannotSpend::LowBalance, balance),
+                _ => fire!(cx, CannotSpend::Locked, locked, balance),
             };
         }
         self.record.balance -= TRANSFER_AMOUNT;
         self.record.total_spent += TRANSFER_AMOUNT;
         fire!(cx, Spend, balance = self.record.balance);
         self.save(cx);
-    }
-
-    pub fn on_fault(&mut self, fault: Fault, cx: &mut Cx<'_, Node>) {
-        match fault {
-            Fault::Refuse => self.refuses_step = true,
-            Fault::RefuseUndo => self.refuses_undo = true,
-        }
-        match fault {
-            Fault::Refuse => fire!(cx, BeginToRefuse),
-            Fault::RefuseUndo => fire!(cx, BeginToRefuse::Case2),
-        }
     }
 }
 
