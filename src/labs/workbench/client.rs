@@ -2,15 +2,15 @@
 
 use std::ops::Range;
 
-use faultline_kit::fire;
+use faultline_kit::{NodeRole, fire};
 use faultline_sim::rng::mix;
 use faultline_sim::{Field, Look, NodeId, NodeView, Span, Time, exactly};
 use monty_types::MontyObject;
 
 use crate::config::ProgramClass;
 use crate::message::{MessageKind, Msg, PlainValue};
-use crate::node::{COMPUTER_PREFIX, Context, Timer};
-use crate::rules::{Rule, reasons};
+use crate::node::{COMPUTER_PREFIX, Context, Node, Timer};
+use crate::rules::reasons;
 
 /// The pause between an answer and the next request.
 const THINK_TIME: Range<Span> = Span::from_ms(200)..Span::from_ms(500);
@@ -53,22 +53,30 @@ pub struct Client {
     request_count: usize,
 }
 
-impl Client {
-    pub fn start(cx: Context<'_, '_>) -> Client {
-        cx.set_timer(Timer::Wake, Span::from_ms(1)..THINK_TIME.start);
-        let count = usize::from(cx.me().number()) - 1;
-        Client {
-            request: None,
-            answer: None,
-            is_waiting: false,
-            was_served: None,
-            request_count: count,
+impl NodeRole<Node> for Client {
+    fn on_message(&mut self, _: NodeId, msg: Msg, cx: Context<'_, '_>) {
+        let (value, request) = match (msg, self.request) {
+            (Msg::Answer { value, call }, Some(request))
+                if self.is_waiting && call == request.id =>
+            {
+                (value, request)
+            }
+            _ => return fire!(cx, TooLate::Request),
+        };
+        let is_served = request.is_success_answer(&value, cx);
+        match is_served {
+            true => fire!(cx, Served::Answer, value),
+            false => fire!(cx, NotServed::Answer, value),
         }
+        (self.answer, self.is_waiting, self.was_served) = (Some(value), false, Some(is_served));
+        // After an error the client waits longer before its next request. The wait also limits the number of writes
+        // whose outcome is unknown.
+        cx.set_timer(Timer::Wake, if is_served { THINK_TIME } else { exactly(REQUEST_TIMEOUT) });
     }
 
-    pub fn on_timer(&mut self, cx: Context<'_, '_>) {
+    fn on_timer(&mut self, _: Timer, cx: Context<'_, '_>) {
         if let Some(request) = self.request.filter(|_| self.is_waiting) {
-            fire!(cx, NotServed, to = request.to);
+            fire!(cx, NotServed::RequestTimeout, to = request.to);
             (self.is_waiting, self.was_served) = (false, Some(false));
             return cx.set_timer(Timer::Wake, THINK_TIME);
         }
@@ -96,23 +104,19 @@ impl Client {
         (self.request, self.answer, self.is_waiting) = (Some(request), None, true);
         self.request_count += 1;
     }
+}
 
-    pub fn on_message(&mut self, msg: Msg, cx: Context<'_, '_>) {
-        let (value, request) = match (msg, self.request) {
-            (Msg::Answer { value, call }, Some(request))
-                if self.is_waiting && call == request.id =>
-            {
-                (value, request)
-            }
-            _ => return fire!(cx, TooLate),
-        };
-        let is_served = request.is_success_answer(&value, cx);
-        let rule = if is_served { Rule::Served } else { Rule::NotServed };
-        cx.fire(rule, || format!("the answer is {value}"));
-        (self.answer, self.is_waiting, self.was_served) = (Some(value), false, Some(is_served));
-        // After an error the client waits longer before its next request. The wait also limits the number of writes
-        // whose outcome is unknown.
-        cx.set_timer(Timer::Wake, if is_served { THINK_TIME } else { exactly(REQUEST_TIMEOUT) });
+impl Client {
+    pub fn start(cx: Context<'_, '_>) -> Client {
+        cx.set_timer(Timer::Wake, Span::from_ms(1)..THINK_TIME.start);
+        let count = usize::from(cx.me().number()) - 1;
+        Client {
+            request: None,
+            answer: None,
+            is_waiting: false,
+            was_served: None,
+            request_count: count,
+        }
     }
 
     pub fn view(&self) -> NodeView {

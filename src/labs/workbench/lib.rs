@@ -80,8 +80,8 @@ pub static LAB: Lab = Lab {
         Promise::new("Violate an invariant of your program", "own-invariant"),
     ],
     selectors: spec::SELECTORS,
-    commands: node::COMMANDS,
-    faults: node::FAULTS,
+    commands: node::Command::DEFINITIONS,
+    faults: node::Fault::DEFINITIONS,
     targets: &[
         Recipients::with_letter(node::COMPUTER_PREFIX, &["ask", "clock-back"]),
         Recipients::with_letter(node::USER_PREFIX, &["order"]),

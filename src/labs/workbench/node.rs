@@ -3,9 +3,8 @@
 use std::collections::BTreeMap;
 use std::fmt;
 use std::rc::Rc;
-use std::str::FromStr;
 
-use faultline_kit::Definition;
+use faultline_kit::{Syntax, roles};
 use faultline_sim::{Cx, NodeId, NodeView, Panel, Ppm, Protocol, SharedVec, Span};
 
 use super::client::Client;
@@ -21,26 +20,6 @@ use super::user::User;
 pub const COMPUTER_PREFIX: char = 'n';
 pub const USER_PREFIX: char = 'c';
 pub const PAYMENT_SERVICE: NodeId = NodeId::new('s', 1);
-
-pub static COMMANDS: &[Definition] = &[
-    Definition {
-        name: "ask WORD",
-        means: "Pass a word to the program's receive(): `ask elect` starts an election.",
-    },
-    Definition { name: "order invalid", means: "The user sends an order that can never be paid." },
-    Definition { name: "mend", means: "The payment service works again." },
-];
-
-pub static FAULTS: &[Definition] = &[
-    Definition {
-        name: "failing SHARE",
-        means: "This share of the calls to the payment service fails, evenly spread, until it is repaired. Example: 80%.",
-    },
-    Definition {
-        name: "clock-back SPAN",
-        means: "The node's time.time() jumps back, as when its clock is set. time.monotonic() does not.",
-    },
-];
 
 /// A node of the lab. Only a computer runs Python: users, clients and the payment service are written in Rust, so that
 /// a program cannot change how it is checked.
@@ -94,17 +73,27 @@ impl TimerName {
     }
 }
 
-#[derive(Clone, Debug, PartialEq, Eq)]
+/// The lab's commands.
+#[derive(Clone, Debug, PartialEq, Eq, Syntax)]
 pub enum Command {
-    /// Calls `receive(None, word, None)`.
-    Ask(Rc<str>),
+    /// Pass a word to the program's receive(): `ask elect` starts an election.
+    #[syntax("ask WORD")]
+    Ask(String),
+    /// The user sends an order that can never be paid.
+    #[syntax("order invalid")]
     OrderInvalid,
+    /// The payment service works again.
     Mend,
 }
 
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+/// The lab's faults.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Syntax)]
 pub enum Fault {
+    /// This share of the calls to the payment service fails, evenly spread, until it is repaired. Example: 80%.
+    #[syntax("failing SHARE")]
     Failing(Ppm),
+    /// The node's time.time() jumps back, as when its clock is set. time.monotonic() does not.
+    #[syntax("clock-back SPAN")]
     ClockBack(Span),
 }
 
@@ -141,23 +130,7 @@ impl Protocol for Node {
         }
     }
 
-    fn on_message(&mut self, from: NodeId, msg: Msg, cx: Context<'_, '_>) {
-        match self {
-            Node::Computer(computer) => computer.on_message(from, msg, cx),
-            Node::User(user) => user.on_message(msg, cx),
-            Node::Client(client) => client.on_message(msg, cx),
-            Node::Payments(payments) => payments.on_message(from, msg, cx),
-        }
-    }
-
-    fn on_timer(&mut self, timer: Timer, cx: Context<'_, '_>) {
-        match self {
-            Node::Computer(computer) => computer.on_timer(timer, cx),
-            Node::User(user) => user.on_timer(cx),
-            Node::Client(client) => client.on_timer(cx),
-            Node::Payments(_) => {}
-        }
-    }
+    roles!(Computer, User, Payments, Client);
 
     fn accepts_command(me: NodeId, command: &Command) -> Result<(), String> {
         match command {
@@ -174,17 +147,6 @@ impl Protocol for Node {
         }
     }
 
-    fn on_command(&mut self, command: Command, cx: Context<'_, '_>) {
-        match (self, command) {
-            (Node::Computer(computer), Command::Ask(word)) => computer.on_ask_command(&word, cx),
-            (Node::User(user), Command::OrderInvalid) => user.send_order(false, cx),
-            // The clients of a workload place no orders.
-            (Node::Client(_), Command::OrderInvalid) => {}
-            (Node::Payments(payments), Command::Mend) => payments.set_failure_rate(Ppm::NEVER),
-            _ => unreachable!("`accepts_command` has refused it"),
-        }
-    }
-
     fn accepts_fault(me: NodeId, fault: &Fault) -> Result<(), String> {
         match fault {
             Fault::Failing(_) if me != PAYMENT_SERVICE => {
@@ -195,18 +157,6 @@ impl Protocol for Node {
             }
             Fault::Failing(_) | Fault::ClockBack(_) => Ok(()),
         }
-    }
-
-    fn on_fault(&mut self, fault: Fault, _: Context<'_, '_>) {
-        match (self, fault) {
-            (Node::Computer(computer), Fault::ClockBack(span)) => computer.clock_offset += span,
-            (Node::Payments(payments), Fault::Failing(share)) => payments.set_failure_rate(share),
-            _ => unreachable!("`accepts_fault` has refused it"),
-        }
-    }
-
-    fn has_active_fault(&self) -> bool {
-        matches!(self, Node::Payments(payments) if payments.failure_rate != Ppm::NEVER)
     }
 
     fn can_harm(command: &Command) -> bool {
@@ -265,35 +215,6 @@ impl fmt::Display for Timer {
             Timer::Loopback => f.write_str("message-to-itself"),
             // Scripts refer to a timer by a single word, so replace whitespace with hyphens.
             Timer::Named(name) => f.write_str(&name.as_str().replace(char::is_whitespace, "-")),
-        }
-    }
-}
-
-impl FromStr for Command {
-    type Err = String;
-
-    fn from_str(text: &str) -> Result<Command, String> {
-        match (text, text.strip_prefix("ask ").map(str::trim)) {
-            (_, Some(word)) if !word.is_empty() => Ok(Command::Ask(word.into())),
-            ("order invalid", _) => Ok(Command::OrderInvalid),
-            ("mend", _) => Ok(Command::Mend),
-            _ => Err(format!(
-                "`{text}` is not a command; there are `ask WORD`, `order invalid` and `mend`"
-            )),
-        }
-    }
-}
-
-impl FromStr for Fault {
-    type Err = String;
-
-    fn from_str(text: &str) -> Result<Fault, String> {
-        match text.split_once(' ') {
-            Some(("failing", share)) => Ok(Fault::Failing(share.parse()?)),
-            Some(("clock-back", span)) => Ok(Fault::ClockBack(span.parse()?)),
-            _ => Err(format!(
-                "`{text}` is not a fault; there are `failing 80%` and `clock-back 60s`"
-            )),
         }
     }
 }

@@ -2,12 +2,12 @@
 
 use monty_types::MontyObject;
 
-use faultline_kit::fire;
+use faultline_kit::{NodeRole, fire};
 use faultline_sim::rng::mix;
 use faultline_sim::{Field, Look, NodeId, NodeView, Ppm, SharedVec};
 
 use super::message::{Msg, PaymentError, PlainValue};
-use super::node::{Context, Disk};
+use super::node::{Command, Context, Disk, Fault, Node};
 use super::rules::reasons;
 
 #[derive(Clone, Debug)]
@@ -35,22 +35,38 @@ pub fn receipt(order: u64) -> PlainValue {
     PlainValue::from_text(format!("receipt {:04}", mix(order) % 10_000))
 }
 
-impl PaymentService {
-    pub fn start(charges: SharedVec<Charge>) -> PaymentService {
-        PaymentService { charges, failure_rate: Ppm::NEVER, success_credit: 0, last_order: None }
-    }
-
-    pub fn set_failure_rate(&mut self, share: Ppm) {
-        (self.failure_rate, self.success_credit) = (share, 0);
-    }
-
-    pub fn on_message(&mut self, from: NodeId, msg: Msg, cx: Context<'_, '_>) {
+impl NodeRole<Node> for PaymentService {
+    fn on_message(&mut self, from: NodeId, msg: Msg, cx: Context<'_, '_>) {
         let Msg::Word { value, call, .. } = msg else { return };
         match (self.charge(&value, cx), call) {
             (Ok(value), Some(call)) => cx.send(from, Msg::Answer { value, call }),
             (Err(error), Some(call)) => cx.send(from, Msg::Error { error, call }),
             (_, None) => {}
         }
+    }
+
+    fn on_command(&mut self, _: Command, _: Context<'_, '_>) {
+        self.set_failure_rate(Ppm::NEVER);
+    }
+
+    fn on_fault(&mut self, fault: Fault, _: Context<'_, '_>) {
+        if let Fault::Failing(share) = fault {
+            self.set_failure_rate(share);
+        }
+    }
+
+    fn has_active_fault(&self) -> bool {
+        self.failure_rate != Ppm::NEVER
+    }
+}
+
+impl PaymentService {
+    pub fn start(charges: SharedVec<Charge>) -> PaymentService {
+        PaymentService { charges, failure_rate: Ppm::NEVER, success_credit: 0, last_order: None }
+    }
+
+    fn set_failure_rate(&mut self, share: Ppm) {
+        (self.failure_rate, self.success_credit) = (share, 0);
     }
 
     fn charge(

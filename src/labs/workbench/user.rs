@@ -1,11 +1,11 @@
 //! A user who places one order after another, and is served when the receipt comes back.
 
-use faultline_kit::fire;
+use faultline_kit::{NodeRole, fire};
 use faultline_sim::{Field, Look, NodeId, NodeView, Span, exactly};
 
 use super::config::ProgramClass;
 use super::message::{MessageKind, Msg, PlainValue};
-use super::node::{COMPUTER_PREFIX, Context, Timer};
+use super::node::{COMPUTER_PREFIX, Command, Context, Node, Timer};
 use super::payments::receipt;
 use super::rules::reasons;
 
@@ -24,17 +24,26 @@ pub struct User {
     pub last_answer: Option<PlainValue>,
 }
 
-impl User {
-    pub fn start(cx: Context<'_, '_>) -> User {
-        let number = if cx.config().class == ProgramClass::Breaker { 1 } else { cx.me().number() };
-        cx.set_timer(Timer::Wake, Span::from_ms(1)..THINK_TIME.start);
-        let shop = NodeId::new(COMPUTER_PREFIX, number);
-        User { shop, pending_order: None, was_served: None, last_answer: None }
+impl NodeRole<Node> for User {
+    fn on_message(&mut self, _: NodeId, msg: Msg, cx: Context<'_, '_>) {
+        match msg {
+            Msg::Answer { value, call } if self.pending_order == Some(call) => {
+                let is_served = value == receipt(call);
+                if is_served {
+                    fire!(cx, Served::Receipt, receipt = value, order = call);
+                } else {
+                    fire!(cx, NotServed::WrongReceipt, value);
+                }
+                self.last_answer = Some(value);
+                self.finish_order(is_served, cx);
+            }
+            _ => fire!(cx, TooLate::Order),
+        }
     }
 
-    pub fn on_timer(&mut self, cx: Context<'_, '_>) {
+    fn on_timer(&mut self, _: Timer, cx: Context<'_, '_>) {
         if let Some(order) = self.pending_order {
-            fire!(cx, NotServed::Case2, order);
+            fire!(cx, NotServed::OrderTimeout, order);
             self.last_answer = None;
             return self.finish_order(false, cx);
         }
@@ -43,30 +52,30 @@ impl User {
         cx.set_timer(Timer::Wake, exactly(cx.config().user_timeout()));
     }
 
-    pub fn send_order(&self, is_valid: bool, cx: Context<'_, '_>) {
+    fn on_command(&mut self, _: Command, cx: Context<'_, '_>) {
+        self.send_order(false, cx);
+    }
+}
+
+impl User {
+    pub fn start(cx: Context<'_, '_>) -> User {
+        let number = if cx.config().class == ProgramClass::Breaker { 1 } else { cx.me().number() };
+        cx.set_timer(Timer::Wake, Span::from_ms(1)..THINK_TIME.start);
+        let shop = NodeId::new(COMPUTER_PREFIX, number);
+        User { shop, pending_order: None, was_served: None, last_answer: None }
+    }
+
+    fn send_order(&self, is_valid: bool, cx: Context<'_, '_>) {
         let order = cx.unique();
-        fire!(cx, Order, order, is_valid = if is_valid { "" } else { ", invalid" });
+        match is_valid {
+            true => fire!(cx, Order::Valid, order),
+            false => fire!(cx, Order::Invalid, order),
+        }
         let value = PlainValue::new_order(order, is_valid);
         cx.send(
             self.shop,
             Msg::Word { word: MessageKind::from_static("order"), value, call: Some(order) },
         );
-    }
-
-    pub fn on_message(&mut self, msg: Msg, cx: Context<'_, '_>) {
-        match msg {
-            Msg::Answer { value, call } if self.pending_order == Some(call) => {
-                let is_served = value == receipt(call);
-                if is_served {
-                    fire!(cx, Served, value, call);
-                } else {
-                    fire!(cx, NotServed::Case3, value);
-                }
-                self.last_answer = Some(value);
-                self.finish_order(is_served, cx);
-            }
-            _ => fire!(cx, TooLate::Case4),
-        }
     }
 
     fn finish_order(&mut self, is_served: bool, cx: Context<'_, '_>) {

@@ -36,7 +36,7 @@ impl Computer {
         if !self.loopback.is_empty() {
             cx.set_timer(Timer::Loopback, exactly(Span::ZERO));
         }
-        self.on_message(self.me, msg, cx);
+        self.receive(self.me, msg, cx);
     }
 
     /// Writes the value that the program has just saved.

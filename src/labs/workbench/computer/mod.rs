@@ -9,7 +9,7 @@ use std::collections::{BTreeMap, VecDeque};
 use std::rc::Rc;
 use std::sync::Arc;
 
-use faultline_kit::fire;
+use faultline_kit::{NodeRole, fire};
 use faultline_sim::program::ProgramError;
 use faultline_sim::{NodeId, Span, StepIndex, Time, exactly};
 use monty_types::MontyObject;
@@ -18,10 +18,10 @@ use crate::config::ProgramClass;
 use crate::database::{Database, TransactionLog};
 use crate::message::{Msg, PaymentError, PlainValue};
 use crate::names::NameInterner;
-use crate::node::{COMPUTER_PREFIX, Context, Disk, Timer, USER_PREFIX};
+use crate::node::{COMPUTER_PREFIX, Command, Context, Disk, Fault, Node, Timer, USER_PREFIX};
 use crate::python::{self, Budget, Program, ProgramInputs, RunResult};
 use crate::reported_state::ReportedState;
-use crate::rules::{Rule, reasons};
+use crate::rules::reasons;
 use output::{HostServices, Output};
 
 /// A simulated computer that runs a learner's program.
@@ -83,6 +83,41 @@ pub enum WaitingFor {
     Answer(u64),
 }
 
+impl NodeRole<Node> for Box<Computer> {
+    fn on_message(&mut self, from: NodeId, msg: Msg, cx: Context<'_, '_>) {
+        self.receive(from, msg, cx);
+    }
+
+    fn on_timer(&mut self, timer: Timer, cx: Context<'_, '_>) {
+        self.finish_save(cx);
+        let Some(wait) = self.waiting_for() else { return };
+        let event = match (timer, wait) {
+            (Timer::Loopback, _) => return self.deliver_loopback(cx),
+            (Timer::Alarm, _) => build_event("alarm", Vec::new()),
+            (Timer::Named(name), _) => {
+                fire!(cx, TimerFires, name = name.as_str());
+                build_event("timer", vec![MontyObject::String(name.as_str().into())])
+            }
+            (Timer::Wake, WaitingFor::Until(_)) => build_event("time", Vec::new()),
+            (Timer::Wake, WaitingFor::Answer(call)) => self.time_out(call, cx),
+            (Timer::Wake, WaitingFor::Idle) | (Timer::Saved, _) => return,
+        };
+        self.resume(event, cx);
+    }
+
+    fn on_command(&mut self, command: Command, cx: Context<'_, '_>) {
+        if let Command::Ask(word) = command {
+            self.on_ask_command(&word, cx);
+        }
+    }
+
+    fn on_fault(&mut self, fault: Fault, _: Context<'_, '_>) {
+        if let Fault::ClockBack(span) = fault {
+            self.clock_offset += span;
+        }
+    }
+}
+
 impl Computer {
     /// Compiles the program and runs it until it waits.
     pub fn start(disk: Disk, cx: Context<'_, '_>) -> Computer {
@@ -113,14 +148,14 @@ impl Computer {
             database: Database::recover(&disk.transaction_log),
             disk,
         };
-        fire!(cx, Begin, count = text.lines().count());
+        fire!(cx, Begin, lines = text.lines().count());
         let run_result = python::compile(&text)
             .and_then(|compiled| Program::start(compiled, inputs, &mut computer.host_services(cx)));
         computer.run_until_waiting(run_result, cx);
         computer
     }
 
-    pub fn on_message(&mut self, from: NodeId, msg: Msg, cx: Context<'_, '_>) {
+    fn receive(&mut self, from: NodeId, msg: Msg, cx: Context<'_, '_>) {
         self.finish_save(cx);
         if !self.is_running() {
             return fire!(cx, NobodyServes);
@@ -130,7 +165,7 @@ impl Computer {
         }
         match msg {
             Msg::Word { call: Some(call), .. } if self.is_repeated_request(from, call, cx) => {
-                fire!(cx, TooLate::Case2, from);
+                fire!(cx, TooLate::Duplicate, from);
             }
             Msg::Word { word, value, call } => {
                 fire!(cx, Receive, word, from);
@@ -166,11 +201,11 @@ impl Computer {
         cx: Context<'_, '_>,
     ) {
         if self.pending_calls.remove(&call).is_none() {
-            return fire!(cx, TooLate::Case3, from);
+            return fire!(cx, TooLate::Call, from);
         }
         match &answer {
-            Ok(value) => fire!(cx, TakeAnswer, from, value),
-            Err(error) => fire!(cx, TakeAnswer::Case2, from, error),
+            Ok(value) => fire!(cx, TakeAnswer::Value, from, value),
+            Err(error) => fire!(cx, TakeAnswer::Error, from, error),
         }
         self.has_failed_call = answer == Err(PaymentError::Unavailable);
         if self.has_failed_call {
@@ -189,25 +224,8 @@ impl Computer {
         }
     }
 
-    pub fn on_timer(&mut self, timer: Timer, cx: Context<'_, '_>) {
-        self.finish_save(cx);
-        let Some(wait) = self.waiting_for() else { return };
-        let event = match (timer, wait) {
-            (Timer::Loopback, _) => return self.deliver_loopback(cx),
-            (Timer::Alarm, _) => build_event("alarm", Vec::new()),
-            (Timer::Named(name), _) => {
-                cx.fire(Rule::TimerFires, || name.as_str().into());
-                build_event("timer", vec![MontyObject::String(name.as_str().into())])
-            }
-            (Timer::Wake, WaitingFor::Until(_)) => build_event("time", Vec::new()),
-            (Timer::Wake, WaitingFor::Answer(call)) => self.time_out(call, cx),
-            (Timer::Wake, WaitingFor::Idle) | (Timer::Saved, _) => return,
-        };
-        self.resume(event, cx);
-    }
-
     /// Handles `command NODE ask WORD` by passing WORD to the program's `receive` function.
-    pub fn on_ask_command(&mut self, word: &str, cx: Context<'_, '_>) {
+    fn on_ask_command(&mut self, word: &str, cx: Context<'_, '_>) {
         self.finish_save(cx);
         fire!(cx, Asked, word);
         if self.is_running() {
@@ -277,7 +295,7 @@ impl Computer {
         };
         self.output.flush(cx);
         let wake = match &self.state {
-            ProgramState::Failed(error) => return cx.fire(Rule::Fail, || error.to_string()),
+            ProgramState::Failed(error) => return fire!(cx, Fail, error),
             ProgramState::Waiting(_, WaitingFor::Idle, _) => None,
             ProgramState::Waiting(_, WaitingFor::Until(time), _) => Some(*time),
             ProgramState::Waiting(_, WaitingFor::Answer(call), _) => {

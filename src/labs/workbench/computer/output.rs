@@ -2,11 +2,12 @@
 
 use std::rc::Rc;
 
+use faultline_kit::fire;
 use faultline_sim::{StepIndex, Time};
 
 use crate::node::Context;
 use crate::python::{Budget, Host, truncate_text};
-use crate::rules::Rule;
+use crate::rules::reasons;
 
 /// Maximum length of a printed line, in characters.
 const MAX_LINE_CHARS: usize = 1_000;
@@ -60,7 +61,7 @@ impl Output {
             MAX_LINE_CHARS,
         );
         if !is_stderr {
-            cx.fire(Rule::Print, || line.clone());
+            fire!(cx, Print, line);
         }
         if self.step != cx.unique() {
             (self.lines, self.step) = (Rc::default(), cx.unique());

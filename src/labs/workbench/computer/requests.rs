@@ -12,7 +12,7 @@ use crate::message::{MessageKind, Msg, PlainValue, RECOVER_MESSAGE_KIND};
 use crate::node::{COMPUTER_PREFIX, Context, Node, PAYMENT_SERVICE, Timer, TimerName, USER_PREFIX};
 use crate::python::{HostRequest, Program, truncate_text};
 use crate::reported_state::ReportedState;
-use crate::rules::{Rule, reasons};
+use crate::rules::reasons;
 
 /// The longest wait, in seconds: a year.
 const MAX_WAIT_SECONDS: f64 = 31_536_000.0;
@@ -191,7 +191,7 @@ impl Computer {
 
     fn save(&mut self, value: &MontyObject, cx: Context<'_, '_>) -> HostResult {
         let value = PlainValue::new(value)?;
-        cx.fire(Rule::Save, || value.to_string());
+        fire!(cx, Save, value);
         self.disk.saved_value = Some(value);
         self.begin_save(cx);
         Ok(MontyObject::None)
