@@ -2,9 +2,12 @@
 
 mod window;
 
+use std::panic::Location;
+
 use faultline_sim::{Span, Time};
 
 use crate::choices;
+use crate::path::DecidingLine;
 
 pub use window::{CallCounts, Window};
 
@@ -143,6 +146,7 @@ pub struct Breaker {
     pub window: Window,
     /// Number of times the breaker has opened since it was last closed.
     consecutive_openings: u32,
+    line: DecidingLine,
 }
 
 impl Breaker {
@@ -153,7 +157,14 @@ impl Breaker {
             generation: 1,
             window: Window::new(settings),
             consecutive_openings: 0,
+            line: DecidingLine::default(),
         }
+    }
+
+    /// Returns the source line of the last decision about a call, a result or the state.
+    #[doc(hidden)]
+    pub fn deciding_line(&self) -> &'static Location<'static> {
+        self.line.get()
     }
 
     /// Admits or rejects a call.
@@ -161,15 +172,17 @@ impl Breaker {
         self.try_half_open(now, settings);
         let ticket = Ticket { generation: self.generation };
         match &mut self.state {
-            State::Closed => Admission::Admitted(ticket),
-            State::Open { since, wait } => Admission::Open((*since + *wait).since(now)),
+            State::Closed => self.line.mark(Admission::Admitted(ticket)),
+            State::Open { since, wait } => {
+                self.line.mark(Admission::Open((*since + *wait).since(now)))
+            }
             State::HalfOpen(probes) => {
                 if probes.free == 0 {
-                    return Admission::NoPermit;
+                    return self.line.mark(Admission::NoPermit);
                 }
                 probes.free -= 1;
                 probes.in_flight += 1;
-                Admission::Admitted(ticket)
+                self.line.mark(Admission::Admitted(ticket))
             }
         }
     }
@@ -198,11 +211,11 @@ impl Breaker {
         settings: &Settings,
     ) -> Decision {
         if ticket.generation != self.generation {
-            return Decision::Stale;
+            return self.line.mark(Decision::Stale);
         }
         let slow = duration > settings.slow_after;
         match &mut self.state {
-            State::Closed if result == CallOutcome::Ignored => Decision::Ignored,
+            State::Closed if result == CallOutcome::Ignored => self.line.mark(Decision::Ignored),
             State::Closed => {
                 self.window.push(now, result == CallOutcome::Failure, slow, settings);
                 self.evaluate_window(now, settings)
@@ -213,7 +226,7 @@ impl Breaker {
                 probes.in_flight -= 1;
                 if result == CallOutcome::Ignored {
                     probes.free += 1;
-                    return Decision::Ignored;
+                    return self.line.mark(Decision::Ignored);
                 }
                 probes.completed += 1;
                 probes.failed += u32::from(result == CallOutcome::Failure);
@@ -225,26 +238,20 @@ impl Breaker {
 
     fn evaluate_window(&mut self, now: Time, settings: &Settings) -> Decision {
         let rates = self.window.rates(now, settings);
-        let decision = match settings.window {
-            WindowKind::InARow if self.window.consecutive_failures() >= settings.size => {
-                Decision::ConsecutiveFailures(self.window.consecutive_failures())
+        if settings.window == WindowKind::InARow {
+            let failures = self.window.consecutive_failures();
+            if failures >= settings.size {
+                return self.open(Decision::ConsecutiveFailures(failures), now, settings);
             }
-            WindowKind::InARow => return Decision::Counted,
-            WindowKind::Count | WindowKind::Time if rates.calls < settings.min_calls() => {
-                return Decision::Counted;
+        } else if rates.calls >= settings.min_calls() {
+            if rates.failed_at_least(settings.failure_percent) {
+                return self.open(Decision::TooManyFailed(rates), now, settings);
             }
-            WindowKind::Count | WindowKind::Time
-                if rates.failed_at_least(settings.failure_percent) =>
-            {
-                Decision::TooManyFailed(rates)
+            if rates.slow_at_least(settings.slow_percent) {
+                return self.open(Decision::TooManySlow(rates), now, settings);
             }
-            WindowKind::Count | WindowKind::Time if rates.slow_at_least(settings.slow_percent) => {
-                Decision::TooManySlow(rates)
-            }
-            WindowKind::Count | WindowKind::Time => return Decision::Counted,
-        };
-        self.open(now, settings);
-        decision
+        }
+        self.line.mark(Decision::Counted)
     }
 
     fn evaluate_probes(&mut self, now: Time, settings: &Settings) -> Decision {
@@ -253,7 +260,7 @@ impl Breaker {
         // probes, as in gobreaker.
         let enough = settings.window == WindowKind::InARow && probes.failed > 0;
         if probes.completed < probes.results_needed && !enough {
-            return Decision::Counted;
+            return self.line.mark(Decision::Counted);
         }
         let Probes { completed: calls, failed, slow, .. } = probes;
         let rates = CallCounts { calls, failed, slow };
@@ -265,30 +272,33 @@ impl Breaker {
             }
         };
         if bad {
-            self.open(now, settings);
-            Decision::ProbesFailed
+            self.open(Decision::ProbesFailed, now, settings)
         } else {
             self.close(settings);
             Decision::ProbesSucceeded
         }
     }
 
-    fn open(&mut self, now: Time, settings: &Settings) {
+    #[track_caller]
+    fn open(&mut self, cause: Decision, now: Time, settings: &Settings) -> Decision {
         let growth = if settings.grows { 1 << self.consecutive_openings.min(10) } else { 1 };
         let wait = Span(settings.open_for.us() * growth.min(OPEN_TIME_FACTOR_MAX));
         self.consecutive_openings += 1;
         self.transition(State::Open { since: now, wait });
+        cause
     }
 
     /// Closes the breaker, and empties its window.
+    #[track_caller]
     pub fn close(&mut self, settings: &Settings) {
         self.consecutive_openings = 0;
         self.window = Window::new(settings);
         self.transition(State::Closed);
     }
 
+    #[track_caller]
     fn transition(&mut self, state: State) {
-        self.state = state;
+        self.state = self.line.mark(state);
         self.generation += 1;
     }
 }

@@ -7,7 +7,6 @@ use super::mechanism::{AfterCall, CallResult, Job, JobState, Mechanism, Step};
 use super::message::{CallId, Msg, Outcome, Reply, Request};
 use super::node::{PathNode, RETRY_DEADLINES, TIMEOUT_DEADLINES};
 use super::rule::reasons;
-use super::rule::{PathRule, Rule};
 use crate::fire;
 
 /// A call that is in progress.

@@ -23,6 +23,7 @@
 //! Nodes keep nothing on disk. After a crash a node starts empty, and its callers notice through timeouts.
 
 mod caller;
+mod deciding_line;
 pub mod flow;
 pub mod health;
 pub mod latency;
@@ -36,6 +37,7 @@ mod requests;
 mod route;
 pub mod rule;
 mod sequence_map;
+mod server;
 pub mod shares;
 pub mod stage;
 mod timeout_history;
@@ -44,9 +46,9 @@ mod users;
 pub mod validate;
 mod view;
 
-#[doc(hidden)]
-pub use message::{COMMAND_KEYWORDS, FAULT_KEYWORDS};
 pub use super::Nothing;
+#[doc(hidden)]
+pub use deciding_line::DecidingLine;
 pub use flow::Flow;
 pub use latency::Latencies;
 pub use load::{Arrivals, Plan, Work};
@@ -54,6 +56,8 @@ pub use mechanism::{
     AfterCall, CallResult, Capacity, Config, Dequeue, Job, Load, Mechanism, PathCx, Rejection,
     Step, is_too_late,
 };
+#[doc(hidden)]
+pub use message::{COMMAND_KEYWORDS, FAULT_KEYWORDS};
 pub use message::{CallId, Class, Key, Msg, Outcome, Request, Timer, Validity};
 pub use node::{CLIENT, PathNode, Pool, unit};
 pub use requests::{USERS, record_requests};

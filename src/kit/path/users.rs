@@ -9,7 +9,6 @@ use super::node::{
     ARRIVAL_DEADLINES, JOBS_MAX, PathNode, UNIT_INTERVAL_RESOLUTION, to_unit_interval,
 };
 use super::rule::reasons;
-use super::rule::{PathRule, Rule};
 use crate::fire;
 
 /// The state of a client's users. With closed arrivals, each user sends a request, waits for the answer, thinks, and
