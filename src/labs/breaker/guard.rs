@@ -3,18 +3,19 @@
 
 use std::collections::VecDeque;
 
-use faultline_kit::breaker::{Admission, Breaker, CallOutcome, Decision, State, Ticket};
+use faultline_kit::breaker::{
+    Admission, Breaker, CallCounts, CallOutcome, Decision, Probes, State, Ticket, WindowKind,
+};
 use faultline_kit::fire;
 use faultline_kit::path::{
-    self, AfterCall, CallId, CallResult, Job, Key, Mechanism, Outcome, PathCx, Rule as PathRule,
-    Step, Timer,
+    self, AfterCall, CallId, CallResult, Job, Mechanism, Outcome, PathCx, Step, Timer,
 };
 use faultline_sim::panel::Passage;
 use faultline_sim::{Field, NodeId, Span, Time, exactly};
 
 use super::config::Config;
 use super::message::{Command, Fault};
-use super::printed::{AsPrintedBreaker, StateKind, WallTime};
+use super::printed::{AsPrintedBreaker, StateKind};
 use super::retries::RetryState;
 use super::rules::{Rule, reasons};
 use super::variants::Flaw;
@@ -72,8 +73,8 @@ pub enum ChangeReason {
 /// Ticket that an admitted call carries until its result is recorded.
 #[derive(Clone, Copy, Debug)]
 pub struct CallTicket {
-    ticket: Ticket,
-    is_probe: bool,
+    pub ticket: Ticket,
+    pub is_probe: bool,
 }
 
 pub(super) const NO_BREAKER_TICKET: CallTicket =
@@ -152,7 +153,9 @@ impl Mechanism for BreakerGuard {
         let (now, settings) = (cx.now(), cx.config().breaker_settings());
         let BreakerImpl::Corrected(breaker) = &mut self.breaker else { return Vec::new() };
         if breaker.try_half_open(now, &settings) {
-            self.report_half_open(now, "by a timer", cx);
+            fire!(cx, HalfOpen::ByTimer, permits = settings.permits);
+            cx.decided_at(breaker.deciding_line());
+            self.last_change = (now, ChangeReason::WaitOver);
         } else if let State::Open { since, wait } = breaker.state {
             // The user fired the timer early, so set it again for the rest of the wait.
             cx.set_timer(Timer::Own, exactly((since + wait).since(now) + Span(1)));
@@ -163,8 +166,7 @@ impl Mechanism for BreakerGuard {
     fn command(&mut self, command: Command, open: Vec<CallId>, cx: PathCx<Self>) -> Vec<CallId> {
         match command {
             Command::Cancel => {
-                let count = open.len();
-                fire!(cx, CancelCalls, count);
+                fire!(cx, CancelCalls, calls = open.len());
                 open
             }
         }
@@ -204,10 +206,6 @@ fn require_breaker(me: NodeId) -> std::result::Result<(), String> {
 
 pub(super) fn call_step(to: NodeId, timeout: Option<Span>, ticket: CallTicket) -> Step<CallTicket> {
     Step::Call { to, timeout, left: timeout, ticket, again: None }
-}
-
-pub(super) fn fire_rule(cx: PathCx<BreakerGuard>, rule: Rule, because: impl FnOnce() -> String) {
-    cx.fire(PathRule::Own(rule), because);
 }
 
 impl BreakerGuard {
@@ -250,49 +248,36 @@ impl BreakerGuard {
         }
     }
 
-    // ---- corrected ----
-
     fn admit_corrected(&mut self, job: &mut Job<RetryState>, cx: PathCx<Self>) -> Step<CallTicket> {
         let (now, settings, key) = (cx.now(), cx.config().breaker_settings(), job.key);
         let BreakerImpl::Corrected(breaker) = &mut self.breaker else {
             return Step::Answer(Outcome::Failed);
         };
-        let was_open = matches!(breaker.state, State::Open { .. });
+        if breaker.try_half_open(now, &settings) {
+            fire!(cx, HalfOpen::ByCall, permits = settings.permits);
+            cx.decided_at(breaker.deciding_line());
+            self.last_change = (now, ChangeReason::WaitOver);
+        }
         let admission = breaker.admit(now, &settings);
         let admission = mutations::mutate_admission(cx.config().flaw, breaker, admission);
         let probes = match breaker.state {
             State::HalfOpen(probes) => Some(probes),
             State::Closed | State::Open { .. } => None,
         };
-        if was_open && probes.is_some() {
-            self.report_half_open(now, "by the next call", cx);
+        let Probes { permits, free, in_flight, completed, .. } = probes.unwrap_or_default();
+        match admission {
+            Admission::Admitted(_) if probes.is_none() => fire!(cx, AdmitClosed),
+            Admission::Admitted(ticket) if in_flight + completed > permits => {
+                fire!(cx, ProbesUnbounded, key, free, permits);
+                return self.on_admitted(job, CallTicket { ticket, is_probe: true }, cx);
+            }
+            Admission::Admitted(_) => fire!(cx, AdmitProbe, key, free, permits),
+            Admission::Open(left) => fire!(cx, RefuseOpen, left),
+            Admission::NoPermit => fire!(cx, RefuseNoPermit, permits),
         }
-        match (admission, probes) {
-            (Admission::Admitted(ticket), None) => {
-                fire!(cx, AdmitClosed);
-                self.on_admitted(job, CallTicket { ticket, is_probe: false }, cx)
-            }
-            (Admission::Admitted(ticket), Some(probes)) => {
-                let beyond = probes.in_flight + probes.completed > probes.permits;
-                let rule = if beyond { Rule::ProbesUnbounded } else { Rule::AdmitProbe };
-                fire_rule(cx, rule, || {
-                    format!(
-                        "{key} took a permit, and {} of {} are left",
-                        probes.free, probes.permits
-                    )
-                });
-                self.on_admitted(job, CallTicket { ticket, is_probe: true }, cx)
-            }
-            (Admission::Open(left), _) => {
-                fire!(cx, RefuseOpen, left);
-                self.on_rejected(job, cx)
-            }
-            (Admission::NoPermit, _) => {
-                let permits = probes.map_or(0, |probes| probes.permits);
-                fire!(cx, RefuseNoPermit, permits);
-                self.on_rejected(job, cx)
-            }
-        }
+        cx.decided_at(breaker.deciding_line());
+        let Admission::Admitted(ticket) = admission else { return self.on_rejected(job, cx) };
+        self.on_admitted(job, CallTicket { ticket, is_probe: probes.is_some() }, cx)
     }
 
     pub(super) fn record_outcome(&mut self, passage: Passage) {
@@ -307,12 +292,6 @@ impl BreakerGuard {
         self.rejected_calls += 1;
         self.time_saved += self.last_failed_or_slow_call_duration;
         Step::Answer(Outcome::Refused)
-    }
-
-    fn report_half_open(&mut self, now: Time, trigger: &'static str, cx: PathCx<Self>) {
-        self.last_change = (now, ChangeReason::WaitOver);
-        let permits = cx.config().breaker_settings().permits;
-        fire!(cx, HalfOpen, trigger, permits);
     }
 
     pub(super) fn record_result(
@@ -346,199 +325,108 @@ impl BreakerGuard {
             now,
             &settings,
         );
-        let after = breaker.state;
-        let (took, ended, key) = (call_result.took, call_result.outcome.ended(), job.key);
-        let slow = took > settings.slow_after;
-        let counted = match result {
-            CallOutcome::Failure => Rule::RecordFailure,
-            CallOutcome::Success if slow => Rule::RecordSlow,
-            CallOutcome::Success | CallOutcome::Ignored => Rule::RecordSuccess,
-        };
+        let CallResult { took, outcome, ticket: CallTicket { ticket, is_probe }, .. } =
+            *call_result;
+        let (key, ended, service) = (job.key, outcome.ended(), SERVICE);
         match decision {
-            Decision::Stale => self.on_stale_result(before, after, (key, ended), cx),
+            Decision::Stale if before != breaker.state => {
+                fire!(cx, LateFailureRestarts, key, ended)
+            }
+            Decision::Stale => {
+                fire!(cx, StaleOutcome, key, ended);
+                cx.decided_at(breaker.deciding_line());
+            }
+            Decision::Ignored if is_probe && cx.config().has(Flaw::PermitLeaks) => {
+                fire!(cx, PermitLeaks, key, ended, service)
+            }
             Decision::Ignored => {
-                let leaks = cx.config().has(Flaw::PermitLeaks) && call_result.ticket.is_probe;
-                let rule = if leaks { Rule::PermitLeaks } else { Rule::IgnoreOutcome };
-                fire_rule(cx, rule, || {
-                    format!("{key} {ended}, which says nothing about {SERVICE}")
-                });
+                fire!(cx, IgnoreOutcome, key, ended, service);
+                cx.decided_at(breaker.deciding_line());
             }
-            Decision::Counted => {
-                fire_rule(cx, counted, || view::explain_unchanged_state(breaker, &settings, slow));
-            }
-            decision => {
-                let stale =
-                    call_result.ticket.ticket.generation + 1 < breaker_generation(&self.breaker);
-                let rule = if stale { Rule::StaleCounts } else { counted };
-                fire_rule(cx, rule, || format!("{key} {ended} after {took}"));
-                self.report_transition(now, decision, call_result.outcome, cx);
-            }
-        }
-    }
-
-    fn on_stale_result(
-        &mut self,
-        before: State,
-        after: State,
-        (key, ended): (Key, &'static str),
-        cx: PathCx<Self>,
-    ) {
-        let rule = if before == after { Rule::StaleOutcome } else { Rule::LateFailureRestarts };
-        fire_rule(cx, rule, || {
-            format!("{key} {ended}, but was admitted before the last state change")
-        });
-    }
-
-    /// Reports a state change, and sets the half-open timer if needed. `last` is the outcome that caused the change.
-    fn report_transition(
-        &mut self,
-        now: Time,
-        decision: Decision,
-        last: Outcome,
-        cx: PathCx<Self>,
-    ) {
-        self.last_change = (now, ChangeReason::Decided(decision));
-        let settings = cx.config().breaker_settings();
-        match decision {
-            Decision::TooManyFailed(rates) => {
-                fire_rule(cx, Rule::TripFailures, || view::describe_failure_rate(&rates, &settings))
-            }
-            Decision::TooManySlow(rates) => {
-                fire_rule(cx, Rule::TripSlow, || view::describe_slow_rate(&rates, &settings))
-            }
-            Decision::ConsecutiveFailures(count) => {
-                fire!(cx, TripInARow, count);
-            }
-            Decision::ProbesSucceeded => {
-                fire!(cx, ProbesClose);
-                return cx.trust(SERVICE);
-            }
-            Decision::ProbesFailed => {
-                fire!(cx, ProbesReopen)
-            }
-            Decision::Counted | Decision::Ignored | Decision::Stale => return,
-        }
-        // After a timeout, do not suspect the service here. The shared request-path code already suspects a service
-        // after several consecutive timeouts.
-        if last != Outcome::TimedOut {
-            cx.suspect(SERVICE);
-        }
-        if let (BreakerImpl::Corrected(breaker), true) = (&self.breaker, cx.config().automatic)
-            && let State::Open { wait, .. } = breaker.state
-        {
-            cx.set_timer(Timer::Own, exactly(wait + Span(1)));
-        }
-    }
-
-    // ---- as printed ----
-
-    fn admit_as_printed(&mut self, cx: PathCx<Self>) -> Step<CallTicket> {
-        let (now, timeout) = (cx.now(), cx.config().breaker_settings().open_for);
-        let BreakerImpl::AsPrinted { breaker, clock_set_back: back, failed_at, probes } =
-            &mut self.breaker
-        else {
-            return Step::Answer(Outcome::Failed);
-        };
-        let before = breaker.state;
-        if !breaker.try_admit(WallTime::at(now, *back), timeout) {
-            let since = now.since(*failed_at);
-            if since > timeout {
-                fire!(cx, PrintedWallClock, since);
-            }
-            fire!(cx, PrintedRefuse, timeout);
-            return self.reject_call();
-        }
-        let ticket = Ticket { generation: breaker.transition_count };
-        let probe = breaker.state == StateKind::HalfOpen;
-        if probe {
-            *probes += 1;
-        }
-        let count = *probes;
-        match (before, breaker.state) {
-            (StateKind::Open, StateKind::HalfOpen) => {
-                self.last_change = (now, ChangeReason::AsPrinted("the timeout is over"));
-                fire!(cx, PrintedHalfOpen, timeout);
-            }
-            (_, StateKind::HalfOpen) => fire!(cx, PrintedAdmitAll, count),
-            _ => fire!(cx, PrintedCall),
-        }
-        call_step(SERVICE, None, CallTicket { ticket, is_probe: probe })
-    }
-
-    fn record_result_as_printed(
-        &mut self,
-        job: &Job<RetryState>,
-        call_result: &CallResult<CallTicket>,
-        cx: PathCx<Self>,
-    ) {
-        let (now, settings, key) = (cx.now(), cx.config().breaker_settings(), job.key);
-        let (took, ended) = (call_result.took, call_result.outcome.ended());
-        let BreakerImpl::AsPrinted { breaker, clock_set_back: back, failed_at, probes } =
-            &mut self.breaker
-        else {
-            return;
-        };
-        let before = (breaker.state, breaker.failure_count);
-        if call_result.ticket.is_probe {
-            *probes = probes.saturating_sub(1);
-        }
-        let stale = call_result.ticket.ticket.generation != breaker.transition_count;
-        match call_result.outcome {
-            Outcome::Cancelled => fire_rule(cx, Rule::PrintedCancelUnseen, || {
-                format!(
-                    "the exception that ended {key} is not an Exception, so the state stays {:?}",
-                    before.0
-                )
-            }),
-            Outcome::Ok | Outcome::Degraded => {
-                breaker.on_success();
-                let rule = match before {
-                    (StateKind::Open, _) if call_result.ticket.is_probe => Rule::PrintedOtherProbe,
-                    (StateKind::Open, _) => Rule::PrintedLateSuccess,
-                    (StateKind::Closed, 1..) => Rule::PrintedForgive,
-                    _ if took > settings.slow_after => Rule::PrintedSlowUnseen,
-                    _ => Rule::PrintedSuccess,
-                };
-                fire_rule(cx, rule, || {
-                    format!(
-                        "{key} {ended} after {took}, so failure_count goes from {} to 0",
-                        before.1
-                    )
-                });
-                if before.0 != StateKind::Closed {
-                    self.last_change = (now, ChangeReason::AsPrinted("a call succeeded"));
-                    cx.trust(SERVICE);
-                }
-            }
+            Decision::Counted => report_count(breaker, result, took > settings.slow_after, cx),
             _ => {
-                let since = now.since(std::mem::replace(failed_at, now));
-                let first = breaker.last_failure_time.is_none();
-                breaker.on_failure(WallTime::at(now, *back), settings.size);
-                let count = breaker.failure_count;
-                let rule = match before.0 {
-                    _ if call_result.outcome == Outcome::Invalid => Rule::PrintedCallersError,
-                    StateKind::Open if stale => Rule::PrintedLateFailure,
-                    StateKind::Closed if !first && since > settings.open_for => {
-                        Rule::PrintedNeverExpires
-                    }
-                    _ => Rule::PrintedFailure,
-                };
-                let opened = before.0 != StateKind::Open && breaker.state == StateKind::Open;
-                fire_rule(cx, rule, || format!("{key} {ended}, and failure_count is now {count}"));
-                if opened {
-                    self.last_change =
-                        (now, ChangeReason::AsPrinted("failure_count has reached the threshold"));
-                    fire!(cx, PrintedOpen, count);
-                    cx.suspect(SERVICE);
+                if ticket.generation + 1 < breaker.generation {
+                    fire!(cx, StaleCounts, key, ended, took);
+                } else if result == CallOutcome::Failure {
+                    fire!(cx, RecordFailure::Decisive, key, ended, took);
+                } else if took > settings.slow_after {
+                    fire!(cx, RecordSlow::Decisive, key, ended, took);
+                } else {
+                    fire!(cx, RecordSuccess::Decisive, key, ended, took);
                 }
+                self.last_change = (now, ChangeReason::Decided(decision));
+                report_transition(breaker, decision, outcome, cx);
             }
         }
     }
 }
 
-fn breaker_generation(breaker_impl: &BreakerImpl) -> u64 {
-    match breaker_impl {
-        BreakerImpl::Corrected(breaker) => breaker.generation,
-        BreakerImpl::None | BreakerImpl::AsPrinted { .. } => 0,
+/// Reports a state change, and sets the half-open timer if needed. `last` is the outcome that caused the change.
+fn report_transition(
+    breaker: &Breaker,
+    decision: Decision,
+    last: Outcome,
+    cx: PathCx<BreakerGuard>,
+) {
+    let settings = cx.config().breaker_settings();
+    match decision {
+        Decision::TooManyFailed(rates @ CallCounts { failed, calls, .. }) => {
+            let (percent, threshold) = (rates.failed_percent(), settings.failure_percent);
+            fire!(cx, TripFailures, failed, calls, percent, threshold);
+        }
+        Decision::TooManySlow(rates @ CallCounts { slow, calls, .. }) => {
+            let (percent, threshold) = (rates.slow_percent(), settings.slow_percent);
+            fire!(cx, TripSlow, slow, calls, percent, threshold);
+        }
+        Decision::ConsecutiveFailures(failures) => fire!(cx, TripInARow, failures),
+        Decision::ProbesSucceeded => fire!(cx, ProbesClose),
+        Decision::ProbesFailed => fire!(cx, ProbesReopen),
+        Decision::Counted | Decision::Ignored | Decision::Stale => return,
     }
+    cx.decided_at(breaker.deciding_line());
+    let State::Open { wait, .. } = breaker.state else { return cx.trust(SERVICE) };
+    // After a timeout, do not suspect the service here. The shared request-path code already suspects a service
+    // after several consecutive timeouts.
+    if last != Outcome::TimedOut {
+        cx.suspect(SERVICE);
+    }
+    if cx.config().automatic {
+        cx.set_timer(Timer::Own, exactly(wait + Span(1)));
+    }
+}
+
+/// Reports a result that was counted without changing the state, and how far the breaker is from its next decision.
+fn report_count(breaker: &Breaker, result: CallOutcome, is_slow: bool, cx: PathCx<BreakerGuard>) {
+    let (settings, rates) = (cx.config().breaker_settings(), breaker.window.last_rates());
+    let (calls, size, minimum) = (rates.calls, settings.size, settings.min_calls());
+    let (bad, ended, percent, threshold) = match is_slow {
+        true => (rates.slow, "were slow", rates.slow_percent(), settings.slow_percent),
+        false => (rates.failed, "failed", rates.failed_percent(), settings.failure_percent),
+    };
+    // The three rules have the same cases.
+    macro_rules! fire_with_counts {
+        ($rule:ident) => {
+            match (breaker.state, settings.window) {
+                (State::HalfOpen(Probes { completed, results_needed, .. }), _) => {
+                    fire!(cx, $rule::Probing, completed, results_needed)
+                }
+                (_, WindowKind::InARow) => {
+                    fire!(cx, $rule::InARow, size, failures = breaker.window.consecutive_failures())
+                }
+                _ if calls < minimum => fire!(cx, $rule::TooFew, calls, minimum),
+                (_, WindowKind::Count) => {
+                    fire!(cx, $rule::CountWindow, bad, calls, ended, percent, threshold)
+                }
+                (_, WindowKind::Time) => {
+                    fire!(cx, $rule::TimeWindow, bad, calls, size, ended, percent, threshold)
+                }
+            }
+        };
+    }
+    match result {
+        CallOutcome::Failure => fire_with_counts!(RecordFailure),
+        _ if is_slow => fire_with_counts!(RecordSlow),
+        _ => fire_with_counts!(RecordSuccess),
+    }
+    cx.decided_at(breaker.deciding_line());
 }

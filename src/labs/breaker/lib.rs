@@ -88,7 +88,7 @@
 //!
 //! The kit's breaker is `corrected`, `mutations.rs` adds the bugs, and `retries.rs` adds the retries. `printed.rs`
 //! implements `as-printed`, the course's class, whose flaws are numbered CB-1 to CB-10 in `rules.txt`. `guard.rs`
-//! connects either implementation to the gateway.
+//! and `printed_guard.rs` connect them to the gateway.
 
 mod config;
 mod guard;
@@ -96,6 +96,7 @@ mod headlines;
 mod message;
 mod mutations;
 mod printed;
+mod printed_guard;
 mod retries;
 mod rules;
 mod spec;
@@ -142,7 +143,7 @@ pub static LAB: Lab = Lab {
         path::REQUEST_INVALID,
         path::BATCH,
         path::MEND,
-        Definition { name: "cancel", means: "The gateway cancels all calls in progress." },
+        Definition { ..message::Command::DEFINITIONS[0] },
     ],
     faults: &[
         path::SLOW,
@@ -151,10 +152,7 @@ pub static LAB: Lab = Lab {
         path::CAPACITY,
         path::DROP,
         path::DELAY,
-        Definition {
-            name: "clock-back SPAN",
-            means: "The gateway's wall clock is set back by this much.",
-        },
+        Definition { ..message::Fault::DEFINITIONS[0] },
     ],
     targets: &[
         path::CLIENT_RECIPIENTS,

@@ -1,43 +1,19 @@
 //! Commands and faults specific to this lab's gateway.
 
-use std::str::FromStr;
-
+use faultline_kit::{Syntax, path};
 use faultline_sim::Span;
 
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Syntax)]
+#[syntax(besides = path::COMMAND_KEYWORDS)]
 pub enum Command {
-    /// Cancels all calls in flight, as if their callers had disconnected.
+    /// The gateway cancels all calls in progress.
     Cancel,
 }
 
-impl FromStr for Command {
-    type Err = String;
-
-    fn from_str(text: &str) -> Result<Command, String> {
-        match text {
-            "cancel" => Ok(Command::Cancel),
-            _ => Err(format!(
-                "there is no command `{text}`; the commands are request, request invalid, batch, mend and cancel"
-            )),
-        }
-    }
-}
-
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Syntax)]
+#[syntax(besides = path::FAULT_KEYWORDS)]
 pub enum Fault {
-    /// Sets the machine's wall clock back by the given duration.
+    /// The gateway's wall clock is set back by this much.
+    #[syntax("clock-back SPAN")]
     ClockBack(Span),
-}
-
-impl FromStr for Fault {
-    type Err = String;
-
-    fn from_str(text: &str) -> Result<Fault, String> {
-        match text.split_once(' ') {
-            Some(("clock-back", span)) => Ok(Fault::ClockBack(span.parse()?)),
-            _ => Err(format!(
-                "this lab has no fault `{text}`; it has slow, failing, pattern, capacity, drop, delay and clock-back"
-            )),
-        }
-    }
 }

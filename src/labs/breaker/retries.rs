@@ -3,17 +3,15 @@
 //! With the retries outermost (resilience4j's default), the breaker admits and counts each attempt. With the breaker
 //! outermost, it admits the request once and records only the result of the last attempt.
 
-use faultline_kit::choices;
-use faultline_kit::fire;
 use faultline_kit::path::{self, AfterCall, CallResult, Job, Outcome, PathCx, Step};
+use faultline_kit::{choices, fire};
 use faultline_sim::panel::Passage;
 use faultline_sim::{Span, Time};
 
 use super::guard::{
     BreakerGuard, BreakerImpl, CallTicket, GATEWAY, NO_BREAKER_TICKET, SERVICE, call_step,
-    fire_rule,
 };
-use super::rules::{Rule, reasons};
+use super::rules::reasons;
 use super::variants::Flaw;
 
 /// The gateway's retry settings.
@@ -56,9 +54,7 @@ impl BreakerGuard {
     ) -> Option<Step<CallTicket>> {
         job.note.attempts += 1;
         if cx.config().has(Flaw::RetryUnasked) && job.note.attempts > 1 {
-            fire_rule(cx, Rule::RetryUnasked, || {
-                format!("it is attempt {1} for {0}", job.key, job.note.attempts)
-            });
+            fire!(cx, RetryUnasked, key = job.key, attempt = job.note.attempts);
             return Some(call_step(SERVICE, Some(cx.config().call_timeout), NO_BREAKER_TICKET));
         }
         let (ticket, _) = job.note.admission?;
@@ -66,8 +62,7 @@ impl BreakerGuard {
             fire!(cx, RetryTakesPermit, key = job.key);
             return None;
         }
-        let count = job.note.attempts;
-        fire!(cx, RetryInside, count, key = job.key);
+        fire!(cx, RetryInside, attempt = job.note.attempts, key = job.key);
         Some(call_step(SERVICE, Some(cx.config().call_timeout), ticket))
     }
 
@@ -124,16 +119,9 @@ impl BreakerGuard {
             return AfterCall::Answer(path::forwarded_outcome(GATEWAY, call_result.outcome));
         }
         let (next, ended) = (job.note.attempts + 1, call_result.outcome.ended());
-        fire!(
-            cx,
-            Retry,
-            ended,
-            next,
-            key = job.key,
-            max_attempts = retries.max_attempts,
-            delay = retries.delay
-        );
-        AfterCall::Again(retries.delay)
+        let Retries { max_attempts, delay, .. } = retries;
+        fire!(cx, Retry, key = job.key, ended, next, max_attempts, delay);
+        AfterCall::Again(delay)
     }
 }
 

@@ -146,60 +146,8 @@ fn failure_count_display(
     clock: Time,
 ) -> Option<Part> {
     const INDIVIDUAL_CALLS_MAX: u32 = 30;
-    let (mut verb, mut threshold) = ("failed", settings.failure_percent);
-    let (failed, calls, limit, text) = match &gateway.mech.breaker {
-        BreakerImpl::None => return None,
-        BreakerImpl::AsPrinted { breaker, .. } => {
-            let count = breaker.failure_count;
-            (
-                count,
-                count.max(settings.size),
-                settings.size,
-                "Failures that the breaker has counted".to_string(),
-            )
-        }
-        BreakerImpl::Corrected(breaker) => {
-            let is_closed = breaker.state == State::Closed;
-            let rates = match is_closed {
-                true => breaker.window.clone().rates(clock, settings),
-                false => breaker.window.last_rates(),
-            };
-            let was_slow = !is_closed
-                && !rates.failed_at_least(settings.failure_percent)
-                && rates.slow_at_least(settings.slow_percent);
-            let (name, count) = if was_slow {
-                (verb, threshold) = ("were slow", settings.slow_percent);
-                ("Slow-call rate", rates.slow)
-            } else {
-                ("Failure rate", rates.failed)
-            };
-            let limit = |calls: u32| (calls * threshold).div_ceil(100).max(1);
-            match settings.window {
-                WindowKind::InARow => {
-                    let count = breaker.window.consecutive_failures();
-                    (
-                        count,
-                        count.max(settings.size),
-                        settings.size,
-                        "Failures in a row".to_string(),
-                    )
-                }
-                WindowKind::Count => {
-                    let all = rates.calls.max(settings.size);
-                    let of = format!("{name} of the last {} calls", settings.size);
-                    (count, rates.calls, limit(all), of)
-                }
-                WindowKind::Time => {
-                    let of = match is_closed {
-                        // The window drops a whole second at a time, so it rarely spans its nominal size.
-                        true => format!("{name} of recent calls"),
-                        false => format!("{name} when it opened"),
-                    };
-                    (count, rates.calls, limit(rates.calls.max(settings.min_calls())), of)
-                }
-            }
-        }
-    };
+    let FailureCount { failed, calls, limit, text, verb, threshold } =
+        count_failures(gateway, settings, clock)?;
     let key = Key("judged", 0);
     let in_a_row = matches!(gateway.mech.breaker, BreakerImpl::AsPrinted { .. })
         || settings.window == WindowKind::InARow;
@@ -258,4 +206,79 @@ fn suggested_actions(
         ));
     }
     acts
+}
+
+/// The count on which the breaker decides.
+struct FailureCount {
+    /// Number of failed calls, or of slow calls if those opened the breaker.
+    failed: u32,
+    calls: u32,
+    /// The value of `failed` at which the breaker opens.
+    limit: u32,
+    text: String,
+    verb: &'static str,
+    /// The rate at which the breaker opens, in percent.
+    threshold: u32,
+}
+
+fn count_failures(
+    gateway: &PathNode<BreakerGuard>,
+    settings: &Settings,
+    clock: Time,
+) -> Option<FailureCount> {
+    let (mut verb, mut threshold) = ("failed", settings.failure_percent);
+    let (failed, calls, limit, text) = match &gateway.mech.breaker {
+        BreakerImpl::None => return None,
+        BreakerImpl::AsPrinted { breaker, .. } => {
+            let count = breaker.failure_count;
+            (
+                count,
+                count.max(settings.size),
+                settings.size,
+                "Failures that the breaker has counted".to_string(),
+            )
+        }
+        BreakerImpl::Corrected(breaker) => {
+            let is_closed = breaker.state == State::Closed;
+            let rates = match is_closed {
+                true => breaker.window.clone().rates(clock, settings),
+                false => breaker.window.last_rates(),
+            };
+            let was_slow = !is_closed
+                && !rates.failed_at_least(settings.failure_percent)
+                && rates.slow_at_least(settings.slow_percent);
+            let (name, count) = if was_slow {
+                (verb, threshold) = ("were slow", settings.slow_percent);
+                ("Slow-call rate", rates.slow)
+            } else {
+                ("Failure rate", rates.failed)
+            };
+            let limit = |calls: u32| (calls * threshold).div_ceil(100).max(1);
+            match settings.window {
+                WindowKind::InARow => {
+                    let count = breaker.window.consecutive_failures();
+                    (
+                        count,
+                        count.max(settings.size),
+                        settings.size,
+                        "Failures in a row".to_string(),
+                    )
+                }
+                WindowKind::Count => {
+                    let all = rates.calls.max(settings.size);
+                    let of = format!("{name} of the last {} calls", settings.size);
+                    (count, rates.calls, limit(all), of)
+                }
+                WindowKind::Time => {
+                    let of = match is_closed {
+                        // The window drops a whole second at a time, so it rarely spans its nominal size.
+                        true => format!("{name} of recent calls"),
+                        false => format!("{name} when it opened"),
+                    };
+                    (count, rates.calls, limit(rates.calls.max(settings.min_calls())), of)
+                }
+            }
+        }
+    };
+    Some(FailureCount { failed, calls, limit, text, verb, threshold })
 }

@@ -1,5 +1,8 @@
 //! Tests for conformance with resilience4j, Hystrix and gobreaker, and for the flaws of the course's code.
 
+use std::panic::Location;
+use std::path::Path;
+
 use faultline_kit::breaker::{
     Admission, Breaker, CallOutcome, Decision, Settings, State, Ticket, WindowKind,
 };
@@ -8,7 +11,6 @@ use faultline_sim::{Input, NodeId, Panel, Span, Time};
 
 use super::guard::{GATEWAY, SERVICE};
 use super::printed::{AsPrintedBreaker, StateKind, WallTime};
-use super::view::explain_unchanged_state;
 use super::{LAB, build_simulation};
 
 const SETTINGS: Settings = Settings {
@@ -59,26 +61,53 @@ fn open_breaker(settings: &Settings) -> Breaker {
     breaker
 }
 
+/// Makes one call for each letter of `pattern`, and returns the reason and the deciding line of the rule's last firing.
+fn last_firing(rule: &str, window: &str, pattern: &str) -> (String, &'static Location<'static>) {
+    let params = [("arrivals", "by-hand"), ("window", window), ("size", "10"), ("work_ms", "1")];
+    let (mut run, mut last) = (build_simulation(&setup_with_params(&params)), None);
+    run_for(&mut run, Span::from_ms(1));
+    run.apply(&Input::Fault(SERVICE, format!("pattern {pattern}"))).unwrap();
+    for _ in pattern.chars() {
+        run.apply(&Input::Command(NodeId::client(1), "request".into())).unwrap();
+        let end = run.now() + Span::from_ms(100);
+        while run.next_at().is_some_and(|at| at <= end) {
+            let step = run.step().unwrap();
+            if let Some(index) = step.fired.iter().position(|firing| firing.rule == rule) {
+                last = Some((step.fired[index].because.clone(), run.deciding_lines()[index]));
+            }
+        }
+    }
+    last.expect("the rule fires")
+}
+
+#[test]
+fn a_trip_marks_the_threshold_test_that_caused_it() {
+    for (rule, window, test) in [
+        ("trip_failures", "count", "if rates.failed_at_least("),
+        ("trip_in_a_row", "in-a-row", "if failures >= settings.size"),
+    ] {
+        let (_, marked) = last_firing(rule, window, "FFFFFFFFFF");
+        let workspace = Path::new(env!("CARGO_MANIFEST_DIR")).join("../../..");
+        let source = std::fs::read_to_string(workspace.join(marked.file())).unwrap();
+        let mut nearby = source.lines().skip(marked.line() as usize - 3).take(5);
+        assert!(nearby.any(|line| line.contains(test)), "{rule} marks {marked}");
+    }
+}
+
 #[test]
 fn explanation_for_staying_closed_gives_the_failure_rate_and_threshold() {
     let explain = |window, failures, successes| {
-        let settings = Settings { window, size: 10, ..SETTINGS };
-        let mut breaker = Breaker::new(&settings);
-        for _ in 0..successes {
-            make_call(&mut breaker, 0, CallOutcome::Success, &settings);
-        }
-        make_failing_calls(&mut breaker, 0, failures, &settings);
-        assert!(!is_open(&breaker));
-        explain_unchanged_state(&breaker, &settings, false)
+        let pattern = "S".repeat(successes) + &"F".repeat(failures);
+        last_firing("record_failure", window, &pattern).0
     };
     let last = "4 of the last 10 calls failed (40 %), and 50 % would open it";
-    assert_eq!(explain(WindowKind::Count, 4, 6), last);
+    assert_eq!(explain("count", 4, 6), last);
     let lately = "12 of 40 calls in the last 10 s failed (30 %), and 50 % would open it";
-    assert_eq!(explain(WindowKind::Time, 12, 28), lately);
+    assert_eq!(explain("time", 12, 28), lately);
     let few = "there are 3 calls in its window, and it needs 10 to decide";
-    assert_eq!(explain(WindowKind::Time, 3, 0), few);
+    assert_eq!(explain("time", 3, 0), few);
     let in_a_row = "it has counted 9 failures in a row, and 10 would open it";
-    assert_eq!(explain(WindowKind::InARow, 9, 1), in_a_row);
+    assert_eq!(explain("in-a-row", 9, 1), in_a_row);
 }
 
 // ---- resilience4j, https://resilience4j.readme.io/docs/circuitbreaker ----

@@ -1,6 +1,5 @@
 //! Fields, panels and explanations for the gateway's breaker.
 
-use faultline_kit::breaker::CallCounts;
 use faultline_kit::breaker::{Breaker, Decision, Probes, Settings, State, WindowKind};
 use faultline_sim::panel::{BreakerState, Mark, Pool, Scale};
 use faultline_sim::{Field, Panel, Value};
@@ -128,50 +127,6 @@ fn permits_panel(probes: &Probes) -> Panel {
         demand: None,
     };
     Panel::Pools { title: "Calls permitted while half-open", pools: vec![pool] }
-}
-
-/// Describes the failure rate: `6 of 10 calls failed (60 %), and the threshold is 50 %`.
-pub fn describe_failure_rate(rates: &CallCounts, settings: &Settings) -> String {
-    let CallCounts { calls, failed, .. } = rates;
-    let (percent, threshold) = (rates.failed_percent(), settings.failure_percent);
-    format!("{failed} of {calls} calls failed ({percent} %), and the threshold is {threshold} %")
-}
-
-/// Describes the slow-call rate, in the same form as `describe_failure_rate`.
-pub fn describe_slow_rate(rates: &CallCounts, settings: &Settings) -> String {
-    let CallCounts { calls, slow, .. } = rates;
-    let (percent, threshold) = (rates.slow_percent(), settings.slow_percent);
-    format!("{slow} of {calls} calls were slow ({percent} %), and the threshold is {threshold} %")
-}
-
-/// Explains why a counted call did not change the state:
-/// `3 of 12 calls in the last 5 s failed (25 %), and 50 % would open it`. For a `slow` call, it reports the slow-call
-/// rate instead.
-pub fn explain_unchanged_state(breaker: &Breaker, settings: &Settings, slow: bool) -> String {
-    if let State::HalfOpen(Probes { completed: judged, results_needed: needed, .. }) = breaker.state
-    {
-        return format!("{judged} of {needed} required probes have finished");
-    }
-    let (rates, least) = (breaker.window.last_rates(), settings.min_calls());
-    let calls = rates.calls;
-    let window = match settings.window {
-        WindowKind::InARow => {
-            let (count, size) = (breaker.window.consecutive_failures(), settings.size);
-            return format!("it has counted {count} failures in a row, and {size} would open it");
-        }
-        WindowKind::Count | WindowKind::Time if calls < least => {
-            return format!(
-                "there are {calls} calls in its window, and it needs {least} to decide"
-            );
-        }
-        WindowKind::Count => format!("the last {calls} calls"),
-        WindowKind::Time => format!("{calls} calls in the last {} s", settings.size),
-    };
-    let (count, how, percent, threshold) = match slow {
-        true => (rates.slow, "were slow", rates.slow_percent(), settings.slow_percent),
-        false => (rates.failed, "failed", rates.failed_percent(), settings.failure_percent),
-    };
-    format!("{count} of {window} {how} ({percent} %), and {threshold} % would open it")
 }
 
 /// Returns a short clause that explains the breaker's last state change.
