@@ -6,10 +6,10 @@ use faultline_kit::fire;
 use faultline_kit::path::shares::ClassCounts;
 use faultline_kit::path::{
     self, AfterCall, CallId, CallResult, Class, Dequeue, Job, Load, Mechanism, Nothing, Outcome,
-    PathCx, Rejection, Request, Rule as PathRule, SequenceMap, Step,
+    PathCx, Rejection, Request, SequenceMap, Step,
 };
 use faultline_sim::panel::Pool;
-use faultline_sim::{Field, NodeId, Panel, Span, Time};
+use faultline_sim::{NodeId, Panel, Span, Time};
 
 use super::config::{Config, DEPENDENCIES, Isolation, next_in_chain};
 use super::mechanism::{Admission, Permits, has_waited_too_long};
@@ -47,10 +47,6 @@ pub fn dependency_index(class: Class) -> usize {
 /// Display names of the dependencies.
 pub const DEPENDENCY_NAMES: [&str; DEPENDENCIES] = ["A", "B", "C"];
 
-fn fire_rule(cx: PathCx<Bulkheads>, rule: Rule, because: impl FnOnce() -> String) {
-    cx.fire(PathRule::Own(rule), because);
-}
-
 impl Mechanism for Bulkheads {
     type Config = Config;
     type Rule = Rule;
@@ -81,7 +77,7 @@ impl Mechanism for Bulkheads {
             'c' => call_step(GATEWAY, user_timeout),
             'g' => {
                 let index = dependency_index(job.class);
-                fire!(cx, CallDependency, key = job.key, index = DEPENDENCY_NAMES[index]);
+                fire!(cx, CallDependency, key = job.key, dependency = DEPENDENCY_NAMES[index]);
                 call_step(NodeId::new('s', index as u8 + 1), timeout)
             }
             _ => match next_in_chain(self.me, self.layers) {
@@ -108,13 +104,13 @@ impl Mechanism for Bulkheads {
         let pool = self.pool(request);
         self.has_free_thread[pool] = load.busy + 1 < load.room.threads;
         if self.isolation == Isolation::Pools && pool != index {
-            fire!(cx, Borrow, index = DEPENDENCY_NAMES[index]);
+            fire!(cx, Borrow, dependency = DEPENDENCY_NAMES[index]);
         }
         match self.isolation {
             Isolation::Pools
                 if cx.config().has(Flaw::CountsAll) && self.has_free_thread.contains(&false) =>
             {
-                fire!(cx, CountAll);
+                fire!(cx, CountAll::Pools);
                 REFUSED
             }
             Isolation::Shared | Isolation::Pools => Ok(()),
@@ -149,15 +145,14 @@ impl Mechanism for Bulkheads {
             return Dequeue::Take(id);
         }
         if cx.config().has(Flaw::WaitsForEver) {
-            fire!(cx, WaitForEver, key, came = now.since(job.came));
+            fire!(cx, WaitForEver, key, age = now.since(job.came));
             return Dequeue::Take(id);
         }
         Dequeue::Drop(id, self.on_queue_timeout(job, cx))
     }
 
     fn on_queue_timeout(&mut self, job: &Job<()>, cx: PathCx<Self>) -> Outcome {
-        let age = cx.now().since(job.came);
-        fire!(cx, WaitedTooLong, age, key = job.key);
+        fire!(cx, WaitedTooLong, age = cx.now().since(job.came), key = job.key);
         Outcome::Refused
     }
 
@@ -165,20 +160,19 @@ impl Mechanism for Bulkheads {
         if self.me != GATEWAY || !cx.config().threads_stay {
             return None;
         }
-        let (key, name) = (job.key, DEPENDENCY_NAMES[dependency_index(job.class)]);
+        let (key, dependency) = (job.key, DEPENDENCY_NAMES[dependency_index(job.class)]);
         if cx.config().has(Flaw::NoReadTimeout) {
-            fire!(cx, WaitWithoutEnd, key, name);
+            fire!(cx, WaitWithoutEnd, key, dependency);
             return Some(FOREVER);
         }
-        fire!(cx, ThreadStaysBusy, key, name);
+        fire!(cx, ThreadStaysBusy, key, dependency);
         Some(READ_TIMEOUT)
     }
 
     fn on_finish(&mut self, job: &Job<()>, outcome: Outcome, cx: PathCx<Self>) {
         let index = dependency_index(job.class);
         if job.given_up {
-            let since = cx.now().since(job.came);
-            fire!(cx, ThreadIsFreeAtLast, since, key = job.key);
+            fire!(cx, ThreadIsFreeAtLast, age = cx.now().since(job.came), key = job.key);
         }
         if job.caller.is_none() {
             self.outcomes.count(job.class.0, outcome.is_good());
@@ -193,8 +187,8 @@ impl Mechanism for Bulkheads {
         if !self.permits.release(index, outcome == Outcome::Failed, cx.config().flaw) {
             return fire!(cx, PermitLeaks, key = job.key);
         }
-        let (all, free) = self.permits.total_and_free[index];
-        fire!(cx, GivePermitBack, free, all, index = DEPENDENCY_NAMES[index]);
+        let (total, free) = self.permits.total_and_free[index];
+        fire!(cx, GivePermitBack, free, total, dependency = DEPENDENCY_NAMES[index]);
     }
 
     fn command(&mut self, command: Nothing, _: Vec<CallId>, _: PathCx<Self>) -> Vec<CallId> {
@@ -203,10 +197,6 @@ impl Mechanism for Bulkheads {
 
     fn fault(&mut self, fault: Nothing, _: PathCx<Self>) {
         match fault {}
-    }
-
-    fn fields(&self) -> Vec<Field> {
-        Vec::new()
     }
 
     fn panels(&self) -> Vec<Panel> {
@@ -267,16 +257,14 @@ impl Bulkheads {
         let admission = self.permits.try_acquire(index, cx.config().flaw);
         let ((total, free), key) = (self.permits.total_and_free[index], request.key);
         match admission {
-            Admission::Admitted => {
-                fire!(cx, TakePermit, key, free, total);
-                return Ok(());
-            }
+            Admission::Admitted => fire!(cx, TakePermit, key, free, total),
             Admission::NoPermit => {
-                fire!(cx, RefuseNoPermit, total, index = DEPENDENCY_NAMES[index])
+                fire!(cx, RefuseNoPermit, total, dependency = DEPENDENCY_NAMES[index])
             }
-            Admission::SharedLimitReached(in_use) => fire!(cx, CountAll::Case2, in_use),
+            Admission::SharedLimitReached(in_use) => fire!(cx, CountAll::Permits, in_use),
         }
-        REFUSED
+        cx.decided_at(self.permits.line.get());
+        if admission == Admission::Admitted { Ok(()) } else { REFUSED }
     }
 }
 

@@ -1,17 +1,19 @@
 //! The bulkhead's logic: permits for each dependency, and the limit on waiting time. It sends no messages and has no
 //! clock.
 
+use faultline_kit::path::DecidingLine;
 use faultline_sim::{Span, Time};
 
 use super::config::DEPENDENCIES;
 use super::variants::Flaw;
 
 /// The gateway's semaphores, one per dependency.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[derive(Clone, Copy, Debug)]
 pub struct Permits {
     /// Total and free permits for each dependency. The free count is negative if the total was reduced below the number
     /// of permits in use.
     pub total_and_free: [(i64, i64); DEPENDENCIES],
+    pub line: DecidingLine,
 }
 
 /// The result of requesting a permit.
@@ -27,7 +29,10 @@ pub enum Admission {
 
 impl Permits {
     pub fn new(sizes: [u32; DEPENDENCIES]) -> Permits {
-        Permits { total_and_free: sizes.map(|size| (size.into(), size.into())) }
+        Permits {
+            total_and_free: sizes.map(|size| (size.into(), size.into())),
+            line: DecidingLine::default(),
+        }
     }
 
     /// Changes the number of permits. Permits in use are not revoked.
@@ -43,13 +48,13 @@ impl Permits {
         let in_use: i64 = self.total_and_free.iter().map(|(total, free)| total - free).sum();
         let (total, free) = &mut self.total_and_free[dependency];
         if flaw == Some(Flaw::CountsAll) && in_use >= *total {
-            return Admission::SharedLimitReached(in_use);
+            return self.line.mark(Admission::SharedLimitReached(in_use));
         }
         if *free <= 0 {
-            return Admission::NoPermit;
+            return self.line.mark(Admission::NoPermit);
         }
         *free -= 1;
-        Admission::Admitted
+        self.line.mark(Admission::Admitted)
     }
 
     /// Releases a permit. Returns false if the permit is lost instead, which happens in the `permit-leaks` mutation
@@ -95,7 +100,7 @@ mod tests {
             assert_eq!(acquire_all(&mut permits, A, None), 2);
             assert!(permits.release(A, failed, None) && permits.release(A, failed, None));
         }
-        assert_eq!(permits, Permits::new([2; 3]));
+        assert_eq!(permits.total_and_free, [(2, 2); 3]);
     }
 
     #[test]

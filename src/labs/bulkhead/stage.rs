@@ -56,37 +56,7 @@ pub fn stage(
         gateway,
         services,
     ])];
-    let client = NodeId::client(1);
-    let arriving = if world.reaches(client, GATEWAY) { last_second.offered } else { 0 };
-    parts.push(
-        Wire::track(client, GATEWAY, arriving)
-            .link(client, GATEWAY)
-            .into_part()
-            .only(VisibilityCondition::Upright),
-    );
-    for (dependency, (good, _)) in outcome_counts.into_iter().enumerate() {
-        let (pool, service) =
-            (Key("pool", dependency.min(pools - 1) as u64), last_in_chain(world, dependency));
-        let calls =
-            if loses_replies(world, dependency) { arriving / DEPENDENCIES as u64 } else { good };
-        let out = |from: Key| {
-            Wire::track(from, service, calls)
-                .link(GATEWAY, NodeId::new('s', dependency as u8 + 1))
-                .into_part()
-        };
-        parts.extend([
-            out(pool).only(VisibilityCondition::Wide),
-            out(Key::node(GATEWAY)).only(VisibilityCondition::Upright),
-        ]);
-        if dependency < pools {
-            parts.push(
-                Wire::track(client, pool, arriving / pools as u64)
-                    .link(client, GATEWAY)
-                    .into_part()
-                    .only(VisibilityCondition::Wide),
-            );
-        }
-    }
+    parts.extend(wires(world, last_second, outcome_counts, pools));
     Stage { parts, acts: suggested_actions(world), ..Stage::default() }
 }
 
@@ -193,4 +163,46 @@ fn suggested_actions(world: &PathWorld) -> Vec<SuggestedAction> {
     }
     let cut = vec![Input::Cut(GATEWAY, first), Input::Cut(first, GATEWAY)];
     vec![stage::hang(service, &name), SuggestedAction::new("Cut the link to service A", cut)]
+}
+
+/// Returns the wires from the users to the pools, and from the pools to the services.
+fn wires(
+    world: &PathWorld,
+    last_second: Counts,
+    outcome_counts: OutcomeCounts,
+    pools: usize,
+) -> Vec<Part> {
+    let mut parts = Vec::new();
+    let client = NodeId::client(1);
+    let arriving = if world.reaches(client, GATEWAY) { last_second.offered } else { 0 };
+    parts.push(
+        Wire::track(client, GATEWAY, arriving)
+            .link(client, GATEWAY)
+            .into_part()
+            .only(VisibilityCondition::Upright),
+    );
+    for (dependency, (good, _)) in outcome_counts.into_iter().enumerate() {
+        let (pool, service) =
+            (Key("pool", dependency.min(pools - 1) as u64), last_in_chain(world, dependency));
+        let calls =
+            if loses_replies(world, dependency) { arriving / DEPENDENCIES as u64 } else { good };
+        let out = |from: Key| {
+            Wire::track(from, service, calls)
+                .link(GATEWAY, NodeId::new('s', dependency as u8 + 1))
+                .into_part()
+        };
+        parts.extend([
+            out(pool).only(VisibilityCondition::Wide),
+            out(Key::node(GATEWAY)).only(VisibilityCondition::Upright),
+        ]);
+        if dependency < pools {
+            parts.push(
+                Wire::track(client, pool, arriving / pools as u64)
+                    .link(client, GATEWAY)
+                    .into_part()
+                    .only(VisibilityCondition::Wide),
+            );
+        }
+    }
+    parts
 }
