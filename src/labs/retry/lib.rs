@@ -159,10 +159,7 @@ pub static LAB: Lab = Lab {
         path::REQUEST_INVALID,
         path::BATCH,
         path::MEND,
-        Definition {
-            name: "alarm SPAN",
-            means: "Another part of the caller's program sets an alarm.",
-        },
+        Definition { ..message::Command::DEFINITIONS[0] },
     ],
     faults: &[
         path::SLOW,
@@ -171,10 +168,7 @@ pub static LAB: Lab = Lab {
         path::CAPACITY,
         path::DROP,
         path::DELAY,
-        Definition {
-            name: "timeout-error",
-            means: "The database's next request ends with a timeout inside the database.",
-        },
+        Definition { ..message::Fault::DEFINITIONS[0] },
     ],
     targets: &[
         path::CLIENT_RECIPIENTS,

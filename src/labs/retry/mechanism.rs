@@ -2,7 +2,7 @@
 
 use faultline_kit::backoff::{Backoff, BackoffPolicy};
 use faultline_kit::budget::{Budget, BudgetEvent, RetryCost};
-use faultline_kit::path::Outcome;
+use faultline_kit::path::{DecidingLine, Outcome};
 use faultline_sim::Span;
 
 use super::variants::Flaw;
@@ -61,12 +61,13 @@ pub struct Retry {
 
 impl RetryPolicy {
     /// Decides whether to retry after `failure`, and charges the budget if so. `draw` returns a uniform number in (0,
-    /// 1), and is called only when a delay is needed.
+    /// 1), and is called only when a delay is needed. `line` receives the line that decided to give up.
     pub fn decide(
         &self,
         failure: &FailedCall,
         budget: &mut Budget,
         draw: &mut dyn FnMut() -> f64,
+        line: &mut DecidingLine,
     ) -> RetryVerdict {
         let FailedCall {
             outcome,
@@ -76,14 +77,14 @@ impl RetryPolicy {
             time_left: left,
         } = *failure;
         if is_permanent_failure(outcome) && self.flaw != Some(Flaw::RetriesHopeless) {
-            return RetryVerdict::NotRetryable;
+            return line.mark(RetryVerdict::NotRetryable);
         }
         if may_have_executed(outcome) && !self.idempotency_keys {
-            return RetryVerdict::OutcomeUnknown;
+            return line.mark(RetryVerdict::OutcomeUnknown);
         }
         let attempts = self.max_attempts.max(1) + u32::from(self.flaw == Some(Flaw::CountsRetries));
         if calls >= attempts {
-            return RetryVerdict::AttemptsExhausted(attempts);
+            return line.mark(RetryVerdict::AttemptsExhausted(attempts));
         }
         let mut waits = self.backoff_policy;
         if self.flaw == Some(Flaw::NoCap) {
@@ -93,11 +94,11 @@ impl RetryPolicy {
         let requested = pushback.filter(|_| self.flaw != Some(Flaw::IgnoresPushback));
         let wait = drawn.max(requested.unwrap_or(Span::ZERO));
         if left.is_some_and(|left| left <= wait) {
-            return RetryVerdict::PastDeadline(wait);
+            return line.mark(RetryVerdict::PastDeadline(wait));
         }
         let cost_paid = budget.apply(BudgetEvent::retry_after(outcome));
         if cost_paid.is_none() && self.flaw != Some(Flaw::IgnoresBudget) {
-            return RetryVerdict::BudgetExhausted;
+            return line.mark(RetryVerdict::BudgetExhausted);
         }
         RetryVerdict::Retry(Retry { backoff_delay: drawn, delay: wait, cost_paid })
     }
@@ -157,7 +158,12 @@ mod tests {
 
     /// Returns the decision for a random draw of 0.5 and an unlimited budget.
     fn decide(policy: &RetryPolicy, failure: FailedCall) -> RetryVerdict {
-        policy.decide(&failure, &mut Budget::new(BudgetKind::None, 0), &mut || 0.5)
+        policy.decide(
+            &failure,
+            &mut Budget::new(BudgetKind::None, 0),
+            &mut || 0.5,
+            &mut Default::default(),
+        )
     }
 
     fn retry_delay(verdict: RetryVerdict) -> Span {
@@ -201,7 +207,8 @@ mod tests {
     #[test]
     fn an_empty_budget_prevents_the_retry() {
         let mut budget = Budget::new(BudgetKind::Ratio, 10);
-        let mut again = || TEST_POLICY.decide(&REFUSED_CALL, &mut budget, &mut || 0.5);
+        let mut again =
+            || TEST_POLICY.decide(&REFUSED_CALL, &mut budget, &mut || 0.5, &mut Default::default());
         // The budget starts with ten tokens, and this test makes no request that would add tokens.
         assert!((0..10).all(|_| matches!(again(), RetryVerdict::Retry(_))));
         assert_eq!(again(), RetryVerdict::BudgetExhausted);

@@ -1,43 +1,19 @@
 //! Commands and faults specific to this lab.
 
-use std::str::FromStr;
-
+use faultline_kit::{Syntax, path};
 use faultline_sim::Span;
 
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Syntax)]
+#[syntax(besides = path::COMMAND_KEYWORDS)]
 pub enum Command {
-    /// Makes unrelated code in the caller's process set an alarm with the given delay.
+    /// Another part of the caller's program sets an alarm.
+    #[syntax("alarm SPAN")]
     Alarm(Span),
 }
 
-impl FromStr for Command {
-    type Err = String;
-
-    fn from_str(text: &str) -> Result<Command, String> {
-        match text.split_once(' ') {
-            Some(("alarm", span)) => Ok(Command::Alarm(span.parse()?)),
-            Some(_) | None => Err(format!(
-                "there is no command `{text}`; the commands are request, request invalid, batch, mend and alarm"
-            )),
-        }
-    }
-}
-
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Syntax)]
+#[syntax(besides = path::FAULT_KEYWORDS)]
 pub enum Fault {
-    /// Makes the database's next request fail with a TimeoutError raised by the database itself.
+    /// The database's next request ends with a timeout inside the database.
     TimeoutError,
-}
-
-impl FromStr for Fault {
-    type Err = String;
-
-    fn from_str(text: &str) -> Result<Fault, String> {
-        match text {
-            "timeout-error" => Ok(Fault::TimeoutError),
-            _ => Err(format!(
-                "this lab has no fault `{text}`; it has slow, failing, pattern, capacity, drop, delay and timeout-error"
-            )),
-        }
-    }
 }

@@ -14,7 +14,6 @@ use faultline_sim::{NodeId, Span, Time, exactly};
 use super::mechanism::is_permanent_failure;
 use super::retrier::{
     CallContext, NO_TIME_LIMIT_CLASS, Retrier, RetryDecision, RetryState, WORKER_THREAD_CLASS,
-    fire_rule,
 };
 use super::rules::reasons;
 
@@ -30,6 +29,12 @@ pub struct Alarm {
     timeout_handler_installed: bool,
 }
 
+/// The code that a time limit wraps.
+enum AlarmScope {
+    Retries,
+    Call,
+}
+
 impl Retrier {
     pub fn printed_before_call(
         &mut self,
@@ -41,7 +46,7 @@ impl Retrier {
             (cx.config().call_timeout_of(self.me), cx.config().deadline, job.key);
         let limited = job.class.0 != NO_TIME_LIMIT_CLASS;
         if job.class.0 == WORKER_THREAD_CLASS {
-            fire!(cx, PrintedTypeError);
+            fire!(cx, PrintedTypeError::WorkerThread);
             return Step::Answer(Outcome::Failed);
         }
         let attempt = attempts_made(job);
@@ -49,7 +54,7 @@ impl Retrier {
             if alarm_raises_type_error(deadline, cx) {
                 return Step::Answer(Outcome::Failed);
             }
-            self.set_alarm(deadline, "around the retries", cx);
+            self.set_alarm(deadline, AlarmScope::Retries, cx);
         }
         if cx.config().attempts == 0 {
             fire!(cx, PrintedNeverCalls);
@@ -69,7 +74,7 @@ impl Retrier {
             fire!(cx, PrintedCall, attempt, key);
         }
         if limited && timeout > Span::ZERO {
-            self.set_alarm(timeout, "around the call", cx);
+            self.set_alarm(timeout, AlarmScope::Call, cx);
         }
         let own_limit = (timeout > Span::ZERO).then_some(timeout);
         let left = job.left(cx.now());
@@ -131,7 +136,7 @@ impl Retrier {
         if waits.nominal_delay(retry) > waits.cap {
             fire!(cx, PrintedNoCap, key, wait);
         } else if waits.nominal_delay(retry) >= Span::from_secs(2) {
-            fire!(cx, PrintedSmallJitter, key, retry = waits.nominal_delay(retry));
+            fire!(cx, PrintedSmallJitter, key, delay = waits.nominal_delay(retry));
         } else {
             fire!(cx, PrintedSleep, key, wait);
         }
@@ -151,7 +156,7 @@ impl Retrier {
         )
     }
 
-    fn set_alarm(&mut self, span: Span, scope: &'static str, cx: PathCx<Self>) {
+    fn set_alarm(&mut self, span: Span, scope: AlarmScope, cx: PathCx<Self>) {
         (self.alarm.timeout_handler_installed, self.alarm.set_by_unrelated_code) = (true, false);
         if span == Span::ZERO {
             fire!(cx, PrintedZero);
@@ -159,9 +164,11 @@ impl Retrier {
             return cx.cancel_timer(Timer::Own);
         }
         let fires_at = cx.now() + span;
-        match self.alarm.fires_at.replace(fires_at) {
-            Some(other) => fire!(cx, PrintedOneAlarm, scope, other),
-            None => fire!(cx, PrintedAlarm, scope, fires_at),
+        match (self.alarm.fires_at.replace(fires_at), scope) {
+            (Some(replaced), AlarmScope::Retries) => fire!(cx, PrintedOneAlarm::Retries, replaced),
+            (Some(replaced), AlarmScope::Call) => fire!(cx, PrintedOneAlarm::Call, replaced),
+            (None, AlarmScope::Retries) => fire!(cx, PrintedAlarm::Retries, fires_at),
+            (None, AlarmScope::Call) => fire!(cx, PrintedAlarm::Call, fires_at),
         }
         cx.set_timer(Timer::Own, exactly(span));
     }
@@ -212,7 +219,7 @@ fn attempts_made(job: &Job<RetryState>) -> u32 {
 fn alarm_raises_type_error(span: Span, cx: PathCx<Retrier>) -> bool {
     let raises = !span.us().is_multiple_of(1_000_000);
     if raises {
-        fire!(cx, PrintedTypeError::Case2, span);
+        fire!(cx, PrintedTypeError::Fraction, span);
     }
     raises
 }

@@ -5,8 +5,8 @@ use std::collections::VecDeque;
 use faultline_kit::budget::{Budget, BudgetEvent, RetryCost};
 use faultline_kit::fire;
 use faultline_kit::path::{
-    self, AfterCall, CallId, CallResult, Dequeue, Job, Key, Load, Mechanism, Outcome, PathCx,
-    Rejection, Request, Rule as PathRule, SequenceMap, Step, Validity, unit,
+    self, AfterCall, CallId, CallResult, DecidingLine, Dequeue, Job, Load, Mechanism, Outcome,
+    PathCx, Rejection, Request, SequenceMap, Step, Validity, unit,
 };
 use faultline_sim::{Field, NodeId, Panel, Span, Time};
 
@@ -93,10 +93,6 @@ pub const NO_TIME_LIMIT_CLASS: u8 = 1;
 /// in the main thread.
 pub const WORKER_THREAD_CLASS: u8 = 2;
 
-pub fn fire_rule(cx: PathCx<Retrier>, rule: Rule, because: impl FnOnce() -> String) {
-    cx.fire(PathRule::Own(rule), because);
-}
-
 impl Mechanism for Retrier {
     type Config = Config;
     type Rule = Rule;
@@ -149,8 +145,7 @@ impl Mechanism for Retrier {
             self.send_hedged_call(job, to, cx)
         } else {
             job.note.retry_scheduled = false;
-            let attempt = job.calls + 1;
-            fire!(cx, CallAgain, attempt, key = job.key);
+            fire!(cx, CallAgain, attempt = job.calls + 1, key = job.key);
             self.send_call(job, to, None, cx)
         }
     }
@@ -178,9 +173,7 @@ impl Mechanism for Retrier {
         let outcome = if late { Outcome::TimedOut } else { result.outcome };
         if outcome.is_good() {
             if job.open > 0 {
-                fire_rule(cx, Rule::TakeFirstAnswer, || {
-                    format!("{1} was the first to answer {0}", job.key, result.call)
-                });
+                fire!(cx, TakeFirstAnswer, key = job.key, call = result.call);
             }
             return AfterCall::Answer(outcome);
         }
@@ -216,8 +209,7 @@ impl Mechanism for Retrier {
         let expired = jobs.get(id).filter(|job| job.is_too_late(cx.now(), needed));
         match expired {
             Some(job) => {
-                let (key, age) = (job.key, cx.now().since(job.came));
-                fire!(cx, DropExpired, key, age);
+                fire!(cx, DropExpired, key = job.key, age = cx.now().since(job.came));
                 Dequeue::Drop(id, Outcome::Expired)
             }
             None => Dequeue::Take(id),
@@ -258,7 +250,7 @@ impl Mechanism for Retrier {
     }
 
     fn fault(&mut self, Fault::TimeoutError: Fault, cx: PathCx<Self>) {
-        fire!(cx, RaiseTimeout);
+        fire!(cx, RaiseTimeout::Injected);
         self.store.next_request_times_out = true;
     }
 
@@ -317,7 +309,7 @@ impl Retrier {
         };
         self.budget_events.push(retry);
         job.note.cost_paid = cost_paid;
-        fire!(cx, Hedge, hedge = cx.config().hedge, key = job.key);
+        fire!(cx, Hedge, delay = cx.config().hedge, key = job.key);
         self.send_call(job, to, None, cx)
     }
 
@@ -376,18 +368,19 @@ impl Retrier {
         if is_permanent_failure(outcome) && policy.flaw == Some(Flaw::RetriesHopeless) {
             fire!(cx, RetryHopeless, key, ended);
         }
-        let retry = match policy.decide(&failure, &mut self.budget, &mut || unit(cx)) {
-            RetryVerdict::Retry(retry) => retry,
-            verdict => {
-                explain_giving_up(verdict, (key, ended), cx);
-                return end;
+        let mut line = DecidingLine::default();
+        match policy.decide(&failure, &mut self.budget, &mut || unit(cx), &mut line) {
+            RetryVerdict::Retry(retry) => return self.back_off(job, &failure, retry, cx),
+            RetryVerdict::NotRetryable => fire!(cx, GiveUpHopeless, key, ended),
+            RetryVerdict::OutcomeUnknown => fire!(cx, GiveUpUnknown, key, ended),
+            RetryVerdict::AttemptsExhausted(attempts) => {
+                fire!(cx, GiveUpAttempts, key, ended, attempts)
             }
-        };
-        if retry.cost_paid.is_none() {
-            fire!(cx, IgnoreBudget, key);
+            RetryVerdict::PastDeadline(wait) => fire!(cx, GiveUpDeadline, key, ended, wait),
+            RetryVerdict::BudgetExhausted => fire!(cx, GiveUpBudget, key, ended),
         }
-        job.note.cost_paid = retry.cost_paid.unwrap_or_default();
-        self.back_off(job, &failure, retry, cx)
+        cx.decided_at(line.get());
+        end
     }
 
     /// Schedules a retry, and fires the rule that explains its delay.
@@ -395,26 +388,29 @@ impl Retrier {
         &mut self,
         job: &mut Job<RetryState>,
         failure: &FailedCall,
-        Retry { backoff_delay: drawn, delay: wait, .. }: Retry,
+        Retry { backoff_delay: drawn, delay: wait, cost_paid }: Retry,
         cx: PathCx<Self>,
     ) -> AfterCall {
         let FailedCall { outcome, pushback, calls_made: calls, previous_delay: before, .. } =
             *failure;
         let (key, ended) = (job.key, outcome.ended());
-        let honoured = pushback.filter(|_| !cx.config().has(Flaw::IgnoresPushback));
-        let (rule, note) = match (pushback, honoured) {
-            (Some(_), None) => (Rule::IgnorePushback, "ignoring the server's Retry-After"),
-            (_, Some(retry_after)) if retry_after >= drawn => {
-                (Rule::HonourPushback, "as the server asked")
+        if cost_paid.is_none() {
+            fire!(cx, IgnoreBudget, key);
+        }
+        job.note.cost_paid = cost_paid.unwrap_or_default();
+        let policy = cx.config().retry_policy();
+        match pushback {
+            Some(_) if cx.config().has(Flaw::IgnoresPushback) => {
+                fire!(cx, IgnorePushback, key, ended, wait)
             }
-            _ if cx.config().retry_policy().is_uncapped()
-                && drawn > cx.config().backoff_policy().cap =>
-            {
-                (Rule::NoCap, "with no cap")
+            Some(retry_after) if retry_after >= drawn => {
+                fire!(cx, HonourPushback, key, ended, wait)
             }
-            _ => (Rule::BackOff, "by backoff and jitter"),
-        };
-        fire_rule(cx, rule, || format!("{key} {ended}; the next attempt is in {wait}, {note}"));
+            _ if policy.is_uncapped() && drawn > cx.config().backoff_policy().cap => {
+                fire!(cx, NoCap, key, ended, wait)
+            }
+            _ => fire!(cx, BackOff, key, ended, wait),
+        }
         job.note.previous_delay = drawn;
         let (slept, limit, retry) = (job.note.total_delay + wait, job.limit(), calls - 1);
         self.schedule_retry(
@@ -448,26 +444,6 @@ impl Retrier {
         self.budget_events.push(BudgetEvent::retry_after(decision.outcome));
         self.last_decision = Some(decision);
         AfterCall::Again(decision.delay)
-    }
-}
-
-/// Fires the rule that explains why the caller gives up.
-fn explain_giving_up(
-    verdict: RetryVerdict,
-    (key, ended): (Key, &'static str),
-    cx: PathCx<Retrier>,
-) {
-    match verdict {
-        RetryVerdict::Retry(_) => {}
-        RetryVerdict::NotRetryable => fire!(cx, GiveUpHopeless, key, ended),
-        RetryVerdict::OutcomeUnknown => {
-            fire!(cx, GiveUpUnknown, key, ended);
-        }
-        RetryVerdict::AttemptsExhausted(all) => fire!(cx, GiveUpAttempts, key, ended, all),
-        RetryVerdict::PastDeadline(wait) => fire!(cx, GiveUpDeadline, key, ended, wait),
-        RetryVerdict::BudgetExhausted => {
-            fire!(cx, GiveUpBudget, key, ended);
-        }
     }
 }
 

@@ -6,7 +6,7 @@ use faultline_kit::fire;
 use faultline_kit::path::{Job, Key, Outcome, PathCx, Step};
 use faultline_sim::Time;
 
-use super::retrier::{CallContext, Retrier, RetryState, fire_rule, is_invalid_request};
+use super::retrier::{CallContext, Retrier, RetryState, is_invalid_request};
 use super::rules::reasons;
 use super::variants::Flaw;
 
@@ -35,7 +35,7 @@ impl Store {
     ) -> Step<CallContext> {
         let key = job.key;
         if std::mem::take(&mut self.next_request_times_out) {
-            fire!(cx, RaiseTimeout::Case2, key);
+            fire!(cx, RaiseTimeout::Raised, key);
             return Step::Answer(Outcome::Expired);
         }
         if is_invalid_request(job) {
