@@ -86,6 +86,7 @@ mod headlines;
 mod limit;
 mod mechanism;
 mod printed;
+mod printed_handlers;
 mod rules;
 mod shedder;
 mod spec;
@@ -133,10 +134,7 @@ pub static LAB: Lab = Lab {
         path::REQUEST_INVALID,
         path::BATCH,
         path::MEND,
-        Definition {
-            name: "peek",
-            means: "A load balancer asks the service whether it has spare capacity.",
-        },
+        Definition { ..shedder::Command::DEFINITIONS[0] },
     ],
     faults: &[path::SLOW, path::FAILING, path::PATTERN, path::CAPACITY, path::DROP, path::DELAY],
     targets: &[

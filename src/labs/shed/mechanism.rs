@@ -1,12 +1,12 @@
 //! Admission control: decides which requests are accepted, and which queued requests are served. It sends no messages
 //! and has no clock.
 
+use faultline_kit::path::DecidingLine;
 use faultline_sim::{Span, Time};
 
 use super::codel::Codel;
 use super::config::{Config, SheddingPolicy};
 use super::limit::AdaptiveLimit;
-use super::rules::Rule;
 use super::variants::Flaw;
 
 /// A service's admission state: CoDel and the adaptive limit.
@@ -14,6 +14,7 @@ use super::variants::Flaw;
 pub struct AdmissionControl {
     codel: Codel,
     pub limit: AdaptiveLimit,
+    pub line: DecidingLine,
 }
 
 /// An incoming request, and the service's load when it arrives.
@@ -29,6 +30,18 @@ pub struct Arrival {
     pub randomly_shed: bool,
 }
 
+/// The reason for rejecting an incoming request, with the limit that it would exceed.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Refusal {
+    Bound(u32),
+    Class(u32),
+    AdaptiveLimit(u32),
+    /// The `high-first` mutation has reversed the limits of the classes.
+    HighFirst,
+    /// The `sheds-idle` mutation has picked the request.
+    Random,
+}
+
 /// The decision about a request that is taken from the queue.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum DequeueDecision {
@@ -41,7 +54,11 @@ pub enum DequeueDecision {
 
 impl AdmissionControl {
     pub fn new(now: Time, config: &Config) -> AdmissionControl {
-        AdmissionControl { codel: Codel::new(now), limit: new_adaptive_limit(config) }
+        AdmissionControl {
+            codel: Codel::new(now),
+            limit: new_adaptive_limit(config),
+            line: DecidingLine::default(),
+        }
     }
 
     /// Resets the adaptive limit if its settings have changed.
@@ -52,14 +69,14 @@ impl AdmissionControl {
         }
     }
 
-    /// Returns the rule that rejects an incoming request, or `None` if the request is accepted.
+    /// Returns the reason for rejecting an incoming request, or `None` if the request is accepted.
     pub fn check_admission(
         &mut self,
         now: Time,
         arrival: &Arrival,
         config: &Config,
-    ) -> Option<Rule> {
-        let reason = self.rejection_rule(arrival, config);
+    ) -> Option<Refusal> {
+        let reason = self.check_limits(arrival, config);
         if reason.is_none() && arrival.has_free_thread {
             // CoDel must also see requests that skip the queue, as samples with zero delay.
             self.codel.should_drop(now, Span::ZERO, config.target, config.interval);
@@ -67,25 +84,26 @@ impl AdmissionControl {
         reason
     }
 
-    fn rejection_rule(&self, arrival: &Arrival, config: &Config) -> Option<Rule> {
+    fn check_limits(&mut self, arrival: &Arrival, config: &Config) -> Option<Refusal> {
         let in_service = arrival.in_service;
         if arrival.randomly_shed {
-            return Some(Rule::ShedIdle);
+            return self.line.mark(Some(Refusal::Random));
         }
-        if self.limit.current().is_some_and(|most| in_service >= most) {
-            return Some(Rule::RefuseLimit);
+        if let Some(limit) = self.limit.current().filter(|limit| in_service >= *limit) {
+            return self.line.mark(Some(Refusal::AdaptiveLimit(limit)));
         }
         let more = u32::from(config.has(Flaw::OneTooMany));
         match config.policy {
-            SheddingPolicy::None | SheddingPolicy::DropExpired => None,
+            SheddingPolicy::None | SheddingPolicy::DropExpired => self.line.mark(None),
             SheddingPolicy::Priority => {
+                let limit = config.admission_limit_for_class(arrival.class);
                 let backwards = config.has(Flaw::HighFirst);
-                let rule = if backwards { Rule::HighFirst } else { Rule::RefuseClass };
-                (in_service >= config.admission_limit_for_class(arrival.class) + more)
-                    .then_some(rule)
+                let refusal = if backwards { Refusal::HighFirst } else { Refusal::Class(limit) };
+                self.line.mark((in_service >= limit + more).then_some(refusal))
             }
             SheddingPolicy::Bounded | SheddingPolicy::Codel | SheddingPolicy::Newest => {
-                (in_service >= config.bound + more).then_some(Rule::RefuseBound)
+                let limit = config.bound;
+                self.line.mark((in_service >= limit + more).then_some(Refusal::Bound(limit)))
             }
         }
     }
@@ -99,13 +117,13 @@ impl AdmissionControl {
         config: &Config,
     ) -> DequeueDecision {
         if late && config.checks_deadlines() {
-            return DequeueDecision::DropExpired;
+            return self.line.mark(DequeueDecision::DropExpired);
         }
         let codel = config.policy == SheddingPolicy::Codel;
         if codel
             && self.codel.should_drop(now, now.since(arrived_at), config.target, config.interval)
         {
-            return DequeueDecision::DropByCodel;
+            return self.line.mark(DequeueDecision::DropByCodel);
         }
         DequeueDecision::Serve
     }
@@ -152,8 +170,8 @@ mod tests {
         Time(ms * 1_000)
     }
 
-    /// Returns the lowest load at which `class` is rejected, and the rule that rejects it.
-    fn first_rejection(class: u8, config: &Config) -> Option<(u32, Rule)> {
+    /// Returns the lowest load at which `class` is rejected, and the reason for rejecting it.
+    fn first_rejection(class: u8, config: &Config) -> Option<(u32, Refusal)> {
         let mut admission = AdmissionControl::new(time_at_ms(0), config);
         (0..1_000).find_map(|in_service| {
             let arrival = Arrival {
@@ -164,7 +182,7 @@ mod tests {
             };
             admission
                 .check_admission(time_at_ms(1), &arrival, config)
-                .map(|rule| (in_service, rule))
+                .map(|refusal| (in_service, refusal))
         })
     }
 
@@ -172,14 +190,17 @@ mod tests {
     fn rejection_threshold_rises_with_the_priority_class() {
         let config = config_with(&[("policy", "priority")]);
         let full = [1, 5, 9].map(|class| first_rejection(class, &config));
-        assert_eq!(full, [8, 24, 40].map(|in_service| Some((in_service, Rule::RefuseClass))));
+        assert_eq!(
+            full,
+            [8, 24, 40].map(|in_service| Some((in_service, Refusal::Class(in_service))))
+        );
     }
 
     #[test]
     fn unbounded_queue_rejects_requests_only_with_an_adaptive_limit() {
         assert_eq!(first_rejection(1, &config_with(&[("policy", "none")])), None);
         let learnt = config_with(&[("policy", "none"), ("limit", "aimd")]);
-        assert_eq!(first_rejection(1, &learnt), Some((20, Rule::RefuseLimit)));
+        assert_eq!(first_rejection(1, &learnt), Some((20, Refusal::AdaptiveLimit(20))));
     }
 
     #[test]

@@ -1,22 +1,22 @@
 //! Connects load shedding at the service, and throttling at the client, to the request path.
 
 use std::collections::VecDeque;
-use std::str::FromStr;
 
-use faultline_kit::fire;
 use faultline_kit::path::shares::ClassCounts;
 use faultline_kit::path::{
     self, AfterCall, CallId, CallResult, Class, Dequeue, Job, Load, Mechanism, Nothing, Outcome,
-    PathCx, Rejection, Request, Rule as PathRule, SequenceMap, Step,
+    PathCx, Rejection, Request, SequenceMap, Step,
 };
+use faultline_kit::{Syntax, fire};
 use faultline_sim::panel::{Mark, Scale};
 use faultline_sim::{Field, NodeId, Panel, Span, Time};
 
-use super::config::{
-    Config, HIGHEST_CLASS, LOWEST_IMPORTANT_CLASS, SheddingPolicy, effective_priority,
+use super::config::{Config, LOWEST_IMPORTANT_CLASS, SheddingPolicy, effective_priority};
+use super::mechanism::{
+    AdmissionControl, Arrival, DequeueDecision, Refusal, should_serve_newest_first,
 };
-use super::mechanism::{AdmissionControl, Arrival, DequeueDecision, should_serve_newest_first};
-use super::printed::{self, PrintedShedder};
+use super::printed::PrintedShedder;
+use super::printed_handlers::CpuMeter;
 use super::rules::{Rule, reasons};
 use super::throttle::Throttle;
 use super::variants::Flaw;
@@ -27,7 +27,7 @@ pub struct Shedder {
     pub admission: AdmissionControl,
     throttle: Throttle,
     pub printed_shedder: PrintedShedder,
-    cpu_meter: CpuMeter,
+    pub cpu_meter: CpuMeter,
     /// The last admission decision, kept for the invariant checks.
     pub last_decision: Option<AdmissionDecision>,
     /// Number of requests that the shedder has counted.
@@ -49,40 +49,15 @@ pub struct AdmissionDecision {
     pub shed_by_load_threshold: bool,
 }
 
-/// Measures thread utilization over the last whole second.
-#[derive(Clone, Copy, Debug, Default)]
-struct CpuMeter {
-    current_second: u64,
-    updated_at: Time,
-    busy_us: u64,
-    utilization_percent: u64,
-}
-
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Syntax)]
+#[syntax(besides = path::COMMAND_KEYWORDS)]
 pub enum Command {
-    /// Asks the service whether it would shed a request now.
+    /// A load balancer asks the service whether it has spare capacity.
     Peek,
-}
-
-impl FromStr for Command {
-    type Err = String;
-
-    fn from_str(text: &str) -> Result<Command, String> {
-        match text {
-            "peek" => Ok(Command::Peek),
-            _ => Err(format!(
-                "there is no command `{text}`; the commands are request, request invalid, batch, mend and peek"
-            )),
-        }
-    }
 }
 
 /// The first service, and by default the only one.
 pub const SERVICE: NodeId = NodeId::new('s', 1);
-
-fn fire_rule(cx: PathCx<Shedder>, rule: Rule, because: impl FnOnce() -> String) {
-    cx.fire(PathRule::Own(rule), because);
-}
 
 impl Mechanism for Shedder {
     type Config = Config;
@@ -120,8 +95,7 @@ impl Mechanism for Shedder {
         if self.me.letter() == 's' {
             return match path::next_service(self.me, self.layers) {
                 Some(_) if left == Span::ZERO => {
-                    let (key, age) = (job.key, now.since(job.came));
-                    fire!(cx, DropExpired, key, age);
+                    fire!(cx, DropExpired::BeforeCall, key = job.key, age = now.since(job.came));
                     Step::Answer(Outcome::Expired)
                 }
                 Some(next) => call(next),
@@ -132,10 +106,7 @@ impl Mechanism for Shedder {
             let share = self.throttle.drop_probability(k);
             self.throttle.record_request(now);
             if share > 0 && cx.pick(1_000_000) < share {
-                fire_rule(cx, Rule::HoldBack, || {
-                    let percent = share / 10_000;
-                    format!("many requests were rejected, so {percent} % are not sent")
-                });
+                fire!(cx, HoldBack, percent = share / 10_000);
                 return Step::Answer(Outcome::Refused);
             }
         }
@@ -175,7 +146,7 @@ impl Mechanism for Shedder {
         };
         let reason = self.admission.check_admission(cx.now(), &arrival, cx.config());
         let shed = reason.is_some();
-        let by_load = matches!(reason, Some(Rule::RefuseClass | Rule::HighFirst));
+        let by_load = matches!(reason, Some(Refusal::Class(_) | Refusal::HighFirst));
         self.last_decision = Some(AdmissionDecision {
             class,
             in_service,
@@ -183,21 +154,16 @@ impl Mechanism for Shedder {
             shed_by_load_threshold: by_load,
         });
         let full = cx.config().policy.is_bounded() && in_service >= cx.config().bound;
-        let rule = reason.unwrap_or(if full { Rule::OneTooMany } else { Rule::Admit });
-        let (config, limit) = (cx.config(), self.admission.limit.current());
-        let room = match rule {
-            Rule::RefuseBound | Rule::OneTooMany => Some(config.bound),
-            Rule::RefuseClass => Some(config.admission_limit_for_class(class)),
-            Rule::RefuseLimit => limit,
-            _ => None,
-        };
-        fire_rule(cx, rule, || match room {
-            Some(room) if rule == Rule::RefuseClass => {
-                format!("it has {in_service} requests, and the limit for class {class} is {room}")
-            }
-            Some(room) => format!("it has {in_service} requests, and the limit is {room}"),
-            None => format!("it has {in_service} requests, and this one is of class {class}"),
-        });
+        match reason {
+            None if full => fire!(cx, OneTooMany, in_service, limit = cx.config().bound),
+            None => fire!(cx, Admit, in_service, class),
+            Some(Refusal::Bound(limit)) => fire!(cx, RefuseBound, in_service, limit),
+            Some(Refusal::Class(limit)) => fire!(cx, RefuseClass, in_service, class, limit),
+            Some(Refusal::AdaptiveLimit(limit)) => fire!(cx, RefuseLimit, in_service, limit),
+            Some(Refusal::HighFirst) => fire!(cx, HighFirst, in_service, class),
+            Some(Refusal::Random) => fire!(cx, ShedIdle, in_service, class),
+        }
+        cx.decided_at(self.admission.line.get());
         if shed { Err(OVERLOAD_REJECTION) } else { Ok(()) }
     }
 
@@ -222,7 +188,8 @@ impl Mechanism for Shedder {
         let late = is_too_late(jobs, &id, now, cx);
         let decision = self.admission.decide_dequeue(now, job.came, late, cx.config());
         if decision == DequeueDecision::DropExpired {
-            fire!(cx, DropExpired::Case2, key, age);
+            fire!(cx, DropExpired::InQueue, key, age);
+            cx.decided_at(self.admission.line.get());
             return Dequeue::Drop(id, Outcome::Expired);
         }
         if late && policy != SheddingPolicy::None {
@@ -230,10 +197,11 @@ impl Mechanism for Shedder {
         }
         if decision == DequeueDecision::DropByCodel {
             fire!(cx, CodelDrop, key, age, target = cx.config().target);
+            cx.decided_at(self.admission.line.get());
             return Dequeue::Drop(id, Outcome::Refused);
         }
         if newest {
-            fire!(cx, NewestFirst, key, count = queue.len());
+            fire!(cx, NewestFirst, key, older = queue.len());
         }
         Dequeue::Take(id)
     }
@@ -244,13 +212,7 @@ impl Mechanism for Shedder {
             return self.outcomes_by_class.count(job.class.0, outcome.is_good());
         }
         if job.began.is_some() {
-            self.cpu_meter.advance(
-                now,
-                self.printed_shedder.current_queue_size,
-                cx.config().threads,
-            );
-            self.printed_shedder.current_queue_size =
-                self.printed_shedder.current_queue_size.saturating_sub(1);
+            self.printed_on_finish(cx);
         }
         let dropped = match outcome {
             Outcome::Ok | Outcome::Degraded => false,
@@ -263,13 +225,7 @@ impl Mechanism for Shedder {
 
     fn command(&mut self, Command::Peek: Command, _: Vec<CallId>, cx: PathCx<Self>) -> Vec<CallId> {
         if cx.config().is_printed() {
-            let verdict = self.printed_should_shed(HIGHEST_CLASS, cx);
-            let (total, cpu) =
-                (self.printed_shedder.total_requests, self.cpu_meter.utilization_percent);
-            if verdict == printed::PrintedDecision::ShedForCpu && cpu >= 100 {
-                fire!(cx, PrintedEverything, cpu);
-            }
-            fire!(cx, PrintedTwice, total);
+            self.printed_peek(cx);
         } else {
             fire!(cx, Peek);
         }
@@ -329,127 +285,5 @@ impl Shedder {
     fn update_limit(&mut self, now: Time, arrived_at: Time, dropped: bool) {
         let in_service = self.last_decision.map_or(0, |last_decision| last_decision.in_service);
         self.admission.record_completion(now, arrived_at, in_service, dropped);
-    }
-}
-
-/// Handlers for the `as-printed` variant, which uses the course's class for admission.
-impl Shedder {
-    fn printed_should_shed(&mut self, class: u8, cx: PathCx<Self>) -> printed::PrintedDecision {
-        let (now, threads, bound) = (cx.now(), cx.config().threads, cx.config().bound);
-        self.cpu_meter.advance(now, self.printed_shedder.current_queue_size, threads);
-        let cpu = self.cpu_meter.utilization_percent;
-        let mut chance = |share: u64| cx.pick(1_000_000) < share;
-        self.printed_shedder.should_shed_request(class, bound, cpu, &mut chance)
-    }
-
-    /// Models `process_request`. Returns the error outcome if the request is shed, or `None` if it is admitted.
-    fn printed_process_request(
-        &mut self,
-        class: u8,
-        late: bool,
-        in_service: u32,
-        cx: PathCx<Self>,
-    ) -> Option<Outcome> {
-        use printed::PrintedDecision::{
-            Admit, ShedForCpu, ShedForPriority, ShedForQueueSize, TypeError,
-        };
-        let verdict = self.printed_should_shed(class, cx);
-        let (size, cpu, bound) = (
-            self.printed_shedder.current_queue_size,
-            self.cpu_meter.utilization_percent,
-            cx.config().bound,
-        );
-        let important = class >= LOWEST_IMPORTANT_CLASS;
-        let rule = match verdict {
-            Admit if late => Rule::PrintedNoAge,
-            Admit if size == bound => Rule::PrintedOneMore,
-            Admit => Rule::PrintedAdmit,
-            ShedForQueueSize => Rule::PrintedShed,
-            ShedForPriority if size == 0 => Rule::PrintedIdle,
-            ShedForPriority => Rule::PrintedShedLow,
-            ShedForCpu if cpu >= 100 => Rule::PrintedEverything,
-            ShedForCpu if important => Rule::PrintedCpu,
-            ShedForCpu => Rule::PrintedShed,
-            TypeError => Rule::PrintedTypeError,
-        };
-        fire_rule(cx, rule, || {
-            format!(
-                "its class is {class}, {size} requests are being handled, and the CPU is at {cpu} %"
-            )
-        });
-        let shed = verdict != Admit;
-        self.last_decision = Some(AdmissionDecision {
-            class,
-            in_service,
-            was_shed: shed,
-            shed_by_load_threshold: verdict == ShedForCpu,
-        });
-        match verdict {
-            Admit => {
-                self.printed_shedder.current_queue_size += 1;
-                None
-            }
-            TypeError => Some(Outcome::Failed),
-            ShedForQueueSize | ShedForPriority | ShedForCpu => Some(Outcome::Refused),
-        }
-    }
-
-    fn printed_on_arrival(
-        &mut self,
-        request: &Request,
-        load: Load,
-        cx: PathCx<Self>,
-    ) -> Result<(), Rejection> {
-        let in_service = load.busy + load.waiting;
-        if load.busy >= load.room.threads {
-            let waiting = load.waiting;
-            fire!(cx, PrintedNotSeen, waiting);
-            self.last_decision = None;
-            return Ok(());
-        }
-        let outcome = self.printed_process_request(request.class.0, false, in_service, cx);
-        self.total_requests = self.printed_shedder.total_requests;
-        match outcome {
-            None => Ok(()),
-            Some(outcome) => Err(Rejection { outcome, pushback: None }),
-        }
-    }
-
-    fn printed_dequeue_next(
-        &mut self,
-        queue: &mut VecDeque<u64>,
-        jobs: &SequenceMap<u64, Job<()>>,
-        cx: PathCx<Self>,
-    ) -> Dequeue {
-        let Some(id) = queue.pop_front() else { return Dequeue::Nobody };
-        let Some(job) = jobs.get(id) else { return Dequeue::Nobody };
-        let late = job.is_expired(cx.now());
-        let outcome = self.printed_process_request(job.class.0, late, jobs.len() as u32, cx);
-        self.total_requests = self.printed_shedder.total_requests;
-        match outcome {
-            None => Dequeue::Take(id),
-            Some(outcome) => Dequeue::Drop(id, outcome),
-        }
-    }
-}
-
-impl CpuMeter {
-    /// Advances the measurement to `now`. `busy` is the number of threads that have been busy since the last update.
-    fn advance(&mut self, now: Time, busy: u32, threads: u32) {
-        let (busy, most) = (u64::from(busy), u64::from(threads) * 1_000_000);
-        let second = now.0 / 1_000_000;
-        if second > self.current_second {
-            let end = Time((self.current_second + 1) * 1_000_000);
-            let whole = if second > self.current_second + 1 {
-                busy * 1_000_000
-            } else {
-                self.busy_us + busy * end.since(self.updated_at).us()
-            };
-            self.utilization_percent = (whole * 100 / most.max(1)).min(100);
-            (self.current_second, self.busy_us, self.updated_at) =
-                (second, 0, Time(second * 1_000_000));
-        }
-        self.busy_us += busy * now.since(self.updated_at).us();
-        self.updated_at = now;
     }
 }

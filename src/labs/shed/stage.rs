@@ -35,42 +35,7 @@ pub fn build_stage(world: &ShedWorld, flow: &Flow, requests: &RequestLog) -> Sta
         arriving.only(VisibilityCondition::Wide),
         way.only(VisibilityCondition::Upright),
     ];
-    let capacity = stage::format_with_separators(config.capacity());
-    let (note, tone) = match carries_calls(world, &path) && load(world, last) > config.capacity() {
-        _ if !path[1..].iter().all(|id| world.is_prompt(*id)) => {
-            (format!("Normally serves about {capacity} calls/s"), Tone::Quiet)
-        }
-        true => (format!("Overloaded: can serve about {capacity} calls/s"), Tone::Doubt),
-        false => (format!("Can serve about {capacity} calls/s"), Tone::Quiet),
-    };
-    for (index, &service) in path.iter().enumerate().skip(1) {
-        let mut queue = stage::waiting(world, service, 0, stage::no_letter);
-        let threads = stage::threads(world, service, 0, stage::no_letter);
-        let PartKind::Places(places) = &mut queue.what else { continue };
-        if config.layers == 1
-            && places.places.is_some_and(|all| all <= MAX_SINGLE_ROW_QUEUE_LEN as u64)
-        {
-            places.across = MAX_SINGLE_ROW_QUEUE_LEN;
-        }
-        // On a phone, every service after the first shows only the length of its queue.
-        let compact = Unit::card(LAB.node_name(service))
-            .note(&places.text, places.tone)
-            .children(vec![threads.clone()]);
-        let room = vec![queue, threads];
-        let inside =
-            if config.layers == 1 { Part::side_by_side(room) } else { Part::stacked(room) };
-        let unit = Unit::card(LAB.node_name(service)).note(&note, tone).children(vec![inside]);
-        let full = stage::as_node_part(world, service, unit);
-        if service == SERVICE {
-            row.push(full);
-            continue;
-        }
-        row.extend([
-            stage::onward_lane(world, &path[..=index], last.reached, ""),
-            full.only(VisibilityCondition::Wide),
-            stage::as_node_part(world, service, compact).only(VisibilityCondition::Upright),
-        ]);
-    }
+    row.extend(service_cards(world, &path, last));
     let (a_second, text) = match carries_answers(world, &path) {
         true => (logged.good, format!("{} served in time", logged.good)),
         false => (0, "No answers".into()),
@@ -80,21 +45,7 @@ pub fn build_stage(world: &ShedWorld, flow: &Flow, requests: &RequestLog) -> Sta
     row.extend((config.layers == 1).then(|| {
         Part::new(Key("served", 0), PartKind::Lane(lane)).only(VisibilityCondition::Wide)
     }));
-    let mut rates = stage::history_plot(
-        flow,
-        world.now(),
-        Span::from_ms(300),
-        ["Calls served in time", "Calls sent"],
-        |it| [it.good, it.offered],
-    );
-    // A bar counts hundredths of a call per interval. The mark at 0 is the vertical axis.
-    let peak = rates.bars.iter().map(|[served, rest]| served + rest).max().unwrap_or(0);
-    let peak = stage::format_with_separators(peak * 10_000 / flow.over_time().0.us());
-    rates.mark = Some((0, format!("Top bar: {peak}/s")));
-    let below = vec![
-        Part::new(Key("rates", 0), PartKind::Plot(rates)).only(VisibilityCondition::Wide),
-        wait_gauge(world),
-    ];
+    let below = vec![rates_plot(world, flow).only(VisibilityCondition::Wide), wait_gauge(world)];
     Stage {
         parts: vec![Part::along(row), Part::along(below)],
         acts: suggested_actions(world, last),
@@ -158,4 +109,61 @@ pub fn load(world: &ShedWorld, last: Counts) -> u64 {
         // The counts cover up to 1.1 s.
         false => last.offered * 10 / 11,
     }
+}
+
+/// Returns the cards of the services on `path`, with the lanes between them.
+fn service_cards(world: &ShedWorld, path: &[NodeId], last: Counts) -> Vec<Part> {
+    let (config, mut row) = (world.config(), Vec::new());
+    let capacity = stage::format_with_separators(config.capacity());
+    let (note, tone) = match carries_calls(world, path) && load(world, last) > config.capacity() {
+        _ if !path[1..].iter().all(|id| world.is_prompt(*id)) => {
+            (format!("Normally serves about {capacity} calls/s"), Tone::Quiet)
+        }
+        true => (format!("Overloaded: can serve about {capacity} calls/s"), Tone::Doubt),
+        false => (format!("Can serve about {capacity} calls/s"), Tone::Quiet),
+    };
+    for (index, &service) in path.iter().enumerate().skip(1) {
+        let mut queue = stage::waiting(world, service, 0, stage::no_letter);
+        let threads = stage::threads(world, service, 0, stage::no_letter);
+        let PartKind::Places(places) = &mut queue.what else { continue };
+        if config.layers == 1
+            && places.places.is_some_and(|all| all <= MAX_SINGLE_ROW_QUEUE_LEN as u64)
+        {
+            places.across = MAX_SINGLE_ROW_QUEUE_LEN;
+        }
+        // On a phone, every service after the first shows only the length of its queue.
+        let compact = Unit::card(LAB.node_name(service))
+            .note(&places.text, places.tone)
+            .children(vec![threads.clone()]);
+        let room = vec![queue, threads];
+        let inside =
+            if config.layers == 1 { Part::side_by_side(room) } else { Part::stacked(room) };
+        let unit = Unit::card(LAB.node_name(service)).note(&note, tone).children(vec![inside]);
+        let full = stage::as_node_part(world, service, unit);
+        if service == SERVICE {
+            row.push(full);
+            continue;
+        }
+        row.extend([
+            stage::onward_lane(world, &path[..=index], last.reached, ""),
+            full.only(VisibilityCondition::Wide),
+            stage::as_node_part(world, service, compact).only(VisibilityCondition::Upright),
+        ]);
+    }
+    row
+}
+
+fn rates_plot(world: &ShedWorld, flow: &Flow) -> Part {
+    let mut rates = stage::history_plot(
+        flow,
+        world.now(),
+        Span::from_ms(300),
+        ["Calls served in time", "Calls sent"],
+        |it| [it.good, it.offered],
+    );
+    // A bar counts hundredths of a call per interval. The mark at 0 is the vertical axis.
+    let peak = rates.bars.iter().map(|[served, rest]| served + rest).max().unwrap_or(0);
+    let peak = stage::format_with_separators(peak * 10_000 / flow.over_time().0.us());
+    rates.mark = Some((0, format!("Top bar: {peak}/s")));
+    Part::new(Key("rates", 0), PartKind::Plot(rates))
 }
