@@ -6,8 +6,8 @@ use faultline_kit::fire;
 use faultline_kit::path::{Job, Key, Outcome, PathCx, Step, Validity};
 use faultline_sim::Time;
 
-use super::rules::{Rule, reasons};
-use super::shop::{CallPurpose, RequestState, Shop, fire_rule};
+use super::rules::reasons;
+use super::shop::{CallPurpose, RequestState, Shop};
 
 /// Number of purchases retained. A real bank would keep their keys for days.
 const MAX_RETAINED_PURCHASES: usize = 4_096;
@@ -44,24 +44,22 @@ impl Bank {
             return Step::Answer(Outcome::Invalid);
         }
         let now = cx.now();
-        let (since, keys) = self
+        let (charged_at, keys) = self
             .charged_purchases
             .entry(Bank::purchase_of(key))
             .or_insert_with(|| (now, Vec::new()));
-        let (since, first) = (*since, keys.is_empty());
+        let (charged_at, first) = (*charged_at, keys.is_empty());
         if keys.contains(&key) && !cx.config().is_printed() {
-            fire!(cx, KnowCharge, key, since);
+            fire!(cx, KnowCharge, key, charged_at);
             return Step::Answer(Outcome::Ok);
         }
-        let rule = if cx.config().is_printed() && !first {
-            Rule::PrintedChargeAgain
+        if first {
+            fire!(cx, Charge, key);
+        } else if cx.config().is_printed() {
+            fire!(cx, PrintedChargeAgain, key, charged_at);
         } else {
-            Rule::Charge
-        };
-        fire_rule(cx, rule, || match first {
-            true => format!("{key} was not charged before"),
-            false => format!("the purchase of {key} was first charged at {since}"),
-        });
+            fire!(cx, Charge::Again, key, charged_at);
+        }
         self.charge_count += 1;
         self.duplicate_charges += u64::from(!first);
         if !keys.contains(&key) {

@@ -6,8 +6,8 @@ use faultline_kit::path::PathCx;
 use super::config::Config;
 use super::feature::{Feature, PAGE_FEATURES};
 use super::mechanism::{BrownoutOrder, DimmerDecision};
-use super::rules::{Rule, reasons};
-use super::shop::{Gateway, Shop, fire_rule};
+use super::rules::reasons;
+use super::shop::{Gateway, Shop};
 use super::variants::Flaw;
 
 impl Shop {
@@ -26,17 +26,18 @@ impl Shop {
             DimmerDecision::NoChange => {}
             DimmerDecision::TurnOffOne => {
                 let feature = order[level];
-                let best_first = config.has(Flaw::BestFirst);
-                let rule = if best_first { Rule::BestFirst } else { Rule::GiveUp };
                 let (name, saved) = (feature.name(), config.added_thread_time(feature));
-                fire_rule(cx, rule, || {
-                    format!("without {name}, a page needs {saved} less thread time")
-                });
+                if config.has(Flaw::BestFirst) {
+                    fire!(cx, BestFirst, name, saved);
+                } else {
+                    fire!(cx, GiveUp, name, saved);
+                    cx.decided_at(gateway.dimmer.line.get());
+                }
                 cx.report_overload();
             }
             DimmerDecision::RestoreOne => {
-                let feature = order[level - 1];
-                fire!(cx, TakeBack, feature = feature.name());
+                fire!(cx, TakeBack, name = order[level - 1].name());
+                cx.decided_at(gateway.dimmer.line.get());
             }
         }
     }

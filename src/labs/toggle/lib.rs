@@ -78,7 +78,8 @@
 //! # Variants
 //!
 //! `mechanism.rs` implements `corrected` and the mutations. `printed.rs` implements `as-printed`, the course's class,
-//! whose flaws are numbered FT-1 to FT-6 in `rules.txt`. `shop.rs` connects either implementation to the gateway.
+//! whose flaws are numbered FT-1 to FT-6 in `rules.txt`. `shop.rs` and `printed_handlers.rs` connect them to the
+//! gateway.
 
 mod bank;
 mod brownout;
@@ -88,6 +89,7 @@ mod headlines;
 mod mechanism;
 mod message;
 mod printed;
+mod printed_handlers;
 mod rules;
 mod shop;
 mod spec;
@@ -137,18 +139,9 @@ pub static LAB: Lab = Lab {
         path::REQUEST_INVALID,
         path::BATCH,
         path::MEND,
-        Definition {
-            name: "off recommendations|reviews|delivery|wallet",
-            means: "The operator turns this feature off, at the gateway.",
-        },
-        Definition {
-            name: "on recommendations|reviews|delivery|wallet",
-            means: "The operator turns this feature on again.",
-        },
-        Definition {
-            name: "register recommendations|reviews|delivery|wallet",
-            means: "A deploy registers this feature again.",
-        },
+        Definition { ..message::Command::DEFINITIONS[0] },
+        Definition { ..message::Command::DEFINITIONS[1] },
+        Definition { ..message::Command::DEFINITIONS[2] },
     ],
     faults: &[path::SLOW, path::FAILING, path::PATTERN, path::CAPACITY, path::DROP, path::DELAY],
     targets: &[

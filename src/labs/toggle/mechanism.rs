@@ -3,6 +3,7 @@
 
 use faultline_kit::Setup;
 use faultline_kit::config::ParamValue;
+use faultline_kit::path::DecidingLine;
 use std::collections::VecDeque;
 
 use faultline_sim::{Span, Time};
@@ -43,6 +44,7 @@ pub struct Toggle {
     /// Results of recent calls; true means that a call failed.
     recent_failures: VecDeque<bool>,
     generation: u32,
+    pub line: DecidingLine,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -113,6 +115,7 @@ impl Toggle {
             health: Health::Healthy,
             recent_failures: VecDeque::new(),
             generation: 1,
+            line: DecidingLine::default(),
         }
     }
 
@@ -123,27 +126,28 @@ impl Toggle {
     /// Decides how to serve the feature for one request. The operator's decision takes precedence.
     pub fn admit(&mut self, now: Time, settings: &ToggleSettings) -> FeatureSource {
         if !self.enabled_by_operator {
-            return FeatureSource::Fallback(FallbackReason::Operator);
+            return self.line.mark(FeatureSource::Fallback(FallbackReason::Operator));
         }
         if self.dimmed {
-            return FeatureSource::Fallback(FallbackReason::Dimmed);
+            return self.line.mark(FeatureSource::Fallback(FallbackReason::Dimmed));
         }
         if let Health::Unhealthy { since } = self.health {
             let until = since + settings.off_duration;
             if now <= until || settings.flaw == Some(Flaw::NoWayBack) {
-                return FeatureSource::Fallback(FallbackReason::Unhealthy(until.since(now)));
+                let left = until.since(now);
+                return self.line.mark(FeatureSource::Fallback(FallbackReason::Unhealthy(left)));
             }
             self.set_health(Health::Probing { in_flight: 0, succeeded: 0 });
         }
         let mut ticket = Ticket { generation: self.generation, is_probe: false };
         if let Health::Probing { in_flight, .. } = &mut self.health {
             if *in_flight > 0 && settings.flaw != Some(Flaw::TrialsUnbounded) {
-                return FeatureSource::Fallback(FallbackReason::ProbeInFlight);
+                return self.line.mark(FeatureSource::Fallback(FallbackReason::ProbeInFlight));
             }
             *in_flight += 1;
             ticket.is_probe = true;
         }
-        FeatureSource::Primary(ticket)
+        self.line.mark(FeatureSource::Primary(ticket))
     }
 
     /// Records the result of a call. `failed` is `None` if the result says nothing about the service's health.
@@ -155,18 +159,18 @@ impl Toggle {
         settings: &ToggleSettings,
     ) -> HealthDecision {
         if ticket.generation != self.generation {
-            return HealthDecision::Stale;
+            return self.line.mark(HealthDecision::Stale);
         }
         if let Health::Probing { in_flight, .. } = &mut self.health {
             *in_flight -= 1;
         }
-        let Some(failed) = failed else { return HealthDecision::Ignored };
+        let Some(failed) = failed else { return self.line.mark(HealthDecision::Ignored) };
         match self.health {
             Health::Healthy => self.evaluate_window(now, failed, settings),
-            Health::Unhealthy { .. } => HealthDecision::Stale,
+            Health::Unhealthy { .. } => self.line.mark(HealthDecision::Stale),
             Health::Probing { .. } if failed => {
                 self.set_health(Health::Unhealthy { since: now });
-                HealthDecision::ProbeFailed
+                self.line.mark(HealthDecision::ProbeFailed)
             }
             Health::Probing { in_flight, succeeded } => {
                 let succeeded = succeeded + 1;
@@ -175,7 +179,7 @@ impl Toggle {
                     return HealthDecision::ProbeSucceeded(settings.probes_needed - succeeded);
                 }
                 self.set_health(Health::Healthy);
-                HealthDecision::Enabled
+                self.line.mark(HealthDecision::Enabled)
             }
         }
     }
@@ -196,10 +200,10 @@ impl Toggle {
         let enough =
             calls >= settings.window_size && failed * 100 >= settings.failure_percent * calls;
         if !enough && !one_is_enough {
-            return HealthDecision::Counted;
+            return self.line.mark(HealthDecision::Counted);
         }
         self.set_health(Health::Unhealthy { since: now });
-        HealthDecision::Disabled { failed, calls }
+        self.line.mark(HealthDecision::Disabled { failed, calls })
     }
 
     fn set_health(&mut self, health: Health) {
@@ -269,6 +273,7 @@ pub struct Dimmer {
     has_refused_request: bool,
     /// Number of consecutive periods with enough spare threads to restore a feature.
     spare_periods: u32,
+    pub line: DecidingLine,
 }
 
 /// The dimmer's decision at the end of a period.
@@ -317,7 +322,7 @@ impl Dimmer {
             let can_turn_off_more = self.disabled_feature_count < PAGE_FEATURES.len();
             self.disabled_feature_count += usize::from(can_turn_off_more);
             return if can_turn_off_more {
-                DimmerDecision::TurnOffOne
+                self.line.mark(DimmerDecision::TurnOffOne)
             } else {
                 DimmerDecision::NoChange
             };
@@ -332,7 +337,7 @@ impl Dimmer {
         }
         self.spare_periods = 0;
         self.disabled_feature_count -= 1;
-        DimmerDecision::RestoreOne
+        self.line.mark(DimmerDecision::RestoreOne)
     }
 }
 

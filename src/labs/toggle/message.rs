@@ -1,14 +1,21 @@
 //! The operator's commands for the gateway.
 
+use std::fmt;
 use std::str::FromStr;
 
-#[derive(Clone, Debug, PartialEq, Eq)]
+use faultline_kit::{Syntax, path};
+
+#[derive(Clone, Debug, PartialEq, Eq, Syntax)]
+#[syntax(besides = path::COMMAND_KEYWORDS)]
 pub enum Command {
-    /// Turns the feature off.
+    /// The operator turns this feature off, at the gateway.
+    #[syntax("off recommendations|reviews|delivery|wallet")]
     Off(FeatureName),
-    /// Turns the feature on again.
+    /// The operator turns this feature on again.
+    #[syntax("on recommendations|reviews|delivery|wallet")]
     On(FeatureName),
-    /// Registers the feature again, as a deploy would.
+    /// A deploy registers this feature again.
+    #[syntax("register recommendations|reviews|delivery|wallet")]
     Register(FeatureName),
 }
 
@@ -19,24 +26,19 @@ pub struct FeatureName(pub String);
 /// Maximum length of a feature name, in bytes.
 const NAME_MAX: usize = 24;
 
-impl FromStr for Command {
+impl FromStr for FeatureName {
     type Err = String;
 
-    fn from_str(text: &str) -> Result<Command, String> {
-        let name = |name: &str| {
-            let fits = name.len() <= NAME_MAX && name.bytes().all(|byte| byte.is_ascii_lowercase());
-            let wrong =
-                || format!("`{name}` is not a name; use up to {NAME_MAX} lowercase letters");
-            if fits && !name.is_empty() { Ok(FeatureName(name.to_string())) } else { Err(wrong()) }
-        };
-        match text.split_once(' ') {
-            Some(("off", which)) => Ok(Command::Off(name(which)?)),
-            Some(("on", which)) => Ok(Command::On(name(which)?)),
-            Some(("register", which)) => Ok(Command::Register(name(which)?)),
-            Some(_) | None => Err(format!(
-                "there is no command `{text}`; the commands are request, batch, mend, and for the gateway \
-                 off, on and register with the name of a feature"
-            )),
+    fn from_str(name: &str) -> Result<FeatureName, String> {
+        if name.len() > NAME_MAX || !name.bytes().all(|byte| byte.is_ascii_lowercase()) {
+            return Err(format!("`{name}` is not a name; use up to {NAME_MAX} lowercase letters"));
         }
+        Ok(FeatureName(name.to_string()))
+    }
+}
+
+impl fmt::Display for FeatureName {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        f.write_str(&self.0)
     }
 }

@@ -5,7 +5,7 @@ use faultline_kit::fire;
 use faultline_kit::path::shares::ClassCounts;
 use faultline_kit::path::{
     AfterCall, CallId, CallResult, Job, Load, Mechanism, Nothing, Outcome, PathCx, Rejection,
-    Request, Rule as PathRule, Step, Timer, Validity,
+    Request, Step, Timer, Validity,
 };
 use faultline_sim::{Field, NodeId, Panel, Span, Time, exactly};
 
@@ -18,8 +18,9 @@ use super::feature::{
 use super::mechanism::{
     BrownoutOrder, Dimmer, FallbackReason, FeatureSource, Health, HealthDecision, Ticket, Toggle,
 };
-use super::message::{Command, FeatureName};
+use super::message::Command;
 use super::printed::{Fallback, PrintedManager};
+use super::printed_handlers::initial_printed_manager;
 use super::rules::{Rule, reasons};
 use super::variants::Flaw;
 use super::view;
@@ -97,10 +98,6 @@ pub const DIMMER_PERIOD: Span = Span::from_secs(1);
 
 /// Maximum number of products with cached star ratings.
 const CACHED_RATINGS_MAX: u32 = 100;
-
-pub fn fire_rule(cx: PathCx<Shop>, rule: Rule, because: impl FnOnce() -> String) {
-    cx.fire(PathRule::Own(rule), because);
-}
 
 fn call_step(to: NodeId, timeout: Option<Span>, ticket: CallPurpose) -> Step<CallPurpose> {
     Step::Call { to, timeout, left: timeout, ticket, again: None }
@@ -232,10 +229,7 @@ impl Mechanism for Shop {
     fn command(&mut self, command: Command, _: Vec<CallId>, cx: PathCx<Self>) -> Vec<CallId> {
         let (Command::Off(name) | Command::On(name) | Command::Register(name)) = &command;
         match (Feature::from_name(&name.0), self.gateway.printed_manager.is_some()) {
-            (None, false) => {
-                let FeatureName(name) = name;
-                fire!(cx, RefuseUnknown, name);
-            }
+            (None, false) => fire!(cx, RefuseUnknown, name),
             (Some(feature), false) => self.on_operator_command(&command, feature, cx),
             (feature, true) => self.on_operator_command_printed(&command, feature, cx),
         }
@@ -345,43 +339,25 @@ impl Shop {
     fn admit_by_toggle(&mut self, feature: Feature, cx: PathCx<Self>) -> Option<Ticket> {
         let (now, settings, name) = (cx.now(), cx.config().toggle_settings(), feature.name());
         let toggle = &mut self.gateway.toggles[feature.index()];
-        let (rule, why) = match toggle.admit(now, &settings) {
-            FeatureSource::Primary(ticket) => {
-                let has_concurrent_probes =
-                    matches!(toggle.health, Health::Probing { in_flight: 2.., .. });
-                let rule = match (ticket.is_probe, has_concurrent_probes) {
-                    (false, _) => Rule::CallPrimary,
-                    (true, false) => Rule::TryAgain,
-                    (true, true) => Rule::TrialsUnbounded,
-                };
-                fire_rule(cx, rule, || {
-                    format!(
-                        "the operator allows {name}, and its service is {}",
-                        view::health_label(toggle.health)
-                    )
-                });
-                return Some(ticket);
-            }
-            FeatureSource::Fallback(FallbackReason::Operator) => {
-                (Rule::OperatorsOff, "is turned off by the operator".to_string())
-            }
-            FeatureSource::Fallback(FallbackReason::Dimmed) => {
-                (Rule::OffForRoom, "is off to save threads".into())
-            }
-            FeatureSource::Fallback(FallbackReason::ProbeInFlight) => {
-                (Rule::OffForHealth, "is being tested by another request".into())
-            }
-            FeatureSource::Fallback(FallbackReason::Unhealthy(Span::ZERO))
-                if settings.flaw == Some(Flaw::NoWayBack) =>
-            {
-                (Rule::NoWayBack, "is off permanently".into())
-            }
-            FeatureSource::Fallback(FallbackReason::Unhealthy(left)) => {
-                (Rule::OffForHealth, format!("is off for another {left}"))
-            }
-        };
-        fire_rule(cx, rule, || format!("{name} {why}"));
-        None
+        let source = toggle.admit(now, &settings);
+        match source {
+            FeatureSource::Primary(_) => match toggle.health {
+                Health::Probing { in_flight: 2.., .. } => fire!(cx, TrialsUnbounded, name),
+                Health::Probing { .. } => fire!(cx, TryAgain, name),
+                _ => fire!(cx, CallPrimary, name),
+            },
+            FeatureSource::Fallback(reason) => match reason {
+                FallbackReason::Operator => fire!(cx, OperatorsOff, name),
+                FallbackReason::Dimmed => fire!(cx, OffForRoom, name),
+                FallbackReason::ProbeInFlight => fire!(cx, OffForHealth::Probing, name),
+                FallbackReason::Unhealthy(Span::ZERO) if settings.flaw == Some(Flaw::NoWayBack) => {
+                    fire!(cx, NoWayBack, name)
+                }
+                FallbackReason::Unhealthy(left) => fire!(cx, OffForHealth, name, left),
+            },
+        }
+        cx.decided_at(toggle.line.get());
+        if let FeatureSource::Primary(ticket) = source { Some(ticket) } else { None }
     }
 
     fn serve_full_feature(&mut self, feature: Feature, job: &mut Job<RequestState>) {
@@ -406,15 +382,15 @@ impl Shop {
         failed: Option<Outcome>,
         cx: PathCx<Self>,
     ) -> Result<(), Outcome> {
-        let (key, name, simple) = (job.key, feature.name(), feature.labels().1);
+        let (key, name, fallback) = (job.key, feature.name(), feature.labels().1);
         if let Some(printed) = &self.gateway.printed_manager {
             if !printed.has_fallback(name) {
                 fire!(cx, PrintedFalsy, name, key);
                 return Err(Outcome::Failed);
             }
-            fire!(cx, PrintedFallback, key, simple);
+            fire!(cx, PrintedFallback, key, fallback);
         } else if let Some(outcome) = failed {
-            fire!(cx, FallBack, name, key, simple, ended = outcome.ended());
+            fire!(cx, FallBack, name, key, fallback, ended = outcome.ended());
         }
         self.counts.bad[feature.index()] += 1;
         job.note.value_served += feature.value_points().1;
@@ -455,19 +431,18 @@ impl Shop {
         let decision = toggle.record_result(now, ticket, failed, &settings);
         let (key, name, ended) = (job.key, feature.name(), result.outcome.ended());
         match decision {
-            HealthDecision::Counted | HealthDecision::ProbeSucceeded(_)
-                if failed == Some(false) => {}
-            HealthDecision::Counted | HealthDecision::ProbeSucceeded(_) => {
-                fire!(cx, RecordFailure, name, ended);
+            HealthDecision::Counted if failed == Some(true) => {
+                fire!(cx, RecordFailure, name, ended)
             }
+            HealthDecision::Counted | HealthDecision::ProbeSucceeded(_) => return,
             HealthDecision::Ignored => fire!(cx, IgnoreOutcome, key, ended, name),
             HealthDecision::Stale => fire!(cx, StaleOutcome, name, ended),
             HealthDecision::Disabled { failed, calls } => {
-                let few = failed < settings.failures_needed();
-                let rule = if few { Rule::OneFailure } else { Rule::SwitchOff };
-                fire_rule(cx, rule, || {
-                    format!("{failed} of the last {calls} calls for {name} failed")
-                });
+                if failed < settings.failures_needed() {
+                    fire!(cx, OneFailure, failed, calls, name);
+                } else {
+                    fire!(cx, SwitchOff, failed, calls, name);
+                }
                 self.gateway.last_disabled = Some(feature);
                 // Do not suspect the service here if the call timed out. In that case, the shared code of the request
                 // path decides whether to suspect the service, based on how long the service has been silent.
@@ -484,6 +459,7 @@ impl Shop {
                 cx.trust(feature.service());
             }
         }
+        cx.decided_at(toggle.line.get());
     }
 
     // ---- the operator ----
@@ -495,109 +471,18 @@ impl Shop {
             Command::Off(_) => false,
             Command::On(_) => true,
             Command::Register(_) => {
-                let word = if toggle.enabled_by_operator { "on" } else { "off" };
-                fire!(cx, RegisterAgain, name, word);
+                let state = if toggle.enabled_by_operator { "on" } else { "off" };
+                fire!(cx, RegisterAgain, name, state);
                 return;
             }
         };
         toggle.set_enabled_by_operator(wanted, now, &settings);
         self.gateway.enabled_by_operator[feature.index()] = wanted;
-        let rule = match (settings.flaw == Some(Flaw::OneSwitch), wanted) {
-            (true, _) => Rule::OneSwitch,
-            (false, true) => Rule::SetOn,
-            (false, false) => Rule::SetOff,
-        };
-        fire_rule(cx, rule, || {
-            format!("the operator turned {name} {}", if wanted { "on" } else { "off" })
-        });
-    }
-
-    // ---- the course's code (`as-printed` variant) ----
-
-    fn admit_by_printed_manager(
-        &self,
-        enabled: bool,
-        feature: Feature,
-        cx: PathCx<Self>,
-    ) -> Option<Ticket> {
-        let ticket = Ticket { generation: 0, is_probe: false };
-        if enabled {
-            fire!(cx, PrintedPrimary, feature = feature.name());
-        }
-        enabled.then_some(ticket)
-    }
-
-    fn record_in_printed_manager(
-        &mut self,
-        feature: Feature,
-        result: &CallResult<CallPurpose>,
-        job: &Job<RequestState>,
-        cx: PathCx<Self>,
-    ) {
-        let (took, limit) = (result.took, cx.config().timeout);
-        let (key, name, ended) = (job.key, feature.name(), result.outcome.ended());
-        if took > limit {
-            fire!(cx, PrintedWaits, name, took, key);
-        }
-        if result.outcome.is_good() {
-            return;
-        }
-        let Some(printed) = &mut self.gateway.printed_manager else { return };
-        if printed.is_enabled(name) {
-            self.gateway.last_disabled = Some(feature);
-            cx.suspect(feature.service());
-        }
-        printed.disable_feature(name);
-        fire!(cx, PrintedException, key, name);
-        fire!(cx, PrintedCauseLost, name, ended);
-    }
-
-    fn on_operator_command_printed(
-        &mut self,
-        command: &Command,
-        feature: Option<Feature>,
-        cx: PathCx<Self>,
-    ) {
-        let Some(printed) = &mut self.gateway.printed_manager else { return };
-        let (Command::Off(name) | Command::On(name) | Command::Register(name)) = command;
-        let FeatureName(name) = name;
-        let wanted = match (command, feature) {
-            (Command::Off(_), None) => {
-                printed.disable_feature(name);
-                return fire!(cx, PrintedGhost, name);
-            }
-            (Command::Off(_), Some(_)) => {
-                printed.disable_feature(name);
-                fire!(cx, PrintedDisable, name);
-                false
-            }
-            (Command::On(_), _) => {
-                fire!(cx, PrintedNoEnable, name);
-                true
-            }
-            (Command::Register(_), Some(feature)) => {
-                let fallback = printed.fallback_behaviors.get(feature.name()).copied();
-                printed.register_feature(feature.name(), fallback.unwrap_or(Fallback::Function));
-                return fire!(cx, PrintedRegister, name);
-            }
-            // A deploy cannot register a feature that does not exist.
-            (Command::Register(_), None) => return,
-        };
-        if let Some(feature) = feature {
-            self.gateway.enabled_by_operator[feature.index()] = wanted;
+        match (settings.flaw == Some(Flaw::OneSwitch), wanted) {
+            (false, true) => fire!(cx, SetOn, name),
+            (false, false) => fire!(cx, SetOff, name),
+            (true, true) => fire!(cx, OneSwitch::On, name),
+            (true, false) => fire!(cx, OneSwitch::Off, name),
         }
     }
-}
-
-/// Returns the course's manager with all features registered.
-fn initial_printed_manager() -> PrintedManager {
-    let mut printed = PrintedManager::default();
-    for feature in ALL_FEATURES {
-        let fallback = match feature {
-            Feature::Reviews => Fallback::Cache(0),
-            Feature::Recommendations | Feature::Delivery | Feature::Wallet => Fallback::Function,
-        };
-        printed.register_feature(feature.name(), fallback);
-    }
-    printed
 }

@@ -7,14 +7,6 @@ use super::feature::{ALL_FEATURES, Feature};
 use super::mechanism::Health;
 use super::shop::{BANK, GATEWAY, Gateway, Shop};
 
-pub fn health_label(health: Health) -> &'static str {
-    match health {
-        Health::Healthy => "healthy",
-        Health::Unhealthy { .. } => "off",
-        Health::Probing { .. } => "being tested",
-    }
-}
-
 impl Gateway {
     /// Returns whether users currently get the feature in full.
     pub fn is_on(&self, feature: Feature) -> bool {
