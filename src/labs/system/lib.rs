@@ -53,7 +53,6 @@ mod headlines;
 mod language;
 mod metrics;
 mod rules;
-mod scenarios;
 mod search;
 mod sorted;
 mod spec;
@@ -65,7 +64,7 @@ mod variants;
 use std::rc::Rc;
 
 use faultline_kit::design::{DesignError, Designer};
-use faultline_kit::{Definition, Lab, LabTopic, Running, Setup, path};
+use faultline_kit::{Definition, Lab, LabTopic, Running, Scenario, Setup, path};
 use faultline_sim::{Latency, LinkSettings, Roster, Span, World};
 
 use engine::{Config, Node};
@@ -121,7 +120,7 @@ pub static LAB: Lab = Lab {
         ("flush", "Flush {0}"),
         ("surge", "Load of {0} at {1}"),
     ],
-    scenarios: scenarios::SCENARIOS,
+    scenarios: SCENARIOS,
     outages: faultline_kit::outages! {
         in "system";
         1: "A question-and-answer site, 2016", "Every page returns an error", 6 minutes, "000000003999999999999999";
@@ -156,6 +155,33 @@ pub static LAB: Lab = Lab {
     start: |setup| Ok(Box::new(start_run(setup)?)),
     ..Lab::EMPTY
 };
+
+/// The examples: nine weak designs, and then each cure where it helps and where it hurts or fails.
+static SCENARIOS: &[Scenario] = faultline_kit::scenarios![
+    "retry-storm",
+    "cold-cache",
+    "cascade",
+    "three-layers",
+    "fan-out",
+    "backlog",
+    "deep-check",
+    "breaker-order",
+    "optional",
+    "deadline-helps",
+    "deadline-hurts",
+    "hedge-helps",
+    "hedge-hurts",
+    "other-replica-helps",
+    "other-replica-fails",
+    "delay-helps",
+    "delay-hurts",
+    "merged-misses-help",
+    "merged-misses-hurt",
+    "slow-start-helps",
+    "slow-start-hurts",
+    "autoscaling-helps",
+    "autoscaling-fails",
+];
 
 static DESIGNER: Designer = Designer {
     check: |text| Design::parse(text).map(drop),

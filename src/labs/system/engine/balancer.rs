@@ -113,13 +113,13 @@ impl Balancer {
         if *streak < if passed { self.healthy_threshold } else { self.unhealthy_threshold } {
             return;
         }
-        let (node, count) = (target.node, std::mem::take(streak));
+        let (node, checks) = (target.node, std::mem::take(streak));
         target.is_healthy = passed;
         if passed {
             target.joined_at = Some(cx.now());
-            fire!(cx, Readmit, node, count);
+            fire!(cx, Readmit, node, checks);
         } else {
-            fire!(cx, Eject, node, count);
+            fire!(cx, Eject, node, checks);
             cx.doubt(node);
             cx.report_detection(format!("{} takes {node} out of rotation", cx.me()));
         }

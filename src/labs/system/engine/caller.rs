@@ -18,7 +18,7 @@ use super::route::{LAYERS_MAX, Mechanism, PolicyLayer, Route};
 use super::tracing::{Origin, Tracer};
 use super::{Context, Request, draw_uniform};
 use crate::language::{Clauses, DesignPartKind};
-use crate::rules::{Rule, reasons};
+use crate::rules::reasons;
 use crate::variants::Flaw;
 
 /// A call in progress.
@@ -250,7 +250,7 @@ impl Caller {
         {
             cx.resume(call.trace);
             route.fire(Mechanism::Hedge, cx.now());
-            cx.fire(Rule::Hedge, || route.targets[target].node.to_string());
+            fire!(cx, Hedge, callee = route.targets[target].node);
             let hedge = self.send_copy(call.attempt_id(id).copy(true), &mut call, target, cx);
             call.waiting_for =
                 WaitingFor::Answer { copies: [Some(first), Some(hedge)], hedge_at: None };
@@ -312,7 +312,7 @@ impl Caller {
     fn enter_layers(&mut self, id: u64, mut call: OpenCall, cx: &mut Context<'_>) {
         let (now, route) = (cx.now(), &mut self.routes[call.route_index]);
         if call.is_past_deadline(now) {
-            cx.fire(Rule::SkipLateCall, || route.callee.to_string());
+            fire!(cx, SkipLateCall, callee = route.callee);
             return self.reject(id, call, SpanOutcome::TimedOut, cx);
         }
         while let Some(layer) = self.layer_stacks[call.stack_index].get_mut(call.layers_entered) {
@@ -327,6 +327,7 @@ impl Caller {
                 PolicyLayer::Breaker(breaker, settings) => {
                     let Admission::Admitted(ticket) = breaker.admit(now, settings) else {
                         fire!(cx, BreakerRejects, callee = route.callee);
+                        cx.decided_at(breaker.deciding_line());
                         return self.reject(id, call, SpanOutcome::BreakerOpen, cx);
                     };
                     call.breaker_ticket = ticket;
@@ -348,7 +349,7 @@ impl Caller {
         };
         let hedge_at = route.clauses.hedge.map(|delay| now + delay);
         hedge_at.inspect(|due| self.hedge_deadlines.add(*due, id));
-        cx.fire(Rule::Call, || route.targets[target].node.to_string());
+        fire!(cx, Call, callee = route.targets[target].node);
         let copies = [Some(self.send_copy(call.attempt_id(id), &mut call, target, cx)), None];
         let waiting_for = WaitingFor::Answer { copies, hedge_at };
         self.calls.insert(id, OpenCall { waiting_for, trace: cx.trace(), ..call });
@@ -417,14 +418,14 @@ impl Caller {
             {
                 let attempt = call.attempt;
                 if attempt >= *attempts {
-                    fire!(cx, GiveUp, attempt, attempts, outcome = outcome.label());
+                    fire!(cx, GiveUp::Attempts, attempt, attempts, outcome = outcome.label());
                 } else if call.is_past_deadline(cx.now()) {
-                    fire!(cx, GiveUp::Case2);
+                    fire!(cx, GiveUp::Deadline);
                 } else if budget
                     .apply(BudgetEvent::Retry { after_timeout: outcome == Outcome::TimedOut })
                     .is_none()
                 {
-                    fire!(cx, GiveUp::Case3);
+                    fire!(cx, GiveUp::Budget);
                 } else {
                     let wait =
                         waits.sample_delay(u32::from(attempt - 1), Span::ZERO, draw_uniform(cx));
@@ -533,11 +534,12 @@ impl Caller {
                         cx.report_detection(format!("{} opens its breaker for {callee}", cx.me()));
                     }
                     Decision::ProbesFailed => {
-                        fire!(cx, OpenBreaker::Case2, callee)
+                        fire!(cx, OpenBreaker::ProbesFailed, callee)
                     }
                     Decision::ProbesSucceeded => fire!(cx, CloseBreaker, callee),
-                    _ => {}
+                    _ => return,
                 }
+                cx.decided_at(breaker.deciding_line());
             }
         }
     }

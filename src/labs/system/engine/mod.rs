@@ -34,7 +34,7 @@ use meter::Meter;
 pub use meter::RequestCounts;
 use queue::{JobStore, Queue};
 pub use route::{Mechanism, Route};
-use server::Server;
+pub use server::Server;
 use tracing::Origin;
 use users::Users;
 
@@ -129,7 +129,7 @@ impl BaseState {
         if self.caller.open_call_count() < CONNECTIONS_MAX {
             return Some(self.caller.start(0, 0, request, cx));
         }
-        fire!(cx, Refuse, connections_max = CONNECTIONS_MAX);
+        fire!(cx, Refuse::Connections, connections_max = CONNECTIONS_MAX);
         self.answer(request, Outcome::Refused, cx);
         None
     }

@@ -13,7 +13,7 @@ use super::route::Route;
 use super::tracing::Origin;
 use super::{BaseState, Context, Request, RequestEvent};
 use crate::language::settings::SettingValues;
-use crate::rules::{Rule, reasons};
+use crate::rules::reasons;
 use crate::variants::Flaw;
 
 /// The number of jobs in one chunk of a [`JobStore`].
@@ -180,7 +180,7 @@ impl Queue {
     /// Stores a job, or refuses it.
     pub fn on_request(&mut self, request: Request, base: &mut BaseState, cx: &mut Context<'_>) {
         if self.backlog() >= self.max_jobs {
-            fire!(cx, Refuse::Case2, backlog = self.backlog());
+            fire!(cx, Refuse::Backlog, backlog = self.backlog());
             cx.report_overload();
             return base.answer(request, Outcome::Refused, cx);
         }
@@ -208,7 +208,7 @@ impl Queue {
                 self.worker_threads[delivery.worker_index] = u64::from(threads).max(1);
                 self.end_delivery(call, outcome, base, cx);
             }
-            None => fire!(cx, IgnoreLateAnswer::Case2, call),
+            None => fire!(cx, IgnoreLateAnswer::Delivery, call),
         }
     }
 
@@ -260,7 +260,7 @@ impl Queue {
             self.deadlines.add(now + self.redelivery_timeout, call);
             let (node, origin) = (route.targets[target].node, Origin::root(cx.me(), id));
             base.caller.tracer.begin_attempt(attempt.span(cx.me()), origin, job_span(id, cx), node);
-            cx.fire(Rule::DeliverJob, || node.to_string());
+            fire!(cx, DeliverJob, callee = node);
             cx.send(
                 node,
                 Msg::Request {

@@ -70,7 +70,7 @@ impl Scaler {
         self.needed.push_back(needed.clamp(self.replicas_min, route.targets.len()));
         let due = self.needed.iter().rev().skip(self.lag).max();
         if let Some(&count) = due.filter(|count| **count != route.active_count) {
-            fire!(cx, Scale, count, active_count = route.active_count);
+            fire!(cx, Scale, before = route.active_count, after = count);
             route.activate(count, cx.now());
         }
         cx.set_timer(Timer::Scale, exactly(INTERVAL));

@@ -167,7 +167,7 @@ impl Server {
             base.answer(request, Outcome::Good, cx);
         } else if self.is_refusing {
             cx.activate_fault("refusing");
-            fire!(cx, Refuse::Case3);
+            fire!(cx, Refuse::Faulty);
             base.answer(request, Outcome::Refused, cx);
         } else if self.busy_threads() < self.usable_threads() + extra {
             self.start_job(request, base, cx);
@@ -175,9 +175,9 @@ impl Server {
             self.waiting.push_back(request);
             base.caller.tracer.begin_phase(SpanKind::Waiting, &request);
             base.meter.record(cx.now(), |counts| counts.queued += 1);
-            fire!(cx, Enqueue, count = self.waiting.len());
+            fire!(cx, Enqueue, length = self.waiting.len());
         } else {
-            fire!(cx, Refuse::Case4, queue_capacity = self.settings.queue_capacity);
+            fire!(cx, Refuse::QueueFull, queue_capacity = self.settings.queue_capacity);
             cx.report_overload();
             base.answer(request, Outcome::Refused, cx);
         }
@@ -275,13 +275,7 @@ impl Server {
             Job { request, next_route: 0, open_calls: Vec::new(), outcome: Outcome::Good },
         );
         base.meter.record(now, |counts| counts.queued_us += now.since(request.arrived_at).us());
-        fire!(
-            cx,
-            StartWork,
-            work,
-            busy_threads = self.busy_threads(),
-            usable_threads = self.usable_threads()
-        );
+        fire!(cx, StartWork, work, busy = self.busy_threads(), threads = self.usable_threads());
     }
 
     /// Returns the time that a cold replica needs in addition to `work`. It falls linearly during the warm-up.

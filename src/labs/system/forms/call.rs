@@ -29,90 +29,11 @@ pub fn form(design: &Design, text: &str, call: &Call) -> Form {
         form.sections.push(Section::new("", vec![Control::Note(note)]));
         return form;
     }
-    let (policies, switch) = (&call.clauses.policies, |key: &str, label, is_on| Control::Switch {
-        key: format!("switch {key}"),
-        label,
-        is_on,
-    });
-    let written = Document::new(text).clauses(call.line);
-    let has = |word: &str| written.iter().any(|clause| clause.keyword.text == word);
-    let timeouts = policies.iter().filter(|policy| matches!(policy, Policy::Timeout(_))).count();
+    let policies = &call.clauses.policies;
     form.sections.push(Section::new("", vec![worst_case_attempts_diagram(design, policies)]));
-    for (index, policy) in policies.iter().enumerate() {
-        let setting = |(setting, value): (&'static settings::Setting, Value)| {
-            setting_control(format!("policy {index} {}", setting.name), setting, value)
-        };
-        let on = |which: usize| switch(POLICY_SWITCHES[which].0, POLICY_SWITCHES[which].1, true);
-        let (mut controls, more): (Vec<Control>, Vec<Control>) = match policy {
-            Policy::Timeout(time) => {
-                let remove = (timeouts > 1)
-                    .then(|| button(format!("policy {index} remove"), "Remove this timeout"));
-                (
-                    [setting((&settings::TIMEOUT[0], Value::Number(time.us())))]
-                        .into_iter()
-                        .chain(remove)
-                        .collect(),
-                    Vec::new(),
-                )
-            }
-            Policy::Retry(values) => {
-                let (attempts, rate) = (values.count("attempts"), design.baseline_call_rate(call));
-                let warning = format!(
-                    "If every attempt fails, {rate:.0} calls a second become {:.0}.",
-                    rate * attempts as f64
-                );
-                let warning = (attempts > 1 && values.has_keyword("budget", "none"))
-                    .then_some(Control::Warning(warning));
-                (
-                    [on(0)]
-                        .into_iter()
-                        .chain(values.iter().take(3).map(setting))
-                        .chain(warning)
-                        .collect(),
-                    values.iter().skip(3).map(setting).collect(),
-                )
-            }
-            Policy::Breaker(values) => (
-                [on(1)].into_iter().chain(values.iter().take(1).map(setting)).collect(),
-                values.iter().skip(1).map(setting).collect(),
-            ),
-            Policy::Bulkhead(permits) => (
-                vec![on(2), setting((&settings::BULKHEAD[0], Value::Number(*permits)))],
-                Vec::new(),
-            ),
-        };
-        if let Some(outer) = index.checked_sub(1).map(|outer| policy_name(&policies[outer])) {
-            controls.push(button(
-                format!("policy {index} outward"),
-                format!("Move the {} outside the {outer}", policy_name(policy)),
-            ));
-        }
-        form.sections.push(Section::new("", controls));
-        form.sections.push(Section {
-            is_collapsed: true,
-            ..Section::new(format!("More {} settings", policy_name(policy)), more)
-        });
-    }
-    let mut absent: Vec<Control> = POLICY_SWITCHES
-        .iter()
-        .filter(|(word, _)| !has(word))
-        .map(|(word, label)| switch(word, label, false))
-        .collect();
-    if timeouts == 1 && has("retry") {
-        absent.push(button("add-deadline", "Add a deadline for all attempts"));
-    }
-    absent.push(switch("hedge", "Hedge slow calls", call.clauses.hedge.is_some()));
-    absent.extend(call.clauses.hedge.map(|delay| {
-        setting_control("hedge".into(), &settings::HEDGE[0], Value::Number(delay.us()))
-    }));
-    if from.kind != DesignPartKind::Users {
-        absent.push(switch(
-            "deadline",
-            "Pass the caller's deadline on",
-            call.clauses.passes_deadline,
-        ));
-    }
-    form.sections.push(Section::new("", absent));
+    form.sections
+        .extend((0..policies.len()).flat_map(|index| policy_sections(design, call, index)));
+    form.sections.push(Section::new("", further_controls(text, call, from.kind)));
     if from.kind == DesignPartKind::Service {
         let mut flags =
             vec![switch("optional", "Continue if this call fails", call.clauses.is_optional)];
@@ -163,4 +84,93 @@ fn worst_case_attempts_diagram(design: &Design, policies: &[Policy]) -> Control 
         }
     }
     Control::Attempts { attempts, goal: design.goals[0].time_limit }
+}
+
+/// Returns the main and the collapsed controls of the call's policy at `index`.
+fn policy_sections(design: &Design, call: &Call, index: usize) -> [Section; 2] {
+    let policies = &call.clauses.policies;
+    let policy = &policies[index];
+    let setting = |(setting, value): (&'static settings::Setting, Value)| {
+        setting_control(format!("policy {index} {}", setting.name), setting, value)
+    };
+    let on = |which: usize| switch(POLICY_SWITCHES[which].0, POLICY_SWITCHES[which].1, true);
+    let (mut controls, more): (Vec<Control>, Vec<Control>) = match policy {
+        Policy::Timeout(time) => {
+            let remove = (timeout_count(call) > 1)
+                .then(|| button(format!("policy {index} remove"), "Remove this timeout"));
+            (
+                [setting((&settings::TIMEOUT[0], Value::Number(time.us())))]
+                    .into_iter()
+                    .chain(remove)
+                    .collect(),
+                Vec::new(),
+            )
+        }
+        Policy::Retry(values) => {
+            let (attempts, rate) = (values.count("attempts"), design.baseline_call_rate(call));
+            let warning = format!(
+                "If every attempt fails, {rate:.0} calls a second become {:.0}.",
+                rate * attempts as f64
+            );
+            let warning = (attempts > 1 && values.has_keyword("budget", "none"))
+                .then_some(Control::Warning(warning));
+            (
+                [on(0)]
+                    .into_iter()
+                    .chain(values.iter().take(3).map(setting))
+                    .chain(warning)
+                    .collect(),
+                values.iter().skip(3).map(setting).collect(),
+            )
+        }
+        Policy::Breaker(values) => (
+            [on(1)].into_iter().chain(values.iter().take(1).map(setting)).collect(),
+            values.iter().skip(1).map(setting).collect(),
+        ),
+        Policy::Bulkhead(permits) => {
+            (vec![on(2), setting((&settings::BULKHEAD[0], Value::Number(*permits)))], Vec::new())
+        }
+    };
+    if let Some(outer) = index.checked_sub(1).map(|outer| policy_name(&policies[outer])) {
+        controls.push(button(
+            format!("policy {index} outward"),
+            format!("Move the {} outside the {outer}", policy_name(policy)),
+        ));
+    }
+    let more = Section::new(format!("More {} settings", policy_name(policy)), more);
+    [Section::new("", controls), Section { is_collapsed: true, ..more }]
+}
+
+/// Returns the controls that add a policy, a hedge or a deadline.
+fn further_controls(text: &str, call: &Call, caller: DesignPartKind) -> Vec<Control> {
+    let written = Document::new(text).clauses(call.line);
+    let has = |word: &str| written.iter().any(|clause| clause.keyword.text == word);
+    let mut controls: Vec<Control> = POLICY_SWITCHES
+        .iter()
+        .filter(|(word, _)| !has(word))
+        .map(|(word, label)| switch(word, label, false))
+        .collect();
+    if timeout_count(call) == 1 && has("retry") {
+        controls.push(button("add-deadline", "Add a deadline for all attempts"));
+    }
+    controls.push(switch("hedge", "Hedge slow calls", call.clauses.hedge.is_some()));
+    controls.extend(call.clauses.hedge.map(|delay| {
+        setting_control("hedge".into(), &settings::HEDGE[0], Value::Number(delay.us()))
+    }));
+    if caller != DesignPartKind::Users {
+        controls.push(switch(
+            "deadline",
+            "Pass the caller's deadline on",
+            call.clauses.passes_deadline,
+        ));
+    }
+    controls
+}
+
+fn timeout_count(call: &Call) -> usize {
+    call.clauses.policies.iter().filter(|policy| matches!(policy, Policy::Timeout(_))).count()
+}
+
+fn switch(key: &str, label: &'static str, is_on: bool) -> Control {
+    Control::Switch { key: format!("switch {key}"), label, is_on }
 }

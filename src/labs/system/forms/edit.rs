@@ -18,20 +18,7 @@ const OUTDATED_CONTROL_ERROR: &str = "the design has changed; select the part or
 /// The returned text is always a valid design. A change that would make it invalid is rejected with an error.
 pub fn edit(text: &str, subject: FormSubject, key: &str, value: &str) -> Result<FormEdit, String> {
     let design = Design::parse(text).map_err(|error| error.to_string())?;
-    let value = match &syntax::tokenize(value)[..] {
-        _ if !syntax::split_comment(value).1.trim().is_empty() => {
-            return Err("a value cannot contain `#` or `//`".into());
-        }
-        [] if key.starts_with("set ") || key == "rename" => return Err("the field is empty".into()),
-        [] => String::new(),
-        [word] => word.text.clone(),
-        _ => {
-            return Err(format!(
-                "expected a single value, not `{}`",
-                crate::language::settings::truncate_word(value)
-            ));
-        }
-    };
+    let value = parse_value(key, value)?;
     let (mut document, words) = (Document::new(text), key.split(' ').collect::<Vec<_>>());
     let (part, call) = match subject {
         FormSubject::Whole => (None, None),
@@ -212,4 +199,20 @@ fn edit_call(
     }
     document.edit_clauses(call.line, |old| *old = clauses);
     Ok(())
+}
+
+/// Returns the single, normalized word that the user entered in the control `key`.
+fn parse_value(key: &str, value: &str) -> Result<String, String> {
+    match &syntax::tokenize(value)[..] {
+        _ if !syntax::split_comment(value).1.trim().is_empty() => {
+            Err("a value cannot contain `#` or `//`".into())
+        }
+        [] if key.starts_with("set ") || key == "rename" => Err("the field is empty".into()),
+        [] => Ok(String::new()),
+        [word] => Ok(word.text.clone()),
+        _ => Err(format!(
+            "expected a single value, not `{}`",
+            crate::language::settings::truncate_word(value)
+        )),
+    }
 }

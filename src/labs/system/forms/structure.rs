@@ -47,82 +47,8 @@ pub fn add_part(
             "a design has at most {NODES_MAX} nodes, counting replicas; remove one first"
         ));
     }
-    let parts = &design.parts;
-    let find = |fits: &dyn Fn(usize) -> bool| {
-        selected.into_iter().chain(0..parts.len()).find(|index| fits(*index))
-    };
-    let is_behind = |index: usize, kinds: &[DesignPartKind]| {
-        design.calls_to(index).any(|call| kinds.contains(&parts[call.from].kind))
-    };
-    let service = || {
-        find(&|index| parts[index].kind == DesignPartKind::Service)
-            .map(|index| &parts[index].name)
-            .ok_or("add a service first")
-    };
     let name = fresh_name(design, kind, default_names(kind));
-    let (mut declarations, mut calls) = (vec![format!("{} {name}", kind.keyword())], Vec::new());
-    // Inserts the new part in front of an existing part. All calls to the existing part are redirected to the new part,
-    // and the new part calls the existing part.
-    let mut intercept = |index: usize| {
-        design.calls_to(index).for_each(|call| document.redirect_call(call.line, &name));
-        format!("{name} -> {}: timeout 1s", parts[index].name)
-    };
-    match kind {
-        DesignPartKind::Users => {
-            let first = design
-                .calls
-                .iter()
-                .find(|call| parts[call.from].kind == DesignPartKind::Users)
-                .expect("users make a call");
-            declarations[0].push_str(" rate=10");
-            calls.push(format!("{name} -> {}: timeout 2s", parts[first.to].name));
-        }
-        DesignPartKind::Balancer => {
-            let server = find(&|index| {
-                parts[index].kind.is_server()
-                    && !is_behind(index, &[DesignPartKind::Balancer, DesignPartKind::Queue])
-            });
-            calls.push(intercept(
-                server.ok_or("every server already has a balancer or a queue in front of it")?,
-            ));
-        }
-        DesignPartKind::Cache => match find(&|index| {
-            parts[index].kind == DesignPartKind::Database
-                && !is_behind(
-                    index,
-                    &[DesignPartKind::Cache, DesignPartKind::Balancer, DesignPartKind::Queue],
-                )
-        }) {
-            Some(database) => calls.push(intercept(database)),
-            None => {
-                let database = fresh_name(
-                    design,
-                    DesignPartKind::Database,
-                    default_names(DesignPartKind::Database),
-                );
-                declarations.push(format!("database {database}"));
-                calls.extend([
-                    format!("{} -> {name}: timeout 1s", service()?),
-                    format!("{name} -> {database}: timeout 1s"),
-                ]);
-            }
-        },
-        DesignPartKind::Queue => {
-            let worker =
-                fresh_name(design, DesignPartKind::Service, &["worker", "mailer", "indexer"]);
-            declarations.push(format!("service {worker}"));
-            calls.extend([
-                format!("{} -> {name}: timeout 1s", service()?),
-                format!("{name} -> {worker}"),
-            ]);
-        }
-        DesignPartKind::Service | DesignPartKind::Database => {
-            calls.extend(service().map(|caller| format!("{caller} -> {name}: timeout 1s")))
-        }
-    }
-    let last_part = parts[parts.len() - 1].line;
-    declarations.into_iter().for_each(|line| document.insert_after(last_part, line));
-    calls.into_iter().for_each(|line| document.insert_after(last_call_line(design), line));
+    declare_and_connect(design, document, kind, &name, selected)?;
     // Users do not wait for jobs, so only a goal of its own reveals a stalled queue.
     if kind == DesignPartKind::Queue && design.goals.len() < GOALS_MAX {
         if design.goals[0].line.is_none() {
@@ -242,5 +168,82 @@ pub fn remove_part(design: &Design, document: &mut Document, index: usize) -> Re
         .chain(goals)
         .chain([part.line])
         .for_each(|line| document.remove(line));
+    Ok(())
+}
+
+/// Writes a new part and its calls, next to the selected part if that fits.
+fn declare_and_connect(
+    design: &Design,
+    document: &mut Document,
+    kind: DesignPartKind,
+    name: &str,
+    selected: Option<usize>,
+) -> Result<(), String> {
+    use DesignPartKind::{Balancer, Cache, Database, Queue, Service, Users};
+    let parts = &design.parts;
+    let find = |fits: &dyn Fn(usize) -> bool| {
+        selected.into_iter().chain(0..parts.len()).find(|index| fits(*index))
+    };
+    let is_behind = |index: usize, kinds: &[DesignPartKind]| {
+        design.calls_to(index).any(|call| kinds.contains(&parts[call.from].kind))
+    };
+    let service = || {
+        find(&|index| parts[index].kind == Service)
+            .map(|index| &parts[index].name)
+            .ok_or("add a service first")
+    };
+    let (mut declarations, mut calls) = (vec![format!("{} {name}", kind.keyword())], Vec::new());
+    // Inserts the new part in front of an existing part. All calls to the existing part are redirected to the new part,
+    // and the new part calls the existing part.
+    let mut intercept = |index: usize| {
+        design.calls_to(index).for_each(|call| document.redirect_call(call.line, name));
+        format!("{name} -> {}: timeout 1s", parts[index].name)
+    };
+    match kind {
+        Users => {
+            let first = design
+                .calls
+                .iter()
+                .find(|call| parts[call.from].kind == Users)
+                .expect("users make a call");
+            declarations[0].push_str(" rate=10");
+            calls.push(format!("{name} -> {}: timeout 2s", parts[first.to].name));
+        }
+        Balancer => {
+            let server = find(&|index| {
+                parts[index].kind.is_server() && !is_behind(index, &[Balancer, Queue])
+            });
+            calls.push(intercept(
+                server.ok_or("every server already has a balancer or a queue in front of it")?,
+            ));
+        }
+        Cache => match find(&|index| {
+            parts[index].kind == Database && !is_behind(index, &[Cache, Balancer, Queue])
+        }) {
+            Some(database) => calls.push(intercept(database)),
+            None => {
+                let database = fresh_name(design, Database, default_names(Database));
+                declarations.push(format!("database {database}"));
+                calls.extend([
+                    format!("{} -> {name}: timeout 1s", service()?),
+                    format!("{name} -> {database}: timeout 1s"),
+                ]);
+            }
+        },
+        Queue => {
+            let worker = fresh_name(design, Service, &["worker", "mailer", "indexer"]);
+            declarations.push(format!("service {worker}"));
+            calls.extend([
+                format!("{} -> {name}: timeout 1s", service()?),
+                format!("{name} -> {worker}"),
+            ]);
+        }
+        Service | Database => {
+            calls.extend(service().map(|caller| format!("{caller} -> {name}: timeout 1s")))
+        }
+    }
+    let last_part = parts[parts.len() - 1].line;
+    declarations.into_iter().for_each(|line| document.insert_after(last_part, line));
+    calls.into_iter().for_each(|line| document.insert_after(last_call_line(design), line));
     Ok(())
 }

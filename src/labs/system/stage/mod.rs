@@ -8,9 +8,9 @@ use faultline_kit::path::stage::format_with_separators;
 use faultline_sim::stage::{
     Edge, Graph, GraphSlot, NodeCard, NodeGroup, Part as StagePart, PartKind, Sign, Stage, Tone,
 };
-use faultline_sim::{Condition, NodeId, Ppm, World};
+use faultline_sim::{Condition, NodeId, Ppm, Time, World};
 
-use crate::engine::{Mechanism, Node, Role};
+use crate::engine::{Mechanism, Node, Role, Server};
 use crate::language::{Call, Clauses, DesignPartKind, Part, Policy};
 use crate::spec::SystemSpec;
 use layout::Slot;
@@ -86,9 +86,6 @@ fn node_card(world: &World<Node>, traffic: &Traffic, part: &Part, id: NodeId) ->
         true => vec![format!("gets {} req/s", counts.calls), format!("{}/s", counts.calls)],
         false => Vec::new(),
     };
-    let ratio = |part: usize, whole: usize, unit: &str| {
-        vec![format!("{part} of {whole} {unit}"), format!("{part} of {whole}")]
-    };
     (card.requests_per_second, card.tone) = (calls, Tone::Special);
     match &node.role {
         Role::Users(users) => {
@@ -99,40 +96,11 @@ fn node_card(world: &World<Node>, traffic: &Traffic, part: &Part, id: NodeId) ->
             );
         }
         Role::Server(server) => {
-            let (busy, threads, waiting) =
-                (server.busy_threads(), server.usable_threads(), server.waiting.len());
-            (card.notes, card.details, card.gauge) =
-                (ratio(busy, threads, "threads"), rate, Some((busy as u64, threads as u64)));
-            if waiting > 0 {
-                card.notes = vec![
-                    format!("{busy} busy, {waiting} waiting"),
-                    format!("{waiting} waiting"),
-                    format!("{waiting} wait"),
-                ];
-            }
+            card.details = rate;
+            show_threads(&mut card, server, now);
             // The capacity of a server that makes calls also depends on its callees.
-            let work_us = server.mean_work_time().us();
-            let capacity = threads as u64 * 1_000_000 / work_us;
-            let is_leaf = node.base.caller.routes.is_empty();
-            if is_leaf
-                && busy >= threads
-                && !card.details.is_empty()
-                && (1..counts.calls).contains(&capacity)
-            {
-                let [gets, most] = [counts.calls, capacity].map(format_with_separators);
-                card.notes = vec![format!("gets {gets}")];
-                card.details = vec![format!("can serve {most}"), format!("max {most}")];
-                if part.replicas() > 1 {
-                    // The card of a replica has no line for details.
-                    let both = card.details.drain(..).map(|most| format!("gets {gets}, {most}"));
-                    card.notes = both.chain(card.notes).collect();
-                }
-                card.tone = Tone::Doubt;
-            }
-            if server.has_abandoned_request(now) {
-                (card.tone, card.sign) = (Tone::Bad, Some(Sign::Alert));
-            } else if waiting > threads || busy >= threads && threads > 8 {
-                card.tone = Tone::Doubt;
+            if node.base.caller.routes.is_empty() {
+                show_overload(&mut card, server, counts.calls, part);
             }
         }
         Role::Balancer(_) => {
@@ -176,21 +144,7 @@ fn node_card(world: &World<Node>, traffic: &Traffic, part: &Part, id: NodeId) ->
             }
         }
     }
-    let routes = || world.living().flat_map(|(_, node)| &node.base.caller.routes);
-    let mut targets = routes().flat_map(|route| &route.targets);
-    let mut is_held_back = routes()
-        .filter(|route| route.callee == part.id)
-        .map(|route| route.targets.iter().skip(route.active_count).any(|target| target.node == id))
-        .peekable();
-    if node.unanswered_requests() == 0 && is_held_back.peek().is_some() && is_held_back.all(|it| it)
-    {
-        (card.notes, card.tone) = (vec!["standby".into()], Tone::Pending);
-    }
-    if faultline_sim::Protocol::has_active_fault(node) {
-        card.sign = Some(Sign::Fault);
-    } else if targets.any(|target| target.node == id && !target.is_healthy) {
-        card.sign = Some(Sign::Seen);
-    }
+    show_status(&mut card, world, node, part);
     card
 }
 
@@ -273,4 +227,68 @@ fn labelled_clauses(clauses: &Clauses) -> impl Iterator<Item = (Option<Mechanism
         (clauses.share != Ppm::ALWAYS).then(|| (None, format!("share {}", clauses.share))),
     ];
     policies.chain(flags.into_iter().flatten())
+}
+
+fn show_threads(card: &mut NodeCard, server: &Server, now: Time) {
+    let (busy, threads, waiting) =
+        (server.busy_threads(), server.usable_threads(), server.waiting.len());
+    (card.notes, card.gauge) =
+        (ratio(busy, threads, "threads"), Some((busy as u64, threads as u64)));
+    if waiting > 0 {
+        card.notes = vec![
+            format!("{busy} busy, {waiting} waiting"),
+            format!("{waiting} waiting"),
+            format!("{waiting} wait"),
+        ];
+    }
+    if server.has_abandoned_request(now) {
+        (card.tone, card.sign) = (Tone::Bad, Some(Sign::Alert));
+    } else if waiting > threads || busy >= threads && threads > 8 {
+        card.tone = Tone::Doubt;
+    }
+}
+
+/// Compares the `calls` of the last second with the server's capacity, if they exceed it.
+fn show_overload(card: &mut NodeCard, server: &Server, calls: u64, part: &Part) {
+    let (busy, threads) = (server.busy_threads(), server.usable_threads());
+    let work_us = server.mean_work_time().us();
+    let capacity = threads as u64 * 1_000_000 / work_us;
+    if busy >= threads && !card.details.is_empty() && (1..calls).contains(&capacity) {
+        let [gets, most] = [calls, capacity].map(format_with_separators);
+        card.notes = vec![format!("gets {gets}")];
+        card.details = vec![format!("can serve {most}"), format!("max {most}")];
+        if part.replicas() > 1 {
+            // The card of a replica has no line for details.
+            let both = card.details.drain(..).map(|most| format!("gets {gets}, {most}"));
+            card.notes = both.chain(card.notes.drain(..)).collect();
+        }
+        if card.tone != Tone::Bad {
+            card.tone = Tone::Doubt;
+        }
+    }
+}
+
+/// Marks a node that is on standby, is faulty, or has failed its health checks.
+fn show_status(card: &mut NodeCard, world: &World<Node>, node: &Node, part: &Part) {
+    let routes = || world.living().flat_map(|(_, node)| &node.base.caller.routes);
+    let mut targets = routes().flat_map(|route| &route.targets);
+    let mut is_held_back = routes()
+        .filter(|route| route.callee == part.id)
+        .map(|route| {
+            route.targets.iter().skip(route.active_count).any(|target| target.node == card.node)
+        })
+        .peekable();
+    if node.unanswered_requests() == 0 && is_held_back.peek().is_some() && is_held_back.all(|it| it)
+    {
+        (card.notes, card.tone) = (vec!["standby".into()], Tone::Pending);
+    }
+    if faultline_sim::Protocol::has_active_fault(node) {
+        card.sign = Some(Sign::Fault);
+    } else if targets.any(|target| target.node == card.node && !target.is_healthy) {
+        card.sign = Some(Sign::Seen);
+    }
+}
+
+fn ratio(part: usize, whole: usize, unit: &str) -> Vec<String> {
+    vec![format!("{part} of {whole} {unit}"), format!("{part} of {whole}")]
 }
