@@ -171,8 +171,7 @@ impl JobClient {
     }
 
     fn send_new_request<P: JobProtocol>(&mut self, request: Request, cx: &mut Cx<'_, P>) {
-        let leader = self.leader;
-        fire!(cx, Ask, leader, request);
+        fire!(cx, Ask, leader = self.leader, request);
         self.send(request, 0, cx);
     }
 
@@ -196,8 +195,7 @@ impl JobClient {
         let silent = self.leader;
         let members = cx.all('n');
         self.leader = members[usize::from(silent.number()) % members.len()];
-        let next = self.leader;
-        fire!(cx, AskAnother, silent, next);
+        fire!(cx, AskAnother, silent, next = self.leader);
         self.send(request, 0, cx);
     }
 
@@ -310,10 +308,10 @@ impl JobClient {
     ) {
         let now = cx.now();
         if now + WRITE_DELAY >= until {
-            fire!(cx, LeaseOver, token, now = until.since(now));
+            fire!(cx, LeaseOver, token, remaining = until.since(now));
             return self.become_idle(cx);
         }
-        fire!(cx, LookAtClock, write_delay = WRITE_DELAY, now = until.since(now));
+        fire!(cx, LookAtClock, write_delay = WRITE_DELAY, remaining = until.since(now));
         self.doing = Activity::LeaseChecked { token, until, writes };
         cx.set_timer(JobTimer::Write.into(), exactly(WRITE_DELAY));
     }

@@ -48,13 +48,11 @@ impl Storage {
             fire!(cx, Fence, from, token, by, newest);
             return cx.send(from, JobMsg::Fenced(newest).into());
         }
-        match older {
-            Some((newest, by)) => fire!(cx, Store, from, token, by, newest),
-            None => fire!(cx, Store::Case2, from, token),
-        }
-        if older.is_some() {
+        if let Some((newest, by)) = older {
+            fire!(cx, Store::StaleToken, from, token, by, newest);
             self.late += 1;
         } else {
+            fire!(cx, Store::HighestToken, from, token);
             self.newest = Some((token, from));
         }
         self.last = Some((token, from));
@@ -76,8 +74,8 @@ impl Storage {
             *times += 1;
             let times = *times;
             match times {
-                1 => fire!(cx, Store::Case3, task),
-                _ => fire!(cx, Store::Case4, task, times),
+                1 => fire!(cx, Store::FirstResult, task),
+                _ => fire!(cx, Store::RepeatedResult, task, times),
             }
         }
         cx.send(from, JobMsg::Stored.into());

@@ -4,9 +4,8 @@ use std::fmt;
 
 use faultline_sim::{Cx, NodeId, Protocol, Span, exactly};
 
-use super::RecordRule;
 use super::message::{Answer, Number, Request};
-use super::reasons;
+use super::{RecordRule, reasons};
 use crate::fire;
 
 /// A protocol whose clients are [`Client`]s.
@@ -152,8 +151,7 @@ impl Client {
             ClientTimer::Write => {
                 cx.set_timer(ClientTimer::Write.into(), exactly(settings.write));
                 if self.durable.pending_write.is_some() {
-                    let because = || "the last write has not been answered yet".into();
-                    return cx.fire(RecordRule::OneWriteAtATime.into(), because);
+                    return fire!(cx, OneWriteAtATime);
                 }
                 let value = match settings.greatest {
                     u64::MAX => cx.pick_for_users(&mut self.random_stream_position, u64::MAX),
@@ -162,8 +160,7 @@ impl Client {
                 self.write(self.last_written_record % settings.records + 1, value, cx);
             }
             ClientTimer::Answer => {
-                let waited = settings.patience;
-                fire!(cx, WriteAgain, waited);
+                fire!(cx, WriteAgain, waited = settings.patience);
                 self.send_write(cx);
             }
         }
