@@ -5,14 +5,12 @@
 //! independently of each other.
 
 use faultline_kit::fire;
-use faultline_kit::jobs::reasons;
-use faultline_kit::jobs::{Answer, Decision, JobMsg, JobRule, JobView, Record, Request};
+use faultline_kit::jobs::{Answer, Decision, JobMsg, JobView, Record, Request, reasons};
 use faultline_sim::{Cx, NodeId};
 
 use super::member::{Member, Role};
 use super::message::Kind;
 use super::node::Node;
-use super::rules::Rule;
 
 /// Number of fencing tokens per epoch. A leader's tokens start at its epoch multiplied by this number, so a later
 /// leader's tokens are greater than those of all earlier leaders.
@@ -36,7 +34,7 @@ impl Member {
             let leader = self.known_leader().filter(|leader| *leader != me);
             match leader {
                 Some(leader) => fire!(cx, Refuse, leader),
-                None => fire!(cx, Refuse::Case2),
+                None => fire!(cx, Refuse::NoLeader),
             }
             return self.send_answer(from, Answer::NotLeader(leader), cx);
         }
@@ -57,7 +55,7 @@ impl Member {
             fire!(cx, HandOutAgain, record);
         }
         let now = cx.now();
-        fire!(cx, PutOnRecord, record);
+        fire!(cx, PutOnRecord::InMemory, record);
         self.job_state.record(record, now);
         let left = self.job_state.left(now, cx.config().jobs.lease);
         let (from, answer) = record.answer(left);
@@ -73,6 +71,8 @@ impl Member {
     }
 
     fn on_copy(&mut self, from: NodeId, record: Record, cx: &mut Cx<'_, Node>) {
+        use super::rules::reasons;
+
         let now = cx.now();
         if self.known_leader() != Some(from) {
             return fire!(cx, RefuseCopy, from);

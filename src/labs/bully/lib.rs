@@ -103,14 +103,16 @@
 //!
 //! # The variants
 //!
-//! `corrected` is in `member.rs`, and each mutation breaks one of its decisions. `as-printed` is the course's
-//! Python code, whose blocking calls require a different state machine. It is in `printed.rs`, which also
+//! `corrected` is in `member.rs`, and each mutation in `mutations.rs` breaks one of its decisions. `as-printed` is the
+//! course's Python code, whose blocking calls require a different state machine. It is in `printed.rs`, which also
 //! describes how the parts that the course omits are modelled. Its flaws are BU-1 to BU-9 in `rules.txt`.
 
 mod config;
+mod faults;
 mod leader_job;
 mod member;
 mod message;
+mod mutations;
 mod node;
 mod printed;
 mod quorum;
@@ -124,7 +126,7 @@ mod variants;
 mod view;
 
 use faultline_kit::{
-    Definition, Lab, LabTopic, Promise, Recipients, Run, Running, Scenario, Setup, VariantKind,
+    Lab, LabTopic, Promise, Recipients, Run, Running, Scenario, Setup, VariantKind,
 };
 use faultline_sim::{Protocol, Roster, Span, World};
 
@@ -152,21 +154,8 @@ pub static LAB: Lab = Lab {
         .with_min_duration(Span::from_secs(1))
         .with_actions(&["crash", "pause", "cut", "partition", "link"])],
     selectors: spec::SELECTORS,
-    commands: &[Definition { name: "election", means: "Make the node hold an election now." }],
-    faults: &[
-        Definition {
-            name: "send-error",
-            means: "The node's operating system refuses to send its next message.",
-        },
-        Definition {
-            name: "claim",
-            means: "An operator makes the node leader by hand, without an election.",
-        },
-        Definition {
-            name: "ask-all",
-            means: "The node's list of members is wrong: from now on it treats all others as higher.",
-        },
-    ],
+    commands: message::Command::DEFINITIONS,
+    faults: message::Fault::DEFINITIONS,
     targets: &[Recipients::with_letter('n', &["election", "send-error", "claim", "ask-all"])],
     scenarios: SCENARIOS,
     lessons: faultline_kit::lessons! {

@@ -2,17 +2,20 @@
 //!
 //! Every role has a running timer, so no node can wait forever: a follower waits for a heartbeat, a candidate waits for
 //! an OK or a COORDINATOR, and a leader waits for its next heartbeat interval.
+//!
+//! The seeded bugs are in `mutations.rs`, and the injected faults in `faults.rs`.
 
 use faultline_kit::detection::watch::Watch;
-use faultline_kit::fire;
 use faultline_kit::jobs::LeaderState;
 use faultline_kit::words::format_list;
+use faultline_kit::{NodeRole, fire};
 use faultline_sim::{Cx, NodeId, Span, Time, exactly};
 
+use super::faults::ActiveFaults;
 use super::message::{Command, Epoch, Fault, Kind, Msg, Timer};
+use super::mutations;
 use super::node::Node;
 use super::rules::reasons;
-use super::variants::Flaw;
 
 /// A cluster member that runs the corrected algorithm or one of its mutations.
 #[derive(Clone, Debug)]
@@ -25,10 +28,7 @@ pub struct Member {
     pub role: Role,
     /// State of the leader's job. Not persisted.
     pub job_state: LeaderState,
-    /// Whether this node treats all peers as higher (the fault `ask-all`).
-    treats_all_as_higher: bool,
-    /// Whether the next send will fail (the fault `send-error`).
-    next_send_fails: bool,
+    pub faults: ActiveFaults,
 }
 
 /// A node's current role, with the state specific to that role.
@@ -65,24 +65,12 @@ pub struct Durable {
     pub epoch: Epoch,
 }
 
-impl Member {
-    pub fn start(durable: Durable, cx: &mut Cx<'_, Node>) -> Member {
-        let mut node = Member {
-            me: cx.me(),
-            epoch: durable.epoch,
-            last_election_epoch: durable.epoch,
-            role: Role::Candidate { asked: Vec::new(), answered: Vec::new() },
-            job_state: LeaderState::default(),
-            treats_all_as_higher: false,
-            next_send_fails: false,
-        };
-        fire!(cx, StartWithElection, other_me = node.me);
-        node.hold_election_in_new_epoch(cx);
-        node
-    }
-
-    pub fn on_message(&mut self, from: NodeId, msg: Msg, cx: &mut Cx<'_, Node>) {
+impl NodeRole<Node> for Member {
+    fn on_message(&mut self, from: NodeId, msg: Msg, cx: &mut Cx<'_, Node>) {
         cx.trust(from);
+        if self.run_mutation(from, &msg, cx) {
+            return;
+        }
         match msg.kind {
             Kind::Election => self.on_election(from, msg.epoch, cx),
             Kind::Ok => self.on_ok(from, msg.epoch, cx),
@@ -93,7 +81,7 @@ impl Member {
         }
     }
 
-    pub fn on_timer(&mut self, timer: Timer, cx: &mut Cx<'_, Node>) {
+    fn on_timer(&mut self, timer: Timer, cx: &mut Cx<'_, Node>) {
         match timer {
             Timer::Heartbeat => self.on_heartbeat_timer(cx),
             Timer::Silence => self.on_leader_timeout(cx),
@@ -103,27 +91,36 @@ impl Member {
         }
     }
 
-    /// Returns whether a lab-specific fault is still present. `ask-all` lasts until the node restarts, and `send-error`
-    /// lasts until the next send.
-    pub fn has_active_fault(&self) -> bool {
-        self.treats_all_as_higher || self.next_send_fails
+    fn on_command(&mut self, Command::Election: Command, cx: &mut Cx<'_, Node>) {
+        if let Role::Candidate { .. } = self.role {
+            return fire!(cx, RefuseSecondElection, held = self.last_election_epoch);
+        }
+        fire!(cx, AskedToElect);
+        self.hold_election_in_new_epoch(cx);
     }
 
-    pub fn on_command(&mut self, command: Command, cx: &mut Cx<'_, Node>) {
-        match command {
-            Command::Election => self.on_election_command(cx),
-        }
+    fn on_fault(&mut self, fault: Fault, cx: &mut Cx<'_, Node>) {
+        self.inject(fault, cx);
     }
 
-    pub fn on_fault(&mut self, fault: Fault, cx: &mut Cx<'_, Node>) {
-        match fault {
-            Fault::SendError => self.next_send_fails = true,
-            Fault::Claim => self.claim_leadership(cx),
-            Fault::AskAll => {
-                self.treats_all_as_higher = true;
-                fire!(cx, AskEverybody);
-            }
-        }
+    fn has_active_fault(&self) -> bool {
+        self.faults.any()
+    }
+}
+
+impl Member {
+    pub fn start(durable: Durable, cx: &mut Cx<'_, Node>) -> Member {
+        let mut node = Member {
+            me: cx.me(),
+            epoch: durable.epoch,
+            last_election_epoch: durable.epoch,
+            role: Role::Candidate { asked: Vec::new(), answered: Vec::new() },
+            job_state: LeaderState::default(),
+            faults: ActiveFaults::default(),
+        };
+        fire!(cx, StartWithElection);
+        node.hold_election_in_new_epoch(cx);
+        node
     }
 
     // ---- holding an election ----
@@ -135,131 +132,89 @@ impl Member {
     }
 
     /// Sends ELECTION to all higher nodes. If there are none, becomes leader immediately.
-    fn hold_election(&mut self, cx: &mut Cx<'_, Node>) {
+    pub(super) fn hold_election(&mut self, cx: &mut Cx<'_, Node>) {
         self.last_election_epoch = self.epoch;
         for timer in [Timer::Heartbeat, Timer::Silence, Timer::Ok, Timer::Coordinator] {
             cx.cancel_timer(timer);
         }
-        let (me, epoch, all) = (self.me, self.epoch, self.treats_all_as_higher);
-        cx.activate_fault("ask-all");
+        let asks_all = self.faults.activate_ask_all(cx);
         let asked: Vec<NodeId> =
-            cx.peers().iter().copied().filter(|&peer| all || peer > me).collect();
-        match asked.as_slice() {
-            [] => fire!(cx, HoldElection, epoch),
-            asked => fire!(cx, HoldElection::Case2, epoch, asked = format_list(asked)),
-        }
+            cx.peers().iter().copied().filter(|&peer| peer > self.me || asks_all).collect();
         self.role = Role::Candidate { asked: asked.clone(), answered: Vec::new() };
         if asked.is_empty() {
+            fire!(cx, HoldElection::Highest, epoch = self.epoch);
             return self.become_leader(cx);
         }
+        fire!(cx, HoldElection, epoch = self.epoch, asked = format_list(&asked));
         for &higher in &asked {
             self.send(higher, Kind::Election, cx);
         }
         cx.set_timer(Timer::Ok, exactly(cx.config().ok_timeout));
     }
 
-    fn on_election_command(&mut self, cx: &mut Cx<'_, Node>) {
-        let held = self.last_election_epoch;
-        if let Role::Candidate { .. } = self.role {
-            return fire!(cx, RefuseSecondElection, held);
-        }
-        fire!(cx, AskedToElect);
-        self.hold_election_in_new_epoch(cx);
-    }
-
     /// Handles ELECTION: the sender asks whether this node is up.
     fn on_election(&mut self, from: NodeId, their_epoch: Epoch, cx: &mut Cx<'_, Node>) {
-        let me = self.me;
-        if from > me {
-            if !cx.config().has(Flaw::OkToAnyone) {
-                return fire!(cx, RefuseOk, from);
-            }
-            fire!(cx, OkToAnyone, from);
-        } else {
-            fire!(cx, AnswerOk, from);
+        if from > self.me {
+            return fire!(cx, RefuseOk, from);
         }
-        let own_epoch = self.epoch;
+        fire!(cx, AnswerOk, from);
+        self.answer_election(from, their_epoch, cx);
+    }
+
+    /// Answers OK, and makes sure that the sender learns who leads: a leader repeats its COORDINATOR, and any other node
+    /// holds its own election, at most once per epoch.
+    pub(super) fn answer_election(
+        &mut self,
+        from: NodeId,
+        their_epoch: Epoch,
+        cx: &mut Cx<'_, Node>,
+    ) {
+        let (own_epoch, is_new) = (self.epoch, self.is_new_election(their_epoch));
         self.adopt_epoch(their_epoch, cx);
         self.send(from, Kind::Ok, cx);
         match self.role {
-            Role::Leader { .. } => self.on_election_as_leader(from, their_epoch, own_epoch, cx),
-            Role::Follower { .. } | Role::Candidate { .. } => {
-                self.join_election(from, their_epoch, own_epoch, cx)
+            Role::Leader { .. } if is_new => {
+                fire!(cx, RemindOfLeader::NewEpoch, their_epoch);
+                self.announce_leadership(cx);
+            }
+            Role::Leader { .. } if their_epoch < own_epoch => {
+                fire!(cx, RemindOfLeader::OldEpoch, from, their_epoch, own_epoch);
+                self.send(from, Kind::Coordinator, cx);
+            }
+            Role::Leader { .. } => fire!(cx, OneElectionAnEpoch::Announced, own_epoch),
+            Role::Follower { .. } | Role::Candidate { .. } if is_new => {
+                fire!(cx, JoinElection, from, their_epoch);
+                self.hold_election(cx);
+            }
+            Role::Follower { leader, .. } => fire!(cx, EpochDecided, leader, their_epoch),
+            Role::Candidate { .. } => {
+                fire!(cx, OneElectionAnEpoch, held = self.last_election_epoch, their_epoch);
             }
         }
     }
 
-    /// Holds this node's own election after it has answered OK, at most once per epoch.
-    fn join_election(
-        &mut self,
-        from: NodeId,
-        their_epoch: Epoch,
-        own_epoch: Epoch,
-        cx: &mut Cx<'_, Node>,
-    ) {
-        let held = self.last_election_epoch;
-        let follows = match self.role {
-            Role::Follower { leader, .. } => Some(leader),
-            Role::Candidate { .. } | Role::Leader { .. } => None,
-        };
-        if their_epoch > own_epoch
-            || (their_epoch == own_epoch && held < own_epoch && follows.is_none())
-        {
-            fire!(cx, JoinElection, from, their_epoch);
-            self.hold_election(cx);
-        } else if cx.config().has(Flaw::ElectionForEach) {
-            fire!(cx, ElectionForEach);
-            self.hold_election(cx);
-        } else if let Some(leader) = follows {
-            fire!(cx, EpochDecided, leader, their_epoch);
-        } else {
-            fire!(cx, OneElectionAnEpoch, held, their_epoch);
-        }
-    }
-
-    /// Handles ELECTION while this node is the leader. If the sender's epoch is newer, the leader announces itself to
-    /// all lower nodes again. If the sender's epoch is older, the leader sends a COORDINATOR to the sender only.
-    fn on_election_as_leader(
-        &mut self,
-        from: NodeId,
-        their_epoch: Epoch,
-        own_epoch: Epoch,
-        cx: &mut Cx<'_, Node>,
-    ) {
-        if their_epoch > own_epoch {
-            fire!(cx, RemindOfLeader, their_epoch);
-            self.announce_leadership(cx);
-        } else if their_epoch < own_epoch {
-            fire!(cx, RemindOfLeader::Case2, from, their_epoch, own_epoch);
-            self.send(from, Kind::Coordinator, cx);
-        } else if cx.config().has(Flaw::ElectionForEach) {
-            fire!(cx, ElectionForEach);
-            self.hold_election(cx);
-        } else {
-            fire!(cx, OneElectionAnEpoch::Case2, own_epoch);
-        }
+    /// Returns whether `epoch` is newer than this node's, or is current but has neither a leader nor an election here.
+    pub(super) fn is_new_election(&self, epoch: Epoch) -> bool {
+        let is_undecided = self.last_election_epoch < epoch && self.known_leader().is_none();
+        epoch > self.epoch || (epoch == self.epoch && is_undecided)
     }
 
     /// Handles OK: a higher node is up and takes over the election.
     fn on_ok(&mut self, from: NodeId, their_epoch: Epoch, cx: &mut Cx<'_, Node>) {
         let held = self.last_election_epoch;
         let Role::Candidate { asked, answered } = &mut self.role else {
-            return fire!(cx, IgnoreOk);
+            return fire!(cx, IgnoreOk::ElectionOver);
         };
         if their_epoch < held || !asked.contains(&from) || answered.contains(&from) {
-            return fire!(cx, IgnoreOk::Case2, their_epoch, held);
+            return fire!(cx, IgnoreOk::Stale, their_epoch, held);
         }
         answered.push(from);
-        let first = answered.len() == 1;
+        let is_first = answered.len() == 1;
         fire!(cx, HearOk, from);
         self.adopt_epoch(their_epoch, cx);
-        if !first {
-            return;
+        if is_first && !mutations::skips_coordinator_timer(cx) {
+            cx.set_timer(Timer::Coordinator, cx.config().coordinator_timeout_range());
         }
-        if cx.config().has(Flaw::WaitsForEver) {
-            return fire!(cx, WaitForEver);
-        }
-        cx.set_timer(Timer::Coordinator, cx.config().coordinator_timeout_range());
     }
 
     /// Suspects every node that has not answered in time. If none has answered, this node becomes leader.
@@ -288,8 +243,7 @@ impl Member {
 
     /// Retries the election when no COORDINATOR follows an OK: the higher node failed, or its message was lost.
     fn on_coordinator_timeout(&mut self, cx: &mut Cx<'_, Node>) {
-        let held = self.last_election_epoch;
-        fire!(cx, RetryInNewEpoch, held);
+        fire!(cx, RetryInNewEpoch, held = self.last_election_epoch);
         self.hold_election_in_new_epoch(cx);
     }
 
@@ -297,16 +251,15 @@ impl Member {
 
     /// Becomes leader and announces it, because no higher node has answered.
     fn become_leader(&mut self, cx: &mut Cx<'_, Node>) {
-        let epoch = self.epoch;
-        fire!(cx, BecomeLeader, epoch);
+        fire!(cx, BecomeLeader, epoch = self.epoch);
         self.assume_leadership(cx);
         self.announce_leadership(cx);
     }
 
     /// Switches to the leader role and starts the heartbeat timer.
-    fn assume_leadership(&mut self, cx: &mut Cx<'_, Node>) {
-        let leads = !cx.config().quorum;
-        self.role = Role::Leader { acks: Vec::new(), may_lead: leads, announced_at: cx.now() };
+    pub(super) fn assume_leadership(&mut self, cx: &mut Cx<'_, Node>) {
+        let may_lead = !cx.config().quorum;
+        self.role = Role::Leader { acks: Vec::new(), may_lead, announced_at: cx.now() };
         for timer in [Timer::Silence, Timer::Ok, Timer::Coordinator] {
             cx.cancel_timer(timer);
         }
@@ -316,8 +269,8 @@ impl Member {
     /// Sends COORDINATOR to all lower nodes.
     fn announce_leadership(&mut self, cx: &mut Cx<'_, Node>) {
         let me = self.me;
-        if let Role::Leader { announced_at: announced, .. } = &mut self.role {
-            *announced = cx.now();
+        if let Role::Leader { announced_at, .. } = &mut self.role {
+            *announced_at = cx.now();
         }
         let lower: Vec<NodeId> = cx.peers().iter().copied().filter(|&peer| peer < me).collect();
         for node in lower {
@@ -326,24 +279,13 @@ impl Member {
     }
 
     fn on_heartbeat_timer(&mut self, cx: &mut Cx<'_, Node>) {
-        let epoch = self.epoch;
         self.recount_acks(cx);
-        fire!(cx, SendHeartbeat, epoch, every = cx.config().heartbeat);
+        fire!(cx, SendHeartbeat, epoch = self.epoch, every = cx.config().heartbeat);
         let peers = cx.peers().to_vec();
         for peer in peers {
             self.send(peer, Kind::Heartbeat, cx);
         }
         cx.set_timer(Timer::Heartbeat, exactly(cx.config().heartbeat));
-    }
-
-    /// Applies the fault `claim`: announces this node as leader to all peers, without an election.
-    fn claim_leadership(&mut self, cx: &mut Cx<'_, Node>) {
-        fire!(cx, ClaimLeadership);
-        self.assume_leadership(cx);
-        let peers = cx.peers().to_vec();
-        for peer in peers {
-            self.send(peer, Kind::Coordinator, cx);
-        }
     }
 
     // ---- following ----
@@ -369,10 +311,6 @@ impl Member {
     /// Handles a COORDINATOR from a lower node. Either the sender did not know that this node is up, or the message is
     /// stale.
     fn on_lower_coordinator(&mut self, from: NodeId, cx: &mut Cx<'_, Node>) {
-        if cx.config().has(Flaw::AdoptsLower) {
-            fire!(cx, AdoptLower, from);
-            return self.become_follower(from, cx);
-        }
         fire!(cx, RefuseLowerCoordinator, from);
         match self.role {
             // An election is already in progress.
@@ -381,7 +319,7 @@ impl Member {
         }
     }
 
-    fn become_follower(&mut self, leader: NodeId, cx: &mut Cx<'_, Node>) {
+    pub(super) fn become_follower(&mut self, leader: NodeId, cx: &mut Cx<'_, Node>) {
         let mut heartbeats = Watch::default();
         heartbeats.beat(cx.now(), false, &cx.config().thresholds());
         let silence = cx.config().follower_timeout(&heartbeats);
@@ -396,18 +334,17 @@ impl Member {
     /// Handles HEARTBEAT: the sender still considers itself the leader.
     fn on_heartbeat(&mut self, from: NodeId, their_epoch: Epoch, cx: &mut Cx<'_, Node>) {
         match &mut self.role {
-            Role::Candidate { .. } => fire!(cx, IgnoreHeartbeat),
-            Role::Follower { leader, heartbeats: heard } if *leader == from => {
-                heard.beat(cx.now(), false, &cx.config().thresholds());
-                let silence = cx.config().follower_timeout(heard);
+            Role::Candidate { .. } => fire!(cx, IgnoreHeartbeat::Electing),
+            Role::Follower { leader, heartbeats } if *leader == from => {
+                heartbeats.beat(cx.now(), false, &cx.config().thresholds());
+                let silence = cx.config().follower_timeout(heartbeats);
                 fire!(cx, HearHeartbeat, from);
                 cx.set_timer(Timer::Silence, silence);
                 self.adopt_epoch(their_epoch, cx);
                 self.acknowledge(from, cx);
             }
             Role::Follower { leader, .. } if from < *leader => {
-                let leader = *leader;
-                fire!(cx, IgnoreHeartbeat::Case2, leader, from);
+                fire!(cx, IgnoreHeartbeat::Outranked, leader, from);
             }
             Role::Follower { .. } | Role::Leader { .. } => {
                 self.on_rival_leader(from, their_epoch, cx)
@@ -418,14 +355,11 @@ impl Member {
     /// Resolves a conflict between two leaders, for example after a partition heals. The higher id wins.
     fn on_rival_leader(&mut self, from: NodeId, their_epoch: Epoch, cx: &mut Cx<'_, Node>) {
         let me = self.me;
-        if cx.config().has(Flaw::DeafToRivals) {
-            return fire!(cx, DeafToRivals, from);
-        }
         self.adopt_epoch(their_epoch, cx);
-        if let Role::Leader { announced_at: announced, .. } = self.role
+        if let Role::Leader { announced_at, .. } = self.role
             && from < me
         {
-            return self.overrule_lower_leader(from, announced, cx);
+            return self.overrule_lower_leader(from, announced_at, cx);
         }
         let previous_leader = self.known_leader().unwrap_or(me);
         fire!(cx, MeetRival, from, previous_leader);
@@ -434,21 +368,21 @@ impl Member {
 
     /// Repeats this node's COORDINATOR broadcast, so that a rival leader with a lower id and the rival's followers all
     /// follow this node. The broadcast is repeated at most once per heartbeat interval.
-    fn overrule_lower_leader(&mut self, from: NodeId, announced: Time, cx: &mut Cx<'_, Node>) {
-        let ago = cx.now().since(announced);
+    fn overrule_lower_leader(&mut self, from: NodeId, announced_at: Time, cx: &mut Cx<'_, Node>) {
+        let ago = cx.now().since(announced_at);
         if ago < cx.config().heartbeat {
-            return fire!(cx, IgnoreHeartbeat::Case3, from, ago);
+            return fire!(cx, IgnoreHeartbeat::JustAnnounced, from, ago);
         }
         fire!(cx, OutrankRival, from);
         self.announce_leadership(cx);
     }
 
     fn on_leader_timeout(&mut self, cx: &mut Cx<'_, Node>) {
-        let Role::Follower { leader, heartbeats: heard } = &self.role else {
+        let Role::Follower { leader, heartbeats } = &self.role else {
             panic!("only a follower waits for heartbeats");
         };
         let leader = *leader;
-        let silence = heard.last().map_or(Span::ZERO, |last| cx.now().since(last));
+        let silence = heartbeats.last().map_or(Span::ZERO, |last| cx.now().since(last));
         cx.suspect(leader);
         fire!(cx, SuspectLeader, leader, silence);
         self.hold_election_in_new_epoch(cx);
@@ -466,20 +400,10 @@ impl Member {
     }
 
     /// Adopts and persists `epoch` if it is newer than the current one.
-    fn adopt_epoch(&mut self, epoch: Epoch, cx: &mut Cx<'_, Node>) {
+    pub(super) fn adopt_epoch(&mut self, epoch: Epoch, cx: &mut Cx<'_, Node>) {
         if epoch > self.epoch {
             self.epoch = epoch;
             cx.save(Durable { epoch });
         }
-    }
-
-    /// Sends a message, unless the fault `send-error` is pending. Every wait has a timer, so a failed send is handled
-    /// like a lost message and needs no cleanup.
-    pub(super) fn send(&mut self, to: NodeId, kind: Kind, cx: &mut Cx<'_, Node>) {
-        if std::mem::take(&mut self.next_send_fails) {
-            cx.activate_fault("send-error");
-            return fire!(cx, SendFailed, to);
-        }
-        cx.send(to, Msg { kind, epoch: self.epoch });
     }
 }

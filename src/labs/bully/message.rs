@@ -1,11 +1,10 @@
 //! Messages, timers, commands and faults.
 
 use std::fmt;
-use std::str::FromStr;
 
+use faultline_kit::Syntax;
 use faultline_kit::jobs::{JobMsg, JobTimer};
-use faultline_sim::Message;
-use faultline_sim::{MessageLabel, Topic};
+use faultline_sim::{Message, MessageLabel, Topic};
 
 /// Number of a round of elections, starting at 1. Every message carries its epoch, so that a node can distinguish a new
 /// election from late messages of an old one.
@@ -147,45 +146,19 @@ impl fmt::Display for Timer {
 }
 
 /// A command that the user can give to a node.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Syntax)]
 pub enum Command {
-    /// Hold an election now.
+    /// Make the node hold an election now.
     Election,
 }
 
-impl FromStr for Command {
-    type Err = String;
-
-    fn from_str(text: &str) -> Result<Command, String> {
-        match text {
-            "election" => Ok(Command::Election),
-            _ => Err(format!("`{text}` is not a command; the only command is `election`")),
-        }
-    }
-}
-
 /// Lab-specific faults. `Claim` and `AskAll` break assumptions of the algorithm.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Syntax)]
 pub enum Fault {
-    /// The operating system fails to send the node's next message.
+    /// The node's operating system refuses to send its next message.
     SendError,
-    /// An operator promotes the node: it announces itself to all peers without an election.
+    /// An operator makes the node leader by hand, without an election.
     Claim,
-    /// The node treats all peers as higher from now on, as if its member list were wrong.
+    /// The node's list of members is wrong: from now on it treats all others as higher.
     AskAll,
-}
-
-impl FromStr for Fault {
-    type Err = String;
-
-    fn from_str(text: &str) -> Result<Fault, String> {
-        match text {
-            "send-error" => Ok(Fault::SendError),
-            "claim" => Ok(Fault::Claim),
-            "ask-all" => Ok(Fault::AskAll),
-            _ => {
-                Err(format!("this lab has no fault `{text}`; it has send-error, claim and ask-all"))
-            }
-        }
-    }
 }

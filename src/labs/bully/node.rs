@@ -1,6 +1,7 @@
 //! The lab's nodes: cluster members and, if the leader has a job, its clients and storage.
 
-use faultline_kit::jobs::{JobClient, JobView, Jobs, LeaderState, Storage};
+use faultline_kit::jobs::{JobClient, JobMsg, JobView, Jobs, LeaderState, Storage};
+use faultline_kit::{NodeRole, roles};
 use faultline_sim::{Cx, NodeId, NodeView, Protocol};
 
 use super::config::Config;
@@ -34,48 +35,7 @@ impl Protocol for Node {
         }
     }
 
-    fn on_message(&mut self, from: NodeId, msg: Msg, cx: &mut Cx<'_, Node>) {
-        match (self, msg.kind) {
-            (Node::Member(node), _) => node.on_message(from, msg, cx),
-            (Node::JobClient(job_client), Kind::Job(job)) => job_client.on_message(from, job, cx),
-            (Node::Storage(storage), Kind::Job(job)) => storage.on_message(from, job, cx),
-            (
-                Node::JobClient(_) | Node::Storage(_),
-                Kind::Election | Kind::Ok | Kind::Coordinator | Kind::Heartbeat | Kind::Ack,
-            ) => panic!("{from} sent an election message to the non-member {}", cx.me()),
-        }
-    }
-
-    fn on_timer(&mut self, timer: Timer, cx: &mut Cx<'_, Node>) {
-        match (self, timer) {
-            (Node::Member(node), _) => node.on_timer(timer, cx),
-            (Node::JobClient(job_client), Timer::Job(timer)) => job_client.on_timer(timer, cx),
-            (Node::JobClient(_) | Node::Storage(_), _) => {
-                panic!("{} has the timer {timer} of a member", cx.me())
-            }
-        }
-    }
-
-    /// Only members hold elections; other nodes ignore commands.
-    fn on_command(&mut self, command: Command, cx: &mut Cx<'_, Node>) {
-        if let Node::Member(node) = self {
-            node.on_command(command, cx);
-        }
-    }
-
-    /// The lab's faults apply only to members.
-    fn on_fault(&mut self, fault: Fault, cx: &mut Cx<'_, Node>) {
-        if let Node::Member(node) = self {
-            node.on_fault(fault, cx);
-        }
-    }
-
-    fn has_active_fault(&self) -> bool {
-        match self {
-            Node::Member(node) => node.has_active_fault(),
-            Node::JobClient(_) | Node::Storage(_) => false,
-        }
-    }
+    roles!(Member, JobClient, Storage);
 
     fn can_harm(_: &Command) -> bool {
         true
@@ -96,6 +56,28 @@ impl Protocol for Node {
     fn set_param(config: &mut Config, name: &str, value: u64) -> Result<(), String> {
         config.set(name, value)
     }
+}
+
+impl NodeRole<Node> for JobClient {
+    fn on_message(&mut self, from: NodeId, msg: Msg, cx: &mut Cx<'_, Node>) {
+        JobClient::on_message(self, from, job_message(msg), cx);
+    }
+
+    fn on_timer(&mut self, timer: Timer, cx: &mut Cx<'_, Node>) {
+        let Timer::Job(timer) = timer else { panic!("{} has the timer {timer}", cx.me()) };
+        JobClient::on_timer(self, timer, cx);
+    }
+}
+
+impl NodeRole<Node> for Storage {
+    fn on_message(&mut self, from: NodeId, msg: Msg, cx: &mut Cx<'_, Node>) {
+        Storage::on_message(self, from, job_message(msg), cx);
+    }
+}
+
+fn job_message(msg: Msg) -> JobMsg {
+    let Kind::Job(job) = msg.kind else { panic!("only members receive election messages") };
+    job
 }
 
 impl JobView for Node {

@@ -396,8 +396,7 @@ impl PrintedNode {
 
     /// Ends the current thread with an uncaught exception, without any cleanup.
     fn raise_os_error(&mut self, cx: &mut Cx<'_, PrintedNode>) {
-        let flag = self.election_in_progress;
-        fire!(cx, PrintedErrorEscapes, flag);
+        fire!(cx, PrintedErrorEscapes, flag = self.election_in_progress);
     }
 
     // ---- helpers ----

@@ -9,7 +9,7 @@ use faultline_sim::{Cx, NodeId};
 use super::member::{Member, Role};
 use super::message::Kind;
 use super::node::Node;
-use super::rules::{Rule, reasons};
+use super::rules::reasons;
 
 impl Member {
     /// Sends an ACK to the leader, if `quorum` is on.
@@ -34,18 +34,19 @@ impl Member {
 
     /// Counts the recent acknowledgements, including the leader's own, and updates whether this node may act as leader.
     pub(super) fn recount_acks(&mut self, cx: &mut Cx<'_, Node>) {
-        let Role::Leader { acks, may_lead: leads, .. } = &mut self.role else { return };
+        let Role::Leader { acks, may_lead, .. } = &mut self.role else { return };
         if !cx.config().quorum {
             return;
         }
-        let (me, now, validity) = (self.me, cx.now(), cx.config().timeout_min);
+        let (now, validity) = (cx.now(), cx.config().timeout_min);
         acks.retain(|(_, time)| now.since(*time) < validity);
-        let (count, all) = (acks.len() + 1, cx.peers().len() + 1);
-        let enough = count > all / 2;
-        if enough == std::mem::replace(leads, enough) {
-            return;
+        let (supporters, all) = (acks.len() + 1, cx.peers().len() + 1);
+        let has_quorum = supporters > all / 2;
+        if has_quorum && !*may_lead {
+            fire!(cx, GainQuorum, supporters, all);
+        } else if !has_quorum && *may_lead {
+            fire!(cx, LoseQuorum, supporters, all);
         }
-        let rule = if enough { Rule::GainQuorum } else { Rule::LoseQuorum };
-        cx.fire(rule, || format!("{count} of {all} nodes acknowledge {me}, itself included"));
+        *may_lead = has_quorum;
     }
 }

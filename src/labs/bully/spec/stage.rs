@@ -22,34 +22,7 @@ pub fn stage_parts<P: ElectionParticipant>(
     if nodes.len() < world.roster().ids().len() {
         return Vec::new();
     }
-    let mut wires = Vec::new();
-    for &node in nodes {
-        let leader = world
-            .node(node)
-            .and_then(ElectionParticipant::known_leader)
-            .filter(|leader| *leader != node);
-        let announcer = election.and_then(|it| {
-            it.coordinator_pairs
-                .iter()
-                .rfind(|(from, to, _)| *to == node && is_leader(world, *from))
-        });
-        let wire = match (leader, announcer) {
-            (Some(leader), _) if is_leader(world, leader) && world.reaches(leader, node) => {
-                Wire::new(leader, node, Stroke::Arrow, Tone::Special).link(leader, node)
-            }
-            (_, Some(&(leader, ..))) if world.condition(node) == Some(Condition::Up) => {
-                Wire::new(leader, node, Stroke::Dashed, Tone::Special).link(leader, node)
-            }
-            (Some(leader), _) => {
-                Wire::new(leader, node, Stroke::Dashed, Tone::Quiet).link(leader, node)
-            }
-            (None, _) => continue,
-        };
-        // One label explains all of these arrows.
-        let is_labelled = wires.is_empty() && wire.stroke == Stroke::Arrow;
-        let wire = if is_labelled { wire.label("I lead") } else { wire };
-        wires.push(wire.route(Route::ArcAbove));
-    }
+    let mut wires = leader_wires(world, election);
     // Hide the whole election once a fault or repair would have changed it. A part of it would look like a new one.
     let unchanged = election.filter(|it| {
         it.election_pairs.iter().all(|(from, to, was_reachable)| {
@@ -91,6 +64,42 @@ pub fn stage_parts<P: ElectionParticipant>(
         .into_iter()
         .chain(wires.into_iter().map(Wire::into_part))
         .collect()
+}
+
+/// Returns an arrow to each node from the leader that it follows or is about to follow.
+fn leader_wires<P: ElectionParticipant>(
+    world: &World<P>,
+    election: Option<&ElectionStats>,
+) -> Vec<Wire> {
+    let mut wires = Vec::new();
+    for &node in world.roster().all('n') {
+        let leader = world
+            .node(node)
+            .and_then(ElectionParticipant::known_leader)
+            .filter(|leader| *leader != node);
+        let announcer = election.and_then(|it| {
+            it.coordinator_pairs
+                .iter()
+                .rfind(|(from, to, _)| *to == node && is_leader(world, *from))
+        });
+        let wire = match (leader, announcer) {
+            (Some(leader), _) if is_leader(world, leader) && world.reaches(leader, node) => {
+                Wire::new(leader, node, Stroke::Arrow, Tone::Special).link(leader, node)
+            }
+            (_, Some(&(leader, ..))) if world.condition(node) == Some(Condition::Up) => {
+                Wire::new(leader, node, Stroke::Dashed, Tone::Special).link(leader, node)
+            }
+            (Some(leader), _) => {
+                Wire::new(leader, node, Stroke::Dashed, Tone::Quiet).link(leader, node)
+            }
+            (None, _) => continue,
+        };
+        // One label explains all of these arrows.
+        let is_labelled = wires.is_empty() && wire.stroke == Stroke::Arrow;
+        let wire = if is_labelled { wire.label("I lead") } else { wire };
+        wires.push(wire.route(Route::ArcAbove));
+    }
+    wires
 }
 
 fn is_leader<P: ElectionParticipant>(world: &World<P>, node: NodeId) -> bool {
