@@ -5,15 +5,15 @@
 
 use std::collections::VecDeque;
 
-use faultline_kit::fire;
-use faultline_sim::{Cx, NodeId, exactly, text};
+use faultline_kit::{NodeRole, fire};
+use faultline_sim::{Cx, NodeId, exactly};
 
 use super::config::Config;
 use super::kv::{Answer, Command, Key, RequestNumber};
 use super::message::{ClientReply, ClientRequest, Msg, Outcome};
 use super::node::{Durable, Node, ServerSet, Timer};
-use super::rules::{Rule, reasons};
-use super::user_command::{UserCommand, refuse_admin_command};
+use super::rules::reasons;
+use super::user_command::UserCommand;
 
 /// Maximum number of queued commands. Further commands are dropped.
 pub const MAX_QUEUED_COMMANDS: usize = 8;
@@ -65,71 +65,8 @@ pub struct CompletedRequest {
     pub answer: Answer,
 }
 
-impl Client {
-    pub(super) fn start(durable: Durable, cx: &mut Cx<'_, Node>) -> Client {
-        let servers = cx.all('n');
-        let leader = servers[(usize::from(cx.me().number()) - 1) % servers.len()];
-        let client = Client {
-            disk: durable,
-            pending: None,
-            queue: VecDeque::new(),
-            leader,
-            suspects: ServerSet::default(),
-            last_completed: None,
-            completed_count: 0,
-        };
-        client.schedule_next_request(cx);
-        client
-    }
-
-    /// Returns the number of requests in the client's current session.
-    pub fn request_count(&self) -> u32 {
-        self.disk.last_request.count
-    }
-
-    pub(super) fn on_command(&mut self, user_command: UserCommand, cx: &mut Cx<'_, Node>) {
-        let command = match user_command {
-            UserCommand::Store(command) => command,
-            UserCommand::AdminCommand(_) => {
-                return refuse_admin_command(cx, || {
-                    "only the leader can change the cluster".into()
-                });
-            }
-        };
-        if self.pending.is_none() {
-            self.start_request(command, cx);
-        } else if self.queue.len() < MAX_QUEUED_COMMANDS {
-            self.queue.push_back(command);
-            let ahead = self.queue.len();
-            match ahead {
-                1 => fire!(cx, ClientWait, command),
-                _ => fire!(cx, ClientWait::Case2, ahead, command),
-            }
-        } else {
-            fire!(cx, ClientWait::Case3, max_queued_commands = MAX_QUEUED_COMMANDS, command);
-        }
-    }
-
-    pub(super) fn on_timer(&mut self, timer: Timer, cx: &mut Cx<'_, Node>) {
-        match timer {
-            Timer::Think if self.pending.is_none() => {
-                let command = self.random_command(cx);
-                self.start_request(command, cx);
-            }
-            // A command from the user is in progress. The timer is set again when that command completes.
-            Timer::Think => {}
-            Timer::Reply => self.retry_next_server(cx),
-            Timer::Election
-            | Timer::Heartbeat
-            | Timer::VoteCall
-            | Timer::HeartbeatCall
-            | Timer::Job(_) => {
-                panic!("{} has a timer of a server", cx.me())
-            }
-        }
-    }
-
-    pub(super) fn on_message(&mut self, from: NodeId, msg: Msg, cx: &mut Cx<'_, Node>) {
+impl NodeRole<Node> for Client {
+    fn on_message(&mut self, from: NodeId, msg: Msg, cx: &mut Cx<'_, Node>) {
         if self.suspects.remove(from) {
             cx.trust(from);
         }
@@ -152,16 +89,78 @@ impl Client {
         }
     }
 
+    fn on_timer(&mut self, timer: Timer, cx: &mut Cx<'_, Node>) {
+        match timer {
+            Timer::Think if self.pending.is_none() => {
+                let command = self.random_command(cx);
+                self.start_request(command, cx);
+            }
+            // A command from the user is in progress. The timer is set again when that command completes.
+            Timer::Think => {}
+            Timer::Reply => self.retry_next_server(cx),
+            Timer::Election
+            | Timer::Heartbeat
+            | Timer::VoteCall
+            | Timer::HeartbeatCall
+            | Timer::Job(_) => {
+                panic!("{} has a timer of a server", cx.me())
+            }
+        }
+    }
+
+    fn on_command(&mut self, user_command: UserCommand, cx: &mut Cx<'_, Node>) {
+        let command = match user_command {
+            UserCommand::Store(command) => command,
+            UserCommand::AdminCommand(_) => {
+                return fire!(cx, RefuseOrder::Client);
+            }
+        };
+        if self.pending.is_none() {
+            self.start_request(command, cx);
+        } else if self.queue.len() < MAX_QUEUED_COMMANDS {
+            self.queue.push_back(command);
+            let ahead = self.queue.len();
+            match ahead {
+                1 => fire!(cx, ClientWait::BehindOne, command),
+                _ => fire!(cx, ClientWait::BehindSeveral, ahead, command),
+            }
+        } else {
+            fire!(cx, ClientWait::QueueFull, limit = MAX_QUEUED_COMMANDS, command);
+        }
+    }
+}
+
+impl Client {
+    pub(super) fn start(durable: Durable, cx: &mut Cx<'_, Node>) -> Client {
+        let servers = cx.all('n');
+        let leader = servers[(usize::from(cx.me().number()) - 1) % servers.len()];
+        let client = Client {
+            disk: durable,
+            pending: None,
+            queue: VecDeque::new(),
+            leader,
+            suspects: ServerSet::default(),
+            last_completed: None,
+            completed_count: 0,
+        };
+        client.schedule_next_request(cx);
+        client
+    }
+
+    /// Returns the number of requests in the client's current session.
+    pub fn request_count(&self) -> u32 {
+        self.disk.last_request.count
+    }
+
     fn on_reply(&mut self, from: NodeId, reply: ClientReply, cx: &mut Cx<'_, Node>) {
         let Some(mut request) = self.pending.filter(|request| request.number == reply.number)
         else {
-            let number = reply.number;
-            return fire!(cx, ClientIgnoreReply, number);
+            return fire!(cx, ClientIgnoreReply::OldRequest, number = reply.number);
         };
         match reply.outcome {
             Outcome::Done(answer) => self.complete_request(from, request, answer, cx),
             Outcome::NotLeader(_) if from != request.server => {
-                fire!(cx, ClientIgnoreReply::Case2, from, server = request.server);
+                fire!(cx, ClientIgnoreReply::OldAttempt, from, server = request.server);
             }
             Outcome::NotLeader(Some(leader))
                 if leader != from
@@ -174,8 +173,8 @@ impl Client {
             }
             Outcome::NotLeader(hint) => {
                 match hint {
-                    Some(leader) => fire!(cx, ClientPause, from, leader),
-                    None => fire!(cx, ClientPause::Case2, from),
+                    Some(leader) => fire!(cx, ClientPause::AlreadyTried, from, leader),
+                    None => fire!(cx, ClientPause::NoLeader, from),
                 }
                 self.pending = Some(PendingRequest { got_reply: true, ..request });
                 cx.set_timer(Timer::Reply, exactly(cx.config().heartbeat));
@@ -231,14 +230,13 @@ impl Client {
         let servers = cx.all('n');
         let slot = usize::from(previous.number()) % servers.len();
         let server = servers[slot];
-        cx.fire(Rule::ClientRetry, || {
-            let tries = match request.attempts {
-                1 => "1 try".to_string(),
-                tries => format!("{tries} tries"),
-            };
-            let why = if request.got_reply { "is not the leader" } else { "did not answer" };
-            format!("{previous} {why}; after {tries}, #{} goes to {server}", request.number)
-        });
+        let number = request.number;
+        match (request.got_reply, request.attempts) {
+            (true, 1) => fire!(cx, ClientRetry::RefusedFirst, previous, number, server),
+            (true, tries) => fire!(cx, ClientRetry::Refused, previous, tries, number, server),
+            (false, 1) => fire!(cx, ClientRetry::TimedOutFirst, previous, number, server),
+            (false, tries) => fire!(cx, ClientRetry::TimedOut, previous, tries, number, server),
+        }
         self.send_attempt(PendingRequest { server, redirects: 0, ..request }, cx);
     }
 

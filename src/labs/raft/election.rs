@@ -4,10 +4,11 @@ use faultline_kit::detection::watch::Detector;
 use faultline_kit::fire;
 use faultline_sim::{Cx, NodeId, Span, exactly};
 
+use super::lease::LeaderEvidence;
 use super::log::{Entry, Payload, Position, Term};
 use super::message::{Msg, RequestVote, RequestVoteReply};
 use super::node::{LeaderExtensions, Node, Progress, Role, Server, ServerSet, Timer};
-use super::rules::{Rule, reasons};
+use super::rules::reasons;
 use super::variants::Flaw;
 
 /// The reason why a server starts an election.
@@ -26,10 +27,10 @@ impl Server {
     /// all servers). The vote is cleared for the new term.
     pub(super) fn adopt_term(&mut self, term: Term, from: NodeId, cx: &mut Cx<'_, Node>) {
         let old = self.disk.term;
-        let role = self.role.name();
-        match role {
-            "follower" => fire!(cx, AdoptTerm, from, term, old),
-            _ => fire!(cx, AdoptTerm::Case2, from, term, role, old),
+        if self.role == Role::Follower {
+            fire!(cx, AdoptTerm, from, term, old);
+        } else {
+            fire!(cx, AdoptTerm::StepDown, from, term, old, role = self.role.name());
         }
         self.disk.term = term;
         self.disk.voted_for = None;
@@ -94,24 +95,24 @@ impl Server {
     pub(super) fn start_election(&mut self, election_cause: ElectionCause, cx: &mut Cx<'_, Node>) {
         let me = cx.me();
         let (old, term) = (self.disk.term, Term(self.disk.term.0 + 1));
-        cx.fire(Rule::StartElection, || match (&self.role, election_cause) {
+        match (&self.role, election_cause) {
             (_, ElectionCause::Transfer(leader)) => {
-                format!("{leader} hands over its leadership, so term {term} begins")
+                fire!(cx, StartElection::Transfer, leader, term)
             }
-            (_, ElectionCause::PreVotes(votes)) => format!("{votes} would vote for it in term {term}"),
-            (Role::Candidate { votes, .. }, _) => {
-                let (votes, all) = (votes.len(), self.members.voters.len());
-                format!("{votes} of {all} votes did not win term {old}, so term {term} begins")
-            }
+            (_, ElectionCause::PreVotes(votes)) => fire!(cx, StartElection::PreVotes, votes, term),
+            (Role::Candidate { votes, .. }, _) => fire!(
+                cx,
+                StartElection::Retry,
+                vote_count = votes.len(),
+                all = self.members.voters.len(),
+                old,
+                term
+            ),
             (_, ElectionCause::Timeout(Some(leader))) => {
-                format!(
-                    "it no longer hears from {leader}, the leader of term {old}, so term {term} begins"
-                )
+                fire!(cx, StartElection::LeaderSilent, leader, old, term)
             }
-            (_, ElectionCause::Timeout(None)) => {
-                format!("it knows no leader in term {old}, so term {term} begins")
-            }
-        });
+            (_, ElectionCause::Timeout(None)) => fire!(cx, StartElection::NoLeader, old, term),
+        }
         self.leader = None;
         self.disk.term = term;
         self.disk.voted_for = Some(me);
@@ -148,9 +149,17 @@ impl Server {
             // leader requested the election (dissertation §4.2.3).
             return false;
         }
-        let Some(why) = self.reason_to_block_election(cx) else { return false };
-        let me = cx.me();
-        fire!(cx, RefuseVoteLed, from, other_me = why.describe(me), term = request.term);
+        let Some(evidence) = self.reason_to_block_election(cx) else { return false };
+        let term = request.term;
+        match evidence {
+            LeaderEvidence::IsLeader => fire!(cx, RefuseVoteLed::IsLeader, from, term),
+            LeaderEvidence::RecentContact { since, min_timeout } => {
+                fire!(cx, RefuseVoteLed::RecentContact, since, min_timeout, from, term)
+            }
+            LeaderEvidence::RecentRestart { since, min_timeout } => {
+                fire!(cx, RefuseVoteLed::RecentRestart, since, min_timeout, from, term)
+            }
+        }
         true
     }
 
@@ -173,7 +182,7 @@ impl Server {
 
     /// Returns whether to grant the candidate this server's vote.
     fn should_grant_vote(&self, from: NodeId, request: RequestVote, cx: &mut Cx<'_, Node>) -> bool {
-        let (me, own) = (cx.me(), self.disk.term);
+        let own = self.disk.term;
         if request.term < own {
             fire!(cx, RefuseVoteStaleTerm, from, own, term = request.term);
             return false;
@@ -183,26 +192,36 @@ impl Server {
             fire!(cx, RefuseVoteTaken, other, own);
             return false;
         }
-        let mine = self.disk.log.last();
-        if !is_up_to_date(request.last_log_entry, mine) && !cx.config().has(Flaw::NoLogCheck) {
-            cx.fire(Rule::RefuseVoteLogBehind, || {
-                let (theirs, mine) = (request.last_log_entry.describe_end(), mine.describe_end());
-                format!("{from}'s log is behind (it {theirs}, and {me}'s {mine})")
-            });
+        let (theirs, mine) = (request.last_log_entry, self.disk.log.last());
+        if !is_up_to_date(theirs, mine) && !cx.config().has(Flaw::NoLogCheck) {
+            fire!(
+                cx,
+                RefuseVoteLogBehind,
+                from,
+                their_log_end = theirs.describe_end(),
+                log_end = mine.describe_end()
+            );
             return false;
         }
-        cx.fire(Rule::GrantVote, || {
-            let vote = match self.disk.voted_for {
-                Some(vote) => format!("it already voted for {vote} in term {own}"),
-                None => format!("it has not voted in term {own} yet"),
-            };
-            let logs = format!(
-                "{from}'s log {}, and {me}'s {}",
-                request.last_log_entry.describe_end(),
-                mine.describe_end()
-            );
-            format!("{vote}; {logs}")
-        });
+        match self.disk.voted_for {
+            None => fire!(
+                cx,
+                GrantVote,
+                own,
+                from,
+                their_log_end = theirs.describe_end(),
+                log_end = mine.describe_end()
+            ),
+            Some(vote) => fire!(
+                cx,
+                GrantVote::Again,
+                vote,
+                own,
+                from,
+                their_log_end = theirs.describe_end(),
+                log_end = mine.describe_end()
+            ),
+        }
         true
     }
 
@@ -215,25 +234,21 @@ impl Server {
     ) {
         let term = self.disk.term;
         let of_this_term = reply.term == term || cx.config().has(Flaw::VotesFromThePast);
-        let members = self.members;
         match &mut self.role {
             Role::Candidate { votes, .. } if of_this_term && reply.granted => {
                 votes.insert(from);
-                let votes = *votes;
-                fire!(cx, CountVote, votes, term, describe_quorum = members.describe_quorum());
+                fire!(cx, CountVote, votes, term, quorum = self.members.describe_quorum());
                 self.become_leader_if_elected(cx);
             }
             Role::Candidate { refusals, .. } if of_this_term => {
                 refusals.insert(from);
-                let refusals = *refusals;
                 fire!(cx, CountRefusal, refusals, term);
             }
             Role::Leader { .. } if reply.term == term => {
-                fire!(cx, IgnoreVote, term);
+                fire!(cx, IgnoreVote::AlreadyWon, term);
             }
             role => {
-                let role = role.name();
-                fire!(cx, IgnoreVote::Case2, role, term, other_term = reply.term);
+                fire!(cx, IgnoreVote::Stale, role = role.name(), term, their_term = reply.term);
             }
         }
     }
@@ -254,7 +269,7 @@ impl Server {
     fn become_leader(&mut self, votes: ServerSet, cx: &mut Cx<'_, Node>) {
         let term = self.disk.term;
         let members = self.members.voters.len();
-        fire!(cx, BecomeLeader, members, term, votes, count = votes.len());
+        fire!(cx, BecomeLeader, members, term, votes, vote_count = votes.len());
         let last = self.disk.log.last_index();
         let now = cx.now();
         let me = cx.me();
@@ -265,7 +280,7 @@ impl Server {
         cx.cancel_timer(Timer::Election);
         if !cx.config().has(Flaw::NoNoOp) {
             // Entries of earlier terms can only be committed together with an entry of the leader's term (§5.4.2, §8).
-            fire!(cx, AppendNoOp, term, next = last.next());
+            fire!(cx, AppendNoOp, term, index = last.next());
             self.disk.log.push(Entry { term, payload: Payload::NoOp });
             self.save(cx);
         }

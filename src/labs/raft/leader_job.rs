@@ -5,18 +5,17 @@
 //! token is unique. A leader that was deposed without noticing acknowledges nothing, because its entries are never
 //! committed.
 
-use faultline_kit::fire;
-use faultline_kit::jobs::reasons;
 use faultline_kit::jobs::{
-    Answer, Decision, JobClient, JobMsg, JobRule, JobView, Jobs, LeaderState,
+    Answer, Decision, JobClient, JobMsg, JobView, Jobs, LeaderState, Record, Request, Storage,
+    reasons,
 };
-use faultline_kit::jobs::{Record, Request, Storage};
+use faultline_kit::{NodeRole, fire};
 use faultline_sim::{Cx, NodeId, Time};
 
 use super::config::Config;
 use super::log::{Entry, Payload};
-use super::node::{Node, Server};
-use super::rules::Rule;
+use super::message::Msg;
+use super::node::{Node, Server, Timer};
 
 impl Server {
     pub(super) fn on_job_message(&mut self, from: NodeId, msg: JobMsg, cx: &mut Cx<'_, Node>) {
@@ -36,8 +35,8 @@ impl Server {
         if !self.is_leader() && request != Request::Read {
             let (leader, term) = (self.leader, self.disk.term);
             match leader {
-                Some(leader) => fire!(cx, Refuse::Case3, leader, term),
-                None => fire!(cx, Refuse::Case4, term),
+                Some(leader) => fire!(cx, Refuse::LeaderOfTerm, leader, term),
+                None => fire!(cx, Refuse::NoLeaderInTerm, term),
             }
             return send_answer(from, Answer::NotLeader(leader), cx);
         }
@@ -45,12 +44,12 @@ impl Server {
         let decision = self.job_state.decide((me, from), request, (now, next.0), &cx.config().jobs);
         match decision {
             Decision::Answer(reply) => {
-                fire!(cx, AnswerAtOnce::Case2, from, reply);
+                fire!(cx, AnswerAtOnce, from, answer = reply);
                 send_answer(from, reply, cx);
             }
             Decision::Record { .. } if self.rejects_during_transfer(cx) => {
                 // Reply as if there were no leader, so that the client retries until a leader can record the decision.
-                fire!(cx, AnswerAtOnce::Case3);
+                fire!(cx, AnswerAtOnce::Transferring);
                 send_answer(from, Answer::NotLeader(None), cx);
             }
             // The decision could depend on log entries that are not applied yet, so reply that the leader is busy.
@@ -58,14 +57,14 @@ impl Server {
                 if !is_independent_of_earlier_decisions(request)
                     && self.last_applied.next() != next =>
             {
-                fire!(cx, AnswerAtOnce::Case4, last_applied = self.last_applied);
+                fire!(cx, AnswerAtOnce::NotApplied, last_applied = self.last_applied);
                 send_answer(from, Answer::Busy, cx);
             }
             Decision::Record { record, again } => {
                 if again {
                     fire!(cx, HandOutAgain, record);
                 }
-                fire!(cx, PutOnRecord::Case2, record);
+                fire!(cx, PutOnRecord::InLog, record);
                 let term = self.disk.term;
                 self.replicate(Entry { term, payload: Payload::Record(record) }, cx);
             }
@@ -141,6 +140,23 @@ impl JobView for Node {
             Node::Storage(storage) => Some(storage),
             Node::Server(_) | Node::Printed(_) | Node::Client(_) | Node::JobClient(_) => None,
         }
+    }
+}
+
+impl NodeRole<Node> for JobClient {
+    fn on_message(&mut self, from: NodeId, msg: Msg, cx: &mut Cx<'_, Node>) {
+        JobClient::on_message(self, from, msg.into_job_msg(), cx);
+    }
+
+    fn on_timer(&mut self, timer: Timer, cx: &mut Cx<'_, Node>) {
+        let Timer::Job(timer) = timer else { panic!("{} has the timer {timer}", cx.me()) };
+        JobClient::on_timer(self, timer, cx);
+    }
+}
+
+impl NodeRole<Node> for Storage {
+    fn on_message(&mut self, from: NodeId, msg: Msg, cx: &mut Cx<'_, Node>) {
+        Storage::on_message(self, from, msg.into_job_msg(), cx);
     }
 }
 

@@ -10,7 +10,7 @@ use faultline_sim::{Cx, NodeId, Span, Time};
 
 use super::config::Reads;
 use super::node::{Node, Progress, Role, Server, Timer};
-use super::rules::{Rule, reasons};
+use super::rules::reasons;
 use super::variants::Flaw;
 
 /// The reason why a server assumes that a leader is alive.
@@ -21,21 +21,6 @@ pub(super) enum LeaderEvidence {
     RecentContact { since: Span, min_timeout: Span },
     /// The server restarted `since` ago, and may have acknowledged a leader just before it crashed.
     RecentRestart { since: Span, min_timeout: Span },
-}
-
-impl LeaderEvidence {
-    /// Explains why `me` needs no new leader.
-    pub(super) fn describe(&self, me: NodeId) -> String {
-        match self {
-            LeaderEvidence::IsLeader => format!("{me} is the leader itself"),
-            LeaderEvidence::RecentContact { since, min_timeout } => format!(
-                "{me} heard from a leader {since} ago, and the shortest election timeout is {min_timeout}"
-            ),
-            LeaderEvidence::RecentRestart { since, min_timeout } => format!(
-                "{me} started {since} ago and waits {min_timeout}, as it may have heard from a leader before"
-            ),
-        }
-    }
 }
 
 impl Server {
@@ -169,9 +154,16 @@ impl Server {
     /// leader. This happens if the election timer fires early, for example because the user fired it. A server that
     /// campaigned right after acknowledging a leader would invalidate that leader's lease.
     pub(super) fn postpone_election_if_leader_alive(&self, cx: &mut Cx<'_, Node>) -> bool {
-        let Some(why) = self.reason_to_block_election(cx) else { return false };
-        let me = cx.me();
-        cx.fire(Rule::HoldElection, || why.describe(me));
+        let Some(evidence) = self.reason_to_block_election(cx) else { return false };
+        match evidence {
+            LeaderEvidence::IsLeader => fire!(cx, HoldElection::IsLeader),
+            LeaderEvidence::RecentContact { since, min_timeout } => {
+                fire!(cx, HoldElection::RecentContact, since, min_timeout)
+            }
+            LeaderEvidence::RecentRestart { since, min_timeout } => {
+                fire!(cx, HoldElection::RecentRestart, since, min_timeout)
+            }
+        }
         cx.set_timer(Timer::Election, cx.config().election_timeout_range());
         true
     }

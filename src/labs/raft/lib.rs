@@ -212,6 +212,7 @@ mod log;
 mod membership;
 mod membership_change;
 mod message;
+mod mutations;
 mod node;
 mod prevote;
 mod printed;
@@ -219,7 +220,6 @@ mod reads;
 mod replication;
 mod role_transitions;
 mod rules;
-mod scenarios;
 mod service;
 mod snapshot;
 mod spec;
@@ -229,13 +229,16 @@ mod user_command;
 mod variants;
 mod view;
 
-use faultline_kit::{Assumption, Definition, Lab, LabTopic, Promise, Run, Running, Setup};
+use faultline_kit::{
+    Assumption, Definition, Lab, LabTopic, Promise, Run, Running, Scenario, Setup, Study,
+};
 use faultline_sim::protocol::Roster;
 use faultline_sim::{Latency, LinkSettings, Span, World};
 
 use config::{Changes, Config, Reads};
 use node::Node;
 use spec::RaftSpec;
+use user_command::AdminCommand;
 
 /// The Raft lab.
 pub static LAB: Lab = Lab {
@@ -272,28 +275,13 @@ pub static LAB: Lab = Lab {
     commands: &[
         Definition { name: "put KEY VALUE", means: "Write a number to a key: `put x 1`." },
         Definition { name: "get KEY", means: "Read a key: `get x`." },
-        Definition {
-            name: "transfer SERVER",
-            means: "Make the leader hand over to another server: `transfer n2` (with transfer=on).",
-        },
-        Definition {
-            name: "add SERVER",
-            means: "Add a server to the cluster. It votes as soon as it has caught up (with membership).",
-        },
-        Definition {
-            name: "learn SERVER",
-            means: "Add a server as a learner: it gets the log, but has no vote (with membership).",
-        },
-        Definition {
-            name: "remove SERVER",
-            means: "Remove a server from the cluster; it may be the leader itself (with membership).",
-        },
-        Definition {
-            name: "voters SERVERS",
-            means: "Replace all voters at once: `voters n1 n4 n5` (with membership=joint).",
-        },
+        Definition { ..AdminCommand::DEFINITIONS[0] },
+        Definition { ..AdminCommand::DEFINITIONS[1] },
+        Definition { ..AdminCommand::DEFINITIONS[2] },
+        Definition { ..AdminCommand::DEFINITIONS[3] },
+        Definition { ..AdminCommand::DEFINITIONS[4] },
     ],
-    scenarios: scenarios::SCENARIOS,
+    scenarios: SCENARIOS,
     outages: faultline_kit::outages! {
         in "raft";
         5: "A gaming platform, 2021", "Everything times out, nothing is down", 8 minutes, "000000006999999999999999";
@@ -312,11 +300,65 @@ pub static LAB: Lab = Lab {
     },
     labels: &[("put", "{0} writes {1} = {2}"), ("get", "{0} reads {1}")],
     notes: include_str!("notes.md"),
-    studies: scenarios::STUDIES,
+    studies: STUDIES,
     ring_only: true,
     start,
     ..Lab::EMPTY
 };
+
+/// Measures the time without a leader after a crash, for different ranges of the election timeout.
+static STUDIES: &[Study] = &[Study {
+    title: "Figure 16: time without a leader after a crash",
+    scenario: "time-to-a-new-leader",
+    seeds: 200,
+    versus: "election_ms_min=12 election_ms_max=24 heartbeat_ms=5; election_ms_max=155",
+    across: "",
+    measure: "last act to leader",
+    against: None,
+}];
+
+/// All scenarios, in teaching order.
+static SCENARIOS: &[Scenario] = faultline_kit::scenarios![
+    "leader-crash",
+    "time-to-a-new-leader",
+    "leader-in-the-minority",
+    "split-vote",
+    "figure-8",
+    "figure-8-lost",
+    "transfer",
+    "snapshot",
+    "membership",
+    "joint-consensus",
+    "two-majorities",
+    "removed-server",
+    "figure-8-e",
+    "figure-7",
+    "pipelining",
+    "repair",
+    "conflict-hint",
+    "paused-leader",
+    "deaf-leader",
+    "disruptive-server",
+    "pre-vote",
+    "check-quorum",
+    "old-value",
+    "stale-read",
+    "read-index",
+    "leases",
+    "lease-and-clocks",
+    "flapping-leader",
+    "slow-disk",
+    "lost-answer",
+    "forgetful-client",
+    "lost-disk",
+    "job-one-primary",
+    "job-paused-holder",
+    "job-fencing-token",
+    "job-tasks-failover",
+    "job-work-twice",
+    "job-stale-reader",
+    "job-monotonic-reader",
+];
 
 fn start(setup: &Setup) -> Result<Box<dyn Run>, String> {
     setup.check_order("election_ms_min", "election_ms_max")?;

@@ -53,7 +53,7 @@ impl Membership {
         }
     }
 
-    /// Describes the quorum, such as `3 are needed`. Names both majorities of a joint configuration.
+    /// Returns the size of the quorum for display, with both majorities of a joint configuration.
     pub(super) fn describe_quorum(self) -> QuorumSize {
         QuorumSize(self)
     }

@@ -9,7 +9,7 @@ use super::log::{Entry, Index, Payload};
 use super::membership::Membership;
 use super::node::{LeaderExtensions, Node, Role, Server, ServerSet};
 use super::rules::reasons;
-use super::user_command::{AdminCommand, refuse_admin_command};
+use super::user_command::AdminCommand;
 use super::variants::Flaw;
 
 /// Maximum number of catch-up rounds before the change is aborted (dissertation §4.2.1: "for example, 10").
@@ -30,15 +30,14 @@ pub struct PendingChange {
 
 impl Server {
     pub(super) fn on_membership_command(&mut self, command: AdminCommand, cx: &mut Cx<'_, Node>) {
-        if let Some(why) = self.change_blocked_reason(command, cx) {
-            return refuse_admin_command(cx, || why);
+        if !self.may_start_change(command, cx) {
+            return;
         }
         let Membership { voters, learners, .. } = self.members;
-        let known: ServerSet = cx.all('n').iter().copied().collect();
         let wanted = match command {
             AdminCommand::Add(server) => voters.union(ServerSet::singleton(server)),
             AdminCommand::Remove(server) => voters.without(ServerSet::singleton(server)),
-            AdminCommand::Voters(servers) => servers,
+            AdminCommand::Voters(servers) => servers.0,
             AdminCommand::Learn(_) | AdminCommand::Transfer(_) => voters,
         };
         let learner = match command {
@@ -55,8 +54,8 @@ impl Server {
             | AdminCommand::Voters(_)
             | AdminCommand::Transfer(_) => learners.union(learner.without(voters)),
         };
-        if let Some(why) = self.invalid_change_reason(wanted, new_learners, known, cx) {
-            return refuse_admin_command(cx, || why);
+        if !self.is_valid_change(wanted, new_learners, cx) {
+            return;
         }
         self.cancel_pending_change(command, cx);
         let newcomers = wanted.without(voters);
@@ -82,58 +81,67 @@ impl Server {
         self.advance_membership_change(cx);
     }
 
-    /// Returns the reason why no membership change can start now, or `None` if a change can start.
-    fn change_blocked_reason(&self, command: AdminCommand, cx: &Cx<'_, Node>) -> Option<String> {
+    /// Returns whether a membership change can start now. Otherwise refuses the command.
+    fn may_start_change(&self, command: AdminCommand, cx: &mut Cx<'_, Node>) -> bool {
         if cx.config().changes == Changes::Off {
-            return Some("membership changes are switched off".into());
+            fire!(cx, RefuseOrder::ChangesOff);
+            return false;
         }
         // The pending change is relative to the current membership. If another change came first, the two memberships
         // might differ by two servers, and then their majorities need not overlap.
         let newcomers = self.pending_voters();
         let withdraws = newcomers.iter().any(|newcomer| command == AdminCommand::Remove(newcomer));
         if !newcomers.is_empty() && !withdraws {
-            return Some(format!("{newcomers} must first catch up, or be removed again"));
+            fire!(cx, RefuseOrder::CatchingUp, newcomers);
+            return false;
         }
         if let Some(target) = self.transfer_target() {
-            return Some(format!("leadership is being transferred to {target}"));
+            fire!(cx, RefuseOrder::DuringTransfer, target);
+            return false;
         }
-        let at = self.members_index;
-        if at > self.commit_index || self.members.is_joint() {
-            return Some(format!("the last change, entry {at}, is not committed yet"));
+        let index = self.members_index;
+        if index > self.commit_index || self.members.is_joint() {
+            fire!(cx, RefuseOrder::LastChangeUncommitted, index);
+            return false;
         }
         // The dissertation's single-server change was first published without this check, and was unsafe (Ongaro on
         // raft-dev, July 2015).
         let own_term = self.disk.log.term(self.commit_index) == Some(self.disk.term);
         if !own_term && !cx.config().has(Flaw::ChangeTooEarly) {
-            let term = self.disk.term;
-            return Some(format!("no entry of term {term} is committed yet"));
+            fire!(cx, RefuseOrder::TermUncommitted, term = self.disk.term);
+            return false;
         }
-        None
+        true
     }
 
-    /// Returns the reason why the requested change is invalid or has no effect, if there is one.
-    fn invalid_change_reason(
+    /// Returns whether the requested change is valid and has an effect. Otherwise refuses it.
+    fn is_valid_change(
         &self,
         wanted: ServerSet,
         learners: ServerSet,
-        known: ServerSet,
-        cx: &Cx<'_, Node>,
-    ) -> Option<String> {
+        cx: &mut Cx<'_, Node>,
+    ) -> bool {
         let Membership { voters, learners: now, .. } = self.members;
         if wanted.is_empty() {
-            return Some("at least one server must keep its vote".into());
+            fire!(cx, RefuseOrder::NoVoters);
+            return false;
         }
+        let known: ServerSet = cx.all('n').iter().copied().collect();
         let unknown = wanted.union(learners).without(known);
         if !unknown.is_empty() {
-            return Some(format!("there is no {unknown}"));
+            fire!(cx, RefuseOrder::UnknownServer, unknown);
+            return false;
         }
         if wanted == voters && learners == now {
-            return Some(format!("the cluster is already {}", self.members));
+            fire!(cx, RefuseOrder::NoChange, members = self.members);
+            return false;
         }
-        let differ = wanted.without(voters).len() + voters.without(wanted).len();
-        (cx.config().changes == Changes::Single && differ > 1).then(|| {
-            format!("it changes {differ} servers; change one at a time, or use membership=joint")
-        })
+        let changed = wanted.without(voters).len() + voters.without(wanted).len();
+        if cx.config().changes == Changes::Single && changed > 1 {
+            fire!(cx, RefuseOrder::SeveralServers, changed);
+            return false;
+        }
+        true
     }
 
     /// Appends the requested configuration. All new servers must have caught up.
@@ -229,7 +237,7 @@ impl Server {
         if let Role::Leader { extensions, .. } = &mut self.role
             && extensions.pending_change.take().is_some()
         {
-            fire!(cx, GiveUpChange, command);
+            fire!(cx, GiveUpChange::Withdrawn, command);
         }
     }
 
@@ -250,7 +258,7 @@ impl Server {
         }
         extensions.pending_change = None;
         let newcomers = voters.without(self.members.voters);
-        fire!(cx, GiveUpChange::Case2, newcomers, waited, round);
+        fire!(cx, GiveUpChange::TooSlow, newcomers, waited, round);
     }
 
     /// Continues a change once the latest configuration is committed: leaves a joint configuration, or steps down if

@@ -6,9 +6,9 @@
 use std::fmt;
 use std::rc::Rc;
 
-use faultline_kit::Nothing;
 use faultline_kit::detection::watch::Watch;
 use faultline_kit::jobs::{JobClient, JobTimer, LeaderState, Storage};
+use faultline_kit::{NodeRole, Nothing, fire, roles};
 use faultline_sim::{Cx, NodeId, NodeView, Panel, Protocol, Span, Time};
 
 use super::client::Client;
@@ -20,7 +20,7 @@ use super::membership_change::PendingChange;
 use super::message::Msg;
 use super::printed::PrintedServer;
 use super::reads::PendingRead;
-use super::rules::Rule;
+use super::rules::{Rule, reasons};
 use super::snapshot::{IncomingSnapshot, OutgoingSnapshot, Snapshot};
 use super::transfer::Transfer;
 use super::user_command::UserCommand;
@@ -207,6 +207,60 @@ impl Node {
     }
 }
 
+impl NodeRole<Node> for Server {
+    fn on_message(&mut self, from: NodeId, msg: Msg, cx: &mut Cx<'_, Node>) {
+        self.record_contact(from, cx);
+        if let Msg::RequestVote(request) = msg
+            && self.should_withhold_vote(from, request, cx)
+        {
+            return;
+        }
+        if let Some(term) = msg.term()
+            && term > self.disk.term
+        {
+            self.adopt_term(term, from, cx);
+        }
+        match msg {
+            Msg::RequestVote(request) => self.on_request_vote(from, request, cx),
+            Msg::RequestVoteReply(reply) => self.on_request_vote_reply(from, reply, cx),
+            Msg::PreVote(request) => self.on_pre_vote(from, request, cx),
+            Msg::PreVoteReply(reply) => self.on_pre_vote_reply(from, reply, cx),
+            Msg::AppendEntries(request) => self.on_append_entries(from, &request, cx),
+            Msg::AppendEntriesReply(reply) => self.on_append_entries_reply(from, reply, cx),
+            Msg::InstallSnapshot(chunk) => self.on_install_snapshot(from, &chunk, cx),
+            Msg::InstallSnapshotReply(reply) => self.on_install_snapshot_reply(from, reply, cx),
+            Msg::TimeoutNow(term) => self.on_timeout_now(from, term, cx),
+            Msg::ClientRequest(request) => self.on_client_request(from, request, cx),
+            Msg::Job(job) => self.on_job_message(from, job, cx),
+            Msg::ClientReply(_) | Msg::Printed(_) => {
+                panic!("{from} sent {} a message for another kind of node", cx.me())
+            }
+        }
+    }
+
+    fn on_timer(&mut self, timer: Timer, cx: &mut Cx<'_, Node>) {
+        match timer {
+            Timer::Election => self.on_election_timeout(cx),
+            Timer::Heartbeat => self.on_heartbeat_due(cx),
+            Timer::Think
+            | Timer::Reply
+            | Timer::VoteCall
+            | Timer::HeartbeatCall
+            | Timer::Job(_) => {
+                panic!("{} has a timer of another kind of node", cx.me())
+            }
+        }
+    }
+
+    /// Handles a command given directly to this server, outside any client session.
+    fn on_command(&mut self, user_command: UserCommand, cx: &mut Cx<'_, Node>) {
+        match user_command {
+            UserCommand::Store(command) => self.on_store_command(command, cx),
+            UserCommand::AdminCommand(admin_command) => self.on_admin_command(admin_command, cx),
+        }
+    }
+}
+
 impl Server {
     pub(super) fn start(durable: Durable, cx: &mut Cx<'_, Node>) -> Server {
         let range = cx.config().election_timeout_range();
@@ -222,11 +276,11 @@ impl Server {
         };
         server.restore_from_snapshot(cx.now());
         server.reload_members();
-        cx.fire(Rule::BeginAsFollower, || {
-            let Durable { term, voted_for, log, .. } = &server.disk;
-            let vote = voted_for.map_or("no vote".into(), |id| format!("a vote for {id}"));
-            format!("its disk holds term {term}, {vote} and {} log entries", log.last_index())
-        });
+        let (term, entries) = (server.term(), server.log().last_index());
+        match server.disk.voted_for {
+            None => fire!(cx, BeginAsFollower, term, entries),
+            Some(vote) => fire!(cx, BeginAsFollower::Voted, term, vote, entries),
+        }
         if server.may_campaign(cx.me()) {
             server.reset_election_timer(cx);
         }
@@ -272,50 +326,6 @@ impl Server {
         matches!(self.role, Role::Leader { .. })
     }
 
-    fn on_message(&mut self, from: NodeId, msg: Msg, cx: &mut Cx<'_, Node>) {
-        self.record_contact(from, cx);
-        if let Msg::RequestVote(request) = msg
-            && self.should_withhold_vote(from, request, cx)
-        {
-            return;
-        }
-        if let Some(term) = msg.term()
-            && term > self.disk.term
-        {
-            self.adopt_term(term, from, cx);
-        }
-        match msg {
-            Msg::RequestVote(request) => self.on_request_vote(from, request, cx),
-            Msg::RequestVoteReply(reply) => self.on_request_vote_reply(from, reply, cx),
-            Msg::PreVote(request) => self.on_pre_vote(from, request, cx),
-            Msg::PreVoteReply(reply) => self.on_pre_vote_reply(from, reply, cx),
-            Msg::AppendEntries(request) => self.on_append_entries(from, &request, cx),
-            Msg::AppendEntriesReply(reply) => self.on_append_entries_reply(from, reply, cx),
-            Msg::InstallSnapshot(chunk) => self.on_install_snapshot(from, &chunk, cx),
-            Msg::InstallSnapshotReply(reply) => self.on_install_snapshot_reply(from, reply, cx),
-            Msg::TimeoutNow(term) => self.on_timeout_now(from, term, cx),
-            Msg::ClientRequest(request) => self.on_client_request(from, request, cx),
-            Msg::Job(job) => self.on_job_message(from, job, cx),
-            Msg::ClientReply(_) | Msg::Printed(_) => {
-                panic!("{from} sent {} a message for another kind of node", cx.me())
-            }
-        }
-    }
-
-    fn on_timer(&mut self, timer: Timer, cx: &mut Cx<'_, Node>) {
-        match timer {
-            Timer::Election => self.on_election_timeout(cx),
-            Timer::Heartbeat => self.on_heartbeat_due(cx),
-            Timer::Think
-            | Timer::Reply
-            | Timer::VoteCall
-            | Timer::HeartbeatCall
-            | Timer::Job(_) => {
-                panic!("{} has a timer of another kind of node", cx.me())
-            }
-        }
-    }
-
     /// Writes term, vote and log to disk before any message of this step is sent (Figure 2, "updated on stable storage
     /// before responding to RPCs").
     pub(super) fn save(&self, cx: &mut Cx<'_, Node>) {
@@ -344,21 +354,6 @@ impl Server {
     pub(super) fn majority_size(&self) -> u32 {
         self.members.majority_size()
     }
-
-    /// Returns the number of servers that must store an entry before it is committed. Only
-    /// [`Flaw::MajorityOfTheLiving`] makes this differ from the quorum.
-    pub(super) fn commit_quorum(&self, cx: &Cx<'_, Node>) -> u32 {
-        if !cx.config().has(Flaw::MajorityOfTheLiving) {
-            return self.majority_size();
-        }
-        let (now, timeout) = (cx.now(), cx.config().election_max);
-        let living = self.last_contact.iter().filter(|(_, at)| now.since(*at) <= timeout);
-        majority(living.count() as u32 + 1)
-    }
-}
-
-fn majority(servers: u32) -> u32 {
-    servers / 2 + 1
 }
 
 impl Protocol for Node {
@@ -382,47 +377,7 @@ impl Protocol for Node {
         }
     }
 
-    fn on_message(&mut self, from: NodeId, msg: Msg, cx: &mut Cx<'_, Node>) {
-        match self {
-            Node::Server(server) => server.on_message(from, msg, cx),
-            Node::Printed(printed) => printed.on_message(from, msg, cx),
-            Node::Client(client) => client.on_message(from, msg, cx),
-            Node::JobClient(job_client) => job_client.on_message(from, msg.into_job_msg(), cx),
-            Node::Storage(storage) => storage.on_message(from, msg.into_job_msg(), cx),
-        }
-    }
-
-    fn on_timer(&mut self, timer: Timer, cx: &mut Cx<'_, Node>) {
-        match self {
-            Node::Server(server) => server.on_timer(timer, cx),
-            Node::Printed(printed) => printed.on_timer(timer, cx),
-            Node::Client(client) => client.on_timer(timer, cx),
-            Node::JobClient(job_client) => match timer {
-                Timer::Job(timer) => job_client.on_timer(timer, cx),
-                Timer::Election
-                | Timer::Heartbeat
-                | Timer::Think
-                | Timer::Reply
-                | Timer::VoteCall
-                | Timer::HeartbeatCall => panic!("{} has the timer {timer}", cx.me()),
-            },
-            Node::Storage(_) => panic!("{} has the timer {timer}", cx.me()),
-        }
-    }
-
-    fn on_command(&mut self, user_command: UserCommand, cx: &mut Cx<'_, Node>) {
-        match self {
-            Node::Server(server) => server.on_command(user_command, cx),
-            Node::Printed(printed) => printed.on_command(user_command, cx),
-            Node::Client(client) => client.on_command(user_command, cx),
-            // Job clients and the storage ignore commands.
-            Node::JobClient(_) | Node::Storage(_) => {}
-        }
-    }
-
-    fn on_fault(&mut self, fault: Nothing, _: &mut Cx<'_, Node>) {
-        match fault {}
-    }
+    roles!(Server, Printed, Client, JobClient, Storage);
 
     fn can_harm(command: &UserCommand) -> bool {
         matches!(command, UserCommand::AdminCommand(_))

@@ -4,10 +4,11 @@ use faultline_kit::fire;
 use faultline_sim::{Cx, NodeId};
 
 use super::election::{ElectionCause, is_up_to_date};
+use super::lease::LeaderEvidence;
 use super::log::Term;
 use super::message::{Msg, PreVote, PreVoteReply};
 use super::node::{Node, Role, Server, ServerSet};
-use super::rules::{Rule, reasons};
+use super::rules::reasons;
 use super::variants::Flaw;
 
 impl Server {
@@ -33,29 +34,43 @@ impl Server {
     /// Returns whether to grant a pre-vote. Unlike a vote, a pre-vote is not binding, so a server may grant pre-votes
     /// to several servers.
     fn should_grant_pre_vote(&self, from: NodeId, request: PreVote, cx: &mut Cx<'_, Node>) -> bool {
-        let (me, own) = (cx.me(), self.disk.term);
+        let own = self.disk.term;
         if request.next_term <= own {
             fire!(cx, RefusePreVoteStale, from, own, next_term = request.next_term);
             return false;
         }
-        if let Some(why) = self.recent_leader_evidence(cx)
+        if let Some(evidence) = self.recent_leader_evidence(cx)
             && !cx.config().has(Flaw::PreVoteWhileLed)
         {
-            cx.fire(Rule::RefusePreVoteLed, || why.describe(me));
+            match evidence {
+                LeaderEvidence::IsLeader => fire!(cx, RefusePreVoteLed::IsLeader),
+                LeaderEvidence::RecentContact { since, min_timeout } => {
+                    fire!(cx, RefusePreVoteLed::RecentContact, since, min_timeout)
+                }
+                LeaderEvidence::RecentRestart { since, min_timeout } => {
+                    fire!(cx, RefusePreVoteLed::RecentRestart, since, min_timeout)
+                }
+            }
             return false;
         }
-        let mine = self.disk.log.last();
-        if !is_up_to_date(request.last_log_entry, mine) {
-            cx.fire(Rule::RefusePreVoteLogBehind, || {
-                let (theirs, mine) = (request.last_log_entry.describe_end(), mine.describe_end());
-                format!("{from}'s log is behind (it {theirs}, and {me}'s {mine})")
-            });
+        let (theirs, mine) = (request.last_log_entry, self.disk.log.last());
+        if !is_up_to_date(theirs, mine) {
+            fire!(
+                cx,
+                RefusePreVoteLogBehind,
+                from,
+                their_log_end = theirs.describe_end(),
+                log_end = mine.describe_end()
+            );
             return false;
         }
-        cx.fire(Rule::GrantPreVote, || {
-            let (theirs, mine) = (request.last_log_entry.describe_end(), mine.describe_end());
-            format!("{me} hears no leader; {from}'s log {theirs}, and {me}'s {mine}")
-        });
+        fire!(
+            cx,
+            GrantPreVote,
+            from,
+            their_log_end = theirs.describe_end(),
+            log_end = mine.describe_end()
+        );
         true
     }
 
@@ -69,15 +84,16 @@ impl Server {
         match &mut self.role {
             Role::PreCandidate { votes } if reply.granted && reply.next_term == next => {
                 votes.insert(from);
-                let votes = *votes;
                 fire!(cx, CountPreVote, votes, next);
                 self.count_pre_votes(cx);
             }
             role => {
                 let role = role.name();
                 match reply.granted {
-                    true => fire!(cx, IgnorePreVote, role, next, next_term = reply.next_term),
-                    false => fire!(cx, IgnorePreVote::Case2, from, next_term = reply.next_term),
+                    true => {
+                        fire!(cx, IgnorePreVote::Stale, role, next, asked_term = reply.next_term)
+                    }
+                    false => fire!(cx, IgnorePreVote::Refused, from, asked_term = reply.next_term),
                 }
             }
         }

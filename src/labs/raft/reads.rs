@@ -12,7 +12,7 @@ use super::kv::{Answer, Key, RequestId};
 use super::log::Index;
 use super::message::{ClientReply, Msg, Outcome};
 use super::node::{Node, Role, Server};
-use super::rules::{Rule, reasons};
+use super::rules::reasons;
 use super::variants::Flaw;
 
 /// A read that is waiting for its reply.
@@ -33,8 +33,7 @@ impl Server {
         let Role::Leader { extensions, .. } = &mut self.role else { return };
         extensions.pending_reads.retain(|read| read.request.client != request.client);
         if !self.knows_commit_index(cx) {
-            let term = self.disk.term;
-            fire!(cx, ReadWaits, term, request);
+            fire!(cx, ReadWaits, term = self.disk.term, request);
             return self.defer_read(PendingRead { request, key, barrier: None });
         }
         self.begin_read(PendingRead { request, key, barrier: None }, cx);
@@ -47,19 +46,11 @@ impl Server {
             match self.lease_until() {
                 Some(until) if now < until => {
                     self.lease_read_count += 1;
-                    cx.fire(Rule::AnswerByLease, || {
-                        let left = until.since(now);
-                        format!(
-                            "no other leader can be elected for another {left} ({})",
-                            read.request
-                        )
-                    });
+                    fire!(cx, AnswerByLease, remaining = until.since(now), request = read.request);
                     return self.answer_read(read, cx);
                 }
-                lease => match lease {
-                    Some(until) => fire!(cx, LeaseOver, until = now.since(until)),
-                    None => fire!(cx, LeaseOver::Case2),
-                },
+                Some(until) => fire!(cx, LeaseOver, elapsed = now.since(until)),
+                None => fire!(cx, LeaseOver::NoLease),
             }
         }
         let Role::Leader { extensions, .. } = &self.role else { return };

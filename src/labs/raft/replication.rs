@@ -2,15 +2,15 @@
 
 use faultline_kit::detection::watch::Watch;
 use faultline_kit::fire;
-use faultline_sim::{Cx, NodeId, append, exactly, text};
+use faultline_sim::{Cx, NodeId, exactly};
 
-use super::log::{Entry, Index, Log, Payload, Position, Term};
+use super::log::{Entry, Index, Payload, Position, Term};
 use super::message::{
     AppendEntries, AppendEntriesReply, AppendOutcome, Conflict, ConflictHint, Msg,
 };
 use super::node::{Durable, LeaderExtensions, Node, Progress, Role, Server, ServerSet, Timer};
-use super::rules::{Rule, reasons};
-use super::text::EntryRange;
+use super::rules::reasons;
+use super::text::{EntryRange, describe_entries};
 use super::variants::Flaw;
 
 // ---- the leader ----
@@ -28,8 +28,7 @@ impl Server {
     }
 
     pub(super) fn send_heartbeats(&mut self, cx: &mut Cx<'_, Node>) {
-        let term = self.disk.term;
-        fire!(cx, SendHeartbeats, term);
+        fire!(cx, SendHeartbeats, term = self.disk.term);
         self.send_to_all(cx);
         cx.set_timer(Timer::Heartbeat, exactly(cx.config().heartbeat));
     }
@@ -37,19 +36,12 @@ impl Server {
     /// Appends an entry to the leader's log and sends it to the followers (Figure 2, leaders: "append entry to local
     /// log").
     pub(super) fn replicate(&mut self, entry: Entry, cx: &mut Cx<'_, Node>) {
-        let last = self.disk.log.last_index();
-        let is_command = |entry: &Entry| matches!(entry.payload, Payload::Command { .. });
-        if cx.config().has(Flaw::OverwritesOwnLog)
-            && last > self.commit_index
-            && is_command(&entry)
-            && self.disk.log.get(last).is_some_and(|old| is_command(&old))
-        {
-            self.disk.log.truncate(last.prev());
+        if cx.config().has(Flaw::OverwritesOwnLog) {
+            self.overwrite_last_command(&entry);
         }
         self.disk.log.push(entry);
         self.save(cx);
-        let last = self.disk.log.last_index();
-        fire!(cx, SendEntries, last);
+        fire!(cx, SendEntries, last = self.disk.log.last_index());
         self.begin_round(cx);
         let Role::Leader { followers, extensions } = &mut self.role else { return };
         for follower in followers {
@@ -58,7 +50,13 @@ impl Server {
             } else if has_window_space(follower, cx) {
                 send_append(follower, extensions, &self.disk, self.commit_index, cx);
             } else {
-                report_full_window(follower, cx);
+                fire!(
+                    cx,
+                    WindowFull,
+                    to = follower.id,
+                    first = follower.match_index.next(),
+                    window = cx.config().window
+                );
             }
         }
         self.commit_if_sole_voter(cx);
@@ -117,8 +115,7 @@ impl Server {
             }
             (Some(progress), AppendOutcome::Matches(_)) => {
                 progress.is_probing = false;
-                let matched = progress.match_index;
-                fire!(cx, ConfirmMatch, from, matched);
+                fire!(cx, ConfirmMatch, from, matched = progress.match_index);
             }
             (Some(progress), AppendOutcome::Conflict(conflict))
                 if is_current_rejection(progress, conflict, cx) =>
@@ -126,11 +123,10 @@ impl Server {
                 self.decrement_next_index(from, conflict, cx);
             }
             (Some(progress), AppendOutcome::Conflict(Conflict { prev_index: prev, .. })) => {
-                let next = progress.next_index;
-                fire!(cx, IgnoreReply, prev, from, next);
+                fire!(cx, IgnoreReply::OldIndex, prev, from, next = progress.next_index);
             }
             (None, _) | (Some(_), AppendOutcome::StaleTerm) => {
-                fire!(cx, IgnoreReply::Case2, role, term, other_term = reply.term)
+                fire!(cx, IgnoreReply::Stale, role, term, their_term = reply.term)
             }
         }
     }
@@ -157,8 +153,8 @@ impl Server {
         match conflict.hint {
             None => fire!(cx, BackUp, from, prev, old, next),
             Some(ConflictHint { term, first_index: first }) => match term {
-                None => fire!(cx, FollowHint, from, first, old, next),
-                Some(term) => fire!(cx, FollowHint::Case2, from, prev, term, old, next),
+                None => fire!(cx, FollowHint::ShortLog, from, first, old, next),
+                Some(term) => fire!(cx, FollowHint::OtherTerm, from, prev, term, old, next),
             },
         }
         if needs_snapshot(progress, &self.disk) {
@@ -181,7 +177,7 @@ impl Server {
             return;
         }
         let next = progress.next_index;
-        fire!(cx, SendEntries::Case2, to, last = EntryRange(next, last));
+        fire!(cx, SendEntries::Missing, to, entries = EntryRange(next, last));
         send_append(progress, extensions, &self.disk, self.commit_index, cx);
         // With pipelining, send as many messages as the window allows.
         while is_pipelining(progress, cx)
@@ -202,42 +198,39 @@ impl Server {
         let replicated = self.majority_match_index(quorum, cx);
         let term = self.disk.term;
         if replicated <= self.commit_index {
-            cx.fire(Rule::WaitForMajority, || {
-                let (holders, all) = (self.count_replicas(acked), self.members.all_voters().len());
-                let mut why = text!("entry ", acked, " is on ", holders, " of ", all, " servers");
-                match self.members.is_joint() {
-                    true => append!(&mut why, "; ", self.members.describe_quorum()),
-                    false => append!(&mut why, " and needs ", quorum),
-                }
-                why
-            });
+            match self.members.is_joint() {
+                false => fire!(
+                    cx,
+                    WaitForMajority,
+                    acked,
+                    holders = self.count_replicas(acked),
+                    all = self.members.all_voters().len(),
+                    quorum
+                ),
+                true => fire!(
+                    cx,
+                    WaitForMajority::Joint,
+                    acked,
+                    holders = self.count_replicas(acked),
+                    all = self.members.all_voters().len(),
+                    quorums = self.members.describe_quorum()
+                ),
+            }
             return;
         }
         let entry_term = self.disk.log.term(replicated);
         if entry_term != Some(term) && !cx.config().has(Flaw::CountOldTerms) {
-            cx.fire(Rule::HoldOldTerm, || {
-                let entry_term = entry_term.unwrap_or_default();
-                format!(
-                    "entry {replicated} is on a majority, but is from term {entry_term}, not the current term {term}"
-                )
-            });
+            fire!(cx, HoldOldTerm, replicated, entry_term = entry_term.unwrap_or_default(), term);
             return;
         }
-        cx.fire(Rule::Commit, || {
-            let (holders, all) = (self.count_replicas(replicated), self.members.all_voters().len());
-            let entry_term = entry_term.unwrap_or_default();
-            text!(
-                "entry ",
-                replicated,
-                " of term ",
-                entry_term,
-                " is on ",
-                holders,
-                " of ",
-                all,
-                " servers"
-            )
-        });
+        fire!(
+            cx,
+            Commit,
+            replicated,
+            entry_term = entry_term.unwrap_or_default(),
+            holders = self.count_replicas(replicated),
+            all = self.members.all_voters().len()
+        );
         self.commit_to(replicated, cx);
         self.begin_deferred_reads(cx);
         self.after_members_committed(cx);
@@ -251,18 +244,12 @@ impl Server {
         }
     }
 
-    /// Returns the highest index stored on a majority. With an injected bug that miscounts the majority, returns the
-    /// highest index stored on `quorum` servers instead.
+    /// Returns the highest index stored on a majority.
     fn majority_match_index(&self, quorum: u32, cx: &Cx<'_, Node>) -> Index {
-        let last = self.disk.log.last_index();
-        if !matches!(cx.config().flaw, Some(Flaw::MajorityOfTheLiving | Flaw::LearnersCount)) {
-            return self.quorum_value(cx, last, |follower| follower.match_index);
+        if matches!(cx.config().flaw, Some(Flaw::MajorityOfTheLiving | Flaw::LearnersCount)) {
+            return self.highest_index_on_any(quorum);
         }
-        let Role::Leader { followers, .. } = &self.role else { return Index(0) };
-        let mut held: Vec<Index> = followers.iter().map(|follower| follower.match_index).collect();
-        held.push(last);
-        held.sort();
-        held[held.len().saturating_sub(quorum as usize)]
+        self.quorum_value(cx, self.disk.log.last_index(), |follower| follower.match_index)
     }
 
     /// Returns a follower's match index.
@@ -324,12 +311,6 @@ fn window_space(to: &Progress, cx: &Cx<'_, Node>) -> u64 {
 /// Returns whether new entries may be sent now. Always true without pipelining.
 fn has_window_space(to: &Progress, cx: &Cx<'_, Node>) -> bool {
     !is_pipelining(to, cx) || window_space(to, cx) > 0
-}
-
-fn report_full_window(to: &Progress, cx: &mut Cx<'_, Node>) {
-    let id = to.id;
-    let first = to.match_index.next();
-    fire!(cx, WindowFull, id, first, window = cx.config().window);
 }
 
 /// Returns whether a rejection is current. A current rejection refers to the last message sent or, with pipelining, to
@@ -446,9 +427,9 @@ impl Server {
             return None;
         }
         match term {
-            None => fire!(cx, RefuseGap, prev, describe_end = log.last().describe_end()),
+            None => fire!(cx, RefuseGap::Missing, prev, log_end = log.last().describe_end()),
             Some(term) => {
-                fire!(cx, RefuseGap::Case2, term, index = prev.index, other_term = prev.term)
+                fire!(cx, RefuseGap::OtherTerm, term, index = prev.index, their_term = prev.term)
             }
         }
         let hint = cx.config().conflict_hint.then(|| ConflictHint {
@@ -468,10 +449,7 @@ impl Server {
     ) -> Index {
         let last_new = Index(request.prev.index.0 + request.entries.len());
         if request.entries.is_empty() {
-            cx.fire(Rule::HeartbeatHeard, || {
-                let term = request.term;
-                text!(from, " leads term ", term, ", and the logs match up to entry ", last_new)
-            });
+            fire!(cx, HeartbeatHeard, from, term = request.term, last_new);
         } else {
             self.append_new_entries(request, cx);
         }
@@ -482,13 +460,10 @@ impl Server {
     /// "If an existing entry conflicts with a new one (same index but different terms), delete the
     /// existing entry and all that follow it. Append any new entries not already in the log."
     fn append_new_entries(&mut self, request: &AppendEntries, cx: &mut Cx<'_, Node>) {
-        let before = self.disk.log.last_index();
-        let log = &mut self.disk.log;
-        if cx.config().has(Flaw::TruncateAlways) && request.prev.index < before {
-            let kept = request.prev.index;
-            fire!(cx, TruncateConflict, kept);
-            log.truncate(kept);
+        if cx.config().has(Flaw::TruncateAlways) {
+            self.truncate_without_conflict(request.prev.index, cx);
         }
+        let log = &mut self.disk.log;
         let mut first_new = None;
         let mut pushed_members = false;
         let base = log.compacted_index();
@@ -496,10 +471,14 @@ impl Server {
             match log.term(index) {
                 Some(term) if term == entry.term => continue,
                 Some(term) => {
-                    cx.fire(Rule::TruncateConflict, || {
-                        let (lost, new) = (describe_entries(log, index), entry.term);
-                        format!("the leader does not have {lost}; its entry {index} is of term {new}, not {term}")
-                    });
+                    fire!(
+                        cx,
+                        TruncateConflict,
+                        lost = describe_entries(log, index),
+                        index,
+                        their_term = entry.term,
+                        term
+                    );
                     log.truncate(index.prev());
                 }
                 None => {}
@@ -517,17 +496,20 @@ impl Server {
         }
         match first_new {
             Some(first) => {
-                cx.fire(Rule::AppendEntries, || {
-                    let are = if first == last { "is" } else { "are" };
-                    text!(EntryRange(first, last), " ", are, " new to its log")
-                });
+                match first == last {
+                    true => fire!(cx, AppendEntries::One, first),
+                    false => fire!(cx, AppendEntries::Several, first, last),
+                }
                 self.save(cx);
             }
-            None => cx.fire(Rule::AlreadyThere, || {
-                let first = request.prev.index.next();
-                let last_new = Index(request.prev.index.0 + request.entries.len());
-                text!("its log has ", EntryRange(first, last_new), " already")
-            }),
+            None => fire!(
+                cx,
+                AlreadyThere,
+                entries = EntryRange(
+                    request.prev.index.next(),
+                    Index(request.prev.index.0 + request.entries.len())
+                )
+            ),
         }
     }
 
@@ -545,13 +527,4 @@ impl Server {
             self.commit_to(commit, cx);
         }
     }
-}
-
-/// Describes the entries from `first` on, with the contents of the first three: `entries 2 to 3 (put x 2, put x 3)`.
-fn describe_entries(log: &Log, first: Index) -> String {
-    let last = log.last_index();
-    let shown: Vec<String> =
-        log.entries(first, 3).iter().map(|(_, entry)| entry.payload.to_string()).collect();
-    let more = if last.0 > first.0 + 2 { ", …" } else { "" };
-    format!("{} ({}{more})", text!(EntryRange(first, last)), shown.join(", "))
 }

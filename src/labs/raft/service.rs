@@ -1,7 +1,7 @@
 //! Client requests on a server: accepting commands, applying committed entries, and replying (Raft §5.3, §8).
 
 use faultline_kit::fire;
-use faultline_sim::{Cx, NodeId, text};
+use faultline_sim::{Cx, NodeId};
 
 use super::config::Reads;
 use super::kv::{Answer, Command, RequestId, RequestStatus};
@@ -101,7 +101,7 @@ impl Server {
         let (role, term) = (self.role.name(), self.disk.term);
         match self.leader {
             Some(leader) => fire!(cx, RefuseNotLeader, role, term, leader),
-            None => fire!(cx, RefuseNotLeader::Case2, role, term),
+            None => fire!(cx, RefuseNotLeader::NoLeader, role, term),
         }
     }
 
@@ -112,8 +112,7 @@ impl Server {
         cx: &mut Cx<'_, Node>,
     ) {
         let term = self.disk.term;
-        let index = self.disk.log.last_index().next();
-        fire!(cx, AcceptCommand, command, index, term);
+        fire!(cx, AcceptCommand, command, index = self.disk.log.last_index().next(), term);
         self.replicate(Entry { term, payload: Payload::Command { command, request } }, cx);
     }
 
@@ -134,15 +133,15 @@ impl Server {
         let (command, request) = match entry.payload {
             Payload::Command { command, request } => (command, request),
             Payload::Members(members) => {
-                return fire!(cx, Apply, index, members);
+                return fire!(cx, Apply::Members, index, members);
             }
             Payload::Record(record) => {
-                fire!(cx, Apply::Case2, index, record);
+                fire!(cx, Apply::Record, index, record);
                 self.store.insert_record(record);
                 return self.apply_job_record(record, cx);
             }
             Payload::NoOp => {
-                return fire!(cx, Apply::Case3, index);
+                return fire!(cx, Apply::NoOp, index);
             }
         };
         let known = match request {
@@ -154,7 +153,7 @@ impl Server {
         let outcome = match known {
             RequestStatus::New => {
                 let answer = self.store.execute(command, request);
-                fire!(cx, Apply::Case4, index, command, answer);
+                fire!(cx, Apply, index, command, answer);
                 Outcome::Done(answer)
             }
             RequestStatus::Done(answer) => {
@@ -162,7 +161,7 @@ impl Server {
                 Outcome::Done(answer)
             }
             RequestStatus::Outdated { newest } => {
-                return fire!(cx, SkipRepeat::Case2, index, command, newest);
+                return fire!(cx, SkipRepeat::Outdated, index, command, newest);
             }
         };
         if let (Some(RequestId { client, number }), true) = (request, self.is_leader()) {

@@ -13,7 +13,7 @@ use super::membership::Membership;
 use super::message::{InstallSnapshot, InstallSnapshotReply, Msg, SnapshotProgress};
 use super::node::{Node, Role, Server};
 use super::replication::LeaderMessageReaction;
-use super::rules::{Rule, reasons};
+use super::rules::reasons;
 use super::variants::Flaw;
 
 /// The state machine at a log index. It replaces all entries up to that index.
@@ -109,12 +109,7 @@ impl Server {
         let data: Vec<SnapshotItem> =
             items.take(cx.config().chunk_items as usize).copied().collect();
         let (last, total) = (snapshot.last_included, snapshot.items.len() as u32);
-        cx.fire(Rule::SendChunk, || {
-            let end = offset + data.len() as u32;
-            format!(
-                "{to} lacks entries that are only in the snapshot up to {last}; {end} of {total} items"
-            )
-        });
+        fire!(cx, SendChunk, to, last, sent = offset + data.len() as u32, total);
         let Snapshot { fingerprint, members, .. } = **snapshot;
         let chunk = InstallSnapshot {
             term,
@@ -141,11 +136,11 @@ impl Server {
         }
         let role = self.role.name();
         let Role::Leader { followers, .. } = &mut self.role else {
-            return fire!(cx, IgnoreReply::Case3, role, term);
+            return fire!(cx, IgnoreReply::NotLeader, role, term);
         };
         let follower = followers.iter_mut().find(|follower| follower.id == from);
         let Some(follower) = follower.filter(|_| reply.term == term) else {
-            return fire!(cx, IgnoreReply::Case4, term = reply.term);
+            return fire!(cx, IgnoreReply::OldTerm, term = reply.term);
         };
         let known = follower
             .outgoing_snapshot
@@ -162,8 +157,7 @@ impl Server {
                     follower.outgoing_snapshot = None;
                 }
                 follower.last_sent = follower.last_sent.max(follower.match_index);
-                let matched = follower.match_index;
-                fire!(cx, SnapshotArrived, from, matched);
+                fire!(cx, SnapshotArrived, from, matched = follower.match_index);
                 self.send_unsent_entries(from, cx);
                 self.advance_commit(self.match_index(from), cx);
                 self.advance_transfer(cx);
@@ -179,8 +173,8 @@ impl Server {
                 self.send_snapshot_chunk(from, cx);
             }
             (SnapshotProgress::Items(count), known) => match known {
-                Some(_) => fire!(cx, IgnoreReply::Case5, from, count),
-                None => fire!(cx, IgnoreReply::Case6, from),
+                Some(_) => fire!(cx, IgnoreReply::KnownChunk, from, count),
+                None => fire!(cx, IgnoreReply::OldSnapshot, from),
             },
         }
     }
@@ -220,8 +214,7 @@ impl Server {
     fn accept_chunk(&mut self, chunk: &InstallSnapshot, cx: &mut Cx<'_, Node>) -> SnapshotProgress {
         let InstallSnapshot { term, last_included: last, offset, total_items: total, .. } = *chunk;
         if last.index <= self.commit_index {
-            let commit = self.commit_index;
-            fire!(cx, SnapshotKnown, last, commit);
+            fire!(cx, SnapshotKnown, last, commit = self.commit_index);
             return SnapshotProgress::All;
         }
         // "Create new snapshot file if first chunk (offset is 0)", unless this snapshot or a newer one is already
@@ -241,12 +234,12 @@ impl Server {
         let Some(incoming) =
             self.incoming_snapshot.as_mut().filter(|incoming| incoming.last_included == last)
         else {
-            fire!(cx, RefuseChunk, last);
+            fire!(cx, RefuseChunk::NoBeginning, last);
             return SnapshotProgress::Items(0);
         };
         let count = incoming.items.len() as u32;
         if offset != count && !cx.config().has(Flaw::ChunksInAnyOrder) {
-            fire!(cx, RefuseChunk::Case2, count, offset = offset + 1);
+            fire!(cx, RefuseChunk::OutOfOrder, count, offset = offset + 1);
             return SnapshotProgress::Items(count);
         }
         incoming.items.extend_from_slice(&chunk.data);
@@ -268,8 +261,8 @@ impl Server {
         let keeps = self.disk.log.term(last.index) == Some(last.term);
         let end = self.disk.log.last_index();
         match keeps {
-            true => fire!(cx, InstallSnapshot, last),
-            false => fire!(cx, InstallSnapshot::Case2, last, end),
+            true => fire!(cx, InstallSnapshot::Prefix, last),
+            false => fire!(cx, InstallSnapshot::WholeLog, last, end),
         }
         if keeps {
             self.disk.log.compact(last.index);

@@ -6,7 +6,7 @@ use faultline_sim::text::{Text, append_display};
 use faultline_sim::{append, text};
 
 use super::kv::{Answer, Command, Key, RequestNumber};
-use super::log::{Index, Payload, Position, Term};
+use super::log::{Index, Log, Payload, Position, Term};
 use super::membership::Membership;
 use super::message::{AppendEntries, AppendOutcome, Conflict, ConflictHint, Outcome};
 
@@ -22,8 +22,6 @@ macro_rules! display {
 }
 
 display!(
-    Term,
-    Index,
     RequestNumber,
     Key,
     Position,
@@ -38,8 +36,20 @@ display!(
 /// A range of entries: `entry 7` or `entries 7 to 9`.
 pub(super) struct EntryRange(pub Index, pub Index);
 
-/// The size of a configuration's quorum: `3 are needed`.
+/// The size of a configuration's quorum: `3`, or `2 of n1, n2, n3 and 2 of n1, n4, n5` during a change.
 pub(super) struct QuorumSize(pub Membership);
+
+impl fmt::Display for Term {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        self.0.fmt(f)
+    }
+}
+
+impl fmt::Display for Index {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        self.0.fmt(f)
+    }
+}
 
 impl Text for Term {
     fn append_to(&self, out: &mut String) {
@@ -75,11 +85,11 @@ impl Text for Position {
     }
 }
 
-impl Text for EntryRange {
-    fn append_to(&self, out: &mut String) {
+impl fmt::Display for EntryRange {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
-            EntryRange(first, last) if first == last => append!(out, "entry ", first),
-            EntryRange(first, last) => append!(out, "entries ", first, " to ", last),
+            EntryRange(first, last) if first == last => write!(f, "entry {first}"),
+            EntryRange(first, last) => write!(f, "entries {first} to {last}"),
         }
     }
 }
@@ -88,10 +98,10 @@ impl Text for QuorumSize {
     fn append_to(&self, out: &mut String) {
         let QuorumSize(members @ Membership { voters, outgoing_voters: outgoing, .. }) = self;
         if !members.is_joint() {
-            return append!(out, members.majority_size(), " are needed");
+            return append!(out, members.majority_size());
         }
         let (old, new) = (outgoing.len() / 2 + 1, members.majority_size());
-        append_display(out, &format_args!("{old} of {outgoing} and {new} of {voters} are needed"));
+        append_display(out, &format_args!("{old} of {outgoing} and {new} of {voters}"));
     }
 }
 
@@ -174,4 +184,13 @@ impl Text for Outcome {
             Outcome::NotLeader(None) => append!(out, "not leader; none known"),
         }
     }
+}
+
+/// Describes the entries from `first` on, with the contents of the first three: `entries 2 to 3 (put x 2, put x 3)`.
+pub(super) fn describe_entries(log: &Log, first: Index) -> String {
+    let last = log.last_index();
+    let shown: Vec<String> =
+        log.entries(first, 3).iter().map(|(_, entry)| entry.payload.to_string()).collect();
+    let more = if last.0 > first.0 + 2 { ", …" } else { "" };
+    format!("{} ({}{more})", EntryRange(first, last), shown.join(", "))
 }

@@ -8,7 +8,6 @@ use super::log::Term;
 use super::message::Msg;
 use super::node::{Node, Role, Server};
 use super::rules::reasons;
-use super::user_command::refuse_admin_command;
 use super::variants::Flaw;
 
 /// A leadership transfer in progress.
@@ -24,26 +23,23 @@ pub struct Transfer {
 
 impl Server {
     pub(super) fn on_transfer_command(&mut self, target: NodeId, cx: &mut Cx<'_, Node>) {
-        let me = cx.me();
         let Role::Leader { extensions, .. } = &self.role else { return };
         if !cx.config().transfer {
-            return refuse_admin_command(cx, || "leadership transfer is switched off".into());
+            return fire!(cx, RefuseOrder::TransferOff);
         }
         if let Some(Transfer { target, .. }) = extensions.transfer {
-            return refuse_admin_command(cx, || format!("it is already handing over to {target}"));
+            return fire!(cx, RefuseOrder::SecondTransfer, target);
         }
-        if target == me || !self.members.voters.contains(target) {
-            return refuse_admin_command(cx, || match target == me {
-                true => "it already leads".into(),
-                false => format!("{target} has no vote"),
-            });
+        if target == cx.me() {
+            return fire!(cx, RefuseOrder::AlreadyLeader);
+        }
+        if !self.members.voters.contains(target) {
+            return fire!(cx, RefuseOrder::TargetHasNoVote, target);
         }
         // Refuse during a membership change. The leader may still append a configuration entry that the target never
         // gets, and servers with that entry would not vote for the target.
         if self.is_changing_membership() {
-            return refuse_admin_command(cx, || {
-                "a membership change must be committed first".into()
-            });
+            return fire!(cx, RefuseOrder::DuringChange);
         }
         let deadline = cx.now() + cx.config().election_max;
         fire!(cx, StartTransfer, target, deadline);
@@ -103,8 +99,8 @@ impl Server {
         let has_vote = self.members.voters.contains(cx.me());
         if term < own || self.is_leader() || !has_vote {
             return match has_vote {
-                true => fire!(cx, IgnoreTimeoutNow, term, role, own),
-                false => fire!(cx, IgnoreTimeoutNow::Case2),
+                true => fire!(cx, IgnoreTimeoutNow::Stale, term, role, own),
+                false => fire!(cx, IgnoreTimeoutNow::NoVote),
             };
         }
         fire!(cx, TakeOver, from, term);

@@ -3,11 +3,12 @@
 use std::fmt;
 use std::str::FromStr;
 
+use faultline_kit::{Syntax, fire};
 use faultline_sim::{Cx, NodeId};
 
 use super::kv::Command;
 use super::node::{Node, Server, ServerSet};
-use super::rules::Rule;
+use super::rules::reasons;
 
 /// A command that the user can give to a node.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -19,35 +20,38 @@ pub enum UserCommand {
 }
 
 /// An administrative command for the leader.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Syntax)]
+#[syntax(check = check_target, besides = STORE_KEYWORDS)]
 pub enum AdminCommand {
-    /// Transfer leadership to a server: `transfer n2`.
+    /// Make the leader hand over to another server: `transfer n2` (with transfer=on).
+    #[syntax("transfer SERVER")]
     Transfer(NodeId),
-    /// Add a server as a voter once it has caught up: `add n4`.
+    /// Add a server to the cluster. It votes as soon as it has caught up (with membership).
+    #[syntax("add SERVER")]
     Add(NodeId),
-    /// Add a server as a non-voting learner: `learn n4`.
+    /// Add a server as a learner: it gets the log, but has no vote (with membership).
+    #[syntax("learn SERVER")]
     Learn(NodeId),
-    /// Remove a server: `remove n2`.
+    /// Remove a server from the cluster; it may be the leader itself (with membership).
+    #[syntax("remove SERVER")]
     Remove(NodeId),
-    /// Replace the set of voters: `voters n1 n4 n5`.
-    Voters(ServerSet),
+    /// Replace all voters at once: `voters n1 n4 n5` (with membership=joint).
+    #[syntax("voters SERVERS")]
+    Voters(ServerList),
 }
 
-impl Server {
-    /// Handles a command given directly to this server, outside any client session.
-    pub(super) fn on_command(&mut self, user_command: UserCommand, cx: &mut Cx<'_, Node>) {
-        match user_command {
-            UserCommand::Store(command) => self.on_store_command(command, cx),
-            UserCommand::AdminCommand(admin_command) => self.on_admin_command(admin_command, cx),
-        }
-    }
+/// The keywords of a store [`Command`].
+const STORE_KEYWORDS: &[&str] = &["put", "get"];
 
-    fn on_admin_command(&mut self, admin_command: AdminCommand, cx: &mut Cx<'_, Node>) {
+/// A set of servers as it is written in a command: `n1 n4 n5`.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct ServerList(pub ServerSet);
+
+impl Server {
+    pub(super) fn on_admin_command(&mut self, admin_command: AdminCommand, cx: &mut Cx<'_, Node>) {
         if !self.is_leader() {
             let (role, term) = (self.role.name(), self.disk.term);
-            return refuse_admin_command(cx, || {
-                format!("it is {role} in term {term}, not the leader")
-            });
+            return fire!(cx, RefuseOrder::NotLeader, role, term);
         }
         match admin_command {
             AdminCommand::Transfer(target) => self.on_transfer_command(target, cx),
@@ -61,23 +65,18 @@ impl Server {
     }
 }
 
-/// Reports that an administrative command is refused, with the reason.
-pub(super) fn refuse_admin_command(cx: &mut Cx<'_, Node>, why: impl FnOnce() -> String) {
-    cx.fire(Rule::RefuseOrder, why);
+impl fmt::Display for ServerList {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        f.write_str(&self.0.to_string().replace(',', ""))
+    }
 }
 
-impl fmt::Display for AdminCommand {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        match self {
-            AdminCommand::Transfer(target) => write!(f, "transfer {target}"),
-            AdminCommand::Add(server) => write!(f, "add {server}"),
-            AdminCommand::Learn(server) => write!(f, "learn {server}"),
-            AdminCommand::Remove(server) => write!(f, "remove {server}"),
-            AdminCommand::Voters(servers) => {
-                f.write_str("voters")?;
-                servers.iter().try_for_each(|server| write!(f, " {server}"))
-            }
-        }
+impl FromStr for ServerList {
+    type Err = String;
+
+    fn from_str(text: &str) -> Result<ServerList, String> {
+        let servers = text.split_whitespace().map(|word| check_server(word.parse()?));
+        servers.collect::<Result<_, _>>().map(ServerList)
     }
 }
 
@@ -85,33 +84,29 @@ impl FromStr for UserCommand {
     type Err = String;
 
     fn from_str(text: &str) -> Result<UserCommand, String> {
-        let words: Vec<&str> = text.split_whitespace().collect();
-        match words[..] {
-            ["transfer", target] => {
-                Ok(UserCommand::AdminCommand(AdminCommand::Transfer(parse_server(target)?)))
-            }
-            ["add", it] => Ok(UserCommand::AdminCommand(AdminCommand::Add(parse_server(it)?))),
-            ["learn", it] => Ok(UserCommand::AdminCommand(AdminCommand::Learn(parse_server(it)?))),
-            ["remove", it] => {
-                Ok(UserCommand::AdminCommand(AdminCommand::Remove(parse_server(it)?)))
-            }
-            ["voters", ref them @ ..] if !them.is_empty() => {
-                let them: Result<ServerSet, String> =
-                    them.iter().map(|it| parse_server(it)).collect();
-                Ok(UserCommand::AdminCommand(AdminCommand::Voters(them?)))
-            }
-            _ => text.parse().map(UserCommand::Store),
+        match text.split_whitespace().next() {
+            Some(word) if STORE_KEYWORDS.contains(&word) => text.parse().map(UserCommand::Store),
+            _ => text.parse().map(UserCommand::AdminCommand),
         }
     }
 }
 
-fn parse_server(word: &str) -> Result<NodeId, String> {
-    let server: NodeId = word.parse()?;
+fn check_target(command: &AdminCommand) -> Result<(), String> {
+    match *command {
+        AdminCommand::Transfer(server)
+        | AdminCommand::Add(server)
+        | AdminCommand::Learn(server)
+        | AdminCommand::Remove(server) => check_server(server).map(drop),
+        AdminCommand::Voters(_) => Ok(()),
+    }
+}
+
+fn check_server(server: NodeId) -> Result<NodeId, String> {
     if server.letter() != 'n' {
-        return Err(format!("`{word}` is not a server; servers are written like n3"));
+        return Err(format!("`{server}` is not a server; servers are written like n3"));
     }
     if u32::from(server.number()) > ServerSet::MAX {
-        return Err(format!("there is no `{word}`"));
+        return Err(format!("there is no `{server}`"));
     }
     Ok(server)
 }
@@ -129,6 +124,9 @@ mod tests {
             assert_eq!(admin_command.to_string(), text);
         }
         assert!("transfer c1".parse::<UserCommand>().unwrap_err().contains("not a server"));
+        for text in ["add n32", "voters", "voters n1 c1", "voters n1 n32", "remove n1 n2"] {
+            assert!(text.parse::<UserCommand>().is_err(), "{text}");
+        }
         assert!(matches!("put x 1".parse(), Ok(UserCommand::Store(_))));
     }
 }

@@ -90,7 +90,7 @@ impl Server {
             text +=
                 &format!(", but of an older term: an entry of term {} must follow", self.term());
         } else {
-            append!(&mut text, ": ", self.members.describe_quorum());
+            append!(&mut text, ": ", self.members.describe_quorum(), " are needed");
         }
         Value::Text(text)
     }

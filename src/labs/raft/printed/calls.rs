@@ -7,7 +7,7 @@ use super::super::log::{Index, Position, Term};
 use super::super::message::{AppendEntries, RequestVote, RequestVoteReply};
 use super::super::node::{LeaderExtensions, Node, Progress, Role, Timer};
 use super::message::RpcBody;
-use super::node::{PrintedServer, fire_rule, report_false_majority, send_rpc};
+use super::node::{PrintedServer, report_false_majority, send_rpc};
 use super::rules::reasons;
 
 /// State of the thread that checks the election timeout.
@@ -128,8 +128,8 @@ impl PrintedServer {
         if usize::from(votes) <= cx.peers().len() / 2 {
             let leader = self.server.leader;
             match leader {
-                Some(leader) => fire!(cx, GiveUpAtOnce, votes, leader),
-                None => fire!(cx, GiveUpAtOnce::Case2, votes),
+                Some(leader) => fire!(cx, GiveUpAtOnce::ForgetLeader, votes, leader),
+                None => fire!(cx, GiveUpAtOnce, votes),
             }
             return self.become_follower();
         }
@@ -143,8 +143,7 @@ impl PrintedServer {
 
     /// Implements the course's `become_leader`.
     fn become_leader(&mut self, votes: u8, cx: &mut Cx<'_, Node>) {
-        let term = self.server.term();
-        fire!(cx, BecomeLeader, votes, term);
+        fire!(cx, BecomeLeader, votes, term = self.server.term());
         let last = self.server.log().last_index();
         let now = cx.now();
         let unheard = |&id: &NodeId| Progress::new(id, last, now);

@@ -1,6 +1,6 @@
 //! The fields and request handlers of the course's `class RaftNode`.
 
-use faultline_kit::fire;
+use faultline_kit::{NodeRole, fire};
 use faultline_sim::{Cx, Field, NodeId, NodeView, Span, Time, exactly};
 
 use super::super::kv::{Answer, Command, RequestId};
@@ -10,10 +10,10 @@ use super::super::message::{
 };
 use super::super::node::{Durable, Node, Role, Server, ServerSet, Timer};
 use super::super::service::Admission;
-use super::super::user_command::{UserCommand, refuse_admin_command};
+use super::super::user_command::UserCommand;
 use super::calls::{ElectionThread, HeartbeatThread};
 use super::message::{Rpc, RpcBody};
-use super::rules::{Rule, reasons};
+use super::rules::reasons;
 
 /// Interval at which the election timeout is checked. The course does not specify this interval, but it must be short.
 pub const TIMEOUT_CHECK_INTERVAL: Span = Span::from_ms(1);
@@ -42,28 +42,8 @@ pub struct PrintedServer {
     next_timeout_check_at: Option<Time>,
 }
 
-impl PrintedServer {
-    pub(in super::super) fn start(cx: &mut Cx<'_, Node>) -> PrintedServer {
-        let now = cx.now();
-        let mut node = PrintedServer {
-            server: Server::new(Durable::default(), ServerSet::first_n(cx.all('n').len())),
-            election_timeout: Span::ZERO,
-            last_heartbeat: now,
-            timeout_drawn_at: now,
-            election_thread: ElectionThread::Idle,
-            heartbeat_thread: HeartbeatThread::Idle,
-            call_count: 0,
-            next_timeout_check_at: None,
-        };
-        if now > Time::ZERO {
-            fire!(cx, ForgetEverything);
-        }
-        node.reset_election_timeout(cx);
-        node.schedule_timeout_check(cx);
-        node
-    }
-
-    pub(in super::super) fn on_message(&mut self, from: NodeId, msg: Msg, cx: &mut Cx<'_, Node>) {
+impl NodeRole<Node> for PrintedServer {
+    fn on_message(&mut self, from: NodeId, msg: Msg, cx: &mut Cx<'_, Node>) {
         match msg {
             Msg::Printed(rpc) => self.on_rpc(from, rpc, cx),
             Msg::ClientRequest(request) => self.on_client_request(from, request, cx),
@@ -83,7 +63,7 @@ impl PrintedServer {
         }
     }
 
-    pub(in super::super) fn on_timer(&mut self, timer: Timer, cx: &mut Cx<'_, Node>) {
+    fn on_timer(&mut self, timer: Timer, cx: &mut Cx<'_, Node>) {
         match timer {
             Timer::Election => {
                 self.next_timeout_check_at = None;
@@ -97,6 +77,44 @@ impl PrintedServer {
             }
         }
         self.schedule_timeout_check(cx);
+    }
+
+    /// Handles a command given directly to this server. No reply is sent.
+    fn on_command(&mut self, user_command: UserCommand, cx: &mut Cx<'_, Node>) {
+        let command = match user_command {
+            UserCommand::Store(command) => command,
+            UserCommand::AdminCommand(_) => {
+                use crate::rules::reasons;
+                return fire!(cx, RefuseOrder::AsPrinted);
+            }
+        };
+        match command {
+            _ if !self.server.is_leader() => self.server.refuse_not_leader(cx),
+            Command::Put { .. } => self.append_command(command, None, cx),
+            Command::Get { .. } => self.report_read(cx),
+        }
+    }
+}
+
+impl PrintedServer {
+    pub(in super::super) fn start(cx: &mut Cx<'_, Node>) -> PrintedServer {
+        let now = cx.now();
+        let mut node = PrintedServer {
+            server: Server::new(Durable::default(), ServerSet::first_n(cx.all('n').len())),
+            election_timeout: Span::ZERO,
+            last_heartbeat: now,
+            timeout_drawn_at: now,
+            election_thread: ElectionThread::Idle,
+            heartbeat_thread: HeartbeatThread::Idle,
+            call_count: 0,
+            next_timeout_check_at: None,
+        };
+        if now > Time::ZERO {
+            fire!(cx, ForgetEverything);
+        }
+        node.reset_election_timeout(cx);
+        node.schedule_timeout_check(cx);
+        node
     }
 
     fn on_rpc(&mut self, from: NodeId, Rpc { call_id: call, body }: Rpc, cx: &mut Cx<'_, Node>) {
@@ -141,14 +159,14 @@ impl PrintedServer {
             self.report_timeout_not_restarted(cx);
         } else {
             match other {
-                _ if term < own => fire!(cx, RefuseVote, candidate, term, own),
-                Some(other) => fire!(cx, RefuseVote::Case2, other, term),
+                _ if term < own => fire!(cx, RefuseVote::StaleTerm, candidate, term, own),
+                Some(other) => fire!(cx, RefuseVote::AlreadyVoted, other, term),
                 None => fire!(
                     cx,
-                    RefuseVote::Case3,
+                    RefuseVote::LogBehind,
                     candidate,
-                    describe_end = last.describe_end(),
-                    other_describe_end = mine.describe_end()
+                    their_log_end = last.describe_end(),
+                    log_end = mine.describe_end()
                 ),
             }
         }
@@ -180,7 +198,7 @@ impl PrintedServer {
         let (prev, entries) = (request.prev, request.entries.len());
         if entries > 0 || self.server.log().term(prev.index) != Some(prev.term) {
             let mine = self.server.log().last();
-            fire!(cx, AcknowledgeUnread, entries, prev, describe_end = mine.describe_end());
+            fire!(cx, AcknowledgeUnread, entries, prev, log_end = mine.describe_end());
         }
         true
     }
@@ -204,27 +222,6 @@ impl PrintedServer {
         cx.send(client, Msg::ClientReply(ClientReply { number, outcome }));
     }
 
-    /// Handles a command given directly to this server. No reply is sent.
-    pub(in super::super) fn on_command(
-        &mut self,
-        user_command: UserCommand,
-        cx: &mut Cx<'_, Node>,
-    ) {
-        let command = match user_command {
-            UserCommand::Store(command) => command,
-            UserCommand::AdminCommand(_) => {
-                return refuse_admin_command(cx, || {
-                    "the course's code has no such commands".into()
-                });
-            }
-        };
-        match command {
-            _ if !self.server.is_leader() => self.server.refuse_not_leader(cx),
-            Command::Put { .. } => self.append_command(command, None, cx),
-            Command::Get { .. } => self.report_read(cx),
-        }
-    }
-
     fn append_command(
         &mut self,
         command: Command,
@@ -234,8 +231,7 @@ impl PrintedServer {
         let term = self.server.term();
         let log = &mut self.server.disk.log;
         log.push(Entry { term, payload: Payload::Command { command, request } });
-        let index = log.last_index();
-        fire!(cx, AppendCommand, command, index, term);
+        fire!(cx, AppendCommand, command, index = log.last_index(), term);
     }
 
     /// Commits the entries that a majority has acknowledged (the course's "commits when majority acknowledges"). The
@@ -283,8 +279,7 @@ impl PrintedServer {
     }
 
     fn update_term(&mut self, term: Term, cx: &mut Cx<'_, Node>) {
-        let own = self.server.term();
-        fire!(cx, UpdateTerm, term, own);
+        fire!(cx, UpdateTerm, term, own = self.server.term());
         self.server.disk.term = term;
         self.server.disk.voted_for = None;
     }
@@ -346,8 +341,7 @@ impl PrintedServer {
     }
 
     fn report_read(&self, cx: &mut Cx<'_, Node>) {
-        let commit = self.server.commit_index;
-        fire!(cx, ReadLocally, commit);
+        fire!(cx, ReadLocally, commit = self.server.commit_index);
     }
 }
 
@@ -363,10 +357,6 @@ pub(super) fn report_false_majority(nodes: usize, cx: &mut Cx<'_, Node>) {
     if nodes * 2 <= all {
         fire!(cx, HalfIsEnough, nodes, all);
     }
-}
-
-pub(super) fn fire_rule(cx: &mut Cx<'_, Node>, rule: Rule, because: impl FnOnce() -> String) {
-    cx.fire(super::super::rules::Rule::Printed(rule), because);
 }
 
 pub(super) fn send_rpc(cx: &mut Cx<'_, Node>, to: NodeId, call: u64, body: RpcBody) {
