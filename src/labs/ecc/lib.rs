@@ -89,7 +89,7 @@ mod tests;
 mod variants;
 mod view;
 
-use faultline_kit::{Definition, Lab, Promise, Recipients, Run, Running, Scenario, Setup};
+use faultline_kit::{Lab, Promise, Recipients, Run, Running, Scenario, Setup};
 use faultline_sim::{Roster, World};
 
 use config::Config;
@@ -116,24 +116,8 @@ pub static LAB: Lab = Lab {
         Promise::new("Make a client accept a wrong value", "nobody-misled").with_actions(&["flip"])
     ],
     selectors: spec::SELECTORS,
-    commands: &[
-        Definition { name: "read RECORD", means: "Read this record now." },
-        Definition { name: "write RECORD VALUE", means: "Write this record now." },
-        Definition { name: "scrub", means: "Check all records now and correct single wrong bits." },
-    ],
-    faults: &[
-        Definition { name: "flip RECORD BIT", means: "A bit of this record is flipped." },
-        Definition { name: "lose-write", means: "The next write is confirmed but never executed." },
-        Definition {
-            name: "misplace-write",
-            means: "The next write goes to the record after the intended one.",
-        },
-        Definition {
-            name: "tamper RECORD VALUE",
-            means: "An attacker writes a value into this record, with matching checks if they need \
-                    no key.",
-        },
-    ],
+    commands: message::Command::DEFINITIONS,
+    faults: message::Fault::DEFINITIONS,
     targets: &[
         Recipients::with_letter('c', &["read", "write"]),
         Recipients::with_letter('s', &["scrub", "flip", "lose-write", "misplace-write", "tamper"]),

@@ -1,9 +1,9 @@
 //! Messages, timers, commands and faults.
 
 use std::fmt;
-use std::str::FromStr;
 
-use faultline_kit::records::{Answer, ClientTimer, Request, parse_request};
+use faultline_kit::Syntax;
+use faultline_kit::records::{Answer, ClientTimer, Request};
 use faultline_sim::Message;
 
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
@@ -65,63 +65,29 @@ impl From<ClientTimer> for Timer {
 }
 
 /// Commands for the client and the server.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Syntax)]
 pub enum Command {
-    /// Makes the client read or write a record.
-    Ask(Request),
-    /// Makes the server scrub all records now.
+    /// Read this record now.
+    #[syntax("read RECORD")]
+    Read(u8),
+    /// Write this record now.
+    #[syntax("write RECORD VALUE")]
+    Write(u8, u64),
+    /// Check all records now and correct single wrong bits.
     Scrub,
 }
 
-impl FromStr for Command {
-    type Err = String;
-
-    fn from_str(text: &str) -> Result<Command, String> {
-        if text == "scrub" {
-            return Ok(Command::Scrub);
-        }
-        parse_request(text).map(Command::Ask).ok_or_else(|| {
-            format!(
-                "there is no command `{text}`; the client accepts `read 1` and `write 1 6`, the \
-                 server `scrub`"
-            )
-        })
-    }
-}
-
 /// Faults of the server's memory.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Syntax)]
 pub enum Fault {
-    /// Flips one bit, given the record and the bit's position.
+    /// A bit of this record is flipped.
+    #[syntax("flip RECORD BIT")]
     Flip(u8, usize),
-    /// The next write is confirmed but not performed.
+    /// The next write is confirmed but never executed.
     LoseWrite,
-    /// The next write goes to the record that follows the intended record.
+    /// The next write goes to the record after the intended one.
     MisplaceWrite,
-    /// An attacker writes this value into a record, with the best checksum that can be made without the key.
+    /// An attacker writes a value into this record, with matching checks if they need no key.
+    #[syntax("tamper RECORD VALUE")]
     Tamper(u8, u64),
-}
-
-impl FromStr for Fault {
-    type Err = String;
-
-    fn from_str(text: &str) -> Result<Fault, String> {
-        let fault = match text.split_whitespace().collect::<Vec<_>>()[..] {
-            ["flip", record, bit] => {
-                record.parse().ok().zip(bit.parse().ok()).map(|it| Fault::Flip(it.0, it.1))
-            }
-            ["tamper", record, value] => {
-                record.parse().ok().zip(value.parse().ok()).map(|it| Fault::Tamper(it.0, it.1))
-            }
-            ["lose-write"] => Some(Fault::LoseWrite),
-            ["misplace-write"] => Some(Fault::MisplaceWrite),
-            _ => None,
-        };
-        fault.ok_or_else(|| {
-            format!(
-                "this lab has no fault `{text}`; it has `flip 1 5` (record, bit), `tamper 1 13` (record, \
-                 value), `lose-write` and `misplace-write`"
-            )
-        })
-    }
 }

@@ -2,7 +2,8 @@
 
 use std::rc::Rc;
 
-use faultline_kit::records::{Client, ClientSettings, Memory, RecordProtocol};
+use faultline_kit::records::{Client, ClientSettings, Memory, RecordProtocol, Request};
+use faultline_kit::{NodeRole, roles};
 use faultline_sim::{Cx, LinkSettings, NodeId, NodeView, Panel, Protocol};
 
 use super::config::Config;
@@ -41,6 +42,28 @@ impl RecordProtocol for Node {
     }
 }
 
+impl NodeRole<Node> for Client {
+    fn on_message(&mut self, _: NodeId, msg: Msg, cx: &mut Cx<'_, Node>) {
+        let Msg::Answer(answer) = msg else { panic!("a client receives only answers") };
+        self.on_answer(answer, cx);
+    }
+
+    fn on_timer(&mut self, timer: Timer, cx: &mut Cx<'_, Node>) {
+        let Timer::Client(timer) = timer else { panic!("a client has no timer {timer}") };
+        Client::on_timer(self, timer, cx);
+    }
+
+    fn on_command(&mut self, command: Command, cx: &mut Cx<'_, Node>) {
+        // The client assigns the sequence number.
+        let request = match command {
+            Command::Read(record) => Request::Read { record, number: 0 },
+            Command::Write(record, value) => Request::Write { record, number: 0, value },
+            Command::Scrub => panic!("only the server scrubs"),
+        };
+        Client::on_command(self, request, cx);
+    }
+}
+
 impl Protocol for Node {
     type Config = Config;
     type Msg = Msg;
@@ -61,48 +84,12 @@ impl Protocol for Node {
         }
     }
 
-    fn on_message(&mut self, from: NodeId, msg: Msg, cx: &mut Cx<'_, Node>) {
-        match (self, msg) {
-            (Node::Server(server), Msg::Ask(request)) => server.on_request(from, request, cx),
-            (Node::Client(client), Msg::Answer(answer)) => client.on_answer(answer, cx),
-            (Node::Server(_), Msg::Answer(_)) | (Node::Client(_), Msg::Ask(_)) => {
-                panic!("clients send only requests, and servers only replies")
-            }
-        }
-    }
-
-    fn on_timer(&mut self, timer: Timer, cx: &mut Cx<'_, Node>) {
-        match (self, timer) {
-            (Node::Client(client), Timer::Client(wait)) => client.on_timer(wait, cx),
-            (Node::Server(server), Timer::Scrub) => server.scrub_next(cx),
-            (Node::Server(server), Timer::RandomFlip) => server.flip_random_bit(cx),
-            (Node::Server(_), Timer::Client(_))
-            | (Node::Client(_), Timer::Scrub | Timer::RandomFlip) => {
-                panic!("unexpected timer for this node type")
-            }
-        }
-    }
-
-    fn on_command(&mut self, command: Command, cx: &mut Cx<'_, Node>) {
-        match (self, command) {
-            (Node::Server(server), Command::Scrub) => server.scrub_all(cx),
-            (Node::Client(client), Command::Ask(request)) => client.on_command(request, cx),
-            (Node::Server(_), Command::Ask(_)) | (Node::Client(_), Command::Scrub) => {
-                panic!("`accepts_command` rejects commands for the other node")
-            }
-        }
-    }
-
-    fn on_fault(&mut self, fault: Fault, cx: &mut Cx<'_, Node>) {
-        if let Node::Server(server) = self {
-            server.on_fault(fault, cx);
-        }
-    }
+    roles!(Server, Client);
 
     fn accepts_command(me: NodeId, command: &Command) -> Result<(), String> {
         match (me == SERVER, command) {
-            (true, Command::Scrub) | (false, Command::Ask(_)) => Ok(()),
-            (true, Command::Ask(_)) => {
+            (true, Command::Scrub) | (false, Command::Read(_) | Command::Write(..)) => Ok(()),
+            (true, Command::Read(_) | Command::Write(..)) => {
                 Err("the server accepts only `scrub`; c1 reads and writes".into())
             }
             (false, Command::Scrub) => {
@@ -116,10 +103,6 @@ impl Protocol for Node {
             true => Ok(()),
             false => Err(format!("{me} stores no records; s1 does")),
         }
-    }
-
-    fn has_active_fault(&self) -> bool {
-        matches!(self, Node::Server(server) if server.has_active_fault())
     }
 
     fn is_latent(_: &Fault) -> bool {

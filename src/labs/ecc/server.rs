@@ -3,15 +3,15 @@
 
 use std::rc::Rc;
 
-use faultline_kit::fire;
 use faultline_kit::records::{Answer, Number, Request};
+use faultline_kit::{NodeRole, fire};
 use faultline_sim::{Cx, NodeId, Span, exactly};
 
 use super::bits::Bits;
 use super::code::{DecodeResult, RecordLabel};
-use super::message::{Fault, Msg, Timer};
+use super::message::{Command, Fault, Msg, Timer};
 use super::node::{Durable, Node};
-use super::rules::{Rule, reasons};
+use super::rules::reasons;
 use super::variants::Flaw;
 
 /// A record as the server stores it.
@@ -62,6 +62,85 @@ pub enum WriteFault {
     Misplaced,
 }
 
+impl NodeRole<Node> for Server {
+    fn on_message(&mut self, from: NodeId, msg: Msg, cx: &mut Cx<'_, Node>) {
+        let Msg::Ask(request) = msg else { panic!("the server receives only requests") };
+        self.events.clear();
+        let answer = match request {
+            Request::Read { record, number } => match self.read_record(record, cx).value() {
+                Some(value) => Answer::Value { record, number, value },
+                None => Answer::Lost { record, number },
+            },
+            Request::Write { record, number, value } => {
+                let newest = self.record_mut(record).write_number;
+                match number > newest {
+                    true => self.write_record(record, number, value, cx),
+                    false => fire!(cx, WrittenAlready, number, newest),
+                }
+                Answer::Written { record, number }
+            }
+        };
+        cx.send(from, Msg::Answer(answer));
+    }
+
+    fn on_timer(&mut self, timer: Timer, cx: &mut Cx<'_, Node>) {
+        match timer {
+            Timer::Scrub => self.scrub_next(cx),
+            Timer::RandomFlip => self.flip_random_bit(cx),
+            Timer::Client(_) => panic!("the server has no timer {timer}"),
+        }
+    }
+
+    /// Scrubs all records: `scrub` is the only command that the server accepts.
+    fn on_command(&mut self, _: Command, cx: &mut Cx<'_, Node>) {
+        self.events.clear();
+        (1..=cx.config().records).for_each(|record| self.scrub_record(record, cx));
+    }
+
+    fn on_fault(&mut self, fault: Fault, cx: &mut Cx<'_, Node>) {
+        self.events.clear();
+        let records = cx.config().records;
+        match fault {
+            Fault::Flip(record, _) | Fault::Tamper(record, _)
+                if !(1..=records).contains(&record) =>
+            {
+                fire!(cx, NoSuchPlace::Record, records);
+            }
+            Fault::Flip(record, bit) => {
+                let length = self.record_mut(record).bits.len();
+                match bit < length {
+                    true => self.flip_bit(record, bit, cx),
+                    false => fire!(cx, NoSuchPlace::Bit, last_bit = length - 1),
+                }
+            }
+            Fault::Tamper(record, value) => {
+                let write = self.record_mut(record).write_number;
+                let bits = cx.config().forge_record(
+                    value,
+                    RecordLabel { record_number: record, write_number: write },
+                );
+                let stored = self.record_mut(record);
+                (stored.bits, stored.is_damaged) = (bits, true);
+                self.events.push(RecordEvent::Tampered(record));
+                fire!(cx, SomebodyTampers, record, value);
+                self.persist_records(cx);
+            }
+            Fault::LoseWrite => {
+                self.next_write_fault = Some(WriteFault::Lost);
+                fire!(cx, WriteWillFail::Lost);
+            }
+            Fault::MisplaceWrite => {
+                self.next_write_fault = Some(WriteFault::Misplaced);
+                fire!(cx, WriteWillFail::Misplaced);
+            }
+        }
+    }
+
+    fn has_active_fault(&self) -> bool {
+        self.next_write_fault.is_some() || self.records.iter().any(|stored| stored.is_damaged)
+    }
+}
+
 impl Server {
     /// Starts from the saved records, or from records that hold 0.
     pub fn start(saved: Option<Rc<Vec<StoredRecord>>>, cx: &mut Cx<'_, Node>) -> Server {
@@ -108,35 +187,12 @@ impl Server {
         }
     }
 
-    pub fn has_active_fault(&self) -> bool {
-        self.next_write_fault.is_some() || self.records.iter().any(|stored| stored.is_damaged)
-    }
-
     fn record_mut(&mut self, record: u8) -> &mut StoredRecord {
         &mut Rc::make_mut(&mut self.records)[usize::from(record) - 1]
     }
 
     fn persist_records(&self, cx: &mut Cx<'_, Node>) {
         cx.save(Durable::Server(self.records.clone()));
-    }
-
-    pub fn on_request(&mut self, from: NodeId, request: Request, cx: &mut Cx<'_, Node>) {
-        self.events.clear();
-        let answer = match request {
-            Request::Read { record, number } => match self.read_record(record, cx).value() {
-                Some(value) => Answer::Value { record, number, value },
-                None => Answer::Lost { record, number },
-            },
-            Request::Write { record, number, value } => {
-                let newest = self.record_mut(record).write_number;
-                match number > newest {
-                    true => self.write_record(record, number, value, cx),
-                    false => fire!(cx, WrittenAlready, number, newest),
-                }
-                Answer::Written { record, number }
-            }
-        };
-        cx.send(from, Msg::Answer(answer));
     }
 
     fn write_record(&mut self, record: u8, number: Number, value: u64, cx: &mut Cx<'_, Node>) {
@@ -202,7 +258,7 @@ impl Server {
     }
 
     /// Scrubs the next record in turn, if scrubbing is on.
-    pub fn scrub_next(&mut self, cx: &mut Cx<'_, Node>) {
+    fn scrub_next(&mut self, cx: &mut Cx<'_, Node>) {
         self.events.clear();
         self.schedule_scrub(cx);
         if cx.config().scrub > Span::ZERO {
@@ -226,14 +282,8 @@ impl Server {
         self.read_record(record, cx);
     }
 
-    /// Scrubs all records.
-    pub fn scrub_all(&mut self, cx: &mut Cx<'_, Node>) {
-        self.events.clear();
-        (1..=cx.config().records).for_each(|record| self.scrub_record(record, cx));
-    }
-
     /// Flips a random bit, if random flips are on, and schedules the next flip.
-    pub fn flip_random_bit(&mut self, cx: &mut Cx<'_, Node>) {
+    fn flip_random_bit(&mut self, cx: &mut Cx<'_, Node>) {
         self.events.clear();
         if cx.config().flips > 0 {
             let record = 1 + cx.pick(u64::from(cx.config().records)) as u8;
@@ -250,48 +300,6 @@ impl Server {
         self.events.push(RecordEvent::Flipped(record, bit));
         fire!(cx, BitFlips, bit, record);
         self.persist_records(cx);
-    }
-
-    pub fn on_fault(&mut self, fault: Fault, cx: &mut Cx<'_, Node>) {
-        self.events.clear();
-        let records = cx.config().records;
-        let refuse = |cx: &mut Cx<'_, Node>, why: String| cx.fire(Rule::NoSuchPlace, || why);
-        match fault {
-            Fault::Flip(record, _) | Fault::Tamper(record, _)
-                if !(1..=records).contains(&record) =>
-            {
-                refuse(cx, format!("records are 1 to {records}"));
-            }
-            Fault::Flip(record, bit) => {
-                let length = self.record_mut(record).bits.len();
-                match bit < length {
-                    true => self.flip_bit(record, bit, cx),
-                    false => refuse(cx, format!("the bits of a record are 0 to {}", length - 1)),
-                }
-            }
-            Fault::Tamper(record, value) => {
-                let write = self.record_mut(record).write_number;
-                let bits = cx.config().forge_record(
-                    value,
-                    RecordLabel { record_number: record, write_number: write },
-                );
-                let stored = self.record_mut(record);
-                (stored.bits, stored.is_damaged) = (bits, true);
-                self.events.push(RecordEvent::Tampered(record));
-                fire!(cx, SomebodyTampers, record, value);
-                self.persist_records(cx);
-            }
-            Fault::LoseWrite | Fault::MisplaceWrite => {
-                let lost = fault == Fault::LoseWrite;
-                self.next_write_fault =
-                    Some(if lost { WriteFault::Lost } else { WriteFault::Misplaced });
-                fire!(
-                    cx,
-                    WriteWillFail,
-                    lost = if lost { "be lost" } else { "go to another record" }
-                );
-            }
-        }
     }
 }
 

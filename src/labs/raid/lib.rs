@@ -83,9 +83,7 @@ mod tests;
 mod variants;
 mod view;
 
-use faultline_kit::{
-    Definition, Lab, LabTopic, Promise, Recipients, Run, Running, Scenario, Setup,
-};
+use faultline_kit::{Lab, LabTopic, Promise, Recipients, Run, Running, Scenario, Setup};
 use faultline_sim::{Roster, World};
 
 use config::Config;
@@ -113,24 +111,8 @@ pub static LAB: Lab = Lab {
         .with_actions(&["lose-sector", "flip", "lie", "crash"])
         .with_failure_description("too few chunks are left to compute a record")],
     selectors: spec::SELECTORS,
-    commands: &[
-        Definition { name: "read RECORD", means: "Read this record now." },
-        Definition { name: "write RECORD VALUE", means: "Write this record now." },
-    ],
-    faults: &[
-        Definition {
-            name: "lose-sector STRIPE",
-            means: "The disk's sector of this stripe can no longer be read.",
-        },
-        Definition {
-            name: "flip STRIPE BIT",
-            means: "A bit of the disk's chunk of this stripe flips without a read error.",
-        },
-        Definition {
-            name: "lie",
-            means: "The disk's next answer contains the sector of another stripe.",
-        },
-    ],
+    commands: message::Command::DEFINITIONS,
+    faults: message::Fault::DEFINITIONS,
     targets: &[
         Recipients::with_letter('c', &["read", "write"]),
         Recipients::with_letter('d', &["lose-sector", "flip", "lie"]),

@@ -1,9 +1,9 @@
 //! Messages, timers, commands and faults.
 
 use std::fmt;
-use std::str::FromStr;
 
-use faultline_kit::records::{Answer, ClientTimer, Request, parse_request};
+use faultline_kit::Syntax;
+use faultline_kit::records::{Answer, ClientTimer, Request};
 use faultline_sim::{Message, NodeId};
 
 use super::code::Chunk;
@@ -140,49 +140,27 @@ impl From<ClientTimer> for Timer {
 }
 
 /// A command that makes the client read or write a record.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct Command(pub Request);
-
-impl FromStr for Command {
-    type Err = String;
-
-    fn from_str(text: &str) -> Result<Command, String> {
-        let refused =
-            || format!("there is no command `{text}`; the client accepts `read 1` and `write 1 6`");
-        parse_request(text).map(Command).ok_or_else(refused)
-    }
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Syntax)]
+pub enum Command {
+    /// Read this record now.
+    #[syntax("read RECORD")]
+    Read(u8),
+    /// Write this record now.
+    #[syntax("write RECORD VALUE")]
+    Write(u8, u64),
 }
 
-/// Faults that leave a disk running.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+/// Faults that leave a disk running. Stripes are numbered from 1 here.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Syntax)]
 pub enum Fault {
-    /// The sector of this stripe can no longer be read. Stripes are numbered from 1 here.
+    /// The disk's sector of this stripe can no longer be read.
+    #[syntax("lose-sector STRIPE")]
     LoseSector(Stripe),
-    /// A bit of this stripe's chunk flips, without a read error.
+    /// A bit of the disk's chunk of this stripe flips without a read error.
+    #[syntax("flip STRIPE BIT")]
     Flip(Stripe, u8),
-    /// The next read returns the sector of another stripe.
+    /// The disk's next answer contains the sector of another stripe.
     Lie,
-}
-
-impl FromStr for Fault {
-    type Err = String;
-
-    fn from_str(text: &str) -> Result<Fault, String> {
-        let fault = match text.split_whitespace().collect::<Vec<_>>()[..] {
-            ["lose-sector", stripe] => stripe.parse().ok().map(Fault::LoseSector),
-            ["flip", stripe, bit] => {
-                stripe.parse().ok().zip(bit.parse().ok()).map(|it| Fault::Flip(it.0, it.1))
-            }
-            ["lie"] => Some(Fault::Lie),
-            _ => None,
-        };
-        fault.ok_or_else(|| {
-            format!(
-                "this lab has no fault `{text}`; it has `lose-sector 1` (stripe), `flip 1 5` (stripe, bit) \
-                 and `lie`"
-            )
-        })
-    }
 }
 
 /// The array controller, which stripes records across the disks.

@@ -2,7 +2,8 @@
 
 use std::rc::Rc;
 
-use faultline_kit::records::{Client, ClientSettings, Memory, RecordProtocol};
+use faultline_kit::records::{Client, ClientSettings, Memory, RecordProtocol, Request};
+use faultline_kit::{NodeRole, roles};
 use faultline_sim::{Cx, LinkSettings, NodeId, NodeView, Panel, Protocol};
 
 use super::array::{Array, ArrayDurable};
@@ -41,6 +42,27 @@ impl RecordProtocol for Node {
     }
 }
 
+impl NodeRole<Node> for Client {
+    fn on_message(&mut self, _: NodeId, msg: Msg, cx: &mut Cx<'_, Node>) {
+        let Msg::Answer(answer) = msg else { panic!("a client receives only answers") };
+        self.on_answer(answer, cx);
+    }
+
+    fn on_timer(&mut self, timer: Timer, cx: &mut Cx<'_, Node>) {
+        let Timer::Client(timer) = timer else { panic!("a client has no timer {timer}") };
+        Client::on_timer(self, timer, cx);
+    }
+
+    fn on_command(&mut self, command: Command, cx: &mut Cx<'_, Node>) {
+        // The client assigns the sequence number.
+        let request = match command {
+            Command::Read(record) => Request::Read { record, number: 0 },
+            Command::Write(record, value) => Request::Write { record, number: 0, value },
+        };
+        Client::on_command(self, request, cx);
+    }
+}
+
 impl Protocol for Node {
     type Config = Config;
     type Msg = Msg;
@@ -63,47 +85,7 @@ impl Protocol for Node {
         }
     }
 
-    fn on_message(&mut self, from: NodeId, msg: Msg, cx: &mut Cx<'_, Node>) {
-        match (self, msg) {
-            (Node::Array(array), Msg::Ask(request)) => array.on_request(from, request, cx),
-            (Node::Array(array), msg) => array.on_disk_message(from, msg, cx),
-            (Node::Disk(disk), msg) => disk.on_message(msg, cx),
-            (Node::Client(client), Msg::Answer(answer)) => client.on_answer(answer, cx),
-            (Node::Client(_), _) => panic!("a client receives only responses"),
-        }
-    }
-
-    fn on_timer(&mut self, timer: Timer, cx: &mut Cx<'_, Node>) {
-        match (self, timer) {
-            (Node::Client(client), Timer::Client(wait)) => client.on_timer(wait, cx),
-            (Node::Array(array), Timer::DiskTimeout(stripe)) => array.on_disk_timeout(stripe, cx),
-            (Node::Array(array), Timer::Rebuild) => array.rebuild_next_chunk(cx),
-            (Node::Array(array), Timer::Ping) => array.ping_failed_disks(cx),
-            (Node::Disk(disk), Timer::Work) => disk.complete_request(cx),
-            (
-                Node::Array(_) | Node::Disk(_) | Node::Client(_),
-                Timer::Client(_)
-                | Timer::DiskTimeout(_)
-                | Timer::Rebuild
-                | Timer::Ping
-                | Timer::Work,
-            ) => panic!("unexpected timer for this node type"),
-        }
-    }
-
-    fn on_command(&mut self, Command(request): Command, cx: &mut Cx<'_, Node>) {
-        match self {
-            Node::Client(client) => client.on_command(request, cx),
-            Node::Array(_) | Node::Disk(_) => panic!("only the client accepts commands"),
-        }
-    }
-
-    fn on_fault(&mut self, fault: Fault, cx: &mut Cx<'_, Node>) {
-        match self {
-            Node::Disk(disk) => disk.on_fault(fault, cx),
-            Node::Array(_) | Node::Client(_) => panic!("only disks have these faults"),
-        }
-    }
+    roles!(Array, Disk, Client);
 
     fn accepts_command(me: NodeId, _command: &Command) -> Result<(), String> {
         match me.letter() {
@@ -117,10 +99,6 @@ impl Protocol for Node {
             'd' => Ok(()),
             _ => Err(format!("{me} has no sectors; only disks do")),
         }
-    }
-
-    fn has_active_fault(&self) -> bool {
-        matches!(self, Node::Disk(disk) if disk.has_active_fault())
     }
 
     fn is_latent(_: &Fault) -> bool {

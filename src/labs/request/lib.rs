@@ -71,7 +71,7 @@ mod stage_tests;
 mod variants;
 
 use faultline_kit::{
-    Assumption, Definition, Lab, LabTopic, Promise, Recipients, Run, Running, Scenario, Setup,
+    Assumption, Lab, LabTopic, Promise, Recipients, Run, Running, Scenario, Setup,
 };
 use faultline_sim::{Latency, LinkSettings, Roster, World};
 
@@ -99,7 +99,7 @@ pub static LAB: Lab = Lab {
         .with_failure_description("the card is charged twice for one payment")
         .relying_on(Assumption::DisksSurvive)],
     selectors: spec::SELECTORS,
-    commands: &[Definition { name: "pay", means: "Make the client pay now." }],
+    commands: node::Command::DEFINITIONS,
     targets: &[Recipients::with_letter('c', &["pay"])],
     scenarios: SCENARIOS,
     lessons: faultline_kit::lessons! {

@@ -1,10 +1,8 @@
 //! The two nodes: a shop that makes payments, and the payment service that charges the card.
 
 use std::fmt;
-use std::str::FromStr;
 
-use faultline_kit::fire;
-use faultline_kit::{Message, Nothing};
+use faultline_kit::{Message, NodeRole, Nothing, Syntax, fire, roles};
 use faultline_sim::{Cx, Field, Look, NodeId, NodeView, Protocol, Span, exactly};
 
 use super::config::Config;
@@ -75,8 +73,9 @@ pub enum Timer {
 }
 
 /// A command that the user can give to the client.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Syntax)]
 pub enum Command {
+    /// Make the client pay now.
     Pay,
 }
 
@@ -117,42 +116,13 @@ impl Protocol for Node {
         Node::Client(client)
     }
 
-    fn on_message(&mut self, _: NodeId, msg: Msg, cx: &mut Cx<'_, Node>) {
-        match (self, msg) {
-            (Node::Client(client), Msg::Reply(number)) => client.on_reply(number, cx),
-            (Node::Server(server), Msg::Request(number)) => server.on_request(number, cx),
-            (Node::Client(_), Msg::Request(_)) | (Node::Server(_), Msg::Reply(_)) => {
-                panic!("only the client sends requests, and only the server replies")
-            }
-        }
-    }
-
-    fn on_timer(&mut self, timer: Timer, cx: &mut Cx<'_, Node>) {
-        match (self, timer) {
-            (Node::Client(client), Timer::Pay) => client.pay(cx),
-            (Node::Client(client), Timer::Reply) => client.on_timeout(cx),
-            (Node::Server(_), _) => panic!("the server sets no timer"),
-        }
-    }
+    roles!(Client, Server);
 
     fn accepts_command(me: NodeId, command: &Command) -> Result<(), String> {
         match command {
             Command::Pay if me == CLIENT => Ok(()),
             Command::Pay => Err(format!("{me} makes no payments; {CLIENT} does")),
         }
-    }
-
-    fn on_command(&mut self, command: Command, cx: &mut Cx<'_, Node>) {
-        match (self, command) {
-            (Node::Client(client), Command::Pay) => client.pay(cx),
-            (Node::Server(_), Command::Pay) => {
-                panic!("`accepts_command` rejects payments by the server")
-            }
-        }
-    }
-
-    fn on_fault(&mut self, fault: Nothing, _: &mut Cx<'_, Node>) {
-        match fault {}
     }
 
     fn view(&self) -> NodeView {
@@ -196,6 +166,26 @@ fn clock_ms(cx: &Cx<'_, Node>) -> u64 {
     cx.now().0 / 1_000
 }
 
+impl NodeRole<Node> for Client {
+    fn on_message(&mut self, _: NodeId, msg: Msg, cx: &mut Cx<'_, Node>) {
+        let Msg::Reply(number) = msg else { panic!("only the client sends requests") };
+        self.on_reply(number, cx);
+    }
+
+    fn on_timer(&mut self, timer: Timer, cx: &mut Cx<'_, Node>) {
+        match timer {
+            Timer::Pay => self.pay(cx),
+            Timer::Reply => self.on_timeout(cx),
+        }
+    }
+
+    fn on_command(&mut self, command: Command, cx: &mut Cx<'_, Node>) {
+        match command {
+            Command::Pay => self.pay(cx),
+        }
+    }
+}
+
 impl Client {
     /// Returns whether a payment is still unconfirmed.
     pub fn is_waiting(&self) -> bool {
@@ -228,11 +218,11 @@ impl Client {
         let (number, sent) = (self.latest_payment, self.attempts);
         match sent {
             1 => fire!(cx, AskAgain, number),
-            _ => fire!(cx, AskAgain::Case2, number, sent),
+            _ => fire!(cx, AskAgain::Repeatedly, number, sent),
         }
         cx.time_out(SERVER, Span(cx.config().timeout.0 * sent));
         if sent == SUSPECT_AFTER_ATTEMPTS {
-            fire!(cx, SuspectServer, suspect_after_attempts = SUSPECT_AFTER_ATTEMPTS);
+            fire!(cx, SuspectServer, sent);
             cx.suspect(SERVER);
         }
         if cx.config().has(Flaw::NewNumber) {
@@ -264,8 +254,9 @@ impl Client {
     }
 }
 
-impl Server {
-    fn on_request(&mut self, number: u64, cx: &mut Cx<'_, Node>) {
+impl NodeRole<Node> for Server {
+    fn on_message(&mut self, _: NodeId, msg: Msg, cx: &mut Cx<'_, Node>) {
+        let Msg::Request(number) = msg else { panic!("only the server replies") };
         let last = self.last_request;
         if number < last {
             return fire!(cx, IgnoreOldRequest, last);
@@ -296,16 +287,5 @@ impl fmt::Display for Timer {
             Timer::Pay => "pay",
             Timer::Reply => "reply",
         })
-    }
-}
-
-impl FromStr for Command {
-    type Err = String;
-
-    fn from_str(text: &str) -> Result<Command, String> {
-        match text {
-            "pay" => Ok(Command::Pay),
-            _ => Err(format!("`{text}` is not a command; {CLIENT} accepts only `pay`")),
-        }
     }
 }

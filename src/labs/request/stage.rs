@@ -44,6 +44,13 @@ impl PaymentHistory {
             && world.last().node == Some(SERVER)
             && world.last().happening == StepKind::Start;
         self.duplicate_detected |= fired(Rule::ReplyAgain);
+        self.update_undelivered(world);
+        self.record_sent(world);
+    }
+
+    /// Records which messages have arrived or were lost, and when the others will arrive.
+    fn update_undelivered(&mut self, world: &World<Node>) {
+        let fired = |rule| world.fired().any(|fired| fired == rule);
         let messages = Rc::make_mut(&mut self.messages);
         for (message, key, is_delivered) in
             messages.iter_mut().filter(|(.., is_delivered)| !is_delivered)
@@ -78,12 +85,17 @@ impl PaymentHistory {
                 _ => message.loss = Some(format!("{kind} lost")),
             }
         }
+    }
+
+    /// Adds the messages of the last step, and forgets those that no longer fit.
+    fn record_sent(&mut self, world: &World<Node>) {
+        let messages = Rc::make_mut(&mut self.messages);
         for (flight, msg) in world.last_sent() {
             let (label, is_reply) = match msg {
                 Msg::Request(number) => (format!("Charge payment {number}"), false),
                 Msg::Reply(_) => ("Done".into(), true),
             };
-            let reason = if fired(Rule::AskAgain) {
+            let reason = if world.fired().any(|rule| rule == Rule::AskAgain) {
                 format!("No reply after {}", world.config().timeout)
             } else {
                 String::new()
@@ -117,33 +129,9 @@ pub fn build_stage(
     payment: &PaymentHistory,
     client: Option<&Client>,
 ) -> Stage {
-    let row = |(message, _, is_delivered): &(Transmission, FlightKey, bool)| {
-        let mut message = message.clone();
-        let receiver = if message.is_reply { CLIENT } else { SERVER };
-        if !is_delivered
-            && message.loss.is_none()
-            && world.condition(receiver) == Some(Condition::Paused)
-        {
-            message.reason = ("Not read yet".into(), Tone::Doubt);
-        }
-        message
-    };
-    let exchange = Part::new(
-        Key("exchange", 0),
-        PartKind::Exchange(payment.messages.iter().map(row).collect()),
-    );
+    let exchange = exchange_part(world, payment);
     let shop = shop_figure(world, payment, client);
-    let (name, tone) = match payment.charges {
-        0 => ("Not charged".into(), Tone::Plain),
-        1 => ("Charged once".into(), Tone::Plain),
-        2 => ("Charged twice".into(), Tone::Bad),
-        charges => (format!("Charged {charges} times"), Tone::Bad),
-    };
-    let card = Figure::new(Shape::BankCard)
-        .name(name)
-        .tone(tone)
-        .scale(Scale::Large)
-        .into_part(Key("card", 0));
+    let card = card_part(payment.charges);
     let again = match payment.duplicate_detected {
         true => Figure::label(
             if payment.charges > 1 { "Latest retry ignored" } else { "Not charged again" },
@@ -186,6 +174,33 @@ pub fn build_stage(
         .chain(upright.map(|part| part.only(VisibilityCondition::Upright)))
         .collect();
     Stage { parts, acts: suggested_actions(world), ..Stage::default() }
+}
+
+/// Returns the messages between the shop and the service.
+fn exchange_part(world: &World<Node>, payment: &PaymentHistory) -> Part {
+    let row = |(message, _, is_delivered): &(Transmission, FlightKey, bool)| {
+        let mut message = message.clone();
+        let receiver = if message.is_reply { CLIENT } else { SERVER };
+        if !is_delivered
+            && message.loss.is_none()
+            && world.condition(receiver) == Some(Condition::Paused)
+        {
+            message.reason = ("Not read yet".into(), Tone::Doubt);
+        }
+        message
+    };
+    Part::new(Key("exchange", 0), PartKind::Exchange(payment.messages.iter().map(row).collect()))
+}
+
+/// Returns the customer's bank card.
+fn card_part(charges: u64) -> Part {
+    let (name, tone) = match charges {
+        0 => ("Not charged".into(), Tone::Plain),
+        1 => ("Charged once".into(), Tone::Plain),
+        2 => ("Charged twice".into(), Tone::Bad),
+        charges => (format!("Charged {charges} times"), Tone::Bad),
+    };
+    Figure::new(Shape::BankCard).name(name).tone(tone).scale(Scale::Large).into_part(Key("card", 0))
 }
 
 /// Returns the caption of a node that has crashed or is paused. It is empty for a running node.

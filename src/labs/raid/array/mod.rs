@@ -9,8 +9,8 @@ mod write;
 use std::collections::VecDeque;
 use std::rc::Rc;
 
-use faultline_kit::fire;
 use faultline_kit::records::{Answer, Number, Request};
+use faultline_kit::{NodeRole, fire};
 use faultline_sim::{Cx, NodeId, Span, exactly};
 
 use super::message::{Msg, Stripe, Timer};
@@ -85,6 +85,25 @@ const QUEUED_JOBS_MAX: usize = 64;
 /// Interval at which the array pings failed disks.
 const PING_INTERVAL: Span = Span::from_secs(1);
 
+impl NodeRole<Node> for Array {
+    fn on_message(&mut self, from: NodeId, msg: Msg, cx: &mut Cx<'_, Node>) {
+        if let Msg::Ask(request) = msg {
+            self.on_request(from, request, cx);
+        } else {
+            self.on_disk_message(from, msg, cx);
+        }
+    }
+
+    fn on_timer(&mut self, timer: Timer, cx: &mut Cx<'_, Node>) {
+        match timer {
+            Timer::DiskTimeout(stripe) => self.on_disk_timeout(stripe, cx),
+            Timer::Rebuild => self.rebuild_next_chunk(cx),
+            Timer::Ping => self.ping_failed_disks(cx),
+            Timer::Client(_) | Timer::Work => panic!("the array has no timer {timer}"),
+        }
+    }
+}
+
 impl Array {
     pub fn start(saved: Option<Rc<ArrayDurable>>, cx: &mut Cx<'_, Node>) -> Array {
         let config = cx.config();
@@ -121,7 +140,7 @@ impl Array {
         }
         for entry in array.durable.journal.clone() {
             let stripe = entry.stripe;
-            fire!(cx, ReplayJournal, stripe = stripe + 1);
+            fire!(cx, ReplayJournal::Interrupted, stripe = stripe + 1);
             array.submit_job(stripe, StripeJob::Replay(entry), cx);
         }
         array
@@ -153,7 +172,7 @@ impl Array {
         known.is_up && !known.stale_stripes[usize::from(stripe)]
     }
 
-    pub fn on_request(&mut self, client: NodeId, request: Request, cx: &mut Cx<'_, Node>) {
+    fn on_request(&mut self, client: NodeId, request: Request, cx: &mut Cx<'_, Node>) {
         self.events.clear();
         let (record, job) = match request {
             Request::Read { record, number } => {
@@ -168,7 +187,7 @@ impl Array {
         self.submit_job(stripe, job, cx);
     }
 
-    pub fn on_disk_message(&mut self, disk: NodeId, msg: Msg, cx: &mut Cx<'_, Node>) {
+    fn on_disk_message(&mut self, disk: NodeId, msg: Msg, cx: &mut Cx<'_, Node>) {
         self.events.clear();
         match msg {
             Msg::Chunk { stripe, task, sector, version } => {
@@ -209,7 +228,7 @@ impl Array {
     }
 
     /// Pings the failed disks to find out whether they are back.
-    pub fn ping_failed_disks(&mut self, cx: &mut Cx<'_, Node>) {
+    fn ping_failed_disks(&mut self, cx: &mut Cx<'_, Node>) {
         self.events.clear();
         cx.set_timer(Timer::Ping, exactly(PING_INTERVAL));
         let out = self.durable.disks.iter().zip(1..).filter(|(known, _)| !known.is_up);
@@ -220,13 +239,13 @@ impl Array {
     }
 
     /// Replays an unfinished journal entry, or else rebuilds the next chunk that a disk has missed.
-    pub fn rebuild_next_chunk(&mut self, cx: &mut Cx<'_, Node>) {
+    fn rebuild_next_chunk(&mut self, cx: &mut Cx<'_, Node>) {
         self.events.clear();
         cx.set_timer(Timer::Rebuild, exactly(cx.config().rebuild));
         let is_free = |entry: &&JournalEntry| self.tasks[usize::from(entry.stripe)].is_none();
         if let Some(entry) = self.durable.journal.iter().find(is_free).cloned() {
             let stripe = entry.stripe;
-            fire!(cx, ReplayJournal::Case2, stripe = stripe + 1);
+            fire!(cx, ReplayJournal::Incomplete, stripe = stripe + 1);
             return self.submit_job(stripe, StripeJob::Replay(entry), cx);
         }
         let missing = self.durable.disks.iter().zip(1..).filter(|(known, _)| known.is_up);
@@ -262,7 +281,7 @@ impl Array {
         }
         let unfinished = self.durable.journal.iter().any(|entry| entry.stripe == stripe);
         if unfinished && matches!(job, StripeJob::Write { .. } | StripeJob::Rebuild(_)) {
-            fire!(cx, CannotWrite);
+            fire!(cx, CannotWrite::UnfinishedWrite);
             return self.start_next_job(stripe, cx);
         }
         let chunks = cx.config().code().chunk_count();

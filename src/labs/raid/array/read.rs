@@ -10,7 +10,7 @@ use faultline_sim::{Cx, NodeId, exactly};
 use super::super::code::{Chunk, Code};
 use super::super::message::{Msg, Sector, Stripe, Timer, format_chunk};
 use super::super::node::Node;
-use super::super::rules::{Rule, reasons};
+use super::super::rules::reasons;
 use super::super::task::{ChunkStatus, StripeJob, StripeTask};
 use super::super::variants::Flaw;
 use super::{Array, RecordEvent};
@@ -185,7 +185,7 @@ impl Array {
             result: Code::evaluate_equation(&equation, |chunk| task.chunk(chunk)),
         };
         self.reconstruction_count += 1;
-        cx.fire(Rule::SolveEquation, || solved.to_string());
+        fire!(cx, SolveEquation, equation = solved);
         let result = solved.result;
         self.last_reconstruction = Some(solved);
         Some(result)
@@ -218,7 +218,7 @@ impl Array {
                 cx.send(client, Msg::Answer(Answer::Value { record, number, value }));
             }
             None => {
-                fire!(cx, CannotAnswer, record, count = task.arrived_chunks().len());
+                fire!(cx, CannotAnswer, record, chunks = task.arrived_chunks().len());
                 cx.send(client, Msg::Answer(Answer::Lost { record, number }));
             }
         }
@@ -243,7 +243,7 @@ impl Array {
         mut task: StripeTask,
         cx: &mut Cx<'_, Node>,
     ) {
-        fire!(cx, LookAgain, count = task.arrived_chunks().len());
+        fire!(cx, LookAgain, chunks = task.arrived_chunks().len());
         let is_new = |chunk| {
             task.chunk_status[chunk] == ChunkStatus::NotRequested
                 && self.is_up(cx.config().disk_for_chunk(stripe, chunk))

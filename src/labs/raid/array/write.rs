@@ -66,7 +66,7 @@ impl Array {
         let waits = !self.all_disks_up() && !cx.config().has(Flaw::GivesUpEarly);
         let out = !unknown.is_empty() && waits;
         if out || code.recovery_equation(block, &left).is_none() {
-            fire!(cx, CannotWrite::Case2);
+            fire!(cx, CannotWrite::TooManyFailed);
             return self.start_next_job(stripe, cx);
         }
         self.mark_lost(stripe, &unknown, cx);
@@ -76,7 +76,7 @@ impl Array {
         if !cx.config().has(Flaw::NoJournal) {
             self.durable_mut().journal.push(entry.clone());
         }
-        fire!(cx, WriteJournal, count = entry.chunks.len());
+        fire!(cx, WriteJournal, chunks = entry.chunks.len());
         self.tasks[usize::from(stripe)] = Some(task);
         self.write_chunks(stripe, &entry.chunks, Some(version), cx);
     }
@@ -215,7 +215,7 @@ impl Array {
                 .is_none()
             {
                 // The write's entry stays in the journal, so the write will be replayed.
-                fire!(cx, CannotWrite::Case3);
+                fire!(cx, CannotWrite::Unconfirmed);
                 return self.start_next_job(stripe, cx);
             }
             let durable = self.durable_mut();
