@@ -1,4 +1,4 @@
-//! Stage parts for charts: call trees, gossip, suspicion curves, detector comparisons and message exchanges.
+//! Parts that chart quantities and events.
 
 use super::{Look, Sign, Tone};
 use crate::id::{MsgId, NodeId};
@@ -134,4 +134,117 @@ pub struct Transmission {
     pub result: Option<Sign>,
     /// The reason why the message was sent, and the tone of that text.
     pub reason: (String, Tone),
+}
+
+/// A gauge that compares a level with a limit, for a quantity such as load, memory or a failure detector's suspicion
+/// level.
+#[derive(Clone, Debug, PartialEq)]
+pub struct Tank {
+    /// The current level.
+    pub value: u64,
+    /// The level at which the tank is full.
+    pub max: u64,
+    /// The limit, drawn as a thick line, and its label.
+    pub limit: Option<(u64, String)>,
+    /// The current level as text.
+    pub text: String,
+    /// The colour of the level.
+    pub tone: Tone,
+    /// Whether the tank fills upwards rather than to the right.
+    pub upright: bool,
+}
+
+/// Heartbeats on a time axis that ends at the present.
+#[derive(Clone, Debug, PartialEq)]
+pub struct Ticks {
+    /// The length of the axis.
+    pub span: Span,
+    /// How long ago each heartbeat was received.
+    pub heard: Vec<Span>,
+    /// How long ago each lost heartbeat was sent.
+    pub lost: Vec<Span>,
+    /// The length of silence that triggers a reaction, such as a suspicion.
+    pub limit: Option<Span>,
+    /// The label of the current silence: "silent for 0.5 s". Empty if there is no silence.
+    pub silence: String,
+}
+
+/// Intervals and events on a time axis.
+#[derive(Clone, Debug, PartialEq)]
+pub struct Timeline {
+    /// The start of the axis.
+    pub from: Time,
+    /// The end of the axis.
+    pub until: Time,
+    /// The intervals, drawn as bars.
+    pub stretches: Vec<TimelineInterval>,
+    /// The events, drawn as markers.
+    pub posts: Vec<TimelineMarker>,
+}
+
+/// An interval on a [`Timeline`].
+#[derive(Clone, Debug, PartialEq)]
+pub struct TimelineInterval {
+    /// The start of the interval.
+    pub from: Time,
+    /// The end of the interval.
+    pub until: Time,
+    /// The label inside the bar, which is omitted if it does not fit.
+    pub text: String,
+    /// The colour of the bar.
+    pub tone: Tone,
+}
+
+/// An event on a [`Timeline`].
+#[derive(Clone, Debug, PartialEq)]
+pub struct TimelineMarker {
+    /// The time of the event.
+    pub at: Time,
+    /// The badge that marks the event. If there is no badge, the marker is a vertical line.
+    pub sign: Option<Sign>,
+    /// The label below the marker.
+    pub text: String,
+}
+
+/// A chart of two stacked series.
+#[derive(Clone, Debug, PartialEq)]
+pub struct Plot {
+    /// Bars of equal width from left to right, each with its lower and its upper value.
+    pub bars: Vec<[u64; 2]>,
+    /// The tones of the lower and the upper series.
+    pub tones: [Tone; 2],
+    /// The names of the lower and the upper series.
+    pub names: [&'static str; 2],
+    /// A vertical black line and its label. The position is in hundredths of a bar's width.
+    pub mark: Option<(u64, String)>,
+    /// The labels at the left and the right end of the axis.
+    pub ends: (String, String),
+    /// Whether a bar should be drawn as one dot per unit. The current layout ignores this.
+    pub dotted: bool,
+}
+
+/// Estimates with their uncertainty, on a common axis.
+#[derive(Clone, Debug, PartialEq)]
+pub struct Ranges {
+    /// The estimates, from top to bottom.
+    pub ranges: Vec<Range>,
+    /// The value at the right end of the axis, which starts at zero.
+    pub max: u64,
+    /// The labels at the left and the right end of the axis.
+    pub ends: (String, String),
+}
+
+/// One estimate in [`Ranges`].
+#[derive(Clone, Debug, PartialEq)]
+pub struct Range {
+    /// The lower bound of the true value.
+    pub least: u64,
+    /// The measured value.
+    pub value: u64,
+    /// The upper bound of the true value.
+    pub greatest: u64,
+    /// A description of the measurement: "version 2: 2 of 60 fail".
+    pub text: String,
+    /// The colour of the bar and its label.
+    pub tone: Tone,
 }

@@ -57,8 +57,28 @@ impl Core {
         };
         self.begin_step(nodes, slot, kind, None, cause);
         self.digest.write(input.to_string().as_bytes());
+        self.record_in_ledger(nodes, input, slot, is_harmful);
+        self.apply_validated(nodes, &first, checked, fault);
+        for member in members {
+            if let Ok(checked) = self.validate_input(nodes, &member) {
+                nodes.begin_step();
+                self.apply_validated(nodes, &member, checked, fault);
+            }
+        }
+        self.refresh_queue();
+        Ok(())
+    }
+
+    /// Records an input in the ledger: as a fault if it is harmful, or as an intervention if it could explain an error.
+    fn record_in_ledger(
+        &mut self,
+        nodes: &mut dyn Nodes,
+        input: &Input,
+        slot: Option<usize>,
+        is_harmful: bool,
+    ) {
         self.ledger.record_input(self.now);
-        if fault.is_some() {
+        if is_harmful {
             let moment = self.last_step_position();
             let id = self.ledger.introduce_fault(input.to_string(), moment);
             let kind = self.fault_kind(nodes, input, slot);
@@ -80,15 +100,6 @@ impl Core {
         {
             self.ledger.record_intervention(input.to_string(), None, self.last_step_position());
         }
-        self.apply_validated(nodes, &first, checked, fault);
-        for member in members {
-            if let Ok(checked) = self.validate_input(nodes, &member) {
-                nodes.begin_step();
-                self.apply_validated(nodes, &member, checked, fault);
-            }
-        }
-        self.refresh_queue();
-        Ok(())
     }
 
     /// Returns whether an input that can be a fault only repairs the network in the current state. This is true of a
