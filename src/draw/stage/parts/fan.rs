@@ -44,26 +44,8 @@ impl Canvas<'_> {
             self.with_key(Key::node(layer.node), |canvas| {
                 inside = canvas.draw_layer(layer, slot, (index == 0, index == last))
             });
-            if let Some(calls) = index
-                .checked_sub(1)
-                .map(|before| fan.layers[before].calls.len())
-                .filter(|calls| *calls > 0 && layer.calls.len() > *calls)
-            {
-                let at = if is_upright {
-                    area.at(0.08, from - 0.35 / total)
-                } else {
-                    area.at(from - 0.35 / total, 0.0).moved(0.0, self.scaled(62.0))
-                };
-                self.draw_pill(
-                    at,
-                    &format!(
-                        "× {}{}",
-                        layer.calls.len().div_ceil(calls),
-                        if is_upright { "" } else { " tries" }
-                    ),
-                    (Tone::Doubt, true),
-                    None,
-                );
+            if index > 0 {
+                self.draw_amplification(&fan.layers[index - 1], layer, area, from - 0.35 / total);
             }
             let count = layer.calls.len().max(1) as f64;
             let spread = |call: usize| (call as f64 + 0.5) / count;
@@ -113,6 +95,22 @@ impl Canvas<'_> {
         }
     }
 
+    /// Shows the factor by which the calls grow between two layers, at the fraction `along` of the flow through `area`.
+    fn draw_amplification(&mut self, caller: &Layer, layer: &Layer, area: Rect, along: f64) {
+        let (calls, is_upright) = (caller.calls.len(), self.style.is_upright);
+        if calls == 0 || layer.calls.len() <= calls {
+            return;
+        }
+        let at = if is_upright {
+            area.at(0.08, along)
+        } else {
+            area.at(along, 0.0).moved(0.0, self.scaled(62.0))
+        };
+        let factor = layer.calls.len().div_ceil(calls);
+        let text = format!("× {factor}{}", if is_upright { "" } else { " tries" });
+        self.draw_pill(at, &text, (Tone::Doubt, true), None);
+    }
+
     /// Draws a layer's outline and caption, and returns the area for its calls.
     fn draw_layer(
         &mut self,
@@ -135,6 +133,28 @@ impl Canvas<'_> {
         if layer.is_faulty {
             self.draw_badge(slot, false, Sign::Fault);
         }
+        let inside = self.draw_layer_caption(layer, slot, tone, (is_client, is_store));
+        if is_client {
+            self.set_symbol_area(
+                Rect::around(inside.centre(), self.scaled(self.style.by_orientation(42.0, 30.0))),
+                false,
+            );
+        }
+        if is_store && self.style.is_upright {
+            Rect { top: slot.top + 2.0 * self.drum_lid_half_height(slot), ..inside }
+        } else {
+            inside
+        }
+    }
+
+    /// Draws a layer's title and its number of calls, and returns the rest of the slot.
+    fn draw_layer_caption(
+        &mut self,
+        layer: &Layer,
+        slot: Rect,
+        tone: Tone,
+        (is_client, is_store): (bool, bool),
+    ) -> Rect {
         let count = layer.calls.len();
         let figure = format!(
             "{count} {}{}",
@@ -183,17 +203,7 @@ impl Canvas<'_> {
             large,
             Anchor::Middle,
         );
-        if is_client {
-            self.set_symbol_area(
-                Rect::around(inside.centre(), self.scaled(self.style.by_orientation(42.0, 30.0))),
-                false,
-            );
-        }
-        if is_store && self.style.is_upright {
-            Rect { top: slot.top + 2.0 * self.drum_lid_half_height(slot), ..inside }
-        } else {
-            inside
-        }
+        inside
     }
 
     fn draw_fan_client(&mut self, client: &Layer) {

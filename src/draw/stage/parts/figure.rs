@@ -105,19 +105,8 @@ impl Canvas<'_> {
         match figure.shape {
             Shape::Drum => {
                 self.draw_drum(area, figure.tone);
-                let at = centre.moved(0.0, self.drum_lid_half_height(area) * 0.7);
                 if !is_down && !figure.name.is_empty() {
-                    let font = self
-                        .style
-                        .font(size * 0.2 / self.style.scale, true, colours.on_solid)
-                        .shrunk_to_fit(&figure.name, size * 0.66);
-                    let cell = Rect::from_centre_size(
-                        at,
-                        (font.width(&figure.name) + 6.0).max(size * 0.55),
-                        (size * 0.44).max(16.0),
-                    );
-                    self.draw_rect(cell, size * 0.11, colours.solid, Pen::thin(colours.line));
-                    self.draw_text(at, &figure.name, font, Anchor::Middle);
+                    self.draw_drum_name(figure, area);
                 }
             }
             _ if is_down => self.draw_cracked_disc(centre, size.min(area.height()) / 2.0),
@@ -171,6 +160,22 @@ impl Canvas<'_> {
         if let Some(sign) = sign.filter(|_| !is_down) {
             self.draw_badge(area, is_round, sign);
         }
+    }
+
+    fn draw_drum_name(&mut self, figure: &Figure, area: Rect) {
+        let (centre, size, colours) = (area.centre(), area.width(), palette(figure.tone));
+        let at = centre.moved(0.0, self.drum_lid_half_height(area) * 0.7);
+        let font = self
+            .style
+            .font(size * 0.2 / self.style.scale, true, colours.on_solid)
+            .shrunk_to_fit(&figure.name, size * 0.66);
+        let cell = Rect::from_centre_size(
+            at,
+            (font.width(&figure.name) + 6.0).max(size * 0.55),
+            (size * 0.44).max(16.0),
+        );
+        self.draw_rect(cell, size * 0.11, colours.solid, Pen::thin(colours.line));
+        self.draw_text(at, &figure.name, font, Anchor::Middle);
     }
 
     /// Draws a dashed placeholder for a badge that does not apply yet.

@@ -127,46 +127,7 @@ impl<'a> Style<'a> {
             .with_growth(6.0, (largest - pitch) * across as f64 * 0.55)
             .with_height_slack((most - least).max(0.0))
             .with_background(move |canvas, area| {
-                let cells = Rect {
-                    left: area.left + before,
-                    top: area.top + head,
-                    right: area.right - after,
-                    bottom: area.bottom - foot,
-                };
-                let pitch = cells.width() / across as f64;
-                for (index, column) in grid.columns[columns.clone()].iter().enumerate() {
-                    let left = cells.left + index as f64 * pitch;
-                    canvas.with_key(column.key, |canvas| {
-                        canvas.draw_column(column, Rect { left, right: left + pitch, ..area }, foot)
-                    });
-                }
-                let mut top = cells.top;
-                for (index, row) in grid.rows.iter().enumerate() {
-                    let height = cells.height() * row_weight(row, is_framed) / weights;
-                    let strip = Rect::from_origin_size(
-                        cells.left,
-                        top,
-                        pitch * columns.len() as f64,
-                        height,
-                    );
-                    canvas.with_key(Grid::row_key(key, index), |canvas| {
-                        canvas.draw_grid_row(grid, row, columns.clone(), strip, dimensions)
-                    });
-                    top += height;
-                }
-                for (index, _) in grid.columns[columns.clone()]
-                    .iter()
-                    .enumerate()
-                    .filter(|(_, it)| !it.framed && it.tone == Tone::Bad)
-                {
-                    let outline = Rect::from_origin_size(
-                        cells.left + index as f64 * pitch,
-                        area.top,
-                        pitch,
-                        area.height(),
-                    );
-                    canvas.draw_rect(outline, pitch * 0.25, Paint::None, Pen::new(Paint::Bad, 1.8));
-                }
+                canvas.draw_grid_section(key, grid, columns.clone(), across, area, dimensions)
             })
     }
 }
@@ -220,6 +181,56 @@ impl Canvas<'_> {
         };
         if let Some((touch, words)) = &column.touch {
             self.add_click_target(caption, touch, words.clone());
+        }
+    }
+
+    /// Draws some of a grid's columns in an area that has room for `across` columns.
+    fn draw_grid_section(
+        &mut self,
+        key: Key,
+        grid: &Grid,
+        columns: Range<usize>,
+        across: usize,
+        area: Rect,
+        dimensions: GridDimensions,
+    ) {
+        let GridDimensions { has_disk_columns: is_framed, footer_height: foot, .. } = dimensions;
+        let weights: f64 = grid.rows.iter().map(|row| row_weight(row, is_framed)).sum();
+        let cells = Rect {
+            left: area.left + dimensions.left_label_width,
+            top: area.top + dimensions.header_height,
+            right: area.right - dimensions.right_label_width,
+            bottom: area.bottom - foot,
+        };
+        let pitch = cells.width() / across as f64;
+        for (index, column) in grid.columns[columns.clone()].iter().enumerate() {
+            let left = cells.left + index as f64 * pitch;
+            self.with_key(column.key, |canvas| {
+                canvas.draw_column(column, Rect { left, right: left + pitch, ..area }, foot)
+            });
+        }
+        let mut top = cells.top;
+        for (index, row) in grid.rows.iter().enumerate() {
+            let height = cells.height() * row_weight(row, is_framed) / weights;
+            let strip =
+                Rect::from_origin_size(cells.left, top, pitch * columns.len() as f64, height);
+            self.with_key(Grid::row_key(key, index), |canvas| {
+                canvas.draw_grid_row(grid, row, columns.clone(), strip, dimensions)
+            });
+            top += height;
+        }
+        for (index, _) in grid.columns[columns.clone()]
+            .iter()
+            .enumerate()
+            .filter(|(_, it)| !it.framed && it.tone == Tone::Bad)
+        {
+            let outline = Rect::from_origin_size(
+                cells.left + index as f64 * pitch,
+                area.top,
+                pitch,
+                area.height(),
+            );
+            self.draw_rect(outline, pitch * 0.25, Paint::None, Pen::new(Paint::Bad, 1.8));
         }
     }
 
@@ -289,7 +300,11 @@ impl Canvas<'_> {
                 Pen::new(Paint::Blue, 2.2),
             );
         }
-        let mut at = Point { x: strip.right + self.scaled(10.0), y: middle };
+        self.draw_row_result(row, Point { x: strip.right + self.scaled(10.0), y: middle }, tone);
+    }
+
+    /// Draws the badge and the note that follow a row, starting at `at`.
+    fn draw_row_result(&mut self, row: &GridRow, mut at: Point, tone: Tone) {
         if let Some(sign) = row.sign {
             let size = self.scaled(26.0).max(16.0);
             self.draw_sign(at.moved(size / 2.0, 0.0), size, sign);

@@ -207,8 +207,6 @@ impl Canvas<'_> {
                 ]
             })
             .collect();
-        let cut = self.record_shown_cut(lane.between, true);
-        let cut = if lane.cut && !cut.is_any() { Cut::BOTH } else { cut };
         let first_track = self.marks.len();
         if turns {
             self.draw_polyline(&arc_points(turn, (radius, radius), -PI / 2.0, PI / 2.0), pen);
@@ -221,6 +219,14 @@ impl Canvas<'_> {
         if let Some(badge) = self.marks[..first_track].iter().rposition(is_covered) {
             self.marks[badge..].rotate_left(1);
         }
+        self.draw_track_traffic(lane, paths);
+    }
+
+    /// Draws the messages, streams and cuts on a lane. `paths` has the two ends of each track.
+    fn draw_track_traffic(&mut self, lane: &Lane, paths: Vec<[Point; 2]>) {
+        let half = self.scaled(TRACK_WIDTH) / 2.0;
+        let cut = self.record_shown_cut(lane.between, true);
+        let cut = if lane.cut && !cut.is_any() { Cut::BOTH } else { cut };
         for (index, (stream, [from, to])) in lane.streams.iter().zip(paths).enumerate() {
             let reach = -half * 0.7 / from.distance(to).max(1.0);
             let path = [from.towards(to, reach), to.towards(from, reach)];

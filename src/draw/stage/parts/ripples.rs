@@ -217,26 +217,7 @@ impl Canvas<'_> {
         });
         let ends: Vec<f64> = ends.collect();
         ends.iter().rev().for_each(|end| self.draw_ripple(area, *end));
-        let own = self.slice_along_flow(area, 0.0, first);
-        let radius = (own.width().min(own.height()) * 0.38).min(self.scaled(60.0));
-        self.draw_member(*subject, own.centre(), radius, Tone::Plain);
-        let font = self.style.label_font(if self.style.is_node_down(Key::node(*subject)) {
-            Tone::Bad
-        } else {
-            Tone::Plain
-        });
-        match is_upright {
-            true => {
-                self.draw_text(own.centre().moved(radius + 8.0, 0.0), text, font, Anchor::Start)
-            }
-            false => {
-                _ = self.draw_caption(
-                    text,
-                    if font.paint == Paint::BadInk { Tone::Bad } else { Tone::Plain },
-                    Rect { top: own.centre().y + radius, ..own },
-                )
-            }
-        }
+        self.draw_update_subject(*subject, text, self.slice_along_flow(area, 0.0, first));
         let (mut start, is_crowded) = (first, self.is_crowded());
         for (hop, end) in ripples.hops.iter().zip(ends) {
             let room = self.draw_group_caption(
@@ -272,6 +253,20 @@ impl Canvas<'_> {
         if all <= MAX_MEMBERS_IN_CIRCLE && separated_sides(self.style.scene).is_empty() {
             let members: Vec<NodeId> = self.style.scene.nodes.iter().map(|it| it.id).collect();
             self.draw_cuts_between_members(&members);
+        }
+    }
+
+    /// Draws the member that an update is about, with its caption.
+    fn draw_update_subject(&mut self, subject: NodeId, text: &str, area: Rect) {
+        let radius = (area.width().min(area.height()) * 0.38).min(self.scaled(60.0));
+        self.draw_member(subject, area.centre(), radius, Tone::Plain);
+        let tone =
+            if self.style.is_node_down(Key::node(subject)) { Tone::Bad } else { Tone::Plain };
+        if self.style.is_upright {
+            let font = self.style.label_font(tone);
+            self.draw_text(area.centre().moved(radius + 8.0, 0.0), text, font, Anchor::Start);
+        } else {
+            self.draw_caption(text, tone, Rect { top: area.centre().y + radius, ..area });
         }
     }
 

@@ -87,27 +87,29 @@ impl Canvas<'_> {
         if skipped > 0 {
             self.draw_axis_break(on_base(area.right - width));
         }
+        self.draw_silence_labels(&ticks.silence, area, on_base(since), limit.map(|_| until));
+        // Keep later notes off the pulses.
+        self.text_areas.push(area);
+    }
+
+    /// Labels the silence that begins at `start`, and marks the x coordinate at which it exceeded the limit, if any.
+    fn draw_silence_labels(&mut self, text: &str, area: Rect, start: Point, limit_x: Option<f64>) {
         let size = self.scaled(32.0).max(18.0);
-        if limit.is_some() {
-            self.draw_sign(
-                on_base(until.clamp(area.left + size / 2.0, area.right - size / 2.0)),
-                size,
-                Sign::Seen,
-            );
+        if let Some(x) = limit_x {
+            let x = x.clamp(area.left + size / 2.0, area.right - size / 2.0);
+            self.draw_sign(Point { x, ..start }, size, Sign::Seen);
         }
-        if is_silent {
+        if !text.is_empty() {
             let font = self.style.label_font(Tone::Seen);
-            let y = (base - size / 2.0 - font.size * 0.7).max(area.top + font.size * 0.4);
+            let y = (start.y - size / 2.0 - font.size * 0.7).max(area.top + font.size * 0.4);
             // The label belongs to the present, not to the moment of the suspicion.
             self.try_draw_text(
                 Point { x: area.right, y },
-                &ticks.silence,
+                text,
                 font,
-                Rect { left: since, ..area },
+                Rect { left: start.x, ..area },
             );
         }
-        // Keep later notes off the pulses.
-        self.text_areas.push(area);
     }
 
     /// Marks the place at which a time axis is shortened.

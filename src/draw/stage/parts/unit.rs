@@ -30,36 +30,7 @@ impl<'a> Style<'a> {
         });
         let inner = Style { width: self.width - 2.0 * pad, ..self };
         let is_down = self.is_node_down(key);
-        let (anchor, align) = if housing == UnitOutline::Drum {
-            (Anchor::Middle, Align::Middle)
-        } else {
-            (Anchor::Start, Align::Stretch)
-        };
-        let title = self.font(
-            if housing == UnitOutline::Band { 17.0 } else { 19.0 },
-            true,
-            if is_down { Paint::BadInk } else { Paint::Ink },
-        );
-        let note = self.note_font(if is_down { Tone::Bad } else { unit.note.1 });
-        let lines = vec![
-            Frame::text(&unit.title, title, anchor),
-            Frame::text(&unit.note.0, note, anchor).wrap_at(note.size * 22.0),
-        ];
-        let mut head = Frame::column(lines, 0.0).with_align(align);
-        if housing != UnitOutline::Drum && !head.is_empty() {
-            let mark = match (is_down, corner) {
-                (true, _) => Frame::fixed(self.scaled(48.0), self.scaled(48.0)).with_background(
-                    |canvas, area| canvas.draw_cracked_disc(area.centre(), area.width() / 2.0),
-                ),
-                (false, Some(part)) => inner.part_frame(part),
-                (false, None) => Frame::default(),
-            };
-            head = Frame::row(
-                vec![head, Frame::fixed(0.1, 0.0).fill_width(0.01), mark],
-                self.scaled(5.0),
-            )
-            .with_align(Align::Start);
-        }
+        let head = inner.unit_header_frame(unit, corner, is_down);
         let (mut frames, content) = (vec![head], inner.part_frames(inside));
         let widths = content.iter().map(|frame| frame.width);
         let (grow, is_flexible) = widths.fold((1.0_f64, false), |(grow, any), it| {
@@ -104,6 +75,38 @@ impl<'a> Style<'a> {
                     canvas.draw_badge(area, false, sign);
                 }
             })
+    }
+
+    /// Returns the frame of a unit's title and note, with `corner` or the crash symbol beside them.
+    fn unit_header_frame(self, unit: &Unit, corner: Option<&'a Part>, is_down: bool) -> Frame<'a> {
+        let (anchor, align) = if unit.outline == UnitOutline::Drum {
+            (Anchor::Middle, Align::Middle)
+        } else {
+            (Anchor::Start, Align::Stretch)
+        };
+        let title = self.font(
+            if unit.outline == UnitOutline::Band { 17.0 } else { 19.0 },
+            true,
+            if is_down { Paint::BadInk } else { Paint::Ink },
+        );
+        let note = self.note_font(if is_down { Tone::Bad } else { unit.note.1 });
+        let lines = vec![
+            Frame::text(&unit.title, title, anchor),
+            Frame::text(&unit.note.0, note, anchor).wrap_at(note.size * 22.0),
+        ];
+        let head = Frame::column(lines, 0.0).with_align(align);
+        if unit.outline == UnitOutline::Drum || head.is_empty() {
+            return head;
+        }
+        let mark = match (is_down, corner) {
+            (true, _) => Frame::fixed(self.scaled(48.0), self.scaled(48.0)).with_background(
+                |canvas, area| canvas.draw_cracked_disc(area.centre(), area.width() / 2.0),
+            ),
+            (false, Some(part)) => self.part_frame(part),
+            (false, None) => Frame::default(),
+        };
+        Frame::row(vec![head, Frame::fixed(0.1, 0.0).fill_width(0.01), mark], self.scaled(5.0))
+            .with_align(Align::Start)
     }
 
     pub(super) fn chain_frame(self, chain: &'a Chain) -> Frame<'a> {

@@ -20,6 +20,18 @@ impl<'a> Style<'a> {
     }
 }
 
+/// The geometry of a work strip.
+struct Strip {
+    /// The whole part, including its labels.
+    area: Rect,
+    top: f64,
+    bottom: f64,
+    /// The distance between two slots.
+    pitch: f64,
+    /// The x coordinates at which the saved, the unsaved and the lost pieces end.
+    ends: [f64; 3],
+}
+
 impl Canvas<'_> {
     fn draw_work_strip(&mut self, Pieces { saved, done, most }: Pieces, area: Rect) {
         let (most, saved, slots) =
@@ -35,36 +47,42 @@ impl Canvas<'_> {
         let line = self.style.label_font(Tone::Plain).line_height();
         let bottom = area.bottom - line - self.scaled(24.0);
         let top = bottom - (area.height() * 0.3).min(self.scaled(72.0));
+        let strip = Strip { area, top, bottom, pitch, ends: [x(saved), x(done), x(most)] };
+        self.draw_work_slots(Pieces { saved, done, most }, &strip);
+        let size = self.scaled(44.0);
+        let post = |x: f64, rise: f64| [Point { x, y: bottom }, Point { x, y: top - rise }];
+        let (flag, crash) = (post(x(saved), size * 1.1), post(x(most), size * 0.8));
+        if saved > 0 {
+            self.draw_checkpoint_flag(flag, size, area);
+        }
+        if most > done {
+            let text = if saved > 0 { "Back to the checkpoint" } else { "Back to the start" };
+            self.draw_rollback(crash, flag[1], text, size, area);
+        }
+        let now = post(x(done), self.scaled(22.0).max(15.0));
+        self.draw_polyline(&now, Pen::new(Paint::Ink, 2.0));
+        let pill = self.pill_area(now[1], "Now", false);
+        let covers_crash = most > done && pill.right > crash[1].x - size * 0.45;
+        if !covers_crash && self.is_area_free(pill) {
+            self.draw_pill(now[1], "Now", (Tone::Plain, false), None);
+        }
+    }
+
+    /// Draws the slots, with a labelled bracket below each kind of piece.
+    fn draw_work_slots(&mut self, Pieces { saved, done, most }: Pieces, strip: &Strip) {
+        let Strip { area, top, bottom, pitch, ends: [saved_x, done_x, most_x] } = *strip;
+        let line = self.style.label_font(Tone::Plain).line_height();
+        let saved_text = format!("{saved} pieces saved");
+        let unsaved_text =
+            format!("{} {}", done - saved, if most > done { "redone" } else { "not saved yet" });
+        let lost_text =
+            format!("{} {}", most - done, if done > saved { "to redo" } else { "lost" });
+        let dashed = Pen::new(Paint::Bad, 1.0).dashed(true);
         let parts = [
-            (
-                area.left,
-                x(saved),
-                Paint::Blue,
-                Pen::NONE,
-                format!("{saved} pieces saved"),
-                Tone::Special,
-            ),
-            (
-                x(saved),
-                x(done),
-                Paint::Doubt,
-                Pen::NONE,
-                format!(
-                    "{} {}",
-                    done - saved,
-                    if most > done { "redone" } else { "not saved yet" }
-                ),
-                Tone::Doubt,
-            ),
-            (
-                x(done),
-                x(most),
-                Paint::PaleBad,
-                Pen::new(Paint::Bad, 1.0).dashed(true),
-                format!("{} {}", most - done, if done > saved { "to redo" } else { "lost" }),
-                Tone::Bad,
-            ),
-            (x(most), area.right, Paint::Sunken, Pen::NONE, String::new(), Tone::Quiet),
+            (area.left, saved_x, Paint::Blue, Pen::NONE, saved_text, Tone::Special),
+            (saved_x, done_x, Paint::Doubt, Pen::NONE, unsaved_text, Tone::Doubt),
+            (done_x, most_x, Paint::PaleBad, dashed, lost_text, Tone::Bad),
+            (most_x, area.right, Paint::Sunken, Pen::NONE, String::new(), Tone::Quiet),
         ];
         for (left, right, fill, pen, text, tone) in parts.into_iter().rev() {
             let count = ((right - left) / pitch).round() as usize;
@@ -94,55 +112,44 @@ impl Canvas<'_> {
                 );
             }
         }
-        let size = self.scaled(44.0);
-        let post = |x: f64, rise: f64| [Point { x, y: bottom }, Point { x, y: top - rise }];
-        let (flag, crash) = (post(x(saved), size * 1.1), post(x(most), size * 0.8));
-        if saved > 0 {
-            self.draw_polyline(&flag, Pen::new(Paint::Ink, self.scaled(3.6)));
-            self.draw_glyph(
-                flag[1].moved(size * 0.29, 0.0),
-                size,
-                Glyph::Emblem(Emblem::Flag),
-                Paint::Ink,
-            );
-            let font = self.style.title_font(Tone::Plain);
-            let at =
-                flag[1].moved(-font.width("Checkpoint") / 2.0 - self.scaled(14.0), -size * 0.2);
-            self.try_draw_text(at, "Checkpoint", font, Rect { right: flag[1].x, ..area });
+    }
+
+    fn draw_checkpoint_flag(&mut self, pole: [Point; 2], size: f64, area: Rect) {
+        self.draw_polyline(&pole, Pen::new(Paint::Ink, self.scaled(3.6)));
+        self.draw_glyph(
+            pole[1].moved(size * 0.29, 0.0),
+            size,
+            Glyph::Emblem(Emblem::Flag),
+            Paint::Ink,
+        );
+        let font = self.style.title_font(Tone::Plain);
+        let at = pole[1].moved(-font.width("Checkpoint") / 2.0 - self.scaled(14.0), -size * 0.2);
+        self.try_draw_text(at, "Checkpoint", font, Rect { right: pole[1].x, ..area });
+    }
+
+    /// Draws the marker of the crash, and an arrow labelled `text` back to the checkpoint's flag.
+    fn draw_rollback(&mut self, crash: [Point; 2], flag: Point, text: &str, size: f64, area: Rect) {
+        self.draw_polyline(&crash, Pen::new(Paint::Bad, 2.2));
+        self.draw_sign(crash[1], size * 0.85, Sign::Fault);
+        let (from, to) =
+            (crash[1].moved(-size * 0.3, -size * 0.5), flag.moved(size * 0.5, -size * 0.6));
+        let lifted = |point: Point| Point { y: area.top, ..point };
+        let back = bezier_points(
+            [from, lifted(from.towards(to, 0.2)), lifted(from.towards(to, 0.8)), to],
+            24,
+        );
+        self.draw_arrow(&back, Pen::new(Paint::GoodInk, 2.4), self.scaled(9.0));
+        let at = point_along(&back, 0.5).0;
+        let pill = self.pill_area(at, text, false);
+        if self.is_area_free(pill) && pill.width() < from.x - to.x {
+            self.draw_pill(at, text, (Tone::Good, false), None);
         }
-        if most > done {
-            self.draw_polyline(&crash, Pen::new(Paint::Bad, 2.2));
-            self.draw_sign(crash[1], size * 0.85, Sign::Fault);
-            let (from, to) =
-                (crash[1].moved(-size * 0.3, -size * 0.5), flag[1].moved(size * 0.5, -size * 0.6));
-            let lifted = |point: Point| Point { y: area.top, ..point };
-            let back = bezier_points(
-                [from, lifted(from.towards(to, 0.2)), lifted(from.towards(to, 0.8)), to],
-                24,
-            );
-            self.draw_arrow(&back, Pen::new(Paint::GoodInk, 2.4), self.scaled(9.0));
-            let (text, at) = (
-                if saved > 0 { "Back to the checkpoint" } else { "Back to the start" },
-                point_along(&back, 0.5).0,
-            );
-            let pill = self.pill_area(at, text, false);
-            if self.is_area_free(pill) && pill.width() < from.x - to.x {
-                self.draw_pill(at, text, (Tone::Good, false), None);
-            }
-            let font = self.style.label_font(Tone::Bad);
-            self.try_draw_text(
-                crash[1].moved(size * 0.6 + font.width("Crash") / 2.0, 0.0),
-                "Crash",
-                font,
-                Rect { left: crash[1].x + size * 0.45, ..area },
-            );
-        }
-        let now = post(x(done), self.scaled(22.0).max(15.0));
-        self.draw_polyline(&now, Pen::new(Paint::Ink, 2.0));
-        let pill = self.pill_area(now[1], "Now", false);
-        let covers_crash = most > done && pill.right > crash[1].x - size * 0.45;
-        if !covers_crash && self.is_area_free(pill) {
-            self.draw_pill(now[1], "Now", (Tone::Plain, false), None);
-        }
+        let font = self.style.label_font(Tone::Bad);
+        self.try_draw_text(
+            crash[1].moved(size * 0.6 + font.width("Crash") / 2.0, 0.0),
+            "Crash",
+            font,
+            Rect { left: crash[1].x + size * 0.45, ..area },
+        );
     }
 }

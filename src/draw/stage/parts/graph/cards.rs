@@ -140,6 +140,49 @@ impl Style<'_> {
             let side = self.scaled(44.0).max(24.0);
             return GroupSize { width: side, height: side, ..GroupSize::default() };
         };
+        let (count, note) = (group.cards.len(), self.card_note_font().line_height());
+        let is_flat = self.is_upright && slot_count == 1 && count == 1;
+        let is_crowded = slot_count > if is_vertical { 1 } else { DETAILED_SLOTS_MAX };
+        let note_lines = match count {
+            1 if is_flat || slot_count > DETAILED_SLOTS_MAX => 1,
+            1 => 2,
+            _ => usize::from(count <= DETAILED_REPLICAS_MAX && !is_crowded),
+        };
+        let frame =
+            if count > 1 { (self.scaled(12.0), note + self.scaled(6.0)) } else { (0.0, 0.0) };
+        let card = self.node_card_size(group, note_lines, is_vertical, is_flat);
+        let across = if is_vertical {
+            let room = self.width / if is_crowded { 2.0 } else { 1.0 } - frame.0;
+            count.div_ceil(count.div_ceil(((room / (card.0 + frame.0)) as usize).max(2)))
+        } else if note_lines == 0 {
+            count.div_ceil(6).max(2)
+        } else {
+            1
+        };
+        let (width, height) = (
+            across as f64 * (card.0 + frame.0),
+            count.div_ceil(across) as f64 * (card.1 + frame.0),
+        );
+        GroupSize {
+            width: width + frame.0,
+            height: height + frame.0 + frame.1,
+            card_size: card,
+            columns: across,
+            padding_and_heading_height: frame,
+            has_horizontal_contents: is_flat,
+            note_lines,
+            card_stretch: 1.0,
+        }
+    }
+
+    /// Returns the width and height of each card in a group. A flat card has its contents side by side.
+    fn node_card_size(
+        self,
+        group: &NodeGroup,
+        note_lines: usize,
+        is_vertical: bool,
+        is_flat: bool,
+    ) -> (f64, f64) {
         let (title, note, pad, count) = (
             self.card_title_font(),
             self.card_note_font().line_height(),
@@ -163,19 +206,10 @@ impl Style<'_> {
         let head = 1.5 * pad
             + title.line_height()
             + if group.has_gauge { self.gauge_row_height() } else { 0.0 };
-        let is_flat = self.is_upright && slot_count == 1 && count == 1;
         // On a phone, a wider card would leave no room for the labels of the node's calls.
         let flat_width = self.scaled(280.0).max(186.0).min(self.width);
-        let is_crowded = slot_count > if is_vertical { 1 } else { DETAILED_SLOTS_MAX };
-        let note_lines = match count {
-            1 if is_flat || slot_count > DETAILED_SLOTS_MAX => 1,
-            1 => 2,
-            _ => usize::from(count <= DETAILED_REPLICAS_MAX && !is_crowded),
-        };
-        let frame =
-            if count > 1 { (self.scaled(12.0), note + self.scaled(6.0)) } else { (0.0, 0.0) };
         let height = head + note_lines as f64 * note;
-        let card = match count {
+        match count {
             _ if is_flat && group.is_crowd => {
                 (flat_width, (title.line_height() + note).max(self.scaled(62.0)))
             }
@@ -187,28 +221,6 @@ impl Style<'_> {
             1 => (usual.max(name + self.icon_width() + 2.0 * pad), height),
             _ if note_lines == 0 => (self.scaled(75.0).max(44.0), height - 0.5 * pad),
             _ => (usual.max(name + 2.0 * pad), height),
-        };
-        let across = if is_vertical {
-            let room = self.width / if is_crowded { 2.0 } else { 1.0 } - frame.0;
-            count.div_ceil(count.div_ceil(((room / (card.0 + frame.0)) as usize).max(2)))
-        } else if note_lines == 0 {
-            count.div_ceil(6).max(2)
-        } else {
-            1
-        };
-        let (width, height) = (
-            across as f64 * (card.0 + frame.0),
-            count.div_ceil(across) as f64 * (card.1 + frame.0),
-        );
-        GroupSize {
-            width: width + frame.0,
-            height: height + frame.0 + frame.1,
-            card_size: card,
-            columns: across,
-            padding_and_heading_height: frame,
-            has_horizontal_contents: is_flat,
-            note_lines,
-            card_stretch: 1.0,
         }
     }
 }
@@ -348,17 +360,11 @@ impl Canvas<'_> {
 
     fn draw_node_card(&mut self, group: &NodeGroup, card: &NodeCard, area: Rect, size: GroupSize) {
         let GroupSize { has_horizontal_contents: is_flat, note_lines, card_stretch, .. } = size;
-        let (note, pad, count, is_down) = (
+        let (note, pad, is_down) = (
             self.style.card_note_font(),
             self.style.card_padding(),
-            group.cards.len(),
             self.style.is_node_down(self.current_key),
         );
-        let title = self.style.card_title_font().with_paint(if is_down {
-            Paint::BadInk
-        } else {
-            Paint::Ink
-        });
         let pad = if note_lines == 0 { pad * 0.7 } else { pad };
         let (left, room) = (area.left + pad, area.width() - 2.0 * pad);
         let mut top = area.top + pad * 0.75 * card_stretch;
@@ -367,26 +373,8 @@ impl Canvas<'_> {
             Point { x: left, y: top - height * card_stretch / 2.0 }
         };
         self.draw_card(area, if card.tone == Tone::Pending { card.tone } else { Tone::Plain });
-        let icon = if count == 1 { self.style.icon_width() } else { 0.0 };
-        let (name, at) = (card.node.to_string(), next_row(title.line_height()));
-        // The frame's heading names the group, so a small card needs only the replica's number.
-        let is_numbered = note_lines == 0 && title.width(&format!("{}{count}", group.id)) > room;
-        let name = if is_numbered { name.trim_start_matches(char::is_alphabetic) } else { &name };
-        let name = shorten_to_fit(name, title, room - icon);
-        if count == 1 {
-            self.draw_kind_icon(at, group.kind);
-        }
-        self.draw_text(at.moved(icon, 0.0), &name, title, Anchor::Start);
-        if count == 1 && name != group.kind {
-            let small = self.style.font(13.0, false, Paint::Soft);
-            self.draw_first_fitting_text(
-                at.moved(room, 0.5),
-                &[group.kind.into()],
-                small,
-                room - icon - title.width(&name) - 6.0,
-                Anchor::End,
-            );
-        }
+        let at = next_row(self.style.card_title_font().line_height());
+        self.draw_card_title(group, card, at, room, note_lines == 0);
         if note_lines > 0 {
             let paint =
                 if card.tone == Tone::Special { Paint::Soft } else { palette(card.tone).text };
@@ -409,15 +397,8 @@ impl Canvas<'_> {
             }
         }
         if let Some((level, most)) = card.gauge {
-            let (at, thick) = (next_row(self.style.gauge_row_height()), self.scaled(8.0));
-            let bar = |width: f64| Rect::from_origin_size(left, at.y - thick / 2.0, width, thick);
-            self.draw_rect(bar(room), thick, Paint::Sunken, Pen::NONE);
-            self.draw_rect(
-                bar(room * (level as f64 / most.max(1) as f64).min(1.0)),
-                thick,
-                palette(card.tone).solid,
-                Pen::NONE,
-            );
+            let at = next_row(self.style.gauge_row_height());
+            self.draw_card_gauge(at, room, level as f64 / most.max(1) as f64, card.tone);
         }
         if note_lines == 2 {
             self.draw_first_fitting_text(
@@ -436,5 +417,49 @@ impl Canvas<'_> {
         } else if let Some(sign) = card.sign {
             self.draw_sign(area.at(1.0, 0.0).moved(-4.0, 2.0), self.scaled(24.0).max(15.0), sign);
         }
+    }
+
+    /// Draws a node's name in a row that starts at `at` and is `room` wide. A single node also shows its kind.
+    fn draw_card_title(
+        &mut self,
+        group: &NodeGroup,
+        card: &NodeCard,
+        at: Point,
+        room: f64,
+        is_small: bool,
+    ) {
+        let is_down = self.style.is_node_down(self.current_key);
+        let (name, count) = (card.node.to_string(), group.cards.len());
+        let title = self.style.card_title_font().with_paint(if is_down {
+            Paint::BadInk
+        } else {
+            Paint::Ink
+        });
+        let icon = if count == 1 { self.style.icon_width() } else { 0.0 };
+        // The frame's heading names the group, so a small card needs only the replica's number.
+        let is_numbered = is_small && title.width(&format!("{}{count}", group.id)) > room;
+        let name = if is_numbered { name.trim_start_matches(char::is_alphabetic) } else { &name };
+        let name = shorten_to_fit(name, title, room - icon);
+        if count == 1 {
+            self.draw_kind_icon(at, group.kind);
+        }
+        self.draw_text(at.moved(icon, 0.0), &name, title, Anchor::Start);
+        if count == 1 && name != group.kind {
+            let small = self.style.font(13.0, false, Paint::Soft);
+            self.draw_first_fitting_text(
+                at.moved(room, 0.5),
+                &[group.kind.into()],
+                small,
+                room - icon - title.width(&name) - 6.0,
+                Anchor::End,
+            );
+        }
+    }
+
+    fn draw_card_gauge(&mut self, at: Point, room: f64, fraction: f64, tone: Tone) {
+        let thick = self.scaled(8.0);
+        let bar = |width: f64| Rect::from_origin_size(at.x, at.y - thick / 2.0, width, thick);
+        self.draw_rect(bar(room), thick, Paint::Sunken, Pen::NONE);
+        self.draw_rect(bar(room * fraction.min(1.0)), thick, palette(tone).solid, Pen::NONE);
     }
 }

@@ -20,6 +20,16 @@ const MESSAGES_PER_EDGE_MAX: usize = 4;
 /// The side of the smallest clickable area, in CSS pixels.
 const MIN_CLICK_TARGET_SIZE: f64 = 24.0;
 
+/// Returns the tone of the branch of `edge` that leads to `card`, which is one of `replicas`.
+fn branch_tone(graph: &Graph, edge: &Edge, replicas: &[NodeCard], card: &NodeCard) -> Tone {
+    // The failures are those of the troubled replicas, unless all replicas depend on a failing call.
+    let is_troubled = card.sign.is_some() || card.tone != Tone::Special;
+    let is_local = edge.tone == Tone::Bad
+        && replicas.iter().any(|card| card.sign.is_some() || card.tone == Tone::Bad)
+        && graph.edges.iter().all(|it| it.from != edge.to || it.tone == Tone::Special);
+    if is_local && !is_troubled { Tone::Special } else { edge.tone }
+}
+
 impl Canvas<'_> {
     /// Draws the lanes with their streams. Returns the path of each edge.
     pub(super) fn draw_graph_lanes(
@@ -67,24 +77,12 @@ impl Canvas<'_> {
                     && to.columns() == 1
                     && group.cards.len() > 1
                 {
-                    // The failures are those of the troubled replicas, unless all replicas depend on a failing call.
-                    let is_troubled =
-                        |card: &NodeCard| card.sign.is_some() || card.tone != Tone::Special;
-                    let is_local = edge.tone == Tone::Bad
-                        && group
-                            .cards
-                            .iter()
-                            .any(|card| card.sign.is_some() || card.tone == Tone::Bad)
-                        && graph
-                            .edges
-                            .iter()
-                            .all(|it| it.from != edge.to || it.tone == Tone::Special);
                     for (index, card) in group.cards.iter().enumerate() {
                         canvas.draw_lane_between(
                             &path_to(to.card_area(index)),
                             (edge.from, card.node),
                             card.requests_per_second,
-                            if is_local && !is_troubled(card) { Tone::Special } else { edge.tone },
+                            branch_tone(graph, edge, &group.cards, card),
                         );
                     }
                 } else {
