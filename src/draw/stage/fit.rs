@@ -1,7 +1,7 @@
 //! Chooses the orientation and the scale at which a picture fits the available space.
 
+use faultline_course::figure::is_excerpt;
 use faultline_kit::Lab;
-use faultline_play::embed::figure::is_excerpt;
 use faultline_sim::Scene;
 use faultline_sim::stage::{Part, PartKind};
 
