@@ -1,7 +1,7 @@
 //! The host's requests, and the frame's notifications.
 
 use browser::{Browser, Page, StoragePolicy};
-use serde_json::{Value, json};
+use serde_json::json;
 
 use super::{
     SANDBOX_ATTRIBUTE, iframe_html, open_connected_frame, open_host_page, perform_handshake,
