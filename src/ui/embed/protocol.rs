@@ -221,21 +221,7 @@ fn handle_request(frame: &Frame, request: Request, session: &mut Session) -> Req
             Err("this frame shows several runs; it has no state and no grade".into())
         }
         Request::GetState => Ok((Notice::State { state: state_link(session) }, Vec::new())),
-        Request::SetState { mut state } => {
-            let path = format!("{}?", lab_hash(frame.content.id));
-            if !state.starts_with(&path) {
-                return Err(format!(
-                    "`state` must be a result of getState in this frame; it begins with {path}"
-                ));
-            }
-            // The run reloads only if the URL changes. Toggling the version parameter makes the URL change even if the
-            // state is the same.
-            if !browser::hash().contains("&v=") {
-                state.push_str(concat!("&v=", env!("CARGO_PKG_VERSION")));
-            }
-            navigate(&frame.options, &state);
-            done(Vec::new())
-        }
+        Request::SetState { state } => load_state(frame, state).and(done(Vec::new())),
         Request::GetGrade => Ok((Notice::Grade(current_grade(session)), Vec::new())),
         Request::Subscribe { to } => {
             // On the first subscription, report the run's results so far.
@@ -265,6 +251,23 @@ fn handle_request(frame: &Frame, request: Request, session: &mut Session) -> Req
             done(Vec::new())
         }
     }
+}
+
+/// Reloads the frame with a state that `getState` returned.
+fn load_state(frame: &Frame, mut state: String) -> Result<(), String> {
+    let path = format!("{}?", lab_hash(frame.content.id));
+    if !state.starts_with(&path) {
+        return Err(format!(
+            "`state` must be a result of getState in this frame; it begins with {path}"
+        ));
+    }
+    // The run reloads only if the URL changes. Toggling the version parameter makes the URL change even if the
+    // state is the same.
+    if !browser::hash().contains("&v=") {
+        state.push_str(concat!("&v=", env!("CARGO_PKG_VERSION")));
+    }
+    navigate(&frame.options, &state);
+    Ok(())
 }
 
 /// Converts the host's time in milliseconds. Returns `None` if it is out of range.

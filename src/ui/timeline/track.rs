@@ -51,17 +51,7 @@ pub struct TrackProps {
 
 #[component]
 pub fn Track(props: &TrackProps) -> Html {
-    let (track_ref, width) = (use_node_ref(), use_state_eq(|| 0.0));
-    use_effect_with((), {
-        let (track_ref, width) = (track_ref.clone(), width.clone());
-        move |()| {
-            let watch = track_ref.cast::<Element>().map(|element| {
-                width.set(browser::client_size(&element).0);
-                SizeObserver::new(&element, move |across, _| width.set(across))
-            });
-            move || drop(watch)
-        }
-    });
+    let (track_ref, width) = use_measured_width();
     // The pointer's x coordinate and the time scale, both recorded when the drag starts. The scale is frozen so that it
     // does not shift during the drag.
     let held = use_mut_ref(|| None::<(i32, TimeScale)>);
@@ -113,15 +103,32 @@ pub fn Track(props: &TrackProps) -> Html {
                 }
             </p>
             <div class="track" ref={track_ref} ~style={format!("height:{}px", px(height))} {onpointerdown} {onpointermove} {onpointerup}>
-                { render_track_svg(props, *width / unit, height / unit) }
+                { render_track_svg(props, width / unit, height / unit) }
                 { render_scrubber(props) }
-                { props.markers.render(scale, *width) }
+                { props.markers.render(scale, width) }
                 <div class="playhead" data-playhead={format!("{} {}", scale.from.0, scale.to.0)}>
                     { render_playhead(&props.clock, &props.dispatch) }
                 </div>
             </div>
         </div>
     }
+}
+
+/// Returns a reference for the track's element, and that element's current width in pixels.
+#[hook]
+fn use_measured_width() -> (NodeRef, f64) {
+    let (track_ref, width) = (use_node_ref(), use_state_eq(|| 0.0));
+    use_effect_with((), {
+        let (track_ref, width) = (track_ref.clone(), width.clone());
+        move |()| {
+            let watch = track_ref.cast::<Element>().map(|element| {
+                width.set(browser::client_size(&element).0);
+                SizeObserver::new(&element, move |across, _| width.set(across))
+            });
+            move || drop(watch)
+        }
+    });
+    (track_ref, *width)
 }
 
 fn render_track_svg(props: &TrackProps, width: f64, height: f64) -> Html {

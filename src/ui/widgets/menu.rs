@@ -41,14 +41,7 @@ pub fn Menu(props: &MenuProps) -> Html {
             let root = root.cast::<Element>().filter(|_| opened);
             let listeners = root.map(|root| {
                 browser::fit_into_window(&root, ".menu");
-                ["pointerdown", "focusin"].map(|kind| {
-                    let (root, is_open) = (root.clone(), is_open.clone());
-                    EventListener::new(&browser::document(), kind, move |event| {
-                        if !browser::is_within(event, &root) {
-                            is_open.set(false);
-                        }
-                    })
-                })
+                close_on_outside_events(&root, &is_open)
             });
             move || drop(listeners)
         }
@@ -104,6 +97,18 @@ pub fn Menu(props: &MenuProps) -> Html {
             }
         </div>
     }
+}
+
+/// Closes the menu when the pointer is pressed, or the focus moves, outside `root`.
+fn close_on_outside_events(root: &Element, is_open: &UseStateHandle<bool>) -> [EventListener; 2] {
+    ["pointerdown", "focusin"].map(|kind| {
+        let (root, is_open) = (root.clone(), is_open.clone());
+        EventListener::new(&browser::document(), kind, move |event| {
+            if !browser::is_within(event, &root) {
+                is_open.set(false);
+            }
+        })
+    })
 }
 
 /// Builder for a menu item.

@@ -55,14 +55,7 @@ pub fn Setting(props: &SettingProps) -> Html {
         })
     };
     if !param.choices.is_empty() {
-        return html! {
-            <label class="setting act-load">
-                <span>{ param.label }</span>
-                <select onchange={read(param)}>
-                    { render_choice_options(props.lab, param, value) }
-                </select>
-            </label>
-        };
+        return render_choice_setting(props.lab, param, value, read(param));
     }
     let steps = slider_stops(&props.params);
     let shown = |index: usize| {
@@ -103,22 +96,11 @@ pub fn Setting(props: &SettingProps) -> Html {
                 html! { <span class="value">{ format!("{}–{} {}", shown(0), shown(1), high.unit) }</span> },
             )
         }
-        _ => {
-            let (text, unit) = (shown(0).to_string(), param.unit);
-            let name = if unit.is_empty() {
-                format!("{}, number", param.label)
-            } else {
-                format!("{}, {unit}", param.label)
-            };
-            let field = html! {
-                <span class="value">
-                    <input type="text" inputmode="numeric" maxlength="40" ~style={format!("--digits:{}", text.len())}
-                        value={text.clone()} aria-label={name} onchange={read(param)} />
-                    { unit }
-                </span>
-            };
-            (param.label.to_string(), (0.0, share(0)), field)
-        }
+        _ => (
+            param.label.to_string(),
+            (0.0, share(0)),
+            render_number_field(param, shown(0), read(param)),
+        ),
     };
     html! {
         <div class="setting act-load" role="group" aria-label={name.clone()}>
@@ -128,6 +110,38 @@ pub fn Setting(props: &SettingProps) -> Html {
                 { for props.params.iter().enumerate().map(slider) }
             </div>
         </div>
+    }
+}
+
+fn render_choice_setting(
+    lab: &'static Lab,
+    param: &'static Param,
+    value: u64,
+    onchange: Callback<Event>,
+) -> Html {
+    html! {
+        <label class="setting act-load">
+            <span>{ param.label }</span>
+            <select {onchange}>
+                { render_choice_options(lab, param, value) }
+            </select>
+        </label>
+    }
+}
+
+fn render_number_field(param: &Param, value: u64, onchange: Callback<Event>) -> Html {
+    let (text, unit) = (value.to_string(), param.unit);
+    let name = if unit.is_empty() {
+        format!("{}, number", param.label)
+    } else {
+        format!("{}, {unit}", param.label)
+    };
+    html! {
+        <span class="value">
+            <input type="text" inputmode="numeric" maxlength="40" ~style={format!("--digits:{}", text.len())}
+                value={text.clone()} aria-label={name} {onchange} />
+            { unit }
+        </span>
     }
 }
 

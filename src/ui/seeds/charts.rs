@@ -1,0 +1,108 @@
+//! Plots a batch's results.
+
+use faultline_play::batch::{Axes, Batch, Chart, Curve, Curves, Measure, SIDE, Shape, Tick};
+use faultline_play::labels;
+use faultline_play::narrate::capital;
+use faultline_sim::Metric;
+use yew::prelude::{Html, html};
+
+/// Plots the medians against the swept parameter or another measure, with one line per setup. The table below has the
+/// same data.
+pub(super) fn curves_chart(batch: &Batch, curves: &Curves, (up, across): Axes<'_>) -> Html {
+    let (box_, what) = (format!("0 0 {SIDE} {SIDE}"), capital(&measure_label(batch, up)));
+    let label = across.map_or_else(
+        || swept_param_label(batch).to_string(),
+        |across| {
+            let across = measure_label(batch, across);
+            format!("{across}, a cross for each value of “{}”", swept_param_label(batch))
+        },
+    );
+    let share = |at: u32| format!("{}.{}%", at / 10, at % 10);
+    let rows: String = curves.up.iter().map(|tick| format!("M0 {}H{SIDE}", tick.at)).collect();
+    let line = |(index, curve): (usize, &Curve)| {
+        html! {
+            <g class={format!("set-{index}")}><path class="spread-line" d={curve.path.clone()} /></g>
+        }
+    };
+    html! {
+        <figure class="spread">
+            <svg class="spread-heights soft" aria-hidden="true">
+                { for curves.up.iter().map(|tick| html! {
+                    <text x="100%" y={share(tick.at)} dy="0.3em">{ &tick.label }</text>
+                }) }
+            </svg>
+            <svg class="spread-plot" viewBox={box_} preserveAspectRatio="none" role="img"
+                aria-label={format!("{what}, medians over {label}; the table has the same data")}>
+                <path class="spread-grid" d={format!("{rows}{}", grid_path(&curves.across))} />
+                <>{ for curves.lines.iter().enumerate().map(line) }</>
+                if let Some((_, curve)) = &curves.expected { { line((curves.lines.len(), curve)) } }
+            </svg>
+            <svg class="spread-across soft" aria-hidden="true">
+                { for curves.across.iter().map(|tick| html! {
+                    <text x={share(tick.at)} y="1em">{ &tick.label }</text>
+                }) }
+            </svg>
+            <figcaption class="soft small">{ format!("{what}: medians over {label}.") }</figcaption>
+        </figure>
+    }
+}
+
+/// Plots a histogram and the cumulative distribution on one axis. The table below has the same data.
+pub(super) fn distribution_chart(batch: &Batch, chart: &Chart, measure: &Measure) -> Html {
+    let (side, box_) = (SIDE.to_string(), format!("0 0 {SIDE} {SIDE}"));
+    let what = capital(&measure_label(batch, measure));
+    if chart.shapes.is_empty() {
+        return html! { <p class="soft">{ "No run got that far." }</p> };
+    }
+    html! {
+        <figure class="spread">
+            <div class="spread-up soft" aria-hidden="true"><span>{ "100 %" }</span><span>{ "50 %" }</span><span>{ "0" }</span></div>
+            <svg class="spread-plot" viewBox={box_} preserveAspectRatio="none" role="img"
+                aria-label={format!("{what}: number of runs and cumulative share; the table has the same data")}>
+                <path class="spread-grid" d={format!("M0 0H{side}M0 500H{side}M0 {side}H{side}{}", grid_path(&chart.ticks))} />
+                <>{ for chart.shapes.iter().enumerate().map(|(index, shape)| distribution_shape(index, shape)) }</>
+            </svg>
+            <svg class="spread-across soft" aria-hidden="true">
+                { for chart.ticks.iter().map(|tick| html! {
+                    <text x={format!("{}.{}%", tick.at / 10, tick.at % 10)} y="1em">{ &tick.label }</text>
+                }) }
+            </svg>
+            <figcaption class="soft small">
+                { "Bars: number of runs, up to " }{ chart.tallest as u64 }{ ". Line: cumulative share of runs." }
+                if chart.logarithmic { { " The horizontal axis is logarithmic." } }
+            </figcaption>
+        </figure>
+    }
+}
+
+fn grid_path(ticks: &[Tick]) -> String {
+    ticks.iter().map(|tick| format!("M{} 0V{SIDE}", tick.at)).collect()
+}
+
+fn distribution_shape(index: usize, shape: &Shape) -> Html {
+    let median = shape
+        .median
+        .map(|at| html! { <path class="spread-median" d={format!("M{at} 0V{SIDE}")} /> });
+    html! {
+        <g class={format!("set-{index}")}>
+            <path class="spread-bars" d={shape.bars.clone()} />
+            { median }
+            <path class="spread-line" d={shape.line.clone()} />
+        </g>
+    }
+}
+
+/// Returns the display name of a measure. A metric is shown by its label, as in the Charts panel.
+pub(super) fn measure_label(batch: &Batch, measure: &Measure) -> String {
+    match (measure, batch.setups().first()) {
+        (&Measure::Figure(name, unit), Some(setup)) => {
+            labels::metrics(setup.lab(), &[Metric { name, unit, value: 0 }])[0].name.to_string()
+        }
+        _ => measure.to_string(),
+    }
+}
+
+/// Returns the label of the swept parameter.
+pub(super) fn swept_param_label(batch: &Batch) -> &'static str {
+    batch.sweep().map_or("", |sweep| sweep.param().label)
+}

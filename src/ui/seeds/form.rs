@@ -1,0 +1,79 @@
+//! The fields of the dialog's form, and the batch that they describe.
+
+use faultline_kit::{Lab, Setup, Study};
+use faultline_play::Limits;
+use faultline_play::batch::{Batch, Measure, Sweep, figures};
+use faultline_play::script::{self, values};
+use yew::prelude::Event;
+
+use crate::browser;
+
+/// Maximum number of setups compared at once.
+const MAX_COMPARED_SETUPS: usize = 7;
+
+/// The form's fields, as typed.
+pub(super) struct FormValues {
+    pub seeds: String,
+    pub other_setups: String,
+    pub sweep: String,
+    pub script: String,
+}
+
+impl FormValues {
+    /// Returns the default values: the given script with 100 seeds.
+    pub fn for_script(script: &str) -> FormValues {
+        let nothing = String::new;
+        FormValues {
+            seeds: "100".into(),
+            other_setups: nothing(),
+            sweep: nothing(),
+            script: script.into(),
+        }
+    }
+
+    pub fn for_study(study: &Study, lab: &Lab) -> FormValues {
+        FormValues {
+            seeds: study.seeds.to_string(),
+            other_setups: study.versus.to_string(),
+            sweep: study.across.to_string(),
+            script: lab.scenario(study.scenario).map_or_else(String::new, |it| it.script.into()),
+        }
+    }
+
+    pub fn read(event: &Event) -> FormValues {
+        let field = |name| browser::field_value(event, name);
+        let (seeds, versus) = (field("seeds"), field("versus"));
+        FormValues { seeds, other_setups: versus, sweep: field("across"), script: field("script") }
+    }
+
+    /// Builds the batch. It records the standard measures, plus those that the study needs.
+    pub fn to_batch(&self, lab: &'static Lab, study: Option<&Study>) -> Result<Batch, String> {
+        let seeds = values::whole(&self.seeds).map_err(|why| format!("number of seeds: {why}"))?;
+        let script = script::read_with(&self.script, &[lab]).map_err(|why| format!("{why}"))?;
+        let mut others: Vec<Setup> = Vec::new();
+        for text in self.other_setups.split(';').filter(|text| !text.trim().is_empty()) {
+            let mut setup = script.setup.clone();
+            script::change_setup(&mut setup, text)?;
+            others.push(setup);
+        }
+        if others.len() >= MAX_COMPARED_SETUPS {
+            return Err(format!("at most {MAX_COMPARED_SETUPS} setups can be compared at once"));
+        }
+        let figures = figures(&script.setup)?;
+        let mut measures = Measure::offered(&script, &figures);
+        for name in study.iter().flat_map(|study| study.against.into_iter().chain([study.measure]))
+        {
+            let measure = Measure::read(name, lab, &figures)?;
+            if !measures.contains(&measure) {
+                measures.push(measure);
+            }
+        }
+        let batch = if self.sweep.trim().is_empty() {
+            Batch::new(script, others, measures, seeds, Limits::default())
+        } else {
+            let sweep = Sweep::read(&self.sweep, lab)?;
+            Batch::swept(script, others, sweep, measures, seeds, Limits::default())
+        };
+        batch.map_err(|why| why.message)
+    }
+}

@@ -1,0 +1,208 @@
+//! The Embed tab: a frame's options, the code to paste and the course package.
+
+use faultline_play::embed::generators::{GENERATORS, block_text};
+use faultline_play::embed::options::{Action, Part, Theme};
+use faultline_play::embed::{Frame, SNIPPETS, Ui};
+use faultline_play::link::Link;
+use faultline_play::script::values;
+use yew::prelude::{Context, Event, Html, InputEvent, html};
+
+use super::{DEFAULT_FRAME_HEIGHT, ShareDialog, ShareMsg};
+use crate::browser;
+use crate::share::widgets::{copy_button, length_notice, render_readonly_text};
+use crate::share::{ShareData, file};
+
+impl ShareDialog {
+    pub(super) fn render_embed_tab(&self, ctx: &Context<ShareDialog>, share: &ShareData) -> Html {
+        let link = self.chosen_link(share);
+        let mut hash = format!("/embed{}", link.share_route());
+        for (name, value) in self.embed.query() {
+            hash.push_str(&format!("&{name}={}", browser::percent_encode(&value)));
+        }
+        let generator =
+            self.snippet_index.checked_sub(SNIPPETS.len()).map(|index| &GENERATORS[index]);
+        let (url, how, code, copied) = match generator {
+            Some(generator) => {
+                let text = block_text(&link, &self.embed, self.is_figure);
+                let route = format!("/embed/block?text={}%0A", browser::percent_encode(&text));
+                (browser::absolute_url(&route), generator.how, generator.wrap(&text), "The code")
+            }
+            None => {
+                let (url, snippet) = (browser::absolute_url(&hash), &SNIPPETS[self.snippet_index]);
+                let frame =
+                    Frame { url: url.clone(), title: share.title.clone(), height: self.height() };
+                (url, snippet.how, (snippet.write)(&frame), "The frame")
+            }
+        };
+        let figure =
+            ctx.link().callback(|event: Event| ShareMsg::Figure(browser::is_checked(&event)));
+        let height = ctx
+            .link()
+            .callback(|event: InputEvent| ShareMsg::Height(browser::target_value(&event)));
+        let lock = ctx.link().callback(|event: Event| ShareMsg::Lock(browser::is_checked(&event)));
+        html! {
+            <>
+                <div class="share-options">
+                    { render_select(ctx, "How much of the page", (Ui::ALL, ui_label), self.embed.ui, ShareMsg::Ui) }
+                    { render_select(ctx, "Colours", (Theme::ALL, theme_label), self.embed.theme, ShareMsg::Theme) }
+                    <label class="field"><span>{ "Height in pixels" }</span>
+                        <input type="text" inputmode="numeric" class="number" value={self.height.clone()} oninput={height} />
+                    </label>
+                </div>
+                { checkboxes(ctx, "Parts", (Part::ALL, part_label), &self.embed.panels, ShareMsg::TogglePanel) }
+                { checkboxes(ctx, "Allowed actions", (Action::ALL, action_label), &self.embed.actions, ShareMsg::ToggleAction) }
+                <label class="check">
+                    <input type="checkbox" checked={self.embed.lock} onchange={lock} />{ "View only" }
+                </label>
+                { self.platform_menu(ctx) }
+                <p class="soft small">{ how }</p>
+                if let Some(generator) = generator {
+                    <label class="check">
+                        <input type="checkbox" checked={self.is_figure} onchange={figure} />{ "Only the picture, in a loop" }
+                    </label>
+                    { render_readonly_text("Set-up", &generator.setup(&browser::resolve_url("embed.js"))) }
+                }
+                { render_readonly_text("Code to paste", &code) }
+                if generator.is_none() { { length_notice(&url) } }
+                <div class="row">{ copy_button(share, code, copied) }</div>
+                { self.render_exercise_form(ctx, share, link, hash) }
+                <iframe class="share-preview" title="Preview" src={url} loading="lazy" />
+            </>
+        }
+    }
+
+    /// Returns the frame's height in pixels: the typed value, clamped to the allowed range.
+    fn height(&self) -> u32 {
+        let typed = values::whole(&self.height).ok().and_then(|height| u32::try_from(height).ok());
+        typed.unwrap_or(DEFAULT_FRAME_HEIGHT).clamp(480, 2_000)
+    }
+
+    /// Renders the form that exports the frame as a course package, with a title and a task.
+    fn render_exercise_form(
+        &self,
+        ctx: &Context<ShareDialog>,
+        share: &ShareData,
+        link: Link,
+        hash: String,
+    ) -> Html {
+        let title = self.title.clone().unwrap_or_else(|| share.title.clone());
+        let task = self.task.clone();
+        let set_title =
+            ctx.link().callback(|event: InputEvent| ShareMsg::Title(browser::target_value(&event)));
+        let set_task =
+            ctx.link().callback(|event: InputEvent| ShareMsg::Task(browser::target_value(&event)));
+        html! {
+            <fieldset class="stack">
+                <legend>{ "In a course" }</legend>
+                <label class="field"><span>{ "Title" }</span>
+                    <input placeholder={share.title.clone()} value={self.title.clone()} oninput={set_title} />
+                </label>
+                <label class="field"><span>{ "Task for the learner" }</span>
+                    <input value={task.clone()} oninput={set_task} />
+                </label>
+                <div class="row">{ file::render_package_button(share, file::Exercise { title, task, link, hash }) }</div>
+            </fieldset>
+        }
+    }
+
+    fn platform_menu(&self, ctx: &Context<ShareDialog>) -> Html {
+        let onchange = ctx.link().callback(|event: Event| {
+            ShareMsg::SetPlatform(browser::target_value(&event).parse().unwrap_or_default())
+        });
+        let names = SNIPPETS.iter().map(|it| it.place).chain(GENERATORS.iter().map(|it| it.name));
+        html! {
+            <label class="field"><span>{ "Paste into" }</span>
+                <select {onchange}>
+                    { for names.enumerate().map(|(index, name)| html! {
+                        <option value={index.to_string()} selected={index == self.snippet_index}>{ name }</option>
+                    }) }
+                </select>
+            </label>
+        }
+    }
+}
+
+/// An option's values with their URL keywords, and the function that returns their labels.
+type LabelledChoices<T> = (&'static [(T, &'static str)], fn(T) -> &'static str);
+
+fn ui_label(ui: Ui) -> &'static str {
+    match ui {
+        Ui::Std => "Standard",
+        Ui::Full => "Everything",
+        Ui::Min => "Stage and controls",
+        Ui::None => "Stage only",
+    }
+}
+
+pub(super) fn theme_label(theme: Theme) -> &'static str {
+    match theme {
+        Theme::Auto => "System default",
+        Theme::Light => "Light",
+        Theme::Dark => "Dark",
+        Theme::Projector => "Projector",
+        Theme::Contrast => "High contrast",
+    }
+}
+
+fn part_label(part: Part) -> &'static str {
+    match part {
+        Part::Stage => "Stage",
+        Part::Space => "Message diagram",
+        Part::Strip => "Fault chain",
+        Part::Rules => "Rules",
+        Part::State => "State",
+        Part::Log => "Events",
+        Part::Metrics => "Charts",
+    }
+}
+
+fn action_label(action: Action) -> &'static str {
+    match action {
+        Action::Kill => "Nodes",
+        Action::Cut => "Links",
+        Action::Partition => "Partitions",
+        Action::Message => "Messages and timers",
+        Action::Load => "Requests and parameters",
+    }
+}
+
+fn render_select<T: Copy + PartialEq + 'static>(
+    ctx: &Context<ShareDialog>,
+    name: &'static str,
+    (all, words): LabelledChoices<T>,
+    chosen: T,
+    msg: fn(usize) -> ShareMsg,
+) -> Html {
+    let onchange = ctx.link().callback(move |event: Event| {
+        msg(browser::target_value(&event).parse().unwrap_or_default())
+    });
+    html! {
+        <label class="field"><span>{ name }</span>
+            <select {onchange}>
+                { for all.iter().enumerate().map(|(index, (value, _))| html! {
+                    <option value={index.to_string()} selected={*value == chosen}>{ words(*value) }</option>
+                }) }
+            </select>
+        </label>
+    }
+}
+
+fn checkboxes<T: Copy + PartialEq + 'static>(
+    ctx: &Context<ShareDialog>,
+    name: &'static str,
+    (all, words): LabelledChoices<T>,
+    chosen: &[T],
+    msg: fn(usize, bool) -> ShareMsg,
+) -> Html {
+    html! {
+        <fieldset class="row">
+            <legend>{ name }</legend>
+            <>{ for all.iter().enumerate().map(|(index, (value, _))| {
+                let onchange = ctx.link().callback(move |event: Event| msg(index, browser::is_checked(&event)));
+                html! {
+                    <label class="check"><input type="checkbox" checked={chosen.contains(value)} {onchange} />{ words(*value) }</label>
+                }
+            }) }</>
+        </fieldset>
+    }
+}
