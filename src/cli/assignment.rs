@@ -4,8 +4,8 @@ use std::io::{self, Write};
 
 use serde::Serialize;
 
+use faultline_course::lesson::{self, AssignmentChecks, Card, CheckReport, Failure, GoalReport};
 use faultline_kit::catalogue;
-use faultline_play::lesson::{self, AssignmentChecks, Card, CheckReport, Failure, GoalReport};
 use faultline_play::link::Link;
 use faultline_sim::program::ProgramError;
 

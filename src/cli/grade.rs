@@ -7,8 +7,8 @@ use std::path::{Path, PathBuf};
 
 use serde::Serialize;
 
-use faultline_play::lesson::is_lesson;
-use faultline_play::lesson::submission::{
+use faultline_course::lesson::is_lesson;
+use faultline_course::lesson::submission::{
     AttemptPolicy, ClassList, FILE_MAX, FILE_TOO_LARGE, GradebookError, GradebookOptions, Grading,
     csv, gradebook_with, is_hidden_path, questions_csv,
 };

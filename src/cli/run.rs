@@ -5,10 +5,10 @@ use std::io::{self, Write};
 
 use serde::Serialize;
 
+use faultline_course::lesson;
 use faultline_kit::{Run, catalogue};
 use faultline_play::export::{Exporter, FORMATS};
 use faultline_play::headline::CheckedHeadline;
-use faultline_play::lesson;
 use faultline_play::narrate::{Narrator, PRINT_RULE};
 use faultline_play::script::{self, Finding};
 use faultline_play::tracing::{TraceLog, write_otlp};
@@ -39,9 +39,19 @@ pub(super) fn run(args: &RunArgs, out: &mut impl Write) -> io::Result<ExitStatus
             return Ok(ExitStatus::InvalidInput);
         }
     };
-    if let Some(seeds) = args.seeds {
-        return super::seeds::run_with_seeds(script, seeds, args, out);
+    match args.seeds {
+        Some(seeds) => super::seeds::run_with_seeds(script, seeds, args, out),
+        None => run_once(&script, &warned, args, out),
     }
+}
+
+/// Plays a script, and prints or exports its run. `warned` has the lines for which a warning was already printed.
+fn run_once(
+    script: &Script,
+    warned: &[usize],
+    args: &RunArgs,
+    out: &mut impl Write,
+) -> io::Result<ExitStatus> {
     let mut traces = (args.export.as_deref() == Some("otlp")).then(TraceLog::default);
     if traces.is_some() && script.setup.lab().designer.is_none() {
         eprintln!(
@@ -51,13 +61,13 @@ pub(super) fn run(args: &RunArgs, out: &mut impl Write) -> io::Result<ExitStatus
         return Ok(ExitStatus::InvalidInput);
     }
     let narrator = Narrator::new(script.setup.lab());
-    let mut exporter = requested_exporter(&script, args);
+    let mut exporter = requested_exporter(script, args);
     let mut written = Ok(());
     if let Some(exporter) = &exporter {
         out.write_all(exporter.head().as_bytes())?;
     }
     let limits = Limits { steps: args.max_steps, ..Limits::default() };
-    let outcome = watch_script(&script, limits, &mut |step, run| {
+    let outcome = watch_script(script, limits, &mut |step, run| {
         if let Some(traces) = &mut traces {
             traces.observe(run);
         } else if written.is_ok() {
@@ -74,10 +84,9 @@ pub(super) fn run(args: &RunArgs, out: &mut impl Write) -> io::Result<ExitStatus
                 let run_id = u64::from_str_radix(&outcome.digest, 16).unwrap_or_default();
                 write_otlp(traces, run_id, outcome.time, out)?;
             }
-            // Skip the script lines for which a warning was already printed.
             let late = outcome.late.iter().filter(|late| !warned.contains(&late.line));
             if args.export.is_none() {
-                print_summary(&outcome, &script, args, out)?;
+                print_summary(&outcome, script, args, out)?;
                 late.for_each(|late| eprintln!("{}", format_problem(late)));
             } else {
                 outcome

@@ -5,9 +5,9 @@ use std::path::Path;
 use std::rc::Rc;
 
 use clap::Args;
+use faultline_course::lesson;
+use faultline_course::outage::{Dashboard, OnCallShift, Plan};
 use faultline_kit::catalogue;
-use faultline_play::lesson;
-use faultline_play::outage::{Dashboard, OnCallShift, Plan};
 
 use super::{ExitStatus, format_located_error, read_text};
 

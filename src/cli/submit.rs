@@ -2,11 +2,11 @@
 
 use std::io::{self, Write};
 
-use faultline_kit::catalogue;
-use faultline_play::lesson::submission::{
+use faultline_course::lesson::submission::{
     Fraction, Key, LessonRef, for_name, normalize_name, submit_program,
 };
-use faultline_play::lesson::{self, is_lesson};
+use faultline_course::lesson::{self, is_lesson};
+use faultline_kit::catalogue;
 
 use super::{ExitStatus, RunArgs, display_name, format_located_error, read_text};
 

@@ -3,11 +3,11 @@
 //! The worksheet shows the run up to each question, and leaves the rest of the diagram blank. The next question's
 //! diagram reveals the previous answer, so that diagram is placed on the next page.
 
-use faultline_play::Session;
-use faultline_play::lesson::Lesson;
-use faultline_play::lesson::paper::{
+use faultline_course::lesson::Lesson;
+use faultline_course::lesson::paper::{
     PaperCard, PaperChoice, PaperPrompt, PaperQuestion, PaperTask, paper_cards,
 };
+use faultline_play::Session;
 use faultline_sim::{Look, Scene, Span, Time};
 
 use super::svg::{escape_xml, on_paper};

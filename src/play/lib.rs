@@ -1,4 +1,4 @@
-//! Sessions, scripts, links, lessons, grading and the fault search: everything between a lab and its user interface.
+//! Sessions, scripts, links and the fault search: everything that plays a lab.
 //!
 //! A [`Session`] plays one lab. It steps forwards and backwards, applies [`Input`](faultline_sim::Input)s, and keeps
 //! the old future when the learner acts in the past. All of its state is derived from the *setup and inputs*.
@@ -36,6 +36,8 @@
 //! | a value in a form field | [`script::values`], which has a function for each type of value |
 //!
 //! [`Session::shared`] and [`link::Link::short_hash`] turn a run into a link with all its past and pending actions.
+//!
+//! The script parser and the script runner are public but hidden: `faultline-course` builds lessons on them.
 
 pub mod announce;
 pub mod batch;
@@ -44,7 +46,6 @@ pub mod chain;
 #[cfg(test)]
 mod chip_tests;
 pub mod compare;
-pub mod course;
 pub mod embed;
 pub mod export;
 mod fault_action;
@@ -55,18 +56,19 @@ mod history;
 pub mod import;
 pub mod jobs;
 pub mod labels;
-pub mod lesson;
 pub mod link;
 mod marks;
 pub mod narrate;
-pub mod outage;
+pub mod placeholders;
 pub mod press;
 pub mod program;
-mod runner;
+#[doc(hidden)]
+pub mod runner;
 mod samples;
 pub mod script;
 mod script_progress;
-mod script_runner;
+#[doc(hidden)]
+pub mod script_runner;
 #[cfg(test)]
 mod script_runner_tests;
 pub mod search;
@@ -81,7 +83,7 @@ mod testing;
 pub mod tracing;
 pub mod words;
 
-pub use faultline_rulebook::sources;
+pub use faultline_rulebook::{listing, sources};
 pub use finder::{Finder, LogFilter};
 pub use history::Recorded;
 pub use marks::{Mark, MarkKind, Marks};
@@ -89,6 +91,8 @@ pub use runner::{Limits, Outcome, run_script, watch_script};
 pub use samples::{METRICS_MAX, Samples};
 pub use script::{Script, ScriptError};
 pub use script_runner::{FIRINGS_MAX, Problem, ProblemKind};
+#[doc(hidden)]
+pub use session::Segment;
 pub use session::{
     ActionFilter, ActionResult, CHANGE_MAX, Chip, ChipEdit, EditResult, ExpectationResult, Halt,
     MoveResult, Origin, REPLAY_MAX, RUNS_MAX, Rhythm, RunId, RunTab, STEPS_MAX, STEPS_PER_MOVE_MAX,

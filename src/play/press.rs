@@ -8,7 +8,7 @@ use faultline_kit::{Lab, Run};
 use faultline_sim::stage::SuggestedAction;
 use faultline_sim::{Input, NodeId, StepIndex};
 
-use crate::lesson::expand_placeholders;
+use crate::placeholders::expand_placeholders;
 use crate::story::Story;
 use crate::{Recorded, Session, labels};
 

@@ -104,7 +104,7 @@ fn play_to_end(
 }
 
 /// Plays a script incrementally, one event or script line at a time.
-pub(super) struct ScriptPlayer {
+pub struct ScriptPlayer {
     run: Box<dyn Run>,
     runner: ScriptRunner,
     limits: Limits,
@@ -183,7 +183,7 @@ impl ScriptPlayer {
     }
 }
 
-pub(super) fn start_run(script: &Script) -> Result<Box<dyn Run>, ScriptError> {
+pub fn start_run(script: &Script) -> Result<Box<dyn Run>, ScriptError> {
     script.setup.start().map_err(|message| ScriptError { line: 1, column: 1, message })
 }
 
@@ -199,7 +199,7 @@ fn run_deadline(runner: &ScriptRunner, limits: Limits) -> Time {
 }
 
 /// The result of processing one event or script line.
-pub(super) enum PlaybackEvent {
+pub enum PlaybackEvent {
     /// A recorded step, and the script line that caused it, if any.
     Step { step: Box<Step>, scripted: Option<ScriptedInput> },
     /// A step that was not recorded.
@@ -215,7 +215,7 @@ pub(super) enum PlaybackEvent {
 }
 
 /// An input applied by a script line.
-pub(super) struct ScriptedInput {
+pub struct ScriptedInput {
     /// Zero-based index of the line.
     pub line: usize,
     pub input: Input,
@@ -225,7 +225,7 @@ pub(super) struct ScriptedInput {
 
 /// How much of an event is recorded. Inputs are always recorded in full.
 #[derive(Clone, Copy, PartialEq)]
-pub(super) enum Recording {
+pub enum Recording {
     Off,
     /// Without text: see [`Run::step_outline`].
     Outline,
@@ -233,7 +233,7 @@ pub(super) enum Recording {
 }
 
 /// Processes the next event or script line, provided that it is due by `until`.
-pub(super) fn process_next_due(
+pub fn process_next_due(
     run: &mut dyn Run,
     runner: Option<&mut ScriptRunner>,
     until: Time,

@@ -7,7 +7,7 @@ use faultline_sim::stage::SuggestedAction;
 use faultline_sim::{Input, Scene, Span, Time};
 
 use crate::headline::suggested_actions;
-use crate::lesson::expand_placeholders;
+use crate::placeholders::expand_placeholders;
 use crate::script::{any_input, change_setup, read_condition};
 use crate::script_runner::{condition_holds, sends_matching_message};
 use crate::{Recorded, Script, Session};

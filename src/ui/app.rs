@@ -4,9 +4,9 @@ use gloo_events::EventListener;
 use wasm_bindgen_futures::spawn_local;
 use yew::prelude::{Callback, Component, Context, Html, MouseEvent, html};
 
+use faultline_course::lesson;
 use faultline_kit::Lab;
 use faultline_play::compare::pairs::find_pair;
-use faultline_play::lesson;
 use faultline_play::link::{is_packed, unpack};
 use faultline_play::narrate::capital;
 

@@ -15,11 +15,11 @@ use wasm_bindgen::JsCast;
 use web_sys::{Element, Event, HtmlAnchorElement};
 use yew::prelude::{Callback, FocusEvent, Html, MouseEvent, PointerEvent, html};
 
+use faultline_course::lesson::Spotlight;
 use faultline_play::compare::pairs::find_pair;
 use faultline_play::embed::messages::Grade;
 use faultline_play::embed::options::{Action, Control, LOCKED, Open, Part};
 use faultline_play::embed::{Embed, Keys, ParsedOptions, Public, Ui};
-use faultline_play::lesson::Spotlight;
 use faultline_play::{ActionFilter, ExpectationResult, Recorded, Session};
 use faultline_sim::{Input, StepIndex, Time};
 

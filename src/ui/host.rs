@@ -5,8 +5,8 @@ use std::rc::Rc;
 
 use yew::prelude::{Callback, Html};
 
+use faultline_course::lesson::{Guidance, Spotlight};
 use faultline_kit::catalogue::Listed;
-use faultline_play::lesson::{Guidance, Spotlight};
 use faultline_play::{ActionFilter, Rhythm, Session};
 use faultline_sim::Span;
 

@@ -1,7 +1,7 @@
 //! Course progress in local storage: for each lesson and challenge, the last step visited and whether it was ever
 //! completed.
 
-use faultline_play::course::{Place, Progress, tracked_tasks};
+use faultline_course::course::{Place, Progress, tracked_tasks};
 
 use super::browser;
 use super::settings::{LESSON_DONE_VALUE, lesson_key};

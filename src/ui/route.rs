@@ -1,10 +1,10 @@
 //! Routing. Routes are in the URL's hash, so that any static host can serve the page.
 
+use faultline_course::lesson::outline;
+use faultline_course::outage::{pack_text, unpack_text};
 use faultline_kit::catalogue;
 use faultline_kit::{Lab, Listing, Scenario, Setup};
-use faultline_play::lesson::outline;
 use faultline_play::link::{Link, Look, Reader, Reading, other_version, pairs, read_actions};
-use faultline_play::outage::{pack_text, unpack_text};
 use faultline_play::script::{Script, read_with};
 use faultline_sim::StepIndex;
 

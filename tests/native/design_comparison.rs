@@ -1,8 +1,8 @@
 //! The comparison of a design with its previous version.
 
+use faultline_course::lesson::{LessonPlayer, read};
 use faultline_kit::Setup;
 use faultline_play::compare::{Comparison, DesignBaseline, Request};
-use faultline_play::lesson::{LessonPlayer, read};
 use faultline_play::script::read_with;
 use faultline_play::{Script, Session};
 use faultline_sim::Time;

@@ -1,4 +1,4 @@
-//! The dependencies between the workspace's crates.
+//! The dependencies between the workspace's crates, and between the modules of `faultline-course`.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::process::Command;
@@ -6,6 +6,8 @@ use std::sync::LazyLock;
 
 use faultline::labs::ALL;
 use serde_json::Value;
+
+use crate::tidy::lines_containing;
 
 /// The names of each workspace member's direct dependencies. The flag is `true` for a dev-dependency, which only tests
 /// need.
@@ -82,4 +84,21 @@ fn xtask_does_not_depend_on_the_library() {
     let needs = dependencies_of("xtask", true);
     let own: Vec<_> = needs.iter().filter(|name| name.starts_with("faultline")).collect();
     assert_eq!(own, ["faultline-build", "faultline-rulebook", "faultline-server"]);
+}
+
+#[test]
+fn play_does_not_depend_on_course() {
+    assert!(dependencies_of("faultline-course", false).contains("faultline-play"));
+    assert!(!dependencies_of("faultline-play", true).contains("faultline-course"));
+}
+
+#[test]
+fn lessons_depend_on_outages_and_the_course_plan_but_not_the_reverse() {
+    let references = |from: &str, to: &str| {
+        lines_containing(&format!("course/{from}"), &[&format!("::{to} as "), &format!("{to}::")])
+    };
+    for module in ["outage", "course"] {
+        assert!(!references("lesson", module).is_empty(), "references to {module} are detected");
+        assert_eq!(references(module, "lesson"), [""; 0]);
+    }
 }

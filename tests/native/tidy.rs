@@ -29,7 +29,7 @@ fn rust_sources(folder: &str) -> Vec<(PathBuf, String)> {
 }
 
 /// Returns the lines of code that contain any of these words, ignoring comments.
-fn lines_containing(folder: &str, words: &[&str]) -> Vec<String> {
+pub fn lines_containing(folder: &str, words: &[&str]) -> Vec<String> {
     let mut found = Vec::new();
     for (path, text) in rust_sources(folder) {
         for (number, line) in text.lines().enumerate() {
@@ -48,7 +48,7 @@ fn assert_words_absent(folder: &str, words: &[&str], why: &str) {
 }
 
 /// The folders whose code must behave identically natively and in wasm.
-const PORTABLE_FOLDERS: [&str; 6] = ["sim", "rulebook", "kit", "labs", "play", "draw"];
+const PORTABLE_FOLDERS: [&str; 7] = ["sim", "rulebook", "kit", "labs", "play", "course", "draw"];
 
 #[test]
 fn portable_code_reads_no_wall_clock() {

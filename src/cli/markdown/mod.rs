@@ -5,10 +5,11 @@ mod tags;
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use faultline_course::block::{self, Block, Kind};
+use faultline_course::lesson;
 use faultline_kit::catalogue;
-use faultline_play::embed::block::{self, Block, Kind};
 use faultline_play::script::{self, TEXT_MAX};
-use faultline_play::{Limits, Problem, Script, ScriptError, lesson, run_script};
+use faultline_play::{Limits, Problem, Script, ScriptError, run_script};
 
 use fences::CodeBlock;
 use tags::Tag;

@@ -164,9 +164,7 @@ impl Comparison {
         let goals = first
             .goals
             .iter()
-            .filter(|goal| {
-                self.sides().iter().any(|side| side.session.current_run().applies(goal.name))
-            })
+            .filter(|goal| self.sides().iter().any(|side| side.session.run().applies(goal.name)))
             .filter(|goal| self.sides().iter().all(|side| side.session.holds(goal.name).is_some()));
         verdicts.extend(goals.map(|goal| {
             let name = goal.means.trim_end_matches('.');

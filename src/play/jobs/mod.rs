@@ -11,7 +11,8 @@ mod schedule;
 #[cfg(test)]
 mod tests;
 mod threads;
-pub(crate) mod wire;
+#[doc(hidden)]
+pub mod wire;
 
 use std::future::{Future, poll_fn};
 use std::pin::Pin;

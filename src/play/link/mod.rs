@@ -14,7 +14,8 @@
 //! are enclosed in two [markers](seal), so that truncation is detected.
 
 mod compact;
-pub(crate) mod packed;
+#[doc(hidden)]
+pub mod packed;
 mod seal;
 mod url;
 

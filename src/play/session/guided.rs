@@ -67,24 +67,22 @@ impl Session {
     }
 
     /// Returns a snapshot of the current state, which can be advanced with [`Session::replay_step`].
-    pub(crate) fn snapshot(&self) -> Box<dyn Run> {
+    #[doc(hidden)]
+    pub fn snapshot(&self) -> Box<dyn Run> {
         self.run.snapshot()
     }
 
     /// Returns a snapshot of the recorded run after all events up to `time`.
-    pub(crate) fn run_at_time(&self, time: Time) -> Box<dyn Run> {
+    #[doc(hidden)]
+    pub fn run_at_time(&self, time: Time) -> Box<dyn Run> {
         let mut run = self.history().run_at(self.marks().after(time), time);
         run.wait_until(time);
         run
     }
 
-    /// Returns the run at the current position.
-    pub(crate) fn current_run(&self) -> &dyn Run {
-        self.run.as_ref()
-    }
-
     /// Advances a [snapshot](Session::snapshot) by one step of the recorded run. Returns `None` at the end.
-    pub(crate) fn replay_step(&self, copy: &mut dyn Run) -> Option<Box<Step>> {
+    #[doc(hidden)]
+    pub fn replay_step(&self, copy: &mut dyn Run) -> Option<Box<Step>> {
         (copy.next_step() < self.end().0).then(|| self.history().replay(copy))
     }
 }

@@ -5,6 +5,7 @@ mod actions;
 mod causes;
 mod changes;
 mod chips;
+mod decisions;
 mod director;
 mod export;
 mod generalize;
@@ -39,8 +40,7 @@ pub use outcome::{
     ActionResult, Chip, ChipEdit, EditResult, ExpectationResult, Halt, MoveResult, Origin, RunId,
     RunTab, UndoResult, WhyLink,
 };
-pub use pacing::Rhythm;
-pub(crate) use pacing::Segment;
+pub use pacing::{Rhythm, Segment};
 pub use seek::{CHANGE_MAX, REPLAY_MAX, STEPS_MAX, STEPS_PER_MOVE_MAX};
 pub(crate) use undo::LearnerAction;
 

@@ -30,7 +30,8 @@ pub struct Rhythm {
 
 /// An interval of simulated time, and its playback duration in real microseconds.
 #[derive(Clone, Copy, Debug, PartialEq)]
-pub(crate) struct Segment {
+#[doc(hidden)]
+pub struct Segment {
     pub from: Time,
     pub until: Time,
     pub playback_us: u64,
@@ -38,7 +39,8 @@ pub(crate) struct Segment {
 
 impl Rhythm {
     /// Joins consecutive segments. Returns `None` if they cover no simulated time.
-    pub(crate) fn from_segments(mut segments: Vec<Segment>) -> Option<Rhythm> {
+    #[doc(hidden)]
+    pub fn from_segments(mut segments: Vec<Segment>) -> Option<Rhythm> {
         segments.retain(|segment| segment.until > segment.from);
         (!segments.is_empty()).then_some(Rhythm { segments, actions: Vec::new() })
     }

@@ -5,10 +5,10 @@ mod picker;
 
 use yew::prelude::{Callback, Html, MouseEvent, Properties, component, html};
 
+use faultline_course::course::lessons_of;
 use faultline_kit::catalogue::Listed;
 use faultline_kit::{Lab, Setup};
 use faultline_play::RunTab;
-use faultline_play::course::lessons_of;
 
 use crate::route::{course_hash, is_framed, lab_hash, learn_hash, teach_hash};
 use crate::settings::Settings;

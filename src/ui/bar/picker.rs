@@ -2,9 +2,9 @@
 
 use yew::prelude::*;
 
+use faultline_course::course::{Progress, challenges_of, lessons_of};
 use faultline_kit::catalogue::{self, Listed};
 use faultline_kit::{Lab, Scenario};
-use faultline_play::course::{Progress, challenges_of, lessons_of};
 
 use crate::route::{lab_hash, learn_hash, scenario_hash};
 use crate::widgets::Icon;

@@ -5,10 +5,10 @@ use std::rc::Rc;
 
 use yew::prelude::{Html, html};
 
+use faultline_course::block::{Block, Kind};
+use faultline_course::figure::Figure;
 use faultline_kit::Lab;
 use faultline_play::ScriptError;
-use faultline_play::embed::block::{Block, Kind};
-use faultline_play::embed::figure::Figure;
 use faultline_play::narrate::capital;
 
 use super::figure::FigurePage;

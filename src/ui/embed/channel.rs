@@ -6,10 +6,10 @@ use gloo_events::EventListener;
 use wasm_bindgen::JsCast;
 use web_sys::MessageEvent;
 
+use faultline_course::lesson::Spotlight;
+use faultline_course::prose::Prose;
 use faultline_play::Session;
 use faultline_play::embed::messages::{NAMESPACE, Public, Topic};
-use faultline_play::embed::prose::Prose;
-use faultline_play::lesson::Spotlight;
 
 use crate::browser;
 use crate::state::HostMessage;

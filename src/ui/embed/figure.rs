@@ -10,9 +10,9 @@ use gloo_events::EventListener;
 use gloo_render::AnimationFrame;
 use yew::prelude::{Callback, Component, Context, Html, Properties};
 
+use faultline_course::block::Block;
+use faultline_course::figure::Figure;
 use faultline_play::embed::Public;
-use faultline_play::embed::block::Block;
-use faultline_play::embed::figure::Figure;
 use faultline_sim::Span;
 
 use super::channel::{self, Channel};

@@ -3,10 +3,10 @@
 use wasm_bindgen_futures::spawn_local;
 use yew::prelude::*;
 
+use faultline_course::course::{Progress, challenges_of, lessons_of, sections};
 use faultline_kit::Listing;
 use faultline_kit::catalogue::{self, Listed};
 use faultline_play::compare::pairs::available_pairs;
-use faultline_play::course::{Progress, challenges_of, lessons_of, sections};
 
 use crate::bar::exercise_item;
 use crate::chunk::AnyChunk;

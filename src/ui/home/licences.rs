@@ -2,7 +2,7 @@
 
 use yew::prelude::*;
 
-use faultline_play::embed::package::LICENCES_FILE;
+use faultline_course::package::LICENCES_FILE;
 
 use crate::browser;
 use crate::chunk::LOAD_ERROR_MESSAGE;

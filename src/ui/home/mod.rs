@@ -11,8 +11,8 @@ mod read;
 
 use yew::prelude::*;
 
+use faultline_course::course::Progress;
 use faultline_kit::catalogue;
-use faultline_play::course::Progress;
 
 use crate::bar::main_menu;
 use crate::chunk::chunk;

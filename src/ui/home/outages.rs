@@ -2,8 +2,8 @@
 
 use yew::prelude::{Html, classes, html};
 
+use faultline_course::course::Progress;
 use faultline_kit::catalogue::{self, OutageEntry};
-use faultline_play::course::Progress;
 
 use crate::number::svg_polyline_path;
 use crate::route::learn_hash;

@@ -2,7 +2,7 @@
 
 use yew::prelude::{Callback, Component, Context, Html, InputEvent, MouseEvent, Properties, html};
 
-use faultline_play::course::Progress;
+use faultline_course::course::Progress;
 use faultline_play::narrate::capital;
 
 use crate::browser::{copy_to_clipboard, target_value};

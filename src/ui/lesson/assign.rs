@@ -3,13 +3,13 @@
 use wasm_bindgen_futures::spawn_local;
 use yew::prelude::{Component, Context, Event, Html, MouseEvent, html};
 
-use faultline_kit::catalogue;
-use faultline_play::embed::package::{Item, Lessons};
-use faultline_play::embed::{Frame, SNIPPETS};
-use faultline_play::lesson::submission::SEEDS_TRIED;
-use faultline_play::lesson::{
+use faultline_course::lesson::submission::SEEDS_TRIED;
+use faultline_course::lesson::{
     LessonCheck, Listed, NameSeedCheck, is_lesson, listed, outline, text_of, without_solutions,
 };
+use faultline_course::package::{Item, Lessons};
+use faultline_kit::catalogue;
+use faultline_play::embed::{Frame, SNIPPETS};
 
 use crate::browser::{self, is_checked, target_value};
 use crate::chunk::{AnyChunk, LOAD_ERROR_MESSAGE};

@@ -3,7 +3,7 @@
 use yew::html::Scope;
 use yew::prelude::{Html, MouseEvent, html};
 
-use faultline_play::lesson::{CheckReport, ChecksView, Listed, Move, TaskView};
+use faultline_course::lesson::{CheckReport, ChecksView, Listed, Move, TaskView};
 
 use super::{Lesson, LessonMsg, hints};
 use crate::browser;

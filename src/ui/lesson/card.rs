@@ -3,11 +3,11 @@
 use yew::html::Scope;
 use yew::prelude::{Callback, Event, Html, MouseEvent, SubmitEvent, classes, html};
 
-use faultline_kit::{Lab, Param};
-use faultline_play::embed::options::Action;
-use faultline_play::lesson::{
+use faultline_course::lesson::{
     CardView, Listed, MissedGoal, Move, Outcome, QuestionView, SeedsView, TaskView,
 };
+use faultline_kit::{Lab, Param};
+use faultline_play::embed::options::Action;
 use faultline_sim::StepIndex;
 
 use crate::browser::{self, target_value};

@@ -6,7 +6,7 @@ use web_sys::KeyboardEvent;
 use yew::html::Scope;
 use yew::prelude::{Callback, Event, Html, MouseEvent, classes, html};
 
-use faultline_play::lesson::{CardView, QuestionView};
+use faultline_course::lesson::{CardView, QuestionView};
 use faultline_play::link::pairs;
 
 use crate::browser;

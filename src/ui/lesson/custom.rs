@@ -2,8 +2,8 @@
 
 use std::cell::RefCell;
 
-use faultline_play::lesson::submission::LessonRef;
-use faultline_play::lesson::{self, Listed, Outline, outline};
+use faultline_course::lesson::submission::LessonRef;
+use faultline_course::lesson::{self, Listed, Outline, outline};
 
 use crate::route::{custom_lesson_hash, learn_hash};
 

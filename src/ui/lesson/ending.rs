@@ -2,9 +2,9 @@
 
 use yew::prelude::{Html, html};
 
+use faultline_course::course;
+use faultline_course::lesson::{LessonSummary, Listed};
 use faultline_kit::catalogue;
-use faultline_play::course;
-use faultline_play::lesson::{LessonSummary, Listed};
 
 /// Renders the summary. If it is a step of its own, its title is the card's heading.
 pub fn render_summary(ending: &LessonSummary, is_challenge: bool, is_step: bool) -> Html {

@@ -6,10 +6,10 @@ use web_sys::{DragEvent, File};
 use yew::html::Scope;
 use yew::prelude::{Callback, Component, Context, Event, Html, MouseEvent, SubmitEvent, html};
 
-use faultline_play::jobs::run_serialized;
-use faultline_play::lesson::submission::{
+use faultline_course::lesson::submission::{
     ClassList, FILE_MAX, FILE_TOO_LARGE, Grading, GradingTask, Row, csv, is_hidden_path,
 };
+use faultline_play::jobs::run_serialized;
 
 use crate::chunk::{AnyChunk, LOAD_ERROR_MESSAGE, chunk};
 use crate::files::{download_text, dropped_items, list_files, read_bytes, selected_files};

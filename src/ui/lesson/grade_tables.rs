@@ -2,7 +2,7 @@
 
 use yew::prelude::{Html, html};
 
-use faultline_play::lesson::submission::{Fraction, Row, questions};
+use faultline_course::lesson::submission::{Fraction, Row, questions};
 
 use crate::widgets::Icon;
 

@@ -2,10 +2,11 @@
 
 use std::collections::BTreeSet;
 
-use yew::prelude::{Callback, Event, Html, MouseEvent, Properties, component, html, use_state};
-
-use faultline_play::lesson::submission::{
+use faultline_course::lesson::submission::{
     AttemptPolicy, ClassList, GradebookOptions, Row, gradebook_with,
+};
+use yew::prelude::{
+    Callback, Event, Html, MouseEvent, Properties, UseStateHandle, component, html, use_state,
 };
 
 use crate::browser::{is_checked, target_value};
@@ -32,23 +33,7 @@ pub fn GradebookForm(GradebookFormProps { graded }: &GradebookFormProps) -> Html
     let report = gradebook_with(rows, class.as_ref(), &options);
     let graded_tasks = report.as_ref().map_or(&options.tasks, |report| &report.tasks);
 
-    let task_checkbox = |title: &String| {
-        let (chosen, tasks, task) = (chosen.clone(), graded_tasks.clone(), title.clone());
-        let onchange = move |event: Event| {
-            let mut options = (*chosen).clone();
-            options.tasks = tasks.iter().filter(|it| **it != task).cloned().collect();
-            options.tasks.extend(is_checked(&event).then(|| task.clone()));
-            chosen.set(options);
-        };
-        // The last task cannot be unchecked, because an empty choice means the default.
-        let is_graded = graded_tasks.contains(title);
-        html! {
-            <label class="check">
-                <input type="checkbox" checked={is_graded} disabled={is_graded && graded_tasks.len() == 1} {onchange} />
-                { title.clone() }
-            </label>
-        }
-    };
+    let task_checkbox = |title| task_checkbox(title, graded_tasks, &chosen);
     let state = chosen.clone();
     let set_column = move |event: Event| {
         let mut options = (*state).clone();
@@ -96,5 +81,28 @@ pub fn GradebookForm(GradebookFormProps { graded }: &GradebookFormProps) -> Html
                 { segmented_control("Which attempt counts", policies, &options.attempts, &set_attempts) }
             </div>
         </div>
+    }
+}
+
+/// Renders the checkbox that includes a task in the gradebook.
+fn task_checkbox(
+    title: &String,
+    graded_tasks: &[String],
+    chosen: &UseStateHandle<GradebookOptions>,
+) -> Html {
+    let (chosen, tasks, task) = (chosen.clone(), graded_tasks.to_vec(), title.clone());
+    let onchange = move |event: Event| {
+        let mut options = (*chosen).clone();
+        options.tasks = tasks.iter().filter(|it| **it != task).cloned().collect();
+        options.tasks.extend(is_checked(&event).then(|| task.clone()));
+        chosen.set(options);
+    };
+    // The last task cannot be unchecked, because an empty choice means the default.
+    let is_graded = graded_tasks.contains(title);
+    html! {
+        <label class="check">
+            <input type="checkbox" checked={is_graded} disabled={is_graded && graded_tasks.len() == 1} {onchange} />
+            { title.clone() }
+        </label>
     }
 }

@@ -5,8 +5,8 @@ use std::collections::BTreeMap;
 
 use yew::prelude::{Callback, Html};
 
-use faultline_play::lesson::submission::{CardWork, Work};
-use faultline_play::lesson::{
+use faultline_course::lesson::submission::{CardWork, Work};
+use faultline_course::lesson::{
     CardView, Guidance, LessonCheck, LessonPlayer, LessonSource, Listed, Move, SolutionCheckJob,
 };
 use faultline_play::{ActionFilter, Rhythm, Session};

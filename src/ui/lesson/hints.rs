@@ -3,7 +3,7 @@
 use yew::html::Scope;
 use yew::prelude::{Html, MouseEvent, html};
 
-use faultline_play::lesson::{Move, TaskView};
+use faultline_course::lesson::{Move, TaskView};
 
 use super::{Lesson, LessonMsg};
 

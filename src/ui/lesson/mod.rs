@@ -25,19 +25,20 @@ mod store;
 mod submission;
 
 use std::cell::RefCell;
+use std::collections::BTreeMap;
 use std::rc::Rc;
 
 use gloo_events::EventListener;
 use gloo_timers::callback::Timeout;
 use yew::prelude::{Callback, Component, Context, Html, Properties, classes, html};
 
-use faultline_kit::Lab;
-use faultline_play::jobs::run_serialized;
-use faultline_play::lesson::submission::LessonRef;
-use faultline_play::lesson::{
+use faultline_course::lesson::submission::LessonRef;
+use faultline_course::lesson::{
     self, CardView, GoalExplanations, LessonCheck, LessonPlayer, LessonSource, Listed, MissedGoal,
     Move, TaskView,
 };
+use faultline_kit::Lab;
+use faultline_play::jobs::run_serialized;
 use faultline_play::script::values;
 use faultline_sim::{Input, StepIndex};
 
@@ -202,13 +203,7 @@ impl Component for Lesson {
         let source = LessonSource { text: text.into(), seed: about.seed };
         let work_store = WorkStore::new(exercise.id, about, lesson.clone(), learner.as_ref());
         let programs_id = program_storage_id(ctx.props());
-        program::drafts::set_owner(learner.as_ref().map(|it| it.name.as_str()));
-        if programs_id != exercise.id && !name_prompt::is_homework(exercise) {
-            guide::adopt_programs(exercise.id, &programs_id, lesson.cards.len());
-        }
-        let mut programs = guide::stored_programs(&programs_id, lesson.cards.len());
-        programs
-            .retain(|_, text| lab.id != program::LAB || program::watchdog::try_start_program(text));
+        let programs = load_programs(ctx.props(), &programs_id, lesson.cards.len());
         let step = stored_step(&step_storage_key(ctx.props()));
         let (mut playing, mut session) = LessonPlayer::resume(lesson, step.unwrap_or(0), programs)
             .unwrap_or_else(|why| panic!("{}: {why}", exercise.id));
@@ -220,13 +215,7 @@ impl Component for Lesson {
         let link = ctx.link().clone();
         let on_change =
             Callback::from(move |view| link.send_message(LessonMsg::CardChanged(Box::new(view))));
-        let hand_in = MenuItem::new(Icon::Send, "Submit")
-            .into_button(ctx.link().callback(|_| LessonMsg::SetSubmitDialogOpen(true)));
-        let share =
-            MenuItem::new(Icon::Share, "Share, embed or package").into_link(&assign_hash(exercise));
-        let is_teacher = !store::is_framed() && !name_prompt::is_homework(exercise);
-        let items =
-            html! { <>{ hand_in } if is_teacher { { share }{ classroom::menu_item() } }</> };
+        let items = menu_items(ctx);
         let guide =
             Rc::new(LessonHost::new(exercise, programs_id, items, playing, session, on_change));
         let class = classroom::is_enabled().then(Classroom::default);
@@ -260,51 +249,7 @@ impl Component for Lesson {
 
     fn update(&mut self, ctx: &Context<Lesson>, msg: LessonMsg) -> bool {
         match msg {
-            LessonMsg::CardChanged(view) => {
-                let was = std::mem::replace(&mut self.card, *view);
-                self.shows_ending &= self.card.ending.is_some();
-                let focus = focus_target_after_change(&was, &self.card);
-                match &mut self.classroom {
-                    Some(class) if focus == Some(HEADING_SELECTOR) => *class = Classroom::default(),
-                    Some(_) => {}
-                    // Save work only outside classroom mode: a class's answers belong to no learner.
-                    None => {
-                        store_step(&step_storage_key(ctx.props()), &self.card);
-                        self.work_store.save(&self.guide.learner_work());
-                        let task = self.card.task.as_ref().filter(|_| self.card.steps == 1);
-                        self.score_report = ScoreReport::start(
-                            || self.work_store.replay(self.guide.learner_work()),
-                            self.card.ending.is_some(),
-                            task.is_some_and(|task| task.missed.is_some()),
-                        );
-                        if counts_as_done(&self.card) {
-                            progress::mark_done(ctx.props().exercise.id);
-                        }
-                    }
-                }
-                if let Some(panel) = self.card.panel.filter(|_| focus == Some(HEADING_SELECTOR)) {
-                    let tab =
-                        Tab::ALL.into_iter().find(|tab| tab.label().eq_ignore_ascii_case(panel));
-                    tab.into_iter()
-                        .for_each(|tab| self.guide.send(Msg::Panel(PanelMsg::SelectTab(tab))));
-                }
-                // Pause when an attempt fails, so that the failure stays on screen.
-                let has_failed = |view: &CardView| {
-                    view.task.as_ref().is_some_and(|task| {
-                        let judges_design = |it: &MissedGoal| {
-                            task.is_assignment && it.reason.is_some() && it.event.is_none()
-                        };
-                        task.missed.as_ref().is_some_and(|it| !judges_design(it))
-                    })
-                };
-                if has_failed(&self.card) && !has_failed(&was) {
-                    self.guide.send(Msg::Playback(PlaybackMsg::SetPlaying(false)));
-                    // Focus the missed goal to scroll it into view, because on a phone it is off screen. In a
-                    // programming assignment, the focus stays in the editor.
-                    self.pending_focus = (!self.guide.offers_editor()).then_some("#lesson-missed");
-                }
-                self.pending_focus = focus.or(self.pending_focus);
-            }
+            LessonMsg::CardChanged(view) => self.show_card(ctx, *view),
             LessonMsg::AdvanceChecks if !self.card.task.as_ref().is_some_and(is_being_checked) => {
                 self.runner.cancel();
                 self.slice_timer = None;
@@ -401,6 +346,46 @@ impl Component for Lesson {
 }
 
 impl Lesson {
+    /// Shows a changed card, and moves the focus to what has changed.
+    fn show_card(&mut self, ctx: &Context<Lesson>, view: CardView) {
+        let was = std::mem::replace(&mut self.card, view);
+        self.shows_ending &= self.card.ending.is_some();
+        let focus = focus_target_after_change(&was, &self.card);
+        match &mut self.classroom {
+            Some(class) if focus == Some(HEADING_SELECTOR) => *class = Classroom::default(),
+            Some(_) => {}
+            // Save work only outside classroom mode: a class's answers belong to no learner.
+            None => self.save_progress(ctx.props()),
+        }
+        if let Some(panel) = self.card.panel.filter(|_| focus == Some(HEADING_SELECTOR)) {
+            let tab = Tab::ALL.into_iter().find(|tab| tab.label().eq_ignore_ascii_case(panel));
+            tab.into_iter().for_each(|tab| self.guide.send(Msg::Panel(PanelMsg::SelectTab(tab))));
+        }
+        // Pause when an attempt fails, so that the failure stays on screen.
+        if has_failed(&self.card) && !has_failed(&was) {
+            self.guide.send(Msg::Playback(PlaybackMsg::SetPlaying(false)));
+            // Focus the missed goal to scroll it into view, because on a phone it is off screen. In a
+            // programming assignment, the focus stays in the editor.
+            self.pending_focus = (!self.guide.offers_editor()).then_some("#lesson-missed");
+        }
+        self.pending_focus = focus.or(self.pending_focus);
+    }
+
+    /// Stores the step and the work, and starts to report the score.
+    fn save_progress(&mut self, props: &LessonProps) {
+        store_step(&step_storage_key(props), &self.card);
+        self.work_store.save(&self.guide.learner_work());
+        let task = self.card.task.as_ref().filter(|_| self.card.steps == 1);
+        self.score_report = ScoreReport::start(
+            || self.work_store.replay(self.guide.learner_work()),
+            self.card.ending.is_some(),
+            task.is_some_and(|task| task.missed.is_some()),
+        );
+        if counts_as_done(&self.card) {
+            progress::mark_done(props.exercise.id);
+        }
+    }
+
     /// Handles a message in classroom mode.
     fn handle_classroom_message(&mut self, msg: ClassroomMsg) {
         let Some(class) = &mut self.classroom else { return };
@@ -440,6 +425,43 @@ fn is_being_checked(task: &TaskView) -> bool {
     task.is_auditing
         || task.seeds.as_ref().is_some_and(|seeds| !seeds.has_failed)
         || task.checks.as_ref().is_some_and(|checks| checks.finished_runs < checks.total_runs)
+}
+
+/// Returns whether the run on display has missed a goal.
+fn has_failed(view: &CardView) -> bool {
+    view.task.as_ref().is_some_and(|task| {
+        let judges_design =
+            |it: &MissedGoal| task.is_assignment && it.reason.is_some() && it.event.is_none();
+        task.missed.as_ref().is_some_and(|it| !judges_design(it))
+    })
+}
+
+/// Returns the learner's stored programs that are safe to start, by card index.
+fn load_programs(
+    props: &LessonProps,
+    programs_id: &str,
+    card_count: usize,
+) -> BTreeMap<usize, String> {
+    let LessonProps { exercise, lab, learner, .. } = props;
+    program::drafts::set_owner(learner.as_ref().map(|it| it.name.as_str()));
+    if programs_id != exercise.id && !name_prompt::is_homework(exercise) {
+        guide::adopt_programs(exercise.id, programs_id, card_count);
+    }
+    let mut programs = guide::stored_programs(programs_id, card_count);
+    programs.retain(|_, text| lab.id != program::LAB || program::watchdog::try_start_program(text));
+    programs
+}
+
+/// Renders the items that a lesson adds to the player's menu.
+fn menu_items(ctx: &Context<Lesson>) -> Html {
+    let exercise = ctx.props().exercise;
+    let hand_in = MenuItem::new(Icon::Send, "Submit")
+        .into_button(ctx.link().callback(|_| LessonMsg::SetSubmitDialogOpen(true)));
+    let share =
+        MenuItem::new(Icon::Share, "Share, embed or package").into_link(&assign_hash(exercise));
+    let is_teacher = !store::is_framed() && !name_prompt::is_homework(exercise);
+
+    html! { <>{ hand_in } if is_teacher { { share }{ classroom::menu_item() } }</> }
 }
 
 fn schedule_slice(ctx: &Context<Lesson>) -> Timeout {

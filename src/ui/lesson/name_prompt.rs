@@ -2,9 +2,9 @@
 
 use yew::prelude::{Callback, Component, Context, Html, Properties, SubmitEvent, html};
 
+use faultline_course::lesson::submission::{for_name, normalize_name};
+use faultline_course::lesson::{Listed, outline, read};
 use faultline_kit::Lab;
-use faultline_play::lesson::submission::{for_name, normalize_name};
-use faultline_play::lesson::{Listed, outline, read};
 
 use crate::browser;
 use crate::route::query_param;

@@ -3,10 +3,10 @@
 use wasm_bindgen_futures::spawn_local;
 use yew::prelude::*;
 
+use faultline_course::course::{Week, allowed_week_counts, schedule};
+use faultline_course::lesson::Listed;
+use faultline_course::package::{Item, Lessons};
 use faultline_kit::{Listing, catalogue};
-use faultline_play::course::{Week, allowed_week_counts, schedule};
-use faultline_play::embed::package::{Item, Lessons};
-use faultline_play::lesson::Listed;
 
 use crate::browser::{is_checked, target_value};
 use crate::chunk::{AnyChunk, LOAD_ERROR_MESSAGE};

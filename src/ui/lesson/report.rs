@@ -6,7 +6,7 @@ use std::rc::{Rc, Weak};
 
 use gloo_timers::callback::Timeout;
 
-use faultline_play::lesson::submission::Replay;
+use faultline_course::lesson::submission::Replay;
 
 use super::store;
 use crate::browser;

@@ -2,7 +2,7 @@
 
 use std::cell::RefCell;
 
-use faultline_play::lesson::SavedState;
+use faultline_course::lesson::SavedState;
 
 use crate::browser;
 pub use crate::route::is_framed;

@@ -7,8 +7,8 @@ use yew::prelude::{
     Callback, Component, Context, Event, Html, MouseEvent, Properties, SubmitEvent, html,
 };
 
-use faultline_play::lesson::Lesson;
-use faultline_play::lesson::submission::{
+use faultline_course::lesson::Lesson;
+use faultline_course::lesson::submission::{
     Key, LessonRef, Replay, Submission, Work, find_in_plain, normalize_name, saved_work, write,
 };
 

@@ -4,10 +4,10 @@
 
 use yew::prelude::{AttrValue, Callback, Html, MouseEvent, NodeRef, Properties, component, html};
 
+use faultline_course::lesson::Spotlight;
 use faultline_draw::stage::{ClickAction, Mark, MarkShape, Picture, Target, svg};
 use faultline_draw::{Point, Rect};
 use faultline_kit::Lab;
-use faultline_play::lesson::Spotlight;
 use faultline_play::words::{SceneExt, describe_node};
 use faultline_sim::Scene;
 

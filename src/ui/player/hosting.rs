@@ -1,6 +1,6 @@
 //! The player's side of the [`Host`](crate::host::Host) interface: commands from a lesson or an embedding page.
 
-use faultline_play::lesson::Guidance;
+use faultline_course::lesson::Guidance;
 use faultline_play::{REPLAY_MAX, Session};
 
 use crate::allowed::AllowedActions;

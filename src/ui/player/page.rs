@@ -2,11 +2,11 @@
 
 use yew::prelude::{Context, Html, MouseEvent, NodeRef, Properties, classes, component, html};
 
+use faultline_course::lesson::Button;
 use faultline_draw::stage::{Priority, SuggestedAction, text_metrics};
 use faultline_kit::Lab;
 use faultline_play::announce::Level;
 use faultline_play::headline::leader;
-use faultline_play::lesson::Button;
 use faultline_play::words::{format_clock, summary};
 use faultline_sim::{Input, Scene, Span};
 

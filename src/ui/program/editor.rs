@@ -12,8 +12,8 @@ use yew::prelude::{
     TargetCast, html,
 };
 
+use faultline_course::lesson::learner_program;
 use faultline_kit::Setup;
-use faultline_play::lesson::learner_program;
 use faultline_play::program::{Mark, MarkKind, marks, marks_at_start};
 use faultline_sim::program::ProgramState;
 

@@ -5,13 +5,14 @@ use wasm_bindgen::{JsCast, JsValue};
 use wasm_bindgen_futures::{JsFuture, spawn_local};
 use yew::prelude::{Callback, Event, Html, MouseEvent, html};
 
+use faultline_course::lesson::is_lesson;
+use faultline_course::package::{LICENCES_FILE, Lessons};
+use faultline_course::package::{Package, Task};
 use faultline_draw::svg::{self, DiagramOptions};
 use faultline_play::Session;
-use faultline_play::embed::package::{LICENCES_FILE, Lessons};
-use faultline_play::embed::{Package, Task, goals};
+use faultline_play::embed::goals;
 use faultline_play::export::{Exporter, Format, metrics};
 use faultline_play::import::{FILE_MAX, Import, import};
-use faultline_play::lesson::is_lesson;
 use faultline_play::link::{Link, place};
 use faultline_play::script::read_with;
 

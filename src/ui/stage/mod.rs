@@ -17,11 +17,11 @@ use yew::prelude::{AttrValue, Callback, Html, MouseEvent, NodeRef, Properties, c
 
 use crate::browser;
 
+use faultline_course::lesson::Spotlight;
 use faultline_draw::{
-    Detail, Flow, NodeCard, Ring, caption_with_names, label_of_node, log_rows, traffic,
+    Detail, Flow, NodeCard, Ring, Traffic, caption_with_names, label_of_node, log_rows, traffic,
 };
 use faultline_kit::Lab;
-use faultline_play::lesson::Spotlight;
 use faultline_play::words::{describe_node, partition_groups};
 use faultline_sim::view::SceneNode;
 use faultline_sim::{Condition, Look, NodeId, Scene, Step};
@@ -104,12 +104,6 @@ pub fn RingStage(props: &RingStageProps) -> Html {
     // In the `Dots` layout, a link can cross a third node, so draw messages behind the nodes.
     let behind = ring.detail == Detail::Dots;
     let (behind, before) = if behind { (Some(flights), None) } else { (None, Some(flights)) };
-    let context = ButtonContext {
-        lab: props.lab,
-        run_name: props.run_name.clone(),
-        selection: *selection,
-        dispatch: dispatch.clone(),
-    };
     // A click on the background clears the selection. Keyboard users have a button in the dock.
     let player = dispatch.clone();
     let onclick = Callback::from(move |event: MouseEvent| {
@@ -144,14 +138,28 @@ pub fn RingStage(props: &RingStageProps) -> Html {
                 { nodes }
                 { before }
             </svg>
-            <div class="controls">
-                if !props.is_demo {
-                    <LinkButtons context={context.clone()} scene={scene.clone()} ring={ring.clone()} />
-                    <MessageButtons context={context.clone()} scene={scene.clone()} {traffic} />
-                }
-                <NodeButtons {context} {views} is_editing_partition={groups.is_some()} is_demo={props.is_demo} />
-            </div>
+            { render_controls(props, views, traffic) }
             { all_down_notice(props) }
+        </div>
+    }
+}
+
+/// Renders the buttons that lie over the links, messages and nodes of the picture.
+fn render_controls(props: &RingStageProps, views: Vec<NodeViewData>, traffic: Rc<Traffic>) -> Html {
+    let RingStageProps { scene, ring, selection, groups, dispatch, .. } = props;
+    let context = ButtonContext {
+        lab: props.lab,
+        run_name: props.run_name.clone(),
+        selection: *selection,
+        dispatch: dispatch.clone(),
+    };
+    html! {
+        <div class="controls">
+            if !props.is_demo {
+                <LinkButtons context={context.clone()} scene={scene.clone()} ring={ring.clone()} />
+                <MessageButtons context={context.clone()} scene={scene.clone()} {traffic} />
+            }
+            <NodeButtons {context} {views} is_editing_partition={groups.is_some()} is_demo={props.is_demo} />
         </div>
     }
 }

@@ -15,8 +15,8 @@ mod worksheet;
 
 use yew::prelude::{Html, MouseEvent, html};
 
+use faultline_course::lesson::{self, Listed};
 use faultline_kit::Lab;
-use faultline_play::lesson::{self, Listed};
 
 use super::browser;
 use super::chunk::{chunk, lazy_render, lazy_view};

@@ -2,8 +2,8 @@
 
 use yew::prelude::{Html, html};
 
+use faultline_course::course::{Chapter, challenges_of, lessons_of, notes_of};
 use faultline_kit::{Definition, Lab, Scenario};
-use faultline_play::course::{Chapter, challenges_of, lessons_of, notes_of};
 
 use crate::route::{lab_hash, scenario_hash};
 

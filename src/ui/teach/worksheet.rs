@@ -5,8 +5,8 @@ use yew::prelude::{
     AttrValue, Callback, Component, Context, Html, InputEvent, MouseEvent, Properties, html,
 };
 
+use faultline_course::lesson::{Listed, check, outline, paper, read, text_of};
 use faultline_draw::worksheet::{Edition, worksheet};
-use faultline_play::lesson::{Listed, check, outline, paper, read, text_of};
 
 use crate::chunk::{AnyChunk, LOAD_ERROR_MESSAGE};
 use crate::route::learn_hash;

@@ -1,15 +1,16 @@
 //! Code blocks of course pages: their options, their errors, and the figures that they describe.
 
-use faultline::draw::stage::{Key, fit_to_area_with_names, height_range};
 use faultline::labs::{ALL, find};
-use faultline::play::embed::Embed;
-use faultline::play::embed::block::{self, BLOCK_MAX, Block, Kind, OFFERS_MAX};
-use faultline::play::embed::figure::Figure;
-use faultline::play::embed::generators::{GENERATORS, block_text};
-use faultline::play::embed::prose::{NAMES_MAX, Prose};
-use faultline::play::link::{Link, pairs};
-use faultline::play::{Script, lesson};
 use faultline::sim::{Span, Time};
+use faultline_course::block::{self, BLOCK_MAX, Block, Kind, OFFERS_MAX};
+use faultline_course::figure::Figure;
+use faultline_course::lesson;
+use faultline_course::prose::{NAMES_MAX, Prose};
+use faultline_draw::stage::{Key, fit_to_area_with_names, height_range};
+use faultline_play::Script;
+use faultline_play::embed::Embed;
+use faultline_play::embed::generators::{GENERATORS, block_text};
+use faultline_play::link::{Link, pairs};
 use serde_json::{Value, json};
 
 const MANUAL: &str = include_str!("../../../docs/course_pages.md");

@@ -1,4 +1,4 @@
-//! Tests of `faultline-play` that need real labs.
+//! Tests of `faultline-play` and `faultline-course` that need real labs.
 
 mod blocks;
 mod changes;

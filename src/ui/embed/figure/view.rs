@@ -2,11 +2,11 @@
 
 use yew::prelude::{AttrValue, Context, Html, InputEvent, MouseEvent, classes, html};
 
+use faultline_course::figure::{Chart, Slider};
+use faultline_course::lesson::Button;
 use faultline_draw::{LOG_COLUMNS, LogRow, log_rows};
 use faultline_play::chain::{chain_in_order, most_relevant_fault, shown_faults};
-use faultline_play::embed::figure::{Chart, Slider};
 use faultline_play::labels;
-use faultline_play::lesson::Button;
 use faultline_play::narrate::capital;
 use faultline_play::press::Presses;
 use faultline_play::words::{format_metric, format_span, summary};

@@ -3,7 +3,7 @@
 
 use yew::prelude::{Html, classes, html};
 
-use faultline_play::outage::{ChartSeries, Dashboard};
+use faultline_course::outage::{ChartSeries, Dashboard};
 
 use crate::number::{decimal, svg_polyline_path};
 

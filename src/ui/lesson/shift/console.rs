@@ -2,7 +2,7 @@
 
 use yew::prelude::{Callback, Html, MouseEvent, classes, html};
 
-use faultline_play::outage::{Dashboard, IncidentMessage};
+use faultline_course::outage::{Dashboard, IncidentMessage};
 
 use super::Msg;
 use super::view::on_click;

@@ -4,9 +4,9 @@ use std::rc::Rc;
 
 use yew::prelude::*;
 
+use faultline_course::lesson::{Criterion, Lesson};
+use faultline_course::outage::{Debrief, IncidentReport, RunSummary, ShiftEnd};
 use faultline_kit::catalogue::{self, Listed};
-use faultline_play::lesson::{Criterion, Lesson};
-use faultline_play::outage::{Debrief, IncidentReport, RunSummary, ShiftEnd};
 use faultline_play::{ActionFilter, REPLAY_MAX, Session};
 use faultline_sim::Input;
 

@@ -2,8 +2,8 @@
 
 use yew::prelude::{Callback, Event, Html, Properties, SubmitEvent, component, html, use_state};
 
-use faultline_play::lesson::{Choice, Lesson, Offers, Prompt, Question, shuffled_order};
-use faultline_play::outage::{Dashboard, Outage};
+use faultline_course::lesson::{Choice, Lesson, Offers, Prompt, Question, shuffled_order};
+use faultline_course::outage::{Dashboard, Outage};
 
 use super::view::on_click;
 use super::{Dialog, Msg, OnCallPage};
@@ -118,7 +118,7 @@ fn render_hints(outage: &Outage, revealed: usize, send: &Callback<Msg>) -> Html 
 
 fn render_readings_table(dashboard: &Dashboard) -> Html {
     let row = |minute: u64| {
-        let cell = |series: &faultline_play::outage::ChartSeries| {
+        let cell = |series: &faultline_course::outage::ChartSeries| {
             let value = series.values[minute as usize - 1];
             html! { <td>{ value.map_or("no data".into(), |value| series.format_value(value)) }</td> }
         };

@@ -18,10 +18,10 @@ use gloo_events::EventListener;
 use gloo_timers::callback::{Interval, Timeout};
 use yew::prelude::{Component, Context, Html};
 
-use faultline_play::lesson::submission::LessonRef;
-use faultline_play::lesson::{self, Lesson};
+use faultline_course::lesson::submission::LessonRef;
+use faultline_course::lesson::{self, Lesson};
+use faultline_course::outage::{Dashboard, Debrief, OnCallShift, Outage, ShiftEnd, ShiftLink};
 use faultline_play::link::pairs;
-use faultline_play::outage::{Dashboard, Debrief, OnCallShift, Outage, ShiftEnd, ShiftLink};
 
 use super::report::ScoreReport;
 use super::submission::WorkStore;

@@ -3,9 +3,9 @@
 use std::cell::RefCell;
 use std::rc::Rc;
 
-use faultline_play::lesson::submission::{CardWork, TaskWork, Work};
+use faultline_course::lesson::submission::{CardWork, TaskWork, Work};
+use faultline_course::outage::{IssuedAction, OnCallShift, ShiftEnd, ShiftLink};
 use faultline_play::link::pairs;
-use faultline_play::outage::{IssuedAction, OnCallShift, ShiftEnd, ShiftLink};
 
 use crate::lesson::report::ScoreReport;
 use crate::lesson::store;

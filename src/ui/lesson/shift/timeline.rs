@@ -3,7 +3,7 @@
 
 use yew::prelude::{Callback, Html, classes, html};
 
-use faultline_play::outage::{Dashboard, ShiftEnd};
+use faultline_course::outage::{Dashboard, ShiftEnd};
 use faultline_sim::faults::FaultStage;
 
 use super::charts::{position_style, tick_minutes};

@@ -2,8 +2,8 @@
 
 use yew::prelude::{Callback, Context, Html, MouseEvent, classes, html};
 
+use faultline_course::outage::{Dashboard, ShiftEnd};
 use faultline_kit::catalogue;
-use faultline_play::outage::{Dashboard, ShiftEnd};
 
 use super::debrief::DebriefPage;
 use super::{Dialog, Msg, OnCallPage, charts, console, dialogs, timeline};

@@ -1,0 +1,84 @@
+//! Checks a block, and the prose that refers to it, against its lab.
+
+use faultline_kit::Lab;
+use faultline_play::compare;
+use faultline_play::compare::pairs::find_pair;
+use faultline_play::script::{self, ScriptError};
+
+use super::{Block, Kind, error_in_line};
+use crate::figure::Figure;
+use crate::lesson;
+
+/// Returns the errors in a block's options and text. The block's first line is line 1. A script's `expect` lines are
+/// not evaluated.
+pub fn check(text: &str, labs: &[&'static Lab]) -> Vec<ScriptError> {
+    let first = text.lines().take_while(|line| line.trim().is_empty()).count() + 1;
+    let errors = find_errors(text, labs).unwrap_or_else(|error| vec![error]);
+    // An error of the whole block belongs to its first line with text.
+    errors.into_iter().map(|error| ScriptError { line: error.line.max(first), ..error }).collect()
+}
+
+/// Checks the value of a `data-act`, `data-value` or `data-spotlight` attribute that refers to the block `text`.
+pub fn check_reference(
+    text: &str,
+    labs: &[&'static Lab],
+    attribute: &str,
+    value: &str,
+) -> Result<(), String> {
+    let (block, lab) = read_with_lab(text, labs).map_err(|error| error.message)?;
+    if !block.has_script() {
+        return Err(format!("`{attribute}` needs a script, not a lesson or a comparison"));
+    }
+    let figure = Figure::new(&block, lab).map_err(|error| error.message)?;
+    match attribute {
+        // An input field appends its own value.
+        "data-act"
+            if value
+                .strip_prefix("set ")
+                .and_then(|it| lab.param(it))
+                .is_some_and(|it| it.live) =>
+        {
+            Ok(())
+        }
+        "data-act" => figure.check_actions(value),
+        "data-value" => figure.check_value(value),
+        "data-spotlight" => figure.check_spotlight(value),
+        _ => Err(format!("there is no attribute `{attribute}`")),
+    }
+}
+
+fn find_lab(id: &str, labs: &[&'static Lab]) -> Option<&'static Lab> {
+    labs.iter().copied().find(|lab| lab.id == id)
+}
+
+fn read_with_lab(text: &str, labs: &[&'static Lab]) -> Result<(Block, &'static Lab), ScriptError> {
+    let block = Block::read(text)?;
+    let id = block.lab_id()?;
+    let missing = || error_in_line(1, format!("the lab `{id}` is not available"));
+    Ok((block, find_lab(id, labs).ok_or_else(missing)?))
+}
+
+fn find_errors(text: &str, labs: &[&'static Lab]) -> Result<Vec<ScriptError>, ScriptError> {
+    let (block, lab) = read_with_lab(text, labs)?;
+    let mut errors: Vec<ScriptError> = match (block.kind, block.content()) {
+        (Kind::Lesson, _) => lesson::check(&block.text, labs),
+        (Kind::Script, _) => {
+            script::review(&block.text, labs)?.findings.into_iter().map(|it| it.error).collect()
+        }
+        (Kind::BuiltIn, Some(("compare", id))) => {
+            let compared: Vec<&'static Lab> = match find_pair(id) {
+                Some(pair) => pair.labs.iter().filter_map(|id| find_lab(id, labs)).collect(),
+                None => vec![lab],
+            };
+            let request = compare::Request::read(id, &block.run, &compared);
+            let notices = request.map_or_else(|why| vec![why], |request| request.notices);
+            notices.into_iter().map(|notice| block.error_in("run", notice)).collect()
+        }
+        (Kind::BuiltIn, Some(("lab", _))) => block.script(lab).err().into_iter().collect(),
+        (Kind::BuiltIn, _) => Vec::new(),
+    };
+    if errors.is_empty() && block.is_figure() {
+        errors.extend(Figure::new(&block, lab).err());
+    }
+    Ok(errors)
+}

@@ -1,0 +1,120 @@
+//! A learner's progress through the course, in a text format for export and import.
+//!
+//! ```text
+//! # What I have done in Faultline
+//! leader-in-the-minority: done  # The leader in the minority
+//! slow-or-wrong: step 3  # Slow or wrong
+//! ```
+
+use std::collections::BTreeMap;
+use std::fmt;
+use std::str::FromStr;
+
+use faultline_kit::catalogue::{self, Listed};
+use faultline_play::script::clean;
+
+use super::{lessons_of, tasks, tracked_tasks};
+use crate::library::listed;
+
+/// A learner's progress in each lesson and challenge that they have started, keyed by task id.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub struct Progress(pub BTreeMap<&'static str, Place>);
+
+/// A learner's progress in one lesson or challenge.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub struct Place {
+    /// Whether the learner has ever completed the lesson or challenge.
+    pub is_done: bool,
+    /// Zero-based index of the step at which to resume.
+    pub step: usize,
+}
+
+impl fmt::Display for Place {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        match (self.is_done, self.step) {
+            (true, 0) => f.write_str("done"),
+            (true, step) => write!(f, "done, step {}", step + 1),
+            (false, step) => write!(f, "step {}", step + 1),
+        }
+    }
+}
+
+/// Parses the `Display` format of [`Place`].
+impl FromStr for Place {
+    type Err = ();
+
+    fn from_str(text: &str) -> Result<Place, ()> {
+        let text = text.to_lowercase();
+        let is_done = text.contains("done");
+        let step = text.split_once("step").and_then(|(_, step)| {
+            let step = step.trim().split(|c: char| !c.is_ascii_digit()).next()?;
+            step.parse::<usize>().ok()?.checked_sub(1)
+        });
+        match (is_done, step) {
+            (false, None) => Err(()),
+            (_, step) => Ok(Place { is_done, step: step.unwrap_or_default() }),
+        }
+    }
+}
+
+impl fmt::Display for Progress {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        writeln!(f, "# What I have done in Faultline")?;
+        for task in tracked_tasks() {
+            if let Some(place) = self.0.get(task.id) {
+                writeln!(f, "{}: {place}  # {}", task.id, task.title)?;
+            }
+        }
+        Ok(())
+    }
+}
+
+impl Progress {
+    /// Returns whether the learner has completed this lesson or challenge.
+    pub fn is_done(&self, id: &str) -> bool {
+        self.0.get(id).is_some_and(|place| place.is_done)
+    }
+
+    /// Returns the task to do next. In order of preference, this is a lesson in progress, the first lesson that has not
+    /// been started, or the first unfinished challenge.
+    pub fn next(&self) -> Option<&'static Listed> {
+        let open = |task: &&Listed| !self.is_done(task.id);
+        let lessons =
+            || catalogue::listing().iter().flat_map(|lab| lessons_of(lab.id)).filter(open);
+        let begun = lessons().find(|lesson| self.0.contains_key(lesson.id));
+        begun.or_else(|| lessons().next()).or_else(|| tasks().find(open))
+    }
+
+    /// Merges in progress made elsewhere, without losing any local progress.
+    pub fn add(&mut self, other: &Progress) {
+        for (id, place) in &other.0 {
+            let mine = self.0.entry(id).or_insert(*place);
+            mine.is_done |= place.is_done;
+            mine.step = mine.step.max(place.step);
+        }
+    }
+
+    /// Parses exported progress, ignoring any surrounding text. The error is a one-sentence message.
+    pub fn read(text: &str) -> Result<Progress, String> {
+        let mut progress = Progress::default();
+        for line in clean::lines(text) {
+            let words = line.words();
+            let name = |word: &str| listed(&word.trim_end_matches(':').to_lowercase());
+            let found =
+                words.iter().enumerate().find_map(|(at, word)| Some((at, name(word.text)?)));
+            let Some((at, task)) = found else { continue };
+            let rest: Vec<&str> = words[at + 1..].iter().map(|word| word.text).collect();
+            let place = rest.join(" ").parse().map_err(|()| {
+                let (number, id) = (line.number, task.id);
+                format!("line {number}: expected `{id}: done` or `{id}: step 2`")
+            })?;
+            progress.add(&Progress(BTreeMap::from_iter([(task.id, place)])));
+        }
+        match progress.0.is_empty() {
+            true => Err("this text names no lesson or challenge: expected lines such as \
+                `leader-in-the-minority: done`"
+                .into()),
+            false => Ok(progress),
+        }
+    }
+}

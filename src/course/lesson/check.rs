@@ -1,0 +1,276 @@
+//! Validates a lesson by playing its runs and checking every claim that it makes about them.
+
+use faultline_kit::{Lab, Run};
+use faultline_play::script::{Condition, ScriptError, clean};
+use faultline_play::script_runner::field_matches;
+
+use super::checks::AssignmentChecks;
+use super::criterion::nodes_in_criterion;
+use super::judge::{action_filter, answer_key, open_session, script_end};
+use super::read::read_with_all_errors;
+use super::submission::{LessonRef, name_seed_error};
+use super::trial::reaches_goals;
+use super::{
+    Assignment, Card, Criterion, Lesson, Offers, Prompt, Question, Spotlight, Task, Version,
+};
+use crate::library::{listed, text_of};
+use crate::outage;
+
+/// Returns a lesson's errors in line order. These are syntax errors (only the first in each step), triggers that never
+/// fire, questions without exactly one right choice, solutions that fail, and `attempt` lines that succeed although
+/// they are meant to fail.
+pub fn check(text: &str, labs: &[&'static Lab]) -> Vec<ScriptError> {
+    let lesson = match read_with_all_errors(text, labs) {
+        Ok(lesson) => lesson,
+        Err(errors) => return errors,
+    };
+    let errors =
+        lesson.outage.as_deref().map_or_else(|| check_parsed_lesson(&lesson), outage::check);
+    match lesson.seed_from_name && errors.is_empty() {
+        true => name_seed_error(&lesson).into_iter().collect(),
+        false => errors,
+    }
+}
+
+/// Returns warnings about constructs in a teacher's lesson that are valid but probably unintended.
+pub fn warnings(text: &str) -> Vec<ScriptError> {
+    let id = LessonRef::new(None, text).id;
+    let id_is_taken = listed(&id).is_some() && text_of(&id) != Some(text);
+    let clash = id_is_taken.then(|| error_at_line(1, format!("a built-in lesson or challenge is also called `{id}`: choose another title to avoid confusion")));
+    let cuts = text.lines().enumerate().filter_map(|(index, line)| {
+        let before = clean::without_comment(line);
+        let after = line[before.len()..].strip_prefix('#')?;
+        let is_text = before
+            .split_whitespace()
+            .any(|word| ["say", "ask", "answer", "try", "if", "but", "goal"].contains(&word));
+        let is_cut = is_text
+            && !line.starts_with([' ', '\t', '|'])
+            && after.starts_with(char::is_alphanumeric);
+        is_cut.then(|| {
+            error_at_line(
+                index + 1,
+                "the text is cut at `#`, which begins a comment: write `\\#` instead",
+            )
+        })
+    });
+    clash.into_iter().chain(cuts).collect()
+}
+
+/// Plays a parsed lesson, and returns an error for each answer, goal or solution that is contradicted by the lesson's
+/// runs.
+pub fn check_parsed_lesson(lesson: &Lesson) -> Vec<ScriptError> {
+    if let Some(outage) = &lesson.outage {
+        return outage::check_seed(outage);
+    }
+    let errors = lesson.cards.iter().flat_map(|card| {
+        if let Err(why) = script_end(&card.script) {
+            return vec![error_at_line(card.line, why)];
+        }
+        let own = match &card.then {
+            Prompt::Read => Vec::new(),
+            Prompt::Ask(question) => check_question(card, question),
+            Prompt::Try(task) => check_task(card, task),
+        };
+        [own, check_spotlights_and_buttons(card)].concat()
+    });
+    errors.collect()
+}
+
+/// Returns errors for spotlights with unknown targets, and for buttons whose action the task forbids.
+fn check_spotlights_and_buttons(card: &Card) -> Vec<ScriptError> {
+    let task = if let Prompt::Try(task) = &card.then { Some(task) } else { None };
+    if card.spotlight.is_empty()
+        && task.is_none_or(|task| task.hints.is_empty() && task.buttons.is_empty())
+    {
+        return Vec::new();
+    }
+    let Ok(session) = open_session(card, None) else { return Vec::new() };
+    let hints = task.iter().flat_map(|task| &task.hints).map(|hint| (hint.line, &hint.spotlight));
+    let unknown = |(line, targets): (usize, &Vec<String>)| {
+        Some(error_at_line(
+            line,
+            Spotlight::new(targets, session.run()).unknown_target_error(session.run())?,
+        ))
+    };
+    let mut errors: Vec<ScriptError> =
+        [(card.line, &card.spotlight)].into_iter().chain(hints).filter_map(unknown).collect();
+    for (task, button) in
+        task.iter().flat_map(|task| task.buttons.iter().map(move |button| (task, button)))
+    {
+        if session.input_of(&button.action).is_ok_and(|input| action_filter(task)(&input).is_some())
+        {
+            errors.push(error_at_line(
+                button.line,
+                "the task does not `allow` what this button does",
+            ));
+        }
+    }
+    errors
+}
+
+fn error_at_line(line: usize, message: impl Into<String>) -> ScriptError {
+    ScriptError { line, column: 1, message: message.into() }
+}
+
+fn check_question(card: &Card, question: &Question) -> Vec<ScriptError> {
+    if let Offers::Choices(choices) = &question.offers {
+        let unknown = choices.iter().filter_map(|choice| {
+            Some(error_at_line(choice.line, unknown_name_error(card, &choice.proof)?))
+        });
+        let unknown: Vec<ScriptError> = unknown.collect();
+        if !unknown.is_empty() {
+            return unknown;
+        }
+    }
+    let key = match answer_key(card, question) {
+        Ok(key) => key,
+        Err(why) => return vec![error_at_line(question.line, why)],
+    };
+    let line = |index: usize| match &question.offers {
+        Offers::Choices(choices) => choices[index].line,
+        Offers::Rule(_) => question.line,
+    };
+    match key.correct_indexes.as_slice() {
+        [_] if key.options.len() > 1 => Vec::new(),
+        [_] => vec![error_at_line(question.line, "this question has only one choice")],
+        [] => vec![error_at_line(
+            question.line,
+            "no choice is right: none of the conditions holds at the time of the `answer`",
+        )],
+        [first, others @ ..] => {
+            let others: Vec<String> = others.iter().map(|other| line(*other).to_string()).collect();
+            let message =
+                format!("this choice is right, but so is the one in line {}", others.join(", "));
+            vec![error_at_line(line(*first), message)]
+        }
+    }
+}
+
+fn check_task(card: &Card, task: &Task) -> Vec<ScriptError> {
+    let unknown = task
+        .goals
+        .iter()
+        .filter_map(|goal| Some(error_at_line(goal.line, unknown_name_error(card, &goal.proof)?)));
+    let unknown: Vec<ScriptError> = unknown.collect();
+    if !unknown.is_empty() {
+        return unknown;
+    }
+    if let Some(assignment) = &task.assignment {
+        return check_assignment(card, task, assignment);
+    }
+    let mut errors = Vec::new();
+    match reaches_goals(card, task, &task.solution) {
+        _ if task.solution.is_empty() => {
+            errors.push(error_at_line(task.line, "this task has no `solution`"))
+        }
+        Ok(true) => {}
+        Ok(false) => {
+            errors.push(error_at_line(task.solution[0].line, solution_failure_message(task)))
+        }
+        Err((line, why)) => errors.push(error_at_line(line, why)),
+    }
+    if let Some(first) = task.attempt.first() {
+        match reaches_goals(card, task, &task.attempt) {
+            Ok(false) => {}
+            Ok(true) => errors
+                .push(error_at_line(first.line, "this attempt should fail, but reaches the goals")),
+            Err((line, why)) => errors.push(error_at_line(line, why)),
+        }
+    }
+    errors
+}
+
+/// Checks that the solution passes, and that the attempts, the starting program and an empty program fail.
+fn check_assignment(card: &Card, task: &Task, assignment: &Assignment) -> Vec<ScriptError> {
+    let Some(solution) = &assignment.solution else {
+        return vec![error_at_line(task.line, "this task has no `solution`")];
+    };
+    let expect = |version: &Version, passes: bool, otherwise: &str| {
+        let card = match card.with_program(&version.text) {
+            Ok(card) => card,
+            Err(why) => return Some(error_at_line(version.line, why)),
+        };
+        let Some(checks) = AssignmentChecks::new(&card) else {
+            let Prompt::Try(task) = &card.then else { return None };
+            return match reaches_goals(&card, task, &[]) {
+                Ok(passed) => (passed != passes).then(|| error_at_line(version.line, otherwise)),
+                Err((line, why)) => Some(error_at_line(line, why)),
+            };
+        };
+        match (checks.fail_fast(0..=task.seeds).first_failure(), passes) {
+            (Some(failure), true) => {
+                Some(error_at_line(version.line, format!("{otherwise}: {}", failure.summary())))
+            }
+            (None, false) => Some(error_at_line(version.line, otherwise)),
+            (Some(_), false) | (None, true) => None,
+        }
+    };
+    let unchanged = Version {
+        line: task.line,
+        text: card.script.setup.program().unwrap_or_default().to_string(),
+    };
+    let mut errors = Vec::new();
+    errors.extend(expect(&unchanged, false, "the program reaches the goals without any change"));
+    errors.extend(expect(solution, true, &solution_failure_message(task)));
+    if errors.is_empty() && card.script.setup.lab().designer.is_none() {
+        let empty = Version { line: task.line, text: String::new() };
+        let advice = "an empty program reaches the goals: add a goal that requires the program to do something";
+        errors.extend(expect(&empty, false, advice));
+    }
+    for attempt in &assignment.attempts {
+        errors.extend(expect(attempt, false, "this attempt should fail, but reaches the goals"));
+    }
+    errors
+}
+
+/// Returns the likely reason why a task's solution failed.
+fn solution_failure_message(task: &Task) -> String {
+    let count = task.solution.len() as u64;
+    match (task.acts, task.time) {
+        (Some(acts), _) if acts < count => {
+            format!("the solution has {count} actions, but the `limit` is {acts}")
+        }
+        (_, Some(time)) => format!("the solution does not reach the goals within {time}"),
+        _ => "the solution does not reach the goals".into(),
+    }
+}
+
+/// Returns an error message if a criterion refers to a node or field that does not exist.
+fn unknown_name_error(card: &Card, criterion: &Criterion) -> Option<String> {
+    let mut run = card.script.setup.start().ok()?;
+    while run.next_at() == Some(faultline_sim::Time::ZERO) {
+        run.skip();
+    }
+    let nodes: Vec<_> = run.scene().nodes.iter().map(|node| node.id).collect();
+    if let Some(node) = nodes_in_criterion(criterion)
+        .into_iter()
+        .find(|name| !nodes.iter().any(|node| name.covers(*node)))
+    {
+        let known: Vec<String> = nodes.iter().map(|node| node.to_string()).collect();
+        return Some(format!("there is no {node} here; there are {}", known.join(", ")));
+    }
+    match criterion {
+        Criterion::Holds(condition, _) | Criterion::During(condition, ..) => {
+            unknown_field_error(condition, run.as_ref())
+        }
+        Criterion::Fired(..)
+        | Criterion::Design(_)
+        | Criterion::Took(..)
+        | Criterion::Given(_)
+        | Criterion::Upheld(..)
+        | Criterion::Unviolated(_) => None,
+    }
+}
+
+fn unknown_field_error(condition: &Condition, run: &dyn Run) -> Option<String> {
+    match condition {
+        Condition::Shows(node, what) if field_matches(*node, what, run).is_none() => {
+            let scene = run.scene();
+            let shown = scene.nodes.iter().find(|shown| shown.id == *node)?;
+            let fields: Vec<&str> = shown.view.fields.iter().map(|field| field.name).collect();
+            Some(format!("{node} shows no `{what}`; it shows {}", fields.join(", ")))
+        }
+        Condition::Not(condition) => unknown_field_error(condition, run),
+        _ => None,
+    }
+}

@@ -1,0 +1,237 @@
+//! Builds the view of a lesson player's current card.
+
+use faultline_play::embed::options::Action;
+use faultline_play::placeholders::expand_placeholders;
+use faultline_play::{Session, labels};
+use faultline_sim::Span;
+
+use super::{LessonPlayer, Phase};
+use crate::lesson::guidance::{Guidance, LessonSummary, Spotlight};
+use crate::lesson::judge::{AnswerKey, AnswerOption};
+use crate::lesson::submission::CardWork;
+use crate::lesson::trial::SeedTest;
+use crate::lesson::{
+    Button, CardView, GoalView, Outcome, Prompt, QuestionView, SolutionStep, Task, TaskView,
+};
+
+impl LessonPlayer {
+    /// Returns the view of the current card. `session` must be the session on display.
+    pub fn card_view(&self, session: &Session) -> CardView {
+        let card = &self.lesson.cards[self.card_index];
+        let is_done =
+            matches!(self.phase, Phase::Reading | Phase::Answered(..) | Phase::GoalsReached(_));
+        let is_last = self.card_index + 1 == self.lesson.cards.len();
+        CardView {
+            title: self.lesson.title.clone(),
+            step: card.step + 1,
+            steps: self.lesson.steps.len(),
+            heading: self.lesson.steps[card.step].clone(),
+            texts: self.texts.clone(),
+            question: self.question_view(),
+            task: self.task_view(session),
+            is_done,
+            is_first: self.card_index == 0,
+            is_last,
+            panel: card.panel,
+            ending: (is_last && is_done).then(|| self.final_summary()),
+        }
+        .with_node_names(session.lab())
+    }
+
+    #[doc(hidden)]
+    #[deprecated(note = "renamed to `card_view`")]
+    pub fn shown(&self, session: &Session) -> CardView {
+        self.card_view(session)
+    }
+
+    /// Returns the highlights and buttons that the player must show, and whether it must conceal the outcome.
+    pub fn guidance(&self) -> Guidance {
+        let lab = self.card.script.setup.lab();
+        let named = |button: &Button| Button {
+            label: lab.with_node_names(&button.label),
+            ..button.clone()
+        };
+        let mut spotlights = self.spotlights.iter().take(self.hints_revealed + 1);
+        Guidance {
+            spotlight: spotlights
+                .rfind(|it| **it != Spotlight::default())
+                .cloned()
+                .unwrap_or_default(),
+            buttons: self.task().into_iter().flat_map(|task| &task.buttons).map(named).collect(),
+            conceals_outcome: matches!(self.phase, Phase::AwaitingAnswer(_)),
+        }
+    }
+
+    fn final_summary(&self) -> LessonSummary {
+        let count = |is_it: fn(&Prompt) -> bool| {
+            self.lesson.cards.iter().filter(|card| is_it(&card.then)).count()
+        };
+        let reached = |was_shown: bool| {
+            self.recorder.work.values().filter(|done| matches!(done, CardWork::Tried(it) if it.was_reached && it.was_shown == was_shown)).count()
+        };
+        LessonSummary {
+            recap: self.lesson.recap.clone(),
+            question_count: count(|then| matches!(then, Prompt::Ask(_))),
+            right_answers: self.first_answer_results.values().filter(|is_right| **is_right).count(),
+            task_count: count(|then| matches!(then, Prompt::Try(_))),
+            solved_tasks: reached(false),
+            solutions_shown: reached(true),
+        }
+    }
+
+    fn question_view(&self) -> Option<QuestionView> {
+        let (key, chosen, over) = match &self.phase {
+            Phase::AwaitingAnswer(key) => (key, None, false),
+            Phase::PlayingToAnswer(key, choice) => (key, Some(*choice), false),
+            Phase::Answered(key, choice) => (key, Some(*choice), true),
+            Phase::Reading
+            | Phase::Attempting(_)
+            | Phase::TestingSeeds(..)
+            | Phase::GoalsReached(_) => {
+                return None;
+            }
+        };
+        let offer = |offer: &AnswerOption| (offer.text.clone(), offer.code.clone());
+        Some(QuestionView {
+            text: key.text.clone(),
+            offers: key.display_order.iter().map(|index| offer(&key.options[*index])).collect(),
+            chosen: chosen
+                .and_then(|chosen| key.display_order.iter().position(|index| *index == chosen)),
+            outcome: chosen.filter(|_| over).map(|chosen| question_outcome(key, chosen)),
+        })
+    }
+
+    fn task_view(&self, session: &Session) -> Option<TaskView> {
+        let task = self.task()?;
+        let (attempt, seed_test, reached) = match &self.phase {
+            Phase::Attempting(attempt) => (attempt, None, false),
+            Phase::TestingSeeds(attempt, seed_test) => (attempt, Some(seed_test.as_ref()), false),
+            Phase::GoalsReached(attempt) => (attempt, None, true),
+            Phase::Reading
+            | Phase::AwaitingAnswer(_)
+            | Phase::PlayingToAnswer(..)
+            | Phase::Answered(..) => {
+                return None;
+            }
+        };
+        let goals = task.goals.iter().zip(attempt.reached_goals());
+        let goals =
+            goals.map(|(goal, is_reached)| GoalView { text: goal.text.clone(), is_reached });
+        let limit_message = match attempt.exceeded_limits(session) {
+            _ if reached || seed_test.is_some() => None,
+            (0, false) => None,
+            (0, true) => Some("The time is up.".to_string()),
+            (more, _) => {
+                let acts = task.acts.unwrap_or_default();
+                let only = if acts == 1 {
+                    "Only 1 action counts".to_string()
+                } else {
+                    format!("Only {acts} actions count")
+                };
+                Some(format!("{only}: undo {more} of your actions, or try again."))
+            }
+        };
+        let is_late = seed_test.is_none()
+            && !reached
+            && !attempt.is_auditing()
+            && (attempt.exceeded_limits(session).1
+                || attempt.has_failed_goal()
+                || attempt.is_overdue(session));
+        let name = |text: &String| expand_placeholders(text, session.run());
+        Some(TaskView {
+            text: name(&task.text),
+            hints: task
+                .hints
+                .iter()
+                .take(self.hints_revealed)
+                .map(|hint| name(&hint.text))
+                .collect(),
+            hint_count: task.hints.len(),
+            solution: self.is_showing_solution.then(|| describe_solution(task, session)),
+            has_solution: self.has_solution(),
+            has_buttons: !task.buttons.is_empty(),
+            allowed: task.allowed.clone(),
+            kinds: allowed_action_kinds(task),
+            is_assignment: task.assignment.is_some(),
+            settings: settable_params(task, session),
+            is_auditing: attempt.is_auditing(),
+            goals: goals.collect(),
+            seeds: seed_test.map(SeedTest::view),
+            checks: self
+                .checks
+                .as_ref()
+                .map(|checks| checks.report.view(self.displayed_failed_goal)),
+            done: task.done.iter().filter(|_| reached).map(name).collect(),
+            trouble: limit_message,
+            missed: if is_late { attempt.missed_goal(session) } else { None },
+        })
+    }
+}
+
+/// Describes each step of a task's solution.
+fn describe_solution(task: &Task, session: &Session) -> Vec<String> {
+    let step = |solution_step: &SolutionStep| {
+        let setting =
+            solution_step.words.strip_prefix("set ").and_then(|rest| rest.split_once(' '));
+        let setting = setting.and_then(|(name, value)| Some((session.lab().param(name)?, value)));
+        let action = match (
+            task.buttons.iter().find(|button| button.action == solution_step.words),
+            setting,
+        ) {
+            (Some(button), _) => button.label.clone(),
+            (None, Some((param, value))) => {
+                let value = value.parse().map_or(value.to_string(), |value| param.text(value));
+                let value = labels::choice_label(session.lab(), param, &value);
+                format!("Set “{}” to {value} {}", param.label, param.unit).trim_end().into()
+            }
+            (None, None) => labels::detailed_action_label(session.lab(), &solution_step.words),
+        };
+        if solution_step.after > Span::ZERO {
+            format!("After {}: {action}", solution_step.after)
+        } else {
+            action
+        }
+    };
+    task.solution.iter().map(step).collect()
+}
+
+/// Returns the category of each action that a task allows.
+fn allowed_action_kinds(task: &Task) -> Vec<Action> {
+    let kind = |act: &String| match act.split(' ').next().unwrap_or_default() {
+        "cut" | "heal" | "link" => Action::Cut,
+        "partition" => Action::Partition,
+        "drop" | "duplicate" | "delay" | "hurry" | "corrupt" | "fire" => Action::Message,
+        "command" | "fault" | "set" => Action::Load,
+        _ => Action::Kill,
+    };
+    task.allowed.iter().map(kind).collect()
+}
+
+/// Returns the parameters that a task lets the learner set, with their values. A bare `set` allows all tunable
+/// parameters.
+fn settable_params(task: &Task, session: &Session) -> Vec<(&'static str, u64)> {
+    let lab = session.lab();
+    let set = |act: &String| act.split(' ').next() == Some("set");
+    let named =
+        task.allowed.iter().filter(|act| set(act)).flat_map(|act| match act.split_once(' ') {
+            Some((_, name)) => lab.param(name).into_iter().collect(),
+            None => lab.tunable_params().collect::<Vec<_>>(),
+        });
+    named.map(|param| (param.name, session.param(param.name))).collect()
+}
+
+fn question_outcome(key: &AnswerKey, chosen: usize) -> Outcome {
+    let is_right = key.correct_indexes.contains(&chosen);
+    let picked = &key.options[chosen];
+    let right_option = key.correct_indexes.first().map_or(picked, |right| &key.options[*right]);
+    Outcome {
+        is_right,
+        said: picked.text.clone(),
+        so: right_option.text.clone(),
+        reply: picked.feedback.clone().filter(|_| !is_right),
+        answer: key.explanation.clone(),
+        // If the picked choice's condition never held, the choice counts as refuted at the step where the right choice
+        // became true.
+        turned: (!is_right).then(|| picked.deciding_step.max(right_option.deciding_step)),
+    }
+}

@@ -1,0 +1,432 @@
+//! Replays a learner's work in a lesson to compute its score: right answers, goals reached and seeds passed.
+
+use std::cell::OnceCell;
+use std::collections::VecDeque;
+use std::hash::Hasher;
+use std::rc::Rc;
+
+use faultline_play::script::{Action, Template, Trigger};
+use faultline_play::{Halt, Session};
+use faultline_sim::program::ProgramError;
+use faultline_sim::{Digest, Time};
+use serde::{Deserialize, Serialize};
+
+use super::LessonRef;
+use super::work::{CardWork, TaskWork, TimedAction, Work};
+use crate::lesson::checks::AssignmentChecks;
+use crate::lesson::judge::{
+    AnswerKey, Attempt, action_filter, answer_key, latest_goal_deadline, open_session,
+};
+use crate::lesson::trial::SeedTest;
+use crate::lesson::{Card, Lesson, Prompt, Task};
+use crate::outage::{OnCallShift, Outage, ShiftEnd};
+
+/// Maximum number of steps per slice of work, before yielding to the caller.
+const STEPS_PER_SLICE: u64 = 5_000;
+
+/// A lesson and its answer key. Each answer is computed when it is first needed.
+pub struct Key {
+    /// Identifies the lesson's text and seed.
+    pub about: LessonRef,
+    /// The parsed lesson.
+    pub lesson: Lesson,
+    answers: Vec<OnceCell<Result<AnswerKey, String>>>,
+}
+
+impl Key {
+    /// Creates a key without computing any answers yet.
+    pub fn new(about: LessonRef, lesson: Lesson) -> Key {
+        let answers = lesson.cards.iter().map(|_| OnceCell::new()).collect();
+        Key { about, lesson, answers }
+    }
+
+    fn answer_key_of(&self, card_index: usize) -> Option<&Result<AnswerKey, String>> {
+        let card = &self.lesson.cards[card_index];
+        let Prompt::Ask(question) = &card.then else { return None };
+        Some(self.answers[card_index].get_or_init(|| answer_key(card, question)))
+    }
+
+    /// Returns the text of a choice and whether it is right. `card_index` identifies the question's card.
+    pub fn choice(&self, card_index: usize, choice: usize) -> Option<(&str, bool)> {
+        let card_key = self.answer_key_of(card_index)?.as_ref().ok()?;
+        Some((
+            card_key.options.get(choice)?.text.as_str(),
+            card_key.correct_indexes.contains(&choice),
+        ))
+    }
+}
+
+/// A count out of a total, such as 2 of 3.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Fraction {
+    /// The number achieved.
+    pub got: u64,
+    /// The maximum possible.
+    pub of: u64,
+}
+
+/// A learner's first answer to a question.
+#[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
+pub struct Answer {
+    /// The text of the question.
+    pub question: String,
+    /// The text of the learner's choice.
+    pub choice: String,
+    /// Whether the choice is right.
+    pub is_right: bool,
+}
+
+/// The result of replaying a learner's work.
+#[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
+pub struct Score {
+    /// The number of questions whose first answer was right, out of all questions.
+    pub answers: Fraction,
+    /// Goals reached with the lesson's own seed.
+    pub goals: Fraction,
+    /// Seeds with which the learner's actions reach all goals of their task.
+    pub seeds: Fraction,
+    /// Digest of all actions and their results.
+    pub digest: String,
+}
+
+impl Score {
+    /// Returns whether the score is the maximum possible.
+    pub fn is_full(&self) -> bool {
+        [self.answers, self.goals, self.seeds].iter().all(|share| share.got == share.of)
+    }
+}
+
+/// A replay in progress. Drive it with [`Replay::advance`].
+pub struct Replay {
+    key: Rc<Key>,
+    work: Work,
+    /// Index of the next card.
+    card_index: usize,
+    /// The task being replayed.
+    task_replay: Option<TaskReplay>,
+    /// The shift being replayed, if the task is an outage.
+    shift: Option<OnCallShift>,
+    score: Score,
+    digest: Digest,
+    /// The learner's actions with their times, used to detect copying. Actions from a displayed solution are excluded.
+    timed_actions: Vec<String>,
+    /// The points earned in tasks whose solution was shown. They are subtracted from the total.
+    shown_solution_points: u64,
+    /// The first error that stopped one of the learner's programs.
+    pub(super) program_error: Option<ProgramError>,
+}
+
+impl Replay {
+    /// Prepares to replay `work` against the lesson in `key`.
+    pub fn new(key: Rc<Key>, work: Work) -> Replay {
+        let mut score = Score::default();
+        for card in &key.lesson.cards {
+            match &card.then {
+                Prompt::Read => {}
+                Prompt::Ask(_) => score.answers.of += 1,
+                Prompt::Try(task) => {
+                    score.goals.of += task.goals.len() as u64;
+                    score.seeds.of += 1 + task.seeds;
+                }
+            }
+        }
+        let mut digest = Digest::default();
+        digest.write(key.about.sum.as_bytes());
+        digest.write_u64(key.about.seed.unwrap_or_default());
+        Replay {
+            key,
+            work,
+            card_index: 0,
+            task_replay: None,
+            shift: None,
+            score,
+            digest,
+            timed_actions: Vec::new(),
+            shown_solution_points: 0,
+            program_error: None,
+        }
+    }
+
+    /// Does one slice of work. Returns `None` until the replay has finished, then the score or the reason why it
+    /// failed.
+    pub fn advance(&mut self) -> Option<Result<Score, String>> {
+        match self.advance_card() {
+            Ok(true) => None,
+            Ok(false) => {
+                let Fraction { got, of } = self.score.answers;
+                [got, of].into_iter().for_each(|count| self.digest.write_u64(count));
+                self.score.digest = self.digest.text();
+                Some(Ok(self.score.clone()))
+            }
+            Err(why) => Some(Err(why)),
+        }
+    }
+
+    #[doc(hidden)]
+    #[deprecated(note = "renamed to `advance`")]
+    pub fn go_on(&mut self) -> Option<Result<Score, String>> {
+        self.advance()
+    }
+
+    /// Returns the points so far. Each right answer, reached goal and passed seed earns one point. A task earns no
+    /// points if its solution was shown.
+    pub fn points(&self) -> Fraction {
+        let shares = [self.score.answers, self.score.goals, self.score.seeds];
+        Fraction {
+            got: shares.iter().map(|it| it.got).sum::<u64>() - self.shown_solution_points,
+            of: shares.iter().map(|it| it.of).sum(),
+        }
+    }
+
+    /// Returns the learner's answers, in card order.
+    pub fn answers(&self) -> Vec<Answer> {
+        let answer = |(&card_index, done): (&usize, &CardWork)| {
+            let (CardWork::Answered(choice), Prompt::Ask(question)) =
+                (done, &self.key.lesson.cards.get(card_index)?.then)
+            else {
+                return None;
+            };
+            let (choice, is_right) = self.key.choice(card_index, *choice)?;
+            Some(Answer { question: question.text.clone(), choice: choice.into(), is_right })
+        };
+        self.work.iter().filter_map(answer).collect()
+    }
+
+    /// Returns whether the learner attempted any task without viewing its solution.
+    pub fn has_own_work(&self) -> bool {
+        self.work.values().any(|done| matches!(done, CardWork::Tried(tried) if !tried.was_shown))
+    }
+
+    /// Returns the timed actions that can distinguish one learner from another. Actions at the very start of a task are
+    /// omitted, because they have the same time for everyone.
+    pub fn into_moments(self) -> Vec<String> {
+        self.timed_actions
+    }
+
+    /// Runs the replay to completion.
+    pub fn finish(mut self) -> Result<Score, String> {
+        loop {
+            if let Some(score) = self.advance() {
+                return score;
+            }
+        }
+    }
+
+    /// Replays one second of an on-call shift. Restoring the service counts as one reached goal and one passed seed.
+    fn advance_shift(&mut self, outage: &Outage, tried: &TaskWork) -> Result<(), String> {
+        let mut shift = match self.shift.take() {
+            Some(shift) => shift,
+            None => OnCallShift::replay(Rc::new(outage.clone()), &tried.orders)?,
+        };
+        if !shift.catch_up(tried.until.0 / 1_000_000).map_err(|why| why.to_string())? {
+            self.shift = Some(shift);
+            return Ok(());
+        }
+        let restored = u64::from(shift.end() == Some(ShiftEnd::Restored));
+        (self.score.goals.got, self.score.seeds.got) = (restored, restored);
+        self.digest.write(shift.digest().as_bytes());
+        self.digest.write_u8(u8::from(tried.was_shown));
+        let orders = tried.orders.iter().map(|order| format!("{} {}", order.action, order.at));
+        orders.clone().for_each(|order| self.digest.write(order.as_bytes()));
+        match tried.was_shown {
+            true => self.shown_solution_points += 2 * restored,
+            false => self.timed_actions.extend(orders),
+        }
+        self.card_index += 1;
+        Ok(())
+    }
+
+    /// Does one slice of work, and returns whether more remains.
+    fn advance_card(&mut self) -> Result<bool, String> {
+        let key = self.key.clone();
+        if let (Some(outage), 0, Some(CardWork::Tried(tried))) =
+            (&key.lesson.outage, self.card_index, self.work.get(&0))
+        {
+            return self.advance_shift(outage, &tried.clone()).map(|()| true);
+        }
+        let Some(card) = self.key.lesson.cards.get(self.card_index) else { return Ok(false) };
+        let heading = || format!("“{}”", self.key.lesson.steps[card.step]);
+        match (self.task_replay.take(), self.work.get(&self.card_index), &card.then) {
+            (Some(mut replay), done, Prompt::Try(_)) => {
+                let over = replay.advance().map_err(|why| format!("{}: {why}", heading()))?;
+                if !over {
+                    self.task_replay = Some(replay);
+                    return Ok(true);
+                }
+                let (reached, seeds) = replay.goals_and_seeds_passed();
+                self.program_error = self.program_error.take().or_else(|| replay.program_error());
+                self.score.goals.got += reached;
+                self.score.seeds.got += seeds;
+                if matches!(done, Some(CardWork::Tried(tried)) if tried.was_shown) {
+                    self.shown_solution_points += reached + seeds;
+                }
+                self.digest.write(replay.session.digest().as_bytes());
+                [reached, seeds].into_iter().for_each(|count| self.digest.write_u64(count));
+            }
+            (None, Some(CardWork::Tried(tried)), Prompt::Try(_)) => {
+                self.digest.write_u8(u8::from(tried.was_shown));
+                tried.program.iter().for_each(|text| self.digest.write(text.as_bytes()));
+                let replay = TaskReplay::begin(card, tried.clone());
+                let replay = replay.map_err(|why| format!("{}: {why}", heading()))?;
+                if !tried.was_shown {
+                    let (time, step) = (replay.session.clock(), replay.session.position());
+                    let begin = [Trigger::At(time), Trigger::Before(step)];
+                    let own =
+                        tried.acts.iter().filter(|timed| !begin.contains(&timed.line.trigger));
+                    self.timed_actions
+                        .extend(own.map(|timed| format!("{} {}", self.card_index, timed.line)));
+                    self.timed_actions.extend(tried.program.clone());
+                }
+                self.task_replay = Some(replay);
+                return Ok(true);
+            }
+            (_, Some(CardWork::Answered(choice)), Prompt::Ask(_)) => {
+                let Some((_, right)) = self.key.choice(self.card_index, *choice) else {
+                    return Err(format!("{} has no answer {}", heading(), choice + 1));
+                };
+                self.score.answers.got += u64::from(right);
+                self.digest.write_u64(self.card_index as u64);
+                self.digest.write_u64(*choice as u64);
+            }
+            _ => {}
+        }
+        self.card_index += 1;
+        Ok(true)
+    }
+}
+
+/// The replay of one task.
+struct TaskReplay {
+    /// The task's card, with the learner's program if there is one.
+    card: Card,
+    task: Task,
+    session: Session,
+    attempt: Attempt,
+    pending_actions: VecDeque<TimedAction>,
+    until: Time,
+    /// The test with additional seeds, and the number of seeds that have failed. The test starts once the goals are
+    /// reached with the lesson's own seed.
+    seed_test: Option<(SeedTest, u64)>,
+    /// The checks of a programming assignment. They cover the lesson's own seed as well as the additional seeds.
+    checks: Option<AssignmentChecks>,
+}
+
+impl TaskReplay {
+    fn begin(card: &Card, tried: TaskWork) -> Result<TaskReplay, String> {
+        let card = card.with_optional_program(tried.program.as_deref())?;
+        let Prompt::Try(task) = card.then.clone() else { return Err("this is not a task".into()) };
+        let mut session = open_session(&card, None)?;
+        let attempt = Attempt::begin(&task, &mut session);
+        session.forbid(action_filter(&task));
+        // A program is graded on the whole run, even if the learner watched only part of that run.
+        let until =
+            tried.program.and(latest_goal_deadline(&task)).unwrap_or_default().max(tried.until);
+        let left = tried.acts.into();
+        Ok(TaskReplay {
+            card,
+            task,
+            session,
+            attempt,
+            pending_actions: left,
+            until,
+            seed_test: None,
+            checks: None,
+        })
+    }
+
+    /// Does one slice of work, and returns whether the task is finished.
+    fn advance(&mut self) -> Result<bool, String> {
+        if let Some(checks) = &mut self.checks {
+            return Ok(!checks.advance());
+        }
+        if let Some((seed_test, failed)) = &mut self.seed_test {
+            seed_test.advance(&self.card);
+            if seed_test.failed_run.take().is_some() {
+                *failed += 1;
+                seed_test.passed_seeds += 1;
+            }
+            return Ok(seed_test.is_over());
+        }
+        if self.attempt.advance_audits() {
+            return Ok(false);
+        }
+        let next = self.pending_actions.front().map(|timed| &timed.line.trigger);
+        let halt = match next {
+            Some(Trigger::Before(step)) => self.session.seek_step(*step).halt,
+            Some(Trigger::At(time)) => self.play_to(*time),
+            Some(_) => return Err("an action has no time".into()),
+            None => self.play_to(self.until),
+        };
+        self.attempt.process_new_steps(&self.session);
+        match (halt, self.pending_actions.pop_front()) {
+            (Halt::Busy, timed) => {
+                timed.into_iter().for_each(|timed| self.pending_actions.push_front(timed));
+                Ok(false)
+            }
+            (Halt::Full, Some(_)) => Err("the run ends before its last action".into()),
+            (_, Some(timed)) => self.apply_action(&timed).map(|()| false),
+            (_, None)
+                if self.attempt.has_reached_all_goals()
+                    && AssignmentChecks::new(&self.card).is_some() =>
+            {
+                self.checks =
+                    AssignmentChecks::new(&self.card).map(|it| it.fail_fast(0..=self.task.seeds));
+                Ok(false)
+            }
+            (_, None) if self.attempt.has_reached_all_goals() && self.task.seeds > 0 => {
+                self.seed_test = Some((
+                    SeedTest::new(&self.task, self.attempt.learner_actions(&self.session)),
+                    0,
+                ));
+                Ok(false)
+            }
+            (_, None) => Ok(true),
+        }
+    }
+
+    /// Returns the first error that stopped the program, in the first run or in a check.
+    fn program_error(&self) -> Option<ProgramError> {
+        let stopped = self.session.run().program()?.nodes.into_iter().find_map(|node| node.error);
+        stopped.or_else(|| self.checks.as_ref()?.report.main_failure()?.error.clone())
+    }
+
+    fn play_to(&mut self, time: Time) -> Halt {
+        let clock = self.session.clock();
+        if time <= clock {
+            Halt::There
+        } else {
+            self.session.play_for(time.since(clock), STEPS_PER_SLICE).halt
+        }
+    }
+
+    fn apply_action(&mut self, action: &TimedAction) -> Result<(), String> {
+        let words = match &action.line.act {
+            Action::Input(act) => Template::to_string(act),
+            Action::Expect(_) | Action::Say(_) | Action::Stop => {
+                return Err(format!("`{}` is not an action", action.line.act));
+            }
+        };
+        let done = match action.joined {
+            true => self.session.input_of(&words).and_then(|input| self.session.act_too(input)),
+            false => self.session.act_from_text(&words),
+        };
+        done.map(drop).map_err(|why| format!("{}: {}", action.line, why.0))
+    }
+
+    /// Returns the number of goals reached, and the number of seeds with which all goals were reached.
+    fn goals_and_seeds_passed(&self) -> (u64, u64) {
+        if self.task.has_served_nobody(self.session.run()) {
+            return (0, 0);
+        }
+        let reached =
+            self.attempt.reached_goals().iter().filter(|reached| **reached).count() as u64;
+        if let Some(checks) = &self.checks {
+            return (reached, checks.report.passed_runs);
+        }
+        let others = self
+            .seed_test
+            .as_ref()
+            .map_or(0, |(seed_test, failed)| seed_test.passed_seeds - failed);
+        (reached, u64::from(self.attempt.has_reached_all_goals()) + others)
+    }
+}

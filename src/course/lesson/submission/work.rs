@@ -1,0 +1,142 @@
+//! Records a learner's answers and actions in a lesson.
+
+use std::collections::BTreeMap;
+
+use faultline_kit::Setup;
+use faultline_play::Session;
+use faultline_play::script::{Action, Line, Trigger};
+use faultline_sim::{Span, Time};
+
+use crate::outage::{IssuedAction, OnCallShift, ShiftEnd};
+
+/// A learner's work, keyed by card index. Cards without work are absent.
+pub type Work = BTreeMap<usize, CardWork>;
+
+/// A learner's work on one card.
+#[derive(Clone, Debug, PartialEq)]
+pub enum CardWork {
+    /// The index of the learner's first answer among the question's choices.
+    Answered(usize),
+    /// An attempt at the card's task.
+    Tried(TaskWork),
+}
+
+/// A learner's attempt at a task.
+#[derive(Clone, Debug, Default, PartialEq)]
+pub struct TaskWork {
+    /// Whether the page reported all goals as reached. Grading uses the replay instead.
+    pub was_reached: bool,
+    /// Whether the learner viewed the solution.
+    pub was_shown: bool,
+    /// The learner's actions, in order.
+    pub acts: Vec<TimedAction>,
+    /// The operator's actions, if the task is an outage. Other tasks use `acts`.
+    pub orders: Vec<IssuedAction>,
+    /// The program, if the learner has changed it.
+    pub program: Option<String>,
+    /// The simulated time that the run reached.
+    pub until: Time,
+}
+
+/// Records a learner's work as it happens.
+#[derive(Debug, Default)]
+pub struct WorkRecorder {
+    /// The work recorded so far.
+    pub work: Work,
+    /// Whether the solution is being shown.
+    is_showing_solution: bool,
+    /// The latest attempt at the current task.
+    latest_attempt: Option<TaskWork>,
+}
+
+impl WorkRecorder {
+    /// Starts a new attempt at a card. `is_shown` is true if the attempt plays the solution.
+    pub fn begin(&mut self, is_shown: bool) {
+        (self.is_showing_solution, self.latest_attempt) = (is_shown, None);
+    }
+
+    /// Records an answer. Only the first answer to a question counts, because afterwards the learner knows the right
+    /// answer.
+    pub fn answered(&mut self, card_index: usize, choice: usize) {
+        self.work.entry(card_index).or_insert(CardWork::Answered(choice));
+    }
+
+    /// Records the current attempt at a task. `given` is the task's original setup.
+    pub fn tried(&mut self, card_index: usize, session: &Session, given: &Setup) {
+        self.latest_attempt = TaskWork::of(session, given, self.is_showing_solution);
+        self.store_latest_attempt(card_index);
+    }
+
+    /// Marks the latest attempt as having reached all goals.
+    pub fn reached(&mut self, card_index: usize) {
+        self.latest_attempt.iter_mut().for_each(|tried| tried.was_reached = true);
+        self.store_latest_attempt(card_index);
+    }
+
+    /// Stores the latest attempt. If the stored attempt succeeded, it is kept instead, with one exception: an attempt
+    /// that relied on the displayed solution is replaced by an attempt that succeeded without that help.
+    fn store_latest_attempt(&mut self, card_index: usize) {
+        let Some(newest) = &self.latest_attempt else { return };
+        let keeps_stored_attempt = match self.work.get(&card_index) {
+            Some(CardWork::Tried(old)) if old.was_reached => {
+                !newest.was_reached || newest.was_shown || !old.was_shown
+            }
+            Some(_) | None => false,
+        };
+        if !keeps_stored_attempt {
+            self.work.insert(card_index, CardWork::Tried(newest.clone()));
+        }
+    }
+}
+
+/// A learner's action and the time at which it was performed.
+#[derive(Clone, Debug, PartialEq)]
+pub struct TimedAction {
+    /// The action and its trigger, as a script line.
+    pub line: Line,
+    /// Whether this input and the previous input count as a single action.
+    pub joined: bool,
+}
+
+impl TaskWork {
+    /// Returns the learner's work in an outage shift.
+    pub fn from_shift(shift: &OnCallShift, was_shown: bool) -> TaskWork {
+        TaskWork {
+            was_reached: shift.end() == Some(ShiftEnd::Restored),
+            was_shown,
+            orders: shift.issued_actions().to_vec(),
+            until: Time::ZERO + Span::from_secs(shift.now()),
+            ..TaskWork::default()
+        }
+    }
+
+    /// Returns the learner's actions and program in the session's current run, or `None` if the learner has neither
+    /// acted nor changed the program.
+    pub fn of(session: &Session, given: &Setup, was_shown: bool) -> Option<TaskWork> {
+        let own = session.inputs().filter(|made| !made.is_scripted());
+        let made = own.map(|made| {
+            // If another event is due at the same time, the time alone is ambiguous, so record the step index instead.
+            let trigger = match made.crowded {
+                true => Trigger::Before(made.step),
+                false => Trigger::At(made.time),
+            };
+            let line = Line { number: 1, trigger, act: Action::from(made.input.clone()) };
+            TimedAction { line, joined: made.joined }
+        });
+        let acts: Vec<TimedAction> = made.collect();
+        let until = session.end().1;
+        let changed = session
+            .setup()
+            .program()
+            .filter(|_| session.setup().written_program() != given.written_program());
+        let program = changed.map(|text| crate::lesson::learner_program(&text));
+        (!acts.is_empty() || program.is_some()).then_some(TaskWork {
+            was_reached: false,
+            was_shown,
+            acts,
+            orders: Vec::new(),
+            program,
+            until,
+        })
+    }
+}

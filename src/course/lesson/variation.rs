@@ -1,0 +1,100 @@
+//! Varies the times and target nodes of an assignment's faults from seed to seed, so that a program cannot pass by
+//! hard-coding them.
+
+use faultline_play::script::{Trigger, read_condition, read_line, values};
+use faultline_sim::rng::{Purpose, Rng};
+use faultline_sim::{NodeId, Span, Time};
+
+use super::{Criterion, Task};
+
+/// A `vary` line of an assignment.
+#[derive(Clone, Debug, PartialEq)]
+pub enum Variation {
+    /// Delays everything from this time on, including the goals. The seed selects the delay, which is at most this
+    /// span.
+    Delay(Time, Span),
+    /// These nodes exchange their roles in the script and the goals.
+    Nodes(Vec<NodeId>),
+}
+
+impl Variation {
+    /// Parses the words after `vary`: `5s by 3s`, or `n1 n2 n3`.
+    pub(super) fn parse(words: &str) -> Result<Variation, String> {
+        if let Some((time, span)) = words.to_lowercase().split_once(" by ") {
+            return Ok(Variation::Delay(values::time(time, "")?, values::span(span, "")?));
+        }
+        let names = words.split([' ', ',']).filter(|name| !name.is_empty());
+        let mut nodes: Vec<NodeId> =
+            names.map(values::node).collect::<Result<_, _>>().unwrap_or_default();
+        nodes.sort();
+        nodes.dedup();
+        if nodes.len() < 2 {
+            return Err(
+                "expected `vary 5s by 3s`, or two or more nodes as in `vary n1 n2 n3`".into()
+            );
+        }
+        Ok(Variation::Nodes(nodes))
+    }
+}
+
+/// Returns the task with `variations` applied. The task's seed selects the delays and the node swaps.
+pub(super) fn apply_variations(mut task: Task, variations: &[Variation]) -> Task {
+    let (seed, lab) = (task.meanwhile.setup.seed, task.meanwhile.setup.lab());
+    let mut draws = 0;
+    let mut below = |limit: u64| {
+        draws += 1;
+        Rng::new(seed, Purpose::Outside(46), draws).below(limit)
+    };
+    let (mut delays, mut swaps) = (Vec::new(), Vec::new());
+    for variation in variations {
+        match variation {
+            Variation::Delay(from, most) => {
+                delays.push((*from, Span::from_ms(below(most.us() / 1_000 + 1))));
+            }
+            Variation::Nodes(nodes) => {
+                let mut left = nodes.clone();
+                for node in nodes {
+                    let other = left.remove(below(left.len() as u64) as usize);
+                    swaps.push((node.to_string(), other.to_string()));
+                }
+            }
+        }
+    }
+    let delay = |time: &mut Time| {
+        let delays = delays.iter().filter(|(from, _)| from <= time);
+        *time = delays.fold(*time, |time, (_, delay)| time + *delay);
+    };
+    // Returns `None` for a text that names none of the nodes.
+    let swap = |text: String| {
+        let word = |word: &str| {
+            let name = word.trim_end_matches(':');
+            let swapped = swaps.iter().find(|(old, _)| old == name);
+            swapped.map_or(word.to_string(), |(_, new)| word.replace(name, new))
+        };
+        Some(text.split(' ').map(word).collect::<Vec<_>>().join(" ")).filter(|new| *new != text)
+    };
+    for line in &mut task.meanwhile.lines {
+        if let Some(Ok(swapped)) = swap(line.to_string()).map(|text| read_line(&text, lab)) {
+            (line.trigger, line.act) = (swapped.trigger, swapped.act);
+        }
+        if let Trigger::At(time) = &mut line.trigger {
+            delay(time);
+        }
+    }
+    for goal in &mut task.goals {
+        if let Criterion::Holds(condition, _) | Criterion::During(condition, ..) = &mut goal.proof
+            && let Some(Ok(swapped)) =
+                swap(condition.to_string()).map(|it| read_condition(&it, lab))
+        {
+            *condition = swapped;
+        }
+        match &mut goal.proof {
+            Criterion::During(_, begin, end) => [begin, end].into_iter().for_each(delay),
+            Criterion::Unviolated(end) | Criterion::Upheld(_, end) => delay(end),
+            _ => {}
+        }
+    }
+    task.time =
+        task.time.map(|limit| delays.iter().fold(limit, |limit, (_, delay)| limit + *delay));
+    task
+}

@@ -1,0 +1,22 @@
+//! Teaching material built on the sessions and scripts of [`faultline_play`].
+//!
+//! | module | contents |
+//! |---|---|
+//! | [`lesson`] | lessons and challenges: their parser, checker and player; [`lesson::submission`] grades them |
+//! | [`outage`] | on-call exercises |
+//! | [`course`] | the order of the labs, the plan of a term and a learner's progress |
+//! | [`package`] | packages for learning management systems |
+//! | [`block`], [`figure`], [`prose`] | the code blocks of course pages, their figures and the text that refers to them |
+//!
+//! A lesson can wrap an outage, so `lesson` depends on `outage` and never the reverse.
+
+pub mod block;
+mod bullet;
+pub mod course;
+pub mod figure;
+mod hint;
+pub mod lesson;
+mod library;
+pub mod outage;
+pub mod package;
+pub mod prose;

@@ -1,0 +1,98 @@
+//! Packages lessons and challenges. Each has its own page and result, and all share one copy of the program.
+
+use faultline_play::export::zip;
+
+use super::manifests::{self, LaunchableUnit};
+use super::{
+    JS_FILES, LICENCES_FILE, PROGRAM_FILE, escape_markup, fill_template, name_with_digest,
+};
+
+/// The share of points needed to pass a lesson, unless the LMS sets its own pass mark. The share is below 1, so that a
+/// learner can pass despite some wrong predictions.
+const LESSON_PASS_MARK: f64 = 0.6;
+
+const PAGE_TEMPLATE: &str = include_str!("lesson.html");
+
+/// A lesson or a challenge in a package.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Item {
+    /// The title shown in the LMS.
+    pub title: String,
+    /// The URL fragment of the embedded lesson or challenge, without the `#`: `/embed/learn/nobody-leads?homework=1`.
+    pub hash: String,
+    /// Whether the item is a challenge. To pass a challenge, the learner must earn all points.
+    pub is_challenge: bool,
+}
+
+/// Lessons and challenges for a learning management system.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Lessons {
+    /// The package's title in the LMS.
+    pub title: String,
+    /// The lessons and challenges, in display order.
+    pub items: Vec<Item>,
+}
+
+impl Lessons {
+    /// Returns a unique name for this package that does not depend on its title.
+    pub fn name(&self) -> String {
+        name_with_digest(
+            "lessons",
+            &self.items.iter().map(|item| item.hash.as_str()).collect::<String>(),
+        )
+    }
+
+    /// Builds the zip. `program` is the single-file build of Faultline.
+    pub fn zip(&self, program: &[u8]) -> Vec<u8> {
+        self.build_zip(&[(PROGRAM_FILE, program)])
+    }
+
+    /// Builds the zip like [`zip`](Self::zip), and adds the site's [`LICENCES_FILE`].
+    pub fn zip_with_licences(&self, program: &[u8], licences: &[u8]) -> Vec<u8> {
+        self.build_zip(&[(PROGRAM_FILE, program), (LICENCES_FILE, licences)])
+    }
+
+    fn build_zip(&self, site_files: &[(&str, &[u8])]) -> Vec<u8> {
+        let units: Vec<LaunchableUnit> = self.items.iter().enumerate().map(manifest_unit).collect();
+        let [scorm, xapi, _] = JS_FILES;
+        let scripts = [scorm, xapi, ("lesson.js", include_str!("lesson.js"))];
+        let mut shared: Vec<&str> = scripts.map(|(name, _)| name).into();
+        shared.extend(site_files.iter().map(|(name, _)| *name));
+        let mut texts = vec![
+            (
+                "imsmanifest.xml",
+                manifests::scorm_manifest(&self.name(), &self.title, &units, &shared),
+            ),
+            ("cmi5.xml", manifests::cmi5_manifest(&self.name(), &self.title, &units)),
+        ];
+        if let [unit] = &units[..] {
+            texts.push(("tincan.xml", manifests::tincan_manifest(unit)));
+        }
+        let pages = self.items.iter().zip(&units);
+        texts.extend(pages.map(|(item, unit)| (unit.href.as_str(), launch_page(item, unit))));
+        let files = texts.iter().map(|(name, text)| (*name, text.as_bytes()));
+        let files = files.chain(scripts.map(|(name, text)| (name, text.as_bytes())));
+        zip(files.chain(site_files.iter().copied()))
+    }
+}
+
+fn manifest_unit((index, item): (usize, &Item)) -> LaunchableUnit {
+    let name = name_with_digest("lesson", &item.hash);
+    LaunchableUnit {
+        title: item.title.clone(),
+        href: format!("item-{}.html", index + 1),
+        scorm_ids: (name.clone(), format!("{name}-page")),
+        pass_mark: Some(if item.is_challenge { 1.0 } else { LESSON_PASS_MARK }),
+        name,
+    }
+}
+
+fn launch_page(item: &Item, unit: &LaunchableUnit) -> String {
+    let fields = [
+        ("{title}", escape_markup(&item.title)),
+        ("{name}", unit.name.clone()),
+        ("{mark}", format!("{:.1}", unit.pass_mark.unwrap_or(1.0))),
+        ("{hash}", escape_markup(&item.hash)),
+    ];
+    fill_template(PAGE_TEMPLATE, &fields)
+}
