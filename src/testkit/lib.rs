@@ -117,6 +117,7 @@ macro_rules! lab_tests {
             $crate::tests! { declarations:
                 topics_match_the_scenarios
                 targets_match_the_nodes
+                every_placeholder_is_filled
             }
             $crate::tests! { coverage:
                 scripts_exercise_every_check_and_fault_stage

@@ -2,7 +2,7 @@
 
 use std::process::{Command, Output};
 
-use faultline::play::lesson::submission::{
+use faultline_course::lesson::submission::{
     AttemptPolicy, ClassList, Fraction, GradebookError, GradebookOptions, Row, gradebook_with,
 };
 use proptest::prelude::*;

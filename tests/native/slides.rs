@@ -3,13 +3,13 @@
 
 use std::collections::BTreeSet;
 
-use faultline::draw::slides::{
+use faultline::labs::ALL;
+use faultline::sim::Time;
+use faultline_draw::slides::{
     HEIGHT, Moments, PICTURES_MAX, Picture, Slide, WIDTH, caption_series, captions, pictures,
     series,
 };
-use faultline::labs::ALL;
-use faultline::play::{Limits, Script, Session, watch_script};
-use faultline::sim::Time;
+use faultline_play::{Limits, Script, Session, watch_script};
 
 fn parse_script(text: &str) -> Script {
     text.parse().expect("it is a script")

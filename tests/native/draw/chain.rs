@@ -1,16 +1,16 @@
 //! The fault chain: one press is one fault, its steps are in order and fit on one line, and nodes have their names.
 
-use faultline::draw::chain::{chain_width, fit_captions};
 use faultline::labs::{ALL, Lab, Setup, heartbeat, phi};
-use faultline::play::chain::{
-    ShownFault, TimedStep, chain_in_order, most_relevant_fault, shown_faults,
-};
-use faultline::play::press::Presses;
-use faultline::play::story::Story;
-use faultline::play::{Script, Session};
 use faultline::sim::faults::FaultStage;
 use faultline::sim::stage::SuggestedAction;
 use faultline::sim::{Input, Span, Time};
+use faultline_draw::chain::{chain_width, fit_captions};
+use faultline_play::chain::{
+    ShownFault, TimedStep, chain_in_order, most_relevant_fault, shown_faults,
+};
+use faultline_play::press::Presses;
+use faultline_play::story::Story;
+use faultline_play::{Script, Session};
 
 /// The room for the chain in a window of 1440 pixels, beside the number of the fault and the longest served count.
 const DESKTOP_WIDTH: f64 = 980.0;
@@ -290,6 +290,6 @@ fn a_repeated_fault_shares_the_detection_of_its_twin() {
 #[test]
 fn a_one_way_cut_adds_no_group_to_a_partition() {
     let script = "lab saga seed=1\n1s partition o1 | s1 s2 s3 s4\n2s cut s1 s4";
-    let groups = faultline::play::words::partition_groups(&session_at(script, 3_000).scene());
+    let groups = faultline_play::words::partition_groups(&session_at(script, 3_000).scene());
     assert_eq!(groups.iter().map(|(_, letter)| letter).collect::<String>(), "ABBBB");
 }

@@ -1,14 +1,14 @@
 //! The parts of the lab page: the fault chain, the sequence diagram, captions, logs and the timeline.
 
-use faultline::draw::sequence::{RowContent, Sequence, SequenceOptions};
-use faultline::draw::timeline::{ActionEffect, TimeScale, group_overlapping, silent_outages};
-use faultline::draw::{Ring, caption, log_rows};
+use faultline_draw::sequence::{RowContent, Sequence, SequenceOptions};
+use faultline_draw::timeline::{ActionEffect, TimeScale, group_overlapping, silent_outages};
+use faultline_draw::{Ring, caption, log_rows};
 
 use faultline::labs::{ALL, Setup, raft};
-use faultline::play::Session;
-use faultline::play::chain::chain;
-use faultline::play::compare::suggestions::suggestions;
 use faultline::sim::{NodeId, Time};
+use faultline_play::Session;
+use faultline_play::chain::chain;
+use faultline_play::compare::suggestions::suggestions;
 
 /// Returns a Raft session with seed 1, whose first leader is n4, after running these script lines until `ms`.
 fn raft_session_at(lines: &str, ms: u64) -> Session {

@@ -1,11 +1,11 @@
 //! The chain of overlapping faults agrees with a replay that leaves a fault out.
 
-use faultline::play::Session;
-use faultline::play::chain::{BlameReview, ShownFault, most_relevant_fault};
-use faultline::play::press::Presses;
 use faultline::sim::faults::FaultStage;
 use faultline::sim::rng::{Purpose, Rng};
 use faultline::sim::{Input, Time};
+use faultline_play::Session;
+use faultline_play::chain::{BlameReview, ShownFault, most_relevant_fault};
+use faultline_play::press::Presses;
 
 /// A run, a time in milliseconds, and whether each press has a failure then.
 const CASES: [(&str, u64, &[bool]); 9] = [

@@ -6,6 +6,7 @@ use faultline::labs::{LISTING, Listing, find};
 use faultline::play::course::*;
 use faultline::play::glossary;
 use faultline::play::lesson::{CHALLENGES, LESSONS};
+use faultline_course::course::{Week, schedule};
 
 #[test]
 fn the_course_lists_each_task_once_and_each_section_is_contiguous() {

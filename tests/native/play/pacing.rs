@@ -1,14 +1,15 @@
 //! The pace of a learner's try, and the progress of a story.
 
 use faultline::labs::{self, ALL, Setup};
-use faultline::play::Session;
-use faultline::play::headline::{CheckedHeadline, ServedCount};
-use faultline::play::lesson::submission::{Key, LessonRef, Replay, Work};
-use faultline::play::lesson::{
-    CHALLENGES, Lesson, LessonPlayer, Move, Prompt, SolutionStep, Task, read, text_of,
-};
-use faultline::play::story::Story;
+use faultline::play::lesson::CHALLENGES;
 use faultline::sim::{Input, Span};
+use faultline_course::lesson::submission::{Key, LessonRef, Replay, Work};
+use faultline_course::lesson::{
+    Lesson, LessonPlayer, Move, Prompt, SolutionStep, Task, read, text_of,
+};
+use faultline_play::Session;
+use faultline_play::headline::{CheckedHeadline, ServedCount};
+use faultline_play::story::Story;
 use faultline_testkit::effort;
 
 /// The real time between two frames.

@@ -1,12 +1,11 @@
 //! The reason that a learner gets for a missed goal.
 
 use faultline::labs::ALL;
-use faultline::play::headline::CheckedHeadline;
-use faultline::play::lesson::submission::LessonRef;
-use faultline::play::lesson::{
-    CHALLENGES, GoalExplanations, LESSONS, LessonPlayer, Prompt, read, text_of,
-};
+use faultline::play::lesson::{CHALLENGES, LESSONS};
 use faultline::sim::{Span, Time};
+use faultline_course::lesson::submission::LessonRef;
+use faultline_course::lesson::{GoalExplanations, LessonPlayer, Prompt, read, text_of};
+use faultline_play::headline::CheckedHeadline;
 
 const CHALLENGE: &str = "challenge Idle\nlab raft seed=1 load=0\n1s try Stop it.\nallow crash\nlimit 3s\n\
     goal agreed: Somebody leads.\ngoal not agreed for 2s: Nobody leads.\nmissed Three can vote.\nsolution crash n4\n";
