@@ -24,6 +24,7 @@ mod links;
 mod manual;
 mod markdown;
 mod outages;
+mod overlapping_faults;
 mod parallel;
 mod play;
 mod properties;

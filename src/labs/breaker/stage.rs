@@ -156,6 +156,10 @@ fn failure_count_display(
         least if !in_a_row && calls < least => {
             format!("opens at {limit}, once there are {least} calls")
         }
+        // Old successes can leave a time window, but the breaker evaluates it only when a call ends.
+        _ if by_time && failed >= limit && gateway.mech.state_kind() == Some(StateKind::Closed) => {
+            "checked when the next call ends".into()
+        }
         _ if by_time => format!("opens at {threshold} %"),
         _ => format!("opens at {limit}"),
     };

@@ -60,3 +60,17 @@ fn lane_shows_the_answers_that_return_now() {
     assert_eq!(look("rate=50; 1s crash g1; 4s restart g1; 4400ms stop"), Look::Served);
     assert_eq!(look("rate=50; 1s fault s1 failing 100%; 1300ms stop"), Look::Failed);
 }
+
+#[test]
+fn closed_breaker_does_not_show_a_threshold_that_its_gauge_has_passed() {
+    let gauges = (4..12).map(|end| {
+        let lines =
+            format!("rate=30; 2247ms fault s1 slow 30s; 2800ms partition g1 | c1 s1; {end}s stop");
+        let PartKind::Tank(tank) = drawn(&lines).part(Key("judged", 0)).clone() else {
+            panic!("not a gauge")
+        };
+        (tank.value, tank.max, tank.limit.unwrap().1)
+    });
+    let full: Vec<_> = gauges.filter(|(failed, calls, _)| failed == calls).collect();
+    assert!(!full.is_empty() && full.iter().all(|it| !it.2.contains('%')), "{full:?}");
+}

@@ -39,6 +39,10 @@ pub fn claim(world: &World<Node>, requests: &RequestLog) -> Option<Claim> {
     if safety != StripeSafety::Unreadable && requests.service().failed && !disks.is_empty() {
         return Some(claim!(enough_disks));
     }
+    if safety == StripeSafety::Unreadable && requests.service().failed && rebuilding.is_some() {
+        let disks: Vec<NodeId> = all().filter(|it| is_behind(it) && is_connected(*it)).collect();
+        return Some(claim!(not_rebuilt, disks));
+    }
     if safety == StripeSafety::Unreadable || !requests.serves_everybody(world.now()) {
         return None;
     }

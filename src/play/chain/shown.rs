@@ -88,17 +88,28 @@ pub fn most_relevant_fault(faults: &[ShownFault]) -> Option<usize> {
             record
                 .reached(FaultStage::Failure)
                 .filter(|_| fails && record.present)
-                .map(|it| Reverse(it.time)),
+                .map(|it| Reverse((it.time, *index))),
             has_mattered,
             is_action,
-            is_newest_idle && record.present && record.stage() == FaultStage::Activated,
+            is_newest_idle
+                && record.present
+                && matches!(record.stage(), FaultStage::Activated | FaultStage::Detected)
+                && !record.has(FaultStage::Masked),
             // Of two faults that have ended, the one that lasted longer explains more.
             record
                 .ended
                 .filter(|_| faults.iter().all(|it| it.record.harms() && !it.record.present)),
         )
     };
-    (0..faults.len()).max_by_key(relevance)
+    let chosen = (0..faults.len()).max_by_key(relevance)?;
+    // Of the actions whose failures ended together, the first began the trouble.
+    let recovery = |ShownFault { record, .. }: &ShownFault| {
+        let is_over = record.has(FaultStage::Failure) && !record.harms();
+        let last = record.history.iter().rfind(|it| it.stage == FaultStage::Recovered);
+        last.filter(|_| is_over && record.introduced().step > 0).map(|it| it.time)
+    };
+    let end = recovery(&faults[chosen]);
+    faults.iter().position(|it| end.is_some() && recovery(it) == end).or(Some(chosen))
 }
 
 /// Merges records into one that reaches a stage when the first of them does, and recovers when the last of them does.

@@ -18,11 +18,11 @@ mod served;
 use std::rc::Rc;
 
 use faultline_kit::headline::{Entry, Facts, Harm, HeadlineFile, Sentence};
-use faultline_kit::words::capitalized;
 use faultline_kit::{Lab, Run};
 use faultline_sim::stage::{Headline, Priority};
 use faultline_sim::{Claim, Scene};
 
+use crate::narrate::capitalized;
 use general::Situation;
 
 pub use actions::suggested_actions;
@@ -155,9 +155,14 @@ impl<'a> Composer<'a> {
             if self.situation.is_fading && entry.priority == Priority::Failing {
                 return None;
             }
-            let headline = self.compose(entry, claim, &self.completion(entry, claim));
-            let length = headline.sentence.text.chars().count();
-            (headline.added.is_empty() || length <= COMPLETED_LENGTH_MAX).then_some(headline)
+            let added = self.completion(entry, claim);
+            // A lasting state matters more than the third sentence about how it came about.
+            let fewest = if entry.is_lasting { added.len().min(2) } else { added.len() };
+            let headlines =
+                (fewest..=added.len()).map(|it| self.compose(entry, claim, &added[..it]));
+            headlines.rev().find(|it| {
+                it.added.is_empty() || it.sentence.text.chars().count() <= COMPLETED_LENGTH_MAX
+            })
         };
         run.claims().iter().filter_map(candidate).collect()
     }
@@ -214,9 +219,7 @@ impl<'a> Composer<'a> {
 /// a name from a design keeps its case.
 fn sentence_case(text: &str, lab: &Lab) -> String {
     let text = lab.with_node_names(text);
-    let first_word = text.split(' ').next().unwrap_or_default();
-    let is_word = first_word.chars().all(|letter| letter.is_ascii() && !letter.is_ascii_digit());
-    if is_word && lab.designer.is_none() { capitalized(&text) } else { text }
+    if lab.designer.is_none() { capitalized(&text) } else { text }
 }
 
 /// Appends a full stop unless the text is empty or already ends a sentence.

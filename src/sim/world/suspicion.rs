@@ -154,9 +154,16 @@ impl Core {
         let has_had_effect = |id: &FaultId| {
             self.ledger.faults().any(|it| it.id == *id && it.has(FaultStage::Activated))
         };
+        // Nor is a crash or a cut, if the request had already met a defect that has been detected.
+        let record = |id: &FaultId| self.ledger.faults().find(|it| it.id == *id);
+        let was_present =
+            |id: &FaultId| record(id).is_some_and(|it| it.introduced().time <= sent_at);
+        let met_defect = self.active_lab_faults(suspect).any(|id| {
+            was_present(&id) && record(&id).is_some_and(|it| it.has(FaultStage::Detected))
+        });
         let fault = self
             .blocking_fault(slot, suspect)
-            .filter(has_had_effect)
+            .filter(|id| has_had_effect(id) && (!met_defect || was_present(id)))
             .or_else(|| self.newest_active_lab_fault(suspect))
             .or(self.latest_link_fault_since(slot, suspect, sent_at));
         let hangs_by =
@@ -255,7 +262,12 @@ impl Core {
         let altered = self.link_settings(suspect, slot).1.or(self.link_settings(slot, suspect).1);
         let recently = Time(self.now.0.saturating_sub(self.ledger.settle.0));
         let delayed = self.latest_link_fault_since(slot, suspect, recently);
-        match lasting.or(altered).or(self.slots[slot].skew_fault).or(delayed) {
+        match lasting
+            .or(altered)
+            .or(self.slots[slot].skew_fault)
+            .or(delayed)
+            .or(self.slots[slot].slow_fault)
+        {
             Some(fault) => caused_by(fault),
             None => (None, None),
         }

@@ -1,0 +1,62 @@
+//! With several faults, the ledger, the chain and the headline point at the one that matters.
+
+use faultline::play::Session;
+use faultline::sim::Time;
+use faultline::sim::faults::FaultStage;
+use faultline_play::chain::{BlameReview, most_relevant_fault};
+use faultline_play::headline::CheckedHeadline;
+use faultline_play::press::Presses;
+
+fn session_at(run: &str, ms: u64) -> Session {
+    let script = format!("lab {}", run.replace("; ", "\n")).parse().unwrap();
+    let mut session = Session::play_script(&script).unwrap();
+    session.seek_time(Time(ms * 1_000));
+    session
+}
+
+#[test]
+fn a_timeout_of_a_call_that_was_already_hanging_does_not_detect_a_later_cut() {
+    let run = "breaker seed=8979; 1345ms fault s1 slow 30s; 2395ms partition g1 | c1 s1";
+    let faults = session_at(run, 2_800).scene().faults;
+    assert_eq!([0, 1].map(|it| faults[it].has(FaultStage::Detected)), [true, false]);
+}
+
+#[test]
+fn a_slow_monitor_is_blamed_for_its_own_false_alarms() {
+    let faults = session_at("phi seed=6493; 2855ms slow m1 200ms", 3_500).scene().faults;
+    assert_eq!(faults.len(), 1);
+    assert!(faults[0].has(FaultStage::FalseAlarm));
+}
+
+#[test]
+fn the_chain_prefers_the_earlier_cause_to_a_later_fault() {
+    let shown = [
+        ("generals seed=4110; 1864ms fault n4 tell n2 retreat; 2866ms cut n1 n3; 4363ms crash n3", 5_391),
+        ("saga seed=8579; 1647ms fault s3 refuse; 2631ms pause s3; 3917ms crash s4", 4_998),
+        ("workbench seed=5449; 1728ms pause n2; 4186ms crash n5; 4767ms crash n4", 8_076),
+    ]
+    .map(|(run, ms)| {
+        let session = session_at(run, ms);
+        let (scene, presses) = (session.scene(), Presses::of(&session));
+        most_relevant_fault(&BlameReview::default().faults(&session, &scene, &presses))
+    });
+    assert_eq!(shown, [Some(1); 3]);
+}
+
+#[test]
+fn the_headline_names_a_crash_that_began_the_failure_and_has_just_ended() {
+    for (run, ms) in [
+        (
+            "pbft seed=8823; 2112ms fault n3 wrong-digest; 4098ms crash n4; 4433ms slow n1 200ms; 7831ms restart n4",
+            10_043,
+        ),
+        (
+            "toggle seed=5467; 1038ms fault g1 capacity 60%; 1995ms crash d1; 3693ms slow d1 200ms; 5031ms restart d1",
+            5_669,
+        ),
+    ] {
+        let session = session_at(run, ms);
+        let headline = CheckedHeadline::of(session.lab(), session.run(), &session.scene());
+        assert!(headline.added.contains(&"began_with"), "{headline:?}");
+    }
+}
