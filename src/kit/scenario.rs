@@ -30,12 +30,12 @@ impl Scenario {
 }
 
 /// Returns the first line without `key`, and the remaining lines.
-const fn take_header(text: &'static str, key: &[u8]) -> (&'static str, &'static str) {
+pub(crate) const fn take_header(text: &'static str, key: &[u8]) -> (&'static str, &'static str) {
     let (bytes, mut end) = (text.as_bytes(), 0);
     while end < key.len() || bytes[end - 1] != b'\n' {
         assert!(
             end < bytes.len() && (end >= key.len() || bytes[end] == key[end]),
-            "a scenario's file must start with the lines `# title: …` and `# shows: …`"
+            "start a scenario with `# title:` and `# shows:`, and a witness with `# shows:` and `# breaks:`"
         );
         end += 1;
     }

@@ -14,7 +14,7 @@
 //!
 //! assert_eq!("lose-write".parse(), Ok(Fault::LoseWrite));
 //! assert_eq!(" delay  7 2s".parse(), Ok(Fault::Delay(7, Span::from_secs(2))));
-//! assert_eq!(Fault::LoseWrite.to_string(), "lose-write");
+//! assert_eq!(Fault::Delay(7, Span::from_secs(2)).to_string(), "delay 7 2s");
 //! assert_eq!(Fault::DEFINITIONS[1].means, "A request takes longer.");
 //! for wrong in ["", "lose-write 1", "delay 7", "delay 300 2s", "delay 7 soon"] {
 //!     assert!(wrong.parse::<Fault>().is_err());
@@ -68,6 +68,12 @@ impl ArgumentError for ParseIntError {
             _ => format!("`{text}` is not a whole number such as 0 or 1"),
         }
     }
+}
+
+/// Formats an argument so that it can be parsed again. Only a duration is displayed differently, as `2 s`.
+pub fn to_script<T: std::fmt::Display + 'static>(argument: &T) -> String {
+    let span = (argument as &dyn std::any::Any).downcast_ref::<faultline_sim::Span>();
+    span.map_or_else(|| argument.to_string(), |span| span.to_script())
 }
 
 /// Finds the first definition that `text` matches. The error lists the definitions, and the keywords in `besides`.

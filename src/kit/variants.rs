@@ -47,6 +47,16 @@ pub struct Witness {
     pub breaks: &'static str,
 }
 
+impl Witness {
+    /// Reads a witness's file: a line `# shows: …`, a line `# breaks: …`, and the script. Panics, at compile time if the
+    /// result is a constant, if one of the two lines is missing.
+    pub const fn from_file(flaw: &'static str, file: &'static str) -> Witness {
+        let (shows, rest) = crate::scenario::take_header(file, b"# shows:");
+        let (breaks, script) = crate::scenario::take_header(rest, b"# breaks:");
+        Witness { flaw, shows, script, breaks }
+    }
+}
+
 /// Declares a lab's variants. It generates `static VARIANTS` for the [`Lab`](crate::Lab), and `enum Flaw`, which nodes
 /// test with `config.has(Flaw::AdoptsLower)`. The mutation `AdoptsLower` is written `adopts-lower` in scripts.
 ///
@@ -57,18 +67,15 @@ pub struct Witness {
 ///     mutations: {
 ///         AdoptsLower {
 ///             what: "Follows any node that claims to lead.",
-///             shows: "An operator promotes n2, and all other nodes follow it.",
-///             script: include_str!("witnesses/adopts-lower.txt"),
-///             breaks: "never-follows-lower",
+///             witness: "witnesses/adopts-lower.txt",
 ///         }
 ///     }
 /// }
 /// ```
 ///
-/// `what` describes how the mutation differs. The other fields are its [witness](crate::Witness): a script on which the
-/// mutation fails the invariant or goal named by `breaks`, while the corrected variant passes. A mutation can have
-/// several witnesses. A witness that demonstrates a flaw in the course's code starts with that flaw's number:
-/// `flaw: "PH-4"`.
+/// `what` describes how the mutation differs. Each `witness` is a [file](crate::Witness::from_file) whose script fails
+/// with the mutation, and passes with the corrected variant. If witnesses share a script, list the fields of each
+/// instead: `flaw` (optional), `shows`, `script` and `breaks`.
 #[macro_export]
 macro_rules! variants {
     (
@@ -77,7 +84,8 @@ macro_rules! variants {
         mutations: {$(
             $flaw:ident {
                 what: $what:literal,
-                $($(flaw: $number:literal,)? shows: $shows:literal, script: $script:expr, breaks: $breaks:expr,)+
+                $($(flaw: $number:literal,)? shows: $shows:literal, script: $script:expr, breaks: $breaks:expr,)*
+                $(witness: $file:literal,)*
             }
         )+}
     ) => {
@@ -124,7 +132,7 @@ macro_rules! variants {
                     shows: $shows,
                     script: $script,
                     breaks: $breaks,
-                },)+],
+                },)* $($crate::Witness::from_file($crate::script_word!($flaw), include_str!($file)),)*],
             },)+
         ];
     };

@@ -109,9 +109,7 @@ mod variants;
 mod view;
 
 use faultline_kit::path::{self, PathNode};
-use faultline_kit::{
-    Definition, Lab, LabTopic, Promise, Recipients, Run, Running, Scenario, Setup,
-};
+use faultline_kit::{Lab, LabTopic, Promise, Recipients, Run, Running, Scenario, Setup};
 use faultline_sim::{Roster, Span, World};
 
 use config::Config;
@@ -143,7 +141,7 @@ pub static LAB: Lab = Lab {
         path::REQUEST_INVALID,
         path::BATCH,
         path::MEND,
-        Definition { ..message::Command::DEFINITIONS[0] },
+        message::Command::DEFINITIONS[0],
     ],
     faults: &[
         path::SLOW,
@@ -152,7 +150,7 @@ pub static LAB: Lab = Lab {
         path::CAPACITY,
         path::DROP,
         path::DELAY,
-        Definition { ..message::Fault::DEFINITIONS[0] },
+        message::Fault::DEFINITIONS[0],
     ],
     targets: &[
         path::CLIENT_RECIPIENTS,

@@ -22,39 +22,27 @@ variants! {
         }
         LateFailureRestarts {
             what: "A late failure restarts the timer of an open breaker.",
-            shows: "A call that hung fails halfway through the wait, and the wait restarts.",
-            script: include_str!("witnesses/late-failure-restarts.txt"),
-            breaks: "open-for-the-wait",
+            witness: "witnesses/late-failure-restarts.txt",
         }
         ProbesUnbounded {
             what: "While half-open, the breaker lets every call through.",
-            shows: "The wait is over, and all callers are let through before the first probe finishes.",
-            script: include_str!("witnesses/probes-unbounded.txt"),
-            breaks: "probes-within-permits",
+            witness: "witnesses/probes-unbounded.txt",
         }
         PermitLeaks {
             what: "A cancelled probe does not release its permit.",
-            shows: "One probe is cancelled, and its permit is lost.",
-            script: include_str!("witnesses/permit-leaks.txt"),
-            breaks: "permits-conserved",
+            witness: "witnesses/permit-leaks.txt",
         }
         CallersErrorsCount {
             what: "Invalid requests count as failures of the service.",
-            shows: "Ten invalid requests open the breaker, and nobody is served.",
-            script: include_str!("witnesses/callers-errors-count.txt"),
-            breaks: "closed",
+            witness: "witnesses/callers-errors-count.txt",
         }
         RetryTakesPermit {
             what: "With the breaker outermost, each retry takes another permit.",
-            shows: "One probe fails and is retried. Its first permit is never released.",
-            script: include_str!("witnesses/retry-takes-permit.txt"),
-            breaks: "closed",
+            witness: "witnesses/retry-takes-permit.txt",
         }
         RetryUnasked {
             what: "Only the first attempt asks the breaker. Retries go straight to the service.",
-            shows: "The breaker is open, and retries still reach the service.",
-            script: include_str!("witnesses/retry-unasked.txt"),
-            breaks: "open-calls-nothing",
+            witness: "witnesses/retry-unasked.txt",
         }
         OffByOne {
             what: "Compares with ≤ instead of <: when all threads are busy or the queue is full, it accepts one more.",
@@ -71,65 +59,14 @@ variants! {
 
 /// Witness scripts that demonstrate the flaws in the course's code, one script per flaw.
 const PRINTED_WITNESSES: &[Witness] = &[
-    Witness {
-        flaw: "CB-1",
-        shows: "Five failures open it. One second later an earlier call succeeds, and the breaker closes.",
-        script: include_str!("witnesses/cb-1.txt"),
-        breaks: "open-for-the-wait",
-    },
-    Witness {
-        flaw: "CB-2",
-        shows: "Late failures at 10, 25 and 50 s delay the first probe from 60 to 110 s.",
-        script: include_str!("witnesses/cb-2.txt"),
-        breaks: "open-for-the-wait",
-    },
-    Witness {
-        flaw: "CB-3",
-        shows: "While the first probe is in progress, a hundred more calls are let through.",
-        script: include_str!("witnesses/cb-3.txt"),
-        breaks: "probes-within-permits",
-    },
-    Witness {
-        flaw: "CB-4",
-        shows: "The first of two probes fails and opens the breaker; the second succeeds and closes it.",
-        script: include_str!("witnesses/cb-4.txt"),
-        breaks: "open-for-the-wait",
-    },
-    Witness {
-        flaw: "CB-5",
-        shows: "Four of five calls fail, and it never opens.",
-        script: include_str!("witnesses/cb-5.txt"),
-        breaks: "guarded",
-    },
-    Witness {
-        flaw: "CB-6",
-        shows: "Five failures in one day, hours apart, open it. Failures days apart would too, but a script is limited to \
-                one day.",
-        script: include_str!("witnesses/cb-6.txt"),
-        breaks: "closed",
-    },
-    Witness {
-        flaw: "CB-7",
-        shows: "Five invalid requests open it.",
-        script: include_str!("witnesses/cb-7.txt"),
-        breaks: "closed",
-    },
-    Witness {
-        flaw: "CB-8",
-        shows: "The clock is set back by one hour, and the breaker stays open for one hour longer.",
-        script: include_str!("witnesses/cb-8.txt"),
-        breaks: "open-for-the-wait",
-    },
-    Witness {
-        flaw: "CB-9",
-        shows: "The probe is cancelled. The breaker stays half-open and lets every call through.",
-        script: include_str!("witnesses/cb-9.txt"),
-        breaks: "probes-within-permits",
-    },
-    Witness {
-        flaw: "CB-10",
-        shows: "Calls take 20 s. All threads of the gateway wait, and the breaker counts successes.",
-        script: include_str!("witnesses/cb-10.txt"),
-        breaks: "callers-free",
-    },
+    Witness::from_file("CB-1", include_str!("witnesses/cb-1.txt")),
+    Witness::from_file("CB-2", include_str!("witnesses/cb-2.txt")),
+    Witness::from_file("CB-3", include_str!("witnesses/cb-3.txt")),
+    Witness::from_file("CB-4", include_str!("witnesses/cb-4.txt")),
+    Witness::from_file("CB-5", include_str!("witnesses/cb-5.txt")),
+    Witness::from_file("CB-6", include_str!("witnesses/cb-6.txt")),
+    Witness::from_file("CB-7", include_str!("witnesses/cb-7.txt")),
+    Witness::from_file("CB-8", include_str!("witnesses/cb-8.txt")),
+    Witness::from_file("CB-9", include_str!("witnesses/cb-9.txt")),
+    Witness::from_file("CB-10", include_str!("witnesses/cb-10.txt")),
 ];

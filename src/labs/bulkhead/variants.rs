@@ -17,15 +17,11 @@ variants! {
         }
         PermitLeaks {
             what: "A failed call does not release its permit.",
-            shows: "Ten calls to A fail. A works again, but no permit is left to call it.",
-            script: include_str!("witnesses/permit-leaks.txt"),
-            breaks: "permits-conserved",
+            witness: "witnesses/permit-leaks.txt",
         }
         WaitsForEver {
             what: "Requests wait for a thread without a time limit.",
-            shows: "A request waits for 2 s, and work on it starts when its user is about to leave.",
-            script: include_str!("witnesses/waits-for-ever.txt"),
-            breaks: "begun-in-time",
+            witness: "witnesses/waits-for-ever.txt",
         }
         CountsAll {
             what: "One limit for all dependencies together.",
@@ -39,9 +35,7 @@ variants! {
         }
         NoReadTimeout {
             what: "After a timeout, the thread waits for the answer forever.",
-            shows: "A is down for 1 s. It is up again, but no thread is left to call it.",
-            script: include_str!("witnesses/no-read-timeout.txt"),
-            breaks: "a-served",
+            witness: "witnesses/no-read-timeout.txt",
         }
         OffByOne {
             what: "Compares with ≤ instead of <: when all threads are busy or the queue is full, it accepts one more.",

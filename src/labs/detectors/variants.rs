@@ -7,16 +7,11 @@ variants! {
     mutations: {
         TakesOldBeats {
             what: "Accepts every heartbeat, even an outdated one.",
-            shows: "A delayed heartbeat arrives long after its sender crashed, and the monitor \
-                    trusts the node again.",
-            script: include_str!("witnesses/old-beat.txt"),
-            breaks: "old-beats-revive-nobody",
+            witness: "witnesses/old-beat.txt",
         }
         DeclaresAgain {
             what: "Reports the same suspicion again at every tick.",
-            shows: "One crash causes an alarm in every interval.",
-            script: include_str!("witnesses/crash.txt"),
-            breaks: "one-event-a-change",
+            witness: "witnesses/crash.txt",
         }
         LearnsFromOutages {
             what: "Records an outage as if it were an interval.",

@@ -11,24 +11,15 @@ variants! {
     mutations: {
         IgnoresParity {
             what: "Ignores the overall parity bit.",
-            shows: "Two bits are flipped. The code mistakes them for a single error and \
-                    \"corrects\" a third bit.",
-            script: include_str!("witnesses/ignores-parity.txt"),
-            breaks: "two-flips-noticed",
+            witness: "witnesses/ignores-parity.txt",
         }
         NoWriteBack {
             what: "Corrects the value it returns but leaves the wrong bit in memory.",
-            shows: "A bit flips and is corrected in the answer only. When a second one flips, \
-                    there are two errors.",
-            script: include_str!("witnesses/no-write-back.txt"),
-            breaks: "all-right",
+            witness: "witnesses/no-write-back.txt",
         }
         ScrubTrustsData {
             what: "Scrubbing computes new checks from the data it finds, damaged or not.",
-            shows: "The checks are recomputed after a bit has flipped: from then on the wrong \
-                    value looks right.",
-            script: include_str!("witnesses/scrub-trusts-data.txt"),
-            breaks: "one-flip-corrected",
+            witness: "witnesses/scrub-trusts-data.txt",
         }
         ForgetsLabel {
             what: "The digest covers only the data, not the record's number and version.",
@@ -46,23 +37,7 @@ const PRINTED_WITNESSES: &[Witness] = &[
         script: include_str!("witnesses/lost-write.txt"),
         breaks: "digest-notices",
     },
-    Witness {
-        flaw: "CK-2",
-        shows: "A write goes to the wrong record, with data and a matching digest, so the check \
-                passes.",
-        script: include_str!("witnesses/misplaced-write.txt"),
-        breaks: "digest-notices",
-    },
-    Witness {
-        flaw: "CK-3",
-        shows: "A bit of the digest flips. The data are correct but can no longer be read.",
-        script: include_str!("witnesses/flipped-digest.txt"),
-        breaks: "all-right",
-    },
-    Witness {
-        flaw: "CK-4",
-        shows: "An attacker writes different data with a matching digest, which needs no key.",
-        script: include_str!("witnesses/tampered.txt"),
-        breaks: "nobody-misled",
-    },
+    Witness::from_file("CK-2", include_str!("witnesses/misplaced-write.txt")),
+    Witness::from_file("CK-3", include_str!("witnesses/flipped-digest.txt")),
+    Witness::from_file("CK-4", include_str!("witnesses/tampered.txt")),
 ];

@@ -58,38 +58,19 @@ variants! {
         }
         NoStartupProbe {
             what: "Counts missing answers from a server that is starting.",
-            shows: "Startup takes 1 s, and every server is restarted before it finishes.",
-            script: include_str!("witnesses/slow-start.txt"),
-            breaks: "starts-undisturbed",
+            witness: "witnesses/slow-start.txt",
         }
         NoBackoff {
             what: "Restarts a server that is not live with no backoff, even if earlier restarts did not help.",
-            shows: "Liveness includes a database that rejects connections. Servers are restarted again and again.",
-            script: include_str!("witnesses/restarts-in-vain.txt"),
-            breaks: "restarts-wait",
+            witness: "witnesses/restarts-in-vain.txt",
         }
     }
 }
 
 const PRINTED_WITNESSES: &[Witness] = &[
-    Witness {
-        flaw: "HC-1",
-        shows: "The module requests is not imported. The NameError is swallowed, and every server is unhealthy forever.",
-        script: include_str!("witnesses/hc-1.txt"),
-        breaks: "all-served",
-    },
-    Witness {
-        flaw: "HC-2",
-        shows: "The method check_business_logic is not defined: an AttributeError ends the loop.",
-        script: include_str!("witnesses/hc-2.txt"),
-        breaks: "verdict-age",
-    },
-    Witness {
-        flaw: "HC-3",
-        shows: "One probe raises an exception and ends the loop. The results are never updated again.",
-        script: include_str!("witnesses/hc-3.txt"),
-        breaks: "verdict-age",
-    },
+    Witness::from_file("HC-1", include_str!("witnesses/hc-1.txt")),
+    Witness::from_file("HC-2", include_str!("witnesses/hc-2.txt")),
+    Witness::from_file("HC-3", include_str!("witnesses/hc-3.txt")),
     Witness {
         flaw: "HC-4",
         shows: "The database rejects connections, so the result is clear, but all other checks are still made.",
@@ -126,34 +107,9 @@ const PRINTED_WITNESSES: &[Witness] = &[
         script: include_str!("witnesses/lost-check.txt"),
         breaks: "thresholds-kept",
     },
-    Witness {
-        flaw: "HC-7",
-        shows: "One outage causes an alert for each server in each round.",
-        script: include_str!("witnesses/alerts.txt"),
-        breaks: "one-alert-a-change",
-    },
-    Witness {
-        flaw: "HC-8",
-        shows: "The optional service answers 204, which is a success, but counts as an error.",
-        script: include_str!("witnesses/no-content.txt"),
-        breaks: "all-in-rotation",
-    },
-    Witness {
-        flaw: "HC-8, the processor",
-        shows: "A CPU usage of exactly 90 % counts as too much: s1 is taken out, and its load goes to the others.",
-        script: include_str!("witnesses/busy.txt"),
-        breaks: "all-in-rotation",
-    },
-    Witness {
-        flaw: "HC-8, the next one",
-        shows: "The load of s1 makes the other servers too busy. They are taken out, too, and none is left.",
-        script: include_str!("witnesses/cascade.txt"),
-        breaks: "half-served",
-    },
-    Witness {
-        flaw: "HC-9",
-        shows: "SELECT 1 has no timeout. The database hangs, and so does the checker.",
-        script: include_str!("witnesses/hc-9.txt"),
-        breaks: "verdict-age",
-    },
+    Witness::from_file("HC-7", include_str!("witnesses/alerts.txt")),
+    Witness::from_file("HC-8", include_str!("witnesses/no-content.txt")),
+    Witness::from_file("HC-8, the processor", include_str!("witnesses/busy.txt")),
+    Witness::from_file("HC-8, the next one", include_str!("witnesses/cascade.txt")),
+    Witness::from_file("HC-9", include_str!("witnesses/hc-9.txt")),
 ];

@@ -24,9 +24,7 @@ variants! {
         }
         AsksNobody {
             what: "Starts a recovery without asking the other monitors.",
-            shows: "Only the link from n1 to m1 is cut; m2 hears n1 all the time.",
-            script: include_str!("witnesses/asks-nobody.txt"),
-            breaks: "no-needless-recovery",
+            witness: "witnesses/asks-nobody.txt",
         }
         TakesAnyToken {
             what: "Accepts every write, whatever its token.",
@@ -45,51 +43,18 @@ const PRINTED_WITNESSES: &[Witness] = &[
         script: include_str!("witnesses/hb-1.txt"),
         breaks: "one-event-a-change",
     },
-    Witness {
-        flaw: "HB-2",
-        shows: "An interval of 5 s and a threshold of 3 take up to 20 s, not 15 s: the first tick \
-                after the last heartbeat does not count.",
-        script: include_str!("witnesses/hb-2.txt"),
-        breaks: "suspects-the-dead",
-    },
-    Witness {
-        flaw: "HB-3",
-        shows: "The recovery of n1 blocks the loop for five seconds. n3 crashes, and no one \
-                notices.",
-        script: include_str!("witnesses/hb-3.txt"),
-        breaks: "suspects-the-dead",
-    },
-    Witness {
-        flaw: "HB-4",
-        shows: "The wall clock is set back by an hour, and for an hour no node counts as late.",
-        script: include_str!("witnesses/hb-4.txt"),
-        breaks: "suspects-the-dead",
-    },
-    Witness {
-        flaw: "HB-5",
-        shows: "n3 is added to the list before its first heartbeat: the loop ends with a KeyError.",
-        script: include_str!("witnesses/hb-5.txt"),
-        breaks: "keeps-judging",
-    },
+    Witness::from_file("HB-2", include_str!("witnesses/hb-2.txt")),
+    Witness::from_file("HB-3", include_str!("witnesses/hb-3.txt")),
+    Witness::from_file("HB-4", include_str!("witnesses/hb-4.txt")),
+    Witness::from_file("HB-5", include_str!("witnesses/hb-5.txt")),
     Witness {
         flaw: "HB-6",
         shows: "Because of a delayed heartbeat, a crashed node is trusted again.",
         script: include_str!("witnesses/hb-6.txt"),
         breaks: "old-beats-revive-nobody",
     },
-    Witness {
-        flaw: "HB-7",
-        shows: "At 20 % loss, three heartbeats in a row are lost sooner or later, and a node that \
-                works is replaced.",
-        script: include_str!("witnesses/hb-7.txt"),
-        breaks: "no-needless-recovery",
-    },
-    Witness {
-        flaw: "HB-8",
-        shows: "The loop overwrites a counter that a heartbeat has just reset.",
-        script: include_str!("witnesses/hb-8.txt"),
-        breaks: "patient-enough",
-    },
+    Witness::from_file("HB-7", include_str!("witnesses/hb-7.txt")),
+    Witness::from_file("HB-8", include_str!("witnesses/hb-8.txt")),
     Witness {
         flaw: "HB-9",
         shows: "n1 was only paused. It resumes and writes to its shard after the spare has taken \

@@ -8,29 +8,19 @@ variants! {
     mutations: {
         IgnoresGate {
             what: "The next step begins when the time is up, whatever the gate has measured.",
-            shows: "Half of all requests fail with the new version, but more and more users get \
-                    it.",
-            script: include_str!("witnesses/ignores-gate.txt"),
-            breaks: "gate-holds",
+            witness: "witnesses/ignores-gate.txt",
         }
         TwoErrors {
             what: "Two failed requests with the new version are enough to roll back.",
-            shows: "The version is good. But two in a hundred requests fail with any version, so \
-                    it never gets past the first step.",
-            script: include_str!("witnesses/two-errors.txt"),
-            breaks: "no-bad-luck",
+            witness: "witnesses/two-errors.txt",
         }
         RoundsDown {
             what: "The router computes both shares separately and rounds them down.",
-            shows: "A few requests of each group are sent to neither version.",
-            script: include_str!("witnesses/rounds-down.txt"),
-            breaks: "shares-add-up",
+            witness: "witnesses/rounds-down.txt",
         }
         BelievesRollback {
             what: "A rollback counts as done as soon as it is ordered.",
-            shows: "The order is lost, and users keep the new version.",
-            script: include_str!("witnesses/believes-rollback.txt"),
-            breaks: "nobody-after-rollback",
+            witness: "witnesses/believes-rollback.txt",
         }
     }
 }

@@ -7,50 +7,32 @@ variants! {
     mutations: {
         SameEpoch {
             what: "A failover does not begin a new epoch.",
-            shows: "The primary was only paused. When it resumes, two replicas accept writes in \
-                    the same epoch.",
-            script: include_str!("witnesses/same-epoch.txt"),
-            breaks: "one-writer-an-epoch",
+            witness: "witnesses/same-epoch.txt",
         }
         ConfirmsEarly {
             what: "The primary confirms each write at once, whatever the setting says.",
-            shows: "Synchronous replication is set, but the failover still loses confirmed \
-                    writes.",
-            script: include_str!("witnesses/confirms-early.txt"),
-            breaks: "confirmed-survives",
+            witness: "witnesses/confirms-early.txt",
         }
         TakesTheFirst {
             what: "The first replica that answers becomes the primary, not the one with the newest version.",
-            shows: "Another replica has every confirmed write, but it answers a moment later.",
-            script: include_str!("witnesses/takes-the-first.txt"),
-            breaks: "nothing-lost",
+            witness: "witnesses/takes-the-first.txt",
         }
         KeepsItsOwn {
             what: "A replica keeps writes that its new primary does not have.",
-            shows: "The old primary comes back with writes that no other replica has, and keeps \
-                    serving them.",
-            script: include_str!("witnesses/keeps-its-own.txt"),
-            breaks: "prefix-of-primary",
+            witness: "witnesses/keeps-its-own.txt",
         }
         CountsTwice {
             what: "A duplicated answer is counted as if another replica had sent it.",
-            shows: "The network delivers an answer twice. The write counts as confirmed by three \
-                    replicas, but only two have it.",
-            script: include_str!("witnesses/counts-twice.txt"),
-            breaks: "reads-meet-writes",
+            witness: "witnesses/counts-twice.txt",
         }
         TakesTies {
             what: "A replica accepts a write although it already has another one with the same \
                    number.",
-            shows: "Two clients write at the same moment, and both are told that theirs is number 1.",
-            script: include_str!("witnesses/takes-ties.txt"),
-            breaks: "one-write-a-number",
+            witness: "witnesses/takes-ties.txt",
         }
         ForgetsOwnWrites {
             what: "A session remembers what the client has read, but not what it has written.",
-            shows: "The client writes, reads, and does not find its own write.",
-            script: include_str!("witnesses/forgets-own-writes.txt"),
-            breaks: "sessions-hold",
+            witness: "witnesses/forgets-own-writes.txt",
         }
     }
 }

@@ -19,21 +19,15 @@ variants! {
         }
         MemoryNotSaved {
             what: "The server keeps the number of the last request in memory only.",
-            shows: "The server charges the card and crashes. After its restart it charges the card again.",
-            script: include_str!("witnesses/crash.txt"),
-            breaks: "charged-once",
+            witness: "witnesses/crash.txt",
         }
         TakesAnyReply {
             what: "The client accepts every reply, whatever its number.",
-            shows: "The reply to the last payment arrives twice, and the client considers the next payment confirmed.",
-            script: include_str!("witnesses/late-reply.txt"),
-            breaks: "confirmed-is-charged",
+            witness: "witnesses/late-reply.txt",
         }
         AsksOnce {
             what: "The client sends each request only once.",
-            shows: "One message is lost, and the client waits forever.",
-            script: include_str!("witnesses/request-lost.txt"),
-            breaks: "all-confirmed",
+            witness: "witnesses/request-lost.txt",
         }
     }
 }

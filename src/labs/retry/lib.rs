@@ -125,8 +125,7 @@ mod view;
 
 use faultline_kit::path::{self, PathNode};
 use faultline_kit::{
-    Assumption, Definition, Lab, LabTopic, Promise, Recipients, Run, Running, Scenario, Setup,
-    Study,
+    Assumption, Lab, LabTopic, Promise, Recipients, Run, Running, Scenario, Setup, Study,
 };
 use faultline_sim::{Roster, Span, World};
 
@@ -159,7 +158,7 @@ pub static LAB: Lab = Lab {
         path::REQUEST_INVALID,
         path::BATCH,
         path::MEND,
-        Definition { ..message::Command::DEFINITIONS[0] },
+        message::Command::DEFINITIONS[0],
     ],
     faults: &[
         path::SLOW,
@@ -168,7 +167,7 @@ pub static LAB: Lab = Lab {
         path::CAPACITY,
         path::DROP,
         path::DELAY,
-        Definition { ..message::Fault::DEFINITIONS[0] },
+        message::Fault::DEFINITIONS[0],
     ],
     targets: &[
         path::CLIENT_RECIPIENTS,

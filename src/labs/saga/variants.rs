@@ -31,16 +31,11 @@ variants! {
         }
         NoKeys {
             what: "Steps do not check whether they have already handled a request.",
-            shows: "One message arrives twice, and $30 is withdrawn twice.",
-            script: include_str!("witnesses/twice.txt"),
-            breaks: "done-once",
+            witness: "witnesses/twice.txt",
         }
         LateStep {
             what: "A request is executed even if it arrives after its undo.",
-            shows: "The request to record the transfer is late. The transfer was undone long ago, \
-                    but now there is a record of it.",
-            script: include_str!("witnesses/late.txt"),
-            breaks: "all-or-nothing",
+            witness: "witnesses/late.txt",
         }
     }
 }
@@ -65,10 +60,5 @@ const PRINTED_WITNESSES: &[Witness] = &[
         script: include_str!("witnesses/crash.txt"),
         breaks: "money-conserved",
     },
-    Witness {
-        flaw: "SA-5",
-        shows: "The undo is executed twice, and Anna has $130.",
-        script: include_str!("witnesses/undone-twice.txt"),
-        breaks: "money-conserved",
-    },
+    Witness::from_file("SA-5", include_str!("witnesses/undone-twice.txt")),
 ];

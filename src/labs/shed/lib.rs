@@ -99,9 +99,7 @@ mod throttle;
 mod variants;
 
 use faultline_kit::path::{self, PathNode};
-use faultline_kit::{
-    Definition, Lab, LabTopic, Promise, Recipients, Run, Running, Scenario, Setup,
-};
+use faultline_kit::{Lab, LabTopic, Promise, Recipients, Run, Running, Scenario, Setup};
 use faultline_sim::{Roster, Span, World};
 
 use config::Config;
@@ -134,7 +132,7 @@ pub static LAB: Lab = Lab {
         path::REQUEST_INVALID,
         path::BATCH,
         path::MEND,
-        Definition { ..shedder::Command::DEFINITIONS[0] },
+        shedder::Command::DEFINITIONS[0],
     ],
     faults: &[path::SLOW, path::FAILING, path::PATTERN, path::CAPACITY, path::DROP, path::DELAY],
     targets: &[

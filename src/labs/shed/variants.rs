@@ -18,9 +18,7 @@ variants! {
         }
         HighFirst {
             what: "Rejects higher priority classes first.",
-            shows: "Important requests are rejected, while low-priority ones are accepted.",
-            script: include_str!("witnesses/high-first.txt"),
-            breaks: "high-class-last",
+            witness: "witnesses/high-first.txt",
         }
         ServesExpired {
             what: "Ignores how long a request has waited.",
@@ -59,42 +57,17 @@ const PRINTED_WITNESSES: &[Witness] = &[
         script: include_str!("witnesses/ls-1.txt"),
         breaks: "in-hand-within-bound",
     },
-    Witness {
-        flaw: "LS-2",
-        shows: "Two threads, a maximum of 20, and 60 requests in the service: those that wait are not counted.",
-        script: include_str!("witnesses/ls-2.txt"),
-        breaks: "in-hand-within-bound",
-    },
+    Witness::from_file("LS-2", include_str!("witnesses/ls-2.txt")),
     Witness {
         flaw: "LS-3",
         shows: "There is hardly any load, and a tenth of the low-priority requests is rejected.",
         script: include_str!("witnesses/ls-3.txt"),
         breaks: "idle-sheds-nothing",
     },
-    Witness {
-        flaw: "LS-4",
-        shows: "Near full load, important requests are rejected while low-priority ones are accepted.",
-        script: include_str!("witnesses/ls-4.txt"),
-        breaks: "high-class-last",
-    },
-    Witness {
-        flaw: "LS-5",
-        shows: "At 100 % CPU everything is rejected, health checks included. Then it is at 0 %, and everything is accepted again.",
-        script: include_str!("witnesses/ls-5.txt"),
-        breaks: "important-served",
-    },
-    Witness {
-        flaw: "LS-6",
-        shows: "A request whose priority is None raises a TypeError.",
-        script: include_str!("witnesses/ls-6.txt"),
-        breaks: "serving",
-    },
-    Witness {
-        flaw: "LS-7",
-        shows: "One health check and one request are counted as two requests.",
-        script: include_str!("witnesses/ls-7.txt"),
-        breaks: "counted-once",
-    },
+    Witness::from_file("LS-4", include_str!("witnesses/ls-4.txt")),
+    Witness::from_file("LS-5", include_str!("witnesses/ls-5.txt")),
+    Witness::from_file("LS-6", include_str!("witnesses/ls-6.txt")),
+    Witness::from_file("LS-7", include_str!("witnesses/ls-7.txt")),
     Witness {
         flaw: "LS-8",
         shows: "Threads work for users who have left.",

@@ -17,15 +17,11 @@ variants! {
         }
         HalfOpenWindow {
             what: "Forgets an attempt that is exactly one window old.",
-            shows: "There are four failures, the last exactly one window after the first.",
-            script: include_str!("witnesses/sv-5.txt"),
-            breaks: "given-up",
+            witness: "witnesses/sv-5.txt",
         }
         ForgetsRecord {
             what: "Keeps its record of attempts in memory only.",
-            shows: "The supervisor restarts between two attempts, and counts from zero again.",
-            script: include_str!("witnesses/forgets-record.txt"),
-            breaks: "at-most-i-in-p",
+            witness: "witnesses/forgets-record.txt",
         }
         NoBackoff {
             what: "Restarts without backoff.",
@@ -41,9 +37,7 @@ variants! {
         }
         OnlyTheFailed {
             what: "Restarts only the failed process, whatever the strategy is.",
-            shows: "w1 fails and is restarted alone. w2 keeps its session with the old process.",
-            script: include_str!("witnesses/strategy.txt"),
-            breaks: "strategy-kept",
+            witness: "witnesses/strategy.txt",
         }
         GoesOn {
             what: "Restarts again one window after it has given up.",
@@ -53,9 +47,7 @@ variants! {
         }
         NewNumbers {
             what: "Gives each repeated page a new number.",
-            shows: "The operator's confirmations are lost, so the operator is paged again and again for one problem.",
-            script: include_str!("witnesses/new-numbers.txt"),
-            breaks: "one-escalation",
+            witness: "witnesses/new-numbers.txt",
         }
     }
 }
@@ -67,12 +59,7 @@ const PRINTED_WITNESSES: &[Witness] = &[
         script: include_str!("witnesses/sv-1.txt"),
         breaks: "at-most-i-in-p",
     },
-    Witness {
-        flaw: "SV-2",
-        shows: "The process is gone, so stop() raises an exception, and start() is never reached.",
-        script: include_str!("witnesses/sv-2.txt"),
-        breaks: "all-ready",
-    },
+    Witness::from_file("SV-2", include_str!("witnesses/sv-2.txt")),
     Witness {
         flaw: "SV-3",
         shows: "There is no backoff: the next attempt follows at once.",
@@ -85,29 +72,13 @@ const PRINTED_WITNESSES: &[Witness] = &[
         script: include_str!("witnesses/ready.txt"),
         breaks: "ready-before-up",
     },
-    Witness {
-        flaw: "SV-4",
-        shows: "The wall clock is set back by two hours. Old restarts now appear to be in the \
-                future, and are never forgotten.",
-        script: include_str!("witnesses/sv-4.txt"),
-        breaks: "all-ready",
-    },
-    Witness {
-        flaw: "SV-5",
-        shows: "Restarts at 0, 1 and 2 s in a window of 3 s, and a failure at 3 s: OTP gives up, and this code restarts.",
-        script: include_str!("witnesses/on-the-edge.txt"),
-        breaks: "given-up",
-    },
+    Witness::from_file("SV-4", include_str!("witnesses/sv-4.txt")),
+    Witness::from_file("SV-5", include_str!("witnesses/on-the-edge.txt")),
     Witness {
         flaw: "SV-6",
         shows: "At the limit it only raises an exception: the operator is not paged.",
         script: include_str!("witnesses/sv-6.txt"),
         breaks: "operator-called",
     },
-    Witness {
-        flaw: "SV-7",
-        shows: "Two threads see that one restart is left, and both restart the process.",
-        script: include_str!("witnesses/sv-7.txt"),
-        breaks: "at-most-i-in-p",
-    },
+    Witness::from_file("SV-7", include_str!("witnesses/sv-7.txt")),
 ];

@@ -9,27 +9,19 @@ variants! {
     mutations: {
         NoSuspicion {
             what: "Declares a member failed after a single missing answer.",
-            shows: "n3 pauses for a moment, and all members are told that it has failed.",
-            script: include_str!("witnesses/no-suspicion.txt"),
-            breaks: "time-to-refute",
+            witness: "witnesses/no-suspicion.txt",
         }
         DoesNotRefute {
             what: "Does not refute false claims about itself.",
-            shows: "A false claim about n3 spreads, and n3 does not refute it.",
-            script: include_str!("witnesses/does-not-refute.txt"),
-            breaks: "all-judged-right",
+            witness: "witnesses/does-not-refute.txt",
         }
         AsksNobody {
             what: "Suspects a member without asking others to probe it.",
-            shows: "Only the link between n1 and n2 is cut, but each suspects the other.",
-            script: include_str!("witnesses/asks-nobody.txt"),
-            breaks: "never-suspected",
+            witness: "witnesses/asks-nobody.txt",
         }
         OldNewsRevives {
             what: "Accepts a failed member again because of an outdated update.",
-            shows: "n3 is down, but an old message says that it is alive.",
-            script: include_str!("witnesses/old-news-revives.txt"),
-            breaks: "old-beats-revive-nobody",
+            witness: "witnesses/old-news-revives.txt",
         }
         DeclaresAgain {
             what: "Reports a failure again after a period.",

@@ -5,27 +5,19 @@ faultline_kit::variants! {
     mutations: {
         OneThreadTooMany {
             what: "A server starts work although all of its threads are busy.",
-            shows: "A slow database works on more requests than it has threads.",
-            script: include_str!("witnesses/one-thread-too-many.txt"),
-            breaks: "within-bounds",
+            witness: "witnesses/one-thread-too-many.txt",
         }
         AnswersOnTimeout {
             what: "A part sends an error when one of its calls times out, but continues to process the request.",
-            shows: "A request is answered at the timeout, and again when its work ends.",
-            script: include_str!("witnesses/answers-on-timeout.txt"),
-            breaks: "answered-once",
+            witness: "witnesses/answers-on-timeout.txt",
         }
         ServesExpired {
             what: "A cache never expires an entry.",
-            shows: "The cache answers with an entry that is older than its time to live.",
-            script: include_str!("witnesses/serves-expired.txt"),
-            breaks: "fresh-hits",
+            witness: "witnesses/serves-expired.txt",
         }
         LosesFailedJobs {
             what: "A queue forgets a job whose delivery has failed.",
-            shows: "A worker fails, and its jobs are neither waiting, done nor dead.",
-            script: include_str!("witnesses/loses-failed-jobs.txt"),
-            breaks: "jobs-accounted-for",
+            witness: "witnesses/loses-failed-jobs.txt",
         }
     }
 }

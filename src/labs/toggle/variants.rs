@@ -11,27 +11,19 @@ variants! {
     mutations: {
         OneFailure {
             what: "One failure turns a feature off for all users.",
-            shows: "One call fails, and nobody gets recommendations for 2 s.",
-            script: include_str!("witnesses/one-failure.txt"),
-            breaks: "off-only-for-cause",
+            witness: "witnesses/one-failure.txt",
         }
         NoWayBack {
             what: "A feature that was turned off for failures stays off.",
-            shows: "The service works again, and no request tests it.",
-            script: include_str!("witnesses/no-way-back.txt"),
-            breaks: "all-on",
+            witness: "witnesses/no-way-back.txt",
         }
         TrialsUnbounded {
             what: "After the wait, every request tests the feature.",
-            shows: "The service is still slow, and a dozen users wait for the timeout.",
-            script: include_str!("witnesses/trials-unbounded.txt"),
-            breaks: "one-trial-at-a-time",
+            witness: "witnesses/trials-unbounded.txt",
         }
         OneSwitch {
             what: "One switch for the operator's decision and for failures.",
-            shows: "The operator turns recommendations off, and 2 s later they are on again.",
-            script: include_str!("witnesses/one-switch.txt"),
-            breaks: "operators-off-wins",
+            witness: "witnesses/one-switch.txt",
         }
         NewKey {
             what: "The card is charged under a new key.",
@@ -41,9 +33,7 @@ variants! {
         }
         BestFirst {
             what: "First turns off the feature that loses the most value per millisecond.",
-            shows: "Capacity falls to 60 %, and the delivery date is turned off before the recommendations.",
-            script: include_str!("witnesses/best-first.txt"),
-            breaks: "least-loss-first",
+            witness: "witnesses/best-first.txt",
         }
         OffByOne {
             what: "Compares with ≤ instead of <: when all threads are busy or the queue is full, it accepts one more.",
@@ -60,52 +50,17 @@ variants! {
 
 /// Witnesses for each flaw in the course's code.
 const PRINTED_WITNESSES: &[Witness] = &[
-    Witness {
-        flaw: "FT-1",
-        shows: "One request for an unknown user turns recommendations off for everybody.",
-        script: include_str!("witnesses/ft-1.txt"),
-        breaks: "off-only-for-cause",
-    },
-    Witness {
-        flaw: "FT-1, for good",
-        shows: "The service was down for 1 s. One minute later there are still no recommendations.",
-        script: include_str!("witnesses/ft-1-for-good.txt"),
-        breaks: "all-on",
-    },
-    Witness {
-        flaw: "FT-2",
-        shows: "The operator turns a feature off. A deploy registers it again, and it is on.",
-        script: include_str!("witnesses/ft-2.txt"),
-        breaks: "operators-off-wins",
-    },
-    Witness {
-        flaw: "FT-3",
-        shows: "A feature is off, and the error is not recorded.",
-        script: include_str!("witnesses/ft-3.txt"),
-        breaks: "cause-kept",
-    },
-    Witness {
-        flaw: "FT-4",
-        shows: "The fallback is an empty cache, and users get an error.",
-        script: include_str!("witnesses/ft-4.txt"),
-        breaks: "fallback-used",
-    },
+    Witness::from_file("FT-1", include_str!("witnesses/ft-1.txt")),
+    Witness::from_file("FT-1, for good", include_str!("witnesses/ft-1-for-good.txt")),
+    Witness::from_file("FT-2", include_str!("witnesses/ft-2.txt")),
+    Witness::from_file("FT-3", include_str!("witnesses/ft-3.txt")),
+    Witness::from_file("FT-4", include_str!("witnesses/ft-4.txt")),
     Witness {
         flaw: "FT-5",
         shows: "The wallet charges and then fails. The fallback charges too.",
         script: include_str!("witnesses/ft-5.txt"),
         breaks: "charged-once",
     },
-    Witness {
-        flaw: "FT-6",
-        shows: "The operator mistypes a name, and there is a toggle for a feature that does not exist.",
-        script: include_str!("witnesses/ft-6.txt"),
-        breaks: "known-features",
-    },
-    Witness {
-        flaw: "FT-6, slow",
-        shows: "A feature takes 10 s. There is no fallback, and all threads wait for it.",
-        script: include_str!("witnesses/ft-6-slow.txt"),
-        breaks: "serving",
-    },
+    Witness::from_file("FT-6", include_str!("witnesses/ft-6.txt")),
+    Witness::from_file("FT-6, slow", include_str!("witnesses/ft-6-slow.txt")),
 ];

@@ -10,16 +10,11 @@ variants! {
     mutations: {
         CountsPresent {
             what: "A majority of the versions that have answered is enough.",
-            shows: "Two versions are down. The third is wrong, and its single vote counts as a \
-                    majority.",
-            script: include_str!("witnesses/one-voter.txt"),
-            breaks: "two-agree",
+            witness: "witnesses/one-voter.txt",
         }
         TakesFirst {
             what: "If there is no majority, the first answer is returned.",
-            shows: "The three versions give three different answers, and one of them is returned.",
-            script: include_str!("witnesses/three-opinions.txt"),
-            breaks: "two-agree",
+            witness: "witnesses/three-opinions.txt",
         }
         SkipsRestore {
             what: "After a failure, the next version starts without restoring the input.",
@@ -51,11 +46,5 @@ const PRINTED_WITNESSES: &[Witness] = &[
         script: include_str!("witnesses/lost-number.txt"),
         breaks: "tested-only",
     },
-    Witness {
-        flaw: "no-restore",
-        shows: "The first version loses a number and throws an exception. The second one sorts \
-                only the remaining numbers.",
-        script: include_str!("witnesses/thrown-halfway.txt"),
-        breaks: "same-start",
-    },
+    Witness::from_file("no-restore", include_str!("witnesses/thrown-halfway.txt")),
 ];

@@ -21,9 +21,7 @@ variants! {
         }
         FollowsAnybody {
             what: "A node follows any node that claims to lead.",
-            shows: "Two nodes were cut off and have elected n2. When the partition heals, n5 follows n2.",
-            script: include_str!("witnesses/two-groups.txt"),
-            breaks: "never-follows-lower",
+            witness: "witnesses/two-groups.txt",
         }
         CatchesNothing {
             what: "A node does not handle a failed call.",
@@ -43,42 +41,12 @@ static AS_PRINTED_WITNESSES: &[Witness] = &[
         script: include_str!("witnesses/the-leader-crashes.txt"),
         breaks: "agreed",
     },
-    Witness {
-        flaw: "BU-1",
-        shows: "n1 misses the COORDINATOR, and never has a leader.",
-        script: include_str!("witnesses/the-coordinator-is-lost.txt"),
-        breaks: "agreed",
-    },
-    Witness {
-        flaw: "RF-1",
-        shows: "A candidate counts votes for a term that is over, and two nodes lead in one term.",
-        script: include_str!("witnesses/two-candidates.txt"),
-        breaks: "one-leader-a-term",
-    },
-    Witness {
-        flaw: "CB-1",
-        shows: "A call that began before the breaker opened succeeds, and closes it.",
-        script: include_str!("witnesses/a-late-success.txt"),
-        breaks: "closes-after-probe",
-    },
-    Witness {
-        flaw: "CB-3",
-        shows: "While the trial call is in flight, the half-open breaker lets every call through.",
-        script: include_str!("witnesses/a-slow-probe.txt"),
-        breaks: "one-probe",
-    },
-    Witness {
-        flaw: "RT-4",
-        shows: "An answer is lost, and the retry charges the order again.",
-        script: include_str!("witnesses/a-lost-receipt.txt"),
-        breaks: "charged-once",
-    },
-    Witness {
-        flaw: "HB-1",
-        shows: "One worker crashes, and the monitor starts a recovery at every check.",
-        script: include_str!("witnesses/a-worker-crashes.txt"),
-        breaks: "one-recovery",
-    },
+    Witness::from_file("BU-1", include_str!("witnesses/the-coordinator-is-lost.txt")),
+    Witness::from_file("RF-1", include_str!("witnesses/two-candidates.txt")),
+    Witness::from_file("CB-1", include_str!("witnesses/a-late-success.txt")),
+    Witness::from_file("CB-3", include_str!("witnesses/a-slow-probe.txt")),
+    Witness::from_file("RT-4", include_str!("witnesses/a-lost-receipt.txt")),
+    Witness::from_file("HB-1", include_str!("witnesses/a-worker-crashes.txt")),
 ];
 
 /// Returns the text that a mutation replaces in the corrected program, and its replacement.
