@@ -95,7 +95,7 @@ fn bench_skip(lab: &'static Lab) -> Box<dyn FnMut()> {
     })
 }
 
-/// Processes events and records each step in full, as the page does during playback.
+/// Processes events and records each step in full, as the page does for steps whose text it shows.
 fn bench_record(lab: &'static Lab) -> Box<dyn FnMut()> {
     let warm = warmed_up_run(lab);
     Box::new(move || {
@@ -106,7 +106,7 @@ fn bench_record(lab: &'static Lab) -> Box<dyn FnMut()> {
     })
 }
 
-/// Processes events and records each step without its text, as the page does when it jumps ahead in a run.
+/// Processes events and records each step without its text, as the page does during playback and in a jump.
 fn bench_outline(lab: &'static Lab) -> Box<dyn FnMut()> {
     let warm = warmed_up_run(lab);
     Box::new(move || {

@@ -5,7 +5,7 @@
 //! doubles. This bounds the memory that keyframes use, while a seek still replays only a small fraction of the run.
 //! Runs with a common past share the keyframes, marks and recorded steps of that past.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, VecDeque};
 use std::ops::Range;
 use std::rc::Rc;
 
@@ -35,6 +35,13 @@ const STEPS_PER_BLOCK: StepIndex = 256;
 
 /// Maximum number of cached blocks. The least recently used one is evicted first.
 const MAX_CACHED_BLOCKS: usize = 32;
+
+/// Number of steps that are recorded with their text after a reader has asked for the newest step. A view that shows
+/// every step, such as the log, then needs no replay.
+const STEPS_FORMATTED_AHEAD: StepIndex = 128;
+
+/// Number of the most recently played steps whose outlines are kept.
+const RECENT_OUTLINES: usize = 2_048;
 
 /// An input that was applied to a run.
 #[derive(Clone, Debug, PartialEq)]
@@ -75,6 +82,10 @@ pub(super) struct History {
     cached_blocks: BTreeMap<StepIndex, StepBlock>,
     /// Access counter for evicting the least recently used block.
     access_counter: u64,
+    /// New steps are recorded with their text up to this position.
+    formats_until: StepIndex,
+    /// The most recently played steps, which are consecutive and may lack their text.
+    recent: VecDeque<Rc<Step>>,
 }
 
 #[derive(Clone)]
@@ -118,6 +129,8 @@ impl History {
             end: Time::ZERO,
             cached_blocks: BTreeMap::new(),
             access_counter: 0,
+            formats_until: 0,
+            recent: VecDeque::new(),
         }
     }
 
@@ -160,19 +173,50 @@ impl History {
 
     /// Appends the step that `run` has just taken, with the input that caused it, if any.
     pub fn push(&mut self, step: Box<Step>, input: Option<Recorded>, run: &dyn Run) {
-        self.push_outline(&step, input, run);
-        self.cache_step(Rc::from(step));
+        let step = Rc::from(step);
+        self.push_outline(Rc::clone(&step), input, run);
+        self.cache_step(step);
+    }
+
+    /// Returns whether somebody is reading the text of the newest steps.
+    pub fn is_being_read(&self) -> bool {
+        self.len() < self.formats_until
+    }
+
+    /// Keeps a step that has just been played, for [`History::outlines`].
+    pub fn remember(&mut self, step: Rc<Step>) {
+        if self.recent.back().is_some_and(|last| last.index + 1 != step.index) {
+            self.recent.clear();
+        } else if self.recent.len() == RECENT_OUTLINES {
+            self.recent.pop_front();
+        }
+        self.recent.push_back(step);
+    }
+
+    /// Like [`History::steps`], but the steps may lack their text. Those that were just played need no replay.
+    pub fn outlines(&mut self, range: Range<StepIndex>) -> Vec<Rc<Step>> {
+        let kept = self.recent.iter().filter(|step| range.contains(&step.index));
+        let kept: Vec<_> = kept.cloned().collect();
+        match (kept.first(), kept.last()) {
+            (Some(first), Some(last)) if last.index + 1 == range.end => {
+                let mut steps = self.steps(range.start..first.index);
+                steps.extend(kept);
+                steps
+            }
+            _ => self.steps(range),
+        }
     }
 
     /// Like [`History::push`], but does not cache the step's full record. [`History::steps`] replays the step when it
     /// is requested.
-    pub fn push_outline(&mut self, step: &Step, input: Option<Recorded>, run: &dyn Run) {
+    pub fn push_outline(&mut self, step: Rc<Step>, input: Option<Recorded>, run: &dyn Run) {
         debug_assert_eq!(step.index, self.len(), "a run grows at its end");
         if let Some(input) = input {
             self.inputs.push(input);
         }
-        self.marks.push(Mark::of(step));
+        self.marks.push(Mark::of(&step));
         self.end = step.time;
+        self.remember(step);
         self.tip = None;
         if self.len().is_multiple_of(self.keyframe_interval) {
             self.keyframes.push(Keyframe::capture(run));
@@ -219,6 +263,8 @@ impl History {
         fork.inputs.truncate(kept);
         fork.keyframes.retain(|keyframe| keyframe.position <= position);
         fork.tip = None;
+        fork.formats_until = 0;
+        fork.recent.retain(|step| step.index < position);
         fork.end = time;
         fork.cached_blocks.retain(|&start, _| start < position);
         if let Some((&start, block)) = fork.cached_blocks.last_key_value()
@@ -233,6 +279,9 @@ impl History {
     /// Returns the full records of the steps in `range`, clamped to the length of the run.
     pub fn steps(&mut self, range: Range<StepIndex>) -> Vec<Rc<Step>> {
         let end = range.end.min(self.len());
+        if end == self.len() {
+            self.formats_until = end + STEPS_FORMATTED_AHEAD;
+        }
         let mut steps = Vec::new();
         let mut next = range.start;
         while next < end {
@@ -265,6 +314,14 @@ impl History {
                 again.unwrap_or_else(|why| panic!("it was accepted the first time: {why}"))
             }
             None => run.step().expect("there was a step here the first time"),
+        }
+    }
+
+    /// Like [`History::replay`], but may omit the step's text.
+    pub fn replay_outline(&self, run: &mut dyn Run) -> Box<Step> {
+        match self.input_at(run.next_step()) {
+            Some(_) => self.replay(run),
+            None => run.step_outline().expect("there was a step here the first time"),
         }
     }
 

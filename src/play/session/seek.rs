@@ -1,6 +1,7 @@
 //! Navigation: stepping, playing and seeking, forwards and backwards.
 
 use std::ops::Range;
+use std::rc::Rc;
 
 use faultline_sim::{Cause, Look, NodeId, Span, Step, StepIndex, Time};
 
@@ -23,11 +24,6 @@ pub const REPLAY_MAX: u64 = 150_000;
 /// Maximum number of steps in a run.
 pub const STEPS_MAX: StepIndex = 1_000_000;
 
-/// The text of this many steps at the start of a move is formatted immediately. The number is large enough for any
-/// single frame of playback, because those steps are about to be shown. A longer move is a jump, and its remaining
-/// steps are formatted only on request.
-const FORMATTED_STEPS_PER_MOVE: u64 = 512;
-
 /// Time for which a cluster serves its clients before its lab opens.
 const CLUSTER_WARM_UP: Span = Span::from_ms(1_200);
 
@@ -35,6 +31,12 @@ impl Session {
     /// Takes one step forward.
     pub fn step(&mut self) -> MoveResult {
         self.step_forward_while(STEPS_PER_MOVE_MAX, |_| SeekControl::Stop)
+    }
+
+    /// Like [`Session::steps`], for a view that shows no text: the steps may be only
+    /// [outlines](faultline_kit::Run::step_outline).
+    pub fn outlines(&mut self, range: Range<StepIndex>) -> Vec<Rc<Step>> {
+        self.history_mut().outlines(range)
     }
 
     /// Goes back by one step.
@@ -183,7 +185,7 @@ impl Session {
             .script_progress()
             .and_then(|following| following.runner.next_due_time(self.run.as_ref()));
         if self.is_at_end() && stops && due.is_some() {
-            self.process_next(false, &mut |_| SeekControl::Continue);
+            self.process_next(&mut |_| SeekControl::Continue);
         }
     }
 
@@ -264,7 +266,7 @@ impl Session {
             if self.position() >= STEPS_MAX {
                 break Halt::Full;
             }
-            match self.process_next(max - left >= FORMATTED_STEPS_PER_MOVE, &mut on_step) {
+            match self.process_next(&mut on_step) {
                 AdvanceResult::Step(SeekControl::Continue) => left -= 1,
                 AdvanceResult::Step(SeekControl::Stop) => break Halt::There,
                 AdvanceResult::NoStep => {}
@@ -294,20 +296,19 @@ impl Session {
         }
     }
 
-    /// Processes the next event or script line. If `is_jump` is true, `on_step` may receive only the step's outline.
-    fn process_next(
-        &mut self,
-        is_jump: bool,
-        on_step: &mut impl FnMut(&Step) -> SeekControl,
-    ) -> AdvanceResult {
+    /// Processes the next event or script line. `on_step` may receive only the step's outline.
+    fn process_next(&mut self, on_step: &mut impl FnMut(&Step) -> SeekControl) -> AdvanceResult {
         let Session { runs, current_index: current, run, .. } = self;
         let SavedRun { history, script_progress: following, .. } = &mut runs[*current];
         if run.next_step() < history.len() {
-            return AdvanceResult::Step(on_step(&history.replay(run.as_mut())));
+            let step = history.replay_outline(run.as_mut());
+            let control = on_step(&step);
+            history.remember(step.into());
+            return AdvanceResult::Step(control);
         }
         let runner = following.as_mut().map(|following| &mut following.runner);
-        let needs_text =
-            !is_jump || runner.as_ref().is_some_and(|runner| runner.needs_step_records());
+        let needs_text = history.is_being_read()
+            || runner.as_ref().is_some_and(|runner| runner.needs_step_records());
         let recording = if needs_text { Recording::Full } else { Recording::Outline };
         let effect = match process_next_due(run.as_mut(), runner, TIME_MAX, recording) {
             PlaybackEvent::Step { step, scripted } => {
@@ -326,7 +327,7 @@ impl Session {
                 match recording {
                     Recording::Full => history.push(step, recorded, run.as_ref()),
                     Recording::Outline | Recording::Off => {
-                        history.push_outline(&step, recorded, run.as_ref())
+                        history.push_outline(step.into(), recorded, run.as_ref())
                     }
                 }
                 AdvanceResult::Step(go)

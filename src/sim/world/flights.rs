@@ -126,7 +126,8 @@ impl Flights {
     /// Returns an envelope with the message's addresses and times, but without its content.
     pub fn blank_envelope(&self, index: u32, nodes: &dyn Nodes) -> Option<Envelope> {
         let text = Rc::clone(&self.empty_text);
-        let blank = FormattedMessage { kind: "", text, part: None, label: None };
+        let blank =
+            FormattedMessage { kind: nodes.message_kind(index), text, part: None, label: None };
         Some(self.get(index)?.to_envelope(Some(blank), nodes))
     }
 

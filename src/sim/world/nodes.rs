@@ -33,6 +33,8 @@ pub trait Nodes {
     /// Removes all timers of a node.
     fn forget_timers(&mut self, slot: usize);
 
+    fn message_kind(&self, index: u32) -> &'static str;
+
     /// Formats a message, with `buffer` as scratch space.
     fn format_message(&self, index: u32, buffer: &mut String) -> FormattedMessage;
 
@@ -287,6 +289,10 @@ impl<P: Protocol> Nodes for ProtocolNodes<P> {
             part: msg.part(),
             label: msg.label(),
         }
+    }
+
+    fn message_kind(&self, index: u32) -> &'static str {
+        self.messages[index as usize].as_ref().map_or("", Message::kind)
     }
 
     fn has_same_content(&self, index: u32, other: u32) -> bool {

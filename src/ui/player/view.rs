@@ -323,11 +323,16 @@ fn playback_traces(
         Some(mark) if counted.start > first => mark.time,
         Some(_) | None => second,
     };
-    let mut steps = session.steps(counted);
+    let mut steps = session.outlines(counted);
     let streams = streams(&steps, since, now);
     steps.retain(|step| step.index + TRACES_MAX >= position && !is_part_of_flow(&streams, step));
     *flows = Some(Shared::new(streams));
-    steps
+    // Only a message that is drawn on its own needs its text.
+    let with_text = |step: Rc<Step>| match step.cause {
+        Cause::Deliver(_) | Cause::Undelivered { .. } => session.step_at(step.index),
+        _ => Some(step),
+    };
+    steps.into_iter().filter_map(with_text).collect()
 }
 
 /// Returns whether the message delivered or lost in a step is already shown as part of a flow.

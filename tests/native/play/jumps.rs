@@ -3,7 +3,7 @@
 
 use faultline::labs::{ALL, Setup};
 use faultline::play::{Mark, Script, Session};
-use faultline::sim::Step;
+use faultline::sim::{Step, Time};
 
 /// Length of a jump in steps. Most of these steps are recorded without text.
 const JUMP_STEPS: u64 = 1_500;
@@ -17,7 +17,11 @@ fn a_jump_gives_the_same_marks_and_steps_as_single_steps() {
             jumped.seek_far(JUMP_STEPS);
             let end = jumped.position();
             let mut stepped = Session::play_script(&script).unwrap();
-            (1..=end).for_each(|position| stepped.seek_far(position));
+            for position in 1..=end {
+                stepped.seek_far(position);
+                // Reading each step makes the session record the next one with its text.
+                stepped.step_at(position - 1);
+            }
 
             let name = format!("{}/{}", lab.id, scenario.id);
             assert_eq!(jumped.digest(), stepped.digest(), "{name}");
@@ -38,4 +42,35 @@ fn an_outline_has_the_mark_of_the_full_record_and_no_text() {
         assert_eq!(Mark::of(&outline), Mark::of(&step));
         assert!(has_text(&step) && !has_text(&outline), "{step:?}");
     }
+}
+
+#[test]
+fn playback_formats_text_only_while_it_is_read() {
+    let mut session = Session::new(Setup::new(&faultline::labs::raft::LAB, 1)).unwrap();
+    let formatted = |session: &mut Session, steps: std::ops::Range<u64>| {
+        session.seek_step(steps.end);
+        session.outlines(steps).iter().filter(|step| !step.fired.is_empty()).count()
+    };
+    assert_eq!(formatted(&mut session, 0..100), 0);
+    let flows = |steps: Vec<_>| faultline::draw::streams(&steps, Time::ZERO, Time(1_000_000));
+    let from_outlines = flows(session.outlines(0..100));
+    assert!(!from_outlines.is_empty() && from_outlines == flows(session.steps(0..100)));
+    assert!(formatted(&mut session, 100..120) > 10);
+    assert_eq!(formatted(&mut session, 900..1_000), 0);
+}
+
+#[test]
+fn the_next_firing_is_found_in_the_future_and_the_past_without_moving() {
+    let script: Script = "lab bully seed=1\n2s crash n5".parse().unwrap();
+    let mut session = Session::play_script(&script).unwrap();
+    let find = |session: &Session| session.next_firing(&|rule, _| rule == "suspect_leader");
+    let (step, time) = find(&session).unwrap();
+    assert_eq!(session.end().0, 0);
+    session.seek_time(Time(9_000_000));
+    assert!(find(&session).is_err());
+    let record = session.step_at(step).unwrap();
+    assert_eq!((record.fired[0].rule, record.time), ("suspect_leader", time));
+    assert_eq!(session.deciding_lines(step).len(), record.fired.len());
+    session.seek_step(0);
+    assert_eq!(find(&session), Ok((step, time)));
 }
