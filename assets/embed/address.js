@@ -12,7 +12,7 @@ export const CONTENT = ["lab", "compare", "learn", "file", "text"];
 export const START = [...CONTENT, "run", "src", "t", "step"];
 export const ATTRIBUTES = [...new Set([...OPTIONS, ...FIGURE_OPTIONS, ...START, "height", "title", "remember"])];
 
-/** Maximum length of a block, as in `src/play/embed/block.rs`. */
+/** Maximum length of a block, as in `src/course/block.rs`. */
 export const BLOCK_MAX = 128 << 10;
 
 /** The folder of this script. A bundler moves the script away from the other files; `src` must then give their URL. */

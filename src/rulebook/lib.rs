@@ -19,6 +19,7 @@
 //! assert_eq!(book.get("grant_vote").unwrap().say, "grants its vote");
 //! ```
 
+pub mod listing;
 pub mod reasons;
 pub mod sources;
 

@@ -1,4 +1,4 @@
-//! File format for the Rust source of a lab's rules, which the build extracts from the lab's code.
+//! The released format for excerpts of a lab's Rust source. The page reads a [`listing`](crate::listing) instead.
 //!
 //! Each rule has one section: `[grant_vote]`, `at: FILE:LINE`, `marks: 4 9` (the zero-based lines that mention the
 //! rule), then the source lines, each indented by two spaces.

@@ -2,6 +2,8 @@
 //! that expose a bug) distinguish the faulty variants from the corrected one.
 
 use std::collections::BTreeSet;
+use std::panic::Location;
+use std::path::Path;
 
 use faultline_draw::Ring;
 use faultline_kit::{Definition, Lab, Setup, VariantKind, Witness};
@@ -67,9 +69,11 @@ pub fn every_goal_is_evaluated(suite: &Suite) {
 pub fn fired_rules_match_the_rulebook(suite: &Suite) {
     let lab = suite.lab;
     let book: BTreeSet<String> = lab.rulebook().rules.into_iter().map(|rule| rule.name).collect();
-    let mut fired = BTreeSet::new();
+    let (mut fired, mut lines) = (BTreeSet::new(), BTreeSet::new());
     for script in all_scripts(lab) {
-        watch_script(&script, Limits::default(), &mut |step, _| {
+        watch_script(&script, Limits::default(), &mut |step, run| {
+            let rules = step.fired.iter().map(|firing| firing.rule);
+            lines.extend(rules.zip(run.deciding_lines().iter().copied()));
             fired.extend(step.fired.iter().map(|firing| firing.rule.to_string()));
         })
         .expect("the script is valid");
@@ -78,6 +82,25 @@ pub fn fired_rules_match_the_rulebook(suite: &Suite) {
     assert!(unknown.is_empty(), "{}: not in rules.txt: {unknown:?}", lab.id);
     let unused: Vec<_> = book.difference(&fired).collect();
     assert!(unused.is_empty(), "{}: in rules.txt, but never fired: {unused:?}", lab.id);
+    // A lab that is not part of Faultline has no source in the page.
+    let Some(root) = Path::new("../../..").canonicalize().ok() else { return };
+    if root.join("src/labs").join(lab.id).exists() {
+        assert!(lines.iter().map(|(rule, _)| rule).collect::<BTreeSet<_>>().len() == book.len());
+        lines.iter().for_each(|(rule, line)| assert_line_fires(&root, rule, line));
+    }
+}
+
+/// Checks that the line that the page marks for a rule fires that rule, or is a marked decision of a state machine.
+fn assert_line_fires(root: &Path, rule: &str, line: &Location) {
+    let file = std::fs::read_to_string(root.join(line.file())).expect("the source is readable");
+    let code: Vec<_> = file.lines().skip(line.line() as usize - 1).take(3).collect();
+    let code: String = code.concat().chars().skip(line.column() as usize - 1).collect();
+    let variant = code.strip_prefix("fire!(").and_then(|call| call.split([',', ':', ')']).nth(1));
+    let is_right = match variant {
+        Some(variant) => rule.replace('_', "").ends_with(&variant.trim().to_lowercase()),
+        None => ["mark(", "open(", "close(", "transition("].iter().any(|it| code.starts_with(it)),
+    };
+    assert!(is_right, "{rule} is marked at {line}: {code}");
 }
 
 /// Checks that every rule that fires in a scenario gives a reason.

@@ -7,6 +7,7 @@ pub mod editor;
 pub mod esbuild;
 pub mod font;
 pub mod generators;
+mod highlight;
 pub mod index;
 pub mod notices;
 pub mod npm;

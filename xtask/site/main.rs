@@ -130,14 +130,12 @@ mod tests {
     #[test]
     fn source_code_is_extracted_for_every_lab_rule() {
         for lab in faultline::labs::ALL {
-            let found =
-                faultline::play::sources::parse(&sources::extract_rule_sources(lab.id).unwrap());
+            let files =
+                faultline_rulebook::listing::parse(&sources::extract_rule_sources(lab.id).unwrap());
+            let lines = files.iter().flat_map(|file| &file.lines);
             let rules: BTreeSet<_> = lab.rulebook().rules.into_iter().map(|it| it.name).collect();
-            assert_eq!(found.iter().map(|it| it.rule.clone()).collect::<BTreeSet<_>>(), rules);
-            for source in found {
-                assert!(!source.marks.is_empty(), "{}: {source:#?}", lab.id);
-                assert!(source.lines.len() > 1, "{}: {source:#?}", lab.id);
-            }
+            let found: BTreeSet<_> = lines.filter_map(|line| line.rule.clone()).collect();
+            assert_eq!(found, rules, "{}", lab.id);
         }
     }
 }

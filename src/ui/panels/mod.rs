@@ -7,6 +7,7 @@ mod log;
 mod overview;
 mod rules;
 mod script;
+mod source;
 mod why;
 
 pub use charts::Charts;
@@ -16,4 +17,5 @@ pub use log::{EventDescription, Log};
 pub use overview::Overview;
 pub use rules::{RuleFiring, Rules};
 pub use script::Script;
+pub use source::Decision;
 pub use why::Why;

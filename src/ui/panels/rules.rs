@@ -4,7 +4,7 @@ use yew::prelude::{Callback, Html, MouseEvent, Properties, classes, component, h
 
 use faultline_kit::{Lab, RuleText, Rulebook};
 use faultline_play::WhySubject;
-use faultline_play::sources::Source;
+use faultline_play::listing::SourceFile;
 use faultline_play::words::{format_clock, format_span};
 use faultline_sim::{NodeId, StepIndex, Time};
 
@@ -13,6 +13,7 @@ use crate::state::{Msg, PanelMsg, PlaybackMsg, RulesFormat};
 use crate::widgets::{Icon, render_prose};
 
 use super::EventDescription;
+use super::source::{Decision, SourceView};
 
 /// The last firing of a rule.
 #[derive(Clone, PartialEq)]
@@ -36,23 +37,35 @@ pub struct RulesProps {
     pub event: Shared<EventDescription>,
     /// The selected version of the rules: as printed in the course material, corrected, or the Rust source.
     pub format: RulesFormat,
-    /// Whether the run uses the protocol as printed in the course material, including its bugs.
-    pub runs_as_printed: bool,
+    pub decisions: Shared<Vec<Decision>>,
     /// The rules' Rust source; empty until it has been requested and downloaded.
-    pub sources: Shared<Vec<Source>>,
+    pub sources: Shared<Vec<SourceFile>>,
     pub dispatch: Callback<Msg>,
 }
 
-/// The lab's rules, with the last firing of each.
+/// The lab's rules, as pseudocode or in Rust.
 #[component]
 pub fn Rules(props: &RulesProps) -> Html {
-    let now: Vec<&RuleFiring> = props.fired.iter().filter(|fired| fired.is_current).collect();
-    let printed = match props.format {
-        RulesFormat::Printed => true,
-        RulesFormat::Corrected => false,
-        RulesFormat::Rust => props.runs_as_printed,
-    };
     let book = Rulebook::parse(props.lab.rules).unwrap_or_default();
+    html! {
+        <>
+            { version_selector(props, &book) }
+            <p class="event-line small"><span class="number soft">{ format_clock(props.event.time) }</span>{ " " }{ &props.event.sentence }</p>
+            if props.format != RulesFormat::Rust {
+                { rule_list(props, &book) }
+            } else if props.sources.is_empty() {
+                <p class="soft small">{ "Loading the source…" }</p>
+            } else {
+                <SourceView files={props.sources.clone()} decisions={props.decisions.clone()} dispatch={props.dispatch.clone()} />
+            }
+        </>
+    }
+}
+
+/// Renders the rules in pseudocode, with the last firing of each.
+fn rule_list(props: &RulesProps, book: &Rulebook) -> Html {
+    let now: Vec<&RuleFiring> = props.fired.iter().filter(|fired| fired.is_current).collect();
+    let printed = props.format == RulesFormat::Printed;
     let rules = book.rules.iter().filter(|rule| is_as_printed_rule(rule) == printed);
     let rules: Vec<&RuleText> = rules.collect();
     let first = now.first().map(|fired| fired.rule);
@@ -60,8 +73,6 @@ pub fn Rules(props: &RulesProps) -> Html {
     let elsewhere = now.iter().find(|fired| !is_listed(fired)).copied();
     html! {
         <>
-            { version_selector(props, &book) }
-            <p class="event-line small"><span class="number soft">{ format_clock(props.event.time) }</span>{ " " }{ &props.event.sentence }</p>
             if now.is_empty() {
                 <p class="soft small">{ "No rule fired in the last event. Below, each rule with its last firing." }</p>
             }
@@ -119,27 +130,6 @@ fn version_selector(props: &RulesProps, book: &Rulebook) -> Html {
     }
 }
 
-/// Renders a rule's pseudocode, or the Rust handler in which it fires.
-fn render_rule_code(props: &RulesProps, text: &RuleText, now: bool) -> Html {
-    if props.format != RulesFormat::Rust {
-        return html! { <pre class="code" tabindex="0">{ text.code.join("\n") }</pre> };
-    }
-    let Some(source) = props.sources.iter().find(|source| source.rule == text.name) else {
-        return html! { <p class="soft small">{ "Loading the source…" }</p> };
-    };
-    html! {
-        <details class="source" open={now}>
-            <summary class="small number">{ &source.at }</summary>
-            <pre class="code" tabindex="0">
-                { for source.lines.iter().enumerate().map(|(index, line)| {
-                    let class = source.marks.contains(&index).then_some("mark");
-                    html! { <span {class}>{ format!("{line}\n") }</span> }
-                }) }
-            </pre>
-        </details>
-    }
-}
-
 fn render_rule(
     props: &RulesProps,
     text: &RuleText,
@@ -155,7 +145,7 @@ fn render_rule(
                 <strong>{ text.name.replace('_', " ") }</strong>
                 <cite class="small soft">{ &text.cite }</cite>
             </p>
-            { render_rule_code(props, text, now) }
+            <pre class="code" tabindex="0">{ text.code.join("\n") }</pre>
             { fired.map(|fired| firing_details(props, fired)) }
             <details class="rule-why" open={now}>
                 <summary>{ "Why this rule exists" }</summary>

@@ -8,7 +8,7 @@ use faultline_play::press::Presses;
 use faultline_play::{Chip, Finder, LogFilter, RunId, RunTab, Samples, Session, WhyLink, labels};
 use faultline_sim::{Metric, Panel, Scene, Step, StepIndex};
 
-use crate::panels::{EventDescription, RuleFiring};
+use crate::panels::{Decision, EventDescription, RuleFiring};
 use crate::shared::Shared;
 use crate::state::{LogRow, Tab};
 
@@ -39,6 +39,8 @@ pub struct PanelData {
     script_action_count: usize,
     pub last_firings: Shared<Vec<RuleFiring>>,
     firing_index: FiringIndex,
+    /// The rules that fired in the current event, unless the run is playing.
+    pub decisions: Shared<Vec<Decision>>,
     /// The current event.
     pub event: Shared<EventDescription>,
     pub markers: Shared<Vec<Chip>>,
@@ -83,6 +85,7 @@ impl PanelData {
             script_action_count: 0,
             last_firings: Shared::new(Vec::new()),
             firing_index: FiringIndex::default(),
+            decisions: Shared::new(Vec::new()),
             event: Shared::new(EventDescription::default()),
             markers: Shared::new(Vec::new()),
             presses: Shared::new(Presses::default()),
@@ -141,6 +144,8 @@ impl PanelData {
             Some(Tab::Rules) => {
                 self.update_event(session, focus);
                 self.update_firings(session, focus);
+                let step = focus.filter(|_| !wanted.is_playing).and_then(|it| session.step_at(it));
+                self.decisions.update(step.map_or_else(Vec::new, |it| decisions(session, &it)));
             }
             // Do not replace the causal chain while the user is hovering over one of its events to locate that event.
             Some(Tab::Why) if wanted.hovered_step.is_none() || self.causal_chain.is_empty() => {
@@ -219,4 +224,14 @@ fn record_firings(last: &mut BTreeMap<&'static str, RuleFiring>, step: &Step, no
             RuleFiring { rule: firing.rule, reason: because, step, time, node, is_current: now },
         );
     }
+}
+
+fn decisions(session: &Session, step: &Step) -> Vec<Decision> {
+    let firings = step.fired.iter().zip(session.deciding_lines(step.index));
+    firings
+        .map(|(firing, line)| {
+            let reason = session.lab().with_node_names(&firing.because);
+            Decision { step: step.index, rule: firing.rule, reason, line }
+        })
+        .collect()
 }

@@ -5,8 +5,9 @@ use web_sys::Element;
 
 use faultline_kit::VariantKind;
 use faultline_play::{
-    LogFilter, Session, WhySubject,
-    sources::{self, Source},
+    Halt, LogFilter, Session, WhySubject,
+    listing::{self, SourceFile},
+    words::format_clock,
 };
 use faultline_sim::StepIndex;
 
@@ -48,7 +49,7 @@ pub struct Panels {
     pub explained_step: Option<StepIndex>,
     pub rules_form: RulesFormat,
     /// The rules' Rust source; empty until it has been requested and downloaded.
-    pub rule_sources: Shared<Vec<Source>>,
+    pub rule_sources: Shared<Vec<SourceFile>>,
 }
 
 impl Panels {
@@ -112,7 +113,7 @@ impl Player {
             PanelMsg::ContinueSearch => self.panels.log_search_timer = None,
             PanelMsg::SetRulesForm(form) => self.show_rules(side, form),
             PanelMsg::SourceLoaded(text) => {
-                self.panels.rule_sources = Shared::new(sources::parse(&text))
+                self.panels.rule_sources = Shared::new(listing::parse(&text))
             }
         }
         Redraw::All
@@ -191,7 +192,7 @@ impl Player {
         if form == RulesFormat::Rust && self.panels.rule_sources.is_empty() {
             let dispatch = self.dispatch(side);
             let file = browser::build_file_url(&format!("{}.rs.txt", self.session(side).lab().id));
-            browser::fetch_text(&file, move |text| match text {
+            browser::fetch_text(&file, move |text| match text.filter(|it| it.starts_with('@')) {
                 Some(text) => dispatch.emit(Msg::Panel(PanelMsg::SourceLoaded(text))),
                 None => {
                     // Switch back, so that pressing the button again retries the download.
@@ -200,6 +201,28 @@ impl Player {
                         .emit(Msg::Notify(NotifyMsg::ShowError(LOAD_ERROR_MESSAGE.to_string())));
                 }
             });
+        }
+    }
+
+    /// Goes to the next step in which a line of the source fires its rule.
+    pub fn go_to_firing(&mut self, side: usize, rule: &str, file: usize, line: u32) {
+        let Some(file) = self.panels.rule_sources.get(file) else { return };
+        // A line may report a decision that was made in another file.
+        let found = self.session(side).next_firing(&|fired, at| {
+            fired == rule && (at.line() == line || !file.is_at(at.file()))
+        });
+        match found {
+            Ok((step, time)) => self.seek_with(|player| match player.runs.single_session() {
+                Some(session) => {
+                    session.seek_far(step + 1);
+                    Halt::There
+                }
+                None => player.runs.seek_extending_run(time),
+            }),
+            Err(until) => self.notifier.notify(format!(
+                "This line does not fire between now and {until}. Try another fault or setting.",
+                until = format_clock(until)
+            )),
         }
     }
 

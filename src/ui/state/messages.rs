@@ -42,6 +42,12 @@ pub enum PlaybackMsg {
     Reset,
     /// Seeks to a position in the run.
     ToStep(StepIndex),
+    /// Seeks to the next firing of a rule in a line of the source. `file` is an index into the downloaded files.
+    ToFiring {
+        rule: String,
+        file: usize,
+        line: u32,
+    },
     /// Seeks to a time within the part that is already simulated.
     ToTime(Time),
     /// Seeks to a time on the timeline, simulating further if necessary.

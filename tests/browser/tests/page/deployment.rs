@@ -156,7 +156,7 @@ fn source_viewer_does_not_load_code_from_a_different_build() {
     make_second_build(&site);
     page.click("Rust source");
     page.wait_for_text("could not be fetched");
-    assert_eq!(page.eval("document.querySelectorAll('.source .code').length"), 0);
+    assert_eq!(page.eval("document.querySelectorAll('.source-lines').length"), 0);
     // The missing file causes a console error.
     page.console_errors();
 }

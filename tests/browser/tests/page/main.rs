@@ -42,6 +42,7 @@ mod share;
 mod shared_runs;
 mod single_file;
 mod site;
+mod source;
 mod stage;
 mod stories;
 mod submissions;

@@ -47,7 +47,7 @@ fn assert_opens_and_plays(browser: Browser) {
     page.press_key("Escape");
     page.open_tab("Rules");
     page.click("Rust source");
-    page.wait_until("a source", "document.querySelectorAll('.source .code span').length > 10");
+    page.wait_until("a source", "document.querySelectorAll('.source-lines li').length > 10");
     // The catalogue's thumbnails are in the file too.
     page.eval("location.hash = '#/'");
     let labs = faultline::labs::LISTING.len();
