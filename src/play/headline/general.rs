@@ -157,17 +157,18 @@ impl Situation<'_> {
         if let Some(fault) =
             self.just_ended_origin(&blamed).filter(is_unnamed).filter(|_| is_omitted)
         {
-            claims.insert(0, self.about("began_with", fault));
+            claims.push(self.about("began_with", fault));
         }
         claims.into_iter().filter_map(|claim| without_nodes(claim, named)).collect()
     }
 
-    /// Returns the fault that began the failure, if it has only just ended and no blamed fault has been injected since.
+    /// Returns the crash or pause that began the failure, if it has only just ended and no blamed fault has been injected since.
     fn just_ended_origin<'f>(&self, blamed: &'f [&'f FaultRecord]) -> Option<&'f &'f FaultRecord> {
         let failed_at = |it: &FaultRecord| it.reached(FaultStage::Failure).map(|entry| entry.time);
         let first_failure = blamed.iter().filter_map(|it| failed_at(it)).min();
         blamed.iter().find(|it| {
             it.ended.is_some_and(|end| self.scene.time < end + HOLD_MAX)
+                && FaultAction::of(it).is_stop()
                 && failed_at(it) == first_failure
                 && blamed.iter().all(|other| Some(other.introduced().time) < it.ended)
         })
