@@ -15,6 +15,7 @@
 //! Start with [`sim`]: a [`sim::Protocol`] goes in, and [`sim::Step`]s come out. Then read the smallest lab,
 //! [`labs::request`], and [`play::Session`], which moves through time. [`docs`] has the developer's manual.
 
+#[macro_use]
 mod compat;
 #[path = "catalogue.rs"]
 pub mod labs;
@@ -26,7 +27,13 @@ pub use compat::{draw, play, sim};
 pub mod cli {
     //! The command line.
 
-    pub use faultline_cli::*;
+    export! { [faultline_cli]
+        items run;
+        /// `faultline serve`.
+        module serve { items ServeArgs open; }
+        /// A static file server for localhost, with a strict Content Security Policy.
+        module server { items Files POLICY Server Site; }
+    }
 
     /// The files of the built web page. The list is empty if this binary was built without the page: see `build.rs`.
     static PAGE: server::Files = include!(concat!(env!("OUT_DIR"), "/page.rs"));

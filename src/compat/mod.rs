@@ -1,8 +1,41 @@
-//! Names that were public in an earlier release, but that the workspace's crates no longer have. Programs written
-//! against a release rely on them.
+//! The library's public API, name by name.
 //!
-//! Each public module here re-exports a module of a workspace crate, and adds the old names of that module's items as
-//! hidden aliases.
+//! The workspace's crates also export what only the page and the command line need. A name becomes a promise to users
+//! when it is listed here, so add one only if it is meant for them, and never remove one that was released.
+
+/// Re-exports names of the module whose path is in brackets. It accepts ordinary items, and:
+///
+/// * `items A B;` re-exports these items. None may be a module, or all of its future items would be public too.
+/// * `aliases New as Old;` keeps the released names of renamed items, hidden from the documentation.
+/// * `module name { … }` does the same for a submodule, and `module name in other_crate { … }` for one that has moved.
+macro_rules! export {
+    ([$($path:ident)+]) => {};
+    ([$($path:ident)+] items $($name:ident)+; $($rest:tt)*) => {
+        pub use $($path)::+::{$($name),+};
+        export! { [$($path)+] $($rest)* }
+    };
+    ([$($path:ident)+] aliases $($name:ident as $old:ident),+; $($rest:tt)*) => {
+        #[doc(hidden)]
+        pub use $($path)::+::{$($name as $old),+};
+        export! { [$($path)+] $($rest)* }
+    };
+    ($path:tt #[$doc:meta] module $name:ident in $source:ident $body:tt $($rest:tt)*) => {
+        export! { [$source] #[$doc] module $name $body }
+        export! { $path $($rest)* }
+    };
+    ([$($path:ident)+] #[$doc:meta] module $name:ident { $($body:tt)* } $($rest:tt)*) => {
+        #[$doc]
+        #[doc = concat!("\n\nSee [`mod@", $(stringify!($path), "::",)+ stringify!($name), "`].")]
+        pub mod $name {
+            export! { [$($path)+ $name] $($body)* }
+        }
+        export! { [$($path)+] $($rest)* }
+    };
+    ($path:tt $item:item $($rest:tt)*) => {
+        $item
+        export! { $path $($rest)* }
+    };
+}
 
 mod chart;
 pub mod draw;
