@@ -1,5 +1,6 @@
 //! `cargo xtask test`: every check, with the time that each stage takes.
 
+use crate::semver;
 use anyhow::Result;
 use faultline_build::page::{self, BuildProfile};
 use faultline_build::setup::{self};
@@ -21,7 +22,7 @@ pub enum TestScope {
     Quick,
     /// The quick checks, plus the documentation, the optimized site and the browser tests.
     Default,
-    /// The default checks, plus the exhaustive test matrices and the installation tests.
+    /// The default checks, plus the exhaustive test matrices, the installation tests and the API comparison.
     Full,
 }
 
@@ -75,6 +76,7 @@ fn run_stages(scope: TestScope, stages: &StageTimer) -> Result<()> {
     stages.run("browser tests", || run_browser_tests("page", scope, threads))?;
     if scope == TestScope::Full {
         stages.run("serve, package and install", || run_browser_tests("delivery", scope, 1))?;
+        stages.run("API compatibility", semver::check)?;
     }
     Ok(())
 }
@@ -90,6 +92,7 @@ fn ensure_prerequisites(scope: TestScope) -> Result<()> {
     }
     if scope == TestScope::Full {
         checks.push(setup::ensure_webkit);
+        checks.push(semver::ensure_release_commit);
         checks.push(|| generators::python().map(drop));
         checks.push(|| generators::mdbook().map(drop));
     }
