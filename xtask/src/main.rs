@@ -5,6 +5,7 @@
 
 mod bench;
 mod lab_page;
+mod semver;
 mod serve;
 mod tests;
 

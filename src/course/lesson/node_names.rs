@@ -4,8 +4,8 @@
 
 use faultline_kit::Lab;
 
-use super::paper::{PaperCard, PaperPrompt};
 use super::CardView;
+use super::paper::{PaperCard, PaperPrompt};
 
 impl CardView {
     pub(super) fn with_node_names(mut self, lab: &Lab) -> CardView {
