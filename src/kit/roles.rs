@@ -49,8 +49,12 @@ macro_rules! roles {
     };
     (@handler $method:ident($($name:ident: $type:ty),+) $($role:ident)+) => {
         fn $method(&mut self, $($name: $type,)+ cx: &mut ::faultline_sim::Cx<'_, Self>) {
-            let role: &mut dyn $crate::NodeRole<Self> = match self { $(Self::$role(it) => it),+ };
-            role.$method($($name,)+ cx);
+            $crate::roles!(@call self $method ($($name,)+ cx) $($role)+)
+        }
+    };
+    (@call $node:ident $method:ident $arguments:tt $($role:ident)+) => {
+        match $node {
+            $(Self::$role(it) => (it as &mut dyn $crate::NodeRole<Self>).$method $arguments),+
         }
     };
 }

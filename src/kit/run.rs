@@ -137,6 +137,11 @@ pub trait Run {
         &[]
     }
 
+    /// Like [`deciding_lines`](Self::deciding_lines), but returns the lines that reported the decisions.
+    fn firing_lines(&self) -> &[&'static std::panic::Location<'static>] {
+        &[]
+    }
+
     /// Returns the number of messages in flight or waiting.
     fn messages_in_flight(&self) -> usize;
 

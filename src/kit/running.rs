@@ -271,6 +271,10 @@ impl<P: Protocol, S: Spec<P>> Run for Running<P, S> {
         self.world.deciding_lines()
     }
 
+    fn firing_lines(&self) -> &[&'static std::panic::Location<'static>] {
+        self.world.firing_lines()
+    }
+
     fn messages_in_flight(&self) -> usize {
         self.world.in_flight()
     }

@@ -14,7 +14,7 @@ pub fn expand(rule_enum: &Ident, rule: &Ident, reasons: &[&Reason]) -> TokenStre
         let used: Vec<_> = arguments.iter().map(|name| format_ident!("{name}")).collect();
         let fields = used.iter().filter(|name| *name != "me");
         cases.push(quote!(#case { me: Argument<'a>, #(#fields: Argument<'a>),* }));
-        arms.push(quote!(Self::#case { #(#used,)* .. } => format!(#template, #(#used = #used),*)));
+        arms.push(quote!(Self::#case { #(#used,)* .. } => text(format_args!(#template, #(#used = #used),*))));
     }
     quote! {
         pub enum #rule<'a> { #(#cases),* }
@@ -37,6 +37,15 @@ pub fn module(enums: &[TokenStream]) -> Option<TokenStream> {
         #[allow(dead_code, missing_docs, clippy::all)]
         pub mod reasons {
             type Argument<'a> = &'a dyn ::std::fmt::Display;
+
+            // Unlike `format!`, this allocates only once for a typical reason.
+            #[inline(never)]
+            fn text(words: ::std::fmt::Arguments<'_>) -> String {
+                let mut text = String::with_capacity(80);
+                let _ = ::std::fmt::write(&mut text, words);
+                text
+            }
+
             #(#enums)*
         }
     };

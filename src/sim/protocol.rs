@@ -361,6 +361,7 @@ impl<P: Protocol> Cx<'_, P> {
         self.effects.fired_rules.push(rule.into());
         if self.is_recording {
             self.effects.deciding_lines.push(Location::caller());
+            self.effects.firing_lines.push(Location::caller());
         }
         self.is_recording && self.effects.reasons.len() < RULE_REASONS_PER_STEP_MAX
     }
@@ -479,6 +480,8 @@ pub(super) struct Effects<P: Protocol> {
     pub reasons: Vec<String>,
     /// The line of source code that decided each rule. Empty unless the step is being recorded.
     pub deciding_lines: Vec<&'static Location<'static>>,
+    /// The line that fired each rule. It differs from the deciding line after [`Cx::decided_at`].
+    pub firing_lines: Vec<&'static Location<'static>>,
     pub random_picks: Vec<u64>,
     /// The request that the handler has begun or resumed.
     pub resumed: Option<RequestTrace>,
@@ -494,6 +497,7 @@ impl<P: Protocol> Effects<P> {
             fired_rules: Vec::new(),
             reasons: Vec::new(),
             deciding_lines: Vec::new(),
+            firing_lines: Vec::new(),
             random_picks: Vec::new(),
             resumed: None,
         }
@@ -508,6 +512,7 @@ impl<P: Protocol> Effects<P> {
         self.fired_rules.clear();
         self.reasons.clear();
         self.deciding_lines.clear();
+        self.firing_lines.clear();
         self.random_picks.clear();
         self.resumed = None;
     }

@@ -21,8 +21,8 @@ impl Session {
         run.deciding_lines().to_vec()
     }
 
-    /// Returns the index and time of the next step with a firing that `matches`, given its rule and its deciding line.
-    /// The session does not move. If there is no such step, returns the time up to which the search looked.
+    /// Returns the index and time of the next step with a firing that `matches`, given its rule and the line that
+    /// decided or reported it. The session does not move. The error is the time up to which the search looked in vain.
     pub fn next_firing(
         &self,
         matches: &dyn Fn(&str, &Location) -> bool,
@@ -40,7 +40,8 @@ impl Session {
                     _ => continue,
                 }
             };
-            let mut firings = step.fired.iter().zip(run.deciding_lines());
+            let lines = [run.deciding_lines(), run.firing_lines()];
+            let mut firings = lines.into_iter().flat_map(|lines| step.fired.iter().zip(lines));
             if firings.any(|(firing, line)| matches(firing.rule, line)) {
                 return Ok((step.index, step.time));
             }

@@ -189,6 +189,11 @@ impl<P: Protocol> World<P> {
         &self.nodes.effects.deciding_lines
     }
 
+    /// Like [`deciding_lines`](Self::deciding_lines), but returns the lines that reported the decisions.
+    pub fn firing_lines(&self) -> &[&'static std::panic::Location<'static>] {
+        &self.nodes.effects.firing_lines
+    }
+
     /// Returns the messages that the last step sent, with their content. Duplicates made by the network are excluded.
     pub fn last_sent(&self) -> impl Iterator<Item = (&Flight, &P::Msg)> {
         self.core.last_step.sent.iter().filter_map(|&index| {

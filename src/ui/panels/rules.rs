@@ -37,6 +37,8 @@ pub struct RulesProps {
     pub event: Shared<EventDescription>,
     /// The selected version of the rules: as printed in the course material, corrected, or the Rust source.
     pub format: RulesFormat,
+    /// Whether the run uses the protocol as printed in the course material, including its bugs.
+    pub runs_as_printed: bool,
     pub decisions: Shared<Vec<Decision>>,
     /// The rules' Rust source; empty until it has been requested and downloaded.
     pub sources: Shared<Vec<SourceFile>>,
@@ -56,7 +58,7 @@ pub fn Rules(props: &RulesProps) -> Html {
             } else if props.sources.is_empty() {
                 <p class="soft small">{ "Loading the source…" }</p>
             } else {
-                <SourceView files={props.sources.clone()} decisions={props.decisions.clone()} dispatch={props.dispatch.clone()} />
+                <SourceView files={props.sources.clone()} runs_as_printed={props.runs_as_printed} decisions={props.decisions.clone()} dispatch={props.dispatch.clone()} />
             }
         </>
     }

@@ -18,6 +18,7 @@ use crate::widgets::Icon;
 pub struct Decision {
     pub step: u64,
     pub rule: &'static str,
+    /// A clause that starts with "because", or nothing.
     pub reason: String,
     pub line: &'static Location<'static>,
 }
@@ -29,6 +30,8 @@ pub struct SourceProps {
     pub files: Shared<Vec<SourceFile>>,
     /// Empty during playback, so that the code stands still.
     pub decisions: Shared<Vec<Decision>>,
+    /// Whether the run uses the course's code, whose file is then shown first.
+    pub runs_as_printed: bool,
     pub dispatch: Callback<Msg>,
 }
 
@@ -46,6 +49,8 @@ pub enum SourceMsg {
 pub struct SourceView {
     place: Place,
     needs_scroll: bool,
+    /// Whether the marked line takes the focus, because the button that led to it may be gone.
+    needs_focus: bool,
     /// The rule whose next firing the user has asked for.
     awaited_rule: Option<String>,
     list: NodeRef,
@@ -74,7 +79,8 @@ impl SourceView {
             let is_routine = props.files[*file].path.starts_with("src/kit/path/");
             (awaited.as_deref() == Some(decision.rule), !is_routine)
         };
-        if let Some((place, _)) = props.marks().into_iter().max_by_key(rank) {
+        if let Some((place, decision)) = props.marks().into_iter().max_by_key(rank) {
+            self.needs_focus = awaited.as_deref() == Some(decision.rule);
             (self.place, self.needs_scroll) = (place, true);
         }
     }
@@ -85,7 +91,9 @@ impl Component for SourceView {
     type Properties = SourceProps;
 
     fn create(cx: &Context<Self>) -> SourceView {
-        let mut view = SourceView::default();
+        let SourceProps { files, runs_as_printed, .. } = cx.props();
+        let first = files.iter().position(|file| file.path.contains("printed") == *runs_as_printed);
+        let mut view = SourceView { place: (first.unwrap_or(0), 1), ..SourceView::default() };
         view.follow(cx.props());
         view
     }
@@ -102,8 +110,8 @@ impl Component for SourceView {
         match msg {
             SourceMsg::Show(place) => (self.place, self.needs_scroll) = (place, true),
             SourceMsg::GoToFiring(rule, line) => {
-                self.awaited_rule = Some(rule.clone());
-                let go = PlaybackMsg::ToFiring { rule, file: self.place.0, line };
+                self.awaited_rule = Some(rule);
+                let go = PlaybackMsg::ToFiring { file: self.place.0, line };
                 cx.props().dispatch.emit(Msg::Playback(go));
             }
         }
@@ -147,9 +155,15 @@ impl Component for SourceView {
             && let Some(list) = self.list.cast::<HtmlElement>()
             && let Ok(Some(line)) = list.query_selector(&selector)
         {
+            if std::mem::take(&mut self.needs_focus)
+                && let Ok(Some(button)) = line.query_selector("button")
+            {
+                crate::browser::try_focus(&button);
+            }
             // The condition precedes the marked line, so most of the room goes to the code above it.
-            let (line, area) = (line.get_bounding_client_rect(), list.get_bounding_client_rect());
-            list.scroll_by_with_x_and_y(0.0, line.bottom() - area.top() - 0.7 * area.height());
+            let (own, area) = (line.get_bounding_client_rect(), list.get_bounding_client_rect());
+            list.scroll_by_with_x_and_y(0.0, own.bottom() - area.top() - 0.7 * area.height());
+            crate::browser::scroll_into_panel_view(&line);
         }
     }
 }
@@ -161,10 +175,10 @@ fn render_line(
     decision: Option<&Decision>,
 ) -> Html {
     let text = line.html.trim_start();
-    let style = format!("--indent:{}", line.html.len() - text.len());
+    // The indentation is halved to save room, and has its own column so that a wrapped line keeps it.
+    let indent = " ".repeat((line.html.len() - text.len()) / 2);
     // The build has escaped the code, which comes from the repository.
-    let code =
-        html! { <code {style}>{ Html::from_html_unchecked(text.to_string().into()) }</code> };
+    let code = html! { <code><span>{ indent }</span><span>{ Html::from_html_unchecked(text.to_string().into()) }</span></code> };
     let rule = line.rule.clone().or_else(|| decision.map(|decision| decision.rule.into()));
     let Some(rule) = rule else { return html! { <li>{ code }</li> } };
     let label = format!("Go to the next firing of {}, line {number}", rule.replace('_', " "));
@@ -175,7 +189,7 @@ fn render_line(
             <button type="button" aria-label={label}>{ Icon::Play.html() }</button>
             { code }
             if let Some(Decision { reason, .. }) = decision.filter(|it| !it.reason.is_empty()) {
-                <p>{ format!("because {reason}") }</p>
+                <p>{ reason.clone() }</p>
             }
         </li>
     }

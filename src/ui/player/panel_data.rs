@@ -230,7 +230,10 @@ fn decisions(session: &Session, step: &Step) -> Vec<Decision> {
     let firings = step.fired.iter().zip(session.deciding_lines(step.index));
     firings
         .map(|(firing, line)| {
-            let reason = session.lab().with_node_names(&firing.because);
+            let reason = match firing.because.as_str() {
+                "" => String::new(),
+                facts => session.lab().with_node_names(&format!("because {facts}")),
+            };
             Decision { step: step.index, rule: firing.rule, reason, line }
         })
         .collect()

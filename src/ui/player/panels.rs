@@ -205,12 +205,11 @@ impl Player {
     }
 
     /// Goes to the next step in which a line of the source fires its rule.
-    pub fn go_to_firing(&mut self, side: usize, rule: &str, file: usize, line: u32) {
+    pub fn go_to_firing(&mut self, side: usize, file: usize, line: u32) {
         let Some(file) = self.panels.rule_sources.get(file) else { return };
-        // A line may report a decision that was made in another file.
-        let found = self.session(side).next_firing(&|fired, at| {
-            fired == rule && (at.line() == line || !file.is_at(at.file()))
-        });
+        let session = self.session(side);
+        let found = session.next_firing(&|_, at| at.line() == line && file.is_at(at.file()));
+        let now = format_clock(session.clock());
         match found {
             Ok((step, time)) => self.seek_with(|player| match player.runs.single_session() {
                 Some(session) => {
@@ -220,7 +219,7 @@ impl Player {
                 None => player.runs.seek_extending_run(time),
             }),
             Err(until) => self.notifier.notify(format!(
-                "This line does not fire between now and {until}. Try another fault or setting.",
+                "Without a further action, line {line} does not fire between {now} and {until}.",
                 until = format_clock(until)
             )),
         }

@@ -146,9 +146,7 @@ impl Player {
             PlaybackMsg::Navigate(to) => self.apply_move(to),
             PlaybackMsg::Reset => self.reset(),
             PlaybackMsg::ToStep(position) => self.go_to_step(side, position),
-            PlaybackMsg::ToFiring { rule, file, line } => {
-                self.go_to_firing(side, &rule, file, line)
-            }
+            PlaybackMsg::ToFiring { file, line } => self.go_to_firing(side, file, line),
             PlaybackMsg::ToTime(time) if self.editing.is_dragging() => self.editing.drag_to(time),
             PlaybackMsg::ToTime(time) => self.go_to_time(time),
             PlaybackMsg::Seek(time) => {

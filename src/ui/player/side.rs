@@ -2,6 +2,8 @@
 
 use yew::prelude::{Html, html};
 
+use faultline_kit::VariantKind;
+
 use crate::diagram::SequenceView;
 use crate::panels::{
     Charts, LastRule, Log, Overview, Rules, Script, SelectionDetails, SelectionDetailsProps, Why,
@@ -85,6 +87,7 @@ impl Player {
                     clock={scene.time}
                     event={data.event.clone()}
                     format={self.panels.rules_form}
+                    runs_as_printed={session.setup().variant().kind == VariantKind::AsPrinted}
                     decisions={data.decisions.clone()}
                     sources={self.panels.rule_sources.clone()}
                     {dispatch}

@@ -44,7 +44,6 @@ pub enum PlaybackMsg {
     ToStep(StepIndex),
     /// Seeks to the next firing of a rule in a line of the source. `file` is an index into the downloaded files.
     ToFiring {
-        rule: String,
         file: usize,
         line: u32,
     },

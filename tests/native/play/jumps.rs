@@ -74,3 +74,13 @@ fn the_next_firing_is_found_in_the_future_and_the_past_without_moving() {
     session.seek_step(0);
     assert_eq!(find(&session), Ok((step, time)));
 }
+
+#[test]
+fn a_decision_is_found_by_the_line_that_made_it_and_by_the_line_that_reported_it() {
+    let session =
+        Session::play_script(&"lab breaker seed=1\n1s crash s1".parse().unwrap()).unwrap();
+    let [decided, reported, neither] = ["mod.rs", "guard.rs", "node.rs"].map(|file| {
+        session.next_firing(&|rule, at| rule == "half_open" && at.file().ends_with(file)).ok()
+    });
+    assert!(decided.is_some() && reported == decided && neither.is_none());
+}

@@ -25,7 +25,7 @@ fn select_trip_failures(route: &str) -> (Page, u64) {
 
 #[test]
 fn selecting_a_rule_goes_to_its_next_firing_and_shows_the_test_that_decided() {
-    let (page, before) = select_trip_failures("#/lab/breaker?seed=1&f=ks1@2000&t=1000");
+    let (page, before) = select_trip_failures("#/lab/breaker?seed=1&f=ks1@2000");
     page.wait_until(
         "the breaker",
         "document.querySelector('.source select').value.includes('kit/breaker')",
@@ -33,6 +33,7 @@ fn selecting_a_rule_goes_to_its_next_firing_and_shows_the_test_that_decided() {
     assert!(page.position() > before);
     assert!(page.text_of(".source-lines [aria-current]").contains("self.open("));
     assert!(visible_code(&page).contains("failed_at_least"));
+    assert_eq!(page.eval("document.activeElement.matches('[aria-current] > button')"), true);
 }
 
 #[test]
