@@ -3,7 +3,6 @@
 use crate::Placeholder;
 
 /// A named invariant, goal, selector, command or fault, with its description.
-#[derive(Clone, Copy)]
 pub struct Definition {
     /// The name in scripts. For a command or a fault, this is its syntax, with [`Placeholder`]s in capitals.
     pub name: &'static str,

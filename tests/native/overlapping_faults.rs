@@ -35,11 +35,7 @@ fn the_chain_prefers_the_earlier_cause_to_a_later_fault() {
         ("saga seed=8579; 1647ms fault s3 refuse; 2631ms pause s3; 3917ms crash s4", 4_998),
         ("workbench seed=5449; 1728ms pause n2; 4186ms crash n5; 4767ms crash n4", 8_076),
     ]
-    .map(|(run, ms)| {
-        let session = session_at(run, ms);
-        let (scene, presses) = (session.scene(), Presses::of(&session));
-        most_relevant_fault(&BlameReview::default().faults(&session, &scene, &presses))
-    });
+    .map(shown_fault);
     assert_eq!(shown, [Some(1); 3]);
 }
 
@@ -59,4 +55,34 @@ fn the_headline_names_a_crash_that_began_the_failure_and_has_just_ended() {
         let headline = CheckedHeadline::of(session.lab(), session.run(), &session.scene());
         assert!(headline.added.contains(&"began_with"), "{headline:?}");
     }
+}
+
+#[test]
+fn the_headline_names_what_blocks_users_now() {
+    let added = [
+        ("redundancy seed=6418; 2411ms pause s3; 4671ms pause b1; 5711ms resume s3", 6_578),
+        ("toggle seed=2231; 1096ms partition s2 | c1 g1 s1 s3 s4 d1; 2963ms slow c1 200ms; 3356ms heal all; 5142ms crash c1; 6939ms slow c1 0s", 8_621),
+    ]
+    .map(|(run, ms)| {
+        let session = session_at(run, ms);
+        CheckedHeadline::of(session.lab(), session.run(), &session.scene()).added
+    });
+    assert_eq!(added, [["paused"], ["crashed"]]);
+}
+
+#[test]
+fn the_chain_of_a_built_in_python_program_does_not_show_a_bystander() {
+    let shown = [
+        ("workbench seed=2757; 2883ms crash n1; 4594ms partition n4 | n1 n2 n3 n5; 4972ms crash n3", 5_719),
+        ("workbench seed=4674; 2209ms partition n1 | n2 n3 n4 n5; 2877ms crash n2; 4533ms heal all; 4645ms partition n3 | n1 n2 n4 n5", 6_757),
+        ("workbench seed=1521; 2823ms slow n3 200ms; 4671ms partition n2 | n1 n3 n4 n5; 5226ms pause n4", 6_042),
+    ]
+    .map(shown_fault);
+    assert_eq!(shown, [Some(1), Some(2), Some(1)]);
+}
+
+fn shown_fault((run, ms): (&str, u64)) -> Option<usize> {
+    let session = session_at(run, ms);
+    let (scene, presses) = (session.scene(), Presses::of(&session));
+    most_relevant_fault(&BlameReview::default().faults(&session, &scene, &presses))
 }

@@ -109,7 +109,9 @@ mod variants;
 mod view;
 
 use faultline_kit::path::{self, PathNode};
-use faultline_kit::{Lab, LabTopic, Promise, Recipients, Run, Running, Scenario, Setup};
+use faultline_kit::{
+    Definition, Lab, LabTopic, Promise, Recipients, Run, Running, Scenario, Setup,
+};
 use faultline_sim::{Roster, Span, World};
 
 use config::Config;
@@ -141,7 +143,7 @@ pub static LAB: Lab = Lab {
         path::REQUEST_INVALID,
         path::BATCH,
         path::MEND,
-        message::Command::DEFINITIONS[0],
+        Definition { ..message::Command::DEFINITIONS[0] },
     ],
     faults: &[
         path::SLOW,
@@ -150,7 +152,7 @@ pub static LAB: Lab = Lab {
         path::CAPACITY,
         path::DROP,
         path::DELAY,
-        message::Fault::DEFINITIONS[0],
+        Definition { ..message::Fault::DEFINITIONS[0] },
     ],
     targets: &[
         path::CLIENT_RECIPIENTS,

@@ -275,11 +275,11 @@ pub static LAB: Lab = Lab {
     commands: &[
         Definition { name: "put KEY VALUE", means: "Write a number to a key: `put x 1`." },
         Definition { name: "get KEY", means: "Read a key: `get x`." },
-        AdminCommand::DEFINITIONS[0],
-        AdminCommand::DEFINITIONS[1],
-        AdminCommand::DEFINITIONS[2],
-        AdminCommand::DEFINITIONS[3],
-        AdminCommand::DEFINITIONS[4],
+        Definition { ..AdminCommand::DEFINITIONS[0] },
+        Definition { ..AdminCommand::DEFINITIONS[1] },
+        Definition { ..AdminCommand::DEFINITIONS[2] },
+        Definition { ..AdminCommand::DEFINITIONS[3] },
+        Definition { ..AdminCommand::DEFINITIONS[4] },
     ],
     scenarios: SCENARIOS,
     outages: faultline_kit::outages! {

@@ -157,7 +157,7 @@ impl StageBuilder<'_> {
                 _ if is_earlier => "Before the write was confirmed".into(),
                 0 if read.result == *written => "They got the write later".into(),
                 0 => format!("No overlap with write #{}", written.number),
-                both => format!("{both} of them confirmed #{}", written.number),
+                both => format!("Overlap with write #{}: {both}", written.number),
             };
             // If the answers differ, the arrow starts at a replica that gave the result.
             let is_unanimous = read.answers.iter().all(|(_, version)| *version == read.result);

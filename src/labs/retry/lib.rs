@@ -125,7 +125,8 @@ mod view;
 
 use faultline_kit::path::{self, PathNode};
 use faultline_kit::{
-    Assumption, Lab, LabTopic, Promise, Recipients, Run, Running, Scenario, Setup, Study,
+    Assumption, Definition, Lab, LabTopic, Promise, Recipients, Run, Running, Scenario, Setup,
+    Study,
 };
 use faultline_sim::{Roster, Span, World};
 
@@ -158,7 +159,7 @@ pub static LAB: Lab = Lab {
         path::REQUEST_INVALID,
         path::BATCH,
         path::MEND,
-        message::Command::DEFINITIONS[0],
+        Definition { ..message::Command::DEFINITIONS[0] },
     ],
     faults: &[
         path::SLOW,
@@ -167,7 +168,7 @@ pub static LAB: Lab = Lab {
         path::CAPACITY,
         path::DROP,
         path::DELAY,
-        message::Fault::DEFINITIONS[0],
+        Definition { ..message::Fault::DEFINITIONS[0] },
     ],
     targets: &[
         path::CLIENT_RECIPIENTS,

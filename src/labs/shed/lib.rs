@@ -99,7 +99,9 @@ mod throttle;
 mod variants;
 
 use faultline_kit::path::{self, PathNode};
-use faultline_kit::{Lab, LabTopic, Promise, Recipients, Run, Running, Scenario, Setup};
+use faultline_kit::{
+    Definition, Lab, LabTopic, Promise, Recipients, Run, Running, Scenario, Setup,
+};
 use faultline_sim::{Roster, Span, World};
 
 use config::Config;
@@ -132,7 +134,7 @@ pub static LAB: Lab = Lab {
         path::REQUEST_INVALID,
         path::BATCH,
         path::MEND,
-        shedder::Command::DEFINITIONS[0],
+        Definition { ..shedder::Command::DEFINITIONS[0] },
     ],
     faults: &[path::SLOW, path::FAILING, path::PATTERN, path::CAPACITY, path::DROP, path::DELAY],
     targets: &[

@@ -102,7 +102,9 @@ mod variants;
 mod view;
 
 use faultline_kit::path::{self, PathNode};
-use faultline_kit::{Lab, LabTopic, Promise, Recipients, Run, Running, Scenario, Setup};
+use faultline_kit::{
+    Definition, Lab, LabTopic, Promise, Recipients, Run, Running, Scenario, Setup,
+};
 use faultline_sim::{Roster, Span, World};
 
 use config::Config;
@@ -137,9 +139,9 @@ pub static LAB: Lab = Lab {
         path::REQUEST_INVALID,
         path::BATCH,
         path::MEND,
-        message::Command::DEFINITIONS[0],
-        message::Command::DEFINITIONS[1],
-        message::Command::DEFINITIONS[2],
+        Definition { ..message::Command::DEFINITIONS[0] },
+        Definition { ..message::Command::DEFINITIONS[1] },
+        Definition { ..message::Command::DEFINITIONS[2] },
     ],
     faults: &[path::SLOW, path::FAILING, path::PATTERN, path::CAPACITY, path::DROP, path::DELAY],
     targets: &[

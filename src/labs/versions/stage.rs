@@ -261,7 +261,7 @@ impl StageBuilder<'_> {
             }
             false => ("Checker: test", "takes the first that passes"),
         };
-        let note = if self.is_outdated() { "in the last request" } else { note };
+        let note = if self.is_outdated() { "an earlier request" } else { note };
         let (note, note_tone) = self.stopped_note(GUARD).unwrap_or((note.into(), Tone::Quiet));
         Figure::new(Shape::Disc)
             .name(name)

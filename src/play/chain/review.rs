@@ -33,7 +33,9 @@ impl BlameReview {
         self.forget_outdated_trials(presses);
         let mut faults = shown_faults(session.lab(), scene, presses);
         // A step of a learner's program can take too long to repeat it.
-        if faults.len() < 2 || scene.failures.is_empty() || session.run().program().is_some() {
+        let is_learners =
+            session.run().program().is_some() && session.setup().written_program().is_some();
+        if faults.len() < 2 || scene.failures.is_empty() || is_learners {
             return faults;
         }
         let (mut bystanders, mut causes) = (Vec::new(), Vec::new());

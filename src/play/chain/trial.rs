@@ -9,6 +9,9 @@ use crate::{Recorded, Session};
 /// Maximum number of steps in one replay. This bounds the work of a frame that follows a long seek.
 const STEPS_MAX: StepIndex = 30_000;
 
+/// The same limit for nodes that run Python, whose steps are slower.
+const PYTHON_STEPS_MAX: StepIndex = 1_000;
+
 /// The harm in the two replays is compared in sliding windows of this length.
 const WINDOW: Span = Span::from_secs(1);
 
@@ -48,6 +51,7 @@ impl Replay {
 
     /// Plays everything before `end`. Returns the time before which the tallies are complete.
     fn advance(&mut self, inputs: &[Recorded], end: Time) -> Time {
+        let limit = if self.run.program().is_some() { PYTHON_STEPS_MAX } else { STEPS_MAX };
         loop {
             let (input, event) = (inputs.get(self.next_input), self.run.next_at());
             let deadline = self.run.requests().and_then(|log| log.next_change());
@@ -57,7 +61,7 @@ impl Replay {
                 return end;
             };
             let step = self.run.next_step();
-            if step >= self.tallies[0].step + STEPS_MAX {
+            if step >= self.tallies[0].step + limit {
                 return next;
             }
             self.run.wait_until(next);

@@ -57,7 +57,11 @@ impl Situation<'_> {
             candidates.extend(self.tolerated_faults(&present));
             let harmful: Vec<&FaultRecord> =
                 present.iter().copied().filter(|it| it.harms()).collect();
-            let first_fault = || self.node_and_link_faults(&harmful).into_iter().take(1);
+            // A stopped client explains why nothing is served, which the error does not.
+            let first_fault = || {
+                self.stopped_clients()
+                    .or_else(|| self.node_and_link_faults(&harmful).into_iter().next())
+            };
             candidates.extend(
                 self.error().map(|error| [error].into_iter().chain(first_fault()).collect()),
             );
@@ -165,6 +169,12 @@ impl Situation<'_> {
     /// Returns the crash or pause that began the failure, if it has only just ended and no blamed fault has been injected since.
     fn just_ended_origin<'f>(&self, blamed: &'f [&'f FaultRecord]) -> Option<&'f &'f FaultRecord> {
         let failed_at = |it: &FaultRecord| it.reached(FaultStage::Failure).map(|entry| entry.time);
+        // A crash, pause or cut that is still blamed explains the failure by itself.
+        let blocks =
+            |it| matches!(FaultAction::of(it).keyword, "crash" | "pause" | "cut" | "partition");
+        if blamed.iter().any(|it| it.present && blocks(it)) {
+            return None;
+        }
         let first_failure = blamed.iter().filter_map(|it| failed_at(it)).min();
         blamed.iter().find(|it| {
             it.ended.is_some_and(|end| self.scene.time < end + HOLD_MAX)
