@@ -178,7 +178,7 @@ impl History {
         self.cache_step(step);
     }
 
-    /// Returns whether somebody is reading the text of the newest steps.
+    /// Returns whether a view has recently requested the text of the newest step.
     pub fn is_being_read(&self) -> bool {
         self.len() < self.formats_until
     }
