@@ -26,6 +26,8 @@ pub(crate) struct Canvas<'a> {
     pub wires: Vec<(Wire, Option<ClickAction>)>,
     /// The cut links that the picture already shows.
     pub shown_cuts: Vec<(NodeId, NodeId)>,
+    /// The centres of the marks on cut links, which streams must not cover.
+    pub cut_marks: Vec<Point>,
     /// The nodes on either side of a line that the lab has drawn through a partition.
     pub rift: [Vec<NodeId>; 2],
     /// The areas of the texts, which labels must not cover.
@@ -65,7 +67,7 @@ impl Pen {
 
     /// Returns the pen for ordinary outlines.
     pub const fn thin(paint: Paint) -> Pen {
-        Pen::new(paint, 1.4)
+        Pen::new(paint, 1.5)
     }
 
     pub const fn dashed(self, dashed: bool) -> Pen {
@@ -84,6 +86,7 @@ impl<'a> Canvas<'a> {
             part_bounds: Vec::new(),
             wires: Vec::new(),
             shown_cuts: Vec::new(),
+            cut_marks: Vec::new(),
             rift: Default::default(),
             text_areas: Vec::new(),
             paragraphs: Vec::new(),

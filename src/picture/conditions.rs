@@ -1,8 +1,9 @@
 //! Marks the nodes that are paused, slow or cut off.
 
 use faultline_kit::scene::partition_groups;
+use faultline_sim::faults::FaultStage;
 use faultline_sim::stage::{Key, Sign};
-use faultline_sim::{Condition, NodeId, Span, tr};
+use faultline_sim::{Condition, Input, NodeId, Span, tr};
 
 use crate::canvas::{Canvas, PartBounds, Pen};
 use crate::{Anchor, MarkShape, Paint, Rect, xywh};
@@ -111,7 +112,21 @@ impl Canvas<'_> {
                     && !separated.contains(&other)
                     && !self.shown_cuts.contains(&(own, other))
                     && !self.shown_cuts.contains(&(other, own))
+                    && !self.is_cut_latent(link.from, link.to)
             })
         })
+    }
+
+    /// Returns whether a link was cut by itself, and no message has met the cut. A badge would then suggest a false cause
+    /// for a node's silence.
+    fn is_cut_latent(&self, from: NodeId, to: NodeId) -> bool {
+        let actions = [
+            Input::Cut(from, to).to_string(),
+            format!("partition {from} | {to}"),
+            format!("partition {to} | {from}"),
+        ];
+        let faults = self.style.scene.faults.iter();
+        let own = faults.filter(|fault| fault.present && actions.contains(&fault.what));
+        own.map(|fault| fault.has(FaultStage::Activated)).max() == Some(false)
     }
 }

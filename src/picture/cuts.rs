@@ -41,6 +41,7 @@ impl Canvas<'_> {
             return;
         }
         let (middle, Point { x, y }) = point_along(path, 0.5);
+        self.cut_marks.push(middle);
         let unit = self.scaled(if cut.forward { reach } else { -reach });
         let at = |along: f64, across: f64| {
             middle.moved(unit * (x * along - y * across), unit * (y * along + x * across))

@@ -71,10 +71,10 @@ pub fn point_along(path: &[Point], fraction: f64) -> (Point, Point) {
 impl Canvas<'_> {
     /// Draws a machine's card. The card is tinted if the machine's node is down.
     pub fn draw_card(&mut self, area: Rect, tone: Tone) {
-        let round = self.scaled(20.0).min(area.height() * 0.3);
+        let round = self.scaled(22.0).min(area.height() * 0.3);
         let (fill, pen) = match tone {
             _ if self.style.is_node_down(self.current_key) => {
-                (Paint::PaleBad, Pen::new(Paint::Bad, 1.8))
+                (Paint::PaleBad, Pen::new(Paint::Bad, 2.0))
             }
             Tone::Pending | Tone::Gone => {
                 return self.draw_rect(
@@ -84,8 +84,8 @@ impl Canvas<'_> {
                     Pen::thin(Paint::Line).dashed(true),
                 );
             }
-            Tone::Plain | Tone::Quiet => (Paint::Surface, Pen::new(Paint::Wire, 1.2)),
-            tone => (Paint::Surface, Pen::new(palette(tone).line, 1.8)),
+            Tone::Plain | Tone::Quiet => (Paint::Surface, Pen::new(Paint::Wire, 1.3)),
+            tone => (Paint::Surface, Pen::new(palette(tone).line, 2.0)),
         };
         self.draw_shadow(area, round);
         self.draw_rect(area, round, fill, pen);
@@ -121,21 +121,26 @@ impl Canvas<'_> {
     }
 
     pub fn draw_cracked_disc(&mut self, at: Point, radius: f64) {
-        let (radius, apart) = (radius * 0.95, radius * 0.06);
+        let (radius, apart) = (radius * 0.92, radius * 0.1);
         let top = -PI / 2.0 + 0.26;
         let crack =
             [at.moved(0.18 * radius, 0.16 * radius), at.moved(-0.17 * radius, -0.19 * radius)];
         for (side, turn) in [(1.0, PI), (-1.0, -PI)] {
             let half = arc_points(at, (radius, radius), top, top + turn).into_iter().chain(crack);
             let half: Vec<Point> =
-                half.map(|point| point.moved(side * apart, side * apart * 0.25)).collect();
-            self.draw_polygon(&half, Paint::PaleBad, Pen::new(Paint::Bad, 1.7), 1.0);
+                half.map(|point| point.moved(side * apart, side * apart * 0.1)).collect();
+            self.draw_polygon(
+                &half,
+                Paint::PaleBad,
+                Pen::new(Paint::Bad, (radius * 0.07).clamp(1.5, 2.0)),
+                1.0,
+            );
         }
     }
 
     /// Returns half the height of a drum's lid.
     pub fn drum_lid_half_height(&self, area: Rect) -> f64 {
-        (area.width() * 0.13).min(self.scaled(24.0)).min(area.height() * 0.16)
+        (area.width() * 0.13).min(self.scaled(22.0)).min(area.height() * 0.16)
     }
 
     /// Draws a data store as a cylinder, which is cracked if the node is down.
@@ -148,6 +153,10 @@ impl Canvas<'_> {
             (area.at(0.5, 0.0).moved(0.0, radii.1), area.at(0.5, 1.0).moved(0.0, -radii.1));
         let pen = Pen::thin(colours.line).dashed(tone == Tone::Pending);
         let body = [arc_points(top, radii, PI, TAU), arc_points(bottom, radii, 0.0, PI)].concat();
+        if !pen.dashed && area.width() >= 100.0 {
+            let edge = [&body[..], &body[..1]].concat();
+            self.with_key(SHADOW, |canvas| canvas.draw_polyline(&edge, Pen::NONE));
+        }
         self.draw_polygon(
             &body,
             if tone == Tone::Bad { Paint::PaleBad } else { Paint::Surface },
@@ -257,14 +266,18 @@ impl Canvas<'_> {
             return Vec::new();
         }
         let (length, pitch) = (path_length(path), size * 1.35);
-        let density = (f64::from(per_second.ilog2() + 2) / 9.0).min(1.0);
+        let slots_per_item = match per_second {
+            ..=2 => 4,
+            3..=13 => 2,
+            _ => 1,
+        };
         let travelled = self.style.scene.time.0 as f64 / 1e6 * self.scaled(STREAM_SPEED) / pitch;
         let (first, count) = (travelled as u64, ((length - size) / pitch).max(0.0) as u64 + 1);
         let belt = self.path_id(path);
         let item = |index: u64| {
             let slot = (first + 1_024 - index) % 1_024;
             let distance = size / 2.0 + (index as f64 + travelled.fract()) * pitch;
-            let is_filled = (slot as f64 * 0.618_034).fract() < density;
+            let is_filled = slot.is_multiple_of(slots_per_item);
             (is_filled && distance <= length - size / 2.0).then(|| {
                 let (at, direction) = point_along(path, distance / length);
                 (Key("stream", belt << 10 | slot), at, direction)

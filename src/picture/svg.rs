@@ -16,7 +16,7 @@ pub const HATCH: &str = "<pattern id=\"stage-hatch\" width=\"6\" height=\"6\" \
     <marker id=\"stage-arrow\" viewBox=\"0 0 10 10\" refX=\"8\" refY=\"5\" markerWidth=\"5\" markerHeight=\"5\" \
     orient=\"auto-start-reverse\"><path d=\"M0 0L10 5L0 10Z\" fill=\"context-stroke\"/></marker>";
 
-/// The key of the boxes that are rendered as soft shadows.
+/// The key of the shapes that are rendered as soft shadows.
 pub(crate) const SHADOW: Key = Key("shadow", 0);
 
 /// Returns a standalone SVG document of the picture, with the headline above it and the suggested actions below.
@@ -91,6 +91,7 @@ pub fn mark(svg: &mut String, Mark { key, at, ink }: &Mark) {
     let (x, y) = (at.x, at.y);
     match ink {
         MarkShape::Box(it) if key.0 == SHADOW => write_shadow(svg, x, y, it),
+        MarkShape::Outline(it) if key.0 == SHADOW => write_outline_shadow(svg, (x, y), it),
         MarkShape::Box(it) => write_rect(svg, x, y, it),
         MarkShape::Boxes(it, at) => {
             at.iter().for_each(|point| write_rect(svg, x + point.x, y + point.y, it))
@@ -129,7 +130,7 @@ pub fn mark(svg: &mut String, Mark { key, at, ink }: &Mark) {
                 Anchor::Middle => "middle",
                 Anchor::End => "end",
             };
-            let weight = if *bold { " font-weight=\"600\"" } else { "" };
+            let weight = weight_attribute(*bold, *paint);
             append(
                 svg,
                 format_args!(
@@ -178,21 +179,41 @@ fn finish_text(svg: &mut String, x: f64, line: FittedLine<'_>) {
     svg.push_str("</text>");
 }
 
-/// Imitates a blur with translucent outlines. A filter would be computed again whenever something moves over it.
+/// Of the texts that are not bold, only grey remarks and text on amber have the normal weight.
+fn weight_attribute(is_bold: bool, paint: Paint) -> &'static str {
+    match paint {
+        _ if is_bold => " font-weight=\"600\"",
+        Paint::Soft | Paint::OnBright => "",
+        _ => " font-weight=\"500\"",
+    }
+}
+
+/// Imitates a blur with translucent rings that begin beneath the shape. A filter would be computed again whenever
+/// something moves over it.
 fn write_shadow(svg: &mut String, x: f64, y: f64, Box { width, height, round, .. }: &Box) {
-    let offset = (width.min(*height) / 14.0).min(6.0);
-    for spread in [2.0, 3.0, 4.4, 6.0] {
+    let offset = (width.min(*height) / 10.0).min(6.0);
+    for ring in [0.7, 1.2, 1.7, 2.4, 3.5].map(|it| it * offset) {
+        let outset = ring / 2.0 - offset;
         append(
             svg,
             format_args!(
-                "<rect x=\"{:.0}\" y=\"{:.0}\" width=\"{:.0}\" height=\"{height:.0}\" rx=\"{round:.0}\" fill=\"none\" \
-                 stroke=\"var(--on-doubt,#171a21)\" stroke-opacity=\".012\" stroke-width=\"{:.0}\"/>",
-                x + offset / 2.0,
-                y + offset,
-                width - offset,
-                spread * offset
+                "<rect x=\"{:.1}\" y=\"{:.1}\" width=\"{:.1}\" height=\"{:.1}\" rx=\"{:.0}\" fill=\"none\" \
+                 stroke=\"var(--on-doubt,#171a21)\" stroke-opacity=\".008\" stroke-width=\"{ring:.1}\"/>",
+                x - outset,
+                y + offset - outset,
+                width + 2.0 * outset,
+                height + 2.0 * outset,
+                (round + outset).max(0.0)
             ),
         );
+    }
+}
+
+fn write_outline_shadow(svg: &mut String, (x, y): (f64, f64), outline: &Outline) {
+    let mut ring = Outline { edge: Paint::OnBright, opacity: 0.01, ..outline.clone() };
+    for thick in [9.0, 16.0, 26.0] {
+        ring.thick = thick;
+        write_outline(svg, (x, y + 5.0), &ring);
     }
 }
 
@@ -311,10 +332,12 @@ fn write_outline(svg: &mut String, (x, y): (f64, f64), it: &Outline) {
         );
     }
     if it.dashed {
-        append(svg, format_args!(" stroke-dasharray=\"3 {:.0}\"", 4.0 + 1.6 * it.thick));
+        append(svg, format_args!(" stroke-dasharray=\"2 {:.0}\"", 1.5 + 2.7 * it.thick));
     }
     if it.opacity < 1.0 {
-        append(svg, format_args!(" opacity=\"{:.2}\"", it.opacity));
+        // Unlike `opacity`, this needs no layer of its own.
+        let prefix = if it.fill == Paint::None { "stroke-" } else { "" };
+        append(svg, format_args!(" {prefix}opacity=\"{:.2}\"", it.opacity));
     }
     svg.push_str("/>");
 }

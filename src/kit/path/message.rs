@@ -3,7 +3,7 @@
 use std::fmt;
 use std::str::FromStr;
 
-use faultline_sim::{Message, Ppm, Span, msg};
+use faultline_sim::{Message, Ppm, Span, msg, tr};
 
 /// Re-exported here for compatibility with version 0.1.
 #[doc(hidden)]
@@ -111,15 +111,15 @@ impl Outcome {
     /// Returns a verb phrase for the outcome, as in "request 5 *was rejected*".
     pub fn ended(self) -> &'static str {
         match self {
-            Outcome::Ok => "succeeded",
-            Outcome::Degraded => "got a degraded answer",
-            Outcome::Failed => "failed",
-            Outcome::Refused => "was rejected",
-            Outcome::Expired => "expired",
-            Outcome::Invalid => "was invalid",
-            Outcome::Conflict => "hit a conflict",
-            Outcome::TimedOut => "timed out",
-            Outcome::Cancelled => "was cancelled",
+            Outcome::Ok => tr!("follows the name of a request" => "succeeded"),
+            Outcome::Degraded => tr!("follows the name of a request" => "got a degraded answer"),
+            Outcome::Failed => tr!("follows the name of a request" => "failed"),
+            Outcome::Refused => tr!("follows the name of a request" => "was rejected"),
+            Outcome::Expired => tr!("follows the name of a request" => "expired"),
+            Outcome::Invalid => tr!("follows the name of a request" => "was invalid"),
+            Outcome::Conflict => tr!("follows the name of a request" => "hit a conflict"),
+            Outcome::TimedOut => tr!("follows the name of a request" => "timed out"),
+            Outcome::Cancelled => tr!("follows the name of a request" => "was cancelled"),
         }
     }
 

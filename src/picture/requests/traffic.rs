@@ -92,6 +92,7 @@ impl Traffic {
         let returning = replies
             .into_iter()
             .filter(|(_, (_, continues))| *continues && world.reaches(callee, caller))
+            .filter(|(look, _)| !self.has_given_way(callee, caller, *look, world.now()))
             .map(|(look, (count, _))| (look, count))
             .max_by_key(|(look, count)| (*look != Look::Served, *count));
         Passage {
@@ -107,6 +108,13 @@ impl Traffic {
                 || world.condition(callee) == Some(Condition::Down),
             returning,
         }
+    }
+
+    /// Returns whether a kind of reply has stopped, and good answers have taken its place.
+    fn has_given_way(&self, from: NodeId, to: NodeId, look: Look, now: Time) -> bool {
+        let last =
+            |look| self.0.iter().find(|it| it.0 == Event::Reply(from, to, look))?.1.back().copied();
+        last(look) < last(Look::Served) && last(look).is_some_and(|it| now.since(it) >= SILENCE_MIN)
     }
 
     fn record(&mut self, event: Event, now: Time) {

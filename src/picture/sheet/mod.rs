@@ -36,6 +36,7 @@ pub struct Sheet<'a> {
 
 struct Link {
     ends: (NodeId, NodeId),
+    /// The path of the messages, which is empty if they are hidden.
     path: Vec<Point>,
     is_two_way: bool,
     has_stream: bool,
@@ -83,7 +84,7 @@ impl<'a> Sheet<'a> {
             sheet.fit_translation();
         }
         let first_message = sheet.canvas.marks.len();
-        for link in &sheet.links {
+        for link in sheet.links.iter().filter(|link| !link.path.is_empty()) {
             sheet.canvas.draw_messages(&link.path, link.ends, link.has_stream, link.is_two_way);
         }
         // Dots pass beneath the labels of other messages.

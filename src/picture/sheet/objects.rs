@@ -14,7 +14,7 @@ impl Sheet<'_> {
     /// Draws a tinted area behind things that belong together.
     pub fn panel(&mut self, area: Rect, tone: Tone) {
         let brush = if tone == Tone::Pending { Brush::RESERVED } else { fill(palette(tone).tint) };
-        self.rect(area, self.pick(20.0, 14.0, 14.0), brush);
+        self.rect(area, self.pick(22.0, 14.0, 14.0), brush);
     }
 
     /// Draws a data store as a cylinder.
@@ -42,7 +42,8 @@ impl Sheet<'_> {
     pub fn person(&mut self, centre: Point, side: f64, paint: Paint, sign: Option<Sign>) {
         self.glyph(centre, side, Glyph::Emblem(Emblem::Person), paint);
         if let Some(sign) = sign {
-            let (at, size) = (centre.moved(side * 0.28, side * 0.34), (side * 0.42).max(12.0));
+            let (at, size) =
+                (centre.moved(side * 0.28, side * 0.34), (side * 0.42).clamp(12.0, 28.0));
             self.circle(at, size * 0.57, fill(Paint::Surface));
             self.sign(at, size, sign);
         }
@@ -105,11 +106,16 @@ impl Sheet<'_> {
 
     /// Draws a stopwatch, for a timeout. It widens if its text needs the room.
     pub fn stopwatch(&mut self, centre: Point, radius: f64, text: &str) {
-        let style = bold(radius * 0.7, Paint::Seen);
+        let (style, ring) = (bold((radius * 0.7).min(21.0), Paint::Seen), (radius * 0.11).max(2.2));
         let width = (self.text_width(text, style) + 10.0).max(2.0 * radius);
         let face = Rect::from_centre_size(centre, width, 2.0 * radius);
-        self.icon("M0 0V-6M-5-6H5", face.at(0.5, 0.0), radius / 22.0, stroke(Paint::Seen, 2.6));
-        self.rect(face, radius, fill(Paint::Surface).edge(Paint::Seen, 2.2));
+        self.icon(
+            "M0 0V-6M-5-6H5",
+            face.at(0.5, 0.0),
+            radius / 22.0,
+            stroke(Paint::Seen, ring * 1.15),
+        );
+        self.rect(face, radius, fill(Paint::Surface).edge(Paint::Seen, ring));
         self.text_in(face, text, style);
     }
 

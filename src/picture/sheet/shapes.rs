@@ -25,7 +25,7 @@ pub const fn stroke(paint: Paint, width: f64) -> Brush {
 
 impl Brush {
     /// The dashed outline of something unused, or of something that may still happen.
-    pub const RESERVED: Brush = stroke(Paint::Line, 1.4).dashed();
+    pub const RESERVED: Brush = stroke(Paint::Line, 1.5).dashed();
 
     /// Adds an edge.
     pub const fn edge(self, paint: Paint, width: f64) -> Brush {

@@ -32,6 +32,22 @@ impl Sheet<'_> {
         );
     }
 
+    /// Like [`lane`](Sheet::lane), but a stream with this rate stands for the messages. They appear only while the rate is
+    /// zero, a node is selected, or the learner delivers them by hand.
+    pub fn stream_lane(
+        &mut self,
+        ends: (NodeId, NodeId),
+        path: &[Point],
+        brush: Brush,
+        per_second: u64,
+    ) {
+        self.lane(ends, path, brush);
+        let is_inspected = self.selected_node().is_some() || self.scene().is_network_manual();
+        if let Some(link) = self.links.last_mut().filter(|_| per_second > 0 && !is_inspected) {
+            link.path.clear();
+        }
+    }
+
     /// Marks the middle of a path if the link is cut, for a lab that draws the line and its messages itself.
     pub fn cut_mark(&mut self, ends: (NodeId, NodeId), path: &[Point]) {
         let cut = self.canvas.record_shown_cut(Some(ends), true);
@@ -65,7 +81,9 @@ impl Sheet<'_> {
         draw: &dyn Fn(&mut Self, Point),
     ) {
         for (key, at, _) in self.canvas.stream_items(path, per_second, length) {
-            self.keyed(key, |sheet| draw(sheet, at));
+            if self.canvas.cut_marks.iter().all(|cut| cut.distance(at) > length * 1.2) {
+                self.keyed(key, |sheet| draw(sheet, at));
+            }
         }
     }
 
