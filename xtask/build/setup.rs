@@ -65,19 +65,22 @@ pub fn ensure_chromium() -> Result<()> {
     Ok(())
 }
 
-/// Ensures that the font DejaVu Sans is installed. Skips the check if `fc-list` is missing.
+/// Ensures that DejaVu Sans and a font with Chinese glyphs are installed. Skips the check if `fc-list` is missing.
 pub fn ensure_fonts() -> Result<()> {
-    let missing = || {
-        let known = capture_stdout(Command::new("fc-list").args([":", "family"]));
-        known.is_some_and(|known| !known.lines().any(|it| it == "DejaVu Sans"))
-    };
-    if missing() {
-        apt_install(&["fonts-dejavu-core"])?;
-    }
-    if missing() {
-        bail!(
-            "the tests need the font DejaVu Sans.\n  Debian, Ubuntu:   sudo apt-get install -y fonts-dejavu-core"
-        );
+    for (pattern, font, package) in [
+        ("DejaVu Sans", "the font DejaVu Sans", "fonts-dejavu-core"),
+        (":lang=zh-cn", "a font with Chinese glyphs", "fonts-wqy-microhei"),
+    ] {
+        let missing = || {
+            let found = capture_stdout(Command::new("fc-list").args([pattern, "family"]));
+            found.is_some_and(|families| families.is_empty())
+        };
+        if missing() {
+            apt_install(&[package])?;
+        }
+        if missing() {
+            bail!("the tests need {font}.\n  Debian, Ubuntu:   sudo apt-get install -y {package}");
+        }
     }
     Ok(())
 }
