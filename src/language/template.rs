@@ -2,7 +2,7 @@
 
 use std::fmt::{Display, Write as _};
 
-use super::{current, number, polish, translate, translate_plural};
+use super::{current, is_ideographic, number, polish, translate, translate_plural};
 
 /// Some literal text, and the placeholder that follows it.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -73,8 +73,11 @@ fn fill_by_position(template: &str, english: [&str; 2], arguments: &[&dyn Displa
         let index = english.into_iter().flat_map(placeholders).position(|known| known == name)?;
         Some(arguments.get(index)?.to_string())
     });
-    // A translator may move a name such as "the database" to the start of a sentence. An id such as `n1` stays as it is.
+    // A translator may move a name such as "the database" to the start of a sentence. An id such as `n1` stays as it is,
+    // and so does the name of a design's part. Ideographic sentences have no capitals.
     let is_moved = template.starts_with('{')
+        && !template.starts_with("{part}")
+        && !template.contains(is_ideographic)
         && !english.contains(&template)
         && english[0].starts_with(char::is_uppercase);
     let mut characters = filled.chars();

@@ -9,10 +9,19 @@ fn has_decimal_comma() -> bool {
     current().is_some_and(|catalogue| catalogue.has_decimal_comma)
 }
 
-/// Writes a quantity such as `2.5 s` or `+99.9%` with the language's decimal mark. Other text, including a script's
-/// `2.5s`, stays as it is.
+/// Writes a quantity such as `2.5 s` or `+99.9%` with the language's decimal mark and spacing. Other text, including
+/// a script's `2.5s`, stays as it is.
 pub fn number(quantity: impl ToString) -> String {
-    with_decimal_mark(quantity.to_string())
+    with_percent_spacing(with_decimal_mark(quantity.to_string()))
+}
+
+/// Chinese, Japanese and Korean write `58%`.
+fn with_percent_spacing(text: String) -> String {
+    let language = current().and_then(|catalogue| catalogue.language.split('-').next());
+    match (language, text.strip_suffix(" %")) {
+        (Some("zh" | "ja" | "ko"), Some(amount)) => [amount, "%"].concat(),
+        _ => text,
+    }
 }
 
 fn with_decimal_mark(text: String) -> String {

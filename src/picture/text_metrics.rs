@@ -75,7 +75,27 @@ pub fn wrap_lines(text: &str, size: f64, bold: bool, max_width: f64) -> Vec<Stri
             }
         }
     }
+    if let [.., previous, last] = &mut lines[..]
+        && let Some(length) = length_to_move_down(previous, last)
+    {
+        let end = previous.len() - length;
+        let longer = [&previous[end..], last.as_str()].concat();
+        if text.ends_with(&longer) && width(&longer, size, bold) <= max_width {
+            previous.truncate(previous[..end].trim_end().len());
+            *last = longer;
+        }
+    }
     lines
+}
+
+/// A last line must not be a single ideograph. Returns the number of bytes that it takes from the line before it.
+fn length_to_move_down(previous: &str, last: &str) -> Option<usize> {
+    let letters = |line: &str| line.matches(char::is_alphanumeric).count();
+    if !last.starts_with(is_ideographic) || letters(last) > 1 {
+        return None;
+    }
+    let word = unbreakable_words(previous).last()?;
+    (letters(previous) > letters(word) + 1).then_some(word.len())
 }
 
 /// The widths of the ASCII characters from space to `~`, in thousandths of the font size.
@@ -174,6 +194,13 @@ mod tests {
             "等|待|2 s，|节|点|（n1）|停|止。"
         );
         assert_eq!(wrap_lines(text, 13.0, false, 500.0), [text]);
+    }
+
+    #[test]
+    fn no_ideograph_is_alone_on_the_last_line() {
+        assert_eq!(wrap_lines("座位已被选定。", 10.0, false, 50.0), ["座位已被", "选定。"]);
+        assert_eq!(wrap_lines("座位已被选定", 10.0, false, 40.0), ["座位已被", "选定"]);
+        assert_eq!(wrap_lines("已选定", 10.0, false, 20.0), ["已选", "定"]);
     }
 
     #[test]

@@ -313,7 +313,7 @@ const REQUEST_TERMS: &[Term] = &[
     common_term(
         "idempotent",
         "A request is idempotent if repeating it has the same effect as executing it once.",
-        &["retry", "toggle", "queue"],
+        &["request", "retry", "toggle", "queue"],
     ),
 ];
 

@@ -7,7 +7,7 @@ use faultline_sim::view::Envelope;
 use faultline_sim::{Input, MessageLabel, Metric, MsgId, NodeId, Span, Topic, msg, tr, trn};
 
 use crate::narrate::capitalized;
-use crate::words::{format_percent, kind_name, timer_name};
+use crate::words::{field_name, format_percent, kind_name, timer_name};
 
 /// Returns the label of an action given in script syntax: "Kill n4" for `crash n4`. Nodes have their
 /// [display names](Lab::node_name).
@@ -42,6 +42,7 @@ fn described_message(lab: &Lab, description: &str) -> String {
         ["anything", from, to] => tr!("anything from {from} to {to}"),
         [kind, from, to] => tr!("{kind} from {from} to {to}", kind = kind_name(kind)),
         [kind, from, to, content] => {
+            let content = content.split(' ').map(field_name).collect::<Vec<_>>().join(" ");
             tr!("{kind} ({content}) from {from} to {to}", kind = kind_name(kind))
         }
         _ => description.clone(),

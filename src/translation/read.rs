@@ -80,6 +80,9 @@ impl Translation {
 /// Returns the first problem that makes the whole file unusable.
 pub fn read(bytes: &[u8]) -> Result<Translation, Problem> {
     let text = decode(bytes)?;
+    if text.trim().is_empty() {
+        return Err(problem(1, "The file is empty. Save it again."));
+    }
     let file = parse(&text)?;
     let mut translation = read_header(&file, &text)?;
     let form_count =

@@ -103,6 +103,7 @@ fn a_broken_file_is_refused_with_its_line() {
     }
     assert_eq!(read(&[POLISH.as_bytes(), b"# \xf3"].concat()).unwrap_err().line, 16);
     assert!(read((POLISH.to_string() + &" ".repeat(FILE_SIZE_MAX)).as_bytes()).is_err());
+    assert_ne!(read(b"\n").unwrap_err(), read(b"# no header").unwrap_err());
     assert_eq!(plural::table(&format!("nplurals=1; plural={}", "(".repeat(100_000))), None);
 }
 

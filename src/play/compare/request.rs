@@ -366,7 +366,7 @@ fn distinguishing_name(setup: &Setup, all: &[Setup]) -> String {
             let text = format!(
                 "{} {} {}",
                 translate(param.label),
-                keyword_label(&param.text(value)),
+                value_label(&param.text(value)),
                 translate(param.unit)
             );
             words.push(text.trim_end().to_string());
@@ -376,6 +376,15 @@ fn distinguishing_name(setup: &Setup, all: &[Setup]) -> String {
         words.push(tr!("seed {seed}", seed = setup.seed));
     }
     words.join(", ")
+}
+
+/// Returns the label of a setting's value. Two values are words that mean something else on other pages.
+fn value_label(value: &str) -> String {
+    match value {
+        "middle" => tr!("the median" => "middle").into(),
+        "closed" => tr!("arrivals in a closed loop" => "closed").into(),
+        _ => keyword_label(value),
+    }
 }
 
 /// Returns the changes that turn `base` into `setup`, in script syntax.

@@ -81,10 +81,7 @@ pub fn describe_node(lab: &Lab, scene: &Scene, node: &SceneNode) -> String {
         true => lab.node_name(node.id),
         false => capital(&spoken_name(node.id)),
     };
-    let mut add = |part: &str| {
-        name.push_str(", ");
-        name.push_str(part);
-    };
+    let mut add = |part: &str| name = tr!("{first}, {second}", first = name, second = part);
     // A crashed node has no role.
     if node.condition != Condition::Down {
         add(translate(node.view.role));

@@ -59,3 +59,20 @@ fn ideographs_are_joined_without_spaces() {
         "数据库已崩溃。n1 在等待。"
     );
 }
+
+#[test]
+fn a_part_keeps_its_name_at_the_start_of_a_sentence() {
+    use_entries(&[("At {part}", "", &["{part} falla"]), ("At {node}", "", &["{node} 出了什么事"])]);
+    let (part, node) = ("web", "web");
+    assert_eq!([tr!("At {part}"), tr!("At {node}")], ["web falla", "web 出了什么事"]);
+}
+
+#[test]
+fn chinese_has_no_space_before_a_percent_sign() {
+    for (language, expected) in [("zh-CN", "58%"), ("es", "58 %")] {
+        let mut catalogue = Catalogue::default();
+        catalogue.language = language.into();
+        set(Some(catalogue.leak()));
+        assert_eq!(number("58 %"), expected);
+    }
+}

@@ -101,6 +101,14 @@ fn latency(percentile: Option<Span>, metrics: SecondMetrics) -> Option<u64> {
     percentile.map(Span::us).filter(|it| *it > 0 || metrics.errors == 0 || has_instant_answers)
 }
 
+/// Returns "at 15:53" or "at 5 s", which some languages say with different words.
+fn at_time(time: &str) -> String {
+    match time.contains(':') {
+        true => faultline_sim::language::format(tr!("time of day" => "at {time}"), &[&time]),
+        false => tr!("at {time}"),
+    }
+}
+
 /// The charts of one part.
 pub struct Charts<'a> {
     /// The recording, which must have at least one second.
@@ -169,11 +177,12 @@ impl Charts<'_> {
         let (onpointermove, onpointerdown) = (self.on_pointer(), self.on_pointer());
         let onpointerleave = self.on_move.reform(|_| CursorMove::Hover(None));
         let has_names = lines.len() > 1;
-        let (title, time) = (translate(measure.title), format_time(cursor + 1));
+        // Translators: {when} is "at 15:53" or "at 5 s".
+        let (title, when) = (translate(measure.title), at_time(&format_time(cursor + 1)));
         Some(html! {
             <div class={classes!("part-chart", has_names.then_some("has-names"))} key={title}>
-                <p aria-hidden="true"><b>{ title }</b><span><b class="number">{ &reading }</b>{ " " }{ if has_names && node == part.id { tr!("overall at {time}") } else { tr!("at {time}") } }</span></p>
-                <div role="slider" tabindex="0" aria-label={tr!("{title} of {node}")} aria-valuetext={tr!("{reading} at {time}")}
+                <p aria-hidden="true"><b>{ title }</b><span><b class="number">{ &reading }</b>{ " " }{ if has_names && node == part.id { tr!("overall {when}") } else { when.clone() } }</span></p>
+                <div role="slider" tabindex="0" aria-label={tr!("{title} of {node}")} aria-valuetext={format!("{reading} {when}")}
                     aria-valuemin={(seconds.start + 1).to_string()} aria-valuemax={seconds.end.to_string()} aria-valuenow={(cursor + 1).to_string()}
                     ~style={format!("--across:{across:.4};--up:{up:.4}")} {onpointermove} {onpointerdown} {onpointerleave} onkeydown={self.on_key()}>
                     <small>{ measure.unit.format(top) }</small>

@@ -114,7 +114,7 @@ fn node_actions(props: &DockProps, id: NodeId) -> Html {
                     { input_button(props, Icon::Pause, (tr!("action on a node" => "Pause"), &tr!("Pause {name}")), Input::Pause(id)) }
                 </> },
             } }
-            if !isolated { { inputs_button(props, Icon::Cut, (tr!("Cut off"), &tr!("Cut off {name}")), cut) } }
+            if !isolated { { inputs_button(props, Icon::Cut, (tr!("button that isolates a node" => "Cut off"), &tr!("Cut off {name}")), cut) } }
             if isolated || props.scene.links.iter().any(|link| link.cut) { { input_button(props, Icon::Check, (tr!("Heal the network"), ""), Input::HealAll) } }
             { ask }
             if props.allowed.has_more_for(lab, id) { { more_button(props) } }
