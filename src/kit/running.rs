@@ -1,6 +1,9 @@
 //! Combines a protocol's world and its spec into a [`Run`].
 
+use std::borrow::Cow;
+
 use faultline_sim::faults::{FaultRecord, Findings};
+use faultline_sim::language;
 use faultline_sim::tracing::SpanEvent;
 use faultline_sim::{
     Audience, Broken, Claim, Fact, Input, InputError, NodeId, Protocol, RequestLog, Scene, Service,
@@ -59,7 +62,8 @@ impl<P: Protocol, S: Spec<P>> Running<P, S> {
         if let Some(broken) = broken.as_ref().filter(|broken| spec.is_damage(broken.invariant)) {
             requests.add_damage(&broken.why);
         }
-        let (error, violated) = (spec.error(world), broken.as_ref().map(Broken::to_string));
+        let (error, violated) =
+            (Self::find_error(spec, world), broken.as_ref().map(Broken::to_string));
         let is_repairing = spec.is_repairing(world);
         world.assess_step(Findings { error, violated, requests, is_repairing, settle });
         self.update_next_deadline(now);
@@ -68,6 +72,17 @@ impl<P: Protocol, S: Spec<P>> Running<P, S> {
         let violation = Violation { invariant, why, step: last.index, time: last.time };
         self.violations.push(violation.clone());
         Some(violation)
+    }
+
+    /// Returns the error for the next assessment, and identifies it if it is translated.
+    fn find_error(spec: &S, world: &mut World<P>) -> Option<Cow<'static, str>> {
+        let error = spec.error(world)?;
+        if language::current().is_some()
+            && let Some(english) = language::in_english(|| spec.error(world))
+        {
+            world.identify_error(&english);
+        }
+        Some(error)
     }
 
     fn update_next_deadline(&mut self, now: Time) {
@@ -83,7 +98,7 @@ impl<P: Protocol, S: Spec<P>> Running<P, S> {
     fn apply_deadlines_until(&mut self, time: Option<Time>) {
         while let Some(due) = self.next_deadline.filter(|due| Some(*due) <= time) {
             let Running { spec, world, requests, .. } = self;
-            let (error, settle) = (spec.error(world), spec.settle(world));
+            let (error, settle) = (Self::find_error(spec, world), spec.settle(world));
             requests.advance(due, world.ledger().is_starting(due, settle));
             if spec.next_client_deadline(world) == Some(due) {
                 spec.record_deadline(due, requests);
