@@ -255,6 +255,24 @@ impl History {
         run
     }
 
+    /// Replays the run to renew its snapshots and cached steps, which hold translated text.
+    pub fn retranslate(&mut self) {
+        let Ok(mut run) = self.setup.start() else { return };
+        for Keyframe { position, .. } in std::mem::take(&mut self.keyframes) {
+            while run.next_step() < position {
+                self.replay_without_recording(run.as_mut());
+            }
+            self.keyframes.push(Keyframe::capture(run.as_ref()));
+        }
+        if let Some(time) = self.tip.take().map(|tip| tip.now()) {
+            let mut tip = self.run_at(self.len(), time);
+            tip.wait_until(time);
+            self.save_tip(tip);
+        }
+        self.cached_blocks.clear();
+        self.recent.clear();
+    }
+
     /// Returns the history up to `position` and `time`, as the start of a new run.
     pub fn fork(&self, position: StepIndex, time: Time) -> History {
         let mut fork = self.clone();

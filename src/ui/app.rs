@@ -76,8 +76,10 @@ pub struct App {
     import_error: Option<String>,
     /// Whether the warning about unsaved work is shown. It is `None` until a save fails on this page.
     shows_save_warning: Option<bool>,
-    /// Counts the changes of language. Runs hold translated text, so each change mounts the page again.
-    language_changes: u32,
+    /// The page's key. A change of language mounts a page again, unless it holds the user's work.
+    page_key: u32,
+    /// Whether a link has been followed whose language is still loading.
+    is_link_pending: bool,
     /// The report on the translation files that are being previewed.
     preview_report: Html,
     settings: Settings,
@@ -124,7 +126,8 @@ impl Component for App {
             scroll_memory: ScrollMemory::new(),
             is_page_shown: false,
             import_error: language::take_error(),
-            language_changes: 0,
+            page_key: 0,
+            is_link_pending: false,
             preview_report: Html::default(),
             settings,
             set_settings: ctx.link().callback(AppMsg::SetSettings),
@@ -137,13 +140,19 @@ impl Component for App {
         match msg {
             AppMsg::Language(LanguageChange::Report(report)) => self.preview_report = report,
             AppMsg::Language(LanguageChange::Catalogue) => {
-                self.route = Route::parse(&browser::hash());
+                if std::mem::take(&mut self.is_link_pending) || !holds_work(&self.route) {
+                    self.route = Route::parse(&browser::hash());
+                    self.page_key += 1;
+                }
                 language::apply(&self.route);
-                self.language_changes += 1;
+                self.settings.language_changes += 1;
                 self.import_error = language::take_error();
             }
             // The new page is shown once its language has loaded.
-            AppMsg::Navigated if language::follow_link() => return false,
+            AppMsg::Navigated if language::follow_link() => {
+                self.is_link_pending = true;
+                return false;
+            }
             AppMsg::Navigated => {
                 self.route = Route::parse(&browser::hash());
                 language::apply(&self.route);
@@ -164,7 +173,8 @@ impl Component for App {
                     settings.save();
                 }
                 settings.apply();
-                self.settings = settings;
+                self.settings =
+                    Settings { language_changes: self.settings.language_changes, ..settings };
             }
         }
         true
@@ -179,8 +189,8 @@ impl Component for App {
         // A page keeps its state when the URL changes, unless its own key changes too.
         html! {
             <>
-                <Keyed key={self.language_changes} page={render_route(&self.route, &self.settings, &self.set_settings)} />
                 { self.preview_report.clone() }
+                <Keyed key={self.page_key} page={render_route(&self.route, &self.settings, &self.set_settings)} />
                 { import_error.or(save_warning).unwrap_or_default() }
             </>
         }
@@ -192,6 +202,19 @@ impl Component for App {
             self.scroll_memory.on_page_shown();
         }
     }
+}
+
+/// Returns whether a page must outlast a change of language. It then follows [`Settings::language_changes`].
+fn holds_work(route: &Route) -> bool {
+    route.is_english_only()
+        || matches!(
+            route,
+            Route::Lab { .. }
+                | Route::Compare { .. }
+                | Route::Learn(_)
+                | Route::CustomLesson(_)
+                | Route::PageMe
+        )
 }
 
 #[derive(Properties)]

@@ -18,6 +18,8 @@ pub struct Settings {
     pub shows_protocol_names: bool,
     /// Verbosity of screen reader announcements.
     pub announcement_level: Level,
+    /// Counts the changes of language, so that a page can translate its state again. It is not saved.
+    pub language_changes: u32,
 }
 
 /// A set of colours and text sizes.
@@ -77,6 +79,7 @@ impl Settings {
             character_keys_enabled: true,
             shows_protocol_names: false,
             announcement_level: Level::KeyEvents,
+            language_changes: 0,
         }
     }
 
@@ -93,6 +96,7 @@ impl Settings {
             announcement_level: browser::storage_get("announce")
                 .and_then(|id| Level::read(&id))
                 .unwrap_or(Level::KeyEvents),
+            language_changes: 0,
         }
     }
 

@@ -18,6 +18,7 @@ mod grade;
 mod gradebook;
 mod intake;
 mod jobs;
+mod language_change;
 mod layers;
 mod ledger;
 mod links;

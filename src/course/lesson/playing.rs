@@ -176,6 +176,30 @@ impl LessonPlayer {
         self.open_card(is_solution)
     }
 
+    /// Puts the current card into the current language, and keeps all progress. Call
+    /// [`follow`](LessonPlayer::follow) afterwards.
+    pub fn retranslate(&mut self) -> Result<(), String> {
+        let card = &self.card;
+        let mut start = open_session(card, None)?;
+        self.texts = card_texts(card, &start);
+        match (&mut self.phase, &card.then) {
+            (
+                Phase::AwaitingAnswer(key)
+                | Phase::PlayingToAnswer(key, _)
+                | Phase::Answered(key, _),
+                Prompt::Ask(question),
+            ) => *key = answer_key(card, question)?,
+            (Phase::Attempting(attempt), Prompt::Try(task))
+                if self.displayed_failed_goal.is_none() =>
+            {
+                *attempt = Attempt::begin(task, &mut start);
+                self.checks = self.checks.take().and_then(|_| AssignmentChecks::new(card));
+            }
+            _ => {}
+        }
+        Ok(())
+    }
+
     /// Reveals the next hint of the task, if there is one.
     pub fn reveal_hint(&mut self) {
         self.hints_revealed =
@@ -380,8 +404,7 @@ impl LessonPlayer {
         self.recorder.begin(shows_solution || program.is_some_and(|text| given.is_solution(text)));
         let card = &self.card;
         let mut session = open_session(card, None)?;
-        let name = |text: &String| expand_placeholders(translate(text), session.run());
-        self.texts = card.texts.iter().map(name).collect();
+        self.texts = card_texts(card, &session);
         let hints =
             self.task().into_iter().flat_map(|task| &task.hints).map(|hint| &hint.spotlight);
         self.spotlights = [&card.spotlight]
@@ -405,4 +428,9 @@ impl LessonPlayer {
             Prompt::Read | Prompt::Ask(_) => None,
         }
     }
+}
+
+/// Returns a card's paragraphs, given the run with which the card starts.
+fn card_texts(card: &Card, start: &Session) -> Vec<String> {
+    card.texts.iter().map(|text| expand_placeholders(translate(text), start.run())).collect()
 }

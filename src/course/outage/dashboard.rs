@@ -214,7 +214,7 @@ impl OnCallShift {
             issued_actions: orders.collect(),
             is_action_in_progress: self.is_action_in_progress() && self.end.is_none(),
             incident_channel: self.incident_channel(),
-            logs: self.logs.clone(),
+            logs: self.translated_logs(),
             end: self.end,
         }
     }

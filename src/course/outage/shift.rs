@@ -139,7 +139,8 @@ pub struct OnCallShift {
     demand_and_admitted_load: (u64, u64),
     /// The samples of each chart's metric, followed by the samples of each log rule's metric.
     pub(super) metric_samples: Vec<MetricSamples>,
-    pub(super) logs: Vec<IncidentMessage>,
+    /// Each line of the logs in English, and the value for its placeholder.
+    logs: Vec<(IncidentMessage, String)>,
     /// For each log rule, the second at which it last wrote a line.
     last_logged_at: Vec<Option<u64>>,
     /// The second and the step at which the alert fired.
@@ -400,12 +401,18 @@ impl OnCallShift {
             let fires = if rule.is_above { value > rule.threshold } else { value < rule.threshold };
             if fires && last.is_none_or(|last| now - last >= LOG_INTERVAL_SECONDS) {
                 *last = Some(now);
-                let IncidentMessage { at, from, text } =
-                    IncidentMessage::new(now, &rule.text).translated();
-                let [from, text] = [from, text].map(|it| it.replace("{}", &value.to_string()));
-                self.logs.push(IncidentMessage { at, from, text });
+                self.logs.push((IncidentMessage::new(now, &rule.text), value.to_string()));
             }
         }
+    }
+
+    pub(super) fn translated_logs(&self) -> Vec<IncidentMessage> {
+        let fill = |(line, value): &(IncidentMessage, String)| {
+            let IncidentMessage { at, from, text } = line.clone().translated();
+            let [from, text] = [from, text].map(|it| it.replace("{}", value));
+            IncidentMessage { at, from, text }
+        };
+        self.logs.iter().map(fill).collect()
     }
 
     fn check_alert_and_end(&mut self) {

@@ -118,6 +118,20 @@ impl Comparison {
         Comparison { kind: Kind::Runs, sides, action_count: 0, precompute_target: None }
     }
 
+    /// Puts all runs into the current language, and takes their new names from `parts`.
+    pub fn retranslate(&mut self, parts: &[SideSetup]) {
+        for (side, part) in self.sides.iter_mut().zip(parts) {
+            (side.name, side.what) = (part.name.clone(), part.what.clone());
+        }
+        self.sides.iter_mut().for_each(|side| side.session.retranslate());
+        let Some((first, others)) = self.sides.split_first_mut() else { return };
+        for other in others {
+            if other.first_difference.take().is_some() {
+                difference::find_difference(first, other);
+            }
+        }
+    }
+
     /// Returns the sides in display order.
     pub fn sides(&self) -> &[Side] {
         &self.sides

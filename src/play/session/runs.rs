@@ -43,6 +43,14 @@ impl Session {
         true
     }
 
+    /// Puts all runs into the current language. Their positions and the undo history stay as they are.
+    pub fn retranslate(&mut self) {
+        self.runs.iter_mut().for_each(|saved| saved.history.retranslate());
+        let (position, clock) = self.current_position();
+        self.run = self.history().run_at(position, clock);
+        self.run.wait_until(clock);
+    }
+
     /// Adds a run that follows `script`, which must be for the same lab, and switches to the start of the new run.
     /// `description` names the script's source. Returns the previous run, which undo switches back to.
     pub fn open_run(&mut self, script: &Script, description: String) -> Result<RunId, ScriptError> {

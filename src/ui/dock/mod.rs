@@ -27,7 +27,7 @@ use crate::widgets::{Icon, Menu};
 pub use selection::{cut_both_directions, drop_request_input, isolation_inputs};
 pub use settings::DockSettings;
 use settings::{InlineSettings, MenuSettings};
-pub use waiting::{DELIVER_OLDEST, WaitingControls};
+pub use waiting::WaitingControls;
 
 /// The label of the button that opens the partition editor, unless a suggested action has the same one.
 const SPLIT: &str = msg!("Split the network");
@@ -152,7 +152,9 @@ impl DockProps {
         let is_main = |act: &SuggestedAction| self.is_story || action_icon(act) == Icon::Bolt;
         let breaking = shown.iter().position(is_main).filter(|_| !self.is_task);
         let split = self.on_click(|| Msg::Edit(Edit::Partition(PartitionEdit::ToggleEditor)));
-        let offers_split = self.suggested_actions.iter().any(|act| act.label == translate(SPLIT));
+        let offers_split = self.suggested_actions.iter().any(|act| {
+            matches!(act.inputs[..], [Input::Partition(_)]) && act.label == translate(SPLIT)
+        });
         let split_label = if offers_split { tr!("Choose groups") } else { translate(SPLIT) };
         let is_cut = self.scene.links.iter().any(|link| link.cut || link.settings.is_some());
         let heal = SuggestedAction::new(tr!("Heal the network"), vec![Input::HealAll]);

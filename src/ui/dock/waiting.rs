@@ -7,13 +7,11 @@ use faultline_play::labels::message_label;
 use faultline_sim::language::translate;
 use faultline_sim::manual::WaitingTimer;
 use faultline_sim::view::Envelope;
-use faultline_sim::{Input, MsgId, Scene, msg, tr, trn};
+use faultline_sim::{Input, MsgId, Scene, tr, trn};
 
 use crate::browser;
 use crate::state::{Edit, Msg, NotifyMsg};
 use crate::widgets::{Icon, Menu};
-
-pub const DELIVER_OLDEST: &str = msg!("Deliver the oldest");
 
 /// Maximum number of listed messages.
 const MESSAGES_MAX: usize = 200;
@@ -59,7 +57,7 @@ impl WaitingControls<'_> {
             <>
                 if may_deliver {
                     <button type="button" class="button deliver-oldest" aria-disabled={(count == 0).to_string()} onclick={deliver_oldest}>
-                        { Icon::Mail.html() }<span>{ translate(DELIVER_OLDEST) }</span>
+                        { Icon::Mail.html() }<span>{ tr!("Deliver the oldest") }</span>
                     </button>
                 }
                 <Menu class="waiting-menu up" name={tr!("Waiting messages and timers")} label={html! { <>{ Icon::Clock.html() }{ tr!("Waiting") }</> }}>

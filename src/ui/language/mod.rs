@@ -149,9 +149,13 @@ async fn switch_to(tag: &'static str) {
     }
 }
 
+fn downloaded(tag: &str) -> Option<Loaded> {
+    DOWNLOADED.with_borrow(|all| all.iter().find(|it| it.0 == tag).map(|it| it.1))
+}
+
 /// Returns a shipped catalogue, or `None` for English or if the download fails.
 async fn download(tag: &'static str) -> Option<Loaded> {
-    let known = DOWNLOADED.with_borrow(|all| all.iter().find(|it| it.0 == tag).map(|it| it.1));
+    let known = downloaded(tag);
     if known.is_some() || tag == ENGLISH {
         return known;
     }

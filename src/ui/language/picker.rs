@@ -54,7 +54,7 @@ fn render_choice((tag, name): (&'static str, &'static str)) -> Html {
         if browser::may_close_work() {
             spawn_local(async move {
                 choose(tag).await;
-                // The button is gone once the page has been mounted again.
+                // The button is gone once the page has been translated.
                 Timeout::new(0, || _ = browser::focus(".bar .menu-anchor.end > button")).forget();
             });
         }

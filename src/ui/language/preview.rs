@@ -1,4 +1,4 @@
-//! Previews PO files over the shipped translation. The report stays English, so that no file can make it unreadable.
+//! Previews PO files over the shipped translation. The report does not use them, so that it stays readable.
 
 use std::cell::RefCell;
 
@@ -6,9 +6,12 @@ use wasm_bindgen_futures::spawn_local;
 use web_sys::{File, FileList};
 use yew::prelude::*;
 
+use faultline_sim::{language, tr};
 use faultline_translation::{FILE_SIZE_MAX, Translation, find_language, pack, read};
 
-use super::{CHOSEN, ENGLISH, LanguageChange, Loaded, WANTED, download, notify, switch_to};
+use super::{
+    CHOSEN, ENGLISH, LanguageChange, Loaded, WANTED, download, downloaded, notify, switch_to,
+};
 use crate::browser;
 use crate::chunk::{AnyChunk, LOAD_ERROR_MESSAGE, chunk};
 use crate::files::read_bytes;
@@ -25,7 +28,7 @@ chunk! {
 
 thread_local! {
     /// The name and the content of each previewed file, oldest first.
-    static FILES: RefCell<Vec<(String, Vec<u8>)>> = const { RefCell::new(Vec::new()) };
+    static FILES: RefCell<Vec<(String, Translation)>> = const { RefCell::new(Vec::new()) };
 }
 
 /// Previews the PO files among these files. Returns whether there are any.
@@ -38,9 +41,7 @@ pub fn preview_files(files: &FileList) -> bool {
         spawn_local(async move {
             match PREVIEW.fetch().await {
                 true => PREVIEW.get()(files),
-                false => {
-                    show_report("The files could not be previewed.", &[LOAD_ERROR_MESSAGE.into()])
-                }
+                false => show_report(&[LOAD_ERROR_MESSAGE.into()], None),
             }
         });
     }
@@ -53,38 +54,35 @@ pub(super) fn forget_files() {
     notify(LanguageChange::Report(Html::default()));
 }
 
-/// Adds a file to the preview, in place of any earlier file of that name.
+/// Adds a file to the preview. It replaces an earlier file of that name only if it can be read.
 async fn add_file(file: &File) -> Result<(), String> {
-    let name = file.name();
-    FILES.with_borrow_mut(|files| files.retain(|(other, _)| *other != name));
     if file.size() > FILE_SIZE_MAX as f64 {
         return Err(format!("a file may have at most {} KiB", FILE_SIZE_MAX >> 10));
     }
-    if FILES.with_borrow(Vec::len) >= FILES_MAX {
-        return Err(format!("a preview may have at most {FILES_MAX} files"));
-    }
-    let bytes = read_bytes(file).await?;
-    FILES.with_borrow_mut(|files| files.push((name, bytes)));
-    Ok(())
+    let translation = read(&read_bytes(file).await?).map_err(|problem| problem.to_string())?;
+    let name = file.name();
+    FILES.with_borrow_mut(|files| {
+        files.retain(|(other, _)| *other != name);
+        if files.len() >= FILES_MAX {
+            return Err(format!("a preview may have at most {FILES_MAX} files"));
+        }
+        files.push((name, translation));
+        Ok(())
+    })
 }
 
-/// Reads the files that have the language of the newest readable file, newest first.
-fn read_files(files: &[(String, Vec<u8>)], problems: &mut Vec<String>) -> Vec<Translation> {
-    let mut translations: Vec<Translation> = Vec::new();
-    for (name, bytes) in files.iter().rev() {
-        match read(bytes) {
-            Ok(other) if translations.first().is_some_and(|it| it.language != other.language) => {
-                problems
-                    .push(format!("{name}: not shown, because its language is {}", other.language));
-            }
-            Ok(translation) => {
-                problems.extend(translation.problems.iter().map(|it| format!("{name}: {it}")));
-                translations.push(translation);
-            }
-            Err(problem) => problems.push(format!("{name}: {problem}")),
+/// Returns the files that have the language of the newest file, newest first.
+fn shown_files(files: &[(String, Translation)], problems: &mut Vec<String>) -> Vec<Translation> {
+    let mut shown: Vec<Translation> = Vec::new();
+    for (name, file) in files.iter().rev() {
+        if shown.first().is_some_and(|newest| newest.language != file.language) {
+            problems.push(format!("{name}: not shown, because its language is {}", file.language));
+        } else {
+            problems.extend(file.problems.iter().map(|it| format!("{name}: {it}")));
+            shown.push(file.clone());
         }
     }
-    translations
+    shown
 }
 
 async fn preview(files: Vec<File>) {
@@ -92,41 +90,46 @@ async fn preview(files: Vec<File>) {
     for file in &files {
         problems.extend(add_file(file).await.err().map(|why| format!("{}: {why}", file.name())));
     }
-    let translations = FILES.with_borrow(|files| read_files(files, &mut problems));
-    let Some(Translation { language, .. }) = translations.first() else {
-        CHOSEN.set(download(WANTED.get()).await);
+    let has_new_file = problems.len() < files.len();
+    let translations = FILES.with_borrow(|files| shown_files(files, &mut problems));
+    let previewed = translations.first().map(|it| it.language.as_str());
+    if let Some(name) = previewed.filter(|_| has_new_file) {
+        let tag = find_language(name).unwrap_or(ENGLISH);
+        let shipped = download(tag).await;
+        if shipped.is_none() && tag != ENGLISH {
+            problems.push("The rest of this language could not be downloaded.".into());
+        }
+        faultline_picture::enable_text_fitting();
+        let mut catalogue = shipped.map(|it| it.catalogue.clone()).unwrap_or_default();
+        translations.iter().rev().for_each(|it| it.apply_to(&mut catalogue));
+        CHOSEN.set(Some(Loaded { packed: pack(&catalogue).leak(), catalogue: catalogue.leak() }));
         notify(LanguageChange::Catalogue);
-        return show_report("No file could be read.", &problems);
-    };
-    let tag = find_language(language).unwrap_or(ENGLISH);
-    let shipped = download(tag).await;
-    if shipped.is_none() && tag != ENGLISH {
-        problems.push("The rest of this language could not be downloaded.".into());
     }
-    faultline_picture::enable_text_fitting();
-    let mut catalogue = shipped.map(|it| it.catalogue.clone()).unwrap_or_default();
-    translations.iter().rev().for_each(|it| it.apply_to(&mut catalogue));
-    CHOSEN.set(Some(Loaded { packed: pack(&catalogue).leak(), catalogue: catalogue.leak() }));
-    notify(LanguageChange::Catalogue);
-    let translated: usize = translations.iter().map(|it| it.translated).sum();
-    show_report(
-        &format!(
-            "Previewing {language}. Translated entries: {translated}. Problems: {}.",
-            problems.len()
-        ),
-        &problems,
-    );
+    let translated = translations.iter().map(|it| it.translated).sum();
+    show_report(&problems, previewed.map(|name| (name, translated)));
 }
 
-fn show_report(summary: &str, problems: &[String]) {
+/// Shows the report in the learner's own language. `previewed` is the files' language and their number of entries.
+fn show_report(problems: &[String], previewed: Option<(&str, usize)>) {
     let onclick = |_: MouseEvent| spawn_local(switch_to(WANTED.get()));
-    notify(LanguageChange::Report(html! {
-        <aside class="translation-preview notice plain" lang="en" aria-label="Translation preview">
-            <p role="alert">{ summary }</p>
-            <button type="button" class="button small" {onclick}>{ "End the preview" }</button>
-            if !problems.is_empty() {
-                <ul tabindex="0">{ for problems.iter().take(PROBLEMS_SHOWN).map(|it| html! { <li>{ it }</li> }) }</ul>
-            }
-        </aside>
-    }));
+    let catalogue = downloaded(WANTED.get()).map(|it| it.catalogue);
+    let report = language::with(catalogue, || {
+        let summary = match previewed {
+            Some((tag, entries)) => tr!(
+                "Previewing {tag}. Translated entries: {entries}. Problems: {count}.",
+                count = problems.len()
+            ),
+            None => tr!("No file could be read.").into(),
+        };
+        html! {
+            <aside class="translation-preview notice plain" lang={catalogue.map_or(ENGLISH, |it| &it.language)} aria-label={tr!("Translation preview")}>
+                <p role="alert">{ summary }</p>
+                <button type="button" class="button small" {onclick}>{ tr!("End the preview") }</button>
+                if !problems.is_empty() {
+                    <ul lang="en" tabindex="0">{ for problems.iter().take(PROBLEMS_SHOWN).map(|it| html! { <li>{ it }</li> }) }</ul>
+                }
+            </aside>
+        }
+    });
+    notify(LanguageChange::Report(report));
 }

@@ -42,7 +42,7 @@ pub struct LessonHost {
     /// The id under which the learner's programs are stored.
     program_storage_id: String,
     /// The lesson's menu items.
-    menu_items: Html,
+    menu_items: RefCell<Html>,
     lesson_player: RefCell<LessonPlayer>,
     /// The first card's run, held until the player is ready.
     initial_session: RefCell<Option<Session>>,
@@ -50,6 +50,8 @@ pub struct LessonHost {
     /// Whether a new run has been sent to the player but has not replaced the previous run yet.
     is_replacing_session: Cell<bool>,
     card: RefCell<Option<CardView>>,
+    /// Whether the next update reports the card even if it is unchanged.
+    must_report_card: Cell<bool>,
     /// The position at which the card's run was loaded.
     start_position: Cell<StepIndex>,
     try_stage: Cell<TryStage>,
@@ -71,12 +73,13 @@ impl LessonHost {
         LessonHost {
             lesson,
             program_storage_id: programs_id,
-            menu_items: items,
+            menu_items: RefCell::new(items),
             lesson_player: RefCell::new(playing),
             initial_session: RefCell::new(Some(session)),
             player: RefCell::new(None),
             is_replacing_session: Cell::new(false),
             card: RefCell::new(None),
+            must_report_card: Cell::new(false),
             start_position: Cell::new(0),
             try_stage: Cell::new(TryStage::Untouched),
             wants_verdict: Cell::new(false),
@@ -110,6 +113,16 @@ impl LessonHost {
     pub fn run_to_verdict(&self) {
         self.wants_verdict.set(true);
         self.send_command(LessonCommand::PlayToVerdict);
+    }
+
+    /// Follows a change of language. The card is reported once the player has translated its run.
+    pub fn retranslate(&self, menu_items: Html) {
+        *self.menu_items.borrow_mut() = menu_items;
+        self.must_report_card.set(true);
+        let result = self.lesson_player.borrow_mut().retranslate();
+        if let Err(why) = result {
+            self.send(Msg::Notify(NotifyMsg::ShowError(why)));
+        }
     }
 
     /// Reveals the next hint.
@@ -281,7 +294,10 @@ impl Host for LessonHost {
         if is_new_stage {
             self.wants_verdict.set(false);
         }
-        if is_new_stage || self.card.borrow().as_ref() != Some(&view) {
+        if self.must_report_card.take()
+            || is_new_stage
+            || self.card.borrow().as_ref() != Some(&view)
+        {
             *self.card.borrow_mut() = Some(view.clone());
             self.on_change.emit(view);
         }
@@ -358,7 +374,7 @@ impl Host for LessonHost {
     }
 
     fn lesson(&self) -> Option<(&'static Listed, Html)> {
-        Some((self.lesson, self.menu_items.clone()))
+        Some((self.lesson, self.menu_items.borrow().clone()))
     }
 
     fn guidance(&self) -> Option<Guidance> {

@@ -136,6 +136,8 @@ pub struct Lesson {
     card: CardView,
     /// Whether the summary is shown in place of the last card.
     shows_ending: bool,
+    /// Whether the next card is the current one in another language.
+    awaits_translation: bool,
     explanations: GoalExplanations,
     /// The reason of the failure that the learner watched last, and the clients' history in that run.
     failure_figure: Option<(String, Html)>,
@@ -235,6 +237,7 @@ impl Component for Lesson {
             is_submitting: false,
             card: view,
             shows_ending: false,
+            awaits_translation: false,
             explanations,
             failure_figure: None,
             selected_answer: None,
@@ -308,6 +311,18 @@ impl Component for Lesson {
         true
     }
 
+    fn changed(&mut self, ctx: &Context<Lesson>, old: &LessonProps) -> bool {
+        if ctx.props().settings.language_changes != old.settings.language_changes {
+            self.runner.cancel();
+            self.guide.retranslate(menu_items(ctx));
+            if let Ok(lesson) = lesson::read(&self.source.text, &[ctx.props().lab]) {
+                self.explanations = GoalExplanations::new(&lesson, &self.source.text);
+            }
+            self.awaits_translation = true;
+        }
+        true
+    }
+
     fn view(&self, ctx: &Context<Lesson>) -> Html {
         let LessonProps { lab, settings, set_settings, .. } = ctx.props();
         let (what, query) = (lab.id.to_string(), classroom::display_params());
@@ -353,6 +368,9 @@ impl Lesson {
     /// Shows a changed card, and moves the focus to what has changed.
     fn show_card(&mut self, ctx: &Context<Lesson>, view: CardView) {
         let was = std::mem::replace(&mut self.card, view);
+        if std::mem::take(&mut self.awaits_translation) {
+            return;
+        }
         self.shows_ending &= self.card.ending.is_some();
         let focus = focus_target_after_change(&was, &self.card);
         match &mut self.classroom {

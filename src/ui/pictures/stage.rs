@@ -49,6 +49,7 @@ pub fn CustomStage(props: &CustomStageProps) -> Html {
     );
     // On a phone, the stage is at least as tall as its contents at the smallest scale, and the page scrolls.
     let high = format!("--high:{}px", decimal((needed_height * unit).ceil() + 2.0, 0));
+    let is_whole = height * zoom <= props.picture.room.1 + 1.0;
     let size = (decimal(*width, 0), decimal(*height, 0));
     let dispatch = props.dispatch.clone();
     let onclick = Callback::from(move |event: MouseEvent| {
@@ -57,7 +58,7 @@ pub fn CustomStage(props: &CustomStageProps) -> Html {
         }
     });
     html! {
-        <div class={classes!("stage", "parts-stage", props.scene.drawing().map(|_| "has-drawing"))} data-stage="" ref={props.node_ref.clone()} role="group"
+        <div class={classes!("stage", "parts-stage", is_whole.then_some("is-whole"), faultline_picture::subject_of(&props.scene).map(|_| "has-drawing"))} data-stage="" ref={props.node_ref.clone()} role="group"
             aria-label={with_run_name(&props.run_name, tr!("Stage"))} ~style={high} {onclick}>
             <div class="parts-sheet" ~style={sheet}>
             <svg class="parts-picture" width={size.0.clone()} height={size.1.clone()}

@@ -83,7 +83,7 @@ impl ComparisonState {
 /// The state of a lab that is suspended while a comparison is open.
 pub struct SuspendedLab {
     pub runs: Comparison,
-    views: Vec<RunView>,
+    pub views: Vec<RunView>,
     playback: Playback,
     selection_state: SelectionState,
     editing: EditState,

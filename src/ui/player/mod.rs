@@ -30,6 +30,7 @@ mod dialogs;
 mod editing;
 mod hosting;
 mod keys;
+mod language;
 mod lazy;
 mod manual;
 mod new_run;
@@ -157,7 +158,7 @@ impl Component for Player {
         redraw != Redraw::Nothing
     }
 
-    fn changed(&mut self, ctx: &Context<Player>, _old: &PlayerProps) -> bool {
+    fn changed(&mut self, ctx: &Context<Player>, old: &PlayerProps) -> bool {
         if ctx.props().host != self.host {
             self.host = ctx.props().host.clone();
             self.connect_host();
@@ -166,6 +167,9 @@ impl Component for Player {
         self.notifier.level = ctx.props().settings.announcement_level;
         self.url_state.on_theme_change(ctx.props().settings.theme);
         self.window_state.apply_settings(&ctx.props().settings, self.dispatch(0));
+        if ctx.props().settings.language_changes != old.settings.language_changes {
+            self.retranslate(&ctx.props().request);
+        }
         true
     }
 

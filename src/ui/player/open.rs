@@ -43,6 +43,7 @@ chunk! {
         handle_msg: Player::apply_comparison_msg,
         update_results: ComparisonState::update_results,
         route: Player::comparison_route,
+        retranslate: Player::retranslate_comparison,
     }, in compare
 }
 
@@ -66,6 +67,8 @@ pub struct CompareChunk {
     pub update_results: fn(&mut ComparisonState, &Comparison),
     /// Returns the route that reproduces the comparison.
     pub route: fn(&Player) -> String,
+    /// Puts the comparison, and any lab beneath it, into the current language.
+    pub retranslate: fn(&mut Player, &OpenRequest),
 }
 
 /// A player's parsed URL, with its labs loaded.

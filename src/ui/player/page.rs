@@ -8,12 +8,12 @@ use faultline_kit::{Lab, Param};
 use faultline_play::announce::Level;
 use faultline_play::headline::leader;
 use faultline_play::story::Story;
-use faultline_play::words::{format_clock, summary};
+use faultline_play::words::format_clock;
 use faultline_sim::language::translate;
 use faultline_sim::{Input, Scene, Span, tr};
 
 use crate::diagram::DiagramView;
-use crate::dock::{DELIVER_OLDEST, Dock, DockSettings};
+use crate::dock::{Dock, DockSettings};
 use crate::fault_search::render_finding;
 use crate::pictures::CustomStage;
 use crate::shared::Shared;
@@ -40,7 +40,7 @@ impl Player {
         let (onpointerover, onfocusin) = highlight::hover_listeners(&self.dispatch(0));
         let is_printed = self.saved_screen_layout.is_some();
         html! {
-            <div key="lab" class="lab" data-side="0" {onpointerover} {onfocusin} data-layout={self.window_state.layout.id()}
+            <div key={ctx.props().settings.language_changes} class="lab" data-side="0" {onpointerover} {onfocusin} data-layout={self.window_state.layout.id()}
                 data-playing={self.playback.is_playing().to_string()}>
                 { self.render_top_bar(ctx, self.lab_bar_content()) }
                 { self.render_workbench() }
@@ -82,7 +82,7 @@ impl Player {
     fn stage_region(&self) -> Html {
         html! {
             <section class="stage-region" id="region-stage" tabindex="-1" aria-label={tr!("Stage and actions")} aria-describedby="stage-about">
-                <StageDescription lab={self.session(0).lab()} scene={self.views[0].panel_data.scene.clone()} />
+                <StageDescription summary={self.views[0].panel_data.summary.clone()} lab={self.session(0).lab()} scene={self.views[0].panel_data.scene.clone()} />
                 { self.render_headline() }
                 { self.render_subtitle() }
                 { self.render_stage(0) }
@@ -255,6 +255,7 @@ impl Player {
                 vec![Input::Restart(node.id)],
             ));
         }
+        let moves = self.manual_view(|views| views.move_controls);
         // In a lesson, replace the lab's suggestions, which could mislead or give away the solution.
         let guidance = self.guidance();
         if let Some(guidance) = &guidance {
@@ -264,7 +265,9 @@ impl Player {
                     vec![session.input_of(&button.action).ok()?],
                 ))
             };
-            actions = guidance.buttons.iter().filter_map(offered).collect();
+            // The manual network has its own button for this action.
+            let is_needed = |it: &&Button| moves.is_none() || it.action != "deliver oldest";
+            actions = guidance.buttons.iter().filter(is_needed).filter_map(offered).collect();
         }
         actions.retain(|action| action.inputs.iter().all(|input| session.permits(input)));
         for other in self
@@ -279,8 +282,6 @@ impl Player {
                 action.inputs.iter().all(|input| run.apply(input).is_ok())
             });
         }
-        let moves = self.manual_view(|views| views.move_controls);
-        actions.retain(|action| moves.is_none() || action.label != translate(DELIVER_OLDEST));
         let layout = match view.stage_size.0 / browser::text_scale() {
             _ if self.comparison_state.is_some() => self.window_state.layout.min(Layout::Medium),
             ..600.0 => Layout::Phone,
@@ -381,6 +382,7 @@ impl Player {
 /// Properties of [`StageDescription`].
 #[derive(PartialEq, Properties)]
 struct StageDescriptionProps {
+    summary: Shared<String>,
     lab: &'static Lab,
     scene: Shared<Scene>,
 }
@@ -399,7 +401,7 @@ fn StageDescription(props: &StageDescriptionProps) -> Html {
         <div class="unseen" id="stage-about">
             <p>{ translate(props.lab.summary) }</p>
             <p>{ tr!("You can kill, pause and cut off nodes, cut links, and drop messages, at any time. Press the question mark key to list the shortcuts.") }</p>
-            <p>{ props.lab.with_node_names(&summary(&props.scene)) }</p>
+            <p>{ props.summary.as_str() }</p>
             for (part, state) in props.scene.stage.table() {
                 <p>{ props.lab.with_node_names(&if part.is_empty() { tr!("{clause}.", clause = state) } else { tr!("{part}: {state}.") }) }</p>
             }

@@ -270,6 +270,14 @@ impl Component for OnCallPage {
         true
     }
 
+    fn changed(&mut self, ctx: &Context<OnCallPage>, old: &LessonProps) -> bool {
+        if ctx.props().settings.language_changes != old.settings.language_changes {
+            self.dashboard = self.dashboard.is_some().then(|| self.shift.dashboard());
+            self.notice = None;
+        }
+        true
+    }
+
     fn view(&self, ctx: &Context<OnCallPage>) -> Html {
         view::render_page(self, ctx)
     }

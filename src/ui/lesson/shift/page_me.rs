@@ -111,8 +111,17 @@ impl Component for PageMe {
         true
     }
 
+    fn changed(&mut self, _ctx: &Context<PageMe>, _old: &PageMeProps) -> bool {
+        // The entry's title is translated.
+        if let PageMe::Playing(exercise) = self {
+            *exercise = custom::catalogue_entry(custom::lesson_text(exercise)).unwrap_or(*exercise);
+        }
+        true
+    }
+
     fn view(&self, ctx: &Context<PageMe>) -> Html {
         let PageMeProps { lab, settings, set_settings } = ctx.props();
+        let language_changes = settings.language_changes;
         let body = match self {
             PageMe::Playing(exercise) => {
                 return html! { <OnCallPage exercise={*exercise} lab={*lab} settings={settings.clone()} set_settings={set_settings.clone()} /> };
@@ -121,9 +130,11 @@ impl Component for PageMe {
                 <div class="later" role="status"><p>{ tr!("Playing incidents to find a fair one…") }</p><div class="later-bar" aria-hidden="true" /></div>
             },
             PageMe::Choosing(error) => {
-                html! { <>{ render_error(error.as_deref()) }<IncidentForm lab={*lab} /></> }
+                html! { <>{ render_error(error.as_deref()) }<IncidentForm {language_changes} lab={*lab} /></> }
             }
-            PageMe::Writing(text) => html! { <OutageEditor lab={*lab} text={text.clone()} /> },
+            PageMe::Writing(text) => {
+                html! { <OutageEditor {language_changes} lab={*lab} text={text.clone()} /> }
+            }
         };
         html! {
             <>
@@ -148,11 +159,12 @@ fn render_error(why: Option<&str>) -> Html {
 
 #[derive(Properties, PartialEq)]
 struct IncidentFormProps {
+    language_changes: u32,
     lab: &'static Lab,
 }
 
 #[component]
-fn IncidentForm(IncidentFormProps { lab }: &IncidentFormProps) -> Html {
+fn IncidentForm(IncidentFormProps { lab, .. }: &IncidentFormProps) -> Html {
     let (design, level) = (use_state(|| design_and_level().0), use_state(|| design_and_level().1));
     let number = use_state(|| (1_000 + (js_sys::Math::random() * 9_000.0) as u32).to_string());
     let is_writing = query_param("write").is_some();
@@ -194,12 +206,13 @@ fn IncidentForm(IncidentFormProps { lab }: &IncidentFormProps) -> Html {
 
 #[derive(Properties, PartialEq)]
 struct OutageEditorProps {
+    language_changes: u32,
     lab: &'static Lab,
     text: String,
 }
 
 #[component]
-fn OutageEditor(OutageEditorProps { lab, text }: &OutageEditorProps) -> Html {
+fn OutageEditor(OutageEditorProps { lab, text, .. }: &OutageEditorProps) -> Html {
     let text = use_state(|| text.clone());
     let error = lesson::read(&text, &[lab]).err().map(|why| why.to_string());
     let (edit, file) = (text.setter(), text.clone());

@@ -35,6 +35,7 @@ pub fn render_page(state: &OnCallPage, ctx: &Context<OnCallPage>) -> Html {
         </>
     };
     let footer = timeline::render_footer(state, dashboard, &send);
+    let key = props.settings.language_changes;
     if let Some(debrief) = state.debrief.clone() {
         let (lesson, chosen_cause) = (state.lesson.clone(), state.record.chosen_cause());
         let (page, can_submit) = (props.clone(), state.record.submission().is_some());
@@ -42,14 +43,14 @@ pub fn render_page(state: &OnCallPage, ctx: &Context<OnCallPage>) -> Html {
         let board = html! { <>{ evidence }{ footer }{ dialogs::current_dialog(state, dashboard, &send) }</> };
         return html! {
             <>
-                <DebriefPage {page} {lesson} {debrief} {chosen_cause} {can_submit} {review} {board} dashboard={dashboard.clone()} send={send.clone()} />
+                <DebriefPage {key} {page} {lesson} {debrief} {chosen_cause} {can_submit} {review} {board} dashboard={dashboard.clone()} send={send.clone()} />
                 { render_notice(state, &send) }
                 { dialogs::submit_dialog(state, &send) }
             </>
         };
     }
     html! {
-        <div class="shift">
+        <div {key} class="shift">
             { evidence }
             { render_status_strip(state, dashboard, &send) }
             { console::render_console(state, dashboard, props, &send) }

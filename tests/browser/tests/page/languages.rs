@@ -111,3 +111,79 @@ fn dropped_files_are_previewed_as_text_and_their_problems_have_lines() {
     page.wait_for_text("The course");
     assert!(!page.has_control("End the preview"));
 }
+
+/// Switches to Spanish, in which the text of the element must differ, and back to English.
+fn switch_there_and_back(page: &Page, selector: &str) {
+    let text = format!("document.querySelector('{selector}')?.textContent");
+    let english = page.eval(&text);
+    choose_language(page, "Español");
+    page.wait_until("the translation", &format!("{text} && {text} !== {english}"));
+    choose_language(page, "English");
+    page.wait_until("the English text", &format!("{text} === {english}"));
+}
+
+#[test]
+fn switching_keeps_the_runs_the_undo_history_and_the_selection() {
+    let page = Page::open("#/lab/raft?lang=en&seed=1");
+    page.click("Kill n4…");
+    page.wait_until("the action in the URL", "location.hash.includes('f=')");
+    let actions = page.timeline_actions();
+    page.click("Undo");
+    page.click("Node 2…");
+    page.wait_until("the selection", "document.querySelector('.dock.busy')");
+    switch_there_and_back(&page, ".dock.busy");
+    drop_files(&page, &[("de.po", "")]);
+    wait_for_language(&page, "de");
+    page.choose_menu_item("Playhead…", "Redo");
+    page.wait_for_action(&actions[0]);
+}
+
+#[test]
+fn switching_keeps_a_hint_and_the_open_action_of_a_shift() {
+    let page = Page::blank();
+    for (route, control, result) in [
+        ("no-answer", ".hints button", ".hints .revealed"),
+        ("outage-1", ".operation", "#operation-details"),
+    ] {
+        page.goto(&format!("#/learn/{route}?lang=en"));
+        let control = format!("document.querySelector('{control}')");
+        page.wait_until("the control", &control);
+        page.eval(&format!("{control}.click()"));
+        page.wait_until(result, &format!("document.querySelector('{result}')"));
+        switch_there_and_back(&page, result);
+    }
+}
+
+#[test]
+fn a_broken_file_keeps_the_preview_and_the_report_covers_nothing() {
+    let page = Page::open("#/lab/request");
+    page.set_viewport_size(1280, 800);
+    drop_files(&page, &[("de.po", "msgid \"Look inside\"\nmsgstr \"Hineinsehen\"\n")]);
+    page.wait_for_text("Hineinsehen");
+    drop_files(&page, &[("de.po", "nonsense\n")]);
+    page.wait_for_text("de.po: Line 4");
+    assert!(page.text().contains("Hineinsehen"));
+    let [report, lab] = [".translation-preview", ".lab"].map(area_of);
+    let is_clear = format!("{report}.bottom <= {lab}.top && {lab}.bottom <= innerHeight");
+    assert_eq!(page.eval(&is_clear), true);
+}
+
+#[test]
+fn the_navigation_never_covers_the_button_of_a_spanish_question() {
+    let page = Page::open("#/learn/leader-in-the-minority?lang=es");
+    page.set_viewport_size(1024, 768);
+    for selector in [".lesson-ways .spread ~ button", ".offer input"] {
+        let control = format!("document.querySelector('{selector}')");
+        page.wait_until(selector, &control);
+        page.eval(&format!("{control}.click()"));
+    }
+    let [button, footer, card] = [".lesson-ask .main", ".lesson-ways", ".lesson-card"].map(area_of);
+    page.wait_until(
+        "the button",
+        &format!("{button}.bottom <= Math.min({footer}.top, {card}.bottom)"),
+    );
+}
+
+fn area_of(selector: &str) -> String {
+    format!("document.querySelector('{selector}').getBoundingClientRect()")
+}
