@@ -4,7 +4,7 @@ use faultline_kit::Lab;
 use faultline_sim::Scene;
 use faultline_sim::stage::{Key, Part, Stage};
 
-use crate::{Layout, Sheet};
+use crate::{Layout, Sheet, subject_of};
 
 /// The key of the last part of a stage that is an excerpt. In a drawing, this part's children have the keys to show.
 pub const EXCERPT_KEY: Key = Key("excerpt", 0);
@@ -22,7 +22,7 @@ pub(crate) fn shown_keys(stage: &Stage) -> Option<Vec<Key>> {
 
 /// Returns the keys of the parts of a scene's wide picture.
 pub fn part_keys(scene: &Scene) -> Vec<Key> {
-    if scene.drawing().is_some() {
+    if subject_of(scene).is_some() {
         let sheet = Sheet::drawn(&Lab::EMPTY, scene, Layout::Wide, 1.0, false);
         return sheet.canvas.part_bounds.iter().map(|part| part.key).collect();
     }

@@ -40,9 +40,12 @@ mod canvas;
 mod conditions;
 mod cuts;
 pub mod excerpt;
+mod fit;
 mod fitting;
+mod fluid;
 mod geometry;
 mod glyphs;
+pub mod graph;
 pub mod heartbeats;
 pub mod history;
 mod layout;
@@ -62,6 +65,10 @@ mod targets;
 pub mod text_metrics;
 
 pub use faultline_sim::stage::{ClickAction, Drawing, Emblem, Key, Look, Request, Sign, Tone};
+pub use fit::{
+    fit_graph_to_area, fit_to_area, fit_to_area_with_names, graph_height_range, height_range,
+    next_picture, picture, picture_with_names,
+};
 pub use fitting::{FittedLine, enable_text_fitting};
 pub use geometry::{Point, Rect, offset_sideways, xy, xywh, zigzag};
 pub use glyphs::Glyph;

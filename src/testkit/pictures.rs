@@ -7,7 +7,7 @@ use faultline_draw::stage::{
     Key, Look, Mark, MarkShape, Paint, Picture, Sign, ZOOM_MIN, fit_to_area_with_names,
 };
 use faultline_kit::{Lab, Setup};
-use faultline_picture::Layout;
+use faultline_picture::{Layout, subject_of};
 use faultline_play::search::{Attack, attack};
 use faultline_play::{STEPS_PER_MOVE_MAX, Script, Session};
 use faultline_sim::{Condition, Scene, Span, Standing, Time};
@@ -70,7 +70,7 @@ pub fn the_picture_is_readable_at_the_limits_of_each_parameter(suite: &Suite) {
             let Ok(mut session) = Session::new(setup) else { continue };
             session.seek_time(Time::ZERO + Span::from_ms(1_200));
             let scene = session.scene();
-            if scene.drawing().is_none() {
+            if subject_of(&scene).is_none() {
                 return;
             }
             let own = picture_problems(&scene, true).into_iter();
@@ -108,7 +108,7 @@ pub fn picture_problems_with_names(lab: &Lab, scene: &Scene, must_fit: bool) -> 
         let mut picture = fit_to_area_with_names(lab, scene, None, (width, height));
         picture.marks.retain(|mark| mark.line().is_none_or(|line| !line.shown.is_empty()));
         let mut own = [readability_errors(&picture), accuracy_errors(scene, &picture)].concat();
-        if scene.drawing().is_some() {
+        if subject_of(scene).is_some() {
             own.extend(drawing_errors(&picture));
         }
         if picture.width * picture.zoom > width + 1.0
@@ -127,7 +127,7 @@ pub fn tested_sizes(scene: &Scene) -> Vec<(f64, f64)> {
         let (width, height) = layout.size();
         [1.0, layout.least_scale()].map(|scale| ((width * scale).ceil(), (height * scale).ceil()))
     };
-    match scene.drawing() {
+    match subject_of(scene) {
         Some(_) => Layout::ALL.into_iter().flat_map(sizes).collect(),
         None => STAGE_SIZES.to_vec(),
     }

@@ -74,7 +74,7 @@ pub fn enable_graph_layout(lab: &'static Lab) -> &'static Lab {
 
 /// Returns the functions that lay out and measure a scene's picture, or `None` if its nodes are drawn in a ring.
 pub(crate) fn layout_of(scene: &Scene) -> Option<(LayoutFn, HeightFn)> {
-    match scene.drawing() {
+    match faultline_picture::subject_of(scene) {
         Some(_) => DRAWINGS.get().copied(),
         None => PARTS.get().or(GRAPHS.get()).copied().filter(|_| !scene.stage.parts.is_empty()),
     }

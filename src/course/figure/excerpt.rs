@@ -9,7 +9,7 @@ use crate::lesson::Spotlight;
 
 /// Keeps only the `shown` parts, and the lanes and wires between them.
 pub(super) fn keep_only(scene: &mut Scene, shown: &Spotlight) {
-    if scene.drawing().is_some() {
+    if faultline_picture::subject_of(scene).is_some() {
         let keys = part_keys(scene).into_iter().filter(|key| shown.is_highlighted(*key));
         let kept = keys.map(|key| Part::new(key, PartKind::Space)).collect();
         return scene.stage.parts.push(Part::column(EXCERPT_KEY, kept));

@@ -1,7 +1,7 @@
 //! Tests that the picture stays true when nodes are crashed, paused or cut off.
 
 use faultline_picture::MarkShape;
-use faultline_picture::released::fit_to_area;
+use faultline_picture::fit_to_area;
 use faultline_sim::NodeId;
 use faultline_testkit::drawn::Drawn;
 use faultline_testkit::pictures::picture_problems;
@@ -78,4 +78,9 @@ fn a_question_hides_the_timeout() {
         );
         scene.stage.conceal();
     }
+}
+
+#[test]
+fn a_monitor_that_hears_no_node_has_not_recovered() {
+    assert!(after("1s partition m1 | n1 n2 n3 m2 s1 r1; 5s stop").scene.error.is_some());
 }

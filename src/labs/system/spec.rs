@@ -4,7 +4,7 @@ use std::borrow::Cow;
 
 use faultline_kit::Definition;
 use faultline_kit::path::Latencies;
-use faultline_sim::stage::Stage;
+use faultline_sim::stage::{Drawing, Stage};
 use faultline_sim::tracing::SpanEvent;
 use faultline_sim::world::StepKind;
 use faultline_sim::{
@@ -444,7 +444,11 @@ impl Spec<Node> for SystemSpec {
     }
 
     fn stage(&self, world: &World<Node>) -> Stage {
-        stage::stage(world, self)
+        Stage { acts: stage::suggested_actions(world), ..Stage::default() }
+    }
+
+    fn drawing(&self, world: &World<Node>, _: &RequestLog) -> Option<Drawing> {
+        Some(stage::drawing(world, self))
     }
 
     fn edge_labels(&self, world: &World<Node>, from: NodeId, to: NodeId) -> Vec<String> {

@@ -5,12 +5,11 @@ use std::ops::Range;
 use faultline_sim::stage::{ClickAction, Key};
 
 use crate::canvas::Canvas;
+use crate::fluid::Painter;
 use crate::mark::{Anchor, Target};
 use crate::style::Font;
 use crate::text_metrics;
 use crate::{Point, Rect};
-
-type Painter<'a> = Box<dyn Fn(&mut Canvas<'_>, Rect) + 'a>;
 
 /// A box with its content and its sizing rules.
 #[derive(Default)]

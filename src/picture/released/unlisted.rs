@@ -1,13 +1,11 @@
-//! Adds what a list of parts leaves out: the nodes without a part, and a failing service.
+//! Adds the nodes that a list of parts leaves out.
 
-use faultline_sim::stage::{ClickAction, Key, Look, Part, PartKind, Sign, Tone};
+use faultline_sim::stage::{ClickAction, Key, Part, PartKind, Sign, Tone};
 use faultline_sim::view::SceneNode;
 use faultline_sim::{Condition, Standing, tr};
 
 use super::frame::Frame;
-use crate::Rect;
-use crate::canvas::{Canvas, PartBounds};
-use crate::mark::{Anchor, Mark, MarkShape};
+use crate::mark::Anchor;
 use crate::style::Style;
 
 /// The nodes listed under "Other nodes" get captions only if there are at most this many.
@@ -103,65 +101,5 @@ impl<'a> Style<'a> {
         Frame::row(vec![disc, Frame::text(&caption, font, Anchor::Start)], self.scaled(6.0))
             .with_key(Key::node(id))
             .on_click(ClickAction::Node(id), caption)
-    }
-}
-
-impl Canvas<'_> {
-    /// Draws a failure badge if the service is failing, unless the picture already shows a cross or a failed request.
-    pub fn draw_service_failure(&mut self) {
-        let service = &self.style.scene.service;
-        let is_cross = |mark: &Mark| {
-            matches!(
-                mark.ink,
-                MarkShape::Sign { sign: Sign::Wrong, .. }
-                    | MarkShape::Dot { look: Look::Failed | Look::Rejected, .. }
-            )
-        };
-        if !service.failed || self.marks.iter().any(is_cross) {
-            return;
-        }
-        let clients = self.style.scene.nodes.iter().filter(|node| node.id.letter() == 'c');
-        let spots: Vec<PartBounds> =
-            clients.filter_map(|node| self.bounds_of(Key::node(node.id))).collect();
-        if let [spot] = spots[..] {
-            return self.with_key(spot.key, |canvas| {
-                canvas.draw_badge(spot.symbol_area, spot.is_round, Sign::Wrong)
-            });
-        }
-        let (text, font) = (
-            tr!(
-                "{failing} of {total} not served",
-                failing = service.failing,
-                total = service.total
-            ),
-            self.style.label_font(Tone::Bad),
-        );
-        let (bounds, size) = (self.bounds, font.size * 1.4);
-        let (width, inner) = (size + 6.0 + font.width(&text), bounds.inset(size / 2.0));
-        let corners = [(0.0, 1.0), (1.0, 1.0), (1.0, 0.0), (0.0, 0.0)];
-        let areas = corners.map(|(x, y)| {
-            Rect::from_origin_size(
-                bounds.left + x * (bounds.width() - width),
-                inner.at(0.0, y).y - size / 2.0,
-                width,
-                size,
-            )
-        });
-        let covers_node = |area: &Rect| {
-            self.part_bounds.iter().any(|spot| spot.is_round && spot.symbol_area.overlaps(area))
-        };
-        let free = areas.into_iter().find(|area| self.is_area_free(*area) && !covers_node(area));
-        self.with_key(Key("failure note", 0), |canvas| {
-            let area = free.unwrap_or(areas[3]);
-            canvas.draw_sign(area.at(0.0, 0.5).moved(size / 2.0, 0.0), size, Sign::Wrong);
-            if free.is_some() {
-                canvas.draw_text(
-                    area.at(0.0, 0.5).moved(size + 6.0, 0.0),
-                    &text,
-                    font,
-                    Anchor::Start,
-                );
-            }
-        });
     }
 }

@@ -147,8 +147,9 @@ fn stream_dots_move_forward_and_backward_with_the_playhead() {
 }
 
 #[test]
-fn stage_marks_a_node_with_a_cut_link() {
-    let script: Script = "lab supervisor seed=1\n1s cut c1 w2".parse().expect("the text is valid");
+fn stage_marks_a_node_with_a_cut_link_that_it_uses() {
+    let script: Script =
+        "lab supervisor seed=1\n500ms cut w1 w3\n1s cut c1 w2".parse().expect("the text is valid");
     let mut session = Session::play_script(&script).expect("the setup is valid");
     let mut cuts_at = |ms| {
         session.seek_time(Time::ZERO + Span::from_ms(ms));
@@ -158,7 +159,7 @@ fn stage_marks_a_node_with_a_cut_link() {
             .filter(|mark| matches!(mark.ink, MarkShape::Sign { sign: Sign::Cut, .. }))
             .count()
     };
-    assert_eq!((cuts_at(900), cuts_at(1_100)), (0, 2));
+    assert_eq!((cuts_at(900), cuts_at(1_500)), (0, 2));
 }
 
 fn picture_after(script: &str) -> Picture {
@@ -240,10 +241,10 @@ fn released_lessons_can_still_point_at_every_part() {
     }
 }
 
-/// The site has no code for other parts than a graph.
+/// The site has no code for a list of parts.
 #[test]
-fn every_lab_with_a_picture_draws_it_except_the_builder() {
-    for lab in faultline::labs::ALL.iter().filter(|lab| !lab.ring_only && lab.designer.is_none()) {
+fn every_lab_with_a_picture_draws_it() {
+    for lab in faultline::labs::ALL.iter().filter(|lab| !lab.ring_only) {
         let scene = Drawn::after(&format!("lab {} seed=1; 1ms stop", lab.id)).scene;
         assert!(scene.drawing().is_some(), "{}", lab.id);
     }

@@ -1,10 +1,13 @@
-//! Headlines about a cache that protects the part behind it with a bulkhead.
+//! Headlines about a cache and the part behind it.
 
-use faultline_sim::{Claim, World, claim};
+use faultline_sim::{Claim, NodeId, Span, World, claim};
 
 use super::path::running;
 use crate::engine::{Node, Role};
 use crate::language::{Part, Policy};
+
+/// For this long, a flush may be why a cache is cold.
+const FLUSH_AGE_MAX: Span = Span::from_secs(15);
 
 /// Returns the percentage of a running cache's keys that have a fresh entry, or `None` for any other part.
 pub fn fill_percent(world: &World<Node>, part: &Part) -> Option<usize> {
@@ -28,5 +31,17 @@ pub fn bulkhead_effect(world: &World<Node>, part: &Part, is_goal_met: bool) -> O
         (true, 50..) => Some(claim!(met_with_bulkhead, cache, callee)),
         (false, 0..50) if calls_succeed => Some(claim!(cache_refills, cache, callee)),
         _ => None,
+    }
+}
+
+/// Says that a cold cache overloads its callee. Beside a present fault, it names a recent flush, because that fault
+/// would otherwise seem to have emptied the cache.
+pub fn cold_cache(world: &World<Node>, caller: NodeId, callee: NodeId) -> Claim {
+    let (flush, faults) = (format!("fault {caller} flush"), || world.ledger().faults());
+    let is_flushed = faults()
+        .any(|it| it.what == flush && world.now().since(it.introduced().time) < FLUSH_AGE_MAX);
+    match is_flushed && faults().any(|it| it.present) {
+        true => claim!(flushed_cache, caller, callee),
+        false => claim!(cold_cache, caller, callee),
     }
 }

@@ -63,6 +63,10 @@ fn of_part(name: &str, part: NodeId, world: &World<Node>) -> Option<Fact> {
             .filter(|id| part.covers(*id))
             .collect::<Vec<_>>()
             .into(),
+        ("was-flushed", _) => {
+            let flush = format!("fault {part} flush");
+            world.ledger().faults().any(|it| it.what == flush).into()
+        }
         ("threads", _) => servers().map(|(it, _)| it.usable_threads()).sum::<usize>().into(),
         ("wasted-threads", _) => {
             servers().map(|(it, now)| it.wasted_threads(now)).sum::<usize>().into()

@@ -5,14 +5,14 @@ mod facts;
 mod path;
 
 use faultline_sim::faults::SETUP;
-use faultline_sim::{Claim, Condition, NodeId, RequestLog, Span, World, claim};
+use faultline_sim::{Claim, Condition, NodeId, Protocol, RequestLog, Span, World, claim};
 
 use crate::engine::{Node, Role};
 use crate::goals::GoalTracker;
 use crate::language::{DesignPartKind, Part};
 use crate::spec::{Symptom, SystemSpec};
 use cache::{bulkhead_effect, fill_percent};
-use path::{Hop, failing_path, running};
+use path::{Hop, failing_path, is_cut_either_way, running};
 
 pub use facts::fact;
 
@@ -30,15 +30,26 @@ pub fn claim(world: &World<Node>, spec: &SystemSpec, requests: &RequestLog) -> O
         || service.total == 0
         || requests.damage().is_some()
         || requests.waiting(world.now()) > 0
+        || has_unmeasured_fault(world, tracker.goal.time_limit)
     {
         return None;
     }
-    let goal_met = || claim!(goal_met, goals = spec.trackers.len(), goal = tracker.goal.describe());
+    let goal_met = || match spec.trackers.len() {
+        1 => claim!(goal_met, goal = tracker.goal.describe()),
+        _ => claim!(goals_met),
+    };
     let protected =
         || world.config().design.parts.iter().find_map(|it| bulkhead_effect(world, it, true));
     // A goal without traffic is not missed, but nothing shows that it is met.
     let are_all_measured = spec.trackers.iter().all(|it| it.window_tally.total > 0);
     tolerated_symptom(world).or_else(protected).or_else(|| are_all_measured.then(goal_met))
+}
+
+/// Returns whether a further fault is so new that the goal has judged no request since. The measurements then describe
+/// only the earlier faults.
+fn has_unmeasured_fault(world: &World<Node>, limit: Span) -> bool {
+    let mut later = world.ledger().faults().filter(|fault| fault.what != SETUP).skip(1);
+    later.any(|fault| fault.present && world.now().since(fault.introduced().time) < limit)
 }
 
 /// Describes the most informative symptom of a running node.
@@ -89,8 +100,9 @@ fn missed_goal(world: &World<Node>, tracker: &GoalTracker) -> Claim {
         };
     }
     let (latest, pending) = (tracker.latest_tally(now), tracker.pending_tally());
+    let is_unmeasured = has_unmeasured_fault(world, limit);
     if latest.total > 0 && goal.is_met_by(latest.served_in_time, latest.total) {
-        return claim!(recovering);
+        return if is_unmeasured { claim!(missed, limit) } else { claim!(recovering) };
     }
     let is_over = injected().all(|fault| {
         !fault.present
@@ -105,10 +117,28 @@ fn missed_goal(world: &World<Node>, tracker: &GoalTracker) -> Claim {
     match path.last() {
         Some(hop) if is_over && is_down && !hop.is_breaker_open => stays_down(world, hop),
         Some(hop) if is_cold(world, hop.caller) && is_saturated(world, hop.callee) => {
-            claim!(cold_cache, caller = hop.caller.id, callee = hop.callee.id)
+            cache::cold_cache(world, hop.caller.id, hop.callee.id)
         }
+        Some(hop) if is_unmeasured || is_left_over(world, hop) => claim!(missed, limit),
         _ => failing_call(&path).unwrap_or_else(|| claim!(missed, limit)),
     }
+}
+
+/// Returns whether a call's failures may stem from a fault that has just ended, while one elsewhere is present. Naming
+/// the call beside the present fault would blame that fault.
+fn is_left_over(world: &World<Node>, hop: &Hop) -> bool {
+    let injected = || world.ledger().faults().filter(|fault| fault.what != SETUP);
+    let is_sound =
+        |id| world.is_prompt(id) && world.node(id).is_some_and(|it| !it.has_active_fault());
+    let is_linked = |from| hop.callee.nodes().all(|to| !is_cut_either_way(world, from, to));
+    injected().any(|fault| fault.present)
+        && injected()
+            .filter_map(|it| it.ended)
+            .any(|end| world.now().since(end) < RECOVERY_GRACE_PERIOD)
+        && hop.callee.nodes().all(is_sound)
+        && hop.caller.nodes().all(is_linked)
+        && !hop.rejects()
+        && !hop.holds_threads
 }
 
 /// Says what keeps the system down after all faults have ended. `hop` is the end of the failing path.

@@ -30,6 +30,11 @@ pub fn running<'a>(
     up.filter_map(move |id| world.node(id).zip(world.clock(id)))
 }
 
+/// Returns whether a call or its answer would be lost.
+pub fn is_cut_either_way(world: &World<Node>, from: NodeId, to: NodeId) -> bool {
+    world.is_cut(from, to) || world.is_cut(to, from)
+}
+
 /// Returns the calls from the goal's users to the part at which their requests fail. The path ends at a queue, because
 /// users do not wait for its jobs.
 pub fn failing_path<'a>(world: &'a World<Node>, goal: &Goal) -> Vec<Hop<'a>> {
@@ -46,7 +51,7 @@ pub fn failing_path<'a>(world: &'a World<Node>, goal: &Goal) -> Vec<Hop<'a>> {
             .max_by_key(|(_, hop)| (hop.holds_threads, hop.rejects(), hop.harmed));
         let Some((callee, hop)) = worst else { break };
         // What happens beyond a cut does not affect the users.
-        let is_cut = |from| hop.callee.nodes().all(|to| world.is_cut(from, to));
+        let is_cut = |from| hop.callee.nodes().all(|to| is_cut_either_way(world, from, to));
         let is_last = hop.rejects() || hop.caller.nodes().all(is_cut);
         path.push(hop);
         if is_last {
@@ -97,7 +102,7 @@ impl<'a> Hop<'a> {
     }
 
     /// Returns whether the caller rejects calls without sending them.
-    fn rejects(&self) -> bool {
+    pub fn rejects(&self) -> bool {
         self.is_breaker_open || self.has_no_replica
     }
 

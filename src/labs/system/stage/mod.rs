@@ -1,23 +1,25 @@
 //! The stage: a diagram of the running design.
 
 mod actions;
+mod draw;
 mod layout;
 mod traffic;
 
 use faultline_kit::path::stage::format_with_separators;
-use faultline_sim::stage::{
-    Edge, Graph, GraphSlot, NodeCard, NodeGroup, Part as StagePart, PartKind, Sign, Stage, Tone,
-};
+use faultline_sim::faults::FaultRecord;
+use faultline_sim::stage::{Drawing, Edge, Graph, GraphSlot, NodeCard, NodeGroup, Sign, Tone};
 use faultline_sim::{Condition, NodeId, Ppm, Time, World, tr, trn};
 
-use crate::engine::{Mechanism, Node, Role, Server};
+use crate::engine::{Mechanism, Node, RequestCounts, Role, Server};
 use crate::language::{Call, Clauses, DesignPartKind, Part, Policy};
 use crate::spec::SystemSpec;
 use layout::Slot;
 use traffic::Traffic;
 
-/// Returns the diagram and the suggested actions.
-pub fn stage(world: &World<Node>, spec: &SystemSpec) -> Stage {
+pub use actions::suggested_actions;
+
+/// Returns the diagram.
+pub fn drawing(world: &World<Node>, spec: &SystemSpec) -> Drawing {
     let (design, traffic) = (&world.config().design, &Traffic::of(world));
     let slot = |place| match place {
         Slot::Part(index) => {
@@ -42,11 +44,7 @@ pub fn stage(world: &World<Node>, spec: &SystemSpec) -> Stage {
             .collect(),
         edges: design.calls.iter().map(|call| call_edge(world, traffic, call)).collect(),
     };
-    Stage {
-        parts: vec![StagePart::unkeyed(PartKind::Graph(graph))],
-        acts: actions::suggested_actions(world),
-        ..Stage::default()
-    }
+    faultline_picture::graph::drawing(graph, draw::draw)
 }
 
 fn node_group(world: &World<Node>, traffic: &Traffic, part: &Part) -> NodeGroup {
@@ -89,11 +87,7 @@ fn node_card(world: &World<Node>, traffic: &Traffic, part: &Part, id: NodeId) ->
     (card.requests_per_second, card.tone) = (calls, Tone::Special);
     match &node.role {
         Role::Users(users) => {
-            // Slowed users do not reach their configured rate.
-            card.notes = match world.is_prompt(id) {
-                true => vec![tr!("{rate} req/s", rate = users.rate())],
-                false => vec![tr!("slowed").into()],
-            };
+            card.notes = vec![tr!("{rate} req/s", rate = users.rate())];
             card.details.extend(
                 (users.admitted_share != Ppm::ALWAYS)
                     .then(|| tr!("{share} admitted", share = users.admitted_share)),
@@ -118,24 +112,8 @@ fn node_card(world: &World<Node>, traffic: &Traffic, part: &Part, id: NodeId) ->
             }
         }
         Role::Cache(cache) => {
-            let (fresh, keys) = cache.occupancy(now);
-            let hits = ((counts.hits + current.hits) * 100)
-                .checked_div(counts.calls + current.calls)
-                .filter(|_| is_receiving);
-            card.notes = vec![
-                hits.map_or(tr!("no requests").into(), |percent| tr!("{percent}% hits")),
-                hits.map_or(tr!("idle").into(), |percent| format!("{percent}%")),
-            ];
-            (card.details, card.gauge) = (
-                vec![
-                    trn!(keys, "{fresh} of {keys} keys", "{fresh} of {keys} keys"),
-                    ratio(fresh, keys),
-                ],
-                Some((fresh as u64, keys as u64)),
-            );
-            if hits.is_some_and(|percent| percent < 50) {
-                card.tone = Tone::Doubt;
-            }
+            let hits = is_receiving.then(|| hits_since_flush(world, id, [counts, current]));
+            show_cache(&mut card, cache.occupancy(now), hits.unwrap_or(Some((0, 0))));
         }
         Role::Queue(queue) => {
             card.notes = vec![
@@ -158,6 +136,11 @@ fn node_card(world: &World<Node>, traffic: &Traffic, part: &Part, id: NodeId) ->
                 card.tone = Tone::Doubt;
             }
         }
+    }
+    // A slowed node measures only what it gets round to, and slowed users do not reach their configured rate.
+    if faults_named(world, id, "slow", "").any(|fault| fault.present) {
+        (card.notes, card.details) = (vec![tr!("slowed").into()], Vec::new());
+        (card.requests_per_second, card.tone) = (traffic.rate_sent_to(world, id), Tone::Bad);
     }
     show_status(&mut card, world, node, part);
     card
@@ -243,6 +226,51 @@ fn labelled_clauses(clauses: &Clauses) -> impl Iterator<Item = (Option<Mechanism
         (clauses.share != Ppm::ALWAYS).then(|| (None, tr!("share {share}", share = clauses.share))),
     ];
     policies.chain(flags.into_iter().flatten())
+}
+
+/// Iterates over the faults of a node whose script lines start and end with these words.
+fn faults_named<'a>(
+    world: &'a World<Node>,
+    id: NodeId,
+    first: &'a str,
+    last: &'a str,
+) -> impl Iterator<Item = &'a FaultRecord> {
+    world.ledger().faults().filter(move |fault| {
+        let mut words = fault.what.split(' ');
+        words.next() == Some(first)
+            && words.next().and_then(NodeId::named).is_some_and(|it| it.covers(id))
+            && fault.what.ends_with(last)
+    })
+}
+
+/// Returns a cache's recent hits and calls, or `None` while its meter mixes them with those from before a flush.
+fn hits_since_flush(
+    world: &World<Node>,
+    id: NodeId,
+    [last, current]: [RequestCounts; 2],
+) -> Option<(u64, u64)> {
+    let age =
+        |fault: &FaultRecord| world.now().0 / 1_000_000 - fault.introduced().time.0 / 1_000_000;
+    match faults_named(world, id, "fault", "flush").map(age).min() {
+        Some(0) => None,
+        Some(1) => (current.calls >= 10).then_some((current.hits, current.calls)),
+        _ => Some((last.hits + current.hits, last.calls + current.calls)),
+    }
+}
+
+fn show_cache(card: &mut NodeCard, (fresh, keys): (usize, usize), hits: Option<(u64, u64)>) {
+    card.notes = match hits.map(|(hits, calls)| (hits * 100).checked_div(calls)) {
+        Some(Some(percent)) => vec![tr!("{percent}% hits"), format!("{percent}%")],
+        Some(None) => vec![tr!("no requests").into(), tr!("idle").into()],
+        // Translators: A cache has just been emptied.
+        None => vec![tr!("flushed").into()],
+    };
+    card.details =
+        vec![trn!(keys, "{fresh} of {keys} keys", "{fresh} of {keys} keys"), ratio(fresh, keys)];
+    card.gauge = Some((fresh as u64, keys as u64));
+    if hits.is_none_or(|(hits, calls)| 2 * hits < calls) {
+        card.tone = Tone::Doubt;
+    }
 }
 
 fn show_threads(card: &mut NodeCard, server: &Server, now: Time) {

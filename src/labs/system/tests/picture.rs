@@ -70,6 +70,41 @@ fn slowed_users_do_not_show_their_configured_rate() {
     assert!(shows_rate("1s slow people 200ms; 2s slow people 0s; 3s stop"));
 }
 
+#[test]
+fn slowed_node_does_not_show_what_it_handles_as_what_it_gets() {
+    let picture = drawn("1s slow db 200ms; 4500ms stop");
+    assert!(card(&picture, "db").details.is_empty());
+}
+
+#[test]
+fn hits_from_before_a_flush_are_not_shown() {
+    let picture = Drawn::after("lab system seed=1; 2500ms fault items flush; 2700ms stop");
+    assert!(!card(&picture, "items").notes[0].contains(char::is_numeric));
+}
+
+#[test]
+fn no_label_hides_a_cut() {
+    let scene = Drawn::after("lab system seed=1; 1s cut items db; 4s stop").scene;
+    let marks = fit_to_area(&scene, None, (1_376.0, 520.0)).marks;
+    let areas = |name| marks.iter().filter(move |it| it.key.0 == Key(name, 3));
+    let label = areas("labels").find(|it| it.line().is_some()).unwrap().area();
+    assert!(areas("edge").all(|it| !it.area().overlaps(&label)));
+}
+
+#[test]
+fn released_graph_part_has_the_same_layout() {
+    let own = drawn("1s stop").scene;
+    let mut listed = own.clone();
+    listed.requests = Default::default();
+    let [own, listed] = [own, listed].map(|it| fit_to_area(&it, None, (1_376.0, 520.0)).areas);
+    assert_eq!((own.len(), listed.len()), (4, 4));
+    assert!(
+        own.iter()
+            .zip(listed)
+            .all(|(a, b)| (a.1.left - b.1.left).abs() + (a.1.top - b.1.top).abs() < 0.1)
+    );
+}
+
 /// An ordinary system of 12 nodes.
 const TWO_TIERS: &str = "users people; balancer lb; service web replicas=3; service api replicas=3; cache cache; \
     queue jobs; service worker; database db; people -> lb: timeout 2s; lb -> web: timeout 1s; web -> api: timeout 1s; \

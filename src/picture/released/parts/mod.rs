@@ -7,7 +7,6 @@ mod exchange;
 mod fan;
 mod figure;
 mod gauges;
-mod graph;
 mod grid;
 mod lanes;
 mod race;
@@ -18,8 +17,8 @@ mod unit;
 mod work_strip;
 
 use faultline_sim::stage::{
-    ClickAction, Figure, Key, Part, PartKind, ResponsiveTable, Shape, Side, Sign, Size, Text, Tone,
-    Unit,
+    ClickAction, Figure, Graph, Key, Part, PartKind, ResponsiveTable, Shape, Side, Sign, Size,
+    Text, Tone, Unit,
 };
 
 use crate::mark::Anchor;
@@ -36,13 +35,18 @@ impl<'a> Style<'a> {
             .collect()
     }
 
-    /// Returns the frames of the stage's graphs.
-    pub(super) fn graph_frames(self) -> Vec<Frame<'a>> {
-        let frame = |part: &'a Part| match &part.what {
-            PartKind::Graph(graph) => Some(self.graph_frame(graph).with_key(part.key)),
-            _ => None,
-        };
-        self.scene.stage.parts.iter().filter_map(frame).collect()
+    fn graph_frame(self, graph: &'a Graph) -> Frame<'a> {
+        let (measured, slack) = self.measure_graph(graph, |sheet| {
+            sheet.frames(|_| &[]);
+            sheet.lanes(|_, edge, _, _| edge.tone);
+            sheet.cards(|_| &[]);
+            sheet.labels();
+        });
+        Frame::fixed(measured.least_size.0, measured.least_size.1)
+            .with_min_ideal_width(measured.ideal_width)
+            .with_growth(1.0, slack.0)
+            .with_height_slack(slack.1)
+            .with_background(measured.paint)
     }
 
     fn visible_parts(self, parts: &'a [Part]) -> impl Iterator<Item = &'a Part> {

@@ -1,22 +1,12 @@
-//! Draws the components of a system as a graph. This file positions the groups of nodes; `cards` paints the groups and
-//! `edges` their connections.
+//! Positions a graph's groups of nodes.
 
-mod cards;
-mod edges;
+use faultline_sim::stage::{Graph, GraphSlot};
 
-use faultline_sim::stage::{Graph, GraphSlot, NodeGroup};
-
+use super::cards::GroupSize;
+use super::{GraphSheet, PositionedSlot};
 use crate::Rect;
-use crate::released::frame::Frame;
+use crate::fluid::{Measured, Painter};
 use crate::style::Style;
-use cards::GroupSize;
-
-/// A slot of the graph with its area.
-struct PositionedSlot<'a> {
-    slot: &'a GraphSlot,
-    area: Rect,
-    size: GroupSize,
-}
 
 /// A line of slots perpendicular to the flow: a column, or a row in a vertical graph.
 struct Rank<'a> {
@@ -39,7 +29,12 @@ fn flow_extents(size: GroupSize, is_vertical: bool) -> (f64, f64) {
 }
 
 impl<'a> Style<'a> {
-    pub(super) fn graph_frame(self, graph: &'a Graph) -> Frame<'a> {
+    /// Lays out a graph for `draw`. Also returns how much more width and height the graph can use.
+    pub(crate) fn measure_graph(
+        self,
+        graph: &'a Graph,
+        draw: fn(&mut GraphSheet<'_, '_>),
+    ) -> (Measured<'a>, (f64, f64)) {
         let smallest = Style { scale: SCALE_MIN, ..self };
         let is_vertical = self.is_upright
             || smallest.flow_length(&smallest.graph_ranks(graph, false), false) > self.width;
@@ -49,32 +44,27 @@ impl<'a> Style<'a> {
             .iter()
             .map(|rank| rank.breadth + self.slot_gap() * (rank.slots.len() as f64 - 1.0))
             .fold(0.0, f64::max);
-        let frame = match is_vertical {
-            true => Frame::fixed(breadth, length)
-                .fill_width(1.0)
-                .with_height_slack(gaps * self.scaled(50.0)),
+        let (least_size, ideal_width, slack) = match is_vertical {
+            true => ((breadth, length), breadth, (self.width, gaps * self.scaled(50.0))),
             // Labels may be placed above and below the cards.
-            false => Frame::fixed(length, breadth)
-                .with_min_ideal_width(length + gaps * self.scaled(4.0))
-                .with_growth(1.0, gaps * self.scaled(340.0))
-                .with_height_slack(self.scaled(520.0)),
+            false => (
+                (length, breadth),
+                length + gaps * self.scaled(4.0),
+                (gaps * self.scaled(340.0), self.scaled(520.0)),
+            ),
         };
-        frame.with_background(move |canvas, area| {
+        let paint: Painter<'a> = Box::new(move |canvas, room| {
+            let area = Rect::from_centre_size(
+                room.centre(),
+                room.width().min(ideal_width + slack.0),
+                room.height().min(least_size.1 + slack.1),
+            );
             let spare = if is_vertical { 1.0 } else { 0.94 * area.height() / breadth };
             let placed =
-                self.place_ranks(&ranks, area, is_vertical, spare.clamp(1.0, GROUP_STRETCH_MAX));
-            let groups: Vec<(&NodeGroup, &PositionedSlot<'_>)> = placed
-                .iter()
-                .filter_map(|placed| match placed.slot {
-                    GraphSlot::Group(group) => Some((group, placed)),
-                    GraphSlot::Lane(_) => None,
-                })
-                .collect();
-            groups.iter().for_each(|(group, placed)| canvas.draw_group_frame(group, placed));
-            let paths = canvas.draw_graph_lanes(graph, &placed, is_vertical);
-            groups.iter().for_each(|(group, placed)| canvas.draw_group_cards(group, placed));
-            canvas.draw_graph_labels(graph, &paths, is_vertical);
-        })
+                &self.place_ranks(&ranks, area, is_vertical, spare.clamp(1.0, GROUP_STRETCH_MAX));
+            draw(&mut GraphSheet { canvas, graph, placed, is_vertical, paths: Vec::new() });
+        });
+        (Measured { least_size, ideal_width, paint }, slack)
     }
 
     fn slot_gap(self) -> f64 {

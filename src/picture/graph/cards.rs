@@ -3,7 +3,7 @@
 use faultline_sim::language::translate;
 use faultline_sim::stage::{ClickAction, GraphSlot, Key, NodeCard, NodeGroup, Tone};
 
-use super::PositionedSlot;
+use super::{Icon, PositionedSlot};
 use crate::canvas::{Canvas, Pen};
 use crate::mark::{Anchor, MarkShape};
 use crate::palette::{Paint, palette};
@@ -18,18 +18,6 @@ const DETAILED_SLOTS_MAX: usize = 4;
 
 /// Maximum factor by which a card grows to use spare height.
 const CARD_STRETCH_MAX: f64 = 1.25;
-
-/// Returns the icon for a kind of part, as polylines separated by spaces. A point is two hexadecimal digits from 0 to
-/// 12.
-fn icon_strokes(kind: &str) -> &'static str {
-    match kind {
-        "balancer" => "06c6 c181368bcb",
-        "cache" => "0460c46804 086cc8",
-        "database" => "132160a1b3a4652413192b6cabb9b3",
-        "queue" => "020a 323a 626a 93c699",
-        _ => "00c0c50500 07c7cc0c07",
-    }
-}
 
 /// The size of a graph slot, which holds a group of replicas, and the grid in which their cards are arranged.
 #[derive(Clone, Copy, Default)]
@@ -228,7 +216,12 @@ impl Style<'_> {
 
 impl Canvas<'_> {
     /// Draws the frame around several replicas.
-    pub(super) fn draw_group_frame(&mut self, group: &NodeGroup, placed: &PositionedSlot<'_>) {
+    pub(super) fn draw_group_frame(
+        &mut self,
+        group: &NodeGroup,
+        placed: &PositionedSlot<'_>,
+        icon: Icon,
+    ) {
         if group.cards.len() == 1 {
             return;
         }
@@ -241,28 +234,33 @@ impl Canvas<'_> {
                 format!("× {}", group.cards.len()),
                 Font { bold: true, paint: Paint::Ink, ..font },
             );
-            let (at, icon) = (Point { x: area.left + pad + 2.0, y }, canvas.style.icon_width());
+            let at = Point { x: area.left + pad + 2.0, y };
+            let icon = canvas.draw_kind_icon(at, icon);
             let room = area.width() - 2.0 * pad - icon - font.width(&count) - 8.0;
-            canvas.draw_kind_icon(at, group.kind);
             let name = shorten_to_fit(&group.id.to_string(), bold, room);
             canvas.draw_text(at.moved(icon, 0.0), &name, bold, Anchor::Start);
             canvas.draw_text(Point { x: area.right - pad - 2.0, y }, &count, font, Anchor::End);
         });
     }
 
-    /// Draws the icon for a kind of part to the right of `at`.
-    fn draw_kind_icon(&mut self, at: Point, kind: &str) {
+    /// Draws an icon to the right of `at`, and returns the width that it takes.
+    fn draw_kind_icon(&mut self, at: Point, icon: Icon) -> f64 {
         let unit = self.style.card_title_font().size / 13.5;
-        let offset = |digit: u8| unit * f64::from(char::from(digit).to_digit(16).unwrap_or(0));
-        for stroke in icon_strokes(kind).split(' ') {
-            let point = |xy: &[u8]| at.moved(offset(xy[0]), offset(xy[1]) - 6.0 * unit);
-            let points: Vec<Point> = stroke.as_bytes().chunks(2).map(point).collect();
+        let point = |&(x, y): &(u8, u8)| at.moved(unit * f64::from(x), unit * (f64::from(y) - 6.0));
+        for stroke in icon {
+            let points: Vec<Point> = stroke.iter().map(point).collect();
             self.draw_polyline(&points, Pen::new(Paint::Soft, 1.4));
         }
+        if icon.is_empty() { 0.0 } else { self.style.icon_width() }
     }
 
     /// Draws the nodes of a group, and reserves their area so that no label covers them.
-    pub(super) fn draw_group_cards(&mut self, group: &NodeGroup, placed: &PositionedSlot<'_>) {
+    pub(super) fn draw_group_cards(
+        &mut self,
+        group: &NodeGroup,
+        placed: &PositionedSlot<'_>,
+        icon: Icon,
+    ) {
         for (index, card) in group.cards.iter().enumerate() {
             let area = placed.card_area(index);
             self.with_key(Key::node(card.node), |canvas| {
@@ -271,7 +269,7 @@ impl Canvas<'_> {
                 if group.is_crowd {
                     canvas.draw_crowd(card, area, placed.size.has_horizontal_contents);
                 } else {
-                    canvas.draw_node_card(group, card, area, placed.size);
+                    canvas.draw_node_card(group, card, area, placed.size, icon);
                 }
                 canvas.add_click_target(
                     area,
@@ -359,7 +357,14 @@ impl Canvas<'_> {
         );
     }
 
-    fn draw_node_card(&mut self, group: &NodeGroup, card: &NodeCard, area: Rect, size: GroupSize) {
+    fn draw_node_card(
+        &mut self,
+        group: &NodeGroup,
+        card: &NodeCard,
+        area: Rect,
+        size: GroupSize,
+        icon: Icon,
+    ) {
         let GroupSize { has_horizontal_contents: is_flat, note_lines, card_stretch, .. } = size;
         let (note, pad, is_down) = (
             self.style.card_note_font(),
@@ -375,7 +380,8 @@ impl Canvas<'_> {
         };
         self.draw_card(area, if card.tone == Tone::Pending { card.tone } else { Tone::Plain });
         let at = next_row(self.style.card_title_font().line_height());
-        self.draw_card_title(group, card, at, room, note_lines == 0);
+        let indent = if group.cards.len() == 1 { self.draw_kind_icon(at, icon) } else { 0.0 };
+        self.draw_card_title(group, card, at.moved(indent, 0.0), room - indent, note_lines == 0);
         if note_lines > 0 {
             let paint =
                 if card.tone == Tone::Special { Paint::Soft } else { palette(card.tone).text };
@@ -436,22 +442,18 @@ impl Canvas<'_> {
         } else {
             Paint::Ink
         });
-        let icon = if count == 1 { self.style.icon_width() } else { 0.0 };
         // The frame's heading names the group, so a small card needs only the replica's number.
         let is_numbered = is_small && title.width(&format!("{}{count}", group.id)) > room;
         let name = if is_numbered { name.trim_start_matches(char::is_alphabetic) } else { &name };
-        let name = shorten_to_fit(name, title, room - icon);
-        if count == 1 {
-            self.draw_kind_icon(at, group.kind);
-        }
-        self.draw_text(at.moved(icon, 0.0), &name, title, Anchor::Start);
+        let name = shorten_to_fit(name, title, room);
+        self.draw_text(at, &name, title, Anchor::Start);
         if count == 1 && name != group.kind {
             let small = self.style.font(13.0, false, Paint::Soft);
             self.draw_first_fitting_text(
                 at.moved(room, 0.5),
                 &[translate(group.kind).into()],
                 small,
-                room - icon - title.width(&name) - 6.0,
+                room - title.width(&name) - 6.0,
                 Anchor::End,
             );
         }

@@ -1,10 +1,10 @@
 //! The lanes between a graph's groups, and their labels.
 
 use faultline_kit::scene::SceneExt;
-use faultline_sim::stage::{ClickAction, Edge, Graph, GraphSlot, Key, NodeCard, Tone};
+use faultline_sim::stage::{ClickAction, Edge, Graph, GraphSlot, Key, Tone};
 use faultline_sim::{Condition, NodeId, tr};
 
-use super::PositionedSlot;
+use super::{BranchTone, PositionedSlot};
 use crate::canvas::{Canvas, Pen};
 use crate::cuts::Cut;
 use crate::palette::{Paint, palette};
@@ -20,16 +20,6 @@ const MESSAGES_PER_EDGE_MAX: usize = 4;
 /// The side of the smallest clickable area, in CSS pixels.
 const MIN_CLICK_TARGET_SIZE: f64 = 24.0;
 
-/// Returns the tone of the branch of `edge` that leads to `card`, which is one of `replicas`.
-fn branch_tone(graph: &Graph, edge: &Edge, replicas: &[NodeCard], card: &NodeCard) -> Tone {
-    // The failures are those of the troubled replicas, unless all replicas depend on a failing call.
-    let is_troubled = card.sign.is_some() || card.tone != Tone::Special;
-    let is_local = edge.tone == Tone::Bad
-        && replicas.iter().any(|card| card.sign.is_some() || card.tone == Tone::Bad)
-        && graph.edges.iter().all(|it| it.from != edge.to || it.tone == Tone::Special);
-    if is_local && !is_troubled { Tone::Special } else { edge.tone }
-}
-
 impl Canvas<'_> {
     /// Draws the lanes with their streams. Returns the path of each edge.
     pub(super) fn draw_graph_lanes(
@@ -37,6 +27,7 @@ impl Canvas<'_> {
         graph: &Graph,
         placed: &[PositionedSlot<'_>],
         is_vertical: bool,
+        branch_tone: BranchTone,
     ) -> Vec<Vec<Point>> {
         let port = |area: Rect, side: f64| {
             if is_vertical { area.at(0.5, side) } else { area.at(side, 0.5) }
@@ -127,6 +118,8 @@ impl Canvas<'_> {
         if is_cut {
             let cut = Cut { forward: scene.is_cut(from, to), backward: scene.is_cut(to, from) };
             self.draw_cut(path, cut, 30.0);
+            // No label may hide the cut.
+            self.text_areas.push(Rect::around(point_along(path, 0.5).0, self.scaled(28.0)));
         }
         let is_on_lane = |one: NodeId, other: NodeId| from.covers(one) && to.covers(other);
         let messages = scene.messages.iter().filter(|it| {
