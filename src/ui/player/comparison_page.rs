@@ -3,7 +3,7 @@
 use yew::prelude::{Context, Html, MouseEvent, html};
 
 use faultline_play::compare::{Kind, NOT_APPLICABLE, story_for};
-use faultline_play::words::{format_clock, summary};
+use faultline_play::words::format_clock;
 use faultline_sim::language::translate;
 use faultline_sim::{Time, tr};
 
@@ -19,7 +19,7 @@ impl Player {
         let Some(comparison_state) = &self.comparison_state else { return html! {} };
         let count = self.views.len();
         html! {
-            <div key="runs" class="compare lab" data-layout={self.window_state.layout.id()} data-count={count.to_string()} data-inside={self.panels.is_side_panel_open.to_string()}
+            <div key={format!("runs {}", ctx.props().settings.language_changes)} class="compare lab" data-layout={self.window_state.layout.id()} data-count={count.to_string()} data-inside={self.panels.is_side_panel_open.to_string()}
                 data-playing={self.playback.is_playing().to_string()}>
                 { self.render_top_bar(ctx, self.comparison_bar_content(comparison_state)) }
                 <main class="compare-main">
@@ -128,7 +128,7 @@ impl Player {
                         { Icon::Flag.html() }<span class="number">{ format_clock(time) }</span><span>{ words }</span>
                     }
                 </p>
-                <p class="unseen">{ self.session(side).lab().with_node_names(&summary(&view.panel_data.scene)) }</p>
+                <p class="unseen">{ view.panel_data.summary.as_str() }</p>
                 <div class="compare-stage">{ self.render_stage(side) }</div>
                 if self.panels.is_side_panel_open {
                     { render_main_metrics(comparison_state, side) }

@@ -455,6 +455,18 @@ fn both_runs_show_the_labs_own_picture_on_one_screen() {
              it.getBoundingClientRect().bottom <= document.querySelector('.dock').getBoundingClientRect().top).length === 2",
         );
     }
+    page.set_viewport_size(390, 844);
+    page.wait_until(
+        "two uncovered pictures and the Play button on a phone",
+        "[...document.querySelectorAll('[data-layout=phone] :is(.parts-sheet, .play)')].filter(it => { \
+         const box = it.getBoundingClientRect(); \
+         return [box.top + 2, box.bottom - 2].every(y => it.contains(document.elementFromPoint(box.x + box.width / 2, y))) }).length === 3",
+    );
+    page.wait_until(
+        "no text below 12 pixels",
+        "[...document.querySelectorAll('.parts-picture text')].every(it => \
+         parseFloat(getComputedStyle(it).fontSize) * it.getScreenCTM().d > 11.99)",
+    );
 }
 
 #[test]

@@ -165,9 +165,12 @@ fn seeing_the_causes_ends_the_shift_even_after_a_reload() {
 #[test]
 fn a_generated_incident_is_played_by_touch_and_hides_its_cause_until_the_debrief() {
     let page = Page::blank();
-    page.set_viewport_size(390, 844);
+    page.set_viewport_size(1280, 800);
     page.goto("#/page-me?design=photos&level=1&number=2");
     page.wait_for_text("Just paged");
+    let map = "document.querySelector('.system-map')";
+    assert_eq!(page.eval(&format!("{map}.scrollWidth <= {map}.clientWidth")), true);
+    page.set_viewport_size(390, 844);
     page.touch_tap("lb balancer…");
     for name in ["Actions", "Restart lb…", "Start"] {
         page.touch_tap(name);
