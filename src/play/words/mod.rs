@@ -19,4 +19,4 @@ pub use nodes::{
 pub(crate) use protocol::{TIMER_CONTEXT, field_name};
 pub use protocol::{describe_field, timer_name};
 pub(crate) use scene::violated_invariant;
-pub use scene::{SceneExt, partition_groups, summary};
+pub use scene::{SceneExt, partition_groups, summary, summary_with_count};

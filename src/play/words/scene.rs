@@ -2,9 +2,11 @@
 
 pub use faultline_kit::scene::{SceneExt, partition_groups};
 use faultline_sim::language::{join_sentences, translate};
-use faultline_sim::{Broken, Condition, Scene, Service, tr, trn};
+use faultline_sim::{Broken, Condition, Scene, tr, trn};
 
 use super::format::format_clock;
+use crate::chain::service_status;
+use crate::headline::ServedCount;
 
 /// Returns the invariant whose violation `error` reports, if it reports one of the scene's violations.
 pub(crate) fn violated_invariant(scene: &Scene, error: &str) -> Option<&'static str> {
@@ -18,17 +20,24 @@ pub(crate) fn violated_invariant(scene: &Scene, error: &str) -> Option<&'static 
     scene.violations.iter().map(|violation| violation.invariant).find(reports)
 }
 
-/// Summarizes the scene in two or three sentences, for the screen reader's "Where am I".
+/// Summarizes the scene in a few sentences. Prefer [`summary_with_count`]: a scene alone does not show who is waiting.
 pub fn summary(scene: &Scene) -> String {
+    summarize(scene, &service_status(&scene.service))
+}
+
+/// Summarizes the scene for the screen reader's "Where am I", with the count that is shown beside the fault chain.
+pub fn summary_with_count(scene: &Scene, count: &ServedCount) -> String {
+    summarize(scene, format!("{} {}", count.text, count.period.unwrap_or_default()).trim_end())
+}
+
+fn summarize(scene: &Scene, served: &str) -> String {
     let up = scene.nodes.iter().filter(|node| node.condition == Condition::Up).count();
-    // A scene does not tell users who are served from those who wait.
-    let Service { users, failing, total, .. } = scene.service;
     let error = scene.error.as_deref().map(|it| tr!("Error: {error}.", error = translate(it)));
     let flying = match scene.messages.len() {
         0 => tr!("No message is in flight.").into(),
         count => trn!(count, "{count} message is in flight.", "{count} messages are in flight."),
     };
-    let (time, nodes, users) = (format_clock(scene.time), scene.nodes.len(), translate(users));
-    let state = tr!("{time}: {up} of {nodes} nodes up, {users}: {failing} of {total} failing.");
-    join_sentences(&[state, error.unwrap_or_default(), flying])
+    let (time, nodes) = (format_clock(scene.time), scene.nodes.len());
+    let state = tr!("{time}: {up} of {nodes} nodes up.");
+    join_sentences(&[state, tr!("{clause}.", clause = served), error.unwrap_or_default(), flying])
 }

@@ -162,7 +162,7 @@ impl Player {
     fn render_run_tables(&self, side: usize) -> Html {
         let view = &self.views[side];
         let (scene, log) = (view.scene.clone(), view.panel_data.recent_events.clone());
-        let tables = html! { <TableDialog {scene} lab={self.session(side).lab()} faults={view.panel_data.faults.clone()} metrics={view.panel_data.metrics.clone()} {log} dispatch={self.dispatch(side)} /> };
+        let tables = html! { <TableDialog {scene} summary={view.panel_data.summary.clone()} lab={self.session(side).lab()} faults={view.panel_data.faults.clone()} metrics={view.panel_data.metrics.clone()} {log} dispatch={self.dispatch(side)} /> };
         let (width, height) = view.diagram_size;
         let size = format!("width:{}px;height:{}px", decimal(width, 0), decimal(height, 0));
         html! { <>

@@ -4,7 +4,9 @@ use std::collections::BTreeMap;
 
 use faultline_draw::sequence::{Sequence, SequenceOptions};
 use faultline_play::chain::{BlameReview, ShownFault};
+use faultline_play::headline::ServedCount;
 use faultline_play::press::Presses;
+use faultline_play::words::summary_with_count;
 use faultline_play::{Chip, Finder, LogFilter, RunId, RunTab, Samples, Session, WhyLink, labels};
 use faultline_sim::linearizability::ClientHistory;
 use faultline_sim::{Metric, Panel, Scene, Step, StepIndex};
@@ -23,6 +25,8 @@ pub struct PanelData {
     pub sequence: Shared<Sequence>,
     /// The scene that the panels show. During playback it may lag slightly behind the stage.
     pub scene: Shared<Scene>,
+    /// That scene in a few sentences.
+    pub summary: Shared<String>,
     /// The current metrics, with their labels.
     pub metrics: Shared<Vec<Metric>>,
     pub metric_series: Shared<Vec<Panel>>,
@@ -75,6 +79,7 @@ impl PanelData {
         PanelData {
             sequence: Shared::new(Sequence::default()),
             scene: scene.clone(),
+            summary: Shared::new(String::new()),
             metrics: Shared::new(Vec::new()),
             metric_series: Shared::new(Vec::new()),
             metric_samples: Samples::default(),
@@ -110,6 +115,8 @@ impl PanelData {
     /// Updates the data for the bars and the overview. `scene` is the current scene.
     pub fn update(&mut self, session: &mut Session, scene: &Shared<Scene>) {
         self.scene = scene.clone();
+        let summary = summary_with_count(scene, &ServedCount::new(session.run(), scene));
+        self.summary.update(session.lab().with_node_names(&summary));
         self.metrics.update(labels::metrics(session.lab(), &scene.metrics));
         self.metric_series.update(self.metric_samples.panels(&self.metrics));
         self.markers.update(session.chips());

@@ -2,7 +2,7 @@
 
 use faultline_draw::{Cursor, Direction};
 use faultline_play::MarkKind;
-use faultline_play::words::{SceneExt, summary};
+use faultline_play::words::{SceneExt, summary_with_count};
 use faultline_sim::language::join_sentences;
 use faultline_sim::{Cause, MsgId, NodeId, StepIndex, Time, tr};
 
@@ -155,7 +155,7 @@ impl Player {
         self.notifier.announce_in_full(join_sentences(&[
             run,
             selected,
-            lab.with_node_names(&summary(scene)),
+            lab.with_node_names(&summary_with_count(scene, &self.views[side].served)),
         ]));
     }
 

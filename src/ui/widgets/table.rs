@@ -24,6 +24,7 @@ use super::dialog::render_fault_table;
 pub struct TableDialogProps {
     pub lab: &'static Lab,
     pub scene: Shared<Scene>,
+    pub summary: Shared<String>,
     pub faults: Shared<Vec<ShownFault>>,
     /// The metrics, with their labels.
     pub metrics: Shared<Vec<Metric>>,
@@ -38,7 +39,7 @@ pub fn TableDialog(props: &TableDialogProps) -> Html {
     let print = Callback::from(|_: MouseEvent| browser::print());
     html! {
         <>
-            <p>{ props.lab.with_node_names(&faultline_play::words::summary(&props.scene)) }</p>
+            <p>{ props.summary.as_str() }</p>
             { render_nodes_table(props) }
             { render_link_matrix(props) }
             { render_messages_table(props) }

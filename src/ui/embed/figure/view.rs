@@ -5,11 +5,10 @@ use yew::prelude::{AttrValue, Context, Html, InputEvent, MouseEvent, classes, ht
 use faultline_course::figure::{Chart, Slider};
 use faultline_course::lesson::Button;
 use faultline_draw::{LOG_COLUMNS, LogRow, log_rows};
-use faultline_play::chain::{chain_in_order, most_relevant_fault, shown_faults};
+use faultline_play::chain::{chain_in_order, most_relevant_fault};
 use faultline_play::labels;
 use faultline_play::narrate::capital;
-use faultline_play::press::Presses;
-use faultline_play::words::{format_metric, format_span, summary};
+use faultline_play::words::{format_metric, format_span, summary_with_count};
 use faultline_sim::language::translate;
 use faultline_sim::{Metric, Span, Time, msg, tr};
 
@@ -102,8 +101,8 @@ impl FigurePage {
     /// Renders the stages that the most relevant fault has reached.
     fn render_chain(&self) -> Html {
         let (lab, scene) = (self.figure.session.lab(), &*self.view.scene);
-        let faults = shown_faults(lab, scene, &Presses::default());
-        let fault = faults.get(most_relevant_fault(&faults).unwrap_or_default());
+        let faults = &self.view.panel_data.faults;
+        let fault = faults.get(most_relevant_fault(faults).unwrap_or_default());
         let steps = chain_in_order(lab, scene, fault).into_iter().map(|timed| {
             let step = timed.step;
             let is_reached = step.reached.is_some();
@@ -126,7 +125,10 @@ impl FigurePage {
         }
         let rows = self.view.scene.stage.table().into_iter();
         let parts = rows.map(|(part, state)| tr!("{part} {state}."));
-        let sentences: Vec<String> = [summary(&self.view.scene)].into_iter().chain(parts).collect();
+        let sentences: Vec<String> = [summary_with_count(&self.view.scene, &self.view.served)]
+            .into_iter()
+            .chain(parts)
+            .collect();
         self.figure.session.lab().with_node_names(&sentences.join(" "))
     }
 
