@@ -225,6 +225,12 @@ impl Entry {
         (self.harm.is_some() || !facts.is_failing()) && self.check(claim, facts).is_ok()
     }
 
+    /// Returns whether the condition uses a fact or a text that contains `word`. The words cannot state anything that
+    /// the condition leaves out.
+    pub fn checks(&self, word: &str) -> bool {
+        self.conditions.iter().any(|(text, _)| text.contains(word))
+    }
+
     /// Returns the nodes whose faults the words name as the cause, or `None` if the words give the whole cause, whatever
     /// the faults are.
     pub fn causes(&self, claim: &Claim, facts: &Facts) -> Option<Vec<NodeId>> {

@@ -1,245 +1,318 @@
-//! Chooses the faults that a headline names while users suffer. The causes come first.
-//! Any other present fault might sustain the failure, so it is mentioned too, but without blame.
+//! Chooses the sentences that name the faults behind the present trouble. They follow the order of the
+//! [suspects](super::suspects), and none is skipped, so a lesser fault is never named without a greater one.
 
-use faultline_sim::faults::{FaultRecord, FaultStage};
-use faultline_sim::view::SceneNode;
-use faultline_sim::{Claim, Condition, NodeId, Scene, Span, Time, claim};
+use faultline_kit::headline::Entry;
+use faultline_sim::faults::FaultStage;
+use faultline_sim::{Claim, NodeId, Span, Time};
 
 use super::general::Situation;
-use super::served::clients;
-use crate::chain::most_relevant_fault;
+use super::served::has_goal_window;
+use super::suspects::{Reach, Suspect};
 use crate::fault_action::FaultAction;
 
-/// A node that is this slow is named during a failure, if it has fallen behind with its messages.
-const NOTABLE_SLOWDOWN: Span = Span::from_ms(20);
+/// For this long after a fault has ended, it may be named as the cause of an error.
+const AFTERMATH: Span = Span::from_secs(3);
 
 /// The claims of a headline.
 #[derive(Default)]
 pub(super) struct Sentences {
     pub required: Vec<Claim>,
-    /// Each list holds alternatives, of which the first that fits is appended.
-    pub optional: Vec<Vec<Claim>>,
+    /// These are appended in order, for as long as there is room.
+    pub optional: Vec<Claim>,
+    /// Whether the required claims precede the lab's own words, because those name only a lesser fault.
+    pub comes_first: bool,
 }
 
 impl From<Vec<Claim>> for Sentences {
     fn from(required: Vec<Claim>) -> Sentences {
-        Sentences { required, optional: Vec::new() }
+        Sentences { required, ..Sentences::default() }
+    }
+}
+
+/// What a headline's own words say about faults.
+#[derive(Default)]
+pub(super) struct Named<'a> {
+    pub entry: Option<&'a Entry>,
+    /// The nodes whose faults the words name.
+    pub nodes: Vec<NodeId>,
+}
+
+impl Named<'_> {
+    /// Returns whether the condition of the words asks about this kind of fault.
+    fn names_kind(&self, fault: &Suspect) -> bool {
+        let words: &[&str] = match fault.action.keyword {
+            "crash" | "pause" => &["down", "paused", "stopped"],
+            "cut" | "partition" => &["cut", "reaches"],
+            "slow" => &["slow("],
+            _ => return true,
+        };
+        self.entry.is_some_and(|entry| words.iter().any(|it| entry.checks(it)))
+    }
+
+    /// Returns whether the words name a fault. If its node has faults of several kinds, the condition tells which.
+    fn covers(&self, fault: &Suspect, all: &[Suspect]) -> bool {
+        let is_kind_named = fault.action.is_stop() || self.names_kind(fault);
+        let has_rival = |node: &NodeId| {
+            let mut rivals = all.iter().filter(|it| it.is_present || it.harms());
+            rivals.any(|it| {
+                it.action.targets(*node)
+                    && !it.action.is_cut()
+                    && it.action.keyword != fault.action.keyword
+            })
+        };
+        self.nodes.iter().any(|node| {
+            (fault.nodes.contains(node) || fault.action.targets(*node))
+                && (is_kind_named || !has_rival(node))
+        })
     }
 }
 
 impl Situation<'_> {
-    /// Names the faults that keep users from being served, except for those of the `named` nodes.
-    pub fn causes(&self, named: &[NodeId]) -> Sentences {
-        let lead = most_relevant_fault(self.faults).map(|it| &self.faults[it].record);
-        let is_lead = |fault: &FaultRecord| lead.is_some_and(|it| it.id == fault.id);
-        let (mut covered, mut rest) = (Vec::new(), Vec::new());
-        for fault in self.present_causes() {
-            let is_described = !self.node_and_link_faults(&[fault]).is_empty();
-            if is_described { covered.push(fault) } else { rest.push(fault) }
-        }
-        // A slowdown of a stopped node does nothing, and neither does a defect while no requests are sent.
-        let is_idle =
-            self.stopped_clients().is_some() && self.count.as_ref().is_some_and(|it| it.total == 0);
-        rest.retain(|it| !is_idle && FaultAction::of(it).keyword != "slow");
-        // A weakness of the setup does not explain the aftermath of an action.
-        rest.retain(|it| it.introduced().step > 0 || lead.is_none_or(|lead| lead.present));
-        let mut claims = self.node_and_link_faults(&covered);
-        let first = self.node_and_link_faults(lead.as_slice());
-        if let Some(place) = claims.iter().position(|it| first.iter().any(|lead| lead.id == it.id))
-        {
-            claims.swap(0, place);
-        }
-        let is_blocked =
-            covered.iter().map(|it| FaultAction::of(it)).any(|it| it.is_stop() || it.is_cut());
-        let is_notable =
-            |it: &&&FaultRecord| claims.is_empty() || FaultAction::of(it).keyword == "fault";
-        let other = rest.iter().find(|it| is_lead(it)).or(rest.iter().rfind(is_notable));
-        if let Some(other) = other.filter(|it| !self.is_named(it, named)) {
-            let id = if claims.is_empty() && self.is_sole_cause(other) {
-                "caused_by"
+    /// Names the faults that keep users from being served, except for those that are `named` already.
+    pub fn causes(&self, named: &Named) -> Sentences {
+        let all = self.suspects();
+        let causes = self.present_causes(&all);
+        let is_named = |it: &Suspect| named.covers(it, &all);
+        let mut required = self.describe(&causes, named, &all);
+        // Faults that merely might sustain the failure must not displace the lab's own words.
+        let is_total = causes.first().is_some_and(|it| self.blocks_everybody(it));
+        let essential = causes
+            .iter()
+            .take_while(|it| if is_total { self.blocks_everybody(it) } else { it.is_blamed })
+            .count()
+            .max(1)
+            .min(causes.len());
+        let essential = self.describe(&causes[..essential], named, &all).len();
+        let mut optional = required.split_off(essential.min(required.len()));
+        if let Some(origin) = self.origin(&all, &causes).filter(|it| !is_named(it)) {
+            let is_alone =
+                origin.is_blamed && causes.is_empty() && !all.iter().any(Suspect::is_injected);
+            let claim = origin.claim(if is_alone { "began_with" } else { "ended_fault" });
+            if origin.is_lead || !causes.iter().any(|it| it.harms()) {
+                // A present crash or cut is never left out in favor of a fault that has ended.
+                let blocks = |it: &&Suspect| it.reach > Reach::Behaviour;
+                required.append(&mut optional);
+                if !causes.iter().any(blocks) {
+                    std::mem::swap(&mut required, &mut optional);
+                }
+                if required.is_empty() { &mut optional } else { &mut required }.insert(0, claim);
             } else {
-                "fault_present"
-            };
-            let is_first = is_lead(other) && (!is_blocked || other.introduced().step == 0);
-            claims.insert(if is_first { 0 } else { claims.len() }, self.about(id, other));
-            covered.push(other);
-        }
-        let others = self.other_faults(&covered, named);
-        let is_origin = |it: &&FaultRecord| {
-            let is_felt =
-                self.faults.len() > 1 || self.is_fading || self.obstacles.contains(&it.id);
-            !it.present
-                && is_blamed(it)
-                && is_felt
-                && !self.is_off_path(it)
-                && self.scene.damage.is_none()
-                && !self.is_named(it, named)
-        };
-        let failed_at = |it: &FaultRecord| it.reached(FaultStage::Failure).map(|it| it.time);
-        let is_relevant =
-            |it: &&FaultRecord| !is_blocked || failed_at(it) == lead.and_then(failed_at);
-        let origin = lead.filter(is_origin).or(self.records().filter(is_origin).find(is_relevant));
-        let id = if covered.is_empty() && !self.records().any(|it| is_injected(&it)) {
-            "began_with"
-        } else {
-            "ended_fault"
-        };
-        Sentences {
-            required: claims.into_iter().filter_map(|it| self.without_nodes(it, named)).collect(),
-            optional: vec![origin.map(|it| self.about(id, it)).into_iter().collect(), others],
-        }
-    }
-
-    fn present_causes(&self) -> Vec<&FaultRecord> {
-        let present = || self.records().filter(|it| it.present && !self.is_off_path(it));
-        let mut causes: Vec<&FaultRecord> = present().filter(is_blamed).collect();
-        if causes.is_empty() {
-            // Users who only wait have no failure yet, and a failure can outlive the fault that began it.
-            let is_unexplained = !self.records().any(|it| is_blamed(&it));
-            causes.extend(
-                present()
-                    .filter(|it| it.harms() || is_unexplained && it.has(FaultStage::Activated)),
-            );
-        }
-        present()
-            .filter(|it| {
-                causes.iter().any(|cause| cause.id == it.id) || self.may_share_blame(it, &causes)
-            })
-            .collect()
-    }
-
-    /// Returns whether a fault only stops or slows a node that no request needs.
-    fn is_off_path(&self, fault: &FaultRecord) -> bool {
-        let action = FaultAction::of(fault);
-        (action.is_stop() || action.keyword == "slow")
-            && self.optional_nodes.iter().any(|node| action.targets(*node))
-    }
-
-    fn is_sole_cause(&self, fault: &FaultRecord) -> bool {
-        let is_rival = |it: &FaultRecord| {
-            it.what != fault.what
-                && it.introduced().time > Time::ZERO
-                && (is_blamed(&it) || it.present && it.has(FaultStage::Activated))
-        };
-        is_blamed(&fault) && !self.records().any(is_rival)
-    }
-
-    /// Mentions the injected faults that are present and not `covered`. Returns alternatives, the longest first.
-    pub fn other_faults(&self, covered: &[&FaultRecord], named: &[NodeId]) -> Vec<Claim> {
-        let mut others: Vec<&FaultRecord> = Vec::new();
-        for fault in self.records().filter(is_injected).filter(|it| !self.is_named(it, named)) {
-            let action = FaultAction::of(fault);
-            // While some requests get through, a cut that no message has reached is off their path.
-            let is_unused = action.is_cut()
-                && !fault.has(FaultStage::Activated)
-                && self.scene.service.failing < self.scene.service.total
-                && self.count.as_ref().is_none_or(|it| it.served > 0);
-            let is_moot = action.keyword == "slow"
-                && !self.scene.nodes.iter().any(|it| action.targets(it.id) && self.is_up(it.id));
-            if !is_unused
-                && !is_moot
-                && !covered.iter().chain(&others).any(|it| it.what == fault.what)
-            {
-                others.insert(others.partition_point(|it| weight(it) >= weight(fault)), fault);
+                optional.insert(0, claim);
             }
         }
-        let mut claims = Vec::new();
-        if let [one, other, ..] = others[..] {
-            let mut both = self.about("two_also_present", one);
-            both.arguments.push(("other", other.what.as_str().into()));
-            both.arguments.push(("second", self.label(other).into()));
-            claims.push(both);
+        optional.extend(self.other_fault(&causes, named, &all));
+        let own = all.iter().find(|it| it.is_present && is_named(it));
+        let comes_first = causes.first().is_some_and(|first| {
+            let is_lesser = |own: &Suspect| {
+                is_total && !self.blocks_everybody(own) || first.is_blamed && !own.harms()
+            };
+            first.reach == Reach::AllClients || own.is_some_and(is_lesser)
+        });
+        Sentences { comes_first: comes_first && !required.is_empty(), required, optional }
+    }
+
+    /// Mentions one more stopped or isolated node. It is set apart only if a present fault is blamed for the failure.
+    fn other_fault(&self, causes: &[&Suspect], named: &Named, all: &[Suspect]) -> Option<Claim> {
+        let mut others = all.iter().filter(|fault| {
+            let is_twin = |it: &&Suspect| {
+                it.label == fault.label || it.removes_node() && it.nodes == fault.nodes
+            };
+            fault.is_injected()
+                && fault.removes_node()
+                && !named.covers(fault, all)
+                && !causes.iter().any(is_twin)
+        });
+        let has_failed = self.scene.service.failed;
+        if has_failed && causes.iter().any(|it| it.is_blamed) {
+            let other = others.next()?;
+            let has_own_error = other.record.harms() && !other.record.has(FaultStage::Failure);
+            let is_doubtful = has_own_error
+                && !self.is_off_path(other)
+                && !self.blocks_everybody(causes[0])
+                || causes.iter().any(|it| it.nodes.iter().any(|node| other.nodes.contains(node)));
+            return if is_doubtful {
+                self.describe(&[other], named, all).pop()
+            } else {
+                Some(other.claim("also_present"))
+            };
         }
-        if let Some(fault) = others.first() {
-            claims.push(self.about("also_present", fault));
-            claims.extend(
-                (self.faults.len() > 1 && weight(fault) > 0).then(|| claim!(another_fault)),
-            );
+        let may_matter = |it: &&Suspect| {
+            it.record.harms()
+                || !has_failed
+                    && (it.is_active()
+                        || !causes
+                            .iter()
+                            .any(|cause| cause.harms() || self.blocks_everybody(cause)))
+        };
+        let other = others.find(|it| may_matter(it) && !self.is_off_path(it))?;
+        self.describe(&[other], named, all).pop()
+    }
+
+    /// Names the faults behind an error or a delay while no user is failing. `subjects` are the nodes that the headline
+    /// mentions, perhaps without saying what happened to them.
+    pub fn disturbances(&self, named: &Named, subjects: &[NodeId]) -> Vec<Claim> {
+        let all = self.suspects();
+        let has_trouble = self.scene.error.is_some()
+            || self.count.as_ref().is_some_and(|it| it.served < it.total);
+        // A lab's words about a single fault need no help.
+        let is_ambiguous = all.len() > 1 || named.entry.is_none();
+        let causes =
+            if has_trouble && is_ambiguous { self.present_causes(&all) } else { Vec::new() };
+        let is_described = |node: &&NodeId| {
+            all.iter().any(|it| it.is_present && it.nodes.contains(node) && named.names_kind(it))
+        };
+        let nodes = subjects.iter().filter(is_described).chain(&named.nodes).copied().collect();
+        let mentioned = Named { nodes, ..*named };
+        let has_culprit = all.iter().any(|it| it.harms() && !it.is_setup());
+        let is_explained = causes.first().is_some_and(|it| mentioned.covers(it, &all));
+        let matters = |fault: &&Suspect| {
+            let is_cause = causes.iter().any(|it| it.record.id == fault.record.id)
+                && (fault.harms()
+                    || (fault.removes_node()
+                        || fault.action.is_cut() && self.waiting > 0
+                        || fault.action.keyword != "fault" && !has_culprit)
+                        && (!is_explained || self.waiting > 0));
+            let is_threat = is_ambiguous
+                && fault.reach >= Reach::SinglePoint
+                && fault.removes_node()
+                && fault.is_unsettled();
+            let stops_client = fault.action.is_stop() && self.has_client(&fault.nodes);
+            fault.is_present && (is_cause || is_threat || stops_client)
+        };
+        let ended = all.iter().filter(|it| {
+            has_trouble
+                && self.lingers(it)
+                && (it.is_lead || !causes.iter().any(|it| it.harms()))
+                && !(is_explained && it.nodes.iter().any(|node| mentioned.nodes.contains(node)))
+                && !is_continued(it, &all)
+                && !named.covers(it, &all)
+        });
+        let ended = ended.min_by_key(|it| !it.nodes.iter().any(|node| subjects.contains(node)));
+        let mut present: Vec<&Suspect> = all.iter().filter(matters).collect();
+        // The lab's words describe its own defects, unless another fault could be taken for the cause.
+        if ended.is_none() && present.iter().all(|it| it.action.keyword == "fault") {
+            present.clear();
+        }
+        let mut claims = self.describe(&present, &mentioned, &all);
+        if let Some(ended) = ended {
+            let is_first = present.iter().all(|it| it.reach == Reach::Behaviour && !it.harms());
+            claims.insert(if is_first { 0 } else { claims.len() }, ended.claim("ended_fault"));
         }
         claims
     }
 
-    /// Returns whether words about the `named` nodes cover a fault. Words about a stopped node do not cover its links.
-    fn is_named(&self, fault: &FaultRecord, named: &[NodeId]) -> bool {
-        let action = FaultAction::of(fault);
-        named.iter().any(|node| action.targets(*node) && (!action.is_cut() || self.is_up(*node)))
-    }
-
-    fn is_up(&self, node: NodeId) -> bool {
-        self.scene.nodes.iter().any(|it| it.id == node && it.condition == Condition::Up)
-    }
-
-    /// Returns whether to name a present fault although the ledger may have no evidence against it.
-    fn may_share_blame(&self, fault: &FaultRecord, causes: &[&FaultRecord]) -> bool {
-        let action = FaultAction::of(fault);
-        let is_unexplained = causes.iter().all(|cause| cause.introduced().step == 0)
-            && fault.has(FaultStage::Activated);
-        // A replay clears the second of two faults that each stop the whole service.
-        let Scene { service, faults, .. } = self.scene;
-        let is_sufficient = service.failing == service.total
-            && faults.iter().any(|it| it.id == fault.id && is_blamed(&it));
-        match (action.keyword, self.scene.nodes.iter().find(|it| action.targets(it.id))) {
-            ("crash" | "pause", Some(node)) => is_sufficient || self.may_stop_matter(node, causes),
-            ("slow", Some(node)) => {
-                let mut messages = self.scene.messages.iter().map(|it| &it.message);
-                node.slow >= NOTABLE_SLOWDOWN
-                    && messages
-                        .any(|it| it.to == node.id && self.scene.time.since(it.sent_at) > node.slow)
-            }
-            ("cut" | "partition", _) => {
-                (is_unexplained || is_sufficient)
-                    && clients(self.scene).any(|it| action.mentions(it.id))
-            }
-            ("fault", _) => is_unexplained && !causes.is_empty(),
-            _ => false,
-        }
-    }
-
-    /// Repairing only the `causes` may not help if they concern this stopped node or one of its kind, or if it is a client.
-    fn may_stop_matter(&self, node: &SceneNode, causes: &[&FaultRecord]) -> bool {
-        let is_related = |cause: &&FaultRecord| {
-            let mut peers = self.scene.nodes.iter().filter(|it| it.id.letter() == node.id.letter());
-            let action = FaultAction::of(cause);
-            match action.is_cut() {
-                true => {
-                    action.links(self.scene).iter().all(|it| it.0 == node.id || it.1 == node.id)
-                }
-                false => peers.any(|peer| action.mentions(peer.id)),
-            }
-        };
-        causes.iter().all(|cause| cause.introduced().step == 0)
-            || causes.iter().any(is_related)
-            || clients(self.scene).any(|client| client.id == node.id)
-    }
-
-    /// Removes the nodes that another sentence has already named. Returns `None` if nothing is left to say.
-    pub fn without_nodes(&self, claim: Claim, named: &[NodeId]) -> Option<Claim> {
-        let nodes = |name| claim.argument(name).map_or(&[][..], |it| it.nodes());
-        let ends = [nodes("node"), nodes("from"), nodes("to")].concat();
-        if ends.iter().any(|node| named.contains(node) && self.is_up(*node)) {
+    /// Returns the fault that has ended, but still explains some of the failure.
+    fn origin<'a>(&self, all: &'a [Suspect<'a>], causes: &[&Suspect]) -> Option<&'a Suspect<'a>> {
+        let failed_at = |it: &Suspect| it.record.reached(FaultStage::Failure).map(|it| it.time);
+        if self.scene.damage.is_some() || causes.iter().any(|it| self.blocks_everybody(it)) {
             return None;
         }
-        if nodes("nodes").is_empty() {
-            return Some(claim);
+        let window = Span::from_secs(if has_goal_window(self.scene) { 5 } else { 1 });
+        let is_felt = |fault: &Suspect| {
+            let is_obstacle = self.obstacles.contains(&fault.record.id);
+            if all.len() == 1 {
+                return is_obstacle || self.is_fading;
+            }
+            is_obstacle
+                || fault.is_lead
+                || !causes.iter().any(|it| it.is_blamed)
+                || self.has_ended_within(fault, window)
+// A one-off fault, such as a flushed cache, does all of its harm afterwards.
+|| fault.record.ended == Some(fault.record.introduced().time)
+                || all.iter().any(|it| it.is_lead && failed_at(it) == failed_at(fault))
+        };
+        let origins = all.iter().filter(|it| {
+            !it.is_present
+                && (!it.record.present || it.action.is_stop())
+                && (it.is_blamed || !self.scene.service.failed && self.lingers(it))
+                && is_felt(it)
+                && !self.is_off_path(it)
+                && !is_continued(it, all)
+        });
+        origins.max_by_key(|it| (it.is_lead, it.shown.relevance.is_sufficient, it.record.ended))
+    }
+
+    /// Returns whether one of several faults has just ended, and its error goes on.
+    fn lingers(&self, fault: &Suspect) -> bool {
+        self.faults.len() > 1
+            && fault.harms()
+            && fault.action.keyword != "fault"
+            && self.has_ended_within(fault, AFTERMATH)
+            && self.scene.faults.iter().all(|it| !it.present || it.what != fault.record.what)
+    }
+
+    fn has_ended_within(&self, fault: &Suspect, span: Span) -> bool {
+        fault.record.ended.is_some_and(|end| self.scene.time.since(end) <= span)
+    }
+
+    /// Describes present faults in their order. Nodes in the same state share a sentence.
+    pub fn describe(&self, faults: &[&Suspect], named: &Named, all: &[Suspect]) -> Vec<Claim> {
+        // One press can stop several nodes, of which the words may name only some.
+        let mut faults = faults.to_vec();
+        faults.retain(|it| it.action.is_stop() || !named.covers(it, all));
+        let mut claims: Vec<Claim> = Vec::new();
+        for fault in &faults {
+            let is_alike = |it: &&&Suspect| {
+                it.action.keyword == fault.action.keyword
+                    || it.action.is_cut() && fault.action.is_cut()
+            };
+            let alike: Vec<_> = faults.iter().filter(is_alike).map(|it| it.record).collect();
+            let mut sentences = self.node_and_link_faults(&alike);
+            let is_felt = alike
+                .iter()
+                .any(|it| it.has(FaultStage::Activated) || FaultAction::of(it).keyword != "cut");
+            if alike.len() == 2 && is_felt && sentences.iter().any(|it| it.id == "links_cut") {
+                sentences = self.node_and_link_faults(&[fault.record]);
+            }
+            let defects = claims.iter().filter(|it| it.argument("fault").is_some()).count();
+            let first_twin = faults.iter().find(|it| it.record.what == fault.record.what);
+            let is_new = first_twin.is_some_and(|it| it.record.id == fault.record.id);
+            if sentences.is_empty() && !fault.action.is_cut() && is_new && defects < 2 {
+                let is_sole = faults.len() == 1 && is_sole_cause(fault, all);
+                let id = if defects == 0 { "fault_present" } else { "second_fault" };
+                sentences.push(fault.claim(if is_sole { "caused_by" } else { id }));
+            }
+            for claim in sentences.into_iter().filter_map(|it| without_stopped(it, &named.nodes)) {
+                if !claims.contains(&claim) {
+                    claims.push(claim);
+                }
+            }
         }
-        let rest: Vec<NodeId> =
-            nodes("nodes").iter().copied().filter(|it| !named.contains(it)).collect();
-        (!rest.is_empty()).then(|| Claim::new(claim.id, vec![("nodes", rest.into())]))
+        claims
     }
 }
 
-/// Returns whether a fault is blamed for a failure from which it has not recovered.
-pub(super) fn is_blamed(fault: &&FaultRecord) -> bool {
-    fault.harms() && fault.has(FaultStage::Failure)
+impl Suspect<'_> {
+    /// Returns a claim that quotes the fault's label.
+    pub fn claim(&self, id: &'static str) -> Claim {
+        let fault = self.record.what.as_str().into();
+        Claim::new(id, vec![("fault", fault), ("label", self.label.into())])
+    }
 }
 
-/// Returns whether a fault is present, and is neither a setting nor a weakness of the setup. Those are worth naming only
-/// while users suffer from them.
-pub(super) fn is_injected(fault: &&FaultRecord) -> bool {
-    fault.present && fault.known == fault.introduced().step
+/// Returns whether a present fault has the same label or the same effect as one that has ended.
+fn is_continued(ended: &Suspect, all: &[Suspect]) -> bool {
+    all.iter().filter(|it| it.is_present).any(|it| {
+        it.label == ended.label
+            || it.nodes == ended.nodes && it.action.is_stop() && ended.action.is_stop()
+    })
 }
 
-/// Ranks faults by how likely they are to sustain a failure: a stopped node, then a fault that has had an effect.
-fn weight(fault: &FaultRecord) -> u8 {
-    2 * u8::from(FaultAction::of(fault).is_stop()) + u8::from(fault.has(FaultStage::Activated))
+fn is_sole_cause(fault: &Suspect, all: &[Suspect]) -> bool {
+    let is_rival = |it: &Suspect| {
+        it.record.what != fault.record.what
+            && it.record.introduced().time > Time::ZERO
+            && (it.is_blamed || it.is_present && it.is_active())
+    };
+    fault.is_blamed && !all.iter().any(is_rival)
+}
+
+/// Removes the `named` nodes from a claim about stopped nodes. Returns `None` if none is left.
+fn without_stopped(claim: Claim, named: &[NodeId]) -> Option<Claim> {
+    if !matches!(claim.id, "crashed" | "paused") {
+        return Some(claim);
+    }
+    let mut nodes = claim.argument("nodes")?.nodes().to_vec();
+    nodes.retain(|it| !named.contains(it));
+    (!nodes.is_empty()).then(|| Claim::new(claim.id, vec![("nodes", nodes.into())]))
 }

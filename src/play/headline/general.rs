@@ -8,8 +8,9 @@ use faultline_sim::language::translate;
 use faultline_sim::view::SceneNode;
 use faultline_sim::{Claim, Condition, FaultId, NodeId, Scene, Span, Time, claim};
 
-use super::causes::{Sentences, is_blamed, is_injected};
+use super::causes::{Named, Sentences};
 use super::served::{ServedCount, clients};
+use super::suspects::Suspect;
 use super::user_noun;
 use crate::chain::ShownFault;
 use crate::fault_action::FaultAction;
@@ -20,6 +21,9 @@ const VIOLATION_DISPLAY_TIME: Span = Span::from_secs(5);
 
 /// How long the headline says that users are served *again*.
 const RECOVERY_DISPLAY_TIME: Span = Span::from_secs(10);
+
+/// A fault that has had no effect for this long is off the path of the requests.
+const UNUSED_AFTER: Span = Span::from_secs(2);
 
 /// The state from which the general claims are chosen.
 pub(super) struct Situation<'a> {
@@ -48,48 +52,31 @@ impl Situation<'_> {
         candidates.extend((failures.len() > 1).then(|| alone(claim!(interrupted_repeatedly))));
         let (verdict, mut about_users) = (self.service(), Sentences::default());
         if service.failed || verdict.id == "waiting" {
-            about_users = self.causes(&[]);
-            if about_users.required.is_empty() && about_users.optional[0].is_empty() {
+            about_users = self.causes(&Named::default());
+            if about_users.required.is_empty() && about_users.optional.is_empty() {
                 about_users.required.extend(self.explanation());
             }
         }
         about_users.required.insert(0, verdict);
         candidates.push(about_users);
         if !service.failed {
-            let present: Vec<&FaultRecord> = self.records().filter(is_injected).collect();
+            let suspects = self.suspects();
+            let present: Vec<&Suspect> = suspects.iter().filter(|it| it.is_injected()).collect();
+            let newest = present.iter().max_by_key(|it| it.record.id);
             let is_dormant = !faults.iter().any(|it| it.present && it.has(FaultStage::Activated))
-                && !faults.iter().any(FaultRecord::harms);
-            candidates.extend(
-                present.last().filter(|_| is_dormant).map(|it| alone(self.about("dormant", it))),
-            );
-            candidates.extend(self.tolerated_faults(&present).map(Sentences::from));
-            candidates.extend(self.error().map(|error| self.error_with_faults(error, present)));
+                && !faults.iter().any(FaultRecord::harms)
+                && self.count.as_ref().is_none_or(|it| it.waiting == 0);
+            candidates.extend(newest.filter(|_| is_dormant).map(|it| alone(it.claim("dormant"))));
+            candidates.extend(self.tolerated_faults(&present));
+            candidates.extend(self.error().map(|error| Sentences {
+                optional: self.disturbances(&Named::default(), &[]),
+                ..alone(error)
+            }));
             let damage = self.scene.damage.as_deref();
             candidates.extend(damage.map(|damage| alone(claim!(damage, damage))));
         }
         candidates.extend(self.violation().map(alone));
         candidates
-    }
-
-    /// Follows an error with the faults that caused it, and mentions the other `present` ones.
-    fn error_with_faults(&self, error: Claim, mut present: Vec<&FaultRecord>) -> Sentences {
-        present.retain(|it| it.harms());
-        let mut required = self.node_and_link_faults(&present);
-        required.insert(0, error);
-        let others = if self.faults.len() > 1 {
-            self.other_faults(&present, &[])
-        } else {
-            self.stopped_clients().into_iter().collect()
-        };
-        Sentences { required, optional: vec![others] }
-    }
-
-    pub fn records(&self) -> impl DoubleEndedIterator<Item = &FaultRecord> {
-        self.faults.iter().map(|it| &it.record)
-    }
-
-    pub fn label(&self, fault: &FaultRecord) -> &str {
-        self.faults.iter().find(|it| it.record.id == fault.id).map_or("", |it| &it.label)
     }
 
     /// Returns the claim that says how users are served.
@@ -106,7 +93,11 @@ impl Situation<'_> {
             () if service.failed && service.failing == service.total => {
                 claim!(none_served, audience)
             }
-            () if service.failed && count.is_some_and(|it| it.served == 0) => claim!(failing),
+            () if service.failed
+                && count.is_some_and(|it| it.served == 0 && it.waiting < service.failing) =>
+            {
+                claim!(failing)
+            }
             () if service.failed => claim!(some_not_served, audience),
             () if *time == Time::ZERO => claim!(starting),
             () if self.waiting > 0 && is_disturbed && is_in_use => claim!(waiting),
@@ -122,7 +113,7 @@ impl Situation<'_> {
     }
 
     /// Names the clients that get no answers because they have crashed or are paused.
-    pub fn stopped_clients(&self) -> Option<Claim> {
+    fn stopped_clients(&self) -> Option<Claim> {
         let with = |condition| {
             let nodes = clients(self.scene).filter(|node| node.condition == condition);
             Some(nodes.map(|node| node.id).collect::<Vec<_>>()).filter(|nodes| !nodes.is_empty())
@@ -131,29 +122,37 @@ impl Situation<'_> {
         crashed.or_else(|| with(Condition::Paused).map(|nodes| claim!(paused, nodes)))
     }
 
-    /// Returns a claim that names a fault.
-    pub fn about(&self, id: &'static str, fault: &FaultRecord) -> Claim {
-        let label = self.label(fault);
-        Claim::new(id, vec![("fault", fault.what.as_str().into()), ("label", label.into())])
-    }
-
     /// Explains a failure whose faults are over.
     fn explanation(&self) -> Option<Claim> {
         let damage = || self.scene.damage.as_deref().map(|damage| claim!(damage_done, damage));
-        let earlier_fault = || Some(self.about("began_with", self.records().rfind(is_blamed)?));
+        let earlier_fault =
+            || self.suspects().iter().find(|it| it.is_blamed).map(|it| it.claim("began_with"));
         self.error().or_else(damage).or_else(earlier_fault)
     }
 
     /// Names the faults that are present while the service works.
-    fn tolerated_faults(&self, present: &[&FaultRecord]) -> Option<Vec<Claim>> {
-        let mut claims = self.node_and_link_faults(present);
-        if claims.is_empty() {
-            let fault = present.iter().rfind(|fault| fault.has(FaultStage::Activated))?;
-            claims.push(self.about("fault_present", fault));
+    fn tolerated_faults(&self, present: &[&Suspect]) -> Option<Sentences> {
+        let mut faults = present.to_vec();
+        faults.retain(|it| it.harms() || !self.node_and_link_faults(&[it.record]).is_empty());
+        let is_unused = |fault: &Suspect| {
+            !fault.is_active()
+                && self.scene.time.since(fault.record.introduced().time) >= UNUSED_AFTER
+        };
+        let is_idle_cut = |fault: &&Suspect| {
+            fault.action.keyword == "cut" && is_unused(fault)
+                || fault.action.keyword == "partition"
+                    && !fault.is_lead
+                    && fault.nodes.iter().any(|it| !self.is_up(*it))
+        };
+        if !faults.iter().all(is_idle_cut) {
+            faults.retain(|it| !is_idle_cut(it));
         }
-        claims.truncate(2);
+        let mut claims = self.describe(&faults, &Named::default(), &[]);
+        if claims.iter().all(|it| it.argument("fault").is_some()) {
+            claims = vec![present.iter().find(|it| it.is_active())?.claim("fault_present")];
+        }
         // Right after a fault, users merely have not been affected yet.
-        let is_masked = |fault: &&FaultRecord| fault.stage() == FaultStage::Masked;
+        let is_masked = |it: &&Suspect| it.record.stage() == FaultStage::Masked || is_unused(it);
         let changes = self.scene.faults.iter().map(|it| it.ended.unwrap_or(it.introduced().time));
         let last_failure = self.scene.failures.last().map(|(_, end)| *end);
         if self.service().id == "served"
@@ -161,16 +160,18 @@ impl Situation<'_> {
             && present.iter().all(is_masked)
             && last_failure < changes.max()
         {
+            claims.truncate(2);
             claims.push(claim!(still_served, audience = user_noun(&self.scene.service).singular));
         }
-        Some(claims)
+        let optional = claims.split_off(1);
+        Some(Sentences { optional, ..claims.into() })
     }
 
     /// Names the crashed, paused and slow nodes and the cut links among these faults.
     pub fn node_and_link_faults(&self, faults: &[&FaultRecord]) -> Vec<Claim> {
         // A press can have several records.
         let is_member = |record: &&FaultRecord| {
-            let is_merged = || self.records().all(|it| it.id != record.id);
+            let is_merged = || self.faults.iter().all(|it| it.record.id != record.id);
             faults.iter().any(|it| {
                 it.id == record.id
                     || record.present

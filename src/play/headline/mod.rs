@@ -16,6 +16,7 @@ mod leader;
 mod pacer;
 mod phrase;
 mod served;
+mod suspects;
 
 use std::rc::Rc;
 
@@ -25,10 +26,10 @@ use faultline_sim::language::{self, join_sentences};
 use faultline_sim::stage::{Headline, Priority};
 use faultline_sim::{Claim, Scene, tr};
 
-use crate::chain::{ShownFault, shown_faults};
+use crate::chain::{BlameReview, ShownFault, shown_faults};
 use crate::narrate::capitalized;
 use crate::press::Presses;
-use causes::Sentences;
+use causes::{Named, Sentences};
 use general::Situation;
 
 pub use actions::suggested_actions;
@@ -68,6 +69,22 @@ impl CheckedHeadline {
     /// Returns the headline of a run in its current scene, which may be an [outline](Run::outline).
     pub fn of(lab: &Lab, run: &dyn Run, scene: &Scene) -> CheckedHeadline {
         most_important(&CheckedHeadline::candidates(lab, run, scene)).clone()
+    }
+
+    /// Returns the headline that the page shows for a session's current scene, with [reviewed](BlameReview) blame.
+    pub fn reviewed(
+        session: &crate::Session,
+        scene: &Scene,
+        review: &mut BlameReview,
+    ) -> CheckedHeadline {
+        let faults = review.faults(session, scene, &Presses::of(session));
+        most_important(&CheckedHeadline::candidates_with(
+            session.lab(),
+            session.run(),
+            scene,
+            &faults,
+        ))
+        .clone()
     }
 
     /// Returns all headlines that could be shown, from general to specific.
@@ -111,7 +128,7 @@ pub fn false_claims(lab: &Lab, run: &dyn Run, scene: &Scene) -> Vec<(&'static st
     let faults = ledger_faults(lab, scene);
     let Composer { situation, facts, general, .. } = Composer::new(lab, Some(run), scene, &faults);
     let own = HeadlineFile::cached(run.headlines());
-    let all = |it: Sentences| it.optional.into_iter().flatten().chain(it.required);
+    let all = |it: Sentences| it.optional.into_iter().chain(it.required);
     let general_claims = situation.candidates().into_iter().flat_map(all).map(|it| (&general, it));
     let claims = general_claims.chain(run.claims().into_iter().map(|it| (&own, it)));
     let check = |(file, claim): (&Rc<HeadlineFile>, Claim)| {
@@ -189,14 +206,18 @@ impl<'a> Composer<'a> {
     }
 
     fn candidates(&self) -> Vec<CheckedHeadline> {
-        let general = self.situation.candidates().into_iter().filter_map(|mut claims| {
-            let first = claims.required.remove(0);
-            let entry = self.general.entry(first.id)?;
-            if entry.harm == Some(Harm::Added) {
-                claims = self.completion(entry, &first);
-            }
-            Some(self.extended(self.compose(entry, &first, &claims.required), &claims.optional))
-        });
+        let general =
+            self.situation.candidates().into_iter().filter_map(|mut claims| {
+                let first = claims.required.remove(0);
+                let entry = self.general.entry(first.id)?;
+                if entry.harm == Some(Harm::Added) {
+                    claims = self.completion(entry, &first);
+                }
+                Some(self.extended(
+                    self.compose(entry, &first, &claims.required, false),
+                    &claims.optional,
+                ))
+            });
         let mut candidates: Vec<CheckedHeadline> = general.collect();
         match self.run.filter(|run| !run.headlines().is_empty()) {
             Some(run) => candidates.extend(self.lab_candidates(run)),
@@ -212,13 +233,15 @@ impl<'a> Composer<'a> {
             if self.situation.is_fading && entry.priority == Priority::Failing {
                 return None;
             }
-            let Sentences { required: added, optional } = self.completion(entry, claim);
+            let Sentences { required: added, optional, comes_first } =
+                self.completion(entry, claim);
             // A lasting state matters more than the third sentence about how it came about.
             let fewest = if entry.is_lasting { added.len().min(2) } else { added.len() };
-            let headlines =
-                (fewest..=added.len()).map(|it| self.compose(entry, claim, &added[..it]));
+            let headlines = (fewest..=added.len())
+                .map(|it| self.compose(entry, claim, &added[..it], comes_first));
             let headline = headlines.rev().find(|it| it.added.is_empty() || self.fits(it))?;
-            Some(self.extended(headline, &optional))
+            let is_complete = headline.added.len() == added.len();
+            Some(if is_complete { self.extended(headline, &optional) } else { headline })
         };
         run.claims().iter().filter_map(candidate).collect()
     }
@@ -240,42 +263,35 @@ impl<'a> Composer<'a> {
         })
     }
 
-    /// Returns the general claims that a headline needs during a failure: that users are not served, and the causes that
-    /// its own words leave out. At other times, only a stopped client is added.
+    /// Returns the general claims that complete a headline: that users are not served, and the causes that its own words
+    /// leave out.
     fn completion(&self, entry: &Entry, claim: &Claim) -> Sentences {
         let situation = &self.situation;
-        let named = || entry.causes(claim, &self.facts);
+        let named =
+            entry.causes(claim, &self.facts).map(|nodes| Named { entry: Some(entry), nodes });
         if !situation.scene.service.failed {
-            let stopped = situation.stopped_clients().and_then(|stopped| {
-                let mut named = named()?;
-                claim.arguments.iter().for_each(|(_, it)| named.extend(it.nodes()));
-                situation.without_nodes(stopped, &named)
-            });
-            return Sentences {
-                required: Vec::new(),
-                optional: vec![stopped.into_iter().collect()],
-            };
+            let subjects: Vec<_> =
+                claim.arguments.iter().flat_map(|(_, it)| it.nodes()).copied().collect();
+            let optional = named.map_or(Vec::new(), |it| situation.disturbances(&it, &subjects));
+            return Sentences { optional, ..Sentences::default() };
         }
-        let mut added = named().map(|it| situation.causes(&it)).unwrap_or_default();
+        let mut added = named.map(|it| situation.causes(&it)).unwrap_or_default();
         if entry.harm == Some(Harm::Added) {
             added.required.insert(0, situation.service());
         }
         added
     }
 
-    /// Appends the first claim of each list for which the headline has room.
-    fn extended(&self, mut headline: CheckedHeadline, optional: &[Vec<Claim>]) -> CheckedHeadline {
-        for alternatives in optional {
-            for claim in alternatives {
-                let mut longer = headline.clone();
-                longer.sentence.text =
-                    join_sentences(&[&headline.sentence.text, &self.words(claim)]);
-                longer.added.push(claim.id);
-                if self.fits(&longer) {
-                    headline = longer;
-                    break;
-                }
+    /// Appends claims for as long as the headline has room.
+    fn extended(&self, mut headline: CheckedHeadline, optional: &[Claim]) -> CheckedHeadline {
+        for claim in optional {
+            let mut longer = headline.clone();
+            longer.sentence.text = join_sentences(&[&headline.sentence.text, &self.words(claim)]);
+            longer.added.push(claim.id);
+            if !self.fits(&longer) {
+                break;
             }
+            headline = longer;
         }
         headline
     }
@@ -286,16 +302,26 @@ impl<'a> Composer<'a> {
         sentence_case(&words.unwrap_or_default(), self.situation.lab)
     }
 
-    /// Puts a claim into words, followed by general claims. Only the first sentence keeps its emphasis.
-    fn compose(&self, entry: &Entry, claim: &Claim, added: &[Claim]) -> CheckedHeadline {
+    /// Puts a claim into words, with general claims before or after it. Only the claim itself keeps its emphasis.
+    fn compose(
+        &self,
+        entry: &Entry,
+        claim: &Claim,
+        added: &[Claim],
+        is_last: bool,
+    ) -> CheckedHeadline {
         let lab = self.situation.lab;
         let mut sentence = entry.say(claim).with_node_names(lab);
-        sentence.text = sentence_case(&sentence.text, lab);
-        for claim in added {
-            sentence.text = join_sentences(&[&sentence.text, &self.words(claim)]);
+        let mut own = sentence_case(&sentence.text, lab);
+        if entry.id == "error" && !starts_with_node(&own, self.situation.scene) {
+            own = capitalized(&own);
         }
+        let mut parts: Vec<String> = added.iter().map(|it| self.words(it)).collect();
+        parts.insert(if is_last { parts.len() } else { 0 }, own.clone());
+        sentence.text = join_sentences(&parts);
+        let start = if is_last { sentence.text.len().saturating_sub(own.len()) } else { 0 };
         // A capital letter may have another length in bytes.
-        let boundary = |at| sentence.text.floor_char_boundary(at);
+        let boundary = |at: usize| sentence.text.floor_char_boundary(start + at);
         sentence.emphasis = boundary(sentence.emphasis.start)..boundary(sentence.emphasis.end);
         CheckedHeadline {
             id: entry.id,
@@ -312,6 +338,14 @@ impl<'a> Composer<'a> {
 fn sentence_case(text: &str, lab: &Lab) -> String {
     let text = lab.with_node_names(text);
     if lab.designer.is_none() { capitalized(&text) } else { text }
+}
+
+/// Returns whether the first word is the id of a node or of its group.
+fn starts_with_node(text: &str, scene: &Scene) -> bool {
+    let mut ids = scene.nodes.iter().flat_map(|it| [it.id, it.id.group()]);
+    ids.any(|id| {
+        text.strip_prefix(&id.to_string()).is_some_and(|rest| !rest.starts_with(char::is_lowercase))
+    })
 }
 
 /// Appends a full stop unless the text is empty or already ends a sentence.

@@ -80,9 +80,14 @@ impl ServedCount {
     }
 }
 
+/// Returns whether the count covers the 5 s window of a design's goal.
+pub(super) fn has_goal_window(scene: &Scene) -> bool {
+    [GOAL_WINDOW_USERS, GOAL_WINDOW_JOBS].contains(&scene.service.users)
+}
+
 fn has_no_client(scene: &Scene) -> bool {
     // A design's parts have free names, and its goal keeps its window.
-    ![GOAL_WINDOW_USERS, GOAL_WINDOW_JOBS].contains(&scene.service.users)
+    !has_goal_window(scene)
         && clients(scene).next().is_some()
         && clients(scene).all(|it| it.condition != Condition::Up)
 }
@@ -148,7 +153,8 @@ fn held_up(log: &RequestLog, scene: &Scene) -> u32 {
 fn caveat(log: &RequestLog, scene: &Scene, are_all_served: bool) -> Option<&'static str> {
     let blocks = |fault: &FaultRecord| {
         let action = FaultAction::of(fault);
-        fault.present && (action.is_stop() || action.is_cut())
+        let has_stopped_client = action.is_stop() && clients(scene).any(|it| action.targets(it.id));
+        has_stopped_client || fault.present && (action.is_stop() || action.is_cut())
     };
     let since = |time| scene.faults.iter().filter(move |it| it.introduced().time > time);
     let last_served_at = log.last_served_at()?;

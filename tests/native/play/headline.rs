@@ -52,10 +52,7 @@ const GENERAL_CASES: &[(&str, &str)] = &[
     ("waiting", PAUSED_GATEWAY),
     ("none_served", "lab request seed=1; 1s crash s1; 6s stop"),
     ("some_not_served", "lab breaker seed=1; 2s fault s1 failing 30%; 3s stop"),
-    (
-        "failing",
-        "lab pbft seed=7663; 1878ms crash n3; 2156ms pause n4; 3312ms restart n3; 6328ms stop",
-    ),
+    ("failing", "lab conflicts seed=1; 2758ms crash n2; 3331ms pause c1; 8590ms stop"),
     (
         "failed_earlier",
         "lab breaker seed=1; 2s fault s1 failing 100%; 2300ms command s1 mend; 3s stop",
@@ -73,14 +70,10 @@ const GENERAL_CASES: &[(&str, &str)] = &[
     ("cut_off_from_all", "lab raft seed=1; 1s partition n1 | n2 n3 n4 n5 c1 c2; 2s stop"),
     ("links_cut", "lab raft seed=1; 1s partition n1 n2 | n3 n4 n5; 2s stop"),
     ("fault_present", "lab raft seed=1; 1s link n4 n1 loss=10%; 5s stop"),
-    ("also_present", "lab system seed=1; 1s fault web2 slow 700ms; 4s fault db refusing; 9s stop"),
+    ("also_present", "lab raid seed=1; 1s crash d3; 2s pause a1; 5s stop"),
     (
-        "two_also_present",
-        "lab raid seed=5990; 1387ms pause a1; 2098ms partition d1 | d2 d3 d4 a1 c1; 4510ms crash d3; 10043ms stop",
-    ),
-    (
-        "another_fault",
-        "lab health seed=1152; 1770ms crash s2; 3693ms crash x1; 5580ms crash s4; 6296ms stop",
+        "second_fault",
+        "lab bulkhead seed=1; 1s fault s1 failing 100%; 2s fault s2 failing 100%; 4s stop",
     ),
     ("caused_by", "lab breaker seed=1; 2s fault s1 failing 100%; 3s stop"),
     (
@@ -89,7 +82,7 @@ const GENERAL_CASES: &[(&str, &str)] = &[
     ),
     (
         "ended_fault",
-        "lab versions seed=9204; 2200ms pause v3; 4500ms fault v1 program set; 6872ms crash v3; 10274ms stop",
+        "lab health seed=7279; 2373ms pause b1; 4994ms crash s4; 5359ms resume b1; 5587ms stop",
     ),
     ("dormant", "lab supervisor seed=1; 1s fault w2 bad-config; 2s stop"),
     ("still_served", "lab breaker seed=1; 2s slow s1 1ms; 40s stop"),
