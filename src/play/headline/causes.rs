@@ -3,7 +3,7 @@
 
 use faultline_kit::headline::Entry;
 use faultline_sim::faults::FaultStage;
-use faultline_sim::{Claim, NodeId, Span, Time};
+use faultline_sim::{Claim, Look, NodeId, Span, Time};
 
 use super::general::Situation;
 use super::served::has_goal_window;
@@ -88,7 +88,10 @@ impl Situation<'_> {
             let is_alone =
                 origin.is_blamed && causes.is_empty() && !all.iter().any(Suspect::is_injected);
             let claim = origin.claim(if is_alone { "began_with" } else { "ended_fault" });
-            if origin.is_lead || !causes.iter().any(|it| it.harms()) {
+            if origin.is_lead
+                || causes.first().is_some_and(|it| self.only_ends_load(it))
+                || !causes.iter().any(|it| it.harms())
+            {
                 // A present crash or cut is never left out in favor of a fault that has ended.
                 let blocks = |it: &&Suspect| it.reach > Reach::Behaviour;
                 required.append(&mut optional);
@@ -104,7 +107,8 @@ impl Situation<'_> {
         let own = all.iter().find(|it| it.is_present && is_named(it));
         let comes_first = causes.first().is_some_and(|first| {
             let is_lesser = |own: &Suspect| {
-                is_total && !self.blocks_everybody(own) || first.is_blamed && !own.harms()
+                is_total && !self.blocks_everybody(own)
+                    || first.is_blamed && !own.harms() && !own.record.has(FaultStage::Detected)
             };
             first.reach == Reach::AllClients || own.is_some_and(is_lesser)
         });
@@ -239,6 +243,14 @@ impl Situation<'_> {
             && fault.action.keyword != "fault"
             && self.has_ended_within(fault, AFTERMATH)
             && self.scene.faults.iter().all(|it| !it.present || it.what != fault.record.what)
+    }
+
+    /// Returns whether a fault stops a design's users, while the count still covers their earlier requests.
+    fn only_ends_load(&self, fault: &Suspect) -> bool {
+        let mut nodes = self.scene.nodes.iter().filter(|it| fault.nodes.contains(&it.id));
+        has_goal_window(self.scene)
+            && fault.action.is_stop()
+            && nodes.any(|it| it.view.look == Look::Client)
     }
 
     fn has_ended_within(&self, fault: &Suspect, span: Span) -> bool {

@@ -266,7 +266,9 @@ impl Situation<'_> {
                 .any(|it| self.blocks_everybody(it) || it.shown.relevance.is_sufficient);
         if fault.reach == Reach::Behaviour {
             let is_felt = fault.harms() || self.has_fallen_behind(fault);
-            return !is_explained && !fault.is_setup() && is_felt
+            return (!is_explained || self.has_client(&fault.nodes))
+                && !fault.is_setup()
+                && is_felt
                 || is_unexplained && fault.is_active() && !causes.is_empty();
         }
         let is_related = |cause: &&Suspect| {
