@@ -14,9 +14,13 @@ use crate::spec::{CommitSpec, is_stopped};
 pub fn claims(spec: &CommitSpec, world: &World<Node>, requests: &RequestLog) -> Vec<Claim> {
     let transfer = spec.history.latest();
     let progress = progress(&transfer, world).filter(|_| !requests.service().failed);
+    // A later fault would be mistaken for the reason why the transfer ended as it did.
+    let is_news =
+        !world.ledger().faults().any(|it| it.present && it.introduced().time > spec.decided_at);
     let claims = [
         progress,
-        ending(&transfer, world),
+        ending(&transfer, world).filter(|_| is_news && !spec.is_abort_outdated(world)),
+        BANKS.iter().all(|it| is_stopped(world, *it)).then(|| claim!(banks_stopped)),
         damage(spec),
         doubt(spec, world),
         wrong_guess(&transfer, world),
@@ -83,7 +87,10 @@ fn doubt(spec: &CommitSpec, world: &World<Node>) -> Option<Claim> {
     Some(match must_wait {
         true if is_stopped(world, COORDINATOR) => claim!(blocked, total = total_money(world)),
         true if BANKS.iter().all(|it| world.is_cut(COORDINATOR, *it)) => claim!(blocked_by_cut),
-        _ if banks.is_empty() => return None,
+        _ if banks.iter().all(|it| is_stopped(world, *it)) => return None,
+        _ if banks.len() == 1 && is_stopped(world, COORDINATOR) => {
+            claim!(left_in_doubt, bank = banks[0])
+        }
         _ => claim!(in_doubt, banks),
     })
 }
@@ -118,6 +125,12 @@ pub fn fact(name: &str, spec: &CommitSpec, world: &World<Node>) -> Option<Fact> 
     let split = spec.history.last_split.unwrap_or_default().outcomes();
     let banks = |test: &dyn Fn(usize) -> bool| Fact::from(banks_where(test));
     Some(match name {
+        // The log would count a customer who cannot pay a second time, as waiting.
+        "waiting-users" if spec.cannot_pay.contains(&true) => {
+            banks_where(|it| !spec.cannot_pay[it] && !spec.customers.waiting[it].is_empty())
+                .len()
+                .into()
+        }
         "money" => total_money(world).into(),
         "surplus" => spec.history.surplus.into(),
         "three-phases" => world.config().has_three_phases.into(),

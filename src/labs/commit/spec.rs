@@ -14,7 +14,7 @@ use faultline_sim::{
 use crate::bank::{TOTAL, payer};
 use crate::config::Guess;
 use crate::coordinator::Phase;
-use crate::customers::{Customers, READ_DEADLINE};
+use crate::customers::{Customers, READ_DEADLINE, WAITING_MAX};
 use crate::history::{History, Source};
 use crate::message::{BANKS, COORDINATOR, Decision, bank_index};
 use crate::node::{Node, accounts, coordinator, total_money};
@@ -51,8 +51,12 @@ pub struct CommitSpec {
     pub history: History,
     pub customers: Customers,
     is_transfer_open: bool,
-    /// Whether the last transfer that ended was aborted although the payer had the money.
-    was_refused: bool,
+    /// When the last transfer that ended was aborted, if the payer had the money.
+    refused_at: Option<Time>,
+    /// Whether each customer's transfer was aborted during a cut that still lasts. A read does not make up for that.
+    pub cannot_pay: [bool; 2],
+    /// When a node last decided the latest transfer, or learned its outcome.
+    pub decided_at: Time,
     committed: u64,
     aborted: u64,
 }
@@ -69,6 +73,11 @@ impl CommitSpec {
         BANKS.into_iter().filter(is_in_doubt).collect()
     }
 
+    /// Returns whether a fault has ended since the last abort, so that the remaining ones may not explain it.
+    pub fn is_abort_outdated(&self, world: &World<Node>) -> bool {
+        self.refused_at.is_some() && world.ledger().faults().any(|it| it.ended > self.refused_at)
+    }
+
     fn damage(&self) -> Option<String> {
         match self.history.surplus {
             0 => (self.history.contradictions > 0)
@@ -76,6 +85,15 @@ impl CommitSpec {
             surplus @ 1.. => Some(tr!("${surplus} appeared from nowhere")),
             surplus => Some(tr!("${amount} is lost", amount = -surplus)),
         }
+    }
+
+    fn report_wronged(&self, log: &mut RequestLog) {
+        let is_harmed =
+            |it: &usize| self.cannot_pay[*it] || self.customers.waiting[*it].len() > WAITING_MAX;
+        log.set_wronged(match self.cannot_pay {
+            [false, false] => (self.history.surplus != 0).into(),
+            _ => (0..2).filter(is_harmed).count() as u32,
+        });
     }
 
     fn record_transfer(&mut self, world: &World<Node>, log: &mut RequestLog) {
@@ -97,17 +115,21 @@ impl CommitSpec {
         }
         self.committed += u64::from(is_committed);
         self.aborted += u64::from(!is_committed);
-        self.was_refused = !is_committed && !transfer.lacks_funds;
-        self.customers.was_refused[payer(transfer.number)] = self.was_refused;
-        log.answer(
-            TRANSFER_REQUEST,
-            if self.was_refused { Outcome::Refused } else { Outcome::Correct },
-        );
+        let is_refused = !is_committed && !transfer.lacks_funds;
+        self.refused_at = is_refused.then(|| world.now());
+        self.customers.was_refused[payer(transfer.number)] = is_refused;
+        self.cannot_pay[payer(transfer.number)] = is_refused;
+        log.answer(TRANSFER_REQUEST, if is_refused { Outcome::Refused } else { Outcome::Correct });
     }
 }
 
 pub fn is_stopped(world: &World<Node>, node: NodeId) -> bool {
     world.nodes().any(|(id, condition, _)| id == node && condition != Condition::Up)
+}
+
+/// Returns whether a cut link keeps the coordinator from collecting both votes.
+fn is_voting_cut(world: &World<Node>) -> bool {
+    BANKS.iter().any(|it| world.is_cut(COORDINATOR, *it) || world.is_cut(*it, COORDINATOR))
 }
 
 impl Spec<Node> for CommitSpec {
@@ -116,7 +138,12 @@ impl Spec<Node> for CommitSpec {
     }
 
     fn observe(&mut self, world: &World<Node>) -> Result<(), Broken> {
+        let before = self.history.latest();
         self.history.observe(world);
+        let after = self.history.latest();
+        if (before.decision, before.outcomes()) != (after.decision, after.outcomes()) {
+            self.decided_at = world.now();
+        }
         match self.history.last_split {
             Some(split)
                 if !world.config().has_three_phases && split.bank_with(Source::Guess).is_none() =>
@@ -138,7 +165,10 @@ impl Spec<Node> for CommitSpec {
             1 => tr!("a bank is in doubt"),
             _ if BANKS.iter().any(|it| is_stopped(world, *it)) => tr!("an account is unavailable"),
             _ if is_stopped(world, COORDINATOR) => tr!("no transfer can start"),
-            _ if self.was_refused => tr!("a transfer was aborted"),
+            _ if is_voting_cut(world) => tr!("no new transfer can commit"),
+            _ if self.refused_at.is_some() && !self.is_abort_outdated(world) => {
+                tr!("a transfer was aborted")
+            }
             _ => return None,
         }))
     }
@@ -155,7 +185,8 @@ impl Spec<Node> for CommitSpec {
         if let Some(damage) = self.damage() {
             log.report_damage(&damage);
         }
-        log.set_wronged(is_total_wrong.into());
+        self.cannot_pay = self.cannot_pay.map(|it| it && is_voting_cut(world));
+        self.report_wronged(log);
     }
 
     fn next_client_deadline(&self, world: &World<Node>) -> Option<Time> {
@@ -164,6 +195,7 @@ impl Spec<Node> for CommitSpec {
 
     fn record_deadline(&mut self, now: Time, log: &mut RequestLog) {
         self.customers.read_both(now, log);
+        self.report_wronged(log);
     }
 
     fn settle(&self, world: &World<Node>) -> Span {

@@ -97,6 +97,7 @@ impl Branch {
             true if is_overdue && account.is_locked() => Experience::LockedOut,
             true if is_overdue => Experience::Unanswered,
             true if customers.was_refused[index] => Experience::Refused,
+            _ if spec.cannot_pay[index] => Experience::Refused,
             _ if is_closed && waiting_reads > 0 || waiting_reads > 1 => Experience::Waiting,
             _ if requests.serves_client(index) && !is_closed => Experience::Served,
             _ => Experience::New,
