@@ -3,6 +3,7 @@
 use faultline_sim::{Claim, Condition, Fact, NodeId, World, claim};
 
 use super::battle::Order;
+use super::faults::Faults;
 use super::lies::misled_generals;
 use super::node::General;
 use super::spec::{GeneralsSpec, live_generals};
@@ -11,6 +12,16 @@ use super::stage::{generals_who_chose, liars};
 pub fn claims(world: &World<General>, spec: &GeneralsSpec) -> Vec<Claim> {
     let liars: Vec<NodeId> = liars(world).into_iter().filter(|it| is_up(world, *it)).collect();
     if !misled_generals(&spec.loyal_decisions).is_empty() {
+        if spec.has_later_fault(world) {
+            return vec![match spec.was_lie_heard {
+                true => claim!(split_earlier_with_lie),
+                false => claim!(split_earlier),
+            }];
+        }
+        let liars: Vec<NodeId> = liars
+            .into_iter()
+            .filter(|it| spec.last_battle_liars.contains(it) && can_deceive(world, *it))
+            .collect();
         if let Some(claim) = mixed_causes_claim(world, liars.clone()) {
             return vec![claim];
         }
@@ -34,10 +45,14 @@ pub fn claims(world: &World<General>, spec: &GeneralsSpec) -> Vec<Claim> {
 
 /// Replaces the general headlines about faults, if they would name a general who is not in use.
 fn unused_general_claim(world: &World<General>) -> Option<Claim> {
-    let (stopped, has_cut) = stopped_generals_and_cut(world);
+    let Faults { stopped, cuts, .. } = Faults::of(world);
+    let has_cut = !cuts.is_empty();
     let unused = unused_generals(world);
     let names_unused = |action: &&str| match action.split_once(' ') {
         Some(("partition", _)) if has_cut => false,
+        Some(("fault", words)) if !has_cut && stopped.is_empty() => {
+            unused.iter().any(|it| words.starts_with(&format!("{it} ")))
+        }
         Some(("crash" | "pause" | "slow" | "cut" | "partition", words)) => {
             words.split(' ').any(|word| unused.iter().any(|it| it.to_string() == word))
         }
@@ -57,19 +72,22 @@ fn unused_generals(world: &World<General>) -> Vec<NodeId> {
     (config.generals + 1..=config.capacity).map(NodeId::server).collect()
 }
 
-/// Returns the participants who are not running, and whether a link that carries orders or reports is cut.
-fn stopped_generals_and_cut(world: &World<General>) -> (Vec<NodeId>, bool) {
-    let all: Vec<NodeId> = world.config().battle_settings(0).participants().collect();
-    let stopped = all.iter().copied().filter(|it| !is_up(world, *it)).collect();
-    (stopped, all.iter().any(|from| all[1..].iter().any(|to| world.is_cut(*from, *to))))
+/// Returns whether a traitor can reach a general to whom it lies.
+fn can_deceive(world: &World<General>, liar: NodeId) -> bool {
+    let lies_to = |id| world.node(liar).is_some_and(|it| it.lies.for_receiver(id).is_some());
+    live_generals(world).any(|it| lies_to(it.me) && world.reaches(liar, it.me))
 }
 
 /// Names both a lie and a silence, because either may have split the generals.
 fn mixed_causes_claim(world: &World<General>, liars: Vec<NodeId>) -> Option<Claim> {
-    let (stopped, has_cut) = stopped_generals_and_cut(world);
+    let Faults { stopped, cuts, .. } = Faults::of(world);
+    let has_traitor = live_generals(world).any(|it| !it.lies.is_empty());
     match () {
+        () if liars.is_empty() && has_traitor && !cuts.is_empty() => {
+            Some(claim!(split_with_cut_only))
+        }
         () if liars.is_empty() => None,
-        () if has_cut => Some(claim!(split_with_cut, liars)),
+        () if !cuts.is_empty() => Some(claim!(split_with_cut, liars)),
         () => (!stopped.is_empty()).then(|| claim!(split_with_silence, liars, stopped)),
     }
 }
@@ -127,6 +145,8 @@ pub fn fact(
             let generals = spec.loyal_decisions.iter().filter(|(_, it)| it.as_str() == order);
             Fact::Nodes(generals.map(|(general, _)| *general).collect())
         }
+        "later-fault" => spec.has_later_fault(world).into(),
+        "lie-heard" => spec.was_lie_heard.into(),
         "unused" => unused_generals(world).into(),
         "waiting-users" => spec.undecided_count(world).into(),
         "heard-both-orders" => spec.conflicted_general.into(),

@@ -72,6 +72,7 @@
 
 mod battle;
 mod config;
+mod faults;
 mod guarantee;
 mod headlines;
 mod lies;

@@ -12,6 +12,7 @@ use faultline_sim::{
 };
 
 use super::battle::{BattleSettings, BattleState, COMMANDER, GENERALS_MAX, Order};
+use super::faults::Faults;
 use super::guarantee;
 use super::headlines;
 use super::lies::{LieSearchResult, misled_generals, try_every_lie};
@@ -68,6 +69,10 @@ pub struct GeneralsSpec {
     last_lie_told: [Option<u64>; GENERALS_MAX],
     /// The generals who lied in the last battle, even if they have become loyal since.
     pub last_battle_liars: Vec<NodeId>,
+    /// The faults that were present when the last battle was decided.
+    last_battle_faults: Faults,
+    /// Whether a loyal general received a lie in the last battle.
+    pub was_lie_heard: bool,
     /// When the latest order was given, or when the last lieutenant stopped waiting for one.
     latest_battle_start: Option<Time>,
     /// The value of `latest_battle_start` when `last_battle` was decided.
@@ -246,6 +251,11 @@ impl GeneralsSpec {
         faults.any(|it| it.present && Some(it.introduced().time) > self.decided_battle_start)
     }
 
+    /// Returns whether a participant has a fault that it did not have when the last battle was decided.
+    pub fn has_later_fault(&self, world: &World<General>) -> bool {
+        !Faults::of(world).is_within(&self.last_battle_faults)
+    }
+
     /// Returns whether a battle has begun since the last result, and a loyal general has yet to decide it.
     pub(super) fn is_battle_under_way(&self, world: &World<General>) -> bool {
         self.latest_battle_start > self.decided_battle_start
@@ -268,6 +278,9 @@ impl GeneralsSpec {
         let truthful = loyal().filter(|it| !liars.contains(&it.me));
         self.last_battle = truthful.filter_map(|it| Some((it.me, it.decision?))).collect();
         self.last_battle_liars = liars;
+        self.last_battle_faults = Faults::of(world);
+        self.was_lie_heard =
+            loyal().any(|it| self.last_lie_received[general_index(it.me)].1 && !it.order_timed_out);
         self.decided_battle_start = self.latest_battle_start;
         self.update_loyal_decisions(world);
         self.untested_lie = self.untested_lie.filter(|battle| *battle == self.battle_count);

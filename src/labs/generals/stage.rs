@@ -343,11 +343,15 @@ fn lie_input(liar: NodeId, to: NodeId, order: Order) -> Input {
 
 fn outcome(world: &World<General>, spec: &GeneralsSpec) -> Outcome {
     let loyal_count = usize::from(world.config().generals) - liars(world).len();
+    // Until an order reaches a lieutenant, the picture still shows the last battle.
+    let is_outdated = spec.is_result_outdated(world);
+    let shows_last_battle =
+        is_outdated && !live_generals(world).any(|it| is_deciding(world, it.me));
     match spec.loyal_decisions.first() {
         None => Outcome::Undecided,
         Some(_) if !misled_generals(&spec.loyal_decisions).is_empty() => Outcome::Lost,
-        Some(_) if spec.is_battle_under_way(world) => Outcome::Undecided,
-        Some(_) if spec.is_result_outdated(world) => Outcome::Outdated,
+        Some(_) if spec.is_battle_under_way(world) && !shows_last_battle => Outcome::Undecided,
+        Some(_) if is_outdated => Outcome::Outdated,
         Some(_) if spec.loyal_decisions.len() < loyal_count.max(2) => Outcome::Incomplete,
         Some((_, order)) => Outcome::Together(*order),
     }

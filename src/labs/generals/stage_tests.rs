@@ -51,6 +51,7 @@ fn no_order_is_drawn_to_or_from_a_general_who_cannot_take_part() {
 fn after_a_fault_no_success_is_shown_until_a_new_battle_is_decided() {
     let outcome = |lines| after(lines).subject::<Facts>().outcome;
     assert!(matches!(outcome("; 5s stop"), Outcome::Together(_)));
+    assert_eq!(outcome("; 2s partition n1 | n2 n3; 4200ms stop"), Outcome::Outdated);
     assert_eq!(outcome("; 5s cut n1 n2; +1ms stop"), Outcome::Outdated);
     assert_eq!(outcome("; 2s fault n3 tell n2 retreat; 3s stop"), Outcome::Outdated);
     assert_eq!(outcome("; 2s fault n3 tell n2 retreat; 4200ms stop"), Outcome::Undecided);

@@ -52,10 +52,11 @@ pub fn draw_traitor_count(sheet: &mut Sheet, area: Rect, facts: &Facts) {
         _ => tr!("Without signatures, it takes {needed} generals to outvote {faulty}"),
     };
     let title = match (faulty, silent) {
-        // Translators: these four continue a large "1 of 3" on the line above.
+        // Translators: these five continue a large "1 of 3" on the line above.
         (1, 0) => tr!("generals is a traitor"),
         (_, 0) => tr!("generals are traitors"),
         (1, _) => tr!("generals is silent"),
+        _ if faulty == silent => tr!("generals are silent"),
         _ => tr!("generals lie or are silent"),
     };
     sheet.caption(
