@@ -20,6 +20,8 @@ pub fn claims(spec: &ClocksSpec, world: &World<Phone>, requests: &RequestLog) ->
     let overdue = phones_where(|it| spec.expectations[it].is_overdue(world.now()));
     let is_complete = spec.readers.iter().all(|it| it.shown_at.len() == spec.history.posts.len());
     let are_all_up = world.nodes().all(|(_, condition, _)| condition == Condition::Up);
+    let late = phones_where(|it| spec.is_waiting(it, world));
+    let disordered = phones_where(|it| spec.is_disordered[it]);
     let claim = match holder {
         _ if !inverted.is_empty() && config.order == Order::Arrival => {
             claim!(overtaken, phones = inverted)
@@ -31,12 +33,20 @@ pub fn claims(spec: &ClocksSpec, world: &World<Phone>, requests: &RequestLog) ->
         }
         Some(phone) => claim!(post_held, phone = phone_id(phone)),
         None if !overdue.is_empty() => claim!(post_missing, phones = overdue),
+        None if !disordered.is_empty()
+            && config.order == Order::Arrival
+            && !requests.service().failed
+            && !spec.has_misled =>
+        {
+            claim!(arrived_late, phones = disordered)
+        }
         None if requests.service().failed || !are_all_up || !spec.has_questions_first(world) => {
             return Vec::new();
         }
         None if spec.history.posts.is_empty() => claim!(quiet),
         None if is_complete && spec.has_misled => claim!(in_order_again),
         None if is_complete && !has_same_screens(world) => claim!(screens_differ),
+        None if !late.is_empty() => claim!(post_delayed, phones = late),
         None => claim!(chatting),
     };
     vec![claim]
@@ -71,6 +81,7 @@ pub fn fact(name: &str, spec: &ClocksSpec, world: &World<Phone>) -> Option<Fact>
         "waiting-users" => {
             unharmed.filter(|it| is_up(*it) && spec.is_waiting(*it, world)).count().into()
         }
+        "disordered" => phones_where(|it| spec.is_disordered[it]).into(),
         "by-arrival" => (world.config().order == Order::Arrival).into(),
         "causal" => world.config().causal.into(),
         "posts" => spec.history.posts.len().into(),

@@ -58,7 +58,7 @@ pub struct ClocksSpec {
     pub mistakes: [Option<Mistake>; PHONES],
     pub has_misled: bool,
     /// Whether each screen has a recent post above one of its causes.
-    is_disordered: [bool; PHONES],
+    pub is_disordered: [bool; PHONES],
     /// Whether the log counts each person as failing.
     pub is_failing: [bool; PHONES],
     holds: u64,

@@ -1,9 +1,9 @@
 //! Chooses the lab's headlines. Their words and conditions are in `headlines.txt`.
 
-use faultline_sim::{Claim, Condition, Fact, NodeId, Outcome, RequestLog, World, claim};
+use faultline_sim::{Claim, Condition, Fact, Outcome, RequestLog, World, claim};
 
 use crate::config::{Data, Policy};
-use crate::node::{Node, REPLICAS, side_of};
+use crate::node::{CLIENTS, Node, REPLICAS, side_of};
 use crate::shop::{Command, Item};
 use crate::spec::replicas::disk_of;
 use crate::spec::{ConflictsSpec, is_split};
@@ -25,11 +25,25 @@ pub fn claims(spec: &ConflictsSpec, world: &World<Node>, requests: &RequestLog) 
     let claims = [
         is_calm.then_some(calm),
         merge_claim(spec, world).filter(|_| is_calm),
+        two_outages_claim(spec, world).filter(|_| requests.service().failed),
         damage_claim(spec, world),
         split_claim(spec, world).filter(|_| are_up && is_split(world)),
         (sales > stock).then(|| claim!(oversold, sales, stock)),
     ];
     claims.into_iter().flatten().collect()
+}
+
+fn can_use_replica(world: &World<Node>, side: usize) -> bool {
+    world.reaches(CLIENTS[side], REPLICAS[side]) && world.reaches(REPLICAS[side], CLIENTS[side])
+}
+
+/// Separates one client's past outage from the other's present one. A client counts as failing until its next answer.
+fn two_outages_claim(spec: &ConflictsSpec, world: &World<Node>) -> Option<Claim> {
+    let side = (0..2).find(|it| !can_use_replica(world, *it) && can_use_replica(world, 1 - it))?;
+    let (client, replica, other) = (CLIENTS[side], REPLICAS[side], CLIENTS[1 - side]);
+    (world.condition(client) == Some(Condition::Up)
+        && spec.history.outcomes[1 - side] == Some(Outcome::Unanswered))
+    .then(|| claim!(two_outages, client, replica, other))
 }
 
 fn merge_claim(spec: &ConflictsSpec, world: &World<Node>) -> Option<Claim> {
@@ -68,6 +82,12 @@ fn damage_claim(spec: &ConflictsSpec, world: &World<Node>) -> Option<Claim> {
 }
 
 fn split_claim(spec: &ConflictsSpec, world: &World<Node>) -> Option<Claim> {
+    // The split between the replicas does not explain why such a client gets no answer.
+    let is_cut_off =
+        |(client, replica)| world.is_cut(client, replica) || world.is_cut(replica, client);
+    if CLIENTS.into_iter().zip(REPLICAS).any(is_cut_off) {
+        return None;
+    }
     if world.config().policy == Policy::Refuse {
         return (spec.history.outcomes[1] == Some(Outcome::Refused)).then(|| claim!(refused));
     }
@@ -103,11 +123,11 @@ pub fn fact(
         "policy" => Policy::WORDS[config.policy as usize].into(),
         "data" => Data::WORDS[config.data as usize].into(),
         "reachable-users" => {
-            let is_connected = |client: &&NodeId| {
-                let replica = REPLICAS[side_of(**client)];
-                world.reaches(**client, replica) && world.reaches(replica, **client)
+            let is_served = |side: &usize| {
+                can_use_replica(world, *side)
+                    && history.outcomes[*side] != Some(Outcome::Unanswered)
             };
-            world.roster().all('c').iter().filter(is_connected).count().into()
+            (0..2).filter(is_served).count().into()
         }
         "stock" => config.stock.into(),
         "sales" => spec.replicas.sales.into(),
@@ -116,6 +136,7 @@ pub fn fact(
         "in-cart" => value()?.cart.has(item()?).into(),
         "asked-to-add" => has_sent(Command::Add(item()?)).into(),
         "asked-to-remove" => has_sent(Command::Remove(item()?)).into(),
+        "got-no-reply" => (history.outcomes[side_of(node?)] == Some(Outcome::Unanswered)).into(),
         "was-refused" => (last_outcome() == Some(Outcome::Refused)).into(),
         "change-refused" => history.is_change_refused[side_of(node?)].into(),
         "read-stale" => (last_outcome() == Some(Outcome::Degraded)).into(),

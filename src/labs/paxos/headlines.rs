@@ -5,7 +5,7 @@ use faultline_sim::{Claim, Condition, Fact, World, claim};
 use crate::message::{Name, Vote};
 use crate::node::Node;
 use crate::proposer::{Phase, acceptor_ids};
-use crate::spec::{PaxosSpec, Setback, agent_of, holders};
+use crate::spec::{PaxosSpec, Setback, agent_of, holders, is_running};
 
 pub fn claims(spec: &PaxosSpec, world: &World<Node>) -> Vec<Claim> {
     let config = world.config();
@@ -14,6 +14,7 @@ pub fn claims(spec: &PaxosSpec, world: &World<Node>) -> Vec<Claim> {
         .count();
     let (quorum, blank) =
         (config.promise_quorum().max(config.accept_quorum()), spec.blank_acceptors(world));
+    let agents = spec.stranded_agents(world);
     vec![match spec.history.choices[..] {
         [_, _] if !spec.erased.is_empty() => {
             claim!(sold_twice_with_lost_disk, nodes = spec.erased.clone())
@@ -23,13 +24,10 @@ pub fn claims(spec: &PaxosSpec, world: &World<Node>) -> Vec<Claim> {
         }
         _ if running < quorum.into() => claim!(no_quorum, quorum),
         _ if !blank.is_empty() => claim!(forgotten, nodes = blank),
+        _ if !agents.is_empty() => claim!(out_of_reach, agents),
         [choice] => after_choice(choice, spec, world),
         _ => before_choice(spec, world),
     }]
-}
-
-fn is_running(world: &World<Node>, client: Name) -> bool {
-    world.condition(client.agent()) == Some(Condition::Up)
 }
 
 fn after_choice(choice: Vote, spec: &PaxosSpec, world: &World<Node>) -> Claim {
@@ -93,6 +91,11 @@ pub fn fact(fact: &str, arguments: &[Fact], spec: &PaxosSpec, world: &World<Node
     Some(match fact {
         "promise-quorum" => config.promise_quorum().into(),
         "accept-quorum" => config.accept_quorum().into(),
+        "reachable-users" => {
+            let running = Name::BOTH.iter().filter(|it| is_running(world, **it)).count();
+            (running - spec.stranded_agents(world).len()).into()
+        }
+        "stranded" => spec.stranded_agents(world).into(),
         "rounds" => history.rounds_started.into(),
         "erased" => spec.erased.clone().into(),
         "holders" => holders(world, name?).collect::<Vec<_>>().into(),

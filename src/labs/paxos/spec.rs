@@ -9,8 +9,8 @@ use faultline_sim::requests::{Outcome, Request};
 use faultline_sim::stage::{Drawing, Stage};
 use faultline_sim::world::StepKind;
 use faultline_sim::{
-    Audience, Belief, Broken, Claim, Fact, Metric, NodeId, RequestLog, Span, Spec, Time, World,
-    msg, tr,
+    Audience, Belief, Broken, Claim, Condition, Fact, Metric, NodeId, RequestLog, Span, Spec, Time,
+    World, msg, tr,
 };
 
 use crate::config::{ACCEPTORS_MAX, ASK_AGAIN};
@@ -81,6 +81,11 @@ pub struct PaxosSpec {
 /// Returns a client's agent, unless it is down.
 pub fn agent_of(world: &World<Node>, client: Name) -> Option<&Proposer> {
     if let Node::Proposer(proposer) = world.node(client.agent())? { Some(proposer) } else { None }
+}
+
+/// Returns whether a client's agent is neither down nor paused.
+pub fn is_running(world: &World<Node>, client: Name) -> bool {
+    world.condition(client.agent()) == Some(Condition::Up)
 }
 
 pub fn disk(world: &World<Node>, node: NodeId) -> Disk {
@@ -158,6 +163,20 @@ impl PaxosSpec {
             .filter(|_| !world.is_network_manual() && !world.is_prompt(name.agent()))
     }
 
+    /// Returns the running agents that have an open request, but too few acceptors within reach for a new round.
+    pub fn stranded_agents(&self, world: &World<Node>) -> Vec<NodeId> {
+        let config = world.config();
+        let is_stranded = |name: &Name| {
+            let talks =
+                |it: &NodeId| world.reaches(name.agent(), *it) && world.reaches(*it, name.agent());
+            self.clients[*name as usize].waiting_since.is_some()
+                && is_running(world, *name)
+                && acceptor_ids(config.acceptors).filter(talks).count()
+                    < config.promise_quorum().max(config.accept_quorum()).into()
+        };
+        Name::BOTH.into_iter().filter(is_stranded).map(|it| it.agent()).collect()
+    }
+
     /// Returns the acceptors that have lost their disks, and have not voted since.
     pub fn blank_acceptors(&self, world: &World<Node>) -> Vec<NodeId> {
         self.erased.iter().copied().filter(|id| disk(world, *id).accepted.is_none()).collect()
@@ -184,12 +203,13 @@ impl Spec<Node> for PaxosSpec {
 
     fn error(&self, world: &World<Node>) -> Option<Cow<'static, str>> {
         let is_abandoned = |name: Name| {
-            self.clients[name as usize].waiting_since.is_some() && agent_of(world, name).is_none()
+            self.clients[name as usize].waiting_since.is_some() && !is_running(world, name)
         };
         let errors = [
             (self.history.is_sold_twice(), msg!("two names are chosen")),
             (!self.blank_acceptors(world).is_empty(), msg!("a promise is forgotten")),
             (Name::BOTH.into_iter().any(is_abandoned), msg!("a request has no agent")),
+            (!self.stranded_agents(world).is_empty(), msg!("no quorum is within reach")),
             (
                 self.clients.iter().any(|it| it.setback == Some(Setback::TimedOut)),
                 msg!("a round has timed out"),

@@ -24,10 +24,17 @@ pub fn claims(spec: &PbftSpec, world: &World<Node>, requests: &RequestLog) -> Ve
         && spec.has_overdue_client(world);
 
     let mut claims = Vec::new();
-    let is_level = running_replicas(world, |it| spec.is_behind(it, world)).is_empty();
-    claims.extend((is_served && is_level && has_honest_primary(world)).then(|| claim!(agreeing)));
+    let behind = running_replicas(world, |it| spec.is_behind(it, world));
+    claims.extend(
+        (is_served && behind.is_empty() && has_honest_primary(world)).then(|| claim!(agreeing)),
+    );
     match changing[..] {
         [] => {}
+        [replica]
+            if !lacks_honest_votes && !has_honest_primary(world) && behind.contains(&replica) =>
+        {
+            claims.push(claim!(left_behind, replica))
+        }
         [replica] => claims.push(claim!(lone_view_change, replica)),
         _ => claims.push(claim!(view_change)),
     }
@@ -81,6 +88,7 @@ pub fn fact(spec: &PbftSpec, name: &str, world: &World<Node>) -> Option<Fact> {
             .filter(|it| crate::stage::is_connected(world, **it))
             .count()
             .into(),
+        "behind" => running_replicas(world, |it| spec.is_behind(it, world)).into(),
         "quorum" => world.config().quorum().into(),
         "timeout" => world.config().timeout.into(),
         "since-execution" => world.now().since(spec.last_execution_at).into(),

@@ -3,10 +3,10 @@
 use faultline_sim::{Claim, Fact, RequestLog, Spec, World, claim};
 
 use crate::config::Ordering;
-use crate::message::{QUEUE, SHOP};
+use crate::message::{QUEUE, SHOP, WAREHOUSE, WORKERS};
 use crate::node::{Node, disk};
 use crate::orders::{DEADLINE, Order, Orders, Status};
-use crate::spec::{QueueSpec, is_up, stranded_order};
+use crate::spec::{QueueSpec, is_path_blocked, is_up, stranded_order};
 
 pub fn claims(spec: &QueueSpec, world: &World<Node>, requests: &RequestLog) -> Vec<Claim> {
     let (orders, now, queue) = (&spec.orders, world.now(), &disk(world, QUEUE).queue);
@@ -33,7 +33,8 @@ pub fn claims(spec: &QueueSpec, world: &World<Node>, requests: &RequestLog) -> V
         claims.push(claim!(overdue));
     }
     if is_up(world, QUEUE) {
-        claims.extend(stranded_order(world).map(|(order, worker)| claim!(stranded, order, worker)));
+        let stranded = stranded_order(world).filter(|_| can_take_over(world));
+        claims.extend(stranded.map(|(order, worker)| claim!(stranded, order, worker)));
         if let Some(index) = queue.entries.iter().position(|it| it.letter.is_poison) {
             let order = queue.entries[index].letter.order;
             let blocks = index == 0 && world.config().ordering == Ordering::Strict;
@@ -43,11 +44,21 @@ pub fn claims(spec: &QueueSpec, world: &World<Node>, requests: &RequestLog) -> V
     // A rescue is news only until the next fault.
     let last_fault = world.ledger().faults().map(|it| it.introduced().time).max();
     let is_news = |it: &Order| {
-        !has_failed && is_up(world, SHOP) && it.is_recent(now) && Some(it.changed_at) > last_fault
+        !has_failed
+            && is_up(world, SHOP)
+            && can_take_over(world)
+            && it.is_recent(now)
+            && Some(it.changed_at) > last_fault
     };
     claims.extend(orders.latest(&|it| is_news(it) && rescue(it).is_some()).and_then(rescue));
     claims.extend(orders.latest(&|it| it.is_recent(now) && it.status.is_damage()).map(damage));
     claims
+}
+
+/// Returns whether some worker can complete orders. Otherwise, the fate of a single order is not the news.
+fn can_take_over(world: &World<Node>) -> bool {
+    let talks = |one, other| world.reaches(one, other) && world.reaches(other, one);
+    !is_path_blocked(world) && WORKERS.iter().any(|it| talks(*it, QUEUE) && talks(*it, WAREHOUSE))
 }
 
 fn rescue(it: &Order) -> Option<Claim> {

@@ -68,6 +68,15 @@ pub fn stranded_order(world: &World<Node>) -> Option<(u64, NodeId)> {
         .find(|(order, worker)| !is_up(world, *worker) && !is_acknowledged(*order))
 }
 
+/// Returns whether stopped nodes or cut links block every path from the shop to the warehouse.
+pub fn is_path_blocked(world: &World<Node>) -> bool {
+    let is_blocked = |from, to| {
+        world.is_cut(from, to) || world.nodes().any(|(id, it, _)| id == to && it != Condition::Up)
+    };
+    is_blocked(SHOP, QUEUE)
+        || WORKERS.iter().all(|it| is_blocked(QUEUE, *it) || is_blocked(*it, WAREHOUSE))
+}
+
 /// Returns the order that both workers hold.
 pub fn shared_order(world: &World<Node>) -> Option<u64> {
     let [first, second] = WORKERS.map(|worker| job(world, worker).map(|it| it.letter.order));
@@ -148,6 +157,7 @@ impl Spec<Node> for QueueSpec {
     fn error(&self, world: &World<Node>) -> Option<Cow<'static, str>> {
         let patience = Span(2 * world.config().round_trip().0);
         let errors = [
+            (is_path_blocked(world), msg!("no new order can be shipped")),
             (shared_order(world).is_some(), msg!("two workers hold one order")),
             (stranded_order(world).is_some(), msg!("a message is stuck")),
             (

@@ -4,7 +4,9 @@ use faultline_sim::{Claim, Condition, Fact, NodeId, RequestLog, Time, World, cla
 
 use super::message::MANAGER;
 use super::node::Node;
-use super::spec::{ReplicationSpec, crashed_replicas, replica, writable_replicas};
+use super::spec::{
+    ReplicationSpec, crashed_replicas, replica, unavailable_replicas, writable_replicas,
+};
 use super::stage::STALE_READ_NOTICE_DURATION;
 
 pub fn claim(spec: &ReplicationSpec, world: &World<Node>, requests: &RequestLog) -> Option<Claim> {
@@ -15,6 +17,19 @@ pub fn claim(spec: &ReplicationSpec, world: &World<Node>, requests: &RequestLog)
     let (quorum, all) = (config.effective_write_quorum(), usize::from(config.replicas));
     if all - down.len() < quorum {
         return Some(claim!(too_few_replicas, down));
+    }
+    let missing = unavailable_replicas(world);
+    if !config.primary && (2..all).contains(&missing.len()) {
+        if all - missing.len() < quorum {
+            return Some(claim!(too_few_available, missing));
+        }
+        if !down.is_empty()
+            && !has_other_cut(world, &missing)
+            && !requests.service().failed
+            && spec.conflict.is_none()
+        {
+            return Some(claim!(several_unavailable, missing, quorum, all));
+        }
     }
     if requests.waiting(world.now()) > 0 && !requests.service().failed {
         return None;
@@ -35,6 +50,13 @@ pub fn claim(spec: &ReplicationSpec, world: &World<Node>, requests: &RequestLog)
         }),
         false => Some(claim!(read_may_miss, w, r, n)),
     })
+}
+
+/// Returns whether a link between a client and a replica that is not `missing` is cut.
+fn has_other_cut(world: &World<Node>, missing: &[NodeId]) -> bool {
+    let clients = world.roster().all('c');
+    let mut others = world.roster().all('n').iter().filter(|it| !missing.contains(it));
+    others.any(|id| clients.iter().any(|it| world.is_cut(*it, *id) || world.is_cut(*id, *it)))
 }
 
 /// Reports a read that found the newest write on one replica, while the others that it asked still lag.
@@ -112,6 +134,8 @@ pub fn fact(
             .filter(|it| crate::stage::is_connected(world, **it))
             .count()
             .into(),
+        "unavailable" => unavailable_replicas(world).into(),
+        "has-primary" => world.config().primary.into(),
         "write-quorum" => world.config().effective_write_quorum().into(),
         "read-quorum" => world.config().effective_read_quorum().into(),
         "acknowledgements" => spec.last_quorum_write.1.len().into(),

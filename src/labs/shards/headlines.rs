@@ -13,14 +13,19 @@ fn ids(servers: Servers) -> Vec<NodeId> {
 
 pub fn claims(spec: &ShardsSpec, world: &World<Node>, requests: &RequestLog) -> Vec<Claim> {
     let is_up = |node| world.condition(node) == Some(Condition::Up);
-    let Some(router) = router(world).filter(|_| is_up(ROUTER)) else { return Vec::new() };
     let (workloads, up) = (workloads(world), servers_where(|it| is_up(server_id(it))));
-    if up != 0 && members(up).all(|it| world.is_cut(ROUTER, server_id(it))) {
-        return Vec::new();
-    }
     let [loading, overloaded, exhausted, poisoned] =
         [State::Loading, State::Overloaded, State::Exhausted, State::Poisoned]
             .map(|state| servers_where(|server| workloads[server].state == state));
+    if spec.down == ALL_SERVERS {
+        return collapse_claim(poisoned.count_ones(), exhausted.count_ones()).into_iter().collect();
+    }
+    if world.nodes().any(|(id, condition, _)| id == ROUTER && condition != Condition::Up) {
+        return vec![claim!(router_stopped)];
+    }
+    let Some(router) = router(world).filter(|_| !is_router_at_fault(world, requests)) else {
+        return Vec::new();
+    };
     let (loading, overloaded) = (loading & up, overloaded & up);
     let (routes, harmed) = (&spec.routes, spec.requests.harmed.len());
     let (moved, has_poison) = (routes.moved.len(), router.poisonous.len() == 1);
@@ -34,19 +39,6 @@ pub fn claims(spec: &ShardsSpec, world: &World<Node>, requests: &RequestLog) -> 
         && poisoned == spec.down
         && poisoned == routes.original_servers(router.poisonous);
     let claim = match routes.scheme {
-        _ if spec.down == ALL_SERVERS && poisoned != 0 && exhausted != 0 => {
-            claim!(
-                all_crashed,
-                poisoned = poisoned.count_ones(),
-                exhausted = exhausted.count_ones()
-            )
-        }
-        _ if spec.down == ALL_SERVERS && poisoned != 0 => {
-            claim!(all_poisoned, count = poisoned.count_ones())
-        }
-        _ if spec.down == ALL_SERVERS && exhausted != 0 => {
-            claim!(all_exhausted, count = exhausted.count_ones())
-        }
         _ if has_poison && moved > 0 && poisoned.count_ones() > 1 => {
             claim!(poison_spreads, count = poisoned.count_ones())
         }
@@ -64,8 +56,13 @@ pub fn claims(spec: &ShardsSpec, world: &World<Node>, requests: &RequestLog) -> 
         }
         _ if poisoned != 0 && !is_served => claim!(poisoned, servers = ids(poisoned)),
         _ if exhausted != 0 && !is_served => claim!(exhausted, servers = ids(exhausted)),
-        _ if loading != 0 && moved > 1 => claim!(moving, moved),
+        _ if loading != 0 && moved > 1 && !has_server_returned(world, loading) => {
+            claim!(moving, moved)
+        }
         _ if loading != 0 => claim!(loading, servers = ids(loading)),
+        _ if spec.down & routes.live != 0 && !requests.service().failed => {
+            claim!(crash_unnoticed, servers = ids(spec.down & routes.live))
+        }
         _ if !is_served => return Vec::new(),
         _ if moved > 1 => claim!(absorbed, moved),
         Scheme::Pairs | Scheme::Shuffle { .. } if spec.down != 0 => {
@@ -77,10 +74,33 @@ pub fn claims(spec: &ShardsSpec, world: &World<Node>, requests: &RequestLog) -> 
     vec![claim]
 }
 
+/// Returns whether the router's own state matters more than that of the servers.
+fn is_router_at_fault(world: &World<Node>, requests: &RequestLog) -> bool {
+    members(ALL_SERVERS).all(|it| world.is_cut(ROUTER, server_id(it)))
+        || requests.service().failed && !world.is_prompt(ROUTER)
+}
+
+/// Returns whether the only loading server is back from the latest outage, so that it loads its own customers.
+fn has_server_returned(world: &World<Node>, loading: Servers) -> bool {
+    let latest = world.ledger().faults().max_by_key(|it| it.ended.unwrap_or(it.introduced().time));
+    loading.is_power_of_two() && latest.is_some_and(|it| !it.present)
+}
+
+/// Explains why all servers are down, unless they were all killed.
+fn collapse_claim(poisoned: u32, exhausted: u32) -> Option<Claim> {
+    match (poisoned, exhausted) {
+        (0, 0) => None,
+        (count, 0) => Some(claim!(all_poisoned, count)),
+        (0, count) => Some(claim!(all_exhausted, count)),
+        _ => Some(claim!(all_crashed, poisoned, exhausted)),
+    }
+}
+
 pub fn fact(name: &str, world: &World<Node>) -> Option<Fact> {
     let router = router(world)?;
     Some(match name {
         "one-point-ring" => (router.routes.scheme == Scheme::Ring { points: 1 }).into(),
+        "in-use" => ids(router.routes.live).into(),
         "sharded" => router.routes.scheme.shard_size().is_some().into(),
         "poisoned-shard" => ids(router.routes.original_servers(router.poisonous)).into(),
         _ => return None,

@@ -57,6 +57,7 @@ pub struct ShardsSpec {
     pub routes: Rc<Routes>,
     pub healthy_routes: Rc<Routes>,
     pub down: Servers,
+    paused: Servers,
     pub peak_load: u32,
     states: [State; SERVERS],
     /// The servers that have had an injected fault, or a fault on their links.
@@ -117,7 +118,8 @@ fn check_routes(
 impl ShardsSpec {
     /// Returns the customers that are not harmed yet, but have waited noticeably or have no running server.
     pub fn waiting(&self, now: Time) -> Customers {
-        let stranded = Customers::matching(|it| self.routes.current[it] & !self.down == 0);
+        let stranded =
+            Customers::matching(|it| self.routes.current[it] & !(self.down | self.paused) == 0);
         self.requests.waiting(now) | (stranded - self.requests.harmed)
     }
 
@@ -166,6 +168,7 @@ impl Spec<Node> for ShardsSpec {
             healthy_routes: Rc::clone(&routes),
             routes,
             down: 0,
+            paused: 0,
             peak_load: 0,
             states: Default::default(),
             touched: 0,
@@ -176,6 +179,8 @@ impl Spec<Node> for ShardsSpec {
 
     fn observe(&mut self, world: &World<Node>) -> Result<(), Broken> {
         if world.last().happening == StepKind::Disturbed {
+            self.paused =
+                servers_where(|it| world.condition(server_id(it)) == Some(Condition::Paused));
             self.observe_injection(world);
         }
         if let Some(server) = world.last().node.filter(|id| *id != ROUTER) {
@@ -201,6 +206,9 @@ impl Spec<Node> for ShardsSpec {
         Some(Cow::Borrowed(match () {
             // The first round counts as start-up.
             () if world.now().0 < ROUND.0 => return None,
+            () if self.down != ALL_SERVERS && world.condition(ROUTER) != Some(Condition::Up) => {
+                msg!("no request is routed")
+            }
             () if self.states.contains(&State::Poisoned) => msg!("poison crashed a server"),
             () if self.states.contains(&State::Overloaded) => msg!("a server is overloaded"),
             () if self.states.contains(&State::Exhausted) => msg!("overload crashed a server"),

@@ -32,8 +32,8 @@ fn leader_claim<P: ElectionParticipant>(world: &World<P>, leader: NodeId) -> Opt
         return Some(claim!(leader_unreachable, leader, nodes));
     }
     if let Some((node, _)) = others().find(|(_, node)| node.known_leader() != Some(leader)) {
-        // Without a name, a paused node would be mistaken for the one that does not follow.
-        if world.nodes().any(|(_, condition, _)| condition == Condition::Paused) {
+        // Without a name, a stopped node would be mistaken for the one that does not follow.
+        if world.nodes().any(|(_, condition, _)| condition != Condition::Up) {
             return Some(claim!(node_not_following, leader, node));
         }
         return Some(claim!(leader_not_followed, leader));

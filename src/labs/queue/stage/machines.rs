@@ -104,6 +104,7 @@ impl Pipeline {
     pub(super) fn draw_queue(&self, sheet: &mut Sheet, area: Rect) {
         let note = match self.ordering {
             _ if !sheet.is_wide() => "",
+            _ if sheet.condition(QUEUE) == Condition::Down => tr!("Crashed"),
             Ordering::Any => tr!("Keeps each message until it is acknowledged"),
             Ordering::Strict => tr!("Delivers only its oldest message"),
         };
@@ -111,7 +112,7 @@ impl Pipeline {
             sheet.pick((20.0, 58.0, 16.0), (8.0, 34.0, 7.0), (10.0, 38.0, 9.0));
         let slots = Rect::from_centre_size(area.at(0.5, 0.52), area.width() - 2.0 * margin, height);
         let slot = |from_right| slots.cell(QUEUE_SLOTS - 1 - from_right, (QUEUE_SLOTS, 1), gap);
-        let hidden_slots = self.hidden.len().clamp(1, 2);
+        let hidden_slots = self.hidden.len().clamp(1, QUEUE_SLOTS - self.waiting.len().clamp(1, 2));
         sheet.node(QUEUE, area, |sheet| {
             sheet.card(area, Tone::Plain);
             let title_at = area.offset(20.0, sheet.pick(-44.0, 24.0, 23.0));

@@ -170,16 +170,8 @@ impl Spec<Node> for ReplicationSpec {
         let replicas = world.roster().all('n');
         let conditions = || replicas.iter().filter_map(|id| world.condition(*id));
         conditions().any(|it| it == Condition::Down).then(|| {
-            let is_available = |id: &&NodeId| {
-                world
-                    .roster()
-                    .all('c')
-                    .iter()
-                    .any(|client| !world.is_cut(*client, **id) && !world.is_cut(**id, *client))
-                    && world.condition(**id) == Some(Condition::Up)
-            };
-            let available = replicas.iter().filter(is_available).count();
             let all = replicas.len();
+            let available = all - unavailable_replicas(world).len();
             trn!(
                 available,
                 "{available} of {all} replicas is available",
@@ -403,6 +395,16 @@ fn are_all_clients_served(world: &World<Node>) -> bool {
 pub fn crashed_replicas(world: &World<Node>) -> Vec<NodeId> {
     let replicas = world.roster().all('n').iter().copied();
     replicas.filter(|id| world.condition(*id) == Some(Condition::Down)).collect()
+}
+
+/// Returns the replicas that are down, paused, or cut off from all clients.
+pub fn unavailable_replicas(world: &World<Node>) -> Vec<NodeId> {
+    let is_unavailable = |id: &NodeId| {
+        let mut clients = world.roster().all('c').iter();
+        world.condition(*id) != Some(Condition::Up)
+            || clients.all(|client| world.is_cut(*client, *id) || world.is_cut(*id, *client))
+    };
+    world.roster().all('n').iter().copied().filter(is_unavailable).collect()
 }
 
 /// Returns the replicas that accept writes, including primaries that have been replaced.
