@@ -170,6 +170,9 @@ fn detail_alternatives(scene: &Scene, node: &SceneNode, card: &NodeCard) -> (Vec
             return soft(tr!("was the leader").into());
         }
         Condition::Down => return soft(String::new()),
+        Condition::Paused if node.view.look == Look::Client && !is_job_client(node) => {
+            return soft(String::new());
+        }
         Condition::Paused if node.waiting > 0 && node.view.look != Look::Client => {
             return (vec![tr!("has a backlog").into(), tr!("backlog").into()], Paint::Soft);
         }

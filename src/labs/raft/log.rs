@@ -13,6 +13,7 @@ use std::rc::Rc;
 
 use faultline_kit::jobs::Record;
 use faultline_sim::rng::mix;
+use faultline_sim::tr;
 use faultline_sim::trace::Digest;
 
 use super::kv::{Command, RequestId};
@@ -376,7 +377,12 @@ impl fmt::Debug for Entries {
 impl Position {
     /// Describes a log that ends at this position: `ends with entry 7 of term 3`, or `is empty`.
     pub fn describe_end(self) -> String {
-        if self.index == Index(0) { "is empty".into() } else { format!("ends with entry {self}") }
+        match self.index {
+            // Translators: this continues "its log …".
+            Index(0) => tr!("a log" => "is empty").into(),
+            // Translators: this continues "its log …".
+            _ => tr!("ends with entry {entry}", entry = self),
+        }
     }
 }
 

@@ -6,6 +6,7 @@
 use std::fmt;
 
 use faultline_kit::jobs::{JobMsg, JobTimer};
+use faultline_sim::language::in_english;
 use faultline_sim::text::append_display;
 use faultline_sim::{Message, MessageLabel, NodeId, Time, append};
 
@@ -317,7 +318,7 @@ impl fmt::Display for Msg {
         match self {
             Msg::RequestVote(RequestVote { term, last_log_entry: last, is_transfer: ordered }) => {
                 let why = if *ordered { "; the leader hands over to me" } else { "" };
-                write!(f, "term {term}, and my log {}{why}", last.describe_end())
+                write!(f, "term {term}, and my log {}{why}", in_english(|| last.describe_end()))
             }
             Msg::InstallSnapshot(chunk) => fmt::Display::fmt(chunk, f),
             Msg::InstallSnapshotReply(InstallSnapshotReply {
@@ -341,7 +342,11 @@ impl fmt::Display for Msg {
                 write!(f, "term {term}, refused")
             }
             Msg::PreVote(PreVote { next_term: next, last_log_entry: last }) => {
-                write!(f, "would you vote for me in term {next}? My log {}", last.describe_end())
+                write!(
+                    f,
+                    "would you vote for me in term {next}? My log {}",
+                    in_english(|| last.describe_end())
+                )
             }
             Msg::PreVoteReply(PreVoteReply { term, next_term: next, granted }) => {
                 let would = if *granted { "would" } else { "would not" };

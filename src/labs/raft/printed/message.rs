@@ -4,6 +4,7 @@ use std::fmt;
 
 use super::super::log::Term;
 use super::super::message::{AppendEntries, RequestVote, RequestVoteReply};
+use faultline_sim::language::in_english;
 use faultline_sim::{MessageLabel, Topic, tr};
 
 /// A call or its reply. The messages are the same as in the Raft paper, but each call has its own connection.
@@ -67,7 +68,7 @@ impl fmt::Display for Rpc {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match &self.body {
             RpcBody::RequestVote(RequestVote { term, last_log_entry: last, .. }) => {
-                write!(f, "term {term}, and my log {}", last.describe_end())
+                write!(f, "term {term}, and my log {}", in_english(|| last.describe_end()))
             }
             RpcBody::RequestVoteReply(RequestVoteReply { term, granted }) => {
                 write!(f, "term {term}, {}", if *granted { "granted" } else { "refused" })
