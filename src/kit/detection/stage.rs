@@ -111,6 +111,17 @@ pub fn truth<P: Protocol>(world: &World<P>, node: NodeId, watcher: NodeId) -> &'
     }
 }
 
+/// Returns whether a running node is so slow that several messages older than `limit` wait for it.
+pub fn has_backlog<P: Protocol>(world: &World<P>, node: NodeId, limit: Span) -> bool {
+    let old =
+        world.flights().filter(|(it, _)| it.to == node && world.now().since(it.sent_at) > limit);
+    // Messages that wait for a busy node are all due at once, unlike those on a slow link.
+    let mut arrivals = old.map(|(it, _)| world.arrival(it));
+    world.condition(node) == Some(Condition::Up)
+        && !world.is_prompt(node)
+        && arrivals.next().is_some_and(|first| arrivals.any(|it| it == first))
+}
+
 /// The results of [`truth`].
 const CRASHED: &str = "crashed";
 const PAUSED: &str = "paused";
@@ -124,9 +135,10 @@ pub fn monitored_node_figure<P: Protocol>(
     node: NodeId,
     watcher: NodeId,
 ) -> Figure {
+    let works = faultline_sim::language::format(tr!("is healthy" => "{node} works"), &[&node]);
     let (title, note, tone) = match truth(world, node, watcher) {
-        WORKS => (tr!("{node} works"), "", Tone::Plain),
-        WORKS_BUT_CUT => (tr!("{node} works"), tr!("link is cut"), Tone::Plain),
+        WORKS => (works, "", Tone::Plain),
+        WORKS_BUT_CUT => (works, tr!("link is cut"), Tone::Plain),
         _ if matches!(world.condition(node), Some(Condition::Down) | None) => {
             (tr!("{node} crashed"), "", Tone::Bad)
         }
