@@ -1,12 +1,14 @@
 //! Chooses the lab's headlines. Their words and conditions are in `headlines.txt`.
 
+use faultline_kit::detection::stage::has_backlog;
 use faultline_sim::world::StepKind;
 use faultline_sim::{Claim, Condition, NodeId, RequestLog, World, claim};
 
 use super::host::{Host, ProcessState};
 use super::node::{CLIENT, Node, SUPERVISOR};
+use super::obstacle::Obstacle;
 use super::rules::Rule;
-use super::spec::{active_host, supervisor};
+use super::spec::{SupervisorSpec, active_host, supervisor};
 use super::supervision::SupervisorActivity;
 
 /// The process that the supervisor is restarting, or was restarting when it gave up.
@@ -63,7 +65,7 @@ pub fn claims(
     world: &World<Node>,
     requests: &RequestLog,
     restart: Option<Restart>,
-    has_given_up: bool,
+    spec: &SupervisorSpec,
 ) -> Vec<Claim> {
     if !requests.service().failed && requests.waiting(world.now()) > 0 {
         return Vec::new();
@@ -87,34 +89,23 @@ pub fn claims(
     claims.extend(ended_session(world));
     if !is_up(SUPERVISOR) {
         let has_exited = |host: &Host| host.has_failed && host.process.is_none();
-        let node = workers.iter().copied().find(|it| {
-            world.condition(*it) == Some(Condition::Down)
-                || active_host(world, *it).is_some_and(has_exited)
-        });
+        // A supervisor could not bring back a machine that is down.
+        let node =
+            workers.iter().copied().find(|it| active_host(world, *it).is_some_and(has_exited));
         claims.extend(node.map(|node| claim!(unsupervised, node)));
-        claims.extend(has_given_up.then(|| claim!(gave_up_earlier)));
+        claims.extend(
+            spec.has_given_up
+                .then(|| reason_for_giving_up(spec).unwrap_or(claim!(gave_up_earlier))),
+        );
     }
     let Some(supervisor) = supervisor(world).filter(|_| is_up(SUPERVISOR)) else { return claims };
     claims.extend(match (supervisor.activity, restart) {
-        (SupervisorActivity::GivenUp { acknowledged: false }, Some(Restart { node, .. }))
-            if is_misconfigured(node) =>
-        {
-            Some(claim!(bad_configuration_given_up, node))
-        }
-        (SupervisorActivity::GivenUp { acknowledged: false }, _) => Some(claim!(given_up)),
-        (SupervisorActivity::GivenUp { .. }, Some(Restart { node, .. }))
-            if is_misconfigured(node) =>
-        {
-            Some(claim!(bad_configuration_escalated, node))
-        }
-        (
-            SupervisorActivity::GivenUp { .. },
-            Some(Restart { node, has_failed: true, is_retry: true }),
-        ) if world.condition(node) == Some(Condition::Down) => {
-            Some(claim!(machine_down_escalated, node))
-        }
-        (SupervisorActivity::GivenUp { .. }, _) => Some(claim!(operator_paged)),
+        (SupervisorActivity::GivenUp { acknowledged }, _) => reason_for_giving_up(spec)
+            .or(Some(if acknowledged { claim!(operator_paged) } else { claim!(given_up) })),
         (_, None) => None,
+        (_, Some(Restart { node, has_failed: false, .. })) if is_behind(world) => {
+            Some(claim!(restarting_while_behind, node))
+        }
         (_, Some(Restart { node, has_failed: false, .. })) => Some(claim!(restarting_silent, node)),
         (_, Some(Restart { node, .. })) if is_ready(node) => None,
         (_, Some(Restart { node, is_retry: true, .. })) if is_misconfigured(node) => {
@@ -124,6 +115,25 @@ pub fn claims(
         (_, Some(Restart { node, .. })) => Some(claim!(restarting, node)),
     });
     claims
+}
+
+/// Returns whether heartbeats wait for the supervisor for longer than its timeout.
+pub fn is_behind(world: &World<Node>) -> bool {
+    has_backlog(world, SUPERVISOR, world.config().heartbeat_timeout())
+}
+
+/// Names the fault that used up the restarts, even if it has ended or others have followed.
+fn reason_for_giving_up(spec: &SupervisorSpec) -> Option<Claim> {
+    let (node, obstacle) = spec.obstacles.decisive?;
+    Some(match obstacle {
+        Obstacle::BadConfig if spec.is_page_open => claim!(bad_configuration_escalated, node),
+        Obstacle::BadConfig => claim!(bad_configuration_given_up, node),
+        Obstacle::MachineDown => claim!(machine_down_given_up, node),
+        Obstacle::Pause => claim!(pause_given_up, node),
+        Obstacle::Cut => claim!(cut_given_up, node),
+        Obstacle::Slowness if node == SUPERVISOR => claim!(slow_supervisor_given_up),
+        Obstacle::Slowness => claim!(slowness_given_up, node),
+    })
 }
 
 /// Reports a ready process whose session belongs to an earlier incarnation of its partner.

@@ -87,6 +87,7 @@ mod headlines;
 mod host;
 mod message;
 mod node;
+mod obstacle;
 mod outage;
 mod printed;
 mod restart_log;

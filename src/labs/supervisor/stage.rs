@@ -11,6 +11,7 @@ use faultline_sim::{Condition, NodeId, RequestLog, Span, Time, World, tr};
 
 use crate::LAB;
 use crate::node::{CLIENT, Node, OPERATOR, SUPERVISOR};
+use crate::obstacle::Obstacle;
 use crate::outage::{Outage, Status};
 use crate::spec::{self, SupervisorSpec, active_host, host_unless_crashed};
 use crate::supervision::SupervisorActivity;
@@ -25,6 +26,8 @@ pub struct Facts {
     backoff_end: Option<Time>,
     condition: Condition,
     has_given_up: bool,
+    /// The fault that made the supervisor give up.
+    obstacle: Option<Obstacle>,
     attempts_in_window: u64,
     restarts_max: u64,
     window: Span,
@@ -39,6 +42,7 @@ pub struct Process {
     pub is_cut_off: bool,
     /// What the client gets from this process, unless that is undecided.
     pub service: Option<Sign>,
+    is_slow: bool,
     has_bad_config: bool,
     /// Memory in use, in percent, if the program leaks.
     leak: Option<u64>,
@@ -67,6 +71,7 @@ impl Process {
             status,
             is_cut_off: world.is_cut(node, SUPERVISOR) || world.is_cut(SUPERVISOR, node),
             service,
+            is_slow: !world.is_prompt(node),
             has_bad_config: host.is_some_and(|it| it.has_bad_config),
             leak: host
                 .filter(|it| it.leaks_memory)
@@ -83,8 +88,10 @@ impl Facts {
             (world.config(), world.condition(SUPERVISOR).unwrap_or(Condition::Up));
         let outages =
             spec.outages.iter().enumerate().filter_map(|(index, it)| Some((index, it.as_ref()?)));
-        // Prefer the ongoing outage that the supervisor has worked on last.
+        let (decisive, workers) = (spec.obstacles.decisive, world.roster().all('w'));
+        // Show the outage that made the supervisor give up, or else prefer the ongoing one that it has worked on last.
         let focus = outages
+            .filter(|(index, _)| decisive.is_none_or(|it| it.0 == workers[*index]))
             .filter(|(_, it)| it.ended_at.is_none_or(|end| world.now().since(end) < config.window))
             .max_by_key(|(_, it)| {
                 (it.ended_at.is_none(), it.is_backing_off, it.attempt_count > 0, it.waiting_since)
@@ -104,6 +111,7 @@ impl Facts {
             backoff_end,
             condition,
             has_given_up: spec.has_given_up,
+            obstacle: decisive.map(|it| it.1),
             attempts_in_window: spec.attempts_in_window(world),
             restarts_max: config.restarts_max,
             window: config.window,
@@ -135,7 +143,7 @@ impl Facts {
 impl Subject for Facts {
     fn draw(&self, sheet: &mut Sheet) {
         let (head, row) = sheet.pick(
-            (xywh(4.0, 4.0, 1136.0, 112.0), xywh(4.0, 166.0, 1136.0, 318.0)),
+            (xywh(1.0, 4.0, 1139.0, 112.0), xywh(1.0, 166.0, 1139.0, 318.0)),
             (xywh(4.0, 4.0, 536.0, 68.0), xywh(4.0, 96.0, 536.0, 190.0)),
             (xywh(4.0, 74.0, 350.0, 68.0), xywh(4.0, 166.0, 350.0, 204.0)),
         );
@@ -170,7 +178,7 @@ impl Subject for Facts {
                 supervisor::draw_link(
                     sheet,
                     process.node,
-                    [xy(x, head.bottom + 5.0), xy(x, row.top - 4.0)],
+                    [xy(x, head.bottom + 5.0), xy(x, row.top - sheet.pick(8.0, 4.0, 4.0))],
                     is_stopped,
                 );
             }

@@ -78,3 +78,10 @@ fn a_bad_configuration_is_detected_once_a_start_has_failed() {
     };
     assert_eq!(["w2 exit", "w2 hang", "w1 exit"].map(is_detected), [true, true, false]);
 }
+
+#[test]
+fn no_process_is_blamed_if_a_slow_supervisor_used_up_the_restarts() {
+    let script = "lab supervisor seed=7509; 1743ms slow s1 200ms; 3262ms fault w2 exit; \
+                  4052ms fault w2 exit; 5327ms slow s1 0s; 7286ms stop";
+    assert_eq!(Drawn::after(script).subject::<Facts>().focus, None);
+}

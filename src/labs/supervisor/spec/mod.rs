@@ -21,7 +21,8 @@ use crate::config::SessionTopology;
 use crate::headlines::{self, Restart};
 use crate::host::{Host, ProcessState};
 use crate::message::Incarnation;
-use crate::node::{CLIENT, Node, ProcessReply, SUPERVISOR};
+use crate::node::{CLIENT, Node, OPERATOR, ProcessReply, SUPERVISOR};
+use crate::obstacle::Obstacles;
 use crate::outage::{self, Outage};
 use crate::rules::Rule;
 use crate::stage::{Facts, actions};
@@ -95,6 +96,7 @@ pub struct SupervisorSpec {
     pub is_page_open: bool,
     /// The latest outage of each process.
     pub outages: Vec<Option<Outage>>,
+    pub obstacles: Obstacles,
     /// Number of times that the supervisor has given up.
     escalations: u64,
     operator_pages: u64,
@@ -152,6 +154,7 @@ impl Spec<Node> for SupervisorSpec {
             has_given_up: false,
             is_page_open: false,
             outages: vec![None; world.roster().all('w').len()],
+            obstacles: Obstacles::default(),
             escalations: 0,
             operator_pages: 0,
             restart_group: None,
@@ -177,6 +180,7 @@ impl Spec<Node> for SupervisorSpec {
             .and(self.check_ready_before_up(world))
             .and(self.check_restart_strategy(world));
         self.track_outages(world);
+        self.obstacles.observe(world);
         result
     }
 
@@ -334,12 +338,16 @@ impl Spec<Node> for SupervisorSpec {
     }
 
     fn claims(&self, world: &World<Node>, requests: &RequestLog) -> Vec<Claim> {
-        headlines::claims(world, requests, self.restart, self.has_given_up)
+        headlines::claims(world, requests, self.restart, self)
     }
 
     fn fact(&self, name: &str, _: &[Fact], world: &World<Node>) -> Option<Fact> {
         match name {
             "gave-up" => Some(self.has_given_up.into()),
+            "obstacle" => Some(self.obstacles.decisive?.1.keyword().into()),
+            "supervisor-backlog" => Some(headlines::is_behind(world).into()),
+            "obstructed" => Some(self.obstacles.decisive?.0.into()),
+            "optional-nodes" => Some(Fact::Nodes(vec![OPERATOR])),
             "attempts" => Some(self.total_attempts.into()),
             "restart-after-timeout" => Some(self.is_restart_after_timeout.into()),
             "has-sessions" => Some((!matches!(world.config().ties, SessionTopology::None)).into()),

@@ -18,35 +18,19 @@ pub fn suggested(world: &World<Node>) -> Vec<SuggestedAction> {
     let fault = |node, what: &str| Input::Fault(node, what.into());
     let node = processes.get(1).copied().unwrap_or(processes[0]);
     let down = processes.iter().copied().find(|it| world.condition(*it) == Some(Condition::Down));
-    match (processes.iter().copied().find(is_misconfigured), has_given_up) {
-        (Some(node), true) => {
-            let mend = vec![
-                Input::Command(node, "mend".into()),
-                Input::Command(SUPERVISOR, "reset".into()),
-            ];
-            actions.push(SuggestedAction::new(tr!("Repair {node} and reset the supervisor"), mend));
-        }
-        (Some(node), false) => {
-            actions.push(SuggestedAction::new(
-                tr!("Repair {node}"),
-                vec![Input::Command(node, "mend".into())],
-            ));
-        }
-        (None, true) => {
-            actions.push(SuggestedAction::new(
-                tr!("Reset the supervisor"),
-                vec![Input::Command(SUPERVISOR, "reset".into())],
-            ));
-        }
-        (None, false) if down.is_none() => {
-            let inputs = vec![fault(node, "bad-config"), fault(node, "exit")];
-            actions.push(SuggestedAction::new(
-                tr!("Break {node}'s configuration and crash it"),
-                inputs,
-            ));
-            actions.push(SuggestedAction::new(tr!("Crash {node} once"), vec![fault(node, "exit")]));
-        }
-        (None, false) => {}
+    if let Some(node) = processes.iter().copied().find(is_misconfigured) {
+        let mend = Input::Command(node, "mend".into());
+        actions.push(SuggestedAction::new(tr!("Repair the configuration"), vec![mend]));
+    }
+    if has_given_up {
+        let reset = Input::Command(SUPERVISOR, "reset".into());
+        actions.push(SuggestedAction::new(tr!("Reset the supervisor"), vec![reset]));
+    }
+    if actions.is_empty() && down.is_none() {
+        let inputs = vec![fault(node, "bad-config"), fault(node, "exit")];
+        actions
+            .push(SuggestedAction::new(tr!("Break {node}'s configuration and crash it"), inputs));
+        actions.push(SuggestedAction::new(tr!("Crash {node} once"), vec![fault(node, "exit")]));
     }
     if let Some(down) = down {
         actions.push(SuggestedAction::new(

@@ -51,7 +51,7 @@ pub fn draw_operator(sheet: &mut Sheet, facts: &Facts) {
         vec![xy(44.0, 72.0), xy(44.0, 36.0), xy(88.0, 36.0)],
     );
     let brush = if facts.is_page_open {
-        stroke(Paint::Bad, sheet.pick(3.6, 2.4, 2.4))
+        stroke(Paint::Bad, sheet.pick(4.0, 2.4, 2.4))
     } else {
         Brush::RESERVED
     };
@@ -63,7 +63,7 @@ pub fn draw_operator(sheet: &mut Sheet, facts: &Facts) {
 
 fn draw_phone(sheet: &mut Sheet, phone: Rect, is_ringing: bool) {
     const BELL: &str = "M-12 8Q-9 4-9-3a9 9 0 0 1 18 0Q9 4 12 8zM-2 13H2";
-    let (scale, line) = (phone.width() / 124.0, sheet.pick(3.6, 2.0, 2.0));
+    let (scale, line) = (phone.width() / 124.0, sheet.pick(4.0, 2.0, 2.0));
     sheet.rect(phone, 20.0 * scale, fill(Paint::Surface).edge(Paint::Ink, line));
     sheet.path(&[phone.at(0.39, 0.08), phone.at(0.61, 0.08)], stroke(Paint::Ink, line));
     let (bell, size) = (phone.at(0.5, sheet.pick(0.37, 0.5, 0.5)), sheet.pick(1.0, 0.62, 0.48));
@@ -87,18 +87,18 @@ fn draw_phone(sheet: &mut Sheet, phone: Rect, is_ringing: bool) {
 
 pub fn draw_client(sheet: &mut Sheet, facts: &Facts, cards: &[Rect]) {
     let (area, person, caption) = sheet.pick(
-        (xywh(1164.0, 452.0, 208.0, 80.0), xy(1200.0, 497.0), xy(1240.0, 494.0)),
+        (xywh(1164.0, 452.0, 208.0, 80.0), xy(1200.0, 495.0), xy(1240.0, 494.0)),
         (xywh(544.0, 206.0, 92.0, 110.0), xy(592.0, 292.0), xy(594.0, 244.0)),
         (xywh(140.0, 402.0, 200.0, 40.0), xy(179.0, 422.0), xy(208.0, 420.0)),
     );
     let (y, size) = sheet.pick((514.0, 26.0), (305.0, 19.0), (387.0, 19.0));
     let start = xy(person.x - sheet.pick(32.0, 22.0, 0.0), y);
-    let brush = stroke(Paint::Line, 1.8);
+    let brush = stroke(Paint::Line, 2.0);
     if sheet.is_upright() {
         sheet.path(&[start, start.moved(0.0, 15.0)], brush);
     }
     for card in cards {
-        sheet.path(&[start, xy(card.centre().x, y), card.at(0.5, 1.0)], brush);
+        sheet.path(&[start, xy(card.centre().x, y), card.at(0.5, 1.0).moved(0.0, 3.0)], brush);
     }
     let places =
         facts.processes.iter().zip(cards).map(|(it, card)| (it.service, xy(card.centre().x, y)));
@@ -108,6 +108,7 @@ pub fn draw_client(sheet: &mut Sheet, facts: &Facts, cards: &[Rect]) {
         sheet.stream(&[start, end], facts.request_rate, size * 0.4, Look::Waits);
     }
     for (sign, at) in places {
+        sheet.circle(at, size * 0.62, fill(Paint::Ground));
         match sign {
             Some(sign) => sheet.sign(at, size, sign),
             None => sheet.circle(at, size * 0.4, fill(Paint::Ground).edge(Paint::Line, 1.6)),
@@ -119,23 +120,27 @@ pub fn draw_client(sheet: &mut Sheet, facts: &Facts, cards: &[Rect]) {
         true if facts.processes.iter().any(|it| it.service == Some(Sign::Right)) => {
             (tr!("Partly served"), Tone::Bad)
         }
+        true if sheet.is_wide() => (tr!("His requests fail"), Tone::Quiet),
         true => (tr!("Requests fail"), Tone::Bad),
         false if all(Sign::Right) => (tr!("Is served"), Tone::Good),
         false => (tr!("Waits"), Tone::Quiet),
     });
+    // The crosses on his line already show a total outage.
+    let sign = (has_failed && !all(Sign::Wrong)).then_some(Sign::Wrong);
+    let name = if all(Sign::Wrong) { "Ben" } else { tr!("Ben, the client") };
     sheet.node(CLIENT, area, |sheet| {
         let style = sheet.title_style(Tone::Plain);
         sheet.caption(
             caption,
-            sheet.pick(tr!("Ben, the client"), "Ben", tr!("Ben, the client")),
-            sheet.pick(style.fit(132.0), style.centred(), style),
+            sheet.pick(name, "Ben", name),
+            sheet.pick(style.fit(135.0), style.centred(), style),
             note,
         );
         sheet.person(
             person,
-            sheet.pick(68.0, 42.0, 36.0),
+            sheet.pick(71.0, 42.0, 36.0),
             Paint::Ink,
-            crash_sign(sheet, CLIENT).or(has_failed.then_some(Sign::Wrong)),
+            crash_sign(sheet, CLIENT).or(sign),
         );
     });
 }

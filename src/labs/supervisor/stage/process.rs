@@ -3,7 +3,8 @@
 use std::f64::consts::{FRAC_PI_2, TAU};
 
 use faultline_picture::{
-    Brush, Glyph, Paint, Point, Rect, Sheet, Sign, Tone, arc_points, bold, fill, palette, stroke,
+    Brush, Glyph, Paint, Point, Rect, Sheet, Sign, Tone, arc_points, bold, fill, palette, regular,
+    stroke,
 };
 use faultline_sim::tr;
 
@@ -34,6 +35,7 @@ impl Process {
         match self.status {
             Status::Running if self.has_lost_session => (tr!("Session lost"), Tone::Bad),
             Status::Running if self.leak.is_some() => (tr!("Leaking"), Tone::Doubt),
+            Status::Running if self.is_slow => (tr!("Slow"), Tone::Bad),
             status => label(status),
         }
     }
@@ -52,9 +54,10 @@ pub fn draw(sheet: &mut Sheet, process: &Process, card: Rect) {
     let (name, (state, tone)) = (LAB.node_name(process.node), process.label());
     let is_roomy = sheet.is_wide() && card.width() > 180.0;
     let radius = sheet.pick(48.0_f64, 27.0, 29.0).min(card.width() * 0.38);
-    let disc = card.at(0.5, if is_roomy { 0.38 } else { 0.2 });
+    let disc = card
+        .at(0.5, if is_roomy { if process.partner.is_some() { 0.38 } else { 0.358 } } else { 0.2 });
     let has_file_label = card.width() > sheet.pick(180.0, 130.0, 130.0);
-    let file = card.at(0.5, if has_file_label { 0.765 } else { 0.83 });
+    let file = card.at(0.5, if has_file_label { sheet.pick(0.755, 0.765, 0.765) } else { 0.83 });
     let is_label_inside = is_roomy && process.status == Status::Stopped;
     if is_label_inside {
         sheet.circle(disc, radius, Brush::RESERVED);
@@ -74,7 +77,7 @@ pub fn draw(sheet: &mut Sheet, process: &Process, card: Rect) {
             sheet.title_style(Tone::Plain),
             (&note, Tone::Quiet),
         );
-        let style = bold(16.0, palette(tone).text).centred();
+        let style = bold(17.0, palette(tone).text).centred();
         sheet.text(
             disc.moved(0.0, if is_label_inside { 6.0 } else { radius + 24.0 }),
             state,
@@ -90,6 +93,9 @@ pub fn draw(sheet: &mut Sheet, process: &Process, card: Rect) {
             sheet.title_style(Tone::Plain).centred(),
         );
     }
+    if process.status == Status::MachineDown {
+        return;
+    }
     draw_file(
         sheet,
         file,
@@ -98,7 +104,8 @@ pub fn draw(sheet: &mut Sheet, process: &Process, card: Rect) {
     );
     if has_file_label {
         let (text, tone) = process.config_label();
-        sheet.text(card.at(0.5, 0.955), text, sheet.note_style(tone).centred());
+        let style = regular(sheet.pick(15.0, 13.0, 13.0), palette(tone).text);
+        sheet.text(card.at(0.5, 0.95), text, style.centred());
     }
 }
 
@@ -150,8 +157,8 @@ pub fn draw_file(sheet: &mut Sheet, centre: Point, scale: f64, is_bad: bool) {
     const PAPER: &str = "M-22-34H15L28-21V28q0 6-6 6H-22q-6 0-6-6V-28q0-6 6-6zM15-34V-21H28";
     let (paper, edge) =
         if is_bad { (Paint::PaleBad, Paint::Bad) } else { (Paint::Surface, Paint::Line) };
-    sheet.icon(PAPER, centre, scale, fill(paper).edge(edge, 1.6));
-    let lines = stroke(if is_bad { Paint::Line } else { Paint::Wire }, 2.4 * scale);
+    sheet.icon(PAPER, centre, scale, fill(paper).edge(edge, (1.5 * scale).max(1.5)));
+    let lines = stroke(if is_bad { Paint::Line } else { Paint::Wire }, (3.0 * scale).min(3.0));
     sheet.icon("M-18-14H8M-18-3H17M-18 19H10", centre, scale, lines);
     let size = (23.0 * scale).max(12.0);
     if is_bad {
@@ -163,7 +170,7 @@ pub fn draw_file(sheet: &mut Sheet, centre: Point, scale: f64, is_bad: bool) {
         );
         sheet.sign(centre.moved(28.0 * scale, -30.0 * scale), size, Sign::Fault);
     } else {
-        sheet.icon("M-18 8H8", centre, scale, lines);
+        sheet.icon("M-18 8H17", centre, scale, lines);
         sheet.sign(centre.moved(27.0 * scale, 28.0 * scale), size, Sign::Right);
     }
 }

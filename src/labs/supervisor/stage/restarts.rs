@@ -2,13 +2,14 @@
 
 use faultline_kit::detection::stage::brief;
 use faultline_picture::{
-    Brush, Paint, Point, Rect, Sheet, Tone, bezier_points, bold, palette, stroke, xy, xywh,
+    Brush, Paint, Point, Rect, Sheet, Tone, bezier_points, bold, palette, regular, stroke, xy, xywh,
 };
 use faultline_sim::{Span, tr};
 
 use super::process::{draw_disc, draw_file, label};
 use super::{Facts, Process};
 use crate::LAB;
+use crate::obstacle::Obstacle;
 use crate::outage::{Outage, Status};
 
 /// The place of a restart. It has no result if the restart has not been made.
@@ -18,17 +19,20 @@ pub struct Slot {
     pub result: Option<Status>,
     /// The wait before the restart, and the share of it that has passed.
     wait: Option<(Span, f64)>,
+    /// The length of the wait's bar. All bars have the same scale.
+    bar_length: f64,
 }
 
 pub struct Sequence<'a> {
     pub card: Rect,
     pub first_disc: Point,
     pub slots: Vec<Slot>,
-    /// The least distance between two restarts.
-    pub least_pitch: f64,
+    /// The least distance between two discs.
+    least_pitch: f64,
     radius: f64,
     /// Whether earlier restarts of the outage are left out.
     is_shortened: bool,
+    obstacle: Option<Obstacle>,
     process: &'a Process,
     outage: &'a Outage,
 }
@@ -41,9 +45,15 @@ impl<'a> Sequence<'a> {
         (process, card): (&'a Process, Rect),
     ) -> Self {
         let capacity = if card.width() < 270.0 { 2 } else { 3 };
-        let margin = sheet.pick(72.0, 48.0, 37.0);
+        let margin = sheet.pick(70.0, 48.0, 37.0);
         let first_disc = card.offset(margin, sheet.pick(100.0, 60.0, 66.0));
-        let slot = |number, result, wait| Slot { centre: first_disc, number, result, wait };
+        let slot = |number, result, wait| Slot {
+            centre: first_disc,
+            number,
+            result,
+            wait,
+            bar_length: 0.0,
+        };
         let made =
             outage.attempts.iter().map(|it| slot(it.number, Some(it.result), Some((it.wait, 1.0))));
         let mut slots: Vec<Slot> = made.collect();
@@ -60,25 +70,24 @@ impl<'a> Sequence<'a> {
             slots
                 .extend(unused.take(capacity - slots.len()).map(|number| slot(number, None, None)));
         }
-        // Beyond the room that its labels need, each gap grows with its wait. Future waits are assumed to double.
-        let mut weights: Vec<f64> = Vec::new();
-        for slot in &slots {
-            let doubled = weights.last().map_or(1.0, |it| it * 2.0);
-            weights.push(slot.wait.map_or(doubled, |it| it.0.us().max(1) as f64));
-        }
-        let (length, count) = (card.width() - 2.0 * margin, slots.len().max(1) as f64);
-        let base = sheet.pick(124.0_f64, 92.0, 90.0).min(length / count);
-        let (spare, sum) = (length - base * count, weights.iter().sum::<f64>());
-        let (mut x, mut least_pitch) = (first_disc.x, 2.0 * margin);
-        for (slot, weight) in slots.iter_mut().zip(weights) {
-            let pitch = base + spare * weight / sum;
-            (x, least_pitch) = (x + pitch, least_pitch.min(pitch));
-            slot.centre.x = x;
-        }
+        let radius = sheet.pick(40.0, 22.0, 18.0);
+        let pitches = (2.0 * radius + sheet.pick(12.0, 6.0, 6.0), sheet.pick(124.0, 92.0, 90.0));
+        let least_pitch =
+            spread(&mut slots, card.width() - 2.0 * margin, pitches).min(2.0 * margin);
         let is_shortened =
             (slots.iter().filter(|it| it.result.is_some()).count() as u64) < outage.attempt_count;
-        let radius = sheet.pick(40.0, 22.0, 20.0);
-        Sequence { card, first_disc, slots, least_pitch, radius, is_shortened, process, outage }
+        let obstacle = facts.obstacle;
+        Sequence {
+            card,
+            first_disc,
+            slots,
+            least_pitch,
+            radius,
+            is_shortened,
+            obstacle,
+            process,
+            outage,
+        }
     }
 
     pub fn draw(&self, sheet: &mut Sheet) {
@@ -98,16 +107,27 @@ impl<'a> Sequence<'a> {
             sheet.arrow(&path, stroke(Paint::Blue, sheet.pick(3.0, 2.0, 2.0)));
             self.draw_incarnation(sheet, slot.centre, result);
         }
-        self.draw_configuration(sheet);
+        if self.process.status == Status::MachineDown {
+            // Nothing can be said about the files of a machine that is down.
+            let (note, tone) = self.explanation(false, true);
+            let style = sheet.title_style(tone).centred().fit(card.width() - 12.0);
+            sheet.text(card.at(0.5, 0.8), &note, style);
+        } else {
+            self.draw_configuration(sheet);
+        }
     }
 
     fn draw_incarnation(&self, sheet: &mut Sheet, centre: Point, status: Status) {
         draw_disc(sheet, centre, self.radius, status, self.process.leak);
         let (text, tone) =
             if status == self.process.status { self.process.label() } else { label(status) };
-        let style = bold(sheet.pick(16.0, 12.5, 12.5), palette(tone).text).centred();
+        let size = sheet.pick(16.0, 12.5, 12.5);
+        // Once there are restarts, their results matter more than the first failure.
+        let is_past = centre.x == self.first_disc.x && !self.outage.attempts.is_empty();
+        let style =
+            if is_past { regular(size, Paint::Ink) } else { bold(size, palette(tone).text) };
         let at = centre.moved(0.0, self.radius + sheet.pick(22.0, 16.0, 16.0));
-        sheet.text(at, text, style.wrap(self.least_pitch - 4.0));
+        sheet.text(at, text, style.centred().wrap(self.least_pitch - 4.0));
     }
 
     fn draw_wait(&self, sheet: &mut Sheet, index: usize) {
@@ -124,7 +144,13 @@ impl<'a> Sequence<'a> {
         let Some((wait, share)) = slot.wait.filter(|_| index > 0 || !self.is_shortened) else {
             return sheet.path(&[bar.at(0.0, 0.5), bar.at(1.0, 0.5)], Brush::RESERVED);
         };
-        sheet.meter(bar, share, Paint::Doubt, None);
+        let length = slot.bar_length.max(height);
+        sheet.meter(
+            Rect::from_centre_size(bar.centre(), length, height),
+            share,
+            Paint::Doubt,
+            None,
+        );
         let text = match wait.us() {
             us @ 95_000..995_000 => {
                 format!("{seconds} s", seconds = ((us + 5_000) / 10_000) as f64 / 100.0)
@@ -134,7 +160,11 @@ impl<'a> Sequence<'a> {
         let style = bold(sheet.pick(16.0, 12.0, 12.0), Paint::DoubtInk).centred();
         let fits_between =
             sheet.text_width(&text, style) < bar.width() + 6.0 && !sheet.is_upright();
-        let y = if fits_between { bar.top - height } else { slot.centre.y - self.radius };
+        let y = if fits_between {
+            bar.top - height
+        } else {
+            slot.centre.y - self.radius - sheet.pick(0.0, 0.0, 2.0)
+        };
         sheet.text(xy(bar.centre().x, y), &text, style);
         let has_doubled =
             before.and_then(|it| it.wait).is_some_and(|(earlier, _)| earlier + earlier == wait);
@@ -142,7 +172,7 @@ impl<'a> Sequence<'a> {
             sheet.text_if_free(
                 bar.at(0.5, 1.0).moved(0.0, 20.0),
                 tr!("The wait doubles"),
-                sheet.note_style(Tone::Quiet).centred(),
+                regular(15.0, Paint::Soft).centred(),
             );
         }
     }
@@ -150,14 +180,12 @@ impl<'a> Sequence<'a> {
     fn draw_configuration(&self, sheet: &mut Sheet) {
         let (card, is_bad) = (self.card, self.process.has_bad_config);
         let scale = sheet.pick(if is_bad { 1.38 } else { 1.0 }, 0.7, 0.62);
-        let near_middle = self
-            .slots
-            .iter()
-            .map(|it| it.centre.x)
-            .rfind(|x| is_bad && (x - card.centre().x).abs() < 60.0 * scale);
+        let near_middle = self.slots.iter().map(|it| it.centre.x).rfind(|x| {
+            is_bad && (x - card.centre().x).abs() < sheet.pick(60.0, 68.0, 60.0) * scale
+        });
         let x = near_middle.unwrap_or(card.centre().x);
         let file =
-            Rect::from_centre_size(xy(x, card.bottom - 43.0 * scale), 64.0 * scale, 76.0 * scale);
+            Rect::from_centre_size(xy(x, card.bottom - 43.0 * scale), 68.0 * scale, 76.0 * scale);
         let (tip, y) =
             (card.top + sheet.pick(176.0, 107.0, 126.0), file.top + sheet.pick(42.0, 10.0, 6.0));
         let readers =
@@ -165,21 +193,22 @@ impl<'a> Sequence<'a> {
         for to in readers.clone().map(|it| xy(it.centre.x, tip)) {
             let side = (to.x - x).signum();
             let (from, corner) = (xy(x + side * file.width() / 2.0, y), xy(to.x, y));
-            let bend = ((y - tip) * 0.6).min((to.x - from.x).abs());
+            let bend = ((y - tip) * 0.66).min((to.x - from.x).abs());
+            let (start, end) = (corner.moved(-side * bend, 0.0), corner.moved(0.0, -bend));
             let curve = bezier_points(
-                [corner.moved(-side * bend, 0.0), corner, corner, corner.moved(0.0, -bend)],
-                10,
+                [start, start.towards(corner, 0.67), end.towards(corner, 0.67), end],
+                14,
             );
             let path = if to.x == x {
                 vec![file.at(0.5, 0.0), to]
             } else {
                 [vec![from], curve, vec![to]].concat()
             };
-            sheet.arrow(&path, stroke(Paint::Bad, sheet.pick(2.8, 2.0, 2.0)));
+            sheet.arrow(&path, stroke(Paint::Bad, sheet.pick(3.0, 2.0, 2.0)));
         }
         draw_file(sheet, file.centre(), scale, is_bad);
         let (baseline, gap) =
-            (card.bottom - sheet.pick(32.0, 26.0, 24.0), sheet.pick(14.0, 8.0, 5.0));
+            (card.bottom - sheet.pick(27.0, 26.0, 24.0), sheet.pick(11.0, 7.0, 4.0));
         let (title, tone) = self.process.config_label();
         let style = if is_bad { sheet.title_style(tone) } else { sheet.note_style(tone) };
         let room = file.left - card.left - 2.0 * gap;
@@ -196,7 +225,8 @@ impl<'a> Sequence<'a> {
         let (note, tone) =
             self.explanation(is_read && sheet.is_revealed(), room > 100.0 || !is_read);
         if is_read {
-            sheet.text(xy(file.right + gap, baseline), &note, sheet.note_style(tone).wrap(room));
+            let style = regular(sheet.pick(17.0, 13.0, 13.0), palette(tone).text);
+            sheet.text(xy(file.right + gap, baseline), &note, style.wrap(room));
         } else {
             let style = sheet.title_style(tone).centred().fit(card.width() - 12.0);
             sheet.text(xy(card.centre().x, file.top - sheet.pick(16.0, 5.0, 8.0)), &note, style);
@@ -211,6 +241,8 @@ impl<'a> Sequence<'a> {
             (Status::Running, _) if self.process.is_cut_off => {
                 (pick(tr!("Still runs, but its link is cut"), tr!("Runs, but cut off")), Tone::Bad)
             }
+            _ if self.obstacle == Some(Obstacle::Cut) => (tr!("Its link was cut"), Tone::Bad),
+            _ if self.obstacle == Some(Obstacle::Slowness) => (tr!("It was too slow"), Tone::Bad),
             (Status::Running, Some(percent)) => {
                 return (tr!("Memory: {percent} % full"), Tone::Doubt);
             }
@@ -224,5 +256,48 @@ impl<'a> Sequence<'a> {
             _ => ("", Tone::Quiet),
         };
         (text.into(), tone)
+    }
+}
+
+/// Moves the slots apart over `length`, and returns the least distance between two discs. Each gap fits its bar exactly,
+/// unless the labels need more room.
+fn spread(slots: &mut [Slot], length: f64, (disc_width, label_width): (f64, f64)) -> f64 {
+    // Future waits are assumed to double.
+    let mut waits: Vec<f64> = Vec::new();
+    for slot in &*slots {
+        let doubled = waits.last().map_or(1.0, |it| it * 2.0);
+        waits.push(slot.wait.map_or(doubled, |it| it.0.us().max(1) as f64));
+    }
+    let (count, sum) = (slots.len().max(1) as f64, waits.iter().sum::<f64>());
+    let pitch = |base: f64, wait: f64| base + (length - base * count) * wait / sum;
+    let has_room = waits.iter().all(|it| pitch(disc_width, *it) >= label_width);
+    let base = if has_room { disc_width } else { label_width.min(length / count) };
+    let longest = waits.iter().copied().fold(1.0, f64::max);
+    let (mut offset, mut least) = (0.0, f64::INFINITY);
+    for (slot, wait) in slots.iter_mut().zip(waits) {
+        offset += pitch(base, wait);
+        least = least.min(pitch(base, wait));
+        slot.centre.x += offset;
+        slot.bar_length = (pitch(base, longest) - disc_width) * wait / longest;
+    }
+    least
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn bars_are_proportional_to_their_waits_at_any_width() {
+        for length in [400.0, 587.0] {
+            let mut slots = [100, 200, 400].map(|ms| {
+                let wait = Some((Span::from_ms(ms), 1.0));
+                Slot { centre: xy(0.0, 0.0), number: 1, result: None, wait, bar_length: 0.0 }
+            });
+            assert!(spread(&mut slots, length, (92.0, 124.0)) >= 124.0);
+            assert!(
+                slots.windows(2).all(|it| (it[1].bar_length / it[0].bar_length - 2.0).abs() < 1e-9)
+            );
+        }
     }
 }

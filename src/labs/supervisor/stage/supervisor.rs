@@ -10,6 +10,7 @@ use crate::node::SUPERVISOR;
 
 pub fn status(facts: &Facts) -> (String, Tone) {
     let Facts { attempts_in_window: used, restarts_max: max, .. } = *facts;
+    let latest = facts.focus.as_ref().and_then(|(_, outage)| outage.attempts.last());
     let failure = match facts.condition {
         Condition::Down => tr!("Has crashed").into(),
         Condition::Paused => tr!("Is paused").into(),
@@ -18,6 +19,13 @@ pub fn status(facts: &Facts) -> (String, Tone) {
         }
         _ if used > max => {
             trn!(used, "{used} restarts; the limit is {max}", "{used} restarts; the limit is {max}")
+        }
+        // The number on the latest token includes restarts that have left the window since.
+        _ if latest.is_some_and(|it| it.number > used) => {
+            return (
+                tr!("Restarts in the last {window}: {used}", window = facts.window),
+                Tone::Doubt,
+            );
         }
         _ => {
             return (
@@ -35,7 +43,9 @@ pub fn draw(sheet: &mut Sheet, facts: &Facts, card: Rect, focus: Option<&Sequenc
     let mut pitch = (card.width() - 2.0 * margin) / max as f64;
     let mut tokens: Vec<(f64, u64, bool)> = Vec::new();
     if let Some(sequence) = focus {
-        pitch = sequence.least_pitch;
+        let gaps = sequence.slots.windows(2).map(|it| it[1].centre.x - it[0].centre.x);
+        let to_edge = sequence.slots.last().map_or(width, |it| card.right - it.centre.x);
+        pitch = gaps.fold(2.0 * to_edge, f64::min);
         tokens
             .extend(sequence.slots.iter().map(|it| (it.centre.x, it.number, it.result.is_some())));
     } else {
@@ -57,7 +67,7 @@ pub fn draw(sheet: &mut Sheet, facts: &Facts, card: Rect, focus: Option<&Sequenc
         sheet.caption(at, &name, title_style, (&note, tone));
         // Translators: not shown. Its width sets where "At most 3 restarts in any 5 s" wraps.
         let width = sheet.text_width(tr!("At most 10 restarts"), limit_style);
-        sheet.text(xy(card.right - 22.0, 54.0), &limit, limit_style.wrap(width));
+        sheet.text(xy(card.right - 24.0, 54.0), &limit, limit_style.wrap(width));
     } else {
         let title = sheet.text(at, &name, title_style);
         sheet.text(xy(title.right + 12.0, at.y), &note, sheet.note_style(tone));
@@ -96,7 +106,7 @@ fn draw_token(sheet: &mut Sheet, mut area: Rect, number: u64, is_used: bool) {
         number.to_string()
     };
     if is_used && sheet.text_width(&label, style) + icon * 1.3 + 8.0 < area.width() {
-        sheet.sign(area.at(0.0, 0.5).moved(icon * 0.82, 0.0), icon, Sign::Retry);
+        sheet.sign(area.at(0.0, 0.5).moved(icon * 0.86, 0.0), icon, Sign::Retry);
         area.left += icon * 1.2;
     }
     sheet.text_in(area.inset(-2.0), &label, style);
@@ -104,7 +114,7 @@ fn draw_token(sheet: &mut Sheet, mut area: Rect, number: u64, is_used: bool) {
 
 /// Draws the link to a process, which is an order if the supervisor has stopped the process.
 pub fn draw_link(sheet: &mut Sheet, node: NodeId, path: [Point; 2], is_stopped: bool) {
-    let brush = stroke(if is_stopped { Paint::Ink } else { Paint::Wire }, 2.2);
+    let brush = stroke(if is_stopped { Paint::Ink } else { Paint::Wire }, 2.5);
     sheet.link((SUPERVISOR, node), &path, brush);
     if is_stopped {
         sheet.chevron(path[1], xy(0.0, 1.0), brush);

@@ -1,0 +1,103 @@
+//! Records what stood in the way of each restart, so that a later fault is not blamed for giving up.
+
+use faultline_sim::{NodeId, World};
+
+use crate::node::{Node, SUPERVISOR};
+use crate::outage::Status;
+use crate::rules::Rule;
+use crate::spec::{active_host, supervisor};
+use crate::supervision::SupervisorActivity;
+
+/// A fault that a restart cannot repair.
+#[derive(Clone, Copy, Debug, PartialEq)]
+pub enum Obstacle {
+    MachineDown,
+    Pause,
+    Cut,
+    BadConfig,
+    Slowness,
+}
+
+impl Obstacle {
+    /// Returns its name in the headlines' conditions.
+    pub fn keyword(self) -> &'static str {
+        match self {
+            Obstacle::MachineDown => "crash",
+            Obstacle::Pause => "pause",
+            Obstacle::Cut => "cut",
+            Obstacle::BadConfig => "bad-config",
+            Obstacle::Slowness => "slow",
+        }
+    }
+}
+
+#[derive(Clone, Default)]
+pub struct Obstacles {
+    /// The process whose restart was scheduled last, and whether it reported its exit.
+    scheduled: Option<(NodeId, bool)>,
+    /// Whether the supervisor was slow when it suspected a process that it has yet to restart.
+    was_supervisor_slow: bool,
+    /// The obstacles of the latest restarts, up to the restart limit.
+    attempts: Vec<Option<(NodeId, Obstacle)>>,
+    /// The obstacle that made the supervisor give up, with the node that had it.
+    pub decisive: Option<(NodeId, Obstacle)>,
+}
+
+impl Obstacles {
+    pub fn observe(&mut self, world: &World<Node>) {
+        self.was_supervisor_slow &=
+            supervisor(world).is_some_and(|it| it.activity != SupervisorActivity::Monitoring);
+        for rule in world.fired() {
+            match rule {
+                Rule::SuspectChild | Rule::NotReadyInTime => {
+                    self.was_supervisor_slow |= !world.is_prompt(SUPERVISOR)
+                }
+                Rule::WaitBeforeRestart => self.scheduled = scheduled_restart(world),
+                Rule::CountAttempt => {
+                    self.attempts.push(
+                        self.scheduled.and_then(|it| obstacle(world, it, self.was_supervisor_slow)),
+                    );
+                    let limit = world.config().restarts_max as usize;
+                    self.attempts.drain(..self.attempts.len().saturating_sub(limit));
+                }
+                Rule::GiveUp => self.decisive = self.prevailing(),
+                Rule::Reset => *self = Obstacles::default(),
+                _ => {}
+            }
+        }
+    }
+
+    /// Returns the obstacle of most restarts, or else that of the last one.
+    fn prevailing(&self) -> Option<(NodeId, Obstacle)> {
+        let known = || self.attempts.iter().flatten();
+        let majority =
+            known().find(|one| 2 * known().filter(|it| it == one).count() > self.attempts.len());
+        majority.copied().or(*self.attempts.last()?)
+    }
+}
+
+fn scheduled_restart(world: &World<Node>) -> Option<(NodeId, bool)> {
+    let supervisor = supervisor(world)?;
+    let SupervisorActivity::BackingOff { failed_child, .. } = supervisor.activity else {
+        return None;
+    };
+    Some((supervisor.children[failed_child].node, world.fired().any(|it| it == Rule::ChildExited)))
+}
+
+fn obstacle(
+    world: &World<Node>,
+    (node, has_exited): (NodeId, bool),
+    was_supervisor_slow: bool,
+) -> Option<(NodeId, Obstacle)> {
+    let obstacle = match Status::of(world, node) {
+        Status::MachineDown => Obstacle::MachineDown,
+        Status::Paused => Obstacle::Pause,
+        _ if world.is_cut(node, SUPERVISOR) || world.is_cut(SUPERVISOR, node) => Obstacle::Cut,
+        _ if active_host(world, node).is_some_and(|it| it.has_bad_config) => Obstacle::BadConfig,
+        // Slowness explains only a timeout.
+        status if has_exited || status == Status::Hung => return None,
+        _ if !world.is_prompt(node) => Obstacle::Slowness,
+        _ => return was_supervisor_slow.then_some((SUPERVISOR, Obstacle::Slowness)),
+    };
+    Some((node, obstacle))
+}
