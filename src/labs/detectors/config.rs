@@ -21,7 +21,7 @@ params! {
         /// From 1 (fast) to 8 (slow). For the loop: the number of late ticks. For a timeout or a margin: each
         /// step adds three quarters of an interval. For phi: a threshold of 0.5, 1, 2, 3, 5, 8, 12 or 16 (0.5
         /// to 3 for the exponential distribution). For the probe: the number of periods that a suspicion lasts.
-        nth_setting: usize = Param::of("setting", "Setting (1 is fastest)", "", (1, 8), 5).live();
+        nth_setting: usize = Param::of("setting", "Patience", "", (1, 8), 5).live();
         /// The time between two heartbeats of a node, and between two probes.
         interval: Span = Param::of("interval_ms", "Heartbeat interval", "ms", (10, 10_000), 100);
         /// The most by which a heartbeat can be early or late.

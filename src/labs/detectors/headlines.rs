@@ -1,5 +1,6 @@
 //! Chooses the lab's headlines. Their words and conditions are in `headlines.txt`.
 
+use faultline_kit::detection::stage::has_backlog;
 use faultline_sim::{Claim, Condition, NodeId, RequestLog, Span, World, claim};
 
 use super::ensemble::DetectorKind;
@@ -9,6 +10,9 @@ use super::stage::DetectorResult;
 
 /// How long the headline mentions a false alarm.
 const FALSE_ALARM_DISPLAY_TIME: Span = Span::from_secs(10);
+
+/// Number of false alarms that matter more than a node that is really silent or slow.
+const NOTABLE_FALSE_ALARMS: u64 = 5;
 
 /// Returns the candidates. `results` lists the detectors, fastest first.
 pub fn claims(
@@ -21,6 +25,9 @@ pub fn claims(
     }
     if world.node(MONITOR).is_none() {
         return Vec::new();
+    }
+    if has_backlog(world, MONITOR, world.config().interval) {
+        return vec![claim!(monitor_behind)];
     }
     let (nodes, silent) = (world.roster().all('n'), silent_nodes(world));
     let suspecting = |node: NodeId| suspecting_detector_count(world, node);
@@ -35,19 +42,33 @@ pub fn claims(
             && results.iter().any(|it| it.hears_indirectly)
             && !detector_suspects(world, DetectorKind::Probe, world.config().setting_index(), node)
     };
+    let are_notable = alarms >= NOTABLE_FALSE_ALARMS;
     match least_suspected {
         Some((0, node)) => vec![claim!(undetected, node)],
         Some((count, node)) if count + 1 == results.len() && is_reached_indirectly(node) => {
             vec![claim!(only_probe_trusts, node)]
         }
         Some((count, node)) if count < results.len() => vec![claim!(partly_detected, node, count)],
+        Some((_, node))
+            if silent.len() == 1
+                && world.condition(node) == Some(Condition::Down)
+                && tradeoff(results).is_some() =>
+        {
+            let (fast, slow) = (results[0].false_alarms, results[results.len() - 1].false_alarms);
+            vec![claim!(detected, nodes = silent), claim!(speed_costs_accuracy, node, fast, slow)]
+        }
         Some(_) => {
             // The detector that was fastest by chance may have raised no false alarm, although others have.
             let mistakes =
                 tradeoff(results).or_else(|| has_recent_alarm.then(|| claim!(false_alarm, alarms)));
-            [claim!(detected, nodes = silent)].into_iter().chain(mistakes).collect()
+            [claim!(detected, nodes = silent)]
+                .into_iter()
+                .chain(mistakes.filter(|_| are_notable))
+                .collect()
         }
-        None if has_recent_alarm => {
+        None if has_recent_alarm
+            && (are_notable || nodes.iter().all(|it| world.is_prompt(*it))) =>
+        {
             [claim!(false_alarm, alarms)].into_iter().chain(tradeoff(results)).collect()
         }
         None => {

@@ -31,6 +31,8 @@ pub struct DetectorResult {
     pub last_false_alarm_at: Option<Time>,
     /// Whether it has suspected a node that was too slow to respond, which is not a false alarm.
     pub has_suspected_slow_node: bool,
+    /// Whether it has suspected any node that had not crashed.
+    pub has_suspected_live_node: bool,
     /// Mean detection time, or `None` before the first detection.
     pub mean_detection_time: Option<Span>,
     /// Whether the detector trusts a node whose link to the monitor is cut, because other nodes still reach it.
@@ -164,7 +166,11 @@ impl Subject for Facts {
         });
         sheet.part(&["detectors"], areas.rows, |sheet| frame::draw_detectors(sheet, self, areas));
         frame::draw_nodes(sheet, self, shown, areas);
-        draw_users(sheet, areas.users, self.service.clone());
+        // That a crashed node serves nobody is obvious, but the harm of a suspicion is not.
+        let crashed = self.nodes.iter().filter(|it| it.state == NodeState::Crashed).count();
+        if self.service.failing as usize > crashed || sheet.is_upright() {
+            draw_users(sheet, areas.users, self.service.clone());
+        }
     }
 
     fn table(&self) -> Vec<(String, String)> {

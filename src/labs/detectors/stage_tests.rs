@@ -124,3 +124,18 @@ fn suspecting_a_slow_node_is_explained_while_another_node_is_shown() {
     assert!(is_explained("2s slow n1 200ms; 3s pause n4; 6s stop"));
     assert!(!is_explained("3s pause n4; 6s stop"));
 }
+
+#[test]
+fn a_node_that_restarts_while_the_monitor_is_paused_serves_again() {
+    assert!(!after("1s crash n1; 2s pause m1; 3s restart n1; 4s stop").scene.service.failed);
+}
+
+#[test]
+fn a_pause_of_the_monitor_is_not_shown_as_a_late_heartbeat() {
+    let drawn = after("2s pause m1; 3s resume m1; 4s stop");
+    let trace = &drawn.subject::<Facts>().nodes[0].trace;
+    assert!(
+        trace.earlier.as_ref().is_some_and(|it| it.is_monitor_late)
+            && !trace.current.is_monitor_late
+    );
+}

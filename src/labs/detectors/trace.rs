@@ -39,6 +39,8 @@ pub struct Silence {
     pub fault: Option<(NodeState, Time)>,
     /// Number of heartbeats that were lost during the silence.
     pub lost: u64,
+    /// Whether the monitor itself was paused or slow during the silence.
+    pub is_monitor_late: bool,
     /// The heartbeats around the silence, each with whether it arrived.
     pub beats: Vec<(Time, bool)>,
     /// The instances that suspect the node at the latest moment of the silence.
@@ -105,6 +107,9 @@ impl Trace {
             if trace.current.suspecting != suspecting {
                 Rc::make_mut(trace).current.suspecting = suspecting;
             }
+        }
+        if !trace.current.is_monitor_late && !world.is_prompt(MONITOR) {
+            Rc::make_mut(trace).current.is_monitor_late = true;
         }
         if may_have_new_fault {
             let state = NodeState::of(world, node, MONITOR);

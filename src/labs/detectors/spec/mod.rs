@@ -7,7 +7,9 @@ use std::rc::Rc;
 
 use faultline_kit::detection::beat::Beat;
 use faultline_kit::detection::pairs::{self, Opinion, Pairs};
+use faultline_kit::detection::stage::has_backlog;
 use faultline_kit::{Definition, goals};
+use faultline_picture::heartbeats::NodeState;
 use faultline_sim::stage::{Drawing, Stage};
 use faultline_sim::world::StepKind;
 use faultline_sim::{
@@ -168,8 +170,11 @@ impl Spec<Node> for DetectorsSpec {
         let service = self.opinions.service(world);
         // Stopping the monitor does not bring back a suspected node that is still out of reach.
         let is_up = |node| world.condition(node) == Some(Condition::Up);
-        let stays_out =
-            |node: &&NodeId| !is_up(MONITOR) && is_up(**node) && world.is_silent(**node, MONITOR);
+        let stays_out = |node: &&NodeId| {
+            !is_up(MONITOR)
+                && is_up(**node)
+                && NodeState::of(world, **node, MONITOR) != NodeState::Works
+        };
         let failing = service.failing + self.last_suspects.iter().filter(stays_out).count() as u32;
         Service { failing, failed: failing > 0, ..service }
     }
@@ -264,6 +269,7 @@ impl Spec<Node> for DetectorsSpec {
                 let setting = world.config().setting_index();
                 detector_suspects(world, DetectorKind::Probe, setting, node.node()?).into()
             }
+            ("monitor-backlog", []) => has_backlog(world, MONITOR, world.config().interval).into(),
             ("unheard", []) => {
                 let unheard = self.ground_truth.iter().filter(|it| it.unreachable_since.is_some());
                 Fact::Nodes(unheard.map(|it| it.node).collect())
@@ -309,6 +315,10 @@ impl DetectorsSpec {
                 false_alarms,
                 last_false_alarm_at: score.last_false_alarm_at,
                 has_suspected_slow_node: score.has_suspected_slow_node,
+                has_suspected_live_node: score
+                    .last_wrong_suspicion_times
+                    .iter()
+                    .any(Option::is_some),
                 mean_detection_time: noticed,
                 hears_indirectly: kind == DetectorKind::Probe && silent.iter().any(is_reached),
             }

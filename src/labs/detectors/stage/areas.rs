@@ -17,13 +17,13 @@ pub struct Areas {
 }
 
 pub const WIDE: Areas = Areas {
-    others: xywh(4.0, 82.0, 126.0, 62.0),
-    node: xywh(134.0, 86.0, 56.0, 56.0),
-    trace: xywh(222.0, 74.0, 856.0, 54.0),
+    others: xywh(1.0, 79.0, 122.0, 62.0),
+    node: xywh(130.0, 82.0, 56.0, 56.0),
+    trace: xywh(216.0, 74.0, 862.0, 54.0),
     earlier: xywh(358.0, 56.0, 270.0, 466.0),
     current: xywh(742.0, 56.0, 336.0, 466.0),
-    monitor: xywh(4.0, 150.0, 1368.0, 379.0),
-    rows: xywh(26.0, 199.0, 1326.0, 322.0),
+    monitor: xywh(1.0, 150.0, 1374.0, 380.0),
+    rows: xywh(25.0, 199.0, 1326.0, 322.0),
     users: xywh(1112.0, 72.0, 240.0, 50.0),
 };
 
@@ -42,7 +42,7 @@ pub const UPRIGHT: Areas = Areas {
     others: xywh(4.0, 6.0, 232.0, 28.0),
     node: xywh(6.0, 75.0, 30.0, 30.0),
     trace: xywh(58.0, 68.0, 284.0, 30.0),
-    earlier: xywh(68.0, 64.0, 80.0, 372.0),
+    earlier: xywh(62.0, 64.0, 68.0, 372.0),
     current: xywh(196.0, 64.0, 146.0, 372.0),
     monitor: xywh(4.0, 108.0, 350.0, 331.0),
     rows: xywh(14.0, 134.0, 330.0, 301.0),

@@ -1,8 +1,10 @@
 //! Draws the nodes, and the monitor's card with its detectors and their false alarms.
 
 use faultline_picture::heartbeats::{BASELINE, NodeState, draw_numbered_node};
-use faultline_picture::{Paint, Point, Sheet, Sign, Tone, bold, regular, stroke, xy};
-use faultline_sim::tr;
+use faultline_picture::{
+    Paint, Point, Sheet, Sign, Tone, bold, fill, palette, regular, stroke, xy,
+};
+use faultline_sim::{tr, trn};
 
 use super::areas::Areas;
 use super::{Facts, Watched, display_name, milliseconds};
@@ -15,51 +17,74 @@ const CROSSES_PER_LINE: u64 = 10;
 
 pub fn draw_nodes(sheet: &mut Sheet, facts: &Facts, shown: &Watched, areas: &Areas) {
     let node = shown.trace.node;
-    let link = [areas.node.at(1.0, 0.5), areas.trace.at(0.0, BASELINE)];
-    sheet.link((node, MONITOR), &link, stroke(Paint::Special, 2.0));
-    draw_numbered_node(sheet, node, areas.node.centre(), areas.node.width() / 2.0, Tone::Special);
+    let (centre, radius) = (areas.node.centre(), areas.node.width() / 2.0);
+    let end = areas.trace.at(0.0, BASELINE);
+    let (link, brush) =
+        ([xy(areas.node.right + 3.0, end.y), end], stroke(Paint::Blue, sheet.pick(3.0, 2.0, 2.0)));
+    if shown.state == NodeState::Crashed
+        && shown.trace.current.is_crash()
+        && facts.monitor.is_running()
+    {
+        // The node itself is drawn where it crashed, so this disc only labels the start of its trace.
+        let colours = palette(Tone::Special);
+        sheet.path(&link, brush);
+        sheet.cut_mark((node, MONITOR), &link);
+        sheet.circle(centre, radius, fill(colours.tint).edge(colours.line, 2.5));
+        sheet.text_in(areas.node, &node.number().to_string(), bold(radius * 0.85, colours.text));
+    } else {
+        sheet.link((node, MONITOR), &link, brush);
+        draw_numbered_node(sheet, node, centre, radius, Tone::Special);
+    }
     let grid = if facts.nodes.len() > 4 { (4, 2) } else { (3, 1) };
     for (index, other) in facts.nodes.iter().filter(|it| it.trace.node != node).enumerate() {
         let cell = areas.others.cell(index, sheet.pick(grid, grid, (8, 1)), 4.0);
+        let y = if grid.1 == 1 && !sheet.is_upright() { centre.y } else { cell.centre().y };
         let tone = if other.suspicions > 0 { Tone::Seen } else { Tone::Plain };
         draw_numbered_node(
             sheet,
             other.trace.node,
-            cell.centre(),
+            xy(cell.centre().x, y),
             (cell.width() / 2.0).min(sheet.pick(18.0, 13.0, 13.0)),
             tone,
         );
     }
     if sheet.is_wide() {
-        let (interval, lost, sent) = (facts.interval, shown.trace.lost, shown.trace.sent);
-        let note = match shown.state {
-            NodeState::Works => tr!("A heartbeat every {interval}"),
-            state => state.label().0.into(),
-        };
-        sheet.caption(
-            xy(4.0, 20.0),
-            &LAB.node_name(node),
-            sheet.title_style(Tone::Plain),
-            (&note, shown.state.label().1),
-        );
-        if lost > 0 {
-            sheet.text(
-                xy(4.0, 66.0),
-                &tr!("Heartbeats lost: {lost} of {sent}"),
-                sheet.note_style(Tone::Doubt),
-            );
-        }
+        draw_caption(sheet, facts);
+    }
+}
+
+fn draw_caption(sheet: &mut Sheet, facts: &Facts) {
+    let title = match facts.nodes.len() {
+        4 => tr!("Four nodes").into(),
+        count => trn!(count, "One node", "{count} nodes"),
+    };
+    sheet.text(xy(1.0, 20.0), &title, sheet.title_style(Tone::Plain));
+    let (lost, sent) = facts
+        .nodes
+        .iter()
+        .fold((0, 0), |(lost, sent), it| (lost + it.trace.lost, sent + it.trace.sent));
+    let is_beating =
+        facts.nodes.iter().any(|it| matches!(it.state, NodeState::Works | NodeState::CutOff));
+    let percent = ((100 * lost + sent / 2) / sent.max(1)).max(1);
+    let notes = [
+        is_beating.then(|| tr!("A heartbeat every {interval}", interval = facts.interval)),
+        // Translators: the share of all heartbeats.
+        (lost > 0).then(|| tr!("So far, {percent} % got lost")),
+    ];
+    for (note, y) in notes.iter().flatten().zip([44.0, 65.0]) {
+        sheet.text(xy(1.0, y), note, sheet.note_style(Tone::Quiet));
     }
 }
 
 pub fn draw_monitor(sheet: &mut Sheet, facts: &Facts, areas: &Areas) {
     sheet.node(MONITOR, areas.monitor, |sheet| {
         sheet.card(areas.monitor, Tone::Plain);
-        sheet.text(
-            xy(26.0, areas.heading_y()),
-            &LAB.node_name(MONITOR),
-            sheet.title_style(Tone::Plain),
-        );
+        let at = xy(if facts.monitor == NodeState::Works { 25.0 } else { 31.0 }, areas.heading_y());
+        let title = sheet.text(at, &LAB.node_name(MONITOR), sheet.title_style(Tone::Plain));
+        if facts.monitor == NodeState::Slow {
+            let (state, tone) = facts.monitor.label();
+            sheet.text(xy(title.right + 10.0, at.y), state, sheet.note_style(tone));
+        }
         for row in (0..facts.results.len()).map(|index| areas.row(index)) {
             sheet.path(&[row.at(0.0, 0.0), row.at(1.0, 0.0)], stroke(Paint::Wire, 0.7));
         }
@@ -91,9 +116,13 @@ pub fn draw_detectors(sheet: &mut Sheet, facts: &Facts, areas: &Areas) {
         let (at, count) =
             (areas.row(index).at(0.0, sheet.pick(0.63, 0.66, 0.38)), result.false_alarms);
         sheet.text(at, display_name(result.kind), regular(size, Paint::Ink));
-        let end = xy(left + sheet.pick(28.0, 50.0, 60.0), at.y);
+        let end = xy(left + sheet.pick(24.0, 50.0, 60.0), at.y);
         let tone = if count > 0 { Tone::Bad } else { Tone::Good };
-        sheet.text(end, &count.to_string(), sheet.title_style(tone).right());
+        sheet.text(
+            end,
+            &count.to_string(),
+            bold(sheet.pick(22.0, 15.0, 15.0), palette(tone).text).right(),
+        );
         match (count, sheet.is_wide()) {
             (0, true) if result.has_suspected_slow_node => {
                 sheet.text(
@@ -103,14 +132,17 @@ pub fn draw_detectors(sheet: &mut Sheet, facts: &Facts, areas: &Areas) {
                 );
             }
             (0, true) => {
-                _ = sheet.text(
-                    end.moved(12.0, 0.0),
-                    tr!("false alarms" => "None"),
-                    sheet.note_style(tone),
-                )
+                // The stronger words need a working monitor, and a detector that has done worse.
+                let stands_out = facts.monitor == NodeState::Works
+                    && facts.results.iter().any(|it| it.false_alarms > 0);
+                let note = match result.has_suspected_live_node || !stands_out {
+                    true => tr!("false alarms" => "None"),
+                    false => tr!("Never wrong"),
+                };
+                sheet.text(end.moved(13.0, 0.0), note, sheet.note_style(tone));
             }
             (0, false) => {}
-            (_, true) => draw_crosses(sheet, end.moved(21.0, -6.0), count),
+            (_, true) => draw_crosses(sheet, end.moved(22.0, -6.0), count),
             (_, false) => sheet.sign(end.moved(12.0, -5.0), 14.0, Sign::Wrong),
         }
     }

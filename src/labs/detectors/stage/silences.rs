@@ -2,9 +2,11 @@
 
 use faultline_kit::detection::stage::brief;
 use faultline_picture::heartbeats::{
-    BASELINE, NodeState, draw_heartbeats, draw_lost_heartbeats, draw_silence,
+    BASELINE, NodeState, draw_heartbeats, draw_lost_heartbeats, draw_numbered_node, draw_silence,
 };
-use faultline_picture::{Brush, Paint, Rect, Sheet, Sign, Tone, bold, fill, palette, stroke, xy};
+use faultline_picture::{
+    Brush, Paint, Rect, Sheet, Sign, Tone, bold, fill, palette, regular, stroke, xy,
+};
 use faultline_sim::{Span, Time, tr, trn};
 
 use super::areas::Areas;
@@ -83,7 +85,9 @@ impl<'a> Window<'a> {
         let longest = DetectorKind::ALL.map(needed).into_iter().max().unwrap_or_default();
         // The axis grows in whole intervals, so that it does not change with every heartbeat.
         let intervals = (longest.us() as f64 / interval).ceil().max(facts.setting as f64 + 3.0);
-        let units_per_us = band.width() / ((intervals + USUAL_GAP) * interval);
+        // After a fault, the trace no longer needs room to scroll.
+        let margin = if silence.fault.is_some() { 0.6 } else { USUAL_GAP };
+        let units_per_us = band.width() / ((intervals + margin) * interval);
         let lead =
             if silence.end.is_some() { 0.0 } else { USUAL_GAP * interval - length.us() as f64 };
         Window {
@@ -134,7 +138,9 @@ impl<'a> Window<'a> {
             _ if lead > self.facts.interval => {
                 tr!("Already unreachable {lead} earlier", lead = brief(lead))
             }
+            Paint::Seen if self.silence.is_monitor_late => tr!("The monitor lagged").into(),
             _ if self.excuses_suspicions() => tr!("Suspecting it is not a false alarm").into(),
+            _ if self.follows_lost_heartbeats() => tr!("At first, the silence is the same").into(),
             _ => tr!("Silent for {time}"),
         };
         sheet.caption(
@@ -156,6 +162,14 @@ impl<'a> Window<'a> {
         }
     }
 
+    /// Returns whether this is a present crash, beside a silence in which a healthy node's heartbeats were lost.
+    fn follows_lost_heartbeats(&self) -> bool {
+        let earlier = self.node.trace.earlier.as_ref();
+        self.silence.is_crash()
+            && self.silence.end.is_none()
+            && earlier.is_some_and(|it| it.fault.is_none() && it.lost > 0)
+    }
+
     /// Returns whether the node is silent without having crashed, and no suspicion of it counted as a false alarm.
     fn excuses_suspicions(&self) -> bool {
         let is_false = |kind| {
@@ -173,8 +187,13 @@ impl<'a> Window<'a> {
                     (tr!("The monitor is slow").into(), Tone::Bad)
                 }
                 (None, _) => (tr!("Since the last beat").into(), Tone::Special),
+                (_, 0) if self.silence.is_monitor_late => {
+                    (tr!("The monitor lagged").into(), Tone::Doubt)
+                }
                 (_, 0) => (tr!("A late heartbeat").into(), Tone::Doubt),
                 (_, 1) => (tr!("A lost heartbeat").into(), Tone::Doubt),
+                (_, 2) if is_wide => (tr!("Two heartbeats were lost").into(), Tone::Doubt),
+                (_, 3) if is_wide => (tr!("Three heartbeats were lost").into(), Tone::Doubt),
                 (_, count) if is_wide => (
                     trn!(count, "{count} heartbeat was lost", "{count} heartbeats were lost"),
                     Tone::Doubt,
@@ -208,12 +227,22 @@ impl<'a> Window<'a> {
         let right =
             fault.filter(|_| is_open).map_or(area.right, |(_, x)| (x + reach).min(area.right));
         draw_lost_heartbeats(sheet, area, &beats(false), reach);
-        draw_heartbeats(sheet, Rect { right, ..area }, &beats(true), reach);
+        // The time before the oldest recorded heartbeat was not a silence.
+        let oldest = self.silence.beats.first().map_or(self.origin, |it| self.x(it.0));
+        let left = (oldest - reach).min(right).max(area.left);
+        if left > area.left {
+            let start = area.at(0.0, BASELINE);
+            sheet.path(&[start, xy(left, start.y)], stroke(Paint::Wire, 1.5));
+        }
+        draw_heartbeats(sheet, Rect { left, right, ..area }, &beats(true), reach);
         draw_silence(sheet, Rect { left: right, ..area });
         if let Some((state, x)) = fault {
-            let radius = area.height() * 0.55;
-            let at = xy((x + radius).min(self.band.right - radius), area.at(0.0, 0.56).y);
+            let radius = area.height() * 0.58;
+            let at = xy((x + radius * 0.85).min(self.band.right - radius), area.at(0.0, 0.56).y);
             match state {
+                NodeState::Crashed if self.silence.end.is_none() && self.node.state == state => {
+                    draw_numbered_node(sheet, self.node.trace.node, at, radius, Tone::Plain);
+                }
                 NodeState::Crashed => sheet.cracked_disc(at, radius),
                 NodeState::Paused => sheet.sign(at, radius * 1.2, Sign::Paused),
                 NodeState::CutOff => sheet.sign(at, radius * 1.2, Sign::Cut),
@@ -258,20 +287,34 @@ impl<'a> Window<'a> {
         } else {
             shade(sheet, bar, fill(if sign == Sign::Wrong { Paint::Doubt } else { Paint::Wire }));
         }
-        let (size, font) = (sheet.pick(31.0, 19.0, 19.0), sheet.pick(16.0, 12.0, 12.0));
+        self.draw_outcome(sheet, bar, sign, (&label, tone));
+    }
+
+    /// Draws the sign at the end of a bar, with its label where that fits.
+    fn draw_outcome(&self, sheet: &mut Sheet, bar: Rect, sign: Sign, (label, tone): (&str, Tone)) {
+        let size = sheet.pick(if sign == Sign::Right { 26.0 } else { 32.0 }, 19.0, 19.0);
+        let (font, gap) = sheet.pick((16.0, 24.0), (12.0, 13.3), (12.0, 13.3));
         sheet.sign(bar.at(1.0, 0.5), size, sign);
-        let (style, gap) = (bold(font, palette(tone).text), size * 0.7);
-        let (width, tip) =
-            (sheet.text_width(&label, style) + gap, bar.at(1.0, 0.5).moved(0.0, font * 0.36));
+        let paint = palette(tone).text;
+        let style = if tone == Tone::Quiet { regular(font, paint) } else { bold(font, paint) };
+        let (width, tip) = (
+            sheet.text_width(label, bold(font, paint)) + gap,
+            bar.at(1.0, 0.5).moved(0.0, font * 0.36),
+        );
         let spare =
-            if self.band == self.areas.earlier { sheet.pick(96.0, 40.0, 38.0) } else { 6.0 };
+            if self.band == self.areas.earlier { sheet.pick(96.0, 40.0, 56.0) } else { 6.0 };
         let (fits_after, fits_within) =
             (bar.right + width < self.band.right + spare, width + 2.0 < bar.width());
         if fits_within && (tone == Tone::Plain || !fits_after) {
             let paint = if sign == Sign::Wrong { Paint::OnBright } else { Paint::Ink };
-            sheet.text(tip.moved(-gap, 0.0), &label, bold(font, paint).right());
+            sheet.text(tip.moved(-gap, 0.0), label, bold(font, paint).right());
         } else if fits_after {
-            sheet.text(tip.moved(gap, 0.0), &label, style);
+            // The labels of a harmless silence form a column.
+            let column = self.until(self.end, bar).right;
+            let is_aligned = self.silence.fault.is_none()
+                && self.silence.end.is_some()
+                && column + width < self.band.right + spare;
+            sheet.text(xy(gap + if is_aligned { column } else { tip.x }, tip.y), label, style);
         }
     }
 
