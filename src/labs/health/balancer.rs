@@ -291,7 +291,7 @@ impl Balancer {
         }
         for probe in [Probe::Liveness, Probe::Readiness] {
             if std::mem::take(&mut self.servers[index].unanswered_probes[probe as usize]) {
-                fire!(cx, NoAnswer, node, probe = probe.as_str());
+                fire!(cx, NoAnswer, node, probe = probe.adjective());
                 self.apply_check_result(index, probe, good, cx);
             }
         }
@@ -320,8 +320,8 @@ impl Balancer {
         let flipped = verdict.record_result(good, now, needed);
         if !flipped {
             match good {
-                true => fire!(cx, KeepVerdict::Good, node, probe = probe.as_str()),
-                false => fire!(cx, KeepVerdict::Bad, node, probe = probe.as_str()),
+                true => fire!(cx, KeepVerdict::Good, node, probe = probe.adjective()),
+                false => fire!(cx, KeepVerdict::Bad, node, probe = probe.adjective()),
             }
             if probe == Probe::Liveness {
                 self.restart_again_if_needed(index, good, cx);
@@ -332,8 +332,8 @@ impl Balancer {
             return;
         }
         match good {
-            true => fire!(cx, TurnGood, needed, node, probe = probe.as_str()),
-            false => fire!(cx, TurnBad, needed, node, probe = probe.as_str()),
+            true => fire!(cx, TurnGood, needed, node, probe = probe.adjective()),
+            false => fire!(cx, TurnBad, needed, node, probe = probe.adjective()),
         }
         cx.send(OPERATOR, Msg::Alert { server: node, healthy: good });
         match (probe, good) {

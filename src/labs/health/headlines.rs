@@ -1,5 +1,6 @@
 //! Chooses the lab's headlines. Their words and conditions are in `headlines.txt`.
 
+use faultline_kit::detection::stage::has_backlog;
 use faultline_sim::{Claim, Condition, NodeId, RequestLog, World, claim};
 
 use super::node::{BALANCER, CLIENT, Node};
@@ -22,8 +23,11 @@ pub fn claims(
     let is_up = |node| world.condition(node) == Some(Condition::Up) && world.node(node).is_some();
     let is_connected = !world.is_cut(CLIENT, BALANCER) && !world.is_cut(BALANCER, CLIENT);
     let is_only_waiting = !requests.service().failed && requests.waiting(world.now()) > 0;
+    let is_behind =
+        |node| requests.service().failed && has_backlog(world, node, world.config().request);
+    let passes_pages = |node| is_up(node) && !is_behind(node);
     // If pages do not even pass the balancer, its verdicts do not explain what users see.
-    if !is_up(BALANCER) || !is_up(CLIENT) || !is_connected || is_only_waiting {
+    if !passes_pages(BALANCER) || !passes_pages(CLIENT) || !is_connected || is_only_waiting {
         return Vec::new();
     }
     let out: Vec<&ServerView> = servers.iter().filter(|server| server.is_taken_out).collect();

@@ -3,7 +3,7 @@
 use std::fmt;
 
 use faultline_kit::{Message, Syntax};
-use faultline_sim::NodeId;
+use faultline_sim::{NodeId, tr};
 
 /// The kind of health check.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
@@ -15,6 +15,14 @@ pub enum Probe {
 }
 
 impl Probe {
+    /// Returns the translated word for a server that passes this check.
+    pub fn adjective(self) -> &'static str {
+        match self {
+            Probe::Liveness => tr!("a server that passes its check" => "live"),
+            Probe::Readiness => tr!("a server that passes its check" => "ready"),
+        }
+    }
+
     pub fn as_str(self) -> &'static str {
         match self {
             Probe::Liveness => "live",

@@ -5,6 +5,7 @@ mod areas;
 mod balancer;
 mod servers;
 
+use faultline_kit::detection::stage::has_backlog;
 use faultline_kit::words::capitalized;
 use faultline_picture::{Look, Paint, Rect, Sheet, Subject, Tone, bold};
 use faultline_sim::language::translate;
@@ -43,6 +44,8 @@ pub struct Facts {
     pub traffic: Traffic,
     has_database: bool,
     pub is_database_slow: bool,
+    /// Whether requests pile up at the balancer, which then forwards fewer than it gets.
+    is_balancer_behind: bool,
     has_deep_checks: bool,
     /// Number of servers that the panic threshold keeps in rotation. The course's code has no threshold.
     floor: u64,
@@ -121,6 +124,7 @@ impl Facts {
             traffic,
             has_database,
             is_database_slow: has_database && !world.is_prompt(DATABASE),
+            is_balancer_behind: has_backlog(world, BALANCER, world.config().request),
             has_deep_checks: has_deep_checks(world),
             floor,
             alerts,

@@ -79,3 +79,9 @@ fn a_part_of_the_first_second_is_not_shown_as_a_rate() {
     let is_rate = |lines| after(lines).subject::<Facts>().traffic.has_full_window;
     assert_eq!(["400ms stop", "1100ms stop"].map(is_rate), [false, true]);
 }
+
+#[test]
+fn a_starting_server_does_not_hide_the_error_of_the_database() {
+    let error = |lines: &str| after(&format!("1s fault d1 refuse; {lines}")).scene.error;
+    assert_eq!(error("2s crash s1; +1ms restart s1; +1ms stop"), error("2s stop"));
+}

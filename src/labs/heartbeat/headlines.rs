@@ -1,19 +1,27 @@
 //! Chooses the lab's headlines. Their words and conditions are in `headlines.txt`.
 
-use faultline_kit::detection::stage::suspicion_claim;
+use faultline_kit::detection::stage::{has_backlog, suspicion_claim};
 use faultline_sim::{Claim, Condition, NodeId, RequestLog, World, claim};
 
 use super::node::{Node, SPARE, STORE};
-use super::spec::opinion_of;
-use super::stage::MONITOR;
+use super::spec::{is_isolated, opinion_of};
+use super::stage::{MONITOR, owns};
 
 /// Returns the candidates. `taken_over` lists the nodes whose shards the spare was the last to write to.
 pub fn claims(world: &World<Node>, requests: &RequestLog, taken_over: &[NodeId]) -> Vec<Claim> {
     let is_up = |node| world.condition(node) == Some(Condition::Up);
-    // Without the monitor or the store, the general headline about that fault matters most.
-    let Some(monitor) = world.node(MONITOR).filter(|_| is_up(MONITOR) && is_up(STORE)) else {
+    let has_failed = requests.service().failed;
+    // Without the store or the monitor, the general headline about that fault matters most.
+    if !is_up(STORE) || has_failed && is_store_unusable(world) {
         return Vec::new();
-    };
+    }
+    if let Some(claim) = blocked_takeover(world).filter(|_| has_failed) {
+        return vec![claim];
+    }
+    let Some(monitor) = world.node(MONITOR).filter(|_| is_up(MONITOR)) else { return Vec::new() };
+    if has_backlog(world, MONITOR, world.config().interval) {
+        return vec![claim!(monitor_behind)];
+    }
     let nodes = world.roster().all('n');
     let judged = |monitor: &Node, suspected: bool| -> Vec<NodeId> {
         let agrees =
@@ -21,12 +29,14 @@ pub fn claims(world: &World<Node>, requests: &RequestLog, taken_over: &[NodeId])
         nodes.iter().copied().filter(agrees).collect()
     };
     let suspected = judged(monitor, true);
+    if suspected == nodes && is_isolated(world, MONITOR) {
+        return vec![claim!(monitor_cut_off)];
+    }
     let is_served = requests.serves_everybody(world.now());
-    let spare_owns = |shard: &NodeId| matches!(world.node(SPARE), Some(Node::Owner(spare)) if spare.tokens.iter().any(|it| it.shard == *shard));
     let is_replaced = |node: &NodeId| {
         world.condition(*node) == Some(Condition::Down)
             && taken_over.contains(node)
-            && spare_owns(node)
+            && owns(world, SPARE, *node)
     };
     if is_served && is_up(SPARE) && !suspected.is_empty() && suspected.iter().all(is_replaced) {
         return vec![claim!(taken_over, nodes = suspected)];
@@ -34,4 +44,42 @@ pub fn claims(world: &World<Node>, requests: &RequestLog, taken_over: &[NodeId])
     let is_calm = is_served && world.living().all(|(_, node)| judged(node, true).is_empty());
     let calm = is_calm.then(|| claim!(nobody_suspected));
     calm.into_iter().chain(suspicion_claim(world, suspected, &judged(monitor, false))).collect()
+}
+
+/// Returns whether the store is stopped, cut off or too slow, so that no takeover could help.
+pub fn is_store_unusable(world: &World<Node>) -> bool {
+    world.condition(STORE) != Some(Condition::Up)
+        || has_backlog(world, STORE, world.config().interval)
+        || world.roster().all('n').iter().chain([&SPARE]).all(|it| world.is_cut(*it, STORE))
+}
+
+/// Names the second fault that keeps the shards of stopped nodes from being served.
+fn blocked_takeover(world: &World<Node>) -> Option<Claim> {
+    let is_stopped = |node| world.condition(node) != Some(Condition::Up);
+    let mut nodes: Vec<NodeId> =
+        world.roster().all('n').iter().copied().filter(|it| is_stopped(*it)).collect();
+    if !is_stopped(SPARE) && !world.is_cut(SPARE, STORE) {
+        nodes.retain(|it| !owns(world, SPARE, *it));
+    }
+    match () {
+        () if nodes.is_empty() => cut_off_without_takeover(world),
+        () if is_stopped(SPARE) => Some(claim!(spare_stopped, nodes)),
+        () if world.is_cut(SPARE, STORE) => Some(claim!(spare_cut_off, nodes)),
+        () if is_stopped(MONITOR) => Some(claim!(coordinator_stopped, nodes)),
+        // A monitor that is cut off from more than the spare is the greater problem.
+        () => (world.is_cut(MONITOR, SPARE) && !world.is_cut(MONITOR, STORE))
+            .then(|| claim!(spare_cut_off, nodes)),
+    }
+}
+
+fn cut_off_without_takeover(world: &World<Node>) -> Option<Claim> {
+    let helper =
+        [SPARE, MONITOR].into_iter().find(|it| world.condition(*it) != Some(Condition::Up))?;
+    let is_stranded = |node: &NodeId| {
+        world.is_cut(*node, STORE)
+            && world.is_cut(*node, MONITOR)
+            && (helper == SPARE || !owns(world, SPARE, *node))
+    };
+    let node = world.roster().all('n').iter().copied().find(is_stranded)?;
+    Some(claim!(cut_off_without_takeover, node, helper))
 }

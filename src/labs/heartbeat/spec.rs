@@ -4,7 +4,7 @@ use std::borrow::Cow;
 use std::collections::BTreeMap;
 
 use faultline_kit::detection::pairs::{self, Opinion, Pairs};
-use faultline_kit::detection::stage::Beats;
+use faultline_kit::detection::stage::{Beats, has_backlog};
 use faultline_kit::{Definition, goals};
 use faultline_sim::stage::{Drawing, Stage};
 use faultline_sim::{
@@ -136,13 +136,21 @@ impl Spec<Node> for HeartbeatSpec {
 
     fn error(&self, world: &World<Node>) -> Option<Cow<'static, str>> {
         let wrong = self.opinions.first_error(world).map(Cow::Owned);
-        wrong.or_else(|| {
-            let mut unwritten = self.shards.iter().filter(|it| !is_recently_written(it, world));
-            Some(match (unwritten.next()?, unwritten.next()) {
-                (shard, None) => tr!("{node}'s shard gets no writes", node = shard.shard_id).into(),
-                (_, Some(_)) => tr!("several shards get no writes").into(),
+        wrong
+            .or_else(|| {
+                let mut unwritten = self.shards.iter().filter(|it| !is_recently_written(it, world));
+                Some(match (unwritten.next()?, unwritten.next()) {
+                    (shard, None) => {
+                        tr!("{node}'s shard gets no writes", node = shard.shard_id).into()
+                    }
+                    (_, Some(_)) => tr!("several shards get no writes").into(),
+                })
             })
-        })
+            .or_else(|| {
+                // Its suspicions are justified, but the system has not recovered while they last.
+                let monitor = world.roster().all('m').iter().find(|it| is_isolated(world, **it))?;
+                Some(tr!("{monitor} cannot hear any node").into())
+            })
     }
 
     fn service(&self, world: &World<Node>) -> Service {
@@ -241,6 +249,12 @@ impl Spec<Node> for HeartbeatSpec {
         };
         match name {
             "waiting-users" => Some(self.shards.iter().filter(has_lost_writer).count().into()),
+            "monitor-backlog" => {
+                Some(has_backlog(world, stage::MONITOR, world.config().interval).into())
+            }
+            "optional-nodes" if headlines::is_store_unusable(world) => {
+                Some(Fact::Nodes([world.roster().all('m'), &[SPARE]].concat()))
+            }
             "unwritten-shards" => {
                 Some(self.shards.iter().filter(|it| it.last_write.is_none()).count().into())
             }
@@ -351,6 +365,14 @@ impl HeartbeatSpec {
         shard.newest_accepted_order = assigned;
         Ok(())
     }
+}
+
+/// Returns whether a running monitor watches several nodes, and its links from all of them are cut.
+pub fn is_isolated(world: &World<Node>, monitor: NodeId) -> bool {
+    let nodes = world.roster().all('n');
+    nodes.len() > 1
+        && nodes.iter().all(|it| world.is_cut(*it, monitor))
+        && world.condition(monitor) == Some(Condition::Up)
 }
 
 /// Checks that no exception has ended the loop of the course's monitor.

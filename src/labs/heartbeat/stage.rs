@@ -32,6 +32,7 @@ pub struct Facts {
     pub peers: Vec<(NodeId, NodeState, Vec<NodeId>)>,
     monitor: NodeState,
     spare: NodeState,
+    store: NodeState,
     interval: Span,
     timeout: Span,
     service: Service,
@@ -57,7 +58,7 @@ pub struct Row {
     token: FencingToken,
 }
 
-fn owns(world: &World<Node>, owner: NodeId, shard: NodeId) -> bool {
+pub fn owns(world: &World<Node>, owner: NodeId, shard: NodeId) -> bool {
     matches!(world.node(owner), Some(Node::Owner(it)) if it.tokens.iter().any(|token| token.shard == shard))
 }
 
@@ -132,6 +133,7 @@ impl Facts {
             rows,
             monitor: NodeState::of(world, MONITOR, MONITOR),
             spare: NodeState::of(world, SPARE, STORE),
+            store: NodeState::of(world, STORE, STORE),
             interval: world.config().interval,
             timeout: world.config().suspicion_timeout(),
             service,

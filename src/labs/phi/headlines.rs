@@ -1,6 +1,6 @@
 //! Chooses the lab's headlines. Their words and conditions are in `headlines.txt`.
 
-use faultline_kit::detection::stage::suspicion_claim;
+use faultline_kit::detection::stage::{has_backlog, suspicion_claim};
 use faultline_sim::{Claim, Condition, Fact, NodeId, RequestLog, World, claim};
 
 use super::monitor::Monitor;
@@ -14,6 +14,9 @@ const MANY_FALSE_ALARMS: u64 = 5;
 pub fn claims(world: &World<Node>, requests: &RequestLog, alarms: FalseAlarms) -> Vec<Claim> {
     if world.condition(MONITOR) != Some(Condition::Up) {
         return vec![claim!(monitor_stopped)];
+    }
+    if has_backlog(world, MONITOR, world.config().interval) {
+        return vec![claim!(monitor_behind)];
     }
     let Some(state) = world.node(MONITOR) else { return Vec::new() };
     let is_suspected = |node: &NodeId| phi_opinion(state, *node).is_some_and(|it| it.suspected);

@@ -4,7 +4,9 @@ use std::borrow::Cow;
 
 use faultline_kit::detection::pairs::{self, Opinion, Pairs};
 use faultline_kit::detection::phi::Settings;
+use faultline_kit::detection::stage::has_backlog;
 use faultline_kit::{Definition, goals};
+use faultline_picture::heartbeats::NodeState;
 use faultline_sim::stage::{Drawing, Stage};
 use faultline_sim::world::StepKind;
 use faultline_sim::{
@@ -63,6 +65,7 @@ pub struct PhiSpec {
     settings: Settings,
     /// The nodes that have stalled, and have sent no heartbeat since.
     stalled: Vec<NodeId>,
+    has_uncounted_alarms: bool,
 }
 
 /// Number of times that each detector has suspected a working node.
@@ -70,6 +73,16 @@ pub struct PhiSpec {
 pub struct FalseAlarms {
     pub phi: u64,
     pub fixed_timeout: u64,
+    /// Whether a paused, slow or cut-off node has been suspected, which does not count.
+    has_uncounted: bool,
+}
+
+impl FalseAlarms {
+    /// Returns the counts of phi and the fixed timeout, without a zero that would seem to deny an uncounted alarm.
+    pub fn shown(self) -> [Option<u64>; 2] {
+        [self.phi, self.fixed_timeout]
+            .map(|count| (count > 0 || !self.has_uncounted).then_some(count))
+    }
 }
 
 impl Spec<Node> for PhiSpec {
@@ -84,6 +97,7 @@ impl Spec<Node> for PhiSpec {
             last_phis: vec![(None, 0.0); count],
             settings,
             stalled: Vec::new(),
+            has_uncounted_alarms: false,
         }
     }
 
@@ -107,6 +121,12 @@ impl Spec<Node> for PhiSpec {
         let judged = self.phi_opinions.observe(world, bound, phi_opinion);
         // The fixed timeout has no invariants; it is observed only for its metrics.
         let _ = self.fixed_timeout_opinions.observe(world, None, fixed_timeout_opinion);
+        let suspects =
+            [&self.phi_opinions, &self.fixed_timeout_opinions].map(Pairs::just_suspected);
+        self.has_uncounted_alarms |= suspects
+            .into_iter()
+            .flatten()
+            .any(|it| world.node(it).is_some() && world.is_silent(it, MONITOR));
         judged?;
         let fired = |rule| world.fired().filter(|fired| *fired == rule).count();
         self.phi_opinions.check_events(fired(Rule::Suspect), fired(Rule::TrustAgain))?;
@@ -138,8 +158,12 @@ impl Spec<Node> for PhiSpec {
         let service = self.phi_opinions.service(world);
         // Stopping the monitor does not bring back a suspected node that is still out of reach.
         let is_up = |node| world.condition(node) == Some(Condition::Up);
-        let stays_out =
-            |node: &&NodeId| !is_up(MONITOR) && is_up(**node) && world.is_silent(**node, MONITOR);
+        let stays_out = |node: &&NodeId| {
+            !is_up(MONITOR)
+                && is_up(**node)
+                && (NodeState::of(world, **node, MONITOR) != NodeState::Works
+                    || self.stalled.contains(node))
+        };
         let failing = service.failing + self.last_suspects.iter().filter(stays_out).count() as u32;
         Service { failing, failed: failing > 0, ..service }
     }
@@ -212,6 +236,7 @@ impl Spec<Node> for PhiSpec {
 
     fn fact(&self, name: &str, arguments: &[Fact], world: &World<Node>) -> Option<Fact> {
         match name {
+            "monitor-backlog" => Some(has_backlog(world, MONITOR, world.config().interval).into()),
             "false-alarms" => Some(self.phi_opinions.tally().false_alarms.into()),
             "fixed-false-alarms" => Some(self.fixed_timeout_opinions.tally().false_alarms.into()),
             _ => headlines::fact(name, arguments, world),
@@ -229,6 +254,7 @@ pub const MONITOR: NodeId = NodeId::new('m', 1);
 impl PhiSpec {
     fn false_alarms(&self) -> FalseAlarms {
         FalseAlarms {
+            has_uncounted: self.has_uncounted_alarms,
             phi: self.phi_opinions.tally().false_alarms,
             fixed_timeout: self.fixed_timeout_opinions.tally().false_alarms,
         }

@@ -68,3 +68,15 @@ fn false_alarms_are_not_counted_beside_a_stalled_node() {
     };
     assert_eq!(["3s", "5s"].map(has_counts), [false, true]);
 }
+
+#[test]
+fn a_node_that_restarts_while_the_monitor_is_paused_serves_again() {
+    assert!(!after("1s crash n1; 2s pause m1; 3s restart n1; 4s stop").scene.service.failed);
+}
+
+#[test]
+fn no_zero_denies_the_alarms_about_a_slow_node() {
+    let counts = |lines| after(lines).subject::<Facts>().false_alarms.map(|it| it.shown());
+    assert_eq!(counts("5s stop"), Some([Some(0); 2]));
+    assert_eq!(counts("2s slow n1 200ms; 3s slow n1 0s; 5s stop"), Some([None; 2]));
+}

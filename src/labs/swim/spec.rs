@@ -158,6 +158,9 @@ impl Spec<Node> for SwimSpec {
         // In SWIM, a suspicion is only the step before the verdict.
         Some(match self.pairs.first_wrong_opinion(world)? {
             (member, other, true) => tr!("{member} wrongly considers {other} failed").into(),
+            (member, other, false) if world.condition(other) == Some(Condition::Up) => {
+                tr!("{member} cannot reach {other}").into()
+            }
             (member, other, false) => tr!("{member} has not declared {other} failed").into(),
         })
     }

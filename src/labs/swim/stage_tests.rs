@@ -76,3 +76,10 @@ fn every_member_shows_a_probe_when_the_lab_opens() {
         );
     }
 }
+
+#[test]
+fn the_error_tells_an_unreachable_member_from_a_crashed_one() {
+    let errors = ["partition n2 | n1 n3 n4 n5 n6 n7 n8", "crash n2"]
+        .map(|fault| after(&format!("2s {fault}; +10ms stop")).scene.error.expect(fault));
+    assert_ne!(errors[0], errors[1]);
+}

@@ -17,7 +17,7 @@ use faultline_sim::{
 
 use super::headlines::{self, DatabaseOutage};
 use super::message::{PageOutcome, Probe};
-use super::node::{BALANCER, CLIENT, DATABASE, Node, OPTIONAL_SERVICE};
+use super::node::{BALANCER, CLIENT, DATABASE, Node, OPERATOR, OPTIONAL_SERVICE};
 use super::restarts::RestartBackoff;
 use super::rules::Rule;
 use super::stage;
@@ -214,15 +214,15 @@ impl Spec<Node> for HealthSpec {
 
     fn error(&self, world: &World<Node>) -> Option<Cow<'static, str>> {
         let is_first_start = world.now() <= Time::ZERO + world.config().start;
+        // A server that is merely starting must not hide the failure of the database.
+        let counts_starts = !is_first_start && is_database_available(world);
         let mut problems = self
             .servers
             .iter()
             .filter_map(|it| Some((it.node, server_problem(world, it.node)?)))
-            .filter(|(_, problem)| !is_first_start || *problem != ServerProblem::Starting);
+            .filter(|(_, problem)| counts_starts || *problem != ServerProblem::Starting);
         let unwell = problems.next().map(|(node, problem)| match problems.next() {
-            _ if problem != ServerProblem::Starting && !is_database_available(world) => {
-                tr!("a server and the database fail").into()
-            }
+            _ if !is_database_available(world) => tr!("a server and the database fail").into(),
             None => problem.describe(node).into(),
             Some((_, ServerProblem::Starting)) if problem == ServerProblem::Starting => {
                 tr!("several servers are starting").into()
@@ -403,7 +403,7 @@ impl Spec<Node> for HealthSpec {
         Some(match name {
             "deep-liveness" => (config.deep_live || config.has(Flaw::LivenessIsDeep)).into(),
             "optional-nodes" if !config.is_printed() && !config.has(Flaw::OptionalIsNeeded) => {
-                Fact::Nodes(vec![OPTIONAL_SERVICE])
+                Fact::Nodes(vec![OPTIONAL_SERVICE, OPERATOR])
             }
             "deep-readiness" => config.deep.into(),
             "as-printed" => matches!(world.node(BALANCER), Some(Node::AsPrintedChecker(_))).into(),

@@ -28,8 +28,9 @@ pub fn draw(sheet: &mut Sheet, facts: &Facts, areas: &Areas) {
 fn draw_card(sheet: &mut Sheet, facts: &Facts, card: Rect) {
     sheet.card(card, Tone::Plain);
     let (used, all, floor) = (facts.used_count(), facts.servers.len() as u64, facts.floor);
-    let (tone, stopped) =
-        (if used < all { Tone::Bad } else { Tone::Good }, stopped_note(sheet, BALANCER));
+    let tone = if used < all { Tone::Bad } else { Tone::Good };
+    let fault = stopped_note(sheet, BALANCER)
+        .or(facts.is_balancer_behind.then(|| (tr!("Slow"), Tone::Bad)));
     let note = sheet.pick(
         String::new(),
         tr!("Uses {used} of {all}"),
@@ -41,9 +42,9 @@ fn draw_card(sheet: &mut Sheet, facts: &Facts, card: Rect) {
         top.moved(0.0, sheet.pick(32.0, 22.0, 18.0)),
         &LAB.node_name(BALANCER),
         style,
-        stopped.unwrap_or((&note, tone)),
+        fault.unwrap_or((&note, tone)),
     );
-    if sheet.is_wide() && stopped.is_none() {
+    if sheet.is_wide() && fault.is_none() {
         let style = bold(46.0, palette(tone).text).centred();
         sheet.caption(
             top.moved(0.0, 84.0),

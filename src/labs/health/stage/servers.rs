@@ -51,7 +51,8 @@ fn draw_feed(sheet: &mut Sheet, facts: &Facts, server: &ServerView, gate: Rect, 
     sheet.lane((BALANCER, server.node), &path, brush);
     let is_reached =
         !sheet.scene().is_cut(BALANCER, server.node) && stopped_note(sheet, server.node).is_none();
-    if server.in_rotation && is_reached && stopped_note(sheet, BALANCER).is_none() {
+    let is_forwarding = stopped_note(sheet, BALANCER).is_none() && !facts.is_balancer_behind;
+    if server.in_rotation && is_reached && is_forwarding {
         sheet.stream(
             &path,
             facts.flows()[0].div_ceil(facts.used_count()),

@@ -40,6 +40,10 @@ pub fn draw(sheet: &mut Sheet, facts: &Facts, areas: &Areas) {
         let at = areas.store.offset(sheet.pick(24.0, 24.0, 19.0), sheet.pick(34.0, 21.0, 21.0));
         let tone = if facts.service.failed { Tone::Bad } else { Tone::Quiet };
         sheet.caption(at, &LAB.node_name(STORE), sheet.title_style(Tone::Plain), (&note, tone));
+        if sheet.is_wide() && facts.store != NodeState::Works {
+            let (state, tone) = facts.store.label();
+            sheet.text(xy(areas.store.right - 20.0, at.y), state, sheet.note_style(tone).right());
+        }
     });
     let column = Rect { left: areas.store.left, right: areas.store.right, ..areas.traces };
     for (row, cell) in facts.rows_in(column) {

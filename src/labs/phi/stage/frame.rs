@@ -8,7 +8,7 @@ use faultline_sim::{NodeId, tr};
 use super::areas::Areas;
 use super::{Facts, Reading, Sender, phi_text};
 use crate::LAB;
-use crate::spec::MONITOR;
+use crate::spec::{FalseAlarms, MONITOR};
 
 /// Maximum number of nodes that have room for their full captions.
 const CAPTIONED_NODES_MAX: usize = 5;
@@ -108,7 +108,7 @@ pub fn draw_verdicts(
     reading: &Reading,
     area: Rect,
 ) {
-    let alarms = facts.false_alarms.map(|it| [it.phi, it.fixed_timeout]);
+    let alarms = facts.false_alarms.map(FalseAlarms::shown);
     let detectors = [
         (
             tr!("Phi"),
@@ -155,7 +155,7 @@ pub fn draw_verdicts(
             &verdict,
             sheet.title_style(Tone::Plain).centred().fit(cell.width() - 6.0),
         );
-        if let Some(count) = alarms.map(|it| it[index]) {
+        if let Some(count) = alarms.and_then(|it| it[index]) {
             let tone = if count > 0 { Tone::Bad } else { Tone::Quiet };
             sheet.text(bottom, &tr!("False alarms: {count}"), sheet.note_style(tone).centred());
         }
