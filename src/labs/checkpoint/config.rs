@@ -29,9 +29,9 @@ params! {
         /// The time between a branch's transfers.
         transfer: Span = Param::of("transfer_ms", "Transfer interval", "ms", (10, 60_000), 300).live();
         /// The working time between two checkpoints.
-        interval: Span = Param::of("interval_s", "Checkpoint interval", "s", (1, 36_000), 60).live();
+        interval: Span = Param::of("interval_s", "Save every", "s", (1, 36_000), 60).live();
         /// How long it takes to write a checkpoint. The worker does no other work meanwhile.
-        save: Span = Param::of("save_ms", "Checkpoint duration", "ms", (8, 600_000), 5_000).live();
+        save: Span = Param::of("save_ms", "Saving takes", "ms", (8, 600_000), 5_000).live();
         /// How long a piece of work takes.
         piece: Span = Param::of("piece_ms", "Time per piece of work", "ms", (10, 60_000), 200);
         /// The mean time between random failures of the process; 0 means never.

@@ -46,6 +46,10 @@ pub fn worker_claim(
     requests: &RequestLog,
 ) -> Option<Claim> {
     let is_up = |node| world.condition(node) == Some(Condition::Up);
+    // Behind a cut, the state of the worker is not the only reason why no results arrive.
+    if world.is_cut(WORKER, CUSTOMER) && is_up(CUSTOMER) {
+        return None;
+    }
     if world.condition(WORKER) == Some(Condition::Down) {
         return Some(claim!(power_lost));
     }
@@ -75,7 +79,7 @@ pub fn worker_claim(
         };
         let gets_only_duplicates = is_up(CUSTOMER)
             && matches!(world.node(CUSTOMER), Some(Node::Customer(it)) if it.newest_piece > process.pieces_done);
-        return gets_only_duplicates.then_some(claim);
+        return Some(if gets_only_duplicates { claim } else { claim!(repeating) });
     }
     if process.pending_checkpoint.is_some() && !is_printed {
         let is_too_often = world.config().save > world.config().interval;
@@ -92,9 +96,18 @@ pub fn worker_claim(
     }
     let is_current = spec.newest_delivered_piece + 1 >= process.pieces_done;
     if is_connected && is_current && spec.skipped_results > 0 {
-        return Some(claim!(results_missed, count = spec.skipped_results));
+        return Some(missed_results_claim(spec));
     }
     (is_connected && is_served).then(|| claim!(working))
+}
+
+fn missed_results_claim(spec: &CheckpointSpec) -> Claim {
+    let count = spec.skipped_results;
+    // One result may have been on its way when the customer became unreachable.
+    match spec.history.undeliverable_results + 1 >= count.max(2) {
+        true => claim!(missed_while_unreachable, count),
+        false => claim!(results_missed, count),
+    }
 }
 
 pub fn bank_claims(world: &World<Node>) -> Vec<Claim> {
@@ -146,6 +159,7 @@ pub fn fact(spec: &CheckpointSpec, name: &str, world: &World<Node>) -> Option<Fa
         "most-pieces" => spec.max_pieces_done.into(),
         "delivered-pieces" => spec.newest_delivered_piece.into(),
         "missed-results" => spec.skipped_results.into(),
+        "undeliverable-results" => spec.history.undeliverable_results.into(),
         "restored-pieces" => spec.recovery.restored_pieces.into(),
         "interrupted-pieces" => spec.recovery.interrupted_pieces.unwrap_or(0).into(),
         "newest-file-complete" => {

@@ -51,15 +51,18 @@ pub struct History {
     /// Number of pieces that the process had completed when it last failed.
     pub crashed_at: Option<u64>,
     pub last_received: Option<u64>,
+    /// Number of results that the customer lacked, and that were sent while it was down or the link was cut.
+    pub undeliverable_results: u64,
     /// Number of completed pieces, while the process runs.
     pieces_done: Option<u64>,
     results_in_flight: Vec<(MsgId, u64)>,
 }
 
 impl History {
-    /// Updates the history after a step. `most` is the highest piece that the worker has ever completed.
-    pub fn observe(&mut self, world: &World<Node>, most: u64) {
-        self.track_results(world);
+    /// Updates the history after a step. `most` is the highest piece that the worker has ever completed, and
+    /// `delivered` the highest that the customer has received.
+    pub fn observe(&mut self, world: &World<Node>, most: u64, delivered: u64) {
+        self.track_results(world, delivered);
         if world.last().node != Some(WORKER) {
             return;
         }
@@ -96,7 +99,7 @@ impl History {
         }
     }
 
-    fn track_results(&mut self, world: &World<Node>) {
+    fn track_results(&mut self, world: &World<Node>, delivered: u64) {
         let results = &mut self.results_in_flight;
         if let StepKind::Deliver { msg, .. } = world.last().happening {
             let index = results.iter().position(|(id, _)| *id == msg);
@@ -105,6 +108,8 @@ impl History {
         for (flight, msg) in world.last_sent() {
             if let Msg::Result(piece) = msg {
                 results.push((flight.id, *piece));
+                let is_lost = world.node(flight.to).is_none() || world.is_cut(WORKER, flight.to);
+                self.undeliverable_results += u64::from(is_lost && *piece > delivered);
             }
         }
         results.drain(..results.len().saturating_sub(RESULTS_MAX));

@@ -112,7 +112,7 @@ pub static LAB: Lab = Lab {
     summary: "Save too often and you waste time, too rarely and you lose work. An incomplete \
               checkpoint is worse than none.",
     params: config::PARAMS,
-    beside_stage: &["interval_s", "mtbf_s"],
+    beside_stage: &["interval_s", "save_ms"],
     variants: variants::VARIANTS,
     rules: include_str!("rules.txt"),
     invariants: spec::INVARIANTS,

@@ -86,7 +86,7 @@ impl Spec<Node> for CheckpointSpec {
             self.recovery.observe(world);
         }
         if !is_bank(world) {
-            self.history.observe(world, self.max_pieces_done);
+            self.history.observe(world, self.max_pieces_done, self.newest_delivered_piece);
         }
         result
     }

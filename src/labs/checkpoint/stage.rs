@@ -38,6 +38,7 @@ pub struct Facts {
     newest_result: u64,
     last_received: Option<u64>,
     duplicates: u64,
+    pub missed: u64,
     /// The share of the whole run that went into work that was not lost, if there are random failures.
     useful_percent: Option<u64>,
 }
@@ -82,6 +83,7 @@ impl Facts {
                 Some(Durable::Customer(customer)) => customer.duplicates,
                 _ => 0,
             },
+            missed: spec.skipped_results,
             useful_percent: has_failures.then(|| spec.useful_time_percent(world)),
         }
     }
@@ -102,11 +104,11 @@ struct Areas {
 }
 
 const WIDE: Areas = Areas {
-    disk: xywh(4.0, 4.0, 208.0, 330.0),
+    disk: xywh(1.0, 4.0, 210.0, 330.0),
     worker: xywh(330.0, 4.0, 770.0, 410.0),
-    tiles: xywh(354.0, 85.0, 559.0, 315.0),
-    customer: xywh(1176.0, 4.0, 196.0, 410.0),
-    time: xywh(4.0, 479.0, 1368.0, 52.0),
+    tiles: xywh(354.0, 84.0, 559.0, 315.0),
+    customer: xywh(1176.0, 4.0, 199.0, 410.0),
+    time: xywh(1.0, 478.0, 1374.0, 52.0),
 };
 const COMPACT: Areas = Areas {
     disk: xywh(4.0, 4.0, 116.0, 184.0),

@@ -56,6 +56,9 @@ fn work_is_not_shown_as_saved_before_its_checkpoint_is_finished() {
 fn missed_results_are_not_shown_as_an_ongoing_outage() {
     assert_eq!(delivery("; 1100ms cut w1 c1; 2100ms heal all; 2300ms stop"), Delivery::Missed);
     assert_eq!(delivery("; 1100ms cut w1 c1; 9s stop"), Delivery::Overdue);
+    let drawn = after("; 1100ms cut w1 c1; 2100ms heal all; 3s crash w1; 12s stop");
+    let facts: &Facts = drawn.subject();
+    assert_eq!((facts.delivery, facts.missed), (Delivery::Overdue, 5));
 }
 
 #[test]

@@ -35,7 +35,7 @@ impl Delivery {
         match (world.condition(CUSTOMER), requests.service().failed) {
             (Some(Condition::Down), _) => Delivery::Crashed,
             (Some(Condition::Paused), _) => Delivery::Paused,
-            (_, true) if spec.skipped_results > 0 => Delivery::Missed,
+            (_, true) if is_sent && spec.skipped_results > 0 => Delivery::Missed,
             (_, true) => Delivery::Overdue,
             _ if is_sent && requests.serves_client(0) && requests.waiting(world.now()) == 0 => {
                 Delivery::Flowing
@@ -67,7 +67,7 @@ pub fn draw(sheet: &mut Sheet, facts: &Facts, areas: &Areas) {
         sheet.caption(at, "Anna", sheet.title_style(Tone::Plain), (role, Tone::Quiet));
         let at = sheet.pick(card.at(0.5, 0.29), card.at(0.5, 0.3), card.at(0.25, 0.42));
         sheet.person(at, sheet.pick(76.0, 46.0, 52.0), Paint::Ink, sign);
-        let style = bold(sheet.pick(16.0, 13.0, 13.0), palette(tone).text).centred();
+        let style = bold(sheet.pick(17.0, 13.0, 13.0), palette(tone).text).centred();
         sheet.text(
             card.at(0.5, sheet.pick(0.455, 0.49, 0.78)),
             &note,
@@ -85,7 +85,7 @@ pub fn draw(sheet: &mut Sheet, facts: &Facts, areas: &Areas) {
         Activity::Repeating if facts.is_connected => Paint::DoubtLine,
         _ => return sheet.link((WORKER, CUSTOMER), &path, Brush::RESERVED),
     };
-    let brush = stroke(paint, sheet.pick(3.6, 2.4, 2.4));
+    let brush = stroke(paint, sheet.pick(4.0, 2.4, 2.4));
     sheet.link((WORKER, CUSTOMER), &path, brush);
     sheet.chevron(path[1], point_along(&path, 1.0).1, brush);
 }
@@ -97,8 +97,8 @@ fn draw_envelopes(sheet: &mut Sheet, facts: &Facts, card: Rect) {
     let is_duplicate = facts.last_received.is_some_and(|piece| piece < facts.newest_result);
     let (brush, edge, ink) = match is_duplicate {
         _ if facts.newest_result == 0 => (Brush::RESERVED, Paint::Wire, Paint::Ink),
-        true => (fill(Paint::Doubt).edge(Paint::DoubtLine, 1.6), Paint::DoubtLine, Paint::OnBright),
-        false => (fill(Paint::PaleBlue).edge(Paint::Blue, 1.6), Paint::Blue, Paint::Blue),
+        true => (fill(Paint::Doubt).edge(Paint::DoubtLine, 1.8), Paint::DoubtLine, Paint::OnBright),
+        false => (fill(Paint::PaleBlue).edge(Paint::Blue, 1.8), Paint::Blue, Paint::Blue),
     };
     let count = if is_duplicate { facts.duplicates } else { facts.newest_result };
     for depth in (0..count.clamp(1, 3)).rev() {
@@ -107,7 +107,7 @@ fn draw_envelopes(sheet: &mut Sheet, facts: &Facts, card: Rect) {
     }
     sheet.path(
         &[front.at(0.06, 0.08), front.at(0.5, 0.44), front.at(0.94, 0.08)],
-        stroke(edge, 1.6),
+        stroke(edge, 1.8),
     );
     if let Some(piece) = facts.last_received {
         sheet.text(
@@ -117,6 +117,11 @@ fn draw_envelopes(sheet: &mut Sheet, facts: &Facts, card: Rect) {
         );
     }
     let (title, note, tone) = match facts.duplicates {
+        _ if facts.missed > 0 && !is_duplicate => {
+            let count = facts.missed;
+            // Translators: the number of results that the customer has missed.
+            (trn!(count, "{count} missed", "{count} missed"), "", Tone::Bad)
+        }
         0 if facts.newest_result == 0 => (tr!("No result yet").into(), "", Tone::Quiet),
         0 => (tr!("Latest result").into(), "", Tone::Quiet),
         // Translators: the customer ignored a duplicate result.

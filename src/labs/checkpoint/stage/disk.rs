@@ -75,7 +75,7 @@ pub fn draw(sheet: &mut Sheet, facts: &Facts, areas: &Areas) {
     let width = if facts.files.len() > 1 {
         drum.width() - 2.0 * margin
     } else {
-        sheet.pick(144.0, 84.0, 84.0)
+        sheet.pick(140.0, 84.0, 84.0)
     };
     let shelf = xywh(drum.centre().x - width / 2.0, drum.top + top, width, height);
     sheet.part(&["disk"], drum, |sheet| {
@@ -111,9 +111,9 @@ pub fn draw(sheet: &mut Sheet, facts: &Facts, areas: &Areas) {
         _ if facts.is_restored() => ([near, far], tr!("Restored")),
         _ => return sheet.path(&[near, far], Brush::RESERVED),
     };
-    sheet.arrow(&path, stroke(Paint::Blue, sheet.pick(3.6, 2.4, 2.4)));
+    sheet.arrow(&path, stroke(Paint::Blue, sheet.pick(4.0, 2.4, 2.4)));
     if sheet.is_wide() {
-        sheet.text(near.moved(48.0, -17.0), label, bold(16.0, Paint::Blue).centred());
+        sheet.text(near.moved(50.0, -16.0), label, bold(16.0, Paint::Blue).centred());
     }
 }
 
@@ -132,7 +132,8 @@ pub fn draw_paper(sheet: &mut Sheet, area: Rect, brush: Brush) {
 
 fn draw_file(sheet: &mut Sheet, file: File, area: Rect) {
     let side = (area.width() * 0.8).min(area.height() * 0.52);
-    let content = Rect::from_centre_size(area.at(0.5, 0.46), area.width() * 0.8, side);
+    let content =
+        Rect::from_centre_size(area.at(0.5, sheet.pick(0.5, 0.46, 0.46)), area.width() * 0.8, side);
     let (pieces, tone) = match file {
         File::Current(pieces) => (pieces, Tone::Special),
         File::Other(pieces) => (pieces, Tone::Quiet),
@@ -158,10 +159,10 @@ fn draw_file(sheet: &mut Sheet, file: File, area: Rect) {
     let count = pieces.min(TILES_PER_FILE_MAX) as usize;
     let columns = (count.saturating_sub(1).isqrt() + 1).max(4);
     let tiles: Vec<Rect> =
-        (0..count).map(|it| content.cell(it, (columns, columns), side / 40.0)).collect();
+        (0..count).map(|it| content.cell(it, (columns, columns), side / 48.0)).collect();
     sheet.rects(&tiles, side / 34.0, fill(paint));
     if area.width() > 130.0 {
-        sheet.text(area.offset(13.0, 24.0), tr!("Checkpoint"), bold(16.0, palette(tone).text));
+        sheet.text(area.offset(14.0, 28.0), tr!("Checkpoint"), bold(16.0, palette(tone).text));
     }
     let style = bold(sheet.pick(18.0, 13.0, 13.0), Paint::Ink).centred();
     let labels = [trn!(pieces, "1 piece", "{pieces} pieces"), pieces.to_string()];

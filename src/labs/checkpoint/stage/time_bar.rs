@@ -1,17 +1,21 @@
 //! Draws the worker's recent time as a bar: work that was kept or lost, saving and restarting.
 
 use faultline_kit::detection::stage::brief;
-use faultline_picture::{Brush, Emblem, Glyph, Paint, Rect, Sheet, Sign, Tone, bold, fill, xy};
+use faultline_picture::{Brush, Paint, Rect, Sheet, Sign, Tone, bold, fill, xy};
 use faultline_sim::{Span, tr};
 
 use super::Facts;
 use crate::history::{Activity, Phase};
 
+const FLAG: &str = "M-1.5 0V-34H24l-6 8 6 8H1.5V0z";
+
 pub fn draw(sheet: &mut Sheet, facts: &Facts, bar: Rect) {
     let phases: Vec<&Phase> = facts.finished_phases.iter().chain([&facts.phase]).collect();
     let (start, now) = (phases[0].from, sheet.scene().time);
     let total = now.since(start).us().max(1) as f64;
+    let x_of = |phase: &Phase| bar.at(phase.from.since(start).us() as f64 / total, 0.0).x;
     let (size, icon) = sheet.pick((17.0, 30.0), (13.0, 19.0), (13.0, 19.0));
+    let marker_size = sheet.pick(16.0, 13.0, 13.0);
     let baseline = bar.top - icon / 2.0;
     let title = match facts.useful_percent.filter(|_| sheet.is_revealed()) {
         Some(percent) => tr!("Useful time in the whole run: {percent} %"),
@@ -20,10 +24,10 @@ pub fn draw(sheet: &mut Sheet, facts: &Facts, bar: Rect) {
     };
     let title = sheet.text(xy(bar.left, baseline), &title, sheet.title_style(Tone::Plain));
     // Markers are placed from right to left, so that the newest ones get the room.
-    let (mut until, mut right, mut free_until) = (now, bar.right, bar.right);
+    let (mut until, mut right, mut free_until) = (now, bar.right + 2.0, bar.right);
     for (index, phase) in phases.iter().enumerate().rev() {
-        let left = bar.at(phase.from.since(start).us() as f64 / total, 0.0).x;
-        let area = Rect { left, right: (right - 1.5).max(left + 1.0), ..bar };
+        let left = x_of(phase);
+        let area = Rect { left, right: (right - 2.0).max(left + 1.0), ..bar };
         let (brush, ink, labels) = appearance(facts, phase, until.since(phase.from));
         sheet.rect(area, icon / 4.0, brush);
         let style = bold(size, ink);
@@ -44,23 +48,25 @@ pub fn draw(sheet: &mut Sheet, facts: &Facts, bar: Rect) {
         }
         let (label, style) = if is_crash {
             sheet.sign(at, icon, Sign::Fault);
-            (tr!("noun on a timeline" => "Crash"), bold(size, Paint::BadInk))
+            (tr!("noun on a timeline" => "Crash"), bold(marker_size, Paint::BadInk))
         } else {
-            sheet.glyph(at.moved(icon * 0.28, 3.0), icon, Glyph::Emblem(Emblem::Flag), Paint::Ink);
-            (tr!("Checkpoint"), bold(size, Paint::Ink))
+            sheet.icon(FLAG, xy(at.x - 1.0, bar.top), icon / 30.0, fill(Paint::Ink));
+            (tr!("Checkpoint"), bold(marker_size, Paint::Ink))
         };
-        if at.x + icon + sheet.text_width(label, style) < free_until {
-            sheet.text(xy(at.x + icon * 0.9, baseline), label, style);
+        let width = sheet.text_width(label, style) + icon;
+        let before = left - x_of(phases[index.saturating_sub(1)]).max(title.right);
+        if is_crash && before > width + 5.0 * icon {
+            sheet.text(xy(at.x - icon * 0.8, baseline), label, style.right());
+        } else if at.x + width < free_until {
+            sheet.text(xy(at.x + icon, baseline), label, style);
         }
         free_until = at.x - icon / 2.0;
     }
-    if bar.right - free_until < 1.0
-        || now.since(facts.phase.from).us() as f64 / total * bar.width() > 4.0 * icon
-    {
+    if bar.right - free_until < 1.0 || bar.right - x_of(&facts.phase) > 4.0 * icon {
         sheet.text_if_free(
             xy(bar.right - 2.0, baseline),
             tr!("Now"),
-            bold(size, Paint::Ink).right(),
+            bold(marker_size, Paint::Ink).right(),
         );
     }
 }
@@ -76,7 +82,10 @@ fn appearance(facts: &Facts, phase: &Phase, duration: Span) -> (Brush, Paint, [S
             tr!("noun on a timeline" => "Save"),
         ),
         Activity::Paused => (Paint::Wire, Paint::Ink, tr!("Paused for {time}"), tr!("Paused")),
-        Activity::Restarting | Activity::Unpowered => {
+        Activity::Restarting => {
+            (Paint::Wire, Paint::Ink, tr!("Down for {time}"), tr!("noun on a timeline" => "Start"))
+        }
+        Activity::Unpowered => {
             (Paint::Wire, Paint::Ink, tr!("Down for {time}"), tr!("noun on a timeline" => "Down"))
         }
         _ if phase.is_lost || facts.phase.activity.is_down() && !is_saved => {

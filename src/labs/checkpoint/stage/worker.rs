@@ -57,7 +57,11 @@ pub fn draw(sheet: &mut Sheet, facts: &Facts, areas: &Areas) {
     let (card, tiles) = (areas.worker, Tiles::new(sheet, facts, areas.tiles));
     sheet.node(WORKER, card, |sheet| {
         sheet.card(card, if facts.phase.activity.is_down() { Tone::Bad } else { Tone::Plain });
-        let (at, (note, tone)) = (xy(tiles.area.left, sheet.pick(41.0, 27.0, 27.0)), status(facts));
+        let (at, (mut note, tone)) =
+            (xy(tiles.area.left, sheet.pick(41.0, 27.0, 27.0)), status(facts));
+        if sheet.is_wide() && facts.phase.activity == Activity::Repeating && !facts.is_saving {
+            note = tr!("Restarted, and repeating piece {piece}", piece = facts.done + 1);
+        }
         sheet.caption(at, &LAB.node_name(WORKER), sheet.title_style(Tone::Plain), (&note, tone));
     });
     if let count @ 2.. = tiles.pieces_per_tile {
@@ -99,9 +103,9 @@ fn draw_tiles(sheet: &mut Sheet, facts: &Facts, tiles: &Tiles) {
     }
     if matches!(facts.phase.activity, Activity::Working | Activity::Repeating) {
         sheet.rect(
-            tiles.of_piece(facts.done + 1).inset(-1.5),
+            tiles.of_piece(facts.done + 1).inset(sheet.pick(-2.0, -1.5, -1.5)),
             radius + 2.0,
-            stroke(Paint::Ink, 2.6),
+            stroke(Paint::Ink, sheet.pick(3.0, 2.4, 2.4)),
         );
     }
 }
@@ -111,9 +115,9 @@ fn draw_totals(sheet: &mut Sheet, facts: &Facts, tiles: &Tiles, right: f64) {
     let Facts { saved, done, most, .. } = *facts;
     let (unsaved, lost) = (done - saved, most - done);
     let origin = if facts.is_restored() {
-        tr!("Restored from the disk")
+        tr!("They came back from the disk")
     } else {
-        tr!("Written to the disk")
+        tr!("They are safe on the disk")
     };
     let middle = if lost > 0 {
         trn!(unsaved, "{unsaved} repeated", "{unsaved} repeated")
@@ -126,7 +130,7 @@ fn draw_totals(sheet: &mut Sheet, facts: &Facts, tiles: &Tiles, right: f64) {
         (
             done..most,
             trn!(lost, "{lost} still lost", "{lost} still lost"),
-            tr!("This work was only in memory"),
+            tr!("They were only in memory"),
             Tone::Bad,
         ),
     ];
@@ -142,10 +146,17 @@ fn draw_totals(sheet: &mut Sheet, facts: &Facts, tiles: &Tiles, right: f64) {
         let (width, height) =
             (sheet.pick(9.0, 4.0, 4.0), (bottom - top) as f64 * pitch - tiles.gap - 2.0);
         let corners = [(0.0, 0.0), (width, 0.0), (width, height), (0.0, height)];
-        sheet.path(&corners.map(|(x, y)| from.moved(x, y)), stroke(palette(*tone).line, 2.0));
-        let has_note = sheet.is_wide() && sheet.is_revealed() && bottom - top > 1;
+        if (tiles.first_row + top) * per_row < most {
+            sheet.path(&corners.map(|(x, y)| from.moved(x, y)), stroke(palette(*tone).line, 2.0));
+        }
+        let has_note = sheet.is_wide()
+            && sheet.is_revealed()
+            && bottom - top > 1
+            && pieces.end - pieces.start > 1;
         let at = from.moved(2.3 * width, height / 2.0 + if has_note { -14.0 } else { 5.5 });
-        let style = sheet.title_style(*tone).fit(right - at.x - sheet.pick(14.0, 3.0, 3.0));
+        let style = sheet
+            .title_style(*tone)
+            .fit(right - at.x - sheet.pick(if *tone == Tone::Bad { 25.0 } else { 14.0 }, 3.0, 3.0));
         sheet.caption(at, title, style, (if has_note { note } else { "" }, Tone::Quiet));
         top = bottom;
     }
@@ -154,15 +165,18 @@ fn draw_totals(sheet: &mut Sheet, facts: &Facts, tiles: &Tiles, right: f64) {
 fn draw_crash(sheet: &mut Sheet, facts: &Facts, tiles: &Tiles, card: Rect) {
     let Some((piece, back_to)) = facts.crash else { return };
     let from = xy(card.left, tiles.of_piece(piece).centre().y);
-    let to = xy(tiles.area.left - 6.0, tiles.of_piece(back_to).centre().y);
+    let to = xy(tiles.area.left - 8.0, tiles.of_piece(back_to).centre().y);
     let has_gone_back = !facts.phase.activity.is_down() && back_to < piece;
     if has_gone_back && to.y < from.y {
         // In the upper rows, the loop must leave room for the label of the disk's arrow.
-        let x = card.left - sheet.pick(if to.y < 180.0 { 28.0 } else { 68.0 }, 28.0, 23.0);
-        let mut path = bezier_points([from, xy(x, from.y), xy(x, to.y), xy(card.left, to.y)], 24);
+        let wide = if to.y < 180.0 || from.y - to.y < 60.0 { (12.0, 36.0) } else { (18.0, 62.0) };
+        let (near, far) = sheet.pick(wide, (0.0, 28.0), (0.0, 23.0));
+        let corners = [(near, from.y), (far, from.y), (far, to.y), (near, to.y)];
+        let mut path = bezier_points(corners.map(|(by, y)| xy(card.left - by, y)), 24);
         path.push(to);
-        sheet.arrow(&path, stroke(Paint::Bad, sheet.pick(3.6, 2.4, 2.4)));
+        sheet.arrow(&path, stroke(Paint::Bad, sheet.pick(4.0, 2.4, 2.4)));
     }
+    sheet.circle(from, sheet.pick(20.0, 12.5, 12.5), fill(Paint::Surface));
     sheet.sign(from, sheet.pick(34.0, 22.0, 22.0), Sign::Fault);
     let note = match back_to {
         _ if !has_gone_back || !sheet.is_wide() => String::new(),
