@@ -42,6 +42,11 @@ pub fn claim(world: &World<Node>, requests: &RequestLog) -> Option<Claim> {
         (RolloutPhase::Stopped(ReleaseBarrier::Canary), 0) if is_recent => {
             claim!(stopped_by_gate, version)
         }
+        (RolloutPhase::RollingBack(ReleaseBarrier::Canary), 1..100)
+            if build.change == Change::Bug && config.validation && config.review =>
+        {
+            claim!(gate_catches_bug, users = share)
+        }
         (RolloutPhase::RollingBack(ReleaseBarrier::Canary), ..100) => claim!(gate_decides, version),
         (RolloutPhase::Redeploying, 1..) => claim!(redeploying, version),
         (RolloutPhase::Canary | RolloutPhase::Released, 1..) if build.flag == FeatureFlag::Off => {
@@ -96,6 +101,7 @@ pub fn fact(name: &str, arguments: &[Fact], world: &World<Node>) -> Option<Fact>
         }
         "new-requests" => release_service(world)?.new_counts.total.into(),
         "new-failures" => release_service(world)?.new_counts.failed.into(),
+        "has-both-checks" => (world.config().validation && world.config().review).into(),
         "requests-needed" => world.config().samples.into(),
         _ => return None,
     })

@@ -49,7 +49,7 @@ pub struct Rollout {
     /// For each build, the step that injected its fault.
     fault_injection_steps: [Option<StepIndex>; 2],
     /// The fault of the next change, and the step that injected it.
-    next_fault: Option<(Change, StepIndex)>,
+    pub next_fault: Option<(Change, StepIndex)>,
     /// Accumulated results of the old version. A fully released version is compared against them.
     pub baseline: RequestCounts,
 }

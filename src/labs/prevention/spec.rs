@@ -211,6 +211,12 @@ impl Spec<Node> for PreventionSpec {
     }
 
     fn claims(&self, world: &World<Node>, requests: &RequestLog) -> Vec<Claim> {
+        // The version in the canary does not explain why the other users fail.
+        let has_canary =
+            release_service(world).is_some_and(|it| it.rollout.phase == RolloutPhase::Canary);
+        if has_canary && self.group_logs.counts(requests, world.now())[1].failed > 0 {
+            return Vec::new();
+        }
         headlines::claim(world, requests).into_iter().collect()
     }
 

@@ -23,6 +23,10 @@ pub struct Release {
     phase: RolloutPhase,
     build: Build,
     old_version: u64,
+    /// Whether a faulty change has been committed, but not released.
+    pub has_unreleased_fault: bool,
+    /// What keeps the running router from serving the users normally.
+    pub router_trouble: Option<&'static str>,
     /// Whether validation and review are turned on.
     checks: [bool; 2],
     /// Whether the gate gets new counts from the router.
@@ -53,6 +57,7 @@ pub struct Group {
     /// The server that is drawn with the group.
     server: NodeId,
     is_server_used: bool,
+    is_server_cut_off: bool,
 }
 
 struct Areas {
@@ -72,13 +77,13 @@ struct Areas {
 
 const WIDE: Areas = Areas {
     title: xy(24.0, 37.0),
-    service: xywh(4.0, 4.0, 1368.0, 204.0),
+    service: xywh(1.0, 4.0, 1374.0, 204.0),
     road: xywh(54.0, 128.0, 1246.0, 56.0),
-    barriers: [124.0, 410.0, 837.0],
-    fork: 650.0,
-    router: xywh(270.0, 220.0, 330.0, 34.0),
-    groups: [xywh(4.0, 268.0, 416.0, 264.0), xywh(956.0, 268.0, 416.0, 264.0)],
-    counts: xywh(456.0, 268.0, 464.0, 262.0),
+    barriers: [98.0, 376.0, 837.0],
+    fork: 630.0,
+    router: xywh(250.0, 219.5, 340.0, 33.0),
+    groups: [xywh(1.0, 268.0, 419.0, 264.0), xywh(956.0, 268.0, 419.0, 264.0)],
+    counts: xywh(456.0, 268.0, 464.0, 264.0),
 };
 
 const COMPACT: Areas = Areas {
@@ -121,6 +126,11 @@ impl Release {
             phase: plan.phase,
             build: plan.new_build(),
             old_version: plan.builds[plan.traffic_split.old_server_index].version,
+            has_unreleased_fault: plan.next_fault.is_some(),
+            router_trouble: match world.is_cut(ROUTER, USERS) || world.is_cut(USERS, ROUTER) {
+                true => Some(tr!("Link to users is cut")),
+                false => (!world.is_prompt(ROUTER)).then(|| tr!("Router is slow")),
+            },
             checks: [config.validation, config.review],
             gets_counts: is_connected_to_router(world, RELEASE_SERVICE)
                 && world.reaches(USERS, ROUTER),
@@ -233,6 +243,8 @@ fn user_groups(world: &World<Node>, recent: [RequestCounts; 2], plan: &Rollout) 
                 .map_or(plan.builds[used[group]], |it| it.build)
                 .version,
             server: SERVERS[own[group]],
+            is_server_cut_off: world.is_cut(ROUTER, SERVERS[own[group]])
+                || world.is_cut(SERVERS[own[group]], ROUTER),
             is_server_used: used[group] == own[group],
         }
     })

@@ -124,3 +124,17 @@ fn the_served_count_omits_the_normal_failures_that_the_gate_counts() {
     assert!(drawn.subject::<Release>().old_counts.failed > 0);
     assert_eq!((drawn.scene.service.failing, drawn.scene.service.total), (0, 97));
 }
+
+#[test]
+fn a_fault_between_the_users_and_the_servers_is_named_at_the_router() {
+    let is_named = |fault| {
+        after_release(&format!("2s {fault}; 4s")).subject::<Release>().router_trouble.is_some()
+    };
+    assert_eq!(["cut g1 c1", "slow g1 200ms", "crash s1"].map(is_named), [true, true, false]);
+}
+
+#[test]
+fn a_committed_fault_is_shown_before_its_release() {
+    let drawn = Drawn::after("lab prevention seed=1; 1s fault r1 bug; 2s stop");
+    assert!(drawn.subject::<Release>().has_unreleased_fault);
+}

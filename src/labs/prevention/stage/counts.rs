@@ -1,7 +1,7 @@
 //! The gate's counts: the failure rate of each version, with its likely range.
 
 use faultline_picture::{
-    Brush, Paint, Rect, Sheet, Tone, bold, fill, palette, regular, stroke, xy,
+    Brush, Key, Paint, Rect, Sheet, Tone, bold, fill, palette, regular, stroke, xy,
 };
 use faultline_sim::{tr, trn};
 
@@ -35,7 +35,7 @@ pub fn draw(sheet: &mut Sheet, areas: &Areas, release: &Release) {
     );
     let rows = Rect {
         top: card.top + title.y * 1.3,
-        bottom: card.bottom - sheet.pick(68.0, 44.0, 42.0),
+        bottom: card.bottom - sheet.pick(66.0, 44.0, 42.0),
         ..card.inset(title.x)
     };
     let is_worse = fails_significantly_more(release.old_counts, release.new_counts);
@@ -69,21 +69,37 @@ pub fn draw(sheet: &mut Sheet, areas: &Areas, release: &Release) {
     let (verdict, tone) = verdict(release, is_worse, sheet.is_wide());
     let at = xy(rows.left, card.bottom - title.x * 0.7);
     sheet.text(at, &verdict, bold(sheet.pick(17.0, 13.0, 13.0), palette(tone).text));
-    let brush = |is_used: bool, tone| {
-        if is_used { stroke(palette(tone).line, 3.0) } else { Brush::RESERVED }
+    draw_arrows(sheet, areas, release, rows, new_tone);
+}
+
+/// Draws the way of the counts from the two groups to their rows, and on to the gate.
+fn draw_arrows(sheet: &mut Sheet, areas: &Areas, release: &Release, rows: Rect, new_tone: Tone) {
+    let card = areas.counts;
+    let brush = |is_used: bool, tone, width| {
+        if is_used { stroke(palette(tone).line, width) } else { Brush::RESERVED }
     };
-    let is_counting = release.gets_counts && release.new_users > 0;
     if !sheet.is_upright() && release.passed() != Some(3) {
         let path = [card.top - 5.0, areas.service.bottom + 7.0].map(|y| xy(areas.barriers[2], y));
-        sheet.arrow(&path, brush(is_counting || is_worse, Tone::Seen));
+        let is_used = release.gets_counts && release.new_users > 0 || new_tone == Tone::Bad;
+        sheet.arrow(&path, brush(is_used, Tone::Seen, sheet.pick(4.0, 3.0, 3.0)));
     }
-    if sheet.is_wide() {
-        let arrow = |index, xs: [f64; 2]| xs.map(|x| xy(x, row(index).at(0.0, 0.68).y));
-        sheet.arrow(&arrow(0, [card.left - 31.0, card.left - 6.0]), brush(is_counting, new_tone));
-        sheet.arrow(
-            &arrow(1, [card.right + 31.0, card.right + 6.0]),
-            brush(release.gets_counts && release.new_users < 100, Tone::Special),
-        );
+    if !sheet.is_wide() {
+        return;
+    }
+    let sides = [
+        ([card.left - 32.0, card.left - 6.0], release.new_users > 0, new_tone),
+        ([card.right + 32.0, card.right + 6.0], release.new_users < 100, Tone::Special),
+    ];
+    for (index, (xs, has_users, tone)) in sides.into_iter().enumerate() {
+        let [from, to] = xs.map(|x| xy(x, rows.cell(index, (1, 2), 0.0).at(0.0, 0.64).y));
+        let is_used = has_users && release.gets_counts && release.groups[index].is_connected;
+        sheet.arrow(&[from, to], brush(is_used, tone, 3.0));
+        if is_used && release.stopped_at() != Some(2) {
+            let at = from.towards(to, 0.8 * (sheet.seconds() * 2.0).fract());
+            sheet.keyed(Key("stream", index as u64), |sheet| {
+                sheet.circle(at, 4.5, fill(palette(tone).line))
+            });
+        }
     }
 }
 
@@ -102,7 +118,7 @@ fn verdict(release: &Release, is_worse: bool, is_wide: bool) -> (String, Tone) {
             (tr!("No clear difference so far").into(), Tone::Quiet)
         }
         _ if release.groups[1].failing > 0 && release.new_users == 0 => {
-            (tr!("It counts only answered requests").into(), Tone::Bad)
+            (tr!("It omits these timeouts").into(), Tone::Bad)
         }
         (_, 0) if release.old_counts.failed == 0 => (String::new(), Tone::Quiet),
         (_, 0) if is_wide => {
@@ -121,10 +137,11 @@ fn draw_range(
     axis_end: u64,
 ) {
     let colours = palette(if counts.total == 0 { Tone::Quiet } else { tone });
-    let at = row.at(0.0, 0.36);
+    let at = row.at(0.0, sheet.pick(0.32, 0.36, 0.36));
     let label = sheet.text(at, name, bold(sheet.pick(16.0, 13.0, 13.0), colours.text));
     let beside = xy(label.right + 7.0, at.y);
-    let track = Rect { top: row.at(0.0, 0.5).y, bottom: row.at(0.0, 0.86).y, ..row };
+    let track = Rect { top: row.at(0.0, 0.5).y, bottom: row.at(0.0, 0.85).y, ..row }
+        .moved(0.0, sheet.pick(-2.5, 0.0, 0.0));
     if counts.total == 0 {
         sheet.text(beside, tr!("Nothing counted"), sheet.note_style(Tone::Quiet));
         return sheet.rect(track, 4.0, Brush::RESERVED);
@@ -138,12 +155,13 @@ fn draw_range(
     };
     sheet.text(beside, &text, sheet.note_style(Tone::Plain));
     sheet.text_if_free(
-        xy(row.right, at.y),
+        xy(row.right, at.y + sheet.pick(3.0, 0.0, 0.0)),
         &format!("{} %", (value + 50) / 100),
         bold(sheet.pick(28.0, 15.0, 16.0), colours.text).right(),
     );
     let place = |value: u64| track.at(value as f64 / axis_end as f64, 0.5);
     let range = Rect { left: place(least).x, right: place(most).x, ..track };
+    sheet.path(&[track.at(0.0, 0.0), track.at(0.0, 1.0)], stroke(Paint::Wire, 1.5));
     sheet.rect(range, 2.0, fill(colours.tint));
     let whiskers = [(0.0, 0.0), (0.0, 1.0), (0.0, 0.5), (1.0, 0.5), (1.0, 0.0), (1.0, 1.0)];
     sheet.path(&whiskers.map(|(x, y)| range.at(x, y)), stroke(colours.line, 2.0));

@@ -1,8 +1,8 @@
 //! The canary and the other users, with the router and the servers that give them their versions.
 
 use faultline_picture::{
-    Brush, ClickAction, Key, Look, Paint, Rect, Sheet, Sign, Tone, bezier_points, bold, fill,
-    palette, regular, stroke, svg_path, xy, xywh,
+    Brush, ClickAction, Key, Paint, Rect, Sheet, Sign, Tone, bold, fill, palette, regular, stroke,
+    svg_path, xy, xywh,
 };
 use faultline_sim::{Condition, tr, trn};
 
@@ -30,18 +30,50 @@ fn draw_router(sheet: &mut Sheet, areas: &Areas, release: &Release) {
     } else {
         Brush::RESERVED
     };
+    let (text, tone) = router_status(sheet, release, tone);
+    let style = bold(sheet.pick(16.0, 13.0, 13.0), palette(tone).text);
     let (radius, y) = (sheet.pick(28.0, 12.0, 12.0), area.centre().y);
+    let tip = xy(area.left - sheet.pick(40.0, 24.0, 24.0), areas.groups[0].top - 4.0);
+    let width = (sheet.text_width(&text, style) + 48.0).min(area.width());
+    let area = Rect::from_centre_size(area.centre(), width, area.height());
     let (start, turn) = (xy(areas.fork - radius, areas.road.centre().y), y - radius);
     let inlet = format!(
         "M{} {}q{radius} 0 {radius} {radius}V{turn}q0 {radius} -{radius} {radius}H{}",
         start.x, start.y, area.right
     );
-    sheet.lane((RELEASE_SERVICE, ROUTER), &svg_path(&inlet), brush);
-    let tip = xy(area.left - 2.0 * radius, areas.groups[0].top - 3.0);
-    let outlet = bezier_points([area.at(0.0, 0.5), xy(tip.x, y), xy(tip.x, y), tip], 12);
-    sheet.lane((ROUTER, release.groups[0].server), &outlet, brush);
+    let bend = radius * 0.6;
+    let outlet = format!("M{} {y}H{}q-{bend} 0 -{bend} {bend}V{}", area.left, tip.x + bend, tip.y);
+    for (ends, data) in
+        [((RELEASE_SERVICE, ROUTER), inlet), ((ROUTER, release.groups[0].server), outlet)]
+    {
+        // The line is the version's way, so messages appear on it only while a node is selected.
+        let path = svg_path(&data);
+        if sheet.selected_node().is_some() {
+            sheet.lane(ends, &path, brush);
+        } else {
+            let is_down = [ends.0, ends.1].iter().any(|it| sheet.condition(*it) == Condition::Down);
+            sheet.path(&path, if is_down { Brush::RESERVED } else { brush });
+            sheet.cut_mark(ends, &path);
+        }
+    }
     sheet.chevron(tip, xy(0.0, 1.0), brush);
-    let (text, tone) = match (sheet.condition(ROUTER), users) {
+    sheet.node(ROUTER, area, |sheet| {
+        let paint = if sheet.condition(ROUTER) == Condition::Down {
+            Paint::PaleBad
+        } else {
+            Paint::Surface
+        };
+        sheet.rect(area, area.height() / 2.0, fill(paint).edge(palette(tone).line, 1.5));
+        sheet.text_in(area, &text, style);
+    });
+}
+
+fn router_status(sheet: &Sheet, release: &Release, tone: Tone) -> (String, Tone) {
+    if let (Condition::Up, Some(trouble)) = (sheet.condition(ROUTER), release.router_trouble) {
+        return (trouble.into(), Tone::Bad);
+    }
+    let users = release.new_users;
+    match (sheet.condition(ROUTER), users) {
         (Condition::Down, _) => (tr!("Router crashed").into(), Tone::Bad),
         (Condition::Paused, _) => (tr!("Router is paused").into(), Tone::Bad),
         _ if !sheet.is_wide() => (tr!("Router: {users} of 100"), tone),
@@ -54,16 +86,7 @@ fn draw_router(sheet: &mut Sheet, areas: &Areas, release: &Release) {
             trn!(users, "The router lets 1 user try it", "The router lets {users} users try it"),
             tone,
         ),
-    };
-    sheet.node(ROUTER, area, |sheet| {
-        let paint = if sheet.condition(ROUTER) == Condition::Down {
-            Paint::PaleBad
-        } else {
-            Paint::Surface
-        };
-        sheet.rect(area, area.height() / 2.0, fill(paint).edge(palette(tone).line, 1.5));
-        sheet.text_in(area, &text, bold(sheet.pick(16.0, 13.0, 13.0), palette(tone).text));
-    });
+    }
 }
 
 fn draw_group(sheet: &mut Sheet, areas: &Areas, release: &Release, index: usize) {
@@ -84,12 +107,11 @@ fn draw_group(sheet: &mut Sheet, areas: &Areas, release: &Release, index: usize)
     let label =
         xywh(area.left, area.top + areas.title.y + 4.0, area.width(), sheet.pick(30.0, 24.0, 24.0));
     sheet.node(group.server, label, |sheet| draw_server(sheet, label, margin, group));
-    let lane = match sheet.is_wide() {
-        true => Rect { left: label.right - 76.0, right: label.right - margin, ..label },
-        false => Rect { top: label.bottom, bottom: label.bottom + 7.0, ..area.inset(margin) },
+    let mut crowd = Rect {
+        top: label.bottom + sheet.pick(7.0, 2.0, 2.0),
+        bottom: area.bottom - margin / 2.0,
+        ..area.inset(margin * 0.85)
     };
-    draw_answers(sheet, lane, group);
-    let mut crowd = Rect { top: lane.bottom + 2.0, ..area.inset(margin * 0.6) };
     let is_live = release.phase == RolloutPhase::Canary || release.passed() == Some(3);
     if is_canary && is_live && release.build.flag != FeatureFlag::None {
         crowd.bottom -= sheet.pick(0.0, 22.0, 22.0);
@@ -111,16 +133,6 @@ fn draw_group(sheet: &mut Sheet, areas: &Areas, release: &Release, index: usize)
     }
 }
 
-/// Draws the stream of good answers that a group gets.
-fn draw_answers(sheet: &mut Sheet, lane: Rect, group: &Group) {
-    let rate = if group.is_connected { group.recent.total - group.recent.failed } else { 0 };
-    let path = [lane.at(0.0, 0.5), lane.at(1.0, 0.5)];
-    if rate > 0 {
-        sheet.path(&path, stroke(Paint::Surface, sheet.pick(14.0, 8.0, 8.0)));
-    }
-    sheet.stream(&path, rate, sheet.pick(8.0, 6.0, 6.0), Look::Waits);
-}
-
 fn draw_server(sheet: &mut Sheet, area: Rect, margin: f64, group: &Group) {
     let (name, version, condition) =
         (LAB.node_name(group.server), group.version, sheet.condition(group.server));
@@ -134,10 +146,12 @@ fn draw_server(sheet: &mut Sheet, area: Rect, margin: f64, group: &Group) {
         (.., true) if sheet.condition(USERS) != Condition::Up => {
             tr!("They send nothing. {name} is idle.")
         }
-        (_, true, true) if gets_nothing => {
-            tr!("They get no answers from {server}", server = LAB.node_in_sentence(group.server))
-        }
-        (_, false, true) if gets_nothing => tr!("They get no answers. {name} is idle."),
+        (_, true, true) if group.is_server_cut_off => tr!("{name} has a cut link to the router"),
+        (_, true, true) if gets_nothing => tr!("{name} runs, but they are not served"),
+        (_, false, true) if gets_nothing => tr!(
+            "They use the other server, not {server}",
+            server = LAB.node_in_sentence(group.server)
+        ),
         (_, true, true) => tr!("{name} gives them version {version}"),
         (_, true, false) => tr!("Version {version} · {name}"),
         (_, false, true) => tr!("They have version {version}. {name} is idle."),
@@ -168,16 +182,16 @@ fn draw_people(sheet: &mut Sheet, area: Rect, group: &Group, paint: Paint) {
     let grid = if count == NAMES.len() { (5, 2) } else { area.grid_for(count) };
     for index in 0..count {
         let cell = area.cell(index, grid, 0.0);
-        let side = (cell.width().min(cell.height()) * 0.88).min(52.0);
-        let at = cell.centre().moved(0.0, if has_names { -9.0 } else { 0.0 });
+        let side = (cell.width().min(cell.height()) * sheet.pick(0.98, 0.86, 0.86)).min(56.0);
+        let at = cell.centre().moved(0.0, if has_names { -13.0 } else { 0.0 });
         let fails = (index * failing + count / 2) % count < failing;
-        if fails && side < 28.0 {
-            sheet.sign(at, side, Sign::Wrong);
+        if fails && side < 30.0 {
+            sheet.sign(at, side * 0.88, Sign::Wrong);
         } else {
             sheet.person(at, side, paint, fails.then_some(Sign::Wrong));
         }
         if let Some(name) = NAMES.get(index).filter(|_| has_names) {
-            sheet.text(at.moved(0.0, 44.0), name, regular(15.0, Paint::Ink).centred());
+            sheet.text(at.moved(0.0, 47.0), name, regular(15.0, Paint::Ink).centred());
         }
     }
 }

@@ -29,7 +29,17 @@ pub fn draw(sheet: &mut Sheet, areas: &Areas, release: &Release) {
     let at = service.offset(title.x, title.y);
     let name = sheet.text(at, &LAB.node_name(RELEASE_SERVICE), sheet.title_style(Tone::Plain));
     let tone = release.passed().map_or(Tone::Quiet, |_| release.tone());
-    sheet.text(xy(name.right + title.x, at.y), &describe_version(release), sheet.note_style(tone));
+    // The labels of the barriers that missed a bug already name it.
+    let is_named = release.build.change == Change::Bug
+        && release.stopped_at() == Some(2)
+        && release.checks.contains(&true);
+    if !(is_named && sheet.is_wide()) {
+        sheet.text(
+            xy(name.right + title.x, at.y),
+            &describe_version(release),
+            sheet.note_style(tone),
+        );
+    }
     let (y, right, radius) = (road.centre().y, road.right, road.height());
     let course = |from: f64, bottom: f64| {
         svg_path(&format!("M{from} {y}H{}q{radius} 0 {radius} {radius}V{bottom}", right - radius))
@@ -43,7 +53,11 @@ pub fn draw(sheet: &mut Sheet, areas: &Areas, release: &Release) {
     if release.passed() == Some(3) && release.new_users == 100 {
         sheet.arrow(&course(road.left, end - 4.0), trail);
     } else {
-        sheet.path(&course(tile.left.clamp(road.left, right - radius), end - 4.0), Brush::RESERVED);
+        let from = release
+            .stopped_at()
+            .map_or(tile.left, |it| areas.barriers[it] + sheet.pick(43.0, 12.0, 12.0));
+        let ahead = stroke(Paint::Line, sheet.pick(2.5, 1.6, 1.6)).dashed();
+        sheet.path(&course(from.clamp(road.left, right - radius), end - 6.0), ahead);
         sheet.path(&[xy(road.left, y), xy(tile.centre().x, y)], trail);
     }
     if release.stopped_at().is_some() && !sheet.is_upright() {
@@ -64,6 +78,9 @@ pub fn draw(sheet: &mut Sheet, areas: &Areas, release: &Release) {
 fn describe_version(release: &Release) -> String {
     let version = release.build.version;
     match release.build.change {
+        _ if release.phase == RolloutPhase::Idle && release.has_unreleased_fault => {
+            tr!("A fault awaits release").into()
+        }
         _ if release.phase == RolloutPhase::Idle => tr!("No release is under way").into(),
         _ if release.passed().is_none() => tr!("Version {version} was withdrawn"),
         _ if release.build.flag == FeatureFlag::Off => tr!("Version {version} is turned off"),
@@ -78,15 +95,20 @@ fn describe_version(release: &Release) -> String {
 fn version_area(sheet: &Sheet, areas: &Areas, release: &Release) -> Rect {
     let passed = release.passed().unwrap_or(0);
     let right = match areas.barriers.get(passed) {
-        Some(x) => x - sheet.pick(20.0, 9.0, 9.0),
+        Some(x) => x - sheet.pick(if passed < 2 { 17.0 } else { 23.0 }, 9.0, 9.0),
         None => areas.road.right + sheet.pick(-70.0, -40.0, 10.0),
     };
     let (width, height) = sheet.pick(
-        if passed < 2 { (80.0, 76.0) } else { (112.0, 100.0) },
+        if passed < 2 { (64.0, 72.0) } else { (112.0, 104.0) },
         (52.0, 36.0),
         (50.0, 36.0),
     );
-    xywh(right - width, areas.road.bottom + sheet.pick(12.0, 2.0, 2.0) - height, width, height)
+    xywh(
+        right - width,
+        areas.road.bottom + sheet.pick(if passed < 2 { 8.0 } else { 14.0 }, 2.0, 2.0) - height,
+        width,
+        height,
+    )
 }
 
 fn draw_version(sheet: &mut Sheet, tile: Rect, release: &Release) {
@@ -125,9 +147,12 @@ fn barrier_area(sheet: &Sheet, areas: &Areas, index: usize) -> Rect {
 }
 
 fn draw_barrier(sheet: &mut Sheet, areas: &Areas, index: usize, is_shut: bool, brush: Brush) {
-    let (width, height) = sheet.pick((19.0, 82.0), (10.0, 40.0), (10.0, 40.0));
+    let (width, height) = sheet.pick((18.0, 80.0), (10.0, 40.0), (10.0, 40.0));
     let bar =
         Rect::from_centre_size(xy(areas.barriers[index], areas.road.centre().y), width, height);
+    if is_shut && index == 2 && sheet.is_wide() {
+        return sheet.rect(Rect { top: bar.top - 16.0, ..bar.inset(-2.0) }, 11.0, brush);
+    }
     let posts = [0, 1].map(|post| bar.cell(post, (1, 2), height * 0.4));
     sheet.rects(if is_shut { std::slice::from_ref(&bar) } else { &posts }, width * 0.42, brush);
 }
@@ -139,7 +164,11 @@ fn draw_check(sheet: &mut Sheet, areas: &Areas, release: &Release, index: usize)
         _ if release.stopped_at() == Some(index) => (tr!("Stopped it"), Tone::Seen),
         _ if !is_on => (tr!("Turned off"), Tone::Quiet),
         Some(passed) if passed > index && release.tone() == Tone::Bad => {
-            (sheet.pick(tr!("Missed the fault"), tr!("Missed it"), tr!("Missed it")), Tone::Bad)
+            let is_bug = matches!(release.build.change, Change::Bug | Change::LoadBug);
+            (
+                if is_bug && sheet.is_wide() { tr!("Missed the bug") } else { tr!("Missed it") },
+                Tone::Bad,
+            )
         }
         Some(passed) if passed > index => (tr!("Passed"), Tone::Special),
         _ if sheet.condition(RELEASE_SERVICE) != Condition::Up => (tr!("Halted"), Tone::Bad),
@@ -166,12 +195,12 @@ fn draw_check(sheet: &mut Sheet, areas: &Areas, release: &Release, index: usize)
         }
         let purpose = if sheet.is_revealed() { purpose } else { "" };
         sheet.caption(xy(x + 40.0, 80.0), title, bold(20.0, paint), (purpose, Tone::Quiet));
-        sheet.outlined_pill(xy(x + 94.0, areas.road.centre().y), status, tone);
+        sheet.outlined_pill(xy(x + 110.0, areas.road.centre().y), status, tone);
         if index == 0 {
             sheet.icon(FILE, xy(x, 83.0), 1.0, fill(Paint::Surface).edge(paint, 2.5));
             sheet.text(xy(x, 94.0), "{ }", bold(20.0, paint).centred());
         } else {
-            sheet.person(xy(x, 82.0), 56.0, paint, None);
+            sheet.person(xy(x, 82.0), 58.0, paint, None);
         }
     });
     let label = if is_on { tr!("{title}: turn off") } else { tr!("{title}: turn on") };
@@ -216,7 +245,7 @@ fn draw_gate(sheet: &mut Sheet, areas: &Areas, release: &Release) {
         _ if !sheet.is_revealed() => String::new(),
         _ => tr!("Stops a version as soon as it is clearly worse").into(),
     };
-    sheet.circle(xy(x, 70.0), 28.0, fill(paint));
-    sheet.glyph(xy(x, 70.0), 40.0, Glyph::Eye, Paint::OnBlue);
+    sheet.circle(xy(x, 66.0), 28.0, fill(paint));
+    sheet.glyph(xy(x, 66.0), 40.0, Glyph::Eye, Paint::OnBlue);
     sheet.caption(xy(x + 41.0, 62.0), title, bold(20.0, paint), (&note, Tone::Quiet));
 }
