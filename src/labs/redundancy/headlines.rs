@@ -20,11 +20,15 @@ pub fn misrouting_claim(world: &World<Node>, (server, at): (NodeId, Time)) -> Op
     let is_main_problem = world.now().since(at) < LOSS_NOTICE_DURATION
         && is_connected(USERS)
         && world.is_prompt(USERS)
-        && !is_connected(server)
+        && world.is_prompt(BALANCER)
+        && world.roster().all('s').iter().all(|id| is_connected(*id) == (*id != server))
         && workers(world).any(|(id, _)| is_connected(id) && balancer.is_in_rotation(id))
         && workers(world).all(|(_, worker)| !worker.is_restarting);
     let is_used = balancer.is_in_rotation(server);
     is_main_problem.then(|| match is_used {
+        true if world.is_cut(BALANCER, server) || world.is_cut(server, BALANCER) => {
+            claim!(cut_server_used, server)
+        }
         true => claim!(missing_server_used, server),
         false => claim!(missing_server_removed, server),
     })
@@ -63,6 +67,10 @@ fn active_active_claim(world: &World<Node>, is_served: bool) -> Option<Claim> {
     let keeps_up = workers(world).all(|(_, it)| !it.is_restarting && !it.is_falling_behind)
         && remaining.iter().all(|id| balancer.is_in_rotation(*id) && world.is_prompt(*id));
     let have_failed = states().all(|(_, worker)| worker.is_restarting);
+    // If a missing server has overflowed too, its absence did not start the overload.
+    if workers(world).any(|(id, worker)| worker.is_restarting && missing == [id]) {
+        return None;
+    }
     Some(match missing.is_empty() {
         false if have_failed => claim!(cascade, remaining),
         // The configured load does not reach the servers through a slow node.

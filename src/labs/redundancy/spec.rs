@@ -86,6 +86,8 @@ pub struct RedundancySpec {
     overwritten_requests: u64,
     /// The latest server that was sent requests while it was stopped or cut off, and when.
     last_misrouted: Option<(NodeId, Time)>,
+    /// When the users could last exchange messages with the balancer.
+    last_connected_at: Time,
     traffic: Traffic,
 }
 
@@ -104,6 +106,9 @@ impl Spec<Node> for RedundancySpec {
 
     fn observe(&mut self, world: &World<Node>) -> Result<(), Broken> {
         self.traffic.observe(world);
+        if headlines::are_connected(world, USERS, BALANCER) {
+            self.last_connected_at = world.now();
+        }
         let mut shares = Vec::new();
         for (flight, msg) in world.last_sent() {
             match *msg {
@@ -264,6 +269,9 @@ impl Spec<Node> for RedundancySpec {
 
     fn fact(&self, name: &str, _: &[Fact], world: &World<Node>) -> Option<Fact> {
         match name {
+            // Once every request fails at the balancer, the state of the servers makes no difference.
+            "optional-nodes" => (world.now().since(self.last_connected_at) > REQUEST_TIMEOUT)
+                .then(|| Fact::Nodes(world.roster().all('s').to_vec())),
             "last-misrouted" => Some(Fact::Nodes(vec![self.last_misrouted?.0])),
             _ => headlines::fact(name, world),
         }

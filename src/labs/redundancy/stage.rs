@@ -29,6 +29,9 @@ pub struct Cluster {
     pub sent: u64,
     service: Service,
     waiting: u32,
+    /// What hinders requests, however well the servers work.
+    pub entrance_trouble: Option<&'static str>,
+    is_entrance_cut: bool,
     /// The rate that a healthy server can answer, which is also the number of requests that its memory holds.
     capacity: u64,
     pub servers: Vec<Server>,
@@ -99,6 +102,8 @@ impl Cluster {
             },
             service,
             waiting: requests.waiting(now),
+            entrance_trouble: entrance_trouble(world),
+            is_entrance_cut: world.is_cut(USERS, BALANCER) || world.is_cut(BALANCER, USERS),
             capacity: config.capacity,
             servers: (1..=config.server_count())
                 .map(|it| Server::new(world, traffic, server_id(it)))
@@ -119,6 +124,19 @@ impl Cluster {
     fn used_count(&self) -> usize {
         self.servers.iter().filter(|it| it.is_used).count()
     }
+}
+
+fn entrance_trouble(world: &World<Node>) -> Option<&'static str> {
+    let is_stopped = |node| world.condition(node) != Some(Condition::Up);
+    Some(match () {
+        () if is_stopped(USERS) => tr!("They send nothing"),
+        () if world.is_cut(USERS, BALANCER) => tr!("Requests are lost on the cut link"),
+        () if is_stopped(BALANCER) => tr!("The balancer forwards nothing"),
+        () if world.is_cut(BALANCER, USERS) => tr!("Answers are lost on the cut link"),
+        () if !world.is_prompt(USERS) => tr!("Their client is slow"),
+        () if !world.is_prompt(BALANCER) => tr!("The balancer is slow"),
+        () => return None,
+    })
 }
 
 fn is_in_rotation(world: &World<Node>, id: NodeId) -> bool {
@@ -190,7 +208,10 @@ impl Subject for Cluster {
         let balancer = entrance::balancer_area(sheet);
         match &self.storage {
             Some(storage) => pair::draw(sheet, balancer, &self.servers, storage),
-            None => pool::draw(sheet, balancer, self),
+            None => {
+                pool::draw(sheet, balancer, self);
+                entrance::draw_totals(sheet, self);
+            }
         }
         entrance::draw(sheet, self);
     }

@@ -91,3 +91,17 @@ fn a_standby_that_cannot_take_over_does_not_count_the_silence_again() {
     let claims = |end| each_server(&format!("{faults}; {end}"), |it| it.is_claiming)[1];
     assert_eq!(["1500ms", "6s", "6s resume s1; 7s"].map(claims), [false, true, false]);
 }
+
+#[test]
+fn a_fault_before_the_servers_is_named_beside_a_crashed_server() {
+    let is_named = |fault| {
+        after(&format!("; 1s crash s1; 1s {fault}; 3s"))
+            .subject::<Cluster>()
+            .entrance_trouble
+            .is_some()
+    };
+    assert_eq!(
+        ["cut b1 c1", "pause b1", "slow c1 200ms", "cut s2 c1"].map(is_named),
+        [true, true, true, false]
+    );
+}

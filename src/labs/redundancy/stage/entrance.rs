@@ -3,15 +3,15 @@
 use faultline_picture::{
     Brush, Paint, Point, Rect, Sheet, Sign, Tone, bold, fill, regular, stroke, xy, xywh,
 };
-use faultline_sim::{Condition, Service, tr};
+use faultline_sim::{Condition, Service, tr, trn};
 
-use super::Cluster;
 use super::pool::{SLOTS, port};
+use super::{Cluster, Health, Server};
 use crate::LAB;
 use crate::node::{BALANCER, USERS};
 
 /// Maximum number of lines between the users and the balancer.
-pub const LINES_MAX: u64 = 18;
+const LINES_MAX: u64 = 18;
 
 struct Areas {
     users: Rect,
@@ -21,10 +21,10 @@ struct Areas {
 }
 
 const WIDE: Areas = Areas {
-    users: xywh(4.0, 170.0, 128.0, 184.0),
+    users: xywh(1.0, 170.0, 130.0, 184.0),
     balancer: xywh(196.0, 170.0, 136.0, 184.0),
-    rate: xy(4.0, 52.0),
-    harm: xy(4.0, 384.0),
+    rate: xy(1.0, 52.0),
+    harm: xy(1.0, 384.0),
 };
 
 const COMPACT: Areas = Areas {
@@ -59,7 +59,9 @@ pub fn draw(sheet: &mut Sheet, cluster: &Cluster) {
     } else {
         [users.right, balancer.left]
     };
-    let lines = (cluster.sent * SLOTS as u64).div_ceil(cluster.capacity).min(LINES_MAX) as usize;
+    // A bundle of lines would hide the mark of a cut.
+    let most = if cluster.is_entrance_cut { 0 } else { LINES_MAX };
+    let lines = (cluster.sent * SLOTS as u64).div_ceil(cluster.capacity).min(most) as usize;
     for line in 0..lines {
         let y = users.at(0.0, port(line, lines)).y;
         sheet.path(&ends.map(|x| xy(x, y)), stroke(Paint::Blue, sheet.pick(3.0, 1.8, 1.6)));
@@ -74,12 +76,12 @@ pub fn draw(sheet: &mut Sheet, cluster: &Cluster) {
     let Service { failing, total, failed, .. } = cluster.service;
     sheet.node(USERS, users, |sheet| {
         sheet.card(users, if failed { Tone::Bad } else { Tone::Plain });
-        let (at, side) = (users.at(0.5, 0.47), sheet.pick(60.0, 34.0, 32.0));
-        for shift in [-0.45, 0.45] {
-            sheet.person(at.moved(side * shift, -side * 0.45), side * 0.7, Paint::Line, None);
+        let (at, side) = (users.at(0.5, 0.49), sheet.pick(64.0, 34.0, 32.0));
+        for shift in [-0.41, 0.41] {
+            sheet.person(at.moved(side * shift, -side * 0.5), side * 0.7, Paint::Line, None);
         }
         sheet.person(at, side, Paint::Ink, failed.then_some(Sign::Wrong));
-        sheet.text(users.at(0.5, 0.89), &LAB.node_name(USERS), title);
+        sheet.text(users.at(0.5, sheet.pick(0.87, 0.89, 0.89)), &LAB.node_name(USERS), title);
     });
     if failing > 0 {
         sheet.text(
@@ -94,6 +96,14 @@ pub fn draw(sheet: &mut Sheet, cluster: &Cluster) {
             sheet.title_style(Tone::Doubt),
         );
     }
+    if let Some(trouble) = cluster.entrance_trouble.filter(|_| sheet.is_wide()) {
+        sheet.text(harm.moved(0.0, 25.0), trouble, sheet.note_style(Tone::Bad).wrap(190.0));
+    }
+    draw_balancer(sheet, cluster, balancer);
+}
+
+fn draw_balancer(sheet: &mut Sheet, cluster: &Cluster, balancer: Rect) {
+    let title = sheet.title_style(Tone::Plain).centred();
     let (used, all) = (cluster.used_count(), cluster.servers.len());
     let (note, tone) = match sheet.condition(BALANCER) {
         Condition::Up => (tr!("Uses {used} of {all}"), Tone::Quiet),
@@ -104,4 +114,75 @@ pub fn draw(sheet: &mut Sheet, cluster: &Cluster) {
         sheet.card(balancer, Tone::Plain);
         sheet.caption(balancer.at(0.5, 0.46), &LAB.node_name(BALANCER), title, (&note, tone));
     });
+}
+
+/// Writes what the working servers can answer together, and the scale of the lines.
+pub fn draw_totals(sheet: &mut Sheet, cluster: &Cluster) {
+    let working = cluster
+        .servers
+        .iter()
+        .filter(|it| matches!(it.health, Health::Working | Health::HalfSpeed));
+    let (count, limit) = working.fold((0, 0), |(count, sum), it| (count + 1, sum + it.limit));
+    let is_short = limit < cluster.sent && cluster.entrance_trouble.is_none();
+    let text = match (count, is_short) {
+        (0, _) if cluster.servers.iter().all(|it| it.health != Health::Slow) => {
+            tr!("No server is available").into()
+        }
+        (0, _) => tr!("No server works normally").into(),
+        _ if cluster.servers.iter().any(|it| it.health == Health::Slow) => {
+            // Translators: In this file, a number without a unit is requests per second.
+            tr!("Servers without a delay can answer {limit}")
+        }
+        (1, _) => tr!("One server can answer {limit}"),
+        (2, true) if sheet.is_wide() && cluster.servers.len() == 3 => {
+            tr!("Two can answer only {limit}")
+        }
+        (2, false) if sheet.is_wide() && cluster.servers.len() == 3 => {
+            tr!("Two can answer {limit}")
+        }
+        (_, true) => trn!(
+            count,
+            "{count} servers can answer only {limit}",
+            "{count} servers can answer only {limit}"
+        ),
+        (_, false) => {
+            trn!(count, "{count} servers can answer {limit}", "{count} servers can answer {limit}")
+        }
+    };
+    let paint = if is_short { Paint::BadInk } else { Paint::Soft };
+    sheet.text(
+        sheet.pick(xy(1.0, 504.0), xy(4.0, 306.0), xy(74.0, 106.0)),
+        &text,
+        bold(sheet.pick(18.0, 13.0, 13.0), paint),
+    );
+    if !sheet.is_wide() {
+        return;
+    }
+    let (all, each) = (cluster.servers.len() as u64, cluster.capacity / SLOTS as u64);
+    if count < all {
+        let limit = all * cluster.capacity;
+        sheet.text(
+            xy(1.0, 478.0),
+            &match all {
+                3 => tr!("Three could answer {limit}"),
+                _ => trn!(
+                    all,
+                    "{all} servers could answer {limit}",
+                    "{all} servers could answer {limit}"
+                ),
+            },
+            bold(18.0, Paint::Soft),
+        );
+    }
+    let is_to_scale = |it: &Server| {
+        it.limit == each * SLOTS as u64
+            && it.load.is_multiple_of(each)
+            && it.load <= it.limit + each
+    };
+    if cluster.sent.is_multiple_of(each)
+        && cluster.sent <= each * LINES_MAX
+        && cluster.servers.iter().all(is_to_scale)
+    {
+        sheet.text(xy(1.0, 103.0), &tr!("Each line carries {each}"), sheet.note_style(Tone::Quiet));
+    }
 }

@@ -1,22 +1,17 @@
 //! Active-active: the lines from the balancer fill each server's slots, and the line beyond the limit fills its memory.
 
-use faultline_picture::{
-    Brush, Key, Paint, Point, Rect, Sheet, Tone, bezier_points, bold, fill, palette, point_along,
-    s_curve, stroke, xy, xywh,
-};
-use faultline_sim::{Time, tr, trn};
+mod lines;
 
-use super::entrance::LINES_MAX;
+use faultline_picture::{Paint, Point, Rect, Sheet, Tone, bold, fill, palette, stroke, xy, xywh};
+use faultline_sim::{tr, trn};
+
 use super::{Cluster, Health, Server};
 use crate::LAB;
-use crate::node::{BALANCER, server_index};
 
 /// Number of slots into which a server's limit is divided. One more slot takes the excess.
 pub const SLOTS: usize = 5;
 /// Number of dots in a full memory, unless it holds fewer requests.
 const MEMORY_DOTS: u64 = 100;
-/// How long the lines of a dropped server take to swing to the others.
-const SWING_SECONDS: f64 = 0.2;
 
 /// A server and its place.
 struct Card<'a> {
@@ -36,7 +31,7 @@ pub fn port(line: usize, count: usize) -> f64 {
 
 pub fn draw(sheet: &mut Sheet, balancer: Rect, cluster: &Cluster) {
     let column = sheet.pick(
-        xywh(650.0, 4.0, 722.0, 526.0),
+        xywh(650.0, 4.0, 725.0, 528.0),
         xywh(296.0, 4.0, 340.0, 310.0),
         xywh(60.0, 116.0, 294.0, 324.0),
     );
@@ -48,43 +43,15 @@ pub fn draw(sheet: &mut Sheet, balancer: Rect, cluster: &Cluster) {
             });
         }
     });
-    let (count, mut next) = (cards.iter().map(|it| it.line_count().max(1)).sum(), 0);
-    for card in &cards {
-        for line in 0..card.line_count().max(1) {
-            let to = if card.is_broken() {
-                card.area.at(0.0, port(line, card.line_count().max(1)))
-            } else {
-                card.slot(line).at(0.0, 0.5)
-            };
-            let to =
-                cluster.swing(card.server, line, sheet.scene().time).map_or(to, |(from, share)| {
-                    cards[from]
-                        .area
-                        .at(0.0, port(next, count))
-                        .moved(-balancer.width() * 0.2, 0.0)
-                        .towards(to, share)
-                });
-            let path = if sheet.is_upright() {
-                let from = balancer.at(0.56 * (1.0 - port(next, count)), 1.0);
-                let corner = xy(from.x, to.y);
-                [vec![from], bezier_points([corner.moved(0.0, -30.0), corner, corner, to], 8)]
-                    .concat()
-            } else {
-                s_curve(balancer.at(1.0, port(next, count)), to, false, 24)
-            };
-            card.draw_line(sheet, &path, line);
-            next += 1;
-        }
-    }
-    draw_totals(sheet, cluster);
+    lines::draw(sheet, balancer, &cards);
 }
 
 /// Stacks the cards. A crashed server that the balancer has dropped leaves half of its room to the others.
 fn arrange<'a>(sheet: &Sheet, column: Rect, cluster: &'a Cluster) -> Vec<Card<'a>> {
-    let (count, gap) = (cluster.servers.len(), sheet.pick(13.0, 7.0, 7.0));
+    let (count, gap) = (cluster.servers.len(), sheet.pick(14.0, 7.0, 7.0));
     let weight = |it: &Server| {
         if count <= 4 && !it.is_used && matches!(it.health, Health::Crashed { .. }) {
-            0.55
+            0.533
         } else {
             1.0
         }
@@ -96,7 +63,7 @@ fn arrange<'a>(sheet: &Sheet, column: Rect, cluster: &'a Cluster) -> Vec<Card<'a
         top = area.bottom + gap;
         let is_large = sheet.is_wide() && area.height() > 140.0;
         let (header, footer) =
-            if is_large { (50.0, 10.0) } else { (sheet.pick(35.0, 24.0, 24.0), 5.0) };
+            if is_large { (52.0, 10.0) } else { (sheet.pick(35.0, 24.0, 24.0), 5.0) };
         let body = Rect {
             top: area.top + header,
             bottom: area.bottom - footer,
@@ -105,78 +72,6 @@ fn arrange<'a>(sheet: &Sheet, column: Rect, cluster: &'a Cluster) -> Vec<Card<'a
         Card { server, cluster, area, body, is_large }
     };
     cluster.servers.iter().map(card).collect()
-}
-
-/// Writes what the working servers can answer together, and the scale of the lines.
-fn draw_totals(sheet: &mut Sheet, cluster: &Cluster) {
-    let working = cluster
-        .servers
-        .iter()
-        .filter(|it| matches!(it.health, Health::Working | Health::HalfSpeed));
-    let (count, limit) = working.fold((0, 0), |(count, sum), it| (count + 1, sum + it.limit));
-    let text = match (count, limit < cluster.sent) {
-        (0, _) if cluster.servers.iter().all(|it| it.health != Health::Slow) => {
-            tr!("No server is available").into()
-        }
-        (0, _) => tr!("No server works normally").into(),
-        _ if cluster.servers.iter().any(|it| it.health == Health::Slow) => {
-            // Translators: In this file, a number without a unit is requests per second.
-            tr!("Servers without a delay can answer {limit}")
-        }
-        (1, _) => tr!("1 server can answer {limit}"),
-        (_, true) => trn!(
-            count,
-            "{count} servers can answer only {limit}",
-            "{count} servers can answer only {limit}"
-        ),
-        (_, false) => {
-            trn!(count, "{count} servers can answer {limit}", "{count} servers can answer {limit}")
-        }
-    };
-    let paint = if limit < cluster.sent { Paint::BadInk } else { Paint::Soft };
-    sheet.text(
-        sheet.pick(xy(4.0, 504.0), xy(4.0, 306.0), xy(74.0, 106.0)),
-        &text,
-        bold(sheet.pick(18.0, 13.0, 13.0), paint),
-    );
-    if !sheet.is_wide() {
-        return;
-    }
-    let (all, each) = (cluster.servers.len() as u64, cluster.capacity / SLOTS as u64);
-    if count < all {
-        let limit = all * cluster.capacity;
-        sheet.text(
-            xy(4.0, 478.0),
-            &trn!(all, "{all} servers could answer {limit}", "{all} servers could answer {limit}"),
-            bold(18.0, Paint::Soft),
-        );
-    }
-    let is_to_scale = |it: &Server| {
-        it.limit == each * SLOTS as u64
-            && it.load.is_multiple_of(each)
-            && it.load <= it.limit + each
-    };
-    if cluster.sent.is_multiple_of(each)
-        && cluster.sent <= each * LINES_MAX
-        && cluster.servers.iter().all(is_to_scale)
-    {
-        sheet.text(xy(4.0, 103.0), &tr!("Each line carries {each}"), sheet.note_style(Tone::Quiet));
-    }
-}
-
-impl Cluster {
-    /// For a line that is swinging to `server`, returns the index of the server that it left, and its progress from 0 to 1.
-    pub fn swing(&self, server: &Server, line: usize, now: Time) -> Option<(usize, f64)> {
-        let handover = self.handover?;
-        let before = handover.loads[server_index(server.id)];
-        let is_new =
-            server.arriving() > before && line as u64 * server.limit >= before * SLOTS as u64;
-        let share = now.since(handover.at).us() as f64 / 1e6 / SWING_SECONDS;
-        // A line that swung past another server would seem to lead there.
-        let is_adjacent = handover.from.abs_diff(server_index(server.id)) == 1;
-        (is_new && is_adjacent && before > 0 && share < 1.0)
-            .then_some((handover.from, share * share * (3.0 - 2.0 * share)))
-    }
 }
 
 impl Card<'_> {
@@ -208,36 +103,6 @@ impl Card<'_> {
         xywh(self.body.left, self.body.top + row * pitch, self.body.width() * 0.19, pitch * 0.82)
     }
 
-    fn draw_line(&self, sheet: &mut Sheet, path: &[Point], line: usize) {
-        let colours = palette(if self.is_broken() { Tone::Bad } else { self.line_tone(line) });
-        let (is_used, width) = (line < self.line_count(), sheet.pick(3.0, 1.7, 1.3));
-        let brush = if is_used { fill(Paint::None) } else { Brush::RESERVED };
-        // The dots stand for the requests, so single messages appear only while a node is selected.
-        if line == 0 && sheet.selected_node().is_some() {
-            sheet.lane((BALANCER, self.server.id), path, brush);
-        } else if line == 0 {
-            sheet.path(path, brush);
-            sheet.cut_mark((BALANCER, self.server.id), path);
-        }
-        if !is_used {
-            return;
-        }
-        sheet.keyed(
-            Key("stream", u64::from(self.server.id.number()) << 8 | line as u64),
-            |sheet| {
-                sheet.path(path, stroke(colours.line, width));
-                for offset in [0.0, 0.5] {
-                    let share = (sheet.seconds() * 0.6 + offset + line as f64 * 0.07).fract();
-                    sheet.circle(
-                        point_along(path, share).0,
-                        width * 1.7,
-                        fill(colours.solid).edge(colours.line, 1.0),
-                    );
-                }
-            },
-        );
-    }
-
     fn draw_broken(&self, sheet: &mut Sheet) {
         let (area, name) = (self.area, LAB.node_name(self.server.id));
         sheet.rect(area, sheet.pick(20.0, 14.0, 14.0), fill(Paint::PaleBad).edge(Paint::Bad, 1.6));
@@ -258,6 +123,15 @@ impl Card<'_> {
             0 if share == 0 || self.cluster.servers.iter().any(|it| it.is_used && it.load == 0) => {
                 tr!("It gets no requests").into()
             }
+            0 if sheet.is_wide()
+                && (self.cluster.used_count(), self.cluster.servers.len()) == (2, 3) =>
+            {
+                trn!(
+                    share,
+                    "Its {share} requests per second now go to the other two",
+                    "Its {share} requests per second now go to the other two"
+                )
+            }
             0 if sheet.is_wide() => {
                 trn!(
                     share,
@@ -269,7 +143,7 @@ impl Card<'_> {
             load => tr!("It is still sent {load} requests/s"),
         };
         sheet.caption(
-            area.at(0.19, 0.5).moved(0.0, -4.0),
+            area.at(0.185, 0.5).moved(0.0, -5.0),
             &title,
             sheet.title_style(Tone::Bad),
             (&note, Tone::Quiet),
@@ -280,7 +154,7 @@ impl Card<'_> {
         let (server, body, rate) = (self.server, self.body, self.server.arriving());
         let is_healthy = server.health == Health::Working;
         sheet.card(self.area, if is_healthy { Tone::Plain } else { Tone::Bad });
-        let y = body.top - if self.is_large { 14.0 } else { 6.0 };
+        let y = body.top - if self.is_large { 15.0 } else { 6.0 };
         let name =
             sheet.text(xy(body.left, y), &LAB.node_name(server.id), sheet.title_style(Tone::Plain));
         let note = match (is_healthy, sheet.is_wide()) {
@@ -290,15 +164,19 @@ impl Card<'_> {
             (false, false) => server.health.label().into(),
         };
         let tone = if is_healthy && rate <= server.limit { Tone::Quiet } else { Tone::Bad };
-        sheet.text(xy(name.right + 8.0, y), &note, sheet.note_style(tone));
+        let note = sheet.text(
+            xy(name.right + sheet.pick(12.0, 8.0, 8.0), y),
+            &note,
+            sheet.note_style(tone),
+        );
         let memory = Rect {
-            left: body.at(sheet.pick(0.46, 0.5, 0.53), 0.0).x,
+            left: body.at(sheet.pick(0.425, 0.5, 0.53), 0.0).x,
             right: body.at(0.98, 0.0).x,
             ..body
         };
         self.draw_slots(sheet);
         self.draw_limit(sheet, memory.left);
-        self.draw_memory(sheet, memory, y);
+        self.draw_memory(sheet, memory, xy((memory.left + 4.0).max(note.right + 12.0), y));
     }
 
     fn draw_slots(&self, sheet: &mut Sheet) {
@@ -341,22 +219,20 @@ impl Card<'_> {
     fn draw_limit(&self, sheet: &mut Sheet, memory_left: f64) {
         let (server, within, beyond) =
             (self.server, self.slot(0).union(&self.slot(SLOTS - 1)), self.slot(SLOTS));
-        let (y, x) = ((within.bottom + beyond.top) / 2.0, within.right + 5.0);
+        let (y, x) = ((within.bottom + beyond.top) / 2.0, within.right + sheet.pick(8.0, 5.0, 5.0));
         let width = if self.is_large { 3.0 } else { 1.6 };
-        sheet.path(&[xy(within.left - 5.0, y), xy(x, y)], stroke(Paint::Ink, width));
+        sheet.path(&[xy(within.left - (x - within.right), y), xy(x, y)], stroke(Paint::Ink, width));
         let (limit, excess) = (server.limit, server.arriving().saturating_sub(server.limit));
+        let is_stated = self.is_large && server.answered == limit;
+        let label = if is_stated { tr!("Limit").into() } else { tr!("Limit {limit}") };
         let baseline = (y + 5.0).min(beyond.centre().y - 5.0);
-        sheet.text(
-            xy(x + 5.0, baseline),
-            &tr!("Limit {limit}"),
-            bold(sheet.pick(14.0, 12.0, 12.0), Paint::Ink),
-        );
+        sheet.text(xy(x + 5.0, baseline), &label, bold(sheet.pick(14.0, 12.0, 12.0), Paint::Ink));
         if self.is_large {
             let bracket = [
                 xy(x, within.top),
                 xy(x + 8.0, within.top),
-                xy(x + 8.0, within.bottom - 8.0),
-                xy(x, within.bottom - 8.0),
+                xy(x + 8.0, within.bottom - 5.0),
+                xy(x, within.bottom - 5.0),
             ];
             sheet.path(&bracket, stroke(Paint::GoodInk, 2.0));
             sheet.caption(
@@ -368,10 +244,13 @@ impl Card<'_> {
         }
         if excess > 0 {
             sheet.arrow(
-                &[x, memory_left - 5.0].map(|x| xy(x, beyond.centre().y)),
+                &[x, memory_left - sheet.pick(8.0, 5.0, 5.0)].map(|x| xy(x, beyond.centre().y)),
                 stroke(Paint::DoubtLine, width),
             );
-            let at = xy(memory_left - 16.0, baseline - sheet.pick(0.0, 18.0, 18.0));
+            let at = xy(
+                memory_left - sheet.pick(22.0, 16.0, 16.0),
+                baseline - sheet.pick(0.0, 18.0, 18.0),
+            );
             if at.y > self.body.top + 12.0 {
                 sheet.text_if_free(
                     at,
@@ -382,41 +261,43 @@ impl Card<'_> {
         }
     }
 
-    fn draw_memory(&self, sheet: &mut Sheet, area: Rect, title_y: f64) {
+    fn draw_memory(&self, sheet: &mut Sheet, area: Rect, title: Point) {
         let (queued, capacity) = (self.server.queued, self.cluster.capacity);
         let tone = if queued * 4 > capacity { Tone::Doubt } else { Tone::Quiet };
         let (corner, style) =
-            (xy(self.body.right, title_y), bold(sheet.pick(18.0, 13.0, 13.0), palette(tone).text));
+            (xy(self.body.right, title.y), bold(sheet.pick(18.0, 13.0, 13.0), palette(tone).text));
         if sheet.is_wide() {
-            sheet.text(
-                xy(area.left + 4.0, title_y),
-                &trn!(queued, "1 waits in memory", "{queued} wait in memory"),
-                style,
-            );
+            sheet.text(title, &trn!(queued, "1 waits in memory", "{queued} wait in memory"), style);
             sheet.text(
                 corner,
                 // Translators: The server crashes if more requests than this wait.
-                &tr!("Crashes above {capacity}"),
+                &tr!("It crashes above {capacity}"),
                 sheet.note_style(if tone == Tone::Doubt { Tone::Bad } else { tone }).right(),
             );
         } else if !sheet.text_if_free(corner, &tr!("Memory: {queued}/{capacity}"), style.right()) {
             sheet.text(corner, &format!("{queued}/{capacity}"), style.right());
         }
-        sheet.rect(area, sheet.pick(12.0, 6.0, 6.0), fill(Paint::Sunken));
+        sheet.rect(area, sheet.pick(14.0, 6.0, 6.0), fill(Paint::Sunken));
         sheet.rect(Rect { left: self.body.at(0.987, 0.0).x, ..self.body }, 4.0, fill(Paint::Bad));
-        let (count, tray) = (capacity.min(MEMORY_DOTS), area.inset(sheet.pick(5.0, 2.0, 2.0)));
+        let (count, tray) = (capacity.min(MEMORY_DOTS), area.inset(sheet.pick(7.0, 2.0, 2.0)));
         let rows = if self.is_large { 5 } else { tray.grid_for(count as usize).1 };
         let columns = (count as usize).div_ceil(rows);
-        let radius = (tray.width() / columns as f64).min(tray.height() / rows as f64) * 0.42;
+        let radius = (tray.width() / columns as f64).min(tray.height() / rows as f64) * 0.43;
         let dot = |index: usize| {
             Rect::around(
-                tray.cell(index % rows * columns + index / rows, (columns, rows), 0.0).centre(),
+                tray.cell((rows - 1 - index % rows) * columns + index / rows, (columns, rows), 0.0)
+                    .centre(),
                 radius,
             )
         };
         let dots: Vec<Rect> = (0..count as usize).map(dot).collect();
         let (full, free) = dots.split_at((queued * count / capacity).min(count) as usize);
-        sheet.rects(free, radius, stroke(Paint::Wire, 1.0));
+        let is_filling = self.is_large && tone == Tone::Doubt;
+        sheet.rects(
+            free,
+            radius,
+            if is_filling { stroke(Paint::Line, 1.0).dashed() } else { stroke(Paint::Wire, 1.0) },
+        );
         sheet.rects(full, radius, fill(Paint::Doubt).edge(Paint::DoubtLine, radius * 0.14));
     }
 }
