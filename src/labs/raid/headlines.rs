@@ -39,7 +39,11 @@ pub fn claim(world: &World<Node>, requests: &RequestLog) -> Option<Claim> {
     if safety != StripeSafety::Unreadable && requests.service().failed && !disks.is_empty() {
         return Some(claim!(enough_disks));
     }
-    if safety == StripeSafety::Unreadable && requests.service().failed && rebuilding.is_some() {
+    if safety == StripeSafety::Unreadable
+        && requests.service().failed
+        && rebuilding.is_some()
+        && world.is_prompt(ARRAY)
+    {
         let disks: Vec<NodeId> = all().filter(|it| is_behind(it) && is_connected(*it)).collect();
         return Some(claim!(not_rebuilt, disks));
     }
@@ -49,7 +53,7 @@ pub fn claim(world: &World<Node>, requests: &RequestLog) -> Option<Claim> {
     let is_complete =
         |disk: &NodeId| (0..config.stripes).all(|stripe| health.has_usable_chunk(*disk, stripe));
     let is_in_use = |disk| is_connected(disk) && health.disk_state(disk).is_up;
-    let unreachable: Vec<NodeId> = all().filter(|disk| !is_connected(*disk)).collect();
+    let unreachable: Vec<NodeId> = all().filter(|disk| !is_in_use(*disk)).collect();
     match rebuilding {
         Some(_)
             if safety == StripeSafety::AtRisk
@@ -58,12 +62,12 @@ pub fn claim(world: &World<Node>, requests: &RequestLog) -> Option<Claim> {
             let disks: Vec<NodeId> = all().filter(|disk| !is_complete(disk)).collect();
             Some(claim!(rebuilding_at_risk, disks))
         }
-        _ if !disks.is_empty() && unreachable != disks => {
-            Some(claim!(disks_unreachable, unreachable))
+        _ if unreachable != disks => {
+            has_impaired_disk(&health).then(|| claim!(disks_unreachable, unreachable))
         }
         _ if !disks.is_empty() => Some(claim!(disks_failed, disks)),
         Some(disk) => Some(claim!(rebuilding, disk)),
-        None if !all().all(is_in_use) => None,
+
         None => match all().find(|disk| !is_complete(disk)) {
             Some(disk) => Some(claim!(chunk_unusable, disk)),
             None => world.ledger().faults().all(|it| !it.present).then(|| claim!(whole)),
@@ -71,8 +75,19 @@ pub fn claim(world: &World<Node>, requests: &RequestLog) -> Option<Claim> {
     }
 }
 
+/// Returns whether a disk is stopped or outdated. A cut is not an error until the disk has missed a write.
+fn has_impaired_disk(health: &ArrayHealth) -> bool {
+    health.world.roster().all('d').iter().any(|disk| {
+        health.disk_condition(*disk) != Condition::Up
+            || health.disk_state(*disk).stale_stripes.contains(&true)
+    })
+}
+
 /// Returns the facts that the conditions ask for, each about a set of disks.
 pub fn fact(name: &str, arguments: &[Fact], world: &World<Node>) -> Option<Fact> {
+    if name == "optional-nodes" {
+        return blameless_disks(world);
+    }
     let [Fact::Nodes(disks)] = arguments else { return None };
     let config = world.config();
     let suffice = |disks: &[NodeId]| {
@@ -88,10 +103,24 @@ pub fn fact(name: &str, arguments: &[Fact], world: &World<Node>) -> Option<Fact>
     Some(match name {
         "hold-every-record" => suffice(disks).into(),
         "one-is-needed" => disks.iter().any(|gone| !suffice(&without(gone))).into(),
+        "used-among" => {
+            let health = ArrayHealth { world, durable: &running_array(world)?.durable };
+            Fact::Nodes(disks.iter().copied().filter(|it| health.disk_state(*it).is_up).collect())
+        }
         "complete" => disks.iter().all(is_complete).into(),
         "code-tolerates" => config.survives_loss_of(config.code(), disks).into(),
         _ => return None,
     })
+}
+
+/// Returns all disks if they can supply every record, while the array or the client is slow.
+fn blameless_disks(world: &World<Node>) -> Option<Fact> {
+    let health = ArrayHealth { world, durable: &running_array(world)?.durable };
+    let is_hindered = [ARRAY, NodeId::client(1)]
+        .into_iter()
+        .any(|it| world.condition(it) == Some(Condition::Up) && !world.is_prompt(it));
+    (is_hindered && health.worst_stripe_safety() != StripeSafety::Unreadable)
+        .then(|| Fact::Nodes(world.roster().all('d').to_vec()))
 }
 
 /// Returns whether a disk that the array uses has an intact and current chunk of `stripe`.

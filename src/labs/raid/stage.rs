@@ -26,6 +26,7 @@ const HIGHLIGHT_DURATION: Span = Span::from_ms(800);
 pub struct Facts {
     code: Code,
     is_mirrored: bool,
+    is_array_slow: bool,
     disks: Vec<Disk>,
     pub stripes: Vec<StripeFacts>,
     /// Index of the stripe that the array's card explains: the one that is closest to losing data.
@@ -58,6 +59,7 @@ impl Disk {
             Condition::Down => Some((tr!("is down"), Tone::Bad)),
             Condition::Paused => Some((tr!("is paused"), Tone::Bad)),
             Condition::Up if health.is_cut_off(node) => Some((tr!("is cut off"), Tone::Bad)),
+            Condition::Up if !health.world.is_prompt(node) => Some((tr!("is slow"), Tone::Bad)),
             Condition::Up if !known.is_up => Some((tr!("not in use"), Tone::Bad)),
             Condition::Up if !known.stale_stripes.contains(&true) => None,
             Condition::Up if is_readable && is_connected(health.world, node) => {
@@ -127,6 +129,7 @@ impl Facts {
             .all(|it| matches!(it.state, ChunkState::Usable | ChunkState::OnFailedDisk));
         Facts {
             code: config.code().clone(),
+            is_array_slow: !world.is_prompt(ARRAY),
             is_mirrored: config.scheme == RedundancyScheme::Raid10,
             disks: disks.iter().map(|it| Disk::new(health, *it, is_readable)).collect(),
             focus: (0..stripes.len()).min_by_key(|it| stripes[*it].rank()).unwrap_or(0),

@@ -13,6 +13,7 @@ fn status(sheet: &Sheet, facts: &Facts) -> (String, Tone) {
     let (text, tone) = match (sheet.condition(ARRAY), facts.computed_for) {
         (Condition::Down, _) => (tr!("Is down"), Tone::Bad),
         (Condition::Paused, _) => (tr!("Is paused"), Tone::Bad),
+        _ if facts.is_array_slow => (tr!("Is slow"), Tone::Bad),
         _ if stripe.safety == StripeSafety::Unreadable => {
             (tr!("Cannot read all the data"), Tone::Bad)
         }
