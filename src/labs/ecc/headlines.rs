@@ -14,6 +14,11 @@ pub fn claim(spec: &EccSpec, world: &World<Node>, requests: &RequestLog) -> Opti
     if !world.reaches(client, SERVER) || !world.reaches(SERVER, client) {
         return None;
     }
+    // Damaged bits do not explain why intact records fail.
+    let damaged = spec.records.iter().filter(|record| record.wrong_bit_count > 0).count();
+    if requests.service().failing as usize > damaged {
+        return None;
+    }
     let is_waiting = requests.waiting(world.now()) > 0 && !requests.service().failed;
     let is_intact = spec.records.iter().all(|record| record.wrong_bit_count == 0)
         && requests.serves_everybody(world.now())
