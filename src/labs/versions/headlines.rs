@@ -2,26 +2,30 @@
 
 use faultline_sim::{Claim, Fact, NodeId, RequestLog, World, claim, msg};
 
+use super::absence::{Absence, Absences};
 use super::config::{AcceptanceTest, Config, ToleranceMethod};
 use super::guard::{Decision, Guard, VersionAttempt};
 use super::node::{GUARD, Node, USERS, VERSIONS, version_index};
 use super::programs::Numbers;
 use super::spec::{
-    ComparisonWithSingleVersion, Tally, first_wrong_version, guard_state, is_correct, users_state,
-    version_state,
+    ComparisonWithSingleVersion, Tally, VersionsSpec, first_wrong_version, guard_state, is_correct,
+    users_state, version_state,
 };
 use super::stage::MAX_PAUSE_FOR_STATISTICS_VIEW;
 
-pub fn claim(world: &World<Node>, requests: &RequestLog, tally: &Tally) -> Option<Claim> {
+pub fn claim(world: &World<Node>, requests: &RequestLog, spec: &VersionsSpec) -> Option<Claim> {
     let is_connected = |node| world.reaches(GUARD, node) && world.reaches(node, GUARD);
+    if is_connected(USERS) && spec.absences.is_request_lost {
+        return Some(claim!(request_lost));
+    }
     if !is_connected(USERS) || requests.waiting(world.now()) > 0 {
         return None;
     }
     let (guard, config) = (guard_state(world)?, world.config());
     let is_complete = VERSIONS.into_iter().all(is_connected);
     let specific = match config.pause < MAX_PAUSE_FOR_STATISTICS_VIEW {
-        true => statistics_claim(world, tally).filter(|_| is_complete),
-        false => request_claim(world, guard, requests.service().failed),
+        true => statistics_claim(world, &spec.tally).filter(|_| is_complete),
+        false => request_claim(world, guard, spec.absences, requests.service().failed),
     };
     let is_calm = is_complete
         && requests.serves_everybody(world.now())
@@ -55,7 +59,12 @@ fn statistics_claim(world: &World<Node>, tally: &Tally) -> Option<Claim> {
 }
 
 /// Describes the latest request, once the user has received the guard's decision.
-fn request_claim(world: &World<Node>, guard: &Guard, is_failing: bool) -> Option<Claim> {
+fn request_claim(
+    world: &World<Node>,
+    guard: &Guard,
+    absences: Absences,
+    is_failing: bool,
+) -> Option<Claim> {
     let users = users_state(world).filter(|it| it.pending.is_none())?;
     let (last, config) = (users.last_finished.as_ref()?, world.config());
     let answer = match &guard.decision {
@@ -78,7 +87,7 @@ fn request_claim(world: &World<Node>, guard: &Guard, is_failing: bool) -> Option
         return None;
     }
     match guard.method {
-        ToleranceMethod::Vote => vote_claim(guard, config, answer, is_right),
+        ToleranceMethod::Vote => vote_claim(guard, absences, config, answer, is_right),
         // The general headline would report the wrong answer of a version that this request did not use.
         ToleranceMethod::RecoveryBlock
             if is_right && matches!(guard.attempts[0], VersionAttempt::Answered(_)) =>
@@ -91,6 +100,7 @@ fn request_claim(world: &World<Node>, guard: &Guard, is_failing: bool) -> Option
 
 fn vote_claim(
     guard: &Guard,
+    absences: Absences,
     config: &Config,
     answer: Option<&Numbers>,
     is_right: bool,
@@ -115,7 +125,12 @@ fn vote_claim(
     match (is_right, guard.votes_for(answer, config)) {
         (_, 0 | 1) => (answers().count() == 1).then(|| claim!(single_version)),
         (true, _) if is_outvoted => Some(claim!(outvoted, version = dissenter)),
-        (true, _) => dissenter.map(|version| claim!(two_suffice, version)),
+        (true, _) => dissenter.map(|version| match absences.of(version) {
+            Some(Absence::Down) => claim!(voted_while_down, version),
+            Some(Absence::Paused) => claim!(voted_while_paused, version),
+            Some(Absence::CutOff) => claim!(voted_while_cut_off, version),
+            None => claim!(two_suffice, version),
+        }),
         (false, _) if config.votes_on_median() => Some(claim!(vote_is_wrong)),
         (false, 3) => Some(claim!(mistake_shared_by_all)),
         (false, _) if is_outvoted => Some(claim!(mistake_shared_by_two)),
@@ -158,7 +173,7 @@ fn recovery_block_claim(
 }
 
 /// Returns the facts that the conditions ask for. The versions' results are judged against the user's own request.
-pub fn fact(name: &str, world: &World<Node>, tally: &Tally) -> Option<Fact> {
+pub fn fact(name: &str, world: &World<Node>, spec: &VersionsSpec) -> Option<Fact> {
     let config = world.config();
     let last = || users_state(world)?.last_finished.as_ref();
     let versions = |test: &dyn Fn(&VersionAttempt) -> bool| {
@@ -166,7 +181,16 @@ pub fn fact(name: &str, world: &World<Node>, tally: &Tally) -> Option<Fact> {
         Some(Fact::Nodes(attempts.filter(|(_, it)| test(it)).map(|(node, _)| node).collect()))
     };
     let is_right = |it: &Numbers| last().is_some_and(|last| is_correct(&last.input, it, config));
+    let absent = |reason| {
+        Some(Fact::Nodes(
+            VERSIONS.into_iter().filter(|it| spec.absences.of(*it) == Some(reason)).collect(),
+        ))
+    };
     match name {
+        "request-lost" => Some(spec.absences.is_request_lost.into()),
+        "was-down" => absent(Absence::Down),
+        "was-paused" => absent(Absence::Paused),
+        "was-cut-off" => absent(Absence::CutOff),
         "accepted" => versions(&|it| matches!(it, VersionAttempt::Answered(_))),
         "refused" => versions(&|it| matches!(it, VersionAttempt::Refused(_))),
         "threw" => versions(&|it| matches!(it, VersionAttempt::Threw(_))),
@@ -191,7 +215,7 @@ pub fn fact(name: &str, world: &World<Node>, tally: &Tally) -> Option<Fact> {
             Some(config.test.rejection_reason(&last.input, last.answer.as_ref()?).is_none().into())
         }
         "votes" => Some((config.method() == ToleranceMethod::Vote).into()),
-        "failures-per-thousand" => Some(tally.failures_per_thousand().into()),
+        "failures-per-thousand" => Some(spec.tally.failures_per_thousand().into()),
         "error-percent" => Some(config.errs.into()),
         _ => None,
     }

@@ -79,6 +79,7 @@
 //! The voter and the acceptance test have no bugs here, although they can have bugs in real systems. With `exceptions`,
 //! a version detects all of its mistakes; real programs detect only some.
 
+mod absence;
 mod config;
 mod guard;
 mod headlines;

@@ -9,6 +9,7 @@ use faultline_sim::{
     Spec, World, msg, tr,
 };
 
+use super::absence::Absences;
 use super::config::{AcceptanceTest, Config, FailureMode, ToleranceMethod};
 use super::guard::{Decision, Guard, VersionAttempt};
 use super::message::Msg;
@@ -62,6 +63,7 @@ pub static SELECTORS: &[Definition] = &[
 #[derive(Clone)]
 pub struct VersionsSpec {
     pub tally: Tally,
+    pub absences: Absences,
     /// The settings under which `tally` was counted.
     settings: ErrorRateSettings,
     /// Number of finished requests in the whole run.
@@ -157,10 +159,17 @@ fn error_rate_settings(config: &Config) -> ErrorRateSettings {
 impl Spec<Node> for VersionsSpec {
     fn new(world: &World<Node>) -> VersionsSpec {
         let settings = error_rate_settings(world.config());
-        VersionsSpec { tally: Tally::EMPTY, settings, requests: 0, failed_requests: 0 }
+        VersionsSpec {
+            tally: Tally::EMPTY,
+            absences: Absences::default(),
+            settings,
+            requests: 0,
+            failed_requests: 0,
+        }
     }
 
     fn observe(&mut self, world: &World<Node>) -> Result<(), Broken> {
+        self.absences.observe(world);
         for rule in world.fired() {
             match rule {
                 Rule::GetAnswer | Rule::GetNothing | Rule::GiveUp => self.count_result(world),
@@ -286,11 +295,11 @@ impl Spec<Node> for VersionsSpec {
     }
 
     fn claims(&self, world: &World<Node>, requests: &RequestLog) -> Vec<Claim> {
-        headlines::claim(world, requests, &self.tally).into_iter().collect()
+        headlines::claim(world, requests, self).into_iter().collect()
     }
 
     fn fact(&self, name: &str, _: &[Fact], world: &World<Node>) -> Option<Fact> {
-        headlines::fact(name, world, &self.tally)
+        headlines::fact(name, world, self)
     }
 
     fn metrics(&self, _: &World<Node>) -> Vec<Metric> {
@@ -307,7 +316,7 @@ impl Spec<Node> for VersionsSpec {
     }
 
     fn drawing(&self, world: &World<Node>, requests: &RequestLog) -> Option<Drawing> {
-        Some(faultline_picture::drawing(stage::Ballot::new(world, requests, &self.tally)))
+        Some(faultline_picture::drawing(stage::Ballot::new(world, requests, self)))
     }
 }
 

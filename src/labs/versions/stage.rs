@@ -11,11 +11,12 @@ use faultline_sim::language::translate;
 use faultline_sim::{Condition, NodeId, RequestLog, Span, World, tr};
 
 use super::LAB;
+use super::absence::Absence;
 use super::config::{AcceptanceTest, Config, ToleranceMethod};
 use super::guard::{Decision, Guard, VersionAttempt};
 use super::node::{GUARD, Node, USERS, VERSIONS, initial_program, version_index};
 use super::programs::{Numbers, Program};
-use super::spec::{Tally, guard_state, is_correct, users_state, version_state};
+use super::spec::{Tally, VersionsSpec, guard_state, is_correct, users_state, version_state};
 
 /// If the pause between requests is shorter than this, single requests are too fast to follow, and the stage shows
 /// statistics instead.
@@ -70,7 +71,8 @@ pub enum Received {
 }
 
 impl Ballot {
-    pub fn new(world: &World<Node>, requests: &RequestLog, tally: &Tally) -> Ballot {
+    pub fn new(world: &World<Node>, requests: &RequestLog, spec: &VersionsSpec) -> Ballot {
+        let tally = &spec.tally;
         let latest_input = users_state(world).and_then(|users| match &users.pending {
             Some((_, input)) => Some(input),
             None => users.last_finished.as_ref().map(|last| &last.input),
@@ -84,7 +86,7 @@ impl Ballot {
             .filter(|guard| latest_input.is_none_or(|input| *input == guard.checkpoint))
             .unwrap_or(&idle);
         let (config, is_vote) = (world.config(), guard.method == ToleranceMethod::Vote);
-        let versions = VERSIONS.map(|id| VersionView::new(world, guard, id));
+        let versions = VERSIONS.map(|id| VersionView::new(world, guard, id, spec.absences.of(id)));
         let has_bugs = versions.iter().any(|it| it.has_bug);
         Ballot {
             input: guard.checkpoint.clone(),
@@ -152,7 +154,12 @@ impl Received {
 }
 
 impl VersionView {
-    fn new(world: &World<Node>, guard: &Guard, id: NodeId) -> VersionView {
+    fn new(
+        world: &World<Node>,
+        guard: &Guard,
+        id: NodeId,
+        absence: Option<Absence>,
+    ) -> VersionView {
         let (index, state) = (version_index(id), version_state(world, id));
         let (attempt, input) = (&guard.attempts[index], &guard.inputs[index]);
         let is_asked = *attempt != VersionAttempt::NotStarted;
@@ -166,7 +173,12 @@ impl VersionView {
                 | VersionAttempt::Threw(it) => Some(it.clone()),
                 _ => None,
             },
-            verdict: verdict(guard, world.config(), index),
+            verdict: match absence.filter(|_| is_asked) {
+                Some(Absence::Down) => (tr!("No answer: it was down").into(), Tone::Bad),
+                Some(Absence::Paused) => (tr!("No answer: it was paused").into(), Tone::Bad),
+                Some(Absence::CutOff) => (tr!("No answer: it was cut off").into(), Tone::Bad),
+                None => verdict(guard, world.config(), index),
+            },
             damaged_input: (is_asked
                 && guard.method != ToleranceMethod::Vote
                 && *input != guard.checkpoint)

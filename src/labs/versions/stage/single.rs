@@ -132,8 +132,7 @@ fn draw_version(sheet: &mut Sheet, card: Rect, ballot: &Ballot, version: &Versio
     sheet.card(card, if is_wrong { Tone::Bad } else { Tone::Plain });
     let (note, tone) = version.note(sheet, ballot.input.as_slice().iter().any(|it| *it < 0));
     // A bug that this input does not trigger is not part of the story.
-    let is_harmless =
-        version.answer.is_some() && !is_wrong && stopped_note(sheet, version.id).is_none();
+    let is_harmless = !is_wrong && stopped_note(sheet, version.id).is_none();
     let (name, tone) = (LAB.node_name(version.id), if is_harmless { Tone::Quiet } else { tone });
     let row = if sheet.is_wide() {
         let caption = sheet.caption(
@@ -142,7 +141,7 @@ fn draw_version(sheet: &mut Sheet, card: Rect, ballot: &Ballot, version: &Versio
             bold(24.0, Paint::Ink).wrap(200.0),
             (&note, tone),
         );
-        if is_harmless && version.has_bug && !ballot.is_outdated {
+        if is_harmless && version.answer.is_some() && version.has_bug && !ballot.is_outdated {
             sheet.text(
                 xy(caption.left, caption.bottom + 20.0),
                 tr!("Not triggered here"),

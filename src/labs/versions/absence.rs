@@ -1,0 +1,58 @@
+//! Remembers why an answer to the latest request is missing. The fault may end long before the next request.
+
+use faultline_sim::{Condition, NodeId, World};
+
+use crate::guard::VersionAttempt;
+use crate::node::{GUARD, Node, USERS, VERSIONS, version_index};
+use crate::spec::{guard_state, users_state};
+
+#[derive(Clone, Copy, Debug, PartialEq)]
+pub enum Absence {
+    Down,
+    Paused,
+    CutOff,
+}
+
+#[derive(Clone, Copy, Default)]
+pub struct Absences {
+    /// For each version, the first obstacle that it met while the checker waited for its answer.
+    versions: [Option<Absence>; 3],
+    /// Whether a cut or a crash of the checker has lost the user's pending request, or its answer.
+    pub is_request_lost: bool,
+}
+
+impl Absences {
+    pub fn observe(&mut self, world: &World<Node>) {
+        let attempts = guard_state(world).map(|guard| &guard.attempts);
+        for (flight, _) in world.last_sent() {
+            if flight.from == USERS || flight.to == USERS {
+                self.is_request_lost = world.is_cut(flight.from, flight.to);
+            } else if flight.from == GUARD {
+                self.is_request_lost = false;
+            }
+        }
+        self.is_request_lost |= world.condition(GUARD) == Some(Condition::Down);
+        self.is_request_lost &= users_state(world).is_some_and(|users| users.pending.is_some());
+        for (id, absence) in VERSIONS.into_iter().zip(&mut self.versions) {
+            *absence = match attempts.map(|it| &it[version_index(id)]) {
+                _ if world.last_sent().any(|(flight, _)| flight.to == id) => obstacle(world, id),
+                Some(VersionAttempt::Working) => absence.or_else(|| obstacle(world, id)),
+                Some(VersionAttempt::TimedOut) => *absence,
+                _ => None,
+            };
+        }
+    }
+
+    pub fn of(self, version: NodeId) -> Option<Absence> {
+        self.versions[version_index(version)]
+    }
+}
+
+fn obstacle(world: &World<Node>, version: NodeId) -> Option<Absence> {
+    match world.condition(version)? {
+        _ if world.is_cut(GUARD, version) => Some(Absence::CutOff),
+        Condition::Down => Some(Absence::Down),
+        Condition::Paused => Some(Absence::Paused),
+        Condition::Up => world.is_cut(version, GUARD).then_some(Absence::CutOff),
+    }
+}
