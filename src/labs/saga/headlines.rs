@@ -26,7 +26,15 @@ pub fn claim(spec: &SagaSpec, world: &World<Node>, requests: &RequestLog) -> Opt
         spec.last_executed_transfer[usize::from(bank.number()) - 1] == journal.transfer_number
     };
     let is_refused = |step| step_state(world, journal, step) == StepState::Refused;
+    let asked = node_for_step(journal.step_index, journal.transfer_number);
     match journal.phase {
+        TransferPhase::Undone
+            if amount == TRANSFER_AMOUNT as i64
+                && is_refused(2)
+                && step_state(world, journal, 1) == StepState::Done =>
+        {
+            Some(claim!(refund_abandoned, payee))
+        }
         phase if phase.is_finished() && amount > 0 => Some(claim!(money_lost, amount)),
         phase if phase.is_finished() && amount < 0 => Some(claim!(money_created, amount = -amount)),
         TransferPhase::Undone if spec.last_undone_transfer != Some(journal.transfer_number) => {
@@ -46,6 +54,9 @@ pub fn claim(spec: &SagaSpec, world: &World<Node>, requests: &RequestLog) -> Opt
             }
         }),
         TransferPhase::Committed => is_calm.then(|| claim!(completed, payer, payee)),
+        TransferPhase::Confirming if !is_reachable(world, asked) => {
+            Some(claim!(confirmation_blocked, service = asked))
+        }
         TransferPhase::Undoing => undo_claim(world, journal, Some(journal.step_index)),
         TransferPhase::AwaitingOutcome if (0..STEP_COUNT).any(is_refused) => {
             let is_done = |step: &usize| step_state(world, journal, *step) == StepState::Done;
@@ -84,6 +95,20 @@ fn undo_claim(world: &World<Node>, journal: Journal, step: Option<usize>) -> Opt
     }
 }
 
+fn is_reachable(world: &World<Node>, service: NodeId) -> bool {
+    world.reaches(COORDINATOR, service) && world.reaches(service, COORDINATOR)
+}
+
+/// Returns whether a service is unreachable without holding up the transfer. The orchestrator waits for one step at a time,
+/// and never gets past such a step.
+fn is_bystander(world: &World<Node>, service: NodeId) -> bool {
+    let (Journal { transfer_number, phase, step_index }, config) = (journal(world), world.config());
+    let is_asked = !phase.is_finished() && service == node_for_step(step_index, transfer_number);
+    let may_skip =
+        [Flaw::GivesUpUndoing, Flaw::SkipsUnknown].into_iter().any(|it| config.exhibits_flaw(it));
+    !(is_asked || may_skip || config.is_choreography()) && !is_reachable(world, service)
+}
+
 /// Returns the facts that the conditions ask for, read from the steps' disks.
 pub fn fact(spec: &SagaSpec, name: &str, arguments: &[Fact], world: &World<Node>) -> Option<Fact> {
     let node = || arguments.first()?.node();
@@ -104,6 +129,7 @@ pub fn fact(spec: &SagaSpec, name: &str, arguments: &[Fact], world: &World<Node>
             .iter()
             .sum::<u64>()
             .into(),
+        "optional-nodes" => steps(&|node| is_bystander(world, node)),
         "done-steps" => in_state(StepState::Done),
         "undone-steps" => in_state(StepState::Undone),
         "refused-steps" => in_state(StepState::Refused),
@@ -111,6 +137,7 @@ pub fn fact(spec: &SagaSpec, name: &str, arguments: &[Fact], world: &World<Node>
             steps(&|node| spec.last_executed_transfer[usize::from(node.number()) - 1] == transfer())
         }
         "retries-undo" => (!world.config().exhibits_flaw(Flaw::GivesUpUndoing)).into(),
+        "confirming" => (journal(world).phase == TransferPhase::Confirming).into(),
         "choreography" => world.config().is_choreography().into(),
         _ => return None,
     })

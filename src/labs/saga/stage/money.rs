@@ -101,13 +101,15 @@ fn bank_status(sheet: &Sheet, facts: &Facts, bank: &Step) -> (String, Tone) {
     match (sheet.condition(bank.node), bank.progress) {
         (Condition::Down, _) => (tr!("Is down").into(), Tone::Bad),
         (Condition::Paused, _) => (tr!("Is paused").into(), Tone::Bad),
-        _ if bank.refuses_undo && (bank.undo.is_some() || !bank.refuses_step) => {
+        _ if bank.refuses_undo && matches!(bank.undo, Some(Undo::Failing | Undo::Abandoned)) => {
             (tr!("Refuses to undo").into(), Tone::Bad)
         }
-        _ if bank.refuses_step => (
+        (_, Progress::Refused) if bank.refuses_step => (
             if is_payer { tr!("Refuses to pay") } else { tr!("Refuses the money") }.into(),
             Tone::Bad,
         ),
+        _ if bank.refuses_step => (tr!("Would refuse a step").into(), Tone::Quiet),
+        _ if bank.refuses_undo => (tr!("Would refuse an undo").into(), Tone::Quiet),
         _ if bank.spent > 0 => (tr!("{owner} has spent ${spent}", spent = bank.spent), Tone::Doubt),
         (_, Progress::Done | Progress::Confirmed) if is_payer => {
             (tr!("{owner} has paid"), Tone::Quiet)
@@ -123,7 +125,8 @@ fn bank_status(sheet: &Sheet, facts: &Facts, bank: &Step) -> (String, Tone) {
 
 fn draw_bank(sheet: &mut Sheet, facts: &Facts, bank: &Step, card: Rect) {
     let is_faulty = bank.refuses_step || bank.refuses_undo;
-    sheet.card(card, if is_faulty { Tone::Bad } else { Tone::Plain });
+    let (note, tone) = bank_status(sheet, facts, bank);
+    sheet.card(card, if tone == Tone::Bad { Tone::Bad } else { Tone::Plain });
     let [person, name, amount, status] = sheet
         .pick(
             [(56.0, 56.0), (104.0, 58.0), (376.0, 58.0), (104.0, 85.0)],
@@ -135,7 +138,7 @@ fn draw_bank(sheet: &mut Sheet, facts: &Facts, bank: &Step, card: Rect) {
     let style =
         if sheet.is_wide() { bold(48.0, Paint::Ink).right() } else { bold(25.0, Paint::Ink) };
     sheet.text(amount, &format!("${}", bank.balance), style);
-    let (note, tone) = bank_status(sheet, facts, bank);
+
     sheet.text(status, &note, sheet.note_style(tone));
     let sign = sheet.scene().service.failed.then_some(Sign::Wrong);
     sheet.person(person, sheet.pick(68.0, 38.0, 38.0), Paint::Ink, sign);

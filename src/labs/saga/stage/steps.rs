@@ -103,6 +103,9 @@ fn draw_step(sheet: &mut Sheet, facts: &Facts, index: usize, card: Rect) {
         _ if is_service && sheet.condition(step.node) == Condition::Down => {
             (tr!("Is down"), Tone::Bad)
         }
+        _ if is_service && sheet.condition(step.node) == Condition::Paused => {
+            (tr!("Is paused"), Tone::Bad)
+        }
         Some(undo) if sheet.is_upright() || !facts.has_passed(index) => undo_label(undo),
         _ => (note, tone),
     };
