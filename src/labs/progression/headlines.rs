@@ -22,6 +22,11 @@ pub fn claim(world: &World<Node>, requests: &RequestLog, has_failed_order: bool)
     if requests.service().failed {
         let is_masked = has_spare && requests.damage().is_none();
         return match hangs && blocked_thread_count(world) == THREAD_COUNT {
+            true if is_out_of_memory(world)
+                && requests.service().failing == requests.service().total =>
+            {
+                Some(claim!(memory_full))
+            }
             true => Some(claim!(failure_spreads)),
             false => (is_wrong && has_failed_order && !is_masked).then(|| claim!(failure)),
         };
@@ -46,4 +51,10 @@ pub fn claim(world: &World<Node>, requests: &RequestLog, has_failed_order: bool)
         () if world.ledger().faults().all(|fault| !fault.present) => claim!(no_fault),
         () => return None,
     })
+}
+
+/// Returns whether a memory leak has made the order service hang.
+pub fn is_out_of_memory(world: &World<Node>) -> bool {
+    let cause = service(world, ORDER_SERVICE).and_then(|it| it.hang_cause);
+    cause.is_some_and(|fault| fault.kind().name == "memory-leak")
 }

@@ -108,8 +108,10 @@ impl Spec<Node> for ProgressionSpec {
 
     fn error(&self, world: &World<Node>) -> Option<Cow<'static, str>> {
         let wrong = |node| {
-            service(world, node)?.most_damaging_defect()?;
-            Some(tr!("{node}'s state is wrong").into())
+            Some(match service(world, node)?.most_damaging_defect()?.fault.kind().name {
+                "memory-leak" if node == ORDER_SERVICE => tr!("memory has leaked").into(),
+                _ => tr!("{node}'s state is wrong").into(),
+            })
         };
         let full =
             || all_threads_blocked(world).then(|| tr!("the website has no free thread").into());
@@ -220,6 +222,8 @@ impl Spec<Node> for ProgressionSpec {
                     .count()
                     .into(),
             ),
+            "out-of-memory" => Some(crate::headlines::is_out_of_memory(world).into()),
+            "optional-nodes" if !world.config().spare => Some(Fact::Nodes(vec![SPARE_SERVICE])),
             "uses-second-server" => Some(world.config().spare.into()),
             _ => None,
         }

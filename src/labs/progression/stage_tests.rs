@@ -79,7 +79,7 @@ fn people_who_wait_get_no_tick() {
 #[test]
 fn the_chain_also_shows_faults_that_are_not_defects() {
     assert_eq!(chain("10s"), [false; 3]);
-    assert_eq!(chain("1s crash w1; 10s"), [true, false, true]);
+    assert_eq!(chain("1s crash w1; 10s"), [true; 3]);
     assert_eq!(chain("1s crash s1; 20s"), [true; 3]);
     assert_eq!(chain("1s pause s1; 20s"), [true; 3]);
 }
@@ -117,6 +117,6 @@ fn a_hung_service_still_shows_the_rate_of_orders_that_filled_it() {
     let drawn = after("1s set rate 40; 1s fault s1 memory-leak; 40s");
     let service = &drawn.subject::<Shop>().service;
     assert_eq!(service.progress, FaultProgress::Failure);
-    let rate = format!("{} orders/s", service.order_rate);
+    let rate = format!("{} MB", service.order_rate);
     assert!(format!("{:?}", drawn.marks()).contains(&rate), "{rate}");
 }

@@ -2,11 +2,13 @@
 
 use faultline_kit::path::flow::{self, Flow};
 use faultline_kit::path::{Job, PathNode, carries_answers, carries_calls, stage};
+use faultline_picture::requests::Traffic;
 use faultline_sim::{Claim, Fact, NodeId, RequestLog, Span, World, claim};
 
 use super::call_tree::{CallTree, nodes_in_call_order};
 use super::config::DATABASE;
 use super::retrier::{NO_TIME_LIMIT_CLASS, Retrier};
+use super::stage::past_pause;
 
 type RetryWorld = World<PathNode<Retrier>>;
 
@@ -18,6 +20,7 @@ const DEADLINE_GRACE: Span = Span::from_ms(100);
 /// The spec's observations so far.
 pub struct History<'a> {
     pub tree: &'a CallTree,
+    pub traffic: &'a Traffic,
     pub has_open_request: bool,
     /// Whether more than a tenth of the last second's calls were retries.
     pub retries_often: bool,
@@ -40,7 +43,14 @@ pub fn claims(world: &RetryWorld, requests: &RequestLog, history: &History) -> V
     if is_healthy && service.failing > 0 {
         let usage = stage::pool_usage(world, DATABASE, 0);
         if 2 * service.failing > service.total && 2 * usage.busy_for_nobody > usage.threads {
-            claims.push(claim!(wasted_work));
+            let calls = history.traffic.passage(world, &nodes_in_call_order(world));
+            let capacity = usage.threads * 1_000_000 / world.config().work_time.us().max(1);
+            let is_storm =
+                history.retries_often && (calls.first_tries..calls.flow()).contains(&capacity);
+            claims.push(match past_pause(world) {
+                Some(_) if is_storm => claim!(storm_after_pause),
+                _ => claim!(wasted_work),
+            });
         } else if service.failed && history.retries_often && usage.waiting == 0 {
             claims.push(claim!(failed_despite_retries));
         }
@@ -82,6 +92,7 @@ fn has_overdue_request(world: &RetryWorld) -> bool {
 pub fn fact(name: &str, world: &RetryWorld, flow: &Flow) -> Option<Fact> {
     Some(match name {
         "as-printed" => world.config().is_printed().into(),
+        "pause-is-over" => past_pause(world).is_some().into(),
         "attempts" => world.config().attempts.into(),
         "deadline" => world.config().deadline.into(),
         "all-calls" => flow.called.into(),

@@ -232,6 +232,7 @@ impl Spec<PathNode<Retrier>> for RetrySpec {
 
     fn claims(&self, world: &RetryWorld, requests: &RequestLog) -> Vec<Claim> {
         let history = headlines::History {
+            traffic: &self.traffic,
             tree: &self.call_tree,
             has_open_request: self.flow.waiting() > 0,
             retries_often: !self.has_few_retries(world.now()),

@@ -81,11 +81,6 @@ impl Facts {
         let backing_off = jobs.filter(|job| job.calls > 0 && job.open == 0).count() as u64;
         let may_back_off = config.attempts > 1
             && (config.backoff_policy().backoff != Backoff::None || config.pushback > Span::ZERO);
-        let pause = world
-            .ledger()
-            .faults()
-            .last()
-            .filter(|it| it.what == Input::Pause(DATABASE).to_string());
         Facts {
             users: Users::of(world, requests, get_answers),
             backing_off: may_back_off.then_some(backing_off),
@@ -93,7 +88,7 @@ impl Facts {
             replica: detour.as_deref().map(hop),
             pool: Pool::of(world, DATABASE, 0, DOTS_MAX),
             work: config.work_time + world.node(DATABASE).map_or(Span::ZERO, |it| it.health.slow),
-            past_pause: pause.and_then(|it| Some(it.ended?.since(it.introduced().time))),
+            past_pause: past_pause(world),
             timeout: [config.timeout, config.hedge]
                 .into_iter()
                 .filter(|it| *it > Span::ZERO)
@@ -141,6 +136,13 @@ impl Facts {
             && self.hops[0].calls.retries > 0
             && self.database().calls.flow() > self.capacity()
     }
+}
+
+/// Returns the length of the database's pause, if that is over and was the latest fault.
+pub fn past_pause(world: &RetryWorld) -> Option<Span> {
+    let latest = world.ledger().faults().last();
+    let pause = latest.filter(|it| it.what == Input::Pause(DATABASE).to_string())?;
+    Some(pause.ended?.since(pause.introduced().time))
 }
 
 impl Subject for Facts {

@@ -41,6 +41,9 @@ pub fn claims(world: &ShedWorld, requests: &RequestLog, last: Counts) -> Vec<Cla
         }
         () if is_served => Some(claim!(overloaded, load, capacity)),
         () if !failed => None,
+        () if last.refused == 0 && failing == total && is_all_work_wasted(world) => {
+            Some(claim!(serves_nobody, load, capacity))
+        }
         () if last.refused == 0 && failing == total => Some(claim!(collapsed, load, capacity)),
         () if last.refused == 0 => Some(claim!(collapsing, load, capacity)),
         () if last.bad > last.refused && is_bound_too_high => Some(claim!(bound_too_high)),
@@ -49,6 +52,11 @@ pub fn claims(world: &ShedWorld, requests: &RequestLog, last: Counts) -> Vec<Cla
         () => Some(claim!(rejecting, load, capacity)),
     };
     claim.into_iter().collect()
+}
+
+fn is_all_work_wasted(world: &ShedWorld) -> bool {
+    let usage = stage::pool_usage(world, SERVICE, 0);
+    usage.busy_for_nobody >= usage.threads
 }
 
 /// Returns a fact that a condition in `headlines.txt` asks for.

@@ -134,7 +134,7 @@ impl Spec<PathNode<Shedder>> for ShedSpec {
     fn error(&self, world: &ShedWorld) -> Option<Cow<'static, str>> {
         let pool = world.node(SERVICE)?.pools.first()?;
         let over = pool.queue.len() > 2 * pool.room.threads as usize;
-        over.then(|| msg!("the service's queue is long").into())
+        over.then(|| msg!("the queue is long").into())
     }
 
     fn audience(&self, _: &ShedWorld) -> Audience {

@@ -42,6 +42,8 @@ pub struct Facts {
     /// The time needed for all queued calls, or `None` while a service is stopped, cut off or working slowly.
     pub backlog: Option<Span>,
     is_working: bool,
+    /// Whether the link from the users to the service is cut, and whether the way back is.
+    cuts: (bool, bool),
     patience: Span,
     /// `None` for the printed code, which has its own policy.
     policy: Option<SheddingPolicy>,
@@ -76,6 +78,7 @@ impl Facts {
             admits: pool.bound.map(|_| config.bound).into_iter().chain(limit).min(),
             capacity: config.capacity(),
             is_working,
+            cuts: (world.is_cut(CLIENT, SERVICE), world.is_cut(SERVICE, CLIENT)),
             backlog: (is_working && (is_idle || ids.iter().all(|id| world.is_prompt(*id))))
                 .then(|| Span(waiting.saturating_mul(per_call.us()) / threads.max(1))),
             is_work_constant: config.work_kind == Work::Constant,
@@ -100,11 +103,11 @@ struct Areas {
 }
 
 const WIDE: Areas = Areas {
-    load: xywh(4.0, 4.0, 162.0, 86.0),
-    card: xywh(170.0, 4.0, 1010.0, 526.0),
+    load: xywh(0.0, 4.0, 166.0, 86.0),
+    card: xywh(170.0, 4.0, 1010.0, 528.0),
     queue: xywh(184.0, 90.0, 847.0, 300.0),
-    threads: xywh(1048.0, 94.0, 118.0, 292.0),
-    wait: xywh(194.0, 416.0, 962.0, 106.0),
+    threads: xywh(1050.0, 94.0, 114.0, 292.0),
+    wait: xywh(194.0, 415.0, 962.0, 106.0),
     results: xywh(1220.0, 56.0, 152.0, 470.0),
     chain: xywh(1204.0, 212.0, 168.0, 130.0),
 };
@@ -118,12 +121,12 @@ const COMPACT: Areas = Areas {
     chain: xywh(548.0, 110.0, 80.0, 100.0),
 };
 const UPRIGHT: Areas = Areas {
-    load: xywh(4.0, 4.0, 350.0, 28.0),
-    card: xywh(4.0, 38.0, 350.0, 354.0),
-    queue: xywh(14.0, 86.0, 330.0, 224.0),
-    threads: xywh(12.0, 328.0, 130.0, 56.0),
-    wait: xywh(150.0, 324.0, 196.0, 62.0),
-    results: xywh(4.0, 400.0, 350.0, 42.0),
+    load: xywh(1.0, 1.0, 353.0, 28.0),
+    card: xywh(1.0, 34.0, 353.0, 358.0),
+    queue: xywh(12.0, 82.0, 332.0, 228.0),
+    threads: xywh(9.0, 326.0, 156.0, 54.0),
+    wait: xywh(174.0, 322.0, 172.0, 62.0),
+    results: xywh(1.0, 400.0, 353.0, 42.0),
     chain: xywh(4.0, 368.0, 350.0, 26.0),
 };
 
@@ -136,6 +139,9 @@ impl Subject for Facts {
             areas.queue.bottom -= lift;
             (areas.threads, areas.wait) =
                 (areas.threads.moved(0.0, -lift), areas.wait.moved(0.0, -lift));
+        }
+        if self.has_brief_heading(sheet) {
+            areas.queue.top -= 14.0;
         }
         self.draw_load(sheet, areas.load);
         self.draw_service(sheet, &areas);

@@ -61,3 +61,12 @@ fn answers_that_do_not_arrive_differ_from_no_answers() {
     };
     assert_ne!(label("cut s1 c1"), label("crash s1"));
 }
+
+#[test]
+fn answers_that_were_lost_are_not_called_late() {
+    let label = |lines| drawn(lines).subject::<Facts>().answers_label();
+    assert_ne!(
+        label("rate=60; 1s cut s1 c1; 3s heal all; 3s stop"),
+        label("policy=none rate=200; 6s stop")
+    );
+}

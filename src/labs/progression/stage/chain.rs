@@ -36,13 +36,17 @@ pub fn draw(sheet: &mut Sheet, areas: &Areas, shop: &Shop) {
     if sheet.is_upright() {
         return;
     }
-    for (pair, (is_lit, label)) in areas.chain.windows(2).zip(arrows) {
-        let from =
-            if sheet.is_wide() { pair[0].offset(170.0, 24.0) } else { pair[0].offset(100.0, 11.0) };
+    for ((pair, (is_lit, label)), indent) in areas.chain.windows(2).zip(arrows).zip([200.0, 246.0])
+    {
+        let from = if sheet.is_wide() {
+            pair[0].offset(indent, 28.0)
+        } else {
+            pair[0].offset(100.0, 11.0)
+        };
         let to = xy(pair[1].left - 16.0, from.y);
         sheet.arrow(
             &[from, to],
-            if is_lit { stroke(Paint::Ink, 2.4) } else { stroke(Paint::Line, 2.0).dashed() },
+            if is_lit { stroke(Paint::Ink, 2.5) } else { stroke(Paint::Line, 2.0).dashed() },
         );
         if sheet.is_wide() {
             sheet.text(
@@ -135,6 +139,7 @@ fn error(sheet: &Sheet, shop: &Shop) -> Caption {
             (true, tr!("The service has stopped"))
         }
         _ if shop.busy_threads == THREAD_COUNT => (true, tr!("No thread is free")),
+        _ if is_noticed && shop.outage.is_some() => (true, tr!("Visits got no answer")),
         FaultProgress::Error => (false, tr!("Defect is not the cause")),
         _ if sheet.condition(ORDER_SERVICE) != Condition::Up => (false, ""),
         _ if is_noticed || service.stuck_threads > 0 || shop.spare_defect.is_some() => {
@@ -148,7 +153,9 @@ fn error(sheet: &Sheet, shop: &Shop) -> Caption {
 fn failure(sheet: &Sheet, shop: &Shop) -> Caption {
     let sells_twice = shop.service.measured_kind().effect == FailureEffect::SellsTwice;
     match (shop.count(Visitor::Unserved), shop.service.progress) {
-        (1.., _) if shop.count(Visitor::Served) == 0 => (true, tr!("Nobody gets a page").into()),
+        (1.., _) if shop.count(Visitor::Served) == 0 && shop.outage != Some(Outage::Over) => {
+            (true, tr!("Nobody gets a page").into())
+        }
         (_, FaultProgress::Failure) if sells_twice => (true, tr!("Articles sold twice").into()),
         (0, _) if shop.spare == Spare::TakesOver => {
             (false, tr!("state of a failure" => "Masked").into())

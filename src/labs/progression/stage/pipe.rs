@@ -25,8 +25,14 @@ pub fn draw(sheet: &mut Sheet, areas: &Areas, service: &ServiceView) {
     let at = areas.service.offset(title.x, title.y);
     sheet.text(at, &LAB.node_name(ORDER_SERVICE), sheet.title_style(Tone::Plain));
     let (status, tone) = status(sheet, service);
-    let style = bold(sheet.pick(17.0, 13.0, 13.0), palette(tone).text);
-    sheet.text(xy(areas.service.right - title.x, at.y), &status, style.right());
+    let style = match tone {
+        Tone::Bad => bold(sheet.pick(18.0, 13.0, 14.0), Paint::BadInk),
+        _ => sheet.note_style(tone),
+    };
+    match service.hangs && sheet.is_wide() {
+        true => sheet.text(xy(areas.valve, at.y), &status, style.centred()),
+        false => sheet.text(xy(areas.service.right - title.x, at.y), &status, style.right()),
+    };
     sheet.rect(pipe, 0.0, fill(Paint::Sunken));
     let wall = stroke(Paint::Ink, 1.5 + scale);
     let hole = if service.has_unfixed_defect() { 56.0 * scale } else { 0.0 };
@@ -49,8 +55,8 @@ fn status(sheet: &Sheet, service: &ServiceView) -> (String, Tone) {
     let effect = (service.progress == FaultProgress::Failure).then_some(kind.effect);
     let problem = match (stopped_note(sheet, ORDER_SERVICE), effect) {
         (Some(note), _) => note,
-        // The wide layout has room for this rate beside the leak.
-        _ if service.hangs && rate > 1.0 && !sheet.is_wide() => {
+        // The compact layout does not say how much each order leaks.
+        _ if service.hangs && rate > 1.0 && sheet.pick(false, true, false) => {
             return (
                 trn!(rate as u64, "Hung at {rate} orders/s", "Hung at {rate} orders/s"),
                 Tone::Bad,
@@ -147,9 +153,11 @@ fn draw_jam(sheet: &mut Sheet, areas: &Areas, stuck: usize) {
     let cause = [xy(valve, areas.tank.top - 10.0 * scale), xy(valve, bar.bottom + 10.0 * scale)];
     sheet.arrow(&cause, stroke(Paint::Bad, 1.0 + 2.5 * scale));
     if sheet.is_wide() && stuck > 0 {
+        let trail = [24.0, 48.0].map(|x| bar.centre().moved(x, 0.0));
+        sheet.path(&trail, stroke(Paint::Line, 2.0).dashed());
         let text = trn!(stuck, "1 order is stuck", "{stuck} orders are stuck");
         sheet.text(
-            areas.service.offset(180.0, areas.title.y),
+            areas.service.offset(183.0, areas.title.y),
             &text,
             sheet.note_style(Tone::Special),
         );
@@ -160,12 +168,12 @@ fn draw_jam(sheet: &mut Sheet, areas: &Areas, stuck: usize) {
 fn draw_outlet(sheet: &mut Sheet, areas: &Areas, service: &ServiceView) {
     let end = areas.pipe.at(1.0, 0.5);
     let path = sheet.pick(
-        [end.moved(-38.0, 0.0), end.moved(-12.0, 0.0)],
+        [end.moved(-34.0, 0.0), end.moved(-13.0, 0.0)],
         [end.moved(-28.0, 0.0), end.moved(-8.0, 0.0)],
         [areas.service.at(0.94, 1.0).moved(0.0, 8.0), areas.website.at(0.94, 0.0).moved(0.0, -6.0)],
     );
     if service.hangs || !service.is_heard {
-        sheet.arrow(&path, stroke(Paint::Bad, 2.6));
+        sheet.arrow(&path, stroke(Paint::Bad, 2.0 + areas.scale));
         if let Some((x, y)) = sheet.pick(Some((-8.0, 6.0)), None, Some((-14.0, 18.0))) {
             let style = bold(sheet.pick(16.0, 13.0, 13.0), Paint::BadInk).right();
             sheet.text(path[0].moved(x, y), tr!("No answers"), style);
@@ -173,7 +181,12 @@ fn draw_outlet(sheet: &mut Sheet, areas: &Areas, service: &ServiceView) {
     } else if sheet.is_upright() {
         sheet.arrow(&path, stroke(Paint::Line, 2.2));
     }
-    sheet.lane((ORDER_SERVICE, WEBSITE), &path, fill(Paint::None));
+    sheet.stream_lane(
+        (ORDER_SERVICE, WEBSITE),
+        &path,
+        fill(Paint::None),
+        service.order_rate as u64,
+    );
 }
 
 fn draw_leak(sheet: &mut Sheet, areas: &Areas, service: &ServiceView) {
@@ -184,7 +197,8 @@ fn draw_leak(sheet: &mut Sheet, areas: &Areas, service: &ServiceView) {
         return;
     }
     sheet.icon(TORN_EDGES, xy(leak.x, areas.pipe.bottom), scale, stroke(Paint::Bad, 5.0 * scale));
-    let (from, to) = (leak.moved(42.0 * scale, 10.0 * scale), tank.offset(56.0 * scale, 0.0));
+    let (from, to) =
+        (leak.moved(42.0 * scale, 10.0 * scale), tank.offset(66.0 * scale, 12.0 * scale));
     let arc = bezier_points(
         [from, from.moved(60.0 * scale, 8.0 * scale), to.moved(-40.0 * scale, -36.0 * scale), to],
         12,
@@ -197,7 +211,7 @@ fn draw_leak(sheet: &mut Sheet, areas: &Areas, service: &ServiceView) {
     };
     for index in 0..count {
         let share = (phase + f64::from(index) / f64::from(count)).fract();
-        draw_drop(sheet, point_along(&arc, share), scale * (0.78 + 0.4 * share));
+        draw_drop(sheet, point_along(&arc, share), scale * (0.74 + 0.4 * share));
     }
 }
 

@@ -148,19 +148,22 @@ pub fn draw(sheet: &mut Sheet, areas: &Areas, service: &ServiceView) {
         true => (tr!("No error"), &gauge.summary),
         false => (gauge.reading.as_str(), &gauge.note),
     };
-    let at = room.centre().moved(0.0, sheet.pick(7.0, 1.0, -1.0));
+    let spare = (room.height() / (floor - tank.top) * 2.0 - 1.0).max(0.0);
+    let at = room.centre().moved(0.0, sheet.pick(7.0 - 10.0 * spare, 1.0, -1.0 - 2.0 * spare));
+    let mut title_at = at;
     if sheet.is_upright() && service.progress >= FaultProgress::Error && !service.is_down {
-        let centre = at.moved(-38.0, -6.5);
+        title_at.x += 13.0;
+        let centre = title_at.moved(-39.0, -6.5);
         sheet.circle(centre, 10.0, fill(Paint::OnBright));
         sheet.glyph(centre, 15.0, Glyph::Alert, Paint::Doubt);
     }
     sheet.text(
-        at,
+        title_at,
         title,
         bold(sheet.pick(52.0, 25.0, 18.0), paint).centred().fit(tank.width() * 0.9),
     );
     sheet.text(
-        at.moved(0.0, sheet.pick(27.0, 17.0, 16.0)),
+        at.moved(0.0, sheet.pick(27.0 + 3.0 * spare, 17.0, 16.0 + 7.0 * spare)),
         note,
         regular(sheet.pick(18.0, 13.0, 13.0), paint).centred(),
     );
@@ -205,13 +208,7 @@ fn rate_labels(service: &ServiceView, is_wide: bool) -> [(String, String); 2] {
                 }
                 true => (tr!("Each order leaks 1 MB"), tr!("A clean-up can free")),
             };
-            let rate = service.order_rate;
-            let leak = match is_wide && service.has_unfixed_defect() && rate > 1.0 {
-                true if service.hangs => tr!("{rate} orders/s leaked 1 MB each"),
-                true => tr!("{rate} orders/s leak 1 MB each"),
-                false => leak.into(),
-            };
-            [(leak, tr!("{added} MB")), (cleanup.into(), tr!("{freed} MB"))]
+            [(leak.into(), tr!("{added} MB")), (cleanup.into(), tr!("{freed} MB"))]
         }
         "overheating" => [
             (tr!("Heating").into(), format!("{added} °C")),
@@ -251,20 +248,23 @@ pub fn draw_rates(sheet: &mut Sheet, areas: &Areas, service: &ServiceView) {
     {
         let (at, paint) = (xy(rates.left, y), palette(tone).text);
         if sheet.is_upright() {
-            sheet.text(at, &tr!("{label}: {amount}/s"), bold(13.0, paint));
+            sheet.text(at, &tr!("{label}: {amount}/s"), regular(13.0, paint));
             continue;
         }
         sheet.text(at, &label, label_style);
         if sheet.is_wide() {
             let number = sheet.text(at.moved(0.0, 39.0), &amount, bold(36.0, paint));
             sheet.text(
-                xy(number.right + 12.0, y + 39.0),
+                xy(number.right + 7.0, y + 39.0),
                 tr!("per second"),
                 regular(18.0, Paint::Soft),
             );
         } else {
             sheet.text(at.moved(0.0, 24.0), &format!("{amount}/s"), bold(22.0, paint));
         }
+    }
+    if sheet.is_upright() {
+        return;
     }
     let tap = areas.tank.at(0.0, 1.0).moved(0.0, -50.0 * scale);
     sheet.icon(TAP, tap, *scale, fill(Paint::Ink));

@@ -7,7 +7,7 @@ use faultline_sim::language::translate;
 use faultline_sim::{msg, tr, trn};
 
 use super::areas::Areas;
-use super::{Shop, Spare, Visitor, pipe, stopped_note};
+use super::{Outage, Shop, Spare, Visitor, pipe, stopped_note};
 use crate::LAB;
 use crate::node::{PEOPLE, SPARE_SERVICE, WEBSITE};
 use crate::website::THREAD_COUNT;
@@ -86,9 +86,9 @@ fn draw_spare(sheet: &mut Sheet, area: Rect, shop: &Shop) {
     let (note, tone) = match (stopped_note(sheet, SPARE_SERVICE), shop.spare) {
         (Some(note), _) => (note, Tone::Bad),
         (_, Spare::Hangs) => (tr!("Hangs"), Tone::Bad),
-        (_, Spare::Off) => (tr!("Is off"), Tone::Pending),
+        (_, Spare::Off) => (tr!("follows “Second server”" => "is off"), Tone::Pending),
         (_, Spare::TakesOver) => (tr!("Takes over"), Tone::Good),
-        (_, Spare::On) => (tr!("Is on"), Tone::Quiet),
+        (_, Spare::On) => (tr!("follows “Second server”" => "is on"), Tone::Quiet),
     };
     sheet.card(area, tone);
     let name = LAB.node_name(SPARE_SERVICE);
@@ -97,8 +97,11 @@ fn draw_spare(sheet: &mut Sheet, area: Rect, shop: &Shop) {
         if tone == Tone::Pending { Paint::Soft } else { Paint::Ink },
     );
     if sheet.is_upright() {
-        sheet.text(area.offset(18.0, 17.0), &name, style);
-        sheet.text(area.offset(area.width() - 12.0, 17.0), note, sheet.note_style(tone).right());
+        let width = sheet.text_width(&name, style) + sheet.text_width(note, sheet.note_style(tone));
+        let right = sheet
+            .text(area.offset(((area.width() - width) / 2.0).max(18.0), 16.0), &name, style)
+            .right;
+        sheet.text(xy(right + 5.0, area.top + 16.0), note, sheet.note_style(tone));
     } else {
         sheet.caption(area.at(0.5, 0.42), &name, style.centred(), (note, tone));
     }
@@ -114,14 +117,16 @@ fn draw_spare(sheet: &mut Sheet, area: Rect, shop: &Shop) {
     }
 }
 
-fn group_note(sheet: &Sheet, states: &[Visitor]) -> (String, Tone) {
+fn group_note(sheet: &Sheet, states: &[Visitor], is_over: bool) -> (String, Tone) {
     let count = |state| states.iter().filter(|it| **it == state).count();
     match (count(Visitor::Unserved), count(Visitor::Waiting)) {
         _ if stopped_note(sheet, PEOPLE).is_some() => {
             (tr!("Their browser stopped").into(), Tone::Bad)
         }
         // Translators: follows "People who order" or "People who only browse".
-        (1.., _) if count(Visitor::Served) == 0 => (tr!("get no page").into(), Tone::Bad),
+        (1.., _) if count(Visitor::Served) == 0 && !is_over => {
+            (tr!("get no page").into(), Tone::Bad)
+        }
         (0, 0) if count(Visitor::Idle) > 0 => (tr!("No pages arrive").into(), Tone::Quiet),
         // Translators: follows "People who order" or "People who only browse".
         (0, 0) => (tr!("get their page").into(), Tone::Good),
@@ -146,15 +151,20 @@ fn draw_group(sheet: &mut Sheet, areas: &Areas, shop: &Shop, group: usize) {
     // The people with odd numbers order.
     let states: [Visitor; GROUP_SIZE] =
         std::array::from_fn(|index| shop.visitors[2 * index + 1 - group]);
-    let (note, tone) = group_note(sheet, &states);
+    let (mut note, tone) = group_note(sheet, &states, shop.outage == Some(Outage::Over));
+    if group == 1 && shop.outage.is_none() && shop.count(Visitor::Unserved) == 2 * GROUP_SIZE {
+        // Translators: follows "People who only browse".
+        note = tr!("get no page either").into();
+    }
     // Short waits come and go, and must not make the whole panel flash.
     let is_mostly_served = tone == Tone::Doubt && states.contains(&Visitor::Served);
     let panel_tone = if is_mostly_served { Tone::Good } else { tone };
     sheet.panel(area, panel_tone);
-    let at = area.offset(sheet.pick(24.0, 10.0, [15.0, 10.0][group]), areas.title.y);
+    let at = area.offset(sheet.pick(24.0, 10.0, area.width() / 2.0), areas.title.y);
     let note = if sheet.is_upright() { "" } else { &note };
-    sheet.caption(at, title, bold(sheet.pick(20.0, 13.0, 13.0), Paint::Ink), (note, tone));
-    let (side, row) = (sheet.pick(58.0, 29.0, 28.0), area.inset(sheet.pick(14.0, 4.0, 4.0)));
+    let style = bold(sheet.pick(20.0, 13.0, 13.0), Paint::Ink);
+    sheet.caption(at, title, sheet.pick(style, style, style.centred()), (note, tone));
+    let (side, row) = (sheet.pick(60.0, 29.0, 30.0), area.inset(sheet.pick(14.0, 4.0, 4.0)));
     for (index, (name, state)) in names.into_iter().zip(states).enumerate() {
         let at = xy(
             row.cell(index, (GROUP_SIZE, 1), 0.0).centre().x,
@@ -165,15 +175,15 @@ fn draw_group(sheet: &mut Sheet, areas: &Areas, shop: &Shop, group: usize) {
             sheet.clock(at.moved(side * 0.28, side * 0.34), side * 0.23, Paint::DoubtLine);
         }
         let style = regular(sheet.pick(16.0, 12.0, 12.0), Paint::Ink);
-        sheet.text(at.moved(0.0, side * 1.1), name, style.centred());
+        sheet.text(at.moved(0.0, side * 1.06), name, style.centred());
     }
     let (margin, website) = (7.0 * areas.scale, areas.website);
-    let y = area.centre().y.min(website.bottom - 36.0 * areas.scale);
+    let y = area.centre().y.min(website.bottom - 60.0 * areas.scale);
     let path = match (sheet.is_upright(), group) {
         (true, 0) => return,
         (true, _) => [website.bottom + 8.0, area.top - 6.0].map(|y| xy(website.at(0.94, 0.0).x, y)),
         (false, _) => [xy(website.right + margin, y), xy(area.left - margin, y)],
     };
     sheet.arrow(&path, stroke(palette(panel_tone).line, 1.0 + 2.0 * areas.scale));
-    sheet.lane((WEBSITE, PEOPLE), &path, fill(Paint::None));
+    sheet.stream_lane((WEBSITE, PEOPLE), &path, fill(Paint::None), shop.service.order_rate as u64);
 }

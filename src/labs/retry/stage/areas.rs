@@ -13,19 +13,19 @@ pub struct Areas {
 impl Areas {
     pub fn new(sheet: &Sheet, service_count: usize, has_replica: bool) -> Areas {
         let users = sheet.pick(
-            xywh(4.0, 196.0, 187.0, 334.0),
+            xywh(1.0, 196.0, 190.0, 336.0),
             xywh(4.0, 96.0, 124.0, 218.0),
-            xywh(44.0, 4.0, 310.0, 74.0),
+            xywh(44.0, 1.0, 310.0, 74.0),
         );
         let mut bands = sheet.pick(
             xywh(191.0, 262.0, 305.0, 194.0),
             xywh(128.0, 168.0, 108.0, 92.0),
-            xywh(124.0, 78.0, 152.0, 72.0),
+            xywh(124.0, 75.0, 152.0, 75.0),
         );
         let mut database = sheet.pick(
-            xywh(496.0, 132.0, 876.0, 398.0),
+            xywh(496.0, 132.0, 876.0, 400.0),
             xywh(236.0, 66.0, 400.0, 248.0),
-            xywh(44.0, 150.0, 310.0, 290.0),
+            xywh(44.0, 150.0, 310.0, 295.0),
         );
         if has_replica {
             bands.bottom -= sheet.pick(36.0, 8.0, 0.0);

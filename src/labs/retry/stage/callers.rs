@@ -6,7 +6,7 @@ use faultline_picture::{
     xywh,
 };
 use faultline_sim::language::grouped;
-use faultline_sim::{tr, trn};
+use faultline_sim::{Condition, tr, trn};
 
 use super::areas::Areas;
 use super::{Facts, Hop};
@@ -32,14 +32,24 @@ impl Facts {
             );
             let room = sheet
                 .pick(
-                    xywh(12.0, 84.0, 163.0, 240.0),
+                    xywh(18.0, 74.0, 152.0, 246.0),
                     xywh(6.0, 60.0, 112.0, 152.0),
-                    xywh(156.0, 6.0, 148.0, 62.0),
+                    xywh(148.0, 6.0, 156.0, 62.0),
                 )
                 .moved(card.left, card.top);
             sheet.part(&["backoff"], room, |sheet| {
                 let Some(count) = self.backing_off else {
-                    return self.users.draw_people(sheet, room, sheet.pick(6, 6, 3));
+                    let (count, side, grid) =
+                        sheet.pick((6, 56.0, (2, 3)), (6, 37.0, (2, 3)), (4, 35.0, (4, 1)));
+                    let paint = if self.users.condition == Condition::Up {
+                        Paint::Ink
+                    } else {
+                        Paint::Line
+                    };
+                    return (0..count).for_each(|index| {
+                        let at = room.cell(index as usize, grid, 0.0).centre();
+                        sheet.person(at, side, paint, self.users.sign(index, count));
+                    });
                 };
                 let middle = room.at(0.0, sheet.pick(0.28, 0.26, 0.54)).y;
                 self.users.draw_people(sheet, Rect { bottom: middle, ..room }, sheet.pick(3, 3, 4));
@@ -98,12 +108,19 @@ impl Facts {
                 }
             }
             let size = (width * 0.85).min(sheet.pick(32.0, 18.0, 18.0));
-            sheet.stream_of(&path, count.min(calls.flow()), size, &|sheet, at| {
+
+            if is_retry == (calls.retries > calls.first_tries) {
+                sheet.stream_lane(
+                    (CLIENT, server.id),
+                    &path,
+                    stroke(Paint::None, full),
+                    calls.flow(),
+                );
+            }
+            let length = size * sheet.pick(1.11, 1.0, 1.0);
+            sheet.stream_of(&path, count.min(calls.flow()), length, &|sheet, at| {
                 draw_try(sheet, at, size, is_retry)
             });
-            if is_retry == (calls.retries > calls.first_tries) {
-                sheet.lane((CLIENT, server.id), &path, stroke(Paint::None, full));
-            }
             self.draw_rate(sheet, area, count, is_retry);
         }
     }
@@ -126,6 +143,15 @@ impl Facts {
             true => (tr!("Now lost"), Tone::Bad),
             false => (if self.is_steady { tr!("per second") } else { tr!("in 1 s") }, Tone::Quiet),
         };
+        if sheet.is_upright() && self.is_steady && !self.is_hedging && note.1 == Tone::Quiet {
+            let style = bold(18.0, palette(tone).text);
+            let (at, style, name) = match is_retry {
+                true => (area.at(1.0, 0.45).moved(8.0, 0.0), style, tr!("retries")),
+                false => (area.at(0.0, 0.45).moved(-8.0, 0.0), style.right(), tr!("first tries")),
+            };
+            sheet.caption(at, &format!("{count}/s"), style.fit(72.0), (name, tone));
+            return;
+        }
         let style = bold(
             sheet.pick(24.0, 14.0, 15.0),
             if count == 0 { Paint::Soft } else { palette(tone).text },
@@ -147,7 +173,7 @@ impl Facts {
         };
         if sheet.is_wide() {
             let right = sheet.text(at, &title, style).right;
-            sheet.text(xy(right + 10.0, at.y), note.0, sheet.note_style(note.1));
+            sheet.text(xy(right + 6.0, at.y), note.0, sheet.note_style(note.1));
         } else {
             sheet.caption(at, &title, style, note);
         }
@@ -178,10 +204,11 @@ impl Facts {
 
 fn draw_lane(sheet: &mut Sheet, hop: &Hop, path: &[Point]) {
     let (size, is_retry) = (sheet.pick(20.0, 10.0, 8.0), hop.calls.retries > hop.calls.first_tries);
-    sheet.lane(
+    sheet.stream_lane(
         (hop.caller, hop.server.id),
         path,
         stroke(if is_retry { Paint::Lit } else { Paint::PaleBlue }, size * 1.4),
+        hop.calls.flow(),
     );
     sheet.stream_of(path, hop.calls.flow(), size, &|sheet, at| draw_try(sheet, at, size, is_retry));
 }
@@ -198,12 +225,13 @@ fn band_line(
         let x = area.centre().x - side * (area.width() - full) / 2.0 + offset;
         return vec![xy(x, area.top), xy(x, area.bottom)];
     }
+    let end = area.at(1.0, 0.5).moved(0.0, side * width / 2.0 + offset);
     let apart = side * (area.height() - full) / 2.0 + offset;
     let bend = s_curve(
-        area.at(0.42, 0.5).moved(0.0, apart),
-        area.at(1.0, 0.5).moved(0.0, side * width / 2.0 + offset),
+        area.at(0.45, 0.5).moved(0.0, apart),
+        area.at(0.92, 0.5).moved(0.0, side * width / 2.0 + offset),
         false,
         14,
     );
-    [vec![area.at(0.0, 0.5).moved(0.0, apart)], bend].concat()
+    [vec![area.at(0.0, 0.5).moved(0.0, apart)], bend, vec![end]].concat()
 }

@@ -9,17 +9,16 @@ use faultline_sim::{tr, trn};
 use super::callers::draw_try;
 use super::{DOTS_MAX, Facts, Hop};
 
-/// A circle 20 wide with a diagonal, as a single outline.
-const STRUCK_OUT: &str = "M7.07-7.07a10 10 0 0 1-14.14 14.14a10 10 0 0 1 14.14-14.14L-7.07 7.07z";
-
 fn draw_call(sheet: &mut Sheet, place: Rect, call: Call) {
     if call.is_abandoned {
         let brush = fill(if call.is_retry { Paint::Lit } else { Paint::PaleBlue });
+        let (centre, radius) = (place.centre(), place.width() / 2.0);
+        sheet.circle(centre, radius, brush.edge(Paint::Line, (radius * 0.09).clamp(0.9, 1.5)));
         sheet.icon(
-            STRUCK_OUT,
-            place.centre(),
-            place.width() / 20.0,
-            brush.edge(Paint::Line, sheet.pick(1.3, 0.9, 0.9)),
+            "M-7 7L7-7",
+            centre,
+            radius / 10.0,
+            stroke(Paint::Soft, (radius * 0.14).clamp(1.1, 2.5)),
         );
     } else {
         draw_try(sheet, place.centre(), place.width(), call.is_retry);
@@ -30,9 +29,9 @@ impl Facts {
     pub(super) fn draw_database(&self, sheet: &mut Sheet, card: Rect) {
         let server = &self.database().server;
         let [left, top, right, bottom] = sheet.pick(
-            [24.0, 84.0, 228.0, 56.0],
+            [24.0, 84.0, 228.0, 58.0],
             [10.0, 50.0, 114.0, 28.0],
-            [10.0, 48.0, 10.0, 72.0],
+            [10.0, 52.0, 10.0, 72.0],
         );
         let tray = xywh(
             card.left + left,
@@ -41,46 +40,67 @@ impl Facts {
             card.height() - top - bottom,
         );
         server.draw_card(sheet, card, &|sheet| {
-            let (note, tone) = match (self.past_pause, self.capacity()) {
-                (Some(pause), _) => {
-                    (tr!("Healthy again after a pause of {time}", time = brief(pause)), Tone::Good)
-                }
-                (None, 0) => (tr!("Needs {time} per call", time = brief(self.work)), Tone::Quiet),
-                (None, capacity) => (tr!("Can serve {capacity} per second"), Tone::Quiet),
-            };
-            server.draw_heading(sheet, card, (&note, tone));
-            let style = sheet.title_style(Tone::Plain).right();
-            if sheet.is_wide() {
-                let title = trn!(
-                    self.pool.waiting(),
-                    "1 call in the queue",
-                    "{count} calls in the queue",
-                    count = grouped(self.pool.waiting())
-                );
-                sheet.text(xy(tray.right, card.top + 35.0), &title, style);
-                sheet.text_if_free(
-                    xy(tray.right, card.top + 58.0),
-                    &self.turnover(),
-                    sheet.note_style(Tone::Quiet).right(),
-                );
-            } else {
-                sheet.text(
-                    xy(card.right - 18.0, card.top + 21.0),
-                    &self.pool.queue_label().0,
-                    style,
-                );
-                if self.past_pause.is_some() && server.trouble.is_none() {
-                    let limit = tr!("Limit: {capacity}/s", capacity = self.capacity());
-                    sheet.text_if_free(
-                        xy(card.right - 14.0, card.top + 40.0),
-                        &limit,
-                        sheet.note_style(Tone::Quiet).right(),
-                    );
-                }
+            match sheet.is_upright() {
+                true => self.draw_upright_heading(sheet, card),
+                false => self.draw_heading(sheet, card, tray),
             }
             sheet.part(&["queue", "held"], tray, |sheet| self.draw_queue(sheet, tray));
             self.draw_threads(sheet, card, tray);
         });
+    }
+
+    fn draw_upright_heading(&self, sheet: &mut Sheet, card: Rect) {
+        let (server, at) = (&self.database().server, card.offset(17.0, 23.0));
+        sheet.text(at, &server.name, sheet.title_style(Tone::Plain));
+        let (note, tone) = match self.capacity() {
+            0 => server.note_or(tr!("Healthy"), Tone::Good),
+            capacity => server.note_or(&tr!("Healthy, can serve {capacity}/s"), Tone::Good),
+        };
+        sheet.text(xy(card.right - 16.0, at.y), &note, sheet.note_style(tone).right());
+        let queue = match (self.pool.waiting(), self.pool.abandoned()) {
+            (count @ 2.., abandoned @ 1..) => {
+                tr!("{count} calls wait, {abandoned} of them abandoned")
+            }
+            _ => self.pool.queue_label().0,
+        };
+        sheet.text(at.moved(0.0, 21.0), &queue, sheet.note_style(Tone::Plain));
+    }
+
+    fn draw_heading(&self, sheet: &mut Sheet, card: Rect, tray: Rect) {
+        let server = &self.database().server;
+        let (note, tone) = match (self.past_pause, self.capacity()) {
+            (Some(pause), _) => {
+                (tr!("Healthy again after a pause of {time}", time = brief(pause)), Tone::Good)
+            }
+            (None, 0) => (tr!("Needs {time} per call", time = brief(self.work)), Tone::Quiet),
+            (None, capacity) => (tr!("Can serve {capacity} per second"), Tone::Quiet),
+        };
+        server.draw_heading(sheet, card, (&note, tone));
+        let style = sheet.title_style(Tone::Plain).right();
+        if sheet.is_wide() {
+            let title = trn!(
+                self.pool.waiting(),
+                "1 call in the queue",
+                "{count} calls in the queue",
+                count = grouped(self.pool.waiting())
+            );
+            sheet.text(xy(tray.right, card.top + 35.0), &title, style);
+            sheet.text_if_free(
+                xy(tray.right, card.top + 58.0),
+                &self.turnover(),
+                sheet.note_style(Tone::Quiet).right(),
+            );
+        } else {
+            sheet.text(xy(card.right - 18.0, card.top + 21.0), &self.pool.queue_label().0, style);
+            if self.past_pause.is_some() && server.trouble.is_none() {
+                let limit = tr!("Limit: {capacity}/s", capacity = self.capacity());
+                sheet.text_if_free(
+                    xy(card.right - 14.0, card.top + 40.0),
+                    &limit,
+                    sheet.note_style(Tone::Quiet).right(),
+                );
+            }
+        }
     }
 
     /// Compares the calls that enter the database with those that leave it.
@@ -90,6 +110,7 @@ impl Facts {
             (calls.first_tries + calls.retries, calls.answers + calls.errors, calls.rejections);
         match () {
             () if calls.loses_calls && sent > 0 => tr!("Calls are lost").into(),
+            () if sent + ended + rejected == 0 => tr!("Gets no calls").into(),
             () if rejected > 0 => {
                 trn!(rejected, "{rejected} rejected in 1 s", "{rejected} rejected in 1 s")
             }
@@ -111,7 +132,13 @@ impl Facts {
             .filter(|bound| (self.pool.waiting()..DOTS_MAX).contains(bound))
             .unwrap_or(DOTS_MAX) as usize;
         let (room, is_upright) = (tray.inset(sheet.pick(6.0, 3.0, 3.0)), sheet.is_upright());
-        let (columns, rows) = if count <= 6 { (count.max(1), 1) } else { room.grid_for(count) };
+        let (columns, rows) = match room.grid_for(count) {
+            _ if count <= 6 => (count.max(1), 1),
+            (columns, _) if count.is_multiple_of(columns + 1) => {
+                (columns + 1, count / (columns + 1))
+            }
+            grid => grid,
+        };
         let radius_max = sheet.pick(32.0, 20.0, 20.0);
         // The oldest call is next to the threads.
         let place = |index: usize| {
@@ -142,9 +169,16 @@ impl Facts {
         let mut free = tray;
         if let each @ 2.. = self.pool.calls_per_mark() {
             free.left = sheet
-                .text(xy(tray.left + 6.0, y), &tr!("1 dot = {each}"), sheet.note_style(Tone::Quiet))
+                .text(
+                    xy(tray.left + sheet.pick(6.0, 6.0, 190.0), y),
+                    &tr!("1 dot = {each}"),
+                    sheet.note_style(Tone::Quiet),
+                )
                 .right
                 + 8.0;
+        }
+        if sheet.is_upright() {
+            return;
         }
         let given_up = match sheet.is_wide() {
             true => trn!(
@@ -167,13 +201,14 @@ impl Facts {
             if sheet.is_wide() && left < right {
                 sheet.path(
                     &[xy(left, top), xy(left, top + 8.0), xy(right, top + 8.0), xy(right, top)],
-                    stroke(paint, 1.3),
+                    stroke(if is_abandoned { Paint::Line } else { paint }, 1.5),
                 );
             }
-            let style = bold(sheet.pick(17.0, 13.0, 13.0), paint).right();
+            let style =
+                bold(sheet.pick(if is_abandoned { 18.0 } else { 16.0 }, 13.0, 13.0), paint).right();
             let width = sheet.text_width(&label, style);
             let x = if sheet.is_wide() {
-                ((left + right + width) / 2.0).max(free.left + width).min(free.right)
+                ((left + right + width) / 2.0).min(right).max(free.left + width).min(free.right)
             } else {
                 free.right
             };
@@ -185,18 +220,23 @@ impl Facts {
     }
 
     fn draw_threads(&self, sheet: &mut Sheet, card: Rect, tray: Rect) {
-        let (label, tone) = self.pool.threads_label();
-        let style = bold(sheet.pick(17.0, 13.0, 13.0), palette(tone).text);
+        let (label, tone) = match (self.pool.threads, self.pool.wasted()) {
+            // Translators: This and the next message refer to threads.
+            (2, 2) if sheet.is_wide() => (tr!("Both work for\u{a0}nobody").into(), Tone::Bad),
+            (3, 3) if sheet.is_wide() => (tr!("All three work for\u{a0}nobody").into(), Tone::Bad),
+            _ => self.pool.threads_label(),
+        };
+        let style = bold(sheet.pick(18.0, 13.0, 14.0), palette(tone).text);
         if sheet.is_upright() {
-            let row = xywh(tray.left, card.bottom - 51.0, 164.0, 46.0);
+            let row = xywh(tray.left, card.bottom - 57.0, 168.0, 52.0);
+            let down = [tray.bottom + 3.0, row.top].map(|y| xy(row.centre().x, y));
+            sheet.arrow(&down, stroke(Paint::Line, 1.6));
             self.pool.draw_threads(sheet, row, 1.2, &draw_call);
-            return sheet.text_in(
-                Rect { left: row.right, right: tray.right, ..row },
-                &label,
-                style,
-            );
+            let drop = if sheet.text_width(&label, style) > 120.0 { 22.0 } else { 31.0 };
+            sheet.text(xy(row.right + 8.0, row.top + drop), &label, style.wrap(120.0));
+            return;
         }
-        let [gap, top, bottom] = sheet.pick([38.0, 24.0, 74.0], [18.0, 48.0, 56.0], [0.0; 3]);
+        let [gap, top, bottom] = sheet.pick([38.0, 24.0, 76.0], [18.0, 48.0, 56.0], [0.0; 3]);
         let drum = Rect {
             left: tray.right + gap,
             top: card.top + top,
@@ -206,10 +246,10 @@ impl Facts {
         let from = tray.at(1.0, 0.47);
         sheet.arrow(
             &[from.moved(gap * 0.15, 0.0), from.moved(gap * 0.8, 0.0)],
-            stroke(Paint::Line, 2.0),
+            stroke(Paint::Line, sheet.pick(2.5, 2.0, 2.0)),
         );
         sheet.drum(drum, Tone::Plain);
-        if sheet.is_wide() {
+        if sheet.is_wide() && self.pool.threads > 0 {
             sheet.text(
                 drum.at(0.5, 0.0).moved(0.0, 70.0),
                 tr!("Threads"),
@@ -218,7 +258,7 @@ impl Facts {
         }
         let slots = Rect { top: drum.top + sheet.pick(84.0, 26.0, 0.0), ..drum.inset(gap * 0.55) };
         self.pool.draw_threads(sheet, slots, 1.45, &draw_call);
-        let at = drum.at(0.5, 1.0).moved(0.0, sheet.pick(32.0, 16.0, 0.0));
+        let at = drum.at(0.5, 1.0).moved(0.0, sheet.pick(35.0, 16.0, 0.0));
         sheet.text(at, &label, style.centred().wrap(sheet.pick(150.0, 102.0, 0.0)));
     }
 

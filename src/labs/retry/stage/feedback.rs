@@ -3,7 +3,7 @@
 use faultline_kit::detection::stage::brief;
 use faultline_picture::requests::CLIENT;
 use faultline_picture::{Brush, Paint, Rect, Sheet, Tone, bold, fill, stroke, svg_path, xy};
-use faultline_sim::{tr, trn};
+use faultline_sim::{Span, tr, trn};
 
 use super::Facts;
 
@@ -21,16 +21,21 @@ impl Facts {
         let path = sheet.pick(
             "M860 127V110q0-44-44-44H140q-44 0-44 44V187",
             "M420 62V56q0-18-18-18H86q-20 0-20 20V90",
-            "M42 330H36q-16 0-16-16V57q0-16 14-16H40",
+            "M42 300H36q-16 0-16-16V57q0-16 14-16H40",
         );
         sheet.arrow(&svg_path(path), brush);
         let (timeout, radius) = (
             format!("{seconds} s", seconds = self.timeout.us() as f64 / 1e6),
-            sheet.pick(34.0, 21.0, 18.0),
+            sheet.pick(40.0, 21.0, 18.0),
         );
-        let half = sheet.text_width(&timeout, bold(radius * 0.7, Paint::Seen)) / 2.0 + 6.0;
+        let half =
+            sheet.text_width(&timeout, bold(f64::min(radius * 0.7, 21.0), Paint::Seen)) / 2.0 + 6.0;
         sheet.stopwatch(
-            sheet.pick(xy(456.0 - half, 66.0), xy(150.0 - half, 38.0), xy(half.max(20.0), 240.0)),
+            sheet.pick(
+                xy(460.0 - half.max(radius), 66.0),
+                xy(150.0 - half, 38.0),
+                xy(half.max(20.0), 190.0),
+            ),
             radius,
             &timeout,
         );
@@ -66,7 +71,11 @@ impl Facts {
 
     fn draw_storm_steps(&self, sheet: &mut Sheet) {
         let calls = self.database().calls;
-        let wait = tr!("A new call waits about {time}", time = brief(self.backlog()));
+        let rounded = match self.backlog().us() {
+            us @ 3_000_000.. => Span::from_secs((us + 500_000) / 1_000_000),
+            us => Span(us),
+        };
+        let wait = tr!("A new call waits about {time}", time = brief(rounded));
         let doubles = 10 * calls.retries.abs_diff(calls.first_tries) <= calls.first_tries;
         let steps = [
             (tr!("The queue makes every answer late"), wait.as_str()),
@@ -74,9 +83,10 @@ impl Facts {
             (
                 if doubles { tr!("The load doubles") } else { tr!("Retries add load") },
                 if calls.rejections > 0 {
-                    tr!("The queue stays full")
+                    tr!("so the queue stays full")
                 } else {
-                    tr!("The queue grows")
+                    // Translators: Continues "The load doubles" or "Retries add load".
+                    tr!("so the queue grows")
                 },
             ),
         ];

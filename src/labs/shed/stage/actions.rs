@@ -23,5 +23,13 @@ pub fn suggested_actions(world: &ShedWorld, last: Counts) -> Vec<SuggestedAction
         let label = tr!("Send {rate} calls/s", rate = stage::format_with_separators(twice));
         acts.insert(0, stage::set(label, "rate", twice.clamp(1, 5_000)));
     }
+    if overloaded && config.policy == SheddingPolicy::None && config.rate > config.capacity() {
+        let rate = (config.capacity() * 6 / 10).max(1);
+        acts.push(stage::set(
+            tr!("Send {rate} calls/s", rate = stage::format_with_separators(rate)),
+            "rate",
+            rate,
+        ));
+    }
     acts
 }

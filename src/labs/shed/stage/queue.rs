@@ -8,7 +8,7 @@ use faultline_picture::{
     Brush, Emblem, Glyph, Look, Paint, Point, Rect, Sheet, Tone, arc_points, fill, stroke, xy, xywh,
 };
 use faultline_sim::language::grouped;
-use faultline_sim::trn;
+use faultline_sim::{Condition, trn};
 
 use super::{Areas, Facts, PEOPLE_MAX};
 use crate::config::{LOWEST_IMPORTANT_CLASS, SheddingPolicy};
@@ -43,7 +43,13 @@ impl Lane {
             step * gaps,
             area.height() - pitch,
         );
-        Lane { bounds, columns, rows, pitch, person_height: (step * 1.8).min(pitch * 0.72) }
+        Lane {
+            bounds,
+            columns,
+            rows,
+            pitch,
+            person_height: (step * 1.8).min(pitch * sheet.pick(0.72, 0.72, 0.78)),
+        }
     }
 
     fn place(&self, index: usize) -> Point {
@@ -106,17 +112,25 @@ impl Facts {
         sheet.part(&["queue"], areas.queue, |sheet| {
             let gone = self.pool.queue_marks().take_while(|call| call.is_abandoned).count();
             if gone > 0 {
-                sheet.path(&lane.path_to(exit, gone - 1), lane.brush(Paint::PaleBad));
+                // A full row includes the turn behind it.
+                let next = if gone.is_multiple_of(lane.columns) && gone < lane.columns * lane.rows {
+                    gone
+                } else {
+                    gone - 1
+                };
+                sheet.path(&lane.path_to(exit, next), lane.brush(Paint::PaleBad));
+                if next == gone {
+                    sheet.circle(lane.place(next), lane.pitch * 0.42, fill(Paint::Sunken));
+                }
             }
-            for end in (1..lane.rows)
-                .map(|row| lane.place(row * lane.columns - 1))
-                .filter(|_| lane.pitch > 30.0)
-            {
+            for row in (1..lane.rows).filter(|_| lane.pitch > 30.0) {
+                let (end, is_late) =
+                    (lane.place(row * lane.columns - 1), row * lane.columns < gone);
                 let side = (end.x - lane.bounds.centre().x).signum();
                 sheet.chevron(
                     end.moved(side * lane.pitch * 0.52, 4.0 - lane.pitch / 2.0),
                     xy(0.0, 1.0),
-                    stroke(Paint::Line, 2.2),
+                    stroke(if is_late { Paint::Bad } else { Paint::Line }, 2.5),
                 );
             }
             let place = |index| {
@@ -147,7 +161,7 @@ impl Facts {
     pub(super) fn draw_person(&self, sheet: &mut Sheet, place: Rect, call: Call) {
         let scale = place.height() / 34.0;
         let brush = if call.is_abandoned {
-            fill(Paint::Surface).edge(Paint::Bad, scale.clamp(0.8, 1.4))
+            fill(Paint::Surface).edge(Paint::Bad, (scale * 1.25).clamp(0.8, 1.5))
         } else {
             fill(Paint::Blue)
         };
@@ -173,13 +187,51 @@ impl Facts {
 
     /// Draws the people who arrive, and those who turn back.
     fn draw_entrance(&self, sheet: &mut Sheet, lane: &Lane, areas: &Areas) {
-        let start = xy(sheet.pick(4.0, 4.0, 12.0) + lane.pitch * 0.42, lane.bounds.top);
+        let start = xy(sheet.pick(1.0, 4.0, 12.0) + lane.pitch * 0.42, lane.bounds.top);
         let gate = xy(lane.bounds.left - lane.person_height * 0.5, start.y);
         let is_direct = self.is_direct();
         let end = match is_direct {
             true => xy(areas.threads.left.max(lane.bounds.right), start.y),
             false => gate,
         };
+        self.draw_rejected(sheet, lane, areas, start);
+        let (ends, half) = ([start, gate], lane.pitch * 0.415);
+        let right = if is_direct { end.x + sheet.pick(24.0, 12.0, 0.0) } else { lane.bounds.left };
+        sheet.circle(start, half, fill(Paint::Sunken));
+        sheet.rect(
+            xywh(start.x, start.y - half, right - start.x, 2.0 * half),
+            0.0,
+            fill(Paint::Sunken),
+        );
+        // The walkers stand for the calls, so single messages appear only on request.
+        match self.door.flow() > 0 && sheet.selected_node().is_none() {
+            true => sheet.cut_mark((CLIENT, SERVICE), &ends.map(|at| at.moved(0.0, half))),
+            false => sheet.lane((CLIENT, SERVICE), &ends, stroke(Paint::None, 30.0)),
+        }
+        let has_arrow =
+            sheet.is_wide() && !is_direct && self.door.rejections == 0 && self.door.flow() > 0;
+        if has_arrow {
+            sheet.chevron(gate.moved(-18.0, 0.0), xy(1.0, 0.0), stroke(Paint::Line, 2.5));
+        }
+        lane.draw_walkers(
+            sheet,
+            &[
+                start.moved(-lane.pitch * 0.3, 0.0),
+                end.moved(if has_arrow { -30.0 } else { 0.0 }, 0.0),
+            ],
+            self.door.flow(),
+            Paint::Blue,
+        );
+        if self.door.rejections > 0 {
+            sheet.rect(
+                Rect::from_centre_size(gate, lane.pitch * 0.09, lane.pitch * 0.9),
+                3.0,
+                fill(Paint::Ink),
+            );
+        }
+    }
+
+    fn draw_rejected(&self, sheet: &mut Sheet, lane: &Lane, areas: &Areas, start: Point) {
         if self.door.rejections > 0 && self.door.flow() > 0 {
             let bend = xy((lane.bounds.left - lane.pitch * 1.9).max(start.x), start.y + lane.pitch);
             let back =
@@ -208,32 +260,6 @@ impl Facts {
                 sheet.text(areas.load.at(1.0, 0.8), &label, sheet.title_style(Tone::Bad).right());
             }
         }
-        let (ends, half) = ([start, gate], lane.pitch * 0.415);
-        let right = if is_direct { end.x + sheet.pick(24.0, 12.0, 0.0) } else { lane.bounds.left };
-        sheet.circle(start, half, fill(Paint::Sunken));
-        sheet.rect(
-            xywh(start.x, start.y - half, right - start.x, 2.0 * half),
-            0.0,
-            fill(Paint::Sunken),
-        );
-        // The walkers stand for the calls, so single messages appear only on request.
-        match self.door.flow() > 0 && sheet.selected_node().is_none() {
-            true => sheet.cut_mark((CLIENT, SERVICE), &ends.map(|at| at.moved(0.0, half))),
-            false => sheet.lane((CLIENT, SERVICE), &ends, stroke(Paint::None, 30.0)),
-        }
-        lane.draw_walkers(
-            sheet,
-            &[start.moved(-lane.pitch * 0.3, 0.0), end],
-            self.door.flow(),
-            Paint::Blue,
-        );
-        if self.door.rejections > 0 {
-            sheet.rect(
-                Rect::from_centre_size(gate, lane.pitch * 0.09, lane.pitch * 0.9),
-                3.0,
-                fill(Paint::Ink),
-            );
-        }
     }
 
     /// Counts the users who have left, and marks the row in which they leave. They fill the first `gone` places.
@@ -242,47 +268,53 @@ impl Facts {
         if count == 0 {
             return;
         }
+        let (has_crashed, patience) =
+            (self.users.condition == Condition::Down, brief(self.patience));
         if sheet.is_upright() {
-            let label = trn!(
-                count,
-                "1 user has given up",
-                "{count} users have given up",
-                count = grouped(count)
-            );
+            let label = match has_crashed {
+                true => trn!(count, "1 user is gone", "{count} users are gone"),
+                false => trn!(
+                    count,
+                    "1 user has given up after {patience}",
+                    "{count} users have given up after {patience}"
+                ),
+            };
             sheet.outlined_pill(
-                xy(200.0, lane.bounds.bottom - lane.pitch * 1.5),
+                xy(179.0, lane.bounds.bottom - lane.pitch * 1.5),
                 &label,
                 Tone::Bad,
             );
             return;
         }
-        let at = xy(
-            4.0,
-            lane.bounds.top
-                + lane.pitch * if lane.rows == 3 { 2.2 } else { lane.rows as f64 - 1.8 },
-        );
-        let note = trn!(count, "The call stays in the queue", "Their calls stay in the queue");
-        let style = sheet.title_style(Tone::Bad).wrap(sheet.pick(150.0, 108.0, 0.0));
-        sheet.caption(
-            at,
-            &trn!(
+        let rows_above = if lane.rows == 3 { 2.2 } else { lane.rows as f64 - 1.8 };
+        let at = xy(sheet.pick(1.0, 4.0, 0.0), lane.bounds.top + lane.pitch * rows_above);
+        let title = trn!(count, "1 user", "{count} users", count = grouped(count));
+        let note = match has_crashed {
+            // Translators: Continues "80 users".
+            true => trn!(
                 count,
-                "1 user has given up",
-                "{count} users have given up",
-                count = grouped(count)
+                "is gone, but the call stays in the queue",
+                "are gone, but their calls stay in the queue"
             ),
-            style,
-            (&note, Tone::Quiet),
-        );
+            // Translators: Continues "80 users".
+            false => trn!(
+                count,
+                "has given up, but the call stays in the queue",
+                "have given up, but their calls stay in the queue"
+            ),
+        };
+        let style = sheet.title_style(Tone::Bad).wrap(sheet.pick(132.0, 108.0, 0.0));
+        sheet.caption(at, &title, style, (&note, Tone::Quiet));
         if sheet.is_wide() && lane.rows > 3 && gone > lane.columns {
+            let from = at.moved(sheet.text_width(&title, style) + 10.0, -7.0);
             sheet.arrow(
-                &[at.moved(146.0, 20.0), xy(lane.bounds.left - lane.pitch, at.y + 20.0)],
+                &[from, xy(lane.bounds.left - lane.pitch * 0.9, from.y)],
                 stroke(Paint::Bad, 2.0),
             );
         }
         if sheet.is_wide() && gone > 0 && count < self.pool.waiting() {
             let y = (lane.place(gone - 1).y + lane.place(gone).y) / 2.0;
-            sheet.stopwatch(xy(lane.bounds.right + 34.0, y), 22.0, &brief(self.patience));
+            sheet.stopwatch(xy(lane.bounds.right + 34.0, y), 22.0, &patience);
         }
     }
 }

@@ -33,7 +33,7 @@ impl Facts {
                 style,
             );
             let at = sheet.pick(
-                area.offset(indent, 78.0),
+                area.offset(indent, 77.0),
                 area.offset(indent, 47.0),
                 xy(number.right + 9.0, area.top + 22.0),
             );
@@ -60,8 +60,11 @@ impl Facts {
             (0, 1..) => (tr!("some wait").into(), Tone::Doubt),
             _ => (tr!("in time").into(), Tone::Quiet),
         };
-        let second =
-            sheet.pick(area.offset(0.0, 316.0), area.offset(0.0, 210.0), area.offset(196.0, 0.0));
+        let second = sheet.pick(
+            area.offset(0.0, 300.0),
+            area.offset(0.0, 210.0),
+            area.offset(if served < 10 { 216.0 } else { 199.0 }, 0.0),
+        );
         let figures = [
             (
                 area.at(0.0, 0.0),
@@ -79,7 +82,7 @@ impl Facts {
             ),
         ];
         for ((at, name, (count, tone), unit, note), size) in
-            figures.into_iter().zip(sheet.pick([52.0, 76.0], [34.0; 2], [34.0; 2]))
+            figures.into_iter().zip(sheet.pick([52.0, 88.0], [34.0; 2], [34.0; 2]))
         {
             let style = bold(size, palette(tone).text).fit(sheet.pick(150.0, 94.0, 58.0));
             let unit_at = if sheet.is_upright() {
@@ -92,15 +95,15 @@ impl Facts {
                     sheet.text(at.moved(0.0, 14.0), name, sheet.note_style(Tone::Quiet)).bottom;
                 xy(
                     at.x,
-                    sheet.text(xy(at.x, top + size), &count.to_string(), style).bottom
-                        + sheet.pick(17.0, 13.0, 0.0),
+                    sheet.text(xy(at.x, top + size * 0.95), &count.to_string(), style).bottom
+                        + sheet.pick(16.0, 13.0, 0.0),
                 )
             };
-            sheet.caption(unit_at, &unit, bold(sheet.pick(18.0, 13.0, 13.0), Paint::Ink), note);
+            sheet.caption(unit_at, &unit, regular(sheet.pick(18.0, 13.0, 14.0), Paint::Ink), note);
         }
         if sheet.is_upright() {
             sheet.arrow(
-                &[area.offset(156.0, 21.0), area.offset(186.0, 21.0)],
+                &[area.offset(158.0, 21.0), second.moved(-14.0, 21.0)],
                 stroke(Paint::Line, 2.0),
             );
         } else if self.services.len() == 1 {
@@ -114,16 +117,18 @@ impl Facts {
             _ if self.door.answers == 0 && self.users.served == 0 => {
                 (tr!("No answers"), Tone::Pending, 0)
             }
+            _ if self.cuts.1 => (tr!("Lost on the way"), Tone::Pending, 0),
             _ if !self.users.get_answers => (tr!("None arrive now"), Tone::Pending, 0),
-            _ if self.users.served == 0 && self.users.failed > 0 => {
+            1.. if self.users.served == 0 && self.users.failed > 0 => {
                 (tr!("All come too late"), Tone::Bad, 3)
             }
+            _ if self.users.served == 0 && self.users.failed > 0 => {
+                (tr!("None in time"), Tone::Bad, 3)
+            }
             _ if self.users.served == 0 => (tr!("On their way"), Tone::Pending, 0),
-            wasted
-                if wasted > 0
-                    || self.users.failed > 0 && 10 * self.users.served < 9 * self.door.answers =>
-            {
-                (tr!("Some come too late"), Tone::Bad, 1)
+            1.. => (tr!("Some come too late"), Tone::Bad, 1),
+            _ if self.users.failed > 0 && 10 * self.users.served < 9 * self.door.answers => {
+                (tr!("Some late or lost"), Tone::Bad, 1)
             }
             _ => (tr!("In time"), Tone::Good, 0),
         }

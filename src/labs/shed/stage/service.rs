@@ -2,7 +2,7 @@
 
 use faultline_kit::detection::stage::brief;
 use faultline_picture::requests::Passage;
-use faultline_picture::{Paint, Rect, Sheet, Tone, bold, fill, stroke};
+use faultline_picture::{Paint, Rect, Sheet, Tone, bold, fill, regular, stroke};
 use faultline_sim::language::grouped;
 use faultline_sim::language::join_sentences;
 use faultline_sim::{Span, tr, trn};
@@ -14,7 +14,12 @@ impl Facts {
     pub(super) fn draw_service(&self, sheet: &mut Sheet, areas: &Areas) {
         let (service, card) = (&self.services[0], areas.card);
         service.draw_card(sheet, card, &|sheet| {
-            service.draw_heading(sheet, card, (&self.capacity_note(sheet.is_wide()), Tone::Quiet));
+            let note = if self.has_brief_heading(sheet) {
+                String::new()
+            } else {
+                self.capacity_note(sheet.is_wide())
+            };
+            service.draw_heading(sheet, card, (&note, Tone::Quiet));
             let at = card
                 .at(1.0, 0.0)
                 .moved(-sheet.pick(150.0, 18.0, 18.0), sheet.pick(35.0, 21.0, 21.0));
@@ -43,6 +48,16 @@ impl Facts {
         });
     }
 
+    /// Returns whether a phone omits the capacity, because the throughput of a service with a long queue shows it.
+    pub(super) fn has_brief_heading(&self, sheet: &Sheet) -> bool {
+        sheet.is_upright()
+            && self.is_steady
+            && self.pool.abandoned() > 0
+            && self.pool.calls_per_mark() == 1
+            && self.pool.bound.is_none()
+            && self.services.iter().all(|it| it.trouble.is_none())
+    }
+
     fn capacity_note(&self, is_wide: bool) -> String {
         let capacity = self.capacity;
         let speed = match () {
@@ -60,6 +75,9 @@ impl Facts {
             }
             Some(limit) => tr!("Admits {limit} at a time"),
             None if self.policy.is_some() && self.door.rejections == 0 => {
+                if self.is_work_constant && capacity > 0 {
+                    return tr!("Accepts every call, and can answer {capacity} per second");
+                }
                 tr!("Accepts every call").into()
             }
             None => return speed,
@@ -68,7 +86,9 @@ impl Facts {
     }
 
     fn draw_threads(&self, sheet: &mut Sheet, mut area: Rect) {
-        sheet.panel(area, Tone::Quiet);
+        if !sheet.is_upright() {
+            sheet.rect(area, sheet.pick(18.0, 14.0, 0.0), fill(Paint::Sunken));
+        }
         if sheet.is_wide() {
             let label = trn!(
                 self.pool.threads,
@@ -85,10 +105,10 @@ impl Facts {
         }
         self.pool.draw_threads(
             sheet,
-            area.inset(sheet.pick(8.0, 3.0, 3.0)),
+            area.inset(sheet.pick(8.0, 3.0, 0.0)),
             1.5,
             &|sheet, place, call| {
-                self.draw_person(sheet, place.inset(place.height() * -0.1), call);
+                self.draw_person(sheet, place.inset(place.height() * -0.06), call);
             },
         );
     }
@@ -100,6 +120,9 @@ impl Facts {
         let is_forecast =
             self.policy == Some(SheddingPolicy::None) && self.is_steady && sheet.is_revealed();
         let title = match self.backlog {
+            _ if self.cuts.0 && self.door.is_calling && self.pool.waiting() == 0 => {
+                tr!("Calls are lost on the way").into()
+            }
             None if self.is_working => tr!("Work is slowed down").into(),
             None => tr!("No work gets done").into(),
             Some(Span::ZERO) => tr!("No work is queued").into(),
@@ -107,7 +130,11 @@ impl Facts {
             Some(_) => tr!("{time} of work is queued", time = brief(wait)),
         };
         sheet.text(area.at(0.0, 0.21), &title, sheet.title_style(tone).fit(area.width()));
-        let bar = Rect { top: area.at(0.0, 0.37).y, bottom: area.at(0.0, 0.64).y, ..area };
+        let bar = Rect {
+            top: area.at(0.0, sheet.pick(0.37, 0.37, 0.43)).y,
+            bottom: area.at(0.0, 0.65).y,
+            ..area
+        };
         let limit = 0.46;
         let share = (limit * wait.us() as f64 / self.patience.us() as f64).min(1.0);
         let section =
@@ -133,7 +160,9 @@ impl Facts {
         sheet.text(
             area.at(limit, 0.94),
             &label,
-            bold(sheet.pick(16.0, 13.0, 12.0), Paint::Ink).centred(),
+            sheet
+                .pick(bold(16.0, Paint::Ink), bold(13.0, Paint::Ink), regular(12.0, Paint::Soft))
+                .centred(),
         );
     }
 
