@@ -400,8 +400,18 @@ fn report_count(breaker: &Breaker, result: CallOutcome, is_slow: bool, cx: PathC
     let (settings, rates) = (cx.config().breaker_settings(), breaker.window.last_rates());
     let (calls, size, minimum) = (rates.calls, settings.size, settings.min_calls());
     let (bad, ended, percent, threshold) = match is_slow {
-        true => (rates.slow, "were slow", rates.slow_percent(), settings.slow_percent),
-        false => (rates.failed, "failed", rates.failed_percent(), settings.failure_percent),
+        true => (
+            rates.slow,
+            tr!("follows a number of calls" => "were slow"),
+            rates.slow_percent(),
+            settings.slow_percent,
+        ),
+        false => (
+            rates.failed,
+            tr!("follows a number of calls" => "failed"),
+            rates.failed_percent(),
+            settings.failure_percent,
+        ),
     };
     // The three rules have the same cases.
     macro_rules! fire_with_counts {

@@ -22,7 +22,9 @@ pub fn claims(world: &PathWorld, requests: &RequestLog, last: Counts) -> Vec<Cla
     let hangs =
         |id: &NodeId| is_up(*id) && world.node(*id).is_some_and(|it| it.health.slow >= HANGS);
     // A hang explains nothing if calls are held up before they get there.
-    let is_reached = world.is_prompt(GATEWAY) && world.reaches(GATEWAY, SERVICE);
+    let is_reached = world.is_prompt(GATEWAY)
+        && world.reaches(GATEWAY, SERVICE)
+        && world.reaches(SERVICE, GATEWAY);
     let hanging = world.roster().all('s').iter().copied().find(hangs).filter(|_| is_reached);
     let is_healthy =
         world.is_sound() && flow::unhealthy_node(world).is_none() && world.longest_down().is_none();

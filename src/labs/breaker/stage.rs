@@ -60,6 +60,12 @@ impl Facts {
         let mut door = traffic.passage(world, &path[..2]);
         door.returning =
             door.returning.filter(|(look, _)| *look != Look::Served || users.get_answers);
+        // An answer that no user has got in time gets no tick.
+        if let Some((look @ Look::Served, _)) = &mut door.returning
+            && users.served == 0
+        {
+            *look = Look::Waits;
+        }
         let state = gateway.and_then(|it| it.mech.state_kind());
         // Just after the breaker opens, the last second still has more errors than rejections.
         if state == Some(StateKind::Open) && door.rejections > 0 && door.flow() > 0 {

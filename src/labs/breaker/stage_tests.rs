@@ -89,3 +89,17 @@ fn breaker_that_has_just_opened_turns_calls_away() {
         Some(Look::Rejected)
     );
 }
+
+#[test]
+fn lane_agrees_with_what_the_users_get_after_an_outage() {
+    for (lines, expected) in [
+        (
+            "968; 2404ms crash s1; 4645ms pause c1; 4889ms restart s1; 8693ms resume c1; 9426ms",
+            Look::Served,
+        ),
+        ("1130; 1966ms crash s1; 2311ms slow c1 200ms; 6131ms restart s1; 7587ms", Look::Waits),
+    ] {
+        let picture = Drawn::after(&format!("lab breaker seed={lines} stop"));
+        assert_eq!(picture.subject::<Facts>().door.returning.map(|it| it.0), Some(expected));
+    }
+}

@@ -3,8 +3,9 @@
 use faultline_kit::path::shares::Shares;
 use faultline_kit::path::stage::HANGS;
 use faultline_kit::path::{Arrivals, PathNode};
+use faultline_kit::scene::parse_partition;
 use faultline_sim::requests::WINDOW;
-use faultline_sim::{Claim, Condition, Fact, NodeId, RequestLog, World, claim};
+use faultline_sim::{Claim, Condition, Fact, Input, NodeId, RequestLog, World, claim};
 
 use super::config::{DEPENDENCIES, Isolation, next_in_chain};
 use super::gate::{Bulkheads, DEPENDENCY_NAMES, GATEWAY, dependency_index};
@@ -15,7 +16,10 @@ const CLIENT: NodeId = NodeId::client(1);
 
 pub fn claims(world: &PathWorld, requests: &RequestLog, shares: &Shares) -> Vec<Claim> {
     // A stopped gateway outweighs any other fault, even before its own requests time out.
-    if requests.service().failed && world.ledger().faults().filter(|it| it.present).count() > 1 {
+    if !requests.serves_everybody(world.now())
+        && world.condition(CLIENT) == Some(Condition::Up)
+        && world.ledger().faults().filter(|it| it.present).count() > 1
+    {
         match world.condition(GATEWAY) {
             Some(Condition::Down) => return vec![claim!(gateway_crashed)],
             Some(Condition::Paused) => return vec![claim!(gateway_paused)],
@@ -27,6 +31,7 @@ pub fn claims(world: &PathWorld, requests: &RequestLog, shares: &Shares) -> Vec<
         return Vec::new();
     }
     if !requests.service().failed
+        && !was_gateway_unreachable(world)
         && is_working(world, CLIENT, GATEWAY)
         && let Some(service) = world.roster().all('s').iter().copied().find(|id| hangs(world, *id))
         && world.node(GATEWAY).is_some_and(|it| !it.jobs.is_empty())
@@ -44,11 +49,32 @@ pub fn claims(world: &PathWorld, requests: &RequestLog, shares: &Shares) -> Vec<
         return Vec::new();
     }
     let waiting = waiting_requests(world);
-    let outcomes = std::array::from_fn(|index| {
+    let outcomes: [_; DEPENDENCIES] = std::array::from_fn(|index| {
         let (good, bad) = shares.last_second(world.now(), index..index + 1);
         (good, bad + waiting[index])
     });
+    // These failures are no evidence that a service's trouble has crossed a wall.
+    if was_gateway_unreachable(world) && outcomes.iter().all(|(_, unserved)| *unserved > 0) {
+        return vec![claim!(lost_earlier)];
+    }
     (0..DEPENDENCIES).filter_map(|index| claim_about(world, index, outcomes)).collect()
+}
+
+/// Returns whether a crash or a cut between the users and the gateway has ended so recently that the requests that it lost
+/// still count.
+pub fn was_gateway_unreachable(world: &PathWorld) -> bool {
+    let separates = |what: &str| match parse_partition(what) {
+        Some(groups) => {
+            let side = |node| groups.iter().position(|group| group.contains(&node));
+            side(CLIENT).zip(side(GATEWAY)).is_some_and(|(one, other)| one != other)
+        }
+        None => [Input::Crash(GATEWAY), Input::Cut(CLIENT, GATEWAY), Input::Cut(GATEWAY, CLIENT)]
+            .iter()
+            .any(|input| input.to_string() == what),
+    };
+    let is_recent = |end| world.now().since(end) < world.config().user_timeout + WINDOW;
+    is_working(world, CLIENT, GATEWAY)
+        && world.ledger().faults().any(|it| it.ended.is_some_and(is_recent) && separates(&it.what))
 }
 
 /// Says whether the trouble of one dependency has spread to the others. `outcomes` holds each dependency's numbers of
@@ -89,8 +115,10 @@ fn claim_about(
     }
 }
 
+/// Returns whether a service hangs. Behind a cut, that explains nothing.
 fn hangs(world: &PathWorld, service: NodeId) -> bool {
-    world.condition(service) == Some(Condition::Up)
+    world.reaches(GATEWAY, service)
+        && world.reaches(service, GATEWAY)
         && world.node(service).is_some_and(|it| it.health.slow >= HANGS)
 }
 
@@ -146,6 +174,7 @@ pub fn fact(name: &str, arguments: &[Fact], world: &PathWorld, shares: &Shares) 
         "walls" => Isolation::WORDS[world.config().walls as usize].into(),
         "gateway-threads" => world.config().total_threads().into(),
         "limit-for" => world.config().pool_sizes()[index()?].into(),
+        "gateway-was-unreachable" => was_gateway_unreachable(world).into(),
         "rate" => world.config().rate.into(),
         "work-us" => world.config().work_time.us().into(),
         "delay" => world.node(arguments.first()?.node()?)?.health.slow.into(),

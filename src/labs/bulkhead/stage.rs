@@ -15,7 +15,7 @@ use faultline_sim::{NodeId, RequestLog, World, tr};
 use crate::LAB;
 use crate::config::{DEPENDENCIES, Isolation};
 use crate::gate::{Bulkheads, DEPENDENCY_NAMES, GATEWAY};
-use crate::headlines::{chain, waiting_requests};
+use crate::headlines::{chain, waiting_requests, was_gateway_unreachable};
 
 type PathWorld = World<PathNode<Bulkheads>>;
 
@@ -27,6 +27,8 @@ pub struct Facts {
     /// The traffic between the users and the gateway.
     pub door: Passage,
     gateway: Server,
+    /// Whether users still miss answers because the gateway was unreachable.
+    was_unreachable: bool,
     walls: Isolation,
     /// One shared pool, or the threads or permits of each dependency.
     pub pools: Vec<Pool>,
@@ -101,7 +103,9 @@ impl Facts {
         }
         let (door, gateway) =
             (traffic.passage(world, &[CLIENT, GATEWAY]), Server::of(world, &LAB, GATEWAY));
-        Facts { door, gateway, walls: world.config().walls, pools, dependencies }
+        let was_unreachable = was_gateway_unreachable(world)
+            && dependencies.iter().all(|it| it.users.failed + it.users.waiting > 0);
+        Facts { door, gateway, was_unreachable, walls: world.config().walls, pools, dependencies }
     }
 }
 

@@ -2,11 +2,11 @@
 
 use faultline_kit::path::{Arrivals, PathNode, carries_calls, stage};
 use faultline_kit::words::format_list;
-use faultline_sim::{Claim, Condition, Fact, NodeId, RequestLog, World, claim};
+use faultline_sim::{Claim, Condition, Fact, NodeId, RequestLog, Span, World, claim};
 
 use super::feature::{ALL_FEATURES, Feature, PAGE_FEATURES};
 use super::mechanism::Health;
-use super::shop::{GATEWAY, Shop};
+use super::shop::{BANK, GATEWAY, Shop};
 
 type ToggleWorld = World<PathNode<Shop>>;
 
@@ -16,7 +16,7 @@ pub fn claims(world: &ToggleWorld, requests: &RequestLog) -> Vec<Claim> {
     let Some(gateway) = world.node(GATEWAY).filter(|_| is_connected) else { return Vec::new() };
     let shop = &gateway.mech.gateway;
     let off: Vec<Feature> = ALL_FEATURES.into_iter().filter(|it| !shop.is_on(*it)).collect();
-    let (features, lost) = (list(off.iter().copied()), stage::pool_usage(world, GATEWAY, 0).lost);
+    let (features, lost) = (list(off.iter().copied()), blamed_threads(world, requests));
     let is_allowed = |feature: &Feature| shop.enabled_by_operator[feature.index()];
     let is_dimmed = |feature: &Feature| shop.toggles[feature.index()].dimmed;
     // Saving threads is the reason only for a feature that could otherwise be served.
@@ -67,9 +67,24 @@ pub fn claims(world: &ToggleWorld, requests: &RequestLog) -> Vec<Claim> {
                 (service, _) => claim!(service_failed, service, features),
             }
         }
+        _ if off.iter().any(|it| is_allowed(it) && is_dimmed(it) && is_available(it)) => {
+            claim!(partly_brownout, features)
+        }
         _ => claim!(omitted, features),
     };
     vec![claim]
+}
+
+/// Returns the number of lost threads, or zero if another fault may explain the trouble.
+fn blamed_threads(world: &ToggleWorld, requests: &RequestLog) -> u64 {
+    // Payments that wait for the bank hold threads, too.
+    let is_bank_working =
+        carries_calls(world, &[GATEWAY, BANK, GATEWAY]) && is_healthy(world, BANK);
+    // Requests that another fault has lost fail for a while after its end.
+    let is_recent = |end| world.now().since(end) < Span::from_secs(2);
+    let is_aftermath = requests.service().failed
+        && world.ledger().faults().any(|it| it.harms() && it.ended.is_some_and(is_recent));
+    if is_bank_working && !is_aftermath { stage::pool_usage(world, GATEWAY, 0).lost } else { 0 }
 }
 
 fn is_healthy(world: &ToggleWorld, id: NodeId) -> bool {
@@ -96,6 +111,9 @@ pub fn fact(name: &str, arguments: &[Fact], world: &ToggleWorld) -> Option<Fact>
         Fact::Nodes(ALL_FEATURES.into_iter().filter(|it| test(*it)).map(Feature::service).collect())
     };
     Some(match name {
+        "optional-nodes" if !world.config().is_printed() => {
+            services(&|_| !world.is_prompt(GATEWAY))
+        }
         "off" => services(&|it| !shop.is_on(it)),
         "off-by-operator" => services(&|it| !shop.enabled_by_operator[it.index()]),
         "off-for-threads" => services(&|it| shop.toggles[it.index()].dimmed),

@@ -91,6 +91,7 @@ impl Facts {
         let (gateway, bank) = (Server::of(world, &LAB, GATEWAY), Server::of(world, &LAB, BANK));
         let door = traffic.passage(world, &[CLIENT, GATEWAY]);
         let is_predictable = world.is_sound()
+            && (door.flow() > 0 || users.get_answers)
             && world.now() >= Time::ZERO + WINDOW
             && matches!(gateway.trouble, None | Some(Trouble::Shrunk))
             && bank.trouble.is_none()
@@ -149,7 +150,12 @@ impl Facts {
             true => [xy(areas.gateway.centre().x, areas.page.top), areas.gateway.at(0.5, 1.0)],
             false => [xy(areas.page.left, y), xy(areas.gateway.right, y)],
         };
-        sheet.lane((CLIENT, GATEWAY), &path, stroke(Paint::Sunken, size * 1.5));
+        sheet.stream_lane(
+            (CLIENT, GATEWAY),
+            &path,
+            stroke(Paint::Sunken, size * 1.5),
+            self.door.flow(),
+        );
         sheet.stream(&path, self.door.flow(), size, Look::Waits);
         let (x, width) = (areas.services.centre().x, areas.services.width());
         let label = trn!(

@@ -2,6 +2,7 @@
 
 use std::f64::consts::FRAC_PI_2;
 
+use faultline_kit::scene::SceneExt;
 use faultline_picture::requests::{CLIENT, draw_dot};
 use faultline_picture::{Look, Paint, Rect, Sheet, Tone, arc_points, palette, stroke, xy};
 use faultline_sim::tr;
@@ -62,7 +63,11 @@ impl Facts {
         let (label, tone) = match self.door.returning {
             Some((Look::Rejected, _)) => (tr!("Turned away"), Tone::Bad),
             Some((Look::Served, _)) => (tr!("Answers return"), Tone::Good),
+            Some((Look::Waits, _)) => (tr!("Answers are sent"), Tone::Quiet),
             Some(_) => (tr!("Errors return"), Tone::Bad),
+            None if self.door.flow() > 0 && sheet.scene().is_cut(GATEWAY, CLIENT) => {
+                (tr!("Answers lost"), Tone::Bad)
+            }
             None => (tr!("No answers"), Tone::Quiet),
         };
         if let Some((Look::Rejected, _)) = self.door.returning {
@@ -78,7 +83,7 @@ impl Facts {
         }
         sheet.path(&[replies[0], area.at(0.0, 1.0)], track);
         sheet.chevron(area.at(-0.01, 1.0), xy(-1.0, 0.0), stroke(palette(tone).line, 2.0));
-        sheet.lane((CLIENT, GATEWAY), &calls, track);
+        sheet.stream_lane((CLIENT, GATEWAY), &calls, track, self.door.flow());
         sheet.stream(&calls, self.door.flow(), size, Look::Waits);
         if let Some((look, rate)) = self.door.returning {
             sheet.stream(&replies, rate, size, look);

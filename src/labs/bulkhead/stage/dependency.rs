@@ -58,7 +58,12 @@ impl Dependency {
             true => [xy(middle.x, gateway.bottom), xy(middle.x, area.top)],
             false => [xy(gateway.right, middle.y), xy(area.left, middle.y)],
         };
-        sheet.lane((GATEWAY, first.id), &path, stroke(Paint::Sunken, size * 1.4));
+        sheet.stream_lane(
+            (GATEWAY, first.id),
+            &path,
+            stroke(Paint::Sunken, size * 1.4),
+            self.calls.flow(),
+        );
         sheet.stream(&path, self.calls.flow(), size, Look::Waits);
         if self.services.len() == 1 {
             return first.draw_card(sheet, area, &|sheet| self.draw_work(sheet, area));
@@ -104,7 +109,9 @@ impl Dependency {
                     count = grouped(self.unfinished)
                 ),
             ),
-            _ if self.users.served > 0 => (0, Look::Waits, tr!("Idle now").into()),
+            _ if self.users.served > 0 || self.calls.answers > 0 && service.is_running() => {
+                (0, Look::Waits, tr!("Idle now").into())
+            }
             _ => (
                 0,
                 Look::Waits,

@@ -17,7 +17,12 @@ impl Facts {
             at if sheet.is_upright() => [xy(at.x, users.bottom), xy(at.x, areas.gateway.top)],
             at => [xy(users.right, at.y), xy(areas.gateway.left, at.y)],
         });
-        sheet.lane((CLIENT, GATEWAY), &calls, stroke(Paint::Sunken, size * 1.4));
+        sheet.stream_lane(
+            (CLIENT, GATEWAY),
+            &calls,
+            stroke(Paint::Sunken, size * 1.4),
+            self.door.flow(),
+        );
         sheet.stream(&calls, self.door.flow().div_ceil(DEPENDENCIES as u64), size, Look::Waits);
         let (pool, failed) =
             (&self.pools[index.min(self.pools.len() - 1)], self.dependencies[index].users.failed);
@@ -51,7 +56,12 @@ impl Facts {
             }
         };
         self.gateway.draw_card(sheet, areas.gateway, &|sheet| {
-            self.gateway.draw_heading(sheet, areas.gateway, (note, Tone::Quiet));
+            let note = if self.was_unreachable {
+                (tr!("Back after an outage that lost requests"), Tone::Bad)
+            } else {
+                (note, Tone::Quiet)
+            };
+            self.gateway.draw_heading(sheet, areas.gateway, note);
             for (index, pool) in self.pools.iter().enumerate() {
                 let room = if self.pools.len() == 1 {
                     areas.pools
