@@ -71,6 +71,7 @@ impl Ledger {
 
     pub(crate) fn assess(&mut self, findings: Findings<'_>, at: RunPoint) {
         let Findings { error, violated, requests, is_repairing, settle } = findings;
+        let error_id = self.next_error_id.take();
         self.is_repairing = is_repairing;
         if requests.is_backlog_growing() {
             (self.is_repairing, self.backlog_grew_at) = (true, at.time);
@@ -112,11 +113,12 @@ impl Ledger {
             is_worse: spreads
                 || violated.is_some()
                 || harm != Harm::None && requests.is_damaged_now(),
-            has_new_error: error.is_some() && error.as_deref() != self.error(),
+            has_new_error: error.is_some() && !self.is_current_error(error.as_deref(), error_id),
             harm,
         };
         let not_served = is_failing.then_some(Cow::Borrowed(NOT_SERVED));
-        self.record_error_state(violated.map(Cow::Owned).or(error).or(not_served), is_failing, at);
+        let error = violated.map_or((error.or(not_served), error_id), |it| (Some(it.into()), None));
+        self.record_error_state(error, is_failing, at);
         self.record_downtime(service.failed, at.time);
         self.service = Some(service);
 
@@ -150,7 +152,7 @@ impl Ledger {
 
     fn record_error_state(
         &mut self,
-        error: Option<Cow<'static, str>>,
+        (error, id): (Option<Cow<'static, str>>, Option<u64>),
         is_failing: bool,
         at: RunPoint,
     ) {
@@ -158,8 +160,8 @@ impl Ledger {
         if error.is_some() || self.error.is_some() {
             self.last_unhealthy_at = now;
         }
-        if self.error.as_deref() != error.as_deref() {
-            (self.error, self.error_since) = (error.map(Rc::from), Some(at));
+        if !self.is_current_error(error.as_deref(), id) {
+            (self.error, self.error_id, self.error_since) = (error.map(Rc::from), id, Some(at));
         }
         match (self.is_failing, is_failing) {
             (false, true) => self.last_failing_period = (now, now),
@@ -267,7 +269,12 @@ impl Ledger {
 
     /// Returns whether the fault's history describes the current error.
     fn has_described_error(&self, index: usize) -> bool {
-        self.faults[index].reached(FaultStage::Error).map(|it| it.note.as_str()) == self.error()
+        let note = self.faults[index].reached(FaultStage::Error).map(|it| it.note.as_str());
+        self.is_current_error(note, self.evidence[index].error_id)
+    }
+
+    fn is_current_error(&self, text: Option<&str>, id: Option<u64>) -> bool {
+        text == self.error() && id.zip(self.error_id).is_none_or(|(id, current)| id == current)
     }
 
     /// Records an error that has replaced a fault's first error and has lasted for a settling time, such as the split

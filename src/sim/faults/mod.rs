@@ -140,6 +140,10 @@ pub struct Ledger {
     intermittent_faults: Vec<(FaultId, Span)>,
     /// The internal error after the last step, if any.
     error: Option<Rc<str>>,
+    /// Identifies `error` if it is translated, because different errors may have the same translation.
+    error_id: Option<u64>,
+    /// The id of the error in the next findings.
+    pub(crate) next_error_id: Option<u64>,
     /// When `error` got its present description, unless that description has already been recorded as lasting.
     error_since: Option<RunPoint>,
     /// Whether clients are being harmed by anything other than the design flaw.
@@ -451,6 +455,10 @@ impl Ledger {
     ) {
         let RunPoint { time, step, node: by } = at;
         let note = note();
+        if stage == FaultStage::Error {
+            let id = self.error_id.filter(|_| self.error() == Some(note.as_str()));
+            Rc::make_mut(&mut self.evidence)[index].error_id = id;
+        }
         self.open_fault_count = self.open_fault_count.max(1);
         let fault = Some(self.faults[index].id);
         self.step_changes.push(StageChange { fault, stage, by, note: note.clone() });

@@ -399,6 +399,12 @@ impl<P: Protocol> World<P> {
         self.core.ledger.assess(findings, self.core.last_step_position());
     }
 
+    /// Identifies the translated error of the next assessment by its English text, so that verdicts do not depend on the
+    /// wording of a translation.
+    pub fn identify_error(&mut self, english: &str) {
+        self.core.ledger.next_error_id = Some(crate::language::fingerprint("", english, ""));
+    }
+
     /// Updates the fault stages at `time`, which lies between two steps. This is needed when a deadline passes between
     /// steps. The next step reports the changes.
     pub fn assess_between_steps(&mut self, findings: Findings<'_>, time: Time) {
