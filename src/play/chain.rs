@@ -1,11 +1,15 @@
 //! The five-step chain from fault to recovery, with a short caption for each step.
 
+mod amend;
 mod episode;
 mod errors;
 mod pending;
 mod relevance;
+mod replay;
 mod review;
 mod shown;
+mod solo;
+mod suspects;
 mod trial;
 
 use faultline_kit::Lab;
@@ -13,6 +17,7 @@ use faultline_sim::faults::{FaultRecord, FaultStage, HistoryEntry, NOT_SERVED};
 use faultline_sim::language::{self, is_ideographic};
 use faultline_sim::{Scene, Service, Span, StepIndex, Time, tr};
 
+use crate::fault_action::FaultAction;
 use crate::headline::{SERVED, user_noun};
 use crate::labels;
 use crate::strip::{Cell, strip_row};
@@ -81,12 +86,14 @@ pub fn chain(lab: &Lab, fault: Option<&FaultRecord>) -> [ChainStep; 5] {
         record: record.clone(),
         is_bystander: false,
         relevance: relevance::Relevance::default(),
+        untimed: Vec::new(),
     });
     timed_steps(lab, None, shown.as_ref()).map(|timed| timed.step)
 }
 
 fn timed_steps(lab: &Lab, scene: Option<&Scene>, fault: Option<&ShownFault>) -> [TimedStep; 5] {
-    let mut row = strip_row(fault.map(|fault| episode::main_episode(&fault.record)).as_ref());
+    let mut row =
+        strip_row(fault.map(|fault| episode::main_episode(&fault.record, scene)).as_ref());
     let may_do_harm = |(scene, it): (&Scene, &ShownFault)| {
         pending::is_harm_unknown(scene, &it.record) || it.record.present && scene.error.is_some()
     };
@@ -142,16 +149,30 @@ fn captions(lab: &Lab, scene: Option<&Scene>, fault: &ShownFault, cell: &Cell) -
     let both = |caption: &str| (caption.to_string(), caption.to_string());
     let Some(entry) = &cell.reached else {
         return both(match cell.stage {
-            FaultStage::Failure if fault.is_bystander => tr!("also without it"),
-            FaultStage::Recovered if fault.is_bystander || fault.relevance.is_error_foreign => "",
+            FaultStage::Failure
+                if fault.is_bystander
+                    && !fault.relevance.stops_client
+                    && scene.is_some_and(|it| it.service.failed) =>
+            {
+                tr!("also without it")
+            }
+            FaultStage::Recovered if fault.is_bystander || fault.relevance.is_superseded => "",
             // A program need not report what it has noticed.
             FaultStage::Detected if lab.program.is_some() && lab.designer.is_none() => "",
             stage => pending::caption(scene, &fault.record, stage),
         });
     };
-    let is_untimed = cell.stage == FaultStage::Error && fault.relevance.has_replayed_error;
+    if cell.stage == FaultStage::Failure
+        && fault.record.ended == Some(entry.time)
+        && entry.time > fault.record.introduced().time
+        && FaultAction::of(&fault.record).is_stop()
+    {
+        return both(tr!("when it came back"));
+    }
+    let is_untimed = fault.untimed.contains(&cell.stage);
     if is_untimed || scene.is_some_and(|scene| has_foreign_time(scene, &fault.record, entry)) {
-        return both("");
+        let is_shared = cell.stage == FaultStage::Failure && fault.relevance.shares_failure;
+        return both(if is_shared { tr!("one of several causes") } else { "" });
     }
     let delay = cell.gap.filter(|gap| *gap > Span::ZERO).map(format_span);
     let when = delay.as_ref().map_or(tr!("at once").to_string(), |delay| tr!("after {delay}"));
@@ -207,12 +228,21 @@ fn error_caption(
     };
     let text = Some(labels::note_with_names(lab, &error.note)).filter(|it| is_quotable(it))?;
     match fault.harms() {
-        true => is_unchanged.then_some(text),
+        true if is_unchanged => Some(text),
+        true => scene.and_then(|it| sole_error(lab, it)),
         false if scene.is_some_and(|it| is_unchanged || fault.present && it.error.is_some()) => {
             None
         }
         false => Some(tr!("was “{text}”")),
     }
+}
+
+/// Returns the description of the present error, if only one fault can have caused it.
+fn sole_error(lab: &Lab, scene: &Scene) -> Option<String> {
+    let error = scene.error.as_ref().filter(|it| {
+        scene.faults.len() == 1 && *it != NOT_SERVED && violated_invariant(scene, it).is_none()
+    })?;
+    Some(labels::note_with_names(lab, error)).filter(|it| is_quotable(it))
 }
 
 /// Returns whether a stage's time may be due to another fault: users were failing already, or the recovery had to wait

@@ -3,7 +3,7 @@
 use faultline::play::Session;
 use faultline::sim::Time;
 use faultline::sim::faults::FaultStage;
-use faultline_play::chain::{BlameReview, most_relevant_fault, shown_faults};
+use faultline_play::chain::{BlameReview, chain_in_order, most_relevant_fault, shown_faults};
 use faultline_play::headline::{CheckedHeadline, ServedCount};
 use faultline_play::press::Presses;
 
@@ -135,7 +135,7 @@ fn a_repeated_fault_goes_on_and_a_replaced_partition_ends() {
 fn the_headline_sets_other_faults_apart_from_the_cause() {
     let cases = [
         ("raft seed=1470; 1429ms partition c1 | n1 n2 n3 n4 n5 c2; 2421ms pause n2", 3_100),
-        ("redundancy seed=1540; 2774ms partition b1 | s1 s2 s3 c1; 4692ms cut s2 s3", 10_159),
+        ("redundancy seed=1540; 2774ms partition b1 | s1 s2 s3 c1; 4692ms crash s2", 10_159),
     ];
     for (run, ms) in cases {
         let session = session_at(run, ms);
@@ -265,7 +265,7 @@ fn a_crash_that_prevents_the_recovery_takes_the_chain_from_a_slowdown() {
 #[test]
 fn a_slowdown_is_not_blamed_when_an_older_crash_does_harm_again() {
     let run = "commit seed=5897; 2968ms crash s3; 4780ms slow s2 200ms; 6809ms pause s2";
-    assert_eq!(reached(run, 8_042, FaultStage::Failure), [true, false, false]);
+    assert_eq!(reached(run, 8_042, FaultStage::Failure), [true, false, true]);
     assert_eq!(shown_fault((run, 8_042)), Some(0));
 }
 
@@ -325,4 +325,66 @@ fn the_headline_names_each_fault_that_began_or_sustains_the_failure() {
         let headline = all.iter().max_by_key(|it| it.priority).unwrap();
         assert!(headline.added.contains(&claim), "{headline:?}");
     }
+}
+
+#[test]
+fn the_chain_shows_the_fault_that_alone_explains_the_present_failure() {
+    let cases = [
+        (
+            "health seed=7199; 2572ms crash s5; 3330ms fault d1 refuse; 3870ms fault d1 refuse",
+            5_848,
+        ),
+        ("redundancy seed=8624; 2772ms crash s3; 5271ms pause c1; 7535ms crash b1", 10_030),
+        ("ecc seed=1093; 2514ms slow s1 200ms; 4545ms crash s1", 7_738),
+        ("phi seed=3005; 2804ms pause n3; 5170ms crash n3", 7_535),
+    ];
+    assert_eq!(cases.map(shown_fault), [Some(1); 4]);
+    let collapse = "system seed=8039; 1883ms pause web1; 3068ms fault items flush";
+    let stall = "bulkhead seed=1099; 2310ms fault s1 slow 30s; 2638ms crash g1";
+    assert_eq!([(collapse, 8_100), (stall, 4_319)].map(shown_fault), [Some(1); 2]);
+}
+
+#[test]
+fn of_two_faults_that_fail_only_together_the_chain_shows_the_later() {
+    let run = "pbft seed=8010; 1487ms fault n3 wrong-digest; 3764ms fault n4 wrong-digest";
+    assert_eq!(shown_fault((run, 9_584)), Some(1));
+}
+
+#[test]
+fn an_error_that_occurs_anyway_is_taken_from_a_fault_that_has_none_alone() {
+    let run = "paxos seed=8090; 2525ms crash p1; 3654ms cut a2 a1; 5128ms crash a1";
+    assert_eq!(reached(run, 7_028, FaultStage::Error), [true, false, false]);
+}
+
+#[test]
+fn a_fault_that_continues_another_reaches_the_stages_that_it_has_alone() {
+    let run = "phi seed=7411; 2776ms partition m1 | n1 n2 n3; 3676ms partition n3 | n1 n2 m1; 6206ms heal all";
+    for stage in [FaultStage::Failure, FaultStage::Detected] {
+        assert_eq!(reached(run, 6_572, stage), [true, true], "{stage:?}");
+    }
+}
+
+#[test]
+fn a_crash_is_neither_recovered_nor_masked_because_its_users_have_stopped() {
+    for (run, ms) in [
+        ("bulkhead seed=9735; 2712ms crash s2; 4147ms crash c1", 9_000),
+        ("clocks seed=5341; 2395ms crash n1", 8_173),
+    ] {
+        let session = session_at(run, ms);
+        let scene = session.scene();
+        let faults = BlameReview::default().faults(&session, &scene, &Presses::of(&session));
+        assert_eq!(chain_in_order(session.lab(), &scene, faults.first())[4].time, None, "{run}");
+    }
+}
+
+#[test]
+fn slides_have_the_reviewed_headline() {
+    use faultline_draw::slides::{Moments, series};
+    let run = "breaker seed=1; 1s fault s1 slow 30s; 2s slow g1 200ms; 5s stop";
+    let script = format!("lab {}", run.replace("; ", "\n")).parse().unwrap();
+    let slide = series(&script, Moments::Sentences).unwrap().0.pop().unwrap();
+    let mut session = session_at(run, 0);
+    session.seek_time(slide.scene().time);
+    let reviewed = CheckedHeadline::reviewed(&session, slide.scene(), &mut BlameReview::default());
+    assert_eq!(slide.headline().text, reviewed.sentence.text);
 }

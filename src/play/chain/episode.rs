@@ -1,11 +1,15 @@
 //! Chooses the entries of a fault's history that the chain shows. A fault can do harm in several episodes, each of which
 //! ends with a recovery.
 
+use faultline_sim::Scene;
 use faultline_sim::faults::{FaultRecord, FaultStage, HistoryEntry};
 
+use super::pending::{are_clients_stopped, stops_client};
+use super::relevance::blocks;
+
 /// Returns the record with its first failure, detection and false alarm, and the error that led to the failure. The
-/// recovery from that episode is kept unless the fault is doing harm again.
-pub(super) fn main_episode(fault: &FaultRecord) -> FaultRecord {
+/// recovery from that episode is kept unless the fault is doing harm again, or is still in the way.
+pub(super) fn main_episode(fault: &FaultRecord, scene: Option<&Scene>) -> FaultRecord {
     let history = &fault.history;
     let first = |stage| history.iter().position(|it| it.stage == stage);
     let harm = first(FaultStage::Failure).or(first(FaultStage::Error));
@@ -18,7 +22,11 @@ pub(super) fn main_episode(fault: &FaultRecord) -> FaultRecord {
             FaultStage::Error => is_in_time,
             FaultStage::FalseAlarm => is_in_time && Some(*index) == first(entry.stage),
             FaultStage::Failure | FaultStage::Detected => Some(*index) == first(entry.stage),
-            FaultStage::Recovered => Some(*index) == end && !fault.harms(),
+            FaultStage::Recovered => {
+                Some(*index) == end
+                    && !fault.harms()
+                    && !scene.is_some_and(|it| is_in_the_way(it, fault, entry))
+            }
             FaultStage::Introduced
             | FaultStage::Activated
             | FaultStage::Latent
@@ -38,4 +46,19 @@ pub(super) fn main_episode(fault: &FaultRecord) -> FaultRecord {
 /// Returns whether users were harmed again after this recovery.
 pub(super) fn has_relapsed(fault: &FaultRecord, recovery: &HistoryEntry) -> bool {
     fault.reached(FaultStage::Failure).is_some_and(|failure| failure.step > recovery.step)
+}
+
+/// Returns whether the recovery from a present crash, pause or cut is only a lull: users were harmed again, an error
+/// remains and nothing has reacted, or the requests had stopped.
+fn is_in_the_way(scene: &Scene, fault: &FaultRecord, recovery: &HistoryEntry) -> bool {
+    let is_unhandled = scene.error.is_some()
+        && !fault.has(FaultStage::Detected)
+        && !scene.faults.iter().any(FaultRecord::harms);
+    let had_stopped = |it: &FaultRecord| {
+        it.present && stops_client(scene, it) && it.introduced().time <= recovery.time
+    };
+    let is_untested = are_clients_stopped(scene)
+        && fault.has(FaultStage::Failure)
+        && scene.faults.iter().any(had_stopped);
+    blocks(fault) && (has_relapsed(fault, recovery) || is_unhandled || is_untested)
 }

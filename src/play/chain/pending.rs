@@ -23,7 +23,9 @@ pub(super) fn caption(
         FaultStage::Recovered if !fault.harms() => "",
         // While the fault is present and undetected, a quiet moment is no sign of a recovery.
         FaultStage::Recovered if holds(has_just_worked_again) => {
-            if fault.present && !fault.has(FaultStage::Detected) {
+            if fault.present
+                && (!fault.has(FaultStage::Detected) || scene.is_some_and(are_clients_stopped))
+            {
                 ""
             } else {
                 tr!("being confirmed")
@@ -65,8 +67,6 @@ pub(super) fn caption(
 /// Returns whether the run cannot show that a fault is harmless, because users were not served anyway while it was
 /// present, or because the clients that would have noticed are stopped.
 pub(super) fn is_harm_unknown(scene: &Scene, fault: &FaultRecord) -> bool {
-    let is_unobserved =
-        clients(scene).next().is_some() && clients(scene).all(|it| it.condition != Condition::Up);
     // A request that met the fault can fail after the fault has ended.
     let settled = fault
         .reached(FaultStage::Masked)
@@ -78,9 +78,20 @@ pub(super) fn is_harm_unknown(scene: &Scene, fault: &FaultRecord) -> bool {
         .failures
         .iter()
         .any(|(start, end)| *end > since && until.is_none_or(|until| *start <= until));
+    let was_unobserved = |it: &FaultRecord| {
+        let is_stopped =
+            |time| it.introduced().time <= time && it.ended.is_none_or(|end| time < end);
+        stops_client(scene, it) && settled.is_some_and(is_stopped)
+    };
     stops_client(scene, fault)
+        || clients(scene).count() == 1 && scene.faults.iter().any(was_unobserved)
         || overlaps_failure
-        || (scene.service.failed || is_unobserved) && (fault.present || fault.harms())
+        || (scene.service.failed || are_clients_stopped(scene)) && (fault.present || fault.harms())
+}
+
+/// Returns whether the lab has clients, and none of them is running.
+pub(super) fn are_clients_stopped(scene: &Scene) -> bool {
+    clients(scene).next().is_some() && clients(scene).all(|it| it.condition != Condition::Up)
 }
 
 fn clients(scene: &Scene) -> impl Iterator<Item = &SceneNode> {

@@ -4,7 +4,7 @@ use faultline_sim::faults::{FaultRecord, FaultStage};
 use faultline_sim::{Scene, Span};
 
 use super::ShownFault;
-use super::pending::stops_client;
+use super::pending::{are_clients_stopped, stops_client};
 use crate::fault_action::FaultAction;
 
 /// For this long, a new fault is of interest even if it has no effect.
@@ -15,18 +15,34 @@ const NOVELTY: Span = Span::from_secs(1);
 pub(crate) struct Relevance {
     /// Whether a replay has shown that users would be clearly better off now without the fault.
     pub is_decisive: bool,
-    /// Whether only a replay has shown the fault's error, so that its exact time is unknown.
-    pub has_replayed_error: bool,
-    /// Whether replays have shown that the present error is due to another fault.
-    pub is_error_foreign: bool,
+    /// Whether users are failing now, and would be if this were the only fault.
+    pub fails_alone: bool,
+    /// Whether about as many of them would be failing then.
+    pub is_sufficient: bool,
+    /// Whether the fault alone makes far more users fail than any other does.
+    pub is_dominant: bool,
+    /// Whether another fault is also enough to make users fail.
+    pub shares_failure: bool,
+    /// Whether the fault would not have reached its worst stage without the others.
+    pub is_tolerated_alone: bool,
+    /// Whether the fault slows, spoils or cuts off a node that has stopped.
+    is_moot: bool,
+    /// Whether replays have shown that the trouble is now due to another fault.
+    pub is_superseded: bool,
+    /// Whether the fault keeps a client stopped while no other one is running, so that nobody can be served.
+    pub stops_all_requests: bool,
+    /// Whether the fault alone holds up every request.
+    pub stalls: bool,
+    /// Whether the scene has an error.
+    is_error_visible: bool,
     /// Whether users are failing now, or damage remains.
     is_harm_visible: bool,
     /// Whether the fault has no visible effect, and either is still dormant or arrived during other trouble.
-    is_incidental: bool,
+    pub is_incidental: bool,
     /// Whether the fault keeps a client stopped.
-    stops_client: bool,
+    pub stops_client: bool,
     /// Whether the fault's failure began with a violation whose damage remains.
-    has_done_damage: bool,
+    pub has_done_damage: bool,
 }
 
 impl Relevance {
@@ -42,7 +58,7 @@ impl Relevance {
             other.present
                 && other.introduced().step > 0
                 && other.reached(FaultStage::Recovered).is_none_or(|it| it.time > start)
-                && is_visible(other)
+                && (is_visible(other) || blocks(other) && is_unsettled(other) && !blocks(fault))
         };
         let action = FaultAction::of(fault);
         let has_stop = || scene.faults.iter().any(|it| it.present && FaultAction::of(it).is_stop());
@@ -50,60 +66,141 @@ impl Relevance {
             && (action.is_cut() || !action.is_stop() && has_stop());
         let is_quiet = if fault.present { !is_visible(fault) } else { !fault.harms() };
         Relevance {
-            is_decisive: false,
-            has_replayed_error: false,
-            is_error_foreign: false,
+            is_moot: !action.is_stop()
+                && scene.nodes.iter().any(|node| {
+                    let stops = |it: &FaultRecord| {
+                        it.present
+                            && FaultAction::of(it).is_stop()
+                            && FaultAction::of(it).targets(node.id)
+                    };
+                    action.targets(node.id) && scene.faults.iter().any(stops)
+                }),
+            stops_all_requests: fault.present
+                && stops_client(scene, fault)
+                && scene.damage.is_none()
+                && are_clients_stopped(scene),
             has_done_damage: scene.damage.is_some()
                 && fault.reached(FaultStage::Failure).is_some_and(|failure| {
                     scene.violations.iter().any(|it| it.time == failure.time)
                 }),
             stops_client: fault.present && stops_client(scene, fault),
+            is_error_visible: scene.error.is_some(),
             is_harm_visible: scene.service.failed || scene.damage.is_some(),
             is_incidental: is_quiet
                 && scene.time.since(start) > NOVELTY
                 && (is_unused || scene.faults.iter().any(overshadows)),
+            ..Relevance::default()
         }
     }
+}
+
+/// Returns whether a fault is a present crash, pause or cut.
+pub(super) fn blocks(fault: &FaultRecord) -> bool {
+    fault.present && (FaultAction::of(fault).is_stop() || FaultAction::of(fault).is_cut())
+}
+
+/// Returns whether a present fault has had an effect whose outcome is still open.
+fn is_unsettled(fault: &FaultRecord) -> bool {
+    fault.present
+        && matches!(fault.stage(), FaultStage::Activated | FaultStage::Detected)
+        && !fault.has(FaultStage::Masked)
+}
+
+/// Ranks a fault as the cause of the harm that users suffer now. The first difference decides.
+fn rank_as_cause(faults: &[ShownFault], index: usize) -> [u64; 11] {
+    let ShownFault { record, relevance, .. } = &faults[index];
+    let fails = faults[index].is_blamed_now() && relevance.is_harm_visible;
+    let stops_all = |it: &Relevance| it.stalls || it.stops_all_requests && it.is_harm_visible;
+    let is_stopped = faults.iter().any(|it| stops_all(&it.relevance));
+    let is_sufficient =
+        stops_all(relevance) || fails && relevance.is_sufficient && (record.present || !is_stopped);
+    let is_overtaken = is_stopped
+        || !record.present
+            && faults[index..].iter().any(|it| blocks(&it.record) && it.is_blamed_now());
+    // A harmless cut or slowdown can shift the moments at which another fault makes users fail.
+    let only_shifts = relevance.is_tolerated_alone
+        && matches!(FaultAction::of(record).keyword, "cut" | "slow")
+        && faults.iter().any(|it| {
+            it.record.present
+                && !blocks(&it.record)
+                && it.is_blamed_now()
+                && !it.relevance.is_tolerated_alone
+        });
+    let is_current = fails && (is_sufficient || !is_overtaken && !only_shifts);
+    // Of several faults that fail only together, the last one has tipped the balance.
+    let is_joint = is_current && relevance.is_decisive && !relevance.fails_alone;
+    [
+        u64::from(fails && relevance.has_done_damage),
+        u64::from(relevance.stops_all_requests && fails),
+        u64::from(is_current && relevance.is_decisive),
+        u64::from(is_sufficient && blocks(record)),
+        u64::from(is_sufficient),
+        u64::from(is_current && relevance.is_dominant),
+        u64::from(is_current && relevance.fails_alone && blocks(record)),
+        u64::from(is_current && relevance.fails_alone),
+        if is_joint { index as u64 } else { 0 },
+        u64::from(fails && record.introduced().step > 0),
+        u64::from(fails),
+    ]
+}
+
+/// Returns whether a fault has only used up the redundancy that a later one needed.
+fn only_weakens(faults: &[ShownFault], index: usize) -> bool {
+    let ShownFault { record, relevance, .. } = &faults[index];
+    let worst =
+        if record.has(FaultStage::Failure) { FaultStage::Failure } else { FaultStage::Error };
+    relevance.is_tolerated_alone
+        && faults[index + 1..].iter().any(|it| {
+            it.record.has(worst)
+                && it.record.harms() == record.harms()
+                && !it.relevance.is_superseded
+                && !it.repeats(&faults[index])
+        })
+}
+
+/// Ranks a fault by what its chain has to tell. The first difference decides.
+fn rank_by_interest(faults: &[ShownFault], index: usize) -> [u64; 17] {
+    let fault @ ShownFault { record, is_bystander, relevance, .. } = &faults[index];
+    let failure = record.reached(FaultStage::Failure);
+    let is_action = record.introduced().step > 0;
+    // Without requests, a weakness of the setup can neither do harm nor be seen to recover.
+    let is_stale = !is_action
+        && faults.iter().any(|it| it.relevance.stops_client)
+        && !relevance.is_harm_visible;
+    let fails = fault.is_blamed_now() && !is_stale;
+    let harms = record.harms() && record.present && is_action && !only_weakens(faults, index);
+    let is_newest_idle = faults.last().is_some_and(|it| {
+        !it.record.has(FaultStage::Activated)
+            && (blocks(record) || !FaultAction::of(&it.record).is_stop())
+    });
+    let have_all_ended = faults.iter().all(|it| it.record.harms() && !it.record.present);
+    let is_repetition = faults.iter().any(|it| fault.repeats(it) && it.record.harms());
+    [
+        u64::from(harms),
+        u64::from(fails && is_action),
+        u64::from(fails),
+        failure.filter(|_| fails && harms).map_or(0, |it| u64::MAX - it.time.0),
+        if fails && harms { u64::MAX - index as u64 } else { 0 },
+        u64::from(failure.is_some() && relevance.is_harm_visible),
+        u64::from(record.has(FaultStage::Error) || record.present),
+        u64::from(!(*is_bystander || relevance.is_superseded)),
+        u64::from(is_action),
+        u64::from(record.harms() && relevance.is_error_visible),
+        u64::from(!is_repetition),
+        u64::from(!relevance.is_moot || failure.is_some()),
+        u64::from(harms && !relevance.is_tolerated_alone),
+        u64::from(harms && !fault.untimed.contains(&FaultStage::Error)),
+        u64::from(!relevance.is_incidental),
+        u64::from(is_newest_idle && is_unsettled(record)),
+        record.ended.filter(|_| have_all_ended).map_or(0, |it| it.0),
+    ]
 }
 
 /// Returns the index of the fault that best explains the present state: one that makes users fail, or else a present
 /// one with an error or an unsettled effect, or else the newest. A weakness of the setup gives way to an action, and a
 /// fault that has ended without harm comes last.
 pub fn most_relevant_fault(faults: &[ShownFault]) -> Option<usize> {
-    let is_newest_idle = !faults.last()?.record.has(FaultStage::Activated);
-    let have_all_ended = faults.iter().all(|it| it.record.harms() && !it.record.present);
-    let is_client_stopped = faults.iter().any(|it| it.relevance.stops_client);
-    let rank = |index: &usize| {
-        let ShownFault { record, is_bystander, relevance, .. } = &faults[*index];
-        let failure = record.reached(FaultStage::Failure);
-        let is_action = record.introduced().step > 0;
-        // Without requests, a weakness of the setup can neither do harm nor be seen to recover.
-        let is_stale = !is_action && is_client_stopped && !relevance.is_harm_visible;
-        let fails = record.harms() && failure.is_some() && !is_stale;
-        let fails_now = fails && relevance.is_harm_visible;
-        let is_unsettled = record.present
-            && matches!(record.stage(), FaultStage::Activated | FaultStage::Detected)
-            && !record.has(FaultStage::Masked);
-        // The first difference decides.
-        [
-            u64::from(fails_now && relevance.has_done_damage),
-            u64::from(fails_now && relevance.is_decisive),
-            u64::from(fails_now && is_action),
-            u64::from(fails_now),
-            u64::from(record.harms() && record.present && is_action),
-            u64::from(fails && is_action),
-            u64::from(fails),
-            failure.filter(|_| fails && record.present).map_or(0, |it| u64::MAX - it.time.0),
-            if fails && record.present { u64::MAX - *index as u64 } else { 0 },
-            u64::from(failure.is_some() && relevance.is_harm_visible),
-            u64::from(record.has(FaultStage::Error) || record.present),
-            u64::from(!(*is_bystander || record.present && relevance.is_error_foreign)),
-            u64::from(is_action),
-            u64::from(!relevance.is_incidental),
-            u64::from(is_newest_idle && is_unsettled),
-            record.ended.filter(|_| have_all_ended).map_or(0, |it| it.0),
-        ]
-    };
+    let rank = |index: &usize| (rank_as_cause(faults, *index), rank_by_interest(faults, *index));
     let chosen = (0..faults.len()).max_by_key(rank)?;
     // Of the actions whose failures ended together, a present and detected one still shapes the scene. Otherwise
     // the first one began the trouble.
@@ -117,6 +214,7 @@ pub fn most_relevant_fault(faults: &[ShownFault]) -> Option<usize> {
     let order = |index: &usize| {
         let record = &faults[*index].record;
         (
+            only_weakens(faults, *index),
             !(record.present && record.has(FaultStage::Detected)),
             record.reached(FaultStage::Failure).map(|it| it.time),
         )

@@ -1,29 +1,30 @@
 //! Checks the ledger's blame when faults overlap.
 //!
-//! The ledger judges a single run, in which a bystander can look like a cause. A [trial](super::trial) overrules it
-//! where the result is clear. Scripts and marks use the ledger alone, because they must judge every step quickly.
+//! The ledger judges a single run, in which a bystander can look like a cause. Replays [without a fault](super::trial)
+//! and [with only that fault](super::solo) overrule it where the result is clear. Scripts and marks use the ledger alone,
+//! because they must judge every step quickly.
 
-use faultline_sim::faults::{FaultRecord, FaultStage, HOLD_MAX, HistoryEntry, NOT_SERVED};
-use faultline_sim::{Input, Scene, Time, msg};
+mod stages;
 
-use super::pending::stops_client;
-use super::relevance::Relevance;
-use super::shown::{ShownFault, press_of, shown_faults};
-use super::trial::{Tally, Trial};
+use faultline_sim::faults::FaultStage::{Activated, Detected, Error, Failure, Masked, Recovered};
+use faultline_sim::faults::{FaultRecord, NOT_SERVED};
+use faultline_sim::{Scene, Time, msg};
+
+use super::amend::{blame, clear, moment, remove};
+use super::pending::{are_clients_stopped, stops_client};
+use super::replay::failing_percent;
+use super::shown::{ShownFault, shown_faults};
+use super::solo::has_backlog;
+use super::suspects::{Replays, Suspect};
 use crate::Session;
 use crate::fault_action::FaultAction;
-use crate::press::{Press, Presses};
-
-/// How many of the newest faults are checked.
-const REVIEWED_MAX: usize = 4;
+use crate::press::Presses;
+use stages::{hide_foreign_times, unmask_stopped_users};
 
 /// The replays that check the faults of one setup's runs. Keeping them makes the next frame cheap, and never changes
 /// the result.
 #[derive(Default)]
-pub struct BlameReview {
-    presses: Presses,
-    trials: Vec<(Press, Trial)>,
-}
+pub struct BlameReview(Replays);
 
 impl BlameReview {
     /// Returns the [faults of the session's scene](shown_faults), each blamed only for the harm that it caused.
@@ -33,286 +34,253 @@ impl BlameReview {
         scene: &Scene,
         presses: &Presses,
     ) -> Vec<ShownFault> {
-        self.forget_outdated_trials(presses);
         let mut faults = shown_faults(session.lab(), scene, presses);
+        unmask_stopped_users(&mut faults, session, scene);
         // A step of a learner's program can take too long to repeat it.
         let is_learners =
             session.run().program().is_some() && session.setup().written_program().is_some();
-        if faults.len() < 2 || is_learners {
+        let is_harmless = scene.error.is_none() && !faults.iter().any(|it| it.record.has(Error));
+        if faults.len() < 2 || is_learners || is_harmless {
             return faults;
         }
-        self.review_failures(session, scene, presses, &mut faults);
-        if scene.error.is_some() && !scene.service.failed {
-            self.review_errors(session, scene, presses, &mut faults);
-        }
-        faults
-    }
-
-    fn review_failures(
-        &mut self,
-        session: &Session,
-        scene: &Scene,
-        presses: &Presses,
-        faults: &mut [ShownFault],
-    ) {
-        let is_unexplained =
-            scene.service.failed && !scene.faults.iter().any(|it| it.present && it.harms());
-        let (mut bystanders, mut causes) = (Vec::new(), Vec::new());
-        for index in (0..faults.len()).rev().take(REVIEWED_MAX) {
-            let record = &faults[index].record;
-            let Some(press) = press_of(record, presses) else { continue };
-            let end = end_of_influence(record, scene.time);
-            let overlaps = |it: &(Time, Time)| it.0 < end && it.1 > record.introduced().time;
-            let is_suspect = record.has(FaultStage::Activated) || record.present && is_unexplained;
-            if !is_suspect || !scene.failures.iter().any(overlaps) {
-                continue;
-            }
-            let trial = self.trial(session, press);
-            let is_covered = trial.cover(session, end);
-            let is_obstacle = is_destructive(press) && record.present && record.harms();
-            let decisive = trial
-                .decisive_harm(scene.time)
-                .or_else(|| trial.blocked_recovery(scene.time).filter(|_| is_obstacle));
-            let mut is_decisive = decisive.is_some();
-            if let Some(failure) = record.reached(FaultStage::Failure) {
-                let is_bystander = !is_decisive
-                    && is_covered
-                    && trial.fails_anyway(failure.time, is_destructive(press));
-                bystanders.extend(is_bystander.then_some((index, is_obstacle)));
-            } else {
-                let blocking = decisive.filter(|_| may_block(record, press, scene));
-                let harm =
-                    trial.added_harm(is_destructive(press)).or(blocking.map(|it| (it, scene.time)));
-                let is_last_suspect = blocking.is_some() && is_unexplained;
-                let harm = harm.filter(|(first, _)| {
-                    is_last_suspect || !was_tolerated(record, first.time, scene)
-                });
-                is_decisive &= harm.is_some();
-                causes.extend(harm.map(|(first, last)| (index, first, last)));
-            }
-            let is_repeated =
-                scene.faults.iter().any(|it| it.id != record.id && it.what == record.what);
-            if !is_repeated
-                && record.reached(FaultStage::Detected).is_some_and(|it| trial.detects_anyway(it))
-            {
-                faults[index].record.history.retain(|it| it.stage != FaultStage::Detected);
-            }
-            faults[index].relevance.is_decisive = is_decisive;
-        }
-        for (index, first, last) in causes {
-            blame(&mut faults[index].record, first, last, scene);
+        let suspects = self.0.suspects(session, scene, presses, &faults);
+        let mut review = Review { replays: &mut self.0, session, scene, faults };
+        let mut bystanders = Vec::new();
+        for suspect in &suspects {
+            let fails_anyway = review.judge_without(suspect);
+            let is_cause = review.judge_alone(suspect, &suspects);
+            let is_rival = |it: &Suspect| it.index != suspect.index && it.fails_alone();
+            let has_rival =
+                suspects.iter().any(is_rival) || fails_anyway && !review.is_successor(suspect);
+            review.faults[suspect.index].relevance.shares_failure = is_cause && has_rival;
+            bystanders.extend((fails_anyway && !is_cause).then_some(suspect));
         }
         // If either of two faults would have been enough, the older one keeps the blame.
-        for (index, is_obstacle) in bystanders {
-            self.find_relapse(session, presses, faults, index);
-            if faults.iter().any(|other| explains(other, &faults[index].record, is_obstacle)) {
-                clear(&mut faults[index]);
+        for suspect in bystanders {
+            let record = &review.faults[suspect.index].record;
+            let is_obstacle = suspect.is_destructive && record.present && record.harms();
+            if review.faults.iter().any(|other| explains(other, record, is_obstacle)) {
+                clear(&mut review.faults[suspect.index]);
             }
+        }
+        for suspect in &suspects {
+            review.supersede(suspect);
+            review.clear_slowdown(suspect);
+            review.add_error(suspect);
+        }
+        for suspect in &suspects {
+            review.remove_foreign_stages(suspect);
+            review.inherit_detection(suspect);
+            review.supersede_error(suspect);
+            hide_foreign_times(&mut review.faults[suspect.index], suspect);
+        }
+        review.faults
+    }
+}
+
+/// The review of one scene.
+struct Review<'a> {
+    replays: &'a mut Replays,
+    session: &'a Session,
+    scene: &'a Scene,
+    faults: Vec<ShownFault>,
+}
+
+impl Review<'_> {
+    /// Blames a fault if users are better off without it. Returns whether it has a failure that occurs anyway.
+    fn judge_without(&mut self, suspect: &Suspect) -> bool {
+        let (scene, is_destructive) = (self.scene, suspect.is_destructive);
+        let ShownFault { record, relevance, untimed, .. } = &mut self.faults[suspect.index];
+        let is_unexplained =
+            scene.service.failed && !scene.faults.iter().any(|it| it.present && it.harms());
+        let overlaps = |it: &(Time, Time)| it.0 < suspect.end && it.1 > record.introduced().time;
+        let may_matter = record.has(Activated) || record.present && is_unexplained;
+        if !may_matter || !scene.failures.iter().any(overlaps) {
+            return false;
+        }
+        let (trial, is_covered) = self.replays.trial(self.session, suspect);
+        let is_obstacle = is_destructive && record.present && record.harms();
+        let decisive = trial
+            .decisive_harm(scene.time)
+            .or_else(|| trial.blocked_recovery(scene.time).filter(|_| is_obstacle));
+        if let Some(failure) = record.reached(Failure) {
+            relevance.is_decisive = decisive.is_some();
+            let had_begun =
+                |it: &(Time, Time)| it.0 < record.introduced().time && failure.time <= it.1;
+            let begins_anyway = suspect.alone.is_some_and(|it| it.failure_at.is_none())
+                && (trial.happens_anyway(failure) || scene.failures.iter().any(had_begun));
+            untimed.extend(begins_anyway.then_some(Failure));
+            let adds_nothing = || begins_anyway && trial.added_harm(is_destructive).is_none();
+            return decisive.is_none()
+                && is_covered
+                && (trial.fails_anyway(failure.time, is_destructive) || adds_nothing());
+        }
+        let blocking = decisive.filter(|_| may_block(record, is_destructive, scene));
+        let harm = trial.added_harm(is_destructive).or(blocking.map(|it| (it, scene.time)));
+        let only_delays = FaultAction::of(record).keyword == "slow"
+            && decisive.is_none()
+            && suspect.alone.is_some_and(|it| it.error_at.is_none());
+        let harm = harm.filter(|it| !only_delays && !fails_by_setup(scene, it.0.time));
+        let is_last_suspect = blocking.is_some() && is_unexplained;
+        if let Some((first, last)) =
+            harm.filter(|it| is_last_suspect || !was_tolerated(record, it.0.time, scene))
+        {
+            relevance.is_decisive = decisive.is_some();
+            let note = msg!("a replay without this fault harms fewer requests");
+            blame(record, (first.time, first.step), last, note, scene);
+        }
+        false
+    }
+
+    /// Blames a fault that has had an effect, and that alone makes users fail. Returns whether it is blamed.
+    fn judge_alone(&mut self, suspect: &Suspect, all: &[Suspect]) -> bool {
+        let (scene, alone) = (self.scene, suspect.alone.unwrap_or_default());
+        let is_successor = self.is_successor(suspect);
+        let start = self.faults[suspect.index].record.introduced().time;
+        // The crash of a paused node continues the failure of the pause.
+        let continues = is_successor
+            && self.faults.iter().any(|it| {
+                it.record.ended == Some(start)
+                    && FaultAction::of(&it.record).is_stop()
+                    && it.is_blamed_now()
+            });
+        // A fault behind a present crash, pause or cut may meet no request at all.
+        let is_hidden = !self.has_effect(suspect)
+            && all.iter().any(|it| {
+                it.index != suspect.index
+                    && it.is_destructive
+                    && it.fails_alone()
+                    && self.faults[it.index].record.present
+            });
+        let ShownFault { record, relevance, untimed, .. } = &mut self.faults[suspect.index];
+        relevance.is_tolerated_alone = suspect.alone.is_some()
+            && if record.has(Failure) { alone.failure_at } else { alone.error_at }.is_none();
+        let actual = if are_clients_stopped(scene) { 100 } else { failing_percent(&scene.service) };
+        relevance.fails_alone = scene.service.failed && suspect.fails_alone();
+        relevance.is_sufficient = relevance.fails_alone && alone.failing >= Some(actual * 5 / 6);
+        relevance.stalls = alone.stalls
+            && suspect.is_destructive
+            && record.present
+            && record.has(Activated)
+            && has_backlog(self.session.run());
+        let is_as_bad = |it: &&Suspect| it.alone.is_some_and(|it| it.failing >= alone.failing);
+        let is_worst = all.iter().filter(is_as_bad).count() == 1;
+        let is_comparable = |it: &&Suspect| {
+            it.alone.is_some_and(|it| it.failing.map(|it| it * 3 / 2) >= alone.failing)
+        };
+        relevance.is_dominant =
+            relevance.fails_alone && all.iter().filter(is_comparable).count() == 1;
+        let fails_at = |time| scene.failures.iter().any(|it| it.0 <= time && time <= it.1);
+        let is_masked = !(is_worst && relevance.is_sufficient)
+            && record.reached(Masked).is_some_and(|it| !fails_at(it.time));
+        let fails_now = relevance.fails_alone
+            && (suspect.is_destructive && record.present
+                || is_worst && (record.present || record.has(Failure)));
+        let Some(time) =
+            alone.failure_at.or(continues.then_some(start)).filter(|_| !is_hidden && !is_masked)
+        else {
+            return false;
+        };
+        // The replay without a successor proves nothing, because the replaced fault remains in it.
+        let has_failed = is_successor && fails_at(time);
+        if !fails_now && !has_failed {
+            return false;
+        }
+        if !record.has(Failure) {
+            if record.reached(Error).is_none_or(|it| it.time > time) {
+                untimed.push(Error);
+            }
+            untimed.push(Failure);
+            blame(record, moment(self.session, time), time, NOT_SERVED, scene);
+        }
+        if fails_now && record.present && !record.harms() {
+            remove(record, &[Recovered]);
+        }
+        true
+    }
+
+    /// Returns whether the suspect has replaced a fault, as a crash replaces a pause, or a partition another one.
+    fn is_successor(&self, suspect: &Suspect) -> bool {
+        let start = self.faults[suspect.index].record.introduced().time;
+        suspect.is_destructive
+            && self.faults[..suspect.index].iter().any(|it| {
+                let action = FaultAction::of(&it.record);
+                it.record.ended == Some(start) && (action.is_cut() || action.is_stop())
+            })
+    }
+
+    fn has_effect(&self, suspect: &Suspect) -> bool {
+        let record = &self.faults[suspect.index].record;
+        [Activated, Error, Detected].iter().any(|it| record.has(*it)) || self.is_successor(suspect)
+    }
+
+    /// Takes a past failure from a slowdown that has none alone, if another fault does have one alone.
+    fn clear_slowdown(&mut self, suspect: &Suspect) {
+        let has_cause =
+            self.faults.iter().any(|it| it.record.has(Failure) && !it.relevance.is_tolerated_alone);
+        let fault = &mut self.faults[suspect.index];
+        let is_slight =
+            FaultAction::of(&fault.record).keyword == "slow" && fault.relevance.is_tolerated_alone;
+        if has_cause && is_slight && fault.record.has(Failure) && !self.scene.service.failed {
+            clear(fault);
         }
     }
 
-    /// If only a slowdown that is a bystander is blamed, revokes the recovery of the present fault that does the harm.
-    fn find_relapse(
-        &mut self,
-        session: &Session,
-        presses: &Presses,
-        faults: &mut [ShownFault],
-        bystander: usize,
-    ) {
-        let record = &faults[bystander].record;
-        if !is_slowdown(record)
-            || !record.harms()
-            || faults.iter().any(|it| explains(it, record, false))
-        {
+    /// Acquits a fault of the present failure if it would not cause one now, whereas another one alone explains it.
+    fn supersede(&mut self, suspect: &Suspect) {
+        let failed_at = |it: &ShownFault| it.record.reached(Failure).map(|it| it.time);
+        let cause = self.faults.iter().find(|it| it.relevance.is_sufficient && it.is_blamed_now());
+        let Some((since, alone)) = cause.and_then(failed_at).zip(suspect.alone) else { return };
+        let fault = &mut self.faults[suspect.index];
+        if suspect.fails_alone() || fault.relevance.is_decisive || fault.relevance.has_done_damage {
             return;
         }
-        let failed_at = record.reached(FaultStage::Failure).map(|it| it.time);
-        for ShownFault { record, .. } in faults.iter_mut().rev().take(REVIEWED_MAX) {
-            let is_suspect = record.present && record.has(FaultStage::Failure) && !record.harms();
-            let Some(press) = press_of(record, presses).filter(|_| is_suspect) else { continue };
-            let trial = self.trial(session, press);
-            trial.cover(session, session.run().now());
-            if trial.added_harm(is_destructive(press)).map(|it| it.1) >= failed_at {
-                record.history.retain(|it| it.stage != FaultStage::Recovered);
-                return;
+        fault.relevance.is_superseded = true;
+        if alone.failure_at.is_none() && !suspect.is_destructive && failed_at(fault) >= Some(since)
+        {
+            clear(fault);
+        }
+        for index in suspect.index + 1..self.faults.len() {
+            if self.faults[index].repeats(&self.faults[suspect.index]) {
+                self.faults[index].relevance.is_superseded = true;
             }
         }
     }
-
-    /// Gives the present error to the faults that cause it, and then takes it from those that make no difference.
-    fn review_errors(
-        &mut self,
-        session: &Session,
-        scene: &Scene,
-        presses: &Presses,
-        faults: &mut [ShownFault],
-    ) {
-        let mut bystanders = Vec::new();
-        let inherited = inherited_error(faults, scene);
-        for (index, fault) in faults.iter_mut().enumerate().rev().take(REVIEWED_MAX) {
-            let record = &mut fault.record;
-            let is_suspect =
-                record.present && !record.has(FaultStage::Error) && !stops_client(scene, record);
-            let is_doubtful =
-                !record.present || is_slowdown(record) && !record.has(FaultStage::Detected);
-            let is_blamed = is_doubtful && record.harms() && !record.has(FaultStage::Failure);
-            let Some(press) = press_of(record, presses).filter(|_| is_suspect || is_blamed) else {
-                continue;
-            };
-            let trial = self.trial(session, press);
-            trial.cover(session, scene.time);
-            let Some(errors) = trial.errors(scene.time) else { continue };
-            let added =
-                errors.added_error(record.has(FaultStage::Detected)).or_else(|| inherited.clone());
-            if is_blamed {
-                bystanders.extend(errors.is_same_now().then(|| (index, errors.is_always_same())));
-            } else if let Some(error) = added.filter(|it| !was_tolerated(record, it.time, scene)) {
-                record.history.retain(|it| {
-                    !matches!(
-                        it.stage,
-                        FaultStage::Masked | FaultStage::Latent | FaultStage::Recovered
-                    )
-                });
-                let place = record.history.partition_point(|it| it.time < error.time);
-                record.history.insert(place, error);
-                fault.relevance = Relevance::of(record, scene);
-                fault.relevance.has_replayed_error = true;
-            }
-        }
-        for (index, is_always_same) in bystanders {
-            let is_explained = if faults[index].record.present {
-                is_always_same && faults.iter().filter(|it| it.record.harms()).count() > 1
-            } else {
-                faults.iter().any(|it| it.relevance.has_replayed_error)
-            };
-            if !is_explained {
-                continue;
-            }
-            let ShownFault { record, relevance, .. } = &mut faults[index];
-            relevance.is_error_foreign = true;
-            if is_always_same {
-                record
-                    .history
-                    .retain(|it| !matches!(it.stage, FaultStage::Error | FaultStage::Recovered));
-            }
-        }
-    }
-
-    fn forget_outdated_trials(&mut self, presses: &Presses) {
-        let (old, new) = (self.presses.all(), presses.all());
-        let same = old.iter().zip(new).take_while(|(old, new)| old == new).count();
-        let changes = [old.get(same), new.get(same)].into_iter().flatten();
-        if let Some(time) = changes.map(|press| press.inputs[0].time).min() {
-            self.trials.retain(|(_, trial)| !trial.has_reached(time));
-            self.presses = presses.clone();
-        }
-    }
-
-    /// Returns the trial of a press. The least recently used trial makes room for a new one.
-    fn trial(&mut self, session: &Session, press: &Press) -> &mut Trial {
-        let entry = match self.trials.iter().position(|(other, _)| other == press) {
-            Some(index) => self.trials.remove(index),
-            None => (press.clone(), Trial::new(session, press)),
-        };
-        self.trials.truncate(REVIEWED_MAX);
-        self.trials.insert(0, entry);
-        &mut self.trials[0].1
-    }
-}
-
-/// Returns the present error, if no fault has it and the only present one has replaced another and was detected. A
-/// replay cannot show that this fault is the cause, because the replaced one remains in it.
-fn inherited_error(faults: &[ShownFault], scene: &Scene) -> Option<HistoryEntry> {
-    let mut suspects = faults.iter().map(|it| &it.record).filter(|it| it.present || it.harms());
-    let fault = suspects.next().filter(|_| suspects.next().is_none())?;
-    let HistoryEntry { time, step, .. } = *fault.reached(FaultStage::Detected)?;
-    let is_successor = faults.iter().any(|it| it.record.ended == Some(fault.introduced().time));
-    let note = scene.error.clone().filter(|_| is_successor)?;
-    Some(HistoryEntry { stage: FaultStage::Error, time, step, by: None, note })
-}
-
-fn is_slowdown(fault: &FaultRecord) -> bool {
-    FaultAction::of(fault).keyword == "slow"
-}
-
-/// Returns the time after which a difference between the replays is attributed to chance.
-fn end_of_influence(fault: &FaultRecord, now: Time) -> Time {
-    let recovered = fault.reached(FaultStage::Recovered).map_or(Time::ZERO, |it| it.time);
-    let ended = fault.ended.filter(|_| !fault.harms());
-    ended.map_or(now, |ended| now.min(recovered.max(ended + HOLD_MAX)))
-}
-
-/// Returns whether the press does more than shift events in time.
-fn is_destructive(press: &Press) -> bool {
-    use Input::{Crash, Cut, Partition, Pause};
-    press.inputs.iter().any(|it| matches!(it.input, Crash(_) | Pause(_) | Cut(..) | Partition(_)))
 }
 
 /// Returns whether a fault may be blamed because users would be better off now without it. A fault that only used up
 /// the redundancy leaves the blame to the later one.
-fn may_block(fault: &FaultRecord, press: &Press, scene: &Scene) -> bool {
-    let is_later_cause = |it: &FaultRecord| {
-        it.id > fault.id && it.present && it.harms() && it.has(FaultStage::Failure)
-    };
-    let is_plausible = if is_destructive(press) {
-        !scene.faults.iter().any(is_later_cause)
-    } else {
-        fault.harms()
-    };
+fn may_block(fault: &FaultRecord, is_destructive: bool, scene: &Scene) -> bool {
+    let is_later_cause =
+        |it: &FaultRecord| it.id > fault.id && it.present && it.harms() && it.has(Failure);
+    let is_plausible =
+        if is_destructive { !scene.faults.iter().any(is_later_cause) } else { fault.harms() };
     fault.present && is_plausible && !stops_client(scene, fault)
 }
 
 /// Returns whether the system had coped with the fault until a later one arrived, which then takes the blame alone.
 fn was_tolerated(fault: &FaultRecord, failed_at: Time, scene: &Scene) -> bool {
-    let coped = fault.reached(FaultStage::Masked).or(fault.reached(FaultStage::Recovered));
+    let coped = fault.reached(Masked).or(fault.reached(Recovered));
     coped.is_some_and(|coped| {
         scene.faults.iter().any(|it| (coped.time..=failed_at).contains(&it.introduced().time))
     })
 }
 
 /// Returns whether `other` is blamed for a failure at the time of the bystander's, and for as long.
-/// A fault that has ended excuses a present crash, pause or cut (`is_obstacle`) only if it is decisive.
+/// A fault that has ended does not excuse a present crash, pause or cut (`is_obstacle`), unless it alone suffices.
 fn explains(other: &ShownFault, bystander: &FaultRecord, is_obstacle: bool) -> bool {
-    let (is_decisive, other) = (other.relevance.is_decisive, &other.record);
+    let (suffices, other) = (other.relevance.is_sufficient, &other.record);
     let time = |fault: &FaultRecord, stage| fault.reached(stage).map(|it| it.time);
-    let outlasts = !bystander.harms()
-        && time(other, FaultStage::Recovered) >= time(bystander, FaultStage::Recovered);
+    let outlasts = !bystander.harms() && time(other, Recovered) >= time(bystander, Recovered);
     let is_gone = is_obstacle && !other.present;
     other.id != bystander.id
-        && (!is_gone || is_decisive)
-        && other.has(FaultStage::Failure)
+        && (!is_gone || suffices)
+        && other.has(Failure)
         && (other.harms() || outlasts)
 }
 
-/// Adds a failure to a record. It ends with the first recovery from a failure that the ledger confirmed after `last`.
-fn blame(fault: &mut FaultRecord, first: Tally, last: Time, scene: &Scene) {
-    let Tally { time, step, .. } = first;
-    let entry = |stage, note: &str| HistoryEntry { stage, time, step, by: None, note: note.into() };
-    let history = &mut fault.history;
-    history.retain(|it| !matches!(it.stage, FaultStage::Masked | FaultStage::Recovered));
-    history.retain(|it| it.stage != FaultStage::Error || it.time <= time);
-    let place = history.iter().position(|it| it.time > time).unwrap_or(history.len());
-    let note = msg!("a replay without this fault harms fewer requests");
-    history.insert(place, entry(FaultStage::Failure, note));
-    if history.iter().all(|it| it.stage != FaultStage::Error) {
-        history.insert(place, entry(FaultStage::Error, NOT_SERVED));
-    }
-    let failed = scene.faults.iter().filter(|it| it.has(FaultStage::Failure));
-    let recoveries = failed.flat_map(|it| &it.history);
-    let recoveries = recoveries.filter(|it| it.stage == FaultStage::Recovered && it.time >= last);
-    history.extend(recoveries.min_by_key(|it| it.time).cloned());
-}
-
-/// Removes a bystander's failures, and the errors that were inferred from them.
-fn clear(fault: &mut ShownFault) {
-    let record = &mut fault.record;
-    let failures = record.history.iter().filter(|it| it.stage == FaultStage::Failure);
-    let failures: Vec<Time> = failures.map(|it| it.time).collect();
-    record.history.retain(|it| {
-        !matches!(it.stage, FaultStage::Error | FaultStage::Failure) || !failures.contains(&it.time)
-    });
-    if !record.has(FaultStage::Error) {
-        record.history.retain(|it| it.stage != FaultStage::Recovered);
-    }
-    fault.is_bystander = true;
+/// Returns whether a weakness of the setup begins a failure at this time. Any fault can shift such a matter of chance.
+fn fails_by_setup(scene: &Scene, time: Time) -> bool {
+    let setup = scene.faults.iter().filter(|it| it.introduced().step == 0);
+    setup.flat_map(|it| &it.history).any(|it| (it.stage, it.time) == (Failure, time))
 }

@@ -23,6 +23,23 @@ pub struct ShownFault {
     /// Whether a [replay](super::BlameReview) has shown that the failure also occurs without this fault.
     pub is_bystander: bool,
     pub(crate) relevance: Relevance,
+    /// The stages whose exact time is unknown, because only a replay has shown them.
+    pub(super) untimed: Vec<FaultStage>,
+}
+
+impl ShownFault {
+    /// Returns whether the fault has a failure that goes on, and that no other fault has taken over.
+    pub fn is_blamed_now(&self) -> bool {
+        self.record.harms() && self.record.has(FaultStage::Failure) && !self.relevance.is_superseded
+    }
+
+    /// Returns whether this fault only repeats an earlier one that was still present.
+    pub(super) fn repeats(&self, earlier: &ShownFault) -> bool {
+        let (own, earlier) = (&self.record, &earlier.record);
+        earlier.id < own.id
+            && earlier.what == own.what
+            && earlier.ended.is_none_or(|it| it > own.introduced().time)
+    }
 }
 
 /// Returns the faults of a scene in the ledger's order. `presses` must belong to the scene's run.
@@ -49,10 +66,17 @@ pub fn shown_faults(lab: &Lab, scene: &Scene, presses: &Presses) -> Vec<ShownFau
             None => label.clone(),
         };
         let mut record = merge(&records);
-        share_detection(&mut record, scene);
         follow_replacements(&mut record, scene);
+        share_detection(&mut record, scene);
         let relevance = Relevance::of(&record, scene);
-        ShownFault { label, english_label, record, is_bystander: false, relevance }
+        ShownFault {
+            label,
+            english_label,
+            record,
+            is_bystander: false,
+            relevance,
+            untimed: Vec::new(),
+        }
     };
     groups.into_iter().map(shown).collect()
 }
@@ -61,12 +85,15 @@ pub fn shown_faults(lab: &Lab, scene: &Scene, presses: &Presses) -> Vec<ShownFau
 /// nodes are regrouped, even if some of its links stay cut.
 fn follow_replacements(fault: &mut FaultRecord, scene: &Scene) {
     let start = fault.introduced().time;
-    let is_partition = |it: &FaultRecord| it.present && FaultAction::of(it).keyword == "partition";
+    let is_partition = |it: &FaultRecord| FaultAction::of(it).keyword == "partition";
     for later in scene.faults.iter().filter(|it| it.introduced().time > start) {
         let time = Some(later.introduced().time);
         if fault.ended == time && fault.what == later.what {
             (fault.present, fault.ended) = (later.present, later.ended);
-        } else if is_partition(fault) && is_partition(later) {
+        } else if is_partition(fault)
+            && is_partition(later)
+            && (fault.present || fault.ended > time)
+        {
             let [old, new] = [&*fault, later].map(|it| FaultAction::of(it).links(scene));
             let is_regrouped = old.iter().all(|link| new.iter().any(|it| it.0 == link.0));
             if is_regrouped && old.iter().any(|link| !new.contains(link)) {

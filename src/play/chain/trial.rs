@@ -1,18 +1,11 @@
 //! Measures what one press did to the users, by replaying the run with and without it.
 
-use faultline_kit::Run;
 use faultline_sim::faults::{FaultStage, HistoryEntry};
 use faultline_sim::{Audience, Span, StepIndex, Time};
 
-use super::errors::{ErrorComparison, ErrorSamples};
-use crate::press::Press;
+use super::errors::ErrorComparison;
+use super::replay::{Replay, Tally};
 use crate::{Recorded, Session};
-
-/// Maximum number of steps in one replay. This bounds the work of a frame that follows a long seek.
-const STEPS_MAX: StepIndex = 30_000;
-
-/// The same limit for nodes that run Python, whose steps are slower.
-const PYTHON_STEPS_MAX: StepIndex = 1_000;
 
 /// The harm in the two replays is compared in sliding windows of this length.
 const WINDOW: Span = Span::from_secs(1);
@@ -23,84 +16,7 @@ const TOLERANCE: Span = Span::from_ms(100);
 /// A difference of this many served requests in a window can be chance, however few there are.
 const SERVED_MARGIN: u64 = 4;
 
-/// The outcomes from the start of the run to an instant.
-#[derive(Clone, Copy)]
-pub(super) struct Tally {
-    pub time: Time,
-    pub step: StepIndex,
-    harmed: u64,
-    served: u64,
-    is_failing: bool,
-}
-
-impl Tally {
-    fn of(run: &dyn Run, step: StepIndex) -> Tally {
-        let totals = run.requests().map(|log| log.history().totals()).unwrap_or_default();
-        let (harmed, served, is_failing) = (totals.harmed(), totals.served(), run.service().failed);
-        Tally { time: run.now(), step, harmed, served, is_failing }
-    }
-}
-
-struct Replay {
-    run: Box<dyn Run>,
-    /// Index of the next input to apply.
-    next_input: usize,
-    /// The first tally, and each one that differs from its predecessor.
-    tallies: Vec<Tally>,
-    errors: ErrorSamples,
-}
-
 impl Replay {
-    fn new(run: Box<dyn Run>, next_input: usize) -> Replay {
-        let errors = ErrorSamples::new(run.now());
-        Replay { tallies: vec![Tally::of(&*run, run.next_step())], run, next_input, errors }
-    }
-
-    /// Plays everything before `end`. Returns the time before which the tallies are complete.
-    fn advance(&mut self, inputs: &[Recorded], end: Time) -> Time {
-        let limit = if self.run.program().is_some() { PYTHON_STEPS_MAX } else { STEPS_MAX };
-        self.errors.forget_after(self.run.now());
-        loop {
-            let (input, event) = (inputs.get(self.next_input), self.run.next_at());
-            let deadline = self.run.requests().and_then(|log| log.next_change());
-            let times =
-                [input.map(|it| it.time), event, deadline.filter(|it| *it > self.run.now())];
-            let next = times.into_iter().flatten().min().map_or(end, |it| it.min(end));
-            self.errors.extend_to(next, &*self.run);
-            if next == end {
-                return end;
-            }
-            let step = self.run.next_step();
-            if step >= self.tallies[0].step + limit {
-                return next;
-            }
-            self.run.wait_until(next);
-            let has_event = event == Some(next);
-            if let Some(due) = input.filter(|it| it.time == next && (it.crowded || !has_event)) {
-                // The run refuses to repair a fault that was left out.
-                self.run.apply(&due.input).ok();
-                self.next_input += 1;
-            } else if has_event {
-                self.run.skip();
-            }
-            let tally = Tally::of(&*self.run, step);
-            let counts = |it: &Tally| (it.harmed, it.served, it.is_failing);
-            if self.tallies.last().map(counts) != Some(counts(&tally)) {
-                self.tallies.push(tally);
-            }
-        }
-    }
-
-    fn before(&self, time: Time) -> Tally {
-        self.tallies[self.tallies.partition_point(|it| it.time < time).saturating_sub(1)]
-    }
-
-    /// Returns the tally that holds at `start`, and the later ones before `end`.
-    fn between(&self, start: Time, end: Time) -> impl Iterator<Item = &Tally> {
-        let first = self.tallies.partition_point(|it| it.time <= start).saturating_sub(1);
-        self.tallies[first..].iter().take_while(move |it| it.time < end)
-    }
-
     /// Counts the harmed requests in the window that ends at `time`, extended by `margin` at both ends.
     fn harmed_around(&self, time: Time, margin: Span) -> u64 {
         let start = Time(time.0.saturating_sub(WINDOW.0 + margin.0));
@@ -110,8 +26,6 @@ impl Replay {
 
 /// The two replays of one press.
 pub(super) struct Trial {
-    /// The inputs from the press on.
-    inputs: Vec<Recorded>,
     with: Replay,
     without: Replay,
     /// The comparison covers everything before this time.
@@ -119,14 +33,17 @@ pub(super) struct Trial {
 }
 
 impl Trial {
-    pub fn new(session: &Session, press: &Press) -> Trial {
-        let run = session.run_before(&press.inputs[0]);
+    /// Creates the trial of the inputs in the steps `omitted`, which begin with `first`.
+    pub fn new(session: &Session, first: &Recorded, omitted: Vec<StepIndex>) -> Trial {
         Trial {
-            inputs: press.inputs.clone(),
-            end: run.now(),
-            with: Replay::new(run.snapshot(), 0),
-            without: Replay::new(run, press.inputs.len()),
+            end: first.time,
+            with: Replay::new(session, first, Vec::new()),
+            without: Replay::new(session, first, omitted),
         }
+    }
+
+    pub fn omitted(&self) -> &[StepIndex] {
+        &self.without.omitted
     }
 
     /// Returns whether the replays have reached this time, so that a changed input would invalidate them.
@@ -137,14 +54,9 @@ impl Trial {
     /// Makes the comparison cover the time before `end`, or as much of it as the step limit allows. Returns whether it
     /// covers every input before `end`.
     pub fn cover(&mut self, session: &Session, end: Time) -> bool {
-        let first = self.inputs[0].step;
-        let inputs = || session.inputs().filter(|it| it.step >= first);
-        if !inputs().eq(&self.inputs) {
-            self.inputs = inputs().cloned().collect();
-        }
-        self.end =
-            self.with.advance(&self.inputs, end).min(self.without.advance(&self.inputs, end));
-        self.inputs.iter().all(|it| !(self.end..end).contains(&it.time))
+        let with = self.with.advance(session, end, &mut |_| ());
+        self.end = with.min(self.without.advance(session, end, &mut |_| ()));
+        session.inputs().all(|it| !(self.end..end).contains(&it.time))
     }
 
     /// Returns the instants of a failure at which the press has added harm, with the harm in each replay.
@@ -217,15 +129,19 @@ impl Trial {
         tallies.copied().find(|it| it.is_failing && it.harmed > self.with.tallies[0].harmed)
     }
 
-    /// Returns whether the same node detects an older fault at the same time without the press.
-    pub fn detects_anyway(&self, detection: &HistoryEntry) -> bool {
-        let is_same = |it: &HistoryEntry| {
-            (it.stage, it.time, it.by) == (FaultStage::Detected, detection.time, detection.by)
+    /// Returns whether, without the press, another fault reaches the same stage at the same node and time.
+    pub fn happens_anyway(&self, entry: &HistoryEntry) -> bool {
+        let margin = |other: &HistoryEntry| match entry.stage {
+            FaultStage::Detected => Span::ZERO,
+            FaultStage::Error if other.note == entry.note => WINDOW,
+            _ => TOLERANCE,
         };
-        detection.time < self.end
-            && self.without.run.faults().iter().any(|it| {
-                it.introduced().time < self.inputs[0].time && it.history.iter().any(is_same)
-            })
+        let is_same = |it: &HistoryEntry| {
+            (it.stage, it.by) == (entry.stage, entry.by)
+                && it.time < self.end
+                && it.time.0.abs_diff(entry.time.0) <= margin(it).0
+        };
+        self.without.run.faults().iter().any(|it| it.history.iter().any(is_same))
     }
 
     /// Returns whether users have been failing for half a window, and would have been served without the press.

@@ -1,0 +1,120 @@
+//! Replays a run without some of its inputs, and records how the users fare.
+
+use faultline_kit::Run;
+use faultline_sim::{Service, StepIndex, Time};
+
+use super::errors::ErrorSamples;
+use crate::{Recorded, Session};
+
+/// Maximum number of steps in one replay. This bounds the work of a frame that follows a long seek.
+const STEPS_MAX: StepIndex = 30_000;
+
+/// The same limit for nodes that run Python, whose steps are slower.
+const PYTHON_STEPS_MAX: StepIndex = 1_000;
+
+/// Returns the maximum number of steps in one replay of this run.
+pub(super) fn step_limit(run: &dyn Run) -> StepIndex {
+    if run.program().is_some() { PYTHON_STEPS_MAX } else { STEPS_MAX }
+}
+
+/// Returns the percentage of users who are failing.
+pub(super) fn failing_percent(service: &Service) -> u64 {
+    (u64::from(service.failing) * 100).checked_div(service.total.into()).unwrap_or(100)
+}
+
+/// The outcomes from the start of the run to an instant.
+#[derive(Clone, Copy)]
+pub(super) struct Tally {
+    pub time: Time,
+    pub step: StepIndex,
+    pub harmed: u64,
+    pub served: u64,
+    pub is_failing: bool,
+}
+
+impl Tally {
+    fn of(run: &dyn Run, step: StepIndex) -> Tally {
+        let totals = run.requests().map(|log| log.history().totals()).unwrap_or_default();
+        let (harmed, served, is_failing) = (totals.harmed(), totals.served(), run.service().failed);
+        Tally { time: run.now(), step, harmed, served, is_failing }
+    }
+}
+
+pub(super) struct Replay {
+    pub run: Box<dyn Run>,
+    /// The steps of the session whose inputs are left out.
+    pub omitted: Vec<StepIndex>,
+    /// Index of the session's next input.
+    next_input: usize,
+    /// The first tally, and each one that differs from its predecessor.
+    pub tallies: Vec<Tally>,
+    pub errors: ErrorSamples,
+}
+
+impl Replay {
+    /// Creates a replay that begins just before the input `first`.
+    pub fn new(session: &Session, first: &Recorded, omitted: Vec<StepIndex>) -> Replay {
+        let run = session.run_before(first);
+        Replay {
+            next_input: session.inputs().take_while(|it| it.step < first.step).count(),
+            tallies: vec![Tally::of(&*run, run.next_step())],
+            errors: ErrorSamples::new(run.now()),
+            omitted,
+            run,
+        }
+    }
+
+    /// Plays everything before `end`, and shows each state to `watch`. Returns the time before which the tallies are
+    /// complete.
+    pub fn advance(
+        &mut self,
+        session: &Session,
+        end: Time,
+        watch: &mut dyn FnMut(&dyn Run),
+    ) -> Time {
+        let (inputs, limit) = (session.inputs().collect::<Vec<_>>(), step_limit(&*self.run));
+        self.errors.forget_after(self.run.now());
+        loop {
+            let (input, event) = (inputs.get(self.next_input), self.run.next_at());
+            let deadline = self.run.requests().and_then(|log| log.next_change());
+            let times =
+                [input.map(|it| it.time), event, deadline.filter(|it| *it > self.run.now())];
+            let next = times.into_iter().flatten().min().map_or(end, |it| it.min(end));
+            self.errors.extend_to(next, &*self.run);
+            if next == end {
+                return end;
+            }
+            let step = self.run.next_step();
+            if step >= self.tallies[0].step + limit {
+                return next;
+            }
+            self.run.wait_until(next);
+            let has_event = event == Some(next);
+            if let Some(due) = input.filter(|it| it.time == next && (it.crowded || !has_event)) {
+                if !self.omitted.contains(&due.step) {
+                    // The run refuses to repair a fault that was left out.
+                    self.run.apply(&due.input).ok();
+                }
+                self.next_input += 1;
+            } else if has_event {
+                self.run.skip();
+            }
+            watch(&*self.run);
+            let tally = Tally::of(&*self.run, step);
+            let counts = |it: &Tally| (it.harmed, it.served, it.is_failing);
+            if self.tallies.last().map(counts) != Some(counts(&tally)) {
+                self.tallies.push(tally);
+            }
+        }
+    }
+
+    pub fn before(&self, time: Time) -> Tally {
+        self.tallies[self.tallies.partition_point(|it| it.time < time).saturating_sub(1)]
+    }
+
+    /// Returns the tally that holds at `start`, and the later ones before `end`.
+    pub fn between(&self, start: Time, end: Time) -> impl Iterator<Item = &Tally> {
+        let first = self.tallies.partition_point(|it| it.time <= start).saturating_sub(1);
+        self.tallies[first..].iter().take_while(move |it| it.time < end)
+    }
+}

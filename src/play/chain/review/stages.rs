@@ -1,0 +1,159 @@
+//! Reviews the stages other than the failure, and the times of all stages.
+
+use faultline_sim::faults::FaultStage::{Detected, Error, Failure, Latent, Masked, Recovered};
+use faultline_sim::{Condition, Scene, Span, Time};
+
+use super::{Review, was_tolerated};
+use crate::Session;
+use crate::chain::ShownFault;
+use crate::chain::amend::{add_untimed, moment, remove};
+use crate::chain::pending::stops_client;
+use crate::chain::suspects::Suspect;
+use crate::fault_action::FaultAction;
+use crate::headline::ServedCount;
+
+/// Times that differ by less than this count as the same.
+const TIME_MARGIN: Span = Span::from_ms(250);
+
+impl Review<'_> {
+    /// Gives the present error to a fault that has one alone, or without which there is none.
+    pub(super) fn add_error(&mut self, suspect: &Suspect) {
+        let (scene, has_effect) = (self.scene, self.has_effect(suspect));
+        let fault = &mut self.faults[suspect.index];
+        let record = &mut fault.record;
+        let lasts_alone = suspect.alone.is_some_and(|it| it.harms && it.failure_at.is_none());
+        if lasts_alone && record.present && scene.error.is_some() {
+            remove(record, &[Recovered]);
+        }
+        let is_open =
+            (record.present || lasts_alone) && !record.has(Error) && !stops_client(scene, record);
+        let Some(error) = scene.error.as_ref().filter(|_| is_open) else { return };
+        // An error that was only inferred from a failure is judged with that failure.
+        let alone = suspect
+            .alone
+            .filter(|it| (it.harms || record.stage() == Detected) && it.error_at != it.failure_at);
+        let is_at_once = |time: &Time| *time == record.introduced().time && !record.has(Masked);
+        let mut since = alone.and_then(|it| it.error_at).filter(|it| has_effect || is_at_once(it));
+        if since.is_none() && !scene.service.failed {
+            let errors = self.replays.trial(self.session, suspect).0.errors(scene.time);
+            since = errors
+                .and_then(|it| it.added_error())
+                .filter(|it| !was_tolerated(record, *it, scene));
+        }
+        if let Some(time) = since {
+            remove(record, &[Masked, Latent, Recovered]);
+            add_untimed(fault, Error, moment(self.session, time), error);
+            fault.relevance.is_incidental = false;
+        }
+    }
+
+    /// Removes an error or a detection that the fault does not have alone, and that also occurs without it.
+    pub(super) fn remove_foreign_stages(&mut self, suspect: &Suspect) {
+        let alone = suspect.alone.unwrap_or_default();
+        let own = &self.faults[suspect.index].record;
+        // A present error must remain with some fault.
+        let is_dispensable = !own.harms()
+            || self.faults.iter().any(|it| it.record.id != own.id && it.record.has(Error));
+        let ShownFault { record, relevance, untimed, .. } = &mut self.faults[suspect.index];
+        let is_error_doubtful = is_dispensable
+            && !record.has(Failure)
+            && suspect.alone.is_some()
+            && (alone.error_at.is_none()
+                || !record.present && alone.error_at == alone.failure_at
+                || relevance.stops_all_requests && !alone.harms);
+        for (stage, is_doubtful) in
+            [(Detected, alone.detection.is_none()), (Error, is_error_doubtful)]
+        {
+            if !is_doubtful || !record.has(stage) || untimed.contains(&stage) {
+                continue;
+            }
+            let (trial, _) = self.replays.trial(self.session, suspect);
+            let mut entries = record.history.iter().filter(|it| it.stage == stage);
+            // A slowdown or a stopped client shifts every event, so the same stage has another time without it.
+            let is_slight = FaultAction::of(record).keyword == "slow" && !record.has(Failure)
+                || relevance.stops_client;
+            let is_foreign = is_slight && is_dispensable && suspect.alone.is_some()
+                || entries.all(|it| trial.happens_anyway(it));
+            if stage == Detected && is_foreign {
+                remove(record, &[Detected]);
+            } else if stage == Error
+                && (is_foreign
+                    || trial.errors(suspect.end).is_some_and(|it| {
+                        it.is_always_same() || record.present && record.harms() && it.is_same_now()
+                    }))
+            {
+                remove(record, &[Error, Recovered]);
+                relevance.is_superseded = true;
+            }
+        }
+    }
+
+    /// Acquits an ended fault of the present error, if its own would be over, and a present fault has one of its own.
+    pub(super) fn supersede_error(&mut self, suspect: &Suspect) {
+        let has_heir = self.faults.iter().any(|ShownFault { record, relevance, .. }| {
+            record.present
+                && record.has(Error)
+                && record.introduced().step > 0
+                && !relevance.is_tolerated_alone
+        });
+        let ShownFault { record, relevance, .. } = &mut self.faults[suspect.index];
+        let is_over = !record.present && suspect.alone.is_some_and(|it| !it.harms);
+        relevance.is_superseded |= has_heir && is_over && record.harms() && !record.has(Failure);
+    }
+
+    /// Adds the detection that a fault has alone, if the detector suspects the node already and so reports nothing new.
+    pub(super) fn inherit_detection(&mut self, suspect: &Suspect) {
+        let Some((time, Some(by))) = suspect.alone.and_then(|it| it.detection) else { return };
+        let (own, nodes) = (&self.faults[suspect.index].record, &self.scene.nodes);
+        let target = nodes.iter().find(|it| FaultAction::of(own).targets(it.id));
+        let has_preceded = |ShownFault { record, .. }: &ShownFault| {
+            let action = FaultAction::of(record);
+            (action.is_cut() && action.targets(by)
+                || target.is_some_and(|it| action.targets(it.id)))
+                && record.reached(Detected).is_some_and(|it| it.by == Some(by))
+                && record.reached(Recovered).is_none_or(|it| it.time > time)
+        };
+        let is_watched = nodes.iter().any(|it| it.id == by && it.condition == Condition::Up);
+        if is_watched
+            && own.has(Error)
+            && !own.has(Detected)
+            && self.faults[..suspect.index].iter().any(has_preceded)
+        {
+            add_untimed(&mut self.faults[suspect.index], Detected, moment(self.session, time), "");
+        }
+    }
+}
+
+/// Hides each time that other faults have changed by more than a third.
+pub(super) fn hide_foreign_times(fault: &mut ShownFault, suspect: &Suspect) {
+    let (alone, record) = (suspect.alone.unwrap_or_default(), &fault.record);
+    let first = |stage| record.history.iter().find(|it| it.stage == stage).map(|it| it.time);
+    let detected_at = alone.detection.map(|it| it.0);
+    for (stage, expected) in
+        [(Failure, alone.failure_at), (Detected, detected_at), (Recovered, alone.recovered_at)]
+    {
+        let Some((actual, expected)) = first(stage).zip(expected) else { continue };
+        let delay = actual.max(expected).0.saturating_sub(record.introduced().time.0);
+        if actual.0.abs_diff(expected.0) > TIME_MARGIN.0.max(delay / 3) {
+            fault.untimed.push(stage);
+        }
+    }
+    if fault.untimed.contains(&Failure) && first(Error) == first(Failure) {
+        fault.untimed.push(Error);
+    }
+}
+
+/// Takes *Masked* from stopped nodes if users are missing from the served count, although no client has stopped.
+pub(super) fn unmask_stopped_users(faults: &mut [ShownFault], session: &Session, scene: &Scene) {
+    let is_stop = |it: &ShownFault| it.record.present && FaultAction::of(&it.record).is_stop();
+    if scene.service.failing > 0
+        || !faults.iter().any(|it| is_stop(it) && it.record.has(Masked))
+        || faults.iter().any(|it| is_stop(it) && stops_client(scene, &it.record))
+    {
+        return;
+    }
+    let count = ServedCount::new(session.run(), scene);
+    if !count.covers_last_second && count.served + count.waiting < count.total {
+        faults.iter_mut().filter(|it| is_stop(it)).for_each(|it| remove(&mut it.record, &[Masked]));
+    }
+}

@@ -1,0 +1,93 @@
+//! Replays a run with only one of its faults. The ledger of such a run has no other suspect, so its verdict is reliable.
+
+use faultline_kit::Run;
+use faultline_sim::faults::{FaultRecord, FaultStage};
+use faultline_sim::{NodeId, Span, StepIndex, Time};
+
+use super::replay::{Replay, failing_percent};
+use crate::{Recorded, Session};
+
+/// The ledger is read after the last step in each interval of this length, because reading it copies every record.
+const INTERVAL: Span = Span::from_ms(20);
+
+/// A service has stalled if it holds up this many requests, and has served none for [`STALL`].
+const STALLED_REQUESTS: u32 = 10;
+const STALL: Span = Span::from_ms(500);
+
+/// Returns whether faults hold up many requests.
+pub(super) fn has_backlog(run: &dyn Run) -> bool {
+    run.requests().is_some_and(|log| log.held_up(run.now(), false) >= STALLED_REQUESTS)
+}
+
+/// What a fault has done by some instant, if it is the only one.
+#[derive(Clone, Copy, Debug, Default, PartialEq)]
+pub(super) struct Alone {
+    pub error_at: Option<Time>,
+    pub failure_at: Option<Time>,
+    pub detection: Option<(Time, Option<NodeId>)>,
+    pub recovered_at: Option<Time>,
+    /// Whether the service has stalled, even if no request has reached its deadline yet.
+    pub stalls: bool,
+    pub is_present: bool,
+    /// Whether its error or failure goes on.
+    pub harms: bool,
+    /// The percentage of users who are failing, if its failure goes on.
+    pub failing: Option<u64>,
+}
+
+impl Alone {
+    fn of(run: &dyn Run, since: Time) -> Alone {
+        let faults = run.faults();
+        let own = || faults.iter().filter(|it| it.introduced().time >= since);
+        let first = |stage| own().flat_map(|it| &it.history).find(|it| it.stage == stage);
+        let fails = own().any(|it| it.harms() && it.has(FaultStage::Failure));
+        let service = fails.then(|| run.service()).filter(|it| it.failed);
+        Alone {
+            error_at: first(FaultStage::Error).map(|it| it.time),
+            failure_at: first(FaultStage::Failure).map(|it| it.time),
+            detection: first(FaultStage::Detected).map(|it| (it.time, it.by)),
+            recovered_at: first(FaultStage::Recovered).map(|it| it.time),
+            stalls: has_backlog(run),
+            is_present: own().any(|it| it.present),
+            harms: own().any(FaultRecord::harms),
+            failing: service.as_ref().map(failing_percent),
+        }
+    }
+}
+
+/// The replay of one fault without the others.
+pub(super) struct Solo {
+    pub replay: Replay,
+    /// Each verdict that differs from its predecessor, with its time.
+    verdicts: Vec<(Time, Alone)>,
+}
+
+impl Solo {
+    pub fn new(session: &Session, first: &Recorded, omitted: Vec<StepIndex>) -> Solo {
+        let mut replay = Replay::new(session, first, omitted);
+        replay.errors.turn_off();
+        Solo { replay, verdicts: Vec::new() }
+    }
+
+    /// Returns the verdict on a fault just before `end`. Beyond the step limit, the last one holds until the next input.
+    pub fn verdict(&mut self, session: &Session, fault: &FaultRecord, end: Time) -> Option<Alone> {
+        let Solo { replay, verdicts } = self;
+        let covered = replay.advance(session, end, &mut |run| {
+            if run.next_at().is_some_and(|next| next.0 / INTERVAL.0 == run.now().0 / INTERVAL.0) {
+                return;
+            }
+            let alone = Alone::of(run, fault.introduced().time);
+            if verdicts.last().is_none_or(|it| it.1 != alone) {
+                verdicts.push((run.now(), alone));
+            }
+        });
+        let (_, mut alone) = *verdicts[..verdicts.partition_point(|it| it.0 < end)].last()?;
+        alone.stalls &= replay.before(covered).served
+            == replay.before(Time(covered.0.saturating_sub(STALL.0))).served;
+        // A fault that another one has replaced never ends in the replay.
+        if !fault.present && alone.is_present || end < session.run().now() {
+            (alone.harms, alone.failing) = (false, None);
+        }
+        session.inputs().all(|it| !(covered..end).contains(&it.time)).then_some(alone)
+    }
+}
