@@ -12,7 +12,9 @@ use faultline_play::headline::CheckedHeadline;
 use faultline_play::narrate::{Narrator, PRINT_RULE};
 use faultline_play::script::{self, Finding};
 use faultline_play::tracing::{TraceLog, write_otlp};
-use faultline_play::{Limits, Outcome, Problem, ProblemKind, Script, ScriptError, watch_script};
+use faultline_play::{
+    Limits, Outcome, Problem, ProblemKind, REPLAY_MAX, Script, ScriptError, Session, watch_script,
+};
 use faultline_sim::{Firing, Scene, Step, StepIndex, Time, Violation};
 
 use super::{ExitStatus, RunArgs, display_name, format_located_error, read_text};
@@ -253,6 +255,20 @@ struct JsonHeadline {
     more: String,
 }
 
+/// Returns the headline that the page shows at the end of the run. A run that the page cannot hold is not reviewed.
+fn final_headline(outcome: &Outcome, script: &Script, scene: &Scene) -> CheckedHeadline {
+    let reviewed = || {
+        let mut session = Session::play_script(script).ok()?;
+        session.seek_time_fully(outcome.time).ok()?;
+        session.back_to((outcome.steps, outcome.time));
+        (session.position() == outcome.steps)
+            .then(|| CheckedHeadline::reviewed(&session, scene, &mut Default::default()))
+    };
+    let headline =
+        (!scene.faults.is_empty() && outcome.steps <= REPLAY_MAX).then(reviewed).flatten();
+    headline.unwrap_or_else(|| CheckedHeadline::of(script.setup.lab(), &*outcome.run, scene))
+}
+
 fn print_summary(
     outcome: &Outcome,
     script: &Script,
@@ -263,7 +279,7 @@ fn print_summary(
     if args.json {
         let scene = outcome.scene();
         let CheckedHeadline { id, added, sentence, more, .. } =
-            CheckedHeadline::of(script.setup.lab(), &*outcome.run, &scene);
+            final_headline(outcome, script, &scene);
         let end = JsonSummary {
             time: *time,
             steps: *steps,

@@ -164,11 +164,7 @@ impl RunView {
             self.headline_pacer.reset();
         }
         let (lab, run, faults) = (session.lab(), session.run(), &self.panel_data.faults);
-        // A figure does not review its faults.
-        let candidates = match faults.is_empty() {
-            true => CheckedHeadline::candidates(lab, run, &self.scene),
-            false => CheckedHeadline::candidates_with(lab, run, &self.scene, faults),
-        };
+        let candidates = CheckedHeadline::candidates_with(lab, run, &self.scene, faults);
         self.headline.update(self.headline_pacer.choose(&candidates, browser::now_ms()).clone());
     }
 
