@@ -167,7 +167,11 @@ fn detail_alternatives(scene: &Scene, node: &SceneNode, card: &NodeCard) -> (Vec
     let soft = |text: String| (vec![text], Paint::Soft);
     match node.condition {
         Condition::Down if node.view.look == Look::Leader => {
-            return soft(tr!("was the leader").into());
+            // Another leader may have been in office at the same time.
+            let has_rival =
+                scene.nodes.iter().any(|it| it.id != node.id && it.view.look == Look::Leader);
+            let text = if has_rival { tr!("was a leader") } else { tr!("was the leader") };
+            return soft(text.into());
         }
         Condition::Down => return soft(String::new()),
         Condition::Paused if node.view.look == Look::Client && !is_job_client(node) => {
@@ -178,8 +182,11 @@ fn detail_alternatives(scene: &Scene, node: &SceneNode, card: &NodeCard) -> (Vec
         }
         Condition::Paused | Condition::Up => {}
     }
-    // A suspicion can long outlast its cause, so prefer the lab's own caption to the text "suspected".
-    let skips_suspicion = node.caption.is_some() && !scene.suspected_by(node.id).is_empty();
+    // A suspicion can long outlast its cause, so prefer the lab's own caption or a follower's leader.
+    let has_better_detail = node.caption.is_some()
+        || node.view.look == Look::Follower
+            && card.crown.as_ref().is_some_and(|it| it.about == "leader");
+    let skips_suspicion = has_better_detail && !scene.suspected_by(node.id).is_empty();
     if let Some(state) = card.states.get(usize::from(skips_suspicion)) {
         let first_word = state.split([' ', ',']).next().unwrap_or_default();
         let is_suspicion = !skips_suspicion && !scene.suspected_by(node.id).is_empty();

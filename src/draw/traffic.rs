@@ -13,7 +13,7 @@ use super::pills::{Pill, place_pills};
 use super::ring::{Point, Rect, Ring, Seat, message_path};
 use super::stage::text_metrics;
 use faultline_play::labels;
-use faultline_play::words::{format_kind, initials};
+use faultline_play::words::{SceneExt, format_kind, initials};
 
 /// If at least this many messages travel in one direction of a link, they are drawn as a flow instead of individually.
 const MIN_MESSAGES_FOR_FLOW: usize = 5;
@@ -171,6 +171,8 @@ pub fn traffic(
             flows.push(Flow { from, to, amount: Amount::Now(count), kind });
         }
     }
+    // A flow spans its whole link, so it would seem to pass the cut.
+    flows.retain(|flow| !scene.is_cut(flow.from, flow.to));
     let pills = place_pills(&flows, ring);
     let mut taken: Vec<Rect> = link_notes(scene, ring).into_iter().map(|note| note.rect).collect();
     taken.extend(pills.iter().map(|pill| pill.rect(ring.unit)));
@@ -491,6 +493,15 @@ mod tests {
         assert_eq!(shown.singles.len(), 11, "while paused, every message is drawn");
         let shown = traffic(&scene, &ring, Some(MsgId(3)), true, None, &[]);
         assert_eq!(shown.singles.len(), 3, "while playing, the flow replaces its messages");
+    }
+
+    #[test]
+    fn no_flow_passes_a_cut() {
+        let (mut scene, ring) = scene_with_messages(&[(1, 2, 9), (2, 1, 9)]);
+        let (from, to) = (NodeId::server(1), NodeId::server(2));
+        scene.links.push(faultline_sim::view::SceneLink { from, to, cut: true, settings: None });
+        let flows = traffic(&scene, &ring, None, false, None, &[]).flows;
+        assert_eq!(flows.iter().map(|flow| flow.from).collect::<Vec<_>>(), [to]);
     }
 
     #[test]

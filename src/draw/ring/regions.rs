@@ -4,6 +4,7 @@ use faultline_play::words::SceneExt;
 use faultline_sim::{NodeId, Scene, tr};
 
 use super::{Point, Rect, Ring, message_path};
+use crate::stage::text_metrics;
 
 /// Maximum number of regions. If a partition has more sides than this, no regions are drawn and each cut link is marked
 /// instead.
@@ -12,6 +13,7 @@ const PARTITION_SIDES_MAX: usize = 3;
 /// The margin on each side of the border between two regions, at the default text size.
 const BORDER_MARGIN: f64 = 14.0;
 const LABEL_HEIGHT: f64 = 22.0;
+const LABEL_FONT_SIZE_MAX: f64 = 16.0;
 
 /// One side of a partition.
 #[derive(Clone, Debug, PartialEq)]
@@ -58,6 +60,15 @@ pub(super) fn partition_sides(
     sides
 }
 
+/// Returns the size of a side, and names the split if `width` allows it.
+fn region_label(members: usize, total: usize, width: f64) -> String {
+    let long = tr!("Network split: {members} of {total} nodes");
+    match text_metrics::width(&long, LABEL_FONT_SIZE_MAX, true) <= width {
+        true => long,
+        false => tr!("{members} of {total} nodes"),
+    }
+}
+
 impl Ring {
     /// Divides the space among the sides, adds the borders, and returns the area for each side's nodes.
     pub(super) fn divide_into_regions(&mut self, room: Rect, sides: &[Vec<NodeId>]) -> Vec<Rect> {
@@ -96,7 +107,8 @@ impl Ring {
                 bottom: bottom - LABEL_HEIGHT * self.unit,
             };
             let members = side.iter().filter(|id| self.structure.members.contains(id)).count();
-            let text = tr!("{members} of {total} nodes", total = self.structure.members.len());
+            let text =
+                region_label(members, self.structure.members.len(), area.width() / self.unit);
             let label = Point { x: (left + right) / 2.0, y: bottom - 4.0 * self.unit };
             self.regions.push(Region { area, nodes: side.clone(), text, label });
         }

@@ -318,7 +318,7 @@ fn partition_is_drawn_as_two_regions_separated_by_a_border() {
             let what = format!("{width}×{height}, {minority} of {count}");
             assert_eq!(describe_overlaps(&ring), [""; 0], "{what}");
             let [few, many] = &ring.regions[..] else { panic!("{what}: {:?}", ring.regions) };
-            assert_eq!(few.text, format!("{minority} of {count} nodes"));
+            assert!(few.text.ends_with(&format!("{minority} of {count} nodes")), "{what}");
             let (start, end) = ring.borders[0];
             let side = |id: &NodeId| {
                 let at = ring.at(*id);
@@ -336,4 +336,13 @@ fn an_incomplete_partition_has_no_regions() {
     let mut scene = partitioned_scene(5, 2);
     scene.links.truncate(scene.links.len() - 1);
     assert_eq!(Ring::from_scene(&scene, 976.0, 430.0, 1.0).regions, []);
+}
+
+#[test]
+fn captions_avoid_the_messages_that_run_into_a_partition() {
+    let ring = Ring::from_scene(&partitioned_scene(5, 2), 1_376.0, 536.0, 1.0);
+    let (few, many) = ring.seats.split_at(2);
+    for seat in few {
+        assert!(many.iter().all(|other| !seat.card.rect().is_crossed(seat.at, other.at)));
+    }
 }

@@ -11,7 +11,7 @@ use crate::{
 };
 use faultline_kit::Lab;
 use faultline_play::words::SceneExt;
-use faultline_sim::view::{Flight, SceneNode};
+use faultline_sim::view::{DeliveryOutcome, Flight, SceneNode};
 use faultline_sim::{Cause, Condition, Look, NodeId, Scene, Step, Time, Topic};
 
 const WHITE: &str = "#ffffff";
@@ -58,11 +58,12 @@ pub(super) fn draw_ring(
     }
     for single in &traffic.singles {
         if let Some(flight) = scene.messages.iter().find(|flight| flight.message.id == single.id) {
-            draw_message(
-                single,
-                FlightPath::in_scene(flight, ring, scene).position_at(scene.time, false),
-                out,
-            );
+            let at = FlightPath::in_scene(flight, ring, scene).position_at(scene.time, false);
+            // A waiting message has arrived, and its link may have been cut since.
+            if flight.fate != DeliveryOutcome::Waiting {
+                draw_trail(single, at, out);
+            }
+            draw_message(single, at, out);
         }
     }
     if let Some(step) = step {
@@ -99,10 +100,23 @@ fn draw_links(scene: &Scene, ring: &Ring, out: &mut SvgWriter) {
             (literal_colour(Paint::Wire), 1.5, if is_cut { "2 7" } else { "" }),
         );
         if is_cut {
-            let middle = from.towards(to, 0.5);
+            // The middle of a client's link may lie on a link between members.
+            let share = match [a, b].map(|id| ring.seat_of(id).is_some_and(|seat| seat.outside)) {
+                [true, false] => 0.2,
+                [false, true] => 0.8,
+                _ => 0.5,
+            };
+            let middle = from.towards(to, share);
             let [start, end] =
                 [-13.0, 13.0].map(|by| crate::ring::offset_sideways(middle, (from, to), by));
             out.draw_line(&zigzag(start, end, 3.5), fault);
+            if scene.is_cut(a, b) != scene.is_cut(b, a) {
+                draw_open_direction(
+                    middle,
+                    if scene.is_cut(a, b) { (to, from) } else { (from, to) },
+                    out,
+                );
+            }
         }
     }
     ring.borders.iter().for_each(|&(from, to)| out.draw_line(&zigzag(from, to, 10.0), fault));
@@ -114,16 +128,31 @@ fn draw_links(scene: &Scene, ring: &Ring, out: &mut SvgWriter) {
     }
 }
 
+/// Draws an arrow past a one-way cut, in the direction that still works.
+fn draw_open_direction(cut: Point, way: (Point, Point), out: &mut SvgWriter) {
+    let [tail, tip] = [way.0, way.1].map(|end| {
+        let along = cut.towards(end, 20.0 / cut.distance(end).max(20.0));
+        crate::ring::offset_sideways(along, way, 22.0)
+    });
+    let colour = literal_colour(Paint::Good);
+    out.draw_line(&[tail, tip], (colour, 2.0, ""));
+    out.draw_arrowhead(tail, tip, 9.0, colour);
+}
+
 fn topic_paint(topic: Topic) -> Paint {
     if topic == Topic::Election { Paint::Doubt } else { Paint::Blue }
 }
 
-fn draw_message(single: &SingleMessage, at: Point, out: &mut SvgWriter) {
+fn draw_trail(single: &SingleMessage, at: Point, out: &mut SvgWriter) {
     let paint = topic_paint(single.topic);
     out.draw_line(
         &[single.way.0, at],
         (literal_colour(paint), if single.tag.is_empty() { 1.5 } else { 3.0 }, ""),
     );
+}
+
+fn draw_message(single: &SingleMessage, at: Point, out: &mut SvgWriter) {
+    let paint = topic_paint(single.topic);
     if single.tag.is_empty() {
         out.draw_circle(at, 5.5, literal_colour(paint), None);
     } else {

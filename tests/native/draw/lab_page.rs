@@ -76,7 +76,8 @@ fn a_partition_is_drawn_as_two_regions_at_every_size() {
     let scene = raft_session_at("\n1s partition n1 n4 | n2 n3 n5", 1_010).scene();
     for (width, height) in [(1_376.0, 550.0), (976.0, 430.0), (358.0, 460.0)] {
         let ring = Ring::from_scene(&scene, width, height, 1.0);
-        let texts: Vec<&str> = ring.regions.iter().map(|region| region.text.as_str()).collect();
+        let texts: Vec<&str> =
+            ring.regions.iter().filter_map(|it| it.text.rsplit(": ").next()).collect();
         assert_eq!(texts, ["2 of 5 nodes", "3 of 5 nodes"], "{width}");
     }
 }

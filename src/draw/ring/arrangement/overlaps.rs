@@ -66,7 +66,7 @@ impl Ring {
         }
         // Skip the clients, whose captions stay aligned with each other.
         for index in 0..self.structure.members.len() {
-            let mut least = self.caption_crossings(&self.seats[index].card);
+            let mut least = self.caption_crossings(self.seats[index].id, &self.seats[index].card);
             for side in [Side::Above, Side::Below, Side::Right, Side::Left] {
                 if least == 0 {
                     break;
@@ -75,7 +75,7 @@ impl Ring {
                 let radius = self.radius_of(old.id);
                 let card =
                     boxes::caption_area(self.detail, side, old.at, radius, self.unit, old.outside);
-                let crossings = self.caption_crossings(&card);
+                let crossings = self.caption_crossings(old.id, &card);
                 if crossings >= least {
                     continue;
                 }
@@ -91,7 +91,7 @@ impl Ring {
     }
 
     /// Returns a weighted count of the links that cross a caption in this area.
-    fn caption_crossings(&self, card: &Card) -> usize {
+    fn caption_crossings(&self, owner: NodeId, card: &Card) -> usize {
         let rect = card.rect();
         let crossed = |a: NodeId, b: NodeId| {
             !self.are_in_different_regions(a, b) && rect.is_crossed(self.at(a), self.at(b))
@@ -99,8 +99,13 @@ impl Ring {
         let ties = self.ties.iter().filter(|tie| crossed(tie.a, tie.b)).count();
         let LayoutStructure { clients, members, .. } = &self.structure;
         let asks = clients.iter().flat_map(|&a| members.iter().map(move |&b| (a, b)));
+        // Messages to the other side of a partition travel as far as the border.
+        let faces_border = members.iter().any(|&other| {
+            self.are_in_different_regions(owner, other)
+                && rect.is_crossed(self.at(owner), self.at(other))
+        });
         // Client links count half, because they carry less traffic.
-        2 * ties + asks.filter(|&(a, b)| crossed(a, b)).count()
+        2 * ties + usize::from(faces_border) + asks.filter(|&(a, b)| crossed(a, b)).count()
     }
 }
 

@@ -99,8 +99,7 @@ fn a_partition_is_built_by_clicking_nodes() {
     page.click("Apply partition");
     page.wait_for_control("Link 1 to 2, open");
     page.wait_for_control("Link 1 to 3, cut both ways");
-    let regions =
-        "[...document.querySelectorAll('.region-words')].map(text => text.textContent).join()";
+    let regions = "[...document.querySelectorAll('.region-words')].map(text => text.textContent.split(': ').pop()).join()";
     assert_eq!(page.eval(regions), "2 of 5 nodes,3 of 5 nodes");
     page.click("Heal the network");
     page.wait_for_control("Link 1 to 3, open");
