@@ -39,12 +39,13 @@ pub fn claims(world: &World<General>, spec: &GeneralsSpec) -> Vec<Claim> {
         Some(claim!(proof, general = it.me, liar))
     });
     let search = search_claim(world, spec, &liars);
-    let claims = [battle_claim(world, spec, liars), unused_general_claim(world), search, proof];
+    let claims =
+        [battle_claim(world, spec, liars), unused_general_claim(world, spec), search, proof];
     claims.into_iter().flatten().collect()
 }
 
 /// Replaces the general headlines about faults, if they would name a general who is not in use.
-fn unused_general_claim(world: &World<General>) -> Option<Claim> {
+fn unused_general_claim(world: &World<General>, spec: &GeneralsSpec) -> Option<Claim> {
     let Faults { stopped, cuts, .. } = Faults::of(world);
     let has_cut = !cuts.is_empty();
     let unused = unused_generals(world);
@@ -60,9 +61,15 @@ fn unused_general_claim(world: &World<General>) -> Option<Claim> {
     };
     let present = world.ledger().faults().filter(|it| it.present);
     let fault = present.map(|it| it.what.as_str()).find(names_unused)?;
+    let is_slow = |id: &NodeId| {
+        world.ledger().faults().any(|it| it.present && it.what.starts_with(&format!("slow {id} ")))
+    };
+    let slowed: Vec<NodeId> = live_generals(world).map(|it| it.me).filter(is_slow).collect();
     Some(match () {
         () if !stopped.is_empty() => claim!(not_running, stopped),
         () if has_cut => claim!(messages_blocked),
+        () if spec.undecided_count(world) > 0 => claim!(decision_missing),
+        () if !slowed.is_empty() => claim!(slow_participants, slowed),
         () => claim!(fault_in_reserve, fault),
     })
 }

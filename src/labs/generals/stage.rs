@@ -4,14 +4,13 @@ mod actions;
 mod camp;
 mod results;
 
-use faultline_kit::words::format_list;
 use faultline_picture::{Rect, Sheet, Subject, Tone, xywh};
 use faultline_sim::language::translate;
-use faultline_sim::{Condition, Input, NodeId, World, tr, trn};
+use faultline_sim::{Condition, Input, NodeId, World, tr};
 
 use super::LAB;
 use super::battle::{COMMANDER, Lie, Order, RelayPath};
-use super::lies::{LieSearchResult, misled_generals};
+use super::lies::misled_generals;
 use super::node::General;
 use super::spec::{GeneralsSpec, live_generals};
 use super::variants::Flaw;
@@ -23,6 +22,8 @@ const MAX_BATTLE_CELLS: usize = 64;
 #[derive(PartialEq)]
 pub struct Facts {
     pub generals: Vec<(NodeId, State)>,
+    /// What each general did in the last battle, whatever has happened to it since.
+    pub last_battle: Vec<(NodeId, Order)>,
     pub misled: Vec<NodeId>,
     pub reports: Vec<Report>,
     pub heard: Heard,
@@ -166,9 +167,14 @@ impl Facts {
                 && !liars(world).contains(receiver)
         };
         // Prefer a running general, because the card of a stopped one is empty or out of date.
+        let misled = misled_generals(&spec.loyal_decisions);
         let candidates = spec.conflicted_general.iter().chain(all[1..].iter().filter(lied_to));
         let is_up = |id: &&NodeId| world.condition(**id) == Some(Condition::Up);
-        let focus = *candidates.chain(&all[1..]).find(is_up).unwrap_or(&all[1]);
+        let focus = *candidates
+            .chain(misled.iter().filter(|it| **it != COMMANDER))
+            .chain(&all[1..])
+            .find(is_up)
+            .unwrap_or(&all[1]);
 
         let pairs = all.iter().flat_map(|from| all[1..].iter().map(move |to| (*from, *to)));
         let reports: Vec<Report> = pairs
@@ -178,7 +184,7 @@ impl Facts {
         let search = spec.lie_search.as_ref().map(|it| {
             let is_small = it.battles_lost.len() <= MAX_BATTLE_CELLS;
             (
-                LAB.with_node_names(&describe_search(it)),
+                LAB.with_node_names(&results::describe_search(it)),
                 if is_small { it.battles_lost.clone() } else { Vec::new() },
             )
         });
@@ -189,8 +195,9 @@ impl Facts {
                 .iter()
                 .map(|id| (*id, state(world, spec, *id)))
                 .collect(),
-            misled: misled_generals(&spec.loyal_decisions),
-            heard: heard(world, focus, &reports),
+            last_battle: spec.last_battle.clone(),
+            misled,
+            heard: heard(world, spec, focus, &reports),
             reports,
             outcome: outcome(world, spec),
             premise: match world.config().signed {
@@ -204,19 +211,35 @@ impl Facts {
         }
     }
 
+    /// Returns the state of a general's army in the battle that the city shows.
+    pub fn army(&self, (id, state): (NodeId, State)) -> State {
+        let is_past = matches!(self.outcome, Outcome::Outdated | Outcome::Lost);
+        let decision = self.last_battle.iter().find(|it| is_past && it.0 == id);
+        decision.map_or(state, |it| State::Decided(it.1))
+    }
+
     fn participants(&self) -> impl Iterator<Item = &(NodeId, State)> {
         self.generals.iter().filter(|(_, state)| *state != State::Reserve)
     }
 }
 
-fn heard(world: &World<General>, general: NodeId, reports: &[Report]) -> Heard {
+fn heard(
+    world: &World<General>,
+    spec: &GeneralsSpec,
+    general: NodeId,
+    reports: &[Report],
+) -> Heard {
     let speakers = reports.iter().filter(|it| it.ends.1 == general).map(|it| it.ends.0);
+    // What a crashed general had counted is unknown.
+    let speakers = speakers.filter(|_| world.node(general).is_some());
     let orders: Vec<_> = speakers.map(|it| (it, attributed_order(world, it, general))).collect();
     let count = |order| orders.iter().filter(|(_, it)| *it == order).count();
     let is_revised = orders.iter().any(|(it, order)| *order != received_order(world, *it, general));
     let rule = match world.node(general) {
         None => tr!("Lost in the crash"),
         Some(it) if it.battle.is_none() && !it.order_timed_out => tr!("Waits for an order"),
+        Some(_) if has_missed_battle(world, general) => tr!("In an earlier battle"),
+        Some(_) if outcome(world, spec) == Outcome::Outdated => tr!("In the last battle"),
         Some(it) if it.proven_traitor.is_some() => tr!("Signatures expose a lie"),
         Some(it) if it.battle.as_ref().is_some_and(|it| it.settings.uses_signatures) => {
             tr!("Only signed orders count")
@@ -230,7 +253,9 @@ fn heard(world: &World<General>, general: NodeId, reports: &[Report]) -> Heard {
         Some(_) if world.config().has(Flaw::BelievesCommander) => tr!("General 1 breaks a tie"),
         Some(_) => tr!("A tie means retreat"),
     };
-    let is_deciding = is_deciding(world, general);
+    let has_no_order =
+        world.node(general).is_some_and(|it| it.battle.is_none() && !it.order_timed_out);
+    let is_deciding = has_no_order || is_deciding(world, general);
     let battle = world.node(general).and_then(|it| it.battle.as_ref());
     let silent = if is_deciding { 0 } else { count(None) };
     let tally = battle
@@ -364,33 +389,6 @@ pub fn generals_who_chose(spec: &GeneralsSpec, order: Order) -> Vec<NodeId> {
         .filter(|(_, decision)| *decision == order)
         .map(|(general, _)| *general)
         .collect()
-}
-
-fn describe_search(search: &LieSearchResult) -> String {
-    let lost = search.battles_lost.iter().filter(|lost| **lost).count();
-    let liars = format_list(&search.liars);
-    match search.battles_lost.is_empty() {
-        _ if search.liars.is_empty() => {
-            trn!(
-                search.battle_count,
-                "Nobody lies: {count} battles, {lost} lost",
-                "Nobody lies: {count} battles, {lost} lost",
-                count = search.battle_count
-            )
-        }
-        true => trn!(
-            search.liars.len(),
-            "{liars} could lie in {count} ways: too many to try",
-            "{liars} could lie in {count} ways: too many to try",
-            count = search.battle_count
-        ),
-        false => trn!(
-            search.battle_count,
-            "Every lie of {liars}: {count} battles, {lost} lost",
-            "Every lie of {liars}: {count} battles, {lost} lost",
-            count = search.battle_count
-        ),
-    }
 }
 
 /// Returns the traitors that are not down.

@@ -93,3 +93,17 @@ fn a_restarted_general_has_not_heard_the_lie_yet() {
     assert!(facts.reports.iter().any(|it| it.is_lie && it.is_planned));
     assert_eq!(facts.premise, Premise::Signed);
 }
+
+#[test]
+fn crashes_do_not_rewrite_the_last_battle() {
+    let drawn = after("; 3s crash n2; 3s crash n3; 3100ms stop");
+    let facts = drawn.subject::<Facts>();
+    assert_eq!(facts.army(facts.generals[1]), State::Decided(Order::Attack));
+    assert_eq!(facts.heard.orders, []);
+}
+
+#[test]
+fn the_tally_is_that_of_the_misled_general() {
+    let drawn = after("; 2500ms partition n2 | n1 n3; 5500ms stop");
+    assert_eq!(drawn.subject::<Facts>().heard.general, NodeId::server(3));
+}

@@ -1,15 +1,17 @@
 //! Draws what the messages lead to: one general's tally, the armies at the city, and the search for lies.
 
+use faultline_kit::words::format_list;
 use faultline_picture::{
     Brush, Emblem, Glyph, Paint, Rect, STANDING_PERSON, Sheet, Sign, Tone, bold, fill, palette,
     stroke, xywh,
 };
 use faultline_sim::language::translate;
-use faultline_sim::tr;
+use faultline_sim::{tr, trn};
 
 use super::{Facts, Outcome, Premise, State, order_tone};
 use crate::LAB;
 use crate::battle::Order;
+use crate::lies::LieSearchResult;
 
 impl Outcome {
     pub(super) fn caption(self) -> (&'static str, &'static str, Tone) {
@@ -112,7 +114,7 @@ pub fn draw_heard(sheet: &mut Sheet, area: Rect, facts: &Facts) {
     }
     sheet.text_in(
         Rect { top: area.bottom - line, ..area },
-        if facts.outcome == Outcome::Outdated { tr!("In the last battle") } else { heard.rule },
+        heard.rule,
         bold(sheet.pick(20.0, 13.0, 13.0), paint),
     );
 }
@@ -138,7 +140,7 @@ pub fn draw_city(sheet: &mut Sheet, area: Rect, facts: &Facts) {
             sheet.text(lane.at(0.5, 0.98), &name, sheet.note_style(Tone::Plain).centred());
             lane.bottom -= 34.0;
         }
-        draw_army(sheet, lane, *state);
+        draw_army(sheet, lane, facts.army((*id, *state)));
     }
 }
 
@@ -158,6 +160,33 @@ fn draw_army(sheet: &mut Sheet, lane: Rect, state: State) {
     };
     let soldiers = [-17.0, 0.0, 17.0].map(|x| lane.at(0.5, place).moved(x * scale, 0.0));
     sheet.icons(STANDING_PERSON, &soldiers, scale, fill(paint));
+}
+
+pub fn describe_search(search: &LieSearchResult) -> String {
+    let lost = search.battles_lost.iter().filter(|lost| **lost).count();
+    let liars = format_list(&search.liars);
+    match search.battles_lost.is_empty() {
+        _ if search.liars.is_empty() => {
+            trn!(
+                search.battle_count,
+                "Nobody lies: {count} battles, {lost} lost",
+                "Nobody lies: {count} battles, {lost} lost",
+                count = search.battle_count
+            )
+        }
+        true => trn!(
+            search.liars.len(),
+            "{liars} could lie in {count} ways: too many to try",
+            "{liars} could lie in {count} ways: too many to try",
+            count = search.battle_count
+        ),
+        false => trn!(
+            search.battle_count,
+            "Every lie of {liars}: {count} battles, {lost} lost",
+            "Every lie of {liars}: {count} battles, {lost} lost",
+            count = search.battle_count
+        ),
+    }
 }
 
 /// Draws a sign for each battle of the latest search for lies.
