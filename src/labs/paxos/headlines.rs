@@ -39,7 +39,9 @@ fn after_choice(choice: Vote, spec: &PaxosSpec, world: &World<Node>) -> Claim {
             && config.quorums_overlap()
             && config.flaw.is_none()
             && spec.erased.is_empty();
-    let is_news = loser.told.is_none() || !is_running(world, choice.name);
+    // Beside another fault, the stopped agent must be named, because its client is the one who is not served.
+    let has_one_fault = world.ledger().faults().filter(|it| it.present).count() == 1;
+    let is_news = loser.told.is_none() || has_one_fault && !is_running(world, choice.name);
     if is_bound && is_news && loser.setback != Some(Setback::TimedOut) {
         let agent = rival.agent();
         match config.accept_quorum() >= config.majority() {

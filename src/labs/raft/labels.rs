@@ -79,16 +79,13 @@ fn server_caption(world: &World<Node>, server: &Server, node: &SceneNode) -> Nod
         Role::Leader { .. } => NodeCaption::new(tr!("term {term}")),
         Role::Candidate { votes, .. } | Role::PreCandidate { votes } => {
             let (has, needs) = (votes.len(), server.members.majority_size());
-            let short = trn!(needs, "{has} of {needs} votes", "{has} of {needs} votes");
+            // Translators: both are numbers of votes.
+            let short = tr!("has {has}, needs {needs}");
             // A candidate in a joint configuration needs two majorities, so it can reach `needs` votes without winning.
             // Show the progress only while the count is below `needs`.
             let progress = (has < needs).then_some((has, needs));
             NodeCaption {
-                text: trn!(
-                    needs,
-                    "term {term}, has {has} of {needs} votes",
-                    "term {term}, has {has} of {needs} votes"
-                ),
+                text: trn!(has, "{has} vote, needs {needs}", "{has} votes, needs {needs}"),
                 short,
                 progress,
                 ..NodeCaption::default()

@@ -134,9 +134,8 @@ fn draw_tally(sheet: &mut Sheet, area: Rect, replica: &ReplicaFacts, facts: &Fac
     }
     sheet.text(area.offset(0.0, 77.0), &equal.to_string(), bold(52.0, paint));
     let note = match facts.phase + 1 == PHASES.len() {
-        // Translators: {quorum} is a number of votes.
-        true => tr!("The last decision took {quorum}"),
-        false => tr!("A decision needs {quorum}"),
+        true => trn!(quorum, "{quorum} vote was needed", "{quorum} votes were needed"),
+        false => trn!(quorum, "A decision needs {quorum} vote", "A decision needs {quorum} votes"),
     };
     // Translators: follows a number.
     let title = trn!(equal, "matching vote", "equal votes");

@@ -289,8 +289,8 @@ impl Spec<Node> for RaftSpec {
         include_str!("../story.txt")
     }
 
-    fn claims(&self, world: &World<Node>, _: &RequestLog) -> Vec<Claim> {
-        headlines::claims(self, world)
+    fn claims(&self, world: &World<Node>, requests: &RequestLog) -> Vec<Claim> {
+        headlines::claims(self, world, requests)
     }
 
     fn fact(&self, name: &str, arguments: &[Fact], world: &World<Node>) -> Option<Fact> {

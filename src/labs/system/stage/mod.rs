@@ -114,6 +114,7 @@ fn node_card(world: &World<Node>, traffic: &Traffic, part: &Part, id: NodeId) ->
         Role::Cache(cache) => {
             let hits = is_receiving.then(|| hits_since_flush(world, id, [counts, current]));
             show_cache(&mut card, cache.occupancy(now), hits.unwrap_or(Some((0, 0))));
+            show_flush(&mut card, world, id);
         }
         Role::Queue(queue) => {
             card.notes = vec![
@@ -270,6 +271,18 @@ fn show_cache(card: &mut NodeCard, (fresh, keys): (usize, usize), hits: Option<(
     card.gauge = Some((fresh as u64, keys as u64));
     if hits.is_none_or(|(hits, calls)| 2 * hits < calls) {
         card.tone = Tone::Doubt;
+    }
+}
+
+/// Says when a cache was flushed, while it is less than half full and has not crashed since.
+fn show_flush(card: &mut NodeCard, world: &World<Node>, id: NodeId) {
+    let latest =
+        |first, last| faults_named(world, id, first, last).map(|it| it.introduced().time).max();
+    let Some(flush) = latest("fault", "flush") else { return };
+    let seconds = world.now().since(flush).us() / 1_000_000;
+    let is_cold = card.gauge.is_some_and(|(fresh, keys)| 2 * fresh < keys);
+    if is_cold && seconds > 0 && latest("crash", "") < Some(flush) {
+        card.details = vec![tr!("flushed {seconds} s ago"), tr!("flushed").into()];
     }
 }
 

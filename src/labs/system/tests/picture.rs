@@ -207,3 +207,13 @@ fn part_that_nothing_calls_is_marked() {
     let picture = drawn("| database spare; 2s stop");
     assert_eq!(["db", "spare"].map(|name| card(&picture, name).tone == Tone::Doubt), [false, true]);
 }
+
+#[test]
+fn cold_cache_names_the_flush_unless_a_crash_emptied_it_again() {
+    let names_flush = |lines| {
+        let picture = Drawn::after(&format!("lab system seed=1; 2s fault items flush; {lines}"));
+        card(&picture, "items").details[0].contains("flushed")
+    };
+    assert!(names_flush("5s stop"));
+    assert!(!names_flush("3s crash items; 4s restart items; 5s stop"));
+}

@@ -134,6 +134,10 @@ fn election_claim(world: &World<Node>) -> Claim {
             && running(world)
                 .all(|(id, it)| id == leader || it.reported_state.leader != Some(leader))
     };
+    // In a bully election, a lower leader was only a rival.
+    let can_succeed = |leader: NodeId, former: NodeId| {
+        world.config().class != ProgramClass::Bully || former > leader
+    };
     match leaders[..] {
         [] => match stopped_leaders.find(is_followed) {
             Some(former) if world.node(former).is_none() => {
@@ -147,7 +151,9 @@ fn election_claim(world: &World<Node>) -> Claim {
         },
         [leader] if !is_followed(&leader) => claim!(leader_not_followed, leader),
         // A cut is more important news than the new leader, and its general headline outranks `leader`.
-        [leader] if stopped_leaders.next().is_some() && reaches_all(leader) => {
+        [leader]
+            if stopped_leaders.any(|former| can_succeed(leader, former)) && reaches_all(leader) =>
+        {
             claim!(new_leader, leader)
         }
         [leader] => claim!(leader, leader),

@@ -40,7 +40,7 @@ fn draw_leader_count(sheet: &mut Sheet, facts: &Facts) {
         sheet.text(
             xy(area.right + 12.0, at.y),
             if explains_count {
-                tr!("Only the highest one's side counts as served")
+                tr!("Only the highest running node should lead")
             } else {
                 tr!("There must be exactly one")
             },
