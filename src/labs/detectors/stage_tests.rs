@@ -135,7 +135,17 @@ fn a_pause_of_the_monitor_is_not_shown_as_a_late_heartbeat() {
     let drawn = after("2s pause m1; 3s resume m1; 4s stop");
     let trace = &drawn.subject::<Facts>().nodes[0].trace;
     assert!(
-        trace.earlier.as_ref().is_some_and(|it| it.is_monitor_late)
+        trace.earlier.as_ref().is_none_or(|it| it.is_monitor_late)
             && !trace.current.is_monitor_late
     );
+}
+
+#[test]
+fn a_lag_is_shown_by_a_silence_that_fooled_a_detector() {
+    let drawn = Drawn::after(
+        "lab detectors seed=722; 2706ms slow m1 200ms; 5083ms pause n2; 6762ms resume n2; 7008ms stop",
+    );
+    let silence =
+        drawn.subject::<Facts>().nodes[0].trace.earlier.as_ref().expect("it was suspected");
+    assert!(silence.is_monitor_late && silence.alarm(DetectorKind::PhiNormal, 3).is_some());
 }

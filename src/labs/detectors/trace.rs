@@ -144,12 +144,14 @@ impl Trace {
         );
         let has_alarm = |kind| ended.alarm(kind, config.setting_index()).is_some();
         let is_long = now.since(ended.start).us() * 2 > config.interval.us() * 5;
+        // A lag spans many silences, so a harmless one says nothing about whether it fooled a detector.
+        let is_lag = ended.is_monitor_late || matches!(ended.fault, Some((NodeState::Slow, _)));
         if ended.is_crash() {
             // A heartbeat that was sent before the crash does not end it.
             if world.node(self.node).is_some() {
                 self.crash = Some(Silence { end: Some(now), ..ended });
             }
-        } else if is_long || DetectorKind::ALL.into_iter().any(has_alarm) {
+        } else if is_long && !is_lag || DetectorKind::ALL.into_iter().any(has_alarm) {
             self.earlier = Some(Silence { end: Some(now), ..ended });
         }
         self.add_beat(now, true);
