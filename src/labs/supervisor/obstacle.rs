@@ -60,7 +60,13 @@ impl Obstacles {
                     let limit = world.config().restarts_max as usize;
                     self.attempts.drain(..self.attempts.len().saturating_sub(limit));
                 }
-                Rule::GiveUp => self.decisive = self.prevailing(),
+                Rule::GiveUp => {
+                    // If the obstacle is gone, the last restart might have helped but for another fault.
+                    let remains = |it: &(NodeId, Obstacle)| {
+                        it.0 == SUPERVISOR || obstacle(world, (it.0, false), false) == Some(*it)
+                    };
+                    self.decisive = self.prevailing().filter(remains);
+                }
                 Rule::Reset => *self = Obstacles::default(),
                 _ => {}
             }

@@ -85,3 +85,8 @@ fn no_process_is_blamed_if_a_slow_supervisor_used_up_the_restarts() {
                   4052ms fault w2 exit; 5327ms slow s1 0s; 7286ms stop";
     assert_eq!(Drawn::after(script).subject::<Facts>().focus, None);
 }
+
+#[test]
+fn giving_up_is_an_error_even_if_no_process_hears_of_it() {
+    assert!(after("1s partition s1 | w1 w2 w3 o1 c1; 6s stop").scene.error.is_some());
+}

@@ -190,7 +190,9 @@ impl Spec<Node> for SupervisorSpec {
             .iter()
             .filter(|worker| active_host(world, worker.node).is_none_or(is_not_ready));
         // A process that has never been ready is still starting, which is not an error.
-        let first = down.next().filter(|worker| worker.last_ready_incarnation > 0)?;
+        let Some(first) = down.next().filter(|worker| worker.last_ready_incarnation > 0) else {
+            return self.has_given_up.then(|| tr!("the supervisor has given up").into());
+        };
         Some(match down.next() {
             None => tr!("{node} is not ready", node = first.node).into(),
             Some(_) => tr!("several processes are not ready").into(),
