@@ -30,6 +30,8 @@ pub struct Facts {
     pub rows: Vec<Row>,
     /// The other monitors, each with its state and the nodes that it suspects.
     pub peers: Vec<(NodeId, NodeState, Vec<NodeId>)>,
+    /// The cut links from nodes to the other monitors, which the picture has no lines for.
+    pub peer_cuts: Vec<(NodeId, NodeId)>,
     monitor: NodeState,
     spare: NodeState,
     store: NodeState,
@@ -128,8 +130,12 @@ impl Facts {
                 rows.iter().map(|it| it.node).filter(is_suspected).collect(),
             )
         };
+        let peers: Vec<_> = world.roster().all('m').iter().skip(1).map(peer).collect();
+        let links = peers.iter().flat_map(|peer| rows.iter().map(move |row| (row.node, peer.0)));
+        let peer_cuts = links.filter(|(from, to)| world.is_cut(*from, *to)).collect();
         Facts {
-            peers: world.roster().all('m').iter().skip(1).map(peer).collect(),
+            peers,
+            peer_cuts,
             rows,
             monitor: NodeState::of(world, MONITOR, MONITOR),
             spare: NodeState::of(world, SPARE, STORE),

@@ -84,3 +84,18 @@ fn a_question_hides_the_timeout() {
 fn a_monitor_that_hears_no_node_has_not_recovered() {
     assert!(after("1s partition m1 | n1 n2 n3 m2 s1 r1; 5s stop").scene.error.is_some());
 }
+
+#[test]
+fn a_cut_link_to_the_second_monitor_is_named() {
+    let drawn = after("1s cut n1 m1; 1s cut n2 m2; 2s stop");
+    assert_eq!(drawn.subject::<Facts>().peer_cuts, [(NodeId::new('n', 2), NodeId::new('m', 2))]);
+}
+
+#[test]
+fn a_node_that_crashed_long_ago_shows_no_lost_heartbeats() {
+    let count = |crash| {
+        let drawn = after(&format!("2s cut n2 m1; {crash} crash n2; 8s stop"));
+        drawn.marks().iter().filter(|it| it.key.0.0 == "beats").count()
+    };
+    assert_eq!(count("3s"), count("2s"));
+}

@@ -90,7 +90,8 @@ fn draw_trace(sheet: &mut Sheet, facts: &Facts, row: &Row, cell: Rect) {
     let left = (x(oldest) - reach).max(area.left);
     sheet.path(&[area.at(0.0, BASELINE), xy(left, cell.centre().y)], stroke(Paint::Wire, 1.5));
     // A cut link looks exactly like a crash, as it does to the monitor.
-    if row.state != NodeState::CutOff {
+    // On a trace that has stopped, old losses would look recent.
+    if row.state != NodeState::CutOff && (row.state.is_running() || skipped == 0.0) {
         draw_lost_heartbeats(sheet, area, &Vec::from_iter(row.lost.iter().map(x)), reach);
     }
     draw_heartbeats(

@@ -27,6 +27,9 @@ pub fn draw(sheet: &mut Sheet, facts: &Facts, areas: &Areas) {
         };
         draw_small_card(sheet, *peer, card, *state, note);
     }
+    if sheet.is_wide() && !facts.peers.is_empty() {
+        draw_peer_caption(sheet, facts, areas);
+    }
     draw_spare(sheet, facts, areas);
     sheet.node(STORE, areas.store, |sheet| {
         sheet.card(areas.store, Tone::Plain);
@@ -49,6 +52,19 @@ pub fn draw(sheet: &mut Sheet, facts: &Facts, areas: &Areas) {
     for (row, cell) in facts.rows_in(column) {
         sheet.part(&["shard"], cell, |sheet| draw_shard(sheet, row, cell, facts.service.failed));
     }
+}
+
+/// Says what the other monitors are for, and which heartbeats cannot reach them.
+fn draw_peer_caption(sheet: &mut Sheet, facts: &Facts, areas: &Areas) {
+    let count = facts.peer_cuts.len();
+    let note = match facts.peer_cuts[..] {
+        [] => String::new(),
+        [(node, _)] => tr!("Link from {name} cut", name = LAB.node_in_sentence(node)),
+        _ => trn!(count, "{count} link from nodes cut", "{count} links from nodes cut"),
+    };
+    let at = areas.peers.at(0.0, if count == 0 { 0.6 } else { 0.4 }).moved(-20.0, 0.0);
+    let style = bold(18.0, Paint::Ink).right().fit(240.0);
+    sheet.caption(at, tr!("Second opinion"), style, (&note, Tone::Bad));
 }
 
 fn draw_spare(sheet: &mut Sheet, facts: &Facts, areas: &Areas) {
