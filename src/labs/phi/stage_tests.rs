@@ -80,3 +80,9 @@ fn no_zero_denies_the_alarms_about_a_slow_node() {
     assert_eq!(counts("5s stop"), Some([Some(0); 2]));
     assert_eq!(counts("2s slow n1 200ms; 3s slow n1 0s; 5s stop"), Some([None; 2]));
 }
+
+#[test]
+fn a_phi_above_the_plot_is_marked() {
+    let is_marked = |lines| after(lines).marks().iter().any(|it| it.key.0.0 == "off-scale");
+    assert_eq!(["8s stop", "8s crash n1; 8150ms stop"].map(is_marked), [false, true]);
+}

@@ -70,7 +70,17 @@ impl Chart<'_> {
         if sheet.is_revealed() {
             sheet.path(&self.curve(self.length), stroke(Paint::Seen, 1.6).dashed());
         }
-        sheet.path(&curve, stroke(Paint::Seen, sheet.pick(4.0, 3.0, 3.0)));
+        let brush = stroke(Paint::Seen, sheet.pick(4.0, 3.0, 3.0));
+        if self.reading.phi > self.facts.threshold * HEADROOM {
+            sheet.arrow(&curve, brush);
+            let at = xy(self.plot.right, self.plot.top - sheet.pick(26.0, 16.0, 16.0));
+            let style = sheet.note_style(Tone::Seen).right();
+            sheet.keyed(Key("off-scale", 0), |sheet| {
+                sheet.text_if_free(at, tr!("Phi is off the scale"), style);
+            });
+        } else {
+            sheet.path(&curve, brush);
+        }
         // The line skips the caption of the gaps.
         for ends in [[now.y, self.plot.bottom], [self.gaps.centre().y, self.gaps.bottom]] {
             sheet.path(&ends.map(|y| xy(now.x, y)), stroke(Paint::Seen, 2.0).opacity(0.5));
