@@ -65,7 +65,10 @@ pub fn claims(world: &World<Node>, requests: &RequestLog, trace: &GossipTrace) -
             (count, false) => claim!(pause_noticed, node, count),
         });
     }
-    if let Some(node) = restarted.filter(|node| doubts(*node) > 0) {
+    // A member that is stopped, or doubted more widely, explains more than the restart does.
+    let matters_most =
+        |node| stopped.is_empty() && running.iter().all(|it| doubts(*it) <= doubts(node));
+    if let Some(node) = restarted.filter(|node| doubts(*node) > 0 && matters_most(*node)) {
         claims.push(claim!(back_unnoticed, node));
     }
     claims

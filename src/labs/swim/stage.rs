@@ -40,6 +40,8 @@ pub struct Member {
     pub ping: Option<(NodeId, PingResult)>,
     /// How it learned the news about the subject.
     pub informed: Option<InformedMember>,
+    /// Its opinion of the subject, while it runs.
+    pub belief: Option<MemberStatus>,
     /// Number of running members that suspect it.
     suspected_by: usize,
     /// Number of running members that have declared it failed.
@@ -56,11 +58,15 @@ impl Facts {
                     || world.reaches(node, *to) && world.reaches(*to, node)
             };
             let informed = trace.informed.iter().find(|it| it.node == node).copied();
+            let known = world.node(node).filter(|_| is_running).zip(trace.subject);
+            let entry = known
+                .and_then(|(own, subject)| own.members.iter().find(|it| it.node == subject.node));
             Member {
                 node,
                 is_running,
                 ping: ping.filter(|it| is_running && is_current(it)),
                 informed,
+                belief: entry.map(|it| it.status),
                 suspected_by: 0,
                 declared_by: 0,
             }

@@ -6,6 +6,7 @@ use faultline_picture::subject_of;
 use faultline_play::{Script, Session};
 use faultline_testkit::drawn::Drawn;
 
+use crate::message::MemberStatus;
 use crate::stage::Facts;
 use crate::trace::PingResult;
 
@@ -82,4 +83,14 @@ fn the_error_tells_an_unreachable_member_from_a_crashed_one() {
     let errors = ["partition n2 | n1 n3 n4 n5 n6 n7 n8", "crash n2"]
         .map(|fault| after(&format!("2s {fault}; +10ms stop")).scene.error.expect(fault));
     assert_ne!(errors[0], errors[1]);
+}
+
+#[test]
+fn members_that_only_suspect_differ_from_those_that_have_declared() {
+    for (end, status) in [("when suspect n4:", MemberStatus::Suspect), ("8s", MemberStatus::Failed)]
+    {
+        let drawn = after(&format!("2s crash n4; {end} stop"));
+        let informed = drawn.subject::<Facts>().members.iter().find(|it| it.informed.is_some());
+        assert_eq!(informed.and_then(|it| it.belief), Some(status));
+    }
 }

@@ -9,6 +9,7 @@ use faultline_sim::{Condition, NodeId, tr, trn};
 
 use super::{Facts, Member, draw_messages, index_of, step_towards};
 use crate::LAB;
+use crate::message::MemberStatus;
 
 /// The rank of the members that have not learned the news. The rank before it holds all later hops.
 const UNAWARE: usize = 3;
@@ -24,8 +25,12 @@ struct Band<'a> {
 
 pub fn draw(sheet: &mut Sheet, facts: &Facts, subject: &Member, area: Rect) {
     let origin = if sheet.is_upright() { area.offset(175.0, 26.0) } else { area.at(0.085, 0.55) };
-    let (size, tone) =
-        (sheet.pick(60.0, 28.0, 21.0), if subject.is_running { Tone::Good } else { Tone::Seen });
+    let size = sheet.pick(60.0, 28.0, 21.0);
+    let tone = match subject.declared_by {
+        _ if subject.is_running => Tone::Good,
+        0 => Tone::Doubt,
+        _ => Tone::Seen,
+    };
     let (mut seats, mut radius) =
         (vec![origin; facts.members.len()], sheet.pick(32.0_f64, 19.0, 18.0));
     let bands = bands(sheet, facts, area);
@@ -66,7 +71,12 @@ pub fn draw(sheet: &mut Sheet, facts: &Facts, subject: &Member, area: Rect) {
     }
     draw_messages(sheet, &path);
     for (member, seat) in facts.members.iter().zip(&seats) {
-        let tone = if member.informed.is_some() { tone } else { Tone::Plain };
+        let tone = match member.belief {
+            Some(MemberStatus::Suspect) => Tone::Doubt,
+            Some(MemberStatus::Failed) => Tone::Seen,
+            Some(MemberStatus::Alive) if subject.is_running => Tone::Good,
+            _ => Tone::Plain,
+        };
         draw_numbered_node(sheet, member.node, *seat, radius_of(member.node), tone);
     }
     bands.iter().for_each(|band| draw_heading(sheet, facts, band, tone));

@@ -41,8 +41,9 @@ fn counts(sheet: &Sheet, facts: &Facts) -> Vec<(usize, &'static str, Tone)> {
     if let Some(subject) = facts.spreading() {
         let others =
             facts.members.iter().filter(|it| it.is_running && it.node != subject.node).count();
+        let alive = if subject.is_running { Tone::Good } else { Tone::Plain };
         return vec![
-            (others - subject.suspected_by - subject.declared_by, tr!("“Alive”"), Tone::Plain),
+            (others - subject.suspected_by - subject.declared_by, tr!("“Alive”"), alive),
             (subject.suspected_by, tr!("“Suspect”"), Tone::Doubt),
             (subject.declared_by, tr!("“Failed”"), Tone::Seen),
         ];
@@ -80,7 +81,7 @@ fn counts(sheet: &Sheet, facts: &Facts) -> Vec<(usize, &'static str, Tone)> {
 fn caption(facts: &Facts) -> (String, String, Tone) {
     if let Some(subject) = facts.spreading() {
         let title = tr!("News of {name}", name = LAB.node_in_sentence(subject.node));
-        return (title, tr!("What do the running members believe?").into(), Tone::Seen);
+        return (title, tr!("What do the running members believe?").into(), Tone::Plain);
     }
     let period = facts.period;
     if facts.is_all_to_all {
