@@ -1,12 +1,15 @@
 //! Chooses the lab's headlines. Their words and conditions are in `headlines.txt`.
 
 use faultline_kit::detection::stage::has_backlog;
-use faultline_sim::{Claim, Condition, NodeId, RequestLog, World, claim};
+use faultline_sim::{Claim, Condition, NodeId, RequestLog, Span, World, claim};
 
 use super::node::{BALANCER, CLIENT, Node};
 use super::spec::ServerProblem;
 use super::stage::ServerView;
 use super::variants::Flaw;
+
+/// How long the pages that a fault has harmed may still be counted after its end.
+const AFTERMATH: Span = Span::from_secs(2);
 
 /// The events since the database became unavailable.
 #[derive(Clone, Copy)]
@@ -32,7 +35,17 @@ pub fn claims(
     }
     let out: Vec<&ServerView> = servers.iter().filter(|server| server.is_taken_out).collect();
     let fails_in_rotation = |it: &ServerView| it.in_rotation && it.problem.is_some();
+    let is_recent = |end| world.now().since(end) < AFTERMATH;
+    let faults = world.ledger().faults().filter(|it| it.present || it.ended.is_some_and(is_recent));
+    let has_several_faults = faults.count() > 1;
+    let keeps_faulty = has_several_faults && servers.iter().any(fails_in_rotation);
     let claim = match outage {
+        // The faulty servers, which the headline goes on to name, would be mistaken for those that are out.
+        Some(_) if keeps_faulty && !out.is_empty() => Some(claim!(faulty_in_rotation)),
+        // Taking a server out ends its harm, so the pages may fail for another reason.
+        None if requests.service().failed && has_several_faults && out.len() < servers.len() => {
+            None
+        }
         Some(outage) => outage_claim(world, requests, &out, servers.len(), outage),
         // The pages of the last second do not vouch for a server that has failed since.
         None if !requests.service().failed && servers.iter().any(fails_in_rotation) => None,

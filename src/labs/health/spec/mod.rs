@@ -407,6 +407,11 @@ impl Spec<Node> for HealthSpec {
             }
             "deep-readiness" => config.deep.into(),
             "as-printed" => matches!(world.node(BALANCER), Some(Node::AsPrintedChecker(_))).into(),
+            "failing-in-rotation" => self
+                .server_views(world)
+                .iter()
+                .any(|it| it.in_rotation && it.problem.is_some())
+                .into(),
             "restarts-during-outage" => (self.restart_count - self.restarts_before_outage).into(),
             _ => return None,
         })
