@@ -17,8 +17,8 @@ pub enum Absence {
 pub struct Absences {
     /// For each version, the first obstacle that it met while the checker waited for its answer.
     versions: [Option<Absence>; 3],
-    /// Whether a cut or a crash of the checker has lost the user's pending request, or its answer.
-    pub is_request_lost: bool,
+    /// The cut, or the crash of the checker, that has lost the user's pending request, or its answer.
+    pub request_loss: Option<Absence>,
 }
 
 impl Absences {
@@ -26,13 +26,14 @@ impl Absences {
         let attempts = guard_state(world).map(|guard| &guard.attempts);
         for (flight, _) in world.last_sent() {
             if flight.from == USERS || flight.to == USERS {
-                self.is_request_lost = world.is_cut(flight.from, flight.to);
+                self.request_loss = world.is_cut(flight.from, flight.to).then_some(Absence::CutOff);
             } else if flight.from == GUARD {
-                self.is_request_lost = false;
+                self.request_loss = None;
             }
         }
-        self.is_request_lost |= world.condition(GUARD) == Some(Condition::Down);
-        self.is_request_lost &= users_state(world).is_some_and(|users| users.pending.is_some());
+        let crash = (world.condition(GUARD) == Some(Condition::Down)).then_some(Absence::Down);
+        let is_pending = users_state(world).is_some_and(|users| users.pending.is_some());
+        self.request_loss = self.request_loss.or(crash).filter(|_| is_pending);
         for (id, absence) in VERSIONS.into_iter().zip(&mut self.versions) {
             *absence = match attempts.map(|it| &it[version_index(id)]) {
                 _ if world.last_sent().any(|(flight, _)| flight.to == id) => obstacle(world, id),

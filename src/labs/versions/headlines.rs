@@ -15,8 +15,14 @@ use super::stage::MAX_PAUSE_FOR_STATISTICS_VIEW;
 
 pub fn claim(world: &World<Node>, requests: &RequestLog, spec: &VersionsSpec) -> Option<Claim> {
     let is_connected = |node| world.reaches(GUARD, node) && world.reaches(node, GUARD);
-    if is_connected(USERS) && spec.absences.is_request_lost {
-        return Some(claim!(request_lost));
+    if is_connected(USERS)
+        && let Some(loss) = spec.absences.request_loss
+    {
+        return Some(if loss == Absence::Down {
+            claim!(request_lost_in_crash)
+        } else {
+            claim!(request_lost)
+        });
     }
     if !is_connected(USERS) || requests.waiting(world.now()) > 0 {
         return None;
@@ -187,7 +193,8 @@ pub fn fact(name: &str, world: &World<Node>, spec: &VersionsSpec) -> Option<Fact
         ))
     };
     match name {
-        "request-lost" => Some(spec.absences.is_request_lost.into()),
+        "lost-in-cut" => Some((spec.absences.request_loss == Some(Absence::CutOff)).into()),
+        "lost-in-crash" => Some((spec.absences.request_loss == Some(Absence::Down)).into()),
         "was-down" => absent(Absence::Down),
         "was-paused" => absent(Absence::Paused),
         "was-cut-off" => absent(Absence::CutOff),
