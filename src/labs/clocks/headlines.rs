@@ -22,6 +22,7 @@ pub fn claims(spec: &ClocksSpec, world: &World<Phone>, requests: &RequestLog) ->
     let are_all_up = world.nodes().all(|(_, condition, _)| condition == Condition::Up);
     let late = phones_where(|it| spec.is_waiting(it, world));
     let disordered = phones_where(|it| spec.is_disordered[it]);
+    let behind = phones_where(|it| spec.has_missed_posts(it, world));
     let claim = match holder {
         _ if !inverted.is_empty() && config.order == Order::Arrival => {
             claim!(overtaken, phones = inverted)
@@ -39,6 +40,9 @@ pub fn claims(spec: &ClocksSpec, world: &World<Phone>, requests: &RequestLog) ->
             && !spec.has_misled =>
         {
             claim!(arrived_late, phones = disordered)
+        }
+        None if !behind.is_empty() && !requests.service().failed => {
+            claim!(not_caught_up, phones = behind)
         }
         None if requests.service().failed || !are_all_up || !spec.has_questions_first(world) => {
             return Vec::new();

@@ -3,10 +3,10 @@
 use std::collections::VecDeque;
 
 use faultline_sim::world::{FlightKey, StepKind};
-use faultline_sim::{Broken, SharedVec, Time, World, tr};
+use faultline_sim::{Broken, Condition, SharedVec, Time, World, tr};
 
 use crate::node::{Msg, Phone};
-use crate::post::{PHONES, Post, Vector, merged, phone_index};
+use crate::post::{PHONES, Post, Vector, merged, phone_id, phone_index};
 use crate::rules::Rule;
 
 /// Maximum number of trips that are kept for the picture.
@@ -39,6 +39,7 @@ pub struct Trip {
     pub sent_at: Time,
     pub ends_at: Time,
     pub fate: Fate,
+    pub was_receiver_paused: bool,
 }
 
 #[derive(Clone, Default)]
@@ -84,7 +85,9 @@ impl History {
     }
 
     pub fn follow_trips(&mut self, world: &World<Phone>) {
+        let is_paused = |phone| world.condition(phone_id(phone)) == Some(Condition::Paused);
         for (key, trip) in self.trips.iter_mut().filter(|(_, trip)| trip.fate == Fate::Travelling) {
+            trip.was_receiver_paused |= is_paused(trip.to);
             (trip.ends_at, trip.fate) = match (world.flight(*key), world.fired().last()) {
                 (Some(flight), _) => (world.arrival(flight), Fate::Travelling),
                 _ if !matches!(world.last().happening, StepKind::Deliver { .. }) => {
@@ -101,7 +104,15 @@ impl History {
             let (sent_at, ends_at) = (flight.sent_at, flight.arrives_at);
             self.trips.push_front((
                 flight.key(),
-                Trip { post: post.id, from, to, sent_at, ends_at, fate: Fate::Travelling },
+                Trip {
+                    post: post.id,
+                    from,
+                    to,
+                    sent_at,
+                    ends_at,
+                    fate: Fate::Travelling,
+                    was_receiver_paused: is_paused(to),
+                },
             ));
         }
         self.trips.truncate(TRIPS_MAX);

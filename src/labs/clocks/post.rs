@@ -87,6 +87,13 @@ impl Post {
         self.kind == Kind::Answer(question.id)
     }
 
+    /// Returns whether the words of this post read as an answer to `question`.
+    pub fn seems_to_answer(&self, question: &Post) -> bool {
+        self.is_answer()
+            && question.kind == Kind::Question
+            && self.topic % DIALOGUES.len() == question.topic % DIALOGUES.len()
+    }
+
     /// Returns the other posts that the vector counts.
     pub fn causes(&self) -> Vector {
         let mut causes = self.vector;

@@ -143,6 +143,10 @@ impl Expectations {
         }
     }
 
+    pub fn awaited_count(&self) -> usize {
+        self.awaited.len()
+    }
+
     pub fn is_overdue(&self, now: Time) -> bool {
         self.awaited.first().is_some_and(|(_, deadline)| *deadline < now)
     }

@@ -125,6 +125,13 @@ impl ClocksSpec {
     pub fn is_waiting(&self, phone: usize, world: &World<Phone>) -> bool {
         self.expectations[phone]
             .has_waited(world.config().latency + Span::from_ms(100), world.now())
+            || self.has_missed_posts(phone, world)
+    }
+
+    /// Returns whether a restarted phone lacks posts from before its restart, which the log does not await.
+    pub fn has_missed_posts(&self, phone: usize, world: &World<Phone>) -> bool {
+        let known = self.readers[phone].shown_at.len() + self.expectations[phone].awaited_count();
+        !is_down(world, phone) && known < self.history.posts.len()
     }
 
     pub fn has_questions_first(&self, world: &World<Phone>) -> bool {

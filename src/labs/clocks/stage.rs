@@ -68,6 +68,9 @@ enum Row {
 
 /// Returns the bottom of a screen, or the part of it that has a mistake.
 fn visible_rows(posts: &[&Post], mistake: Option<Mistake>) -> Vec<Row> {
+    // An old answer above a repeated question would look like a mistake.
+    let repeat = posts.windows(2).rposition(|it| mistake.is_none() && it[0].seems_to_answer(it[1]));
+    let posts = &posts[repeat.map_or(0, |row| row + 1)..];
     let row_of = |post: Post| posts.iter().rposition(|it| it.id == post.id);
     let end = match mistake.map(|it| (row_of(it.answer), it.question.and_then(row_of))) {
         Some((Some(answer), Some(question))) if question >= answer + SCREEN_ROWS => {

@@ -7,6 +7,7 @@ use faultline_play::search::{Attack, Plan, Search, Target, attack, heal_everythi
 use faultline_play::{Limits, Outcome, Script, run_script};
 use faultline_sim::rng::mix;
 use faultline_sim::{Input, Span};
+use faultline_testkit::drawn::Drawn;
 use faultline_testkit::effort;
 
 use crate::LAB;
@@ -173,4 +174,20 @@ fn the_search_finds_every_bug_and_breaks_the_promise() {
         assert_ne!(found.is_survived, Some(false), "{found}");
         assert!(!found.why.contains(". "), "{found}");
     }
+}
+
+fn times_drawn(script: &str, text: &str) -> usize {
+    format!("{:?}", Drawn::after(script).marks()).matches(text).count()
+}
+
+#[test]
+fn an_old_answer_above_a_repeated_question_appears_only_in_the_diagram() {
+    let script = "lab clocks seed=6750; 2780ms cut n2 n3; 4504ms crash n2; 7266ms stop";
+    assert_eq!(times_drawn(script, "I do."), 1);
+}
+
+#[test]
+fn a_delay_at_a_paused_phone_is_not_blamed_on_the_network() {
+    let script = "lab clocks seed=8671; 2380ms pause n3; 5372ms resume n3; 5394ms stop";
+    assert_eq!(times_drawn(script, "paused"), 1);
 }

@@ -145,6 +145,7 @@ impl Diagram<'_> {
             let text = match (trip.fate, is_question(trip.post)) {
                 (Fate::Lost, true) => tr!("Question lost"),
                 (Fate::Lost, false) => tr!("Post lost"),
+                _ if trip.was_receiver_paused && sheet.is_wide() => tr!("The receiver was paused"),
                 (_, true) => {
                     sheet.pick(tr!("Question delayed on the way"), tr!("Delayed"), tr!("Delayed"))
                 }
@@ -217,6 +218,8 @@ impl Diagram<'_> {
         };
         let level = focus.post.author as f64;
         let rows: &[f64] = if focus.post.author == 2 { &[-0.8] } else { &[0.8, 2.0] };
+        // The shading ends at the present.
+        room.bounds.right = self.place(self.now, level).x;
         for (edge, inwards, text, tone) in
             [(self.start, 92.0, before, Tone::Special), (self.now, -92.0, after, Tone::Quiet)]
         {
