@@ -38,7 +38,11 @@ pub fn claims(spec: &ShardsSpec, world: &World<Node>, requests: &RequestLog) -> 
     let is_contained = has_poison
         && poisoned == spec.down
         && poisoned == routes.original_servers(router.poisonous);
+    let slow = lagging_servers(world) & routes.live;
     let claim = match routes.scheme {
+        _ if poisoned | exhausted != 0 && have_most_unserved(slow, spec, world) => {
+            claim!(slow_survivors, servers = ids(slow))
+        }
         _ if has_poison && moved > 0 && poisoned.count_ones() > 1 => {
             claim!(poison_spreads, count = poisoned.count_ones())
         }
@@ -74,6 +78,17 @@ pub fn claims(spec: &ShardsSpec, world: &World<Node>, requests: &RequestLog) -> 
     vec![claim]
 }
 
+fn lagging_servers(world: &World<Node>) -> Servers {
+    servers_where(|it| world.reaches(ROUTER, server_id(it)) && !world.is_prompt(server_id(it)))
+}
+
+/// Returns whether `servers` have most of the harmed and waiting customers.
+fn have_most_unserved(servers: Servers, spec: &ShardsSpec, world: &World<Node>) -> bool {
+    let unserved = spec.requests.harmed | spec.waiting(world.now());
+    let theirs = unserved.iter().filter(|it| spec.routes.current[*it] & servers != 0).count();
+    2 * theirs > unserved.len() as usize
+}
+
 /// Returns whether the router's own state matters more than that of the servers.
 fn is_router_at_fault(world: &World<Node>, requests: &RequestLog) -> bool {
     members(ALL_SERVERS).all(|it| world.is_cut(ROUTER, server_id(it)))
@@ -101,6 +116,7 @@ pub fn fact(name: &str, world: &World<Node>) -> Option<Fact> {
     Some(match name {
         "one-point-ring" => (router.routes.scheme == Scheme::Ring { points: 1 }).into(),
         "in-use" => ids(router.routes.live).into(),
+        "lagging" => ids(lagging_servers(world)).into(),
         "sharded" => router.routes.scheme.shard_size().is_some().into(),
         "poisoned-shard" => ids(router.routes.original_servers(router.poisonous)).into(),
         _ => return None,

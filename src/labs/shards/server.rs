@@ -98,6 +98,11 @@ impl Server {
         answered.fold(Customers::NONE, |all, group| all | group)
     }
 
+    /// Returns the number of customers in the latest batch whose data is not loaded yet.
+    pub fn unloaded_count(&self) -> u32 {
+        (self.workload.customers - self.loaded).len()
+    }
+
     pub fn view(&self) -> NodeView {
         let role = match self.workload.state {
             State::Serving => msg!("server"),

@@ -51,6 +51,8 @@ pub struct Load {
     /// The part that hot customers send in excess.
     hot: u32,
     overloads: u32,
+    /// The customers that get no answer because their data is not loaded yet.
+    pub unloaded: u32,
 }
 
 impl Cluster {
@@ -69,7 +71,20 @@ impl Cluster {
                 None => (usual & work.customers).len(),
             };
             let hot = work.requests - work.customers.len();
-            Load { state: work.state, total: work.requests, own, hot, overloads: work.overloads }
+            let unloaded = match world.node(id) {
+                Some(Node::Server(it)) if work.requests > 0 && world.is_prompt(id) => {
+                    it.unloaded_count()
+                }
+                _ => 0,
+            };
+            Load {
+                state: work.state,
+                total: work.requests,
+                own,
+                hot,
+                overloads: work.overloads,
+                unloaded,
+            }
         };
         let (hot, poisonous, suspected) =
             router(world).map(|it| (it.hot, it.poisonous, !it.trusted)).unwrap_or_default();

@@ -272,3 +272,9 @@ fn page_and_picture_serve_nobody_once_the_last_server_has_crashed() {
     assert_eq!((count.served, count.waiting, count.total), (0, 613, 840));
     assert!(Cluster::new(run.spec(), run.world()).served.is_empty());
 }
+
+#[test]
+fn missing_data_explains_the_harm_beyond_the_excess_load() {
+    let picture = Drawn::after("lab shards seed=1 points=1; 1050ms crash n4; 3400ms stop");
+    assert_eq!(picture.subject::<Cluster>().loads[5].unloaded, picture.scene.service.failing);
+}

@@ -88,6 +88,17 @@ impl Cluster {
         })
     }
 
+    fn loading_note(&self) -> Option<String> {
+        let count: u32 = self.loads.iter().map(|it| it.unloaded).sum();
+        (count > 0).then(|| {
+            trn!(
+                count,
+                "{count} customer's data is not loaded yet",
+                "{count} customers' data is not loaded yet"
+            )
+        })
+    }
+
     fn draw_load_notes(&self, sheet: &mut Sheet, area: Rect) {
         let culprit = match (self.poisonous.iter().next(), self.hot.iter().next()) {
             (Some(customer), _) => Some(tr!("Customer {customer} sends poisonous requests")),
@@ -124,7 +135,8 @@ impl Cluster {
                 )),
             }
         });
-        let notes = [(culprit, Tone::Bad), (strain, Tone::Doubt)];
+        let notes =
+            [(culprit, Tone::Bad), (strain, Tone::Doubt), (self.loading_note(), Tone::Doubt)];
         let mut lines: Vec<_> =
             notes.into_iter().filter_map(|(text, tone)| Some((text?, tone))).collect();
         lines.insert(
@@ -269,14 +281,15 @@ impl Cluster {
                 (tr!("The router has crashed").into(), Paint::BadInk)
             }
             0 => (LAB.node_name(ROUTER), Paint::Ink),
-            1..=3 => {
-                (tr!("The router avoids {servers}", servers = format_list(&suspects)), Paint::Seen)
-            }
+            1..=3 => (
+                tr!("The router merely probes {servers}", servers = format_list(&suspects)),
+                Paint::Seen,
+            ),
             count => (
                 trn!(
                     count,
-                    "The router avoids {count} servers",
-                    "The router avoids {count} servers"
+                    "The router merely probes {count} servers",
+                    "The router merely probes {count} servers"
                 ),
                 Paint::Seen,
             ),
