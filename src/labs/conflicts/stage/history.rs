@@ -44,7 +44,7 @@ pub fn draw(facts: &Facts, sheet: &mut Sheet) {
             );
             let hint = match &history.finding {
                 Finding::Order(order) if !order.is_empty() => {
-                    tr!("A single copy that acts at the dots gives the same answers")
+                    tr!("The green dots show an order that explains every answer")
                 }
                 Finding::Contradiction { since: Some(_), .. } => {
                     tr!("After the dashed line, a single copy would answer differently")

@@ -96,7 +96,7 @@ impl Facts {
                 tr!("{sales} sold, {counted} counted", counted = it.value.sold)
             }
             _ if has_damage => tr!("A change was lost earlier").into(),
-            _ => return (tr!("No change is lost").into(), Tone::Good),
+            _ => return (tr!("No saved change is lost").into(), Tone::Good),
         };
         (problem, Tone::Bad)
     }
