@@ -151,6 +151,10 @@ impl Pipeline {
                     &format!("{}.{} s", tenths / 10, tenths % 10),
                     bold(15.0, Paint::Seen).centred(),
                 );
+                let beside =
+                    centre.moved(radius + 6.0, if worker == WORKERS[0] { 16.0 } else { 2.0 });
+                let meaning = tr!("after a remaining time" => "until the ACK timeout");
+                sheet.text_if_free(beside, meaning, bold(15.0, Paint::Seen));
             }
         });
     }
