@@ -73,6 +73,8 @@ pub struct ReplicationSpec {
     /// Time at which a replica last became primary.
     pub last_takeover_at: Time,
     accesses: history::AccessHistory,
+    /// Whether a replica has crashed, and the replicas have not all been available since.
+    is_degraded: bool,
     read_count: u64,
     stale_read_count: u64,
     /// The latest write confirmed without a primary, and the replicas that acknowledged it.
@@ -129,6 +131,7 @@ impl Spec<Node> for ReplicationSpec {
             last_loss_at: None,
             last_takeover_at: Time::ZERO,
             accesses: history::AccessHistory::default(),
+            is_degraded: false,
             read_count: 0,
             stale_read_count: 0,
             last_quorum_write: (Version::default(), Vec::new()),
@@ -139,6 +142,9 @@ impl Spec<Node> for ReplicationSpec {
 
     fn observe(&mut self, world: &World<Node>) -> Result<(), Broken> {
         self.accesses.observe(world);
+        let is_down = |id: &NodeId| world.condition(*id) == Some(Condition::Down);
+        self.is_degraded = world.roster().all('n').iter().any(is_down)
+            || self.is_degraded && !unavailable_replicas(world).is_empty();
         let Some(id) = world.last().node else { return Ok(()) };
         match world.node(id) {
             Some(Node::Replica(replica)) => self.observe_replica(id, replica, world),
@@ -167,10 +173,8 @@ impl Spec<Node> for ReplicationSpec {
         if let Some((one, _)) = self.conflict {
             return Some(tr!("two writes have number {number}", number = one.number).into());
         }
-        let replicas = world.roster().all('n');
-        let conditions = || replicas.iter().filter_map(|id| world.condition(*id));
-        conditions().any(|it| it == Condition::Down).then(|| {
-            let all = replicas.len();
+        self.is_degraded.then(|| {
+            let all = world.roster().all('n').len();
             let available = all - unavailable_replicas(world).len();
             trn!(
                 available,
