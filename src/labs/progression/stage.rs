@@ -11,6 +11,7 @@ mod visitors;
 use std::iter::repeat_n;
 
 use faultline_picture::{Sheet, Sign, Subject, Tone};
+use faultline_sim::faults::FaultStage;
 use faultline_sim::language::translate;
 use faultline_sim::{Condition, NodeId, RequestLog, Span, World, tr, trn};
 
@@ -45,6 +46,8 @@ pub struct Shop {
     failure_delay: Option<Span>,
     /// What keeps pages from people, if the order service's defect does not.
     pub outage: Option<Outage>,
+    /// Whether more than one fault could explain the failure, so that none may be named as its cause.
+    pub has_several_suspects: bool,
 }
 
 /// A break in the path from the people to the order service.
@@ -123,6 +126,9 @@ impl Shop {
         Shop {
             service: first,
             outage,
+            has_several_suspects: outage.is_some()
+                && requests.service().failed
+                && suspect_count(world) > 1,
             spare: match second.and_then(|it| it.hang_cause) {
                 Some(_) => Spare::Hangs,
                 None if !world.config().spare => Spare::Off,
@@ -300,6 +306,25 @@ fn first_outage(world: &World<Node>) -> Option<Outage> {
         .or(cut(PEOPLE))
         .or(stopped(ORDER_SERVICE))
         .or(cut(ORDER_SERVICE))
+}
+
+/// Counts what may have kept pages from people: stopped or slow nodes, a cut, and an earlier fault.
+fn suspect_count(world: &World<Node>) -> usize {
+    let is_faulty = |node| world.condition(node) != Some(Condition::Up) || !world.is_prompt(node);
+    let is_cut = |node| world.is_cut(node, WEBSITE) || world.is_cut(WEBSITE, node);
+    // The backlog of a fault can outlast its recorded recovery.
+    let is_recent = |end| world.now().since(end) < Span::from_secs(5);
+    let suspects = [
+        is_faulty(PEOPLE),
+        is_faulty(WEBSITE),
+        is_faulty(ORDER_SERVICE),
+        is_cut(PEOPLE) || is_cut(ORDER_SERVICE),
+        world.ledger().faults().any(|it| {
+            !it.present && it.harms()
+                || it.has(FaultStage::Failure) && it.ended.is_some_and(is_recent)
+        }),
+    ];
+    suspects.into_iter().filter(|it| *it).count().min(world.ledger().faults().count())
 }
 
 /// Explains a failure on a path that has no break.

@@ -120,3 +120,14 @@ fn a_hung_service_still_shows_the_rate_of_orders_that_filled_it() {
     let rate = format!("{} MB", service.order_rate);
     assert!(format!("{:?}", drawn.marks()).contains(&rate), "{rate}");
 }
+
+#[test]
+fn the_chain_names_no_cause_if_several_faults_could_be_it() {
+    for (lines, expected) in [
+        ("1s cut c1 w1; 4s crash c1; 5s", true),
+        ("1s crash w1; 3s slow s1 200ms; 5s restart w1; +100ms", true),
+        ("1s crash w1; 2s crash s2; 3s fault s1 memory-leak; 5s", false),
+    ] {
+        assert_eq!(after(lines).subject::<Shop>().has_several_suspects, expected, "{lines}");
+    }
+}

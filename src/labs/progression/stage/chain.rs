@@ -92,6 +92,7 @@ pub fn draw_sign(sheet: &mut Sheet, at: Point, radius: f64, sign: Sign, is_lit: 
 
 fn fault(sheet: &Sheet, shop: &Shop) -> Caption {
     match shop.outage {
+        _ if shop.has_several_suspects => return (true, tr!("Several faults").into()),
         Some(Outage::Earlier(Loss::Crash)) => return (true, tr!("An earlier crash").into()),
         Some(Outage::Earlier(Loss::Cut)) => return (true, tr!("A link was cut").into()),
         Some(Outage::Over) => return (true, tr!("An earlier fault").into()),
