@@ -83,3 +83,12 @@ fn calls_of_a_crashed_client_are_not_described_as_wanted() {
     };
     assert_ne!(label("crash c1"), label("set rate 21"));
 }
+
+#[test]
+fn answered_tries_are_not_called_lost() {
+    let are_lost =
+        |lines| drawn(&format!("layers=1; {lines} stop")).subject::<Facts>().are_tries_lost();
+    assert!(are_lost("2s crash s1; 4s"));
+    assert!(!are_lost("2s crash s1; 2100ms"));
+    assert!(!are_lost("1700ms crash c1; 2s crash s1; 2100ms"));
+}

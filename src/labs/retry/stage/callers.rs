@@ -125,6 +125,14 @@ impl Facts {
         }
     }
 
+    /// Returns whether the users' tries are being lost, and none of those counted has had a reply.
+    pub fn are_tries_lost(&self) -> bool {
+        let calls = self.hops[0].calls;
+        calls.loses_calls
+            && calls.is_calling
+            && calls.answers + calls.errors + calls.rejections == 0
+    }
+
     fn draw_rate(&self, sheet: &mut Sheet, area: Rect, count: u64, is_retry: bool) {
         let (title, tone) = match is_retry {
             true if self.is_hedging => (
@@ -139,7 +147,7 @@ impl Facts {
                 Tone::Special,
             ),
         };
-        let note = match self.hops[0].calls.loses_calls && count > 0 {
+        let note = match self.are_tries_lost() && count > 0 {
             true => (tr!("Now lost"), Tone::Bad),
             false => (if self.is_steady { tr!("per second") } else { tr!("in 1 s") }, Tone::Quiet),
         };

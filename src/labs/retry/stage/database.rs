@@ -109,7 +109,7 @@ impl Facts {
         let (sent, ended, rejected) =
             (calls.first_tries + calls.retries, calls.answers + calls.errors, calls.rejections);
         match () {
-            () if calls.loses_calls && sent > 0 => tr!("Calls are lost").into(),
+            () if calls.loses_calls && calls.is_calling => tr!("Calls are lost").into(),
             () if sent + ended + rejected == 0 => tr!("Gets no calls").into(),
             () if rejected > 0 => {
                 trn!(rejected, "{rejected} rejected in 1 s", "{rejected} rejected in 1 s")
