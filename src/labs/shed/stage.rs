@@ -67,10 +67,15 @@ impl Facts {
         let per_call = nodes.fold(config.work_time, |sum, node| sum + node.health.slow);
         let is_working = services.iter().all(Server::is_running) && carries_calls(world, ids);
         let is_idle = ids.len() == 1 && waiting == 0 && pool.busy() == 0;
-        let users = Users::of(world, requests, carries_answers(world, &path));
+        let mut users = Users::of(world, requests, carries_answers(world, &path));
+        let door = traffic.passage(world, &path[..2]);
+        // The log keeps its last outcomes while nothing happens.
+        if door.answers == 0 && !users.get_answers {
+            users.served = 0;
+        }
         Facts {
             load: traffic.requests(world.now()),
-            door: traffic.passage(world, &path[..2]),
+            door,
             is_steady: config.arrivals == Arrivals::Constant
                 && world.now() >= Time::ZERO + WINDOW
                 && users.get_answers

@@ -70,3 +70,9 @@ fn answers_that_were_lost_are_not_called_late() {
         label("policy=none rate=200; 6s stop")
     );
 }
+
+#[test]
+fn goodput_expires_while_all_nodes_are_stopped() {
+    let picture = drawn("rate=60; 1135ms crash s1; 1638ms pause c1; 3094ms stop");
+    assert_eq!(picture.subject::<Facts>().users.served, 0);
+}

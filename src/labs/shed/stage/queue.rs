@@ -92,10 +92,13 @@ impl Lane {
 }
 
 impl Facts {
+    /// Returns the number of places in the queue, if each of them can be drawn.
+    fn places(&self) -> Option<u64> {
+        self.pool.bound.filter(|bound| (self.pool.waiting()..=PEOPLE_MAX).contains(bound))
+    }
+
     pub(super) fn draw_queue(&self, sheet: &mut Sheet, areas: &Areas) {
-        let bound =
-            self.pool.bound.filter(|bound| (self.pool.waiting()..=PEOPLE_MAX).contains(bound));
-        let lane = Lane::new(sheet, areas.queue, bound.unwrap_or(PEOPLE_MAX) as usize);
+        let lane = Lane::new(sheet, areas.queue, self.places().unwrap_or(PEOPLE_MAX) as usize);
         let exit = xy(
             if sheet.is_upright() { areas.queue.left + 20.0 } else { areas.threads.left },
             lane.bounds.bottom,
@@ -104,11 +107,6 @@ impl Facts {
 
         let way = Rect { left: 4.0, right: lane.bounds.left, ..areas.queue };
         sheet.part(&["way"], way, |sheet| self.draw_entrance(sheet, &lane, areas));
-        let radius = lane.person_height * 0.17;
-        let free = (self.pool.waiting()..bound.unwrap_or(0))
-            .filter(|index| !self.is_direct() || (*index as usize) < lane.columns * (lane.rows - 1))
-            .map(|index| Rect::around(lane.place(index as usize), radius));
-        sheet.rects(&free.collect::<Vec<_>>(), radius, stroke(Paint::Line, 1.0));
         sheet.part(&["queue"], areas.queue, |sheet| {
             let gone = self.pool.queue_marks().take_while(|call| call.is_abandoned).count();
             if gone > 0 {
@@ -203,6 +201,10 @@ impl Facts {
             0.0,
             fill(Paint::Sunken),
         );
+        let radius = lane.person_height * 0.17;
+        let free = (self.pool.waiting()..self.places().unwrap_or(0))
+            .map(|index| Rect::around(lane.place(index as usize), radius));
+        sheet.rects(&free.collect::<Vec<_>>(), radius, stroke(Paint::Line, 1.0));
         // The walkers stand for the calls, so single messages appear only on request.
         match self.door.flow() > 0 && sheet.selected_node().is_none() {
             true => sheet.cut_mark((CLIENT, SERVICE), &ends.map(|at| at.moved(0.0, half))),

@@ -12,10 +12,13 @@ use super::Facts;
 
 impl Facts {
     pub(super) fn draw_load(&self, sheet: &mut Sheet, area: Rect) {
-        sheet.node(CLIENT, area, |sheet| {
+        // The badge of a crashed client must not touch the service's card.
+        let gap =
+            if self.users.condition == Condition::Down { sheet.pick(16.0, 0.0, 0.0) } else { 0.0 };
+        sheet.node(CLIENT, Rect { right: area.right - gap, ..area }, |sheet| {
             if self.users.condition != Condition::Up {
                 let style = sheet.title_style(Tone::Bad).wrap(area.width() - 44.0);
-                sheet.text(area.offset(28.0, 22.0), &self.users.label().0, style);
+                sheet.text(area.offset(28.0, 22.0 + 1.5 * gap), &self.users.label().0, style);
                 return;
             }
             let unit = match self.is_steady {
