@@ -103,3 +103,12 @@ fn lane_agrees_with_what_the_users_get_after_an_outage() {
         assert_eq!(picture.subject::<Facts>().door.returning.map(|it| it.0), Some(expected));
     }
 }
+
+#[test]
+fn a_later_cut_does_not_explain_an_open_breaker() {
+    let caption = |cut| {
+        let script = format!("lab breaker seed=2813; 1796ms fault s1 slow 30s; {cut} 4710ms stop");
+        Drawn::after(&script).subject::<Facts>().lever_caption()
+    };
+    assert_eq!(caption("4700ms cut g1 s1;"), caption(""));
+}

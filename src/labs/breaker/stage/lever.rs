@@ -25,7 +25,10 @@ impl Facts {
         };
         match () {
             () if self.gateway_pool.is_paused => (title, tr!("The gateway is paused")),
-            () if self.is_link_cut => (title, tr!("The link behind it is cut")),
+            // Under an open breaker, the cut would read as the reason why it opened.
+            () if self.is_link_cut && self.state != Some(StateKind::Open) => {
+                (title, tr!("The link behind it is cut"))
+            }
             () => (title, effect),
         }
     }

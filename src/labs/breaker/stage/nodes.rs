@@ -145,7 +145,7 @@ impl Facts {
             }
             let queue = match pool.abandoned() {
                 abandoned @ 1.. if sheet.is_wide() => (
-                    tr!("{count} queued, {abandoned} abandoned", count = pool.waiting()),
+                    tr!("Queue: {abandoned} of {count} abandoned", count = pool.waiting()),
                     Tone::Bad,
                 ),
                 _ => pool.queue_label(),
