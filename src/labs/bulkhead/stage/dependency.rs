@@ -99,16 +99,10 @@ impl Dependency {
                 Look::Failed,
                 trn!(count, "1 error in 1 s", "{count} errors in 1 s", count = grouped(count)),
             ),
-            _ if self.unfinished > 0 => (
-                self.unfinished,
-                Look::Waits,
-                trn!(
-                    self.unfinished,
-                    "1 call unfinished",
-                    "{count} calls unfinished",
-                    count = grouped(self.unfinished)
-                ),
-            ),
+            // Their number includes calls that the gateway has given up, so it would not match the threads.
+            _ if self.unfinished > 0 => {
+                (self.unfinished, Look::Waits, tr!("Unfinished work").into())
+            }
             _ if self.users.served > 0 || self.calls.answers > 0 && service.is_running() => {
                 (0, Look::Waits, tr!("Idle now").into())
             }

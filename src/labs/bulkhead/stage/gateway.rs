@@ -37,7 +37,8 @@ impl Facts {
             if sheet.is_wide() {
                 sheet.text(
                     back[0].towards(back[1], 0.5).moved(0.0, -24.0),
-                    tr!("Turned away"),
+                    // Translators: Labels calls that were rejected, at once or after a wait.
+                    tr!("Got no thread"),
                     sheet.note_style(Tone::Bad).centred(),
                 );
             }
