@@ -31,6 +31,7 @@ pub fn claims(world: &ToggleWorld, requests: &RequestLog) -> Vec<Claim> {
     let is_beyond_help = PAGE_FEATURES.iter().all(|it| off.contains(it))
         && matches!(config.arrivals, Arrivals::Constant | Arrivals::Poisson)
         && config.rate >= bare_page_capacity(world);
+    let payer = if shop.is_on(Feature::Wallet) { Feature::Wallet.service() } else { GATEWAY };
     let claim = match off[..] {
         _ if requests.service().failed && is_beyond_help => {
             claim!(load_too_high, rate = stage::format_with_separators(config.rate))
@@ -50,6 +51,9 @@ pub fn claims(world: &ToggleWorld, requests: &RequestLog) -> Vec<Claim> {
         _ if !requests.serves_everybody(world.now()) || requests.damage().is_some() => {
             return Vec::new();
         }
+        // Earlier answers do not show that everybody is served if payments or pages are now held up.
+        _ if !carries_calls(world, &[payer, BANK, payer]) => return Vec::new(),
+        _ if !world.is_prompt(client) || !world.is_prompt(GATEWAY) => return Vec::new(),
         [] => claim!(all_on),
         _ if is_brownout && lost > 0 => claim!(threads_gone, lost, features),
         _ if is_brownout => claim!(brownout, features),
