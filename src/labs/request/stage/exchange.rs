@@ -31,6 +31,13 @@ pub fn draw(sheet: &mut Sheet, areas: &Areas, payment: &Payment) {
                 (tr!("Before the shop stopped").into(), Tone::Quiet)
             }
             None | Some(1) => (tr!("First attempt").into(), Tone::Plain),
+            Some(ordinal)
+                if payment.attempts[0]
+                    .and_then(|it| it.reply)
+                    .is_some_and(|it| it.fate == Fate::Delivered) =>
+            {
+                (tr!("Attempt {ordinal}, after a timeout"), Tone::Doubt)
+            }
             Some(ordinal) => (tr!("Attempt {ordinal}, because no reply came"), Tone::Doubt),
         };
         sheet.text(row.at(0.02, 0.15), &title, sheet.title_style(tone).fit(row.width()));
