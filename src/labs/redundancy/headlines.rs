@@ -76,7 +76,9 @@ fn active_active_claim(world: &World<Node>, is_served: bool) -> Option<Claim> {
         // The configured load does not reach the servers through a slow node.
         _ if !world.is_prompt(USERS) || !world.is_prompt(BALANCER) => return None,
         true if load > capacity => claim!(all_overloaded, load, capacity),
-        false if !remaining.iter().any(|id| balancer.is_in_rotation(*id)) => return None,
+        false if !states().any(|(id, it)| !it.is_restarting && balancer.is_in_rotation(id)) => {
+            return None;
+        }
         false if load > capacity => {
             claim!(remaining_overloaded, remaining, missing, load, capacity)
         }

@@ -133,8 +133,8 @@ fn entrance_trouble(world: &World<Node>) -> Option<&'static str> {
         () if world.is_cut(USERS, BALANCER) => tr!("Requests are lost on the cut link"),
         () if is_stopped(BALANCER) => tr!("The balancer forwards nothing"),
         () if world.is_cut(BALANCER, USERS) => tr!("Answers are lost on the cut link"),
-        () if !world.is_prompt(USERS) => tr!("Their client is slow"),
         () if !world.is_prompt(BALANCER) => tr!("The balancer is slow"),
+        () if !world.is_prompt(USERS) => tr!("Their client is slow"),
         () => return None,
     })
 }

@@ -105,3 +105,20 @@ fn a_fault_before_the_servers_is_named_beside_a_crashed_server() {
         [true, true, true, false]
     );
 }
+
+#[test]
+fn the_first_server_that_returns_gets_the_whole_load() {
+    let drawn = Drawn::after(
+        "lab redundancy seed=640; 1528ms crash s3; 3766ms crash s1; 5897ms restart s1; 6291ms stop",
+    );
+    assert_eq!(drawn.subject::<Cluster>().servers[0].load, 240);
+}
+
+#[test]
+fn a_slow_client_does_not_hide_a_slow_balancer() {
+    let trouble = |lines| after(lines).subject::<Cluster>().entrance_trouble;
+    assert_eq!(
+        trouble("; 1s slow b1 200ms; 2s slow c1 200ms; 3s"),
+        trouble("; 1s slow b1 200ms; 3s")
+    );
+}

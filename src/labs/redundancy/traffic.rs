@@ -53,6 +53,11 @@ impl Traffic {
         }
         if shares != [0; SERVERS_MAX] {
             self.add_shares(world, shares);
+        } else if balancer(world)
+            .is_some_and(|it| !world.roster().all('s').iter().any(|id| it.is_in_rotation(*id)))
+        {
+            // The time without any server must not lower the rate of the first one that returns.
+            self.forwarded = Default::default();
         }
         self.observe_standby(world);
         for (number, since) in (1..=world.config().server_count()).zip(&mut self.down_since) {

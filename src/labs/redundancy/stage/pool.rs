@@ -271,7 +271,7 @@ impl Card<'_> {
             sheet.text(
                 corner,
                 // Translators: The server crashes if more requests than this wait.
-                &tr!("It crashes above {capacity}"),
+                &tr!("Crashes if over {capacity} wait"),
                 sheet.note_style(if tone == Tone::Doubt { Tone::Bad } else { tone }).right(),
             );
         } else if !sheet.text_if_free(corner, &tr!("Memory: {queued}/{capacity}"), style.right()) {
