@@ -122,9 +122,9 @@ fn verdict(release: &Release, is_worse: bool, is_wide: bool) -> (String, Tone) {
         }
         (_, 0) if release.old_counts.failed == 0 => (String::new(), Tone::Quiet),
         (_, 0) if is_wide => {
-            (tr!("The served count omits these normal failures").into(), Tone::Quiet)
+            (tr!("Normal failures; only the gate counts them").into(), Tone::Quiet)
         }
-        (_, 0) => (tr!("Normal; not in the served count").into(), Tone::Quiet),
+        (_, 0) => (tr!("Normal; counted only here").into(), Tone::Quiet),
         (_, failed) => (tr!("Failed with bad versions: {failed}"), Tone::Bad),
     }
 }
