@@ -95,7 +95,9 @@ fn timed_steps(lab: &Lab, scene: Option<&Scene>, fault: Option<&ShownFault>) -> 
     let mut row =
         strip_row(fault.map(|fault| episode::main_episode(&fault.record, scene)).as_ref());
     let may_do_harm = |(scene, it): (&Scene, &ShownFault)| {
-        pending::is_harm_unknown(scene, &it.record) || it.record.present && scene.error.is_some()
+        pending::is_harm_unknown(scene, &it.record)
+            || it.relevance.may_delay
+            || it.record.present && scene.error.is_some()
     };
     if scene.zip(fault).is_some_and(may_do_harm) {
         row.exit.take_if(|exit| exit.stage == FaultStage::Masked);
@@ -157,6 +159,7 @@ fn captions(lab: &Lab, scene: Option<&Scene>, fault: &ShownFault, cell: &Cell) -
                 tr!("also without it")
             }
             FaultStage::Recovered if fault.is_bystander || fault.relevance.is_superseded => "",
+            FaultStage::Error | FaultStage::Failure if fault.relevance.may_delay => "",
             // A program need not report what it has noticed.
             FaultStage::Detected if lab.program.is_some() && lab.designer.is_none() => "",
             stage => pending::caption(scene, &fault.record, stage),
@@ -268,23 +271,30 @@ fn has_foreign_time(scene: &Scene, fault: &FaultRecord, entry: &HistoryEntry) ->
                 && scene.faults.iter().any(|it| it.introduced().time != start)
                 && scene.failures.iter().any(|it| it.0 < entry.time && entry.time <= it.1)
         }
+        FaultStage::Detected => scene.faults.iter().any(|it| {
+            it.what == fault.what
+                && it.reached(FaultStage::Detected).is_some_and(|it| it.time < start)
+                && it.reached(FaultStage::Recovered).is_none_or(|it| it.time > start)
+        }),
         _ => false,
     }
 }
 
 /// Returns whether the description of an error may be about another fault. A lab describes the whole system, so the
-/// words belong to this fault only if they appeared with its injection, or if no other fault had caused an error or been
-/// detected by then. An error that outlasts its fault may be due to any present one.
+/// words belong to this fault only if they appeared with its injection, or if no other fault had been injected or
+/// noticed by then. An error that outlasts its fault may be due to any present one.
 fn may_be_foreign(scene: &Scene, fault: &FaultRecord, error: &HistoryEntry) -> bool {
     let start = fault.introduced().time;
     let is_rival = |other: &FaultRecord| {
         let is_sign = |it: &HistoryEntry| {
             matches!(it.stage, FaultStage::Error | FaultStage::Detected) && it.time <= error.time
         };
+        let was_injected = other.introduced().step > 0 && other.introduced().time <= error.time;
         other.introduced().time != start
             && other.what != fault.what
             && other.ended.is_none_or(|end| end > start)
-            && (other.history.iter().any(is_sign)
+            && (was_injected
+                || other.history.iter().any(is_sign)
                 || other.present && !fault.present && fault.harms())
     };
     if error.time > start && scene.faults.iter().any(is_rival) {

@@ -5,6 +5,7 @@ mod batch;
 mod blame;
 mod catalogue;
 mod causes;
+mod chain_steps;
 mod cli;
 mod compare;
 mod design_comparison;

@@ -65,7 +65,7 @@ pub(super) fn caption(
 }
 
 /// Returns whether the run cannot show that a fault is harmless, because users were not served anyway while it was
-/// present, or because the clients that would have noticed are stopped.
+/// present, or because the clients or the monitor that would have noticed are stopped.
 pub(super) fn is_harm_unknown(scene: &Scene, fault: &FaultRecord) -> bool {
     // A request that met the fault can fail after the fault has ended.
     let settled = fault
@@ -83,15 +83,29 @@ pub(super) fn is_harm_unknown(scene: &Scene, fault: &FaultRecord) -> bool {
             |time| it.introduced().time <= time && it.ended.is_none_or(|end| time < end);
         stops_client(scene, it) && settled.is_some_and(is_stopped)
     };
+    let stops_monitor = |it: &FaultRecord| {
+        let action = FaultAction::of(it);
+        it.present
+            && it.id != fault.id
+            && action.is_stop()
+            && scene.nodes.iter().any(|node| node.id.letter() == 'm' && action.targets(node.id))
+    };
     stops_client(scene, fault)
-        || clients(scene).count() == 1 && scene.faults.iter().any(was_unobserved)
+        || fault.present && scene.faults.iter().any(stops_monitor)
+        || senders(scene).count() == 1 && scene.faults.iter().any(was_unobserved)
         || overlaps_failure
         || (scene.service.failed || are_clients_stopped(scene)) && (fault.present || fault.harms())
 }
 
 /// Returns whether the lab has clients, and none of them is running.
 pub(super) fn are_clients_stopped(scene: &Scene) -> bool {
-    clients(scene).next().is_some() && clients(scene).all(|it| it.condition != Condition::Up)
+    senders(scene).next().is_some() && senders(scene).all(|it| it.condition != Condition::Up)
+}
+
+/// Returns the clients that send requests. An operator beside them only looks like one.
+fn senders(scene: &Scene) -> impl Iterator<Item = &SceneNode> {
+    let has_client = scene.nodes.iter().any(|it| it.id.letter() == 'c');
+    clients(scene).filter(move |it| !has_client || it.id.letter() != 'o')
 }
 
 fn clients(scene: &Scene) -> impl Iterator<Item = &SceneNode> {

@@ -1,7 +1,9 @@
 //! Chooses the fault that the chain shows, and that the headline names first.
 
+use std::cmp::Reverse;
+
 use faultline_sim::faults::{FaultRecord, FaultStage};
-use faultline_sim::{Scene, Span};
+use faultline_sim::{Scene, Span, Time};
 
 use super::ShownFault;
 use super::pending::{are_clients_stopped, stops_client};
@@ -33,6 +35,8 @@ pub(crate) struct Relevance {
     pub stops_all_requests: bool,
     /// Whether the fault alone holds up every request.
     pub stalls: bool,
+    /// Whether users may be waiting because of the fault, even if the ledger calls it masked.
+    pub may_delay: bool,
     /// Whether the scene has an error.
     is_error_visible: bool,
     /// Whether users are failing now, or damage remains.
@@ -106,8 +110,23 @@ fn is_unsettled(fault: &FaultRecord) -> bool {
         && !fault.has(FaultStage::Masked)
 }
 
-/// Ranks a fault as the cause of the harm that users suffer now. The first difference decides.
-fn rank_as_cause(faults: &[ShownFault], index: usize) -> [u64; 11] {
+/// How well a fault explains the harm that users suffer now. The first field that differs decides.
+#[derive(PartialEq, Eq, PartialOrd, Ord)]
+struct CauseRank {
+    has_done_damage: bool,
+    stops_all_requests: bool,
+    is_decisive: bool,
+    is_sufficient_obstacle: bool,
+    is_sufficient: bool,
+    is_dominant: bool,
+    blocks_alone: bool,
+    fails_alone: bool,
+    joint_cause_index: usize,
+    is_failing_action: bool,
+    fails: bool,
+}
+
+fn rank_as_cause(faults: &[ShownFault], index: usize) -> CauseRank {
     let ShownFault { record, relevance, .. } = &faults[index];
     let fails = faults[index].is_blamed_now() && relevance.is_harm_visible;
     let stops_all = |it: &Relevance| it.stalls || it.stops_all_requests && it.is_harm_visible;
@@ -129,19 +148,19 @@ fn rank_as_cause(faults: &[ShownFault], index: usize) -> [u64; 11] {
     let is_current = fails && (is_sufficient || !is_overtaken && !only_shifts);
     // Of several faults that fail only together, the last one has tipped the balance.
     let is_joint = is_current && relevance.is_decisive && !relevance.fails_alone;
-    [
-        u64::from(fails && relevance.has_done_damage),
-        u64::from(relevance.stops_all_requests && fails),
-        u64::from(is_current && relevance.is_decisive),
-        u64::from(is_sufficient && blocks(record)),
-        u64::from(is_sufficient),
-        u64::from(is_current && relevance.is_dominant),
-        u64::from(is_current && relevance.fails_alone && blocks(record)),
-        u64::from(is_current && relevance.fails_alone),
-        if is_joint { index as u64 } else { 0 },
-        u64::from(fails && record.introduced().step > 0),
-        u64::from(fails),
-    ]
+    CauseRank {
+        has_done_damage: fails && relevance.has_done_damage,
+        stops_all_requests: relevance.stops_all_requests && fails,
+        is_decisive: is_current && relevance.is_decisive,
+        is_sufficient_obstacle: is_sufficient && blocks(record),
+        is_sufficient,
+        is_dominant: is_current && relevance.is_dominant,
+        blocks_alone: is_current && relevance.fails_alone && blocks(record),
+        fails_alone: is_current && relevance.fails_alone,
+        joint_cause_index: if is_joint { index } else { 0 },
+        is_failing_action: fails && record.introduced().step > 0,
+        fails,
+    }
 }
 
 /// Returns whether a fault has only used up the redundancy that a later one needed.
@@ -158,8 +177,28 @@ fn only_weakens(faults: &[ShownFault], index: usize) -> bool {
         })
 }
 
-/// Ranks a fault by what its chain has to tell. The first difference decides.
-fn rank_by_interest(faults: &[ShownFault], index: usize) -> [u64; 17] {
+/// How much a fault's chain has to tell. The first field that differs decides.
+#[derive(PartialEq, Eq, PartialOrd, Ord)]
+struct InterestRank {
+    harms: bool,
+    is_failing_action: bool,
+    fails: bool,
+    earliest_failure: Option<Reverse<(Time, usize)>>,
+    has_visible_failure: bool,
+    is_present_or_had_error: bool,
+    is_suspected: bool,
+    is_action: bool,
+    has_visible_error: bool,
+    is_original: bool,
+    can_matter: bool,
+    harms_alone: bool,
+    has_timed_error: bool,
+    is_noteworthy: bool,
+    is_still_unsettled: bool,
+    latest_end: Option<Time>,
+}
+
+fn rank_by_interest(faults: &[ShownFault], index: usize) -> InterestRank {
     let fault @ ShownFault { record, is_bystander, relevance, .. } = &faults[index];
     let failure = record.reached(FaultStage::Failure);
     let is_action = record.introduced().step > 0;
@@ -175,25 +214,24 @@ fn rank_by_interest(faults: &[ShownFault], index: usize) -> [u64; 17] {
     });
     let have_all_ended = faults.iter().all(|it| it.record.harms() && !it.record.present);
     let is_repetition = faults.iter().any(|it| fault.repeats(it) && it.record.harms());
-    [
-        u64::from(harms),
-        u64::from(fails && is_action),
-        u64::from(fails),
-        failure.filter(|_| fails && harms).map_or(0, |it| u64::MAX - it.time.0),
-        if fails && harms { u64::MAX - index as u64 } else { 0 },
-        u64::from(failure.is_some() && relevance.is_harm_visible),
-        u64::from(record.has(FaultStage::Error) || record.present),
-        u64::from(!(*is_bystander || relevance.is_superseded)),
-        u64::from(is_action),
-        u64::from(record.harms() && relevance.is_error_visible),
-        u64::from(!is_repetition),
-        u64::from(!relevance.is_moot || failure.is_some()),
-        u64::from(harms && !relevance.is_tolerated_alone),
-        u64::from(harms && !fault.untimed.contains(&FaultStage::Error)),
-        u64::from(!relevance.is_incidental),
-        u64::from(is_newest_idle && is_unsettled(record)),
-        record.ended.filter(|_| have_all_ended).map_or(0, |it| it.0),
-    ]
+    InterestRank {
+        harms,
+        is_failing_action: fails && is_action,
+        fails,
+        earliest_failure: failure.filter(|_| fails && harms).map(|it| Reverse((it.time, index))),
+        has_visible_failure: failure.is_some() && relevance.is_harm_visible,
+        is_present_or_had_error: record.has(FaultStage::Error) || record.present,
+        is_suspected: !(*is_bystander || relevance.is_superseded),
+        is_action,
+        has_visible_error: record.harms() && relevance.is_error_visible,
+        is_original: !is_repetition,
+        can_matter: !relevance.is_moot || failure.is_some(),
+        harms_alone: harms && !relevance.is_tolerated_alone,
+        has_timed_error: harms && !fault.untimed.contains(&FaultStage::Error),
+        is_noteworthy: !relevance.is_incidental,
+        is_still_unsettled: is_newest_idle && is_unsettled(record),
+        latest_end: record.ended.filter(|_| have_all_ended),
+    }
 }
 
 /// Returns the index of the fault that best explains the present state: one that makes users fail, or else a present
@@ -219,5 +257,10 @@ pub fn most_relevant_fault(faults: &[ShownFault]) -> Option<usize> {
             record.reached(FaultStage::Failure).map(|it| it.time),
         )
     };
-    together.min_by_key(order).or(Some(chosen))
+    let chosen = together.min_by_key(order).unwrap_or(chosen);
+    // The recovery from an earlier crash must not stand beside the same node's present one.
+    let record = &faults[chosen].record;
+    let is_over = !record.present && !record.harms();
+    let recurs = |it: &ShownFault| is_over && blocks(&it.record) && it.record.what == record.what;
+    faults.iter().position(recurs).or(Some(chosen))
 }

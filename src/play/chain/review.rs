@@ -19,7 +19,7 @@ use super::suspects::{Replays, Suspect};
 use crate::Session;
 use crate::fault_action::FaultAction;
 use crate::press::Presses;
-use stages::{hide_foreign_times, unmask_stopped_users};
+use stages::{hide_foreign_times, mark_delays, unmask_stopped_users};
 
 /// The replays that check the faults of one setup's runs. Keeping them makes the next frame cheap, and never changes
 /// the result.
@@ -36,6 +36,7 @@ impl BlameReview {
     ) -> Vec<ShownFault> {
         let mut faults = shown_faults(session.lab(), scene, presses);
         unmask_stopped_users(&mut faults, session, scene);
+        mark_delays(&mut faults, session, scene);
         // A step of a learner's program can take too long to repeat it.
         let is_learners =
             session.run().program().is_some() && session.setup().written_program().is_some();
@@ -59,13 +60,20 @@ impl BlameReview {
         for suspect in bystanders {
             let record = &review.faults[suspect.index].record;
             let is_obstacle = suspect.is_destructive && record.present && record.harms();
-            if review.faults.iter().any(|other| explains(other, record, is_obstacle)) {
+            let is_relapse = !record.harms()
+                && review.faults[suspect.index].relevance.is_tolerated_alone
+                && review.faults[..suspect.index]
+                    .iter()
+                    .any(|it| it.record.present && it.record.has(Failure));
+            if is_relapse || review.faults.iter().any(|other| explains(other, record, is_obstacle))
+            {
                 clear(&mut review.faults[suspect.index]);
             }
         }
         for suspect in &suspects {
             review.supersede(suspect);
             review.clear_slowdown(suspect);
+            review.return_error(suspect, &suspects);
             review.add_error(suspect);
         }
         for suspect in &suspects {

@@ -113,9 +113,10 @@ fn share_detection(fault: &mut FaultRecord, scene: &Scene) {
     };
     let detection =
         scene.faults.iter().filter(is_twin).find_map(|it| it.reached(FaultStage::Detected));
-    if let Some(entry) =
-        detection.filter(|_| fault.has(FaultStage::Activated) && !fault.has(FaultStage::Detected))
-    {
+    // The ledger gives all later effects to a repetition.
+    let is_active = fault.has(FaultStage::Activated)
+        || scene.faults.iter().filter(is_twin).any(|it| it.id > fault.id);
+    if let Some(entry) = detection.filter(|_| is_active && !fault.has(FaultStage::Detected)) {
         let (time, step) = (entry.time.max(start.time), entry.step.max(start.step));
         let place = fault.history.partition_point(|it| it.step <= step);
         fault.history.insert(place, HistoryEntry { time, step, ..entry.clone() });

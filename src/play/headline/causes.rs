@@ -99,6 +99,9 @@ impl Situation<'_> {
                     std::mem::swap(&mut required, &mut optional);
                 }
                 if required.is_empty() { &mut optional } else { &mut required }.insert(0, claim);
+            } else if self.is_still_counted(origin) {
+                let place = if origin.shown.relevance.fails_alone { 0 } else { required.len() };
+                required.insert(place, claim);
             } else {
                 optional.insert(0, claim);
             }
@@ -110,7 +113,16 @@ impl Situation<'_> {
                 is_total && !self.blocks_everybody(own)
                     || first.is_blamed && !own.harms() && !own.record.has(FaultStage::Detected)
             };
-            first.reach == Reach::AllClients || own.is_some_and(is_lesser)
+            // Words that name no fault may describe the error of an older one, which users have survived.
+            let is_survived = |it: &Suspect| {
+                it.is_present
+                    && it.record.id < first.record.id
+                    && it.record.has(FaultStage::Error)
+                    && !it.is_blamed
+            };
+            first.reach == Reach::AllClients
+                || own.is_some_and(is_lesser)
+                || own.is_none() && first.shown.relevance.is_decisive && all.iter().any(is_survived)
         });
         Sentences { comes_first: comes_first && !required.is_empty(), required, optional }
     }
@@ -221,14 +233,16 @@ impl Situation<'_> {
                 || fault.is_lead
                 || !causes.iter().any(|it| it.is_blamed)
                 || self.has_ended_within(fault, window)
-// A one-off fault, such as a flushed cache, does all of its harm afterwards.
-|| fault.record.ended == Some(fault.record.introduced().time)
+                // A one-off fault, such as a flushed cache, does all of its harm afterwards.
+                || fault.record.ended == Some(fault.record.introduced().time)
                 || all.iter().any(|it| it.is_lead && failed_at(it) == failed_at(fault))
         };
         let origins = all.iter().filter(|it| {
             !it.is_present
                 && (!it.record.present || it.action.is_stop())
-                && (it.is_blamed || !self.scene.service.failed && self.lingers(it))
+                && (it.is_blamed
+                    || self.is_still_counted(it)
+                    || !self.scene.service.failed && self.lingers(it))
                 && is_felt(it)
                 && !self.is_off_path(it)
                 && !is_continued(it, all)
@@ -236,10 +250,24 @@ impl Situation<'_> {
         origins.max_by_key(|it| (it.is_lead, it.shown.relevance.is_sufficient, it.record.ended))
     }
 
-    /// Returns whether one of several faults has just ended, and its error goes on.
-    fn lingers(&self, fault: &Suspect) -> bool {
+    /// Returns whether the count of the last second covers requests that one of several faults failed before it ended.
+    fn is_still_counted(&self, fault: &Suspect) -> bool {
         self.faults.len() > 1
-            && fault.harms()
+            && fault.record.harms()
+            && fault.record.has(FaultStage::Failure)
+            && self.has_ended_within(fault, Span::from_secs(1))
+            && self.count.as_ref().is_some_and(|it| it.covers_last_second)
+    }
+
+    /// Returns whether one of several faults has just ended, and its error goes on or users may be waiting because of it.
+    fn lingers(&self, fault: &Suspect) -> bool {
+        let may_delay = self.shows_waiting()
+            && (fault.action.is_stop() || fault.action.is_cut() && fault.is_active())
+            && !fault.record.has(FaultStage::Masked)
+            && !fault.record.has(FaultStage::Error)
+            && !self.is_off_path(fault);
+        self.faults.len() > 1
+            && (fault.harms() || may_delay)
             && fault.action.keyword != "fault"
             && self.has_ended_within(fault, AFTERMATH)
             && self.scene.faults.iter().all(|it| !it.present || it.what != fault.record.what)

@@ -93,9 +93,7 @@ impl Situation<'_> {
             () if service.failed && service.failing == service.total => {
                 claim!(none_served, audience)
             }
-            () if service.failed
-                && count.is_some_and(|it| it.served == 0 && it.waiting < service.failing) =>
-            {
+            () if service.failed && count.is_some_and(|it| it.served == 0) => {
                 claim!(failing)
             }
             () if service.failed => claim!(some_not_served, audience),
@@ -110,6 +108,11 @@ impl Situation<'_> {
             () if has_just_recovered => claim!(served_again, audience),
             () => claim!(served, audience),
         }
+    }
+
+    /// Returns whether the served count shows users who are waiting.
+    pub fn shows_waiting(&self) -> bool {
+        self.count.as_ref().is_some_and(|it| it.waiting > 0)
     }
 
     /// Names the clients that get no answers because they have crashed or are paused.
@@ -146,6 +149,9 @@ impl Situation<'_> {
         };
         if !faults.iter().all(is_idle_cut) {
             faults.retain(|it| !is_idle_cut(it));
+        } else if !faults.is_empty() && self.service().id == "unconfirmed" {
+            // An unused link would be taken for the reason why answers are missing.
+            return None;
         }
         let mut claims = self.describe(&faults, &Named::default(), &[]);
         if claims.iter().all(|it| it.argument("fault").is_some()) {

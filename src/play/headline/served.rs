@@ -73,7 +73,7 @@ impl ServedCount {
         let period = match service.users {
             _ if predates_fault && !service.failed => caveat,
             GOAL_WINDOW_USERS | GOAL_WINDOW_JOBS if served > 0 => Some(tr!("(5 s window)")),
-            "loyal generals" if has_outcome => Some(tr!("(last battle)")),
+            "loyal generals" if has_outcome => Some(tr!("(latest decisions)")),
             _ => covers_last_second.then_some(tr!("(last second)")).or(caveat),
         };
         ServedCount { served, waiting, total, text, covers_last_second, predates_fault, period }
@@ -154,14 +154,22 @@ fn caveat(log: &RequestLog, scene: &Scene, are_all_served: bool) -> Option<&'sta
     let blocks = |fault: &FaultRecord| {
         let action = FaultAction::of(fault);
         let has_stopped_client = action.is_stop() && clients(scene).any(|it| action.targets(it.id));
-        has_stopped_client || fault.present && (action.is_stop() || action.is_cut())
+        let joins_clients = action.keyword == "cut"
+            && clients(scene).filter(|it| action.mentions(it.id)).count() == 2;
+        has_stopped_client
+            || fault.present && (action.is_stop() || action.is_cut() && !joins_clients)
     };
     let since = |time| scene.faults.iter().filter(move |it| it.introduced().time > time);
     let last_served_at = log.last_served_at()?;
     if since(last_served_at).any(blocks) {
         // A failure that has ended without a good answer has ended with late ones.
         let is_unchanged = are_all_served && scene.failures.iter().all(|it| it.0 <= last_served_at);
-        return Some(if is_unchanged { tr!("(before the fault)") } else { tr!("(unconfirmed)") });
+        let precedes_all = since(last_served_at).count() == scene.faults.len();
+        return Some(if is_unchanged && precedes_all {
+            tr!("(before the fault)")
+        } else {
+            tr!("(unconfirmed)")
+        });
     }
     if log.is_stalled(scene.time) {
         return Some(tr!("(unconfirmed)"));

@@ -266,9 +266,13 @@ impl Situation<'_> {
                 .any(|it| self.blocks_everybody(it) || it.shown.relevance.is_sufficient);
         if fault.reach == Reach::Behaviour {
             let is_felt = fault.harms() || self.has_fallen_behind(fault);
-            return (!is_explained || self.has_client(&fault.nodes))
-                && !fault.is_setup()
-                && is_felt
+            // Another fault may explain the users who fail, but not those who wait.
+            let delays =
+                fault.action.keyword == "slow" && fault.record.harms() && self.shows_waiting();
+            return delays
+                || (!is_explained || self.has_client(&fault.nodes))
+                    && !fault.is_setup()
+                    && is_felt
                 || is_unexplained && fault.is_active() && !causes.is_empty();
         }
         let is_related = |cause: &&Suspect| {

@@ -81,3 +81,45 @@ fn the_spoken_summary_has_the_count_that_the_page_shows() {
     assert_eq!((count.served, scene.service.failing), (0, 1));
     assert!(summary_with_count(&scene, &count).contains(&count.text));
 }
+
+#[test]
+fn a_cause_that_the_chain_does_not_show_is_named() {
+    for run in [
+        "generals seed=1867; 2907ms crash n1; 4307ms restart n1; 4957ms fault n4 tell n2 retreat; 5399ms",
+        "health seed=8622; 2598ms pause d1; 3432ms crash s4; 4156ms resume d1; 4638ms slow d1 200ms; 4834ms",
+    ] {
+        assert!(named(run).contains(&"ended_fault"), "{run}");
+    }
+    let run = "shards seed=8420; 1461ms slow n1 200ms; 3582ms fault r1 poison 400; 6869ms";
+    assert!(headline(run).sentence.text.contains("n1"));
+}
+
+fn headline(run: &str) -> CheckedHeadline {
+    let session = play(run);
+    CheckedHeadline::reviewed(&session, &session.scene(), &mut BlameReview::default())
+}
+
+#[test]
+fn the_cause_precedes_an_error_that_users_have_survived() {
+    let run = "raft seed=9790; 2076ms crash n3; 2635ms partition n2 | n1 n3 n4 n5 c1 c2; 4968ms slow n4 200ms; 6008ms";
+    let text = headline(run).sentence.text;
+    assert!(text.find("n4").unwrap() < text.find("n2").unwrap(), "{text}");
+}
+
+#[test]
+fn a_count_of_zero_is_not_called_a_partial_failure() {
+    let run = "conflicts seed=349; 1727ms pause n1; 2218ms pause n2; 4976ms";
+    assert_eq!(headline(run).id, "failing");
+}
+
+#[test]
+fn a_cut_between_clients_casts_no_doubt_on_the_count() {
+    let session = play("pbft seed=8035; 1272ms fault n4 wrong-digest; 4447ms cut c2 c1; 4448ms");
+    assert!(!ServedCount::new(session.run(), &session.scene()).predates_fault);
+}
+
+#[test]
+fn an_unused_link_does_not_explain_missing_answers() {
+    let run = "versions seed=653; 2592ms cut c1 v3; 3155ms crash c1; 7869ms restart c1; 8119ms";
+    assert_ne!(headline(run).id, "link_cut");
+}

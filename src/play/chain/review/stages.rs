@@ -47,6 +47,43 @@ impl Review<'_> {
         }
     }
 
+    /// Moves a slowdown's error to an earlier crash, pause or cut, if that has one alone and the slowdown is not needed.
+    pub(super) fn return_error(&mut self, suspect: &Suspect, all: &[Suspect]) {
+        let own = &self.faults[suspect.index].record;
+        let is_slight = FaultAction::of(own).keyword == "slow" && !own.has(Failure);
+        let Some(error) = own.history.iter().find(|it| is_slight && it.stage == Error) else {
+            return;
+        };
+        let had_stopped_node = |it: &Suspect| {
+            let record = &self.faults[it.index].record;
+            let actions = [own, record].map(FaultAction::of);
+            FaultAction::of(record).is_stop()
+                && record.ended.is_none_or(|end| end > error.time)
+                && self.scene.nodes.iter().any(|node| actions.iter().all(|it| it.targets(node.id)))
+        };
+        let is_origin = |it: &&Suspect| {
+            it.index < suspect.index
+                && it.is_destructive
+                && !self.faults[it.index].record.has(Error)
+                && (had_stopped_node(it) || it.alone.is_some_and(|it| it.error_at.is_some()))
+        };
+        let Some(origin) = all.iter().find(is_origin) else { return };
+        if !had_stopped_node(origin)
+            && !self.replays.trial(self.session, suspect).0.happens_anyway(error)
+        {
+            return;
+        }
+        let mut entries = own.history.clone();
+        entries.retain(|it| matches!(it.stage, Error | Recovered));
+        remove(&mut self.faults[suspect.index].record, &[Error, Recovered]);
+        self.faults[suspect.index].relevance.is_superseded = true;
+        let origin = &mut self.faults[origin.index];
+        remove(&mut origin.record, &[Masked, Latent]);
+        for entry in entries {
+            add_untimed(origin, entry.stage, (entry.time, entry.step), &entry.note);
+        }
+    }
+
     /// Removes an error or a detection that the fault does not have alone, and that also occurs without it.
     pub(super) fn remove_foreign_stages(&mut self, suspect: &Suspect) {
         let alone = suspect.alone.unwrap_or_default();
@@ -105,12 +142,30 @@ impl Review<'_> {
     pub(super) fn inherit_detection(&mut self, suspect: &Suspect) {
         let Some((time, Some(by))) = suspect.alone.and_then(|it| it.detection) else { return };
         let (own, nodes) = (&self.faults[suspect.index].record, &self.scene.nodes);
-        let target = nodes.iter().find(|it| FaultAction::of(own).targets(it.id));
+        let own_action = FaultAction::of(own);
+        let target = nodes.iter().find(|it| own_action.targets(it.id));
+        // The ledger gives a symptom that names no node to the fault that the detector knows already.
+        let is_symptom = own_action.keyword == "fault";
+        let delay = Span(time.0.saturating_sub(own.introduced().time.0));
+        let has_had_time = |since: Time| since + delay <= self.scene.time;
         let has_preceded = |ShownFault { record, .. }: &ShownFault| {
             let action = FaultAction::of(record);
-            (action.is_cut() && action.targets(by)
-                || target.is_some_and(|it| action.targets(it.id)))
-                && record.reached(Detected).is_some_and(|it| it.by == Some(by))
+            let has_same_target = target.is_some_and(|it| action.targets(it.id));
+            let is_same_alarm = |detector| match detector == Some(by) {
+                true => {
+                    has_same_target
+                        || !is_symptom && action.is_cut() && action.targets(by)
+                        || (is_symptom || own_action.keyword == "partition")
+                            && own_action.targets(by)
+                        || is_symptom && record.ended.is_some_and(has_had_time)
+                }
+                false => {
+                    has_same_target
+                        && suspect.is_destructive
+                        && (action.is_stop() || action.keyword == "partition")
+                }
+            };
+            record.reached(Detected).is_some_and(|it| is_same_alarm(it.by))
                 && record.reached(Recovered).is_none_or(|it| it.time > time)
         };
         let is_watched = nodes.iter().any(|it| it.id == by && it.condition == Condition::Up);
@@ -138,7 +193,8 @@ pub(super) fn hide_foreign_times(fault: &mut ShownFault, suspect: &Suspect) {
             fault.untimed.push(stage);
         }
     }
-    if fault.untimed.contains(&Failure) && first(Error) == first(Failure) {
+    let is_error_late = alone.error_at.is_some_and(|it| Some(it + TIME_MARGIN) < first(Error));
+    if (is_error_late || fault.untimed.contains(&Failure)) && first(Error) == first(Failure) {
         fault.untimed.push(Error);
     }
 }
@@ -155,5 +211,16 @@ pub(super) fn unmask_stopped_users(faults: &mut [ShownFault], session: &Session,
     let count = ServedCount::new(session.run(), scene);
     if !count.covers_last_second && count.served + count.waiting < count.total {
         faults.iter_mut().filter(|it| is_stop(it)).for_each(|it| remove(&mut it.record, &[Masked]));
+    }
+}
+
+/// Marks the present faults as possible causes of a delay, if there are several, and users are waiting.
+pub(super) fn mark_delays(faults: &mut [ShownFault], session: &Session, scene: &Scene) {
+    if faults.len() > 1
+        && faults.iter().any(|it| it.record.present && it.record.has(Masked))
+        && !scene.service.failed
+        && ServedCount::new(session.run(), scene).waiting > 0
+    {
+        faults.iter_mut().for_each(|it| it.relevance.may_delay = it.record.present);
     }
 }
