@@ -74,7 +74,7 @@ pub const UPRIGHT: Areas = Areas {
     rates: xywh(17.0, 179.0, 150.0, 18.0),
     website: xywh(1.0, 250.0, 356.0, 68.0),
     threads: xywh(12.0, 280.0, 334.0, 30.0),
-    spare: xywh(1.0, 219.0, 212.0, 24.0),
+    spare: xywh(1.0, 219.0, 200.0, 24.0),
     groups: [xywh(1.0, 358.0, 175.0, 87.0), xywh(182.0, 358.0, 175.0, 87.0)],
     chain: [
         xywh(17.0, 112.0, 156.0, 44.0),

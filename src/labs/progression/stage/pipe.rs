@@ -170,11 +170,11 @@ fn draw_outlet(sheet: &mut Sheet, areas: &Areas, service: &ServiceView) {
     let path = sheet.pick(
         [end.moved(-34.0, 0.0), end.moved(-13.0, 0.0)],
         [end.moved(-28.0, 0.0), end.moved(-8.0, 0.0)],
-        [areas.service.at(0.94, 1.0).moved(0.0, 8.0), areas.website.at(0.94, 0.0).moved(0.0, -6.0)],
+        [areas.service.bottom + 8.0, areas.website.top - 6.0].map(|y| xy(areas.valve, y)),
     );
     if service.hangs || !service.is_heard {
         sheet.arrow(&path, stroke(Paint::Bad, 2.0 + areas.scale));
-        if let Some((x, y)) = sheet.pick(Some((-8.0, 6.0)), None, Some((-14.0, 18.0))) {
+        if let Some((x, y)) = sheet.pick(Some((-8.0, 6.0)), None, Some((-10.0, 18.0))) {
             let style = bold(sheet.pick(16.0, 13.0, 13.0), Paint::BadInk).right();
             sheet.text(path[0].moved(x, y), tr!("No answers"), style);
         }

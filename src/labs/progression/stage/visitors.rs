@@ -181,7 +181,7 @@ fn draw_group(sheet: &mut Sheet, areas: &Areas, shop: &Shop, group: usize) {
     let y = area.centre().y.min(website.bottom - 60.0 * areas.scale);
     let path = match (sheet.is_upright(), group) {
         (true, 0) => return,
-        (true, _) => [website.bottom + 8.0, area.top - 6.0].map(|y| xy(website.at(0.94, 0.0).x, y)),
+        (true, _) => [website.bottom + 8.0, area.top - 6.0].map(|y| xy(areas.valve, y)),
         (false, _) => [xy(website.right + margin, y), xy(area.left - margin, y)],
     };
     sheet.arrow(&path, stroke(palette(panel_tone).line, 1.0 + 2.0 * areas.scale));
