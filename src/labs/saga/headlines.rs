@@ -106,7 +106,7 @@ fn is_bystander(world: &World<Node>, service: NodeId) -> bool {
     let is_asked = !phase.is_finished() && service == node_for_step(step_index, transfer_number);
     let may_skip =
         [Flaw::GivesUpUndoing, Flaw::SkipsUnknown].into_iter().any(|it| config.exhibits_flaw(it));
-    !(is_asked || may_skip || config.is_choreography()) && !is_reachable(world, service)
+    !(is_asked || may_skip || config.is_choreography() || is_reachable(world, service))
 }
 
 /// Returns the facts that the conditions ask for, read from the steps' disks.
