@@ -130,7 +130,9 @@ fn no_picture_counts_users_as_served_at_the_start() {
             let all = format!("{total} of {total}", total = scene.service.total);
             picture_says(faultline::labs::find(id).unwrap(), &scene, &all)
         };
-        assert!(!shows_all_served("0ms") && shows_all_served("1s"), "{id}");
+        assert!(!shows_all_served("0ms"), "{id}");
+        // The wide picture of `detectors` shows its users only while a suspicion harms them.
+        assert_eq!(shows_all_served("1s"), id != "detectors", "{id}");
     }
 }
 
