@@ -3,7 +3,7 @@
 use std::fmt;
 
 use faultline_kit::Syntax;
-use faultline_sim::{Message, NodeId, tr};
+use faultline_sim::{Message, MessageLabel, NodeId, Topic, tr};
 
 use super::battle::{BattleSettings, COMMANDER, GENERALS_MAX, Lie, OrderStatement, RelayPath};
 
@@ -42,6 +42,12 @@ impl Message for Msg {
             0 => "ORDER",
             _ => "REPORT",
         }
+    }
+
+    /// In other labs, an order is a purchase, which translates differently.
+    fn label(&self) -> Option<MessageLabel> {
+        let label = || MessageLabel::request(Topic::Work, tr!("military command" => "Order"));
+        (self.path.length() == 0).then(label)
     }
 }
 
