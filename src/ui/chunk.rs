@@ -189,9 +189,7 @@ impl Component for LazyView {
     fn view(&self, ctx: &Context<LazyView>) -> Html {
         match self.state {
             LoadState::Loaded => (ctx.props().render)(),
-            LoadState::Loading => html! {
-                <div class="later" role="status"><p>{ tr!("Loading…") }</p><div class="later-bar" aria-hidden="true" /></div>
-            },
+            LoadState::Loading => loading_view(),
             LoadState::Failed => {
                 let onclick = ctx.link().callback(|_: MouseEvent| LazyViewMsg::Retry);
                 load_error_view(onclick)
@@ -213,6 +211,12 @@ impl LazyView {
                 link.send_message(LazyViewMsg::FetchFinished(request_id, succeeded));
             });
         }
+    }
+}
+
+pub fn loading_view() -> Html {
+    html! {
+        <div class="later" role="status"><p>{ tr!("Loading…") }</p><div class="later-bar" aria-hidden="true" /></div>
     }
 }
 

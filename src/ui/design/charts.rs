@@ -101,7 +101,7 @@ impl Component for ChartsTab {
         };
         let parts = recorder.parts();
         let chosen = parts.iter().find(|part| Some(part.id) == self.node.map(NodeId::group));
-        let Some(part) = chosen.or(parts.first()) else { return html! {} };
+        let Some(part) = chosen.or(parts.first()) else { return crate::widgets::empty_view() };
         let node = self.node.filter(|node| part.replicas.contains(node)).unwrap_or(part.id);
         let button = |id: NodeId, label: String, is_chosen: bool| {
             let onclick = ctx.link().callback(move |_| ChartsMsg::ShowNode(id));

@@ -100,7 +100,9 @@ pub fn SliderField(SliderProps { slider, onchange }: &SliderProps) -> Html {
     let dragged = use_state(|| None::<usize>);
     let last = slider.steps.len().saturating_sub(1);
     let position = dragged.unwrap_or(slider.position).min(last);
-    let Some((_, shown)) = slider.steps.get(position).cloned() else { return html! {} };
+    let Some((_, shown)) = slider.steps.get(position).cloned() else {
+        return crate::widgets::empty_view();
+    };
     let step_of = move |event: &Event| {
         browser::target_value(event).parse::<usize>().unwrap_or_default().min(last)
     };

@@ -38,6 +38,7 @@ pub fn Events(props: &EventsProps) -> Html {
     let taken = badges.iter().map(|badge| badge.position).collect();
     html! {
         <>
+            { crate::widgets::empty_view() }
             { render_message_arrows(props, taken) }
             { render_point_events(props) }
             <>{ for badges.iter().map(|Badge { key, position: (x, y), text }| html! {

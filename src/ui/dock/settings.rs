@@ -152,7 +152,10 @@ pub fn InlineSettings(props: &InlineSettingsProps) -> Html {
             _ => props.settings.render_setting(params),
         })
         .collect();
-    html! { if !shown.is_empty() { <div class="dock-settings act-load">{ for shown }</div> } }
+    if shown.is_empty() {
+        return crate::widgets::empty_view();
+    }
+    html! { <div class="dock-settings act-load">{ for shown }</div> }
 }
 
 /// Properties of [`MenuSettings`].

@@ -57,7 +57,7 @@ pub fn SelectionDetails(props: &SelectionDetailsProps) -> Html {
         }
         Selection::Nothing | Selection::Request(_) => None,
     };
-    shown.unwrap_or_default()
+    shown.unwrap_or_else(crate::widgets::empty_view)
 }
 
 fn find_flight(scene: &Scene, id: MsgId) -> Option<&Flight> {

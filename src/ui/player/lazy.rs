@@ -4,7 +4,7 @@ use yew::prelude::{Callback, Context, Html, Properties, component, html, use_eff
 
 use faultline_play::Session;
 
-use crate::chunk::{AnyChunk, chunk, lazy_view};
+use crate::chunk::{AnyChunk, chunk, lazy_view, loading_view};
 use crate::state::{BrowserEvent, Dialog, Msg};
 
 use super::Player;
@@ -55,5 +55,5 @@ fn ChunkLoaded(props: &ChunkLoadedProps) -> Html {
     use_effect_with(props.dispatch.clone(), |dispatch| {
         dispatch.emit(Msg::Browser(BrowserEvent::PanelsLoaded))
     });
-    html! {}
+    loading_view()
 }

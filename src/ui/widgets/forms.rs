@@ -64,7 +64,7 @@ const SKEW_PRESETS: &[&str] = &["0", "5", "-5", "20"];
 pub fn NodeForm(props: &NodeFormProps) -> Html {
     let id = props.node;
     if props.down {
-        return html! {};
+        return super::empty_view();
     }
     let name = spoken_name_in(props.lab, id);
     html! {

@@ -29,6 +29,14 @@ pub use setup::SetupDialog;
 pub use table::TableDialog;
 pub use toast::Toasts;
 
+/// Returns the view of a component that shows nothing: an empty text node.
+///
+/// Yew 0.23 panics if a component without any node stands between a sibling that appears and one that disappears
+/// (<https://github.com/yewstack/yew/issues/4092>).
+pub fn empty_view() -> Html {
+    Html::from("")
+}
+
 /// Renders text, formatting the parts between backticks as code.
 pub fn render_prose(text: &str) -> Html {
     let parts = text.split('`').enumerate().map(|(index, part)| match index % 2 {

@@ -148,6 +148,19 @@ fn the_last_fault_can_be_undone() {
 }
 
 #[test]
+fn the_dialog_of_a_crashed_node_survives_its_return() {
+    let page = Page::open("#/lab/raft");
+    let node = follower_number(&page);
+    page.click(&format!("Node {node},…"));
+    page.click(&format!("Kill node {node}"));
+    page.click("More…");
+    page.wait_until("the notice", "!!document.querySelector('.dialog-body > p')");
+    // Playback moves the run behind an open dialog in the same way.
+    page.eval("document.querySelector('.step-back').click()");
+    page.wait_until("the node's timers", "!!document.querySelector('.dialog-body .facts li')");
+}
+
+#[test]
 fn rules_tab_highlights_the_fired_rule_and_why_tab_shows_the_fault() {
     let page = Page::open(crate::RAFT_AFTER_ELECTION);
     let killed = leader_number(&page);
