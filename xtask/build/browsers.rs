@@ -21,6 +21,12 @@ pub fn find_chromium() -> Option<PathBuf> {
     )
 }
 
+/// Finds Chromium's headless shell, unless `CHROMIUM` names a browser. The shell has the same engine without the browser's
+/// own user interface, so it starts and opens pages much faster.
+pub fn find_headless_shell() -> Option<PathBuf> {
+    find_program("CHROMIUM", &["chromium-headless-shell", "chrome-headless-shell"])
+}
+
 /// Finds Chromium's driver. `CHROMEDRIVER` overrides the search.
 pub fn find_chromedriver() -> Option<PathBuf> {
     find_program(

@@ -62,6 +62,11 @@ pub fn ensure_chromium() -> Result<()> {
     if missing() {
         bail!(CHROMIUM_INSTALL_HELP);
     }
+    if browsers::find_headless_shell().is_none()
+        && let Err(error) = apt_install(&["chromium-headless-shell"])
+    {
+        eprintln!("The browser tests will be slower without Chromium's headless shell: {error:#}");
+    }
     Ok(())
 }
 
@@ -148,7 +153,7 @@ fn apt_install(packages: &[&str]) -> Result<()> {
 /// Instructions for installing Chromium manually.
 const CHROMIUM_INSTALL_HELP: &str = "\
 the browser tests need Chromium or Chrome, and the chromedriver of the same version.
-  Debian:   sudo apt-get update && sudo apt-get install -y chromium chromium-driver
+  Debian:   sudo apt-get update && sudo apt-get install -y chromium chromium-driver chromium-headless-shell
   Ubuntu:   sudo snap install chromium   (chromedriver comes with it, as chromium.chromedriver)
   Fedora:   sudo dnf install -y chromium chromedriver
   macOS:    download both from Chrome for Testing, https://googlechromelabs.github.io/chrome-for-testing/

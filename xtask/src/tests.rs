@@ -59,16 +59,19 @@ fn run_stages(scope: TestScope, stages: &StageTimer) -> Result<()> {
             // Not `--bins`: that would replace this running program, which Windows does not allow.
             run(workspace_command("build").args(["--bin", "site", "--tests"]))
         })?;
+        let site = threads.spawn(|| {
+            join_or_resume_panic(page)?;
+            // Run the binary directly. `cargo run` would enable different features than the test build did, and compile
+            // the library again.
+            stages.run("assemble the site", || {
+                run(Command::new(target_dir().join("debug/site")).arg("build"))
+            })?;
+            stages.run("documentation", || {
+                run(workspace_command("doc").arg("--no-deps").env("RUSTDOCFLAGS", "-D warnings"))
+            })
+        });
         stages.run("native tests", || run_native_tests(scope))?;
-        stages.run("documentation", || {
-            run(workspace_command("doc").arg("--no-deps").env("RUSTDOCFLAGS", "-D warnings"))
-        })?;
-        join_or_resume_panic(page)
-    })?;
-    // Run the binary directly. `cargo run` would enable different features than the test build did, and compile the
-    // library again.
-    stages.run("assemble the site", || {
-        run(Command::new(target_dir().join("debug/site")).arg("build"))
+        join_or_resume_panic(site)
     })?;
 
     // Use two threads per core, because a test spends more time waiting for its browser than computing.

@@ -236,7 +236,10 @@ fn chromium_capabilities(storage: StoragePolicy) -> Value {
         arguments.push("--headless=new");
     }
     let mut options = json!({ "args": arguments });
-    if let Some(program) = browsers::find_chromium() {
+    // The shell has no window, and no preferences with which to block storage.
+    let shell = browsers::find_headless_shell()
+        .filter(|_| is_headless() && storage == StoragePolicy::Allowed);
+    if let Some(program) = shell.or_else(browsers::find_chromium) {
         options["binary"] = json!(program);
     }
     if storage == StoragePolicy::Blocked {
