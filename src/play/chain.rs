@@ -159,6 +159,11 @@ fn captions(lab: &Lab, scene: Option<&Scene>, fault: &ShownFault, cell: &Cell) -
                 tr!("also without it")
             }
             FaultStage::Recovered if fault.is_bystander || fault.relevance.is_superseded => "",
+            FaultStage::Recovered
+                if fault.relevance.is_congested && fault.record.present && fault.record.harms() =>
+            {
+                tr!("not yet")
+            }
             FaultStage::Error | FaultStage::Failure if fault.relevance.may_delay => "",
             // A program need not report what it has noticed.
             FaultStage::Detected if lab.program.is_some() && lab.designer.is_none() => "",

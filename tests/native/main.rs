@@ -34,6 +34,7 @@ mod regressions;
 mod released;
 mod request_path_flaws;
 mod requests;
+mod sampled_moments;
 mod scenario_timing;
 mod scripts;
 mod services;

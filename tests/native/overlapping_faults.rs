@@ -7,7 +7,7 @@ use faultline_play::chain::{BlameReview, chain_in_order, most_relevant_fault, sh
 use faultline_play::headline::{CheckedHeadline, ServedCount};
 use faultline_play::press::Presses;
 
-fn session_at(run: &str, ms: u64) -> Session {
+pub fn session_at(run: &str, ms: u64) -> Session {
     let script = format!("lab {}", run.replace("; ", "\n")).parse().unwrap();
     let mut session = Session::play_script(&script).unwrap();
     session.seek_time(Time(ms * 1_000));

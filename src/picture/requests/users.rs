@@ -31,11 +31,13 @@ impl Users {
         get_answers: bool,
     ) -> Users {
         let service = requests.service();
-        let held_up = if service.failed { 0 } else { requests.held_up(world.now(), false) };
+        let waiting = requests.waiting(world.now());
+        let held_up =
+            if service.failed && waiting == 0 { 0 } else { requests.held_up(world.now(), false) };
         Users {
             served: service.total.saturating_sub(service.failing).into(),
             failed: service.failing.into(),
-            waiting: requests.waiting(world.now()).max(held_up).into(),
+            waiting: waiting.max(held_up).into(),
             get_answers,
             condition: world.condition(CLIENT).unwrap_or(Condition::Up),
         }

@@ -83,10 +83,12 @@ pub(super) fn is_harm_unknown(scene: &Scene, fault: &FaultRecord) -> bool {
             |time| it.introduced().time <= time && it.ended.is_none_or(|end| time < end);
         stops_client(scene, it) && settled.is_some_and(is_stopped)
     };
+    let has_monitor =
+        scene.nodes.iter().any(|it| it.id.letter() == 'm' && it.condition == Condition::Up);
     let stops_monitor = |it: &FaultRecord| {
         let action = FaultAction::of(it);
         it.present
-            && it.id != fault.id
+            && (it.id != fault.id || !has_monitor)
             && action.is_stop()
             && scene.nodes.iter().any(|node| node.id.letter() == 'm' && action.targets(node.id))
     };

@@ -37,6 +37,8 @@ pub(crate) struct Relevance {
     pub stalls: bool,
     /// Whether users may be waiting because of the fault, even if the ledger calls it masked.
     pub may_delay: bool,
+    /// Whether many requests are queued, so that good answers are no sign of a recovery.
+    pub is_congested: bool,
     /// Whether the scene has an error.
     is_error_visible: bool,
     /// Whether users are failing now, or damage remains.

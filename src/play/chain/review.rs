@@ -14,7 +14,7 @@ use super::amend::{blame, clear, moment, remove};
 use super::pending::{are_clients_stopped, stops_client};
 use super::replay::failing_percent;
 use super::shown::{ShownFault, shown_faults};
-use super::solo::has_backlog;
+use super::solo::{has_backlog, is_congested};
 use super::suspects::{Replays, Suspect};
 use crate::Session;
 use crate::fault_action::FaultAction;
@@ -37,6 +37,8 @@ impl BlameReview {
         let mut faults = shown_faults(session.lab(), scene, presses);
         unmask_stopped_users(&mut faults, session, scene);
         mark_delays(&mut faults, session, scene);
+        let is_congested = is_congested(session.run());
+        faults.iter_mut().for_each(|it| it.relevance.is_congested = is_congested);
         // A step of a learner's program can take too long to repeat it.
         let is_learners =
             session.run().program().is_some() && session.setup().written_program().is_some();
@@ -80,6 +82,7 @@ impl BlameReview {
             review.remove_foreign_stages(suspect);
             review.inherit_detection(suspect);
             review.supersede_error(suspect);
+            review.hide_slowed_recovery(suspect);
             hide_foreign_times(&mut review.faults[suspect.index], suspect);
         }
         review.faults
@@ -155,10 +158,11 @@ impl Review<'_> {
         // A fault behind a present crash, pause or cut may meet no request at all.
         let is_hidden = !self.has_effect(suspect)
             && all.iter().any(|it| {
+                let ShownFault { record, relevance, .. } = &self.faults[it.index];
                 it.index != suspect.index
                     && it.is_destructive
-                    && it.fails_alone()
-                    && self.faults[it.index].record.present
+                    && (it.fails_alone() || relevance.stops_all_requests)
+                    && record.present
             });
         let ShownFault { record, relevance, untimed, .. } = &mut self.faults[suspect.index];
         relevance.is_tolerated_alone = suspect.alone.is_some()
@@ -190,7 +194,7 @@ impl Review<'_> {
             return false;
         };
         // The replay without a successor proves nothing, because the replaced fault remains in it.
-        let has_failed = is_successor && fails_at(time);
+        let has_failed = is_successor && fails_at(time) && (continues || record.has(Activated));
         if !fails_now && !has_failed {
             return false;
         }

@@ -19,6 +19,11 @@ pub(super) fn has_backlog(run: &dyn Run) -> bool {
     run.requests().is_some_and(|log| log.held_up(run.now(), false) >= STALLED_REQUESTS)
 }
 
+/// Returns whether many requests have waited for a noticeable time, whatever the reason.
+pub(super) fn is_congested(run: &dyn Run) -> bool {
+    run.requests().is_some_and(|log| log.held_up(run.now(), true) >= STALLED_REQUESTS)
+}
+
 /// What a fault has done by some instant, if it is the only one.
 #[derive(Clone, Copy, Debug, Default, PartialEq)]
 pub(super) struct Alone {

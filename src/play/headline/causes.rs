@@ -111,6 +111,9 @@ impl Situation<'_> {
         let comes_first = causes.first().is_some_and(|first| {
             let is_lesser = |own: &Suspect| {
                 is_total && !self.blocks_everybody(own)
+                    || first.shown.relevance.fails_alone
+                        && own.shown.relevance.is_tolerated_alone
+                        && !own.is_blamed
                     || first.is_blamed && !own.harms() && !own.record.has(FaultStage::Detected)
             };
             // Words that name no fault may describe the error of an older one, which users have survived.
@@ -184,6 +187,7 @@ impl Situation<'_> {
         let matters = |fault: &&Suspect| {
             let is_cause = causes.iter().any(|it| it.record.id == fault.record.id)
                 && (fault.harms()
+                    || fault.action.keyword == "slow" && self.shows_waiting()
                     || (fault.removes_node()
                         || fault.action.is_cut() && self.waiting > 0
                         || fault.action.keyword != "fault" && !has_culprit)

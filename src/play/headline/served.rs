@@ -4,7 +4,7 @@ use faultline_kit::Run;
 use faultline_kit::headline::Facts;
 use faultline_sim::faults::FaultRecord;
 use faultline_sim::view::{Look, SceneNode};
-use faultline_sim::{Audience, Condition, RequestLog, Scene, tr};
+use faultline_sim::{Audience, Condition, RequestLog, Scene, Span, tr};
 
 use super::audience::{
     GOAL_WINDOW_JOBS, GOAL_WINDOW_USERS, SERVED, SERVED_AND_WAITING, WAITING, user_noun,
@@ -98,7 +98,13 @@ fn count_users(run: &dyn Run, scene: &Scene) -> (u32, u32, u32) {
     // A lab that follows its users by itself knows how many are waiting, or how many an answer can reach.
     let reported = |name| run.fact(name, &[]).and_then(|it| it.number()).map(|it| it as u32);
     let held_up = log.map_or(0, |log| held_up(log, scene));
-    let logged = Facts::new(Some(run), scene).waiting().max(held_up);
+    let logged = match (Facts::new(Some(run), scene).waiting(), log) {
+        // A number of waiting users must not leave out those whom a fault holds up.
+        (waiting @ 1.., Some(log)) if matches!(log.audience(), Audience::Crowd(_)) => {
+            waiting.max(held_up).max(log.held_up(scene.time, false))
+        }
+        (waiting, _) => waiting.max(held_up),
+    };
     let reported_waiting = reported("waiting-users");
 
     let stopped = clients(scene).filter(|node| node.condition != Condition::Up).count() as u32;
@@ -126,6 +132,12 @@ fn count_users(run: &dyn Run, scene: &Scene) -> (u32, u32, u32) {
             (unharmed.saturating_sub(waiting), service.total)
         }
         _ if reported_waiting.is_some() => (unharmed.saturating_sub(waiting), service.total),
+        _ if waiting > 0
+            && !service.failed
+            && log.is_some_and(|it| it.is_crowd_silent(scene.time)) =>
+        {
+            (0, waiting)
+        }
         _ => (unharmed, service.total + waiting),
     };
     (served.min(reported("reachable-users").unwrap_or(served)), waiting, total)
@@ -171,7 +183,8 @@ fn caveat(log: &RequestLog, scene: &Scene, are_all_served: bool) -> Option<&'sta
             tr!("(unconfirmed)")
         });
     }
-    if log.is_stalled(scene.time) {
+    let is_old = scene.time.since(last_served_at) >= Span::from_secs(1);
+    if log.is_stalled(scene.time) || scene.service.failed && is_old {
         return Some(tr!("(unconfirmed)"));
     }
     let served_at = log.served_as_of().filter(|_| !scene.service.failed)?;

@@ -196,6 +196,7 @@ impl Situation<'_> {
     /// Returns whether a fault is present, and no other one makes it irrelevant.
     fn can_matter(&self, fault: &Suspect, all: &[Suspect]) -> bool {
         let has_failed = self.scene.service.failed;
+        let is_essential = fault.is_lead || fault.is_blamed && fault.shown.relevance.is_sufficient;
         let hides = |other: &Suspect| {
             let stops_node = other.is_present
                 && other.action.is_stop()
@@ -204,7 +205,7 @@ impl Situation<'_> {
                 Reach::Behaviour => {
                     stops_node
                         || self.blocks_everybody(other)
-                            && (!fault.is_lead || other.reach == Reach::AllClients)
+                            && (!is_essential || other.reach == Reach::AllClients)
                         || fault.is_setup()
                             && other.is_lead
                             && !other.is_setup()
@@ -266,9 +267,15 @@ impl Situation<'_> {
                 .any(|it| self.blocks_everybody(it) || it.shown.relevance.is_sufficient);
         if fault.reach == Reach::Behaviour {
             let is_felt = fault.harms() || self.has_fallen_behind(fault);
+            let is_notable = self
+                .scene
+                .nodes
+                .iter()
+                .any(|it| fault.nodes.contains(&it.id) && it.slow >= NOTABLE_SLOWDOWN);
             // Another fault may explain the users who fail, but not those who wait.
-            let delays =
-                fault.action.keyword == "slow" && fault.record.harms() && self.shows_waiting();
+            let delays = fault.action.keyword == "slow"
+                && (fault.record.harms() || !has_failed && fault.is_unsettled() && is_notable)
+                && self.shows_waiting();
             return delays
                 || (!is_explained || self.has_client(&fault.nodes))
                     && !fault.is_setup()

@@ -1,6 +1,8 @@
 //! Reviews the stages other than the failure, and the times of all stages.
 
-use faultline_sim::faults::FaultStage::{Detected, Error, Failure, Latent, Masked, Recovered};
+use faultline_sim::faults::FaultStage::{
+    Activated, Detected, Error, Failure, Latent, Masked, Recovered,
+};
 use faultline_sim::{Condition, Scene, Span, Time};
 
 use super::{Review, was_tolerated};
@@ -125,17 +127,35 @@ impl Review<'_> {
         }
     }
 
-    /// Acquits an ended fault of the present error, if its own would be over, and a present fault has one of its own.
+    /// Acquits an ended fault of the present error, if its own would be over, and a present fault may sustain it.
     pub(super) fn supersede_error(&mut self, suspect: &Suspect) {
+        let recovered_at = suspect.alone.and_then(|it| it.recovered_at);
+        let is_long_over = recovered_at.is_some_and(|it| it + Span::from_secs(1) < self.scene.time);
         let has_heir = self.faults.iter().any(|ShownFault { record, relevance, .. }| {
             record.present
-                && record.has(Error)
                 && record.introduced().step > 0
-                && !relevance.is_tolerated_alone
+                && (record.has(Error) && !relevance.is_tolerated_alone
+                    || is_long_over && record.has(Activated))
         });
         let ShownFault { record, relevance, .. } = &mut self.faults[suspect.index];
         let is_over = !record.present && suspect.alone.is_some_and(|it| !it.harms);
         relevance.is_superseded |= has_heir && is_over && record.harms() && !record.has(Failure);
+    }
+
+    /// Hides the time of a recovery during another fault's slowdown, unless a replay can check that time.
+    pub(super) fn hide_slowed_recovery(&mut self, suspect: &Suspect) {
+        let own = &self.faults[suspect.index].record;
+        let Some(recovery) = own.reached(Recovered) else { return };
+        let slows = |ShownFault { record, .. }: &ShownFault| {
+            record.id != own.id
+                && FaultAction::of(record).keyword == "slow"
+                && record.reached(Activated).is_some_and(|it| it.time < recovery.time)
+                && record.ended.is_none_or(|end| end > own.introduced().time)
+        };
+        if suspect.alone.is_none_or(|it| it.recovered_at.is_none()) && self.faults.iter().any(slows)
+        {
+            self.faults[suspect.index].untimed.push(Recovered);
+        }
     }
 
     /// Adds the detection that a fault has alone, if the detector suspects the node already and so reports nothing new.
