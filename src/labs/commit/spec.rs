@@ -118,8 +118,10 @@ impl CommitSpec {
         let is_refused = !is_committed && !transfer.lacks_funds;
         self.refused_at = is_refused.then(|| world.now());
         self.customers.was_refused[payer(transfer.number)] = is_refused;
-        self.cannot_pay[payer(transfer.number)] = is_refused;
+        let harmed = log.history().totals().harmed();
         log.answer(TRANSFER_REQUEST, if is_refused { Outcome::Refused } else { Outcome::Correct });
+        // The log ignores a refusal while the service is still starting.
+        self.cannot_pay[payer(transfer.number)] = log.history().totals().harmed() > harmed;
     }
 }
 

@@ -270,13 +270,16 @@ fn is_deciding(world: &World<General>, id: NodeId) -> bool {
         && world.node(id).is_some_and(|it| it.is_waiting_for_reports() && !it.order_timed_out)
 }
 
-/// Returns whether another general has already decided a later battle than the one that this lieutenant acts on.
+/// Returns whether another general has already decided a later battle than the one that this lieutenant acts on, or no
+/// new order can reach the lieutenant.
 fn has_missed_battle(world: &World<General>, id: NodeId) -> bool {
     let battle_id = |it: &General| it.battle.as_ref().map(|state| state.settings.battle_id);
     let decided = live_generals(world).filter(|it| !it.is_waiting_for_reports());
     let latest = decided.filter_map(battle_id).max();
     id != COMMANDER
-        && world.node(id).is_some_and(|it| !it.order_timed_out && battle_id(it) < latest)
+        && world.node(id).is_some_and(|it| {
+            !it.order_timed_out && (battle_id(it) < latest || world.is_cut(COMMANDER, id))
+        })
 }
 
 fn order_tone(order: Order) -> Tone {

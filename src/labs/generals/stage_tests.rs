@@ -85,6 +85,12 @@ fn a_general_who_missed_a_battle_is_shown_with_an_old_order() {
 }
 
 #[test]
+fn a_general_who_is_cut_off_is_shown_with_an_old_order() {
+    let drawn = after("generals=3; 1924ms crash n3; 3050ms partition n2 | n1 n3 n4; 6787ms stop");
+    assert_eq!(drawn.subject::<Facts>().generals[1].1, State::LeftOut(Order::Attack));
+}
+
+#[test]
 fn a_restarted_general_has_not_heard_the_lie_yet() {
     let drawn = after(
         "signatures=on; 2s fault n3 tell n2 retreat; 5s crash n2; 5200ms restart n2; 5500ms stop",

@@ -162,7 +162,7 @@ impl Subject for Facts {
         }
         self.draw_database(sheet, areas.database);
         self.draw_replica(sheet, areas.replica);
-        self.draw_feedback(sheet);
+        self.draw_feedback(sheet, areas.database.top);
     }
 
     fn table(&self) -> Vec<(String, String)> {

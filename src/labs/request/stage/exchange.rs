@@ -68,7 +68,7 @@ fn draw_message(sheet: &mut Sheet, [from, to]: [Point; 2], transit: &Transit, la
         Fate::Delivered => (1.0, ""),
         Fate::Lost => (LOSS_SHARE, if is_reply { tr!("Reply lost") } else { tr!("Request lost") }),
         Fate::ReceiverDown => {
-            (0.95, if is_reply { tr!("Shop was down") } else { tr!("Service was down") })
+            (0.95, if is_reply { tr!("Shop crashed") } else { tr!("Service crashed") })
         }
     };
     let tip = from.towards(to, share.max(0.01));

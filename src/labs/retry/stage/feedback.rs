@@ -8,7 +8,7 @@ use faultline_sim::{Span, tr, trn};
 use super::Facts;
 
 impl Facts {
-    pub(super) fn draw_feedback(&self, sheet: &mut Sheet) {
+    pub(super) fn draw_feedback(&self, sheet: &mut Sheet, database_top: f64) {
         let own = self.hops.iter().chain(&self.replica).filter(|hop| hop.caller == CLIENT);
         let is_retrying =
             own.map(|hop| hop.calls).any(|calls| calls.is_calling && calls.retries > 0);
@@ -34,7 +34,8 @@ impl Facts {
             sheet.pick(
                 xy(460.0 - half.max(radius), 66.0),
                 xy(150.0 - half, 38.0),
-                xy(half.max(20.0), 190.0),
+                // A wide dial would reach the signs of the services, which stand above the database.
+                xy(half.max(20.0), database_top + 40.0),
             ),
             radius,
             &timeout,
