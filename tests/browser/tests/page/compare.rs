@@ -55,6 +55,8 @@ fn user_can_switch_between_and_compare_four_forked_runs() {
         wait_for_crash(&page, &format!("{run}, node"), node);
     }
     assert!(page.wait_for_control("Second run, node 5,…").name.contains(", up"));
+    page.click("Look inside");
+    page.wait_until("the first events", "!!document.querySelector('.compare-parted')");
     let text = page.text();
     let told = |node: u8| text.contains(&format!("n{node} crashes."));
     assert!((2..=5).all(told), "each run says what it did at the first difference: {text}");
