@@ -276,10 +276,12 @@ fn has_missed_battle(world: &World<General>, id: NodeId) -> bool {
     let battle_id = |it: &General| it.battle.as_ref().map(|state| state.settings.battle_id);
     let decided = live_generals(world).filter(|it| !it.is_waiting_for_reports());
     let latest = decided.filter_map(battle_id).max();
+    let mut all = (1..=world.config().generals).map(NodeId::server);
+    let is_isolated = all.all(|from| from == id || world.is_cut(from, id));
     id != COMMANDER
-        && world.node(id).is_some_and(|it| {
-            !it.order_timed_out && (battle_id(it) < latest || world.is_cut(COMMANDER, id))
-        })
+        && world
+            .node(id)
+            .is_some_and(|it| !it.order_timed_out && (battle_id(it) < latest || is_isolated))
 }
 
 fn order_tone(order: Order) -> Tone {

@@ -91,6 +91,12 @@ fn a_general_who_is_cut_off_is_shown_with_an_old_order() {
 }
 
 #[test]
+fn a_general_who_decides_from_reports_alone_has_no_old_order() {
+    let drawn = after("generals=4; 2s cut n1 n2; 6s stop");
+    assert_eq!(drawn.subject::<Facts>().generals[1].1, State::Decided(Order::Attack));
+}
+
+#[test]
 fn a_restarted_general_has_not_heard_the_lie_yet() {
     let drawn = after(
         "signatures=on; 2s fault n3 tell n2 retreat; 5s crash n2; 5200ms restart n2; 5500ms stop",
