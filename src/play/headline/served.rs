@@ -98,13 +98,7 @@ fn count_users(run: &dyn Run, scene: &Scene) -> (u32, u32, u32) {
     // A lab that follows its users by itself knows how many are waiting, or how many an answer can reach.
     let reported = |name| run.fact(name, &[]).and_then(|it| it.number()).map(|it| it as u32);
     let held_up = log.map_or(0, |log| held_up(log, scene));
-    let logged = match (Facts::new(Some(run), scene).waiting(), log) {
-        // A number of waiting users must not leave out those whom a fault holds up.
-        (waiting @ 1.., Some(log)) if matches!(log.audience(), Audience::Crowd(_)) => {
-            waiting.max(held_up).max(log.held_up(scene.time, false))
-        }
-        (waiting, _) => waiting.max(held_up),
-    };
+    let logged = Facts::new(Some(run), scene).waiting().max(held_up);
     let reported_waiting = reported("waiting-users");
 
     let stopped = clients(scene).filter(|node| node.condition != Condition::Up).count() as u32;
@@ -152,6 +146,8 @@ fn held_up(log: &RequestLog, scene: &Scene) -> u32 {
         Audience::Crowd(_) if !scene.service.failed => {
             log.held_up(scene.time, scene.error.is_some())
         }
+        // If waiting users are shown during a failure, their number must be complete.
+        Audience::Crowd(_) if log.waiting(scene.time) > 0 => log.held_up(scene.time, false),
         Audience::Clients(..) | Audience::Items(..)
             if scene.error.is_some() || log.held_up(scene.time, false) > 0 =>
         {

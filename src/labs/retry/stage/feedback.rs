@@ -34,7 +34,7 @@ impl Facts {
             sheet.pick(
                 xy(460.0 - half.max(radius), 66.0),
                 xy(150.0 - half, 38.0),
-                // A wide dial would reach the signs of the services, which stand above the database.
+                // Place the stopwatch below the services, so that it cannot overlap their fault icons.
                 xy(half.max(20.0), database_top + 40.0),
             ),
             radius,
