@@ -36,7 +36,10 @@ impl Core {
         let Flight { id, fault, from: sender, origin, .. } = *flight;
         let link = self.link_index(from, to);
         let receiver = &self.slots[to];
-        let loss = Loss::of(flight.fate).map(|loss| (loss, fault)).or_else(|| {
+        // A node that is down computes no checksum.
+        let is_evident =
+            |it: &Loss| *it != Loss::Corrupted || receiver.condition != Condition::Down;
+        let loss = Loss::of(flight.fate).filter(is_evident).map(|it| (it, fault)).or_else(|| {
             if let Some(cut) = self.links[link].cut_fault {
                 Some((Loss::Cut, Some(cut)))
             } else if receiver.condition == Condition::Down {
@@ -106,7 +109,8 @@ impl Core {
 
     fn record_loss(&mut self, flight: &Flight, why: Loss, fault: Option<FaultId>, link: usize) {
         self.digest.write_u64(flight.id.0);
-        why.hash(&mut self.digest);
+        // Released digests record a corrupted message as such, even if its receiver is down.
+        Loss::of(flight.fate).unwrap_or(why).hash(&mut self.digest);
         let moment = self.last_step_position();
         self.links[link].last_loss = Some((moment.step, fault));
         let Some(fault) = fault else { return };
