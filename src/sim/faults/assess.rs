@@ -81,6 +81,8 @@ impl Ledger {
         let error =
             error.or_else(|| requests.is_degraded().then(|| translate(DEGRADED_TEXT).into()));
         let is_healthy = error.is_none() && !service.failed;
+        // Start-up excuses missing answers, but not damage.
+        self.has_worked |= requests.is_damaged_now();
         service.failed &= !self.is_starting(at.time, settle);
         // A healthy state at time zero does not count, because some nodes have not started yet.
         self.has_worked |= is_healthy && at.time > Time::ZERO;
