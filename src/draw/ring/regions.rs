@@ -29,8 +29,8 @@ pub struct Region {
 }
 
 /// Returns the groups of members that are completely cut off from each other. Returns an empty list if there is only
-/// one group, or if there are too many groups to draw. A client that can reach exactly one group is added to that
-/// group.
+/// one group, or if there are too many groups to draw. A client is added to the group to which it is best
+/// connected, if there is only one such group.
 pub(super) fn partition_sides(
     scene: &Scene,
     members: &[NodeId],
@@ -50,10 +50,15 @@ pub(super) fn partition_sides(
     sides.iter_mut().for_each(|side| side.sort());
     sides.sort_by_key(|side| (side.len(), side[0]));
     for &client in clients {
-        let reaches = |side: &&mut Vec<NodeId>| {
-            side.iter().any(|id| members.contains(id) && joined(client, *id))
+        let open_directions = |side: &[NodeId]| {
+            let open = |id: &NodeId| {
+                u8::from(!scene.is_cut(client, *id)) + u8::from(!scene.is_cut(*id, client))
+            };
+            side.iter().filter(|id| members.contains(id)).map(open).max()
         };
-        if let [side] = &mut sides.iter_mut().filter(reaches).collect::<Vec<_>>()[..] {
+        let best = sides.iter().map(|side| open_directions(side)).max().flatten();
+        let is_best = |side: &&mut Vec<NodeId>| open_directions(side) == best;
+        if let [side] = &mut sides.iter_mut().filter(is_best).collect::<Vec<_>>()[..] {
             side.push(client);
         }
     }

@@ -249,3 +249,12 @@ fn every_lab_with_a_picture_draws_it() {
         assert!(scene.drawing().is_some(), "{}", lab.id);
     }
 }
+
+#[test]
+fn a_client_stays_with_the_side_that_can_answer_it() {
+    let script = "lab raft\n1s partition n4 | n1 n2 n3 n5 c1 c2\n2s heal c2 n4".parse().unwrap();
+    let mut session = Session::play_script(&script).unwrap();
+    session.seek_time(Time(3_000_000));
+    let ring = faultline::draw::Ring::from_scene(&session.scene(), 1_376.0, 520.0, 1.0);
+    assert_eq!(ring.regions.iter().map(|it| it.nodes.len()).collect::<Vec<_>>(), [1, 6]);
+}
