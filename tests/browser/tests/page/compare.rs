@@ -445,30 +445,44 @@ fn an_invalid_comparison_shows_an_error() {
     page.wait_for_text("There is no scenario “none”");
 }
 
+/// Checks that both pictures are wholly on the first screen at each size, with text of at least 12 pixels.
+fn assert_both_pictures_fit(page: &Page) {
+    for (width, height, layout) in [(1440, 900, ""), (1024, 768, ""), (390, 844, "[data-layout=phone]")] {
+        page.set_viewport_size(width, height);
+        page.wait_until(
+            &format!("two uncovered pictures and the Play button at {width} px"),
+            &format!(
+                "[...document.querySelectorAll('.compare{layout} :is(.parts-sheet, .play)')].filter(it => {{ \
+                 const box = it.getBoundingClientRect(), margin = document.querySelector('.compare-lines') ? 12 : 2; \
+                 return [box.top + margin, box.bottom - margin] \
+                 .every(y => it.contains(document.elementFromPoint(box.x + box.width / 2, y))) }}).length === 3"
+            ),
+        );
+        page.wait_until(
+            &format!("no text below 12 pixels at {width} px"),
+            "[...document.querySelectorAll('.parts-picture text')].every(it => \
+             parseFloat(getComputedStyle(it).fontSize) * it.getScreenCTM().d > 11.99)",
+        );
+    }
+}
+
 #[test]
 fn both_runs_show_the_labs_own_picture_on_one_screen() {
     let page = Page::blank();
-    page.goto("#/compare/breaker");
-    for (width, height) in [(1440, 900), (1024, 768)] {
-        page.set_viewport_size(width, height);
-        page.wait_until(
-            "two pictures above the dock",
-            "[...document.querySelectorAll('.parts-stage')].filter(it => \
-             it.getBoundingClientRect().bottom <= document.querySelector('.dock').getBoundingClientRect().top).length === 2",
-        );
+    for comparison in ["breaker", "saga-commit"] {
+        page.goto(&format!("#/compare/{comparison}"));
+        wait_until_ready(&page);
+        assert_both_pictures_fit(&page);
     }
-    page.set_viewport_size(390, 844);
-    page.wait_until(
-        "two uncovered pictures and the Play button on a phone",
-        "[...document.querySelectorAll('[data-layout=phone] :is(.parts-sheet, .play)')].filter(it => { \
-         const box = it.getBoundingClientRect(); \
-         return [box.top + 2, box.bottom - 2].every(y => it.contains(document.elementFromPoint(box.x + box.width / 2, y))) }).length === 3",
-    );
-    page.wait_until(
-        "no text below 12 pixels",
-        "[...document.querySelectorAll('.parts-picture text')].every(it => \
-         parseFloat(getComputedStyle(it).fontSize) * it.getScreenCTM().d > 11.99)",
-    );
+}
+
+#[test]
+fn two_designs_fit_on_one_screen() {
+    let page = Page::open("#/lab/system");
+    page.click("Start from scratch");
+    page.click("Compare with my previous design");
+    page.wait_for_text("Previous design");
+    assert_both_pictures_fit(&page);
 }
 
 #[test]
