@@ -23,6 +23,7 @@ use crate::labels;
 use crate::strip::{Cell, strip_row};
 use crate::words::{format_span, violated_invariant};
 
+pub(crate) use relevance::AFTERMATH;
 pub use relevance::most_relevant_fault;
 pub use review::BlameReview;
 pub use shown::{ShownFault, shown_faults};
@@ -92,8 +93,7 @@ pub fn chain(lab: &Lab, fault: Option<&FaultRecord>) -> [ChainStep; 5] {
 }
 
 fn timed_steps(lab: &Lab, scene: Option<&Scene>, fault: Option<&ShownFault>) -> [TimedStep; 5] {
-    let mut row =
-        strip_row(fault.map(|fault| episode::main_episode(&fault.record, scene)).as_ref());
+    let mut row = strip_row(fault.map(|fault| episode::main_episode(fault, scene)).as_ref());
     let may_do_harm = |(scene, it): (&Scene, &ShownFault)| {
         pending::is_harm_unknown(scene, &it.record)
             || it.relevance.may_delay
@@ -182,7 +182,9 @@ fn captions(lab: &Lab, scene: Option<&Scene>, fault: &ShownFault, cell: &Cell) -
         let is_shared = cell.stage == FaultStage::Failure && fault.relevance.shares_failure;
         return both(if is_shared { tr!("one of several causes") } else { "" });
     }
-    let delay = cell.gap.filter(|gap| *gap > Span::ZERO).map(format_span);
+    let last_harm = scene.and_then(|scene| episode::last_harm_before(entry, fault, scene));
+    let gap = last_harm.map(|it| it.since(fault.record.introduced().time)).or(cell.gap);
+    let delay = gap.filter(|gap| *gap > Span::ZERO).map(format_span);
     let when = delay.as_ref().map_or(tr!("at once").to_string(), |delay| tr!("after {delay}"));
     let by = entry.by.map(|node| lab.node_in_sentence(node));
     let full = match (cell.stage, by, delay) {
@@ -197,14 +199,14 @@ fn captions(lab: &Lab, scene: Option<&Scene>, fault: &ShownFault, cell: &Cell) -
         }
         (FaultStage::Recovered, _, Some(delay))
             if fault.record.has(FaultStage::Failure)
-                && scene.is_some_and(|it| it.error.is_some()) =>
+                && (last_harm.is_some() || scene.is_some_and(|it| it.error.is_some())) =>
         {
             return (tr!("for users, after {delay}"), tr!("for users").into());
         }
         (FaultStage::Masked, ..) => return both(tr!("no harm found")),
         (FaultStage::Error, ..) => error_caption(lab, scene, &fault.record, entry),
-        (FaultStage::Failure, _, Some(delay)) => Some(tr!("users noticed after {delay}")),
-        (FaultStage::Failure, _, None) => Some(tr!("users noticed at once").into()),
+        (FaultStage::Failure, _, Some(delay)) => Some(tr!("users affected after {delay}")),
+        (FaultStage::Failure, _, None) => Some(tr!("users affected at once").into()),
         (FaultStage::Detected, Some(by), Some(delay)) => Some(tr!("by {by}, after {delay}")),
         (FaultStage::Detected, Some(by), None) => Some(tr!("by {by}, at once")),
         (FaultStage::Detected | FaultStage::FalseAlarm | FaultStage::Recovered, ..) => None,

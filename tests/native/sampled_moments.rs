@@ -2,7 +2,9 @@
 
 use faultline::play::Session;
 use faultline::sim::faults::FaultStage;
-use faultline_play::chain::{BlameReview, ChainStep, ShownFault, chain_in_order};
+use faultline_play::chain::{
+    BlameReview, ChainStep, ShownFault, chain_in_order, most_relevant_fault,
+};
 use faultline_play::headline::{CheckedHeadline, ServedCount};
 use faultline_play::press::Presses;
 
@@ -15,6 +17,17 @@ fn count(run: &str, ms: u64) -> ServedCount {
 
 fn faults(session: &Session) -> Vec<ShownFault> {
     BlameReview::default().faults(session, &session.scene(), &Presses::of(session))
+}
+
+fn headline(run: &str, ms: u64) -> CheckedHeadline {
+    let session = session_at(run, ms);
+    CheckedHeadline::reviewed(&session, &session.scene(), &mut BlameReview::default())
+}
+
+fn step(run: &str, ms: u64, fault: usize, stage: FaultStage) -> ChainStep {
+    let session = session_at(run, ms);
+    let steps = chain_in_order(session.lab(), &session.scene(), Some(&faults(&session)[fault]));
+    steps.into_iter().map(|it| it.step).find(|it| it.stage == stage).unwrap()
 }
 
 fn last_step(run: &str, ms: u64, fault: usize) -> ChainStep {
@@ -35,6 +48,10 @@ fn the_waiting_users_of_a_failing_service_include_all_who_are_held_up() {
     let run =
         "bulkhead seed=3875; 2786ms pause g1; 5864ms crash s2; 6788ms resume g1; 8173ms crash g1";
     assert!(count(run, 8_805).waiting >= 20);
+    assert_eq!(
+        count("bulkhead seed=9916; 2117ms cut s3 g1; 2188ms slow g1 200ms", 5_876).waiting,
+        151
+    );
 }
 
 #[test]
@@ -90,9 +107,83 @@ fn the_headline_names_a_slowdown_that_holds_up_users_by_itself() {
         ("retry seed=7835; 2312ms slow s1 200ms; 2991ms partition d1 | c1 s1", 6_814),
         ("shards seed=9947; 1247ms slow n2 200ms; 1307ms cut n8 r1", 1_856),
     ] {
-        let session = session_at(run, ms);
-        let headline =
-            CheckedHeadline::reviewed(&session, &session.scene(), &mut BlameReview::default());
+        let headline = headline(run, ms);
         assert!(headline.added.contains(&"slow"), "{headline:?}");
     }
+}
+
+#[test]
+fn a_request_that_takes_its_usual_time_is_not_held_up() {
+    assert_eq!(count("pbft seed=423; 4394ms crash n3", 6_300).waiting, 0);
+}
+
+#[test]
+fn a_client_that_is_cut_off_is_not_served() {
+    let run = "pbft seed=920; 3935ms partition c2 | n1 n2 n3 n4 c1; 5085ms crash n1";
+    assert_eq!(count(run, 7_003).served, 0);
+}
+
+#[test]
+fn the_headline_follows_the_latest_requests() {
+    assert_eq!(headline("health seed=6545; 6899ms slow b1 200ms", 7_426).id, "failing");
+    let run = "prevention seed=590; 3827ms fault r1 bug; 3827ms command r1 release; 6012ms command r1 next; 6825ms crash s2";
+    assert_ne!(headline(run, 7_020).id, "failed_earlier");
+}
+
+#[test]
+fn a_stage_has_no_time_if_it_is_reached_then_without_the_fault() {
+    let crashes = "redundancy seed=1379; 3577ms crash s3; 3881ms crash b1";
+    let bugs = "versions seed=7874; 3248ms fault v1 program set; 3248ms command c1 sort 4 2 7 4; 3502ms crash g1; 3618ms restart g1";
+    for (run, ms, stage) in
+        [(crashes, 6_002, FaultStage::Failure), (bugs, 7_448, FaultStage::Error)]
+    {
+        assert!(!step(run, ms, 1, stage).detail.contains(char::is_numeric), "{run}");
+    }
+    assert!(step(crashes, 6_002, 0, FaultStage::Failure).detail.contains("923"));
+}
+
+#[test]
+fn a_crash_is_not_blamed_for_the_return_of_another_node() {
+    let run = "workbench seed=4563; 3278ms crash n5; 3621ms crash n2; 4835ms restart n5";
+    assert!(!faults(&session_at(run, 8_430))[1].record.has(FaultStage::Failure));
+}
+
+#[test]
+fn users_recover_with_the_last_harmed_request_and_not_with_the_window_of_the_count() {
+    assert!(last_step("health seed=3258; 3391ms crash s2", 6_302, 0).detail.contains("810"));
+}
+
+#[test]
+fn a_relapse_is_told_from_a_failure_that_has_never_ended() {
+    let run = "bully seed=6058; 2840ms crash n4; 3105ms slow n1 200ms; 4784ms crash n5; 7979ms restart n4";
+    assert_ne!(last_step(run, 9_388, 2).detail, last_step(run, 5_000, 2).detail);
+}
+
+#[test]
+fn more_load_is_detected_by_a_service_that_was_rejecting_requests_already() {
+    let session = session_at("shed seed=6668; 3984ms set rate 200", 6_400);
+    assert!(faults(&session)[1].record.has(FaultStage::Detected));
+}
+
+#[test]
+fn while_users_only_wait_the_chain_shows_the_fault_that_holds_them_up() {
+    for (run, ms) in [
+        ("bulkhead seed=7853; 3430ms cut g1 c1; 4454ms heal all; 7292ms slow c1 200ms", 8_909),
+        ("versions seed=228; 3588ms fault v1 program set; 5294ms pause g1", 6_020),
+    ] {
+        assert_eq!(most_relevant_fault(&faults(&session_at(run, ms))), Some(1), "{run}");
+        assert!(!headline(run, ms).added.contains(&"ended_fault"), "{run}");
+    }
+}
+
+#[test]
+fn the_headline_names_a_defect_that_alone_makes_users_fail() {
+    let run = "system seed=4508; 3658ms fault db slow 200ms; 6203ms partition web3 | people lb web1 web2 items db";
+    assert!(headline(run, 7_812).added.contains(&"fault_present"));
+}
+
+#[test]
+fn the_headline_says_that_the_users_of_a_design_have_stopped() {
+    let run = "system seed=1850; 3352ms crash people; 4393ms partition web1 | people lb web2 web3 items db";
+    assert!(headline(run, 6_004).added.contains(&"crashed"));
 }

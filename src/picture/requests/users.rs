@@ -32,8 +32,11 @@ impl Users {
     ) -> Users {
         let service = requests.service();
         let waiting = requests.waiting(world.now());
-        let held_up =
-            if service.failed && waiting == 0 { 0 } else { requests.held_up(world.now(), false) };
+        let held_up = if service.failed && waiting == 0 {
+            0
+        } else {
+            requests.held_up(world.now(), service.failed)
+        };
         Users {
             served: service.total.saturating_sub(service.failing).into(),
             failed: service.failing.into(),

@@ -1,16 +1,20 @@
 //! Chooses the entries of a fault's history that the chain shows. A fault can do harm in several episodes, each of which
 //! ends with a recovery.
 
-use faultline_sim::Scene;
 use faultline_sim::faults::{FaultRecord, FaultStage, HistoryEntry};
+use faultline_sim::requests::WINDOW;
+use faultline_sim::{Scene, Time};
 
+use super::ShownFault;
 use super::pending::{are_clients_stopped, stops_client};
 use super::relevance::blocks;
 
 /// Returns the record with its first failure, detection and false alarm, and the error that led to the failure. The
-/// recovery from that episode is kept unless the fault is doing harm again, or is still in the way.
-pub(super) fn main_episode(fault: &FaultRecord, scene: Option<&Scene>) -> FaultRecord {
-    let history = &fault.history;
+/// recovery from that episode is kept unless the fault is doing harm again, is still in the way, or may keep users waiting.
+pub(super) fn main_episode(shown: &ShownFault, scene: Option<&Scene>) -> FaultRecord {
+    let (fault, history) = (&shown.record, &shown.record.history);
+    let is_doubtful =
+        shown.relevance.are_users_waiting && scene.is_some_and(|it| it.error.is_some());
     let first = |stage| history.iter().position(|it| it.stage == stage);
     let harm = first(FaultStage::Failure).or(first(FaultStage::Error));
     let end = harm.and_then(|harm| {
@@ -25,6 +29,7 @@ pub(super) fn main_episode(fault: &FaultRecord, scene: Option<&Scene>) -> FaultR
             FaultStage::Recovered => {
                 Some(*index) == end
                     && !fault.harms()
+                    && !is_doubtful
                     && !scene.is_some_and(|it| is_in_the_way(it, fault, entry))
             }
             FaultStage::Introduced
@@ -41,6 +46,22 @@ pub(super) fn main_episode(fault: &FaultRecord, scene: Option<&Scene>) -> FaultR
             history[..=end].iter().fold(history[end].time, |time, it| time.max(it.time));
     }
     FaultRecord { history, what: fault.what.clone(), ..*fault }
+}
+
+/// Returns when the last request was harmed, if a recovery has only waited for that request to leave the window.
+pub(super) fn last_harm_before(
+    recovery: &HistoryEntry,
+    fault: &ShownFault,
+    scene: &Scene,
+) -> Option<Time> {
+    let harm = Time(recovery.time.0.checked_sub(WINDOW.0)?);
+    let (width, bars) = scene.requests.intervals();
+    let ends_window = recovery.stage == FaultStage::Recovered
+        && fault.relevance.has_window
+        && fault.record.reached(FaultStage::Failure).is_some_and(|it| it.time <= harm)
+        && scene.failures.iter().any(|it| it.1 == recovery.time);
+    let is_harmed = bars.get((harm.0 / width.0) as usize).is_some_and(|it| it.harmed() > 0);
+    (ends_window && is_harmed).then_some(harm)
 }
 
 /// Returns whether users were harmed again after this recovery.

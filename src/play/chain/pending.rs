@@ -38,6 +38,7 @@ pub(super) fn caption(
         {
             ""
         }
+        FaultStage::Recovered if has_failed_twice(fault) => tr!("failing again"),
         FaultStage::Recovered => tr!("not yet"),
         // Any caption would deny what happened in an earlier episode.
         _ if fault.has(stage) => "",
@@ -62,6 +63,10 @@ pub(super) fn caption(
         FaultStage::Failure if fault.harms() => tr!("no error or failure" => "none so far"),
         _ => "",
     }
+}
+
+fn has_failed_twice(fault: &FaultRecord) -> bool {
+    fault.history.iter().filter(|it| it.stage == FaultStage::Failure).count() > 1
 }
 
 /// Returns whether the run cannot show that a fault is harmless, because users were not served anyway while it was

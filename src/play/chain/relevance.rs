@@ -12,6 +12,9 @@ use crate::fault_action::FaultAction;
 /// For this long, a new fault is of interest even if it has no effect.
 const NOVELTY: Span = Span::from_secs(1);
 
+/// For this long after a fault has ended, it may be the cause of an error or a delay.
+pub(crate) const AFTERMATH: Span = Span::from_secs(3);
+
 /// What the state of the whole run says about a fault's importance.
 #[derive(Clone, Copy, Debug, Default, PartialEq)]
 pub(crate) struct Relevance {
@@ -37,8 +40,16 @@ pub(crate) struct Relevance {
     pub stalls: bool,
     /// Whether users may be waiting because of the fault, even if the ledger calls it masked.
     pub may_delay: bool,
+    /// Whether the served count shows waiting users, and none has failed.
+    pub are_users_waiting: bool,
+    /// Whether the fault is present, and is the latest obstacle of a request of these users.
+    pub holds_up_users: bool,
+    /// Whether the service fails for as long as a harmed request stays in its window.
+    pub has_window: bool,
     /// Whether many requests are queued, so that good answers are no sign of a recovery.
     pub is_congested: bool,
+    /// Whether the fault has been over for too long to keep users waiting.
+    is_long_over: bool,
     /// Whether the scene has an error.
     is_error_visible: bool,
     /// Whether users are failing now, or damage remains.
@@ -90,6 +101,7 @@ impl Relevance {
                     scene.violations.iter().any(|it| it.time == failure.time)
                 }),
             stops_client: fault.present && stops_client(scene, fault),
+            is_long_over: fault.ended.is_some_and(|end| scene.time.since(end) > AFTERMATH),
             is_error_visible: scene.error.is_some(),
             is_harm_visible: scene.service.failed || scene.damage.is_some(),
             is_incidental: is_quiet
@@ -182,6 +194,7 @@ fn only_weakens(faults: &[ShownFault], index: usize) -> bool {
 /// How much a fault's chain has to tell. The first field that differs decides.
 #[derive(PartialEq, Eq, PartialOrd, Ord)]
 struct InterestRank {
+    explains_wait: bool,
     harms: bool,
     is_failing_action: bool,
     fails: bool,
@@ -208,7 +221,9 @@ fn rank_by_interest(faults: &[ShownFault], index: usize) -> InterestRank {
     let is_stale = !is_action
         && faults.iter().any(|it| it.relevance.stops_client)
         && !relevance.is_harm_visible;
-    let fails = fault.is_blamed_now() && !is_stale;
+    let is_overtaken = relevance.is_long_over
+        && faults.iter().any(|it| it.relevance.are_users_waiting && is_unsettled(&it.record));
+    let fails = fault.is_blamed_now() && !is_stale && !is_overtaken;
     let harms = record.harms() && record.present && is_action && !only_weakens(faults, index);
     let is_newest_idle = faults.last().is_some_and(|it| {
         !it.record.has(FaultStage::Activated)
@@ -216,7 +231,12 @@ fn rank_by_interest(faults: &[ShownFault], index: usize) -> InterestRank {
     });
     let have_all_ended = faults.iter().all(|it| it.record.harms() && !it.record.present);
     let is_repetition = faults.iter().any(|it| fault.repeats(it) && it.record.harms());
+    // A system that is busy with a detected fault may keep users waiting for that reason.
+    let is_reacting = faults.iter().any(|ShownFault { record, .. }| {
+        record.present && record.harms() && record.has(FaultStage::Detected)
+    });
     InterestRank {
+        explains_wait: relevance.holds_up_users && blocks(record) && !is_reacting,
         harms,
         is_failing_action: fails && is_action,
         fails,

@@ -8,7 +8,7 @@ mod stages;
 
 use faultline_sim::faults::FaultStage::{Activated, Detected, Error, Failure, Masked, Recovered};
 use faultline_sim::faults::{FaultRecord, NOT_SERVED};
-use faultline_sim::{Scene, Time, msg};
+use faultline_sim::{Audience, RequestLog, Scene, Time, msg};
 
 use super::amend::{blame, clear, moment, remove};
 use super::pending::{are_clients_stopped, stops_client};
@@ -38,7 +38,11 @@ impl BlameReview {
         unmask_stopped_users(&mut faults, session, scene);
         mark_delays(&mut faults, session, scene);
         let is_congested = is_congested(session.run());
-        faults.iter_mut().for_each(|it| it.relevance.is_congested = is_congested);
+        let audience = session.run().requests().map(RequestLog::audience);
+        for ShownFault { relevance, .. } in &mut faults {
+            relevance.is_congested = is_congested;
+            relevance.has_window = matches!(audience, Some(Audience::Crowd(_)));
+        }
         // A step of a learner's program can take too long to repeat it.
         let is_learners =
             session.run().program().is_some() && session.setup().written_program().is_some();
@@ -81,8 +85,10 @@ impl BlameReview {
         for suspect in &suspects {
             review.remove_foreign_stages(suspect);
             review.inherit_detection(suspect);
+            review.share_setup_detection(suspect);
             review.supersede_error(suspect);
             review.hide_slowed_recovery(suspect);
+            review.hide_borrowed_times(suspect);
             hide_foreign_times(&mut review.faults[suspect.index], suspect);
         }
         review.faults

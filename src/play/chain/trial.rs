@@ -129,8 +129,16 @@ impl Trial {
         tallies.copied().find(|it| it.is_failing && it.harmed > self.with.tallies[0].harmed)
     }
 
-    /// Returns whether, without the press, another fault reaches the same stage at the same node and time.
+    /// Returns whether, without the press, another fault reaches the same stage at the same node and time. For a failure,
+    /// it suffices that as many requests have just been harmed.
     pub fn happens_anyway(&self, entry: &HistoryEntry) -> bool {
+        if entry.stage == FaultStage::Failure && entry.time < self.end {
+            let with = self.with.harmed_around(entry.time, Span::ZERO);
+            let margin = TOLERANCE.min(Span(self.end.0 - entry.time.0 - 1));
+            if (1..=self.without.harmed_around(entry.time, margin)).contains(&with) {
+                return true;
+            }
+        }
         let margin = |other: &HistoryEntry| match entry.stage {
             FaultStage::Detected => Span::ZERO,
             FaultStage::Error if other.note == entry.note => WINDOW,

@@ -8,10 +8,8 @@ use faultline_sim::{Claim, Look, NodeId, Span, Time};
 use super::general::Situation;
 use super::served::has_goal_window;
 use super::suspects::{Reach, Suspect};
+use crate::chain::AFTERMATH;
 use crate::fault_action::FaultAction;
-
-/// For this long after a fault has ended, it may be named as the cause of an error.
-const AFTERMATH: Span = Span::from_secs(3);
 
 /// The claims of a headline.
 #[derive(Default)]
@@ -196,7 +194,8 @@ impl Situation<'_> {
                 && fault.reach >= Reach::SinglePoint
                 && fault.removes_node()
                 && fault.is_unsettled();
-            let stops_client = fault.action.is_stop() && self.has_client(&fault.nodes);
+            let stops_client = fault.action.is_stop() && self.has_client(&fault.nodes)
+                || fault.shown.relevance.stops_all_requests;
             fault.is_present && (is_cause || is_threat || stops_client)
         };
         let ended = all.iter().filter(|it| {
@@ -244,7 +243,7 @@ impl Situation<'_> {
         let origins = all.iter().filter(|it| {
             !it.is_present
                 && (!it.record.present || it.action.is_stop())
-                && (it.is_blamed
+                && (it.is_blamed && (self.scene.service.failed || it.is_lead)
                     || self.is_still_counted(it)
                     || !self.scene.service.failed && self.lingers(it))
                 && is_felt(it)

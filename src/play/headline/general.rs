@@ -37,6 +37,8 @@ pub(super) struct Situation<'a> {
     pub count: Option<ServedCount>,
     /// Whether the latest requests were served, although the service still counts as failing.
     pub is_fading: bool,
+    /// Whether the latest requests all failed, although some requests still count as served.
+    pub has_just_stopped: bool,
     /// The faults that stood in the way of the latest harmed request.
     pub obstacles: Vec<FaultId>,
     /// The nodes that no request needs, from the lab's fact `optional-nodes`.
@@ -93,7 +95,9 @@ impl Situation<'_> {
             () if service.failed && service.failing == service.total => {
                 claim!(none_served, audience)
             }
-            () if service.failed && count.is_some_and(|it| it.served == 0) => {
+            () if service.failed
+                && (self.has_just_stopped || count.is_some_and(|it| it.served == 0)) =>
+            {
                 claim!(failing)
             }
             () if service.failed => claim!(some_not_served, audience),

@@ -178,6 +178,9 @@ impl<'a> Composer<'a> {
             count: run.filter(|_| !faults.is_empty()).map(|run| ServedCount::new(run, scene)),
             waiting: facts.waiting(),
             is_fading: facts.is_fading(),
+            has_just_stopped: run
+                .and_then(Run::requests)
+                .is_some_and(|log| log.is_service_fading(scene.time)),
             obstacles: obstacles.unwrap_or_default(),
             optional_nodes: optional_nodes.map_or(Vec::new(), |it| it.nodes().to_vec()),
         };

@@ -2,6 +2,7 @@
 
 use faultline_kit::Run;
 use faultline_kit::headline::Facts;
+use faultline_kit::scene::SceneExt;
 use faultline_sim::faults::FaultRecord;
 use faultline_sim::view::{Look, SceneNode};
 use faultline_sim::{Audience, Condition, RequestLog, Scene, Span, tr};
@@ -113,11 +114,18 @@ fn count_users(run: &dyn Run, scene: &Scene) -> (u32, u32, u32) {
     // A stopped client gets no answers, but that is not a failure of the service.
     let (served, total) = match log.map(|log| log.audience()) {
         Some(Audience::Clients(_, count)) if count == clients(scene).count() && !service.failed => {
-            (unharmed.saturating_sub(waiting + stopped), service.total)
+            let is_served = |(index, node): &(usize, &SceneNode)| {
+                let is_delayed = log.is_some_and(|log| log.is_client_delayed(*index, scene.time));
+                !(is_isolated(node, scene) || waiting > 0 && is_delayed)
+            };
+            let served = clients(scene).enumerate().filter(is_served).count() as u32;
+            (served.min(unharmed.saturating_sub(waiting + stopped)), service.total)
         }
         Some(Audience::Clients(_, count)) if count == clients(scene).count() => {
             let is_served = |(index, node): &(usize, &SceneNode)| {
-                node.condition == Condition::Up && log.is_some_and(|log| log.serves_client(*index))
+                node.condition == Condition::Up
+                    && !is_isolated(node, scene)
+                    && log.is_some_and(|log| log.serves_client(*index))
             };
             let served = clients(scene).enumerate().filter(is_served).count() as u32;
             (served.min(unharmed.saturating_sub(waiting)), service.total)
@@ -137,6 +145,12 @@ fn count_users(run: &dyn Run, scene: &Scene) -> (u32, u32, u32) {
     (served.min(reported("reachable-users").unwrap_or(served)), waiting, total)
 }
 
+/// Returns whether a client can exchange no messages with any server.
+fn is_isolated(client: &SceneNode, scene: &Scene) -> bool {
+    let mut servers = scene.nodes.iter().filter(|it| it.id.letter() != client.id.letter());
+    servers.all(|it| scene.is_cut(client.id, it.id) || scene.is_cut(it.id, client.id))
+}
+
 /// Counts the users whom a fault delays. Only the requests that have ended are judged, so the service looks perfect
 /// until the first deadline passes.
 fn held_up(log: &RequestLog, scene: &Scene) -> u32 {
@@ -147,7 +161,7 @@ fn held_up(log: &RequestLog, scene: &Scene) -> u32 {
             log.held_up(scene.time, scene.error.is_some())
         }
         // If waiting users are shown during a failure, their number must be complete.
-        Audience::Crowd(_) if log.waiting(scene.time) > 0 => log.held_up(scene.time, false),
+        Audience::Crowd(_) if log.waiting(scene.time) > 0 => log.held_up(scene.time, true),
         Audience::Clients(..) | Audience::Items(..)
             if scene.error.is_some() || log.held_up(scene.time, false) > 0 =>
         {

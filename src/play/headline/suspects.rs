@@ -258,7 +258,7 @@ impl Situation<'_> {
         let has_failed = self.scene.service.failed;
         let is_unexplained =
             has_failed && !replays.is_superseded && causes.iter().all(|it| it.is_setup());
-        if replays.is_decisive || replays.fails_alone && fault.reach > Reach::Behaviour {
+        if replays.is_decisive || replays.fails_alone && !fault.is_setup() {
             return true;
         }
         let is_explained = has_failed

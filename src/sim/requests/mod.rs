@@ -161,6 +161,8 @@ pub struct RequestLog {
     /// Number of requests that have been served since then.
     served_since_harm: u64,
     last_served_at: Option<Time>,
+    /// The shortest time in which a request has been served.
+    quickest_answer: Option<Span>,
     /// The latest state of the service for nodes that depend on it without sending requests.
     dependents_service: Option<Service>,
     next_sample: Time,
@@ -203,6 +205,7 @@ impl RequestLog {
             last_harm_obstacles: Obstacles::default(),
             served_since_harm: 0,
             last_served_at: None,
+            quickest_answer: None,
             dependents_service: None,
             next_sample: Time::ZERO,
             unrepaired_clients: 0,
@@ -467,6 +470,8 @@ impl RequestLog {
         if is_served {
             self.served_since_harm += request.count;
             self.last_served_at = Some(now);
+            let took = now.since(request.sent_at);
+            self.quickest_answer = Some(self.quickest_answer.map_or(took, |it| it.min(took)));
         } else {
             (self.last_harm_obstacles, self.served_since_harm) = (request.obstacles, 0);
             self.last_harm = Some((now, request.sent_at, outcome));

@@ -46,12 +46,33 @@ impl RequestLog {
     /// Counts the open requests that a fault has held up for a noticeable time. If `has_error` is true, the fault need
     /// not be known.
     pub fn held_up(&self, now: Time, has_error: bool) -> u32 {
-        let is_held_up = |request: &&Request| {
-            now.since(request.sent_at) >= OBSTRUCTING_DELAY
-                && (has_error || request.obstacles[0].is_some())
+        self.held_up_requests(now, has_error).map(|it| it.count as u32).sum()
+    }
+
+    /// Returns whether this fault is the latest obstacle of a request that is [held up](Self::held_up).
+    pub fn is_holding_up(&self, fault: FaultId, now: Time) -> bool {
+        self.held_up_requests(now, false).any(|it| it.obstacles[0] == Some(fault))
+    }
+
+    fn held_up_requests(&self, now: Time, has_error: bool) -> impl Iterator<Item = &Request> {
+        // A replicated service answers in its usual time, even if a message to one replica is lost.
+        let usual = self.quickest_answer.unwrap_or(Span::ZERO);
+        self.open_requests.iter().filter(move |request| {
+            let age = now.since(request.sent_at);
+            age >= OBSTRUCTING_DELAY
+                && (has_error || request.obstacles[0].is_some() && age > usual)
                 && !request.is_unattended
-        };
-        self.open_requests.iter().filter(is_held_up).map(|it| it.count as u32).sum()
+        })
+    }
+
+    /// Returns whether any open request has met a fault, however recently.
+    pub(super) fn has_obstructed_request(&self) -> bool {
+        self.open_requests.iter().any(|it| it.obstacles[0].is_some() && !it.is_unattended)
+    }
+
+    /// Returns whether a client has waited for a noticeable time.
+    pub fn is_client_delayed(&self, client: usize, now: Time) -> bool {
+        self.held_up_requests(now, true).any(|it| it.client == client)
     }
 
     /// Counts the clients or items that are not failing, but have waited for a noticeable time.

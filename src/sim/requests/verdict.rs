@@ -64,8 +64,16 @@ impl RequestLog {
             && self.overdue_requests.is_empty()
             && self.damage().is_none()
             && !self.is_backlog_growing()
-            && self.held_up(self.now, false) == 0
+            && !self.has_obstructed_request()
             && self.service().failed
+    }
+
+    /// Returns whether a crowd counts as partly served only because of earlier requests that are still in its window.
+    pub fn is_service_fading(&self, now: Time) -> bool {
+        let outcomes = self.crowd_outcomes.iter().rev().filter(|it| it.2 > 0);
+        let harmed: u64 = outcomes.take_while(|it| it.1.is_harmful()).map(|it| it.2).sum();
+        harmed >= FADING_AFTER.0
+            && self.last_served_at.is_some_and(|it| now.since(it) >= Span(WINDOW.0 / 2))
     }
 
     /// Returns whether no client has been served for a whole [`WINDOW`], nor since a request was sent that got no answer.

@@ -3,7 +3,7 @@
 use faultline_sim::faults::FaultStage::{
     Activated, Detected, Error, Failure, Latent, Masked, Recovered,
 };
-use faultline_sim::{Condition, Scene, Span, Time};
+use faultline_sim::{Condition, Outcome, Scene, Span, Time};
 
 use super::{Review, was_tolerated};
 use crate::Session;
@@ -16,6 +16,9 @@ use crate::headline::ServedCount;
 
 /// Times that differ by less than this count as the same.
 const TIME_MARGIN: Span = Span::from_ms(250);
+
+/// The same for two times at which a stage could have begun.
+const SAME_TIME: Span = Span::from_ms(50);
 
 impl Review<'_> {
     /// Gives the present error to a fault that has one alone, or without which there is none.
@@ -142,6 +145,20 @@ impl Review<'_> {
         relevance.is_superseded |= has_heir && is_over && record.harms() && !record.has(Failure);
     }
 
+    /// Hides the time of an error or a failure that begins then without the fault too, unless the fault alone has it then.
+    pub(super) fn hide_borrowed_times(&mut self, suspect: &Suspect) {
+        let alone = suspect.alone.unwrap_or_default();
+        let ShownFault { record, untimed, .. } = &mut self.faults[suspect.index];
+        for (stage, alone_at) in [(Error, alone.error_at), (Failure, alone.failure_at)] {
+            let Some(entry) = record.history.iter().find(|it| it.stage == stage) else { continue };
+            let is_own = entry.time == record.introduced().time
+                || alone_at.is_some_and(|it| it.0.abs_diff(entry.time.0) <= SAME_TIME.0);
+            if !is_own && self.replays.trial(self.session, suspect).0.happens_anyway(entry) {
+                untimed.push(stage);
+            }
+        }
+    }
+
     /// Hides the time of a recovery during another fault's slowdown, unless a replay can check that time.
     pub(super) fn hide_slowed_recovery(&mut self, suspect: &Suspect) {
         let own = &self.faults[suspect.index].record;
@@ -155,6 +172,25 @@ impl Review<'_> {
         if suspect.alone.is_none_or(|it| it.recovered_at.is_none()) && self.faults.iter().any(slows)
         {
             self.faults[suspect.index].untimed.push(Recovered);
+        }
+    }
+
+    /// Shares the detection of a weakness of the setup with a changed setting, after which requests were refused as well.
+    pub(super) fn share_setup_detection(&mut self, suspect: &Suspect) {
+        let own = &self.faults[suspect.index].record;
+        let is_noticed = self
+            .scene
+            .faults
+            .iter()
+            .any(|it| it.introduced().step == 0 && it.harms() && it.has(Detected));
+        let (width, bars) = self.scene.requests.intervals();
+        let first = (own.introduced().time.0 / width.0) as usize + 1;
+        let refusal = (first..bars.len()).find(|it| bars[*it][Outcome::Refused] > 0);
+        let is_open =
+            FaultAction::of(own).keyword == "set" && own.has(Failure) && !own.has(Detected);
+        if let Some(bar) = refusal.filter(|_| is_open && is_noticed) {
+            let at = moment(self.session, Time(bar as u64 * width.0));
+            add_untimed(&mut self.faults[suspect.index], Detected, at, "");
         }
     }
 
@@ -234,13 +270,20 @@ pub(super) fn unmask_stopped_users(faults: &mut [ShownFault], session: &Session,
     }
 }
 
-/// Marks the present faults as possible causes of a delay, if there are several, and users are waiting.
+/// Marks the faults that may keep users waiting, while none of them has failed yet.
 pub(super) fn mark_delays(faults: &mut [ShownFault], session: &Session, scene: &Scene) {
-    if faults.len() > 1
-        && faults.iter().any(|it| it.record.present && it.record.has(Masked))
-        && !scene.service.failed
-        && ServedCount::new(session.run(), scene).waiting > 0
+    if scene.service.failed
+        || !faults.iter().any(|it| it.record.present)
+        || ServedCount::new(session.run(), scene).waiting == 0
     {
-        faults.iter_mut().for_each(|it| it.relevance.may_delay = it.record.present);
+        return;
+    }
+    let is_unclear =
+        faults.len() > 1 && faults.iter().any(|it| it.record.present && it.record.has(Masked));
+    for ShownFault { record, relevance, .. } in faults.iter_mut().filter(|it| it.record.present) {
+        relevance.are_users_waiting = true;
+        relevance.may_delay = is_unclear;
+        relevance.holds_up_users = !record.has(Masked)
+            && session.run().requests().is_some_and(|log| log.is_holding_up(record.id, scene.time));
     }
 }

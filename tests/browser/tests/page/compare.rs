@@ -447,7 +447,9 @@ fn an_invalid_comparison_shows_an_error() {
 
 /// Checks that both pictures are wholly on the first screen at each size, with text of at least 12 pixels.
 fn assert_both_pictures_fit(page: &Page) {
-    for (width, height, layout) in [(1440, 900, ""), (1024, 768, ""), (390, 844, "[data-layout=phone]")] {
+    for (width, height, layout) in
+        [(1440, 900, ""), (1024, 768, ""), (390, 844, "[data-layout=phone]")]
+    {
         page.set_viewport_size(width, height);
         page.wait_until(
             &format!("two uncovered pictures and the Play button at {width} px"),
