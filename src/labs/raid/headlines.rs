@@ -47,6 +47,9 @@ pub fn claim(world: &World<Node>, requests: &RequestLog) -> Option<Claim> {
         let disks: Vec<NodeId> = all().filter(|it| is_behind(it) && is_connected(*it)).collect();
         return Some(claim!(not_rebuilt, disks));
     }
+    if requests.service().failed && world.is_prompt(ARRAY) && has_read_only_record(&health) {
+        return Some(claim!(read_only));
+    }
     if safety == StripeSafety::Unreadable || !requests.serves_everybody(world.now()) {
         return None;
     }
@@ -75,6 +78,10 @@ pub fn claim(world: &World<Node>, requests: &RequestLog) -> Option<Claim> {
     }
 }
 
+fn has_read_only_record(health: &ArrayHealth) -> bool {
+    (1..=health.world.config().record_count()).any(|record| health.is_read_only(record))
+}
+
 /// Returns whether a disk is stopped or outdated. A cut is not an error until the disk has missed a write.
 fn has_impaired_disk(health: &ArrayHealth) -> bool {
     health.world.roster().all('d').iter().any(|disk| {
@@ -83,10 +90,14 @@ fn has_impaired_disk(health: &ArrayHealth) -> bool {
     })
 }
 
-/// Returns the facts that the conditions ask for, each about a set of disks.
+/// Returns the facts that the conditions ask for. Those with an argument are about a set of disks.
 pub fn fact(name: &str, arguments: &[Fact], world: &World<Node>) -> Option<Fact> {
     if name == "optional-nodes" {
         return blameless_disks(world);
+    }
+    if name == "has-read-only-record" {
+        let health = ArrayHealth { world, durable: &running_array(world)?.durable };
+        return Some(has_read_only_record(&health).into());
     }
     let [Fact::Nodes(disks)] = arguments else { return None };
     let config = world.config();

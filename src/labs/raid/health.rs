@@ -6,6 +6,7 @@ use super::array::{ArrayDurable, DiskState};
 use super::disk::SectorSlot;
 use super::message::{ARRAY, Stripe};
 use super::node::{Durable, Node};
+use super::variants::Flaw;
 
 /// The disks' contents, together with what the array knows about them.
 pub struct ArrayHealth<'a> {
@@ -69,11 +70,33 @@ impl ArrayHealth<'_> {
             && !self.has_stale_chunk(disk, stripe)
     }
 
-    pub fn stripe_safety(&self, stripe: Stripe) -> StripeSafety {
-        let (config, code) = (self.world.config(), self.world.config().code());
+    fn usable_chunks(&self, stripe: Stripe) -> Vec<usize> {
+        let config = self.world.config();
         let good =
             |chunk: &usize| self.has_usable_chunk(config.disk_for_chunk(stripe, *chunk), stripe);
-        let available: Vec<usize> = (0..code.chunk_count()).filter(good).collect();
+        (0..config.code().chunk_count()).filter(good).collect()
+    }
+
+    /// Returns whether a record can be read but not written. Its parity depends on an unreadable block, and the array
+    /// waits for a missing disk before it gives that block up.
+    pub fn is_read_only(&self, record: u8) -> bool {
+        let (config, code) = (self.world.config(), self.world.config().code());
+        let (stripe, block) = config.locate_record(record);
+        let usable = self.usable_chunks(stripe);
+        let is_readable = |block| code.recovery_equation(block, &usable).is_some();
+        let shares_chunk = |other| {
+            (0..code.chunk_count())
+                .any(|it| code.depends_on(it, block) && code.depends_on(it, other))
+        };
+        self.durable.disks.iter().any(|it| !it.is_up)
+            && !config.has(Flaw::GivesUpEarly)
+            && !self.durable.lost_records[usize::from(record) - 1]
+            && is_readable(block)
+            && (0..code.data_block_count()).any(|it| shares_chunk(it) && !is_readable(it))
+    }
+
+    pub fn stripe_safety(&self, stripe: Stripe) -> StripeSafety {
+        let (code, available) = (self.world.config().code(), self.usable_chunks(stripe));
         if !code.can_recover_all_blocks(&available) {
             return StripeSafety::Unreadable;
         }

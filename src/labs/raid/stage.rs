@@ -43,6 +43,8 @@ pub struct Facts {
     /// For each record, whether the client gets it, if that is known. An alert marks a record that has become
     /// unreadable since she last asked for it.
     pub records: Vec<Option<Sign>>,
+    /// The indices of the failing records that she can still read.
+    pub read_only: Vec<usize>,
 }
 
 #[derive(PartialEq)]
@@ -120,7 +122,12 @@ impl Facts {
             _ if *block == Block::Missing => Some(Sign::Alert),
             _ => (is_served && is_answered).then_some(Sign::Right),
         };
-        let records = served.zip(stripes.iter().flat_map(|it| &it.blocks)).map(sign).collect();
+        let records: Vec<_> =
+            served.zip(stripes.iter().flat_map(|it| &it.blocks)).map(sign).collect();
+        let read_only = (0..records.len())
+            .filter(|_| is_client_connected && world.is_prompt(ARRAY) && world.is_prompt(CLIENT))
+            .filter(|it| records[*it] == Some(Sign::Wrong) && health.is_read_only(*it as u8 + 1))
+            .collect();
         let disks = world.roster().all('d');
         let down = disks.iter().copied().filter(|it| health.disk_condition(*it) == Condition::Down);
         let are_others_usable = stripes
@@ -140,6 +147,7 @@ impl Facts {
             is_client_connected,
             latency: spec.last_latency.filter(|_| is_answered && !has_failed),
             records,
+            read_only,
         }
     }
 

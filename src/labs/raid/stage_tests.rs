@@ -103,3 +103,11 @@ fn no_two_flip_targets_overlap() {
         }
     }
 }
+
+#[test]
+fn a_record_whose_write_is_stuck_is_not_shown_as_unreadable() {
+    let drawn = Drawn::after(
+        "lab raid seed=813; 1619ms crash d4; 3473ms crash d3; 5081ms fault d2 flip 1 3; 8510ms stop",
+    );
+    assert_eq!(drawn.subject::<Facts>().read_only, [0]);
+}

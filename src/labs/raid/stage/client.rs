@@ -1,7 +1,7 @@
 //! Draws the client, and which of her records she gets.
 
 use faultline_kit::detection::stage::brief;
-use faultline_picture::{Brush, Paint, Rect, Sheet, Sign, Tone, bold, fill, stroke, xy};
+use faultline_picture::{Brush, Paint, Rect, Sheet, Sign, Tone, bold, fill, palette, stroke, xy};
 use faultline_sim::{Condition, Service, tr, trn};
 
 use super::{Areas, Facts};
@@ -10,9 +10,14 @@ use crate::spec::CLIENT;
 
 pub fn draw(sheet: &mut Sheet, facts: &Facts, areas: &Areas) {
     let (card, Service { failed, failing, total, .. }) = (areas.client, &sheet.scene().service);
+    let read_only = facts.read_only.len();
     let (note, tone) = match (sheet.condition(CLIENT), facts.latency) {
         (Condition::Down, _) => (tr!("Is down").into(), Tone::Bad),
         (Condition::Paused, _) => (tr!("Is paused").into(), Tone::Bad),
+        _ if read_only > 0 => (
+            trn!(read_only, "{read_only} record is read-only", "{read_only} records are read-only"),
+            Tone::Doubt,
+        ),
         _ if *failed && *total == 1 => (tr!("Her request failed").into(), Tone::Bad),
         _ if *failed => (
             trn!(
@@ -63,6 +68,10 @@ fn draw_records(sheet: &mut Sheet, facts: &Facts, area: Rect) {
     for (index, sign) in facts.records.iter().enumerate() {
         let tile = area.cell(index, grid, sheet.pick(5.0, 3.0, 2.0));
         let (brush, ink) = match sign {
+            _ if facts.read_only.contains(&index) => {
+                let colours = palette(Tone::Doubt);
+                (fill(colours.solid).edge(colours.line, 1.4), colours.on_solid)
+            }
             Some(Sign::Right) => (fill(Paint::PaleGood), Paint::GoodInk),
             Some(Sign::Alert) => {
                 (fill(Paint::PaleBad).edge(Paint::Bad, 1.4).dashed(), Paint::BadInk)
