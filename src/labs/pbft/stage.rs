@@ -24,6 +24,8 @@ pub struct Facts {
     /// The index of the current phase in [`PHASES`].
     pub phase: usize,
     pub quorum: usize,
+    /// Whether the votes and the phase belong to a finished request, while a client waits for a newer one.
+    pub is_outdated: bool,
 }
 
 #[derive(PartialEq)]
@@ -92,10 +94,8 @@ impl Subject for Facts {
             (LAB.node_name(it.id), state)
         });
         let clients = self.clients.iter().map(|(id, it)| (LAB.node_name(*id), it.note().0));
-        replicas
-            .chain(clients)
-            .chain([(tr!("Phase").into(), translate(PHASES[self.phase]).into())])
-            .collect()
+        let phase = (tr!("Phase").into(), translate(PHASES[self.phase]).into());
+        replicas.chain(clients).chain((!self.is_outdated).then_some(phase)).collect()
     }
 }
 
@@ -210,6 +210,7 @@ impl<'a> StageBuilder<'a> {
             votes.any(|(voter, digest)| digest != Digest::Forged && !self.is_liar(voter))
         };
         let phase = if has(VotePhase::Commit) { VotePhase::Commit } else { VotePhase::Prepare };
+        let phase_index = self.phase_index(phase);
         Facts {
             replicas: self.replica_ids.iter().map(|id| self.replica_facts(*id, phase)).collect(),
             clients: self
@@ -219,9 +220,25 @@ impl<'a> StageBuilder<'a> {
                 .iter()
                 .map(|id| (*id, self.client_state(*id)))
                 .collect(),
-            phase: self.phase_index(phase),
+            phase: phase_index,
             quorum: self.world.config().quorum(),
+            is_outdated: phase_index + 1 == PHASES.len() && self.has_unexecuted_request(),
         }
+    }
+
+    /// Returns whether a running client has sent a request that no honest replica has executed.
+    fn has_unexecuted_request(&self) -> bool {
+        let honest = || live_replicas(self.world).filter(|(node, _)| !self.is_liar(*node));
+        self.world.nodes().any(|(id, condition, node)| match node {
+            Node::Client(client) if condition == Condition::Up => {
+                client.request.is_some_and(|request| {
+                    honest().all(|(_, it)| {
+                        it.state.account.last_reply(id).timestamp < request.timestamp
+                    })
+                })
+            }
+            Node::Client(_) | Node::Replica(_) => false,
+        })
     }
 
     fn role(&self, id: NodeId) -> Role {

@@ -55,3 +55,9 @@ fn an_isolated_client_is_not_shown_as_served() {
     let drawn = after("; 2s partition c1 | n1 n2 n3 n4 c2; +1ms stop");
     assert_eq!(drawn.subject::<Facts>().clients[0].1, ClientState::CutOff);
 }
+
+#[test]
+fn the_votes_are_marked_as_outdated_while_a_newer_request_is_on_its_way() {
+    let is_outdated = |ms| after(&format!("; {ms}ms stop")).subject::<Facts>().is_outdated;
+    assert_eq!([1_400, 2_000, 5_501, 6_000].map(is_outdated), [false, false, true, false]);
+}

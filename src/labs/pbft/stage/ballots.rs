@@ -39,6 +39,7 @@ pub fn draw(sheet: &mut Sheet, card: Rect, replica: &ReplicaFacts, facts: &Facts
         0 => Tone::Quiet,
         _ if equal < quorum => Tone::Doubt,
         _ if replica.has_diverged => Tone::Bad,
+        _ if facts.is_outdated => Tone::Quiet,
         _ => Tone::Good,
     };
     match replica.counts_votes() {
@@ -134,6 +135,7 @@ fn draw_tally(sheet: &mut Sheet, area: Rect, replica: &ReplicaFacts, facts: &Fac
     }
     sheet.text(area.offset(0.0, 77.0), &equal.to_string(), bold(52.0, paint));
     let note = match facts.phase + 1 == PHASES.len() {
+        true if facts.is_outdated => tr!("For an earlier request").into(),
         true => trn!(quorum, "{quorum} vote was needed", "{quorum} votes were needed"),
         false => trn!(quorum, "A decision needs {quorum} vote", "A decision needs {quorum} votes"),
     };

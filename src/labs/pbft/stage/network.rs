@@ -113,7 +113,8 @@ pub fn draw(sheet: &mut Sheet, facts: &Facts) {
     sheet.part(&["phases"], areas.phases, |sheet| {
         for (index, name) in PHASES.into_iter().enumerate() {
             let step = areas.phases.cell(index, (PHASES.len(), 1), 16.0);
-            let colours = palette(if index == facts.phase { Tone::Special } else { Tone::Quiet });
+            let is_current = index == facts.phase && !facts.is_outdated;
+            let colours = palette(if is_current { Tone::Special } else { Tone::Quiet });
             sheet.rect(step, step.height() / 2.0, fill(colours.solid));
             sheet.text_in(
                 step,
