@@ -55,8 +55,13 @@ fn active_active_claim(world: &World<Node>, is_served: bool) -> Option<Claim> {
     let (remaining, missing): (Vec<NodeId>, Vec<NodeId>) =
         world.roster().all('s').iter().partition(|id| are_connected(world, BALANCER, **id));
     let states = || workers(world).filter(|(id, _)| remaining.contains(id));
+    // The configured load does not reach the servers through a slow node.
+    let is_load_arriving = world.is_prompt(USERS) && world.is_prompt(BALANCER);
     if let Some((server, worker)) = states().find(|(_, worker)| worker.is_half_speed) {
-        return (worker.is_falling_behind && balancer.is_in_rotation(server))
+        let used = world.roster().all('s').iter().filter(|id| balancer.is_in_rotation(**id));
+        let is_overloaded =
+            is_load_arriving && 2 * config.rate > used.count() as u64 * config.capacity;
+        return (is_overloaded && worker.is_falling_behind && balancer.is_in_rotation(server))
             .then(|| claim!(slow_server, server));
     }
     // Until the balancer has removed a missing server, the others do not get its share.
@@ -73,8 +78,7 @@ fn active_active_claim(world: &World<Node>, is_served: bool) -> Option<Claim> {
     }
     Some(match missing.is_empty() {
         false if have_failed => claim!(cascade, remaining),
-        // The configured load does not reach the servers through a slow node.
-        _ if !world.is_prompt(USERS) || !world.is_prompt(BALANCER) => return None,
+        _ if !is_load_arriving => return None,
         true if load > capacity => claim!(all_overloaded, load, capacity),
         false if !states().any(|(id, it)| !it.is_restarting && balancer.is_in_rotation(id)) => {
             return None;

@@ -27,7 +27,7 @@ pub fn is_pair_link_cut(world: &World<Node>) -> bool {
 pub struct Cluster {
     /// The measured rate at which the users send.
     pub sent: u64,
-    service: Service,
+    pub service: Service,
     waiting: u32,
     /// What hinders requests, however well the servers work.
     pub entrance_trouble: Option<&'static str>,
@@ -92,7 +92,7 @@ impl Cluster {
         let mut service = requests.service();
         // The log keeps its last failure until the next request.
         if world.condition(USERS) != Some(Condition::Up) {
-            (service.failing, service.total) = (0, 0);
+            (service.failing, service.total, service.failed) = (0, 0, false);
         }
         Cluster {
             sent: if world.condition(USERS) == Some(Condition::Up) {

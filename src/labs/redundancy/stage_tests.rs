@@ -122,3 +122,12 @@ fn a_slow_client_does_not_hide_a_slow_balancer() {
         trouble("; 1s slow b1 200ms; 3s")
     );
 }
+
+#[test]
+fn users_who_send_nothing_are_not_shown_as_failing() {
+    let is_failing = |lines| after(lines).subject::<Cluster>().service.failed;
+    assert_eq!(
+        ["; 1s crash b1; 4s", "; 1s crash b1; 4s crash c1; 6s"].map(is_failing),
+        [true, false]
+    );
+}
