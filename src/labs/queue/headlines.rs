@@ -3,7 +3,7 @@
 use faultline_sim::{Claim, Fact, RequestLog, Spec, World, claim};
 
 use crate::config::Ordering;
-use crate::message::{QUEUE, SHOP, WAREHOUSE, WORKERS};
+use crate::message::{Letter, QUEUE, SHOP, WAREHOUSE, WORKERS};
 use crate::node::{Node, disk};
 use crate::orders::{DEADLINE, Order, Orders, Status};
 use crate::spec::{QueueSpec, is_path_blocked, is_up, stranded_order};
@@ -32,10 +32,11 @@ pub fn claims(spec: &QueueSpec, world: &World<Node>, requests: &RequestLog) -> V
     if has_failed && orders.all.iter().any(|it| it.has_waited(DEADLINE, now)) {
         claims.push(claim!(overdue));
     }
-    if is_up(world, QUEUE) {
-        let stranded = stranded_order(world).filter(|_| can_take_over(world));
-        claims.extend(stranded.map(|(order, worker)| claim!(stranded, order, worker)));
-        if let Some(index) = queue.entries.iter().position(|it| it.letter.is_poison) {
+    if can_take_over(world) {
+        claims.extend(stranded_order(world).map(|(order, worker)| claim!(stranded, order, worker)));
+        // A poison order does no harm until it is delivered.
+        let is_tried_poison = |it: Letter| it.is_poison && it.deliveries > 0;
+        if let Some(index) = queue.entries.iter().position(|it| is_tried_poison(it.letter)) {
             let order = queue.entries[index].letter.order;
             let blocks = index == 0 && world.config().ordering == Ordering::Strict;
             claims.push(if blocks { claim!(blocked, order) } else { claim!(poison, order) });

@@ -59,8 +59,7 @@ pub struct Pipeline {
     /// Whether the oldest unpublished order, or else the next one, is in the outbox.
     uses_outbox: bool,
     waiting: Vec<Letter>,
-    /// The hidden messages. Their leases end in world time.
-    hidden: Vec<(Letter, Lease)>,
+    hidden: Vec<Letter>,
     dead: Vec<Letter>,
     workers: [WorkerFacts; 2],
     shared_order: Option<u64>,
@@ -77,6 +76,8 @@ struct WorkerFacts {
     /// The current job, or the one that a crash ended, until that order is long settled.
     job: Option<Job>,
     froze_for: Option<Span>,
+    /// The order of the latest delivery that awaits this worker's acknowledgement, and its lease in world time.
+    timeout: Option<(u64, Lease)>,
     /// The time between the previous delivery of the job's message and this one.
     redelivered_after: Option<Span>,
 }
@@ -95,10 +96,16 @@ impl WorkerFacts {
         let redelivery = job
             .filter(|it| it.letter.deliveries > 1)
             .and_then(|it| spec.orders.get(it.letter.order)?.redelivery);
+        let clock = world.clock(QUEUE).unwrap_or(world.now());
+        let timeout = (disk(world, QUEUE).queue.entries.iter())
+            .filter_map(|it| Some((it.letter.order, it.lease.filter(|lease| lease.worker == id)?)))
+            .max_by_key(|(_, lease)| lease.until)
+            .map(|(order, it)| (order, Lease { until: world.now() + it.until.since(clock), ..it }));
         WorkerFacts {
             id,
             job,
             froze_for,
+            timeout,
             redelivered_after: redelivery.filter(|it| it.to == id).map(|it| it.after),
         }
     }
@@ -134,8 +141,7 @@ impl Pipeline {
         let (now, config, shop, queue) =
             (world.now(), world.config(), disk(world, SHOP), &disk(world, QUEUE).queue);
         let victim = victim(&spec.orders, now, log.service().failed).copied();
-        let (clock, unpublished) = (world.clock(QUEUE).unwrap_or(now), unpublished(world));
-        let in_world_time = |lease: Lease| Lease { until: now + lease.until.since(clock), ..lease };
+        let unpublished = unpublished(world);
         Pipeline {
             now,
             publish: config.publish,
@@ -155,7 +161,8 @@ impl Pipeline {
             hidden: queue
                 .entries
                 .iter()
-                .filter_map(|it| Some((it.letter, in_world_time(it.lease?))))
+                .filter(|it| it.lease.is_some())
+                .map(|it| it.letter)
                 .collect(),
             dead: queue.dead.clone(),
             workers: [0, 1].map(|index| WorkerFacts::new(index, spec, world)),
@@ -230,6 +237,16 @@ mod tests {
             drawn.subject::<Pipeline>().workers[0].job.is_some()
         };
         assert_eq!([5, 15].map(shows_job), [true, false]);
+    }
+
+    #[test]
+    fn the_countdown_belongs_to_the_latest_delivery() {
+        let drawn = Drawn::after(
+            "lab queue seed=7759; 2757ms fault q1 poison; 3801ms crash w2; 8950ms stop",
+        );
+        let facts = drawn.subject::<Pipeline>();
+        assert_eq!(facts.hidden.len(), 2);
+        assert_eq!(facts.workers[0].timeout.map(|(order, _)| order), Some(7));
     }
 
     #[test]

@@ -139,7 +139,7 @@ impl Pipeline {
             for index in 0..QUEUE_SLOTS {
                 let (letter, tone) = match index.checked_sub(hidden_slots) {
                     Some(place) => (self.waiting.get(place).copied(), Tone::Doubt),
-                    None => (self.hidden.get(index).map(|(letter, _)| *letter), Tone::Special),
+                    None => (self.hidden.get(index).copied(), Tone::Special),
                 };
                 match letter {
                     Some(it) => envelope(
@@ -204,7 +204,8 @@ impl Pipeline {
             (Condition::Down, ..) => (tr!("Crashed").into(), Tone::Bad),
             (Condition::Paused, ..) => (tr!("Frozen").into(), Tone::Bad),
             (_, Some(span), _) => {
-                (tr!("Froze for {span}", span = Span::from_ms(span.0.div_ceil(1_000))), Tone::Bad)
+                let tone = if duplicate.is_some() { Tone::Bad } else { Tone::Quiet };
+                (tr!("Froze for {span}", span = Span::from_ms(span.0.div_ceil(1_000))), tone)
             }
             (.., None) => (
                 duplicate.map_or(tr!("Idle").into(), |order| tr!("Packed order {order}")),

@@ -72,7 +72,7 @@ impl Pipeline {
                 &outbound,
                 if has_duplicated { Paint::Bad } else { Paint::Wire },
             );
-            self.draw_timeout(sheet, worker.id, &inbound);
+            Self::draw_timeout(sheet, worker, &inbound);
             let at = sheet.pick(
                 [xy(786.0, 54.0), xy(786.0, 466.0)],
                 [xy(330.0, 50.0), xy(336.0, 287.0)],
@@ -123,10 +123,8 @@ impl Pipeline {
         sheet.caption(at, &title, style, (&note.unwrap_or_default(), Tone::Quiet));
     }
 
-    fn draw_timeout(&self, sheet: &mut Sheet, worker: NodeId, path: &[Point]) {
-        let Some((_, lease)) = self.hidden.iter().find(|(_, it)| it.worker == worker) else {
-            return;
-        };
+    fn draw_timeout(sheet: &mut Sheet, worker: &WorkerFacts, path: &[Point]) {
+        let Some((order, lease)) = worker.timeout else { return };
         let left = lease.until.since(sheet.scene().time).0 as f64;
         // The ring appears once the envelope has passed its place.
         if left + LATENCY.0 as f64 > lease.duration.0 as f64
@@ -136,7 +134,7 @@ impl Pipeline {
         }
         let (centre, radius) =
             (point_along(path, sheet.pick(0.3, 0.25, 0.2)).0, sheet.pick(26.0, 9.0, 9.0));
-        sheet.keyed(Key("timeout", worker.number().into()), |sheet| {
+        sheet.keyed(Key("timeout", worker.id.number().into()), |sheet| {
             sheet.circle(centre, radius, fill(Paint::Surface).edge(Paint::PaleSeen, 3.5));
             sheet.timer_arc(
                 centre,
@@ -152,9 +150,13 @@ impl Pipeline {
                     bold(15.0, Paint::Seen).centred(),
                 );
                 let beside =
-                    centre.moved(radius + 6.0, if worker == WORKERS[0] { 16.0 } else { 2.0 });
-                let meaning = tr!("after a remaining time" => "until the ACK timeout");
-                sheet.text_if_free(beside, meaning, bold(15.0, Paint::Seen));
+                    centre.moved(radius + 6.0, if worker.id == WORKERS[0] { 16.0 } else { 2.0 });
+                let meaning = match worker.job.is_some_and(|it| it.letter.order == order) {
+                    true => tr!("after a remaining time" => "until the ACK timeout").into(),
+                    // Translators: follows a remaining time.
+                    false => tr!("until order {order} times out"),
+                };
+                sheet.text_if_free(beside, &meaning, bold(15.0, Paint::Seen));
             }
         });
     }
