@@ -108,7 +108,11 @@ fn battle_claim(world: &World<General>, spec: &GeneralsSpec, liars: Vec<NodeId>)
     let generals: Vec<NodeId> =
         all().filter(|id| decisions.iter().all(|(it, _)| it != id)).collect();
     match decisions[..] {
-        _ if !liars.is_empty() && is_untested => Some(claim!(lying, liars)),
+        // A cut or a stopped general may decide the battle before any lie is told.
+        _ if !liars.is_empty() && is_untested => {
+            let Faults { stopped, cuts, .. } = Faults::of(world);
+            (stopped.is_empty() && cuts.is_empty()).then(|| claim!(lying, liars))
+        }
         [_, _, ..] if !liars.is_empty() => Some(claim!(outvoted, liars)),
         [(_, order), ..] if generals.is_empty() => Some(claim!(together, order = order.as_str())),
         _ if !spec.last_battle_liars.is_empty() => None,
