@@ -12,7 +12,7 @@ use crate::spec::replicas::Snapshot;
 use crate::state::{Counts, State};
 
 impl Facts {
-    /// Names a client's failed request, or else its change that matters most for the merge.
+    /// Names a client's failed request, or else its past change that matters most for the merge.
     pub(super) fn client_label(&self, side: usize) -> String {
         let name = LAB.node_name(CLIENTS[side]);
         let wrong = self.common.as_ref().and_then(Snapshot::main_wrong_item);
@@ -29,12 +29,12 @@ impl Facts {
             (Some(Outcome::Refused), ..) => tr!("{name} is refused"),
             (Some(Outcome::Unanswered), ..) => tr!("{name} got no reply"),
             _ if self.is_change_refused[side] => tr!("{name} was refused"),
-            (_, Some(Command::Add(item)), _) => tr!("{name} adds {item}", item = item.label()),
+            (_, Some(Command::Add(item)), _) => tr!("{name} added {item}", item = item.label()),
             (_, Some(Command::Remove(item)), _) => {
-                tr!("{name} removes {item}", item = item.label())
+                tr!("{name} removed {item}", item = item.label())
             }
             // Translators: the count is a number of tickets.
-            (_, Some(_), count) => tr!("{name} buys {count}"),
+            (_, Some(_), count) => tr!("{name} bought {count}"),
             (_, None, _) => name,
         }
     }
