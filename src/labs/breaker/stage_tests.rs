@@ -1,5 +1,6 @@
 //! Tests that the picture shows only what is true while nodes are stopped, slow or cut off.
 
+use faultline_picture::{Mark, MarkShape};
 use faultline_sim::stage::{Look, Sign};
 use faultline_testkit::drawn::Drawn;
 
@@ -111,4 +112,13 @@ fn a_later_cut_does_not_explain_an_open_breaker() {
         Drawn::after(&script).subject::<Facts>().lever_caption()
     };
     assert_eq!(caption("4700ms cut g1 s1;"), caption(""));
+}
+
+#[test]
+fn replies_are_not_drawn_in_the_lane_of_a_client_that_makes_no_calls() {
+    let picture = Drawn::after(
+        "lab breaker seed=1157; 1126ms slow s1 200ms; 1401ms slow c1 200ms; 2545ms cut c1 g1; 2606ms stop",
+    );
+    let is_error = |it: &&Mark| matches!(it.ink, MarkShape::Dot { look: Look::Failed, .. });
+    assert_eq!(picture.marks().iter().filter(is_error).count(), 0);
 }

@@ -27,8 +27,6 @@ pub struct Evidence {
     pub were_slow: bool,
     /// `None` for the printed code.
     window: Option<WindowKind>,
-    /// The window's length, in calls or seconds.
-    size: u32,
 }
 
 impl Evidence {
@@ -44,7 +42,6 @@ impl Evidence {
                 percent: None,
                 were_slow: false,
                 window,
-                size,
             })
         };
         let breaker = match breaker {
@@ -81,7 +78,6 @@ impl Evidence {
             percent: Some(percent),
             were_slow,
             window,
-            size,
         })
     }
 
@@ -104,9 +100,6 @@ impl Evidence {
             None => tr!("Failures that the breaker has counted").into(),
             Some(WindowKind::InARow) => tr!("Failures in a row").into(),
             _ if self.were_slow => tr!("Why it first opened: {failed} of {calls} too slow"),
-            Some(WindowKind::Time) if is_closed => {
-                tr!("Last {seconds} s: {failed} of {calls} failed", seconds = self.size)
-            }
             _ if is_closed => tr!("Recent calls: {failed} of {calls} failed"),
             _ => tr!("Why it first opened: {failed} of {calls} failed"),
         };

@@ -83,7 +83,9 @@ impl Facts {
         }
         sheet.path(&[replies[0], area.at(0.0, 1.0)], track);
         sheet.chevron(area.at(-0.01, 1.0), xy(-1.0, 0.0), stroke(palette(tone).line, 2.0));
-        sheet.stream_lane((CLIENT, GATEWAY), &calls, track, self.door.flow());
+        // A rate of zero would show single messages, which without calls are all replies in the wrong lane.
+        let rate = if self.door.is_calling { self.door.flow() } else { 1 };
+        sheet.stream_lane((CLIENT, GATEWAY), &calls, track, rate);
         sheet.stream(&calls, self.door.flow(), size, Look::Waits);
         if let Some((look, rate)) = self.door.returning {
             sheet.stream(&replies, rate, size, look);
