@@ -55,6 +55,8 @@ pub struct Row {
     /// The node that has written to the shard, and still can.
     pub writer: Option<NodeId>,
     is_served: bool,
+    /// Whether the spare owns the shard, even if none of its writes has been accepted lately.
+    pub is_taken_over: bool,
     /// Whether the node owns its shard, but its link to the store is cut.
     is_cut_from_store: bool,
     token: FencingToken,
@@ -96,6 +98,7 @@ impl Row {
             suspected_after: suspected_after.filter(|_| is_suspected == Some(true)),
             writer: recent_writer.filter(|it| can_write(world, *it, node)),
             is_served: recent_writer.is_some(),
+            is_taken_over: owns(world, SPARE, node),
             is_cut_from_store: owns(world, node, node) && world.is_cut(node, STORE),
             token: world.durable(STORE).map_or(0, |it| token_of(&it.tokens, node)),
         }

@@ -99,3 +99,13 @@ fn a_node_that_crashed_long_ago_shows_no_lost_heartbeats() {
     };
     assert_eq!(count("3s"), count("2s"));
 }
+
+#[test]
+fn a_spare_whose_writes_wait_at_a_slow_store_still_owns_its_shard() {
+    let drawn = Drawn::after(
+        "lab heartbeat seed=6556; 2857ms crash n2; 5386ms slow s1 200ms; 10307ms stop",
+    );
+    let row = &drawn.subject::<Facts>().rows[1];
+    assert_eq!((row.writer, row.is_taken_over), (None, true));
+    assert!(!after("2s stop").subject::<Facts>().rows[1].is_taken_over);
+}

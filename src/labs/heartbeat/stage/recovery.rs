@@ -69,16 +69,25 @@ fn draw_peer_caption(sheet: &mut Sheet, facts: &Facts, areas: &Areas) {
 
 fn draw_spare(sheet: &mut Sheet, facts: &Facts, areas: &Areas) {
     let count = facts.rows.iter().filter(|it| it.writer == Some(SPARE)).count();
-    let brush = if count > 0 { stroke(Paint::Blue, 2.5) } else { Brush::RESERVED };
+    let owned = facts.rows.iter().filter(|it| it.is_taken_over).count();
+    let (brush, note, tone) = match () {
+        () if owned == 0 => (Brush::RESERVED, tr!("Writes no shard").into(), Tone::Pending),
+        () if count < owned => (
+            stroke(Paint::Line, 1.4),
+            trn!(owned, "Owns {count} shard", "Owns {count} shards", count = owned),
+            Tone::Doubt,
+        ),
+        () => (
+            stroke(Paint::Blue, 2.5),
+            trn!(count, "Writes {count} shard", "Writes {count} shards"),
+            Tone::Special,
+        ),
+    };
     let (from, top) = (areas.monitor.at(0.88, 1.0), areas.spare.at(0.65, 0.0));
     let to = if sheet.is_upright() { xy(from.x, top.y) } else { areas.spare.at(0.0, 0.5) };
     sheet.link((MONITOR, SPARE), &[from, xy(from.x, to.y), to], brush);
     sheet.link((SPARE, STORE), &[top, xy(top.x, areas.store.bottom)], brush);
-    let note = match count {
-        0 => (tr!("Writes no shard").into(), Tone::Pending),
-        _ => (trn!(count, "Writes {count} shard", "Writes {count} shards"), Tone::Special),
-    };
-    draw_small_card(sheet, SPARE, areas.spare, facts.spare, note);
+    draw_small_card(sheet, SPARE, areas.spare, facts.spare, (note, tone));
 }
 
 /// Draws a node with its fault, or with a note if it has none.
