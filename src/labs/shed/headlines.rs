@@ -1,7 +1,7 @@
 //! Chooses the lab's headlines. Their words and conditions are in `headlines.txt`.
 
 use faultline_kit::path::flow::{self, Counts};
-use faultline_kit::path::{Arrivals, PathNode, stage};
+use faultline_kit::path::{Arrivals, PathNode, params, stage};
 use faultline_sim::{Claim, Condition, Fact, NodeId, RequestLog, Service, Span, World, claim};
 
 use super::config::SheddingPolicy;
@@ -46,12 +46,25 @@ pub fn claims(world: &ShedWorld, requests: &RequestLog, last: Counts) -> Vec<Cla
         }
         () if last.refused == 0 && failing == total => Some(claim!(collapsed, load, capacity)),
         () if last.refused == 0 => Some(claim!(collapsing, load, capacity)),
+        () if accepts_every_call(world) => None,
         () if last.bad > last.refused && is_bound_too_high => Some(claim!(bound_too_high)),
         () if last.bad > last.refused => Some(claim!(shedding_too_little, load, capacity)),
         () if failing < total && is_prompt => Some(claim!(shedding, load, capacity)),
         () => Some(claim!(rejecting, load, capacity)),
     };
     claim.into_iter().collect()
+}
+
+/// Returns whether no mechanism rejects calls and memory is far from full, so that any counted rejections are over.
+pub fn accepts_every_call(world: &ShedWorld) -> bool {
+    let config = world.config();
+    let room = params::requests_in(config.memory) as usize;
+    let mut services = world.roster().all(SERVICE.letter()).iter().filter_map(|id| world.node(*id));
+    !config.is_printed()
+        && config.policy == SheddingPolicy::None
+        && config.throttle_multiplier().is_none()
+        && services
+            .all(|it| it.mech.admission.limit.current().is_none() && 2 * it.jobs.len() < room)
 }
 
 fn is_all_work_wasted(world: &ShedWorld) -> bool {

@@ -15,6 +15,7 @@ use faultline_sim::{RequestLog, Span, Time, World, tr};
 
 use crate::LAB;
 use crate::config::SheddingPolicy;
+use crate::headlines::accepts_every_call;
 use crate::shedder::{SERVICE, Shedder};
 
 type ShedWorld = World<PathNode<Shedder>>;
@@ -68,7 +69,10 @@ impl Facts {
         let is_working = services.iter().all(Server::is_running) && carries_calls(world, ids);
         let is_idle = ids.len() == 1 && waiting == 0 && pool.busy() == 0;
         let mut users = Users::of(world, requests, carries_answers(world, &path));
-        let door = traffic.passage(world, &path[..2]);
+        let mut door = traffic.passage(world, &path[..2]);
+        if accepts_every_call(world) {
+            door.rejections = 0;
+        }
         // The log keeps its last outcomes while nothing happens.
         if door.answers == 0 && !users.get_answers {
             users.served = 0;

@@ -76,3 +76,10 @@ fn goodput_expires_while_all_nodes_are_stopped() {
     let picture = drawn("rate=60; 1135ms crash s1; 1638ms pause c1; 3094ms stop");
     assert_eq!(picture.subject::<Facts>().users.served, 0);
 }
+
+#[test]
+fn nobody_is_turned_away_once_shedding_is_switched_off() {
+    let rejects = |lines| drawn(lines).subject::<Facts>().door.rejections > 0;
+    assert!(!rejects("rate=200; 3s set policy 0; +130ms stop"));
+    assert!(rejects("rate=200 policy=none memory_mb=16; 6s stop"));
+}
