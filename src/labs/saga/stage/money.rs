@@ -108,8 +108,8 @@ fn bank_status(sheet: &Sheet, facts: &Facts, bank: &Step) -> (String, Tone) {
             if is_payer { tr!("Refuses to pay") } else { tr!("Refuses the money") }.into(),
             Tone::Bad,
         ),
-        _ if bank.refuses_step => (tr!("Would refuse a step").into(), Tone::Quiet),
-        _ if bank.refuses_undo => (tr!("Would refuse an undo").into(), Tone::Quiet),
+        _ if bank.refuses_step => (tr!("Set to refuse steps").into(), Tone::Quiet),
+        _ if bank.refuses_undo => (tr!("Set to refuse undos").into(), Tone::Quiet),
         _ if bank.spent > 0 => (tr!("{owner} has spent ${spent}", spent = bank.spent), Tone::Doubt),
         (_, Progress::Done | Progress::Confirmed) if is_payer => {
             (tr!("{owner} has paid"), Tone::Quiet)
