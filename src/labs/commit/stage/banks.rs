@@ -55,7 +55,7 @@ fn lock_note(sheet: &Sheet, branch: &Branch) -> (String, Tone) {
         (Condition::Paused, _) => (tr!("Paused").into(), Tone::Bad),
         (_, true) if is_timed => (tr!("Locked {seconds:.1} s"), Tone::Doubt),
         (_, true) => (tr!("Locked").into(), Tone::Doubt),
-        _ if branch.refuses => (tr!("Will vote no").into(), Tone::Bad),
+        _ if branch.refuses => (tr!("Set to vote no").into(), Tone::Bad),
         _ => (tr!("Unlocked").into(), Tone::Quiet),
     }
 }
