@@ -33,7 +33,8 @@ pub fn draw_operator(sheet: &mut Sheet, facts: &Facts) {
     );
     sheet.node(OPERATOR, area, |sheet| {
         let (title, tone) = if facts.is_page_open {
-            (tr!("Olga is paged"), Tone::Bad)
+            let is_up = sheet.condition(OPERATOR) == Condition::Up;
+            (if is_up { tr!("Olga is paged") } else { tr!("Olga was paged") }, Tone::Bad)
         } else {
             ("Olga", Tone::Plain)
         };
