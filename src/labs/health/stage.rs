@@ -63,6 +63,8 @@ pub struct Traffic {
     is_failure_fading: bool,
     is_arriving: bool,
     is_answering: bool,
+    /// Whether a page has been served within the last few requests.
+    is_serving: bool,
     /// Whether the balancer answers at once, over a network that loses nothing.
     is_reliable: bool,
 }
@@ -77,6 +79,7 @@ impl Traffic {
         if requests.is_crowd_silent(world.now()) {
             (service.failing, service.total) = (0, 0);
         }
+        let silence = Span(4 * world.config().request.us()).max(Span::from_ms(250));
         Traffic {
             offered: if world.condition(CLIENT) == Some(Condition::Up) { offered } else { 0 },
             has_full_window: world.now().since(Time::ZERO) >= Span::from_secs(1),
@@ -85,6 +88,7 @@ impl Traffic {
             is_failure_fading: requests.is_failure_fading(),
             is_arriving: !world.is_cut(CLIENT, BALANCER),
             is_answering: world.reaches(CLIENT, BALANCER) && world.reaches(BALANCER, CLIENT),
+            is_serving: requests.last_served_at().is_some_and(|it| world.now().since(it) < silence),
             is_reliable: world.is_prompt(BALANCER) && world.config().network.loss.0 == 0,
         }
     }
@@ -138,10 +142,11 @@ impl Facts {
     /// Returns the rates of requests, served pages and failed pages. Each is zero as soon as it can no longer flow.
     pub fn flows(&self) -> [u64; 3] {
         let it = &self.traffic;
+        let is_answering = it.is_answering && (it.is_serving || !self.is_balancer_behind);
         [
             (it.is_arriving, it.offered),
-            (it.is_answering && self.used_count() > 0, it.served().into()),
-            (it.is_answering && !it.is_failure_fading, it.service.failing.into()),
+            (is_answering && it.is_serving && self.used_count() > 0, it.served().into()),
+            (is_answering && !it.is_failure_fading, it.service.failing.into()),
         ]
         .map(|(flows, rate)| if flows { rate } else { 0 })
     }

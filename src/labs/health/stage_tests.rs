@@ -85,3 +85,16 @@ fn a_starting_server_does_not_hide_the_error_of_the_database() {
     let error = |lines: &str| after(&format!("1s fault d1 refuse; {lines}")).scene.error;
     assert_eq!(error("2s crash s1; +1ms restart s1; +1ms stop"), error("2s stop"));
 }
+
+#[test]
+fn no_reply_flows_from_a_balancer_that_has_fallen_behind() {
+    assert_eq!(flows("2s slow b1 200ms; +530ms stop"), [true, false, false]);
+    assert_eq!(flows("2s slow b1 1ms; +530ms stop"), [true, true, false]);
+}
+
+#[test]
+fn the_error_describes_the_later_of_a_server_fault_and_a_database_fault() {
+    let error = |lines: &str| after(&format!("{lines}; +10ms stop")).scene.error;
+    assert_eq!(error("1s crash s1; 2s fault d1 refuse"), error("2s fault d1 refuse"));
+    assert_eq!(error("1s fault d1 refuse; 2s crash s1"), error("2s crash s1"));
+}

@@ -156,6 +156,13 @@ impl ServerHistory {
     }
 }
 
+/// Returns when the latest present fault that names a node began.
+fn latest_fault_at(world: &World<Node>, node: NodeId) -> Option<Time> {
+    let names_node = |what: &str| what.split(' ').any(|word| word.parse() == Ok(node));
+    let faults = world.ledger().faults().filter(|it| it.present && names_node(&it.what));
+    faults.map(|it| it.introduced().time).max()
+}
+
 impl Spec<Node> for HealthSpec {
     fn new(world: &World<Node>) -> HealthSpec {
         let history = |&node: &NodeId| ServerHistory {
@@ -216,13 +223,18 @@ impl Spec<Node> for HealthSpec {
         let is_first_start = world.now() <= Time::ZERO + world.config().start;
         // A server that is merely starting must not hide the failure of the database.
         let counts_starts = !is_first_start && is_database_available(world);
+        // While the database is unavailable, only a later fault of a server is a new error.
+        let is_news = |node| {
+            is_database_available(world)
+                || latest_fault_at(world, node) > latest_fault_at(world, DATABASE)
+        };
         let mut problems = self
             .servers
             .iter()
+            .filter(|it| is_news(it.node))
             .filter_map(|it| Some((it.node, server_problem(world, it.node)?)))
             .filter(|(_, problem)| counts_starts || *problem != ServerProblem::Starting);
         let unwell = problems.next().map(|(node, problem)| match problems.next() {
-            _ if !is_database_available(world) => tr!("a server and the database fail").into(),
             None => problem.describe(node).into(),
             Some((_, ServerProblem::Starting)) if problem == ServerProblem::Starting => {
                 tr!("several servers are starting").into()
