@@ -65,7 +65,12 @@ pub fn chain_in_order(lab: &Lab, scene: &Scene, fault: Option<&ShownFault>) -> [
     let mut steps = timed_steps(lab, Some(scene), fault);
     let mut reached: Vec<TimedStep> =
         steps.iter().filter(|it| it.time.is_some()).cloned().collect();
-    reached.sort_by_key(|it| (it.time, it.step.reached.map(|(event, _)| event)));
+    // An error whose time is unknown has preceded its consequences.
+    let is_first = |it: &TimedStep| match it.step.stage {
+        FaultStage::Error => it.brief.is_empty(),
+        stage => stage == FaultStage::Introduced,
+    };
+    reached.sort_by_key(|it| (!is_first(it), it.time, it.step.reached.map(|(event, _)| event)));
     for (place, step) in steps.iter_mut().filter(|it| it.time.is_some()).zip(reached) {
         *place = step;
     }

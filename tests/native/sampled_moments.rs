@@ -187,3 +187,44 @@ fn the_headline_says_that_the_users_of_a_design_have_stopped() {
     let run = "system seed=1850; 3352ms crash people; 4393ms partition web1 | people lb web2 web3 items db";
     assert!(headline(run, 6_004).added.contains(&"crashed"));
 }
+
+#[test]
+fn a_stopped_client_is_not_presented_as_the_cause_of_earlier_failures() {
+    let run = "shed seed=6159; 3388ms set rate 200; 6193ms pause c1";
+    assert_eq!(headline(run, 6_895).id, "no_requests");
+    assert_eq!(most_relevant_fault(&faults(&session_at(run, 6_895))), Some(0));
+}
+
+#[test]
+fn a_fault_is_not_the_cause_if_an_ended_one_is_needed_or_suffices() {
+    for (run, ms) in [
+        ("supervisor seed=5078; 2730ms crash w1; 3788ms restart w1; 4375ms fault w2 exit", 6_583),
+        (
+            "shards seed=8472; 1099ms crash n6; 3622ms fault r1 hot 400; 5909ms restart n1; 5909ms restart n6; 5909ms restart n8",
+            7_420,
+        ),
+    ] {
+        assert!(!headline(run, ms).added.contains(&"caused_by"), "{run}");
+    }
+}
+
+#[test]
+fn an_error_without_a_time_precedes_its_detection() {
+    let run = "bulkhead seed=5442; 1156ms cut g1 s1; 1156ms cut s1 g1; 2766ms crash s3";
+    let session = session_at(run, 5_400);
+    let steps = chain_in_order(session.lab(), &session.scene(), Some(&faults(&session)[1]));
+    assert_eq!(steps[1].step.stage, FaultStage::Error);
+}
+
+#[test]
+fn a_recovery_has_no_time_if_the_fault_alone_causes_a_later_failure_too() {
+    let run = "workbench seed=2917; 3806ms crash n5; 5775ms slow n4 200ms";
+    assert_eq!(last_step(run, 8_690, 0).detail, "");
+}
+
+#[test]
+fn a_failure_belongs_to_the_fault_that_alone_begins_it_at_that_time() {
+    let run = "commit seed=1171; 3408ms slow s3 200ms; 4619ms fault s3 refuse; 6092ms pause s2";
+    let faults = faults(&session_at(run, 8_000));
+    assert_eq!([1, 2].map(|it| faults[it].record.has(FaultStage::Failure)), [true, false]);
+}

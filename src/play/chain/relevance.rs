@@ -143,10 +143,13 @@ struct CauseRank {
 fn rank_as_cause(faults: &[ShownFault], index: usize) -> CauseRank {
     let ShownFault { record, relevance, .. } = &faults[index];
     let fails = faults[index].is_blamed_now() && relevance.is_harm_visible;
-    let stops_all = |it: &Relevance| it.stalls || it.stops_all_requests && it.is_harm_visible;
-    let is_stopped = faults.iter().any(|it| stops_all(&it.relevance));
-    let is_sufficient =
-        stops_all(relevance) || fails && relevance.is_sufficient && (record.present || !is_stopped);
+    let stops_all = |it: &ShownFault| {
+        it.relevance.stalls
+            || it.relevance.stops_all_requests && it.relevance.is_harm_visible && it.is_blamed_now()
+    };
+    let is_stopped = faults.iter().any(stops_all);
+    let is_sufficient = stops_all(&faults[index])
+        || fails && relevance.is_sufficient && (record.present || !is_stopped);
     let is_overtaken = is_stopped
         || !record.present
             && faults[index..].iter().any(|it| blocks(&it.record) && it.is_blamed_now());
@@ -236,7 +239,9 @@ fn rank_by_interest(faults: &[ShownFault], index: usize) -> InterestRank {
         record.present && record.harms() && record.has(FaultStage::Detected)
     });
     InterestRank {
-        explains_wait: relevance.holds_up_users && blocks(record) && !is_reacting,
+        explains_wait: relevance.holds_up_users
+            && blocks(record)
+            && (!is_reacting || record.has(FaultStage::Detected)),
         harms,
         is_failing_action: fails && is_action,
         fails,

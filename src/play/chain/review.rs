@@ -19,7 +19,7 @@ use super::suspects::{Replays, Suspect};
 use crate::Session;
 use crate::fault_action::FaultAction;
 use crate::press::Presses;
-use stages::{hide_foreign_times, mark_delays, unmask_stopped_users};
+use stages::{TIME_MARGIN, hide_foreign_times, mark_delays, unmask_stopped_users};
 
 /// The replays that check the faults of one setup's runs. Keeping them makes the next frame cheap, and never changes
 /// the result.
@@ -87,7 +87,7 @@ impl BlameReview {
             review.inherit_detection(suspect);
             review.share_setup_detection(suspect);
             review.supersede_error(suspect);
-            review.hide_slowed_recovery(suspect);
+            review.hide_doubtful_recovery(suspect);
             review.hide_borrowed_times(suspect);
             hide_foreign_times(&mut review.faults[suspect.index], suspect);
         }
@@ -201,9 +201,18 @@ impl Review<'_> {
         };
         // The replay without a successor proves nothing, because the replaced fault remains in it.
         let has_failed = is_successor && fails_at(time) && (continues || record.has(Activated));
-        if !fails_now && !has_failed {
+        let mut onsets = scene.failures.iter().map(|it| it.0);
+        let onset = onsets
+            .find(|it| it.0.abs_diff(time.0) <= TIME_MARGIN.0)
+            .filter(|it| record.reached(Activated).is_some_and(|first| first.time <= *it))
+            .filter(|_| {
+                all.iter().filter(|it| it.alone.is_some_and(|it| it.failure_at.is_some())).count()
+                    == 1
+            });
+        if !fails_now && !has_failed && onset.is_none() {
             return false;
         }
+        let time = onset.unwrap_or(time);
         if !record.has(Failure) {
             if record.reached(Error).is_none_or(|it| it.time > time) {
                 untimed.push(Error);

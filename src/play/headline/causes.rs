@@ -345,7 +345,10 @@ fn is_sole_cause(fault: &Suspect, all: &[Suspect]) -> bool {
     let is_rival = |it: &Suspect| {
         it.record.what != fault.record.what
             && it.record.introduced().time > Time::ZERO
-            && (it.is_blamed || it.is_present && it.is_active())
+            && (it.is_blamed
+                || it.is_present && it.is_active()
+                || it.shown.relevance.is_decisive
+                || it.shown.relevance.fails_alone)
     };
     fault.is_blamed && !all.iter().any(is_rival)
 }

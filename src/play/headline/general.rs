@@ -9,7 +9,7 @@ use faultline_sim::view::SceneNode;
 use faultline_sim::{Claim, Condition, FaultId, NodeId, Scene, Span, Time, claim};
 
 use super::causes::{Named, Sentences};
-use super::served::{ServedCount, clients};
+use super::served::{ServedCount, clients, has_no_client};
 use super::suspects::Suspect;
 use super::user_noun;
 use crate::chain::ShownFault;
@@ -91,6 +91,7 @@ impl Situation<'_> {
         let has_just_recovered =
             failures.last().is_some_and(|(_, end)| time.since(*end) <= RECOVERY_DISPLAY_TIME);
         match () {
+            () if service.failed && has_no_client(self.scene) => claim!(no_requests),
             () if self.is_fading => claim!(failed_earlier),
             () if service.failed && service.failing == service.total => {
                 claim!(none_served, audience)

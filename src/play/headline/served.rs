@@ -86,7 +86,8 @@ pub(super) fn has_goal_window(scene: &Scene) -> bool {
     [GOAL_WINDOW_USERS, GOAL_WINDOW_JOBS].contains(&scene.service.users)
 }
 
-fn has_no_client(scene: &Scene) -> bool {
+/// Returns whether the lab has clients, and all of them have stopped.
+pub(super) fn has_no_client(scene: &Scene) -> bool {
     // A design's parts have free names, and its goal keeps its window.
     !has_goal_window(scene)
         && clients(scene).next().is_some()

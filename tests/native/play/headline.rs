@@ -53,6 +53,7 @@ const GENERAL_CASES: &[(&str, &str)] = &[
     ("none_served", "lab request seed=1; 1s crash s1; 6s stop"),
     ("some_not_served", "lab breaker seed=1; 2s fault s1 failing 30%; 3s stop"),
     ("failing", "lab conflicts seed=1; 2758ms crash n2; 3331ms pause c1; 8590ms stop"),
+    ("no_requests", "lab breaker seed=1; 1s crash s1; 3s crash c1; 3100ms stop"),
     (
         "failed_earlier",
         "lab breaker seed=1; 2s fault s1 failing 100%; 2300ms command s1 mend; 3s stop",

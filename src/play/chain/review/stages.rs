@@ -15,7 +15,7 @@ use crate::fault_action::FaultAction;
 use crate::headline::ServedCount;
 
 /// Times that differ by less than this count as the same.
-const TIME_MARGIN: Span = Span::from_ms(250);
+pub(super) const TIME_MARGIN: Span = Span::from_ms(250);
 
 /// The same for two times at which a stage could have begun.
 const SAME_TIME: Span = Span::from_ms(50);
@@ -159,8 +159,9 @@ impl Review<'_> {
         }
     }
 
-    /// Hides the time of a recovery during another fault's slowdown, unless a replay can check that time.
-    pub(super) fn hide_slowed_recovery(&mut self, suspect: &Suspect) {
+    /// Hides the time of a recovery before a failure that the fault also has alone, and of one during another fault's
+    /// slowdown that no replay can check.
+    pub(super) fn hide_doubtful_recovery(&mut self, suspect: &Suspect) {
         let own = &self.faults[suspect.index].record;
         let Some(recovery) = own.reached(Recovered) else { return };
         let slows = |ShownFault { record, .. }: &ShownFault| {
@@ -169,8 +170,11 @@ impl Review<'_> {
                 && record.reached(Activated).is_some_and(|it| it.time < recovery.time)
                 && record.ended.is_none_or(|end| end > own.introduced().time)
         };
-        if suspect.alone.is_none_or(|it| it.recovered_at.is_none()) && self.faults.iter().any(slows)
-        {
+        let is_doubtful = match suspect.alone.and_then(|it| it.recovered_at) {
+            Some(end) => self.scene.failures.iter().any(|it| recovery.time < it.0 && it.1 <= end),
+            None => self.faults.iter().any(slows),
+        };
+        if is_doubtful {
             self.faults[suspect.index].untimed.push(Recovered);
         }
     }
