@@ -174,7 +174,7 @@ fn draw_outlet(sheet: &mut Sheet, areas: &Areas, service: &ServiceView) {
     );
     if service.hangs || !service.is_heard {
         sheet.arrow(&path, stroke(Paint::Bad, 2.0 + areas.scale));
-        if let Some((x, y)) = sheet.pick(Some((-8.0, 6.0)), None, Some((-10.0, 18.0))) {
+        if let Some((x, y)) = sheet.pick(Some((-8.0, 6.0)), None, Some((-16.0, 18.0))) {
             let style = bold(sheet.pick(16.0, 13.0, 13.0), Paint::BadInk).right();
             sheet.text(path[0].moved(x, y), tr!("No answers"), style);
         }
@@ -197,8 +197,10 @@ fn draw_leak(sheet: &mut Sheet, areas: &Areas, service: &ServiceView) {
         return;
     }
     sheet.icon(TORN_EDGES, xy(leak.x, areas.pipe.bottom), scale, stroke(Paint::Bad, 5.0 * scale));
-    let (from, to) =
-        (leak.moved(42.0 * scale, 10.0 * scale), tank.offset(66.0 * scale, 12.0 * scale));
+    let (from, to) = (
+        leak.moved(42.0 * scale, 10.0 * scale),
+        tank.offset(66.0 * scale, sheet.pick(12.0, 12.0, -4.0) * scale),
+    );
     let arc = bezier_points(
         [from, from.moved(60.0 * scale, 8.0 * scale), to.moved(-40.0 * scale, -36.0 * scale), to],
         12,

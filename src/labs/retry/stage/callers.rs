@@ -34,7 +34,7 @@ impl Facts {
                 .pick(
                     xywh(18.0, 74.0, 152.0, 246.0),
                     xywh(6.0, 60.0, 112.0, 152.0),
-                    xywh(148.0, 6.0, 156.0, 62.0),
+                    xywh(140.0, 6.0, 156.0, 62.0),
                 )
                 .moved(card.left, card.top);
             sheet.part(&["backoff"], room, |sheet| {

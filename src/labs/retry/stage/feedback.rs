@@ -26,7 +26,7 @@ impl Facts {
         sheet.arrow(&svg_path(path), brush);
         let (timeout, radius) = (
             format!("{seconds} s", seconds = self.timeout.us() as f64 / 1e6),
-            sheet.pick(40.0, 21.0, 18.0),
+            sheet.pick(40.0, 21.0, 20.0),
         );
         let half =
             sheet.text_width(&timeout, bold(f64::min(radius * 0.7, 21.0), Paint::Seen)) / 2.0 + 6.0;

@@ -5,7 +5,8 @@ use std::f64::consts::{FRAC_PI_2, PI};
 use faultline_kit::detection::stage::brief;
 use faultline_picture::requests::{CLIENT, Call, draw_calls};
 use faultline_picture::{
-    Brush, Emblem, Glyph, Look, Paint, Point, Rect, Sheet, Tone, arc_points, fill, stroke, xy, xywh,
+    Brush, Emblem, Glyph, Look, Paint, Point, Rect, Sheet, Tone, arc_points, bold, fill, stroke,
+    xy, xywh,
 };
 use faultline_sim::language::grouped;
 use faultline_sim::{Condition, trn};
@@ -281,11 +282,12 @@ impl Facts {
                     "{count} users have given up after {patience}"
                 ),
             };
-            sheet.outlined_pill(
-                xy(179.0, lane.bounds.bottom - lane.pitch * 1.5),
-                &label,
-                Tone::Bad,
-            );
+            let (centre, style) =
+                (xy(179.0, lane.bounds.bottom - lane.pitch * 1.5), bold(14.0, Paint::BadInk));
+            let width = (sheet.text_width(&label, style) + 32.0).min(300.0);
+            let callout = Rect::from_centre_size(centre, width, 28.0);
+            sheet.rect(callout, 14.0, fill(Paint::Surface).edge(Paint::Bad, 1.5));
+            sheet.text_in(callout, &label, style);
             return;
         }
         let rows_above = if lane.rows == 3 { 2.2 } else { lane.rows as f64 - 1.8 };

@@ -102,7 +102,8 @@ impl Facts {
                         + sheet.pick(16.0, 13.0, 0.0),
                 )
             };
-            sheet.caption(unit_at, &unit, regular(sheet.pick(18.0, 13.0, 14.0), Paint::Ink), note);
+            let ink = if sheet.is_upright() { palette(tone).text } else { Paint::Ink };
+            sheet.caption(unit_at, &unit, regular(sheet.pick(18.0, 13.0, 14.0), ink), note);
         }
         if sheet.is_upright() {
             sheet.arrow(
