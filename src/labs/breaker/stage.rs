@@ -51,13 +51,23 @@ pub struct Facts {
 }
 
 impl Facts {
-    pub fn of(world: &PathWorld, requests: &RequestLog, traffic: &Traffic) -> Facts {
+    pub fn of(
+        world: &PathWorld,
+        requests: &RequestLog,
+        traffic: &Traffic,
+        answer_streak: u64,
+    ) -> Facts {
         let (config, gateway) = (world.config(), world.node(GATEWAY));
         let path = [&[CLIENT, GATEWAY], world.roster().all('s')].concat();
         let (clock, breaker) =
             (world.clock(GATEWAY).unwrap_or_default(), gateway.map(|it| &it.mech.breaker));
         let users = Users::of(world, requests, carries_answers(world, &path));
         let mut door = traffic.passage(world, &path[..2]);
+        // Failures have ended once answers have filled three of the average gaps between them.
+        let failures = door.errors + door.rejections;
+        if answer_streak * failures > 3 * (door.answers + failures) {
+            door.returning = door.returning.map(|_| (Look::Served, door.answers));
+        }
         door.returning =
             door.returning.filter(|(look, _)| *look != Look::Served || users.get_answers);
         // An answer that no user has got in time gets no tick.

@@ -122,3 +122,15 @@ fn replies_are_not_drawn_in_the_lane_of_a_client_that_makes_no_calls() {
     let is_error = |it: &&Mark| matches!(it.ink, MarkShape::Dot { look: Look::Failed, .. });
     assert_eq!(picture.marks().iter().filter(is_error).count(), 0);
 }
+
+#[test]
+fn errors_leave_the_lane_after_a_series_of_answers() {
+    let look = |end| {
+        let script = format!(
+            "lab breaker seed=4774; 2609ms fault s1 slow 30s; 3499ms crash s1; 4346ms restart s1; {end} stop"
+        );
+        Drawn::after(&script).subject::<Facts>().door.returning.map(|it| it.0)
+    };
+    assert_ne!(look("4860ms"), Some(Look::Served));
+    assert_eq!(look("5045ms"), Some(Look::Served));
+}
