@@ -118,7 +118,13 @@ impl Facts {
         let is_reached =
             kind == DetectorKind::Probe && node.state == NodeState::CutOff && node.has_helper;
         match silence.alarm(kind, self.setting) {
-            Some((at, alarm)) if suspects || has_ended => Verdict::Alarm(at, alarm),
+            Some((at, alarm)) if suspects || has_ended => match alarm {
+                // The time since the fault says nothing about a detector that was already waiting.
+                AlarmKind::Detection(_) if silence.head_start(self.interval).is_some() => {
+                    Verdict::Alarm(at, AlarmKind::Stall)
+                }
+                _ => Verdict::Alarm(at, alarm),
+            },
             _ if suspects => Verdict::SuspectedEarlier,
             _ if has_ended => Verdict::NoAlarm,
             _ if is_reached => Verdict::Reaches,

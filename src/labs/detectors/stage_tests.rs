@@ -149,3 +149,17 @@ fn a_lag_is_shown_by_a_silence_that_fooled_a_detector() {
         drawn.subject::<Facts>().nodes[0].trace.earlier.as_ref().expect("it was suspected");
     assert!(silence.is_monitor_late && silence.alarm(DetectorKind::PhiNormal, 3).is_some());
 }
+
+#[test]
+fn a_fault_during_a_long_silence_has_no_detection_times() {
+    let drawn = Drawn::after(
+        "lab detectors seed=8867; 1296ms partition n4 | n1 n2 n3 m1; 2441ms slow n3 200ms; \
+         3322ms partition n3 | n1 n2 n4 m1; 5s stop",
+    );
+    let facts: &Facts = drawn.subject();
+    let node = &facts.nodes[2];
+    for kind in DetectorKind::ALL {
+        let verdict = facts.verdict(node, &node.trace.current, kind);
+        assert!(matches!(verdict, Verdict::Alarm(_, AlarmKind::Stall)), "{kind:?}: {verdict:?}");
+    }
+}

@@ -71,11 +71,21 @@ impl Silence {
         })
     }
 
+    /// Returns how long the silence had lasted when the node became unreachable, if it was long by then.
+    pub fn head_start(&self, interval: Span) -> Option<Span> {
+        let lead = self.unreachable_since()?.max(self.start).since(self.start);
+        is_long(lead, interval).then_some(lead)
+    }
+
     /// Returns a detector's latest alarm during the silence.
     pub fn alarm(&self, kind: DetectorKind, setting: usize) -> Option<(Time, AlarmKind)> {
         let (at, _, alarm) = self.alarms.iter().rfind(|(_, by, _)| by.contains(kind, setting))?;
         Some((*at, *alarm))
     }
+}
+
+fn is_long(silence: Span, interval: Span) -> bool {
+    silence.us() * 2 > interval.us() * 5
 }
 
 impl Trace {
@@ -143,7 +153,7 @@ impl Trace {
             Silence { start: now, beats, ..Silence::default() },
         );
         let has_alarm = |kind| ended.alarm(kind, config.setting_index()).is_some();
-        let is_long = now.since(ended.start).us() * 2 > config.interval.us() * 5;
+        let is_long = is_long(now.since(ended.start), config.interval);
         // A lag spans many silences, so a harmless one says nothing about whether it fooled a detector.
         let is_lag = ended.is_monitor_late || matches!(ended.fault, Some((NodeState::Slow, _)));
         if ended.is_crash() {

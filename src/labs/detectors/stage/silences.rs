@@ -132,6 +132,7 @@ impl<'a> Window<'a> {
             (LAB.node_name(self.node.trace.node), brief(self.end.since(self.silence.start)));
         let onset = self.silence.fault.zip(self.silence.unreachable_since());
         let lead = onset.map_or(Span::ZERO, |((_, at), since)| at.max(since).since(since));
+        let head_start = self.silence.head_start(self.facts.interval);
         let note = match paint {
             _ if !sheet.is_wide() => String::new(),
             Paint::Doubt => tr!("{name} was healthy"),
@@ -139,6 +140,9 @@ impl<'a> Window<'a> {
                 tr!("Already unreachable {lead} earlier", lead = brief(lead))
             }
             Paint::Seen if self.silence.is_monitor_late => tr!("The monitor lagged").into(),
+            _ if head_start.is_some() => {
+                tr!("Already silent {lead} earlier", lead = brief(head_start.unwrap_or(Span::ZERO)))
+            }
             _ if self.excuses_suspicions() => tr!("Suspecting it is not a false alarm").into(),
             _ if self.follows_lost_heartbeats() => tr!("At first, the silence is the same").into(),
             _ => tr!("Silent for {time}"),
