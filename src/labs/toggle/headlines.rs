@@ -24,7 +24,9 @@ pub fn claims(world: &ToggleWorld, requests: &RequestLog) -> Vec<Claim> {
         carries_calls(world, &[GATEWAY, feature.service(), GATEWAY])
             && matches!(shop.toggles[feature.index()].health, Health::Healthy)
     };
-    let is_brownout = off.iter().all(|it| is_allowed(it) && is_dimmed(it) && is_available(it));
+    let (dimmed, others): (Vec<Feature>, Vec<Feature>) =
+        off.iter().partition(|it| is_allowed(it) && is_dimmed(it) && is_available(it));
+    let is_brownout = others.is_empty();
     let has_failed =
         |it: &Feature| is_allowed(it) && !is_dimmed(it) && shop.failure_counts[it.index()] > 0;
     let config = world.config();
@@ -71,8 +73,12 @@ pub fn claims(world: &ToggleWorld, requests: &RequestLog) -> Vec<Claim> {
                 (service, _) => claim!(service_failed, service, features),
             }
         }
-        _ if off.iter().any(|it| is_allowed(it) && is_dimmed(it) && is_available(it)) => {
-            claim!(partly_brownout, features)
+        _ if !dimmed.is_empty() => {
+            claim!(
+                partly_brownout,
+                dimmed = list(dimmed.into_iter()),
+                others = list(others.into_iter())
+            )
         }
         _ => claim!(omitted, features),
     };
@@ -121,6 +127,10 @@ pub fn fact(name: &str, arguments: &[Fact], world: &ToggleWorld) -> Option<Fact>
         "off" => services(&|it| !shop.is_on(it)),
         "off-by-operator" => services(&|it| !shop.enabled_by_operator[it.index()]),
         "off-for-threads" => services(&|it| shop.toggles[it.index()].dimmed),
+        "unavailable" => services(&|it| {
+            !carries_calls(world, &[GATEWAY, it.service(), GATEWAY])
+                || !matches!(shop.toggles[it.index()].health, Health::Healthy)
+        }),
         "with-failed-calls" => services(&|it| {
             shop.last_failure_causes[it.index()].is_some() || shop.failure_counts[it.index()] > 0
         }),
