@@ -124,7 +124,10 @@ pub fn is_behind(world: &World<Node>) -> bool {
 
 /// Names the fault that used up the restarts, even if it has ended or others have followed.
 fn reason_for_giving_up(spec: &SupervisorSpec) -> Option<Claim> {
-    let (node, obstacle) = spec.obstacles.decisive?;
+    let Some((node, obstacle)) = spec.obstacles.decisive else {
+        let node = spec.obstacles.refused?;
+        return Some(claim!(restarts_used_on_others, node, others = spec.obstacles.restarted()));
+    };
     Some(match obstacle {
         Obstacle::BadConfig if spec.is_page_open => claim!(bad_configuration_escalated, node),
         Obstacle::BadConfig => claim!(bad_configuration_given_up, node),

@@ -1,6 +1,8 @@
 //! Records what stood in the way of each restart, so that a later fault is not blamed for giving up.
 
-use faultline_sim::{NodeId, World};
+use std::collections::BTreeSet;
+
+use faultline_sim::{Fact, NodeId, World};
 
 use crate::node::{Node, SUPERVISOR};
 use crate::outage::Status;
@@ -39,6 +41,10 @@ pub struct Obstacles {
     was_supervisor_slow: bool,
     /// The obstacles of the latest restarts, up to the restart limit.
     attempts: Vec<Option<(NodeId, Obstacle)>>,
+    /// The processes for which those restarts were made.
+    restarted: Vec<NodeId>,
+    /// The process that was refused a restart, if the supervisor had used them all to bring others back.
+    pub refused: Option<NodeId>,
     /// The obstacle that made the supervisor give up, with the node that had it.
     pub decisive: Option<(NodeId, Obstacle)>,
 }
@@ -59,6 +65,8 @@ impl Obstacles {
                     );
                     let limit = world.config().restarts_max as usize;
                     self.attempts.drain(..self.attempts.len().saturating_sub(limit));
+                    self.restarted.extend(self.scheduled.map(|it| it.0));
+                    self.restarted.drain(..self.restarted.len().saturating_sub(limit));
                 }
                 Rule::GiveUp => {
                     // If the obstacle is gone, the last restart might have helped but for another fault.
@@ -66,11 +74,22 @@ impl Obstacles {
                         it.0 == SUPERVISOR || obstacle(world, (it.0, false), false) == Some(*it)
                     };
                     self.decisive = self.prevailing().filter(remains);
+                    let is_back = |it: &NodeId| Status::of(world, *it) == Status::Running;
+                    let have_helped =
+                        !self.restarted.is_empty() && self.restarted.iter().all(is_back);
+                    let mut workers = world.roster().all('w').iter().copied();
+                    self.refused =
+                        workers.find(|it| have_helped && Status::of(world, *it).is_fault());
                 }
                 Rule::Reset => *self = Obstacles::default(),
                 _ => {}
             }
         }
+    }
+
+    /// Returns the processes for which the latest restarts were made, each once.
+    pub fn restarted(&self) -> Fact {
+        Fact::Nodes(BTreeSet::from_iter(self.restarted.iter().copied()).into_iter().collect())
     }
 
     /// Returns the obstacle of most restarts, or else that of the last one.

@@ -52,7 +52,7 @@ impl Status {
         }
     }
 
-    fn is_fault(self) -> bool {
+    pub fn is_fault(self) -> bool {
         matches!(
             self,
             Status::Hung

@@ -93,6 +93,7 @@ impl Facts {
         let focus = outages
             .filter(|(index, _)| decisive.is_none_or(|it| it.0 == workers[*index]))
             .filter(|(_, it)| it.ended_at.is_none_or(|end| world.now().since(end) < config.window))
+            .filter(|(_, it)| !spec.has_given_up || it.attempt_count > 0)
             .max_by_key(|(_, it)| {
                 (it.ended_at.is_none(), it.is_backing_off, it.attempt_count > 0, it.waiting_since)
             });

@@ -90,3 +90,9 @@ fn no_process_is_blamed_if_a_slow_supervisor_used_up_the_restarts() {
 fn giving_up_is_an_error_even_if_no_process_hears_of_it() {
     assert!(after("1s partition s1 | w1 w2 w3 o1 c1; 6s stop").scene.error.is_some());
 }
+
+#[test]
+fn a_process_that_got_no_restart_is_not_shown_as_the_reason_for_giving_up() {
+    let script = "lab supervisor seed=5078; 2730ms crash w1; 3788ms restart w1; 4375ms fault w2 exit; 6s stop";
+    assert_eq!(Drawn::after(script).subject::<Facts>().focus, None);
+}

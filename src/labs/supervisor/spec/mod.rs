@@ -349,6 +349,8 @@ impl Spec<Node> for SupervisorSpec {
             "obstacle" => Some(self.obstacles.decisive?.1.keyword().into()),
             "supervisor-backlog" => Some(headlines::is_behind(world).into()),
             "obstructed" => Some(self.obstacles.decisive?.0.into()),
+            "refused" => Some(self.obstacles.refused?.into()),
+            "restarted" => Some(self.obstacles.restarted()),
             "optional-nodes" => Some(Fact::Nodes(vec![OPERATOR])),
             "attempts" => Some(self.total_attempts.into()),
             "restart-after-timeout" => Some(self.is_restart_after_timeout.into()),
