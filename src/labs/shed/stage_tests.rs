@@ -83,3 +83,14 @@ fn nobody_is_turned_away_once_shedding_is_switched_off() {
     assert!(!rejects("rate=200; 3s set policy 0; +130ms stop"));
     assert!(rejects("rate=200 policy=none memory_mb=16; 6s stop"));
 }
+
+#[test]
+fn the_gate_is_closed_only_while_calls_are_rejected() {
+    let is_rejecting = |lines| {
+        let script = format!(
+            "lab shed seed=6159 variant=corrected; 3388ms set rate 200; {lines} 6895ms stop"
+        );
+        Drawn::after(&script).subject::<Facts>().is_rejecting()
+    };
+    assert_eq!(["", "6193ms pause c1;"].map(is_rejecting), [true, false]);
+}

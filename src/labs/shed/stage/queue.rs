@@ -184,6 +184,11 @@ impl Facts {
             && self.door.answers > 0
     }
 
+    /// Returns whether calls are still arriving and being rejected.
+    pub fn is_rejecting(&self) -> bool {
+        self.door.rejections > 0 && self.door.flow() > 0
+    }
+
     /// Draws the people who arrive, and those who turn back.
     fn draw_entrance(&self, sheet: &mut Sheet, lane: &Lane, areas: &Areas) {
         let start = xy(sheet.pick(1.0, 4.0, 12.0) + lane.pitch * 0.42, lane.bounds.top);
@@ -225,7 +230,7 @@ impl Facts {
             self.door.flow(),
             Paint::Blue,
         );
-        if self.door.rejections > 0 {
+        if self.is_rejecting() {
             sheet.rect(
                 Rect::from_centre_size(gate, lane.pitch * 0.09, lane.pitch * 0.9),
                 3.0,
@@ -235,7 +240,7 @@ impl Facts {
     }
 
     fn draw_rejected(&self, sheet: &mut Sheet, lane: &Lane, areas: &Areas, start: Point) {
-        if self.door.rejections > 0 && self.door.flow() > 0 {
+        if self.is_rejecting() {
             let bend = xy((lane.bounds.left - lane.pitch * 1.9).max(start.x), start.y + lane.pitch);
             let back =
                 [lane.turn(bend, true).into_iter().rev().collect(), vec![xy(start.x, bend.y)]]

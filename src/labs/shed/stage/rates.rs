@@ -55,7 +55,8 @@ impl Facts {
             tone => tone,
         };
         let (verdict, verdict_tone) = match (self.users.failed, self.users.waiting) {
-            (failed @ 1.., _) if served > 0 => {
+            // Beside a stopped client, earlier failures would seem to be its doing.
+            (failed @ 1.., _) if served > 0 && self.users.condition == Condition::Up => {
                 // Translators: This and the next three messages stand under "80 users served".
                 (trn!(failed, "1 was not", "{count} were not", count = grouped(failed)), Tone::Bad)
             }
