@@ -156,7 +156,11 @@ impl Spec<Node> for SwimSpec {
 
     fn error(&self, world: &World<Node>) -> Option<Cow<'static, str>> {
         // In SWIM, a suspicion is only the step before the verdict.
-        Some(match self.pairs.first_wrong_opinion(world)? {
+        let Some(opinion) = self.pairs.first_wrong_opinion(world) else {
+            let (member, other) = first_excluded_slow_member(world)?;
+            return Some(tr!("{member} considers {other} failed, but it is only slow").into());
+        };
+        Some(match opinion {
             (member, other, true) => tr!("{member} wrongly considers {other} failed").into(),
             (member, other, false) if world.condition(other) == Some(Condition::Up) => {
                 tr!("{member} cannot reach {other}").into()
@@ -371,6 +375,18 @@ fn last_step_is_start(world: &World<Node>) -> bool {
 /// Returns the first node that a running member considers failed.
 fn first_failed(world: &World<Node>) -> Option<NodeId> {
     first_with_status(world, MemberStatus::Failed)
+}
+
+/// Returns a running member, and a slow but reachable one that it considers failed.
+fn first_excluded_slow_member(world: &World<Node>) -> Option<(NodeId, NodeId)> {
+    let mut slow = world.roster().ids().iter().copied().filter(|id| !world.is_prompt(*id));
+    slow.find_map(|other| {
+        let (member, _) = world.living().find(|(id, node)| {
+            world.reaches(*id, other)
+                && node.member(other).is_some_and(|it| it.status == MemberStatus::Failed)
+        })?;
+        Some((member, other))
+    })
 }
 
 fn first_with_status(world: &World<Node>, status: MemberStatus) -> Option<NodeId> {

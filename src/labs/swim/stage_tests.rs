@@ -94,3 +94,10 @@ fn members_that_only_suspect_differ_from_those_that_have_declared() {
         assert_eq!(informed.and_then(|it| it.belief), Some(status));
     }
 }
+
+#[test]
+fn the_error_lasts_while_a_slow_member_is_considered_failed() {
+    let script =
+        "lab swim seed=2918; 2993ms fault n1 slander n2; 3601ms slow n5 200ms; 5609ms stop";
+    assert!(Drawn::after(script).scene.error.is_some());
+}
