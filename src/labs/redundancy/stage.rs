@@ -187,6 +187,11 @@ impl Server {
     fn arriving(&self) -> u64 {
         if self.is_reachable { self.load } else { 0 }
     }
+
+    /// Returns the rate at which requests enter the slots and the memory. A paused server reads none.
+    pub fn accepted(&self) -> u64 {
+        if self.health == Health::Paused { 0 } else { self.arriving() }
+    }
 }
 
 impl Health {

@@ -131,3 +131,9 @@ fn users_who_send_nothing_are_not_shown_as_failing() {
         [true, false]
     );
 }
+
+#[test]
+fn a_paused_server_accepts_none_of_the_requests_that_it_is_sent() {
+    let rates = each_server("; 3s pause s1; +100ms", |it| (it.load > 0, it.accepted() > 0));
+    assert_eq!(rates, [(true, false), (true, true), (true, true)]);
+}

@@ -79,18 +79,19 @@ impl Card<'_> {
         matches!(self.server.health, Health::Crashed { .. } | Health::OutOfMemory)
     }
 
-    fn filled_slots(&self) -> f64 {
-        (self.server.arriving() * SLOTS as u64) as f64 / self.server.limit as f64
+    /// Returns the number of slots that a rate fills.
+    fn slots_for(&self, rate: u64) -> f64 {
+        (rate * SLOTS as u64) as f64 / self.server.limit as f64
     }
 
     fn line_count(&self) -> usize {
-        (self.filled_slots().ceil() as usize).min(SLOTS + 1)
+        (self.slots_for(self.server.arriving()).ceil() as usize).min(SLOTS + 1)
     }
 
     /// Returns whether a line carries only requests that a dropped server would otherwise get.
     fn is_inherited(&self, line: usize) -> bool {
         (line * self.cluster.servers.len()) as f64
-            >= self.filled_slots() * self.cluster.used_count() as f64
+            >= self.slots_for(self.server.arriving()) * self.cluster.used_count() as f64
     }
 
     fn line_tone(&self, line: usize) -> Tone {
@@ -181,8 +182,9 @@ impl Card<'_> {
 
     fn draw_slots(&self, sheet: &mut Sheet) {
         let dropped: Vec<&Server> = self.cluster.servers.iter().filter(|it| !it.is_used).collect();
+        let filled = self.slots_for(self.server.accepted());
         for index in 0..=SLOTS {
-            let (slot, share) = (self.slot(index), (self.filled_slots() - index as f64).min(1.0));
+            let (slot, share) = (self.slot(index), (filled - index as f64).min(1.0));
             let radius = slot.height() * 0.35;
             sheet.rect(
                 slot,
@@ -222,7 +224,7 @@ impl Card<'_> {
         let (y, x) = ((within.bottom + beyond.top) / 2.0, within.right + sheet.pick(8.0, 5.0, 5.0));
         let width = if self.is_large { 3.0 } else { 1.6 };
         sheet.path(&[xy(within.left - (x - within.right), y), xy(x, y)], stroke(Paint::Ink, width));
-        let (limit, excess) = (server.limit, server.arriving().saturating_sub(server.limit));
+        let (limit, excess) = (server.limit, server.accepted().saturating_sub(server.limit));
         let is_stated = self.is_large && server.answered == limit;
         let label = if is_stated { tr!("Limit").into() } else { tr!("Limit {limit}") };
         let baseline = (y + 5.0).min(beyond.centre().y - 5.0);
