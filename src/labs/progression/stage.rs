@@ -308,21 +308,28 @@ fn first_outage(world: &World<Node>) -> Option<Outage> {
         .or(cut(ORDER_SERVICE))
 }
 
+fn has_visits(world: &World<Node>) -> bool {
+    world.condition(PEOPLE) == Some(Condition::Up)
+}
+
 /// Counts what may have kept pages from people: stopped or slow nodes, a cut, and an earlier fault.
 fn suspect_count(world: &World<Node>) -> usize {
     let is_faulty = |node| world.condition(node) != Some(Condition::Up) || !world.is_prompt(node);
     let is_cut = |node| world.is_cut(node, WEBSITE) || world.is_cut(WEBSITE, node);
     // The backlog of a fault can outlast its recorded recovery.
     let is_recent = |end| world.now().since(end) < Span::from_secs(5);
+    // Without visits, an earlier fault matters only if it has left no thread free.
+    let can_linger = has_visits(world) || blocked_thread_count(world) == THREAD_COUNT;
     let suspects = [
         is_faulty(PEOPLE),
         is_faulty(WEBSITE),
         is_faulty(ORDER_SERVICE),
         is_cut(PEOPLE) || is_cut(ORDER_SERVICE),
-        world.ledger().faults().any(|it| {
-            !it.present && it.harms()
-                || it.has(FaultStage::Failure) && it.ended.is_some_and(is_recent)
-        }),
+        can_linger
+            && world.ledger().faults().any(|it| {
+                !it.present && it.harms()
+                    || it.has(FaultStage::Failure) && it.ended.is_some_and(is_recent)
+            }),
     ];
     suspects.into_iter().filter(|it| *it).count().min(world.ledger().faults().count())
 }
@@ -365,7 +372,9 @@ fn visitor_states(
         let since = person.and_then(|it| it.pending_visit).map_or(now, |(_, since)| since);
         (person.map_or(requests.serves_client(*index), |it| it.was_served), since, index % 2 == 0)
     });
-    let unserved = repeat_n(Visitor::Unserved, requests.service().failing as usize);
+    // The log keeps its last failure until the next visit.
+    let failing = if has_visits(world) { requests.service().failing } else { 0 };
+    let unserved = repeat_n(Visitor::Unserved, failing as usize);
     for (index, state) in
         order.into_iter().zip(unserved.chain(repeat_n(Visitor::Waiting, waiting as usize)))
     {

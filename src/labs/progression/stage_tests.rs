@@ -131,3 +131,14 @@ fn the_chain_names_no_cause_if_several_faults_could_be_it() {
         assert_eq!(after(lines).subject::<Shop>().has_several_suspects, expected, "{lines}");
     }
 }
+
+#[test]
+fn a_stopped_browser_does_not_keep_an_earlier_failure_lit() {
+    for fault in ["crash", "pause"] {
+        let lines = format!("3279ms crash s1; 3680ms restart s1; 5728ms {fault} c1; 11s");
+        let drawn = Drawn::after(&format!("lab progression seed=1248; {lines} stop"));
+        let shop = drawn.subject::<Shop>();
+        assert_eq!((shop.has_several_suspects, shop.count(Visitor::Unserved)), (false, 0));
+    }
+    assert_eq!(chain("1s crash w1; 4s crash c1; 6s"), [true, false, false]);
+}
