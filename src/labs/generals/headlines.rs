@@ -4,14 +4,13 @@ use faultline_sim::{Claim, Condition, Fact, NodeId, World, claim};
 
 use super::battle::Order;
 use super::faults::Faults;
-use super::lies::misled_generals;
 use super::node::General;
 use super::spec::{GeneralsSpec, live_generals};
 use super::stage::{generals_who_chose, liars};
 
 pub fn claims(world: &World<General>, spec: &GeneralsSpec) -> Vec<Claim> {
     let liars: Vec<NodeId> = liars(world).into_iter().filter(|it| is_up(world, *it)).collect();
-    if !misled_generals(&spec.loyal_decisions).is_empty() {
+    if !spec.misled().is_empty() {
         if spec.has_later_fault(world) {
             return vec![match spec.was_lie_heard {
                 true => claim!(split_earlier_with_lie),
@@ -27,6 +26,10 @@ pub fn claims(world: &World<General>, spec: &GeneralsSpec) -> Vec<Claim> {
         }
         let attackers = generals_who_chose(spec, Order::Attack);
         let retreaters = generals_who_chose(spec, Order::Retreat);
+        // One side may have left, if the number of generals was reduced.
+        if attackers.is_empty() || retreaters.is_empty() {
+            return Vec::new();
+        }
         let conflicted =
             spec.conflicted_general.filter(|it| is_up(world, *it) && !liars.contains(it));
         return vec![match conflicted.filter(|_| !liars.is_empty()) {

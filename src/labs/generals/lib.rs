@@ -137,7 +137,7 @@ pub static LAB: Lab = Lab {
         ("node=n", "General {0} | general {0}"),
         ("tell", "{0} tells {1} “{2}”"),
         ("try-every-lie", "{0} tries every lie"),
-        ("mend", "{0} is loyal again"),
+        ("mend", "Make {0} loyal"),
     ],
     notes: include_str!("notes.md"),
     start,

@@ -141,7 +141,7 @@ impl Spec<General> for GeneralsSpec {
     }
 
     fn service(&self, world: &World<General>) -> Service {
-        let misled = misled_generals(&self.loyal_decisions).len() as u32;
+        let misled = self.misled().len() as u32;
         let total = self.loyal_decisions.len() as u32 + self.undecided_count(world);
         Service { users: "loyal generals", failing: misled, total, failed: misled > 0 }
     }
@@ -167,11 +167,8 @@ impl Spec<General> for GeneralsSpec {
             search.is_some_and(|search| search.first_successful_lie.is_some() == works)
         };
         Some(match Goal::named(goal)? {
-            Goal::Together => {
-                !self.loyal_decisions.is_empty()
-                    && misled_generals(&self.loyal_decisions).is_empty()
-            }
-            Goal::Split => !misled_generals(&self.loyal_decisions).is_empty(),
+            Goal::Together => !self.loyal_decisions.is_empty() && self.misled().is_empty(),
+            Goal::Split => !self.misled().is_empty(),
             Goal::NobodyLies => liars() == 0,
             Goal::TwoLie => liars() >= 2,
             Goal::NoLieWorks => search(false),
@@ -187,7 +184,7 @@ impl Spec<General> for GeneralsSpec {
             "traitor" => {
                 live_generals(world).filter(|it| !it.lies.is_empty()).last().map(|it| it.me)
             }
-            "misled" => misled_generals(&self.loyal_decisions).first().copied(),
+            "misled" => self.misled().first().copied(),
             _ => None,
         }
     }
@@ -245,15 +242,27 @@ impl Spec<General> for GeneralsSpec {
 }
 
 impl GeneralsSpec {
+    /// Returns the generals whose wrong decision still stands. A later fault of another general does not make it right.
+    pub fn misled(&self) -> Vec<NodeId> {
+        let mut misled = misled_generals(&self.last_battle);
+        misled.retain(|id| self.loyal_decisions.iter().any(|(it, _)| it == id));
+        misled
+    }
+
     /// Returns whether the last battle began before a fault that is still present.
     pub fn is_result_outdated(&self, world: &World<General>) -> bool {
         let mut faults = world.ledger().faults();
         faults.any(|it| it.present && Some(it.introduced().time) > self.decided_battle_start)
     }
 
-    /// Returns whether a participant has a fault that it did not have when the last battle was decided.
+    /// Returns whether a participant has a fault that it did not have when the last battle was decided, or has
+    /// forgotten its decision in a crash since.
     pub fn has_later_fault(&self, world: &World<General>) -> bool {
+        let has_forgotten = |general: &General| {
+            general.decision.is_none() && self.last_battle.iter().any(|(id, _)| *id == general.me)
+        };
         !Faults::of(world).is_within(&self.last_battle_faults)
+            || live_generals(world).any(has_forgotten)
     }
 
     /// Returns whether a battle has begun since the last result, and a loyal general has yet to decide it.
@@ -288,8 +297,7 @@ impl GeneralsSpec {
             |it: &BattleState| it.distinct_orders().len() == 2 && !it.settings.uses_signatures;
         let council = |node: &NodeId| world.node(*node).and_then(|it| it.battle.as_ref());
         let is_conflicted = |node: &NodeId| council(node).is_some_and(heard_both);
-        self.conflicted_general =
-            misled_generals(&self.loyal_decisions).into_iter().find(is_conflicted);
+        self.conflicted_general = self.misled().into_iter().find(is_conflicted);
     }
 
     /// Counts the running, loyal generals who missed the last battle, or have forgotten their decision in it.

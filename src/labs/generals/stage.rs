@@ -10,7 +10,6 @@ use faultline_sim::{Condition, Input, NodeId, World, tr};
 
 use super::LAB;
 use super::battle::{COMMANDER, Lie, Order, RelayPath};
-use super::lies::misled_generals;
 use super::node::General;
 use super::spec::{GeneralsSpec, live_generals};
 use super::variants::Flaw;
@@ -167,7 +166,7 @@ impl Facts {
                 && !liars(world).contains(receiver)
         };
         // Prefer a running general, because the card of a stopped one is empty or out of date.
-        let misled = misled_generals(&spec.loyal_decisions);
+        let misled = spec.misled();
         let candidates = spec.conflicted_general.iter().chain(all[1..].iter().filter(lied_to));
         let is_up = |id: &&NodeId| world.condition(**id) == Some(Condition::Up);
         let focus = *candidates
@@ -379,7 +378,7 @@ fn outcome(world: &World<General>, spec: &GeneralsSpec) -> Outcome {
         is_outdated && !live_generals(world).any(|it| is_deciding(world, it.me));
     match spec.loyal_decisions.first() {
         None => Outcome::Undecided,
-        Some(_) if !misled_generals(&spec.loyal_decisions).is_empty() => Outcome::Lost,
+        Some(_) if !spec.misled().is_empty() => Outcome::Lost,
         Some(_) if spec.is_battle_under_way(world) && !shows_last_battle => Outcome::Undecided,
         Some(_) if is_outdated => Outcome::Outdated,
         Some(_) if spec.loyal_decisions.len() < loyal_count.max(2) => Outcome::Incomplete,

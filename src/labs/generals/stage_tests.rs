@@ -119,3 +119,13 @@ fn the_tally_is_that_of_the_misled_general() {
     let drawn = after("; 2500ms partition n2 | n1 n3; 5500ms stop");
     assert_eq!(drawn.subject::<Facts>().heard.general, NodeId::server(3));
 }
+
+#[test]
+fn a_later_fault_of_the_commander_does_not_make_a_wrong_decision_right() {
+    for fault in ["crash n1", "pause n1", "crash n1; +1ms restart n1"] {
+        let drawn = after(&format!("; 2s crash n3; 4800ms {fault}; +1ms stop"));
+        let facts = drawn.subject::<Facts>();
+        assert_eq!(facts.misled, [NodeId::server(2)], "{fault}");
+        assert_eq!((facts.outcome, drawn.scene.service.failing), (Outcome::Lost, 1), "{fault}");
+    }
+}

@@ -5,7 +5,7 @@ use faultline_sim::{Condition, Input, NodeId, World, tr};
 
 use super::{liars, lie_input};
 use crate::battle::{COMMANDER, Order};
-use crate::lies::{LiesByGeneral, misled_generals};
+use crate::lies::LiesByGeneral;
 use crate::node::General;
 use crate::spec::{GeneralsSpec, general_index};
 
@@ -19,7 +19,7 @@ pub fn suggested_actions(world: &World<General>, spec: &GeneralsSpec) -> Vec<Sug
     let liars = liars(world);
     let ask = |node: NodeId, what: &str| Input::Command(node, what.into());
     let (last, victim) = (all[all.len() - 1], NodeId::server(2));
-    let is_lost = !misled_generals(&spec.loyal_decisions).is_empty();
+    let is_lost = !spec.misled().is_empty();
     let search =
         spec.lie_search.as_ref().filter(|search| liars.iter().all(|it| search.liars.contains(it)));
     let works = search.and_then(|search| Some((search, search.first_successful_lie.as_ref()?)));
