@@ -47,11 +47,9 @@ impl Facts {
     pub fn new(spec: &ConflictsSpec, world: &World<Node>, requests: &RequestLog) -> Facts {
         let (config, latest, conflict) =
             (world.config(), &spec.forks.latest, spec.forks.conflict.as_ref());
-        let common = latest
-            .merged
-            .as_ref()
-            .map(|(_, merged)| merged)
-            .or((!spec.has_diverged).then_some(&latest.base));
+        let is_copying = !spec.has_diverged && world.reaches(REPLICAS[0], REPLICAS[1]);
+        let common =
+            latest.merged.as_ref().map(|(_, merged)| merged).or(is_copying.then_some(&latest.base));
         let [first, second] = REPLICAS.map(|id| world.clock(id).unwrap_or_default().0 as i64);
         let is_failing = |side| requests.service().failed && !requests.serves_client(side);
         Facts {

@@ -42,6 +42,13 @@ fn run(lines: &str) -> Outcome {
 }
 
 #[test]
+fn no_merged_value_is_shown_while_a_change_cannot_reach_the_other_replica() {
+    let drawn =
+        Drawn::after("lab conflicts seed=7786; 1617ms slow c2 200ms; 3960ms crash n1; 6500ms stop");
+    assert!(drawn.subject::<Facts>().common.is_none());
+}
+
+#[test]
 fn no_policy_is_available_and_linearizable_in_a_partition() {
     for policy in Policy::WORDS {
         let outcome =

@@ -95,6 +95,7 @@ impl Facts {
             (Some(it), None) if it.is_damaged() => {
                 tr!("{sales} sold, {counted} counted", counted = it.value.sold)
             }
+            _ if self.fork.merged.is_none() => return (tr!("Not merged yet").into(), Tone::Quiet),
             _ if has_damage => tr!("A change was lost earlier").into(),
             _ => return (tr!("No saved change is lost").into(), Tone::Good),
         };
@@ -110,6 +111,7 @@ impl Facts {
             .is_some_and(|(_, merged)| Some(merged) != self.common.as_ref());
         let title = match self.data {
             _ if has_moved_on => tr!("Merged, with later changes"),
+            _ if self.fork.merged.is_none() && self.common.is_some() => tr!("Last shared value"),
             Data::Cart => tr!("Merged cart"),
             Data::Tickets => tr!("Merged count"),
         };
