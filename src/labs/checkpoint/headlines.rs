@@ -51,7 +51,10 @@ pub fn worker_claim(
         return None;
     }
     if world.condition(WORKER) == Some(Condition::Down) {
-        return Some(claim!(power_lost));
+        return Some(match spec.history.has_lost_power_while_down() {
+            true => claim!(power_lost_while_down),
+            false => claim!(power_lost),
+        });
     }
     let worker = live_worker(world).filter(|_| is_up(WORKER))?;
     let is_printed = world.config().is_printed();
@@ -156,6 +159,7 @@ pub fn fact(spec: &CheckpointSpec, name: &str, world: &World<Node>) -> Option<Fa
         "as-printed" => world.config().is_printed().into(),
         "save-time" => world.config().save.into(),
         "interval" => world.config().interval.into(),
+        "lost-power-while-down" => spec.history.has_lost_power_while_down().into(),
         "most-pieces" => spec.max_pieces_done.into(),
         "delivered-pieces" => spec.newest_delivered_piece.into(),
         "missed-results" => spec.skipped_results.into(),

@@ -59,6 +59,13 @@ pub struct History {
 }
 
 impl History {
+    /// Returns whether the worker has no power, and its process had already failed when the power was cut.
+    pub fn has_lost_power_while_down(&self) -> bool {
+        self.current.activity == Activity::Unpowered
+            && self.crashed_at.is_some()
+            && self.finished.last().is_some_and(|it| it.activity.is_down())
+    }
+
     /// Updates the history after a step. `most` is the highest piece that the worker has ever completed, and
     /// `delivered` the highest that the customer has received.
     pub fn observe(&mut self, world: &World<Node>, most: u64, delivered: u64) {
