@@ -166,7 +166,7 @@ pub static LAB: Lab = Lab {
     },
     labels: &[
         ("add", "{0} adds {1}"),
-        ("mend", "{0} stops lying"),
+        ("mend", "Make {0} honest"),
         ("silent", "{0} falls silent"),
         ("equivocate", "{0} tells two stories"),
         ("wrong-digest", "{0} sends false votes"),
