@@ -288,6 +288,10 @@ fn action_bar_keeps_focus_when_the_focused_button_disappears() {
     page.press_key("2");
     page.tab_to("Cut off node 2");
     page.press_key("Enter");
+    page.wait_until(
+        "the focus to return to the dock's first action",
+        "document.activeElement === document.querySelector('[data-dock] button:not(:disabled, .done)')",
+    );
     assert_eq!(page.focused_control().unwrap().name, "Kill node 2");
     page.tab_to("Pause node 2");
     page.press_key("Enter");
