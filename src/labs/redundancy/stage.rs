@@ -192,6 +192,11 @@ impl Server {
     pub fn accepted(&self) -> u64 {
         if self.health == Health::Paused { 0 } else { self.arriving() }
     }
+
+    /// Returns the rate by which the load exceeds the limit. It is 0 for a slowed server, which cannot reach its limit.
+    pub fn excess(&self) -> u64 {
+        if self.health == Health::Slow { 0 } else { self.accepted().saturating_sub(self.limit) }
+    }
 }
 
 impl Health {

@@ -137,3 +137,10 @@ fn a_paused_server_accepts_none_of_the_requests_that_it_is_sent() {
     let rates = each_server("; 3s pause s1; +100ms", |it| (it.load > 0, it.accepted() > 0));
     assert_eq!(rates, [(true, false), (true, true), (true, true)]);
 }
+
+#[test]
+fn a_slowed_server_shows_no_excess_over_a_limit_that_it_cannot_reach() {
+    let lines = "; 500ms set rate 240; 1s crash s3; 3s slow s2 200ms; +100ms";
+    let rates = each_server(lines, |it| (it.load > 100, it.excess() > 0));
+    assert_eq!(rates, [(true, true), (true, false), (false, false)]);
+}

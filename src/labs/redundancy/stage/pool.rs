@@ -224,7 +224,7 @@ impl Card<'_> {
         let (y, x) = ((within.bottom + beyond.top) / 2.0, within.right + sheet.pick(8.0, 5.0, 5.0));
         let width = if self.is_large { 3.0 } else { 1.6 };
         sheet.path(&[xy(within.left - (x - within.right), y), xy(x, y)], stroke(Paint::Ink, width));
-        let (limit, excess) = (server.limit, server.accepted().saturating_sub(server.limit));
+        let (limit, excess) = (server.limit, server.excess());
         let is_stated = self.is_large && server.answered == limit;
         let label = if is_stated { tr!("Limit").into() } else { tr!("Limit {limit}") };
         let baseline = (y + 5.0).min(beyond.centre().y - 5.0);
