@@ -130,11 +130,21 @@ impl Ledger {
             }
             self.attribute_error_or_failure(signs, requests, at);
             self.record_lasting_error(at.time);
+            self.claim_overload(requests, at);
         }
         self.assess_design_flaw(requests, at);
         if self.open_fault_count > 0 {
             self.assess_recoveries(requests, at);
             self.assess_harmless_faults(requests, at);
+        }
+    }
+
+    /// Records the detection of an overload whose first harm is the rejection itself.
+    fn claim_overload(&mut self, requests: &RequestLog, at: RunPoint) {
+        if let Some((sent, Outcome::Refused)) = requests.harm_at_current_time()
+            && let Some((by, _)) = self.unclaimed_overload.take_if(|it| it.1 >= sent)
+        {
+            self.detect_overload(by, at);
         }
     }
 

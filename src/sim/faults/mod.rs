@@ -118,6 +118,8 @@ pub struct Ledger {
     evidence: Rc<Vec<evidence::Evidence>>,
     /// When a request was last harmed without an obstacle that accounts for it.
     unexplained_harm_at: Option<Time>,
+    /// The latest rejection of work while no fault was doing harm.
+    unclaimed_overload: Option<(NodeId, Time)>,
     /// The greatest number of users that the ongoing failure has affected at once.
     failing_peak: u32,
     alarms: Rc<Vec<Alarm>>,
@@ -374,6 +376,7 @@ impl Ledger {
     /// briefly full queue that harms no client is ignored.
     pub(super) fn detect_overload(&mut self, by: NodeId, at: RunPoint) {
         let noticed = self.harmful_fault_noticed_by(by);
+        self.unclaimed_overload = noticed.is_none().then_some((by, at.time));
         if let Some(index) =
             noticed.filter(|&it| !self.faults[it].has_reached_since_recovery(FaultStage::Detected))
         {
