@@ -235,7 +235,8 @@ impl Ledger {
         .unwrap_or(obstacles)
     }
 
-    /// Removes the cuts that followed a crash or a pause whose error explains the harm by itself.
+    /// Removes the cuts that followed a crash or a pause whose error explains the harm by itself, and those that are
+    /// only known from the error that their injection caused.
     fn without_later_cuts(&self, mut suspects: Vec<usize>) -> Vec<usize> {
         let stop = suspects.iter().copied().find(|&it| {
             let fault = &self.faults[it];
@@ -245,7 +246,11 @@ impl Ledger {
                 && !fault.has(FaultStage::Detected)
         });
         suspects.retain(|&it| {
-            self.evidence[it].kind != FaultKind::Loss || stop.is_none_or(|stop| it < stop)
+            let (fault, evidence) = (&self.faults[it], &self.evidence[it]);
+            let first_effect = fault.reached(FaultStage::Activated).map(|it| it.step);
+            let is_unused =
+                first_effect == Some(fault.introduced().step) && !evidence.has_met_request();
+            evidence.kind != FaultKind::Loss || stop.is_none_or(|stop| it < stop && !is_unused)
         });
         suspects
     }

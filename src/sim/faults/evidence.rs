@@ -77,8 +77,12 @@ impl Evidence {
 
     /// Returns whether the fault can do harm without obstructing a request, as additional load does.
     pub fn is_indirect(&self) -> bool {
-        matches!(self.kind, FaultKind::Delay(_) | FaultKind::Other)
-            && self.harmed + self.served == 0
+        matches!(self.kind, FaultKind::Delay(_) | FaultKind::Other) && !self.has_met_request()
+    }
+
+    /// Returns whether a request that the fault obstructed has ended.
+    pub fn has_met_request(&self) -> bool {
+        self.harmed + self.served > 0
     }
 
     /// Returns whether the fault is a delay that is too short to explain anything.
