@@ -272,6 +272,16 @@ fn has_foreign_time(scene: &Scene, fault: &FaultRecord, entry: &HistoryEntry) ->
     let start = fault.introduced().time;
     let is_inferred =
         || fault.history.iter().any(|it| (it.stage, it.time) == (FaultStage::Failure, entry.time));
+    // A node that crashes while it is paused has been silent since the pause.
+    let replaces_stop = |other: &FaultRecord| {
+        let actions = [fault, other].map(FaultAction::of);
+        other.id != fault.id
+            && other.ended == Some(start)
+            && scene
+                .nodes
+                .iter()
+                .any(|node| actions.iter().all(|it| it.is_stop() && it.targets(node.id)))
+    };
     match entry.stage {
         FaultStage::Recovered => {
             scene.faults.iter().any(outlasts)
@@ -284,9 +294,10 @@ fn has_foreign_time(scene: &Scene, fault: &FaultRecord, entry: &HistoryEntry) ->
                 && scene.failures.iter().any(|it| it.0 < entry.time && entry.time <= it.1)
         }
         FaultStage::Detected => scene.faults.iter().any(|it| {
-            it.what == fault.what
-                && it.reached(FaultStage::Detected).is_some_and(|it| it.time < start)
-                && it.reached(FaultStage::Recovered).is_none_or(|it| it.time > start)
+            replaces_stop(it)
+                || it.what == fault.what
+                    && it.reached(FaultStage::Detected).is_some_and(|it| it.time < start)
+                    && it.reached(FaultStage::Recovered).is_none_or(|it| it.time > start)
         }),
         _ => false,
     }

@@ -228,3 +228,35 @@ fn a_failure_belongs_to_the_fault_that_alone_begins_it_at_that_time() {
     let faults = faults(&session_at(run, 8_000));
     assert_eq!([1, 2].map(|it| faults[it].record.has(FaultStage::Failure)), [true, false]);
 }
+
+#[test]
+fn the_crash_of_a_paused_node_does_not_claim_a_quick_detection() {
+    for (run, ms) in [
+        ("swim seed=6591; 1751ms pause n8; 2383ms crash n8", 6_008),
+        ("retry seed=1317; 3982ms pause d1; 6268ms crash d1; 6639ms pause c1", 7_166),
+    ] {
+        let detected = step(run, ms, 1, FaultStage::Detected);
+        assert!(detected.reached.is_some() && detected.detail.is_empty(), "{run}");
+    }
+}
+
+#[test]
+fn a_count_that_rests_on_a_late_answer_has_a_caveat() {
+    let count = count("request seed=1708; 3580ms slow c1 200ms", 10_320);
+    assert!(count.served == 1 && count.predates_fault && count.period.is_some());
+}
+
+#[test]
+fn the_first_rejection_detects_an_overload() {
+    let faults = session_at("shed seed=8976", 2_205).scene().faults;
+    let time = |stage| faults[0].reached(stage).map(|it| it.time);
+    assert!(time(FaultStage::Failure).is_some());
+    assert_eq!(time(FaultStage::Detected), time(FaultStage::Failure));
+}
+
+#[test]
+fn a_cut_that_has_lost_no_message_leaves_the_failure_to_a_later_crash() {
+    let run = "commit seed=3; 1803ms cut o1 s2; 2001ms crash o1; 2001ms crash s2";
+    let faults = session_at(run, 7_000).scene().faults;
+    assert_eq!([0, 2].map(|it| faults[it].has(FaultStage::Failure)), [false, true]);
+}

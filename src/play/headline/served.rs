@@ -34,7 +34,7 @@ pub struct ServedCount {
     pub text: String,
     /// Whether the count covers the requests that ended in the last second, rather than users.
     pub covers_last_second: bool,
-    /// Whether the count rests on an answer from before a crash, a pause, a cut or a harmful fault, and so may no longer hold.
+    /// Whether the count rests on a late answer, or on one from before a crash, a pause, a cut or a harmful fault.
     pub predates_fault: bool,
     /// The period that the count covers, as a note for `text`: "(5 s window)".
     pub period: Option<&'static str>,
@@ -172,7 +172,7 @@ fn held_up(log: &RequestLog, scene: &Scene) -> u32 {
     }
 }
 
-/// Returns a note if all or some of the counted answers are older than a fault that may have ended the service.
+/// Returns a note if the counted answers were late, or are older than a fault that may have ended the service.
 fn caveat(log: &RequestLog, scene: &Scene, are_all_served: bool) -> Option<&'static str> {
     let blocks = |fault: &FaultRecord| {
         let action = FaultAction::of(fault);
@@ -182,6 +182,10 @@ fn caveat(log: &RequestLog, scene: &Scene, are_all_served: bool) -> Option<&'sta
         has_stopped_client
             || fault.present && (action.is_stop() || action.is_cut() && !joins_clients)
     };
+    let is_one_client = matches!(log.audience(), Audience::Clients(_, 1) | Audience::Items(..));
+    if is_one_client && log.is_latest_answer_late() {
+        return Some(tr!("(late)"));
+    }
     let since = |time| scene.faults.iter().filter(move |it| it.introduced().time > time);
     let last_served_at = log.last_served_at()?;
     if since(last_served_at).any(blocks) {

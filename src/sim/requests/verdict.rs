@@ -110,6 +110,11 @@ impl RequestLog {
         self.last_served_at
     }
 
+    /// Returns whether the latest outcome of any request is an answer after its deadline.
+    pub fn is_latest_answer_late(&self) -> bool {
+        self.latest_status.last_outcome == Some(Outcome::Late)
+    }
+
     /// Returns whether a crowd has had no outcome for a whole [`WINDOW`].
     pub fn is_crowd_silent(&self, now: Time) -> bool {
         matches!(self.audience, Audience::Crowd(_))
