@@ -118,7 +118,12 @@ fn play_shift(lesson: &Lesson, text: &str, shown: &mut Vec<String>) -> Work {
 
 fn assert_only_texts_differ(id: Option<&str>, text: &str) {
     let (english, originals) = play(id, text, None);
-    for catalogue in effort(vec![chinese(), pseudo()], all().to_vec()) {
+    // Grading a program takes seconds, so it is repeated only once.
+    let catalogues = match text.contains("allow program") {
+        true => vec![pseudo()],
+        false => effort(vec![chinese(), pseudo()], all().to_vec()),
+    };
+    for catalogue in catalogues {
         let (record, shown) = play(id, text, Some(catalogue));
         assert_eq!(record, english, "{id:?} in {}", catalogue.language);
         // Only the pseudo-locale is always complete.

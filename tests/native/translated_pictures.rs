@@ -14,6 +14,9 @@ use faultline_sim::{Input, Scene, Span, Time};
 use faultline_testkit::pictures::{picture_problems_with_names, tested_sizes};
 use faultline_testkit::{effort, languages};
 
+/// The variables that the workbench's Python programs report. Like all fields, they stay English with their values.
+const PROGRAM_FIELDS: [&str; 4] = ["highest: ", "promised: ", "values: ", "voting: "];
+
 fn at_rest(lab: &'static Lab) -> Session {
     let mut session = Session::new(Setup::new(lab, 1)).expect("the default setup starts");
     session.run_until_healthy();
@@ -98,6 +101,9 @@ fn problems(lab: &'static Lab, tag: &str) -> Vec<String> {
         let layout = picture_problems_with_names(lab, &scene, false);
         problems.extend(layout.into_iter().map(|it| (kind(&it), it)));
         for (text, kept) in texts(lab, &scene) {
+            if lab.id == "workbench" && PROGRAM_FIELDS.iter().any(|it| text.starts_with(it)) {
+                continue;
+            }
             if is_pseudo {
                 let mut words = languages::unmarked_words(&text);
                 // A design's author chooses the names of its parts.

@@ -16,6 +16,15 @@ use faultline_testkit::{effort, languages};
 /// General headlines that quote the ledger. It keeps only the translation, so other sentences may fit after them.
 const QUOTING_HEADLINES: [&str; 3] = ["error", "damage_done", "violation"];
 
+/// For each lab, the words of the data that its sentences quote: log entries, and Python's names and error messages.
+const QUOTED_DATA: [(&str, &str); 2] = [
+    ("raft", "no-op, put, get, cluster, learning"),
+    (
+        "workbench",
+        "invariant, Line 35: AssertionError: has forgotten, line 9: NameError: name 'greeting' is not defined",
+    ),
+];
+
 /// The displayed results of some runs of a lab.
 #[derive(Default)]
 struct Observations {
@@ -138,6 +147,8 @@ fn headlines_chains_counts_actions_and_announcements_are_translated() {
     for lab in ALL {
         let Observations { texts, mut data, .. } =
             language::with(Some(languages::pseudo()), || Observations::of(lab));
+        let quoted = QUOTED_DATA.iter().filter(|it| it.0 == lab.id);
+        data.extend(quoted.flat_map(|it| languages::unmarked_words(it.1)).map(String::from));
         for text in &texts {
             let mut words = languages::unmarked_words(text);
             // Report each word once for each lab.

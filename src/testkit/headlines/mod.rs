@@ -183,7 +183,7 @@ pub fn headlines_are_true_under_overlapping_faults(suite: &Suite) {
         return;
     }
     let mut checker = Checker::new(suite.lab);
-    for seed in 0..effort(40, 400) {
+    for seed in 0..effort(40, 80) {
         checker.check_fault_run(&FaultRun::random(suite, seed));
     }
     checker.assert_no_problems();

@@ -48,10 +48,9 @@ fn play_lesson(id: &str, wrong: bool) -> Vec<CardView> {
             assert!(session.act_from_text("crash n1").is_err());
             let is_right = |shown: usize| {
                 let mut choices = (0..).map_while(|choice| key.choice(seen.len(), choice));
-                choices
-                    .find(|(text, _)| *text == question.offers[shown].0)
-                    .expect("it is offered")
-                    .1
+                let offer = &question.offers[shown].0;
+                let choice = choices.find(|it| session.lab().with_node_names(it.0) == *offer);
+                choice.unwrap_or_else(|| panic!("{id}: “{offer}” is not in the key")).1
             };
             let choice = (0..question.offers.len()).find(|choice| is_right(*choice) != wrong);
             player.choose(choice.expect("there are both kinds"), &mut session).unwrap();

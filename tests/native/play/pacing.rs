@@ -93,12 +93,15 @@ fn mark(lesson: &Lesson, work: Work) -> (u64, u64) {
 #[test]
 fn a_finished_try_is_judged_within_five_seconds_and_alike_at_every_speed() {
     for (lesson, task) in challenges() {
-        for actions in [&task.solution, &task.attempt].into_iter().filter(|it| !it.is_empty()) {
+        // An attempt with more actions than the task allows is tried in parts.
+        let attempts = task.attempt.chunks(task.acts.map_or(usize::MAX, |acts| acts as usize));
+        for actions in attempts.chain([&task.solution[..]]) {
             let (goals, took, work) = judge(&lesson, actions, None);
             let expected_mark = mark(&lesson, work);
             assert!(took <= Span::from_secs(5), "{}: {took} after {actions:?}", lesson.title);
             assert_eq!(!goals.contains(&false), *actions == task.solution, "{}", lesson.title);
-            for per_frame in [Span::from_ms(70), Span::from_secs(6)] {
+            let slow = Span::from_ms(70).max(Span(task.time.map_or(0, Span::us) / 2_000));
+            for per_frame in [slow, Span::from_secs(6)] {
                 let (other, _, work) = judge(&lesson, actions, Some(per_frame));
                 let case = format!("{}, {per_frame} per frame", lesson.title);
                 assert_eq!(other, goals, "{case}");
