@@ -43,9 +43,13 @@ impl ClassChecker for ElectionChecker {
         }
         let Some((me, computer)) = last_step_computer(world) else { return Ok(()) };
         let (term, heard) = self.senders_in_term.entry(me).or_default();
-        if *term != computer.reported_state.term || world.last().happening == StepKind::Start {
-            (*term, *heard) = (computer.reported_state.term, BTreeSet::new());
+        // A restart continues the term, so the votes that are on their way still count.
+        let reported = computer.reported_state.term;
+        if reported.is_some() && *term != reported {
+            (*term, *heard) = (reported, BTreeSet::new());
             self.newest_before_term.insert(me, self.newest_message);
+        } else if world.last().happening == StepKind::Start {
+            heard.clear();
         }
         self.newest_message = self.newest_message.max(world.last_sent().map(|(it, _)| it.id).max());
         // A message that was sent before the election began cannot be a vote in it.
