@@ -37,7 +37,8 @@ pub fn draw_nodes(sheet: &mut Sheet, facts: &Facts, shown: &Watched, areas: &Are
     }
     let grid = if facts.nodes.len() > 4 { (4, 2) } else { (3, 1) };
     for (index, other) in facts.nodes.iter().filter(|it| it.trace.node != node).enumerate() {
-        let cell = areas.others.cell(index, sheet.pick(grid, grid, (8, 1)), 4.0);
+        let row = ((facts.nodes.len() - 1).max(7), 1);
+        let cell = areas.others.cell(index, sheet.pick(grid, grid, row), 4.0);
         let y = if grid.1 == 1 && !sheet.is_upright() { centre.y } else { cell.centre().y };
         let tone = if other.suspicions > 0 { Tone::Seen } else { Tone::Plain };
         draw_numbered_node(

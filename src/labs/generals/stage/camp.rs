@@ -42,7 +42,7 @@ pub fn draw(sheet: &mut Sheet, area: Rect, facts: &Facts) {
             continue;
         }
         let is_paired = facts.reports.iter().any(|it| it.ends == (to, from));
-        let shift = if seats.len() > 4 { 4.0 } else { sheet.pick(21.0, 14.0, 14.0) };
+        let shift = if seats.len() > 4 { 4.0 } else { sheet.pick(21.0, 14.0, 16.0) };
         let path = path_between(
             seats[general_index(from)],
             seats[general_index(to)],

@@ -128,7 +128,8 @@ fn draw_group(sheet: &mut Sheet, areas: &Areas, release: &Release, index: usize)
     if is_canary {
         draw_people(sheet, crowd, group, paint);
     } else {
-        let area = Rect { left: area.left, right: area.right, ..crowd };
+        // Leave the server's label enough room to be touched.
+        let area = Rect { left: area.left, top: crowd.top + 4.0, right: area.right, ..crowd };
         sheet.node(USERS, area, |sheet| draw_people(sheet, crowd, group, paint));
     }
 }
