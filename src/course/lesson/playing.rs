@@ -200,6 +200,12 @@ impl LessonPlayer {
         Ok(())
     }
 
+    /// Returns whether a hint of the task points at a part of the stage.
+    pub fn is_pointing_hint(&self, index: usize) -> bool {
+        let hint = self.task().and_then(|task| task.hints.get(index));
+        hint.is_some_and(|hint| !hint.spotlight.is_empty())
+    }
+
     /// Reveals the next hint of the task, if there is one.
     pub fn reveal_hint(&mut self) {
         self.hints_revealed =

@@ -47,7 +47,7 @@ pub fn render_card(
             <details open={is_open}>
                 <summary>{ kind }</summary>
                 <>{ for view.texts.iter().chain([&task.text]).map(|text| html! { <p>{ text }</p> }) }</>
-                { hints::hint_list(task, view.is_done, link) }
+                { hints::hint_list(task, lesson, link) }
             </details>
         </section>
         <section class="assignment-checks" aria-label={tr!("Checks")} tabindex="0">

@@ -246,7 +246,7 @@ fn task_view(task: &TaskView, lab: &'static Lab, lesson: &Lesson, link: &Link) -
                     { Icon::Reset.html() }{ tr!("Try again") }
                 </button>
             }
-            { hints::hint_list(task, done, link) }
+            { hints::hint_list(task, lesson, link) }
         </div>
     }
 }

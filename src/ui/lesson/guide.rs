@@ -105,6 +105,10 @@ impl LessonHost {
         self.send_command(LessonCommand::Predict(choice));
     }
 
+    pub fn is_pointing_hint(&self, index: usize) -> bool {
+        self.lesson_player.borrow().is_pointing_hint(index)
+    }
+
     pub fn try_stage(&self) -> TryStage {
         self.try_stage.get()
     }

@@ -9,13 +9,14 @@ use faultline_sim::tr;
 
 use super::{Lesson, LessonMsg};
 
-pub fn hint_list(task: &TaskView, is_done: bool, link: &Scope<Lesson>) -> Html {
-    if is_done && task.solution.is_none() {
+pub fn hint_list(task: &TaskView, lesson: &Lesson, link: &Scope<Lesson>) -> Html {
+    if lesson.card.is_done && task.solution.is_none() {
         return html! {};
     }
     let next = task.hints.len();
     let hint_item = |index: usize| {
-        let label = if index == 0 { tr!("Give me a hint") } else { tr!("Show me where to look") };
+        let is_pointer = index > 0 && lesson.guide.is_pointing_hint(index);
+        let label = if is_pointer { tr!("Show me where to look") } else { tr!("Give me a hint") };
         match task.hints.get(index) {
             Some(text) => html! { <li class="revealed"><p>{ text }</p></li> },
             None if task.solution.is_some() => html! {},

@@ -29,10 +29,12 @@ fn submit_first_choice(page: &Page) {
 /// Plays a task's solution at the highest speed.
 fn play_solution(page: &Page) {
     for hint in ["Give me a hint", "Show me where to look"] {
-        if page.eval(&format!("document.querySelector('.hints .button').textContent === '{hint}'"))
-            == true
-        {
+        let is_next = format!("document.querySelector('.hints .button').textContent === '{hint}'");
+        while page.eval(&is_next) == true {
+            let revealed = "document.querySelectorAll('.hints .revealed').length";
+            let before = page.eval(revealed);
             activate_by_keyboard(page, hint);
+            page.wait_until("the hint", &format!("{revealed} > {before}"));
         }
     }
     activate_by_keyboard(page, "Show me how");
