@@ -9,7 +9,7 @@ use faultline_play::script::{Action, Template, Trigger};
 use faultline_play::{Halt, Session};
 use faultline_sim::language::in_english;
 use faultline_sim::program::ProgramError;
-use faultline_sim::{Digest, Time};
+use faultline_sim::{Digest, Span, Time};
 use serde::{Deserialize, Serialize};
 
 use super::LessonRef;
@@ -325,6 +325,8 @@ struct TaskReplay {
     seed_test: Option<(SeedTest, u64)>,
     /// The checks of a programming assignment. They cover the lesson's own seed as well as the additional seeds.
     checks: Option<AssignmentChecks>,
+    /// The first error that stopped the program in the first run. A restart removes it from the run.
+    first_error: Option<ProgramError>,
 }
 
 impl TaskReplay {
@@ -347,6 +349,7 @@ impl TaskReplay {
             until,
             seed_test: None,
             checks: None,
+            first_error: None,
         })
     }
 
@@ -402,17 +405,26 @@ impl TaskReplay {
 
     /// Returns the first error that stopped the program, in the first run or in a check.
     fn program_error(&self) -> Option<ProgramError> {
-        let stopped = self.session.run().program()?.nodes.into_iter().find_map(|node| node.error);
+        let stopped = self.first_error.clone().or_else(|| self.current_error());
         stopped.or_else(|| self.checks.as_ref()?.report.main_failure()?.error.clone())
+    }
+
+    fn current_error(&self) -> Option<ProgramError> {
+        self.session.run().program()?.nodes.into_iter().find_map(|node| node.error)
     }
 
     fn play_to(&mut self, time: Time) -> Halt {
         let clock = self.session.clock();
         if time <= clock {
-            Halt::There
-        } else {
-            self.session.play_for(time.since(clock), STEPS_PER_SLICE).halt
+            return Halt::There;
         }
+        // Look for a program's error once a second.
+        let is_watched = self.first_error.is_none() && self.session.run().program().is_some();
+        let end = if is_watched { time.min(clock + Span::from_secs(1)) } else { time };
+        let halt = self.session.play_for(end.since(clock), STEPS_PER_SLICE).halt;
+        self.first_error = self.first_error.take().or_else(|| self.current_error());
+        let is_midway = end < time && self.session.clock() == end;
+        if is_midway && matches!(halt, Halt::There | Halt::Quiet) { Halt::Busy } else { halt }
     }
 
     fn apply_action(&mut self, action: &TimedAction) -> Result<(), String> {
