@@ -199,7 +199,10 @@ fn accuracy_errors(scene: &Scene, picture: &Picture) -> Vec<String> {
             problems.push(format!("{} is {} and looks healthy", node.id, node.condition.word()));
         }
     }
-    if scene.service.failed && !picture.marks.iter().any(shows_failure) {
+    // Without a running client, the log only keeps its last failure.
+    let clients = || scene.nodes.iter().filter(|node| node.id.letter() == 'c');
+    let is_idle = clients().next().is_some() && clients().all(|it| it.condition != Condition::Up);
+    if scene.service.failed && !is_idle && !picture.marks.iter().any(shows_failure) {
         problems.push(format!("it looks healthy, but {}", scene.service));
     }
     problems
