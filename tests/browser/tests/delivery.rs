@@ -30,6 +30,12 @@ fn command_in_folder(folder: &Path, line: &str) -> Command {
     let mut command = Command::new(words.next().unwrap());
     command.args(words).current_dir(folder);
     command.env_remove("FAULTLINE_PAGE").env_remove("CARGO_TARGET_DIR");
+    // The native programs only have to start. The page has its own profile, and is built as for a user.
+    command.envs([
+        ("CARGO_PROFILE_DEV_OPT_LEVEL", "0"),
+        ("CARGO_PROFILE_DEV_DEBUG", "false"),
+        ("CARGO_PROFILE_RELEASE_OPT_LEVEL", "0"),
+    ]);
     command
 }
 
@@ -167,10 +173,10 @@ fn cargo_install_from_the_crate_archive_includes_the_web_app() {
 #[test]
 fn every_crate_can_be_packaged() {
     let clone = fresh_clone("package");
-    // Cargo compiles each package only to verify it, so optimization can be turned off.
+    let unpublished = ["browser", "released-*", "site", "xtask"];
     run_command(
         command_in_folder(&clone, "cargo package --workspace --locked")
-            .env("CARGO_PROFILE_DEV_OPT_LEVEL", "0"),
+            .args(unpublished.iter().flat_map(|package| ["--exclude", package])),
     );
     fs::remove_dir_all(clone).unwrap();
 }
