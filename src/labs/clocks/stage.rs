@@ -189,10 +189,6 @@ impl Subject for Chat {
             .map(|phone| (LAB.node_name(phone_id(phone)), contents(&self.screens[phone])))
             .collect()
     }
-
-    fn shows_network(&self) -> bool {
-        true
-    }
 }
 
 #[cfg(test)]

@@ -5,9 +5,10 @@ use serde_json::json;
 
 pub const VIEWPORT_SIZES: [(u32, u32); 3] = [(1440, 900), (1024, 768), (390, 844)];
 
-/// A script that lists the labels of the visible controls outside the picture and the editor.
+/// A script that lists the labels of the visible controls outside the picture and the editor. A segmented control
+/// counts once, like a list with the same choices.
 const VISIBLE_CONTROLS_JS: &str = "[...document.querySelectorAll('a, button, select, input[type=range]')]
-    .filter(it => it.checkVisibility({ opacityProperty: true }) && !it.closest('.stage, .chain, .skip, .workbench, .side.design') && !it.matches('input + input'))
+    .filter(it => it.checkVisibility({ opacityProperty: true }) && !it.closest('.stage, .chain, .skip, .workbench, .side.design') && !it.matches('input + input, .segments > button + button'))
     .map(it => (it.closest('.setting') ?? it).textContent.trim())";
 
 /// A script that lists the elements that overflow the window or overlap each other.
