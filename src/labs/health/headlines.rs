@@ -93,6 +93,9 @@ fn outage_claim(
         let loads_some = service.failed && service.failing < service.total;
         return (!is_deep && loads_some).then(|| claim!(shallow_checks_pass));
     }
+    if out.iter().all(|it| it.problem.is_some()) {
+        return None;
+    }
     // A server can also be out because of its own fault, or because its requests failed.
     let fails_only_checks = |it: &&ServerView| it.problem.is_none() && it.verdicts != [true; 2];
     let (servers, count): (Vec<NodeId>, _) = (out.iter().map(|it| it.node).collect(), out.len());

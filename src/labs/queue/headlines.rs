@@ -42,12 +42,13 @@ pub fn claims(spec: &QueueSpec, world: &World<Node>, requests: &RequestLog) -> V
             claims.push(if blocks { claim!(blocked, order) } else { claim!(poison, order) });
         }
     }
-    // A rescue is news only until the next fault.
+    // A rescue is news only until the next fault, and not beside a poison order.
     let last_fault = world.ledger().faults().map(|it| it.introduced().time).max();
     let is_news = |it: &Order| {
         !has_failed
             && is_up(world, SHOP)
             && can_take_over(world)
+            && !queue.entries.iter().any(|it| it.letter.is_poison)
             && it.is_recent(now)
             && Some(it.changed_at) > last_fault
     };

@@ -145,7 +145,10 @@ impl Facts {
             pairs: failure_pairs(config, disks),
             only_failures: are_others_usable.then(|| down.collect()),
             is_client_connected,
-            latency: spec.last_latency.filter(|_| is_answered && !has_failed),
+            // The time omits a slow client's own delay.
+            latency: spec
+                .last_latency
+                .filter(|_| is_answered && !has_failed && world.is_prompt(CLIENT)),
             records,
             read_only,
         }

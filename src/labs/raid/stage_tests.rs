@@ -24,6 +24,14 @@ fn the_client_is_not_shown_as_served_without_the_array() {
 }
 
 #[test]
+fn a_slow_client_is_not_shown_with_a_quick_answer() {
+    let drawn = Drawn::after(
+        "lab raid seed=5446; 2400ms crash d1; 4074ms wipe d1; 4074ms restart d1; 5443ms slow c1 200ms; 6853ms stop",
+    );
+    assert_eq!(drawn.subject::<Facts>().latency, None);
+}
+
+#[test]
 fn the_array_shows_what_the_weakest_stripe_yields() {
     for (lines, usable, blocks) in [
         ("; 1s crash d2; 1s crash d3", 2, [Computable, Computable]),

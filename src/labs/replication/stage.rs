@@ -99,7 +99,9 @@ pub enum ClientState {
         newest: u64,
         is_served: bool,
     },
-    Waiting,
+    /// Waits for the confirmation of the write with this number.
+    Writing(u64),
+    Reading,
     CutOff,
     Idle,
     Read(u64),
@@ -313,10 +315,10 @@ impl<'a> StageBuilder<'a> {
         // The log briefly counts a new loss as a failing client, unless a client fails anyway.
         let is_loss_counted =
             requests.service().failed && (0..2).all(|it| requests.serves_client(it));
-        let is_waiting = client.is_some_and(|it| {
-            it.latest_write.as_ref().is_some_and(|write| !write.is_confirmed)
-                || it.latest_read.as_ref().is_some_and(|read| read.result.is_none())
-        });
+        let open_write =
+            client.and_then(|it| it.latest_write.as_ref()).filter(|it| !it.is_confirmed);
+        let is_waiting = open_write.is_some()
+            || client.and_then(|it| it.latest_read.as_ref()).is_some_and(|it| it.result.is_none());
         match self.condition(id) {
             Condition::Down => ClientState::Down,
             Condition::Paused => ClientState::Paused,
@@ -328,7 +330,8 @@ impl<'a> StageBuilder<'a> {
                 ClientState::LostWrite { is_served: is_served && !is_loss_counted }
             }
             _ if is_waiting && !is_served && requests.service().failed => ClientState::Unanswered,
-            _ if is_waiting => ClientState::Waiting,
+            _ if let Some(write) = open_write => ClientState::Writing(write.version.number),
+            _ if is_waiting => ClientState::Reading,
             _ if !is_connected(self.world, id) => ClientState::CutOff,
             _ if !is_served => ClientState::Idle,
             _ if written > 0 && written >= read => ClientState::Wrote(written),

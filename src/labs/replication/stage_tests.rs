@@ -109,3 +109,15 @@ fn a_replica_that_lacks_an_unconfirmed_write_is_behind() {
     let facts = drawn.subject::<Facts>();
     assert_eq!((facts.confirmed, facts.missing_writes(&facts.replicas[1])), (0, 1));
 }
+
+#[test]
+fn a_waiting_client_does_not_seem_to_wait_for_a_confirmed_write() {
+    for run in [
+        "seed=4458; 1988ms pause n2; 4522ms cut n4 c1; 6336ms command c2 read n2 n3; 8974ms stop",
+        "seed=1222; 1978ms set read_quorum 3; 3303ms partition n4 | n1 n2 n3 n5 c1 c2; 4311ms slow n2 200ms; 7025ms stop",
+    ] {
+        let drawn = Drawn::after(&format!("lab replication {run}"));
+        let Facts { clients: [(_, state), _], confirmed, .. } = drawn.subject();
+        assert!(*state == ClientState::Reading || *state == ClientState::Writing(confirmed + 1));
+    }
+}

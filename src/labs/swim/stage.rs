@@ -81,9 +81,11 @@ impl Facts {
             }
         }
         let is_split = ids.iter().any(|id| world.is_cut(ids[0], *id) || world.is_cut(*id, ids[0]));
-        // While a member is stopped, that matters more than the restart of another.
-        let is_old_news = members.iter().any(|it| !it.is_running)
-            || is_split && trace.informed.len() + 1 == ids.len();
+        // While a member is stopped or declared failed, that matters more than the restart of another.
+        let is_other = |it: &Member| trace.subject.is_some_and(|subject| subject.node != it.node);
+        let is_old_news =
+            members.iter().any(|it| !it.is_running || it.declared_by > 0 && is_other(it))
+                || is_split && trace.informed.len() + 1 == ids.len();
         let subject =
             trace.subject.filter(|it| it.is_current(world) && !(is_old_news && it.has_restarted));
         let detour = trace.shown_probe(world).cloned().map(|mut probe| {

@@ -101,3 +101,10 @@ fn the_error_lasts_while_a_slow_member_is_considered_failed() {
         "lab swim seed=2918; 2993ms fault n1 slander n2; 3601ms slow n5 200ms; 5609ms stop";
     assert!(Drawn::after(script).scene.error.is_some());
 }
+
+#[test]
+fn a_restart_gives_way_to_the_verdict_on_another_member() {
+    let run =
+        "lab swim seed=3745; 2203ms crash n7; 3150ms restart n7; 4184ms slow n8 200ms; 7527ms stop";
+    assert_eq!(Drawn::after(run).subject::<Facts>().subject, None);
+}

@@ -58,7 +58,7 @@ impl Facts {
         };
         self.gateway.draw_card(sheet, areas.gateway, &|sheet| {
             let note = if self.was_unreachable {
-                (tr!("Back after an outage that lost requests"), Tone::Bad)
+                (tr!("Reachable again, but requests were lost"), Tone::Bad)
             } else {
                 (note, Tone::Quiet)
             };

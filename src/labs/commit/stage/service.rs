@@ -33,13 +33,13 @@ pub fn draw(sheet: &mut Sheet, facts: &Facts, areas: &Areas) {
     sheet.part(&["disk"], areas.disk, |sheet| draw_disk(sheet, facts, areas.disk));
 }
 
-/// Draws the service with the amount and the direction of its current or next transfer.
+/// Draws the service with the amount and the direction of its current transfer.
 fn draw_process(sheet: &mut Sheet, facts: &Facts, disc: Rect) {
     let is_idle = facts.phase == Some(Phase::Idle);
     let tone = if is_idle { Tone::Plain } else { Tone::Special };
     sheet.process(disc.centre(), disc.width() / 2.0, tone, &format!("${AMOUNT}"));
-    if facts.phase.is_some() {
-        let from = [0.35, 0.65][payer(facts.transfer.number + u64::from(is_idle))];
+    if facts.phase.is_some() && !is_idle {
+        let from = [0.35, 0.65][payer(facts.transfer.number)];
         let brush = stroke(palette(tone).on_solid, disc.width() / 45.0);
         sheet.arrow(&[disc.at(from, 0.76), disc.at(1.0 - from, 0.76)], brush);
     }

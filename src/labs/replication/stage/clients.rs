@@ -26,7 +26,8 @@ impl ClientState {
                 };
                 if is_served { (note, Tone::Doubt, None) } else { (note, Tone::Bad, wrong) }
             }
-            ClientState::Waiting => (tr!("waits").into(), Tone::Quiet, None),
+            ClientState::Writing(number) => (tr!("is writing #{number}"), Tone::Quiet, None),
+            ClientState::Reading => (tr!("is reading").into(), Tone::Quiet, None),
             ClientState::CutOff => (tr!("is cut off").into(), Tone::Doubt, None),
             ClientState::Idle => (tr!("is idle").into(), Tone::Quiet, None),
             // Translators: past tense: the client has read the write with this number.
