@@ -78,7 +78,8 @@ fn run_stages(scope: TestScope, stages: &StageTimer) -> Result<()> {
     let threads = 2 * thread::available_parallelism()?.get();
     stages.run("browser tests", || run_browser_tests("page", scope, threads))?;
     if scope == TestScope::Full {
-        stages.run("serve, package and install", || run_browser_tests("delivery", scope, 1))?;
+        // A second test uses the core that downloads and link-time optimization leave idle.
+        stages.run("serve, package and install", || run_browser_tests("delivery", scope, 2))?;
         stages.run("API compatibility", semver::check)?;
     }
     Ok(())
