@@ -31,6 +31,9 @@ pub use shown::{ShownFault, shown_faults};
 /// Maximum number of words that a caption quotes from a lab. A longer text appears only in the step's details.
 const QUOTED_WORDS_MAX: usize = 8;
 
+/// A timeout that expires sooner after a crash or a pause was running already, perhaps because of an earlier fault.
+const TIMEOUT_MIN: Span = Span::from_ms(10);
+
 /// One step of the chain.
 #[derive(Clone, Debug, PartialEq)]
 pub struct ChainStep {
@@ -175,12 +178,8 @@ fn captions(lab: &Lab, scene: Option<&Scene>, fault: &ShownFault, cell: &Cell) -
             stage => pending::caption(scene, &fault.record, stage),
         });
     };
-    if cell.stage == FaultStage::Failure
-        && fault.record.ended == Some(entry.time)
-        && entry.time > fault.record.introduced().time
-        && FaultAction::of(&fault.record).is_stop()
-    {
-        return both(tr!("when it came back"));
+    if cell.stage == FaultStage::Failure && episode::follows_return(entry, &fault.record, scene) {
+        return both(tr!("after it came back"));
     }
     let is_untimed = fault.untimed.contains(&cell.stage);
     if is_untimed || scene.is_some_and(|scene| has_foreign_time(scene, &fault.record, entry)) {
@@ -282,6 +281,9 @@ fn has_foreign_time(scene: &Scene, fault: &FaultRecord, entry: &HistoryEntry) ->
                 .iter()
                 .any(|node| actions.iter().all(|it| it.is_stop() && it.targets(node.id)))
     };
+    let is_too_quick = FaultAction::of(fault).is_stop()
+        && entry.time > start
+        && entry.time.since(start) < TIMEOUT_MIN;
     match entry.stage {
         FaultStage::Recovered => {
             scene.faults.iter().any(outlasts)
@@ -295,6 +297,7 @@ fn has_foreign_time(scene: &Scene, fault: &FaultRecord, entry: &HistoryEntry) ->
         }
         FaultStage::Detected => scene.faults.iter().any(|it| {
             replaces_stop(it)
+                || is_too_quick && it.introduced().time < start
                 || it.what == fault.what
                     && it.reached(FaultStage::Detected).is_some_and(|it| it.time < start)
                     && it.reached(FaultStage::Recovered).is_none_or(|it| it.time > start)

@@ -15,16 +15,16 @@ fn count(run: &str, ms: u64) -> ServedCount {
     ServedCount::new(session.run(), &session.scene())
 }
 
-fn faults(session: &Session) -> Vec<ShownFault> {
+pub fn faults(session: &Session) -> Vec<ShownFault> {
     BlameReview::default().faults(session, &session.scene(), &Presses::of(session))
 }
 
-fn headline(run: &str, ms: u64) -> CheckedHeadline {
+pub fn headline(run: &str, ms: u64) -> CheckedHeadline {
     let session = session_at(run, ms);
     CheckedHeadline::reviewed(&session, &session.scene(), &mut BlameReview::default())
 }
 
-fn step(run: &str, ms: u64, fault: usize, stage: FaultStage) -> ChainStep {
+pub fn step(run: &str, ms: u64, fault: usize, stage: FaultStage) -> ChainStep {
     let session = session_at(run, ms);
     let steps = chain_in_order(session.lab(), &session.scene(), Some(&faults(&session)[fault]));
     steps.into_iter().map(|it| it.step).find(|it| it.stage == stage).unwrap()

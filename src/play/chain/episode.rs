@@ -8,6 +8,7 @@ use faultline_sim::{Scene, Time};
 use super::ShownFault;
 use super::pending::{are_clients_stopped, stops_client};
 use super::relevance::blocks;
+use crate::fault_action::FaultAction;
 
 /// Returns the record with its first failure, detection and false alarm, and the error that led to the failure. The
 /// recovery from that episode is kept unless the fault is doing harm again, is still in the way, or may keep users waiting.
@@ -62,6 +63,24 @@ pub(super) fn last_harm_before(
         && scene.failures.iter().any(|it| it.1 == recovery.time);
     let is_harmed = bars.get((harm.0 / width.0) as usize).is_some_and(|it| it.harmed() > 0);
     (ends_window && is_harmed).then_some(harm)
+}
+
+/// Returns whether a failure began with the return of a stopped node, or later although its absence had been overcome.
+pub(super) fn follows_return(
+    failure: &HistoryEntry,
+    fault: &FaultRecord,
+    scene: Option<&Scene>,
+) -> bool {
+    let is_stop = FaultAction::of(fault).is_stop();
+    let Some(end) = fault.ended.filter(|it| is_stop && *it > fault.introduced().time) else {
+        return false;
+    };
+    // The review removes the recoveries of a fault that it blames, so they are taken from the ledger.
+    let recorded = scene.and_then(|it| it.faults.iter().find(|it| it.id == fault.id));
+    let mut absence = recorded.unwrap_or(fault).history.iter().filter(|it| it.time < end);
+    end == failure.time
+        || end < failure.time
+            && absence.next_back().is_some_and(|it| it.stage == FaultStage::Recovered)
 }
 
 /// Returns whether users were harmed again after this recovery.

@@ -38,7 +38,7 @@ pub(super) fn caption(
         {
             ""
         }
-        FaultStage::Recovered if has_failed_twice(fault) => tr!("failing again"),
+        FaultStage::Recovered if has_failed_twice(scene, fault) => tr!("failing again"),
         FaultStage::Recovered => tr!("not yet"),
         // Any caption would deny what happened in an earlier episode.
         _ if fault.has(stage) => "",
@@ -65,8 +65,16 @@ pub(super) fn caption(
     }
 }
 
-fn has_failed_twice(fault: &FaultRecord) -> bool {
-    fault.history.iter().filter(|it| it.stage == FaultStage::Failure).count() > 1
+/// Returns whether the fault has had two failures, and a request was served between them.
+fn has_failed_twice(scene: Option<&Scene>, fault: &FaultRecord) -> bool {
+    let mut times =
+        fault.history.iter().filter(|it| it.stage == FaultStage::Failure).map(|it| it.time);
+    let Some((first, last)) = times.next().zip(times.next_back()) else { return false };
+    scene.is_none_or(|scene| {
+        let (width, bars) = scene.requests.intervals();
+        let [first, last] = [first, last].map(|it| (it.0 / width.0) as usize);
+        bars.iter().take(last + 1).skip(first).any(|it| it.served() > 0)
+    })
 }
 
 /// Returns whether the run cannot show that a fault is harmless, because users were not served anyway while it was

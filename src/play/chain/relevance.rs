@@ -72,7 +72,11 @@ impl Relevance {
                 || it.present && stops_client(scene, it)
         };
         let overshadows = |other: &FaultRecord| {
-            other.present
+            let failed_since = other.reached(FaultStage::Failure).is_some_and(|it| it.time > start);
+            let is_recent = other
+                .reached(FaultStage::Recovered)
+                .is_none_or(|it| scene.time.since(it.time) <= AFTERMATH);
+            (other.present || other.id != fault.id && failed_since && is_recent && !blocks(fault))
                 && other.introduced().step > 0
                 && other.reached(FaultStage::Recovered).is_none_or(|it| it.time > start)
                 && (is_visible(other) || blocks(other) && is_unsettled(other) && !blocks(fault))
@@ -246,7 +250,11 @@ fn rank_by_interest(faults: &[ShownFault], index: usize) -> InterestRank {
         is_failing_action: fails && is_action,
         fails,
         earliest_failure: failure.filter(|_| fails && harms).map(|it| Reverse((it.time, index))),
-        has_visible_failure: failure.is_some() && relevance.is_harm_visible,
+        has_visible_failure: failure.is_some()
+            && relevance.is_harm_visible
+            && (record.harms()
+                || relevance.has_done_damage
+                || !faults.iter().any(|it| it.record.harms())),
         is_present_or_had_error: record.has(FaultStage::Error) || record.present,
         is_suspected: !(*is_bystander || relevance.is_superseded),
         is_action,

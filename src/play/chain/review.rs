@@ -8,7 +8,7 @@ mod stages;
 
 use faultline_sim::faults::FaultStage::{Activated, Detected, Error, Failure, Masked, Recovered};
 use faultline_sim::faults::{FaultRecord, NOT_SERVED};
-use faultline_sim::{Audience, RequestLog, Scene, Time, msg};
+use faultline_sim::{Audience, Condition, RequestLog, Scene, Time, msg};
 
 use super::amend::{blame, clear, moment, remove};
 use super::pending::{are_clients_stopped, stops_client};
@@ -47,7 +47,10 @@ impl BlameReview {
         let is_learners =
             session.run().program().is_some() && session.setup().written_program().is_some();
         let is_harmless = scene.error.is_none() && !faults.iter().any(|it| it.record.has(Error));
-        if faults.len() < 2 || is_learners || is_harmless {
+        // The ledger misses the error of a single fault only if another error had begun just before it.
+        let is_plain = faults.len() < 2
+            && (scene.error.is_none() || faults.iter().all(|it| it.record.has(Error)));
+        if is_plain || is_learners || is_harmless {
             return faults;
         }
         let suspects = self.0.suspects(session, scene, presses, &faults);
@@ -65,7 +68,8 @@ impl BlameReview {
         // If either of two faults would have been enough, the older one keeps the blame.
         for suspect in bystanders {
             let record = &review.faults[suspect.index].record;
-            let is_obstacle = suspect.is_destructive && record.present && record.harms();
+            let is_obstacle =
+                suspect.is_destructive && record.present && record.harms() && scene.service.failed;
             let is_relapse = !record.harms()
                 && review.faults[suspect.index].relevance.is_tolerated_alone
                 && review.faults[..suspect.index]
@@ -79,6 +83,7 @@ impl BlameReview {
         for suspect in &suspects {
             review.supersede(suspect);
             review.clear_slowdown(suspect);
+            review.blame_predecessor(suspect, &suspects);
             review.return_error(suspect, &suspects);
             review.add_error(suspect);
         }
@@ -193,6 +198,7 @@ impl Review<'_> {
             && record.reached(Masked).is_some_and(|it| !fails_at(it.time));
         let fails_now = relevance.fails_alone
             && (suspect.is_destructive && record.present
+                || has_crashed_its_node(record, scene)
                 || is_worst && (record.present || record.has(Failure)));
         let Some(time) =
             alone.failure_at.or(continues.then_some(start)).filter(|_| !is_hidden && !is_masked)
@@ -253,6 +259,27 @@ impl Review<'_> {
         }
     }
 
+    /// Blames the defect that the suspect has ended, if users failed too early for the suspect, but not for that defect.
+    fn blame_predecessor(&mut self, suspect: &Suspect, all: &[Suspect]) {
+        let own = &self.faults[suspect.index].record;
+        let Some(failure) = own.history.iter().find(|it| it.stage == Failure) else { return };
+        let (start, at) = (own.introduced().time, (failure.time, failure.step));
+        let fails_in_time = |it: &Suspect| {
+            it.alone.map(|it| it.failure_at.is_some_and(|time| time <= at.0 + TIME_MARGIN))
+        };
+        let is_predecessor = |it: &&Suspect| {
+            let record = &self.faults[it.index].record;
+            !it.is_destructive && record.ended == Some(start) && !record.has(Failure)
+        };
+        let cause = all.iter().filter(is_predecessor).find(|it| fails_in_time(it) == Some(true));
+        if let Some(cause) = cause.filter(|_| fails_in_time(suspect) == Some(false)) {
+            let fault = &mut self.faults[cause.index];
+            blame(&mut fault.record, at, at.0, NOT_SERVED, self.scene);
+            fault.untimed.push(Failure);
+            self.faults[suspect.index].relevance.is_superseded = true;
+        }
+    }
+
     /// Acquits a fault of the present failure if it would not cause one now, whereas another one alone explains it.
     fn supersede(&mut self, suspect: &Suspect) {
         let failed_at = |it: &ShownFault| it.record.reached(Failure).map(|it| it.time);
@@ -283,6 +310,18 @@ fn may_block(fault: &FaultRecord, is_destructive: bool, scene: &Scene) -> bool {
     let is_plausible =
         if is_destructive { !scene.faults.iter().any(is_later_cause) } else { fault.harms() };
     fault.present && is_plausible && !stops_client(scene, fault)
+}
+
+/// Returns whether a defect has had its effect, and its node is down although nobody crashed it.
+fn has_crashed_its_node(fault: &FaultRecord, scene: &Scene) -> bool {
+    let hits = |record: &FaultRecord, keyword, node| {
+        FaultAction::of(record).keyword == keyword && FaultAction::of(record).targets(node)
+    };
+    let mut down = scene.nodes.iter().filter(|it| it.condition == Condition::Down).map(|it| it.id);
+    fault.has(Activated)
+        && down.any(|node| {
+            hits(fault, "fault", node) && !scene.faults.iter().any(|it| hits(it, "crash", node))
+        })
 }
 
 /// Returns whether the system had coped with the fault until a later one arrived, which then takes the blame alone.

@@ -234,6 +234,7 @@ impl Situation<'_> {
             }
             is_obstacle
                 || fault.is_lead
+                || fault.shown.relevance.fails_alone
                 || !causes.iter().any(|it| it.is_blamed)
                 || self.has_ended_within(fault, window)
                 // A one-off fault, such as a flushed cache, does all of its harm afterwards.
@@ -345,7 +346,7 @@ fn is_sole_cause(fault: &Suspect, all: &[Suspect]) -> bool {
     let is_rival = |it: &Suspect| {
         it.record.what != fault.record.what
             && it.record.introduced().time > Time::ZERO
-            && (it.is_blamed
+            && (it.harms()
                 || it.is_present && it.is_active()
                 || it.shown.relevance.is_decisive
                 || it.shown.relevance.fails_alone)

@@ -288,10 +288,12 @@ impl<'a> Composer<'a> {
     /// Appends claims for as long as the headline has room.
     fn extended(&self, mut headline: CheckedHeadline, optional: &[Claim]) -> CheckedHeadline {
         for claim in optional {
-            let mut longer = headline.clone();
-            longer.sentence.text = join_sentences(&[&headline.sentence.text, &self.words(claim)]);
+            let (mut longer, words) = (headline.clone(), self.words(claim));
+            longer.sentence.text = join_sentences(&[&headline.sentence.text, &words]);
             longer.added.push(claim.id);
-            if !self.fits(&longer) {
+            // A lab's error can be the fault itself. Other languages follow the English choice.
+            let is_repeated = self.english.is_none() && headline.sentence.text.starts_with(&words);
+            if is_repeated || !self.fits(&longer) {
                 break;
             }
             headline = longer;

@@ -7,10 +7,10 @@ use faultline_sim::{Condition, Outcome, Scene, Span, Time};
 
 use super::{Review, was_tolerated};
 use crate::Session;
-use crate::chain::ShownFault;
 use crate::chain::amend::{add_untimed, moment, remove};
 use crate::chain::pending::stops_client;
 use crate::chain::suspects::Suspect;
+use crate::chain::{AFTERMATH, ShownFault};
 use crate::fault_action::FaultAction;
 use crate::headline::ServedCount;
 
@@ -30,8 +30,9 @@ impl Review<'_> {
         if lasts_alone && record.present && scene.error.is_some() {
             remove(record, &[Recovered]);
         }
-        let is_open =
-            (record.present || lasts_alone) && !record.has(Error) && !stops_client(scene, record);
+        let is_open = (record.present || lasts_alone || scene.faults.len() == 1)
+            && !record.has(Error)
+            && !stops_client(scene, record);
         let Some(error) = scene.error.as_ref().filter(|_| is_open) else { return };
         // An error that was only inferred from a failure is judged with that failure.
         let alone = suspect
@@ -225,8 +226,10 @@ impl Review<'_> {
                         && (action.is_stop() || action.keyword == "partition")
                 }
             };
+            // A detector's doubt can outlast the recovery.
+            let doubt = if is_symptom { AFTERMATH } else { Span::ZERO };
             record.reached(Detected).is_some_and(|it| is_same_alarm(it.by))
-                && record.reached(Recovered).is_none_or(|it| it.time > time)
+                && record.reached(Recovered).is_none_or(|it| it.time + doubt > time)
         };
         let is_watched = nodes.iter().any(|it| it.id == by && it.condition == Condition::Up);
         if is_watched
