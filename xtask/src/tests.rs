@@ -68,7 +68,14 @@ fn run_stages(scope: TestScope, stages: &StageTimer) -> Result<()> {
             })?;
             stages.run("documentation", || {
                 run(workspace_command("doc").arg("--no-deps").env("RUSTDOCFLAGS", "-D warnings"))
-            })
+            })?;
+            // These tests build the site again, so they must not overlap with the other browser tests.
+            if scope == TestScope::Full {
+                stages.run("serve, package and install", || {
+                    run_browser_tests("delivery", scope, 2)
+                })?;
+            }
+            Ok(())
         });
         stages.run("native tests", || run_native_tests(scope))?;
         join_or_resume_panic(site)
@@ -78,8 +85,6 @@ fn run_stages(scope: TestScope, stages: &StageTimer) -> Result<()> {
     let threads = 2 * thread::available_parallelism()?.get();
     stages.run("browser tests", || run_browser_tests("page", scope, threads))?;
     if scope == TestScope::Full {
-        // A second test uses the core that downloads and link-time optimization leave idle.
-        stages.run("serve, package and install", || run_browser_tests("delivery", scope, 2))?;
         stages.run("API compatibility", semver::check)?;
     }
     Ok(())
