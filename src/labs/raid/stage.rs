@@ -38,6 +38,8 @@ pub struct Facts {
     /// The disks that are down, if every other chunk is usable.
     pub only_failures: Option<Vec<NodeId>>,
     pub is_client_connected: bool,
+    /// Whether the client gets her answers, but is slow to read them.
+    pub is_client_slow: bool,
     /// The duration of the client's latest read, while it is served.
     pub latency: Option<Span>,
     /// For each record, whether the client gets it, if that is known. An alert marks a record that has become
@@ -145,6 +147,7 @@ impl Facts {
             pairs: failure_pairs(config, disks),
             only_failures: are_others_usable.then(|| down.collect()),
             is_client_connected,
+            is_client_slow: is_answered && !has_failed && !world.is_prompt(CLIENT),
             // The time omits a slow client's own delay.
             latency: spec
                 .last_latency

@@ -28,7 +28,8 @@ fn a_slow_client_is_not_shown_with_a_quick_answer() {
     let drawn = Drawn::after(
         "lab raid seed=5446; 2400ms crash d1; 4074ms wipe d1; 4074ms restart d1; 5443ms slow c1 200ms; 6853ms stop",
     );
-    assert_eq!(drawn.subject::<Facts>().latency, None);
+    let facts = drawn.subject::<Facts>();
+    assert_eq!((facts.latency, facts.is_client_slow), (None, true));
 }
 
 #[test]

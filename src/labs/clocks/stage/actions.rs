@@ -15,13 +15,14 @@ pub fn suggested_actions(world: &World<Phone>) -> Vec<SuggestedAction> {
     );
     let latency = Latency::Constant(Span::from_secs(2).max(Span(world.config().latency.0 * 5)));
     let slow = LinkSettings { latency, ..world.default_link() };
+    // The story's first press slows the link as well, so the button beside it does something else.
     let actions = [
-        (!is_slowed, tr!("Slow the link from Anna to Cara"), Input::Link(anna, cara, slow)),
         (
             is_up(ben) && !is_shifted,
             tr!("Set Ben's clock back"),
             Input::Fault(ben, "clock -2s".into()),
         ),
+        (!is_slowed, tr!("Slow the link from Anna to Cara"), Input::Link(anna, cara, slow)),
         (is_up(anna), tr!("Let Anna ask"), Input::Command(anna, "ask".into())),
         (is_up(ben) && is_shifted, tr!("Correct Ben's clock"), Input::Command(ben, "mend".into())),
         (is_slowed, tr!("Heal the network"), Input::HealAll),

@@ -32,6 +32,7 @@ pub fn draw(sheet: &mut Sheet, facts: &Facts, areas: &Areas) {
             (tr!("Has not noticed yet").into(), Tone::Doubt)
         }
         (_, Some(took)) => (tr!("Got her record in {time}", time = brief(took)), Tone::Good),
+        (_, None) if facts.is_client_slow => (tr!("Is slow").into(), Tone::Doubt),
         (_, None) => (tr!("Waits").into(), Tone::Quiet),
     };
     let sign =
