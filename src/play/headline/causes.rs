@@ -355,7 +355,7 @@ fn is_sole_cause(fault: &Suspect, all: &[Suspect]) -> bool {
 }
 
 /// Removes the `named` nodes from a claim about stopped nodes. Returns `None` if none is left.
-fn without_stopped(claim: Claim, named: &[NodeId]) -> Option<Claim> {
+pub(super) fn without_stopped(claim: Claim, named: &[NodeId]) -> Option<Claim> {
     if !matches!(claim.id, "crashed" | "paused") {
         return Some(claim);
     }

@@ -8,7 +8,7 @@ use faultline_sim::language::translate;
 use faultline_sim::view::SceneNode;
 use faultline_sim::{Claim, Condition, FaultId, NodeId, Scene, Span, Time, claim};
 
-use super::causes::{Named, Sentences};
+use super::causes::{Named, Sentences, without_stopped};
 use super::served::{ServedCount, clients, has_no_client};
 use super::suspects::Suspect;
 use super::user_noun;
@@ -43,6 +43,8 @@ pub(super) struct Situation<'a> {
     pub obstacles: Vec<FaultId>,
     /// The nodes that no request needs, from the lab's fact `optional-nodes`.
     pub optional_nodes: Vec<NodeId>,
+    /// The nodes whose crash or pause the lab's error states, from the lab's fact `stopped-in-error`.
+    pub stopped_in_error: Vec<NodeId>,
 }
 
 impl Situation<'_> {
@@ -70,9 +72,10 @@ impl Situation<'_> {
                 && self.count.as_ref().is_none_or(|it| it.waiting == 0);
             candidates.extend(newest.filter(|_| is_dormant).map(|it| alone(it.claim("dormant"))));
             candidates.extend(self.tolerated_faults(&present));
-            candidates.extend(self.error().map(|error| Sentences {
-                optional: self.disturbances(&Named::default(), &[]),
-                ..alone(error)
+            candidates.extend(self.error().map(|error| {
+                let causes = self.disturbances(&Named::default(), &[]).into_iter();
+                let unstated = causes.filter_map(|it| without_stopped(it, &self.stopped_in_error));
+                Sentences { optional: unstated.collect(), ..alone(error) }
             }));
             let damage = self.scene.damage.as_deref();
             candidates.extend(damage.map(|damage| alone(claim!(damage, damage))));

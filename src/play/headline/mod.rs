@@ -170,7 +170,9 @@ impl<'a> Composer<'a> {
     ) -> Composer<'a> {
         let facts = Facts::new(run, scene);
         let obstacles = run.and_then(Run::requests).map(|log| log.latest_obstacles().collect());
-        let optional_nodes = run.and_then(|run| run.fact("optional-nodes", &[]));
+        let nodes = |name| {
+            run.and_then(|run| run.fact(name, &[])).map_or(Vec::new(), |it| it.nodes().to_vec())
+        };
         let situation = Situation {
             lab,
             scene,
@@ -182,7 +184,8 @@ impl<'a> Composer<'a> {
                 .and_then(Run::requests)
                 .is_some_and(|log| log.is_service_fading(scene.time)),
             obstacles: obstacles.unwrap_or_default(),
-            optional_nodes: optional_nodes.map_or(Vec::new(), |it| it.nodes().to_vec()),
+            optional_nodes: nodes("optional-nodes"),
+            stopped_in_error: nodes("stopped-in-error"),
         };
         let english = language::current().map(|_| {
             let mut faults = faults.to_vec();
@@ -291,9 +294,7 @@ impl<'a> Composer<'a> {
             let (mut longer, words) = (headline.clone(), self.words(claim));
             longer.sentence.text = join_sentences(&[&headline.sentence.text, &words]);
             longer.added.push(claim.id);
-            // A lab's error can be the fault itself. Other languages follow the English choice.
-            let is_repeated = self.english.is_none() && headline.sentence.text.starts_with(&words);
-            if is_repeated || !self.fits(&longer) {
+            if !self.fits(&longer) {
                 break;
             }
             headline = longer;

@@ -220,20 +220,7 @@ impl Spec<Node> for HealthSpec {
     }
 
     fn error(&self, world: &World<Node>) -> Option<Cow<'static, str>> {
-        let is_first_start = world.now() <= Time::ZERO + world.config().start;
-        // A server that is merely starting must not hide the failure of the database.
-        let counts_starts = !is_first_start && is_database_available(world);
-        // While the database is unavailable, only a later fault of a server is a new error.
-        let is_news = |node| {
-            is_database_available(world)
-                || latest_fault_at(world, node) > latest_fault_at(world, DATABASE)
-        };
-        let mut problems = self
-            .servers
-            .iter()
-            .filter(|it| is_news(it.node))
-            .filter_map(|it| Some((it.node, server_problem(world, it.node)?)))
-            .filter(|(_, problem)| counts_starts || *problem != ServerProblem::Starting);
+        let mut problems = self.erroneous_servers(world).into_iter();
         let unwell = problems.next().map(|(node, problem)| match problems.next() {
             None => problem.describe(node).into(),
             Some((_, ServerProblem::Starting)) if problem == ServerProblem::Starting => {
@@ -417,6 +404,15 @@ impl Spec<Node> for HealthSpec {
             "optional-nodes" if !config.is_printed() && !config.has(Flaw::OptionalIsNeeded) => {
                 Fact::Nodes(vec![OPTIONAL_SERVICE, OPERATOR])
             }
+            "stopped-in-error" => {
+                let mut named = match self.erroneous_servers(world)[..] {
+                    [] => vec![DATABASE],
+                    [(server, _)] => vec![server],
+                    _ => Vec::new(),
+                };
+                named.retain(|it| world.condition(*it) != Some(Condition::Up));
+                Fact::Nodes(named)
+            }
             "deep-readiness" => config.deep.into(),
             "as-printed" => matches!(world.node(BALANCER), Some(Node::AsPrintedChecker(_))).into(),
             "failing-in-rotation" => self
@@ -580,6 +576,24 @@ impl HealthSpec {
             columns: vec!["server", "status", "reality", "age of result", "rotation"],
             rows: rows.collect(),
         }
+    }
+
+    /// Returns the servers that the lab's error is about.
+    fn erroneous_servers(&self, world: &World<Node>) -> Vec<(NodeId, ServerProblem)> {
+        let is_first_start = world.now() <= Time::ZERO + world.config().start;
+        // A server that is merely starting must not hide the failure of the database.
+        let counts_starts = !is_first_start && is_database_available(world);
+        // While the database is unavailable, only a later fault of a server is a new error.
+        let is_news = |node| {
+            is_database_available(world)
+                || latest_fault_at(world, node) > latest_fault_at(world, DATABASE)
+        };
+        self.servers
+            .iter()
+            .filter(|it| is_news(it.node))
+            .filter_map(|it| Some((it.node, server_problem(world, it.node)?)))
+            .filter(|(_, problem)| counts_starts || *problem != ServerProblem::Starting)
+            .collect()
     }
 }
 
