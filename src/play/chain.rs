@@ -31,7 +31,7 @@ pub use shown::{ShownFault, shown_faults};
 /// Maximum number of words that a caption quotes from a lab. A longer text appears only in the step's details.
 const QUOTED_WORDS_MAX: usize = 8;
 
-/// A timeout that expires sooner after a crash or a pause was running already, perhaps because of an earlier fault.
+/// A timeout that expires sooner after a crash or a pause was running already, perhaps because of a recent fault.
 const TIMEOUT_MIN: Span = Span::from_ms(10);
 
 /// One step of the chain.
@@ -271,16 +271,6 @@ fn has_foreign_time(scene: &Scene, fault: &FaultRecord, entry: &HistoryEntry) ->
     let start = fault.introduced().time;
     let is_inferred =
         || fault.history.iter().any(|it| (it.stage, it.time) == (FaultStage::Failure, entry.time));
-    // A node that crashes while it is paused has been silent since the pause.
-    let replaces_stop = |other: &FaultRecord| {
-        let actions = [fault, other].map(FaultAction::of);
-        other.id != fault.id
-            && other.ended == Some(start)
-            && scene
-                .nodes
-                .iter()
-                .any(|node| actions.iter().all(|it| it.is_stop() && it.targets(node.id)))
-    };
     let is_too_quick = FaultAction::of(fault).is_stop()
         && entry.time > start
         && entry.time.since(start) < TIMEOUT_MIN;
@@ -296,8 +286,11 @@ fn has_foreign_time(scene: &Scene, fault: &FaultRecord, entry: &HistoryEntry) ->
                 && scene.failures.iter().any(|it| it.0 < entry.time && entry.time <= it.1)
         }
         FaultStage::Detected => scene.faults.iter().any(|it| {
-            replaces_stop(it)
-                || is_too_quick && it.introduced().time < start
+            // A node that crashes while it is paused has been silent since the pause.
+            episode::continues(fault, it, scene)
+                || is_too_quick
+                    && it.introduced().time < start
+                    && it.ended.is_none_or(|end| start <= end + AFTERMATH)
                 || it.what == fault.what
                     && it.reached(FaultStage::Detected).is_some_and(|it| it.time < start)
                     && it.reached(FaultStage::Recovered).is_none_or(|it| it.time > start)

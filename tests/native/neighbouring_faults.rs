@@ -52,6 +52,8 @@ fn a_recovered_failure_does_not_explain_later_damage() {
 fn a_fault_that_crashes_its_node_later_is_blamed_for_the_crash() {
     let run = "commit seed=5324; 2099ms fault o1 crash-after-votes; 3208ms partition o1 s2 | s3";
     assert!(step(run, 5_712, 0, Failure).reached.is_some());
+    let run = run.replace("2099ms", "300ms crash o1; 400ms restart o1; 2099ms");
+    assert!(step(&run, 5_712, 1, Failure).reached.is_some());
     let run = "commit seed=2447; 1907ms fault s3 refuse; 2445ms fault o1 crash-after-votes";
     assert!(!headline(run, 4_539).added.contains(&"caused_by"));
 }

@@ -71,7 +71,8 @@ pub(super) fn follows_return(
     fault: &FaultRecord,
     scene: Option<&Scene>,
 ) -> bool {
-    let is_stop = FaultAction::of(fault).is_stop();
+    let is_stop = FaultAction::of(fault).is_stop()
+        && !scene.is_some_and(|scene| scene.faults.iter().any(|it| continues(it, fault, scene)));
     let Some(end) = fault.ended.filter(|it| is_stop && *it > fault.introduced().time) else {
         return false;
     };
@@ -81,6 +82,17 @@ pub(super) fn follows_return(
     end == failure.time
         || end < failure.time
             && absence.next_back().is_some_and(|it| it.stage == FaultStage::Recovered)
+}
+
+/// Returns whether `later` stopped a node at the moment when `earlier` ended, as the crash of a paused node does.
+pub(super) fn continues(later: &FaultRecord, earlier: &FaultRecord, scene: &Scene) -> bool {
+    let actions = [later, earlier].map(FaultAction::of);
+    later.id != earlier.id
+        && earlier.ended == Some(later.introduced().time)
+        && scene
+            .nodes
+            .iter()
+            .any(|node| actions.iter().all(|it| it.is_stop() && it.targets(node.id)))
 }
 
 /// Returns whether users were harmed again after this recovery.

@@ -5,7 +5,8 @@ use faultline_sim::faults::FaultStage::{
 };
 use faultline_sim::{Condition, Outcome, Scene, Span, Time};
 
-use super::{Review, was_tolerated};
+use super::Review;
+use super::failure::was_tolerated;
 use crate::Session;
 use crate::chain::amend::{add_untimed, moment, remove};
 use crate::chain::pending::stops_client;

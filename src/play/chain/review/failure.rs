@@ -1,0 +1,259 @@
+//! Reviews which faults are blamed for a failure.
+
+use faultline_sim::faults::FaultStage::{Activated, Detected, Error, Failure, Masked, Recovered};
+use faultline_sim::faults::{FaultRecord, NOT_SERVED};
+use faultline_sim::{Condition, Scene, Time, msg};
+
+use super::Review;
+use super::stages::TIME_MARGIN;
+use crate::chain::ShownFault;
+use crate::chain::amend::{blame, clear, moment, remove};
+use crate::chain::pending::{are_clients_stopped, stops_client};
+use crate::chain::replay::failing_percent;
+use crate::chain::solo::has_backlog;
+use crate::chain::suspects::Suspect;
+use crate::fault_action::FaultAction;
+
+impl Review<'_> {
+    /// Blames a fault if users are better off without it. Returns whether it has a failure that occurs anyway.
+    pub(super) fn judge_without(&mut self, suspect: &Suspect) -> bool {
+        let (scene, is_destructive) = (self.scene, suspect.is_destructive);
+        let ShownFault { record, relevance, untimed, .. } = &mut self.faults[suspect.index];
+        let is_unexplained =
+            scene.service.failed && !scene.faults.iter().any(|it| it.present && it.harms());
+        let overlaps = |it: &(Time, Time)| it.0 < suspect.end && it.1 > record.introduced().time;
+        let may_matter = record.has(Activated) || record.present && is_unexplained;
+        if !may_matter || !scene.failures.iter().any(overlaps) {
+            return false;
+        }
+        let (trial, is_covered) = self.replays.trial(self.session, suspect);
+        let is_obstacle = is_destructive && record.present && record.harms();
+        let decisive = trial
+            .decisive_harm(scene.time)
+            .or_else(|| trial.blocked_recovery(scene.time).filter(|_| is_obstacle));
+        if let Some(failure) = record.reached(Failure) {
+            relevance.is_decisive = decisive.is_some();
+            let had_begun =
+                |it: &(Time, Time)| it.0 < record.introduced().time && failure.time <= it.1;
+            let begins_anyway = suspect.alone.is_some_and(|it| it.failure_at.is_none())
+                && (trial.happens_anyway(failure) || scene.failures.iter().any(had_begun));
+            untimed.extend(begins_anyway.then_some(Failure));
+            let adds_nothing = || begins_anyway && trial.added_harm(is_destructive).is_none();
+            return decisive.is_none()
+                && is_covered
+                && (trial.fails_anyway(failure.time, is_destructive) || adds_nothing());
+        }
+        let blocking = decisive.filter(|_| may_block(record, is_destructive, scene));
+        let harm = trial.added_harm(is_destructive).or(blocking.map(|it| (it, scene.time)));
+        let only_delays = FaultAction::of(record).keyword == "slow"
+            && decisive.is_none()
+            && suspect.alone.is_some_and(|it| it.error_at.is_none());
+        let harm = harm.filter(|it| !only_delays && !fails_by_setup(scene, it.0.time));
+        let is_last_suspect = blocking.is_some() && is_unexplained;
+        if let Some((first, last)) =
+            harm.filter(|it| is_last_suspect || !was_tolerated(record, it.0.time, scene))
+        {
+            relevance.is_decisive = decisive.is_some();
+            let note = msg!("a replay without this fault harms fewer requests");
+            blame(record, (first.time, first.step), last, note, scene);
+        }
+        false
+    }
+
+    /// Blames a fault that has had an effect, and that alone makes users fail. Returns whether it is blamed.
+    pub(super) fn judge_alone(&mut self, suspect: &Suspect, all: &[Suspect]) -> bool {
+        let (scene, alone) = (self.scene, suspect.alone.unwrap_or_default());
+        let is_successor = self.is_successor(suspect);
+        let start = self.faults[suspect.index].record.introduced().time;
+        // The crash of a paused node continues the failure of the pause.
+        let continues = is_successor
+            && self.faults.iter().any(|it| {
+                it.record.ended == Some(start)
+                    && FaultAction::of(&it.record).is_stop()
+                    && it.is_blamed_now()
+            });
+        // A fault behind a present crash, pause or cut may meet no request at all.
+        let is_hidden = !self.has_effect(suspect)
+            && all.iter().any(|it| {
+                let ShownFault { record, relevance, .. } = &self.faults[it.index];
+                it.index != suspect.index
+                    && it.is_destructive
+                    && (it.fails_alone() || relevance.stops_all_requests)
+                    && record.present
+            });
+        let ShownFault { record, relevance, untimed, .. } = &mut self.faults[suspect.index];
+        relevance.is_tolerated_alone = suspect.alone.is_some()
+            && if record.has(Failure) { alone.failure_at } else { alone.error_at }.is_none();
+        let actual = if are_clients_stopped(scene) { 100 } else { failing_percent(&scene.service) };
+        relevance.fails_alone = scene.service.failed && suspect.fails_alone();
+        relevance.is_sufficient = relevance.fails_alone && alone.failing >= Some(actual * 5 / 6);
+        relevance.stalls = alone.stalls
+            && suspect.is_destructive
+            && record.present
+            && record.has(Activated)
+            && has_backlog(self.session.run());
+        let is_as_bad = |it: &&Suspect| it.alone.is_some_and(|it| it.failing >= alone.failing);
+        let is_worst = all.iter().filter(is_as_bad).count() == 1;
+        let is_comparable = |it: &&Suspect| {
+            it.alone.is_some_and(|it| it.failing.map(|it| it * 3 / 2) >= alone.failing)
+        };
+        relevance.is_dominant =
+            relevance.fails_alone && all.iter().filter(is_comparable).count() == 1;
+        let fails_at = |time| scene.failures.iter().any(|it| it.0 <= time && time <= it.1);
+        let is_masked = !(is_worst && relevance.is_sufficient)
+            && record.reached(Masked).is_some_and(|it| !fails_at(it.time));
+        let fails_now = relevance.fails_alone
+            && (suspect.is_destructive && record.present
+                || has_crashed_its_node(record, scene)
+                || is_worst && (record.present || record.has(Failure)));
+        let Some(time) =
+            alone.failure_at.or(continues.then_some(start)).filter(|_| !is_hidden && !is_masked)
+        else {
+            return false;
+        };
+        // The replay without a successor proves nothing, because the replaced fault remains in it.
+        let has_failed = is_successor && fails_at(time) && (continues || record.has(Activated));
+        let mut onsets = scene.failures.iter().map(|it| it.0);
+        let onset = onsets
+            .find(|it| it.0.abs_diff(time.0) <= TIME_MARGIN.0)
+            .filter(|it| record.reached(Activated).is_some_and(|first| first.time <= *it))
+            .filter(|_| {
+                all.iter().filter(|it| it.alone.is_some_and(|it| it.failure_at.is_some())).count()
+                    == 1
+            });
+        if !fails_now && !has_failed && onset.is_none() {
+            return false;
+        }
+        let time = onset.unwrap_or(time);
+        if !record.has(Failure) {
+            if record.reached(Error).is_none_or(|it| it.time > time) {
+                untimed.push(Error);
+            }
+            untimed.push(Failure);
+            blame(record, moment(self.session, time), time, NOT_SERVED, scene);
+        }
+        if fails_now && record.present && !record.harms() {
+            remove(record, &[Recovered]);
+        }
+        true
+    }
+
+    /// Returns whether the suspect has replaced a fault, as a crash replaces a pause, or a partition another one.
+    pub(super) fn is_successor(&self, suspect: &Suspect) -> bool {
+        let start = self.faults[suspect.index].record.introduced().time;
+        suspect.is_destructive
+            && self.faults[..suspect.index].iter().any(|it| {
+                let action = FaultAction::of(&it.record);
+                it.record.ended == Some(start) && (action.is_cut() || action.is_stop())
+            })
+    }
+
+    pub(super) fn has_effect(&self, suspect: &Suspect) -> bool {
+        let record = &self.faults[suspect.index].record;
+        [Activated, Error, Detected].iter().any(|it| record.has(*it)) || self.is_successor(suspect)
+    }
+
+    /// Takes a past failure from a slowdown that has none alone, if another fault does have one alone.
+    pub(super) fn clear_slowdown(&mut self, suspect: &Suspect) {
+        let has_cause =
+            self.faults.iter().any(|it| it.record.has(Failure) && !it.relevance.is_tolerated_alone);
+        let fault = &mut self.faults[suspect.index];
+        let is_slight =
+            FaultAction::of(&fault.record).keyword == "slow" && fault.relevance.is_tolerated_alone;
+        if has_cause && is_slight && fault.record.has(Failure) && !self.scene.service.failed {
+            clear(fault);
+        }
+    }
+
+    /// Blames the defect that the suspect has ended, if users failed too early for the suspect, but not for that defect.
+    pub(super) fn blame_predecessor(&mut self, suspect: &Suspect, all: &[Suspect]) {
+        let own = &self.faults[suspect.index].record;
+        let Some(failure) = own.history.iter().find(|it| it.stage == Failure) else { return };
+        let (start, at) = (own.introduced().time, (failure.time, failure.step));
+        let fails_in_time = |it: &Suspect| {
+            it.alone.map(|it| it.failure_at.is_some_and(|time| time <= at.0 + TIME_MARGIN))
+        };
+        let is_predecessor = |it: &&Suspect| {
+            let record = &self.faults[it.index].record;
+            !it.is_destructive && record.ended == Some(start) && !record.has(Failure)
+        };
+        let cause = all.iter().filter(is_predecessor).find(|it| fails_in_time(it) == Some(true));
+        if let Some(cause) = cause.filter(|_| fails_in_time(suspect) == Some(false)) {
+            let fault = &mut self.faults[cause.index];
+            blame(&mut fault.record, at, at.0, NOT_SERVED, self.scene);
+            fault.untimed.push(Failure);
+            self.faults[suspect.index].relevance.is_superseded = true;
+        }
+    }
+
+    /// Acquits a fault of the present failure if it would not cause one now, whereas another one alone explains it.
+    pub(super) fn supersede(&mut self, suspect: &Suspect) {
+        let failed_at = |it: &ShownFault| it.record.reached(Failure).map(|it| it.time);
+        let cause = self.faults.iter().find(|it| it.relevance.is_sufficient && it.is_blamed_now());
+        let Some((since, alone)) = cause.and_then(failed_at).zip(suspect.alone) else { return };
+        let fault = &mut self.faults[suspect.index];
+        if suspect.fails_alone() || fault.relevance.is_decisive || fault.relevance.has_done_damage {
+            return;
+        }
+        fault.relevance.is_superseded = true;
+        if alone.failure_at.is_none() && !suspect.is_destructive && failed_at(fault) >= Some(since)
+        {
+            clear(fault);
+        }
+        for index in suspect.index + 1..self.faults.len() {
+            if self.faults[index].repeats(&self.faults[suspect.index]) {
+                self.faults[index].relevance.is_superseded = true;
+            }
+        }
+    }
+}
+
+/// Returns whether a fault may be blamed because users would be better off now without it. A fault that only used up
+/// the redundancy leaves the blame to the later one.
+fn may_block(fault: &FaultRecord, is_destructive: bool, scene: &Scene) -> bool {
+    let is_later_cause =
+        |it: &FaultRecord| it.id > fault.id && it.present && it.harms() && it.has(Failure);
+    let is_plausible =
+        if is_destructive { !scene.faults.iter().any(is_later_cause) } else { fault.harms() };
+    fault.present && is_plausible && !stops_client(scene, fault)
+}
+
+/// Returns whether a defect has had its effect, and its node is down although nobody crashed it.
+fn has_crashed_its_node(fault: &FaultRecord, scene: &Scene) -> bool {
+    let hits = |record: &FaultRecord, keyword, node| {
+        FaultAction::of(record).keyword == keyword && FaultAction::of(record).targets(node)
+    };
+    let mut down = scene.nodes.iter().filter(|it| it.condition == Condition::Down).map(|it| it.id);
+    fault.has(Activated)
+        && down.any(|node| {
+            let is_killed = scene.faults.iter().any(|it| it.present && hits(it, "crash", node));
+            hits(fault, "fault", node) && !is_killed
+        })
+}
+
+/// Returns whether the system had coped with the fault until a later one arrived, which then takes the blame alone.
+pub(super) fn was_tolerated(fault: &FaultRecord, failed_at: Time, scene: &Scene) -> bool {
+    let coped = fault.reached(Masked).or(fault.reached(Recovered));
+    coped.is_some_and(|coped| {
+        scene.faults.iter().any(|it| (coped.time..=failed_at).contains(&it.introduced().time))
+    })
+}
+
+/// Returns whether `other` is blamed for a failure at the time of the bystander's, and for as long.
+/// A fault that has ended does not excuse a present crash, pause or cut (`is_obstacle`), unless it alone suffices.
+pub(super) fn explains(other: &ShownFault, bystander: &FaultRecord, is_obstacle: bool) -> bool {
+    let (suffices, other) = (other.relevance.is_sufficient, &other.record);
+    let time = |fault: &FaultRecord, stage| fault.reached(stage).map(|it| it.time);
+    let outlasts = !bystander.harms() && time(other, Recovered) >= time(bystander, Recovered);
+    let is_gone = is_obstacle && !other.present;
+    other.id != bystander.id
+        && (!is_gone || suffices)
+        && other.has(Failure)
+        && (other.harms() || outlasts)
+}
+
+/// Returns whether a weakness of the setup begins a failure at this time. Any fault can shift such a matter of chance.
+fn fails_by_setup(scene: &Scene, time: Time) -> bool {
+    let setup = scene.faults.iter().filter(|it| it.introduced().step == 0);
+    setup.flat_map(|it| &it.history).any(|it| (it.stage, it.time) == (Failure, time))
+}
