@@ -1,6 +1,6 @@
 //! Chooses the lab's headlines. Their words and conditions are in `headlines.txt`.
 
-use faultline_sim::{Claim, Fact, RequestLog, Spec, World, claim};
+use faultline_sim::{Claim, Fact, NodeId, RequestLog, Spec, World, claim};
 
 use crate::config::Ordering;
 use crate::message::{Letter, QUEUE, SHOP, WAREHOUSE, WORKERS};
@@ -44,6 +44,10 @@ pub fn claims(spec: &QueueSpec, world: &World<Node>, requests: &RequestLog) -> V
     }
     // A rescue is news only until the next fault, and not beside a poison order.
     let last_fault = world.ledger().faults().map(|it| it.introduced().time).max();
+    // If the first worker is fine, a present fault would be taken for the cause of its missing acknowledgement.
+    let has_later_fault = world.ledger().faults().any(|it| it.present)
+        && world.ledger().faults().any(|it| !it.present);
+    let is_fine = |worker| world.is_prompt(worker) && is_connected(world, worker);
     let is_news = |it: &Order| {
         !has_failed
             && is_up(world, SHOP)
@@ -51,6 +55,7 @@ pub fn claims(spec: &QueueSpec, world: &World<Node>, requests: &RequestLog) -> V
             && !queue.entries.iter().any(|it| it.letter.is_poison)
             && it.is_recent(now)
             && Some(it.changed_at) > last_fault
+            && !(has_later_fault && it.redelivery.is_some_and(|again| is_fine(again.from)))
     };
     claims.extend(orders.latest(&|it| is_news(it) && rescue(it).is_some()).and_then(rescue));
     claims.extend(orders.latest(&|it| it.is_recent(now) && it.status.is_damage()).map(damage));
@@ -59,8 +64,12 @@ pub fn claims(spec: &QueueSpec, world: &World<Node>, requests: &RequestLog) -> V
 
 /// Returns whether some worker can complete orders. Otherwise, the fate of a single order is not the news.
 fn can_take_over(world: &World<Node>) -> bool {
-    let talks = |one, other| world.reaches(one, other) && world.reaches(other, one);
-    !is_path_blocked(world) && WORKERS.iter().any(|it| talks(*it, QUEUE) && talks(*it, WAREHOUSE))
+    !is_path_blocked(world) && WORKERS.iter().any(|it| is_connected(world, *it))
+}
+
+/// Returns whether a worker exchanges messages with the queue and the warehouse.
+fn is_connected(world: &World<Node>, worker: NodeId) -> bool {
+    [QUEUE, WAREHOUSE].into_iter().all(|it| world.reaches(worker, it) && world.reaches(it, worker))
 }
 
 fn rescue(it: &Order) -> Option<Claim> {

@@ -120,7 +120,12 @@ fn vote_claim(
             3 if answers().all(|it| is_correct(&guard.checkpoint, it, config)) => {
                 Some(claim!(right_but_different))
             }
-            _ => Some(claim!(no_majority)),
+            3 => Some(claim!(no_majority)),
+            _ => {
+                let is_missing =
+                    |it: &NodeId| guard.attempts[version_index(*it)].answer().is_none();
+                VERSIONS.into_iter().find(is_missing).map(|version| claim!(no_tiebreaker, version))
+            }
         };
     };
     let own_answer = |node: &NodeId| guard.attempts[version_index(*node)].answer();

@@ -49,7 +49,9 @@ pub fn suggested_actions(world: &World<General>, spec: &GeneralsSpec) -> Vec<Sug
         acts.push(SuggestedAction::new(tr!("Try every lie"), vec![ask(liar, "try-every-lie")]));
     }
     let loyal = |node: &&NodeId| !liars.contains(node) && **node != victim && **node != COMMANDER;
-    if let (false, [one], Some(second)) = (is_lost, &liars[..], all.iter().rev().find(loyal)) {
+    let second =
+        all.iter().rev().find(loyal).filter(|it| world.condition(**it) == Some(Condition::Up));
+    if let (false, [one], Some(second)) = (is_lost, &liars[..], second) {
         let label = tr!("Let {second} lie, too");
         acts.push(lie_action(&[*one, *second], victim, config.order, label));
     }

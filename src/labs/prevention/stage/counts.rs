@@ -47,12 +47,12 @@ pub fn draw(sheet: &mut Sheet, areas: &Areas, release: &Release) {
         _ => tr!("Version {version}", version = release.build.version),
     };
     let (end, row) = (release.axis_end(), |index| rows.cell(index, (1, 2), 0.0));
-    draw_range(sheet, row(0), (&name, new_tone), release.new_counts, end);
+    draw_range(sheet, row(0), (&name, new_tone), (release.new_counts, false), end);
     draw_range(
         sheet,
         row(1),
         (&tr!("Version {version}", version = release.old_version), Tone::Special),
-        release.old_counts,
+        (release.old_counts, release.failed_requests == 0),
         end,
     );
     sheet.path(&[rows.at(0.0, 1.0), rows.at(1.0, 1.0)], stroke(Paint::Wire, 1.5));
@@ -129,11 +129,12 @@ fn verdict(release: &Release, is_worse: bool, is_wide: bool) -> (String, Tone) {
     }
 }
 
+/// Draws one version's counts. Normal failures are marked, because the timeline and the served count omit them.
 fn draw_range(
     sheet: &mut Sheet,
     row: Rect,
     (name, tone): (&str, Tone),
-    counts: RequestCounts,
+    (counts, is_normal): (RequestCounts, bool),
     axis_end: u64,
 ) {
     let colours = palette(if counts.total == 0 { Tone::Quiet } else { tone });
@@ -148,7 +149,10 @@ fn draw_range(
     }
     let (least, value, most) = counts.confidence_interval();
     let (failed, total) = (counts.failed, counts.total);
-    let text = if sheet.is_wide() && (2..10_000).contains(&total) {
+    let is_roomy = sheet.is_wide() && (2..10_000).contains(&total);
+    let text = if is_roomy && is_normal && failed > 0 {
+        trn!(failed, "{failed} of {total} failed, as usual", "{failed} of {total} failed, as usual")
+    } else if is_roomy {
         trn!(failed, "{failed} of {total} requests failed", "{failed} of {total} requests failed")
     } else {
         trn!(failed, "{failed} of {total} failed", "{failed} of {total} failed")
