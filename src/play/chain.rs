@@ -178,7 +178,7 @@ fn captions(lab: &Lab, scene: Option<&Scene>, fault: &ShownFault, cell: &Cell) -
             stage => pending::caption(scene, &fault.record, stage),
         });
     };
-    if cell.stage == FaultStage::Failure && episode::follows_return(entry, &fault.record, scene) {
+    if episode::follows_return(entry, &fault.record, scene) {
         return both(tr!("after it came back"));
     }
     let is_untimed = fault.untimed.contains(&cell.stage);

@@ -7,7 +7,7 @@
 use faultline_kit::{Lab, Run};
 use faultline_sim::language::{self, translate};
 use faultline_sim::stage::SuggestedAction;
-use faultline_sim::{Input, NodeId, StepIndex};
+use faultline_sim::{Condition, Input, NodeId, StepIndex};
 
 use crate::placeholders::expand_placeholders;
 use crate::story::Story;
@@ -84,21 +84,18 @@ impl Presses {
                     });
                     let story_press = step.map(|(step, _)| {
                         let label = expand_placeholders(translate(step.label), before.as_ref());
-                        (step.actions.len(), label)
+                        (step.actions.len(), Some(label))
                     });
                     // The longer match wins, and the story's press wins a tie.
                     let matches = match_suggestion(before.as_ref(), instant).into_iter();
                     let (count, label) =
                         matches.chain(story_press).max_by_key(|(count, _)| *count)?;
-                    Some((count, session.lab().with_node_names(&label)))
+                    Some((count, label.map(|it| session.lab().with_node_names(&it))))
                 };
                 let english_button = language::current()
                     .and_then(|_| language::in_english(suggested))
-                    .map(|it| it.1);
-                let (count, button) = match suggested() {
-                    Some((count, label)) => (count, Some(label)),
-                    None => (count_alike(instant), None),
-                };
+                    .and_then(|it| it.1);
+                let (count, button) = suggested().unwrap_or_else(|| (count_alike(instant), None));
                 let inputs = instant[..count].iter().copied().cloned().collect();
                 presses.push(Press { inputs, button, english_button });
                 instant = &instant[count..];
@@ -119,20 +116,30 @@ impl Presses {
     }
 }
 
-/// Finds the longest action that `before` suggests and that `inputs` begin with. Returns its input count and its label.
-fn match_suggestion(before: &dyn Run, inputs: &[&Recorded]) -> Option<(usize, String)> {
-    let matched = |action: SuggestedAction| {
-        let (mut run, mut count) = (before.snapshot(), 0);
+/// Finds the longest action that `before` suggests and that `inputs` begin with. Returns its input count, and its
+/// label unless a stopped node has missed one of its faults.
+fn match_suggestion(before: &dyn Run, inputs: &[&Recorded]) -> Option<(usize, Option<String>)> {
+    let scene = before.scene();
+    let is_missed = |input: &Input| {
+        let Input::Fault(node, _) = input else { return false };
+        scene.nodes.iter().any(|it| it.id == *node && it.condition != Condition::Up)
+    };
+    let matched = |action: &SuggestedAction| {
+        let (mut run, mut count, mut is_whole) = (before.snapshot(), 0, true);
         // A press skips the inputs that the run rejects, such as the crash of a node that is already down.
-        for input in action.inputs.iter().filter(|input| run.apply(input).is_ok()) {
+        for input in &action.inputs {
+            if run.apply(input).is_err() {
+                is_whole &= !is_missed(input);
+                continue;
+            }
             inputs.get(count).filter(|recorded| recorded.input == *input)?;
             count += 1;
         }
-        (count > 0).then_some((count, action.label))
+        (count > 0).then(|| (count, is_whole.then(|| action.label.clone())))
     };
-    let suggested = before.scene().stage.acts.into_iter().rev();
+    let suggested = scene.stage.acts.iter().rev();
     let candidates = suggested.filter(|action| action.inputs.contains(&inputs[0].input));
-    candidates.filter_map(matched).max_by_key(|(count, _)| *count)
+    candidates.filter_map(matched).max_by_key(|(count, label)| (*count, label.is_some()))
 }
 
 /// Counts the leading inputs that change links in the same way, as the controls for links and partitions do.

@@ -25,6 +25,7 @@ mod ledger;
 mod links;
 mod manual;
 mod markdown;
+mod misplaced_blame;
 mod neighbouring_faults;
 mod outages;
 mod overlapping_faults;

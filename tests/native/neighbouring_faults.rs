@@ -6,7 +6,7 @@ use faultline_play::chain::most_relevant_fault;
 use crate::overlapping_faults::session_at;
 use crate::sampled_moments::{faults, headline, step};
 
-fn shown_fault(run: &str, ms: u64) -> Option<usize> {
+pub fn shown_fault(run: &str, ms: u64) -> Option<usize> {
     most_relevant_fault(&faults(&session_at(run, ms)))
 }
 

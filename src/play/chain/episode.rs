@@ -1,7 +1,7 @@
 //! Chooses the entries of a fault's history that the chain shows. A fault can do harm in several episodes, each of which
 //! ends with a recovery.
 
-use faultline_sim::faults::{FaultRecord, FaultStage, HistoryEntry};
+use faultline_sim::faults::{FaultRecord, FaultStage, HistoryEntry, NOT_SERVED};
 use faultline_sim::requests::WINDOW;
 use faultline_sim::{Scene, Time};
 
@@ -24,7 +24,10 @@ pub(super) fn main_episode(shown: &ShownFault, scene: Option<&Scene>) -> FaultRe
     let is_kept = |(index, entry): &(usize, &HistoryEntry)| {
         let is_in_time = end.is_none_or(|end| *index < end);
         match entry.stage {
-            FaultStage::Error => is_in_time,
+            // An error that is only inferred from the failure says less than an earlier one.
+            FaultStage::Error => {
+                is_in_time && (entry.note != NOT_SERVED || Some(*index) == first(entry.stage))
+            }
             FaultStage::FalseAlarm => is_in_time && Some(*index) == first(entry.stage),
             FaultStage::Failure | FaultStage::Detected => Some(*index) == first(entry.stage),
             FaultStage::Recovered => {
@@ -65,9 +68,10 @@ pub(super) fn last_harm_before(
     (ends_window && is_harmed).then_some(harm)
 }
 
-/// Returns whether a failure began with the return of a stopped node, or later although its absence had been overcome.
+/// Returns whether harm began with the return of a stopped node, or later although its absence had been overcome. The
+/// absence of a client leaves nothing to overcome.
 pub(super) fn follows_return(
-    failure: &HistoryEntry,
+    harm: &HistoryEntry,
     fault: &FaultRecord,
     scene: Option<&Scene>,
 ) -> bool {
@@ -79,9 +83,13 @@ pub(super) fn follows_return(
     // The review removes the recoveries of a fault that it blames, so they are taken from the ledger.
     let recorded = scene.and_then(|it| it.faults.iter().find(|it| it.id == fault.id));
     let mut absence = recorded.unwrap_or(fault).history.iter().filter(|it| it.time < end);
-    end == failure.time
-        || end < failure.time
-            && absence.next_back().is_some_and(|it| it.stage == FaultStage::Recovered)
+    let is_overcome = absence.next_back().is_some_and(|it| it.stage == FaultStage::Recovered);
+    let is_client = scene.is_some_and(|scene| stops_client(scene, fault));
+    match harm.stage {
+        FaultStage::Failure => end == harm.time || end < harm.time && (is_overcome || is_client),
+        FaultStage::Error => end < harm.time && is_client && !fault.has(FaultStage::Failure),
+        _ => false,
+    }
 }
 
 /// Returns whether `later` stopped a node at the moment when `earlier` ended, as the crash of a paused node does.

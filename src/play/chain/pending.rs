@@ -32,6 +32,7 @@ pub(super) fn caption(
             }
         }
         FaultStage::Recovered if holds(is_outlasted) => "",
+        FaultStage::Recovered if !fault.present && scene.is_some_and(are_clients_stopped) => "",
         // Users are served again, although something is still wrong.
         FaultStage::Recovered
             if fault.has(FaultStage::Failure) && holds(|scene, _| !scene.service.failed) =>
@@ -78,7 +79,7 @@ fn has_failed_twice(scene: Option<&Scene>, fault: &FaultRecord) -> bool {
 }
 
 /// Returns whether the run cannot show that a fault is harmless, because users were not served anyway while it was
-/// present, or because the clients or the monitor that would have noticed are stopped.
+/// present, or because the clients that would have noticed are stopped, or the monitor is stopped or slow.
 pub(super) fn is_harm_unknown(scene: &Scene, fault: &FaultRecord) -> bool {
     // A request that met the fault can fail after the fault has ended.
     let settled = fault
@@ -98,15 +99,15 @@ pub(super) fn is_harm_unknown(scene: &Scene, fault: &FaultRecord) -> bool {
     };
     let has_monitor =
         scene.nodes.iter().any(|it| it.id.letter() == 'm' && it.condition == Condition::Up);
-    let stops_monitor = |it: &FaultRecord| {
+    let hinders_monitor = |it: &FaultRecord| {
         let action = FaultAction::of(it);
         it.present
             && (it.id != fault.id || !has_monitor)
-            && action.is_stop()
+            && (action.is_stop() || action.keyword == "slow" && it.id != fault.id)
             && scene.nodes.iter().any(|node| node.id.letter() == 'm' && action.targets(node.id))
     };
     stops_client(scene, fault)
-        || fault.present && scene.faults.iter().any(stops_monitor)
+        || fault.present && scene.faults.iter().any(hinders_monitor)
         || senders(scene).count() == 1 && scene.faults.iter().any(was_unobserved)
         || overlaps_failure
         || (scene.service.failed || are_clients_stopped(scene)) && (fault.present || fault.harms())

@@ -168,7 +168,14 @@ fn rank_as_cause(faults: &[ShownFault], index: usize) -> CauseRank {
         });
     let is_current = fails && (is_sufficient || !is_overtaken && !only_shifts);
     // Of several faults that fail only together, the last one has tipped the balance.
-    let is_joint = is_current && relevance.is_decisive && !relevance.fails_alone;
+    let is_outlasted = !record.present
+        && faults.iter().any(|it| {
+            blocks(&it.record)
+                && it.relevance.is_decisive
+                && it.record.has(FaultStage::Failure)
+                && !it.relevance.is_tolerated_alone
+        });
+    let is_joint = is_current && relevance.is_decisive && !relevance.fails_alone && !is_outlasted;
     CauseRank {
         has_done_damage: fails && relevance.has_done_damage,
         stops_all_requests: relevance.stops_all_requests && fails,
@@ -282,7 +289,11 @@ pub fn most_relevant_fault(faults: &[ShownFault]) -> Option<usize> {
         let last = record.reached(FaultStage::Recovered);
         last.filter(|_| is_over && record.introduced().step > 0).map(|it| it.time)
     };
-    let end = recovery(&faults[chosen]);
+    // An error that the fault would not have had alone counts as a part of such a failure.
+    let ShownFault { record, relevance, .. } = &faults[chosen];
+    let is_incidental = relevance.is_tolerated_alone && !record.harms() && !record.present;
+    let error_end = record.reached(FaultStage::Recovered).filter(|_| is_incidental);
+    let end = recovery(&faults[chosen]).or(error_end.map(|it| it.time));
     let together = (0..faults.len()).filter(|it| end.is_some() && recovery(&faults[*it]) == end);
     let order = |index: &usize| {
         let record = &faults[*index].record;

@@ -7,7 +7,7 @@
 mod failure;
 mod stages;
 
-use faultline_sim::faults::FaultStage::{Error, Failure};
+use faultline_sim::faults::FaultStage::{Detected, Error, Failure};
 use faultline_sim::{Audience, RequestLog, Scene};
 
 use super::amend::clear;
@@ -44,7 +44,9 @@ impl BlameReview {
         // A step of a learner's program can take too long to repeat it.
         let is_learners =
             session.run().program().is_some() && session.setup().written_program().is_some();
-        let is_harmless = scene.error.is_none() && !faults.iter().any(|it| it.record.has(Error));
+        let is_harmless = scene.error.is_none()
+            && !faults.iter().any(|it| it.record.has(Error))
+            && faults.iter().filter(|it| it.record.has(Detected)).count() < 2;
         // The ledger misses the error of a single fault only if another error had begun just before it.
         let is_plain = faults.len() < 2
             && (scene.error.is_none() || faults.iter().all(|it| it.record.has(Error)));

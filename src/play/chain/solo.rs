@@ -2,7 +2,7 @@
 
 use faultline_kit::Run;
 use faultline_sim::faults::{FaultRecord, FaultStage};
-use faultline_sim::{NodeId, Span, StepIndex, Time};
+use faultline_sim::{Audience, NodeId, Service, Span, StepIndex, Time};
 
 use super::replay::{Replay, failing_percent};
 use crate::{Recorded, Session};
@@ -38,6 +38,8 @@ pub(super) struct Alone {
     pub harms: bool,
     /// The percentage of users who are failing, if its failure goes on.
     pub failing: Option<u64>,
+    /// The same, including the users who are held up.
+    pub unserved: Option<u64>,
 }
 
 impl Alone {
@@ -56,6 +58,13 @@ impl Alone {
             is_present: own().any(|it| it.present),
             harms: own().any(FaultRecord::harms),
             failing: service.as_ref().map(failing_percent),
+            unserved: service.map(|it| {
+                let held_up = run.requests().map_or(0, |log| log.held_up(run.now(), true));
+                let is_crowd =
+                    run.requests().is_some_and(|log| matches!(log.audience(), Audience::Crowd(_)));
+                let total = it.total + if is_crowd { held_up } else { 0 };
+                failing_percent(&Service { failing: total.min(it.failing + held_up), total, ..it })
+            }),
         }
     }
 }
@@ -91,7 +100,7 @@ impl Solo {
             == replay.before(Time(covered.0.saturating_sub(STALL.0))).served;
         // A fault that another one has replaced never ends in the replay.
         if !fault.present && alone.is_present || end < session.run().now() {
-            (alone.harms, alone.failing) = (false, None);
+            (alone.harms, alone.failing, alone.unserved) = (false, None, None);
         }
         session.inputs().all(|it| !(covered..end).contains(&it.time)).then_some(alone)
     }

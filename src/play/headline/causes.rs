@@ -2,6 +2,7 @@
 //! [suspects](super::suspects), and none is skipped, so a lesser fault is never named without a greater one.
 
 use faultline_kit::headline::Entry;
+use faultline_kit::scene::SceneExt;
 use faultline_sim::faults::FaultStage;
 use faultline_sim::{Claim, Look, NodeId, Span, Time};
 
@@ -128,7 +129,7 @@ impl Situation<'_> {
         Sentences { comes_first: comes_first && !required.is_empty(), required, optional }
     }
 
-    /// Mentions one more stopped or isolated node. It is set apart only if a present fault is blamed for the failure.
+    /// Mentions one more stopped or isolated node. It is set apart only if another present fault is blamed.
     fn other_fault(&self, causes: &[&Suspect], named: &Named, all: &[Suspect]) -> Option<Claim> {
         let mut others = all.iter().filter(|fault| {
             let is_twin = |it: &&Suspect| {
@@ -146,7 +147,9 @@ impl Situation<'_> {
             let is_doubtful = has_own_error
                 && !self.is_off_path(other)
                 && !self.blocks_everybody(causes[0])
-                || causes.iter().any(|it| it.nodes.iter().any(|node| other.nodes.contains(node)));
+                || causes.iter().any(|it| it.nodes.iter().any(|node| other.nodes.contains(node)))
+                // The label no longer describes a partition that is partly healed.
+                || other.action.links(self.scene).iter().any(|it| !self.scene.is_cut(it.0, it.1));
             return if is_doubtful {
                 self.describe(&[other], named, all).pop()
             } else {
@@ -162,6 +165,9 @@ impl Situation<'_> {
                             .any(|cause| cause.harms() || self.blocks_everybody(cause)))
         };
         let other = others.find(|it| may_matter(it) && !self.is_off_path(it))?;
+        if other.is_acquitted() && other.action.is_stop() && causes.iter().any(|it| it.harms()) {
+            return Some(other.claim("also_present"));
+        }
         self.describe(&[other], named, all).pop()
     }
 

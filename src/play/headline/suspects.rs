@@ -54,6 +54,12 @@ impl Suspect<'_> {
         self.action.is_stop() || self.action.keyword == "partition"
     }
 
+    /// Returns whether replays have shown that the trouble occurs without the fault, and not with it alone.
+    pub fn is_acquitted(&self) -> bool {
+        let replays = self.shown.relevance;
+        replays.is_superseded && replays.is_tolerated_alone && !self.record.has(FaultStage::Error)
+    }
+
     pub fn is_active(&self) -> bool {
         self.record.has(FaultStage::Activated)
     }
@@ -293,6 +299,7 @@ impl Situation<'_> {
                 || has_failed && it.served + failing < it.total
         });
         let may_delay = (self.waiting > 0 || has_pending_users)
+            && (has_failed || fault.reach != Reach::Node || !fault.is_acquitted())
             && (fault.is_active() || fault.record.harms())
             && !causes.iter().any(|it| self.blocks_everybody(it));
         let may_add_up = !replays.is_superseded && causes.iter().any(is_related);

@@ -95,7 +95,7 @@ impl Review<'_> {
         let is_as_bad = |it: &&Suspect| it.alone.is_some_and(|it| it.failing >= alone.failing);
         let is_worst = all.iter().filter(is_as_bad).count() == 1;
         let is_comparable = |it: &&Suspect| {
-            it.alone.is_some_and(|it| it.failing.map(|it| it * 3 / 2) >= alone.failing)
+            it.alone.is_some_and(|it| it.unserved.map(|it| it * 3 / 2) >= alone.unserved)
         };
         relevance.is_dominant =
             relevance.fails_alone && all.iter().filter(is_comparable).count() == 1;
@@ -117,9 +117,9 @@ impl Review<'_> {
         let onset = onsets
             .find(|it| it.0.abs_diff(time.0) <= TIME_MARGIN.0)
             .filter(|it| record.reached(Activated).is_some_and(|first| first.time <= *it))
-            .filter(|_| {
-                all.iter().filter(|it| it.alone.is_some_and(|it| it.failure_at.is_some())).count()
-                    == 1
+            .filter(|onset| {
+                let starts = all.iter().filter_map(|it| it.alone?.failure_at);
+                starts.filter(|it| it.0.abs_diff(onset.0) <= TIME_MARGIN.0).count() == 1
             });
         if !fails_now && !has_failed && onset.is_none() {
             return false;

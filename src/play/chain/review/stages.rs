@@ -257,6 +257,11 @@ pub(super) fn hide_foreign_times(fault: &mut ShownFault, suspect: &Suspect) {
             fault.untimed.push(stage);
         }
     }
+    // A cut that has no error, and goes unnoticed alone, has met a timeout that another fault had started.
+    let is_unnoticed = suspect.alone.is_some() && detected_at.is_none() && !record.has(Error);
+    if FaultAction::of(record).is_cut() && is_unnoticed {
+        fault.untimed.push(Detected);
+    }
     let is_error_late = alone.error_at.is_some_and(|it| Some(it + TIME_MARGIN) < first(Error));
     if (is_error_late || fault.untimed.contains(&Failure)) && first(Error) == first(Failure) {
         fault.untimed.push(Error);
