@@ -23,6 +23,7 @@ use crate::labels;
 use crate::strip::{Cell, strip_row};
 use crate::words::{format_span, violated_invariant};
 
+pub(crate) use episode::continues;
 pub(crate) use relevance::AFTERMATH;
 pub use relevance::most_relevant_fault;
 pub use review::BlameReview;
@@ -287,7 +288,7 @@ fn has_foreign_time(scene: &Scene, fault: &FaultRecord, entry: &HistoryEntry) ->
         }
         FaultStage::Detected => scene.faults.iter().any(|it| {
             // A node that crashes while it is paused has been silent since the pause.
-            episode::continues(fault, it, scene)
+            continues(fault, it, scene)
                 || is_too_quick
                     && it.introduced().time < start
                     && it.ended.is_none_or(|end| start <= end + AFTERMATH)

@@ -93,7 +93,7 @@ pub(super) fn follows_return(
 }
 
 /// Returns whether `later` stopped a node at the moment when `earlier` ended, as the crash of a paused node does.
-pub(super) fn continues(later: &FaultRecord, earlier: &FaultRecord, scene: &Scene) -> bool {
+pub(crate) fn continues(later: &FaultRecord, earlier: &FaultRecord, scene: &Scene) -> bool {
     let actions = [later, earlier].map(FaultAction::of);
     later.id != earlier.id
         && earlier.ended == Some(later.introduced().time)

@@ -5,7 +5,7 @@ use faultline_sim::{Condition, NodeId, Span};
 
 use super::general::Situation;
 use super::served::clients;
-use crate::chain::{ShownFault, most_relevant_fault};
+use crate::chain::{ShownFault, continues, most_relevant_fault};
 use crate::fault_action::FaultAction;
 
 /// A node that is this slow is named during a failure, if it has fallen behind with its messages.
@@ -93,18 +93,13 @@ impl Situation<'_> {
                 "crash" | "pause" => self.node_and_link_faults(&[record]).is_empty(),
                 _ => false,
             };
-            let continues = |it: &ShownFault| {
-                let earlier = FaultAction::of(&it.record);
-                action.is_stop()
-                    && earlier.is_stop()
-                    && it.record.ended == Some(record.introduced().time)
-                    && nodes.iter().any(|node| earlier.targets(*node))
-            };
             let suspect = Suspect {
                 shown: fault,
                 is_blamed: fault.is_blamed_now()
                     || record.present
-                        && self.faults.iter().any(|it| it.is_blamed_now() && continues(it)),
+                        && self.faults.iter().any(|it| {
+                            it.is_blamed_now() && continues(record, &it.record, self.scene)
+                        }),
                 record,
                 label: &fault.label,
                 action,
