@@ -1,6 +1,7 @@
 //! The lab's invariants, goals, selectors and metrics, checked from outside the nodes.
 
 mod checks;
+mod error;
 mod ground_truth;
 
 use std::borrow::Cow;
@@ -12,12 +13,12 @@ use faultline_sim::stage::{Drawing, Stage};
 use faultline_sim::world::StepKind;
 use faultline_sim::{
     Audience, Belief, Broken, Claim, Condition, Fact, Metric, NodeId, Outcome, Panel, Request,
-    RequestLog, Span, Spec, Standing, Time, World, msg, tr,
+    RequestLog, Span, Spec, Standing, Time, World, msg,
 };
 
 use super::headlines::{self, DatabaseOutage};
 use super::message::{PageOutcome, Probe};
-use super::node::{BALANCER, CLIENT, DATABASE, Node, OPERATOR, OPTIONAL_SERVICE};
+use super::node::{BALANCER, CLIENT, Node, OPERATOR, OPTIONAL_SERVICE};
 use super::restarts::RestartBackoff;
 use super::rules::Rule;
 use super::stage;
@@ -156,13 +157,6 @@ impl ServerHistory {
     }
 }
 
-/// Returns when the latest present fault that names a node began.
-fn latest_fault_at(world: &World<Node>, node: NodeId) -> Option<Time> {
-    let names_node = |what: &str| what.split(' ').any(|word| word.parse() == Ok(node));
-    let faults = world.ledger().faults().filter(|it| it.present && names_node(&it.what));
-    faults.map(|it| it.introduced().time).max()
-}
-
 impl Spec<Node> for HealthSpec {
     fn new(world: &World<Node>) -> HealthSpec {
         let history = |&node: &NodeId| ServerHistory {
@@ -220,21 +214,7 @@ impl Spec<Node> for HealthSpec {
     }
 
     fn error(&self, world: &World<Node>) -> Option<Cow<'static, str>> {
-        let mut problems = self.erroneous_servers(world).into_iter();
-        let unwell = problems.next().map(|(node, problem)| match problems.next() {
-            None => problem.describe(node).into(),
-            Some((_, ServerProblem::Starting)) if problem == ServerProblem::Starting => {
-                tr!("several servers are starting").into()
-            }
-            Some(_) => tr!("several servers are unavailable").into(),
-        });
-        unwell.or_else(|| {
-            (!is_database_available(world)).then(|| match world.condition(DATABASE) {
-                Some(Condition::Up) => tr!("the database refuses connections").into(),
-                Some(Condition::Paused) => tr!("the database is paused").into(),
-                Some(Condition::Down) | None => tr!("the database has crashed").into(),
-            })
-        })
+        self.describe_error(world)
     }
 
     fn audience(&self, _: &World<Node>) -> Audience {
@@ -404,15 +384,7 @@ impl Spec<Node> for HealthSpec {
             "optional-nodes" if !config.is_printed() && !config.has(Flaw::OptionalIsNeeded) => {
                 Fact::Nodes(vec![OPTIONAL_SERVICE, OPERATOR])
             }
-            "stopped-in-error" => {
-                let mut named = match self.erroneous_servers(world)[..] {
-                    [] => vec![DATABASE],
-                    [(server, _)] => vec![server],
-                    _ => Vec::new(),
-                };
-                named.retain(|it| world.condition(*it) != Some(Condition::Up));
-                Fact::Nodes(named)
-            }
+            "stopped-in-error" => Fact::Nodes(self.stopped_in_error(world)),
             "deep-readiness" => config.deep.into(),
             "as-printed" => matches!(world.node(BALANCER), Some(Node::AsPrintedChecker(_))).into(),
             "failing-in-rotation" => self
@@ -576,24 +548,6 @@ impl HealthSpec {
             columns: vec!["server", "status", "reality", "age of result", "rotation"],
             rows: rows.collect(),
         }
-    }
-
-    /// Returns the servers that the lab's error is about.
-    fn erroneous_servers(&self, world: &World<Node>) -> Vec<(NodeId, ServerProblem)> {
-        let is_first_start = world.now() <= Time::ZERO + world.config().start;
-        // A server that is merely starting must not hide the failure of the database.
-        let counts_starts = !is_first_start && is_database_available(world);
-        // While the database is unavailable, only a later fault of a server is a new error.
-        let is_news = |node| {
-            is_database_available(world)
-                || latest_fault_at(world, node) > latest_fault_at(world, DATABASE)
-        };
-        self.servers
-            .iter()
-            .filter(|it| is_news(it.node))
-            .filter_map(|it| Some((it.node, server_problem(world, it.node)?)))
-            .filter(|(_, problem)| counts_starts || *problem != ServerProblem::Starting)
-            .collect()
     }
 }
 

@@ -1,0 +1,65 @@
+//! The lab's error: which servers or database it is about, and its words.
+
+use std::borrow::Cow;
+
+use faultline_sim::{Condition, NodeId, Time, World, tr};
+
+use super::HealthSpec;
+use super::ground_truth::{ServerProblem, is_database_available, server_problem};
+use crate::node::{DATABASE, Node};
+
+impl HealthSpec {
+    pub(super) fn describe_error(&self, world: &World<Node>) -> Option<Cow<'static, str>> {
+        let mut problems = self.erroneous_servers(world).into_iter();
+        let unwell = problems.next().map(|(node, problem)| match problems.next() {
+            None => problem.describe(node).into(),
+            Some((_, ServerProblem::Starting)) if problem == ServerProblem::Starting => {
+                tr!("several servers are starting").into()
+            }
+            Some(_) => tr!("several servers are unavailable").into(),
+        });
+        unwell.or_else(|| {
+            (!is_database_available(world)).then(|| match world.condition(DATABASE) {
+                Some(Condition::Up) => tr!("the database refuses connections").into(),
+                Some(Condition::Paused) => tr!("the database is paused").into(),
+                Some(Condition::Down) | None => tr!("the database has crashed").into(),
+            })
+        })
+    }
+
+    /// Returns the nodes whose crash or pause the error's words state.
+    pub(super) fn stopped_in_error(&self, world: &World<Node>) -> Vec<NodeId> {
+        let mut named = match self.erroneous_servers(world)[..] {
+            [] => vec![DATABASE],
+            [(server, _)] => vec![server],
+            _ => Vec::new(),
+        };
+        named.retain(|it| world.condition(*it) != Some(Condition::Up));
+        named
+    }
+
+    /// Returns the servers that the lab's error is about.
+    fn erroneous_servers(&self, world: &World<Node>) -> Vec<(NodeId, ServerProblem)> {
+        let is_first_start = world.now() <= Time::ZERO + world.config().start;
+        // A server that is merely starting must not hide the failure of the database.
+        let counts_starts = !is_first_start && is_database_available(world);
+        // While the database is unavailable, only a later fault of a server is a new error.
+        let is_news = |node| {
+            is_database_available(world)
+                || latest_fault_at(world, node) > latest_fault_at(world, DATABASE)
+        };
+        self.servers
+            .iter()
+            .filter(|it| is_news(it.node))
+            .filter_map(|it| Some((it.node, server_problem(world, it.node)?)))
+            .filter(|(_, problem)| counts_starts || *problem != ServerProblem::Starting)
+            .collect()
+    }
+}
+
+/// Returns when the latest present fault that names a node began.
+fn latest_fault_at(world: &World<Node>, node: NodeId) -> Option<Time> {
+    let names_node = |what: &str| what.split(' ').any(|word| word.parse() == Ok(node));
+    let faults = world.ledger().faults().filter(|it| it.present && names_node(&it.what));
+    faults.map(|it| it.introduced().time).max()
+}
