@@ -18,7 +18,7 @@ use faultline_sim::language::{self, is_ideographic};
 use faultline_sim::{Scene, Service, Span, StepIndex, Time, tr};
 
 use crate::fault_action::FaultAction;
-use crate::headline::{SERVED, user_noun};
+use crate::headline::{SERVED, has_goal_window, user_noun};
 use crate::labels;
 use crate::strip::{Cell, strip_row};
 use crate::words::{format_span, violated_invariant};
@@ -32,7 +32,7 @@ pub use shown::{ShownFault, shown_faults};
 /// Maximum number of words that a caption quotes from a lab. A longer text appears only in the step's details.
 const QUOTED_WORDS_MAX: usize = 8;
 
-/// A timeout that expires sooner after a crash or a pause was running already, perhaps because of a recent fault.
+/// A timeout that expires sooner after a crash, pause or cut was running already, perhaps because of a recent fault.
 const TIMEOUT_MIN: Span = Span::from_ms(10);
 
 /// One step of the chain.
@@ -182,6 +182,9 @@ fn captions(lab: &Lab, scene: Option<&Scene>, fault: &ShownFault, cell: &Cell) -
     if episode::follows_return(entry, &fault.record, scene) {
         return both(tr!("after it came back"));
     }
+    if cell.stage == FaultStage::Failure && scene.is_some_and(|it| is_joint(it, fault, entry)) {
+        return both(tr!("with another fault"));
+    }
     let is_untimed = fault.untimed.contains(&cell.stage);
     if is_untimed || scene.is_some_and(|scene| has_foreign_time(scene, &fault.record, entry)) {
         let is_shared = cell.stage == FaultStage::Failure && fault.relevance.shares_failure;
@@ -209,7 +212,12 @@ fn captions(lab: &Lab, scene: Option<&Scene>, fault: &ShownFault, cell: &Cell) -
             return (tr!("for users, after {delay}"), tr!("for users").into());
         }
         (FaultStage::Masked, ..) => return both(tr!("no harm found")),
-        (FaultStage::Error, ..) => error_caption(lab, scene, &fault.record, entry),
+        (FaultStage::Error, ..) => error_caption(lab, scene, fault, entry),
+        (FaultStage::Failure, _, Some(delay))
+            if scene.is_some_and(|it| has_goal_window(&it.service)) =>
+        {
+            Some(tr!("goal missed after {delay}"))
+        }
         (FaultStage::Failure, _, Some(delay)) => Some(tr!("users affected after {delay}")),
         (FaultStage::Failure, _, None) => Some(tr!("users affected at once").into()),
         (FaultStage::Detected, Some(by), Some(delay)) => Some(tr!("by {by}, after {delay}")),
@@ -219,22 +227,32 @@ fn captions(lab: &Lab, scene: Option<&Scene>, fault: &ShownFault, cell: &Cell) -
     (full.unwrap_or_else(|| when.clone()), when)
 }
 
+/// Returns whether the system would have coped with the fault alone, which has not completed the set of faults that had one.
+fn is_joint(scene: &Scene, fault: &ShownFault, failure: &HistoryEntry) -> bool {
+    let start = fault.record.introduced().time;
+    let is_between =
+        |it: &FaultRecord| (start + Span(1)..=failure.time).contains(&it.introduced().time);
+    fault.relevance.is_overcome_alone
+        && (fault.untimed.contains(&FaultStage::Failure) || scene.faults.iter().any(is_between))
+}
+
 /// Returns the lab's description of the error, or `None` if there is none or it is too long. The description is in
 /// the present tense, so it is quoted as a past state once the fault has recovered. While the lab describes another
 /// error, the first one may or may not remain, and is left out.
 fn error_caption(
     lab: &Lab,
     scene: Option<&Scene>,
-    fault: &FaultRecord,
+    shown: &ShownFault,
     error: &HistoryEntry,
 ) -> Option<String> {
+    let fault = &shown.record;
     if let Some(invariant) = scene.and_then(|scene| violated_invariant(scene, &error.note)) {
         return Some(tr!(
             "“{invariant}” was violated",
             invariant = labels::keyword_in_words(invariant)
         ));
     }
-    if error.note == NOT_SERVED || scene.is_some_and(|scene| may_be_foreign(scene, fault, error)) {
+    if error.note == NOT_SERVED || scene.is_some_and(|scene| may_be_foreign(scene, shown, error)) {
         return None;
     }
     let is_unchanged = match scene {
@@ -272,7 +290,7 @@ fn has_foreign_time(scene: &Scene, fault: &FaultRecord, entry: &HistoryEntry) ->
     let start = fault.introduced().time;
     let is_inferred =
         || fault.history.iter().any(|it| (it.stage, it.time) == (FaultStage::Failure, entry.time));
-    let is_too_quick = FaultAction::of(fault).is_stop()
+    let is_too_quick = (FaultAction::of(fault).is_stop() || FaultAction::of(fault).is_cut())
         && entry.time > start
         && entry.time.since(start) < TIMEOUT_MIN;
     match entry.stage {
@@ -302,8 +320,9 @@ fn has_foreign_time(scene: &Scene, fault: &FaultRecord, entry: &HistoryEntry) ->
 
 /// Returns whether the description of an error may be about another fault. A lab describes the whole system, so the
 /// words belong to this fault only if they appeared with its injection, or if no other fault had been injected or
-/// noticed by then. An error that outlasts its fault may be due to any present one.
-fn may_be_foreign(scene: &Scene, fault: &FaultRecord, error: &HistoryEntry) -> bool {
+/// noticed by then, and while another fault has an error, only if this one alone has the same words. An error that outlasts its fault may be due to any present one.
+fn may_be_foreign(scene: &Scene, shown: &ShownFault, error: &HistoryEntry) -> bool {
+    let fault = &shown.record;
     let start = fault.introduced().time;
     let is_rival = |other: &FaultRecord| {
         let is_sign = |it: &HistoryEntry| {
@@ -320,11 +339,16 @@ fn may_be_foreign(scene: &Scene, fault: &FaultRecord, error: &HistoryEntry) -> b
     if error.time > start && scene.faults.iter().any(is_rival) {
         return true;
     }
-    let is_earlier = |other: &&FaultRecord| other.introduced().time < fault.introduced().time;
-    scene.faults.iter().filter(is_earlier).any(|other| {
+    let is_other = |other: &&FaultRecord| other.introduced().time != start;
+    scene.faults.iter().filter(is_other).any(|other| {
         let before = other.history.iter().rev().filter(|it| it.step <= error.step);
         let mut episode = before.take_while(|it| it.stage != FaultStage::Recovered);
-        episode.any(|it| it.stage == FaultStage::Error && it.note == error.note)
+        let is_different = other.what != fault.what;
+        let is_doubtful = is_different && !shown.relevance.has_error_alone;
+        episode.any(|it| it.stage == FaultStage::Error && (is_doubtful || it.note == error.note))
+            || is_different
+                && other.harms()
+                && other.reached(FaultStage::Error).is_some_and(|it| it.note == error.note)
     })
 }
 

@@ -3,12 +3,23 @@
 use faultline_sim::faults::FaultRecord;
 use faultline_sim::{NodeId, Scene};
 
+use crate::headline::has_goal_window;
+
 /// An action in script syntax.
 #[derive(Clone, Copy)]
 pub(crate) struct FaultAction<'a> {
     /// Such as `crash`, `cut` or `fault`.
     pub keyword: &'a str,
     arguments: &'a str,
+}
+
+/// Returns whether no other node is of the same kind. In a design, a kind is the replicas of one part.
+pub(crate) fn is_only_one_of_its_kind(node: NodeId, scene: &Scene) -> bool {
+    let is_peer = |other: NodeId| match has_goal_window(&scene.service) {
+        true => other.group() == node.group(),
+        false => other.letter() == node.letter(),
+    };
+    scene.nodes.iter().all(|it| it.id == node || !is_peer(it.id))
 }
 
 impl FaultAction<'_> {

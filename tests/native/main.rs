@@ -19,6 +19,7 @@ mod grade;
 mod gradebook;
 mod intake;
 mod jobs;
+mod joint_faults;
 mod language_change;
 mod layers;
 mod ledger;

@@ -27,7 +27,7 @@ fn a_failure_belongs_to_the_only_fault_that_alone_begins_one_then() {
 #[test]
 fn a_partly_healed_partition_is_described_as_it_is_now() {
     let run = "phi seed=5588; 1811ms partition n2 | n1 n3 m1; 2995ms heal n2 m1; 3430ms crash n3";
-    assert!(!headline(run, 4_260).added.contains(&"also_present"));
+    assert_eq!(headline(run, 4_260).other_faults, "");
 }
 
 #[test]
@@ -78,7 +78,8 @@ fn the_timeout_of_an_earlier_request_is_not_a_quick_detection() {
 #[test]
 fn a_tolerated_crash_is_set_apart_from_the_cause_of_a_wait() {
     let run = "paxos seed=337; 3418ms crash a1; 4063ms slow p2 200ms";
-    assert_eq!(headline(run, 7_206).added, ["slow", "also_present"]);
+    let headline = headline(run, 7_206);
+    assert!(headline.added == ["slow"] && headline.other_faults.contains("a1"));
 }
 
 #[test]

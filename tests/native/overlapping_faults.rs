@@ -140,7 +140,8 @@ fn the_headline_sets_other_faults_apart_from_the_cause() {
     for (run, ms) in cases {
         let session = session_at(run, ms);
         let headline = CheckedHeadline::of(session.lab(), session.run(), &session.scene());
-        assert_eq!(headline.added, ["cut_off_from_all", "also_present"], "{run}");
+        assert_eq!(headline.added, ["cut_off_from_all"], "{run}");
+        assert_ne!(headline.other_faults, "", "{run}");
     }
 }
 
@@ -294,9 +295,9 @@ fn late_answers_are_not_dated_before_the_fault() {
         "pbft seed=7965; 1866ms partition n4 | n1 n2 n3 c1 c2; 2877ms crash n3; 3759ms heal all";
     let [early, late] = [1_900, 8_794].map(|ms| {
         let session = session_at(run, ms);
-        ServedCount::new(session.run(), &session.scene()).period.unwrap()
+        ServedCount::new(session.run(), &session.scene())
     });
-    assert_ne!(early, late);
+    assert!(early.period.is_some() && late.period.is_none() && late.silence.is_some());
 }
 
 #[test]

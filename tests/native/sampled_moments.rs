@@ -10,7 +10,7 @@ use faultline_play::press::Presses;
 
 use crate::overlapping_faults::session_at;
 
-fn count(run: &str, ms: u64) -> ServedCount {
+pub fn count(run: &str, ms: u64) -> ServedCount {
     let session = session_at(run, ms);
     ServedCount::new(session.run(), &session.scene())
 }
@@ -55,9 +55,9 @@ fn the_waiting_users_of_a_failing_service_include_all_who_are_held_up() {
 }
 
 #[test]
-fn a_count_is_unconfirmed_if_no_answer_has_been_on_time_for_a_second() {
+fn nobody_counts_as_served_if_no_answer_has_been_on_time_for_two_seconds() {
     let run = "raft seed=3624; 1454ms crash n1; 2698ms slow n5 200ms; 4471ms slow n4 200ms";
-    assert!(count(run, 7_263).predates_fault);
+    assert_eq!(count(run, 7_263).served, 0);
 }
 
 #[test]
@@ -108,7 +108,10 @@ fn the_headline_names_a_slowdown_that_holds_up_users_by_itself() {
         ("shards seed=9947; 1247ms slow n2 200ms; 1307ms cut n8 r1", 1_856),
     ] {
         let headline = headline(run, ms);
-        assert!(headline.added.contains(&"slow"), "{headline:?}");
+        assert!(
+            headline.added.contains(&"slow") || headline.id == "slow_survivors",
+            "{headline:?}"
+        );
     }
 }
 

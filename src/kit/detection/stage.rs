@@ -115,6 +115,7 @@ pub fn truth<P: Protocol>(world: &World<P>, node: NodeId, watcher: NodeId) -> &'
 pub fn has_backlog<P: Protocol>(world: &World<P>, node: NodeId, limit: Span) -> bool {
     let old =
         world.flights().filter(|(it, _)| it.to == node && world.now().since(it.sent_at) > limit);
+    let old = old.filter(|(it, _)| it.fate != DeliveryOutcome::Cut);
     // Messages that wait for a busy node are all due at once, unlike those on a slow link.
     let mut arrivals = old.map(|(it, _)| world.arrival(it));
     world.condition(node) == Some(Condition::Up)

@@ -60,6 +60,10 @@ impl<'a> Facts<'a> {
             "served" => (self.is_in_use() && service.failing == 0 && self.waiting() == 0).into(),
             "answered" => requests.totals().served().into(),
             "failures" => failures.len().into(),
+            "since-served" => {
+                let served_at = self.run.and_then(Run::requests).and_then(|it| it.last_served_at());
+                served_at.map_or(FOREVER, |it| time.since(it)).into()
+            }
             "since-failure" if service.failed => Span::ZERO.into(),
             "since-failure" => failures.last().map_or(FOREVER, |(_, end)| time.since(*end)).into(),
             _ => return None,

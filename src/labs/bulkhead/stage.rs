@@ -47,6 +47,8 @@ pub struct Dependency {
     loses_answers: bool,
     /// Whether requests cannot reach the gateway.
     loses_requests: bool,
+    /// Whether the client, which all users share, is slowed down.
+    is_client_slow: bool,
     services: Vec<Server>,
     /// The traffic between the gateway and the first service.
     pub calls: Passage,
@@ -89,6 +91,7 @@ impl Facts {
                 services: path[2..].iter().map(|id| Server::of(world, &LAB, *id)).collect(),
                 calls: traffic.passage(world, &path[..3]),
                 unfinished: work.busy() + work.waiting(),
+                is_client_slow: !world.is_prompt(CLIENT),
                 loses_requests: !world.reaches(CLIENT, GATEWAY),
                 loses_answers: world.reaches(CLIENT, GATEWAY) && world.is_cut(GATEWAY, CLIENT),
             }

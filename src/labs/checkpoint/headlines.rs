@@ -82,7 +82,10 @@ pub fn worker_claim(
         };
         let gets_only_duplicates = is_up(CUSTOMER)
             && matches!(world.node(CUSTOMER), Some(Node::Customer(it)) if it.newest_piece > process.pieces_done);
-        return Some(if gets_only_duplicates { claim } else { claim!(repeating) });
+        return match gets_only_duplicates {
+            true => Some(claim),
+            false => process.pending_checkpoint.is_none().then(|| claim!(repeating)),
+        };
     }
     if process.pending_checkpoint.is_some() && !is_printed {
         let is_too_often = world.config().save > world.config().interval;

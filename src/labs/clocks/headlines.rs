@@ -49,7 +49,12 @@ pub fn claims(spec: &ClocksSpec, world: &World<Phone>, requests: &RequestLog) ->
         }
         None if spec.history.posts.is_empty() => claim!(quiet),
         None if is_complete && spec.has_misled => claim!(in_order_again),
-        None if is_complete && !has_same_screens(world) => claim!(screens_differ),
+        None if is_complete
+            && !has_same_screens(world)
+            && crate::stage::is_difference_visible(world) =>
+        {
+            claim!(screens_differ)
+        }
         None if !late.is_empty() => claim!(post_delayed, phones = late),
         None => claim!(chatting),
     };

@@ -91,6 +91,12 @@ fn visible_rows(posts: &[&Post], mistake: Option<Mistake>) -> Vec<Row> {
     posts[start..end].iter().map(|post| Row::Shown(**post)).collect()
 }
 
+/// Returns whether the rows that the phones show differ, while no phone shows a mistake.
+pub fn is_difference_visible(world: &World<Phone>) -> bool {
+    let rows = |phone| visible_rows(&store(world, phone).screen(world.config(), usize::MAX), None);
+    (1..PHONES).any(|it| rows(it) != rows(0))
+}
+
 impl Screen {
     fn new(phone: usize, spec: &ClocksSpec, world: &World<Phone>, log: &RequestLog) -> Screen {
         let (store, mistake, config) = (store(world, phone), spec.mistakes[phone], world.config());

@@ -82,8 +82,10 @@ fn damage(spec: &CommitSpec) -> Option<Claim> {
 
 fn doubt(spec: &CommitSpec, world: &World<Node>) -> Option<Claim> {
     let banks = spec.banks_in_doubt(world);
-    let must_wait =
-        banks.len() == 2 && never_decides_alone(world) && !is_decision_travelling(world);
+    let must_wait = banks.len() == 2
+        && have_one_transfer(world)
+        && never_decides_alone(world)
+        && !is_decision_travelling(world);
     Some(match must_wait {
         true if is_stopped(world, COORDINATOR) => claim!(blocked, total = total_money(world)),
         true if BANKS.iter().all(|it| world.is_cut(COORDINATOR, *it)) => claim!(blocked_by_cut),
@@ -103,6 +105,11 @@ fn wrong_guess(transfer: &Transfer, world: &World<Node>) -> Option<Claim> {
             && matches!(account.state, State::Guessed(it) if it != decision)
     });
     (!banks.is_empty()).then(|| claim!(wrong_guess, banks))
+}
+
+fn have_one_transfer(world: &World<Node>) -> bool {
+    let [first, second] = accounts(world);
+    first.transfer == second.transfer
 }
 
 fn never_decides_alone(world: &World<Node>) -> bool {
@@ -134,6 +141,7 @@ pub fn fact(name: &str, spec: &CommitSpec, world: &World<Node>) -> Option<Fact> 
         "money" => total_money(world).into(),
         "surplus" => spec.history.surplus.into(),
         "three-phases" => world.config().has_three_phases.into(),
+        "one-transfer" => (accounts[0].transfer == accounts[1].transfer).into(),
         "patient" => never_decides_alone(world).into(),
         "decision-travels" => is_decision_travelling(world).into(),
         "aborted" => (transfer.has(Decision::Abort) && !transfer.has(Decision::Commit)).into(),

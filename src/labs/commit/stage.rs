@@ -39,6 +39,8 @@ struct Branch {
     account: Account,
     /// The bank's part in the transfer that has locked its account, or else in the latest one.
     part: Part,
+    /// Whether a later transfer has begun since then.
+    is_behind: bool,
     is_wrong: bool,
     refuses: bool,
     is_closed: bool,
@@ -107,6 +109,7 @@ impl Branch {
             index,
             account,
             part,
+            is_behind: transfer.number < spec.history.latest().number,
             is_wrong: transfer.is_contradictory() && part.outcome != transfer.decision,
             refuses: bank(world, index).is_some_and(|it| it.refuses),
             is_closed,

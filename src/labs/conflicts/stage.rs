@@ -39,6 +39,8 @@ pub struct Facts {
     has_diverged: bool,
     /// The last outcome of each client that is not served.
     failures: [Option<Outcome>; 2],
+    /// Whether each client can use its replica without a delay.
+    are_reachable: [bool; 2],
     is_change_refused: [bool; 2],
     consistency: Rc<Consistency>,
 }
@@ -70,6 +72,12 @@ impl Facts {
             has_converged: spec.replicas.have_converged(),
             has_diverged: spec.has_diverged,
             failures: [0, 1].map(|side| spec.history.outcomes[side].filter(|_| is_failing(side))),
+            are_reachable: [0, 1].map(|side| {
+                let (client, replica) = (CLIENTS[side], REPLICAS[side]);
+                [(client, replica), (replica, client)]
+                    .iter()
+                    .all(|(from, to)| world.reaches(*from, *to) && world.is_prompt(*to))
+            }),
             is_change_refused: spec.history.is_change_refused,
             consistency: spec.history.consistency().clone(),
         }

@@ -48,6 +48,8 @@ pub struct Reading {
     silence: Span,
     phi: f64,
     has_timed_out: bool,
+    /// Whether a heartbeat has arrived since the monitor started. Otherwise the silence began when one was due.
+    has_heard: bool,
 }
 
 impl PartialEq for Reading {
@@ -91,6 +93,7 @@ impl Facts {
                 detector: it.watched.phi_detector.clone(),
                 silence: it.silence,
                 phi: it.phi,
+                has_heard: it.watched.newest_heartbeat.is_some(),
                 has_timed_out: it.watched.fixed_timeout_suspects,
             });
             let is_suspected =

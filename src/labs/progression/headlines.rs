@@ -4,6 +4,7 @@ use faultline_sim::{Claim, RequestLog, World, claim};
 
 use super::node::{Node, ORDER_SERVICE, PEOPLE, SPARE_SERVICE, WEBSITE};
 use super::spec::{blocked_thread_count, service};
+use super::stage::slow_entrance;
 use super::website::THREAD_COUNT;
 
 /// Returns the claim about the order service. `has_failed_order` is whether it has refused, ignored or oversold an
@@ -28,6 +29,7 @@ pub fn claim(world: &World<Node>, requests: &RequestLog, has_failed_order: bool)
                 Some(claim!(memory_full))
             }
             true => Some(claim!(failure_spreads)),
+            false if slow_entrance(world).is_some() => None,
             false => (is_wrong && has_failed_order && !is_masked).then(|| claim!(failure)),
         };
     }

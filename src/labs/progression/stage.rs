@@ -10,6 +10,7 @@ mod visitors;
 
 use std::iter::repeat_n;
 
+use faultline_kit::detection::stage::has_backlog;
 use faultline_picture::{Sheet, Sign, Subject, Tone};
 use faultline_sim::faults::FaultStage;
 use faultline_sim::language::translate;
@@ -115,8 +116,14 @@ impl Shop {
             && is_connected(SPARE_SERVICE)
             && is_connected(PEOPLE)
             && !requests.service().failed;
+        let visitors = visitor_states(world, requests, has_error);
+        let is_total = requests.service().failed && !visitors.contains(&Visitor::Served);
         let outage = match first.progress {
-            FaultProgress::Failure => None,
+            FaultProgress::Failure if first.hangs || !is_total => None,
+            // A defect that spoils some orders does not explain why nobody gets a page.
+            FaultProgress::Failure => {
+                first_outage(world).or_else(|| slow_entrance(world).map(Outage::Slow))
+            }
             _ if requests.service().failed => first_outage(world)
                 .or(history.lasting_loss(world).map(Outage::Earlier))
                 .or_else(|| delay_or_past_fault(world)),
@@ -128,7 +135,7 @@ impl Shop {
             outage,
             has_several_suspects: outage.is_some()
                 && requests.service().failed
-                && suspect_count(world) > 1,
+                && suspect_count(world, requests) > 1,
             spare: match second.and_then(|it| it.hang_cause) {
                 Some(_) => Spare::Hangs,
                 None if !world.config().spare => Spare::Off,
@@ -141,7 +148,7 @@ impl Shop {
                 })
                 .copied(),
             busy_threads: blocked_thread_count(world),
-            visitors: visitor_states(world, requests, has_error),
+            visitors,
             failure_delay: history.failure_delay,
         }
     }
@@ -313,13 +320,16 @@ fn has_visits(world: &World<Node>) -> bool {
 }
 
 /// Counts what may have kept pages from people: stopped or slow nodes, a cut, and an earlier fault.
-fn suspect_count(world: &World<Node>) -> usize {
+fn suspect_count(world: &World<Node>, requests: &RequestLog) -> usize {
     let is_faulty = |node| world.condition(node) != Some(Condition::Up) || !world.is_prompt(node);
     let is_cut = |node| world.is_cut(node, WEBSITE) || world.is_cut(WEBSITE, node);
     // The backlog of a fault can outlast its recorded recovery.
     let is_recent = |end| world.now().since(end) < Span::from_secs(5);
-    // Without visits, an earlier fault matters only if it has left no thread free.
-    let can_linger = has_visits(world) || blocked_thread_count(world) == THREAD_COUNT;
+    // Without visits, or after a good page and another break, an earlier fault matters only if it has left no thread free.
+    let is_overcome = first_outage(world).is_some()
+        && world.ledger().faults().all(|it| it.ended < requests.last_served_at());
+    let can_linger =
+        has_visits(world) && !is_overcome || blocked_thread_count(world) == THREAD_COUNT;
     let suspects = [
         is_faulty(PEOPLE),
         is_faulty(WEBSITE),
@@ -332,6 +342,11 @@ fn suspect_count(world: &World<Node>) -> usize {
             }),
     ];
     suspects.into_iter().filter(|it| *it).count().min(world.ledger().faults().count())
+}
+
+/// Returns the node that every page has to pass, if it is so slow that it has fallen behind.
+pub fn slow_entrance(world: &World<Node>) -> Option<NodeId> {
+    [WEBSITE, PEOPLE].into_iter().find(|it| has_backlog(world, *it, Span::from_ms(500)))
 }
 
 /// Explains a failure on a path that has no break.

@@ -40,7 +40,7 @@ pub fn claims(spec: &ShardsSpec, world: &World<Node>, requests: &RequestLog) -> 
         && poisoned == routes.original_servers(router.poisonous);
     let slow = lagging_servers(world) & routes.live;
     let claim = match routes.scheme {
-        _ if poisoned | exhausted != 0 && have_most_unserved(slow, spec, world) => {
+        _ if poisoned | exhausted | loading != 0 && have_most_unserved(slow, spec, world) => {
             claim!(slow_survivors, servers = ids(slow))
         }
         _ if has_poison && moved > 0 && poisoned.count_ones() > 1 => {
@@ -67,7 +67,9 @@ pub fn claims(spec: &ShardsSpec, world: &World<Node>, requests: &RequestLog) -> 
         _ if spec.down & routes.live != 0 && !requests.service().failed => {
             claim!(crash_unnoticed, servers = ids(spec.down & routes.live))
         }
-        _ if !is_served => return Vec::new(),
+        _ if !is_served || !members(routes.live).all(|it| world.is_prompt(server_id(it))) => {
+            return Vec::new();
+        }
         _ if moved > 1 => claim!(absorbed, moved),
         Scheme::Pairs | Scheme::Shuffle { .. } if spec.down != 0 => {
             claim!(shard_survives, servers = ids(spec.down))

@@ -65,7 +65,8 @@ pub fn claims(world: &ToggleWorld, requests: &RequestLog) -> Vec<Claim> {
                 (service, Some(Condition::Down)) => claim!(service_crashed, service, features),
                 (service, Some(Condition::Paused)) => claim!(service_paused, service, features),
                 (service, _)
-                    if world.is_cut(GATEWAY, service) || world.is_cut(service, GATEWAY) =>
+                    if is_healthy(world, service)
+                        && (world.is_cut(GATEWAY, service) || world.is_cut(service, GATEWAY)) =>
                 {
                     claim!(service_cut_off, service, features)
                 }

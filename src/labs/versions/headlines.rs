@@ -198,6 +198,7 @@ pub fn fact(name: &str, world: &World<Node>, spec: &VersionsSpec) -> Option<Fact
         ))
     };
     match name {
+        "reachable-users" => Some(u64::from(crate::stage::is_connected(world, USERS)).into()),
         "lost-in-cut" => Some((spec.absences.request_loss == Some(Absence::CutOff)).into()),
         "lost-in-crash" => Some((spec.absences.request_loss == Some(Absence::Down)).into()),
         "was-down" => absent(Absence::Down),

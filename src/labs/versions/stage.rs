@@ -213,7 +213,7 @@ fn stopped_note(sheet: &Sheet, node: NodeId) -> Option<(&'static str, Tone)> {
 }
 
 /// Returns whether the checker and `node` are both running and can exchange messages.
-fn is_connected(world: &World<Node>, node: NodeId) -> bool {
+pub fn is_connected(world: &World<Node>, node: NodeId) -> bool {
     world.reaches(GUARD, node) && world.reaches(node, GUARD)
 }
 
@@ -278,10 +278,7 @@ fn verdict(guard: &Guard, config: &Config, index: usize) -> (String, Tone) {
 }
 
 fn received(world: &World<Node>, requests: &RequestLog, guard: &Guard) -> Received {
-    let Some(users) = users_state(world).filter(|_| world.condition(USERS) == Some(Condition::Up))
-    else {
-        return Received::Idle;
-    };
+    let Some(users) = users_state(world) else { return Received::Idle };
     // The checker's decision counts only once the user has received it.
     match users.last_finished.as_ref().and_then(|last| last.answer.clone()) {
         _ if users.pending.is_some() && is_connected(world, USERS) => Received::Waiting,

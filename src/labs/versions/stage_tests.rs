@@ -15,9 +15,10 @@ fn the_picture_keeps_the_user_when_the_checker_crashes() {
 }
 
 #[test]
-fn a_paused_user_gets_no_answer() {
-    assert!(matches!(after("; 3s").subject::<Ballot>().received, Received::Right(_)));
-    assert_eq!(after("; 3s pause c1; +1ms").subject::<Ballot>().received, Received::Idle);
+fn a_paused_user_keeps_an_earlier_answer() {
+    let drawn = after("; 3s pause c1; +1ms");
+    let ballot = drawn.subject::<Ballot>();
+    assert!(matches!(ballot.received, Received::Right(_)) && ballot.is_outdated);
 }
 
 #[test]

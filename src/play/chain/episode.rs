@@ -65,7 +65,12 @@ pub(super) fn last_harm_before(
         && fault.record.reached(FaultStage::Failure).is_some_and(|it| it.time <= harm)
         && scene.failures.iter().any(|it| it.1 == recovery.time);
     let is_harmed = bars.get((harm.0 / width.0) as usize).is_some_and(|it| it.harmed() > 0);
-    (ends_window && is_harmed).then_some(harm)
+    // Requests that were held up without missing their deadline got no answer before the node was back.
+    let back = fault
+        .record
+        .ended
+        .filter(|it| *it <= recovery.time && !fault.record.has(FaultStage::Detected));
+    (ends_window && is_harmed).then_some(back.map_or(harm, |it| it.max(harm)))
 }
 
 /// Returns whether harm began with the return of a stopped node, or later although its absence had been overcome. The

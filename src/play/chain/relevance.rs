@@ -3,11 +3,11 @@
 use std::cmp::Reverse;
 
 use faultline_sim::faults::{FaultRecord, FaultStage};
-use faultline_sim::{Scene, Span, Time};
+use faultline_sim::{Condition, Scene, Span, Time};
 
 use super::ShownFault;
 use super::pending::{are_clients_stopped, stops_client};
-use crate::fault_action::FaultAction;
+use crate::fault_action::{FaultAction, is_only_one_of_its_kind};
 
 /// For this long, a new fault is of interest even if it has no effect.
 const NOVELTY: Span = Span::from_secs(1);
@@ -30,6 +30,12 @@ pub(crate) struct Relevance {
     pub shares_failure: bool,
     /// Whether the fault would not have reached its worst stage without the others.
     pub is_tolerated_alone: bool,
+    /// Whether the system would have masked it then, or recovered from it.
+    pub is_overcome_alone: bool,
+    /// Whether its error has the same description without the others.
+    pub has_error_alone: bool,
+    /// Whether it is a defect that has crashed its node, which is still down.
+    pub keeps_node_down: bool,
     /// Whether the fault slows, spoils or cuts off a node that has stopped.
     is_moot: bool,
     /// Whether replays have shown that the trouble is now due to another fault.
@@ -52,6 +58,10 @@ pub(crate) struct Relevance {
     is_long_over: bool,
     /// Whether the scene has an error.
     is_error_visible: bool,
+    /// Whether the scene's error appeared with the fault's injection.
+    has_present_error: bool,
+    /// Whether the fault stops one of several nodes of a kind.
+    hits_one_of_many: bool,
     /// Whether users are failing now, or damage remains.
     is_harm_visible: bool,
     /// Whether the fault has no visible effect, and either is still dormant or arrived during other trouble.
@@ -104,9 +114,19 @@ impl Relevance {
                 && fault.reached(FaultStage::Failure).is_some_and(|failure| {
                     scene.violations.iter().any(|it| it.time == failure.time)
                 }),
+            keeps_node_down: has_crashed_its_node(fault, scene),
             stops_client: fault.present && stops_client(scene, fault),
             is_long_over: fault.ended.is_some_and(|end| scene.time.since(end) > AFTERMATH),
             is_error_visible: scene.error.is_some(),
+            has_present_error: fault
+                .reached(FaultStage::Error)
+                .is_some_and(|it| it.time == start && scene.error.as_ref() == Some(&it.note)),
+            hits_one_of_many: action.is_stop()
+                && !stops_client(scene, fault)
+                && !scene
+                    .nodes
+                    .iter()
+                    .any(|it| action.targets(it.id) && is_only_one_of_its_kind(it.id, scene)),
             is_harm_visible: scene.service.failed || scene.damage.is_some(),
             is_incidental: is_quiet
                 && scene.time.since(start) > NOVELTY
@@ -114,6 +134,19 @@ impl Relevance {
             ..Relevance::default()
         }
     }
+}
+
+/// Returns whether a defect has had its effect, and its node is down although nobody crashed it.
+fn has_crashed_its_node(fault: &FaultRecord, scene: &Scene) -> bool {
+    let hits = |record: &FaultRecord, keyword, node| {
+        FaultAction::of(record).keyword == keyword && FaultAction::of(record).targets(node)
+    };
+    let mut down = scene.nodes.iter().filter(|it| it.condition == Condition::Down).map(|it| it.id);
+    fault.has(FaultStage::Activated)
+        && down.any(|node| {
+            let is_killed = scene.faults.iter().any(|it| it.present && hits(it, "crash", node));
+            hits(fault, "fault", node) && !is_killed
+        })
 }
 
 /// Returns whether a fault is a present crash, pause or cut.
@@ -152,8 +185,17 @@ fn rank_as_cause(faults: &[ShownFault], index: usize) -> CauseRank {
             || it.relevance.stops_all_requests && it.relevance.is_harm_visible && it.is_blamed_now()
     };
     let is_stopped = faults.iter().any(stops_all);
+    // One more stopped node explains nothing if an earlier fault had ended the service, and still suffices.
+    let is_too_late = relevance.hits_one_of_many
+        && faults[..index].iter().any(|it| {
+            let failure = it.record.reached(FaultStage::Failure);
+            it.record.present
+                && it.relevance.is_sufficient
+                && it.is_blamed_now()
+                && failure.is_some_and(|it| it.time < record.introduced().time)
+        });
     let is_sufficient = stops_all(&faults[index])
-        || fails && relevance.is_sufficient && (record.present || !is_stopped);
+        || fails && !is_too_late && relevance.is_sufficient && (record.present || !is_stopped);
     let is_overtaken = is_stopped
         || !record.present
             && faults[index..].iter().any(|it| blocks(&it.record) && it.is_blamed_now());
@@ -210,6 +252,7 @@ fn only_weakens(faults: &[ShownFault], index: usize) -> bool {
 struct InterestRank {
     explains_wait: bool,
     harms: bool,
+    explains_error: bool,
     is_failing_action: bool,
     fails: bool,
     earliest_failure: Option<Reverse<(Time, usize)>>,
@@ -222,6 +265,7 @@ struct InterestRank {
     can_matter: bool,
     harms_alone: bool,
     has_timed_error: bool,
+    is_more_than_delay: bool,
     is_noteworthy: bool,
     is_still_unsettled: bool,
     latest_end: Option<Time>,
@@ -238,7 +282,8 @@ fn rank_by_interest(faults: &[ShownFault], index: usize) -> InterestRank {
     let is_overtaken = relevance.is_long_over
         && faults.iter().any(|it| it.relevance.are_users_waiting && is_unsettled(&it.record));
     let fails = fault.is_blamed_now() && !is_stale && !is_overtaken;
-    let harms = record.harms() && record.present && is_action && !only_weakens(faults, index);
+    let is_present = record.present || relevance.keeps_node_down;
+    let harms = record.harms() && is_present && is_action && !only_weakens(faults, index);
     let is_newest_idle = faults.last().is_some_and(|it| {
         !it.record.has(FaultStage::Activated)
             && (blocks(record) || !FaultAction::of(&it.record).is_stop())
@@ -254,6 +299,7 @@ fn rank_by_interest(faults: &[ShownFault], index: usize) -> InterestRank {
             && blocks(record)
             && (!is_reacting || record.has(FaultStage::Detected)),
         harms,
+        explains_error: harms && relevance.has_present_error && !relevance.is_harm_visible,
         is_failing_action: fails && is_action,
         fails,
         earliest_failure: failure.filter(|_| fails && harms).map(|it| Reverse((it.time, index))),
@@ -270,6 +316,7 @@ fn rank_by_interest(faults: &[ShownFault], index: usize) -> InterestRank {
         can_matter: !relevance.is_moot || failure.is_some(),
         harms_alone: harms && !relevance.is_tolerated_alone,
         has_timed_error: harms && !fault.untimed.contains(&FaultStage::Error),
+        is_more_than_delay: harms && FaultAction::of(record).keyword != "slow",
         is_noteworthy: !relevance.is_incidental,
         is_still_unsettled: is_newest_idle && is_unsettled(record),
         latest_end: record.ended.filter(|_| have_all_ended),
@@ -289,10 +336,9 @@ pub fn most_relevant_fault(faults: &[ShownFault]) -> Option<usize> {
         let last = record.reached(FaultStage::Recovered);
         last.filter(|_| is_over && record.introduced().step > 0).map(|it| it.time)
     };
-    // An error that the fault would not have had alone counts as a part of such a failure.
-    let ShownFault { record, relevance, .. } = &faults[chosen];
-    let is_incidental = relevance.is_tolerated_alone && !record.harms() && !record.present;
-    let error_end = record.reached(FaultStage::Recovered).filter(|_| is_incidental);
+    // An error that ended with such a failure counts as a part of it.
+    let record = &faults[chosen].record;
+    let error_end = record.reached(FaultStage::Recovered).filter(|_| !record.harms());
     let end = recovery(&faults[chosen]).or(error_end.map(|it| it.time));
     let together = (0..faults.len()).filter(|it| end.is_some() && recovery(&faults[*it]) == end);
     let order = |index: &usize| {

@@ -1,9 +1,11 @@
 //! Replays a run without some of its inputs, and records how the users fare.
 
 use faultline_kit::Run;
+use faultline_sim::requests::WINDOW;
 use faultline_sim::{Service, StepIndex, Time};
 
 use super::errors::ErrorSamples;
+use crate::headline::has_goal_window;
 use crate::{Recorded, Session};
 
 /// Maximum number of steps in one replay. This bounds the work of a frame that follows a long seek.
@@ -20,6 +22,19 @@ pub(super) fn step_limit(run: &dyn Run) -> StepIndex {
 /// Returns the percentage of users who are failing.
 pub(super) fn failing_percent(service: &Service) -> u64 {
     (u64::from(service.failing) * 100).checked_div(service.total.into()).unwrap_or(100)
+}
+
+/// Returns the percentage of users who are failing now. A design's goal remembers earlier requests, which are left out.
+pub(super) fn recent_failing_percent(run: &dyn Run) -> u64 {
+    let service = run.service();
+    let Some(log) = run.requests().filter(|_| has_goal_window(&service)) else {
+        return failing_percent(&service);
+    };
+    let (width, bars) = log.history().intervals();
+    let recent = || bars.iter().skip((run.now().0.saturating_sub(WINDOW.0) / width.0) as usize);
+    let harmed: u64 = recent().map(|it| it.harmed()).sum();
+    let total = harmed + recent().map(|it| it.served()).sum::<u64>();
+    if total == 0 { 100 } else { (harmed * 100).div_ceil(total) }
 }
 
 /// The outcomes from the start of the run to an instant.

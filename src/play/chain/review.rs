@@ -59,7 +59,9 @@ impl BlameReview {
         for suspect in &suspects {
             let fails_anyway = review.judge_without(suspect);
             let is_cause = review.judge_alone(suspect, &suspects);
-            let is_rival = |it: &Suspect| it.index != suspect.index && it.fails_alone();
+            let is_rival = |it: &Suspect| {
+                it.index != suspect.index && it.fails_alone() && review.has_effect(it)
+            };
             let has_rival =
                 suspects.iter().any(is_rival) || fails_anyway && !review.is_successor(suspect);
             review.faults[suspect.index].relevance.shares_failure = is_cause && has_rival;
@@ -94,7 +96,7 @@ impl BlameReview {
             review.supersede_error(suspect);
             review.hide_doubtful_recovery(suspect);
             review.hide_borrowed_times(suspect);
-            hide_foreign_times(&mut review.faults[suspect.index], suspect);
+            hide_foreign_times(&mut review.faults[suspect.index], suspect, scene);
         }
         review.faults
     }

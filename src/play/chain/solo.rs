@@ -4,7 +4,9 @@ use faultline_kit::Run;
 use faultline_sim::faults::{FaultRecord, FaultStage};
 use faultline_sim::{Audience, NodeId, Service, Span, StepIndex, Time};
 
-use super::replay::{Replay, failing_percent};
+use super::replay::{Replay, failing_percent, recent_failing_percent};
+use crate::fault_action::FaultAction;
+use crate::headline::has_goal_window;
 use crate::{Recorded, Session};
 
 /// The ledger is read after the last step in each interval of this length, because reading it copies every record.
@@ -34,6 +36,8 @@ pub(super) struct Alone {
     /// Whether the service has stalled, even if no request has reached its deadline yet.
     pub stalls: bool,
     pub is_present: bool,
+    /// Whether the system has masked it, or has recovered from it.
+    pub is_overcome: bool,
     /// Whether its error or failure goes on.
     pub harms: bool,
     /// The percentage of users who are failing, if its failure goes on.
@@ -48,7 +52,8 @@ impl Alone {
         let own = || faults.iter().filter(|it| it.introduced().time >= since);
         let first = |stage| own().flat_map(|it| &it.history).find(|it| it.stage == stage);
         let fails = own().any(|it| it.harms() && it.has(FaultStage::Failure));
-        let service = fails.then(|| run.service()).filter(|it| it.failed);
+        let is_recent = |it: &Service| !has_goal_window(it) || recent_failing_percent(run) > 0;
+        let service = fails.then(|| run.service()).filter(|it| it.failed && is_recent(it));
         Alone {
             error_at: first(FaultStage::Error).map(|it| it.time),
             failure_at: first(FaultStage::Failure).map(|it| it.time),
@@ -56,8 +61,10 @@ impl Alone {
             recovered_at: first(FaultStage::Recovered).map(|it| it.time),
             stalls: has_backlog(run),
             is_present: own().any(|it| it.present),
+            is_overcome: own()
+                .all(|it| matches!(it.stage(), FaultStage::Masked | FaultStage::Recovered)),
             harms: own().any(FaultRecord::harms),
-            failing: service.as_ref().map(failing_percent),
+            failing: service.as_ref().map(|_| recent_failing_percent(run)),
             unserved: service.map(|it| {
                 let held_up = run.requests().map_or(0, |log| log.held_up(run.now(), true));
                 let is_crowd =
@@ -83,6 +90,13 @@ impl Solo {
         Solo { replay, verdicts: Vec::new() }
     }
 
+    /// Returns the description of the first error that the replay has had since a time.
+    pub fn first_error(&self, since: Time) -> Option<String> {
+        let entries = self.replay.run.faults().into_iter().flat_map(|it| it.history);
+        let errors = entries.filter(|it| it.stage == FaultStage::Error && it.time >= since);
+        errors.min_by_key(|it| it.time).map(|it| it.note)
+    }
+
     /// Returns the verdict on a fault just before `end`. Beyond the step limit, the last one holds until the next input.
     pub fn verdict(&mut self, session: &Session, fault: &FaultRecord, end: Time) -> Option<Alone> {
         let Solo { replay, verdicts } = self;
@@ -95,7 +109,14 @@ impl Solo {
                 verdicts.push((run.now(), alone));
             }
         });
-        let (_, mut alone) = *verdicts[..verdicts.partition_point(|it| it.0 < end)].last()?;
+        let before = |end| verdicts[..verdicts.partition_point(|it| it.0 < end)].last();
+        let (_, mut alone) = *before(end)?;
+        // Once the nodes are regrouped, the replay shows what a longer partition would have done.
+        let is_replaced = |end: &Time| {
+            before(*end + INTERVAL + INTERVAL).is_some_and(|it| it.1.is_present)
+                && FaultAction::of(fault).keyword == "partition"
+        };
+        alone = fault.ended.filter(is_replaced).and_then(before).map_or(alone, |it| it.1);
         alone.stalls &= replay.before(covered).served
             == replay.before(Time(covered.0.saturating_sub(STALL.0))).served;
         // A fault that another one has replaced never ends in the replay.

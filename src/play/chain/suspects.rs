@@ -25,6 +25,8 @@ pub(super) struct Suspect<'a> {
     pub is_destructive: bool,
     /// What the fault does alone, if that is known.
     pub alone: Option<Alone>,
+    /// The description of the error that it has alone.
+    pub own_error: Option<String>,
 }
 
 impl Suspect<'_> {
@@ -70,14 +72,19 @@ impl Replays {
                 end: end_of_influence(&fault.record, scene),
                 is_destructive: is_destructive(press),
                 alone: None,
+                own_error: None,
             };
             suspects.insert(0, suspect);
         }
         for place in 0..suspects.len() {
             let suspect = &suspects[place];
-            suspects[place].alone = self
-                .solo(session, suspect, &suspects)
-                .and_then(|it| it.verdict(session, &faults[suspect.index].record, suspect.end));
+            let record = &faults[suspect.index].record;
+            let Some(solo) = self.solo(session, suspect, &suspects) else { continue };
+            let alone = solo.verdict(session, record, suspect.end);
+            suspects[place].alone = alone;
+            suspects[place].own_error = alone
+                .and_then(|it| it.error_at)
+                .and_then(|_| solo.first_error(record.introduced().time));
         }
         suspects
     }

@@ -38,7 +38,7 @@ pub(super) struct Named<'a> {
 
 impl Named<'_> {
     /// Returns whether the condition of the words asks about this kind of fault.
-    fn names_kind(&self, fault: &Suspect) -> bool {
+    pub fn names_kind(&self, fault: &Suspect) -> bool {
         let words: &[&str] = match fault.action.keyword {
             "crash" | "pause" => &["down", "paused", "stopped"],
             "cut" | "partition" => &["cut", "reaches"],
@@ -49,7 +49,7 @@ impl Named<'_> {
     }
 
     /// Returns whether the words name a fault. If its node has faults of several kinds, the condition tells which.
-    fn covers(&self, fault: &Suspect, all: &[Suspect]) -> bool {
+    pub fn covers(&self, fault: &Suspect, all: &[Suspect]) -> bool {
         let is_kind_named = fault.action.is_stop() || self.names_kind(fault);
         let has_rival = |node: &NodeId| {
             let mut rivals = all.iter().filter(|it| it.is_present || it.harms());
@@ -129,7 +129,7 @@ impl Situation<'_> {
         Sentences { comes_first: comes_first && !required.is_empty(), required, optional }
     }
 
-    /// Mentions one more stopped or isolated node. It is set apart only if another present fault is blamed.
+    /// Mentions one more stopped or isolated node. If another present fault is blamed, something must point at this one.
     fn other_fault(&self, causes: &[&Suspect], named: &Named, all: &[Suspect]) -> Option<Claim> {
         let mut others = all.iter().filter(|fault| {
             let is_twin = |it: &&Suspect| {
@@ -148,13 +148,8 @@ impl Situation<'_> {
                 && !self.is_off_path(other)
                 && !self.blocks_everybody(causes[0])
                 || causes.iter().any(|it| it.nodes.iter().any(|node| other.nodes.contains(node)))
-                // The label no longer describes a partition that is partly healed.
-                || other.action.links(self.scene).iter().any(|it| !self.scene.is_cut(it.0, it.1));
-            return if is_doubtful {
-                self.describe(&[other], named, all).pop()
-            } else {
-                Some(other.claim("also_present"))
-            };
+                || self.is_partly_healed(other);
+            return self.describe(&[other], named, all).pop().filter(|_| is_doubtful);
         }
         let may_matter = |it: &&Suspect| {
             it.record.harms()
@@ -166,9 +161,14 @@ impl Situation<'_> {
         };
         let other = others.find(|it| may_matter(it) && !self.is_off_path(it))?;
         if other.is_acquitted() && other.action.is_stop() && causes.iter().any(|it| it.harms()) {
-            return Some(other.claim("also_present"));
+            return None;
         }
         self.describe(&[other], named, all).pop()
+    }
+
+    /// Returns whether a fault's label no longer describes it, because some of its links work again.
+    pub fn is_partly_healed(&self, fault: &Suspect) -> bool {
+        fault.action.links(self.scene).iter().any(|it| !self.scene.is_cut(it.0, it.1))
     }
 
     /// Names the faults behind an error or a delay while no user is failing. `subjects` are the nodes that the headline
@@ -177,6 +177,8 @@ impl Situation<'_> {
         let all = self.suspects();
         let has_trouble = self.scene.error.is_some()
             || self.count.as_ref().is_some_and(|it| it.served < it.total);
+        let has_missing_users = all.len() > 1
+            && self.count.as_ref().is_some_and(|it| it.served + it.waiting < it.total);
         // A lab's words about a single fault need no help.
         let is_ambiguous = all.len() > 1 || named.entry.is_none();
         let causes =
@@ -201,7 +203,8 @@ impl Situation<'_> {
                 && fault.removes_node()
                 && fault.is_unsettled();
             let stops_client = fault.action.is_stop() && self.has_client(&fault.nodes)
-                || fault.shown.relevance.stops_all_requests;
+                || fault.shown.relevance.stops_all_requests
+                || fault.action.is_stop() && fault.is_lead && has_missing_users;
             fault.is_present && (is_cause || is_threat || stops_client)
         };
         let ended = all.iter().filter(|it| {
@@ -232,7 +235,6 @@ impl Situation<'_> {
         if self.scene.damage.is_some() || causes.iter().any(|it| self.blocks_everybody(it)) {
             return None;
         }
-        let window = Span::from_secs(if has_goal_window(self.scene) { 5 } else { 1 });
         let is_felt = |fault: &Suspect| {
             let is_obstacle = self.obstacles.contains(&fault.record.id);
             if all.len() == 1 {
@@ -242,7 +244,7 @@ impl Situation<'_> {
                 || fault.is_lead
                 || fault.shown.relevance.fails_alone
                 || !causes.iter().any(|it| it.is_blamed)
-                || self.has_ended_within(fault, window)
+                || self.has_ended_within(fault, Span::from_secs(1))
                 // A one-off fault, such as a flushed cache, does all of its harm afterwards.
                 || fault.record.ended == Some(fault.record.introduced().time)
                 || all.iter().any(|it| it.is_lead && failed_at(it) == failed_at(fault))
@@ -272,7 +274,8 @@ impl Situation<'_> {
     /// Returns whether one of several faults has just ended, and its error goes on or users may be waiting because of it.
     fn lingers(&self, fault: &Suspect) -> bool {
         let may_delay = self.shows_waiting()
-            && (fault.action.is_stop() || fault.action.is_cut() && fault.is_active())
+            && (fault.action.is_stop() || fault.action.is_cut())
+            && fault.is_active()
             && !fault.record.has(FaultStage::Masked)
             && !fault.record.has(FaultStage::Error)
             && !self.is_off_path(fault);
@@ -286,7 +289,7 @@ impl Situation<'_> {
     /// Returns whether a fault stops a design's users, while the count still covers their earlier requests.
     fn only_ends_load(&self, fault: &Suspect) -> bool {
         let mut nodes = self.scene.nodes.iter().filter(|it| fault.nodes.contains(&it.id));
-        has_goal_window(self.scene)
+        has_goal_window(&self.scene.service)
             && fault.action.is_stop()
             && nodes.any(|it| it.view.look == Look::Client)
     }
@@ -318,7 +321,10 @@ impl Situation<'_> {
             let first_twin = faults.iter().find(|it| it.record.what == fault.record.what);
             let is_new = first_twin.is_some_and(|it| it.record.id == fault.record.id);
             if sentences.is_empty() && !fault.action.is_cut() && is_new && defects < 2 {
-                let is_sole = faults.len() == 1 && is_sole_cause(fault, all);
+                // After a lab's words, "the cause" would be read as the cause of what they describe.
+                let is_sole = faults.len() == 1
+                    && (named.entry.is_none() || all.len() == 1)
+                    && is_sole_cause(fault, all);
                 let id = if defects == 0 { "fault_present" } else { "second_fault" };
                 sentences.push(fault.claim(if is_sole { "caused_by" } else { id }));
             }

@@ -9,7 +9,7 @@ use faultline_sim::view::SceneNode;
 use faultline_sim::{Claim, Condition, FaultId, NodeId, Scene, Span, Time, claim};
 
 use super::causes::{Named, Sentences, without_stopped};
-use super::served::{ServedCount, clients, has_no_client};
+use super::served::{SILENCE, ServedCount, clients, has_no_client};
 use super::suspects::Suspect;
 use super::user_noun;
 use crate::chain::ShownFault;
@@ -98,6 +98,9 @@ impl Situation<'_> {
             () if self.is_fading => claim!(failed_earlier),
             () if service.failed && service.failing == service.total => {
                 claim!(none_served, audience)
+            }
+            () if service.failed && count.is_some_and(|it| it.silence >= Some(SILENCE)) => {
+                claim!(none_served_lately)
             }
             () if service.failed
                 && (self.has_just_stopped || count.is_some_and(|it| it.served == 0)) =>

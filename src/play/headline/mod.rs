@@ -13,6 +13,7 @@ mod audience;
 mod causes;
 mod general;
 mod leader;
+mod others;
 mod pacer;
 mod phrase;
 mod served;
@@ -38,6 +39,7 @@ pub use leader::leader;
 pub use pacer::HeadlinePacer;
 pub use phrase::key_phrase;
 pub use served::ServedCount;
+pub(crate) use served::has_goal_window;
 
 /// The words and conditions of the headlines that every lab has. It is a `static`, because the cache of parsed files
 /// identifies a text by its address.
@@ -63,6 +65,8 @@ pub struct CheckedHeadline {
     pub sentence: Sentence,
     /// A supporting sentence with the reason or the numbers. May be empty.
     pub more: String,
+    /// Sentences about the faults that neither the words nor the chain name. May be empty.
+    pub other_faults: String,
 }
 
 impl CheckedHeadline {
@@ -105,7 +109,8 @@ impl CheckedHeadline {
     /// Returns a notice that takes the headline's place, and claims nothing about the run.
     pub fn notice(id: &'static str, text: &str) -> CheckedHeadline {
         let (added, sentence, more) = (Vec::new(), Sentence::plain(text), String::new());
-        CheckedHeadline { id, added, priority: Priority::Calm, sentence, more }
+        let other_faults = String::new();
+        CheckedHeadline { id, added, priority: Priority::Calm, sentence, more, other_faults }
     }
 }
 
@@ -212,18 +217,15 @@ impl<'a> Composer<'a> {
     }
 
     fn candidates(&self) -> Vec<CheckedHeadline> {
-        let general =
-            self.situation.candidates().into_iter().filter_map(|mut claims| {
-                let first = claims.required.remove(0);
-                let entry = self.general.entry(first.id)?;
-                if entry.harm == Some(Harm::Added) {
-                    claims = self.completion(entry, &first);
-                }
-                Some(self.extended(
-                    self.compose(entry, &first, &claims.required, false),
-                    &claims.optional,
-                ))
-            });
+        let general = self.situation.candidates().into_iter().filter_map(|mut claims| {
+            let first = claims.required.remove(0);
+            let entry = self.general.entry(first.id)?;
+            if entry.harm == Some(Harm::Added) {
+                claims = self.completion(entry, &first);
+            }
+            let headline = self.compose(entry, &first, &claims.required, false);
+            Some(self.finished(headline, entry, &first, &claims))
+        });
         let mut candidates: Vec<CheckedHeadline> = general.collect();
         match self.run.filter(|run| !run.headlines().is_empty()) {
             Some(run) => candidates.extend(self.lab_candidates(run)),
@@ -239,15 +241,14 @@ impl<'a> Composer<'a> {
             if self.situation.is_fading && entry.priority == Priority::Failing {
                 return None;
             }
-            let Sentences { required: added, optional, comes_first } =
-                self.completion(entry, claim);
+            let claims = self.completion(entry, claim);
+            let added = &claims.required;
             // A lasting state matters more than the third sentence about how it came about.
             let fewest = if entry.is_lasting { added.len().min(2) } else { added.len() };
             let headlines = (fewest..=added.len())
-                .map(|it| self.compose(entry, claim, &added[..it], comes_first));
+                .map(|it| self.compose(entry, claim, &added[..it], claims.comes_first));
             let headline = headlines.rev().find(|it| it.added.is_empty() || self.fits(it))?;
-            let is_complete = headline.added.len() == added.len();
-            Some(if is_complete { self.extended(headline, &optional) } else { headline })
+            Some(self.finished(headline, entry, claim, &claims))
         };
         run.claims().iter().filter_map(candidate).collect()
     }
@@ -265,6 +266,7 @@ impl<'a> Composer<'a> {
                 priority: saying.weight,
                 sentence,
                 more,
+                other_faults: String::new(),
             }
         })
     }
@@ -288,9 +290,16 @@ impl<'a> Composer<'a> {
         added
     }
 
-    /// Appends claims for as long as the headline has room.
-    fn extended(&self, mut headline: CheckedHeadline, optional: &[Claim]) -> CheckedHeadline {
-        for claim in optional {
+    /// Appends the optional claims for as long as the headline has room, and lists the faults that are left.
+    fn finished(
+        &self,
+        mut headline: CheckedHeadline,
+        entry: &Entry,
+        first: &Claim,
+        Sentences { required, optional, .. }: &Sentences,
+    ) -> CheckedHeadline {
+        let is_complete = headline.added.len() == required.len();
+        for claim in optional.iter().filter(|_| is_complete) {
             let (mut longer, words) = (headline.clone(), self.words(claim));
             longer.sentence.text = join_sentences(&[&headline.sentence.text, &words]);
             longer.added.push(claim.id);
@@ -299,6 +308,9 @@ impl<'a> Composer<'a> {
             }
             headline = longer;
         }
+        let claims = [first].into_iter().chain(required).chain(optional);
+        let claims: Vec<&Claim> = claims.take(1 + headline.added.len()).collect();
+        headline.other_faults = self.situation.other_faults(entry, &claims, &self.facts);
         headline
     }
 
@@ -335,6 +347,7 @@ impl<'a> Composer<'a> {
             priority: entry.priority,
             sentence,
             more: sentence_case(&entry.more(claim), lab),
+            other_faults: String::new(),
         }
     }
 }

@@ -5,12 +5,19 @@ use faultline_kit::headline::Facts;
 use faultline_kit::scene::SceneExt;
 use faultline_sim::faults::FaultRecord;
 use faultline_sim::view::{Look, SceneNode};
-use faultline_sim::{Audience, Condition, RequestLog, Scene, Span, tr};
+use faultline_sim::{Audience, Condition, RequestLog, Scene, Service, Span, tr};
 
 use super::audience::{
     GOAL_WINDOW_JOBS, GOAL_WINDOW_USERS, SERVED, SERVED_AND_WAITING, WAITING, user_noun,
 };
 use crate::fault_action::FaultAction;
+use crate::words::format_span;
+
+/// After this time without a good answer, the earlier ones of individual users say nothing about the present.
+pub(super) const SILENCE: Span = Span::from_secs(2);
+
+/// The same for anonymous users, who send requests all the time.
+const CROWD_SILENCE: Span = Span::from_ms(500);
 
 /// Returns the nodes that send the users' requests.
 pub(super) fn clients(scene: &Scene) -> impl Iterator<Item = &SceneNode> {
@@ -38,6 +45,8 @@ pub struct ServedCount {
     pub predates_fault: bool,
     /// The period that the count covers, as a note for `text`: "(5 s window)".
     pub period: Option<&'static str>,
+    /// The time since anybody was served, if `text` gives that instead of counting old answers.
+    pub silence: Option<Span>,
 }
 
 impl ServedCount {
@@ -57,8 +66,20 @@ impl ServedCount {
         let is_stalled =
             clients(scene).count() == 1 && log.is_some_and(|log| log.is_stalled(scene.time));
         let served = if has_outcome && !is_stalled && !has_restarted { served } else { 0 };
+        let caveat = log.filter(|_| served > 0).and_then(|log| caveat(log, scene, served == total));
+        let is_in_doubt =
+            service.failed || is_crowd && waiting > 0 || caveat == Some(tr!("(unconfirmed)"));
+        let are_separate = run.fact("separate-users", &[]).is_some();
+        let silence = log
+            .filter(|_| served > 0 && is_in_doubt && !are_separate)
+            .and_then(|it| silence(it, scene));
+        let (served, caveat) = if silence.is_some() { (0, None) } else { (served, caveat) };
         let count = |template| user_noun(service).count(template, [served, waiting, total]);
         let text = match (served, waiting) {
+            _ if let Some(time) = silence.map(format_span) => match waiting {
+                0 => tr!("None served for {time}"),
+                _ => tr!("None served for {time}, {waiting} waiting"),
+            },
             (0, 1..) if waiting == total => count(WAITING),
             _ if has_no_client => tr!("No requests are sent").into(),
             (_, 0) if !has_outcome && has_restarted => tr!("No recent answers").into(),
@@ -69,7 +90,6 @@ impl ServedCount {
             _ => count(SERVED_AND_WAITING),
         };
         let covers_last_second = is_crowd && waiting == 0 && served > 0;
-        let caveat = log.filter(|_| served > 0).and_then(|log| caveat(log, scene, served == total));
         let predates_fault = caveat.is_some();
         let period = match service.users {
             _ if predates_fault && !service.failed => caveat,
@@ -77,19 +97,40 @@ impl ServedCount {
             "loyal generals" if has_outcome => Some(tr!("(latest decisions)")),
             _ => covers_last_second.then_some(tr!("(last second)")).or(caveat),
         };
-        ServedCount { served, waiting, total, text, covers_last_second, predates_fault, period }
+        ServedCount {
+            served,
+            waiting,
+            total,
+            text,
+            covers_last_second,
+            predates_fault,
+            period,
+            silence,
+        }
     }
 }
 
+/// Returns the time since anybody was served, if that is too long for those answers to count.
+fn silence(log: &RequestLog, scene: &Scene) -> Option<Span> {
+    let limit = match (scene.service.users, log.audience()) {
+        // Decisions stand until the next order, and jobs serve no user.
+        ("loyal generals" | GOAL_WINDOW_JOBS, _) => return None,
+        (GOAL_WINDOW_USERS, _) | (_, Audience::Crowd(_)) => CROWD_SILENCE,
+        (_, Audience::Clients(..) | Audience::Items(..)) => SILENCE,
+        _ => return None,
+    };
+    log.last_served_at().map(|it| scene.time.since(it)).filter(|it| *it >= limit)
+}
+
 /// Returns whether the count covers the 5 s window of a design's goal.
-pub(super) fn has_goal_window(scene: &Scene) -> bool {
-    [GOAL_WINDOW_USERS, GOAL_WINDOW_JOBS].contains(&scene.service.users)
+pub(crate) fn has_goal_window(service: &Service) -> bool {
+    [GOAL_WINDOW_USERS, GOAL_WINDOW_JOBS].contains(&service.users)
 }
 
 /// Returns whether the lab has clients, and all of them have stopped.
 pub(super) fn has_no_client(scene: &Scene) -> bool {
     // A design's parts have free names, and its goal keeps its window.
-    !has_goal_window(scene)
+    !has_goal_window(&scene.service)
         && clients(scene).next().is_some()
         && clients(scene).all(|it| it.condition != Condition::Up)
 }

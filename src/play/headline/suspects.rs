@@ -6,7 +6,7 @@ use faultline_sim::{Condition, NodeId, Span};
 use super::general::Situation;
 use super::served::clients;
 use crate::chain::{ShownFault, continues, most_relevant_fault};
-use crate::fault_action::FaultAction;
+use crate::fault_action::{FaultAction, is_only_one_of_its_kind};
 
 /// A node that is this slow is named during a failure, if it has fallen behind with its messages.
 const NOTABLE_SLOWDOWN: Span = Span::from_ms(20);
@@ -123,7 +123,7 @@ impl Situation<'_> {
             // Requests meet a cut at their client before any other fault.
             u8::from(is_total && is_up && self.has_client(&fault.nodes)),
             u8::from(is_total),
-            u8::from(fault.is_lead && fault.harms()),
+            u8::from(fault.is_lead && (fault.harms() || fault.shown.relevance.holds_up_users)),
             u8::from(fault.is_blamed && fault.shown.relevance.is_sufficient),
             u8::from(fault.is_blamed),
             u8::from(fault.harms()),
@@ -144,8 +144,7 @@ impl Situation<'_> {
 
     fn reach(&self, action: FaultAction, nodes: &[NodeId]) -> Reach {
         let is_unique = |node: &NodeId| {
-            let mut others = self.scene.nodes.iter().filter(|it| it.id != *node);
-            others.all(|it| it.id.letter() != node.letter()) && !self.optional_nodes.contains(node)
+            is_only_one_of_its_kind(*node, self.scene) && !self.optional_nodes.contains(node)
         };
         let has_no_client = clients(self.scene).all(|it| it.condition != Condition::Up);
         match () {
@@ -259,7 +258,12 @@ impl Situation<'_> {
         let has_failed = self.scene.service.failed;
         let is_unexplained =
             has_failed && !replays.is_superseded && causes.iter().all(|it| it.is_setup());
-        if replays.is_decisive || replays.fails_alone && !fault.is_setup() {
+        if replays.is_decisive
+            || replays.fails_alone
+                && !fault.is_setup()
+                && (fault.is_active() || fault.reach > Reach::Behaviour)
+            || replays.holds_up_users && fault.is_lead
+        {
             return true;
         }
         let is_explained = has_failed
@@ -267,12 +271,16 @@ impl Situation<'_> {
                 .iter()
                 .any(|it| self.blocks_everybody(it) || it.shown.relevance.is_sufficient);
         if fault.reach == Reach::Behaviour {
-            let is_felt = fault.harms() || self.has_fallen_behind(fault);
             let is_notable = self
                 .scene
                 .nodes
                 .iter()
                 .any(|it| fault.nodes.contains(&it.id) && it.slow >= NOTABLE_SLOWDOWN);
+            let is_felt = fault.harms()
+                || self.has_fallen_behind(fault)
+                || is_notable
+                    && (self.has_harmed_requests(fault)
+                        || fault.is_active() && self.has_client(&fault.nodes));
             // Another fault may explain the users who fail, but not those who wait.
             let delays = fault.action.keyword == "slow"
                 && (fault.record.harms() || !has_failed && fault.is_unsettled() && is_notable)

@@ -142,6 +142,9 @@ impl Player {
                     { render_unbroken(&text[phrase.end..]) }
                 </p>
                 { self.render_nodes_button() }
+                if !view.headline.other_faults.is_empty() {
+                    <p class="other-faults">{ &view.headline.other_faults }</p>
+                }
             </div>
         }
     }

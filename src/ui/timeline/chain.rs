@@ -36,6 +36,8 @@ pub struct ChainProps {
     /// The reason why the system is not healthy, if any.
     concern: Option<String>,
     damage: Option<String>,
+    /// Whether the fault that is shown has no failure, whereas another one has.
+    is_damage_foreign: bool,
     dispatch: Callback<Msg>,
 }
 
@@ -52,7 +54,9 @@ impl ChainProps {
     ) -> ChainProps {
         let chosen = chosen.filter(|&index| index < faults.len());
         let index = chosen.or_else(|| most_relevant_fault(faults)).unwrap_or_default();
+        let has_failed = |it: &ShownFault| it.record.has(FaultStage::Failure);
         ChainProps {
+            is_damage_foreign: faults.iter().any(has_failed) && !has_failed(&faults[index]),
             run_name: run_name.to_string().into(),
             steps: chain_in_order(lab, scene, faults.get(index)),
             fault: (index + 1, faults.len()),
@@ -136,6 +140,10 @@ pub fn Chain(props: &ChainProps) -> Html {
             move || drop(observer)
         }
     });
+    let damage_label = match props.is_damage_foreign {
+        true => tr!("Damage from another fault"),
+        false => tr!("Lasting damage"),
+    };
     let captions = fit_captions(&props.steps, *width);
     html! {
         <div class="story">
@@ -152,7 +160,7 @@ pub fn Chain(props: &ChainProps) -> Html {
             }
             if let Some(damage) = &props.damage {
                 <Menu class="damage up end" button={classes!("tag", "is-fault")} name={AttrValue::from(with_run_name(&props.run_name, &tr!("Lasting damage: {damage}")))}
-                    label={html! { <><span class="roomy">{ tr!("Lasting damage") }</span><span class="compact">{ tr!("Damage") }</span></> }}>
+                    label={html! { <><span class="roomy">{ damage_label }</span><span class="compact">{ tr!("Damage") }</span></> }}>
                     <p>{ tr!("Lasting damage: {damage}") }</p>
                 </Menu>
             }

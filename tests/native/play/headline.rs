@@ -52,6 +52,10 @@ const GENERAL_CASES: &[(&str, &str)] = &[
     ("waiting", PAUSED_GATEWAY),
     ("none_served", "lab request seed=1; 1s crash s1; 6s stop"),
     ("some_not_served", "lab breaker seed=1; 2s fault s1 failing 30%; 3s stop"),
+    (
+        "none_served_lately",
+        "lab pbft seed=9130; 3350ms partition n3 | n1 n2 n4 c1 c2; 4641ms crash n2; 7722ms stop",
+    ),
     ("failing", "lab conflicts seed=1; 2758ms crash n2; 3331ms pause c1; 8590ms stop"),
     ("no_requests", "lab breaker seed=1; 1s crash s1; 3s crash c1; 3100ms stop"),
     (
@@ -71,7 +75,6 @@ const GENERAL_CASES: &[(&str, &str)] = &[
     ("cut_off_from_all", "lab raft seed=1; 1s partition n1 | n2 n3 n4 n5 c1 c2; 2s stop"),
     ("links_cut", "lab raft seed=1; 1s partition n1 n2 | n3 n4 n5; 2s stop"),
     ("fault_present", "lab raft seed=1; 1s link n4 n1 loss=10%; 5s stop"),
-    ("also_present", "lab raid seed=1; 1s crash d3; 2s pause a1; 5s stop"),
     (
         "second_fault",
         "lab bulkhead seed=1; 1s fault s1 failing 100%; 2s fault s2 failing 100%; 4s stop",

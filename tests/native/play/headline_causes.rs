@@ -43,7 +43,7 @@ fn a_possible_cause_is_not_set_apart() {
         ("detectors seed=1; 2237ms pause n3; 2943ms crash n3; 5330ms crash m1; 5510ms", "crashed"),
     ] {
         let named = named(run);
-        assert!(named.contains(&claim) && !named.contains(&"also_present"), "{run}: {named:?}");
+        assert!(named.contains(&claim), "{run}: {named:?}");
     }
 }
 

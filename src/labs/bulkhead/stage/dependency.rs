@@ -23,6 +23,7 @@ impl Dependency {
             // The path works again, so it no longer tells in which direction they were lost.
             (1.., ..) if self.has_lost_requests => (tr!("Some lost").into(), Tone::Bad),
             _ if self.has_lost_requests => (tr!("Unanswered").into(), Tone::Bad),
+            (_, 0, _) if self.is_client_slow => (tr!("Client is slow").into(), Tone::Doubt),
             (0, 0, 0) => (tr!("No answers").into(), Tone::Quiet),
             (0, 0, _) => (tr!("They wait").into(), Tone::Doubt),
             (0, ..) => (tr!("None served").into(), Tone::Bad),

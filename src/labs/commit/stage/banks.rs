@@ -115,8 +115,9 @@ fn draw_coins(sheet: &mut Sheet, Branch { account, index, .. }: &Branch, area: R
 
 type Chip = (&'static str, Tone, Option<Glyph>);
 
-fn outcome_chip(Branch { account, part, is_wrong, .. }: &Branch) -> Chip {
+fn outcome_chip(Branch { account, part, is_behind, is_wrong, .. }: &Branch) -> Chip {
     let (text, tone, glyph) = match (part.outcome, part.source) {
+        _ if *is_behind => return (tr!("Earlier transfer"), Tone::Doubt, Some(Glyph::Question)),
         _ if account.state == State::Precommitted => {
             return (tr!("Precommitted"), Tone::Doubt, Some(Glyph::Question));
         }

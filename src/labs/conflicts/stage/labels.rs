@@ -27,6 +27,9 @@ impl Facts {
             _ if self.clients[side] == Some(Condition::Down) => tr!("{name} has crashed"),
             _ if self.clients[side] == Some(Condition::Paused) => tr!("{name} is paused"),
             (Some(Outcome::Refused), ..) => tr!("{name} is refused"),
+            (Some(Outcome::Unanswered), ..) if self.are_reachable[side] => {
+                tr!("{name} missed a reply earlier")
+            }
             (Some(Outcome::Unanswered), ..) => tr!("{name} got no reply"),
             _ if self.is_change_refused[side] => tr!("{name} was refused"),
             (_, Some(Command::Add(item)), _) => tr!("{name} added {item}", item = item.label()),

@@ -4,7 +4,7 @@ use faultline_kit::scene::SceneExt;
 use faultline_picture::{
     Brush, Look, Paint, Rect, Sheet, Sign, Tone, fill, point_along, s_curve, stroke, xy, xywh,
 };
-use faultline_sim::tr;
+use faultline_sim::{Span, tr};
 
 use super::areas::Areas;
 use super::{Facts, ServerView, draw_side_card, stopped_note};
@@ -137,7 +137,7 @@ fn draw_card(sheet: &mut Sheet, facts: &Facts, server: &ServerView, card: Rect) 
         if sheet.is_wide() {
             sheet.text(
                 xy(checks.left - 4.0, at.y - 1.0),
-                tr!("Checks"),
+                if is_balancer_behind(sheet) { tr!("Old checks") } else { tr!("Checks") },
                 sheet.note_style(Tone::Quiet).right(),
             );
         }
@@ -151,6 +151,13 @@ fn draw_card(sheet: &mut Sheet, facts: &Facts, server: &ServerView, card: Rect) 
             }
         }
     });
+}
+
+/// Returns whether messages have been waiting for the balancer for a second.
+fn is_balancer_behind(sheet: &Sheet) -> bool {
+    let mut messages = sheet.scene().messages.iter().map(|it| &it.message);
+    messages
+        .any(|it| it.to == BALANCER && sheet.scene().time.since(it.sent_at) > Span::from_secs(1))
 }
 
 fn draw_database(sheet: &mut Sheet, facts: &Facts, drum: Rect) {

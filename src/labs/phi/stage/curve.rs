@@ -188,7 +188,9 @@ impl Chart<'_> {
         let (origin, size) = (self.gaps.at(0.0, 1.0), sheet.pick(48.0, 26.0, 26.0));
         sheet.path(&[origin, self.gaps.at(1.0, 1.0)], stroke(Paint::Line, 1.2));
         let pulse = xywh(origin.x - size / 2.0, origin.y - size * BASELINE, size * 0.8, size);
-        draw_heartbeats(sheet, pulse, &[origin.x], size / 4.0);
+        if self.reading.has_heard {
+            draw_heartbeats(sheet, pulse, &[origin.x], size / 4.0);
+        }
         let (y, silence) = (origin.y + sheet.pick(34.0, 23.0, 23.0), self.reading.silence);
         let fixed = self.facts.fixed_timeout.us();
         if fixed < self.length {
@@ -206,11 +208,11 @@ impl Chart<'_> {
             xy(self.plot.left + 4.0, self.y(self.facts.threshold) + sheet.pick(40.0, 22.0, 22.0));
         sheet.text_if_free(at, &text, sheet.title_style(Tone::Seen));
         let style = sheet.note_style(Tone::Quiet).centred();
-        sheet.text_if_free(
-            xy(origin.x, y),
-            sheet.pick(tr!("Last heartbeat"), tr!("Last beat"), tr!("Last beat")),
-            style,
-        );
+        let start = match self.reading.has_heard {
+            true => sheet.pick(tr!("Last heartbeat"), tr!("Last beat"), tr!("Last beat")),
+            false => tr!("First beat due"),
+        };
+        sheet.text_if_free(xy(origin.x, y), start, style);
         for time in [self.length / 2, self.length * 9 / 10] {
             sheet.path(
                 &[xy(self.x(time), origin.y), xy(self.x(time), origin.y + 6.0)],

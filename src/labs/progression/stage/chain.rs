@@ -157,7 +157,9 @@ fn failure(sheet: &Sheet, shop: &Shop) -> Caption {
         (1.., _) if shop.count(Visitor::Served) == 0 && shop.outage != Some(Outage::Over) => {
             (true, tr!("Nobody gets a page").into())
         }
-        (_, FaultProgress::Failure) if sells_twice => (true, tr!("Articles sold twice").into()),
+        (_, FaultProgress::Failure) if sells_twice && shop.outage.is_none() => {
+            (true, tr!("Articles sold twice").into())
+        }
         (0, _) if shop.spare == Spare::TakesOver => {
             (false, tr!("state of a failure" => "Masked").into())
         }
@@ -189,6 +191,7 @@ fn activation(shop: &Shop, has_fault: bool) -> Caption {
     let label = match (shop.service.progress, shop.service.measured_kind().condition) {
         (FaultProgress::NoFault, _) if has_fault || shop.count(Visitor::Unserved) > 0 => "",
         (FaultProgress::NoFault, _) => tr!("has to be activated"),
+        (FaultProgress::Fault, ActivationCondition::ManyOrders) => tr!("is dormant at this load"),
         (FaultProgress::Fault, _) => tr!("is dormant"),
         (_, ActivationCondition::ManyOrders) => tr!("activated by the load"),
         (_, ActivationCondition::ConcurrentOrders) => tr!("activated by two orders"),
@@ -204,7 +207,7 @@ fn propagation(shop: &Shop, is_noticed: bool, is_revealed: bool) -> Caption {
     let has_forecast =
         is_revealed && growth > 0.0 && kind.condition == ActivationCondition::ManyOrders;
     let label = match service.progress {
-        FaultProgress::Failure if is_noticed => {
+        FaultProgress::Failure if is_noticed && shop.outage.is_none() => {
             let seconds =
                 shop.failure_delay.map(|it| (it.us() + 500_000) / 1_000_000).filter(|it| *it > 0);
             return (

@@ -2,17 +2,18 @@
 
 use faultline_sim::faults::FaultStage::{Activated, Detected, Error, Failure, Masked, Recovered};
 use faultline_sim::faults::{FaultRecord, NOT_SERVED};
-use faultline_sim::{Condition, Scene, Time, msg};
+use faultline_sim::{Scene, Time, msg};
 
 use super::Review;
 use super::stages::TIME_MARGIN;
 use crate::chain::ShownFault;
 use crate::chain::amend::{blame, clear, moment, remove};
 use crate::chain::pending::{are_clients_stopped, stops_client};
-use crate::chain::replay::failing_percent;
+use crate::chain::replay::recent_failing_percent;
 use crate::chain::solo::has_backlog;
 use crate::chain::suspects::Suspect;
 use crate::fault_action::FaultAction;
+use crate::headline::has_goal_window;
 
 impl Review<'_> {
     /// Blames a fault if users are better off without it. Returns whether it has a failure that occurs anyway.
@@ -84,8 +85,16 @@ impl Review<'_> {
         let ShownFault { record, relevance, untimed, .. } = &mut self.faults[suspect.index];
         relevance.is_tolerated_alone = suspect.alone.is_some()
             && if record.has(Failure) { alone.failure_at } else { alone.error_at }.is_none();
-        let actual = if are_clients_stopped(scene) { 100 } else { failing_percent(&scene.service) };
-        relevance.fails_alone = scene.service.failed && suspect.fails_alone();
+        relevance.is_overcome_alone = relevance.is_tolerated_alone && alone.is_overcome;
+        let mut errors = record.history.iter().filter(|it| it.stage == Error);
+        relevance.has_error_alone = errors.all(|it| Some(&it.note) == suspect.own_error.as_ref());
+        let actual = if are_clients_stopped(scene) {
+            100
+        } else {
+            recent_failing_percent(self.session.run())
+        };
+        let is_over = actual == 0 && has_goal_window(&scene.service);
+        relevance.fails_alone = scene.service.failed && !is_over && suspect.fails_alone();
         relevance.is_sufficient = relevance.fails_alone && alone.failing >= Some(actual * 5 / 6);
         relevance.stalls = alone.stalls
             && suspect.is_destructive
@@ -104,7 +113,7 @@ impl Review<'_> {
             && record.reached(Masked).is_some_and(|it| !fails_at(it.time));
         let fails_now = relevance.fails_alone
             && (suspect.is_destructive && record.present
-                || has_crashed_its_node(record, scene)
+                || relevance.keeps_node_down
                 || is_worst && (record.present || record.has(Failure)));
         let Some(time) =
             alone.failure_at.or(continues.then_some(start)).filter(|_| !is_hidden && !is_masked)
@@ -153,10 +162,15 @@ impl Review<'_> {
         [Activated, Error, Detected].iter().any(|it| record.has(*it)) || self.is_successor(suspect)
     }
 
-    /// Takes a past failure from a slowdown that has none alone, if another fault does have one alone.
+    /// Takes a past failure from a slowdown that has none alone, if another fault had one alone at that time.
     pub(super) fn clear_slowdown(&mut self, suspect: &Suspect) {
-        let has_cause =
-            self.faults.iter().any(|it| it.record.has(Failure) && !it.relevance.is_tolerated_alone);
+        let failed_at = self.faults[suspect.index].record.reached(Failure).map(|it| it.time);
+        let has_cause = self.faults.iter().any(|ShownFault { record, relevance, .. }| {
+            let end = record.reached(Recovered).filter(|_| !record.harms());
+            record.has(Failure)
+                && !relevance.is_tolerated_alone
+                && end.is_none_or(|it| Some(it.time) >= failed_at)
+        });
         let fault = &mut self.faults[suspect.index];
         let is_slight =
             FaultAction::of(&fault.record).keyword == "slow" && fault.relevance.is_tolerated_alone;
@@ -216,19 +230,6 @@ fn may_block(fault: &FaultRecord, is_destructive: bool, scene: &Scene) -> bool {
     let is_plausible =
         if is_destructive { !scene.faults.iter().any(is_later_cause) } else { fault.harms() };
     fault.present && is_plausible && !stops_client(scene, fault)
-}
-
-/// Returns whether a defect has had its effect, and its node is down although nobody crashed it.
-fn has_crashed_its_node(fault: &FaultRecord, scene: &Scene) -> bool {
-    let hits = |record: &FaultRecord, keyword, node| {
-        FaultAction::of(record).keyword == keyword && FaultAction::of(record).targets(node)
-    };
-    let mut down = scene.nodes.iter().filter(|it| it.condition == Condition::Down).map(|it| it.id);
-    fault.has(Activated)
-        && down.any(|node| {
-            let is_killed = scene.faults.iter().any(|it| it.present && hits(it, "crash", node));
-            hits(fault, "fault", node) && !is_killed
-        })
 }
 
 /// Returns whether the system had coped with the fault until a later one arrived, which then takes the blame alone.

@@ -3,6 +3,7 @@
 use faultline_sim::faults::FaultStage::{
     Activated, Detected, Error, Failure, Latent, Masked, Recovered,
 };
+use faultline_sim::faults::HistoryEntry;
 use faultline_sim::{Condition, Outcome, Scene, Span, Time};
 
 use super::Review;
@@ -233,33 +234,45 @@ impl Review<'_> {
                 && record.reached(Recovered).is_none_or(|it| it.time + doubt > time)
         };
         let is_watched = nodes.iter().any(|it| it.id == by && it.condition == Condition::Up);
+        // The ledger gives a reaction to one fault, even if another one is enough to bring it about.
+        let is_same_reaction = |it: &HistoryEntry| {
+            (it.stage, it.by) == (Detected, Some(by))
+                && it.time.0.abs_diff(time.0) <= TIME_MARGIN.0
+                && own.reached(Activated).is_some_and(|first| first.time <= it.time)
+        };
         if is_watched
             && own.has(Error)
             && !own.has(Detected)
-            && self.faults[..suspect.index].iter().any(has_preceded)
+            && (self.faults[..suspect.index].iter().any(has_preceded)
+                || self.scene.faults.iter().flat_map(|it| &it.history).any(is_same_reaction))
         {
             add_untimed(&mut self.faults[suspect.index], Detected, moment(self.session, time), "");
         }
     }
 }
 
-/// Hides each time that other faults have changed by more than a third.
-pub(super) fn hide_foreign_times(fault: &mut ShownFault, suspect: &Suspect) {
+/// Hides each time that other faults have changed by more than a quarter.
+pub(super) fn hide_foreign_times(fault: &mut ShownFault, suspect: &Suspect, scene: &Scene) {
     let (alone, record) = (suspect.alone.unwrap_or_default(), &fault.record);
     let first = |stage| record.history.iter().find(|it| it.stage == stage).map(|it| it.time);
     let detected_at = alone.detection.map(|it| it.0);
-    for (stage, expected) in
-        [(Failure, alone.failure_at), (Detected, detected_at), (Recovered, alone.recovered_at)]
-    {
+    for (stage, expected) in [
+        (Error, alone.error_at.filter(|it| Some(*it) < first(Error))),
+        (Failure, alone.failure_at),
+        (Detected, detected_at),
+        (Recovered, alone.recovered_at),
+    ] {
         let Some((actual, expected)) = first(stage).zip(expected) else { continue };
         let delay = actual.max(expected).0.saturating_sub(record.introduced().time.0);
-        if actual.0.abs_diff(expected.0) > TIME_MARGIN.0.max(delay / 3) {
+        if actual.0.abs_diff(expected.0) > (2 * SAME_TIME.0).max(delay / 4) {
             fault.untimed.push(stage);
         }
     }
-    // A cut that has no error, and goes unnoticed alone, has met a timeout that another fault had started.
-    let is_unnoticed = suspect.alone.is_some() && detected_at.is_none() && !record.has(Error);
-    if FaultAction::of(record).is_cut() && is_unnoticed {
+    // A fault that alone is still unnoticed has met a timeout that another fault had started.
+    let start = record.introduced().time;
+    let was_failing = scene.failures.iter().any(|it| it.0 < start && start <= it.1);
+    let is_idle_cut = FaultAction::of(record).is_cut() && !record.has(Error);
+    if suspect.alone.is_some() && detected_at.is_none() && (was_failing || is_idle_cut) {
         fault.untimed.push(Detected);
     }
     let is_error_late = alone.error_at.is_some_and(|it| Some(it + TIME_MARGIN) < first(Error));

@@ -1,0 +1,79 @@
+//! Lists the faults that neither the headline nor the chain names, so that the named ones are not taken for all.
+
+use faultline_kit::headline::{Entry, Facts};
+use faultline_kit::words::format_list;
+use faultline_sim::language::join_sentences;
+use faultline_sim::{Claim, NodeId, Span, tr};
+
+use super::causes::Named;
+use super::general::Situation;
+use super::suspects::Suspect;
+
+/// Maximum number of present faults in the list, and of ended ones.
+const LISTED_MAX: usize = 3;
+
+/// How long a fault stays in the list after its end, unless it still does harm.
+const ENDED_DISPLAY_TIME: Span = Span::from_secs(5);
+
+impl Situation<'_> {
+    /// Returns the sentences about the faults that a headline leaves out. `claims` begins with the claim of `entry`.
+    pub fn other_faults(&self, entry: &Entry, claims: &[&Claim], facts: &Facts) -> String {
+        if self.faults.len() < 2 {
+            return String::new();
+        }
+        let all = self.suspects();
+        let [causes, subjects] =
+            [entry.causes(claims[0], facts).unwrap_or_default(), nodes(claims[0])]
+                .map(|nodes| Named { entry: Some(entry), nodes });
+        let is_named = |fault: &&Suspect| {
+            fault.is_lead
+                || claims.iter().any(|it| self.is_about(it, fault))
+                || causes.covers(fault, &all)
+                    && (fault.is_present || fault.shown.relevance.keeps_node_down)
+                || fault.is_present
+                    && fault.action.keyword != "fault"
+                    && (!fault.action.is_cut() || entry.checks("cut"))
+                    && subjects.names_kind(fault)
+                    && subjects.covers(fault, &all)
+        };
+        let mut labels: Vec<&str> = all.iter().filter(is_named).map(|it| it.label).collect();
+        let mut list = |is_listed: &dyn Fn(&Suspect) -> bool| {
+            let mut quoted = Vec::new();
+            for fault in all.iter().filter(|it| !it.is_setup() && is_listed(it)) {
+                if quoted.len() < LISTED_MAX && !labels.contains(&fault.label) {
+                    labels.push(fault.label);
+                    quoted.push(tr!("“{label}”", label = fault.label));
+                }
+            }
+            (!quoted.is_empty()).then(|| format_list(&quoted))
+        };
+        let present = list(&|it| {
+            it.is_present && !self.is_partly_healed(it) || it.shown.relevance.keeps_node_down
+        });
+        let ended = list(&|it| {
+            let is_recent = |end| it.harms() || self.scene.time.since(end) <= ENDED_DISPLAY_TIME;
+            it.is_active() && !it.record.present && it.record.ended.is_some_and(is_recent)
+        });
+        let sentences = [
+            present.map(|faults| tr!("Also present: {faults}.")),
+            // Translators: introduces a list of faults that are no longer present.
+            ended.map(|faults| tr!("Earlier: {faults}.")),
+        ];
+        join_sentences(&sentences.into_iter().flatten().collect::<Vec<_>>())
+    }
+
+    /// Returns whether a general claim names a fault.
+    fn is_about(&self, claim: &Claim, fault: &Suspect) -> bool {
+        let is_cut = |it: &Claim| matches!(it.id, "link_cut" | "cut_off" | "cut_off_from_all");
+        let is_part = |own: &Claim| {
+            let is_inside = nodes(own).iter().all(|it| nodes(claim).contains(it));
+            (own.id == claim.id || is_cut(own) && is_cut(claim)) && is_inside
+        };
+        claim.argument("fault") == Some(&fault.record.what.as_str().into())
+            || fault.is_present && self.node_and_link_faults(&[fault.record]).iter().any(is_part)
+    }
+}
+
+fn nodes(claim: &Claim) -> Vec<NodeId> {
+    claim.arguments.iter().flat_map(|(_, it)| it.nodes()).copied().collect()
+}

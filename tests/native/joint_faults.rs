@@ -1,0 +1,167 @@
+//! Moments at which several faults have a share in what users get.
+
+use faultline::sim::faults::FaultStage::{Detected, Error, Failure, Recovered};
+
+use crate::neighbouring_faults::shown_fault;
+use crate::overlapping_faults::session_at;
+use crate::sampled_moments::{count, headline, step};
+
+fn has_time(caption: &str) -> bool {
+    caption.contains("ms") || caption.contains(" s")
+}
+
+#[test]
+fn old_answers_do_not_count_as_service() {
+    for (run, ms) in [
+        ("system seed=176; 1915ms crash web3; 2731ms partition items | web1 web2 web3 db", 4_873),
+        ("prevention seed=884; 3912ms crash g1", 4_634),
+        ("pbft seed=9130; 3350ms partition n3 | n1 n2 n4 c1 c2; 4641ms crash n2", 7_722),
+        ("versions seed=2374; 3160ms crash v2; 5462ms cut c1 g1", 8_170),
+    ] {
+        assert_eq!(count(run, ms).served, 0, "{run}");
+    }
+}
+
+#[test]
+fn the_error_of_another_fault_is_not_quoted() {
+    let hot = "2571ms fault r1 hot 400; 3983ms command r1 mend";
+    for (run, ms) in [
+        ("toggle seed=6419; 2126ms slow s2 200ms; 2648ms cut g1 c1", 4_292),
+        (&format!("shards seed=7146; {hot}; 5993ms slow n1 200ms"), 8_388),
+    ] {
+        let error = session_at(run, ms).scene().error.unwrap();
+        assert!(!step(run, ms, 1, Error).detail.contains(&error), "{run}");
+    }
+}
+
+#[test]
+fn the_chain_shows_the_fault_behind_the_present_state() {
+    let broken = "2952ms fault w2 bad-config; 2952ms fault w2 exit";
+    let regrouped =
+        "4719ms partition n1 | n2 n3 m1 m2 s1 r1; 4868ms partition r1 | n1 n2 n3 m1 m2 s1";
+    for (run, ms, fault) in [
+        (format!("supervisor seed=901; {broken}; 4879ms pause w2").as_str(), 7_368, 0),
+        ("system seed=7321; 3187ms crash web3; 4886ms crash db", 8_005, 1),
+        ("system seed=1910; 2272ms slow web3 200ms; 4802ms crash web3", 8_277, 0),
+        ("commit seed=8182; 2590ms fault s3 refuse; 4148ms crash o1", 7_647, 1),
+        ("commit seed=5001; 2156ms fault o1 crash-after-votes; 2281ms slow s3 200ms", 4_425, 0),
+        ("raft seed=6826; 1128ms partition n5 | n1 n2 n3 n4 c1 c2; 1242ms crash n5", 3_820, 0),
+        (&format!("heartbeat seed=9161; 2525ms crash n3; {regrouped}; 6633ms heal all"), 9_715, 2),
+    ] {
+        assert_eq!(shown_fault(run, ms), Some(fault), "{run}");
+    }
+}
+
+#[test]
+fn a_time_that_another_fault_has_shaped_is_left_out() {
+    let cut = "4240ms partition m1 | n1 n2 n3";
+    for (run, ms, fault, stage) in [
+        (
+            format!("phi seed=4852; 3010ms slow m1 200ms; 3156ms crash n2; {cut}").as_str(),
+            7_249,
+            2,
+            Detected,
+        ),
+        (
+            "retry seed=6988; 2084ms crash d1; 4287ms restart d1; 4860ms pause d1",
+            5_752,
+            1,
+            Detected,
+        ),
+        (
+            "bulkhead seed=2815; 3058ms crash s3; 4641ms restart s3; 5685ms crash s3",
+            8_332,
+            1,
+            Error,
+        ),
+        ("heartbeat seed=170; 1631ms crash n1; 1863ms crash n2", 4_731, 0, Recovered),
+    ] {
+        let step = step(run, ms, fault, stage);
+        assert!(step.reached.is_some() && !has_time(&step.detail), "{run}: {step:?}");
+    }
+}
+
+#[test]
+fn users_do_not_recover_before_the_pause_has_ended() {
+    let run = "prevention seed=9204; 4156ms pause g1; 6079ms resume g1";
+    assert!(step(run, 7_810, 0, Recovered).detail.contains("1.9"));
+}
+
+#[test]
+fn a_slowdown_keeps_a_failure_that_began_after_the_other_one_had_ended() {
+    let run = "raft seed=9372; 2561ms crash n2; 5132ms slow n5 200ms";
+    assert!(step(run, 5_658, 1, Failure).reached.is_some());
+}
+
+#[test]
+fn a_detection_that_a_fault_has_alone_is_not_lost_to_a_bystander() {
+    let run = "bulkhead seed=4965; 1062ms cut g1 s1; 1062ms cut s1 g1; 1365ms slow s2 200ms";
+    assert!(step(run, 2_335, 0, Detected).reached.is_some());
+}
+
+#[test]
+fn the_headline_names_the_faults_that_users_meet() {
+    let cut = "4791ms partition c1 | g1 s1 s2 s3; 6700ms heal all";
+    let lie = "3214ms fault n1 equivocate";
+    for (run, ms, claim) in [
+        ("raft seed=2529; 2600ms crash n5; 4315ms crash n2; 4804ms slow n1 200ms", 5_251, "slow"),
+        (&format!("bulkhead seed=6471; 3341ms slow c1 200ms; {cut}"), 10_182, "slow"),
+        (
+            &format!("pbft seed=2446; {lie}; 5104ms cut n1 n3; 5440ms slow n2 200ms"),
+            7_418,
+            "link_cut",
+        ),
+        ("paxos seed=929; 1295ms crash p1; 3159ms restart p1; 3413ms pause p2", 4_147, "paused"),
+    ] {
+        assert!(headline(run, ms).added.contains(&claim), "{run}");
+    }
+}
+
+#[test]
+fn the_headline_gives_no_cause_that_users_have_not_met() {
+    let refusal = "3982ms fault s3 refuse; 4379ms fault o1 crash-after-votes";
+    for (run, ms, claim) in [
+        (
+            "saga seed=5217; 2003ms pause s1; 4772ms crash s2; 6170ms restart s2",
+            8_609,
+            "ended_fault",
+        ),
+        ("system seed=2261; 6114ms crash lb; 7937ms slow web1 200ms", 11_000, "slow"),
+        (&format!("commit seed=7337; {refusal}"), 7_467, "caused_by"),
+    ] {
+        assert!(!headline(run, ms).added.contains(&claim), "{run}");
+    }
+}
+
+#[test]
+fn a_labs_sentence_gives_way_if_another_fault_explains_the_scene() {
+    let votes = "5387ms fault o1 crash-after-votes";
+    let saving = "3422ms restart w1; 3664ms command w1 save";
+    let cut = "2717ms partition n5 | n1 n2 n3 n4 n6 n7 n8 r1; 4084ms heal all";
+    for (run, ms, id) in [
+        (
+            format!("commit seed=1476; 3377ms partition s2 | o1 s3; {votes}").as_str(),
+            8_573,
+            "blocked",
+        ),
+        (
+            &format!("checkpoint seed=1774; 1328ms crash w1; {saving}; 4428ms pause c1"),
+            6_690,
+            "repeating",
+        ),
+        (&format!("shards seed=797; 2123ms slow n3 200ms; {cut}"), 6_598, "loading"),
+        (
+            "shards seed=6165; 3144ms crash n8; 4139ms crash n6; 5707ms slow n3 200ms",
+            7_876,
+            "absorbed",
+        ),
+        (
+            "detectors seed=600; 3338ms partition m1 | n1 n2 n3 n4; 5437ms slow m1 200ms",
+            8_415,
+            "monitor_behind",
+        ),
+        ("toggle seed=171; 2328ms slow s1 200ms; 4118ms cut s1 g1", 6_570, "service_cut_off"),
+    ] {
+        assert_ne!(headline(run, ms).id, id, "{run}");
+    }
+}
