@@ -182,7 +182,8 @@ fn captions(lab: &Lab, scene: Option<&Scene>, fault: &ShownFault, cell: &Cell) -
     if episode::follows_return(entry, &fault.record, scene) {
         return both(tr!("after it came back"));
     }
-    if cell.stage == FaultStage::Failure && scene.is_some_and(|it| is_joint(it, fault, entry)) {
+    let is_joint = cell.stage == FaultStage::Failure && fault.relevance.is_overcome_alone;
+    if is_joint && scene.is_some_and(|it| precedes_partner(it, fault, entry)) {
         return both(tr!("with another fault"));
     }
     let is_untimed = fault.untimed.contains(&cell.stage);
@@ -200,6 +201,15 @@ fn captions(lab: &Lab, scene: Option<&Scene>, fault: &ShownFault, cell: &Cell) -
             // A record that no input caused describes the setup, often in a long sentence.
             let is_quotable =
                 is_quotable(&fault.english_label) || fault.english_label != fault.record.what;
+            let FaultRecord { present, ended, .. } = fault.record;
+            if !present
+                && !fault.relevance.keeps_node_down
+                && ended > Some(entry.time)
+                && fault.record.harms()
+                && scene.is_some_and(|it| it.faults.iter().any(|it| it.present))
+            {
+                return (tr!("{label} (ended)", label = fault.label), fault.label.clone());
+            }
             return both(if is_quotable { &fault.label } else { tr!("in the setup") });
         }
         (FaultStage::Recovered, _, Some(delay)) if episode::has_relapsed(&fault.record, entry) => {
@@ -213,6 +223,9 @@ fn captions(lab: &Lab, scene: Option<&Scene>, fault: &ShownFault, cell: &Cell) -
         }
         (FaultStage::Masked, ..) => return both(tr!("no harm found")),
         (FaultStage::Error, ..) => error_caption(lab, scene, fault, entry),
+        (FaultStage::Failure, _, Some(delay)) if is_joint => {
+            return (tr!("with another fault, after {delay}"), tr!("with another fault").into());
+        }
         (FaultStage::Failure, _, Some(delay))
             if scene.is_some_and(|it| has_goal_window(&it.service)) =>
         {
@@ -227,13 +240,11 @@ fn captions(lab: &Lab, scene: Option<&Scene>, fault: &ShownFault, cell: &Cell) -
     (full.unwrap_or_else(|| when.clone()), when)
 }
 
-/// Returns whether the system would have coped with the fault alone, which has not completed the set of faults that had one.
-fn is_joint(scene: &Scene, fault: &ShownFault, failure: &HistoryEntry) -> bool {
-    let start = fault.record.introduced().time;
-    let is_between =
-        |it: &FaultRecord| (start + Span(1)..=failure.time).contains(&it.introduced().time);
-    fault.relevance.is_overcome_alone
-        && (fault.untimed.contains(&FaultStage::Failure) || scene.faults.iter().any(is_between))
+/// Returns whether a failure that takes several faults has no time of its own, or needed a later one.
+fn precedes_partner(scene: &Scene, fault: &ShownFault, failure: &HistoryEntry) -> bool {
+    let later = fault.record.introduced().time + Span(1)..=failure.time;
+    fault.untimed.contains(&FaultStage::Failure)
+        || scene.faults.iter().any(|it| later.contains(&it.introduced().time))
 }
 
 /// Returns the lab's description of the error, or `None` if there is none or it is too long. The description is in

@@ -4,7 +4,7 @@ use faultline::sim::faults::FaultStage::{Detected, Error, Failure, Recovered};
 
 use crate::neighbouring_faults::shown_fault;
 use crate::overlapping_faults::session_at;
-use crate::sampled_moments::{count, headline, step};
+use crate::sampled_moments::{count, faults, headline, step};
 
 fn has_time(caption: &str) -> bool {
     caption.contains("ms") || caption.contains(" s")
@@ -164,4 +164,56 @@ fn a_labs_sentence_gives_way_if_another_fault_explains_the_scene() {
     ] {
         assert_ne!(headline(run, ms).id, id, "{run}");
     }
+}
+
+#[test]
+fn a_pause_between_requests_is_no_outage() {
+    assert!(count("clocks seed=1; 3s pause n3", 5_500).served > 0);
+    assert!(count("pbft seed=2515; 2659ms crash n1; 4335ms restart n1", 5_990).silence.is_none());
+}
+
+#[test]
+fn nobody_is_served_once_the_supervisor_has_given_up() {
+    let run = "supervisor seed=8928; 2346ms fault w2 exit; 2796ms fault w2 bad-config; 2796ms fault w2 exit";
+    assert_eq!(count(run, 3_418).served, 0);
+}
+
+#[test]
+fn a_press_that_is_partly_undone_says_so() {
+    let run = "saga seed=4946; 3238ms fault s3 refuse; 3238ms fault s2 refuse-undo; 4894ms command s2 mend";
+    let [before, after] = [4_800, 5_000].map(|ms| faults(&session_at(run, ms))[0].label.clone());
+    assert_ne!(before, after);
+}
+
+#[test]
+fn a_fault_that_is_over_or_changes_nothing_gives_way() {
+    let flips = "1644ms fault s1 flip 1 3; 1644ms fault s1 flip 1 5; 1644ms command c1 read 1";
+    let power = "5934ms crash w1; 7925ms restart w1";
+    for (run, ms, fault) in [
+        (format!("ecc seed=700; {flips}; 1884ms crash c1; 3955ms restart c1"), 7_362, 0),
+        (format!("checkpoint seed=3157; 2962ms crash c1; 4865ms restart c1; {power}"), 9_200, 1),
+        ("commit seed=2933; 1482ms partition o1 s2 | s3; 3822ms crash s3".into(), 6_519, 0),
+    ] {
+        assert_eq!(shown_fault(&run, ms), Some(fault), "{run}");
+    }
+}
+
+#[test]
+fn an_ended_fault_is_named_if_the_present_ones_do_not_explain_the_trouble() {
+    for (run, ms) in [
+        ("pbft seed=723; 3237ms crash n1; 3951ms restart n1; 5884ms pause n2", 8_564),
+        ("clocks seed=8880; 1080ms partition n2 | n1 n3; 2007ms heal all; 3278ms crash n1", 4_712),
+    ] {
+        assert!(headline(run, ms).added.contains(&"ended_fault"), "{run}");
+    }
+}
+
+#[test]
+fn a_fault_that_the_headline_leaves_out_is_listed() {
+    let release = "4368ms fault r1 bug; 4368ms command r1 release";
+    let run = format!("prevention seed=7802; 2413ms slow g1 200ms; {release}");
+    let (headline, faults) = (headline(&run, 10_186), faults(&session_at(&run, 10_186)));
+    assert_eq!(headline.added, ["slow"]);
+    assert!(headline.other_faults.contains(&faults[1].label));
+    assert!(!headline.other_faults.contains(&faults[0].label));
 }

@@ -6,7 +6,7 @@ use super::battle::Order;
 use super::faults::Faults;
 use super::node::General;
 use super::spec::{GeneralsSpec, live_generals};
-use super::stage::{generals_who_chose, liars};
+use super::stage::{generals_who_chose, has_missed_battle, liars};
 
 pub fn claims(world: &World<General>, spec: &GeneralsSpec) -> Vec<Claim> {
     let liars: Vec<NodeId> = liars(world).into_iter().filter(|it| is_up(world, *it)).collect();
@@ -34,6 +34,9 @@ pub fn claims(world: &World<General>, spec: &GeneralsSpec) -> Vec<Claim> {
             spec.conflicted_general.filter(|it| is_up(world, *it) && !liars.contains(it));
         return vec![match conflicted.filter(|_| !liars.is_empty()) {
             Some(general) => claim!(cannot_tell, attackers, retreaters, general),
+            None if let Some(general) = left_out(world, spec) => {
+                claim!(split_by_old_order, general)
+            }
             None => claim!(split, attackers, retreaters),
         }];
     }
@@ -75,6 +78,12 @@ fn unused_general_claim(world: &World<General>, spec: &GeneralsSpec) -> Option<C
         () if !slowed.is_empty() => claim!(slow_participants, slowed),
         () => claim!(fault_in_reserve, fault),
     })
+}
+
+/// Returns a running loyal general whose decision belongs to an earlier battle than the others'.
+fn left_out(world: &World<General>, spec: &GeneralsSpec) -> Option<NodeId> {
+    let mut generals = spec.loyal_decisions.iter().map(|(general, _)| *general);
+    generals.find(|it| is_up(world, *it) && has_missed_battle(world, *it))
 }
 
 fn unused_generals(world: &World<General>) -> Vec<NodeId> {
@@ -159,6 +168,12 @@ pub fn fact(
             let generals = spec.loyal_decisions.iter().filter(|(_, it)| it.as_str() == order);
             Fact::Nodes(generals.map(|(general, _)| *general).collect())
         }
+        "left-out" => Fact::Nodes(
+            live_generals(world)
+                .map(|it| it.me)
+                .filter(|it| has_missed_battle(world, *it))
+                .collect(),
+        ),
         "later-fault" => spec.has_later_fault(world).into(),
         "lie-heard" => spec.was_lie_heard.into(),
         "unused" => unused_generals(world).into(),

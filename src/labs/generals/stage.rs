@@ -271,8 +271,7 @@ fn is_deciding(world: &World<General>, id: NodeId) -> bool {
 
 /// Returns whether another general has already decided a later battle than the one that this lieutenant acts on, or no
 /// new order can reach the lieutenant.
-fn has_missed_battle(world: &World<General>, id: NodeId) -> bool {
-    let battle_id = |it: &General| it.battle.as_ref().map(|state| state.settings.battle_id);
+pub fn has_missed_battle(world: &World<General>, id: NodeId) -> bool {
     let decided = live_generals(world).filter(|it| !it.is_waiting_for_reports());
     let latest = decided.filter_map(battle_id).max();
     let mut all = (1..=world.config().generals).map(NodeId::server);
@@ -281,6 +280,16 @@ fn has_missed_battle(world: &World<General>, id: NodeId) -> bool {
         && world
             .node(id)
             .is_some_and(|it| !it.order_timed_out && (battle_id(it) < latest || is_isolated))
+}
+
+fn battle_id(general: &General) -> Option<u64> {
+    general.battle.as_ref().map(|state| state.settings.battle_id)
+}
+
+/// Returns whether the speaker has gone on to a battle of which the receiver has heard nothing yet.
+fn is_ahead(world: &World<General>, speaker: NodeId, receiver: NodeId) -> bool {
+    let [speaker, receiver] = [speaker, receiver].map(|it| world.node(it).and_then(battle_id));
+    speaker > receiver
 }
 
 fn order_tone(order: Order) -> Tone {
@@ -316,6 +325,7 @@ fn report(
         _ if !world.reaches(speaker, receiver) => None,
         Some(Lie::Silence) => None,
         Some(Lie::Order(order)) => Some(order),
+        None if speaker != COMMANDER && is_ahead(world, speaker, receiver) => None,
         None => received_order(world, speaker, receiver),
     };
     let is_lie = lie.is_some();

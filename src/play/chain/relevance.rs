@@ -20,6 +20,8 @@ pub(crate) const AFTERMATH: Span = Span::from_secs(3);
 pub(crate) struct Relevance {
     /// Whether a replay has shown that users would be clearly better off now without the fault.
     pub is_decisive: bool,
+    /// The same, even if the blame goes to a later fault.
+    pub is_needed: bool,
     /// Whether users are failing now, and would be if this were the only fault.
     pub fails_alone: bool,
     /// Whether about as many of them would be failing then.
@@ -62,6 +64,10 @@ pub(crate) struct Relevance {
     has_present_error: bool,
     /// Whether the fault stops one of several nodes of a kind.
     hits_one_of_many: bool,
+    /// Whether the fault stops a node that a harmful partition had isolated already.
+    was_isolated: bool,
+    /// Whether a fault that came after the end of this one has an error, but no failure.
+    has_later_error: bool,
     /// Whether users are failing now, or damage remains.
     is_harm_visible: bool,
     /// Whether the fault has no visible effect, and either is still dormant or arrived during other trouble.
@@ -95,6 +101,12 @@ impl Relevance {
         let has_stop = || scene.faults.iter().any(|it| it.present && FaultAction::of(it).is_stop());
         let is_unused = !fault.has(FaultStage::Activated)
             && (action.is_cut() || !action.is_stop() && has_stop());
+        let has_later_error = scene.error.is_some()
+            && scene.faults.iter().any(|it| {
+                Some(it.introduced().time) > fault.ended
+                    && it.harms()
+                    && !it.has(FaultStage::Failure)
+            });
         let is_quiet = if fault.present { !is_visible(fault) } else { !fault.harms() };
         Relevance {
             is_moot: !action.is_stop()
@@ -127,7 +139,20 @@ impl Relevance {
                     .nodes
                     .iter()
                     .any(|it| action.targets(it.id) && is_only_one_of_its_kind(it.id, scene)),
-            is_harm_visible: scene.service.failed || scene.damage.is_some(),
+            was_isolated: scene.faults.iter().any(|it| {
+                let links = FaultAction::of(it).links(scene);
+                let isolates = links.len() > 2
+                    && links.iter().all(|it| action.targets(it.0) || action.targets(it.1));
+                it.id < fault.id
+                    && it.present
+                    && it.has(FaultStage::Failure)
+                    && action.is_stop()
+                    && isolates
+            }),
+            // Old damage is less pressing than the error of a later fault.
+            is_harm_visible: scene.service.failed
+                || scene.damage.is_some() && (fault.present || !has_later_error),
+            has_later_error,
             is_incidental: is_quiet
                 && scene.time.since(start) > NOVELTY
                 && (is_unused || scene.faults.iter().any(overshadows)),
@@ -208,7 +233,9 @@ fn rank_as_cause(faults: &[ShownFault], index: usize) -> CauseRank {
                 && it.is_blamed_now()
                 && !it.relevance.is_tolerated_alone
         });
-    let is_current = fails && (is_sufficient || !is_overtaken && !only_shifts);
+    let is_current = fails
+        && (is_sufficient || !is_overtaken && !only_shifts)
+        && (relevance.is_decisive || !relevance.was_isolated);
     // Of several faults that fail only together, the last one has tipped the balance.
     let is_outlasted = !record.present
         && faults.iter().any(|it| {
@@ -280,7 +307,8 @@ fn rank_by_interest(faults: &[ShownFault], index: usize) -> InterestRank {
         && faults.iter().any(|it| it.relevance.stops_client)
         && !relevance.is_harm_visible;
     let is_overtaken = relevance.is_long_over
-        && faults.iter().any(|it| it.relevance.are_users_waiting && is_unsettled(&it.record));
+        && (relevance.has_later_error && !relevance.is_harm_visible
+            || faults.iter().any(|it| it.relevance.are_users_waiting && is_unsettled(&it.record)));
     let fails = fault.is_blamed_now() && !is_stale && !is_overtaken;
     let is_present = record.present || relevance.keeps_node_down;
     let harms = record.harms() && is_present && is_action && !only_weakens(faults, index);

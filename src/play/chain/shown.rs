@@ -3,12 +3,12 @@
 use faultline_kit::Lab;
 use faultline_sim::Scene;
 use faultline_sim::faults::{FaultRecord, FaultStage, HistoryEntry};
-use faultline_sim::{language, tr};
+use faultline_sim::{Input, language, tr};
 
 use super::relevance::Relevance;
 use crate::fault_action::FaultAction;
-use crate::labels;
 use crate::press::{Press, Presses};
+use crate::{Recorded, labels};
 
 /// One fault as the page shows it.
 #[derive(Clone, Debug, PartialEq)]
@@ -53,12 +53,18 @@ pub fn shown_faults(lab: &Lab, scene: &Scene, presses: &Presses) -> Vec<ShownFau
         }
     }
     let shown = |(press, records): (Option<&Press>, Vec<&FaultRecord>)| {
-        let describe = || match press {
+        let name = || match press {
             Some(press) if press.button.is_some() || press.inputs.len() > 1 => press.label(lab),
             Some(_) | None => match FaultAction::of(records[0]).isolated_node(scene) {
                 Some(node) => labels::note_with_names(lab, &tr!("{node} cut off")),
                 None => labels::fault_label(lab, &records[0].what),
             },
+        };
+        let is_partly_undone =
+            press.is_some_and(|it| is_partly_undone(it, &records, presses, scene));
+        let describe = || match is_partly_undone {
+            true => tr!("{label} (partly undone)", label = name()),
+            false => name(),
         };
         let label = describe();
         let english_label = match language::current() {
@@ -79,6 +85,30 @@ pub fn shown_faults(lab: &Lab, scene: &Scene, presses: &Presses) -> Vec<ShownFau
         }
     };
     groups.into_iter().map(shown).collect()
+}
+
+/// Returns whether later presses have repaired some of a press's faults or changed one of its settings, but not all.
+fn is_partly_undone(
+    press: &Press,
+    records: &[&FaultRecord],
+    presses: &Presses,
+    scene: &Scene,
+) -> bool {
+    let later = presses.all().iter().flat_map(|it| &it.inputs);
+    let mut later = later.filter(|it| press.inputs[0].time < it.time && it.time <= scene.time);
+    let undoes = |later: &Recorded| match &later.input {
+        Input::Set(name, _) => {
+            press.inputs.iter().any(|it| matches!(&it.input, Input::Set(own, _) if own == name))
+        }
+        _ => records.iter().any(|it| it.ended == Some(later.time)),
+    };
+    let is_repeated = |record: &&FaultRecord| {
+        scene.faults.iter().any(|it| it.id > record.id && it.what == record.what)
+    };
+    press.inputs.len() > 1
+        && records.iter().any(|it| it.present)
+        && !records.iter().any(is_repeated)
+        && later.any(undoes)
 }
 
 /// Corrects the end of a fault that a later one has replaced. A repeated fault goes on. A partition ends when the

@@ -235,12 +235,19 @@ impl Situation<'_> {
         if self.scene.damage.is_some() || causes.iter().any(|it| self.blocks_everybody(it)) {
             return None;
         }
+        // A fault that would be tolerated alone fails because of a weakness that an earlier one has left.
+        let is_partner = |fault: &Suspect| {
+            fault.shown.relevance.is_needed
+                && fault.record.has(FaultStage::Error)
+                && causes.iter().any(|it| it.is_blamed && it.shown.relevance.is_tolerated_alone)
+        };
         let is_felt = |fault: &Suspect| {
             let is_obstacle = self.obstacles.contains(&fault.record.id);
             if all.len() == 1 {
                 return is_obstacle || self.is_fading;
             }
             is_obstacle
+                || is_partner(fault)
                 || fault.is_lead
                 || fault.shown.relevance.fails_alone
                 || !causes.iter().any(|it| it.is_blamed)
@@ -254,7 +261,10 @@ impl Situation<'_> {
                 && (!it.record.present || it.action.is_stop())
                 && (it.is_blamed && (self.scene.service.failed || it.is_lead)
                     || self.is_still_counted(it)
-                    || !self.scene.service.failed && self.lingers(it))
+                    || !self.scene.service.failed
+                        && self.lingers(it)
+                        && !causes.iter().any(|it| it.harms())
+                    || is_partner(it))
                 && is_felt(it)
                 && !self.is_off_path(it)
                 && !is_continued(it, all)
@@ -272,7 +282,7 @@ impl Situation<'_> {
     }
 
     /// Returns whether one of several faults has just ended, and its error goes on or users may be waiting because of it.
-    fn lingers(&self, fault: &Suspect) -> bool {
+    pub fn lingers(&self, fault: &Suspect) -> bool {
         let may_delay = self.shows_waiting()
             && (fault.action.is_stop() || fault.action.is_cut())
             && fault.is_active()

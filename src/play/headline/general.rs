@@ -180,6 +180,9 @@ impl Situation<'_> {
             claims.truncate(2);
             claims.push(claim!(still_served, audience = user_noun(&self.scene.service).singular));
         }
+        let suspects = self.suspects();
+        let ended = suspects.iter().find(|it| self.shows_waiting() && self.lingers(it));
+        claims.extend(ended.map(|it| it.claim("ended_fault")));
         let optional = claims.split_off(1);
         Some(Sentences { optional, ..claims.into() })
     }

@@ -57,7 +57,7 @@ impl Situation<'_> {
         let sentences = [
             present.map(|faults| tr!("Also present: {faults}.")),
             // Translators: introduces a list of faults that are no longer present.
-            ended.map(|faults| tr!("Earlier: {faults}.")),
+            ended.map(|faults| tr!("Ended: {faults}.")),
         ];
         join_sentences(&sentences.into_iter().flatten().collect::<Vec<_>>())
     }

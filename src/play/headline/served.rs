@@ -67,8 +67,7 @@ impl ServedCount {
             clients(scene).count() == 1 && log.is_some_and(|log| log.is_stalled(scene.time));
         let served = if has_outcome && !is_stalled && !has_restarted { served } else { 0 };
         let caveat = log.filter(|_| served > 0).and_then(|log| caveat(log, scene, served == total));
-        let is_in_doubt =
-            service.failed || is_crowd && waiting > 0 || caveat == Some(tr!("(unconfirmed)"));
+        let is_in_doubt = service.failed || is_crowd && waiting > 0;
         let are_separate = run.fact("separate-users", &[]).is_some();
         let silence = log
             .filter(|_| served > 0 && is_in_doubt && !are_separate)

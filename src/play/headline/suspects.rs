@@ -261,7 +261,8 @@ impl Situation<'_> {
         if replays.is_decisive
             || replays.fails_alone
                 && !fault.is_setup()
-                && (fault.is_active() || fault.reach > Reach::Behaviour)
+                && (fault.reach > Reach::Behaviour
+                    || fault.is_active() && (replays.is_sufficient || !fault.shown.is_bystander))
             || replays.holds_up_users && fault.is_lead
         {
             return true;

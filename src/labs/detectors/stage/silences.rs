@@ -136,6 +136,12 @@ impl<'a> Window<'a> {
         let note = match paint {
             _ if !sheet.is_wide() => String::new(),
             Paint::Doubt => tr!("{name} was healthy"),
+            // A restarted monitor begins a new silence.
+            _ if onset
+                .is_some_and(|(_, since)| since + self.facts.interval < self.silence.start) =>
+            {
+                tr!("The monitor restarted meanwhile").into()
+            }
             _ if lead > self.facts.interval => {
                 tr!("Already unreachable {lead} earlier", lead = brief(lead))
             }

@@ -149,10 +149,7 @@ fn draw_server(sheet: &mut Sheet, area: Rect, margin: f64, group: &Group) {
         }
         (_, true, true) if group.is_server_cut_off => tr!("{name} has a cut link to the router"),
         (_, true, true) if gets_nothing => tr!("{name} runs, but they are not served"),
-        (_, false, true) if gets_nothing => tr!(
-            "They use the other server, not {server}",
-            server = LAB.node_in_sentence(group.server)
-        ),
+        (_, false, true) if gets_nothing => tr!("They are not served. {name} is not in use."),
         (_, true, true) => tr!("{name} gives them version {version}"),
         (_, true, false) => tr!("Version {version} · {name}"),
         (_, false, true) => tr!("They have version {version}. {name} is idle."),

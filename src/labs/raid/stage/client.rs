@@ -19,14 +19,7 @@ pub fn draw(sheet: &mut Sheet, facts: &Facts, areas: &Areas) {
             Tone::Doubt,
         ),
         _ if *failed && *total == 1 => (tr!("Her request failed").into(), Tone::Bad),
-        _ if *failed => (
-            trn!(
-                *failing,
-                "{failing} of {total} records failed",
-                "{failing} of {total} records failed"
-            ),
-            Tone::Bad,
-        ),
+        _ if *failed => (tr!("{failing} of {total} not served"), Tone::Bad),
         _ if !facts.is_client_connected => (tr!("Cannot reach the array").into(), Tone::Bad),
         _ if facts.records.contains(&Some(Sign::Alert)) => {
             (tr!("Has not noticed yet").into(), Tone::Doubt)

@@ -32,6 +32,7 @@ impl Review<'_> {
         let decisive = trial
             .decisive_harm(scene.time)
             .or_else(|| trial.blocked_recovery(scene.time).filter(|_| is_obstacle));
+        relevance.is_needed = decisive.is_some();
         if let Some(failure) = record.reached(Failure) {
             relevance.is_decisive = decisive.is_some();
             let had_begun =
@@ -49,7 +50,11 @@ impl Review<'_> {
         let only_delays = FaultAction::of(record).keyword == "slow"
             && decisive.is_none()
             && suspect.alone.is_some_and(|it| it.error_at.is_none());
-        let harm = harm.filter(|it| !only_delays && !fails_by_setup(scene, it.0.time));
+        // A client that was away during a failure has merely asked for other things than it would have.
+        let start = record.introduced().time;
+        let was_away = stops_client(scene, record)
+            && scene.failures.iter().any(|it| it.0 < start && start <= it.1);
+        let harm = harm.filter(|it| !only_delays && !was_away && !fails_by_setup(scene, it.0.time));
         let is_last_suspect = blocking.is_some() && is_unexplained;
         if let Some((first, last)) =
             harm.filter(|it| is_last_suspect || !was_tolerated(record, it.0.time, scene))

@@ -272,7 +272,10 @@ pub(super) fn hide_foreign_times(fault: &mut ShownFault, suspect: &Suspect, scen
     let start = record.introduced().time;
     let was_failing = scene.failures.iter().any(|it| it.0 < start && start <= it.1);
     let is_idle_cut = FaultAction::of(record).is_cut() && !record.has(Error);
-    if suspect.alone.is_some() && detected_at.is_none() && (was_failing || is_idle_cut) {
+    if suspect.alone.is_some()
+        && detected_at.is_none()
+        && (was_failing || is_idle_cut || fault.untimed.contains(&Error))
+    {
         fault.untimed.push(Detected);
     }
     let is_error_late = alone.error_at.is_some_and(|it| Some(it + TIME_MARGIN) < first(Error));
