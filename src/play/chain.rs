@@ -182,11 +182,16 @@ fn captions(lab: &Lab, scene: Option<&Scene>, fault: &ShownFault, cell: &Cell) -
     if episode::follows_return(entry, &fault.record, scene) {
         return both(tr!("after it came back"));
     }
-    let is_joint = cell.stage == FaultStage::Failure && fault.relevance.is_overcome_alone;
+    let is_joint =
+        cell.stage == FaultStage::Failure && scene.is_some_and(|it| is_joint(it, fault, entry));
     if is_joint && scene.is_some_and(|it| precedes_partner(it, fault, entry)) {
         return both(tr!("with another fault"));
     }
-    let is_untimed = fault.untimed.contains(&cell.stage);
+    // The requests of a stopped client fail at a deadline that nobody sees.
+    let is_unseen = fault.relevance.stops_client
+        && fault.relevance.has_window
+        && matches!(cell.stage, FaultStage::Error | FaultStage::Failure);
+    let is_untimed = is_unseen || fault.untimed.contains(&cell.stage);
     if is_untimed || scene.is_some_and(|scene| has_foreign_time(scene, &fault.record, entry)) {
         let is_shared = cell.stage == FaultStage::Failure && fault.relevance.shares_failure;
         return both(if is_shared { tr!("one of several causes") } else { "" });
@@ -205,8 +210,9 @@ fn captions(lab: &Lab, scene: Option<&Scene>, fault: &ShownFault, cell: &Cell) -
             if !present
                 && !fault.relevance.keeps_node_down
                 && ended > Some(entry.time)
-                && fault.record.harms()
-                && scene.is_some_and(|it| it.faults.iter().any(|it| it.present))
+                && scene.is_some_and(|it| {
+                    it.faults.iter().any(|it| it.present && it.introduced().step > 0)
+                })
             {
                 return (tr!("{label} (ended)", label = fault.label), fault.label.clone());
             }
@@ -238,6 +244,16 @@ fn captions(lab: &Lab, scene: Option<&Scene>, fault: &ShownFault, cell: &Cell) -
         (FaultStage::Detected | FaultStage::FalseAlarm | FaultStage::Recovered, ..) => None,
     };
     (full.unwrap_or_else(|| when.clone()), when)
+}
+
+/// Returns whether the system would have coped with the fault alone, and the ledger blames another one at that moment.
+fn is_joint(scene: &Scene, fault: &ShownFault, failure: &HistoryEntry) -> bool {
+    let mut others =
+        scene.faults.iter().filter(|it| it.introduced().time != fault.record.introduced().time);
+    fault.relevance.is_overcome_alone
+        && others.any(|it| {
+            it.history.iter().any(|it| (it.stage, it.time) == (failure.stage, failure.time))
+        })
 }
 
 /// Returns whether a failure that takes several faults has no time of its own, or needed a later one.

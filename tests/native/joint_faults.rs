@@ -217,3 +217,46 @@ fn a_fault_that_the_headline_leaves_out_is_listed() {
     assert!(headline.other_faults.contains(&faults[1].label));
     assert!(!headline.other_faults.contains(&faults[0].label));
 }
+
+#[test]
+fn a_recovery_stands_once_a_brief_relapse_is_over() {
+    let run = "bully seed=871; 3394ms pause n2; 5737ms crash n5; 6849ms resume n2";
+    assert!(step(run, 8_842, 1, Recovered).reached.is_some());
+}
+
+#[test]
+fn no_recovery_is_announced_while_another_fault_is_present() {
+    let run = "shed seed=2489; 1255ms set rate 200; 3471ms slow c1 200ms; 4184ms crash s1";
+    assert_eq!(step(run, 7_838, 1, Recovered).detail, "");
+    assert!(count(run, 7_838).predates_fault);
+}
+
+#[test]
+fn the_crash_of_a_paused_node_is_no_bystander() {
+    let run = "bulkhead seed=91; 1959ms pause g1; 2843ms pause s1; 4437ms crash g1";
+    assert!(step(run, 6_933, 2, Failure).reached.is_some());
+}
+
+#[test]
+fn a_node_that_a_defect_has_crashed_is_named() {
+    let votes = "3047ms fault o1 crash-after-votes";
+    let run = format!("commit seed=2899; 1396ms partition o1 s2 | s3; {votes}; 5025ms heal all");
+    assert_eq!(shown_fault(&run, 8_804), Some(1));
+    assert_eq!(headline(&run, 8_804).added, ["crashed"]);
+}
+
+#[test]
+fn a_fault_of_an_isolated_node_gives_way_to_the_partition() {
+    let run =
+        "shards seed=2124; 2378ms partition n6 | n1 n2 n3 n4 n5 n7 n8 r1; 4037ms slow n6 200ms";
+    assert_eq!(shown_fault(run, 7_341), Some(0));
+}
+
+#[test]
+fn a_general_who_gets_no_orders_is_not_served() {
+    let count = count(
+        "generals seed=5450; 1638ms partition n2 | n1 n3 n4; 4096ms fault n3 tell n2 retreat",
+        6_697,
+    );
+    assert!(count.served < count.total);
+}

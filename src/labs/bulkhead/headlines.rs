@@ -55,7 +55,8 @@ pub fn claims(world: &PathWorld, requests: &RequestLog, shares: &Shares) -> Vec<
     });
     // These failures are no evidence that a service's trouble has crossed a wall.
     if was_gateway_unreachable(world) && outcomes.iter().all(|(_, unserved)| *unserved > 0) {
-        return vec![claim!(lost_earlier)];
+        let is_only_cause = !world.ledger().faults().any(|it| it.present && it.harms());
+        return is_only_cause.then(|| claim!(lost_earlier)).into_iter().collect();
     }
     (0..DEPENDENCIES).filter_map(|index| claim_about(world, index, outcomes)).collect()
 }

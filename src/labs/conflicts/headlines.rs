@@ -122,7 +122,7 @@ pub fn fact(
     Some(match name {
         "policy" => Policy::WORDS[config.policy as usize].into(),
         "data" => Data::WORDS[config.data as usize].into(),
-        "separate-users" => true.into(),
+        "rare-requests" => true.into(),
         "reachable-users" => {
             let is_served = |side: &usize| {
                 can_use_replica(world, *side)

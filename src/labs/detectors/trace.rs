@@ -41,6 +41,8 @@ pub struct Silence {
     pub lost: u64,
     /// Whether the monitor itself was paused or slow during the silence.
     pub is_monitor_late: bool,
+    /// Whether that may have delayed an alarm.
+    has_late_alarm: bool,
     /// The heartbeats around the silence, each with whether it arrived.
     pub beats: Vec<(Time, bool)>,
     /// The instances that suspect the node at the latest moment of the silence.
@@ -61,6 +63,11 @@ pub enum AlarmKind {
 impl Silence {
     pub fn is_crash(&self) -> bool {
         matches!(self.fault, Some((NodeState::Crashed, _)))
+    }
+
+    /// Returns whether the monitor's lag has delayed an alarm, or may still do so.
+    pub fn is_detection_late(&self) -> bool {
+        self.has_late_alarm || self.is_monitor_late && self.alarms.is_empty()
     }
 
     /// Returns the time from which detections are measured, once there is one.
@@ -131,6 +138,7 @@ impl Trace {
 
     pub fn add_alarm(&mut self, now: Time, instances: InstanceSet, kind: AlarmKind) {
         self.current.alarms.retain(|(_, by, _)| *by != instances);
+        self.current.has_late_alarm |= self.current.is_monitor_late;
         self.current.alarms.push((now, instances, kind));
     }
 

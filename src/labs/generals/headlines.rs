@@ -174,6 +174,14 @@ pub fn fact(
                 .filter(|it| has_missed_battle(world, *it))
                 .collect(),
         ),
+        "reachable-users" => {
+            let (misled, generals) =
+                (spec.misled(), spec.loyal_decisions.iter().map(|(it, _)| *it));
+            generals
+                .filter(|it| !misled.contains(it) && !has_missed_battle(world, *it))
+                .count()
+                .into()
+        }
         "later-fault" => spec.has_later_fault(world).into(),
         "lie-heard" => spec.was_lie_heard.into(),
         "unused" => unused_generals(world).into(),

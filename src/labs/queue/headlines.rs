@@ -107,6 +107,7 @@ pub fn fact(name: &str, arguments: &[Fact], orders: &Orders, world: &World<Node>
         (orders.get(number).copied().unwrap_or_default(), &disk(world, QUEUE).queue);
     let entries = queue.entries.iter().filter(|it| it.letter.order == number);
     Some(match name {
+        "rare-requests" => true.into(),
         "strict" => (world.config().ordering == Ordering::Strict).into(),
         "oldest" => queue.entries.first().map_or(0, |it| it.letter.order).into(),
         "queued" => (entries.count() > 0).into(),

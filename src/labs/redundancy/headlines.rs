@@ -46,6 +46,15 @@ pub fn claim(world: &World<Node>, requests: &RequestLog) -> Option<Claim> {
     }
 }
 
+/// Names the servers that an overload has crashed, whatever began it.
+pub fn out_of_memory_claim(world: &World<Node>, requests: &RequestLog) -> Option<Claim> {
+    let crashed =
+        workers(world).filter(|(id, it)| it.is_restarting && are_connected(world, BALANCER, *id));
+    let servers: Vec<NodeId> = crashed.map(|(id, _)| id).collect();
+    let is_relevant = requests.service().failed && are_connected(world, USERS, BALANCER);
+    (is_relevant && !servers.is_empty()).then(|| claim!(out_of_memory, servers))
+}
+
 pub fn are_connected(world: &World<Node>, one: NodeId, other: NodeId) -> bool {
     world.reaches(one, other) && world.reaches(other, one)
 }

@@ -264,7 +264,8 @@ impl Spec<Node> for RedundancySpec {
 
     fn claims(&self, world: &World<Node>, requests: &RequestLog) -> Vec<Claim> {
         let misrouted = self.last_misrouted.and_then(|it| headlines::misrouting_claim(world, it));
-        misrouted.or_else(|| headlines::claim(world, requests)).into_iter().collect()
+        let claim = misrouted.or_else(|| headlines::claim(world, requests));
+        claim.or_else(|| headlines::out_of_memory_claim(world, requests)).into_iter().collect()
     }
 
     fn fact(&self, name: &str, _: &[Fact], world: &World<Node>) -> Option<Fact> {

@@ -45,6 +45,7 @@ pub struct Facts {
     is_working: bool,
     /// Whether the link from the users to the service is cut, and whether the way back is.
     cuts: (bool, bool),
+    is_client_slow: bool,
     patience: Span,
     /// `None` for the printed code, which has its own policy.
     policy: Option<SheddingPolicy>,
@@ -87,6 +88,7 @@ impl Facts {
             admits: pool.bound.map(|_| config.bound).into_iter().chain(limit).min(),
             capacity: config.capacity(),
             is_working,
+            is_client_slow: !world.is_prompt(CLIENT),
             cuts: (world.is_cut(CLIENT, SERVICE), world.is_cut(SERVICE, CLIENT)),
             backlog: (is_working && (is_idle || ids.iter().all(|id| world.is_prompt(*id))))
                 .then(|| Span(waiting.saturating_mul(per_call.us()) / threads.max(1))),

@@ -103,7 +103,9 @@ pub fn claims(
         (SupervisorActivity::GivenUp { acknowledged }, _) => reason_for_giving_up(spec)
             .or(Some(if acknowledged { claim!(operator_paged) } else { claim!(given_up) })),
         (_, None) => None,
-        (_, Some(Restart { node, has_failed: false, .. })) if is_behind(world) => {
+        (_, Some(Restart { node, has_failed: false, .. }))
+            if is_behind(world) && is_ready(node) =>
+        {
             Some(claim!(restarting_while_behind, node))
         }
         (_, Some(Restart { node, has_failed: false, .. })) => Some(claim!(restarting_silent, node)),
@@ -120,6 +122,13 @@ pub fn claims(
 /// Returns whether heartbeats wait for the supervisor for longer than its timeout.
 pub fn is_behind(world: &World<Node>) -> bool {
     has_backlog(world, SUPERVISOR, world.config().heartbeat_timeout())
+}
+
+pub fn ready_count(world: &World<Node>) -> usize {
+    let workers = world.roster().all('w').iter();
+    workers
+        .filter(|it| active_host(world, **it).and_then(Host::ready_incarnation).is_some())
+        .count()
 }
 
 /// Names the fault that used up the restarts, even if it has ended or others have followed.

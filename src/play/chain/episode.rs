@@ -14,8 +14,8 @@ use crate::fault_action::FaultAction;
 /// recovery from that episode is kept unless the fault is doing harm again, is still in the way, or may keep users waiting.
 pub(super) fn main_episode(shown: &ShownFault, scene: Option<&Scene>) -> FaultRecord {
     let (fault, history) = (&shown.record, &shown.record.history);
-    let is_doubtful =
-        shown.relevance.are_users_waiting && scene.is_some_and(|it| it.error.is_some());
+    let is_doubtful = (shown.relevance.are_users_waiting || shown.relevance.keeps_node_down)
+        && scene.is_some_and(|it| it.error.is_some());
     let first = |stage| history.iter().position(|it| it.stage == stage);
     let harm = first(FaultStage::Failure).or(first(FaultStage::Error));
     let end = harm.and_then(|harm| {
@@ -125,5 +125,8 @@ fn is_in_the_way(scene: &Scene, fault: &FaultRecord, recovery: &HistoryEntry) ->
     let is_untested = are_clients_stopped(scene)
         && fault.has(FaultStage::Failure)
         && scene.faults.iter().any(had_stopped);
-    blocks(fault) && (has_relapsed(fault, recovery) || is_unhandled || is_untested)
+    let is_calm =
+        |(_, end): &(Time, Time)| scene.time.since(*end) > WINDOW && !scene.service.failed;
+    let has_adapted = fault.has(FaultStage::Detected) && scene.failures.last().is_some_and(is_calm);
+    blocks(fault) && (has_relapsed(fault, recovery) && !has_adapted || is_unhandled || is_untested)
 }

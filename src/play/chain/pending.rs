@@ -23,8 +23,9 @@ pub(super) fn caption(
         FaultStage::Recovered if !fault.harms() => "",
         // While the fault is present and undetected, a quiet moment is no sign of a recovery.
         FaultStage::Recovered if holds(has_just_worked_again) => {
-            if fault.present
-                && (!fault.has(FaultStage::Detected) || scene.is_some_and(are_clients_stopped))
+            if holds(has_present_rival)
+                || fault.present
+                    && (!fault.has(FaultStage::Detected) || scene.is_some_and(are_clients_stopped))
             {
                 ""
             } else {
@@ -137,6 +138,17 @@ pub(super) fn stops_client(scene: &Scene, fault: &FaultRecord) -> bool {
 /// Returns whether users are served and nothing is wrong, although the recovery is not confirmed.
 fn has_just_worked_again(scene: &Scene, _: &FaultRecord) -> bool {
     !scene.service.failed && scene.error.is_none()
+}
+
+/// Returns whether a fault from another press is present and has had an effect, so that a quiet moment may not last.
+fn has_present_rival(scene: &Scene, fault: &FaultRecord) -> bool {
+    scene.faults.iter().any(|it| {
+        let start = it.introduced();
+        it.present
+            && start.step > 0
+            && start.time != fault.introduced().time
+            && it.has(FaultStage::Activated)
+    })
 }
 
 /// Returns whether the fault has ended while another one still does harm.

@@ -8,6 +8,7 @@ use faultline_sim::{Condition, Scene, Span, Time};
 use super::ShownFault;
 use super::pending::{are_clients_stopped, stops_client};
 use crate::fault_action::{FaultAction, is_only_one_of_its_kind};
+use crate::headline::swamped_client;
 
 /// For this long, a new fault is of interest even if it has no effect.
 const NOVELTY: Span = Span::from_secs(1);
@@ -72,6 +73,8 @@ pub(crate) struct Relevance {
     is_harm_visible: bool,
     /// Whether the fault has no visible effect, and either is still dormant or arrived during other trouble.
     pub is_incidental: bool,
+    /// Whether the fault slows the only client so much that it reads old answers.
+    swamps_client: bool,
     /// Whether the fault keeps a client stopped.
     pub stops_client: bool,
     /// Whether the fault's failure began with a violation whose damage remains.
@@ -98,7 +101,11 @@ impl Relevance {
                 && (is_visible(other) || blocks(other) && is_unsettled(other) && !blocks(fault))
         };
         let action = FaultAction::of(fault);
-        let has_stop = || scene.faults.iter().any(|it| it.present && FaultAction::of(it).is_stop());
+        let has_stop = || {
+            scene.faults.iter().any(|it| {
+                blocks(it) && (FaultAction::of(it).is_stop() || it.has(FaultStage::Detected))
+            })
+        };
         let is_unused = !fault.has(FaultStage::Activated)
             && (action.is_cut() || !action.is_stop() && has_stop());
         let has_later_error = scene.error.is_some()
@@ -127,6 +134,9 @@ impl Relevance {
                     scene.violations.iter().any(|it| it.time == failure.time)
                 }),
             keeps_node_down: has_crashed_its_node(fault, scene),
+            swamps_client: fault.present
+                && action.keyword == "slow"
+                && swamped_client(scene).is_some_and(|it| action.targets(it)),
             stops_client: fault.present && stops_client(scene, fault),
             is_long_over: fault.ended.is_some_and(|end| scene.time.since(end) > AFTERMATH),
             is_error_visible: scene.error.is_some(),
@@ -325,9 +335,14 @@ fn rank_by_interest(faults: &[ShownFault], index: usize) -> InterestRank {
     InterestRank {
         explains_wait: relevance.holds_up_users
             && blocks(record)
-            && (!is_reacting || record.has(FaultStage::Detected)),
+            && (!is_reacting || record.has(FaultStage::Detected))
+            || relevance.are_users_waiting
+                && relevance.swamps_client
+                && !relevance.is_error_visible,
         harms,
-        explains_error: harms && relevance.has_present_error && !relevance.is_harm_visible,
+        explains_error: !relevance.is_harm_visible
+            && (harms && relevance.has_present_error
+                || relevance.keeps_node_down && relevance.is_error_visible),
         is_failing_action: fails && is_action,
         fails,
         earliest_failure: failure.filter(|_| fails && harms).map(|it| Reverse((it.time, index))),
@@ -368,6 +383,7 @@ pub fn most_relevant_fault(faults: &[ShownFault]) -> Option<usize> {
     let record = &faults[chosen].record;
     let error_end = record.reached(FaultStage::Recovered).filter(|_| !record.harms());
     let end = recovery(&faults[chosen]).or(error_end.map(|it| it.time));
+    let end = end.filter(|_| !faults[chosen].relevance.keeps_node_down);
     let together = (0..faults.len()).filter(|it| end.is_some() && recovery(&faults[*it]) == end);
     let order = |index: &usize| {
         let record = &faults[*index].record;

@@ -11,6 +11,7 @@ use faultline_sim::faults::FaultStage::{Detected, Error, Failure};
 use faultline_sim::{Audience, RequestLog, Scene};
 
 use super::amend::clear;
+use super::continues;
 use super::shown::{ShownFault, shown_faults};
 use super::solo::is_congested;
 use super::suspects::{Replays, Suspect};
@@ -59,13 +60,19 @@ impl BlameReview {
         for suspect in &suspects {
             let fails_anyway = review.judge_without(suspect);
             let is_cause = review.judge_alone(suspect, &suspects);
+            let failing = |it: &Suspect| it.alone.and_then(|it| it.failing);
             let is_rival = |it: &Suspect| {
-                it.index != suspect.index && it.fails_alone() && review.has_effect(it)
+                it.index != suspect.index
+                    && failing(it).is_some_and(|share| Some(2 * share) >= failing(suspect))
+                    && review.has_effect(it)
             };
             let has_rival =
                 suspects.iter().any(is_rival) || fails_anyway && !review.is_successor(suspect);
             review.faults[suspect.index].relevance.shares_failure = is_cause && has_rival;
-            bystanders.extend((fails_anyway && !is_cause).then_some(suspect));
+            let record = &review.faults[suspect.index].record;
+            let continues_pause =
+                scene.faults.iter().any(|it| it.has(Failure) && continues(record, it, scene));
+            bystanders.extend((fails_anyway && !is_cause && !continues_pause).then_some(suspect));
         }
         // If either of two faults would have been enough, the older one keeps the blame.
         for suspect in bystanders {
@@ -85,6 +92,7 @@ impl BlameReview {
         for suspect in &suspects {
             review.supersede(suspect);
             review.clear_slowdown(suspect);
+            review.clear_latecomer(suspect);
             review.blame_predecessor(suspect, &suspects);
             review.return_error(suspect, &suspects);
             review.add_error(suspect);

@@ -105,6 +105,7 @@ impl Situation<'_> {
                 optional.insert(0, claim);
             }
         }
+        optional.extend(self.crashed_by_defect(named, &all));
         optional.extend(self.other_fault(&causes, named, &all));
         let own = all.iter().find(|it| it.is_present && is_named(it));
         let comes_first = causes.first().is_some_and(|first| {
@@ -127,6 +128,16 @@ impl Situation<'_> {
                 || own.is_none() && first.shown.relevance.is_decisive && all.iter().any(is_survived)
         });
         Sentences { comes_first: comes_first && !required.is_empty(), required, optional }
+    }
+
+    /// Names the nodes that a defect has crashed. The ledger counts such a defect as ended.
+    fn crashed_by_defect(&self, named: &Named, all: &[Suspect]) -> Option<Claim> {
+        let defect =
+            all.iter().find(|it| it.shown.relevance.keeps_node_down && !it.record.present)?;
+        without_stopped(
+            Claim::new("crashed", vec![("nodes", defect.nodes.clone().into())]),
+            &named.nodes,
+        )
     }
 
     /// Mentions one more stopped or isolated node. If another present fault is blamed, something must point at this one.
@@ -222,6 +233,9 @@ impl Situation<'_> {
             present.clear();
         }
         let mut claims = self.describe(&present, &mentioned, &all);
+        claims.extend(
+            self.crashed_by_defect(&mentioned, &all).filter(|_| has_trouble && is_ambiguous),
+        );
         if let Some(ended) = ended {
             let is_first = present.iter().all(|it| it.reach == Reach::Behaviour && !it.harms());
             claims.insert(if is_first { 0 } else { claims.len() }, ended.claim("ended_fault"));
@@ -357,7 +371,7 @@ impl Suspect<'_> {
 }
 
 /// Returns whether a present fault has the same label or the same effect as one that has ended.
-fn is_continued(ended: &Suspect, all: &[Suspect]) -> bool {
+pub(super) fn is_continued(ended: &Suspect, all: &[Suspect]) -> bool {
     all.iter().filter(|it| it.is_present).any(|it| {
         it.label == ended.label
             || it.nodes == ended.nodes && it.action.is_stop() && ended.action.is_stop()

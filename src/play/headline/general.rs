@@ -168,6 +168,12 @@ impl Situation<'_> {
         if claims.iter().all(|it| it.argument("fault").is_some()) {
             claims = vec![present.iter().find(|it| it.is_active())?.claim("fault_present")];
         }
+        if let ([claim], [fault]) = (&mut claims[..], &faults[..])
+            && claim.id == "link_cut"
+            && is_unused(fault)
+        {
+            *claim = Claim::new("unused_link_cut", claim.arguments.clone());
+        }
         // Right after a fault, users merely have not been affected yet.
         let is_masked = |it: &&Suspect| it.record.stage() == FaultStage::Masked || is_unused(it);
         let changes = self.scene.faults.iter().map(|it| it.ended.unwrap_or(it.introduced().time));

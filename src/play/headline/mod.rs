@@ -39,7 +39,7 @@ pub use leader::leader;
 pub use pacer::HeadlinePacer;
 pub use phrase::key_phrase;
 pub use served::ServedCount;
-pub(crate) use served::has_goal_window;
+pub(crate) use served::{has_goal_window, swamped_client};
 
 /// The words and conditions of the headlines that every lab has. It is a `static`, because the cache of parsed files
 /// identifies a text by its address.

@@ -5,7 +5,7 @@ use faultline_kit::words::format_list;
 use faultline_sim::language::join_sentences;
 use faultline_sim::{Claim, NodeId, Span, tr};
 
-use super::causes::Named;
+use super::causes::{Named, is_continued};
 use super::general::Situation;
 use super::suspects::Suspect;
 
@@ -28,6 +28,8 @@ impl Situation<'_> {
         let is_named = |fault: &&Suspect| {
             fault.is_lead
                 || claims.iter().any(|it| self.is_about(it, fault))
+                || fault.shown.relevance.keeps_node_down
+                    && claims.iter().any(|it| it.id == "crashed")
                 || causes.covers(fault, &all)
                     && (fault.is_present || fault.shown.relevance.keeps_node_down)
                 || fault.is_present
@@ -49,10 +51,15 @@ impl Situation<'_> {
         };
         let present = list(&|it| {
             it.is_present && !self.is_partly_healed(it) || it.shown.relevance.keeps_node_down
+                // A one-off fault, such as a flipped bit, lives on in its error.
+                || it.record.ended == Some(it.record.introduced().time) && it.harms() && self.scene.error.is_some()
         });
         let ended = list(&|it| {
             let is_recent = |end| it.harms() || self.scene.time.since(end) <= ENDED_DISPLAY_TIME;
-            it.is_active() && !it.record.present && it.record.ended.is_some_and(is_recent)
+            it.is_active()
+                && !it.record.present
+                && !is_continued(it, &all)
+                && it.record.ended.is_some_and(is_recent)
         });
         let sentences = [
             present.map(|faults| tr!("Also present: {faults}.")),
@@ -64,7 +71,9 @@ impl Situation<'_> {
 
     /// Returns whether a general claim names a fault.
     fn is_about(&self, claim: &Claim, fault: &Suspect) -> bool {
-        let is_cut = |it: &Claim| matches!(it.id, "link_cut" | "cut_off" | "cut_off_from_all");
+        let is_cut = |it: &Claim| {
+            matches!(it.id, "link_cut" | "unused_link_cut" | "cut_off" | "cut_off_from_all")
+        };
         let is_part = |own: &Claim| {
             let is_inside = nodes(own).iter().all(|it| nodes(claim).contains(it));
             (own.id == claim.id || is_cut(own) && is_cut(claim)) && is_inside

@@ -4,8 +4,9 @@ use faultline_kit::Run;
 use faultline_kit::headline::Facts;
 use faultline_kit::scene::SceneExt;
 use faultline_sim::faults::FaultRecord;
+use faultline_sim::requests::WINDOW;
 use faultline_sim::view::{Look, SceneNode};
-use faultline_sim::{Audience, Condition, RequestLog, Scene, Service, Span, tr};
+use faultline_sim::{Audience, Condition, NodeId, RequestLog, Scene, Service, Span, tr};
 
 use super::audience::{
     GOAL_WINDOW_JOBS, GOAL_WINDOW_USERS, SERVED, SERVED_AND_WAITING, WAITING, user_noun,
@@ -16,7 +17,7 @@ use crate::words::format_span;
 /// After this time without a good answer, the earlier ones of individual users say nothing about the present.
 pub(super) const SILENCE: Span = Span::from_secs(2);
 
-/// The same for anonymous users, who send requests all the time.
+/// The same for anonymous users who send requests all the time.
 const CROWD_SILENCE: Span = Span::from_ms(500);
 
 /// Returns the nodes that send the users' requests.
@@ -68,9 +69,9 @@ impl ServedCount {
         let served = if has_outcome && !is_stalled && !has_restarted { served } else { 0 };
         let caveat = log.filter(|_| served > 0).and_then(|log| caveat(log, scene, served == total));
         let is_in_doubt = service.failed || is_crowd && waiting > 0;
-        let are_separate = run.fact("separate-users", &[]).is_some();
+        let are_rare = run.fact("rare-requests", &[]).is_some();
         let silence = log
-            .filter(|_| served > 0 && is_in_doubt && !are_separate)
+            .filter(|_| served > 0 && is_in_doubt && !are_rare)
             .and_then(|it| silence(it, scene));
         let (served, caveat) = if silence.is_some() { (0, None) } else { (served, caveat) };
         let count = |template| user_noun(service).count(template, [served, waiting, total]);
@@ -124,6 +125,16 @@ fn silence(log: &RequestLog, scene: &Scene) -> Option<Span> {
 /// Returns whether the count covers the 5 s window of a design's goal.
 pub(crate) fn has_goal_window(service: &Service) -> bool {
     [GOAL_WINDOW_USERS, GOAL_WINDOW_JOBS].contains(&service.users)
+}
+
+/// Returns the only client, if it is so slow that answers have been waiting for it for a second.
+pub(crate) fn swamped_client(scene: &Scene) -> Option<NodeId> {
+    let client =
+        clients(scene).next().filter(|it| it.slow > Span::ZERO && clients(scene).count() == 1)?;
+    let mut messages = scene.messages.iter().map(|it| &it.message);
+    messages
+        .any(|it| it.to == client.id && scene.time.since(it.sent_at) > WINDOW)
+        .then_some(client.id)
 }
 
 /// Returns whether the lab has clients, and all of them have stopped.
@@ -225,6 +236,9 @@ fn caveat(log: &RequestLog, scene: &Scene, are_all_served: bool) -> Option<&'sta
     let is_one_client = matches!(log.audience(), Audience::Clients(_, 1) | Audience::Items(..));
     if is_one_client && log.is_latest_answer_late() {
         return Some(tr!("(late)"));
+    }
+    if swamped_client(scene).is_some() {
+        return Some(tr!("(old answers)"));
     }
     let since = |time| scene.faults.iter().filter(move |it| it.introduced().time > time);
     let last_served_at = log.last_served_at()?;

@@ -115,14 +115,18 @@ impl Situation<'_> {
     }
 
     /// The first difference decides.
-    fn rank(&self, fault: &Suspect) -> [u8; 10] {
+    fn rank(&self, fault: &Suspect) -> [u8; 11] {
         let is_total = self.blocks_everybody(fault);
+        let is_bottleneck = fault.action.keyword == "slow"
+            && fault.shown.relevance.is_needed
+            && fault.nodes.iter().all(|it| is_only_one_of_its_kind(*it, self.scene));
         let is_up = fault.nodes.iter().all(|it| self.is_up(*it));
         [
             u8::from(fault.is_present && fault.reach == Reach::AllClients),
             // Requests meet a cut at their client before any other fault.
             u8::from(is_total && is_up && self.has_client(&fault.nodes)),
             u8::from(is_total),
+            u8::from(is_bottleneck),
             u8::from(fault.is_lead && (fault.harms() || fault.shown.relevance.holds_up_users)),
             u8::from(fault.is_blamed && fault.shown.relevance.is_sufficient),
             u8::from(fault.is_blamed),
@@ -171,6 +175,7 @@ impl Situation<'_> {
             self.count.as_ref().map_or(service.failing == service.total, |it| it.served == 0);
         let is_on_path = fault.harms()
             || fault.shown.relevance.fails_alone && fault.is_active()
+            || fault.shown.relevance.stalls
             || self.has_harmed_requests(fault)
             || fault.is_unsettled() && !service.failed
             || fault.is_active() && self.has_client(&fault.nodes);

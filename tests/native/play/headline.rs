@@ -71,6 +71,7 @@ const GENERAL_CASES: &[(&str, &str)] = &[
     ("slow", "lab raft seed=1; 1s slow n1 5ms; 2s stop"),
     ("slow_disk", "lab raft seed=1; 1s slow-disk n1 5ms; 2s stop"),
     ("link_cut", "lab raft seed=1; 1s cut n1 n2; 2s stop"),
+    ("unused_link_cut", "lab retry seed=1; 1s cut c1 d1; 4s stop"),
     ("cut_off", "lab raft seed=1; 1s partition n1 | n2 n3; 2s stop"),
     ("cut_off_from_all", "lab raft seed=1; 1s partition n1 | n2 n3 n4 n5 c1 c2; 2s stop"),
     ("links_cut", "lab raft seed=1; 1s partition n1 n2 | n3 n4 n5; 2s stop"),

@@ -145,7 +145,7 @@ impl<'a> Window<'a> {
             _ if lead > self.facts.interval => {
                 tr!("Already unreachable {lead} earlier", lead = brief(lead))
             }
-            Paint::Seen if self.silence.is_monitor_late => tr!("The monitor lagged").into(),
+            Paint::Seen if self.silence.is_detection_late() => tr!("The monitor lagged").into(),
             _ if head_start.is_some() => {
                 tr!("Already silent {lead} earlier", lead = brief(head_start.unwrap_or(Span::ZERO)))
             }

@@ -137,7 +137,11 @@ fn draw_card(sheet: &mut Sheet, facts: &Facts, server: &ServerView, card: Rect) 
         if sheet.is_wide() {
             sheet.text(
                 xy(checks.left - 4.0, at.y - 1.0),
-                if is_balancer_behind(sheet) { tr!("Old checks") } else { tr!("Checks") },
+                if is_balancer_behind(sheet) {
+                    tr!("results of checks" => "Old")
+                } else {
+                    tr!("Checks")
+                },
                 sheet.note_style(Tone::Quiet).right(),
             );
         }

@@ -205,7 +205,16 @@ impl ClientState {
 }
 
 fn draw_client(sheet: &mut Sheet, seat: &Seat, state: ClientState) {
-    let ((note, tone, sign), height) = (state.note(), seat.card.height());
+    let (_, bars) = sheet.scene().requests.intervals();
+    let has_harm_followed =
+        bars.iter().rfind(|it| it.served() + it.harmed() > 0).is_some_and(|it| it.served() == 0);
+    let (note, tone, sign) = match state {
+        ClientState::Served(result) if has_harm_followed => {
+            (tr!("last got {result}"), Tone::Quiet, None)
+        }
+        _ => state.note(),
+    };
+    let height = seat.card.height();
     sheet.node(seat.id, seat.card, |sheet| {
         sheet.panel(seat.card, tone);
         sheet.person(

@@ -221,6 +221,9 @@ impl Cluster {
             _ if sheet.condition(server_id(server)) == Condition::Paused => {
                 (tr!("state of a server, at most 8 letters" => "paused"), Tone::Bad)
             }
+            _ if sheet.scene().is_cut(ROUTER, server_id(server)) => {
+                (tr!("state of a server, at most 8 letters" => "cut off"), Tone::Bad)
+            }
             _ if includes(self.delayed, server) => {
                 (tr!("state of a server, at most 8 letters" => "slow"), Tone::Bad)
             }

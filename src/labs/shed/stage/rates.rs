@@ -135,6 +135,7 @@ impl Facts {
             _ if self.users.failed > 0 && 10 * self.users.served < 9 * self.door.answers => {
                 (tr!("Some late or lost"), Tone::Bad, 1)
             }
+            _ if self.is_client_slow => (tr!("Client is slow"), Tone::Pending, 0),
             _ => (tr!("In time"), Tone::Good, 0),
         }
     }

@@ -345,7 +345,7 @@ impl Spec<Node> for SupervisorSpec {
 
     fn fact(&self, name: &str, _: &[Fact], world: &World<Node>) -> Option<Fact> {
         match name {
-            "reachable-users" if self.has_given_up => Some(0_u64.into()),
+            "reachable-users" if self.has_given_up => Some(headlines::ready_count(world).into()),
             "gave-up" => Some(self.has_given_up.into()),
             "obstacle" => Some(self.obstacles.decisive?.1.keyword().into()),
             "supervisor-backlog" => Some(headlines::is_behind(world).into()),

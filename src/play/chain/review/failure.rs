@@ -184,6 +184,23 @@ impl Review<'_> {
         }
     }
 
+    /// Takes the failure from a fault that has none alone, if no request has been harmed since its injection.
+    pub(super) fn clear_latecomer(&mut self, suspect: &Suspect) {
+        let fault = &mut self.faults[suspect.index];
+        let (width, bars) = self.scene.requests.intervals();
+        let (before, since) =
+            bars.split_at(bars.len().min((fault.record.introduced().time.0 / width.0) as usize));
+        let is_late =
+            before.iter().any(|it| it.harmed() > 0) && since.iter().all(|it| it.harmed() == 0);
+        if is_late
+            && fault.relevance.is_tolerated_alone
+            && fault.record.has(Failure)
+            && !self.scene.service.failed
+        {
+            clear(fault);
+        }
+    }
+
     /// Blames the defect that the suspect has ended, if users failed too early for the suspect, but not for that defect.
     pub(super) fn blame_predecessor(&mut self, suspect: &Suspect, all: &[Suspect]) {
         let own = &self.faults[suspect.index].record;

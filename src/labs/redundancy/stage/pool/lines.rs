@@ -10,7 +10,7 @@ use super::{Card, Cluster, SLOTS, Server, port};
 use crate::node::{BALANCER, server_index};
 
 /// How long the lines of a dropped server take to swing to the others.
-const SWING_SECONDS: f64 = 0.2;
+const SWING_SECONDS: f64 = 0.08;
 
 pub(super) fn draw(sheet: &mut Sheet, balancer: Rect, cards: &[Card]) {
     // The unused lines of the first and the last server leave the balancer at its top and bottom.
