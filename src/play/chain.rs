@@ -23,7 +23,7 @@ use crate::labels;
 use crate::strip::{Cell, strip_row};
 use crate::words::{format_span, violated_invariant};
 
-pub(crate) use episode::continues;
+pub(crate) use episode::{continues, is_one_off};
 pub(crate) use relevance::AFTERMATH;
 pub use relevance::most_relevant_fault;
 pub use review::BlameReview;
@@ -206,14 +206,7 @@ fn captions(lab: &Lab, scene: Option<&Scene>, fault: &ShownFault, cell: &Cell) -
             // A record that no input caused describes the setup, often in a long sentence.
             let is_quotable =
                 is_quotable(&fault.english_label) || fault.english_label != fault.record.what;
-            let FaultRecord { present, ended, .. } = fault.record;
-            if !present
-                && !fault.relevance.keeps_node_down
-                && ended > Some(entry.time)
-                && scene.is_some_and(|it| {
-                    it.faults.iter().any(|it| it.present && it.introduced().step > 0)
-                })
-            {
+            if scene.is_some_and(|it| is_over_beside_another(it, fault)) {
                 return (tr!("{label} (ended)", label = fault.label), fault.label.clone());
             }
             return both(if is_quotable { &fault.label } else { tr!("in the setup") });
@@ -246,14 +239,28 @@ fn captions(lab: &Lab, scene: Option<&Scene>, fault: &ShownFault, cell: &Cell) -
     (full.unwrap_or_else(|| when.clone()), when)
 }
 
+/// Returns whether a fault that had a duration has ended, while a different one is present.
+fn is_over_beside_another(scene: &Scene, fault: &ShownFault) -> bool {
+    let present = || scene.faults.iter().filter(|it| it.present && it.introduced().step > 0);
+    !fault.record.present
+        && !fault.relevance.keeps_node_down
+        && !is_one_off(&fault.record)
+        && fault.record.introduced().step > 0
+        && present().next().is_some()
+        && present().all(|it| it.what != fault.record.what)
+}
+
 /// Returns whether the system would have coped with the fault alone, and the ledger blames another one at that moment.
 fn is_joint(scene: &Scene, fault: &ShownFault, failure: &HistoryEntry) -> bool {
-    let mut others =
-        scene.faults.iter().filter(|it| it.introduced().time != fault.record.introduced().time);
-    fault.relevance.is_overcome_alone
-        && others.any(|it| {
-            it.history.iter().any(|it| (it.stage, it.time) == (failure.stage, failure.time))
-        })
+    let start = fault.record.introduced().time;
+    let is_partner = |other: &FaultRecord| {
+        let since = other.introduced().time;
+        let mut failures = other.history.iter().filter(|it| it.stage == FaultStage::Failure);
+        since != start
+            && failures.any(|it| it.time == failure.time)
+            && (fault.relevance.is_overcome_alone || since > start)
+    };
+    fault.relevance.is_tolerated_alone && scene.faults.iter().any(is_partner)
 }
 
 /// Returns whether a failure that takes several faults has no time of its own, or needed a later one.

@@ -260,3 +260,38 @@ fn a_general_who_gets_no_orders_is_not_served() {
     );
     assert!(count.served < count.total);
 }
+
+#[test]
+fn a_count_is_qualified_just_after_a_harmed_request() {
+    assert!(
+        count("shards seed=2090; 3144ms slow n4 200ms; 5452ms slow n1 200ms", 7_719).predates_fault
+    );
+}
+
+#[test]
+fn a_later_fault_has_its_own_stages_before_the_first_recovery_is_confirmed() {
+    let mended = "3005ms set floor_percent 0; 3005ms fault d1 refuse; 4208ms command d1 mend";
+    let run = format!("health seed=841; {mended}; 4775ms slow s2 200ms");
+    assert!(step(&run, 7_040, 1, Failure).reached.is_some());
+    let healed = "1592ms partition s3 | c1 g1 s1 s2; 2481ms heal all";
+    let run = format!("bulkhead seed=4593; {healed}; 3998ms slow s2 200ms");
+    assert!(step(&run, 5_952, 1, Detected).reached.is_some());
+}
+
+#[test]
+fn a_client_that_cannot_keep_up_explains_an_idle_service() {
+    let run = "shed seed=4831; 3113ms set rate 200; 5604ms slow c1 200ms";
+    assert_eq!((shown_fault(run, 7_781), headline(run, 7_781).added), (Some(2), vec!["slow"]));
+}
+
+#[test]
+fn a_fault_after_the_last_request_is_no_cause() {
+    let run = "system seed=7390; 1978ms fault items flush; 2193ms crash people; 4417ms pause web3";
+    assert!(!headline(run, 7_477).added.contains(&"paused"));
+}
+
+#[test]
+fn the_cut_link_of_an_unserved_client_is_named() {
+    let run = "conflicts seed=1; 1s partition n1 | n2 c1 c2; 6500ms cut c2 n2";
+    assert!(headline(run, 7_000).added.contains(&"link_cut"));
+}

@@ -98,6 +98,7 @@ fn claim_about(
             None if is_chain_working(world, index) && is_undersized(world, index) => {
                 claim!(too_few_threads, name, second, third)
             }
+            None if outcomes[index].0 > 0 => claim!(partly_contained, name, second, third),
             None => claim!(contained, name, second, third),
         });
     }

@@ -390,7 +390,12 @@ fn outcome(world: &World<General>, spec: &GeneralsSpec) -> Outcome {
         None => Outcome::Undecided,
         Some(_) if !spec.misled().is_empty() => Outcome::Lost,
         Some(_) if spec.is_battle_under_way(world) && !shows_last_battle => Outcome::Undecided,
-        Some(_) if is_outdated => Outcome::Outdated,
+        Some(_)
+            if is_outdated
+                || spec.loyal_decisions.iter().any(|(it, _)| has_missed_battle(world, *it)) =>
+        {
+            Outcome::Outdated
+        }
         Some(_) if spec.loyal_decisions.len() < loyal_count.max(2) => Outcome::Incomplete,
         Some((_, order)) => Outcome::Together(*order),
     }

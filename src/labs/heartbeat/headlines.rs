@@ -43,7 +43,14 @@ pub fn claims(world: &World<Node>, requests: &RequestLog, taken_over: &[NodeId])
     }
     let is_calm = is_served && world.living().all(|(_, node)| judged(node, true).is_empty());
     let calm = is_calm.then(|| claim!(nobody_suspected));
-    calm.into_iter().chain(suspicion_claim(world, suspected, &judged(monitor, false))).collect()
+    // A cut link alone would explain the suspicion of a paused node.
+    let is_cut = suspected.iter().any(|it| world.is_cut(*it, MONITOR));
+    let claim =
+        suspicion_claim(world, suspected.clone(), &judged(monitor, false)).map(|it| match it.id {
+            "pause_suspected" if is_cut => claim!(suspected_without_crash, nodes = suspected),
+            _ => it,
+        });
+    calm.into_iter().chain(claim).collect()
 }
 
 /// Returns whether the store is stopped, cut off or too slow, so that no takeover could help.

@@ -81,7 +81,7 @@ fn only_the_lines_of_a_dropped_server_swing() {
         let cluster = drawn.subject::<Cluster>();
         [0, 1, 2].map(|line| Some(cluster.swing(&cluster.servers[1], line, drawn.scene.time)?.0))
     };
-    assert_eq!(sources("; 1s crash s3; 1650ms"), [None, None, Some(2)]);
+    assert_eq!(sources("; 1s crash s3; 1550ms"), [None, None, Some(2)]);
     assert_eq!(sources("; 1s crash s3; 3s"), [None; 3]);
 }
 

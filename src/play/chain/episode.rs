@@ -3,7 +3,7 @@
 
 use faultline_sim::faults::{FaultRecord, FaultStage, HistoryEntry, NOT_SERVED};
 use faultline_sim::requests::WINDOW;
-use faultline_sim::{Scene, Time};
+use faultline_sim::{Scene, Span, Time};
 
 use super::ShownFault;
 use super::pending::{are_clients_stopped, stops_client};
@@ -106,6 +106,11 @@ pub(crate) fn continues(later: &FaultRecord, earlier: &FaultRecord, scene: &Scen
             .nodes
             .iter()
             .any(|node| actions.iter().all(|it| it.is_stop() && it.targets(node.id)))
+}
+
+/// Returns whether a fault was over at once, like a flipped bit, and lives on only in its error.
+pub(crate) fn is_one_off(fault: &FaultRecord) -> bool {
+    fault.ended.is_some_and(|end| end.since(fault.introduced().time) < Span::from_ms(100))
 }
 
 /// Returns whether users were harmed again after this recovery.

@@ -23,7 +23,7 @@ pub(super) fn caption(
         FaultStage::Recovered if !fault.harms() => "",
         // While the fault is present and undetected, a quiet moment is no sign of a recovery.
         FaultStage::Recovered if holds(has_just_worked_again) => {
-            if holds(has_present_rival)
+            if fault.present && holds(has_present_rival)
                 || fault.present
                     && (!fault.has(FaultStage::Detected) || scene.is_some_and(are_clients_stopped))
             {
@@ -33,7 +33,13 @@ pub(super) fn caption(
             }
         }
         FaultStage::Recovered if holds(is_outlasted) => "",
-        FaultStage::Recovered if !fault.present && scene.is_some_and(are_clients_stopped) => "",
+        FaultStage::Recovered
+            if holds(|scene, it| {
+                are_clients_stopped(scene) && !(it.present && stops_client(scene, it))
+            }) =>
+        {
+            ""
+        }
         // Users are served again, although something is still wrong.
         FaultStage::Recovered
             if fault.has(FaultStage::Failure) && holds(|scene, _| !scene.service.failed) =>

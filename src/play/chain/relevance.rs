@@ -68,13 +68,13 @@ pub(crate) struct Relevance {
     /// Whether the fault stops a node that a harmful partition had isolated already.
     was_isolated: bool,
     /// Whether a fault that came after the end of this one has an error, but no failure.
-    has_later_error: bool,
+    pub has_later_error: bool,
     /// Whether users are failing now, or damage remains.
     is_harm_visible: bool,
     /// Whether the fault has no visible effect, and either is still dormant or arrived during other trouble.
     pub is_incidental: bool,
     /// Whether the fault slows the only client so much that it reads old answers.
-    swamps_client: bool,
+    pub swamps_client: bool,
     /// Whether the fault keeps a client stopped.
     pub stops_client: bool,
     /// Whether the fault's failure began with a violation whose damage remains.
@@ -110,7 +110,7 @@ impl Relevance {
             && (action.is_cut() || !action.is_stop() && has_stop());
         let has_later_error = scene.error.is_some()
             && scene.faults.iter().any(|it| {
-                Some(it.introduced().time) > fault.ended
+                fault.ended.is_some_and(|end| end < it.introduced().time)
                     && it.harms()
                     && !it.has(FaultStage::Failure)
             });
@@ -160,8 +160,7 @@ impl Relevance {
                     && isolates
             }),
             // Old damage is less pressing than the error of a later fault.
-            is_harm_visible: scene.service.failed
-                || scene.damage.is_some() && (fault.present || !has_later_error),
+            is_harm_visible: scene.service.failed || scene.damage.is_some() && !has_later_error,
             has_later_error,
             is_incidental: is_quiet
                 && scene.time.since(start) > NOVELTY
@@ -201,9 +200,11 @@ fn is_unsettled(fault: &FaultRecord) -> bool {
 struct CauseRank {
     has_done_damage: bool,
     stops_all_requests: bool,
+    swamps_client: bool,
     is_decisive: bool,
     is_sufficient_obstacle: bool,
     is_sufficient: bool,
+    is_sufficient_in_ledger: bool,
     is_dominant: bool,
     blocks_alone: bool,
     fails_alone: bool,
@@ -258,6 +259,9 @@ fn rank_as_cause(faults: &[ShownFault], index: usize) -> CauseRank {
     CauseRank {
         has_done_damage: fails && relevance.has_done_damage,
         stops_all_requests: relevance.stops_all_requests && fails,
+        swamps_client: fails && relevance.swamps_client && relevance.is_decisive,
+        is_sufficient_in_ledger: is_sufficient
+            && !faults[index].untimed.contains(&FaultStage::Failure),
         is_decisive: is_current && relevance.is_decisive,
         is_sufficient_obstacle: is_sufficient && blocks(record),
         is_sufficient,
@@ -316,9 +320,9 @@ fn rank_by_interest(faults: &[ShownFault], index: usize) -> InterestRank {
     let is_stale = !is_action
         && faults.iter().any(|it| it.relevance.stops_client)
         && !relevance.is_harm_visible;
-    let is_overtaken = relevance.is_long_over
-        && (relevance.has_later_error && !relevance.is_harm_visible
-            || faults.iter().any(|it| it.relevance.are_users_waiting && is_unsettled(&it.record)));
+    let is_overtaken = relevance.has_later_error && !relevance.is_harm_visible
+        || relevance.is_long_over
+            && faults.iter().any(|it| it.relevance.are_users_waiting && is_unsettled(&it.record));
     let fails = fault.is_blamed_now() && !is_stale && !is_overtaken;
     let is_present = record.present || relevance.keeps_node_down;
     let harms = record.harms() && is_present && is_action && !only_weakens(faults, index);

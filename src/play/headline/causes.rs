@@ -221,6 +221,7 @@ impl Situation<'_> {
         let ended = all.iter().filter(|it| {
             has_trouble
                 && self.lingers(it)
+                && !it.shown.relevance.has_later_error
                 && (it.is_lead || !causes.iter().any(|it| it.harms()))
                 && !(is_explained && it.nodes.iter().any(|node| mentioned.nodes.contains(node)))
                 && !is_continued(it, &all)
@@ -311,7 +312,7 @@ impl Situation<'_> {
     }
 
     /// Returns whether a fault stops a design's users, while the count still covers their earlier requests.
-    fn only_ends_load(&self, fault: &Suspect) -> bool {
+    pub fn only_ends_load(&self, fault: &Suspect) -> bool {
         let mut nodes = self.scene.nodes.iter().filter(|it| fault.nodes.contains(&it.id));
         has_goal_window(&self.scene.service)
             && fault.action.is_stop()
@@ -371,7 +372,7 @@ impl Suspect<'_> {
 }
 
 /// Returns whether a present fault has the same label or the same effect as one that has ended.
-pub(super) fn is_continued(ended: &Suspect, all: &[Suspect]) -> bool {
+fn is_continued(ended: &Suspect, all: &[Suspect]) -> bool {
     all.iter().filter(|it| it.is_present).any(|it| {
         it.label == ended.label
             || it.nodes == ended.nodes && it.action.is_stop() && ended.action.is_stop()

@@ -5,9 +5,10 @@ use faultline_kit::words::format_list;
 use faultline_sim::language::join_sentences;
 use faultline_sim::{Claim, NodeId, Span, tr};
 
-use super::causes::{Named, is_continued};
+use super::causes::Named;
 use super::general::Situation;
 use super::suspects::Suspect;
+use crate::chain::is_one_off;
 
 /// Maximum number of present faults in the list, and of ended ones.
 const LISTED_MAX: usize = 3;
@@ -50,15 +51,15 @@ impl Situation<'_> {
             (!quoted.is_empty()).then(|| format_list(&quoted))
         };
         let present = list(&|it| {
-            it.is_present && !self.is_partly_healed(it) || it.shown.relevance.keeps_node_down
-                // A one-off fault, such as a flipped bit, lives on in its error.
-                || it.record.ended == Some(it.record.introduced().time) && it.harms() && self.scene.error.is_some()
+            it.is_present && !self.is_partly_healed(it)
+                || it.shown.relevance.keeps_node_down
+                || is_one_off(it.record) && it.harms() && it.action.keyword == "fault"
         });
         let ended = list(&|it| {
             let is_recent = |end| it.harms() || self.scene.time.since(end) <= ENDED_DISPLAY_TIME;
             it.is_active()
                 && !it.record.present
-                && !is_continued(it, &all)
+                && !all.iter().any(|other| other.is_present && other.record.what == it.record.what)
                 && it.record.ended.is_some_and(is_recent)
         });
         let sentences = [

@@ -256,6 +256,12 @@ fn caveat(log: &RequestLog, scene: &Scene, are_all_served: bool) -> Option<&'sta
     if log.is_stalled(scene.time) || scene.service.failed && is_old {
         return Some(tr!("(unconfirmed)"));
     }
+    let (width, bars) = scene.requests.intervals();
+    let mut recent =
+        bars.iter().skip((scene.time.0.saturating_sub(CROWD_SILENCE.0) / width.0) as usize);
+    if are_all_served && recent.any(|it| it.harmed() > 0) {
+        return Some(tr!("(recent failures)"));
+    }
     let served_at = log.served_as_of().filter(|_| !scene.service.failed)?;
     since(served_at).any(FaultRecord::harms).then_some(tr!("(unconfirmed)"))
 }

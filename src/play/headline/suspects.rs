@@ -206,9 +206,17 @@ impl Situation<'_> {
             let stops_node = other.is_present
                 && other.action.is_stop()
                 && other.nodes.iter().any(|it| fault.nodes.contains(it));
+            // No request can have met a fault that came after the last client had stopped.
+            if other.is_present && self.only_ends_load(other) && other.record.id < fault.record.id {
+                return true;
+            }
             match fault.reach {
                 Reach::Behaviour => {
                     stops_node
+                        || other.is_lead
+                            && other.shown.relevance.swamps_client
+                            && other.is_blamed
+                            && !fault.is_lead
                         || self.blocks_everybody(other)
                             && (!is_essential || other.reach == Reach::AllClients)
                         || fault.is_setup()
@@ -317,6 +325,7 @@ impl Situation<'_> {
             || fault.harms() && !is_explained
             || is_unexplained && (fault.is_active() || fault.action.is_stop())
             || may_delay && has_client
+            || has_pending_users && has_client && !replays.has_window
             || fault.removes_node() && (has_client || may_delay || may_add_up)
     }
 

@@ -130,6 +130,11 @@ fn fault(sheet: &Sheet, shop: &Shop) -> Caption {
     }
 }
 
+/// Returns whether the browser has stopped, and its last visits have failed.
+fn has_abandoned_visits(sheet: &Sheet) -> bool {
+    sheet.condition(PEOPLE) != Condition::Up && sheet.scene().service.failed
+}
+
 fn error(sheet: &Sheet, shop: &Shop) -> Caption {
     let (service, is_noticed) = (&shop.service, shop.count(Visitor::Unserved) > 0);
     let (is_lit, note) = match service.progress {
@@ -142,6 +147,7 @@ fn error(sheet: &Sheet, shop: &Shop) -> Caption {
         _ if shop.busy_threads == THREAD_COUNT => (true, tr!("No thread is free")),
         _ if is_noticed && shop.outage.is_some() => (true, tr!("Visits got no answer")),
         FaultProgress::Error => (false, tr!("Defect is not the cause")),
+        _ if has_abandoned_visits(sheet) => (true, tr!("Visits got no answer")),
         _ if sheet.condition(ORDER_SERVICE) != Condition::Up => (false, ""),
         _ if is_noticed || service.stuck_threads > 0 || shop.spare_defect.is_some() => {
             (false, tr!("None in this service"))
@@ -166,7 +172,9 @@ fn failure(sheet: &Sheet, shop: &Shop) -> Caption {
         (0, FaultProgress::Error | FaultProgress::Failure) if shop.failure_delay.is_none() => {
             (false, tr!("Not yet").into())
         }
-        (0, _) if sheet.condition(PEOPLE) != Condition::Up => (false, tr!("No requests").into()),
+        (0, _) if sheet.condition(PEOPLE) != Condition::Up => {
+            (has_abandoned_visits(sheet), tr!("No requests").into())
+        }
         (0, _) if !sheet.scene().failures.is_empty() => (false, tr!("None now").into()),
         (0, _) if shop.outage.is_some() => (false, tr!("Not yet").into()),
         (0, _) => (false, tr!("None").into()),

@@ -45,7 +45,8 @@ impl Review<'_> {
                 && is_covered
                 && (trial.fails_anyway(failure.time, is_destructive) || adds_nothing());
         }
-        let blocking = decisive.filter(|_| may_block(record, is_destructive, scene));
+        let blocking = decisive
+            .filter(|_| relevance.swamps_client || may_block(record, is_destructive, scene));
         let harm = trial.added_harm(is_destructive).or(blocking.map(|it| (it, scene.time)));
         let only_delays = FaultAction::of(record).keyword == "slow"
             && decisive.is_none()
@@ -127,7 +128,7 @@ impl Review<'_> {
         };
         // The replay without a successor proves nothing, because the replaced fault remains in it.
         let has_failed = is_successor && fails_at(time) && (continues || record.has(Activated));
-        let mut onsets = scene.failures.iter().map(|it| it.0);
+        let mut onsets = scene.failures.iter().map(|it| it.0).chain(resumption_near(time, scene));
         let onset = onsets
             .find(|it| it.0.abs_diff(time.0) <= TIME_MARGIN.0)
             .filter(|it| record.reached(Activated).is_some_and(|first| first.time <= *it))
@@ -242,6 +243,18 @@ impl Review<'_> {
             }
         }
     }
+}
+
+/// Returns `time`, if requests began to fail again about then. The service counts as failing through a short lull.
+fn resumption_near(time: Time, scene: &Scene) -> Option<Time> {
+    let (width, bars) = scene.requests.intervals();
+    let [index, margin] = [time.0, TIME_MARGIN.0].map(|it| (it / width.0) as usize);
+    let resumes = |index: usize| {
+        let lull = bars.get(index.saturating_sub(margin + 1)..index).unwrap_or_default();
+        let is_calm = !lull.is_empty() && lull.iter().all(|it| it.harmed() == 0 && it.served() > 0);
+        is_calm && bars.get(index).is_some_and(|it| it.harmed() > 0)
+    };
+    (index.saturating_sub(margin)..=index + margin).any(resumes).then_some(time)
 }
 
 /// Returns whether a fault may be blamed because users would be better off now without it. A fault that only used up

@@ -115,7 +115,8 @@ impl Review<'_> {
             let (trial, _) = self.replays.trial(self.session, suspect);
             let mut entries = record.history.iter().filter(|it| it.stage == stage);
             // A slowdown or a stopped client shifts every event, so the same stage has another time without it.
-            let is_slight = FaultAction::of(record).keyword == "slow" && !record.has(Failure)
+            let is_slight = FaultAction::of(record).keyword == "slow"
+                && (!record.has(Failure) || relevance.swamps_client)
                 || relevance.stops_client;
             let is_foreign = is_slight && is_dispensable && suspect.alone.is_some()
                 || entries.all(|it| trial.happens_anyway(it));
@@ -208,7 +209,8 @@ impl Review<'_> {
         let own_action = FaultAction::of(own);
         let target = nodes.iter().find(|it| own_action.targets(it.id));
         // The ledger gives a symptom that names no node to the fault that the detector knows already.
-        let is_symptom = own_action.keyword == "fault";
+        let is_symptom = own_action.keyword == "fault"
+            || own_action.keyword == "slow" && self.faults[suspect.index].relevance.has_window;
         let delay = Span(time.0.saturating_sub(own.introduced().time.0));
         let has_had_time = |since: Time| since + delay <= self.scene.time;
         let has_preceded = |ShownFault { record, .. }: &ShownFault| {
