@@ -239,14 +239,14 @@ fn captions(lab: &Lab, scene: Option<&Scene>, fault: &ShownFault, cell: &Cell) -
     (full.unwrap_or_else(|| when.clone()), when)
 }
 
-/// Returns whether a fault that had a duration has ended, while a different one is present.
+/// Returns whether a fault that had a duration has ended, and could be taken for the cause of another one's trouble.
 fn is_over_beside_another(scene: &Scene, fault: &ShownFault) -> bool {
     let present = || scene.faults.iter().filter(|it| it.present && it.introduced().step > 0);
     !fault.record.present
         && !fault.relevance.keeps_node_down
         && !is_one_off(&fault.record)
         && fault.record.introduced().step > 0
-        && present().next().is_some()
+        && (present().next().is_some() || fault.record.harms() && scene.faults.len() > 1)
         && present().all(|it| it.what != fault.record.what)
 }
 
@@ -316,7 +316,7 @@ fn sole_error(lab: &Lab, scene: &Scene) -> Option<String> {
 /// for the end of another failure.
 fn has_foreign_time(scene: &Scene, fault: &FaultRecord, entry: &HistoryEntry) -> bool {
     let outlasts = |other: &FaultRecord| {
-        fault.ended.is_some_and(|ended| other.ended.is_none_or(|it| it > ended))
+        fault.ended.map_or(other.ended.is_some(), |ended| other.ended.is_none_or(|it| it > ended))
             && other.has(FaultStage::Failure)
             && other.history.iter().any(|it| (it.stage, it.time) == (entry.stage, entry.time))
     };

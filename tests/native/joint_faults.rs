@@ -295,3 +295,42 @@ fn the_cut_link_of_an_unserved_client_is_named() {
     let run = "conflicts seed=1; 1s partition n1 | n2 c1 c2; 6500ms cut c2 n2";
     assert!(headline(run, 7_000).added.contains(&"link_cut"));
 }
+
+#[test]
+fn a_crash_is_detected_once_the_monitor_suspects_the_node_again() {
+    let run = "phi seed=6792; 1513ms partition n3 | n1 n2 m1; 3839ms heal n3 m1; 5317ms crash n3";
+    assert!(step(run, 6_857, 1, Detected).reached.is_some());
+}
+
+#[test]
+fn a_restart_that_ends_a_hang_is_not_the_cause() {
+    let run = "bulkhead seed=5924; 2762ms fault s1 slow 30s; 3632ms crash s1; 3632ms restart s1";
+    assert_eq!(shown_fault(run, 5_832), Some(0));
+}
+
+#[test]
+fn a_customer_whose_results_still_arrive_is_served() {
+    assert_eq!(count("checkpoint seed=1; 1s cut c1 w1", 3_000).served, 1);
+}
+
+#[test]
+fn a_round_that_takes_its_usual_time_keeps_nobody_waiting() {
+    let run = "paxos seed=4794; 1819ms pause a1; 2386ms resume a1; 3076ms pause a2";
+    assert_eq!(count(run, 7_450).waiting, 0);
+}
+
+#[test]
+fn a_fault_that_the_failure_needs_is_named_in_the_headline() {
+    let bug = "1s fault v1 program set; 1s command c1 sort 4 2 7 4";
+    for (run, ms, claim) in [
+        (
+            "pbft seed=788; 1860ms fault n1 equivocate; 2939ms pause n1".into(),
+            5_024,
+            "fault_present",
+        ),
+        (format!("versions seed=1; {bug}; 2500ms crash g1"), 3_000, "crashed"),
+        ("checkpoint seed=1; 2586ms cut w1 c1; 4270ms crash w1".into(), 5_000, "link_cut"),
+    ] {
+        assert!(headline(&run, ms).added.contains(&claim), "{run}");
+    }
+}

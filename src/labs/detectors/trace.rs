@@ -41,7 +41,7 @@ pub struct Silence {
     pub lost: u64,
     /// Whether the monitor itself was paused or slow during the silence.
     pub is_monitor_late: bool,
-    /// Whether that may have delayed an alarm.
+    /// Whether that was so before the first alarm.
     has_late_alarm: bool,
     /// The heartbeats around the silence, each with whether it arrived.
     pub beats: Vec<(Time, bool)>,
@@ -137,8 +137,9 @@ impl Trace {
     }
 
     pub fn add_alarm(&mut self, now: Time, instances: InstanceSet, kind: AlarmKind) {
+        self.current.has_late_alarm |=
+            self.current.is_monitor_late && self.current.alarms.is_empty();
         self.current.alarms.retain(|(_, by, _)| *by != instances);
-        self.current.has_late_alarm |= self.current.is_monitor_late;
         self.current.alarms.push((now, instances, kind));
     }
 

@@ -325,7 +325,11 @@ fn report(
         _ if !world.reaches(speaker, receiver) => None,
         Some(Lie::Silence) => None,
         Some(Lie::Order(order)) => Some(order),
-        None if speaker != COMMANDER && is_ahead(world, speaker, receiver) => None,
+        None if is_ahead(world, speaker, receiver)
+            && (speaker != COMMANDER || has_missed_battle(world, receiver)) =>
+        {
+            None
+        }
         None => received_order(world, speaker, receiver),
     };
     let is_lie = lie.is_some();

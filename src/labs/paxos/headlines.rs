@@ -91,6 +91,7 @@ pub fn fact(fact: &str, arguments: &[Fact], spec: &PaxosSpec, world: &World<Node
     let name =
         Name::BOTH.into_iter().find(|it| arguments.first().and_then(Fact::text) == Some(it.text()));
     Some(match fact {
+        "waiting-users" if !world.is_network_manual() => spec.delayed_count(world).into(),
         "rare-requests" => true.into(),
         "promise-quorum" => config.promise_quorum().into(),
         "accept-quorum" => config.accept_quorum().into(),

@@ -13,7 +13,7 @@ use faultline_sim::{
     World, msg, tr,
 };
 
-use crate::config::{ACCEPTORS_MAX, ASK_AGAIN};
+use crate::config::{ACCEPTORS_MAX, ASK_AGAIN, PAUSE};
 use crate::history::History;
 use crate::message::{Name, Vote};
 use crate::node::{Disk, Node};
@@ -175,6 +175,13 @@ impl PaxosSpec {
                     < config.promise_quorum().max(config.accept_quorum()).into()
         };
         Name::BOTH.into_iter().filter(is_stranded).map(|it| it.agent()).collect()
+    }
+
+    /// Counts the clients that have waited for longer than a round takes, but not beyond their deadline.
+    pub fn delayed_count(&self, world: &World<Node>) -> usize {
+        let round = Span(5 * world.config().latency.0) + PAUSE;
+        let waits = self.clients.iter().filter_map(|it| it.waiting_since);
+        waits.filter(|it| (round..DEADLINE).contains(&world.now().since(*it))).count()
     }
 
     /// Returns the acceptors that have lost their disks, and have not voted since.

@@ -150,7 +150,7 @@ impl Server {
         let health = match world.condition(id) {
             Some(Condition::Down) => Health::Crashed {
                 seconds_ago: traffic.down_since[index]
-                    .map_or(0, |at| now.since(at).us() / 1_000_000),
+                    .map_or(0, |at| (now.since(at).us() + 500_000) / 1_000_000),
             },
             Some(Condition::Paused) => Health::Paused,
             _ if worker.is_some_and(|it| it.is_restarting) => Health::OutOfMemory,

@@ -31,7 +31,10 @@ pub fn claim(world: &World<Node>, requests: &RequestLog, spec: &VersionsSpec) ->
     let is_complete = VERSIONS.into_iter().all(is_connected);
     let specific = match config.pause < MAX_PAUSE_FOR_STATISTICS_VIEW {
         // The user is still in the long pause that followed a single request.
-        true if spec.tally.requests == 0 && requests.service().failed => {
+        true if spec.tally.requests == 0
+            && requests.service().failed
+            && users_state(world)?.pending.is_none() =>
+        {
             Some(claim!(last_request_failed))
         }
         true => statistics_claim(world, &spec.tally).filter(|_| is_complete),
@@ -203,7 +206,7 @@ pub fn fact(name: &str, world: &World<Node>, spec: &VersionsSpec) -> Option<Fact
     };
     match name {
         "reachable-users" => Some(u64::from(crate::stage::is_connected(world, USERS)).into()),
-        "counted-requests" => Some(spec.tally.requests.into()),
+        "user-is-idle" => Some(users_state(world)?.pending.is_none().into()),
         "lost-in-cut" => Some((spec.absences.request_loss == Some(Absence::CutOff)).into()),
         "lost-in-crash" => Some((spec.absences.request_loss == Some(Absence::Down)).into()),
         "was-down" => absent(Absence::Down),

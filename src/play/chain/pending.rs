@@ -25,7 +25,11 @@ pub(super) fn caption(
         FaultStage::Recovered if holds(has_just_worked_again) => {
             if fault.present && holds(has_present_rival)
                 || fault.present
-                    && (!fault.has(FaultStage::Detected) || scene.is_some_and(are_clients_stopped))
+                    && (!fault.has(FaultStage::Detected)
+                        || scene.is_some_and(are_clients_stopped)
+                        || FaultAction::of(fault).keyword == "fault"
+                            && fault.has(FaultStage::Failure)
+                            && holds(|scene, _| scene.faults.len() > 1))
             {
                 ""
             } else {

@@ -5,8 +5,8 @@ use std::cmp::Reverse;
 use faultline_sim::faults::{FaultRecord, FaultStage};
 use faultline_sim::{Condition, Scene, Span, Time};
 
-use super::ShownFault;
 use super::pending::{are_clients_stopped, stops_client};
+use super::{ShownFault, is_one_off};
 use crate::fault_action::{FaultAction, is_only_one_of_its_kind};
 use crate::headline::swamped_client;
 
@@ -65,6 +65,8 @@ pub(crate) struct Relevance {
     has_present_error: bool,
     /// Whether the fault stops one of several nodes of a kind.
     hits_one_of_many: bool,
+    /// Whether the fault is a quick restart that ended a harmful defect.
+    pub is_cure: bool,
     /// Whether the fault stops a node that a harmful partition had isolated already.
     was_isolated: bool,
     /// Whether a fault that came after the end of this one has an error, but no failure.
@@ -149,6 +151,14 @@ impl Relevance {
                     .nodes
                     .iter()
                     .any(|it| action.targets(it.id) && is_only_one_of_its_kind(it.id, scene)),
+            is_cure: action.is_stop()
+                && is_one_off(fault)
+                && scene.faults.iter().any(|it| {
+                    it.id < fault.id
+                        && it.ended == Some(start)
+                        && it.introduced().time < start
+                        && it.has(FaultStage::Error)
+                }),
             was_isolated: scene.faults.iter().any(|it| {
                 let links = FaultAction::of(it).links(scene);
                 let isolates = links.len() > 2
@@ -215,7 +225,7 @@ struct CauseRank {
 
 fn rank_as_cause(faults: &[ShownFault], index: usize) -> CauseRank {
     let ShownFault { record, relevance, .. } = &faults[index];
-    let fails = faults[index].is_blamed_now() && relevance.is_harm_visible;
+    let fails = faults[index].is_blamed_now() && relevance.is_harm_visible && !relevance.is_cure;
     let stops_all = |it: &ShownFault| {
         it.relevance.stalls
             || it.relevance.stops_all_requests && it.relevance.is_harm_visible && it.is_blamed_now()
@@ -323,7 +333,7 @@ fn rank_by_interest(faults: &[ShownFault], index: usize) -> InterestRank {
     let is_overtaken = relevance.has_later_error && !relevance.is_harm_visible
         || relevance.is_long_over
             && faults.iter().any(|it| it.relevance.are_users_waiting && is_unsettled(&it.record));
-    let fails = fault.is_blamed_now() && !is_stale && !is_overtaken;
+    let fails = fault.is_blamed_now() && !is_stale && !is_overtaken && !relevance.is_cure;
     let is_present = record.present || relevance.keeps_node_down;
     let harms = record.harms() && is_present && is_action && !only_weakens(faults, index);
     let is_newest_idle = faults.last().is_some_and(|it| {

@@ -212,7 +212,8 @@ impl Situation<'_> {
             let is_threat = is_ambiguous
                 && fault.reach >= Reach::SinglePoint
                 && fault.removes_node()
-                && fault.is_unsettled();
+                && (fault.is_unsettled()
+                    || self.count.as_ref().is_some_and(|it| it.served == 0 && it.total > 0));
             let stops_client = fault.action.is_stop() && self.has_client(&fault.nodes)
                 || fault.shown.relevance.stops_all_requests
                 || fault.action.is_stop() && fault.is_lead && has_missing_users;

@@ -42,7 +42,10 @@ impl Situation<'_> {
         let mut labels: Vec<&str> = all.iter().filter(is_named).map(|it| it.label).collect();
         let mut list = |is_listed: &dyn Fn(&Suspect) -> bool| {
             let mut quoted = Vec::new();
-            for fault in all.iter().filter(|it| !it.is_setup() && is_listed(it)) {
+            for fault in all
+                .iter()
+                .filter(|it| !it.is_setup() && !it.shown.relevance.is_cure && is_listed(it))
+            {
                 if quoted.len() < LISTED_MAX && !labels.contains(&fault.label) {
                     labels.push(fault.label);
                     quoted.push(tr!("“{label}”", label = fault.label));

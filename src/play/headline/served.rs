@@ -6,7 +6,7 @@ use faultline_kit::scene::SceneExt;
 use faultline_sim::faults::FaultRecord;
 use faultline_sim::requests::WINDOW;
 use faultline_sim::view::{Look, SceneNode};
-use faultline_sim::{Audience, Condition, NodeId, RequestLog, Scene, Service, Span, tr};
+use faultline_sim::{Audience, Condition, NodeId, Outcome, RequestLog, Scene, Service, Span, tr};
 
 use super::audience::{
     GOAL_WINDOW_JOBS, GOAL_WINDOW_USERS, SERVED, SERVED_AND_WAITING, WAITING, user_noun,
@@ -163,12 +163,18 @@ fn count_users(run: &dyn Run, scene: &Scene) -> (u32, u32, u32) {
         }
         _ => reported_waiting.unwrap_or(logged),
     };
+    // Results that need no request can arrive over a link that is cut in the other direction.
+    let gets_results = service.total == 1
+        && log.and_then(RequestLog::last_served_at).is_some_and(|at| {
+            scene.time.since(at) < CROWD_SILENCE
+                && scene.faults.iter().all(|it| it.introduced().time < at)
+        });
     // A stopped client gets no answers, but that is not a failure of the service.
     let (served, total) = match log.map(|log| log.audience()) {
         Some(Audience::Clients(_, count)) if count == clients(scene).count() && !service.failed => {
             let is_served = |(index, node): &(usize, &SceneNode)| {
                 let is_delayed = log.is_some_and(|log| log.is_client_delayed(*index, scene.time));
-                !(is_isolated(node, scene) || waiting > 0 && is_delayed)
+                !(is_isolated(node, scene) && !gets_results || waiting > 0 && is_delayed)
             };
             let served = clients(scene).enumerate().filter(is_served).count() as u32;
             (served.min(unharmed.saturating_sub(waiting + stopped)), service.total)
@@ -241,6 +247,13 @@ fn caveat(log: &RequestLog, scene: &Scene, are_all_served: bool) -> Option<&'sta
         return Some(tr!("(old answers)"));
     }
     let since = |time| scene.faults.iter().filter(move |it| it.introduced().time > time);
+    let (width, bars) = scene.requests.intervals();
+    let mut recent =
+        bars.iter().skip((scene.time.0.saturating_sub(CROWD_SILENCE.0) / width.0) as usize);
+    if are_all_served && recent.any(|it| it.harmed() > 0) {
+        let is_late = bars.last().is_some_and(|it| it.served() == 0 && it[Outcome::Late] > 0);
+        return Some(if is_late { tr!("(late)") } else { tr!("(recent failures)") });
+    }
     let last_served_at = log.last_served_at()?;
     if since(last_served_at).any(blocks) {
         // A failure that has ended without a good answer has ended with late ones.
@@ -255,12 +268,6 @@ fn caveat(log: &RequestLog, scene: &Scene, are_all_served: bool) -> Option<&'sta
     let is_old = scene.time.since(last_served_at) >= Span::from_secs(1);
     if log.is_stalled(scene.time) || scene.service.failed && is_old {
         return Some(tr!("(unconfirmed)"));
-    }
-    let (width, bars) = scene.requests.intervals();
-    let mut recent =
-        bars.iter().skip((scene.time.0.saturating_sub(CROWD_SILENCE.0) / width.0) as usize);
-    if are_all_served && recent.any(|it| it.harmed() > 0) {
-        return Some(tr!("(recent failures)"));
     }
     let served_at = log.served_as_of().filter(|_| !scene.service.failed)?;
     since(served_at).any(FaultRecord::harms).then_some(tr!("(unconfirmed)"))

@@ -177,7 +177,8 @@ impl Situation<'_> {
             || fault.shown.relevance.fails_alone && fault.is_active()
             || fault.shown.relevance.stalls
             || self.has_harmed_requests(fault)
-            || fault.is_unsettled() && !service.failed
+            || (fault.is_unsettled() || fault.removes_node() && service.total == 1)
+                && !service.failed
             || fault.is_active() && self.has_client(&fault.nodes);
         fault.is_present
             && (fault.reach == Reach::AllClients
@@ -212,7 +213,7 @@ impl Situation<'_> {
             }
             match fault.reach {
                 Reach::Behaviour => {
-                    stops_node
+                    stops_node && !fault.shown.relevance.is_decisive
                         || other.is_lead
                             && other.shown.relevance.swamps_client
                             && other.is_blamed
@@ -224,7 +225,12 @@ impl Situation<'_> {
                             && !other.is_setup()
                             && (!other.is_present || other.shown.relevance.is_sufficient)
                 }
-                _ => stops_node && fault.action.is_cut() && !fault.is_lead,
+                _ => {
+                    let came_first = fault.record.id < other.record.id
+                        && fault.is_unsettled()
+                        && fault.reach == Reach::SinglePoint;
+                    stops_node && fault.action.is_cut() && !fault.is_lead && !came_first
+                }
             }
         };
         fault.is_present

@@ -7,6 +7,7 @@ use faultline_kit::words::format_share;
 use faultline_kit::{Lab, Setup};
 use faultline_play::script::read_with;
 use faultline_sim::language::number;
+use faultline_sim::requests::WINDOW;
 use faultline_sim::{Scene, Time, tr, trn};
 
 use super::DesignContext;
@@ -102,7 +103,7 @@ impl Component for Findings {
                     { self.render_search_result(ctx) }
                     <p class="unseen" role="status">if let SearchState::Done(report, _) = &self.state { { &report.description } }</p>
                 </div>
-                { goal.map(|goal| goal_gauge(goal, goals.len() > 1)) }
+                { goal.map(|goal| goal_gauge(goal, goals.len() > 1, &ctx.props().scene)) }
             </div>
         }
     }
@@ -225,8 +226,13 @@ fn open_finding(script: &str, lab: &'static Lab, start: StartPosition) -> Msg {
     }
 }
 
-fn goal_gauge(goal: &GoalStatus, names_part: bool) -> Html {
+fn goal_gauge(goal: &GoalStatus, names_part: bool, scene: &Scene) -> Html {
     let ppm = goal.share_ppm();
+    let (width, bars) = scene.requests.intervals();
+    let mut last_second =
+        bars.iter().skip((scene.time.0.saturating_sub(WINDOW.0) / width.0) as usize);
+    let is_outdated = !goal.is_met() && ppm > Some(0) && last_second.all(|it| it.served() == 0);
+    let period = if is_outdated { tr!("of earlier requests") } else { tr!("in a 5 s window") };
     let (tone, icon, word) = if ppm.is_none() {
         ("", Icon::Clock, tr!("No data"))
     } else if goal.is_met() {
@@ -246,7 +252,7 @@ fn goal_gauge(goal: &GoalStatus, names_part: bool) -> Html {
                 <span class="eyebrow">{ title }</span>{ " " }
                 <span class={classes!("tag", tone)}>{ icon.html() }{ word }</span>
             </p>
-            <p><b class="number">{ number(figure) }</b>{ " " }<span class="soft">{ tr!("in a 5 s window") }</span></p>
+            <p><b class="number">{ number(figure) }</b>{ " " }<span class="soft">{ period }</span></p>
             <div class={tone} aria-hidden="true" ~style={format!("--to:{:.3};--goal:{:.3}", ppm.unwrap_or(0) as f64 / 1e6, f64::from(goal.required_fraction.0) / 1e6)} />
         </div>
     }

@@ -1,5 +1,6 @@
 //! The diagram's speech bubbles, stamps and notes. Each takes the nearest free place, or is left out.
 
+use faultline_kit::scene::SceneExt;
 use faultline_picture::{Paint, Point, Rect, Sheet, Tone, bold, fill, palette, stroke, xywh};
 use faultline_sim::language::translate;
 use faultline_sim::{Span, tr};
@@ -8,6 +9,7 @@ use super::diagram::Diagram;
 use super::screens::{bubble_width, draw_bubble, draw_vector, post_colours, text_size};
 use crate::config::Order;
 use crate::history::{Fate, Written};
+use crate::post::phone_id;
 use crate::post::{Kind, NAMES};
 
 /// The space that is left for labels.
@@ -145,6 +147,9 @@ impl Diagram<'_> {
             let text = match (trip.fate, is_question(trip.post)) {
                 (Fate::Lost, true) => tr!("Question lost"),
                 (Fate::Lost, false) => tr!("Post lost"),
+                _ if sheet.scene().is_cut(phone_id(trip.from), phone_id(trip.to)) => {
+                    tr!("The link is cut")
+                }
                 _ if trip.was_receiver_paused && sheet.is_wide() => tr!("The receiver was paused"),
                 (_, true) => {
                     sheet.pick(tr!("Question delayed on the way"), tr!("Delayed"), tr!("Delayed"))

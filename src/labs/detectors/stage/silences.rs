@@ -140,7 +140,7 @@ impl<'a> Window<'a> {
             _ if onset
                 .is_some_and(|(_, since)| since + self.facts.interval < self.silence.start) =>
             {
-                tr!("The monitor restarted meanwhile").into()
+                tr!("Noticed again after a restart").into()
             }
             _ if lead > self.facts.interval => {
                 tr!("Already unreachable {lead} earlier", lead = brief(lead))

@@ -3,8 +3,9 @@
 use faultline_picture::{
     Brush, Glyph, Paint, Point, Rect, Sheet, Sign, Tone, bold, regular, stroke, xy,
 };
+use faultline_sim::faults::FaultStage;
 use faultline_sim::language::translate;
-use faultline_sim::{Condition, Span, msg, tr, trn};
+use faultline_sim::{Condition, Input, Span, msg, tr, trn};
 
 use super::areas::Areas;
 use super::tank::Gauge;
@@ -130,9 +131,11 @@ fn fault(sheet: &Sheet, shop: &Shop) -> Caption {
     }
 }
 
-/// Returns whether the browser has stopped, and its last visits have failed.
+/// Returns whether the browser has stopped, and visits have failed for that reason.
 fn has_abandoned_visits(sheet: &Sheet) -> bool {
-    sheet.condition(PEOPLE) != Condition::Up && sheet.scene().service.failed
+    let stops = [Input::Crash(PEOPLE), Input::Pause(PEOPLE)].map(|it| it.to_string());
+    let mut faults = sheet.scene().faults.iter();
+    faults.any(|it| it.present && stops.contains(&it.what) && it.has(FaultStage::Failure))
 }
 
 fn error(sheet: &Sheet, shop: &Shop) -> Caption {

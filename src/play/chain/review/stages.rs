@@ -242,10 +242,14 @@ impl Review<'_> {
                 && it.time.0.abs_diff(time.0) <= TIME_MARGIN.0
                 && own.reached(Activated).is_some_and(|first| first.time <= it.time)
         };
+        let is_suspected = nodes
+            .iter()
+            .any(|it| it.id == by && target.is_some_and(|node| it.suspects.contains(&node.id)));
         if is_watched
             && own.has(Error)
             && !own.has(Detected)
-            && (self.faults[..suspect.index].iter().any(has_preceded)
+            && (is_suspected && own.present && suspect.is_destructive
+                || self.faults[..suspect.index].iter().any(has_preceded)
                 || self.scene.faults.iter().flat_map(|it| &it.history).any(is_same_reaction))
         {
             add_untimed(&mut self.faults[suspect.index], Detected, moment(self.session, time), "");
