@@ -1,7 +1,9 @@
 //! The timeline's scale, and the requests, outages and actions along it.
 
+use faultline_play::headline::has_goal_window;
 use faultline_sim::faults::{FaultRecord, FaultStage};
 use faultline_sim::requests::RequestHistory;
+use faultline_sim::requests::WINDOW;
 use faultline_sim::{Input, Scene, Span, Time};
 
 /// The shortest period that the timeline shows.
@@ -120,6 +122,15 @@ pub fn silent_outages(scene: &Scene) -> Vec<(Time, Time)> {
     let start_of = |index: usize| Time(interval.us() * index as u64);
     let outage = |index: usize| {
         let from = start_of(index + 1);
+        // A window of anonymous users would have forgotten this request, so a particular user is still not served.
+        let is_last = || counts[index + 1..].iter().all(|it| it.harmed() == 0);
+        if scene.service.failed
+            && !has_goal_window(&scene.service)
+            && from + WINDOW < scene.time
+            && is_last()
+        {
+            return Some((from, scene.time));
+        }
         let gap = counts[index + 1..].iter().position(|it| it.served() + it.harmed() > 0);
         let next = match gap {
             Some(0) => return None,

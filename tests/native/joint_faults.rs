@@ -321,16 +321,42 @@ fn a_round_that_takes_its_usual_time_keeps_nobody_waiting() {
 
 #[test]
 fn a_fault_that_the_failure_needs_is_named_in_the_headline() {
-    let bug = "1s fault v1 program set; 1s command c1 sort 4 2 7 4";
     for (run, ms, claim) in [
-        (
-            "pbft seed=788; 1860ms fault n1 equivocate; 2939ms pause n1".into(),
-            5_024,
-            "fault_present",
-        ),
-        (format!("versions seed=1; {bug}; 2500ms crash g1"), 3_000, "crashed"),
-        ("checkpoint seed=1; 2586ms cut w1 c1; 4270ms crash w1".into(), 5_000, "link_cut"),
+        ("pbft seed=788; 1860ms fault n1 equivocate; 2939ms pause n1", 5_024, "fault_present"),
+        ("checkpoint seed=1; 2586ms cut w1 c1; 4270ms crash w1", 5_000, "link_cut"),
     ] {
-        assert!(headline(&run, ms).added.contains(&claim), "{run}");
+        assert!(headline(run, ms).added.contains(&claim), "{run}");
     }
+}
+
+#[test]
+fn a_cut_is_named_even_if_its_node_stops_later() {
+    let cut = "1725ms partition n4 | n1 n2 n3 c1 c2";
+    let run = format!("pbft seed=2437; 1415ms fault n1 equivocate; {cut}; 3904ms pause n4");
+    assert!(headline(&run, 4_518).added.contains(&"cut_off_from_all"));
+}
+
+#[test]
+fn no_fault_is_the_only_cause_while_requests_that_another_one_lost_are_open() {
+    let run = "bulkhead seed=647; 1427ms fault s1 slow 30s; 2803ms crash g1; 3102ms restart g1";
+    assert!(!headline(run, 4_197).added.contains(&"caused_by"));
+}
+
+#[test]
+fn a_stopped_checker_comes_before_an_old_error() {
+    let run =
+        "versions seed=1; 1s fault v1 program set; 1s command c1 sort 4 2 7 4; 2500ms crash g1";
+    assert_eq!((headline(run, 3_000).id, shown_fault(run, 3_000)), ("crashed", Some(1)));
+}
+
+#[test]
+fn the_timeline_shows_a_failure_for_as_long_as_one_client_is_not_served() {
+    let scene = session_at("commit seed=1; 1s cut s2 o1", 7_000).scene();
+    let outages = faultline_draw::timeline::silent_outages(&scene);
+    assert!(scene.service.failed && outages.last().is_some_and(|it| it.1 == scene.time));
+}
+
+#[test]
+fn decisions_from_before_a_crash_are_marked() {
+    assert!(count("generals seed=1; 2500ms crash n1", 6_000).predates_fault);
 }

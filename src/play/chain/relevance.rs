@@ -64,7 +64,7 @@ pub(crate) struct Relevance {
     /// Whether the scene's error appeared with the fault's injection.
     has_present_error: bool,
     /// Whether the fault stops one of several nodes of a kind.
-    hits_one_of_many: bool,
+    pub hits_one_of_many: bool,
     /// Whether the fault is a quick restart that ended a harmful defect.
     pub is_cure: bool,
     /// Whether the fault stops a node that a harmful partition had isolated already.
@@ -165,7 +165,7 @@ impl Relevance {
                     && links.iter().all(|it| action.targets(it.0) || action.targets(it.1));
                 it.id < fault.id
                     && it.present
-                    && it.has(FaultStage::Failure)
+                    && it.has(FaultStage::Error)
                     && action.is_stop()
                     && isolates
             }),
@@ -335,7 +335,11 @@ fn rank_by_interest(faults: &[ShownFault], index: usize) -> InterestRank {
             && faults.iter().any(|it| it.relevance.are_users_waiting && is_unsettled(&it.record));
     let fails = fault.is_blamed_now() && !is_stale && !is_overtaken && !relevance.is_cure;
     let is_present = record.present || relevance.keeps_node_down;
-    let harms = record.harms() && is_present && is_action && !only_weakens(faults, index);
+    let harms = record.harms()
+        && !relevance.was_isolated
+        && is_present
+        && is_action
+        && !only_weakens(faults, index);
     let is_newest_idle = faults.last().is_some_and(|it| {
         !it.record.has(FaultStage::Activated)
             && (blocks(record) || !FaultAction::of(&it.record).is_stop())
@@ -349,7 +353,7 @@ fn rank_by_interest(faults: &[ShownFault], index: usize) -> InterestRank {
     InterestRank {
         explains_wait: relevance.holds_up_users
             && blocks(record)
-            && (!is_reacting || record.has(FaultStage::Detected))
+            && (!is_reacting || record.has(FaultStage::Detected) || !relevance.are_users_waiting)
             || relevance.are_users_waiting
                 && relevance.swamps_client
                 && !relevance.is_error_visible,

@@ -68,7 +68,10 @@ impl BlameReview {
             };
             let has_rival =
                 suspects.iter().any(is_rival) || fails_anyway && !review.is_successor(suspect);
-            review.faults[suspect.index].relevance.shares_failure = is_cause && has_rival;
+            let is_enough =
+                suspect.is_destructive && review.faults[suspect.index].relevance.is_sufficient;
+            review.faults[suspect.index].relevance.shares_failure =
+                is_cause && has_rival && !is_enough;
             let record = &review.faults[suspect.index].record;
             let continues_pause =
                 scene.faults.iter().any(|it| it.has(Failure) && continues(record, it, scene));

@@ -63,7 +63,7 @@ pub fn shown_faults(lab: &Lab, scene: &Scene, presses: &Presses) -> Vec<ShownFau
         let is_partly_undone =
             press.is_some_and(|it| is_partly_undone(it, &records, presses, scene));
         let describe = || match is_partly_undone {
-            true => tr!("{label} (partly undone)", label = name()),
+            true => tr!("{label} (partly repaired)", label = name()),
             false => name(),
         };
         let label = describe();

@@ -384,8 +384,9 @@ fn is_sole_cause(fault: &Suspect, all: &[Suspect]) -> bool {
     let is_rival = |it: &Suspect| {
         it.record.what != fault.record.what
             && it.record.introduced().time > Time::ZERO
-            && (it.harms()
+            && (it.record.harms()
                 || it.is_present && it.is_active()
+                || it.is_unsettled() && !it.record.has(FaultStage::Recovered)
                 || it.shown.relevance.is_decisive
                 || it.shown.relevance.fails_alone)
     };

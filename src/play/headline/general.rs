@@ -72,7 +72,12 @@ impl Situation<'_> {
                 && self.count.as_ref().is_none_or(|it| it.waiting == 0);
             candidates.extend(newest.filter(|_| is_dormant).map(|it| alone(it.claim("dormant"))));
             candidates.extend(self.tolerated_faults(&present));
-            candidates.extend(self.error().map(|error| {
+            // Another fault's error would be taken for the reason why nobody can be served.
+            let is_foreign = suspects.len() > 1
+                && suspects.iter().any(|it| {
+                    it.is_lead && self.blocks_everybody(it) && !it.record.has(FaultStage::Error)
+                });
+            candidates.extend(self.error().filter(|_| !is_foreign).map(|error| {
                 let causes = self.disturbances(&Named::default(), &[]).into_iter();
                 let unstated = causes.filter_map(|it| without_stopped(it, &self.stopped_in_error));
                 Sentences { optional: unstated.collect(), ..alone(error) }

@@ -23,9 +23,10 @@ impl Situation<'_> {
             return String::new();
         }
         let all = self.suspects();
-        let [causes, subjects] =
-            [entry.causes(claims[0], facts).unwrap_or_default(), nodes(claims[0])]
-                .map(|nodes| Named { entry: Some(entry), nodes });
+        let (words, mut mentioned) = (entry.say(claims[0]).text, nodes(claims[0]));
+        mentioned.retain(|it| words.contains(&it.to_string()));
+        let [causes, subjects] = [entry.causes(claims[0], facts).unwrap_or_default(), mentioned]
+            .map(|nodes| Named { entry: Some(entry), nodes });
         let is_named = |fault: &&Suspect| {
             fault.is_lead
                 || claims.iter().any(|it| self.is_about(it, fault))
@@ -54,7 +55,8 @@ impl Situation<'_> {
             (!quoted.is_empty()).then(|| format_list(&quoted))
         };
         let present = list(&|it| {
-            it.is_present && !self.is_partly_healed(it)
+            (it.is_present || it.record.present && it.action.keyword == "slow")
+                && !self.is_partly_healed(it)
                 || it.shown.relevance.keeps_node_down
                 || is_one_off(it.record) && it.harms() && it.action.keyword == "fault"
         });

@@ -68,6 +68,9 @@ impl ServedCount {
             clients(scene).count() == 1 && log.is_some_and(|log| log.is_stalled(scene.time));
         let served = if has_outcome && !is_stalled && !has_restarted { served } else { 0 };
         let caveat = log.filter(|_| served > 0).and_then(|log| caveat(log, scene, served == total));
+        let is_outdated = run.fact("outdated-answers", &[]) == Some(true.into());
+        let caveat =
+            is_outdated.then_some(tr!("(before the fault)")).filter(|_| served > 0).or(caveat);
         let is_in_doubt = service.failed || is_crowd && waiting > 0;
         let are_rare = run.fact("rare-requests", &[]).is_some();
         let silence = log
@@ -123,7 +126,7 @@ fn silence(log: &RequestLog, scene: &Scene) -> Option<Span> {
 }
 
 /// Returns whether the count covers the 5 s window of a design's goal.
-pub(crate) fn has_goal_window(service: &Service) -> bool {
+pub fn has_goal_window(service: &Service) -> bool {
     [GOAL_WINDOW_USERS, GOAL_WINDOW_JOBS].contains(&service.users)
 }
 

@@ -228,7 +228,7 @@ impl Situation<'_> {
                 _ => {
                     let came_first = fault.record.id < other.record.id
                         && fault.is_unsettled()
-                        && fault.reach == Reach::SinglePoint;
+                        && (fault.reach == Reach::SinglePoint || fault.removes_node());
                     stops_node && fault.action.is_cut() && !fault.is_lead && !came_first
                 }
             }
@@ -331,7 +331,10 @@ impl Situation<'_> {
             || fault.harms() && !is_explained
             || is_unexplained && (fault.is_active() || fault.action.is_stop())
             || may_delay && has_client
-            || has_pending_users && has_client && !replays.has_window
+            || has_pending_users
+                && has_client
+                && !replays.has_window
+                && !causes.iter().any(|it| self.blocks_everybody(it))
             || fault.removes_node() && (has_client || may_delay || may_add_up)
     }
 

@@ -279,7 +279,7 @@ fn show_flush(card: &mut NodeCard, world: &World<Node>, id: NodeId) {
     let latest =
         |first, last| faults_named(world, id, first, last).map(|it| it.introduced().time).max();
     let Some(flush) = latest("fault", "flush") else { return };
-    let seconds = world.now().since(flush).us() / 1_000_000;
+    let seconds = (world.now().since(flush).us() + 500_000) / 1_000_000;
     let is_cold = card.gauge.is_some_and(|(fresh, keys)| 2 * fresh < keys);
     if is_cold && seconds > 0 && latest("crash", "") < Some(flush) {
         card.details = vec![tr!("flushed {seconds} s ago"), tr!("flushed").into()];

@@ -32,7 +32,10 @@ impl Review<'_> {
         if lasts_alone && record.present && scene.error.is_some() {
             remove(record, &[Recovered]);
         }
-        let is_open = (record.present || lasts_alone || scene.faults.len() == 1)
+        let is_open = (record.present
+            || lasts_alone
+            || fault.relevance.keeps_node_down
+            || scene.faults.len() == 1)
             && !record.has(Error)
             && !stops_client(scene, record);
         let Some(error) = scene.error.as_ref().filter(|_| is_open) else { return };
@@ -307,10 +310,18 @@ pub(super) fn unmask_stopped_users(faults: &mut [ShownFault], session: &Session,
 
 /// Marks the faults that may keep users waiting, while none of them has failed yet.
 pub(super) fn mark_delays(faults: &mut [ShownFault], session: &Session, scene: &Scene) {
-    if scene.service.failed
-        || !faults.iter().any(|it| it.record.present)
-        || ServedCount::new(session.run(), scene).waiting == 0
-    {
+    if scene.service.failed || !faults.iter().any(|it| it.record.present) {
+        return;
+    }
+    let count = ServedCount::new(session.run(), scene);
+    if count.waiting == 0 {
+        // The only user has not asked yet, but the one node that could answer has stopped.
+        for ShownFault { record, relevance, .. } in
+            faults.iter_mut().filter(|_| (count.served, count.total) == (0, 1))
+        {
+            relevance.holds_up_users =
+                record.present && FaultAction::of(record).is_stop() && !relevance.hits_one_of_many;
+        }
         return;
     }
     let is_unclear =
