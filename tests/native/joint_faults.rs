@@ -1,6 +1,6 @@
 //! Moments at which several faults have a share in what users get.
 
-use faultline::sim::faults::FaultStage::{Detected, Error, Failure, Recovered};
+use faultline::sim::faults::FaultStage::{Detected, Error, Failure, Introduced, Recovered};
 
 use crate::neighbouring_faults::shown_fault;
 use crate::overlapping_faults::session_at;
@@ -359,4 +359,26 @@ fn the_timeline_shows_a_failure_for_as_long_as_one_client_is_not_served() {
 #[test]
 fn decisions_from_before_a_crash_are_marked() {
     assert!(count("generals seed=1; 2500ms crash n1", 6_000).predates_fault);
+}
+
+#[test]
+fn a_cut_between_two_clients_is_no_cause() {
+    let run = "pbft seed=9360; 3068ms cut c2 c1; 4062ms crash n1";
+    assert!(!headline(run, 8_945).added.contains(&"link_cut"));
+}
+
+#[test]
+fn flipped_bits_have_not_ended_while_the_record_is_corrupt() {
+    let flips = ["1", "3", "5"].map(|bit| format!("4392ms fault s1 flip 1 {bit}")).join("; ");
+    let run = format!("ecc seed=9240; 3228ms crash c1; {flips}");
+    let label = faults(&session_at(&run, 6_798))[1].label.clone();
+    assert_eq!(step(&run, 6_798, 1, Introduced).detail, label);
+}
+
+#[test]
+fn detectors_are_not_ranked_by_speed_beside_a_slow_node() {
+    let loss = (1..=4).map(|it| format!("7633ms link n{it} m1 loss=20%")).collect::<Vec<_>>();
+    let faults = format!("3218ms slow n4 200ms; 5290ms pause n3; {}", loss.join("; "));
+    let run = format!("detectors seed=2061; {faults}; 9206ms resume n3");
+    assert!(!headline(&run, 11_111).id.ends_with("less_accurate"));
 }

@@ -69,7 +69,9 @@ pub fn claims(
         None if has_recent_alarm
             && (are_notable || nodes.iter().all(|it| world.is_prompt(*it))) =>
         {
-            [claim!(false_alarm, alarms)].into_iter().chain(tradeoff(results)).collect()
+            // The picture of a slow node orders the detectors differently.
+            let ranking = tradeoff(results).filter(|_| nodes.iter().all(|it| world.is_prompt(*it)));
+            [claim!(false_alarm, alarms)].into_iter().chain(ranking).collect()
         }
         None => {
             let is_calm = nodes.iter().all(|node| suspecting(*node) == 0)

@@ -108,9 +108,12 @@ pub(crate) fn continues(later: &FaultRecord, earlier: &FaultRecord, scene: &Scen
             .any(|node| actions.iter().all(|it| it.is_stop() && it.targets(node.id)))
 }
 
-/// Returns whether a fault was over at once, like a flipped bit, and lives on only in its error.
+/// Returns whether a fault was over as soon as it took effect, like a flipped bit, and lives on only in its error.
 pub(crate) fn is_one_off(fault: &FaultRecord) -> bool {
-    fault.ended.is_some_and(|end| end.since(fault.introduced().time) < Span::from_ms(100))
+    let is_defect = FaultAction::of(fault).keyword == "fault";
+    let start =
+        fault.reached(FaultStage::Activated).filter(|_| is_defect).unwrap_or(fault.introduced());
+    fault.ended.is_some_and(|end| end < start.time + Span::from_ms(100))
 }
 
 /// Returns whether users were harmed again after this recovery.

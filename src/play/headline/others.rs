@@ -58,7 +58,7 @@ impl Situation<'_> {
             (it.is_present || it.record.present && it.action.keyword == "slow")
                 && !self.is_partly_healed(it)
                 || it.shown.relevance.keeps_node_down
-                || is_one_off(it.record) && it.harms() && it.action.keyword == "fault"
+                || is_one_off(it.record) && it.record.harms() && it.action.keyword == "fault"
         });
         let ended = list(&|it| {
             let is_recent = |end| it.harms() || self.scene.time.since(end) <= ENDED_DISPLAY_TIME;

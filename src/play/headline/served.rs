@@ -69,8 +69,7 @@ impl ServedCount {
         let served = if has_outcome && !is_stalled && !has_restarted { served } else { 0 };
         let caveat = log.filter(|_| served > 0).and_then(|log| caveat(log, scene, served == total));
         let is_outdated = run.fact("outdated-answers", &[]) == Some(true.into());
-        let caveat =
-            is_outdated.then_some(tr!("(before the fault)")).filter(|_| served > 0).or(caveat);
+        let caveat = is_outdated.then_some(tr!("(unconfirmed)")).filter(|_| served > 0).or(caveat);
         let is_in_doubt = service.failed || is_crowd && waiting > 0;
         let are_rare = run.fact("rare-requests", &[]).is_some();
         let silence = log

@@ -333,6 +333,7 @@ impl Situation<'_> {
             || may_delay && has_client
             || has_pending_users
                 && has_client
+                && !fault.nodes.iter().all(|it| self.has_client(&[*it]))
                 && !replays.has_window
                 && !causes.iter().any(|it| self.blocks_everybody(it))
             || fault.removes_node() && (has_client || may_delay || may_add_up)

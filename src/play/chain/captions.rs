@@ -1,0 +1,263 @@
+//! Captions of the chain's steps. A time or a quotation is left out if it may belong to another fault.
+
+use faultline_kit::Lab;
+use faultline_sim::faults::{FaultRecord, FaultStage, HistoryEntry, NOT_SERVED};
+use faultline_sim::language::{self, is_ideographic};
+use faultline_sim::{Scene, Span, Time, tr};
+
+use super::{AFTERMATH, ShownFault, continues, episode, is_one_off, pending};
+use crate::fault_action::FaultAction;
+use crate::headline::has_goal_window;
+use crate::labels;
+use crate::strip::Cell;
+use crate::words::{format_span, violated_invariant};
+
+/// Maximum number of words that a caption quotes from a lab. A longer text appears only in the step's details.
+const QUOTED_WORDS_MAX: usize = 8;
+
+/// A timeout that expires sooner after a crash, pause or cut was running already, perhaps because of a recent fault.
+const TIMEOUT_MIN: Span = Span::from_ms(10);
+
+/// Returns the full and the brief caption of a step.
+pub(super) fn captions(
+    lab: &Lab,
+    scene: Option<&Scene>,
+    fault: &ShownFault,
+    cell: &Cell,
+) -> (String, String) {
+    let both = |caption: &str| (caption.to_string(), caption.to_string());
+    let Some(entry) = &cell.reached else {
+        return both(match cell.stage {
+            FaultStage::Failure
+                if fault.is_bystander
+                    && !fault.relevance.stops_client
+                    && scene.is_some_and(|it| it.service.failed) =>
+            {
+                tr!("also without it")
+            }
+            FaultStage::Recovered if fault.is_bystander || fault.relevance.is_superseded => "",
+            FaultStage::Recovered
+                if fault.relevance.is_congested && fault.record.present && fault.record.harms() =>
+            {
+                tr!("not yet")
+            }
+            FaultStage::Error | FaultStage::Failure if fault.relevance.may_delay => "",
+            // A program need not report what it has noticed.
+            FaultStage::Detected if lab.program.is_some() && lab.designer.is_none() => "",
+            stage => pending::caption(scene, &fault.record, stage),
+        });
+    };
+    if episode::follows_return(entry, &fault.record, scene) {
+        return both(tr!("after it came back"));
+    }
+    let is_joint =
+        cell.stage == FaultStage::Failure && scene.is_some_and(|it| is_joint(it, fault, entry));
+    if is_joint && scene.is_some_and(|it| precedes_partner(it, fault, entry)) {
+        return both(tr!("with another fault"));
+    }
+    // The requests of a stopped client fail at a deadline that nobody sees.
+    let is_unseen = fault.relevance.stops_client
+        && fault.relevance.has_window
+        && matches!(cell.stage, FaultStage::Error | FaultStage::Failure);
+    let is_untimed = is_unseen || fault.untimed.contains(&cell.stage);
+    if is_untimed || scene.is_some_and(|scene| has_foreign_time(scene, &fault.record, entry)) {
+        let is_shared = cell.stage == FaultStage::Failure && fault.relevance.shares_failure;
+        return both(if is_shared { tr!("one of several causes") } else { "" });
+    }
+    let last_harm = scene.and_then(|scene| episode::last_harm_before(entry, fault, scene));
+    let gap = last_harm.map(|it| it.since(fault.record.introduced().time)).or(cell.gap);
+    let delay = gap.filter(|gap| *gap > Span::ZERO).map(format_span);
+    let when = delay.as_ref().map_or(tr!("at once").to_string(), |delay| tr!("after {delay}"));
+    let by = entry.by.map(|node| lab.node_in_sentence(node));
+    let full = match (cell.stage, by, delay) {
+        (FaultStage::Introduced | FaultStage::Activated | FaultStage::Latent, ..) => {
+            // A record that no input caused describes the setup, often in a long sentence.
+            let is_quotable =
+                is_quotable(&fault.english_label) || fault.english_label != fault.record.what;
+            if scene.is_some_and(|it| is_over_beside_another(it, fault)) {
+                return (tr!("{label} (ended)", label = fault.label), fault.label.clone());
+            }
+            return both(if is_quotable { &fault.label } else { tr!("in the setup") });
+        }
+        (FaultStage::Recovered, _, Some(delay)) if episode::has_relapsed(&fault.record, entry) => {
+            return both(&tr!("first after {delay}"));
+        }
+        (FaultStage::Recovered, _, Some(delay))
+            if fault.record.has(FaultStage::Failure)
+                && (last_harm.is_some() || scene.is_some_and(|it| it.error.is_some())) =>
+        {
+            return (tr!("for users, after {delay}"), tr!("for users").into());
+        }
+        (FaultStage::Masked, ..) => return both(tr!("no harm found")),
+        (FaultStage::Error, ..) => error_caption(lab, scene, fault, entry),
+        (FaultStage::Failure, _, Some(delay)) if is_joint => {
+            return (tr!("with another fault, after {delay}"), tr!("with another fault").into());
+        }
+        (FaultStage::Failure, _, Some(delay))
+            if scene.is_some_and(|it| has_goal_window(&it.service)) =>
+        {
+            Some(tr!("goal missed after {delay}"))
+        }
+        (FaultStage::Failure, _, Some(delay)) => Some(tr!("users affected after {delay}")),
+        (FaultStage::Failure, _, None) => Some(tr!("users affected at once").into()),
+        (FaultStage::Detected, Some(by), Some(delay)) => Some(tr!("by {by}, after {delay}")),
+        (FaultStage::Detected, Some(by), None) => Some(tr!("by {by}, at once")),
+        (FaultStage::Detected | FaultStage::FalseAlarm | FaultStage::Recovered, ..) => None,
+    };
+    (full.unwrap_or_else(|| when.clone()), when)
+}
+
+/// Returns whether a fault that had a duration has ended, and could be taken for the cause of another one's trouble.
+fn is_over_beside_another(scene: &Scene, fault: &ShownFault) -> bool {
+    let present = || scene.faults.iter().filter(|it| it.present && it.introduced().step > 0);
+    !fault.record.present
+        && !fault.relevance.keeps_node_down
+        && !is_one_off(&fault.record)
+        && fault.record.introduced().step > 0
+        && (present().next().is_some() || fault.record.harms() && scene.faults.len() > 1)
+        && present().all(|it| it.what != fault.record.what)
+}
+
+/// Returns whether the system would have coped with the fault alone, and the ledger blames another one at that moment.
+fn is_joint(scene: &Scene, fault: &ShownFault, failure: &HistoryEntry) -> bool {
+    let start = fault.record.introduced().time;
+    let is_partner = |other: &FaultRecord| {
+        let since = other.introduced().time;
+        let mut failures = other.history.iter().filter(|it| it.stage == FaultStage::Failure);
+        since != start
+            && failures.any(|it| it.time == failure.time)
+            && (fault.relevance.is_overcome_alone || since > start)
+    };
+    fault.relevance.is_tolerated_alone && scene.faults.iter().any(is_partner)
+}
+
+/// Returns whether a failure that takes several faults has no time of its own, or needed a later one.
+fn precedes_partner(scene: &Scene, fault: &ShownFault, failure: &HistoryEntry) -> bool {
+    let later = fault.record.introduced().time + Span(1)..=failure.time;
+    fault.untimed.contains(&FaultStage::Failure)
+        || scene.faults.iter().any(|it| later.contains(&it.introduced().time))
+}
+
+/// Returns the lab's description of the error, or `None` if there is none or it is too long. The description is in
+/// the present tense, so it is quoted as a past state once the fault has recovered. While the lab describes another
+/// error, the first one may or may not remain, and is left out.
+fn error_caption(
+    lab: &Lab,
+    scene: Option<&Scene>,
+    shown: &ShownFault,
+    error: &HistoryEntry,
+) -> Option<String> {
+    let fault = &shown.record;
+    if let Some(invariant) = scene.and_then(|scene| violated_invariant(scene, &error.note)) {
+        return Some(tr!(
+            "“{invariant}” was violated",
+            invariant = labels::keyword_in_words(invariant)
+        ));
+    }
+    if error.note == NOT_SERVED || scene.is_some_and(|scene| may_be_foreign(scene, shown, error)) {
+        return None;
+    }
+    let is_unchanged = match scene {
+        Some(scene) => scene.error.as_ref() == Some(&error.note),
+        None => fault.reached(FaultStage::Detected).is_none_or(|it| it.step <= error.step),
+    };
+    let text = Some(labels::note_with_names(lab, &error.note)).filter(|it| is_quotable(it))?;
+    match fault.harms() {
+        true if is_unchanged => Some(text),
+        true => scene.and_then(|it| sole_error(lab, it)),
+        false if scene.is_some_and(|it| is_unchanged || fault.present && it.error.is_some()) => {
+            None
+        }
+        false => Some(tr!("was “{text}”")),
+    }
+}
+
+/// Returns the description of the present error, if only one fault can have caused it.
+fn sole_error(lab: &Lab, scene: &Scene) -> Option<String> {
+    let error = scene.error.as_ref().filter(|it| {
+        scene.faults.len() == 1 && *it != NOT_SERVED && violated_invariant(scene, it).is_none()
+    })?;
+    Some(labels::note_with_names(lab, error)).filter(|it| is_quotable(it))
+}
+
+/// Returns whether a stage's time may be due to another fault: users were failing already, or the recovery had to wait
+/// for the end of another failure.
+fn has_foreign_time(scene: &Scene, fault: &FaultRecord, entry: &HistoryEntry) -> bool {
+    let outlasts = |other: &FaultRecord| {
+        fault.ended.map_or(other.ended.is_some(), |ended| other.ended.is_none_or(|it| it > ended))
+            && other.has(FaultStage::Failure)
+            && other.history.iter().any(|it| (it.stage, it.time) == (entry.stage, entry.time))
+    };
+    let overlaps = |it: &(Time, Time)| it.0 < entry.time && it.1 > fault.introduced().time;
+    let start = fault.introduced().time;
+    let is_inferred =
+        || fault.history.iter().any(|it| (it.stage, it.time) == (FaultStage::Failure, entry.time));
+    let is_too_quick = (FaultAction::of(fault).is_stop() || FaultAction::of(fault).is_cut())
+        && entry.time > start
+        && entry.time.since(start) < TIMEOUT_MIN;
+    match entry.stage {
+        FaultStage::Recovered => {
+            scene.faults.iter().any(outlasts)
+                || !fault.has(FaultStage::Failure) && scene.failures.iter().any(overlaps)
+        }
+        FaultStage::Error | FaultStage::Failure => {
+            entry.time > start
+                && is_inferred()
+                && scene.faults.iter().any(|it| it.introduced().time != start)
+                && scene.failures.iter().any(|it| it.0 < entry.time && entry.time <= it.1)
+        }
+        FaultStage::Detected => scene.faults.iter().any(|it| {
+            // A node that crashes while it is paused has been silent since the pause.
+            continues(fault, it, scene)
+                || is_too_quick
+                    && it.introduced().time < start
+                    && it.ended.is_none_or(|end| start <= end + AFTERMATH)
+                || it.what == fault.what
+                    && it.reached(FaultStage::Detected).is_some_and(|it| it.time < start)
+                    && it.reached(FaultStage::Recovered).is_none_or(|it| it.time > start)
+        }),
+        _ => false,
+    }
+}
+
+/// Returns whether the description of an error may be about another fault. A lab describes the whole system, so the
+/// words belong to this fault only if they appeared with its injection, or if no other fault had been injected or
+/// noticed by then, and while another fault has an error, only if this one alone has the same words. An error that outlasts its fault may be due to any present one.
+fn may_be_foreign(scene: &Scene, shown: &ShownFault, error: &HistoryEntry) -> bool {
+    let fault = &shown.record;
+    let start = fault.introduced().time;
+    let is_rival = |other: &FaultRecord| {
+        let is_sign = |it: &HistoryEntry| {
+            matches!(it.stage, FaultStage::Error | FaultStage::Detected) && it.time <= error.time
+        };
+        let was_injected = other.introduced().step > 0 && other.introduced().time <= error.time;
+        other.introduced().time != start
+            && other.what != fault.what
+            && other.ended.is_none_or(|end| end > start)
+            && (was_injected
+                || other.history.iter().any(is_sign)
+                || other.present && !fault.present && fault.harms())
+    };
+    if error.time > start && scene.faults.iter().any(is_rival) {
+        return true;
+    }
+    let is_other = |other: &&FaultRecord| other.introduced().time != start;
+    scene.faults.iter().filter(is_other).any(|other| {
+        let before = other.history.iter().rev().filter(|it| it.step <= error.step);
+        let mut episode = before.take_while(|it| it.stage != FaultStage::Recovered);
+        let is_different = other.what != fault.what;
+        let is_doubtful = is_different && !shown.relevance.has_error_alone;
+        episode.any(|it| it.stage == FaultStage::Error && (is_doubtful || it.note == error.note))
+            || is_different
+                && other.harms()
+                && other.reached(FaultStage::Error).is_some_and(|it| it.note == error.note)
+    })
+}
+
+fn is_quotable(text: &str) -> bool {
+    // A translation needs more words than the English, and a word has about two ideographs.
+    let limit =
+        if language::current().is_some() { QUOTED_WORDS_MAX * 3 / 2 } else { QUOTED_WORDS_MAX };
+    (1..=limit)
+        .contains(&(text.split_whitespace().count() + text.matches(is_ideographic).count() / 2))
+}
