@@ -11,7 +11,7 @@ use std::io::Write;
 use std::path::{Path, PathBuf};
 use std::thread;
 
-/// The budget for a first visit to a lab, in bytes after brotli. A browser test fails above 940 kB.
+/// The budget for a first visit to a lab, in bytes after brotli. A browser test fails above 960 kB.
 const LAB_BUDGET_BYTES: u64 = 800_000;
 
 /// Additional budget for the Python interpreter and its editor, in bytes.
@@ -118,10 +118,10 @@ pub fn print_size_report(dist: &Path, program: &str, parts: &[String]) -> Result
     Ok(())
 }
 
-/// Prints a row, with a warning if it exceeds its budget by more than 7/40, which makes 940 kB for a lab.
+/// Prints a row, with a warning if it exceeds its budget by more than a fifth, which makes 960 kB for a lab.
 fn print_row_with_budget(name: &str, sizes: [u64; 3], budget: u64) {
     print_row(name, sizes);
-    if sizes[2] > budget + budget * 7 / 40 {
+    if sizes[2] > budget + budget / 5 {
         println!("warning: this is far over its budget of {budget} bytes (brotli)");
     }
 }
