@@ -182,6 +182,7 @@ pub fn fact(
                 .count()
                 .into()
         }
+        "rare-requests" => true.into(),
         "outdated-answers" => spec.is_result_outdated(world).into(),
         "later-fault" => spec.has_later_fault(world).into(),
         "lie-heard" => spec.was_lie_heard.into(),

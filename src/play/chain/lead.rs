@@ -216,7 +216,7 @@ pub fn most_relevant_fault(faults: &[ShownFault]) -> Option<usize> {
         )
     };
     let chosen = together.min_by_key(order).unwrap_or(chosen);
-    // The recovery from an earlier crash must not stand beside the same node's present one.
+    // If the same node has crashed again, show that crash instead of the earlier recovery.
     let record = &faults[chosen].record;
     let is_over = !record.present && !record.harms();
     let recurs = |it: &ShownFault| is_over && blocks(&it.record) && it.record.what == record.what;

@@ -21,20 +21,8 @@ pub(super) fn caption(
         fault.harms() || !has_settled && (fault.present || !fault.has(FaultStage::Latent));
     match stage {
         FaultStage::Recovered if !fault.harms() => "",
-        // While the fault is present and undetected, a quiet moment is no sign of a recovery.
         FaultStage::Recovered if holds(has_just_worked_again) => {
-            if fault.present && holds(has_present_rival)
-                || fault.present
-                    && (!fault.has(FaultStage::Detected)
-                        || scene.is_some_and(are_clients_stopped)
-                        || FaultAction::of(fault).keyword == "fault"
-                            && fault.has(FaultStage::Failure)
-                            && holds(|scene, _| scene.faults.len() > 1))
-            {
-                ""
-            } else {
-                tr!("being confirmed")
-            }
+            if fault.present && holds(may_relapse) { "" } else { tr!("being confirmed") }
         }
         FaultStage::Recovered if holds(is_outlasted) => "",
         FaultStage::Recovered
@@ -150,15 +138,21 @@ fn has_just_worked_again(scene: &Scene, _: &FaultRecord) -> bool {
     !scene.service.failed && scene.error.is_none()
 }
 
-/// Returns whether a fault from another press is present and has had an effect, so that a quiet moment may not last.
-fn has_present_rival(scene: &Scene, fault: &FaultRecord) -> bool {
-    scene.faults.iter().any(|it| {
+/// Returns whether a quiet moment is no evidence that the system has recovered from a present fault.
+fn may_relapse(scene: &Scene, fault: &FaultRecord) -> bool {
+    let is_active_rival = |it: &FaultRecord| {
         let start = it.introduced();
         it.present
             && start.step > 0
             && start.time != fault.introduced().time
             && it.has(FaultStage::Activated)
-    })
+    };
+    let is_harmful_defect =
+        FaultAction::of(fault).keyword == "fault" && fault.has(FaultStage::Failure);
+    !fault.has(FaultStage::Detected)
+        || are_clients_stopped(scene)
+        || is_harmful_defect && scene.faults.len() > 1
+        || scene.faults.iter().any(is_active_rival)
 }
 
 /// Returns whether the fault has ended while another one still does harm.

@@ -30,8 +30,7 @@ pub(super) fn recent_failing_percent(run: &dyn Run) -> u64 {
     let Some(log) = run.requests().filter(|_| has_goal_window(&service)) else {
         return failing_percent(&service);
     };
-    let (width, bars) = log.history().intervals();
-    let recent = || bars.iter().skip((run.now().0.saturating_sub(WINDOW.0) / width.0) as usize);
+    let recent = || log.history().recent_intervals(run.now(), WINDOW).iter();
     let harmed: u64 = recent().map(|it| it.harmed()).sum();
     let total = harmed + recent().map(|it| it.served()).sum::<u64>();
     if total == 0 { 100 } else { (harmed * 100).div_ceil(total) }

@@ -46,7 +46,7 @@ pub struct ServedCount {
     pub predates_fault: bool,
     /// The period that the count covers, as a note for `text`: "(5 s window)".
     pub period: Option<&'static str>,
-    /// The time since anybody was served, if `text` gives that instead of counting old answers.
+    /// The time since the last successful request, if `text` shows it instead of a count.
     pub silence: Option<Span>,
 }
 
@@ -112,11 +112,11 @@ impl ServedCount {
     }
 }
 
-/// Returns the time since anybody was served, if that is too long for those answers to count.
+/// Returns the time since the last successful request, if it is long enough to make the count stale.
 fn silence(log: &RequestLog, scene: &Scene) -> Option<Span> {
     let limit = match (scene.service.users, log.audience()) {
-        // Decisions stand until the next order, and jobs serve no user.
-        ("loyal generals" | GOAL_WINDOW_JOBS, _) => return None,
+        // The log's answers go to users, not to jobs.
+        (GOAL_WINDOW_JOBS, _) => return None,
         (GOAL_WINDOW_USERS, _) | (_, Audience::Crowd(_)) => CROWD_SILENCE,
         (_, Audience::Clients(..) | Audience::Items(..)) => SILENCE,
         _ => return None,
@@ -249,11 +249,9 @@ fn caveat(log: &RequestLog, scene: &Scene, are_all_served: bool) -> Option<&'sta
         return Some(tr!("(old answers)"));
     }
     let since = |time| scene.faults.iter().filter(move |it| it.introduced().time > time);
-    let (width, bars) = scene.requests.intervals();
-    let mut recent =
-        bars.iter().skip((scene.time.0.saturating_sub(CROWD_SILENCE.0) / width.0) as usize);
-    if are_all_served && recent.any(|it| it.harmed() > 0) {
-        let is_late = bars.last().is_some_and(|it| it.served() == 0 && it[Outcome::Late] > 0);
+    let recent = scene.requests.recent_intervals(scene.time, CROWD_SILENCE);
+    if are_all_served && recent.iter().any(|it| it.harmed() > 0) {
+        let is_late = recent.last().is_some_and(|it| it.served() == 0 && it[Outcome::Late] > 0);
         return Some(if is_late { tr!("(late)") } else { tr!("(recent failures)") });
     }
     let last_served_at = log.last_served_at()?;

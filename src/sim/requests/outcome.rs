@@ -142,6 +142,12 @@ impl RequestHistory {
         (self.interval_width, &self.intervals)
     }
 
+    /// Returns the counts of the intervals that cover the period `span` before `now`.
+    pub fn recent_intervals(&self, now: Time, span: Span) -> &[OutcomeCounts] {
+        let first = now.0.saturating_sub(span.0) / self.interval_width.0;
+        self.intervals.get(first as usize..).unwrap_or_default()
+    }
+
     pub(super) fn add(&mut self, time: Time, outcome: Outcome, count: u64) {
         self.totals.add(outcome, count);
         self.interval_at_mut(time).add(outcome, count);

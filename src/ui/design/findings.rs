@@ -228,9 +228,7 @@ fn open_finding(script: &str, lab: &'static Lab, start: StartPosition) -> Msg {
 
 fn goal_gauge(goal: &GoalStatus, names_part: bool, scene: &Scene) -> Html {
     let ppm = goal.share_ppm();
-    let (width, bars) = scene.requests.intervals();
-    let mut last_second =
-        bars.iter().skip((scene.time.0.saturating_sub(WINDOW.0) / width.0) as usize);
+    let mut last_second = scene.requests.recent_intervals(scene.time, WINDOW).iter();
     let is_outdated = !goal.is_met() && ppm > Some(0) && last_second.all(|it| it.served() == 0);
     let period = if is_outdated { tr!("of earlier requests") } else { tr!("in a 5 s window") };
     let (tone, icon, word) = if ppm.is_none() {

@@ -52,9 +52,7 @@ impl Review<'_> {
             && decisive.is_none()
             && suspect.alone.is_some_and(|it| it.error_at.is_none());
         // A client that was away during a failure has merely asked for other things than it would have.
-        let start = record.introduced().time;
-        let was_away = stops_client(scene, record)
-            && scene.failures.iter().any(|it| it.0 < start && start <= it.1);
+        let was_away = stops_client(scene, record) && began_during_failure(record, scene);
         let harm = harm.filter(|it| !only_delays && !was_away && !fails_by_setup(scene, it.0.time));
         let is_last_suspect = blocking.is_some() && is_unexplained;
         if let Some((first, last)) =
@@ -255,6 +253,12 @@ fn resumption_near(time: Time, scene: &Scene) -> Option<Time> {
         is_calm && bars.get(index).is_some_and(|it| it.harmed() > 0)
     };
     (index.saturating_sub(margin)..=index + margin).any(resumes).then_some(time)
+}
+
+/// Returns whether users were already failing when the fault was injected.
+pub(super) fn began_during_failure(fault: &FaultRecord, scene: &Scene) -> bool {
+    let start = fault.introduced().time;
+    scene.failures.iter().any(|it| it.0 < start && start <= it.1)
 }
 
 /// Returns whether a fault may be blamed because users would be better off now without it. A fault that only used up

@@ -7,7 +7,7 @@ use faultline_sim::faults::HistoryEntry;
 use faultline_sim::{Condition, Outcome, Scene, Span, Time};
 
 use super::Review;
-use super::failure::was_tolerated;
+use super::failure::{began_during_failure, was_tolerated};
 use crate::Session;
 use crate::chain::amend::{add_untimed, moment, remove};
 use crate::chain::pending::stops_client;
@@ -278,8 +278,7 @@ pub(super) fn hide_foreign_times(fault: &mut ShownFault, suspect: &Suspect, scen
         }
     }
     // A fault that alone is still unnoticed has met a timeout that another fault had started.
-    let start = record.introduced().time;
-    let was_failing = scene.failures.iter().any(|it| it.0 < start && start <= it.1);
+    let was_failing = began_during_failure(record, scene);
     let is_idle_cut = FaultAction::of(record).is_cut() && !record.has(Error);
     if suspect.alone.is_some()
         && detected_at.is_none()
