@@ -22,6 +22,7 @@ enum Event {
     FirstTry(NodeId, NodeId),
     Retry(NodeId, NodeId),
     Reply(NodeId, NodeId, Look),
+    LateAnswer(NodeId, NodeId),
 }
 
 /// The traffic of the last second between a caller and a callee.
@@ -34,6 +35,8 @@ pub struct Passage {
     pub retries: u64,
     /// Number of good answers that the callee has sent.
     pub answers: u64,
+    /// Number of those answers whose caller had already stopped waiting.
+    pub late_answers: u64,
     /// Number of calls that the callee has rejected.
     pub rejections: u64,
     /// Number of other replies.
@@ -67,7 +70,12 @@ impl Traffic {
                     Event::Retry(from, flight.to)
                 }
                 Msg::Request(_) => Event::FirstTry(from, flight.to),
-                Msg::Reply(it) if it.outcome.is_good() => reply(Look::Served),
+                Msg::Reply(it) if it.outcome.is_good() => {
+                    if world.node(flight.to).is_some_and(|to| to.calls.get(it.call).is_none()) {
+                        self.record(Event::LateAnswer(from, flight.to), world.now());
+                    }
+                    reply(Look::Served)
+                }
                 Msg::Reply(it) if it.outcome == Outcome::Refused => reply(Look::Rejected),
                 Msg::Reply(_) => reply(Look::Failed),
             };
@@ -99,6 +107,7 @@ impl Traffic {
             first_tries: first_tries.0,
             retries: retries.0,
             answers,
+            late_answers: measure(Event::LateAnswer(callee, caller)).0,
             rejections,
             errors,
             is_calling: (first_tries.1 || retries.1)

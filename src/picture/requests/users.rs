@@ -35,7 +35,9 @@ impl Users {
         let held_up = if service.failed && waiting == 0 {
             0
         } else {
-            requests.held_up(world.now(), service.failed)
+            // The log knows the obstacle of only the first few requests in front of a slow node.
+            requests
+                .held_up(world.now(), service.failed || requests.held_up(world.now(), false) > 0)
         };
         Users {
             served: service.total.saturating_sub(service.failing).into(),
@@ -65,6 +67,7 @@ impl Users {
             Condition::Up if served > 0 && !self.get_answers => {
                 (tr!("No answers now").into(), tone)
             }
+            Condition::Up if failed == 0 && waiting > served => (tr!("Most wait").into(), tone),
             Condition::Up if failed == 0 && waiting > 0 => (tr!("Some wait").into(), tone),
             Condition::Up => (tr!("{served} of {total} served"), tone),
         }
