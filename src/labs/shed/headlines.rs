@@ -44,6 +44,7 @@ pub fn claims(world: &ShedWorld, requests: &RequestLog, last: Counts) -> Vec<Cla
         () if last.refused == 0 && failing == total && is_all_work_wasted(world) => {
             Some(claim!(serves_nobody, load, capacity))
         }
+        () if last.bad > last.refused && was_interrupted(world) => None,
         () if last.refused == 0 && failing == total => Some(claim!(collapsed, load, capacity)),
         () if last.refused == 0 => Some(claim!(collapsing, load, capacity)),
         () if accepts_every_call(world) => None,
@@ -65,6 +66,16 @@ pub fn accepts_every_call(world: &ShedWorld) -> bool {
         && config.throttle_multiplier().is_none()
         && services
             .all(|it| it.mech.admission.limit.current().is_none() && 2 * it.jobs.len() < room)
+}
+
+/// Returns whether a fault of a node or link has ended so recently that its timeouts still count.
+fn was_interrupted(world: &ShedWorld) -> bool {
+    // The counts cover up to 1.1 s.
+    let aftermath = world.config().user_timeout + Span::from_ms(1_100);
+    world.ledger().faults().any(|fault| {
+        fault.ended.is_some_and(|end| world.now().since(end) < aftermath)
+            && fault.what.split(' ').any(|word| word.parse::<NodeId>().is_ok())
+    })
 }
 
 fn is_all_work_wasted(world: &ShedWorld) -> bool {

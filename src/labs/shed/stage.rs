@@ -11,7 +11,7 @@ use faultline_kit::path::{Arrivals, PathNode, Work, carries_answers, carries_cal
 use faultline_picture::requests::{CLIENT, Passage, Pool, Server, Traffic, Users};
 use faultline_picture::{Look, Rect, Request, Sheet, Subject, xywh};
 use faultline_sim::requests::WINDOW;
-use faultline_sim::{RequestLog, Span, Time, World, tr};
+use faultline_sim::{Condition, RequestLog, Span, Time, World, tr};
 
 use crate::LAB;
 use crate::config::SheddingPolicy;
@@ -88,7 +88,7 @@ impl Facts {
             admits: pool.bound.map(|_| config.bound).into_iter().chain(limit).min(),
             capacity: config.capacity(),
             is_working,
-            is_client_slow: !world.is_prompt(CLIENT),
+            is_client_slow: users.condition == Condition::Up && !world.is_prompt(CLIENT),
             cuts: (world.is_cut(CLIENT, SERVICE), world.is_cut(SERVICE, CLIENT)),
             backlog: (is_working && (is_idle || ids.iter().all(|id| world.is_prompt(*id))))
                 .then(|| Span(waiting.saturating_mul(per_call.us()) / threads.max(1))),

@@ -94,3 +94,21 @@ fn the_gate_is_closed_only_while_calls_are_rejected() {
     };
     assert_eq!(["", "6193ms pause c1;"].map(is_rejecting), [true, false]);
 }
+
+#[test]
+fn a_few_late_answers_are_not_called_in_time() {
+    let picture = Drawn::after(
+        "lab shed seed=3396; 2359ms set rate 200; 4400ms pause s1; 5133ms resume s1; 5370ms stop",
+    );
+    let facts: &Facts = picture.subject();
+    assert_eq!(facts.answers_label().2, 1);
+    assert!(facts.throughput() > facts.users.served);
+}
+
+#[test]
+fn old_answers_that_a_slow_client_reads_are_no_throughput() {
+    let picture =
+        Drawn::after("lab shed seed=805; 2579ms set rate 200; 4697ms slow c1 200ms; 6303ms stop");
+    let facts: &Facts = picture.subject();
+    assert!(facts.throughput() < facts.users.served);
+}

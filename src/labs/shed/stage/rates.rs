@@ -44,9 +44,17 @@ impl Facts {
         });
     }
 
+    /// Returns the number of answers in the last second, whether or not they were of use.
+    pub fn throughput(&self) -> u64 {
+        match self.is_client_slow {
+            true => self.door.answers,
+            // An answer that arrived in the last second may have been sent just before it.
+            false => self.door.answers.max(self.users.served + self.door.late_answers),
+        }
+    }
+
     pub(super) fn draw_results(&self, sheet: &mut Sheet, area: Rect) {
-        // An answer that arrived in the last second may have been sent just before it.
-        let (answers, served) = (self.door.answers.max(self.users.served), self.users.served);
+        let (answers, served) = (self.throughput(), self.users.served);
         let period = if self.is_steady { tr!("per second") } else { tr!("in the last 1 s") };
         let tone = match self.users.label().1 {
             Tone::Bad if served > 0 && self.users.get_answers && 10 * served >= 9 * answers => {
@@ -57,10 +65,13 @@ impl Facts {
         let (verdict, verdict_tone) = match (self.users.failed, self.users.waiting) {
             // Beside a stopped client, earlier failures would seem to be its doing.
             (failed @ 1.., _) if served > 0 && self.users.condition == Condition::Up => {
-                // Translators: This and the next three messages stand under "80 users served".
+                // Translators: This and the next four messages stand under "80 users served".
                 (trn!(failed, "1 was not", "{count} were not", count = grouped(failed)), Tone::Bad)
             }
             _ if served > 0 && !self.users.get_answers => (tr!("but none now").into(), Tone::Doubt),
+            (0, _) if self.is_client_slow && served > 0 => {
+                (tr!("after a delay").into(), Tone::Doubt)
+            }
             (0, 1..) => (tr!("some wait").into(), Tone::Doubt),
             _ => (tr!("in time").into(), Tone::Quiet),
         };
@@ -132,6 +143,7 @@ impl Facts {
             }
             _ if self.users.served == 0 => (tr!("On their way"), Tone::Pending, 0),
             1.. => (tr!("Some come too late"), Tone::Bad, 1),
+            _ if self.door.late_answers > 0 => (tr!("Some came too late"), Tone::Bad, 1),
             _ if self.users.failed > 0 && 10 * self.users.served < 9 * self.door.answers => {
                 (tr!("Some late or lost"), Tone::Bad, 1)
             }

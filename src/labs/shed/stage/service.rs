@@ -156,7 +156,11 @@ impl Facts {
             &[bar.at(limit, -0.25), bar.at(limit, 1.25)],
             stroke(Paint::Ink, sheet.pick(4.0, 3.0, 3.0)),
         );
-        let label = tr!("Users give up after {patience}", patience = self.patience);
+        let label = match self.is_client_slow {
+            // Its timer waits behind the answers that it has not read yet.
+            true => tr!("A slow client gives up late").into(),
+            false => tr!("Users give up after {patience}", patience = self.patience),
+        };
         sheet.text(
             area.at(limit, 0.94),
             &label,
