@@ -49,7 +49,7 @@ pub struct Server {
     /// The measured rate at which the balancer sends to this server.
     pub load: u64,
     is_reachable: bool,
-    answered: u64,
+    pub answered: u64,
     limit: u64,
     queued: u64,
     /// The server's epoch, if it believes that it is the primary.
@@ -165,6 +165,7 @@ impl Server {
         let queued = worker.map_or(0, |it| it.queued_requests);
         let epoch = primaries(world).find(|it| it.0 == id).map(|it| it.1.epoch);
         let is_reachable = !world.is_cut(BALANCER, id);
+        let limit = worker.map_or(capacity, |it| it.requests_per_second(capacity));
         let is_idle = health == Health::Paused
             || worker.is_some() && world.is_cut(id, BALANCER)
             || health != Health::Slow && load + queued == 0;
@@ -174,8 +175,8 @@ impl Server {
             is_used,
             load,
             is_reachable,
-            answered: if is_idle { 0 } else { traffic.answered[index].per_second(now) },
-            limit: worker.map_or(capacity, |it| it.requests_per_second(capacity)),
+            answered: if is_idle { 0 } else { traffic.answered[index].per_second(now).min(limit) },
+            limit,
             queued,
             epoch,
             is_claiming: traffic.is_claiming[index],

@@ -144,3 +144,27 @@ fn a_slowed_server_shows_no_excess_over_a_limit_that_it_cannot_reach() {
     let rates = each_server(lines, |it| (it.load > 100, it.excess() > 0));
     assert_eq!(rates, [(true, true), (true, false), (false, false)]);
 }
+
+#[test]
+fn a_rate_falls_while_nothing_is_sent() {
+    let drawn = Drawn::after(
+        "lab redundancy seed=7859; 1492ms crash s3; 1891ms slow c1 200ms; 3850ms stop",
+    );
+    let cluster = drawn.subject::<Cluster>();
+    for rate in [cluster.sent, 2 * cluster.servers[0].load, 2 * cluster.servers[0].answered] {
+        assert!((20..=30).contains(&rate), "{rate}");
+    }
+}
+
+#[test]
+fn an_interruption_that_is_over_does_not_lower_the_rates() {
+    for (fault, repair) in [("crash c1", "restart c1"), ("cut c1 b1", "heal all")] {
+        assert_eq!(rates(&format!("; 2s {fault}; 2600ms {repair}; 2950ms")), [120; 2], "{fault}");
+    }
+}
+
+#[test]
+fn a_server_answers_no_more_than_its_present_limit() {
+    let lines = "; 500ms set rate 240; 2s fault s1 half-speed; 2400ms";
+    assert_eq!(each_server(lines, |it| it.answered), [50, 80, 80]);
+}

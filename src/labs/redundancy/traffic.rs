@@ -11,6 +11,8 @@ use super::spec::{balancer, pair_members};
 use super::users::REQUEST_GROUP_INTERVAL;
 
 const WINDOW: Span = Span::from_secs(1);
+/// Groups that flow normally are less than this far apart.
+const GAP_MAX: Span = Span::from_ms(190);
 
 #[derive(Clone, Default)]
 pub struct Traffic {
@@ -107,6 +109,13 @@ impl RateMeter {
     }
 
     fn add(&mut self, now: Time, count: u64) {
+        // Once groups flow normally again, an interruption no longer lowers the rate. A burst is not normal.
+        if let [.., (before, _), (last, _)] = *self.0.make_contiguous()
+            && last.since(before) > GAP_MAX + REQUEST_GROUP_INTERVAL
+            && (Span(GAP_MAX.us() / 3)..GAP_MAX).contains(&now.since(last))
+        {
+            self.restart();
+        }
         match self.0.back_mut() {
             Some((at, sum)) if *at == now => *sum += count,
             _ => self.0.push_back((now, count)),
@@ -116,14 +125,20 @@ impl RateMeter {
         }
     }
 
-    /// Returns the requests per second between the first and the last group, or 0 after a second without any.
+    /// Returns the requests per second over about the last second, or 0 after a second without any.
     pub fn per_second(&self, now: Time) -> u64 {
         let Some((last, _)) = self.0.back().filter(|(at, _)| now.since(*at) <= WINDOW) else {
             return 0;
         };
-        let period = last.since(self.0[0].0).max(REQUEST_GROUP_INTERVAL).us();
-        let count: u64 =
-            self.0.iter().skip(usize::from(self.0.len() > 1)).map(|(_, count)| count).sum();
+        // The group before the counted ones marks the start of the period.
+        let expired = self.0.partition_point(|(at, _)| now.since(*at) > WINDOW);
+        let first = expired.max(1).min(self.0.len() - 1);
+        let measured = last.since(self.0[first.saturating_sub(1)].0);
+        // There is no pace to report if the next group is overdue, or the second had only one.
+        let is_sparse = now.since(self.0[first].0) > measured + REQUEST_GROUP_INTERVAL
+            || expired > 0 && expired + 1 == self.0.len();
+        let period = measured.max(if is_sparse { WINDOW } else { REQUEST_GROUP_INTERVAL }).us();
+        let count: u64 = self.0.iter().skip(first).map(|(_, count)| count).sum();
         (count * 1_000_000 + period / 2) / period
     }
 }

@@ -180,7 +180,7 @@ pub fn draw_totals(sheet: &mut Sheet, cluster: &Cluster) {
             && it.load <= it.limit + each
     };
     if cluster.sent.is_multiple_of(each)
-        && cluster.sent <= each * LINES_MAX
+        && (1..=each * LINES_MAX).contains(&cluster.sent)
         && cluster.servers.iter().all(is_to_scale)
     {
         sheet.text(xy(1.0, 103.0), &tr!("Each line carries {each}"), sheet.note_style(Tone::Quiet));
