@@ -108,12 +108,15 @@ impl Facts {
         &self.hops[self.hops.len() - 1]
     }
 
-    /// Describes the queued calls whose callers still wait. A service waits even after its users are gone.
+    /// Describes the queued calls whose callers still wait. A service waits even after its users are gone,
+    /// and a faulty one even after its timeout.
     pub fn awaited_label(&self, count: u64) -> String {
-        match self.users.condition {
+        let is_service_faulty =
+            self.hops.iter().rev().skip(1).any(|it| it.server.trouble.is_some());
+        match self.users.condition == Condition::Down || is_service_faulty {
             // Translators: This and the next message count calls in a queue.
-            Condition::Down => trn!(count, "{count} not expired", "{count} not expired"),
-            _ => trn!(count, "{count} still wanted", "{count} still wanted"),
+            true => trn!(count, "{count} still open", "{count} still open"),
+            false => trn!(count, "{count} still wanted", "{count} still wanted"),
         }
     }
 

@@ -92,3 +92,13 @@ fn answered_tries_are_not_called_lost() {
     assert!(!are_lost("2s crash s1; 2100ms"));
     assert!(!are_lost("1700ms crash c1; 2s crash s1; 2100ms"));
 }
+
+#[test]
+fn calls_that_a_faulty_service_keeps_open_are_not_described_as_wanted() {
+    let label = |event: &str| {
+        drawn(&format!("layers=1; 1s pause d1; 2s {event}; 7s stop"))
+            .subject::<Facts>()
+            .awaited_label(3)
+    };
+    assert_eq!(["slow s1 200ms", "pause s1"].map(label), ["crash c1"; 2].map(label));
+}
