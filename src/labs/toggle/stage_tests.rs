@@ -92,3 +92,11 @@ fn no_page_is_described_while_the_client_is_down() {
 fn no_page_is_drawn_while_every_request_fails() {
     assert_eq!(forms(&Drawn::after("lab toggle seed=1; 1s slow g1 200ms; 4s stop")), [None; 4]);
 }
+
+#[test]
+fn all_users_in_front_of_a_slow_gateway_wait() {
+    let picture =
+        Drawn::after("lab toggle seed=482; 2921ms crash s1; 5996ms slow g1 200ms; 6940ms stop");
+    let users = picture.subject::<Facts>().users;
+    assert_eq!((users.served, users.waiting), (8, 51));
+}
