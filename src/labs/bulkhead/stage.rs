@@ -67,6 +67,7 @@ impl Facts {
             (pools(world), waiting_requests(world), Users::of(world, requests, false));
         let travelling =
             world.flights().filter(|(it, _)| it.from == CLIENT || it.to == CLIENT).count() as u64;
+        let is_gateway_behind = everybody.waiting > 0 && !world.is_prompt(GATEWAY);
         let dependency = |index: usize| {
             let path: Vec<NodeId> =
                 [CLIENT, GATEWAY].into_iter().chain(chain(world, index)).collect();
@@ -76,7 +77,7 @@ impl Facts {
                     as u64
             };
             let (good, bad) = shares.last_second(world.now(), index..index + 1);
-            let held_up = if pool.is_stuck() { own(&pool.queued) } else { 0 };
+            let held_up = if pool.is_stuck() || is_gateway_behind { own(&pool.queued) } else { 0 };
             let mut users = everybody;
             users.get_answers = carries_calls(world, &path) && carries_answers(world, &path);
             users.served = if users.get_answers { good } else { 0 };

@@ -111,3 +111,13 @@ fn lost_answers_do_not_become_lost_requests_when_the_link_heals() {
     };
     assert_ne!(outcome("1s cut g1 c1; 3990ms heal all"), outcome("1s cut c1 g1"));
 }
+
+#[test]
+fn users_wait_in_the_first_second_of_a_slowdown() {
+    let waits = |node: &str| {
+        let picture =
+            Drawn::after(&format!("lab bulkhead seed=1; 2s slow {node} 200ms; 2600ms stop"));
+        picture.subject::<Facts>().dependencies.each_ref().map(|it| it.users.waiting > 0)
+    };
+    assert_eq!(["g1", "s1"].map(waits), [[true; 3], [true, false, false]]);
+}
