@@ -49,6 +49,8 @@ pub fn claim(world: &World<Node>, requests: &RequestLog, has_failed_order: bool)
         () if requests.damage().is_some() => return None,
         () if defects().any(|it| it.is_active && !it.is_fixed) => claim!(fault_active),
         () if defects().any(|it| it.is_active) => return None,
+        // A slowdown would be taken for the dormant fault.
+        () if !world.is_prompt(ORDER_SERVICE) => return None,
         () if defects().any(|it| !it.is_fixed) => claim!(fault_dormant),
         () if world.ledger().faults().all(|fault| !fault.present) => claim!(no_fault),
         () => return None,

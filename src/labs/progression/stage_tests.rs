@@ -142,3 +142,10 @@ fn a_stopped_browser_does_not_keep_an_earlier_failure_lit() {
     }
     assert_eq!(chain("1s crash w1; 4s crash c1; 6s"), [true, false, false]);
 }
+
+#[test]
+fn a_stopped_browser_does_not_deny_an_earlier_error() {
+    for lines in ["2s pause w1; 5s pause c1; 10s", "2s cut c1 w1; 2800ms pause c1; 4s"] {
+        assert!(!format!("{:?}", after(lines).marks()).contains("\"None\""), "{lines}");
+    }
+}

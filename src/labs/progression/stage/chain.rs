@@ -145,12 +145,16 @@ fn error(sheet: &Sheet, shop: &Shop) -> Caption {
             (true, Gauge::of(service).error)
         }
         _ if is_noticed && shop.outage == Some(Outage::Stopped(ORDER_SERVICE)) => {
-            (true, tr!("The service has stopped"))
+            (true, tr!("Orders got no answer"))
         }
         _ if shop.busy_threads == THREAD_COUNT => (true, tr!("No thread is free")),
         _ if is_noticed && shop.outage.is_some() => (true, tr!("Visits got no answer")),
         FaultProgress::Error => (false, tr!("Defect is not the cause")),
         _ if has_abandoned_visits(sheet) => (true, tr!("Visits got no answer")),
+        // Nobody visits while the browser is stopped, so nothing shows that the failure is over.
+        _ if sheet.scene().service.failed && sheet.condition(PEOPLE) != Condition::Up => {
+            (false, tr!("Earlier visits failed"))
+        }
         _ if sheet.condition(ORDER_SERVICE) != Condition::Up => (false, ""),
         _ if is_noticed || service.stuck_threads > 0 || shop.spare_defect.is_some() => {
             (false, tr!("None in this service"))
