@@ -124,19 +124,19 @@ fn missed_goal(world: &World<Node>, tracker: &GoalTracker) -> Claim {
     }
 }
 
-/// Returns whether a call's failures may stem from a fault that has just ended, while one elsewhere is present. Naming
+/// Returns whether the failures may stem from a fault that has just ended, while one elsewhere is present. Naming
 /// the call beside the present fault would blame that fault.
 fn is_left_over(world: &World<Node>, hop: &Hop) -> bool {
     let injected = || world.ledger().faults().filter(|fault| fault.what != SETUP);
     let is_sound =
         |id| world.is_prompt(id) && world.node(id).is_some_and(|it| !it.has_active_fault());
     let is_linked = |from| hop.callee.nodes().all(|to| !is_cut_either_way(world, from, to));
+    let works = hop.callee.nodes().all(is_sound) && hop.caller.nodes().all(is_linked);
+    let is_recent = |end| world.now().since(end) < RECOVERY_GRACE_PERIOD;
     injected().any(|fault| fault.present)
-        && injected()
-            .filter_map(|it| it.ended)
-            .any(|end| world.now().since(end) < RECOVERY_GRACE_PERIOD)
-        && hop.callee.nodes().all(is_sound)
-        && hop.caller.nodes().all(is_linked)
+        && injected().any(|it| {
+            it.ended.is_some_and(is_recent) && (works || it.harms() && hop.crashed.is_empty())
+        })
         && !hop.rejects()
         && !hop.holds_threads
 }
