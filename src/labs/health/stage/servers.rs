@@ -10,6 +10,7 @@ use super::areas::Areas;
 use super::{Facts, ServerView, draw_side_card, stopped_note};
 use crate::LAB;
 use crate::node::{BALANCER, DATABASE, OPTIONAL_SERVICE};
+use crate::spec::ServerProblem;
 
 pub fn draw(sheet: &mut Sheet, facts: &Facts, areas: &Areas) {
     let count = facts.servers.len();
@@ -117,6 +118,7 @@ fn draw_card(sheet: &mut Sheet, facts: &Facts, server: &ServerView, card: Rect) 
     sheet.card(card, if is_well { Tone::Plain } else { tone });
     let note = match (server.in_rotation, server.verdicts == [true; 2]) {
         _ if !is_tall => "",
+        _ if server.problem == Some(ServerProblem::CutOff) => tr!("Cut off from the balancer"),
         _ if !is_well => &state,
         _ if is_cut_from_database(sheet, server) => tr!("Cut off from the database"),
         (true, false) if facts.floor > 0 => tr!("Kept by the panic threshold"),
