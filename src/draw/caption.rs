@@ -5,7 +5,7 @@ use faultline_play::labels::{has_name, note_with_names};
 use faultline_play::narrate::capitalized;
 use faultline_play::words::{SceneExt, cropped, describe_field};
 use faultline_sim::language::translate;
-use faultline_sim::view::SceneNode;
+use faultline_sim::view::{DeliveryOutcome, SceneNode};
 use faultline_sim::{Condition, Look, Scene, Value, language, tr};
 
 use crate::card::{DataMiniature, NodeCard};
@@ -165,6 +165,12 @@ fn title_alternatives(node: &SceneNode, card: &NodeCard) -> (Vec<String>, Paint)
 
 fn detail_alternatives(scene: &Scene, node: &SceneNode, card: &NodeCard) -> (Vec<String>, Paint) {
     let soft = |text: String| (vec![text], Paint::Soft);
+    let has_backlog = || {
+        scene
+            .messages
+            .iter()
+            .any(|it| it.message.to == node.id && it.fate == DeliveryOutcome::Waiting)
+    };
     match node.condition {
         Condition::Down if node.view.look == Look::Leader => {
             // Another leader may have been in office at the same time.
@@ -177,7 +183,7 @@ fn detail_alternatives(scene: &Scene, node: &SceneNode, card: &NodeCard) -> (Vec
         Condition::Paused if node.view.look == Look::Client && !is_job_client(node) => {
             return soft(String::new());
         }
-        Condition::Paused if node.waiting > 0 && node.view.look != Look::Client => {
+        Condition::Paused if has_backlog() && node.view.look != Look::Client => {
             return (vec![tr!("has a backlog").into(), tr!("backlog").into()], Paint::Soft);
         }
         Condition::Paused | Condition::Up => {}

@@ -127,7 +127,7 @@ impl Ring {
     }
 
     /// Returns how far a message travels along a cut link, as a fraction of its path. The message stops just before the
-    /// partition's border, or halfway if it crosses no border.
+    /// partition's border, or at the mark of the cut if it crosses no border.
     pub fn path_fraction_at_cut(&self, from: NodeId, to: NodeId) -> f64 {
         let (a, b) = message_path(self, from, to);
         let crossings =
@@ -144,6 +144,22 @@ impl Ring {
         crossings
             .filter(|share| (-0.5..1.0).contains(share))
             .reduce(f64::min)
-            .map_or(0.5, |share| share.max(0.05))
+            .map_or_else(|| self.clear_fraction(from, to), |share| share.max(0.05))
+    }
+
+    /// Returns the place nearest to the middle of a link that no other link or node touches, as a fraction of the link.
+    fn clear_fraction(&self, from: NodeId, to: NodeId) -> f64 {
+        if to < from {
+            return 1.0 - self.clear_fraction(to, from);
+        }
+        let (start, end) = super::line(self, from, to);
+        let is_clear = |share: &f64| {
+            let mark = Rect::around(start.towards(end, *share), 10.0 * self.unit);
+            let mut others =
+                self.ties.iter().filter(|it| (it.a.min(it.b), it.a.max(it.b)) != (from, to));
+            others.all(|it| !mark.is_crossed(self.at(it.a), self.at(it.b)))
+                && self.seats.iter().all(|it| it.at.distance(mark.centre()) > self.radius)
+        };
+        [0.5, 0.4, 0.6, 0.3, 0.7, 0.2, 0.8, 0.1, 0.9].into_iter().find(is_clear).unwrap_or(0.5)
     }
 }

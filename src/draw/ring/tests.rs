@@ -346,3 +346,22 @@ fn captions_avoid_the_messages_that_run_into_a_partition() {
         assert!(many.iter().all(|other| !seat.card.rect().is_crossed(seat.at, other.at)));
     }
 }
+
+#[test]
+fn a_cut_is_not_marked_where_two_links_cross() {
+    let ring = ring_of_size(4, 0, 1376.0, 550.0);
+    let [forward, backward] = [(1, 3), (3, 1)]
+        .map(|(from, to)| ring.path_fraction_at_cut(NodeId::server(from), NodeId::server(to)));
+    assert!((forward - 0.5).abs() > 0.05 && (forward + backward - 1.0).abs() < 1e-9);
+}
+
+#[test]
+fn a_timer_that_waits_at_a_paused_node_is_no_backlog() {
+    let (mut scene, ring) = (faultline_sim::fixtures::scene(3), ring_of_size(3, 0, 1376.0, 550.0));
+    scene.nodes[1].condition = faultline_sim::Condition::Paused;
+    let [idle, with_timer] = [0, 1].map(|waiting| {
+        scene.nodes[1].waiting = waiting;
+        crate::caption(&scene, &ring, &scene.nodes[1], &ring.seats[1])
+    });
+    assert_eq!(idle, with_timer);
+}

@@ -100,13 +100,7 @@ fn draw_links(scene: &Scene, ring: &Ring, out: &mut SvgWriter) {
             (literal_colour(Paint::Wire), 1.5, if is_cut { "2 7" } else { "" }),
         );
         if is_cut {
-            // The middle of a client's link may lie on a link between members.
-            let share = match [a, b].map(|id| ring.seat_of(id).is_some_and(|seat| seat.outside)) {
-                [true, false] => 0.2,
-                [false, true] => 0.8,
-                _ => 0.5,
-            };
-            let middle = from.towards(to, share);
+            let middle = from.towards(to, ring.path_fraction_at_cut(a, b));
             let [start, end] =
                 [-13.0, 13.0].map(|by| crate::ring::offset_sideways(middle, (from, to), by));
             out.draw_line(&zigzag(start, end, 3.5), fault);
