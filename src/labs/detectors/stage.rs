@@ -123,6 +123,16 @@ impl Facts {
                 AlarmKind::Detection(_) if silence.head_start(self.interval).is_some() => {
                     Verdict::Alarm(at, AlarmKind::Stall)
                 }
+                // A heartbeat was missing before the fault, and the alarm followed within one interval.
+                AlarmKind::Detection(took)
+                    if took < self.interval
+                        && silence
+                            .beats
+                            .iter()
+                            .any(|(sent, _)| silence.start < *sent && *sent + took < at) =>
+                {
+                    Verdict::Alarm(at, AlarmKind::Stall)
+                }
                 _ => Verdict::Alarm(at, alarm),
             },
             _ if suspects => Verdict::SuspectedEarlier,

@@ -163,3 +163,46 @@ fn a_fault_during_a_long_silence_has_no_detection_times() {
         assert!(matches!(verdict, Verdict::Alarm(_, AlarmKind::Stall)), "{kind:?}: {verdict:?}");
     }
 }
+
+#[test]
+fn two_silences_in_a_row_show_each_lost_heartbeat_once() {
+    let drawn = after("3s link n1 m1 loss=100%; +200ms heal all; +100ms cut n1 m1; +300ms stop");
+    let lost = drawn.marks().iter().filter(
+        |mark| matches!(&mark.ink, MarkShape::Outline(it) if it.dashed && it.points.len() == 4),
+    );
+    assert_eq!(lost.count() as u64, drawn.subject::<Facts>().nodes[0].trace.lost);
+}
+
+#[test]
+fn a_monitor_that_has_fallen_behind_is_an_error() {
+    for end in 5..12 {
+        let drawn = after(&format!("1s pause m1; 2s slow m1 200ms; 3s resume m1; {end}s stop"));
+        assert!(drawn.scene.error.is_some(), "{end} s");
+    }
+}
+
+#[test]
+fn an_alarm_that_a_lost_heartbeat_had_made_due_has_no_detection_time() {
+    let drawn = after("3050ms link n1 m1 loss=100%; 3080ms crash n1; 5s stop");
+    let facts: &Facts = drawn.subject();
+    let node = &facts.nodes[0];
+    for kind in DetectorKind::ALL {
+        if let Verdict::Alarm(_, AlarmKind::Detection(took)) =
+            facts.verdict(node, &node.trace.current, kind)
+        {
+            assert!(took.us() >= 100_000, "{kind:?}: {took}");
+        }
+    }
+}
+
+#[test]
+fn a_punctual_heartbeat_that_fooled_a_detector_is_not_called_late() {
+    let drawn =
+        Drawn::after("lab detectors seed=6046; 1918ms pause m1; 6556ms resume m1; 6934ms stop");
+    assert!(
+        !drawn
+            .marks()
+            .iter()
+            .any(|it| matches!(&it.ink, MarkShape::Text { text, .. } if text.contains("late")))
+    );
+}

@@ -160,7 +160,11 @@ impl Spec<Node> for DetectorsSpec {
     fn error(&self, world: &World<Node>) -> Option<Cow<'static, str>> {
         // The other detectors may disagree with the selected one.
         let detector = stage::display_name(world.config().kind);
-        Some(match self.opinions.first_wrong_opinion(world)? {
+        let Some(opinion) = self.opinions.first_wrong_opinion(world) else {
+            return has_backlog(world, MONITOR, world.config().interval)
+                .then(|| tr!("{node} has fallen behind", node = MONITOR).into());
+        };
+        Some(match opinion {
             (_, node, true) => tr!("{node} is wrongly suspected ({detector})").into(),
             (_, node, false) => tr!("{node} is still trusted ({detector})").into(),
         })

@@ -37,7 +37,8 @@ pub fn draw(sheet: &mut Sheet, facts: &Facts, node: &Watched, areas: &Areas) {
     let now = sheet.scene().time;
     let (left, right) = node.shown_silences(now);
     let current = Window::new(facts, node, areas, (right, areas.current), now);
-    let mut trace = areas.trace;
+    // The two parts of the trace meet at `seam`, so that no time is shown twice.
+    let (mut trace, mut seam) = (areas.trace, Time::ZERO);
     if let Some(silence) = left {
         let mut earlier = Window::new(facts, node, areas, (silence, areas.earlier), now);
         let (start, end) = (current.x(silence.start), current.x(earlier.end));
@@ -50,7 +51,11 @@ pub fn draw(sheet: &mut Sheet, facts: &Facts, node: &Watched, areas: &Areas) {
         earlier.draw(sheet);
         if !is_on_same_axis {
             let right = areas.earlier.right + 6.0;
-            earlier.draw_trace(sheet, Rect { right, ..trace });
+            let shown = Span(((right - earlier.origin) / earlier.units_per_us) as u64);
+            seam = current.silence.start.min(silence.start + shown);
+            let end = right.min(earlier.x(seam) + earlier.reach());
+            earlier.draw_trace(sheet, Rect { right: end, ..trace }, Time::ZERO);
+            draw_gap(sheet, Rect { left: end, right, ..trace });
             trace.left = right + 16.0;
             sheet.icon(
                 "M-15 7l5-14M-8 7l5-14",
@@ -63,7 +68,7 @@ pub fn draw(sheet: &mut Sheet, facts: &Facts, node: &Watched, areas: &Areas) {
         frame::draw_methods(sheet, facts, areas);
     }
     current.draw(sheet);
-    current.draw_trace(sheet, trace);
+    current.draw_trace(sheet, trace, seam);
 }
 
 impl<'a> Window<'a> {
@@ -143,7 +148,7 @@ impl<'a> Window<'a> {
                 tr!("Noticed again after a restart").into()
             }
             _ if lead > self.facts.interval => {
-                tr!("Already unreachable {lead} earlier", lead = brief(lead))
+                tr!("Timed from a fault {lead} earlier", lead = brief(lead))
             }
             Paint::Seen if self.silence.is_detection_late() => tr!("The monitor lagged").into(),
             _ if head_start.is_some() => {
@@ -200,6 +205,11 @@ impl<'a> Window<'a> {
                 (_, 0) if self.silence.is_monitor_late => {
                     (tr!("The monitor lagged").into(), Tone::Doubt)
                 }
+                (Some(end), 0)
+                    if end.since(self.silence.start).us() * 10 <= self.facts.interval.us() * 11 =>
+                {
+                    (tr!("An ordinary gap").into(), Tone::Doubt)
+                }
                 (_, 0) => (tr!("A late heartbeat").into(), Tone::Doubt),
                 (_, 1) => (tr!("A lost heartbeat").into(), Tone::Doubt),
                 (_, 2) if is_wide => (tr!("Two heartbeats were lost").into(), Tone::Doubt),
@@ -226,24 +236,27 @@ impl<'a> Window<'a> {
         (title, Tone::Bad)
     }
 
-    fn draw_trace(&self, sheet: &mut Sheet, area: Rect) {
+    /// Returns how far a heartbeat's spike extends to each side.
+    fn reach(&self) -> f64 {
+        (self.facts.interval.us() as f64 * self.units_per_us * 0.3).min(12.0)
+    }
+
+    fn draw_trace(&self, sheet: &mut Sheet, area: Rect, since: Time) {
+        let shown = || self.silence.beats.iter().filter(|it| it.0 >= since);
         let area = Rect { right: area.right.min(self.x(sheet.scene().time)), ..area };
         let beats = |arrived: bool| -> Vec<f64> {
-            self.silence.beats.iter().filter(|it| it.1 == arrived).map(|it| self.x(it.0)).collect()
+            shown().filter(|it| it.1 == arrived).map(|it| self.x(it.0)).collect()
         };
-        let reach = (self.facts.interval.us() as f64 * self.units_per_us * 0.3).min(12.0);
+        let reach = self.reach();
         let is_open = self.silence.end.is_none_or(|end| self.x(end) > area.right);
         let fault = self.silence.fault.map(|(state, at)| (state, self.until(at, area).right));
         let right =
             fault.filter(|_| is_open).map_or(area.right, |(_, x)| (x + reach).min(area.right));
         draw_lost_heartbeats(sheet, area, &beats(false), reach);
         // The time before the oldest recorded heartbeat was not a silence.
-        let oldest = self.silence.beats.first().map_or(self.origin, |it| self.x(it.0));
+        let oldest = shown().next().map_or(self.origin, |it| self.x(it.0));
         let left = (oldest - reach).min(right).max(area.left);
-        if left > area.left {
-            let start = area.at(0.0, BASELINE);
-            sheet.path(&[start, xy(left, start.y)], stroke(Paint::Wire, 1.5));
-        }
+        draw_gap(sheet, Rect { right: left, ..area });
         draw_heartbeats(sheet, Rect { left, right, ..area }, &beats(true), reach);
         draw_silence(sheet, Rect { left: right, ..area });
         if let Some((state, x)) = fault {
@@ -352,6 +365,13 @@ impl<'a> Window<'a> {
                 sheet.note_style(Tone::Plain).right(),
             );
         }
+    }
+}
+
+/// Draws a faint line across a part of the trace that stands for no recorded time.
+fn draw_gap(sheet: &mut Sheet, area: Rect) {
+    if area.right > area.left {
+        sheet.path(&[area.at(0.0, BASELINE), area.at(1.0, BASELINE)], stroke(Paint::Wire, 1.5));
     }
 }
 
