@@ -151,6 +151,10 @@ impl Spec<Node> for HeartbeatSpec {
                 let monitor = world.roster().all('m').iter().find(|it| is_isolated(world, **it))?;
                 Some(tr!("{monitor} cannot hear any node").into())
             })
+            .or_else(|| {
+                has_backlog(world, stage::MONITOR, world.config().interval)
+                    .then(|| tr!("{node} has fallen behind", node = stage::MONITOR).into())
+            })
     }
 
     fn service(&self, world: &World<Node>) -> Service {

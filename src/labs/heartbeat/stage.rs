@@ -89,6 +89,10 @@ impl Row {
                 PartKind::Ticks(ticks) if monitor.is_some() => (ticks.heard, ticks.lost),
                 _ => Default::default(),
             };
+        let token = world.durable(STORE).map_or(0, |it| token_of(&it.tokens, node));
+        // The spare keeps a fenced token until a refusal reaches it.
+        let is_spare_fenced = recent_writer != Some(SPARE)
+            && matches!(world.node(SPARE), Some(Node::Owner(it)) if token_of(&it.tokens, node) < token);
         Row {
             node,
             state: NodeState::of(world, node, MONITOR),
@@ -98,9 +102,9 @@ impl Row {
             suspected_after: suspected_after.filter(|_| is_suspected == Some(true)),
             writer: recent_writer.filter(|it| can_write(world, *it, node)),
             is_served: recent_writer.is_some(),
-            is_taken_over: owns(world, SPARE, node),
+            is_taken_over: owns(world, SPARE, node) && !is_spare_fenced,
             is_cut_from_store: owns(world, node, node) && world.is_cut(node, STORE),
-            token: world.durable(STORE).map_or(0, |it| token_of(&it.tokens, node)),
+            token,
         }
     }
 

@@ -109,3 +109,26 @@ fn a_spare_whose_writes_wait_at_a_slow_store_still_owns_its_shard() {
     assert_eq!((row.writer, row.is_taken_over), (None, true));
     assert!(!after("2s stop").subject::<Facts>().rows[1].is_taken_over);
 }
+
+#[test]
+fn a_spare_whose_token_is_fenced_owns_no_shard() {
+    let drawn = after("1s crash n1; 2s partition r1 | n1 n2 n3 m1 m2 s1; 3s restart n1; 4s stop");
+    let row = &drawn.subject::<Facts>().rows[0];
+    assert_eq!((row.writer, row.is_taken_over), (Some(NodeId::new('n', 1)), false));
+}
+
+#[test]
+fn a_monitor_that_has_fallen_behind_is_an_error() {
+    for end in 5..12 {
+        let drawn = after(&format!("1s pause m1; 2s slow m1 200ms; 3s resume m1; {end}s stop"));
+        assert!(drawn.scene.error.is_some(), "{end} s");
+    }
+}
+
+#[test]
+fn a_trace_that_skips_time_has_an_axis_break() {
+    let has_break = |end| {
+        after(&format!("2s crash n2; {end} stop")).marks().iter().any(|it| it.key.0.0 == "break")
+    };
+    assert_eq!(["2600ms", "5s"].map(has_break), [false, true]);
+}

@@ -4,7 +4,9 @@ use faultline_kit::detection::stage::brief;
 use faultline_picture::heartbeats::{
     BASELINE, NodeState, draw_heartbeats, draw_lost_heartbeats, draw_silence,
 };
-use faultline_picture::{Paint, Rect, Sheet, Sign, Tone, bold, fill, palette, stroke, xy, xywh};
+use faultline_picture::{
+    Key, Paint, Rect, Sheet, Sign, Tone, bold, fill, palette, stroke, xy, xywh,
+};
 use faultline_sim::{Span, tr};
 
 use super::{Areas, Facts, MONITOR, Row, TALL_ROW};
@@ -100,6 +102,13 @@ fn draw_trace(sheet: &mut Sheet, facts: &Facts, row: &Row, cell: Rect) {
         &Vec::from_iter(row.heard.iter().map(x)),
         reach,
     );
+    if skipped > 0.0 {
+        // This trace no longer shares the time axis of the others.
+        let (at, scale) = (area.at(0.94, BASELINE), sheet.pick(1.6, 0.9, 0.9));
+        sheet.keyed(Key("break", row.node.number().into()), |sheet| {
+            sheet.icon("M-6 7l5-14M1 7l5-14", at, scale, stroke(Paint::Ink, 1.6))
+        });
+    }
     if let Some(x) = alarm_x {
         sheet.sign(xy(x, cell.centre().y), sheet.pick(32.0, 18.0, 18.0), Sign::Seen);
     }
