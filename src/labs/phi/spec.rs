@@ -151,7 +151,10 @@ impl Spec<Node> for PhiSpec {
     }
 
     fn error(&self, world: &World<Node>) -> Option<Cow<'static, str>> {
-        self.phi_opinions.first_error(world).map(Cow::Owned)
+        self.phi_opinions.first_error(world).map(Cow::Owned).or_else(|| {
+            has_backlog(world, MONITOR, world.config().interval)
+                .then(|| tr!("{node} has fallen behind", node = MONITOR).into())
+        })
     }
 
     fn service(&self, world: &World<Node>) -> Service {

@@ -86,3 +86,11 @@ fn a_phi_above_the_plot_is_marked() {
     let is_marked = |lines| after(lines).marks().iter().any(|it| it.key.0.0 == "off-scale");
     assert_eq!(["8s stop", "8s crash n1; 8150ms stop"].map(is_marked), [false, true]);
 }
+
+#[test]
+fn a_monitor_that_has_fallen_behind_is_an_error() {
+    for end in 5..12 {
+        let drawn = after(&format!("1s pause m1; 2s slow m1 200ms; 3s resume m1; {end}s stop"));
+        assert!(drawn.scene.error.is_some(), "{end} s");
+    }
+}
