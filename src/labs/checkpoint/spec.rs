@@ -103,7 +103,13 @@ impl Spec<Node> for CheckpointSpec {
         let Some(done) = pieces_done(world) else {
             return Some(tr!("the worker's process is not running").into());
         };
-        (done < self.max_pieces_done).then(|| tr!("lost work must be repeated").into())
+        if done < self.max_pieces_done {
+            return Some(tr!("lost work must be repeated").into());
+        }
+        (world.is_cut(WORKER, CUSTOMER)
+            && self.history.undeliverable_results > 0
+            && done > self.newest_delivered_piece)
+            .then(|| tr!("new results are lost").into())
     }
 
     fn audience(&self, world: &World<Node>) -> Audience {

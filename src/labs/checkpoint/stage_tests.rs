@@ -86,3 +86,9 @@ fn a_restarted_customer_waits_until_a_result_arrives() {
     let drawn = after("; 2s crash c1; 3050ms restart c1; +1ms stop");
     assert_eq!(drawn.subject::<Facts>().delivery, Delivery::Waiting);
 }
+
+#[test]
+fn losing_new_results_at_a_cut_is_an_error() {
+    let has_error = |lines| after(&format!("; 2s {lines}; 4s stop")).scene.error.is_some();
+    assert_eq!(["cut w1 c1", "cut c1 w1"].map(has_error), [true, false]);
+}
