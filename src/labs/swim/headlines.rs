@@ -64,6 +64,13 @@ pub fn claims(world: &World<Node>, requests: &RequestLog, trace: &GossipTrace) -
             (count, true) => claim!(crash_noticed, node, count),
             (count, false) => claim!(pause_noticed, node, count),
         });
+        // A member that has restarted or is cut off can stay unaware long after the others have agreed.
+        if running.len() > 2 && votes(node, MemberStatus::Failed) + 1 == running.len() {
+            let status = |id: NodeId| Some(world.node(id)?.member(node)?.status);
+            let other =
+                running.iter().copied().find(|id| status(*id) != Some(MemberStatus::Failed));
+            claims.extend(other.map(|other| claim!(declared_by_all_but_one, node, other)));
+        }
     }
     // A member that is stopped, or doubted more widely, explains more than the restart does.
     let matters_most =

@@ -26,7 +26,7 @@ pub struct Facts {
     /// The member whose crash, pause or restart is spreading.
     pub subject: Option<NodeId>,
     /// A recent indirect probe, without the parts that a fault has broken since.
-    detour: Option<IndirectProbe>,
+    pub detour: Option<IndirectProbe>,
     is_all_to_all: bool,
     period: Span,
     service: Service,
@@ -98,7 +98,7 @@ impl Facts {
         Facts {
             members,
             subject: subject.map(|it| it.node),
-            detour,
+            detour: detour.filter(|it| !it.helpers.is_empty()),
             is_all_to_all: world.config().all_to_all,
             period: world.config().period,
             service,

@@ -108,3 +108,9 @@ fn a_restart_gives_way_to_the_verdict_on_another_member() {
         "lab swim seed=3745; 2203ms crash n7; 3150ms restart n7; 4184ms slow n8 200ms; 7527ms stop";
     assert_eq!(Drawn::after(run).subject::<Facts>().subject, None);
 }
+
+#[test]
+fn an_isolated_member_is_not_shown_asking_others() {
+    let run = "lab swim seed=6710; 2144ms cut n1 n8; 3946ms partition n1 | n2 n3 n4 n5 n6 n7 n8; 6308ms stop";
+    assert_eq!(Drawn::after(run).subject::<Facts>().detour, None);
+}

@@ -148,7 +148,7 @@ fn draw_heading(sheet: &mut Sheet, facts: &Facts, band: &Band, tone: Tone) {
         // Translators: each heading tells how a group of members learned that a node failed or is back.
         0 if tone == Tone::Good => (all, tr!("Heard from it directly"), tone),
         0 if facts.is_all_to_all => (all, tr!("Missed its heartbeats"), tone),
-        0 => (all, tr!("Pinged it in vain"), tone),
+        0 => (all, tr!("Suspected it first-hand"), tone),
         1 => (all, tr!("Heard by gossip"), tone),
         2 => (all, tr!("Two or more hops"), tone),
         _ if unaware == 0 => (all, tr!("Not running"), Tone::Bad),
