@@ -110,6 +110,9 @@ pub fn claims(
         }
         (_, Some(Restart { node, has_failed: false, .. })) => Some(claim!(restarting_silent, node)),
         (_, Some(Restart { node, .. })) if is_ready(node) => None,
+        (_, Some(Restart { node, .. })) if is_up(node) && world.is_cut(SUPERVISOR, node) => {
+            Some(claim!(orders_blocked, node))
+        }
         (_, Some(Restart { node, is_retry: true, .. })) if is_misconfigured(node) => {
             Some(claim!(bad_configuration_retried, node))
         }
@@ -143,6 +146,7 @@ fn reason_for_giving_up(spec: &SupervisorSpec) -> Option<Claim> {
         Obstacle::MachineDown => claim!(machine_down_given_up, node),
         Obstacle::Pause => claim!(pause_given_up, node),
         Obstacle::Cut => claim!(cut_given_up, node),
+        Obstacle::LostOrders => claim!(lost_orders_given_up, node),
         Obstacle::Slowness if node == SUPERVISOR => claim!(slow_supervisor_given_up),
         Obstacle::Slowness => claim!(slowness_given_up, node),
     })

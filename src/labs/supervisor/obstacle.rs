@@ -16,6 +16,8 @@ pub enum Obstacle {
     MachineDown,
     Pause,
     Cut,
+    /// Only the link towards the process is cut, which matters once something else calls for a restart.
+    LostOrders,
     BadConfig,
     Slowness,
 }
@@ -27,6 +29,7 @@ impl Obstacle {
             Obstacle::MachineDown => "crash",
             Obstacle::Pause => "pause",
             Obstacle::Cut => "cut",
+            Obstacle::LostOrders => "lost-orders",
             Obstacle::BadConfig => "bad-config",
             Obstacle::Slowness => "slow",
         }
@@ -117,7 +120,14 @@ fn obstacle(
     let obstacle = match Status::of(world, node) {
         Status::MachineDown => Obstacle::MachineDown,
         Status::Paused => Obstacle::Pause,
-        _ if world.is_cut(node, SUPERVISOR) || world.is_cut(SUPERVISOR, node) => Obstacle::Cut,
+        _ if world.is_cut(node, SUPERVISOR) => Obstacle::Cut,
+        // A slow process would have used up the restarts without the cut.
+        status
+            if world.is_cut(SUPERVISOR, node)
+                && (status != Status::Running || world.is_prompt(node)) =>
+        {
+            Obstacle::LostOrders
+        }
         _ if active_host(world, node).is_some_and(|it| it.has_bad_config) => Obstacle::BadConfig,
         // Slowness explains only a timeout.
         status if has_exited || status == Status::Hung => return None,

@@ -241,7 +241,9 @@ impl<'a> Sequence<'a> {
             (Status::Running, _) if self.process.is_cut_off => {
                 (pick(tr!("Still runs, but its link is cut"), tr!("Runs, but cut off")), Tone::Bad)
             }
-            _ if self.obstacle == Some(Obstacle::Cut) => (tr!("Its link was cut"), Tone::Bad),
+            _ if matches!(self.obstacle, Some(Obstacle::Cut | Obstacle::LostOrders)) => {
+                (tr!("Its link was cut"), Tone::Bad)
+            }
             _ if self.obstacle == Some(Obstacle::Slowness) => (tr!("It was too slow"), Tone::Bad),
             (Status::Running, Some(percent)) => {
                 return (tr!("Memory: {percent} % full"), Tone::Doubt);
