@@ -40,8 +40,10 @@ pub fn claims(spec: &PbftSpec, world: &World<Node>, requests: &RequestLog) -> Ve
     }
     if running < quorum {
         claims.push(claim!(too_few_running, quorum));
+    } else if !liars.is_empty() && !has_connected_quorum(world, |_| true) {
+        claims.push(claim!(too_few_connected, quorum));
     } else if !liars.is_empty() {
-        let can_agree = has_connected_honest_quorum(world);
+        let can_agree = has_connected_quorum(world, |it| !it.lies.is_liar());
         let is_outvoted = spec.was_liar_outvoted
             && is_served
             && liars.len() <= config.max_faulty()
@@ -59,13 +61,12 @@ pub fn claims(spec: &PbftSpec, world: &World<Node>, requests: &RequestLog) -> Ve
     claims
 }
 
-/// Returns whether a quorum of honest replicas can each hear a quorum of honest votes.
-fn has_connected_honest_quorum(world: &World<Node>) -> bool {
-    let (honest, quorum) =
-        (running_replicas(world, |it| !it.lies.is_liar()), world.config().quorum());
+/// Returns whether a quorum of the running replicas that pass `test` can each hear a quorum of them.
+fn has_connected_quorum(world: &World<Node>, test: fn(&Replica) -> bool) -> bool {
+    let (voters, quorum) = (running_replicas(world, test), world.config().quorum());
     let heard_by =
-        |to: NodeId| honest.iter().filter(|from| **from == to || !world.is_cut(**from, to)).count();
-    honest.iter().filter(|it| heard_by(**it) >= quorum).count() >= quorum
+        |to: NodeId| voters.iter().filter(|from| **from == to || !world.is_cut(**from, to)).count();
+    voters.iter().filter(|it| heard_by(**it) >= quorum).count() >= quorum
 }
 
 fn running_replicas(world: &World<Node>, test: impl Fn(&Replica) -> bool) -> Vec<NodeId> {

@@ -144,7 +144,19 @@ impl Spec<Node> for PbftSpec {
         }
         let quorum = world.config().quorum();
         if has_honest_primary(world) {
-            return None;
+            // Errors are sampled at steps, and none may follow for a replica that the votes cannot reach.
+            let newest = live_replicas(world).map(|(_, it)| it.state.last_executed).max()?;
+            let is_stranded = |node, replica: &Replica| {
+                let heard = world.roster().all('n').iter().filter(|it| !world.is_cut(**it, node));
+                replica.state.last_executed < newest
+                    && (heard.count() < quorum
+                        || world.is_cut(world.config().primary(self.latest_view), node))
+            };
+            let (node, _) = live_replicas(world).find(|(node, it)| {
+                is_up_and_honest(world, *node)
+                    && (self.is_behind(it, world) || is_stranded(*node, it))
+            })?;
+            return Some(tr!("{node} has fallen behind").into());
         }
         let sound = live_replicas(world).filter(|(node, _)| is_up_and_honest(world, *node)).count();
         Some(match sound < quorum {

@@ -127,8 +127,8 @@ fn displayed_sequence(spec: &PbftSpec, world: &World<Node>) -> u64 {
     let Some((_, replica)) = honest().find(|(_, it)| it.state.last_executed >= latest) else {
         return latest;
     };
-    let has_new_request = world.nodes().any(|(id, condition, node)| match node {
-        Node::Client(client) if condition == Condition::Up => {
+    let has_new_request = world.nodes().any(|(id, _, node)| match node {
+        Node::Client(client) if is_followed(world, id) => {
             let executed = replica.state.account.last_reply(id).timestamp;
             // Keep the last votes until the replicas can know of the request.
             let is_in_flight =
@@ -229,8 +229,8 @@ impl<'a> StageBuilder<'a> {
     /// Returns whether a running client has sent a request that no honest replica has executed.
     fn has_unexecuted_request(&self) -> bool {
         let honest = || live_replicas(self.world).filter(|(node, _)| !self.is_liar(*node));
-        self.world.nodes().any(|(id, condition, node)| match node {
-            Node::Client(client) if condition == Condition::Up => {
+        self.world.nodes().any(|(id, _, node)| match node {
+            Node::Client(client) if is_followed(self.world, id) => {
                 client.request.is_some_and(|request| {
                     honest().all(|(_, it)| {
                         it.state.account.last_reply(id).timestamp < request.timestamp
@@ -318,6 +318,13 @@ impl<'a> StageBuilder<'a> {
             VotePhase::Prepare => usize::from(backup_has_proposal),
         }
     }
+}
+
+/// Returns whether the picture follows a client's requests. An isolated client gives way to a connected one.
+fn is_followed(world: &World<Node>, client: NodeId) -> bool {
+    is_connected(world, client)
+        || world.condition(client) == Some(Condition::Up)
+            && !world.roster().all('c').iter().any(|it| is_connected(world, *it))
 }
 
 /// Returns whether a client is running and has an open link to a replica.

@@ -1,5 +1,6 @@
 //! Tests that the picture stays true while nodes are crashed, paused or cut off.
 
+use faultline_picture::{MarkShape, Paint};
 use faultline_testkit::drawn::Drawn;
 
 use crate::stage::{ClientState, Facts, Role};
@@ -60,4 +61,56 @@ fn an_isolated_client_is_not_shown_as_served() {
 fn the_votes_are_marked_as_outdated_while_a_newer_request_is_on_its_way() {
     let is_outdated = |ms| after(&format!("; {ms}ms stop")).subject::<Facts>().is_outdated;
     assert_eq!([1_400, 2_000, 5_501, 6_000].map(is_outdated), [false, false, true, false]);
+}
+
+#[test]
+fn a_replica_that_has_fallen_behind_is_an_error() {
+    let drawn = after("; 2s partition n2 | n1 n3 n4 c1 c2; 4500ms stop");
+    assert_eq!(drawn.subject::<Facts>().replicas[1].role, Role::Behind);
+    assert!(drawn.scene.error.is_some());
+}
+
+#[test]
+fn a_liar_votes_for_both_sides_only_if_its_votes_differ() {
+    let says_so = |end| {
+        let drawn = Drawn::after(&format!(
+            "lab pbft seed=2951; 2993ms fault n1 equivocate; 5007ms fault n2 equivocate; {end} stop"
+        ));
+        drawn.marks().iter().any(|it| {
+            matches!(&it.ink, MarkShape::Text { text, .. } if text.starts_with("Votes for both"))
+        })
+    };
+    assert_eq!(["3s", "8s"].map(says_so), [false, true]);
+}
+
+#[test]
+fn the_cuts_of_two_crossing_links_are_marked_in_different_places() {
+    let [one, other] = ["n1 n4", "n2 n3"].map(|link| {
+        let drawn = after(&format!("; 2s cut {link}; +1ms stop"));
+        let cut = drawn
+            .marks()
+            .iter()
+            .find(|mark| matches!(&mark.ink, MarkShape::Outline(it) if it.edge == Paint::Bad));
+        cut.expect("the cut is marked").at
+    });
+    assert!(one.distance(other) > 50.0);
+}
+
+#[test]
+fn an_isolated_client_does_not_hide_the_votes_for_the_other_one() {
+    let drawn = after("; 2s partition c1 | n1 n2 n3 n4 c2; 8425ms stop");
+    let facts = drawn.subject::<Facts>();
+    assert_eq!((facts.phase, facts.is_outdated), (3, false));
+}
+
+#[test]
+fn two_requests_for_the_same_amount_look_different() {
+    let drawn = Drawn::after(
+        "lab pbft seed=2951; 2993ms fault n1 equivocate; 5007ms fault n2 equivocate; 7945ms stop",
+    );
+    let labels = drawn.marks().iter().filter_map(|it| match &it.ink {
+        MarkShape::Text { text, .. } if it.key.0.0 == "vote" => Some(text),
+        _ => None,
+    });
+    assert_eq!(std::collections::BTreeSet::from_iter(labels).len(), 2);
 }

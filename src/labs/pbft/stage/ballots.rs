@@ -76,7 +76,7 @@ pub fn draw(sheet: &mut Sheet, card: Rect, replica: &ReplicaFacts, facts: &Facts
     }
     for (index, vote) in replica.votes.iter().enumerate() {
         let tile = body.cell(index, (replica.votes.len(), 1), sheet.pick(8.0, 3.0, 3.0));
-        draw_vote(sheet, tile, replica.id, vote);
+        draw_vote(sheet, tile, replica.id, vote, facts);
         if has_footer && sheet.is_wide() {
             let label = if vote.voter == replica.id {
                 tr!("own vote").into()
@@ -97,7 +97,7 @@ fn draw_sent_votes(sheet: &mut Sheet, area: Rect, liar: NodeId, facts: &Facts) {
     let receivers = facts.replicas.iter().filter(|it| it.counts_votes());
     for (index, receiver) in receivers.clone().enumerate() {
         let tile = area.cell(index, (receivers.clone().count(), 1), 8.0);
-        draw_tile(sheet, tile, &receiver.votes[usize::from(liar.number()) - 1]);
+        draw_tile(sheet, tile, &receiver.votes[usize::from(liar.number()) - 1], facts);
         let at = tile.at(0.5, 1.0).moved(0.0, sheet.pick(20.0, 15.0, 15.0));
         sheet.text(
             at,
@@ -113,11 +113,16 @@ fn conduct(replica: &ReplicaFacts, facts: &Facts) -> &'static str {
     let votes = others.flat_map(|it| &it.votes).filter(|it| it.voter == replica.id);
     let has_forged = votes.clone().any(|it| it.digest == Some(Digest::Forged));
     let has_voted_honestly = !has_forged && votes.clone().any(|it| it.digest.is_some());
+    let mut digests = votes.clone().filter_map(|it| it.digest);
+    let do_votes_differ = digests.next().is_some_and(|first| digests.any(|it| it != first));
     match votes.filter_map(|it| it.lie).find(|it| *it != Lie::Truth) {
         _ if !replica.is_liar() => tr!("Casts no votes"),
         Some(Lie::Forgery) if has_voted_honestly => tr!("Will forge its next votes"),
         Some(Lie::Forgery) => tr!("Votes for made-up requests"),
-        Some(Lie::ConflictingRequest | Lie::EchoVotes) => tr!("Votes for both sides"),
+        Some(Lie::ConflictingRequest | Lie::EchoVotes) if do_votes_differ => {
+            tr!("Votes for both sides")
+        }
+        Some(Lie::ConflictingRequest | Lie::EchoVotes) => tr!("May vote for both sides"),
         Some(Lie::HighSequenceNumber) => tr!("Misnumbers its proposals"),
         Some(Lie::Silence) => tr!("Withholds votes"),
         Some(Lie::Truth) | None => tr!("Lies to clients"),
@@ -152,7 +157,7 @@ fn draw_tally(sheet: &mut Sheet, area: Rect, replica: &ReplicaFacts, facts: &Fac
     );
 }
 
-fn draw_tile(sheet: &mut Sheet, tile: Rect, vote: &Vote) {
+fn draw_tile(sheet: &mut Sheet, tile: Rect, vote: &Vote, facts: &Facts) {
     let (brush, paint) = match vote.digest {
         None => (Brush::RESERVED, Paint::Soft),
         Some(_) if vote.is_odd => (fill(Paint::PaleBad).edge(Paint::Bad, 1.6), Paint::BadInk),
@@ -163,7 +168,12 @@ fn draw_tile(sheet: &mut Sheet, tile: Rect, vote: &Vote) {
     sheet.rect(tile, side * 0.2, brush);
     match vote.digest {
         Some(Digest::Request(request)) => {
-            let amount = format!("+{}", request.amount);
+            let amount = request.amount;
+            let has_newer_twin = facts.replicas.iter().flat_map(|it| &it.votes).any(|other| {
+    matches!(other.digest, Some(Digest::Request(it)) if it.amount == amount && it.timestamp > request.timestamp)
+});
+            // Translators: the older of two requests that add the same amount.
+            let amount = if has_newer_twin { tr!("old +{amount}") } else { format!("+{amount}") };
             let fits = sheet.text_width(&amount, bold(12.0, paint)) <= tile.width() + 2.0;
             sheet.text_in(tile, if fits { &amount } else { "+…" }, bold(side * 0.44, paint));
         }
@@ -175,10 +185,10 @@ fn draw_tile(sheet: &mut Sheet, tile: Rect, vote: &Vote) {
     }
 }
 
-fn draw_vote(sheet: &mut Sheet, tile: Rect, receiver: NodeId, vote: &Vote) {
+fn draw_vote(sheet: &mut Sheet, tile: Rect, receiver: NodeId, vote: &Vote, facts: &Facts) {
     let voter = vote.voter;
     let key = Key("vote", u64::from(receiver.number()) << 8 | u64::from(voter.number()));
-    sheet.keyed(key, |sheet| draw_tile(sheet, tile, vote));
+    sheet.keyed(key, |sheet| draw_tile(sheet, tile, vote, facts));
     if let Some(next) = vote.lie.filter(|_| voter != receiver).map(Lie::next_keyword) {
         let label = LAB.with_node_names(&tr!(
             "Change what {voter} tells {receiver} to “{lie}”",

@@ -1,5 +1,6 @@
 //! Draws the clients, the replicas and the links between them. Each node has its card on its outer side.
 
+use faultline_kit::scene::SceneExt;
 use faultline_picture::{
     Emblem, Glyph, Paint, Point, Rect, Sheet, Sign, Tone, bezier_points, bold, fill, palette,
     point_along, stroke, xy, xywh,
@@ -91,7 +92,7 @@ pub fn draw(sheet: &mut Sheet, facts: &Facts) {
             if has_message || matches!(replica.role, Role::Primary | Role::LyingPrimary) {
                 sheet.link(
                     ends[0],
-                    &path(&seat(*client), &seat(replica.id)),
+                    &path(&seat(*client), &seat(replica.id), false),
                     stroke(Paint::Wire, 1.4),
                 );
             }
@@ -100,7 +101,9 @@ pub fn draw(sheet: &mut Sheet, facts: &Facts) {
     }
     for (index, one) in facts.replicas.iter().enumerate() {
         for other in &facts.replicas[index + 1..] {
-            draw_link(sheet, [one, other], path(&seat(one.id), &seat(other.id)));
+            let is_cut =
+                sheet.scene().is_cut(one.id, other.id) || sheet.scene().is_cut(other.id, one.id);
+            draw_link(sheet, [one, other], path(&seat(one.id), &seat(other.id), is_cut));
         }
     }
     for replica in &facts.replicas {
@@ -133,12 +136,15 @@ pub fn draw(sheet: &mut Sheet, facts: &Facts) {
 }
 
 /// Returns the path between two discs. Within a column, it bends around the discs in between.
-fn path(from: &Seat, to: &Seat) -> Vec<Point> {
+fn path(from: &Seat, to: &Seat, is_cut: bool) -> Vec<Point> {
     let (start, end) = (from.centre, to.centre);
     let is_next = start.distance(end) < 1.5 * to.card.height();
     let reach = from.facing * (to.radius * 2.0 + start.distance(end) * 0.16);
     let bulge = if from.facing != to.facing || is_next { 0.0 } else { reach };
-    let controls = [0.15, 0.85].map(|share| start.towards(end, share).moved(bulge, 0.0));
+    // Diagonals cross in their middles, where a cut would seem to belong to both.
+    let is_diagonal = from.facing != to.facing && start.y != end.y;
+    let sag = if is_cut && is_diagonal { from.facing * to.radius } else { 0.0 };
+    let controls = [0.15, 0.85].map(|share| start.towards(end, share).moved(bulge, sag));
     let mut points = bezier_points([start, controls[0], controls[1], end], 60);
     points.retain(|at| {
         at.distance(start) >= from.radius * 1.08 && at.distance(end) >= to.radius * 1.08
