@@ -8,7 +8,8 @@ use crate::variants::Flaw;
 pub const PHONES: usize = 3;
 pub const NAMES: [&str; PHONES] = ["Anna", "Ben", "Cara"];
 
-const DIALOGUES: [(&str, &str); 7] = [
+/// The length is a multiple of `PHONES`, so that no two people ask the same question.
+const DIALOGUES: [(&str, &str); 9] = [
     (msg!("Shall I order pizza?"), msg!("Yes, please!")),
     (msg!("Who has the keys?"), msg!("I do.")),
     (msg!("When do we meet?"), msg!("At seven.")),
@@ -16,6 +17,8 @@ const DIALOGUES: [(&str, &str); 7] = [
     (msg!("Tea or coffee?"), msg!("Coffee!")),
     (msg!("Where is the cat?"), msg!("On the roof.")),
     (msg!("How was the film?"), msg!("Too long.")),
+    (msg!("Are you at home?"), msg!("No, at work.")),
+    (msg!("What is for dinner?"), msg!("Soup.")),
 ];
 const REMARKS: [&str; 6] = [
     msg!("I passed my exam."),

@@ -133,7 +133,7 @@ impl Expectations {
         }
         self.is_misled = is_misled;
         for (post, is_wrong) in shown {
-            if self.awaited.iter().all(|(id, _)| *id != post) {
+            if !self.awaits(post) {
                 self.expect(post, now, log);
             }
             self.awaited.retain(|(id, _)| *id != post);
@@ -141,6 +141,10 @@ impl Expectations {
             self.last_outcome = Some(outcome);
             log.answer(self.request_id(post), outcome);
         }
+    }
+
+    pub fn awaits(&self, post: u64) -> bool {
+        self.awaited.iter().any(|(id, _)| *id == post)
     }
 
     pub fn awaited_count(&self) -> usize {

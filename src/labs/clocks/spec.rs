@@ -10,7 +10,7 @@ use faultline_sim::{
     World, msg, tr,
 };
 
-use crate::history::History;
+use crate::history::{Fate, History};
 use crate::node::Phone;
 use crate::post::{NAMES, PHONES, is_within, phone_id, phone_index};
 use crate::reader::{DEADLINE, Expectations, Mistake, RECENT_POSTS, Reader};
@@ -134,6 +134,15 @@ impl ClocksSpec {
         !is_down(world, phone) && known < self.history.posts.len()
     }
 
+    /// Returns whether a person waits for a post that was lost on its way to their phone.
+    fn lacks_lost_post(&self, phone: usize) -> bool {
+        self.history.trips.iter().any(|(_, trip)| {
+            trip.to == phone
+                && trip.fate == Fate::Lost
+                && self.expectations[phone].awaits(trip.post)
+        })
+    }
+
     pub fn has_questions_first(&self, world: &World<Phone>) -> bool {
         self.readers.iter().all(|reader| reader.has_questions_first(world.config().order))
     }
@@ -158,13 +167,18 @@ impl Spec<Phone> for ClocksSpec {
     }
 
     fn error(&self, _: &World<Phone>) -> Option<Cow<'static, str>> {
-        match self.mistakes.iter().any(Option::is_some) {
-            true => Some(tr!("posts are out of order").into()),
-            false => self
-                .is_disordered
-                .contains(&true)
-                .then_some(tr!("a post stands above an older one").into()),
+        if self.mistakes.iter().any(Option::is_some) {
+            return Some(tr!("posts are out of order").into());
         }
+        if self.is_disordered.contains(&true) {
+            return Some(tr!("a post stands above an older one").into());
+        }
+        let mut behind = (0..PHONES).filter(|it| self.lacks_lost_post(*it));
+        let phone = phone_id(behind.next()?);
+        Some(match behind.next() {
+            None => tr!("{phone} is out of date").into(),
+            Some(_) => tr!("phones are out of date").into(),
+        })
     }
 
     fn audience(&self, _: &World<Phone>) -> Audience {

@@ -70,7 +70,8 @@ enum Row {
 fn visible_rows(posts: &[&Post], mistake: Option<Mistake>) -> Vec<Row> {
     // An old answer above a repeated question would look like a mistake.
     let repeat = posts.windows(2).rposition(|it| mistake.is_none() && it[0].seems_to_answer(it[1]));
-    let posts = &posts[repeat.map_or(0, |row| row + 1)..];
+    let skipped = repeat.map_or(0, |row| row + 1);
+    let posts = &posts[skipped..];
     let row_of = |post: Post| posts.iter().rposition(|it| it.id == post.id);
     let end = match mistake.map(|it| (row_of(it.answer), it.question.and_then(row_of))) {
         Some((Some(answer), Some(question))) if question >= answer + SCREEN_ROWS => {
@@ -88,7 +89,10 @@ fn visible_rows(posts: &[&Post], mistake: Option<Mistake>) -> Vec<Row> {
     if mistake.is_none() && start > 0 && posts[start].is_answer() {
         start += 1;
     }
-    posts[start..end].iter().map(|post| Row::Shown(**post)).collect()
+    // An empty row would suggest that the phone has no other posts.
+    let omitted = skipped + start;
+    let gap = (omitted > 0 && end - start < SCREEN_ROWS).then_some(Row::Gap(omitted));
+    gap.into_iter().chain(posts[start..end].iter().map(|post| Row::Shown(**post))).collect()
 }
 
 /// Returns whether the rows that the phones show differ, while no phone shows a mistake.
@@ -182,7 +186,7 @@ impl Subject for Chat {
             Row::Shown(post) => {
                 tr!("{author}: {text}", author = NAMES[post.author], text = translate(post.text()))
             }
-            Row::Gap(count) => trn!(*count, "{count} more posts.", "{count} more posts."),
+            Row::Gap(count) => trn!(*count, "{count} more post.", "{count} more posts."),
             Row::Held(post) => tr!("Not shown: {text}", text = translate(post.text())),
             Row::Due => translate(DUE_NOTE).into(),
             Row::Counts { needs, has } => tr!("Needs {needs:?}, has {has:?}."),
@@ -202,6 +206,29 @@ mod tests {
     use faultline_testkit::drawn::Drawn;
 
     use super::{Chat, Row};
+
+    #[test]
+    fn a_screen_with_a_free_row_counts_the_posts_that_it_omits() {
+        let drawn = Drawn::after("lab clocks seed=2088; 2388ms command n1 ask; 6352ms stop");
+        let rows = &drawn.subject::<Chat>().screens[1].rows;
+        assert!(matches!(rows[..], [Row::Gap(_), Row::Shown(_), Row::Shown(_)]));
+    }
+
+    #[test]
+    fn two_people_never_write_the_same_words() {
+        let drawn = Drawn::after("lab clocks seed=3726; 3920ms pause n2; 8032ms stop");
+        let posts = || drawn.subject::<Chat>().posts.iter().map(|it| it.post);
+        for post in posts() {
+            assert!(posts().all(|it| it.author == post.author || it.text() != post.text()));
+        }
+    }
+
+    #[test]
+    fn a_lost_post_is_an_error_until_it_is_shown() {
+        let lost = "lab clocks talk_ms=0; 1s cut n1 n3; 1s command n1 say; 2s heal all";
+        let has_error = |end| Drawn::after(&format!("{lost}; {end}s stop")).scene.error.is_some();
+        assert_eq!([3, 9].map(has_error), [true, false]);
+    }
 
     #[test]
     fn post_needs_no_cause_after_causal_delivery_is_switched_off() {

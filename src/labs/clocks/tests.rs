@@ -182,8 +182,9 @@ fn times_drawn(script: &str, text: &str) -> usize {
 
 #[test]
 fn an_old_answer_above_a_repeated_question_appears_only_in_the_diagram() {
-    let script = "lab clocks seed=6750; 2780ms cut n2 n3; 4504ms crash n2; 7266ms stop";
-    assert_eq!(times_drawn(script, "I do."), 1);
+    let script = "lab clocks talk_ms=0; 1s command n1 ask; 1s command n1 say; 1s command n1 say; \
+                  3s command n1 ask; 3500ms stop";
+    assert_eq!(times_drawn(script, "Yes, please!"), 1);
 }
 
 #[test]

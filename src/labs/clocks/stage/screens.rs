@@ -107,7 +107,7 @@ impl Screen {
             match *row {
                 Row::Gap(count) => sheet.text_in(
                     area,
-                    &trn!(count, "{count} more posts", "{count} more posts"),
+                    &trn!(count, "{count} more post", "{count} more posts"),
                     sheet.note_style(Tone::Quiet),
                 ),
                 Row::Due => sheet.text_in(area, translate(DUE_NOTE), sheet.note_style(Tone::Quiet)),
