@@ -29,4 +29,9 @@ impl Faults {
             && self.stopped.iter().all(|it| other.stopped.contains(it))
             && self.cuts.iter().all(|it| other.cuts.contains(it))
     }
+
+    /// Returns whether a general is stopped or a link is cut.
+    pub fn block_messages(&self) -> bool {
+        !self.stopped.is_empty() || !self.cuts.is_empty()
+    }
 }

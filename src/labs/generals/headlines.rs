@@ -122,8 +122,7 @@ fn battle_claim(world: &World<General>, spec: &GeneralsSpec, liars: Vec<NodeId>)
     match decisions[..] {
         // A cut or a stopped general may decide the battle before any lie is told.
         _ if !liars.is_empty() && is_untested => {
-            let Faults { stopped, cuts, .. } = Faults::of(world);
-            (stopped.is_empty() && cuts.is_empty()).then(|| claim!(lying, liars))
+            (!Faults::of(world).block_messages()).then(|| claim!(lying, liars))
         }
         [_, _, ..] if !liars.is_empty() => Some(claim!(outvoted, liars)),
         [(_, order), ..] if generals.is_empty() => Some(claim!(together, order = order.as_str())),
@@ -143,7 +142,8 @@ fn search_claim(world: &World<General>, spec: &GeneralsSpec, liars: &[NodeId]) -
     let (liars, battles) = (search.liars.clone(), search.battles_lost.len());
     if search.first_successful_lie.is_some() {
         let lost = search.battles_lost.iter().filter(|is_lost| **is_lost).count();
-        return Some(claim!(a_lie_works, liars, battles, lost));
+        return (!Faults::of(world).block_messages())
+            .then(|| claim!(a_lie_works, liars, battles, lost));
     }
     // The search assumes that every message of a loyal general arrives.
     let is_undisturbed = world.is_sound() && world.longest_down().is_none();

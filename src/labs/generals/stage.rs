@@ -10,6 +10,7 @@ use faultline_sim::{Condition, Input, NodeId, World, tr};
 
 use super::LAB;
 use super::battle::{COMMANDER, Lie, Order, RelayPath};
+use super::faults::Faults;
 use super::node::General;
 use super::spec::{GeneralsSpec, live_generals};
 use super::variants::Flaw;
@@ -74,6 +75,8 @@ pub enum Outcome {
     Undecided,
     /// The last battle began before a fault.
     Outdated,
+    /// The commander has begun a new battle, of which no lieutenant has heard yet.
+    Superseded,
     /// Too few loyal generals have a decision to compare.
     Incomplete,
     Together(Order),
@@ -182,10 +185,11 @@ impl Facts {
             .collect();
         let search = spec.lie_search.as_ref().map(|it| {
             let is_small = it.battles_lost.len() <= MAX_BATTLE_CELLS;
-            (
-                LAB.with_node_names(&results::describe_search(it)),
-                if is_small { it.battles_lost.clone() } else { Vec::new() },
-            )
+            let mut summary = LAB.with_node_names(&results::describe_search(it));
+            if !it.battles_lost.is_empty() && Faults::of(world).block_messages() {
+                summary = tr!("{summary} (without other faults)");
+            }
+            (summary, if is_small { it.battles_lost.clone() } else { Vec::new() })
         });
         Facts {
             generals: world
@@ -212,7 +216,8 @@ impl Facts {
 
     /// Returns the state of a general's army in the battle that the city shows.
     pub fn army(&self, (id, state): (NodeId, State)) -> State {
-        let is_past = matches!(self.outcome, Outcome::Outdated | Outcome::Lost);
+        let is_past =
+            matches!(self.outcome, Outcome::Outdated | Outcome::Superseded | Outcome::Lost);
         let decision = self.last_battle.iter().find(|it| is_past && it.0 == id);
         decision.map_or(state, |it| State::Decided(it.1))
     }
@@ -238,7 +243,9 @@ fn heard(
         None => tr!("Lost in the crash"),
         Some(it) if it.battle.is_none() && !it.order_timed_out => tr!("Waits for an order"),
         Some(_) if has_missed_battle(world, general) => tr!("In an earlier battle"),
-        Some(_) if outcome(world, spec) == Outcome::Outdated => tr!("In the last battle"),
+        Some(_) if matches!(outcome(world, spec), Outcome::Outdated | Outcome::Superseded) => {
+            tr!("In the last battle")
+        }
         Some(it) if it.proven_traitor.is_some() => tr!("Signatures expose a lie"),
         Some(it) if it.battle.as_ref().is_some_and(|it| it.settings.uses_signatures) => {
             tr!("Only signed orders count")
@@ -269,17 +276,15 @@ fn is_deciding(world: &World<General>, id: NodeId) -> bool {
         && world.node(id).is_some_and(|it| it.is_waiting_for_reports() && !it.order_timed_out)
 }
 
-/// Returns whether another general has already decided a later battle than the one that this lieutenant acts on, or no
-/// new order can reach the lieutenant.
+/// Returns whether another general has already decided a later battle than the one that this lieutenant acts on, or has
+/// begun one whose order cannot reach the lieutenant.
 pub fn has_missed_battle(world: &World<General>, id: NodeId) -> bool {
-    let decided = live_generals(world).filter(|it| !it.is_waiting_for_reports());
-    let latest = decided.filter_map(battle_id).max();
     let mut all = (1..=world.config().generals).map(NodeId::server);
     let is_isolated = all.all(|from| from == id || world.is_cut(from, id));
+    let others = live_generals(world).filter(|it| is_isolated || !it.is_waiting_for_reports());
+    let latest = others.filter_map(battle_id).max();
     id != COMMANDER
-        && world
-            .node(id)
-            .is_some_and(|it| !it.order_timed_out && (battle_id(it) < latest || is_isolated))
+        && world.node(id).is_some_and(|it| !it.order_timed_out && battle_id(it) < latest)
 }
 
 fn battle_id(general: &General) -> Option<u64> {
@@ -330,6 +335,8 @@ fn report(
         {
             None
         }
+        // The speaker has restarted since.
+        None if is_ahead(world, receiver, speaker) => None,
         None => received_order(world, speaker, receiver),
     };
     let is_lie = lie.is_some();
@@ -393,7 +400,13 @@ fn outcome(world: &World<General>, spec: &GeneralsSpec) -> Outcome {
     match spec.loyal_decisions.first() {
         None => Outcome::Undecided,
         Some(_) if !spec.misled().is_empty() => Outcome::Lost,
-        Some(_) if spec.is_battle_under_way(world) && !shows_last_battle => Outcome::Undecided,
+        Some(_) if spec.is_battle_under_way(world) && !shows_last_battle => {
+            let is_unaware = |id| id == COMMANDER || is_ahead(world, COMMANDER, id);
+            match live_generals(world).all(|it| is_unaware(it.me)) {
+                true => Outcome::Superseded,
+                false => Outcome::Undecided,
+            }
+        }
         Some(_)
             if is_outdated
                 || spec.loyal_decisions.iter().any(|(it, _)| has_missed_battle(world, *it)) =>

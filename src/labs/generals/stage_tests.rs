@@ -129,3 +129,33 @@ fn a_later_fault_of_the_commander_does_not_make_a_wrong_decision_right() {
         assert_eq!((facts.outcome, drawn.scene.service.failing), (Outcome::Lost, 1), "{fault}");
     }
 }
+
+#[test]
+fn the_last_battle_stays_until_a_lieutenant_has_the_new_order() {
+    let drawn = after("; 2034ms crash n1; 7080ms restart n1; 7584ms stop");
+    let facts = drawn.subject::<Facts>();
+    assert_eq!(facts.generals[1].1, State::Decided(Order::Retreat));
+    assert_eq!(facts.outcome, Outcome::Superseded);
+}
+
+#[test]
+fn a_general_who_was_cut_off_after_the_latest_order_has_no_old_order() {
+    let drawn = after("; 6766ms partition n2 | n1 n3 n4; 8698ms stop");
+    assert_eq!(drawn.subject::<Facts>().generals[1].1, State::Decided(Order::Retreat));
+}
+
+#[test]
+fn no_report_comes_from_a_general_who_has_forgotten_the_order() {
+    let drawn = after("; 2s crash n2; 2500ms restart n2; 3s stop");
+    let mut reports = drawn.subject::<Facts>().reports.iter();
+    assert!(reports.all(|it| it.ends.0 != NodeId::server(2) || it.order.is_none()));
+}
+
+#[test]
+fn a_search_says_that_it_ignores_a_cut() {
+    let search = |fault| {
+        let drawn = after(&format!("{fault}; 2s command n1 try-every-lie; 3s stop"));
+        drawn.subject::<Facts>().search.clone()
+    };
+    assert_ne!(search("; 1s cut n1 n2"), search(""));
+}

@@ -18,6 +18,7 @@ impl Outcome {
         match self {
             Outcome::Undecided => (tr!("The city"), tr!("No decision yet"), Tone::Plain),
             Outcome::Outdated => (tr!("Last battle"), tr!("Began before a fault"), Tone::Quiet),
+            Outcome::Superseded => (tr!("Last battle"), tr!("A new order was sent"), Tone::Plain),
             Outcome::Incomplete => (tr!("The city"), tr!("Not all take part"), Tone::Plain),
             Outcome::Together(Order::Attack) => {
                 (tr!("They act together"), tr!("Loyal armies attack"), Tone::Good)
