@@ -68,6 +68,8 @@ pub struct SagaSpec {
     /// Amount of money missing at the end of the last transfer. The amount still counts as lost while the next transfer
     /// is in progress.
     pub lost_money: i64,
+    /// Whether money that was in transit while the transfer service was down has yet to reach an account.
+    is_money_stranded: bool,
     /// Whether a step of this transfer was refused for lack of money.
     refused_for_insufficient_funds: bool,
 }
@@ -82,6 +84,7 @@ impl Spec<Node> for SagaSpec {
             undone_transfers: 0,
             failed_undos: 0,
             lost_money: 0,
+            is_money_stranded: false,
             refused_for_insufficient_funds: false,
         }
     }
@@ -114,6 +117,9 @@ impl Spec<Node> for SagaSpec {
                 _ => {}
             }
         }
+        self.is_money_stranded = missing_money(world) != self.lost_money
+            && live_journal(world)
+                .is_none_or(|it| self.is_money_stranded && !it.phase.is_finished());
         if let Some(why) = twice {
             return Err(Broken { invariant: "done-once", why });
         }
@@ -130,9 +136,7 @@ impl Spec<Node> for SagaSpec {
     fn error(&self, world: &World<Node>) -> Option<Cow<'static, str>> {
         match journal(world).phase {
             TransferPhase::Undoing => Some(tr!("a transfer must be undone").into()),
-            _ if live_journal(world).is_none() && missing_money(world) != self.lost_money => {
-                Some(tr!("$30 is in neither account").into())
-            }
+            _ if self.is_money_stranded => Some(tr!("$30 is in neither account").into()),
             _ => match self.lost_money {
                 0 => None,
                 1.. => Some(tr!("${amount} is lost", amount = self.lost_money).into()),

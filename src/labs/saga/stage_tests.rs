@@ -66,3 +66,10 @@ fn no_undo_comes_from_a_step_that_never_started() {
     assert_eq!(facts.steps[2].undo, Some(Undo::Done));
     assert_eq!([1, 2].map(|step| facts.has_passed(step)), [true, false]);
 }
+
+#[test]
+fn the_error_outlasts_a_restart_until_the_money_arrives() {
+    let restart = "; when middle: crash o1; +100ms restart o1";
+    let has_error = |end| after(&format!("{restart}; {end} stop")).scene.error.is_some();
+    assert_eq!(["+1ms", "+2s"].map(has_error), [true, false]);
+}
