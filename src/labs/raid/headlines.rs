@@ -57,6 +57,7 @@ pub fn claim(world: &World<Node>, requests: &RequestLog) -> Option<Claim> {
         |disk: &NodeId| (0..config.stripes).all(|stripe| health.has_usable_chunk(*disk, stripe));
     let is_in_use = |disk| is_connected(disk) && health.disk_state(disk).is_up;
     let unreachable: Vec<NodeId> = all().filter(|disk| !is_in_use(*disk)).collect();
+    let impaired: Vec<NodeId> = all().filter(|it| !is_in_use(*it) || is_behind(it)).collect();
     match rebuilding {
         Some(_)
             if safety == StripeSafety::AtRisk
@@ -64,6 +65,9 @@ pub fn claim(world: &World<Node>, requests: &RequestLog) -> Option<Claim> {
         {
             let disks: Vec<NodeId> = all().filter(|disk| !is_complete(disk)).collect();
             Some(claim!(rebuilding_at_risk, disks))
+        }
+        _ if !unreachable.is_empty() && impaired != unreachable => {
+            Some(claim!(disks_impaired, impaired))
         }
         _ if unreachable != disks => {
             has_impaired_disk(&health).then(|| claim!(disks_unreachable, unreachable))

@@ -31,8 +31,8 @@ pub struct Facts {
     pub stripes: Vec<StripeFacts>,
     /// Index of the stripe that the array's card explains: the one that is closest to losing data.
     pub focus: usize,
-    /// The disk whose chunk the array has just computed.
-    computed_for: Option<NodeId>,
+    /// The disk whose chunk the array has just computed, unless its chunk in the focused stripe is unusable.
+    pub computed_for: Option<NodeId>,
     /// Pairs of disks, and whether this code and two copies survive their loss.
     pairs: Vec<([NodeId; 2], [Option<bool>; 2])>,
     /// The disks that are down, if every other chunk is usable.
@@ -136,14 +136,17 @@ impl Facts {
             .iter()
             .flat_map(|it| &it.chunks)
             .all(|it| matches!(it.state, ChunkState::Usable | ChunkState::OnFailedDisk));
+        let focus = (0..stripes.len()).min_by_key(|it| stripes[*it].rank()).unwrap_or(0);
         Facts {
             code: config.code().clone(),
             is_array_slow: !world.is_prompt(ARRAY),
             is_mirrored: config.scheme == RedundancyScheme::Raid10,
             disks: disks.iter().map(|it| Disk::new(health, *it, is_readable)).collect(),
-            focus: (0..stripes.len()).min_by_key(|it| stripes[*it].rank()).unwrap_or(0),
+            focus,
             stripes,
-            computed_for: recent.map(|it| it.disk),
+            computed_for: recent
+                .map(|it| it.disk)
+                .filter(|it| health.has_usable_chunk(*it, focus as u8)),
             pairs: failure_pairs(config, disks),
             only_failures: are_others_usable.then(|| down.collect()),
             is_client_connected,

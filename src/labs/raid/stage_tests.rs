@@ -120,3 +120,11 @@ fn a_record_whose_write_is_stuck_is_not_shown_as_unreadable() {
     );
     assert_eq!(drawn.subject::<Facts>().read_only, [0]);
 }
+
+#[test]
+fn an_unusable_chunk_is_not_called_recovered() {
+    let drawn = Drawn::after(
+        "lab raid seed=5415; 2193ms crash d1; 5095ms crash d2; 7445ms restart d1; 8072ms stop",
+    );
+    assert_eq!(drawn.subject::<Facts>().computed_for, None);
+}
