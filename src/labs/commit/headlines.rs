@@ -86,8 +86,12 @@ fn doubt(spec: &CommitSpec, world: &World<Node>) -> Option<Claim> {
         && have_one_transfer(world)
         && never_decides_alone(world)
         && !is_decision_travelling(world);
+    let can_be_told =
+        |bank: &NodeId| !is_stopped(world, *bank) && !world.is_cut(COORDINATOR, *bank);
     Some(match must_wait {
-        true if is_stopped(world, COORDINATOR) => claim!(blocked, total = total_money(world)),
+        true if is_stopped(world, COORDINATOR) && BANKS.iter().all(can_be_told) => {
+            claim!(blocked, total = total_money(world))
+        }
         true if BANKS.iter().all(|it| world.is_cut(COORDINATOR, *it)) => claim!(blocked_by_cut),
         _ if banks.iter().all(|it| is_stopped(world, *it)) => return None,
         _ if banks.len() == 1 && is_stopped(world, COORDINATOR) => {
