@@ -34,6 +34,8 @@ pub struct Facts {
     /// The value that both replicas hold, or that they held before a change that is still on its way.
     pub common: Option<Snapshot>,
     are_running: [bool; 2],
+    /// Whether both replicas run and can exchange messages.
+    are_connected: bool,
     clients: [Option<Condition>; 2],
     has_converged: bool,
     has_diverged: bool,
@@ -68,6 +70,8 @@ impl Facts {
             replicas: spec.replicas.now.clone(),
             common: common.cloned(),
             are_running: REPLICAS.map(|id| world.condition(id) == Some(Condition::Up)),
+            are_connected: world.reaches(REPLICAS[0], REPLICAS[1])
+                && world.reaches(REPLICAS[1], REPLICAS[0]),
             clients: CLIENTS.map(|id| world.condition(id)),
             has_converged: spec.replicas.have_converged(),
             has_diverged: spec.has_diverged,

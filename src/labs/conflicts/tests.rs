@@ -267,3 +267,20 @@ proptest! {
         prop_assert!(exact.items().all(|item| siblings.has(item)));
     }
 }
+
+#[test]
+fn the_picture_shows_no_copying_to_a_paused_replica() {
+    let is_copying = |fault| {
+        let lines = format!("lab conflicts shop_ms=0; 1s {fault}; 1s command c1 add tea");
+        let drawn = Drawn::after(&format!("{lines}; 1075ms stop"));
+        format!("{:?}", drawn.marks()).contains("Copying")
+    };
+    assert_eq!(["pause c2", "pause n2"].map(is_copying), [true, false]);
+}
+
+#[test]
+fn the_picture_shows_a_refusal_as_past_once_the_network_is_healed() {
+    let split = "lab conflicts policy=refuse shop_ms=0; 1s cut n2 n1; 1s command c2 add tea";
+    let table = |end| Drawn::after(&format!("{split}; {end} stop")).scene.stage.table();
+    assert_ne!(table("3001ms"), table("3s heal all; 3001ms"));
+}

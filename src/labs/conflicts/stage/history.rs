@@ -79,13 +79,14 @@ fn draw_verdicts(facts: &Facts, sheet: &mut Sheet, bars: Rect) {
     } else {
         tr!("Diverged")
     };
+    let pending = if facts.are_connected { tr!("Copying") } else { tr!("Not in sync") };
     let verdicts = [
         (
             facts.consistency.is_linearizable,
             [tr!("Linearizable"), tr!("Not linearizable"), tr!("Linearizable?")],
         ),
         (facts.consistency.is_sequential, sequential),
-        (has_converged, [tr!("Converged"), apart, tr!("Copying")]),
+        (has_converged, [tr!("Converged"), apart, pending]),
     ];
     for (index, (holds, [yes, no, unknown])) in verdicts.into_iter().enumerate() {
         let (label, sign, tone) = match holds {

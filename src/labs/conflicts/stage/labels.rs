@@ -26,6 +26,7 @@ impl Facts {
         ) {
             _ if self.clients[side] == Some(Condition::Down) => tr!("{name} has crashed"),
             _ if self.clients[side] == Some(Condition::Paused) => tr!("{name} is paused"),
+            (Some(Outcome::Refused), ..) if self.are_connected => tr!("{name} was refused"),
             (Some(Outcome::Refused), ..) => tr!("{name} is refused"),
             (Some(Outcome::Unanswered), ..) if self.are_reachable[side] => {
                 tr!("{name} missed a reply earlier")
