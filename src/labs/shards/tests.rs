@@ -278,3 +278,9 @@ fn missing_data_explains_the_harm_beyond_the_excess_load() {
     let picture = Drawn::after("lab shards seed=1 points=1; 1050ms crash n4; 3400ms stop");
     assert_eq!(picture.subject::<Cluster>().loads[5].unloaded, picture.scene.service.failing);
 }
+
+#[test]
+fn the_picture_does_not_count_a_paused_server_as_a_survivor() {
+    let drawn = Drawn::after("lab shards placement=shuffle; 1s crash n1; 1s pause n2; 3s stop");
+    assert!(format!("{:?}", drawn.marks()).contains("450 still have both"));
+}

@@ -84,22 +84,23 @@ impl Cluster {
             sheet.text(at, tr!("Each cell is a shard: 30 customers on two servers"), style);
             return;
         }
-        let with_down = |count| {
-            Customers::matching(|it| (self.routes.original[it] & self.down).count_ones() == count)
+        let unusable = self.down | self.suspected;
+        let having_lost = |count| {
+            Customers::matching(|it| (self.routes.original[it] & unusable).count_ones() == count)
                 .len()
         };
         // Translators: This and the next message count customers.
         let one = trn!(
-            with_down(1),
+            having_lost(1),
             "{count} have one server left",
             "{count} have one server left",
-            count = with_down(1)
+            count = having_lost(1)
         );
         let both = trn!(
-            with_down(0),
+            having_lost(0),
             "{count} still have both",
             "{count} still have both",
-            count = with_down(0)
+            count = having_lost(0)
         );
         sheet.text(at, &one, sheet.title_style(Tone::Doubt).centred());
         sheet.text(at.moved(0.0, 30.0), &both, sheet.title_style(Tone::Good).centred());
