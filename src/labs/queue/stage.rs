@@ -240,6 +240,12 @@ mod tests {
     }
 
     #[test]
+    fn a_paused_queue_has_no_countdown() {
+        let drawn = Drawn::after("lab queue seed=1; 2500ms pause q1; 7s stop");
+        assert!(drawn.marks().iter().all(|mark| mark.key.0.0 != "timeout"));
+    }
+
+    #[test]
     fn the_countdown_belongs_to_the_latest_delivery() {
         let drawn = Drawn::after(
             "lab queue seed=7759; 2757ms fault q1 poison; 3801ms crash w2; 8950ms stop",

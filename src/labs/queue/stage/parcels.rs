@@ -43,7 +43,7 @@ impl Pipeline {
         let (text, tone) = match order.status {
             Status::Open if order.has_waited(DEADLINE, self.now) => (tr!("Overdue"), Tone::Bad),
             Status::Open if order.parcels > 0 => (tr!("Unsaved"), Tone::Doubt),
-            Status::Open => (tr!("Waiting"), Tone::Quiet),
+            Status::Open => (tr!("state of an order" => "Pending"), Tone::Quiet),
             Status::Shipped => (tr!("Shipped once"), Tone::Good),
             Status::Late => (tr!("Late"), Tone::Bad),
             Status::DeadLetter => (tr!("Set aside"), Tone::Bad),

@@ -128,7 +128,7 @@ impl Pipeline {
         let left = lease.until.since(sheet.scene().time).0 as f64;
         // The ring appears once the envelope has passed its place.
         if left + LATENCY.0 as f64 > lease.duration.0 as f64
-            || sheet.condition(QUEUE) == Condition::Down
+            || sheet.condition(QUEUE) != Condition::Up
         {
             return;
         }
