@@ -6,7 +6,7 @@ use faultline_kit::{Definition, goals};
 use faultline_sim::stage::{Drawing, Stage};
 use faultline_sim::{
     Audience, Belief, Broken, Claim, Fact, Metric, NodeId, Outcome, Request, RequestLog, Span,
-    Spec, World, msg, tr,
+    Spec, Time, World, msg, tr,
 };
 
 use super::absence::Absences;
@@ -63,6 +63,8 @@ pub static SELECTORS: &[Definition] = &[
 #[derive(Clone)]
 pub struct VersionsSpec {
     pub tally: Tally,
+    /// When the user's latest request ended.
+    pub last_result_at: Time,
     pub absences: Absences,
     /// The settings under which `tally` was counted.
     settings: ErrorRateSettings,
@@ -161,6 +163,7 @@ impl Spec<Node> for VersionsSpec {
         let settings = error_rate_settings(world.config());
         VersionsSpec {
             tally: Tally::EMPTY,
+            last_result_at: Time::ZERO,
             absences: Absences::default(),
             settings,
             requests: 0,
@@ -336,6 +339,7 @@ impl VersionsSpec {
         self.requests += 1;
         self.failed_requests += u64::from(result != RequestResult::Correct);
         self.tally.add(result);
+        self.last_result_at = world.now();
     }
 
     fn count_refused(&mut self, world: &World<Node>) {

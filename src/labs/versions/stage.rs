@@ -35,6 +35,8 @@ pub struct Ballot {
     decision: Decision,
     pub received: Received,
     is_user_connected: bool,
+    /// Whether the user is neither in a long pause nor waiting for a lost request.
+    has_traffic: bool,
     /// The percentage of mistakes that come from the shared library.
     shared_percent: u64,
     /// The statistics, if they replace the single request.
@@ -101,6 +103,9 @@ impl Ballot {
             decision: guard.decision.clone(),
             received: received(world, requests, guard),
             is_user_connected: is_connected(world, USERS),
+            has_traffic: world.now().since(spec.last_result_at) < MAX_PAUSE_FOR_STATISTICS_VIEW
+                || spec.absences.request_loss.is_none()
+                    && users_state(world).is_some_and(|it| it.pending.is_some()),
             shared_percent: config.common,
             tally: (config.pause < MAX_PAUSE_FOR_STATISTICS_VIEW).then_some(*tally),
             failures_alone: tally

@@ -73,3 +73,12 @@ fn an_answer_from_before_a_crash_is_shown_as_past() {
         [false, true]
     );
 }
+
+#[test]
+fn no_stream_is_drawn_until_the_user_sends_many_requests() {
+    let has_stream = |end| {
+        let drawn = after(&format!("; 2s set pause_ms 20; 2s set work_ms 2; {end}"));
+        drawn.marks().iter().any(|mark| mark.key.0.0 == "stream")
+    };
+    assert_eq!(["3s", "9s"].map(has_stream), [false, true]);
+}

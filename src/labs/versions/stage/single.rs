@@ -166,7 +166,7 @@ fn draw_version(sheet: &mut Sheet, card: Rect, ballot: &Ballot, version: &Versio
         Some(_) => (tr!("Got a damaged input").into(), Tone::Bad),
         None if ballot.test.is_some() && !sheet.is_revealed() => return,
         None if counts && version.open_ways != [true; 2] => {
-            (tr!("Answered before the fault").into(), Tone::Quiet)
+            (tr!("Answered earlier").into(), Tone::Quiet)
         }
         None => (verdict.clone(), if counts { Tone::Special } else { *verdict_tone }),
     };
@@ -216,7 +216,7 @@ fn draw_user(sheet: &mut Sheet, areas: &Areas, ballot: &Ballot) {
         }
         Received::Idle => (tr!("Is idle").into(), Tone::Quiet),
         Received::Waiting => (tr!("Waits").into(), Tone::Quiet),
-        Received::NoAnswer => (tr!("Gets no answer").into(), Tone::Bad),
+        Received::NoAnswer => (tr!("Got no answer").into(), Tone::Bad),
         Received::Right(_) if ballot.is_outdated => {
             (tr!("Got this answer earlier").into(), Tone::Quiet)
         }

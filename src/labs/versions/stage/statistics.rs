@@ -54,7 +54,10 @@ pub fn draw(sheet: &mut Sheet, ballot: &Ballot, tally: &Tally) {
         let path =
             s_curve(card.at(1.0, 0.5), checker.at(0.2, 0.25 + 0.25 * index as f64), false, 20);
         sheet.lane((version.id, GUARD), &path, track);
-        if version.is_connected && (ballot.test.is_none() || index == 0 || version.is_asked) {
+        if ballot.has_traffic
+            && version.is_connected
+            && (ballot.test.is_none() || index == 0 || version.is_asked)
+        {
             sheet.stream(&path, STREAM_RATE, dot, Look::Waits);
         }
         sheet.node(version.id, card, |sheet| {
@@ -77,7 +80,7 @@ pub fn draw(sheet: &mut Sheet, ballot: &Ballot, tally: &Tally) {
         &path,
         if ballot.is_user_connected { track } else { Brush::RESERVED },
     );
-    if ballot.versions.iter().any(|it| it.is_connected) {
+    if ballot.has_traffic && ballot.versions.iter().any(|it| it.is_connected) {
         sheet.stream(&path, STREAM_RATE, dot, Look::Waits);
     }
     sheet.node(GUARD, checker, |sheet| {
@@ -129,7 +132,10 @@ fn draw_board(sheet: &mut Sheet, area: Rect, tally: &Tally) {
         area.offset(0.0, sheet.pick(-48.0, -34.0, -30.0)),
         tr!("The user's latest requests"),
         sheet.title_style(Tone::Plain),
-        (&note, Tone::Quiet),
+        (
+            if tally.requests == 0 { tr!("No result with these settings yet") } else { &note },
+            Tone::Quiet,
+        ),
     );
     let radius = area.width() / 90.0;
     sheet.rects(&cells(None), radius, Brush::RESERVED);
