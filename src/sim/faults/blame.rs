@@ -289,10 +289,12 @@ impl Ledger {
         if blamed.is_empty() && harmful.is_empty() {
             // A repair can expose an error too, as when a node returns with outdated state.
             blamed = self.open_faults_where(|it| {
-                let is_violation =
-                    is_severe && !self.is_failing && self.evidence[it].kind == FaultKind::Stop;
+                // Without requests, no deadline can have passed at this moment by coincidence.
+                let is_immediate = is_severe
+                    && !(self.is_failing && requests.has_requests())
+                    && self.evidence[it].kind == FaultKind::Stop;
                 self.faults[it].ended == Some(at.time)
-                    && (is_violation || self.faults[it].has(FaultStage::Error))
+                    && (is_immediate || self.faults[it].has(FaultStage::Error))
             });
         }
         if blamed.is_empty() && harmful.is_empty() {

@@ -8,6 +8,9 @@ use super::{Audience, ClientStatus, Outcome, Request, RequestLog, WINDOW};
 /// How many requests in a row must be served, and for how long none must be harmed, before a failure is fading.
 const FADING_AFTER: (u64, Span) = (5, Span::from_ms(250));
 
+/// With more outcomes in a crowd's window, the run's own events move the window often enough.
+const RARE_OUTCOMES_MAX: usize = 4;
+
 impl ClientStatus {
     /// Returns whether the client is currently failing. A late answer counts as harm, but the client is no longer
     /// waiting after it, and so is not failing.
@@ -198,6 +201,10 @@ impl RequestLog {
         let is_crowd = matches!(self.audience, Audience::Crowd(_));
         let harm_ends = self.last_harm.filter(|_| is_crowd).map(|(at, ..)| at + WINDOW);
         let harm_ends = harm_ends.filter(|end| *end > self.now);
+        let oldest =
+            self.crowd_outcomes.front().filter(|_| self.crowd_outcomes.len() <= RARE_OUTCOMES_MAX);
+        let leaves_window = oldest.map(|(at, ..)| *at + WINDOW).filter(|end| *end > self.now);
+        let harm_ends = Time::earliest(harm_ends, leaves_window);
         let expiry = self.next_expiry.filter(|_| !self.are_deadlines_frozen);
         let next = Time::earliest(expiry, self.backlog.next_change());
         Time::earliest(next, Time::earliest(harm_ends, self.damage_window_end()))

@@ -2,7 +2,9 @@
 
 use crate::spec::{Service, Violation};
 use crate::stage::Stage;
-use crate::view::{Envelope, Flight, NodeView, Scene, SceneLink, SceneNode, SceneTimer};
+use crate::view::{
+    DeliveryOutcome, Envelope, Flight, NodeView, Scene, SceneLink, SceneNode, SceneTimer,
+};
 
 use super::core::Core;
 use super::nodes::Nodes;
@@ -44,6 +46,8 @@ impl Core {
         let mut flights: Vec<Flight> = self
             .flights
             .iter()
+            // A slow receiver delays the event that discards a message, but the message itself never reached it.
+            .filter(|(_, it)| it.fate != DeliveryOutcome::Cut || it.arrives_at >= self.now)
             .map(|(index, flight)| Flight {
                 message: Envelope {
                     arrives_at: self.arrival_time(flight),

@@ -1,6 +1,6 @@
 //! Checks whether a suspicion is correct, and finds the fault that silenced the suspect.
 
-use crate::faults::{Alarm, FaultStage, RunPoint};
+use crate::faults::{Alarm, FaultStage, RunPoint, SIGNIFICANT_DELAY};
 use crate::id::{FaultId, NodeId, StepIndex};
 use crate::protocol::Reports;
 use crate::time::{Span, Time};
@@ -257,7 +257,11 @@ impl Core {
             }
         }
         if let Some(fault) = self.recently_ended_fault(target, inbound) {
-            return caused_by(fault);
+            // A node that has been heard since then is silent for another reason.
+            let is_back =
+                target.ended_fault.is_some_and(|(_, ended)| ended < inbound.last_delivery);
+            let is_slow = target.processing_delay >= SIGNIFICANT_DELAY;
+            return caused_by(target.slow_fault.filter(|_| is_back && is_slow).unwrap_or(fault));
         }
         let lasting = target.slow_fault.or(target.slow_disk_fault).or(target.skew_fault);
         let altered = self.link_settings(suspect, slot).1.or(self.link_settings(slot, suspect).1);
