@@ -90,12 +90,14 @@ fn link_picture_props(
     let is_own = |(from, to): (NodeId, NodeId)| (from, to) == (a, b) || (to, from) == (a, b);
     let own = |link: &&SceneLink| is_own((link.from, link.to));
     let handle = ring.ties.iter().find(|tie| (tie.a, tie.b) == (a, b)).map(|tie| tie.handle);
+    let cut = (scene.is_cut(a, b), scene.is_cut(b, a));
     LinkPictureProps {
         nodes: (a, b),
         dispatch: dispatch.clone(),
         endpoints: rim_to_rim(ring, a, b),
         handle,
-        cut: (scene.is_cut(a, b), scene.is_cut(b, a)),
+        cut,
+        cut_at: if cut == (false, false) { 0.5 } else { ring.path_fraction_at_cut(a, b) },
         selected: *selection == Selection::Link(a, b) || *selection == Selection::Link(b, a),
         is_cut_by_draft,
         is_dead: [a, b]
@@ -116,6 +118,8 @@ struct LinkPictureProps {
     /// Whether the link is cut in each direction: from the first node to the second, and from the second node to the
     /// first.
     cut: (bool, bool),
+    /// The place of the mark of a cut, as a fraction of the link.
+    cut_at: f64,
     selected: bool,
     /// Whether the draft partition would cut the link.
     is_cut_by_draft: bool,
@@ -151,7 +155,7 @@ fn LinkPicture(props: &LinkPictureProps) -> Html {
         <g {class}>
             { svg_line("open", *a, *b) }
             if *cut != (false, false) {
-                { cut_mark(*a, *b) }
+                { cut_mark(*a, *b, props.cut_at) }
             }
             if *cut == (true, false) { { render_working_direction(*b, *a) } }
             if *cut == (false, true) { { render_working_direction(*a, *b) } }
@@ -182,9 +186,9 @@ fn svg_line(class: &'static str, a: Point, b: Point) -> Html {
     html! { <line {class} x1={px(a.x)} y1={px(a.y)} x2={px(b.x)} y2={px(b.y)} /> }
 }
 
-/// Returns a short jagged line across the middle of a link.
-fn cut_mark(from: Point, to: Point) -> Html {
-    let (length, middle) = (from.distance(to).max(1.0), from.towards(to, 0.5));
+/// Returns a short jagged line across a link.
+fn cut_mark(from: Point, to: Point, at: f64) -> Html {
+    let (length, middle) = (from.distance(to).max(1.0), from.towards(to, at));
     let end = |by: f64| Point {
         x: middle.x + (to.y - from.y) / length * by,
         y: middle.y + (from.x - to.x) / length * by,
