@@ -9,9 +9,11 @@ mod pending;
 mod relevance;
 mod replay;
 mod review;
+mod roles;
 mod shown;
 mod solo;
 mod suspects;
+mod symptoms;
 mod trial;
 
 use faultline_kit::Lab;
@@ -100,6 +102,7 @@ fn timed_steps(lab: &Lab, scene: Option<&Scene>, fault: Option<&ShownFault>) -> 
     let may_do_harm = |(scene, it): (&Scene, &ShownFault)| {
         pending::is_harm_unknown(scene, &it.record)
             || it.relevance.may_delay
+            || it.relevance.is_far_behind
             || it.record.present && scene.error.is_some()
     };
     if scene.zip(fault).is_some_and(may_do_harm) {

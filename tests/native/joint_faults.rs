@@ -281,7 +281,11 @@ fn a_later_fault_has_its_own_stages_before_the_first_recovery_is_confirmed() {
 #[test]
 fn a_client_that_cannot_keep_up_explains_an_idle_service() {
     let run = "shed seed=4831; 3113ms set rate 200; 5604ms slow c1 200ms";
-    assert_eq!((shown_fault(run, 7_781), headline(run, 7_781).added), (Some(2), vec!["slow"]));
+    // The failures that the client is still reading are the rejections of the higher load.
+    assert_eq!(
+        (shown_fault(run, 7_781), headline(run, 7_781).added),
+        (Some(1), vec!["fault_present", "slow"])
+    );
 }
 
 #[test]

@@ -43,6 +43,7 @@ mod scripts;
 mod services;
 mod slides;
 mod submit;
+mod symptoms;
 mod tidy;
 mod tracing;
 mod translated_lessons;

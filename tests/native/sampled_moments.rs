@@ -40,7 +40,7 @@ fn last_step(run: &str, ms: u64, fault: usize) -> ChainStep {
 #[test]
 fn answers_from_before_the_last_second_are_not_counted_beside_waiting_users() {
     let count = count("prevention seed=2488; 2485ms crash r1; 3867ms crash s1", 4_915);
-    assert_eq!((count.served, count.waiting), (0, 75));
+    assert_eq!((count.served, count.waiting), (0, 100));
 }
 
 #[test]
@@ -50,7 +50,7 @@ fn the_waiting_users_of_a_failing_service_include_all_who_are_held_up() {
     assert!(count(run, 8_805).waiting >= 20);
     assert_eq!(
         count("bulkhead seed=9916; 2117ms cut s3 g1; 2188ms slow g1 200ms", 5_876).waiting,
-        151
+        165
     );
 }
 

@@ -89,6 +89,7 @@ pub fn fact(name: &str, arguments: &[Fact], world: &World<Node>) -> Option<Fact>
     };
     let build = || release_service(world).map(|release| release.rollout.new_build());
     Some(match name {
+        "usual-failures" => (world.config().noise > 0).into(),
         "running" => Fact::Nodes(running()?.collect()),
         "share" => {
             let shares = router(world)?.traffic_split.percent_per_server();

@@ -5,6 +5,7 @@ use faultline_sim::faults::{FaultRecord, FaultStage, HistoryEntry, NOT_SERVED};
 use faultline_sim::language::{self, is_ideographic};
 use faultline_sim::{Scene, Span, Time, tr};
 
+use super::episode::began_during_failure;
 use super::{AFTERMATH, ShownFault, continues, episode, is_one_off, pending};
 use crate::fault_action::FaultAction;
 use crate::headline::has_goal_window;
@@ -41,6 +42,14 @@ pub(super) fn captions(
             {
                 tr!("not yet")
             }
+            FaultStage::Failure
+                if fault.relevance.are_users_waiting
+                    && fault.relevance.role.keeps_users_unserved
+                    && !fault.record.has(FaultStage::Failure) =>
+            {
+                tr!("users are waiting")
+            }
+            FaultStage::Error if fault.relevance.is_far_behind => "",
             FaultStage::Error | FaultStage::Failure if fault.relevance.may_delay => "",
             // A program need not report what it has noticed.
             FaultStage::Detected if lab.program.is_some() && lab.designer.is_none() => "",
@@ -49,6 +58,11 @@ pub(super) fn captions(
     };
     if episode::follows_return(entry, &fault.record, scene) {
         return both(tr!("after it came back"));
+    }
+    let is_after_cut = FaultAction::of(&fault.record).is_cut()
+        && fault.record.ended.is_some_and(|end| end <= entry.time);
+    if cell.stage == FaultStage::Error && is_after_cut && entry.note != NOT_SERVED {
+        return both(tr!("after the repair"));
     }
     let is_joint =
         cell.stage == FaultStage::Failure && scene.is_some_and(|it| is_joint(it, fault, entry));
@@ -61,13 +75,29 @@ pub(super) fn captions(
         && matches!(cell.stage, FaultStage::Error | FaultStage::Failure);
     let is_untimed = is_unseen || fault.untimed.contains(&cell.stage);
     if is_untimed || scene.is_some_and(|scene| has_foreign_time(scene, &fault.record, entry)) {
-        let is_shared = cell.stage == FaultStage::Failure && fault.relevance.shares_failure;
-        return both(if is_shared { tr!("one of several causes") } else { "" });
+        return both(match cell.stage {
+            FaultStage::Failure if fault.relevance.shares_failure => tr!("one of several causes"),
+            FaultStage::Failure
+                if scene.is_some_and(|it| began_during_failure(&fault.record, it)) =>
+            {
+                tr!("joins an earlier one")
+            }
+            _ => "",
+        });
     }
     let last_harm = scene.and_then(|scene| episode::last_harm_before(entry, fault, scene));
     let gap = last_harm.map(|it| it.since(fault.record.introduced().time)).or(cell.gap);
     let delay = gap.filter(|gap| *gap > Span::ZERO).map(format_span);
-    let when = delay.as_ref().map_or(tr!("at once").to_string(), |delay| tr!("after {delay}"));
+    let is_error = cell.stage == FaultStage::Error;
+    let is_repeated =
+        fault.record.history.iter().any(|it| it.stage == cell.stage && it.time < entry.time);
+    let when = match &delay {
+        None => tr!("at once").to_string(),
+        Some(delay) if is_error && is_repeated => tr!("again after {delay}"),
+        // An error that is only inferred from the failure may have begun much earlier.
+        Some(delay) if is_error && entry.note == NOT_SERVED => tr!("within {delay}"),
+        Some(delay) => tr!("after {delay}"),
+    };
     let by = entry.by.map(|node| lab.node_in_sentence(node));
     let full = match (cell.stage, by, delay) {
         (FaultStage::Introduced | FaultStage::Activated | FaultStage::Latent, ..) => {
@@ -114,7 +144,7 @@ fn is_over_beside_another(scene: &Scene, fault: &ShownFault) -> bool {
         && !fault.relevance.keeps_node_down
         && !is_one_off(&fault.record)
         && fault.record.introduced().step > 0
-        && (present().next().is_some() || fault.record.harms() && scene.faults.len() > 1)
+        && (present().next().is_some() || scene.faults.len() > 1)
         && present().all(|it| it.what != fault.record.what)
 }
 
@@ -205,6 +235,13 @@ fn has_foreign_time(scene: &Scene, fault: &FaultRecord, entry: &HistoryEntry) ->
                 && is_inferred()
                 && scene.faults.iter().any(|it| it.introduced().time != start)
                 && scene.failures.iter().any(|it| it.0 < entry.time && entry.time <= it.1)
+        }
+        // A cut that has lost no message cannot have been noticed.
+        FaultStage::Detected
+            if FaultAction::of(fault).is_cut()
+                && fault.reached(FaultStage::Activated).is_none_or(|it| it.time > entry.time) =>
+        {
+            true
         }
         FaultStage::Detected => scene.faults.iter().any(|it| {
             // A node that crashes while it is paused has been silent since the pause.

@@ -15,7 +15,9 @@ use crate::fault_action::FaultAction;
 pub(super) fn main_episode(shown: &ShownFault, scene: Option<&Scene>) -> FaultRecord {
     let (fault, history) = (&shown.record, &shown.record.history);
     let is_doubtful = (shown.relevance.are_users_waiting || shown.relevance.keeps_node_down)
-        && scene.is_some_and(|it| it.error.is_some());
+        && !shown.relevance.role.is_unrelated
+        && scene.is_some_and(|it| it.error.is_some())
+        || shown.relevance.is_far_behind && !fault.has(FaultStage::Detected);
     let first = |stage| history.iter().position(|it| it.stage == stage);
     let harm = first(FaultStage::Failure).or(first(FaultStage::Error));
     let end = harm.and_then(|harm| {
@@ -114,6 +116,12 @@ pub(crate) fn is_one_off(fault: &FaultRecord) -> bool {
     let start =
         fault.reached(FaultStage::Activated).filter(|_| is_defect).unwrap_or(fault.introduced());
     fault.ended.is_some_and(|end| end < start.time + Span::from_ms(100))
+}
+
+/// Returns whether users were already failing when the fault was injected.
+pub(super) fn began_during_failure(fault: &FaultRecord, scene: &Scene) -> bool {
+    let start = fault.introduced().time;
+    scene.failures.iter().any(|it| it.0 < start && start <= it.1)
 }
 
 /// Returns whether users were harmed again after this recovery.

@@ -193,7 +193,8 @@ fn rank_by_interest(faults: &[ShownFault], index: usize) -> InterestRank {
 /// fault that has ended without harm comes last.
 pub fn most_relevant_fault(faults: &[ShownFault]) -> Option<usize> {
     let rank = |index: &usize| (rank_as_cause(faults, *index), rank_by_interest(faults, *index));
-    let chosen = (0..faults.len()).max_by_key(rank)?;
+    let candidates = || (0..faults.len()).filter(|it| !faults[*it].relevance.role.is_outweighed);
+    let chosen = candidates().max_by_key(rank)?;
     // Of the actions whose failures ended together, a present and detected one still shapes the scene. Otherwise
     // the first one began the trouble.
     let recovery = |ShownFault { record, .. }: &ShownFault| {
@@ -206,7 +207,7 @@ pub fn most_relevant_fault(faults: &[ShownFault]) -> Option<usize> {
     let error_end = record.reached(FaultStage::Recovered).filter(|_| !record.harms());
     let end = recovery(&faults[chosen]).or(error_end.map(|it| it.time));
     let end = end.filter(|_| !faults[chosen].relevance.keeps_node_down);
-    let together = (0..faults.len()).filter(|it| end.is_some() && recovery(&faults[*it]) == end);
+    let together = candidates().filter(|it| end.is_some() && recovery(&faults[*it]) == end);
     let order = |index: &usize| {
         let record = &faults[*index].record;
         (

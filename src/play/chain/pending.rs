@@ -109,6 +109,7 @@ pub(super) fn is_harm_unknown(scene: &Scene, fault: &FaultRecord) -> bool {
         || fault.present && scene.faults.iter().any(hinders_monitor)
         || senders(scene).count() == 1 && scene.faults.iter().any(was_unobserved)
         || overlaps_failure
+        || fault.harms() && scene.service.total == 0
         || (scene.service.failed || are_clients_stopped(scene)) && (fault.present || fault.harms())
 }
 

@@ -1,15 +1,17 @@
 //! Collects what the state of the whole run says about each fault.
 
 use faultline_sim::faults::{FaultRecord, FaultStage};
+use faultline_sim::requests::WINDOW;
 use faultline_sim::{Condition, Scene, Span};
 
 use super::is_one_off;
 use super::pending::{are_clients_stopped, stops_client};
+use super::roles::Role;
 use crate::fault_action::{FaultAction, is_only_one_of_its_kind};
-use crate::headline::swamped_client;
+use crate::headline::{lag, swamped_client};
 
 /// For this long, a new fault is of interest even if it has no effect.
-const NOVELTY: Span = Span::from_secs(1);
+pub(super) const NOVELTY: Span = Span::from_secs(1);
 
 /// For this long after a fault has ended, it may be the cause of an error or a delay.
 pub(crate) const AFTERMATH: Span = Span::from_secs(3);
@@ -17,6 +19,9 @@ pub(crate) const AFTERMATH: Span = Span::from_secs(3);
 /// What the state of the whole run says about a fault's importance.
 #[derive(Clone, Copy, Debug, Default, PartialEq)]
 pub(crate) struct Relevance {
+    pub role: Role,
+    /// Whether the fault slows a node so much that its messages have been waiting for a second.
+    pub is_far_behind: bool,
     /// Whether a replay has shown that users would be clearly better off now without the fault.
     pub is_decisive: bool,
     /// The same, even if the blame goes to a later fault.
@@ -133,6 +138,9 @@ impl Relevance {
                 && fault.reached(FaultStage::Failure).is_some_and(|failure| {
                     scene.violations.iter().any(|it| it.time == failure.time)
                 }),
+            is_far_behind: fault.present
+                && action.keyword == "slow"
+                && scene.nodes.iter().any(|it| action.targets(it.id) && lag(it, scene) > WINDOW),
             keeps_node_down: has_crashed_its_node(fault, scene),
             swamps_client: fault.present
                 && action.keyword == "slow"

@@ -2,9 +2,10 @@
 
 use faultline_kit::Run;
 use faultline_sim::requests::WINDOW;
-use faultline_sim::{Service, StepIndex, Time};
+use faultline_sim::{Input, Service, StepIndex, Time};
 
 use super::errors::ErrorSamples;
+use super::symptoms::Symptoms;
 use crate::headline::has_goal_window;
 use crate::{Recorded, Session};
 
@@ -13,6 +14,9 @@ const STEPS_MAX: StepIndex = 30_000;
 
 /// The same limit for nodes that run Python, whose steps are slower.
 const PYTHON_STEPS_MAX: StepIndex = 1_000;
+
+/// Maximum number of states that a replay keeps in order to go back.
+const KEYFRAMES_MAX: StepIndex = 30;
 
 /// Returns the maximum number of steps in one replay of this run.
 pub(super) fn step_limit(run: &dyn Run) -> StepIndex {
@@ -63,14 +67,24 @@ pub(super) struct Replay {
     /// The first tally, and each one that differs from its predecessor.
     pub tallies: Vec<Tally>,
     pub errors: ErrorSamples,
+    /// Earlier states of the run, each with its `next_input`.
+    keyframes: Vec<(Box<dyn Run>, usize)>,
+    /// The symptoms that were last asked for.
+    symptoms: Option<(Time, Symptoms)>,
 }
 
 impl Replay {
     /// Creates a replay that begins just before the input `first`.
     pub fn new(session: &Session, first: &Recorded, omitted: Vec<StepIndex>) -> Replay {
-        let run = session.run_before(first);
+        let next_input = session.inputs().take_while(|it| it.step < first.step).count();
+        Replay::resume(session.run_before(first), next_input, omitted)
+    }
+
+    fn resume(run: Box<dyn Run>, next_input: usize, omitted: Vec<StepIndex>) -> Replay {
         Replay {
-            next_input: session.inputs().take_while(|it| it.step < first.step).count(),
+            next_input,
+            keyframes: vec![(run.snapshot(), next_input)],
+            symptoms: None,
             tallies: vec![Tally::of(&*run, run.next_step())],
             errors: ErrorSamples::new(run.now()),
             omitted,
@@ -102,12 +116,27 @@ impl Replay {
             if step >= self.tallies[0].step + limit {
                 return next;
             }
+            if self
+                .keyframes
+                .last()
+                .is_some_and(|it| it.0.next_step() + limit / KEYFRAMES_MAX <= step)
+            {
+                self.keyframes.push((self.run.snapshot(), self.next_input));
+            }
             self.run.wait_until(next);
             let has_event = event == Some(next);
             if let Some(due) = input.filter(|it| it.time == next && (it.crowded || !has_event)) {
                 if !self.omitted.contains(&due.step) {
                     // The run refuses to repair a fault that was left out.
                     self.run.apply(&due.input).ok();
+                } else if let Input::Partition(groups) = &due.input {
+                    // A partition also heals the links within its groups, which ends earlier faults.
+                    for link in self.run.outline().links {
+                        if groups.iter().any(|it| it.contains(&link.from) && it.contains(&link.to))
+                        {
+                            self.run.apply(&Input::Heal(link.from, link.to)).ok();
+                        }
+                    }
                 }
                 self.next_input += 1;
             } else if has_event {
@@ -120,6 +149,26 @@ impl Replay {
                 self.tallies.push(tally);
             }
         }
+    }
+
+    /// Returns the symptoms just before the events at `time`, unless that is beyond the step limit.
+    pub fn symptoms(&mut self, session: &Session, time: Time) -> Option<Symptoms> {
+        if self.symptoms.as_ref().is_none_or(|it| it.0 != time) {
+            (self.advance(session, time, &mut |_| ()) == time).then_some(())?;
+            let states = self.keyframes.iter().map(|it| (&it.0, it.1));
+            let (run, next_input) =
+                states.chain([(&self.run, self.next_input)]).rfind(|it| it.0.now() < time)?;
+            let mut copy = Replay::resume(run.snapshot(), next_input, self.omitted.clone());
+            copy.errors.turn_off();
+            copy.advance(session, time, &mut |_| ());
+            copy.run.wait_until(time);
+            self.symptoms = Some((time, Symptoms::of(&*copy.run)));
+        }
+        self.symptoms.as_ref().map(|it| it.1.clone())
+    }
+
+    pub fn forget_symptoms(&mut self) {
+        self.symptoms = None;
     }
 
     pub fn before(&self, time: Time) -> Tally {

@@ -12,6 +12,7 @@ use faultline_sim::{Audience, RequestLog, Scene};
 
 use super::amend::clear;
 use super::continues;
+use super::roles::assign_roles;
 use super::shown::{ShownFault, shown_faults};
 use super::solo::is_congested;
 use super::suspects::{Replays, Suspect};
@@ -51,64 +52,15 @@ impl BlameReview {
         // The ledger misses the error of a single fault only if another error had begun just before it.
         let is_plain = faults.len() < 2
             && (scene.error.is_none() || faults.iter().all(|it| it.record.has(Error)));
-        if is_plain || is_learners || is_harmless {
+        if is_plain || is_learners {
             return faults;
         }
         let suspects = self.0.suspects(session, scene, presses, &faults);
         let mut review = Review { replays: &mut self.0, session, scene, faults };
-        let mut bystanders = Vec::new();
-        for suspect in &suspects {
-            let fails_anyway = review.judge_without(suspect);
-            let is_cause = review.judge_alone(suspect, &suspects);
-            let failing = |it: &Suspect| it.alone.and_then(|it| it.failing);
-            let is_rival = |it: &Suspect| {
-                it.index != suspect.index
-                    && failing(it).is_some_and(|share| Some(2 * share) >= failing(suspect))
-                    && review.has_effect(it)
-            };
-            let has_rival =
-                suspects.iter().any(is_rival) || fails_anyway && !review.is_successor(suspect);
-            let is_enough =
-                suspect.is_destructive && review.faults[suspect.index].relevance.is_sufficient;
-            review.faults[suspect.index].relevance.shares_failure =
-                is_cause && has_rival && !is_enough;
-            let record = &review.faults[suspect.index].record;
-            let continues_pause =
-                scene.faults.iter().any(|it| it.has(Failure) && continues(record, it, scene));
-            bystanders.extend((fails_anyway && !is_cause && !continues_pause).then_some(suspect));
+        if !is_harmless {
+            review.correct_stages(&suspects);
         }
-        // If either of two faults would have been enough, the older one keeps the blame.
-        for suspect in bystanders {
-            let record = &review.faults[suspect.index].record;
-            let is_obstacle =
-                suspect.is_destructive && record.present && record.harms() && scene.service.failed;
-            let is_relapse = !record.harms()
-                && review.faults[suspect.index].relevance.is_tolerated_alone
-                && review.faults[..suspect.index]
-                    .iter()
-                    .any(|it| it.record.present && it.record.has(Failure));
-            if is_relapse || review.faults.iter().any(|other| explains(other, record, is_obstacle))
-            {
-                clear(&mut review.faults[suspect.index]);
-            }
-        }
-        for suspect in &suspects {
-            review.supersede(suspect);
-            review.clear_slowdown(suspect);
-            review.clear_latecomer(suspect);
-            review.blame_predecessor(suspect, &suspects);
-            review.return_error(suspect, &suspects);
-            review.add_error(suspect);
-        }
-        for suspect in &suspects {
-            review.remove_foreign_stages(suspect);
-            review.inherit_detection(suspect);
-            review.share_setup_detection(suspect);
-            review.supersede_error(suspect);
-            review.hide_doubtful_recovery(suspect);
-            review.hide_borrowed_times(suspect);
-            hide_foreign_times(&mut review.faults[suspect.index], suspect, scene);
-        }
+        assign_roles(review.replays, session, scene, &suspects, &mut review.faults);
         review.faults
     }
 }
@@ -119,4 +71,62 @@ struct Review<'a> {
     session: &'a Session,
     scene: &'a Scene,
     faults: Vec<ShownFault>,
+}
+
+impl Review<'_> {
+    fn correct_stages(&mut self, suspects: &[Suspect]) {
+        let scene = self.scene;
+        let mut bystanders = Vec::new();
+        for suspect in suspects {
+            let fails_anyway = self.judge_without(suspect);
+            let is_cause = self.judge_alone(suspect, suspects);
+            let failing = |it: &Suspect| it.alone.and_then(|it| it.failing);
+            let is_rival = |it: &Suspect| {
+                it.index != suspect.index
+                    && failing(it).is_some_and(|share| Some(2 * share) >= failing(suspect))
+                    && self.has_effect(it)
+            };
+            let has_rival =
+                suspects.iter().any(is_rival) || fails_anyway && !self.is_successor(suspect);
+            let is_enough =
+                suspect.is_destructive && self.faults[suspect.index].relevance.is_sufficient;
+            self.faults[suspect.index].relevance.shares_failure =
+                is_cause && has_rival && !is_enough;
+            let record = &self.faults[suspect.index].record;
+            let continues_pause =
+                scene.faults.iter().any(|it| it.has(Failure) && continues(record, it, scene));
+            bystanders.extend((fails_anyway && !is_cause && !continues_pause).then_some(suspect));
+        }
+        // If either of two faults would have been enough, the older one keeps the blame.
+        for suspect in bystanders {
+            let record = &self.faults[suspect.index].record;
+            let is_obstacle =
+                suspect.is_destructive && record.present && record.harms() && scene.service.failed;
+            let is_relapse = !record.harms()
+                && self.faults[suspect.index].relevance.is_tolerated_alone
+                && self.faults[..suspect.index]
+                    .iter()
+                    .any(|it| it.record.present && it.record.has(Failure));
+            if is_relapse || self.faults.iter().any(|other| explains(other, record, is_obstacle)) {
+                clear(&mut self.faults[suspect.index]);
+            }
+        }
+        for suspect in suspects {
+            self.supersede(suspect);
+            self.clear_slowdown(suspect);
+            self.clear_latecomer(suspect);
+            self.blame_predecessor(suspect, suspects);
+            self.return_error(suspect, suspects);
+            self.add_error(suspect);
+        }
+        for suspect in suspects {
+            self.remove_foreign_stages(suspect);
+            self.inherit_detection(suspect);
+            self.share_setup_detection(suspect);
+            self.supersede_error(suspect);
+            self.hide_doubtful_recovery(suspect);
+            self.hide_borrowed_times(suspect);
+            hide_foreign_times(&mut self.faults[suspect.index], suspect, scene);
+        }
+    }
 }

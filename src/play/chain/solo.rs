@@ -5,6 +5,7 @@ use faultline_sim::faults::{FaultRecord, FaultStage};
 use faultline_sim::{Audience, NodeId, Service, Span, StepIndex, Time};
 
 use super::replay::{Replay, failing_percent, recent_failing_percent};
+use super::symptoms::Symptoms;
 use crate::fault_action::FaultAction;
 use crate::headline::has_goal_window;
 use crate::{Recorded, Session};
@@ -79,15 +80,17 @@ impl Alone {
 /// The replay of one fault without the others.
 pub(super) struct Solo {
     pub replay: Replay,
+    /// When the fault was injected.
+    since: Time,
     /// Each verdict that differs from its predecessor, with its time.
     verdicts: Vec<(Time, Alone)>,
 }
 
 impl Solo {
-    pub fn new(session: &Session, first: &Recorded, omitted: Vec<StepIndex>) -> Solo {
+    pub fn new(session: &Session, first: &Recorded, omitted: Vec<StepIndex>, since: Time) -> Solo {
         let mut replay = Replay::new(session, first, omitted);
         replay.errors.turn_off();
-        Solo { replay, verdicts: Vec::new() }
+        Solo { replay, verdicts: Vec::new(), since }
     }
 
     /// Returns the description of the first error that the replay has had since a time.
@@ -97,18 +100,28 @@ impl Solo {
         errors.min_by_key(|it| it.time).map(|it| it.note)
     }
 
-    /// Returns the verdict on a fault just before `end`. Beyond the step limit, the last one holds until the next input.
-    pub fn verdict(&mut self, session: &Session, fault: &FaultRecord, end: Time) -> Option<Alone> {
-        let Solo { replay, verdicts } = self;
-        let covered = replay.advance(session, end, &mut |run| {
+    fn advance(&mut self, session: &Session, end: Time) -> Time {
+        let Solo { replay, verdicts, since } = self;
+        replay.advance(session, end, &mut |run| {
             if run.next_at().is_some_and(|next| next.0 / INTERVAL.0 == run.now().0 / INTERVAL.0) {
                 return;
             }
-            let alone = Alone::of(run, fault.introduced().time);
+            let alone = Alone::of(run, *since);
             if verdicts.last().is_none_or(|it| it.1 != alone) {
                 verdicts.push((run.now(), alone));
             }
-        });
+        })
+    }
+
+    pub fn symptoms(&mut self, session: &Session, time: Time) -> Option<Symptoms> {
+        self.advance(session, time);
+        self.replay.symptoms(session, time)
+    }
+
+    /// Returns the verdict on a fault just before `end`. Beyond the step limit, the last one holds until the next input.
+    pub fn verdict(&mut self, session: &Session, fault: &FaultRecord, end: Time) -> Option<Alone> {
+        let covered = self.advance(session, end);
+        let Solo { replay, verdicts, .. } = self;
         let before = |end| verdicts[..verdicts.partition_point(|it| it.0 < end)].last();
         let (_, mut alone) = *before(end)?;
         // Once the nodes are regrouped, the replay shows what a longer partition would have done.

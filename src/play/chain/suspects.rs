@@ -3,9 +3,10 @@
 use faultline_sim::faults::{FaultRecord, FaultStage, HOLD_MAX};
 use faultline_sim::{Input, Scene, StepIndex, Time};
 
-use super::replay::step_limit;
+use super::replay::{Replay, step_limit};
 use super::shown::{ShownFault, press_of};
 use super::solo::{Alone, Solo};
+use super::symptoms::Symptoms;
 use super::trial::Trial;
 use crate::press::{Press, Presses};
 use crate::{Recorded, Session};
@@ -100,16 +101,63 @@ impl Replays {
         let omitted: Vec<StepIndex> = others.flat_map(|it| &it.steps).copied().collect();
         let step = own.first_input.step;
         let kept = self.solos.iter().position(|it| it.0 == step && it.1.replay.omitted == omitted);
-        Some(&mut reuse(&mut self.solos, kept, || (step, Solo::new(session, first, omitted))).1)
+        Some(
+            &mut reuse(&mut self.solos, kept, || {
+                (step, Solo::new(session, first, omitted, own.first_input.time))
+            })
+            .1,
+        )
     }
 
     /// Returns a suspect's trial, and whether it covers every input that could matter.
     pub fn trial(&mut self, session: &Session, suspect: &Suspect) -> (&Trial, bool) {
-        let kept = self.trials.iter().position(|it| it.omitted() == suspect.steps);
-        let create = || Trial::new(session, suspect.first_input, suspect.steps.clone());
-        let trial = reuse(&mut self.trials, kept, create);
+        let trial = self.trial_without(session, suspect.first_input, &suspect.steps);
         let is_covered = trial.cover(session, suspect.end);
         (trial, is_covered)
+    }
+
+    fn trial_without(
+        &mut self,
+        session: &Session,
+        first: &Recorded,
+        steps: &[StepIndex],
+    ) -> &mut Trial {
+        let kept = self.trials.iter().position(|it| it.omitted() == steps);
+        reuse(&mut self.trials, kept, || Trial::new(session, first, steps.to_vec()))
+    }
+
+    /// Returns the symptoms of the session's own run at a time after a suspect's injection.
+    pub fn actual_symptoms(
+        &mut self,
+        session: &Session,
+        any: &Suspect,
+        time: Time,
+    ) -> Option<Symptoms> {
+        self.trial_without(session, any.first_input, &any.steps).with.symptoms(session, time)
+    }
+
+    /// Returns the symptoms without any of the suspects.
+    pub fn baseline_symptoms(
+        &mut self,
+        session: &Session,
+        all: &[Suspect],
+        time: Time,
+    ) -> Option<Symptoms> {
+        let first = all.iter().map(|it| it.first_input).min_by_key(|it| it.step)?;
+        let steps: Vec<StepIndex> = all.iter().flat_map(|it| &it.steps).copied().collect();
+        self.trial_without(session, first, &steps).without.symptoms(session, time)
+    }
+
+    pub fn symptoms_without_and_alone(
+        &mut self,
+        session: &Session,
+        own: &Suspect,
+        all: &[Suspect],
+        time: Time,
+    ) -> Option<[Symptoms; 2]> {
+        let alone = self.solo(session, own, all)?.symptoms(session, time)?;
+        let trial = self.trial_without(session, own.first_input, &own.steps);
+        Some([trial.without.symptoms(session, time)?, alone])
     }
 
     fn forget_outdated(&mut self, presses: &Presses) {
@@ -120,6 +168,10 @@ impl Replays {
             self.trials.retain(|trial| !trial.has_reached(time));
             let step = old.get(same).map_or(StepIndex::MAX, |press| press.inputs[0].step);
             self.solos.retain(|(own, solo)| *own < step && solo.replay.run.now() < time);
+            let trials = self.trials.iter_mut().flat_map(|it| [&mut it.with, &mut it.without]);
+            trials
+                .chain(self.solos.iter_mut().map(|it| &mut it.1.replay))
+                .for_each(Replay::forget_symptoms);
             self.presses = presses.clone();
         }
     }

@@ -26,8 +26,8 @@ impl Replay {
 
 /// The two replays of one press.
 pub(super) struct Trial {
-    with: Replay,
-    without: Replay,
+    pub with: Replay,
+    pub without: Replay,
     /// The comparison covers everything before this time.
     end: Time,
 }

@@ -148,6 +148,7 @@ impl Situation<'_> {
             };
             fault.is_injected()
                 && fault.removes_node()
+                && !fault.is_unrelated()
                 && !named.covers(fault, all)
                 && !causes.iter().any(is_twin)
         });
@@ -204,6 +205,7 @@ impl Situation<'_> {
         let matters = |fault: &&Suspect| {
             let is_cause = causes.iter().any(|it| it.record.id == fault.record.id)
                 && (fault.harms()
+                    || fault.shown.relevance.role.keeps_users_unserved
                     || fault.action.keyword == "slow" && self.shows_waiting()
                     || (fault.removes_node()
                         || fault.action.is_cut() && self.waiting > 0
@@ -282,6 +284,7 @@ impl Situation<'_> {
                         && !causes.iter().any(|it| it.harms())
                     || is_partner(it))
                 && is_felt(it)
+                && !it.is_unrelated()
                 && !self.is_off_path(it)
                 && !is_continued(it, all)
         });
@@ -307,6 +310,7 @@ impl Situation<'_> {
             && !self.is_off_path(fault);
         self.faults.len() > 1
             && (fault.harms() || may_delay)
+            && !fault.is_unrelated()
             && fault.action.keyword != "fault"
             && self.has_ended_within(fault, AFTERMATH)
             && self.scene.faults.iter().all(|it| !it.present || it.what != fault.record.what)

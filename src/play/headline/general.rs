@@ -155,6 +155,7 @@ impl Situation<'_> {
         faults.retain(|it| it.harms() || !self.node_and_link_faults(&[it.record]).is_empty());
         let is_unused = |fault: &Suspect| {
             !fault.is_active()
+                && !fault.shown.relevance.role.keeps_users_unserved
                 && self.scene.time.since(fault.record.introduced().time) >= UNUSED_AFTER
         };
         let is_idle_cut = |fault: &&Suspect| {

@@ -38,8 +38,8 @@ pub(crate) use audience::{SERVED, audience_messages, user_noun};
 pub use leader::leader;
 pub use pacer::HeadlinePacer;
 pub use phrase::key_phrase;
-pub(crate) use served::swamped_client;
 pub use served::{ServedCount, has_goal_window};
+pub(crate) use served::{clients, lag, swamped_client};
 
 /// The words and conditions of the headlines that every lab has. It is a `static`, because the cache of parsed files
 /// identifies a text by its address.

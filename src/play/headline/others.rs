@@ -2,6 +2,7 @@
 
 use faultline_kit::headline::{Entry, Facts};
 use faultline_kit::words::format_list;
+use faultline_sim::faults::FaultStage;
 use faultline_sim::language::join_sentences;
 use faultline_sim::{Claim, NodeId, Span, tr};
 
@@ -27,8 +28,15 @@ impl Situation<'_> {
         mentioned.retain(|it| words.contains(&it.to_string()));
         let [causes, subjects] = [entry.causes(claims[0], facts).unwrap_or_default(), mentioned]
             .map(|nodes| Named { entry: Some(entry), nodes });
+        let is_subject = |it: &Suspect| it.shown.relevance.role.headline == Some(entry.id);
+        let contributes = |it: &Suspect| {
+            it.shown.relevance.role.keeps_users_unserved && !(it.is_lead && is_subject(it))
+                || is_subject(it) && !it.is_lead && it.record.has(FaultStage::Error)
+        };
         let is_named = |fault: &&Suspect| {
-            fault.is_lead
+            fault.is_lead && !contributes(fault)
+                || (is_subject(fault) || contributes(fault) && fault.action.keyword == "fault")
+                    && subjects.covers(fault, &all)
                 || claims.iter().any(|it| self.is_about(it, fault))
                 || fault.shown.relevance.keeps_node_down
                     && claims.iter().any(|it| it.id == "crashed")
@@ -43,10 +51,7 @@ impl Situation<'_> {
         let mut labels: Vec<&str> = all.iter().filter(is_named).map(|it| it.label).collect();
         let mut list = |is_listed: &dyn Fn(&Suspect) -> bool| {
             let mut quoted = Vec::new();
-            for fault in all
-                .iter()
-                .filter(|it| !it.is_setup() && !it.shown.relevance.is_cure && is_listed(it))
-            {
+            for fault in all.iter().filter(|it| it.is_listable() && is_listed(it)) {
                 if quoted.len() < LISTED_MAX && !labels.contains(&fault.label) {
                     labels.push(fault.label);
                     quoted.push(tr!("“{label}”", label = fault.label));
@@ -54,21 +59,37 @@ impl Situation<'_> {
             }
             (!quoted.is_empty()).then(|| format_list(&quoted))
         };
+        let is_over = |it: &Suspect| !it.record.present && !it.shown.relevance.keeps_node_down;
+        let causes = list(&|it| contributes(it) && !is_over(it) && !self.is_partly_healed(it));
+        let past_causes = list(&|it| contributes(it) && is_over(it));
+        let sufficient = list(&|it| {
+            it.shown.relevance.role.harms_alone
+                && it.record.present
+                && it.is_blamed
+                && !self.is_partly_healed(it)
+        });
         let present = list(&|it| {
             (it.is_present || it.record.present && it.action.keyword == "slow")
                 && !self.is_partly_healed(it)
                 || it.shown.relevance.keeps_node_down
-                || is_one_off(it.record) && it.record.harms() && it.action.keyword == "fault"
         });
-        let ended = list(&|it| {
+        let is_past = |it: &Suspect| {
             let is_recent = |end| it.harms() || self.scene.time.since(end) <= ENDED_DISPLAY_TIME;
             it.is_active()
                 && !it.record.present
                 && !all.iter().any(|other| other.is_present && other.record.what == it.record.what)
                 && it.record.ended.is_some_and(is_recent)
-        });
+        };
+        // The effect of a one-off fault, such as a flipped bit, may or may not remain.
+        let earlier = list(&|it| is_past(it) && is_one_off(it.record));
+        let ended = list(&is_past);
         let sentences = [
+            // Translators: introduces a list of faults that have a share in what the headline says.
+            causes.map(|faults| tr!("Contributing: {faults}.")),
+            past_causes.map(|faults| tr!("After-effects of {faults} remain.")),
+            sufficient.map(|faults| tr!("Harmful even alone: {faults}.")),
             present.map(|faults| tr!("Also present: {faults}.")),
+            earlier.map(|faults| tr!("Earlier: {faults}.")),
             // Translators: introduces a list of faults that are no longer present.
             ended.map(|faults| tr!("Ended: {faults}.")),
         ];
@@ -86,6 +107,14 @@ impl Situation<'_> {
         };
         claim.argument("fault") == Some(&fault.record.what.as_str().into())
             || fault.is_present && self.node_and_link_faults(&[fault.record]).iter().any(is_part)
+    }
+}
+
+impl Suspect<'_> {
+    /// Returns whether the fault may be listed. The label of a weakness of the setup can be a whole sentence.
+    fn is_listable(&self) -> bool {
+        !self.shown.relevance.is_cure
+            && (!self.is_setup() || self.shown.english_label.split(' ').count() <= 3)
     }
 }
 

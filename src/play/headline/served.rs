@@ -21,7 +21,7 @@ pub(super) const SILENCE: Span = Span::from_secs(2);
 const CROWD_SILENCE: Span = Span::from_ms(500);
 
 /// Returns the nodes that send the users' requests.
-pub(super) fn clients(scene: &Scene) -> impl Iterator<Item = &SceneNode> {
+pub(crate) fn clients(scene: &Scene) -> impl Iterator<Item = &SceneNode> {
     scene.nodes.iter().filter(|node| match node.id.letter() {
         'w' => node.view.look == Look::Client,
         letter => letter == 'c',
@@ -93,10 +93,21 @@ impl ServedCount {
         };
         let covers_last_second = is_crowd && waiting == 0 && served > 0;
         let predates_fault = caveat.is_some();
+        let is_forecast = service.failing == 0
+            && has_outcome
+            && served + waiting < total
+            && clients(scene).count() == total as usize
+            && clients(scene).all(|it| it.condition == Condition::Up);
         let period = match service.users {
+            // Translators: follows "1 of 2 clients served", if the other one has not sent a request since it lost its server.
+            _ if is_forecast => Some(tr!("(if all asked now)")),
+            "loyal generals" if has_outcome => Some(tr!("(latest decisions)")),
             _ if predates_fault && !service.failed => caveat,
             GOAL_WINDOW_USERS | GOAL_WINDOW_JOBS if served > 0 => Some(tr!("(5 s window)")),
-            "loyal generals" if has_outcome => Some(tr!("(latest decisions)")),
+            _ if covers_last_second && run.fact("usual-failures", &[]) == Some(true.into()) => {
+                // Translators: follows "98 of 98 requests served", if a few requests fail even without a fault.
+                Some(tr!("(usual failures aside)"))
+            }
             _ => covers_last_second.then_some(tr!("(last second)")).or(caveat),
         };
         ServedCount {
@@ -131,12 +142,15 @@ pub fn has_goal_window(service: &Service) -> bool {
 
 /// Returns the only client, if it is so slow that answers have been waiting for it for a second.
 pub(crate) fn swamped_client(scene: &Scene) -> Option<NodeId> {
-    let client =
-        clients(scene).next().filter(|it| it.slow > Span::ZERO && clients(scene).count() == 1)?;
-    let mut messages = scene.messages.iter().map(|it| &it.message);
-    messages
-        .any(|it| it.to == client.id && scene.time.since(it.sent_at) > WINDOW)
-        .then_some(client.id)
+    let client = clients(scene).next().filter(|_| clients(scene).count() == 1)?;
+    (lag(client, scene) > WINDOW).then_some(client.id)
+}
+
+/// Returns the age of the oldest message that a slow node has not read yet, or zero if the node is not slow.
+pub(crate) fn lag(node: &SceneNode, scene: &Scene) -> Span {
+    let messages = scene.messages.iter().map(|it| &it.message);
+    let unread = messages.filter(|it| it.to == node.id && node.slow > Span::ZERO);
+    unread.map(|it| scene.time.since(it.sent_at)).max().unwrap_or(Span::ZERO)
 }
 
 /// Returns whether the lab has clients, and all of them have stopped.
@@ -214,14 +228,17 @@ fn is_isolated(client: &SceneNode, scene: &Scene) -> bool {
 /// Counts the users whom a fault delays. Only the requests that have ended are judged, so the service looks perfect
 /// until the first deadline passes.
 fn held_up(log: &RequestLog, scene: &Scene) -> u32 {
+    let all_open = || log.waiting(faultline_sim::Time(u64::MAX));
     match log.audience() {
         // Hardly any time passes in a manual network, so every open request counts.
-        _ if scene.is_network_manual() => log.waiting(faultline_sim::Time(u64::MAX)),
-        Audience::Crowd(_) if !scene.service.failed => {
-            log.held_up(scene.time, scene.error.is_some())
+        _ if scene.is_network_manual() => all_open(),
+        // If waiting users are shown at all, their number must be that of the queues in the picture.
+        Audience::Crowd(_)
+            if log.waiting(scene.time) > 0
+                || !scene.service.failed && log.held_up(scene.time, scene.error.is_some()) > 0 =>
+        {
+            all_open()
         }
-        // If waiting users are shown during a failure, their number must be complete.
-        Audience::Crowd(_) if log.waiting(scene.time) > 0 => log.held_up(scene.time, true),
         Audience::Clients(..) | Audience::Items(..)
             if scene.error.is_some() || log.held_up(scene.time, false) > 0 =>
         {

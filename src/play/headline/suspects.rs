@@ -4,7 +4,7 @@ use faultline_sim::faults::{FaultRecord, FaultStage};
 use faultline_sim::{Condition, NodeId, Span};
 
 use super::general::Situation;
-use super::served::clients;
+use super::served::{clients, lag};
 use crate::chain::{ShownFault, continues, most_relevant_fault};
 use crate::fault_action::{FaultAction, is_only_one_of_its_kind};
 
@@ -58,6 +58,11 @@ impl Suspect<'_> {
     pub fn is_acquitted(&self) -> bool {
         let replays = self.shown.relevance;
         replays.is_superseded && replays.is_tolerated_alone && !self.record.has(FaultStage::Error)
+    }
+
+    /// Returns whether replays have shown that only other faults keep users from being served.
+    pub fn is_unrelated(&self) -> bool {
+        self.shown.relevance.role.is_unrelated && !self.shown.relevance.stops_client
     }
 
     pub fn is_active(&self) -> bool {
@@ -115,7 +120,7 @@ impl Situation<'_> {
     }
 
     /// The first difference decides.
-    fn rank(&self, fault: &Suspect) -> [u8; 11] {
+    fn rank(&self, fault: &Suspect) -> [u8; 12] {
         let is_total = self.blocks_everybody(fault);
         let is_bottleneck = fault.action.keyword == "slow"
             && fault.shown.relevance.is_needed
@@ -126,6 +131,7 @@ impl Situation<'_> {
             // Requests meet a cut at their client before any other fault.
             u8::from(is_total && is_up && self.has_client(&fault.nodes)),
             u8::from(is_total),
+            u8::from(!fault.shown.relevance.role.is_outweighed),
             u8::from(is_bottleneck),
             u8::from(fault.is_lead && (fault.harms() || fault.shown.relevance.holds_up_users)),
             u8::from(fault.is_blamed && fault.shown.relevance.is_sufficient),
@@ -234,6 +240,7 @@ impl Situation<'_> {
             }
         };
         fault.is_present
+            && !fault.is_unrelated()
             && (!self.is_off_path(fault) || fault.harms() && !has_failed)
             && (fault.is_injected() || has_failed)
             && !all.iter().any(hides)
@@ -278,6 +285,7 @@ impl Situation<'_> {
         let is_unexplained =
             has_failed && !replays.is_superseded && causes.iter().all(|it| it.is_setup());
         if replays.is_decisive
+            || replays.role.keeps_users_unserved
             || replays.fails_alone
                 && !fault.is_setup()
                 && (fault.reach > Reach::Behaviour
@@ -343,12 +351,6 @@ impl Situation<'_> {
     fn has_fallen_behind(&self, fault: &Suspect) -> bool {
         let mut nodes = self.scene.nodes.iter().filter(|it| fault.nodes.contains(&it.id));
         fault.action.keyword == "slow"
-            && nodes.any(|node| {
-                let mut messages = self.scene.messages.iter().map(|it| &it.message);
-                node.slow >= NOTABLE_SLOWDOWN
-                    && messages.any(|it| {
-                        it.to == node.id && self.scene.time.since(it.sent_at).0 / 2 > node.slow.0
-                    })
-            })
+            && nodes.any(|it| it.slow >= NOTABLE_SLOWDOWN && lag(it, self.scene).0 / 2 > it.slow.0)
     }
 }

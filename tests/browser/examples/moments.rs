@@ -27,7 +27,8 @@ enum Task {
 }
 
 fn main() {
-    let moments = || (1..).zip(io::stdin().lines().map_while(Result::ok)).filter(|it| !it.1.is_empty());
+    let moments =
+        || (1..).zip(io::stdin().lines().map_while(Result::ok)).filter(|it| !it.1.is_empty());
     match Task::parse() {
         Task::Draw { seed, count } => {
             let mut rng = Rng::new(seed, Purpose::Outside(41), 0);

@@ -8,6 +8,7 @@ use super::Review;
 use super::stages::TIME_MARGIN;
 use crate::chain::ShownFault;
 use crate::chain::amend::{blame, clear, moment, remove};
+use crate::chain::episode::began_during_failure;
 use crate::chain::pending::{are_clients_stopped, stops_client};
 use crate::chain::replay::recent_failing_percent;
 use crate::chain::solo::has_backlog;
@@ -253,12 +254,6 @@ fn resumption_near(time: Time, scene: &Scene) -> Option<Time> {
         is_calm && bars.get(index).is_some_and(|it| it.harmed() > 0)
     };
     (index.saturating_sub(margin)..=index + margin).any(resumes).then_some(time)
-}
-
-/// Returns whether users were already failing when the fault was injected.
-pub(super) fn began_during_failure(fault: &FaultRecord, scene: &Scene) -> bool {
-    let start = fault.introduced().time;
-    scene.failures.iter().any(|it| it.0 < start && start <= it.1)
 }
 
 /// Returns whether a fault may be blamed because users would be better off now without it. A fault that only used up

@@ -4,12 +4,13 @@ use faultline_sim::faults::FaultStage::{
     Activated, Detected, Error, Failure, Latent, Masked, Recovered,
 };
 use faultline_sim::faults::HistoryEntry;
-use faultline_sim::{Condition, Outcome, Scene, Span, Time};
+use faultline_sim::{Condition, NodeId, Outcome, Scene, Span, Time};
 
 use super::Review;
-use super::failure::{began_during_failure, was_tolerated};
+use super::failure::was_tolerated;
 use crate::Session;
 use crate::chain::amend::{add_untimed, moment, remove};
+use crate::chain::episode::began_during_failure;
 use crate::chain::pending::stops_client;
 use crate::chain::suspects::Suspect;
 use crate::chain::{AFTERMATH, ShownFault};
@@ -109,9 +110,9 @@ impl Review<'_> {
             && (alone.error_at.is_none()
                 || !record.present && alone.error_at == alone.failure_at
                 || relevance.stops_all_requests && !alone.harms);
-        for (stage, is_doubtful) in
-            [(Detected, alone.detection.is_none()), (Error, is_error_doubtful)]
-        {
+        let detected_at = record.reached(Detected).map(|it| it.time + TIME_MARGIN);
+        let is_too_early = alone.detection.is_none_or(|it| Some(it.0) > detected_at);
+        for (stage, is_doubtful) in [(Detected, is_too_early), (Error, is_error_doubtful)] {
             if !is_doubtful || !record.has(stage) || untimed.contains(&stage) {
                 continue;
             }
@@ -245,9 +246,10 @@ impl Review<'_> {
                 && it.time.0.abs_diff(time.0) <= TIME_MARGIN.0
                 && own.reached(Activated).is_some_and(|first| first.time <= it.time)
         };
-        let is_suspected = nodes
-            .iter()
-            .any(|it| it.id == by && target.is_some_and(|node| it.suspects.contains(&node.id)));
+        let is_hit = |node: &NodeId| {
+            own_action.targets(*node) || own_action.keyword == "cut" && own_action.mentions(*node)
+        };
+        let is_suspected = nodes.iter().any(|it| it.id == by && it.suspects.iter().any(is_hit));
         if is_watched
             && own.has(Error)
             && !own.has(Detected)
@@ -255,7 +257,9 @@ impl Review<'_> {
                 || self.faults[..suspect.index].iter().any(has_preceded)
                 || self.scene.faults.iter().flat_map(|it| &it.history).any(is_same_reaction))
         {
-            add_untimed(&mut self.faults[suspect.index], Detected, moment(self.session, time), "");
+            let is_late = own.reached(Recovered).is_some_and(|it| it.time < time);
+            let at = moment(self.session, if is_late { own.introduced().time } else { time });
+            add_untimed(&mut self.faults[suspect.index], Detected, at, "");
         }
     }
 }

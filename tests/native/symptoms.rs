@@ -1,0 +1,198 @@
+//! The page points at the faults that replays hold responsible for what is on screen.
+
+use faultline::sim::Time;
+use faultline::sim::faults::FaultStage::{Detected, Error, Failure, Introduced, Recovered};
+use faultline_play::chain::BlameReview;
+use faultline_play::press::Presses;
+
+use crate::neighbouring_faults::shown_fault;
+use crate::overlapping_faults::session_at;
+use crate::sampled_moments::{count, faults, headline, step};
+
+#[test]
+fn the_chain_shows_the_fault_behind_the_worst_symptom() {
+    let cases = [
+        (
+            "conflicts seed=774; 2433ms partition n1 c1 | n2 c2; 4593ms slow n2 200ms; 8889ms heal all",
+            10_150,
+            0,
+        ),
+        (
+            "queue seed=240; 3536ms pause s1; 6009ms crash s1; 6390ms partition w1 | s1 q1 w2 d1",
+            9_420,
+            1,
+        ),
+        ("shards seed=6747; 3126ms crash n4; 4349ms slow n8 200ms", 6_765, 1),
+        (
+            "commit seed=5683; 2432ms cut s3 o1; 3557ms heal all; 4350ms fault o1 crash-after-votes",
+            6_096,
+            0,
+        ),
+        (
+            "versions seed=7477; 3636ms pause v2; 5763ms set method 1; 5763ms command c1 sort 4 2 7 4; 7976ms partition g1 | c1 v1 v2 v3",
+            9_870,
+            1,
+        ),
+        ("conflicts seed=338; 2590ms slow c2 200ms; 4550ms cut n1 c1", 7_712, 1),
+        ("raft seed=7630; 2296ms crash n4; 3095ms crash n1", 4_881, 0),
+        ("bulkhead seed=6872; 3131ms slow s2 200ms; 4636ms slow c1 200ms", 6_154, 0),
+        ("shards seed=959; 2486ms pause n5; 4036ms cut n8 n5; 5998ms pause n4", 6_402, 2),
+    ];
+    assert_eq!(cases.map(|(run, ms, _)| shown_fault(run, ms)), cases.map(|it| Some(it.2)));
+}
+
+#[test]
+fn the_headline_leaves_out_a_fault_that_changes_no_symptom() {
+    let cases = [
+        (
+            "pbft seed=5016; 2530ms cut n3 c1; 3247ms pause c2; 5537ms fault n1 equivocate",
+            6_404,
+            "link_cut",
+        ),
+        ("raft seed=6441; 2687ms pause n3; 4662ms pause n4; 5696ms crash c2", 6_965, "paused"),
+        (
+            "prevention seed=1258; 1147ms crash r1; 3548ms partition s1 | c1 g1 s2 r1; 6548ms slow s1 200ms",
+            8_926,
+            "crashed",
+        ),
+        ("pbft seed=5609; 2634ms crash n4; 3793ms slow c1 200ms", 6_550, "crashed"),
+    ];
+    assert_eq!(cases.map(|(run, ms, id)| headline(run, ms).added.contains(&id)), [false; 4]);
+}
+
+#[test]
+fn a_cause_that_only_the_chain_names_is_listed() {
+    let (run, ms) =
+        ("health seed=1843; 2250ms cut c1 o1; 3384ms slow s1 200ms; 3941ms crash s1", 4_332);
+    let (headline, cause) = (headline(run, ms), faults(&session_at(run, ms)).remove(1));
+    assert!((headline.sentence.text + &headline.other_faults).contains(&cause.label));
+}
+
+#[test]
+fn rewinding_gives_the_same_review_as_opening_the_moment() {
+    let (run, end) = ("bulkhead seed=6872; 3131ms slow s2 200ms; 4636ms slow c1 200ms", 6_154);
+    let (mut session, mut review) = (session_at(run, end), BlameReview::default());
+    for ms in [20_000, end, 4_700, 12_000, 5_000] {
+        session.seek_time(Time(ms * 1_000));
+        let kept = review.faults(&session, &session.scene(), &Presses::of(&session));
+        assert_eq!(kept, faults(&session), "at {ms} ms");
+    }
+}
+
+#[test]
+fn a_slowdown_is_not_overcome_while_its_node_is_far_behind() {
+    for (run, ms) in [
+        ("phi seed=4922; 3169ms slow m1 200ms; 4845ms cut m1 n1", 7_881),
+        ("phi seed=9841; 3909ms pause m1; 5203ms slow m1 200ms; 6199ms resume m1", 8_130),
+    ] {
+        let shown = faults(&session_at(run, ms));
+        let slow = shown.iter().position(|it| it.record.what.starts_with("slow m1")).unwrap();
+        assert_eq!(step(run, ms, slow, Recovered).reached, None, "{run}");
+    }
+}
+
+#[test]
+fn a_cut_is_detected_if_the_node_behind_it_is_suspected() {
+    assert!(step("raid seed=4690; 2468ms crash d4; 5015ms fault d3 flip 1 3; 6638ms cut a1 d4; 8036ms restart d4", 8_970, 2, Detected).reached.is_some());
+}
+
+#[test]
+fn a_pause_is_not_detected_by_another_node_s_vote() {
+    assert_eq!(
+        step("commit seed=3772; 2851ms fault s3 refuse; 3332ms pause s2", 6_368, 1, Detected)
+            .reached,
+        None
+    );
+}
+
+#[test]
+fn a_failure_is_not_denied_while_no_request_could_show_it() {
+    assert_eq!(
+        step(
+            "queue seed=240; 3536ms pause s1; 6009ms crash s1; 6390ms partition w1 | s1 q1 w2 d1",
+            9_420,
+            1,
+            Failure
+        )
+        .detail,
+        ""
+    );
+}
+
+#[test]
+fn a_healed_cut_without_a_verdict_is_marked_as_ended() {
+    let fault = step(
+        "replication seed=1222; 3034ms cut n2 c1; 3381ms set read_quorum 3; 5052ms partition n2 | n1 n3 n4 n5 c1 c2; 6300ms heal all",
+        7_140,
+        1,
+        Introduced,
+    );
+    assert_ne!(fault.detail, fault.note);
+}
+
+#[test]
+fn an_error_that_follows_the_repair_is_not_quoted_as_the_cut_s_own() {
+    let (run, ms) = (
+        "raft seed=348; 3434ms pause c1; 3796ms resume c1; 6643ms partition n2 | n1 n3 n4 n5 c1 c2; 8804ms heal all",
+        9_327,
+    );
+    let error = step(run, ms, shown_fault(run, ms).unwrap(), Error);
+    assert!(!error.detail.contains(&error.note));
+}
+
+#[test]
+fn all_open_requests_count_once_some_are_waiting() {
+    assert_eq!(
+        [
+            count(
+                "redundancy seed=8483; 1970ms pause s3; 2792ms resume s3; 3738ms pause s3",
+                7_658
+            )
+            .waiting,
+            count("queue seed=787; 3712ms pause w2; 6197ms slow w1 200ms", 8_511).waiting
+        ],
+        [168, 2]
+    );
+}
+
+#[test]
+fn a_slow_node_s_silence_is_not_credited_to_its_earlier_fault() {
+    assert!(step("supervisor seed=6386; 1791ms fault w2 exit; 3335ms slow w2 200ms; 5817ms command s1 reset", 9_837, 1, Detected).reached.is_some());
+}
+
+#[test]
+fn an_election_after_a_restart_does_not_undo_an_old_recovery() {
+    assert!(
+        step(
+            "bully seed=8512; 2714ms crash n5; 3639ms crash n2; 5877ms restart n2",
+            6_171,
+            0,
+            Recovered
+        )
+        .reached
+        .is_some()
+    );
+}
+
+#[test]
+fn a_rare_request_leaves_the_count_after_one_second() {
+    assert_eq!(
+        count("queue seed=8917; 2714ms fault q1 poison; 5792ms crash w2; 7305ms restart w2", 9_535)
+            .served,
+        1
+    );
+}
+
+#[test]
+fn a_lost_message_does_not_wait_for_a_slow_receiver() {
+    let scene = session_at("raft seed=3079; 1087ms partition n3 | n1 n2 n4 n5 c1 c2; 3103ms slow n4 200ms; 4908ms pause n3", 8_509).scene();
+    assert!(scene.messages.iter().all(|it| it.message.from.to_string() != "n3"));
+}
+
+#[test]
+fn a_higher_load_is_not_the_cause_of_a_crashed_service_s_failures() {
+    let (run, ms) =
+        ("shed seed=4273; 3399ms set rate 200; 5670ms set policy 0; 7215ms crash s1", 10_174);
+    let shown = faults(&session_at(run, ms)).remove(shown_fault(run, ms).unwrap());
+    assert_eq!(shown.record.what, "crash s1");
+}
