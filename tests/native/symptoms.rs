@@ -2,7 +2,7 @@
 
 use faultline::sim::Time;
 use faultline::sim::faults::FaultStage::{Detected, Error, Failure, Introduced, Recovered};
-use faultline_play::chain::BlameReview;
+use faultline_play::chain::{BlameReview, chain_in_order};
 use faultline_play::press::Presses;
 
 use crate::neighbouring_faults::shown_fault;
@@ -195,4 +195,74 @@ fn a_higher_load_is_not_the_cause_of_a_crashed_service_s_failures() {
         ("shed seed=4273; 3399ms set rate 200; 5670ms set policy 0; 7215ms crash s1", 10_174);
     let shown = faults(&session_at(run, ms)).remove(shown_fault(run, ms).unwrap());
     assert_eq!(shown.record.what, "crash s1");
+}
+
+#[test]
+fn a_fault_that_has_only_postponed_the_trouble_is_not_shown() {
+    let cases = [
+        (
+            "saga seed=380; 1807ms crash o1; 3494ms restart o1; 5418ms fault s3 refuse; 5418ms fault s2 refuse-undo",
+            7_841,
+            1,
+        ),
+        (
+            "breaker seed=4773; 2168ms fault s1 failing 80%; 3709ms pause c1; 5709ms crash s1; 5709ms restart s1; 6586ms resume c1",
+            7_898,
+            0,
+        ),
+    ];
+    assert_eq!(cases.map(|(run, ms, _)| shown_fault(run, ms)), cases.map(|it| Some(it.2)));
+}
+
+#[test]
+fn a_weakness_of_the_setup_gives_way_to_the_latest_outage() {
+    assert_eq!(shown_fault("shed seed=593; 1894ms cut s1 c1; 3057ms heal all", 5_348), Some(1));
+}
+
+#[test]
+fn a_node_that_has_crashed_by_itself_is_named() {
+    assert!(headline("shards seed=2097; 2268ms partition n2 | n1 n3 n4 n5 n6 n7 n8 r1; 2773ms fault r1 hot 400; 3744ms command r1 mend", 4_838).other_faults.contains("n8"));
+}
+
+#[test]
+fn the_chain_s_fault_is_named_if_the_headline_names_another() {
+    let is_named = [
+        ("clocks seed=4611; 1826ms slow n1 200ms; 3166ms link n1 n3 latency=2s", 6_225),
+        (
+            "checkpoint seed=9829; 3860ms crash w1; 4226ms restart w1; 4881ms partition w1 | c1",
+            7_889,
+        ),
+        ("bulkhead seed=5241; 1625ms slow g1 200ms; 4445ms crash c1", 7_663),
+    ]
+    .map(|(run, ms)| {
+        let shown = faults(&session_at(run, ms)).remove(shown_fault(run, ms).unwrap());
+        let headline = headline(run, ms);
+        (headline.sentence.text + &headline.other_faults).contains(&shown.label)
+    });
+    assert_eq!(is_named, [true; 3]);
+}
+
+#[test]
+fn error_replies_precede_their_detection() {
+    let session = session_at(
+        "retry seed=5138; 3143ms fault d1 failing 100%; 5151ms crash s1; 7774ms restart s1",
+        9_398,
+    );
+    let fault = faults(&session).into_iter().find(|it| it.record.what.contains("failing"));
+    let steps = chain_in_order(session.lab(), &session.scene(), fault.as_ref());
+    assert_eq!(steps[1].step.stage, Error);
+}
+
+#[test]
+fn a_recovery_after_two_separate_outages_has_no_time() {
+    assert!(
+        !step(
+            "bully seed=6834; 3355ms crash n5; 4244ms crash n4; 5110ms restart n5",
+            8_845,
+            1,
+            Recovered
+        )
+        .detail
+        .contains("876")
+    );
 }

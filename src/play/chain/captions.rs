@@ -45,6 +45,7 @@ pub(super) fn captions(
             FaultStage::Failure
                 if fault.relevance.are_users_waiting
                     && fault.relevance.role.keeps_users_unserved
+                    && !fault.relevance.stops_client
                     && !fault.record.has(FaultStage::Failure) =>
             {
                 tr!("users are waiting")
@@ -53,7 +54,16 @@ pub(super) fn captions(
             FaultStage::Error | FaultStage::Failure if fault.relevance.may_delay => "",
             // A program need not report what it has noticed.
             FaultStage::Detected if lab.program.is_some() && lab.designer.is_none() => "",
-            stage => pending::caption(scene, &fault.record, stage),
+            stage => match pending::caption(scene, &fault.record, stage) {
+                "" if stage == FaultStage::Recovered
+                    && fault.relevance.are_all_served
+                    && fault.record.has(FaultStage::Failure)
+                    && fault.record.has(FaultStage::Detected) =>
+                {
+                    tr!("served for now")
+                }
+                caption => caption,
+            },
         });
     };
     if episode::follows_return(entry, &fault.record, scene) {
@@ -61,7 +71,7 @@ pub(super) fn captions(
     }
     let is_after_cut = FaultAction::of(&fault.record).is_cut()
         && fault.record.ended.is_some_and(|end| end <= entry.time);
-    if cell.stage == FaultStage::Error && is_after_cut && entry.note != NOT_SERVED {
+    if cell.stage == FaultStage::Error && is_after_cut && !is_inferred(&fault.record, entry) {
         return both(tr!("after the repair"));
     }
     let is_joint =
@@ -80,7 +90,10 @@ pub(super) fn captions(
             FaultStage::Failure
                 if scene.is_some_and(|it| began_during_failure(&fault.record, it)) =>
             {
-                tr!("joins an earlier one")
+                match scene.is_some_and(|it| has_goal_window(&it.service)) {
+                    true => tr!("goal missed already"),
+                    false => tr!("joins an earlier one"),
+                }
             }
             _ => "",
         });
@@ -94,8 +107,8 @@ pub(super) fn captions(
     let when = match &delay {
         None => tr!("at once").to_string(),
         Some(delay) if is_error && is_repeated => tr!("again after {delay}"),
-        // An error that is only inferred from the failure may have begun much earlier.
-        Some(delay) if is_error && entry.note == NOT_SERVED => tr!("within {delay}"),
+        // The state can be wrong before the lab's checks or a failure reveal it.
+        Some(delay) if is_error => tr!("within {delay}"),
         Some(delay) => tr!("after {delay}"),
     };
     let by = entry.by.map(|node| lab.node_in_sentence(node));
@@ -210,6 +223,11 @@ fn sole_error(lab: &Lab, scene: &Scene) -> Option<String> {
     Some(labels::note_with_names(lab, error)).filter(|it| is_quotable(it))
 }
 
+/// Returns whether an entry was made together with a failure, which may be its only evidence.
+fn is_inferred(fault: &FaultRecord, entry: &HistoryEntry) -> bool {
+    fault.history.iter().any(|it| (it.stage, it.time) == (FaultStage::Failure, entry.time))
+}
+
 /// Returns whether a stage's time may be due to another fault: users were failing already, or the recovery had to wait
 /// for the end of another failure.
 fn has_foreign_time(scene: &Scene, fault: &FaultRecord, entry: &HistoryEntry) -> bool {
@@ -220,19 +238,33 @@ fn has_foreign_time(scene: &Scene, fault: &FaultRecord, entry: &HistoryEntry) ->
     };
     let overlaps = |it: &(Time, Time)| it.0 < entry.time && it.1 > fault.introduced().time;
     let start = fault.introduced().time;
-    let is_inferred =
-        || fault.history.iter().any(|it| (it.stage, it.time) == (FaultStage::Failure, entry.time));
     let is_too_quick = (FaultAction::of(fault).is_stop() || FaultAction::of(fault).is_cut())
         && entry.time > start
         && entry.time.since(start) < TIMEOUT_MIN;
     match entry.stage {
         FaultStage::Recovered => {
+            // Another node's return has begun a failure of its own.
+            let is_return = |it: &(Time, Time)| {
+                it.0 > start
+                    && scene
+                        .faults
+                        .iter()
+                        .any(|other| other.introduced().time != start && other.ended == Some(it.0))
+            };
             scene.faults.iter().any(outlasts)
+                || scene.failures.iter().any(|it| overlaps(it) && is_return(it))
                 || !fault.has(FaultStage::Failure) && scene.failures.iter().any(overlaps)
+        }
+        // Calls that fail are detected by their error replies, so the error came first.
+        FaultStage::Error
+            if fault.what.split(' ').nth(2) == Some("failing")
+                && fault.reached(FaultStage::Detected).is_some_and(|it| it.time < entry.time) =>
+        {
+            true
         }
         FaultStage::Error | FaultStage::Failure => {
             entry.time > start
-                && is_inferred()
+                && is_inferred(fault, entry)
                 && scene.faults.iter().any(|it| it.introduced().time != start)
                 && scene.failures.iter().any(|it| it.0 < entry.time && entry.time <= it.1)
         }

@@ -3,7 +3,7 @@
 use std::cmp::Reverse;
 
 use faultline_sim::Time;
-use faultline_sim::faults::FaultStage;
+use faultline_sim::faults::{FaultRecord, FaultStage};
 
 use super::ShownFault;
 use super::relevance::{blocks, is_unsettled};
@@ -130,9 +130,12 @@ fn rank_by_interest(faults: &[ShownFault], index: usize) -> InterestRank {
     let fault @ ShownFault { record, is_bystander, relevance, .. } = &faults[index];
     let failure = record.reached(FaultStage::Failure);
     let is_action = record.introduced().step > 0;
-    // Without requests, a weakness of the setup can neither do harm nor be seen to recover.
+    // A weakness of the setup is not seen to recover without requests, or soon after another failure.
+    let has_failed_since = |it: &FaultRecord| {
+        it.reached(FaultStage::Failure).map(|it| it.time) > failure.map(|it| it.time)
+    };
     let is_stale = !is_action
-        && faults.iter().any(|it| it.relevance.stops_client)
+        && faults.iter().any(|it| it.relevance.stops_client || has_failed_since(&it.record))
         && !relevance.is_harm_visible;
     let is_overtaken = relevance.has_later_error && !relevance.is_harm_visible
         || relevance.is_long_over

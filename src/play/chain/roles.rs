@@ -8,7 +8,7 @@ use faultline_sim::faults::FaultStage;
 use faultline_sim::{Scene, Span, Time};
 
 use super::ShownFault;
-use super::pending::are_clients_stopped;
+use super::pending::{are_clients_stopped, stops_client};
 use super::relevance::NOVELTY;
 use super::suspects::{Replays, Suspect};
 use super::symptoms::{Symptom, Symptoms};
@@ -75,21 +75,28 @@ impl Evidence {
     fn new(
         suspect: &Suspect,
         fault: &ShownFault,
-        now: Time,
+        scene: &Scene,
         [actual, baseline, without, alone]: [&Symptoms; 4],
     ) -> Evidence {
         // A fault that another one has replaced never ends if it is alone.
         let is_replaced = !fault.record.present && suspect.alone.is_some_and(|it| it.is_present);
         let has_error = fault.record.has(FaultStage::Error);
         let has_failure = fault.record.has(FaultStage::Failure);
+        let is_client = stops_client(scene, &fault.record);
         let share = |symptom| {
+            // A fault that has ended without an error leaves individual users in another phase of their requests.
+            let is_over = symptom == Symptom::Unserved
+                && !fault.record.present
+                && !fault.record.harms()
+                && !fault.relevance.has_window;
             let added = |it: &Symptoms| {
                 it.amount(symptom, actual).saturating_sub(baseline.amount(symptom, actual))
             };
             let percent =
                 |part: u64| (100 * part).checked_div(added(actual)).map_or(0, |it| it.min(100));
-            let alone = if is_replaced { 0 } else { percent(added(alone)) };
-            let only_shifts = alone == 0 && !has_error && !suspect.is_destructive;
+            let alone = if is_replaced || is_over { 0 } else { percent(added(alone)) };
+            let only_shifts =
+                alone == 0 && (is_over || is_client || !has_error && !suspect.is_destructive);
             let needed = percent(added(actual).saturating_sub(added(without)));
             Share { needed: if only_shifts { needed.min(2 * WEIGHT_MIN) } else { needed }, alone }
         };
@@ -105,7 +112,7 @@ impl Evidence {
                 false => share(Symptom::Headline),
             },
             error: share(Symptom::Error),
-            is_new: now.since(fault.record.introduced().time) <= NOVELTY,
+            is_new: scene.time.since(fault.record.introduced().time) <= NOVELTY,
             is_blamed: has_failure && fault.record.harms() && !fault.relevance.is_cure,
             is_notable: has_failure || has_error && without.claims.last() != actual.claims.last(),
         }
@@ -167,7 +174,7 @@ pub(super) fn assign_roles(
         all.push(Evidence::new(
             suspect,
             &faults[suspect.index],
-            time,
+            scene,
             [&actual, &baseline, &without, &alone],
         ));
     }
@@ -196,13 +203,16 @@ pub(super) fn assign_roles(
             }
         }
     }
-    // A weakness of the setup cannot be left out of a replay, but the baseline shows what it does alone.
-    let [usual, failing] = [&baseline, &actual].map(|it| it.amount(Symptom::Failing, &actual));
-    if is_explained
-        && 100 * usual < WEIGHT_MIN * failing
-        && scene.damage.is_none()
-        && leaders.iter().any(|it| it.is_blamed)
-    {
+    if is_explained && scene.damage.is_none() && leaders.iter().any(|it| it.is_blamed) {
+        acquit_setup(faults, &actual, &baseline);
+    }
+    Some(())
+}
+
+/// A weakness of the setup cannot be left out of a replay, but the baseline shows how many requests it fails alone.
+fn acquit_setup(faults: &mut [ShownFault], actual: &Symptoms, baseline: &Symptoms) {
+    let [usual, failing] = [baseline, actual].map(|it| it.amount(Symptom::Failing, actual));
+    if 100 * usual < WEIGHT_MIN * failing {
         for fault in faults.iter_mut().filter(|it| {
             it.record.introduced().step == 0 && it.record.known > 0 && it.relevance.has_window
         }) {
@@ -210,5 +220,4 @@ pub(super) fn assign_roles(
                 Role { is_outweighed: true, is_unrelated: true, ..Role::default() };
         }
     }
-    Some(())
 }

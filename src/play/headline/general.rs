@@ -152,7 +152,11 @@ impl Situation<'_> {
     /// Names the faults that are present while the service works.
     fn tolerated_faults(&self, present: &[&Suspect]) -> Option<Sentences> {
         let mut faults = present.to_vec();
-        faults.retain(|it| it.harms() || !self.node_and_link_faults(&[it.record]).is_empty());
+        faults.retain(|it| {
+            it.harms()
+                || it.shown.relevance.role.keeps_users_unserved
+                || !self.node_and_link_faults(&[it.record]).is_empty()
+        });
         let is_unused = |fault: &Suspect| {
             !fault.is_active()
                 && !fault.shown.relevance.role.keeps_users_unserved

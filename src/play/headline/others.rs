@@ -2,14 +2,14 @@
 
 use faultline_kit::headline::{Entry, Facts};
 use faultline_kit::words::format_list;
-use faultline_sim::faults::FaultStage;
 use faultline_sim::language::join_sentences;
-use faultline_sim::{Claim, NodeId, Span, tr};
+use faultline_sim::{Claim, Condition, NodeId, Span, tr, trn};
 
 use super::causes::Named;
 use super::general::Situation;
+use super::sentence_case;
 use super::suspects::Suspect;
-use crate::chain::is_one_off;
+use crate::fault_action::FaultAction;
 
 /// Maximum number of present faults in the list, and of ended ones.
 const LISTED_MAX: usize = 3;
@@ -31,10 +31,13 @@ impl Situation<'_> {
         let is_subject = |it: &Suspect| it.shown.relevance.role.headline == Some(entry.id);
         let contributes = |it: &Suspect| {
             it.shown.relevance.role.keeps_users_unserved && !(it.is_lead && is_subject(it))
-                || is_subject(it) && !it.is_lead && it.record.has(FaultStage::Error)
         };
+        // The chain names its own fault, which suffices unless the headline points at another one.
+        let names_rival = all
+            .iter()
+            .any(|other| !other.is_lead && claims.iter().any(|it| self.is_about(it, other)));
         let is_named = |fault: &&Suspect| {
-            fault.is_lead && !contributes(fault)
+            fault.is_lead && !contributes(fault) && (!names_rival || is_subject(fault))
                 || (is_subject(fault) || contributes(fault) && fault.action.keyword == "fault")
                     && subjects.covers(fault, &all)
                 || claims.iter().any(|it| self.is_about(it, fault))
@@ -49,51 +52,66 @@ impl Situation<'_> {
                     && subjects.covers(fault, &all)
         };
         let mut labels: Vec<&str> = all.iter().filter(is_named).map(|it| it.label).collect();
-        let mut list = |is_listed: &dyn Fn(&Suspect) -> bool| {
+        let mut list = |limit: usize, is_listed: &dyn Fn(&Suspect) -> bool| {
             let mut quoted = Vec::new();
             for fault in all.iter().filter(|it| it.is_listable() && is_listed(it)) {
-                if quoted.len() < LISTED_MAX && !labels.contains(&fault.label) {
+                if quoted.len() < limit && !labels.contains(&fault.label) {
                     labels.push(fault.label);
                     quoted.push(tr!("“{label}”", label = fault.label));
                 }
             }
             (!quoted.is_empty()).then(|| format_list(&quoted))
         };
-        let is_over = |it: &Suspect| !it.record.present && !it.shown.relevance.keeps_node_down;
-        let causes = list(&|it| contributes(it) && !is_over(it) && !self.is_partly_healed(it));
-        let past_causes = list(&|it| contributes(it) && is_over(it));
-        let sufficient = list(&|it| {
-            it.shown.relevance.role.harms_alone
-                && it.record.present
-                && it.is_blamed
-                && !self.is_partly_healed(it)
+        let cause =
+            list(1, &|it| contributes(it) && !(it.record.present && self.is_partly_healed(it)));
+        let sufficient = list(LISTED_MAX, &|it| {
+            it.shown.relevance.role.harms_alone && it.record.present && !self.is_partly_healed(it)
         });
-        let present = list(&|it| {
+        let present = list(LISTED_MAX, &|it| {
             (it.is_present || it.record.present && it.action.keyword == "slow")
                 && !self.is_partly_healed(it)
                 || it.shown.relevance.keeps_node_down
         });
-        let is_past = |it: &Suspect| {
+        let earlier = list(LISTED_MAX, &|it| {
             let is_recent = |end| it.harms() || self.scene.time.since(end) <= ENDED_DISPLAY_TIME;
             it.is_active()
                 && !it.record.present
                 && !all.iter().any(|other| other.is_present && other.record.what == it.record.what)
                 && it.record.ended.is_some_and(is_recent)
-        };
-        // The effect of a one-off fault, such as a flipped bit, may or may not remain.
-        let earlier = list(&|it| is_past(it) && is_one_off(it.record));
-        let ended = list(&is_past);
+        });
         let sentences = [
-            // Translators: introduces a list of faults that have a share in what the headline says.
-            causes.map(|faults| tr!("Contributing: {faults}.")),
-            past_causes.map(|faults| tr!("After-effects of {faults} remain.")),
+            self.secondary_crashes(entry, claims, &all),
+            cause.map(|fault| tr!("Fewer users would fail or wait without {fault}.")),
             sufficient.map(|faults| tr!("Harmful even alone: {faults}.")),
             present.map(|faults| tr!("Also present: {faults}.")),
+            // Translators: introduces a list of faults that have ended, although their effects may remain.
             earlier.map(|faults| tr!("Earlier: {faults}.")),
-            // Translators: introduces a list of faults that are no longer present.
-            ended.map(|faults| tr!("Ended: {faults}.")),
         ];
         join_sentences(&sentences.into_iter().flatten().collect::<Vec<_>>())
+    }
+
+    /// Names the nodes that are down although no fault crashed them, unless the headline names or counts them.
+    fn secondary_crashes(
+        &self,
+        entry: &Entry,
+        claims: &[&Claim],
+        all: &[Suspect],
+    ) -> Option<String> {
+        let is_told = |node: NodeId| {
+            let keeps_down =
+                |it: &Suspect| it.shown.relevance.keeps_node_down && it.action.targets(node);
+            let mut actions = self.scene.faults.iter().filter(|it| it.present).map(FaultAction::of);
+            actions.any(|it| it.is_stop() && it.targets(node))
+                || all.iter().any(keeps_down)
+                || entry.checks("down") && nodes(claims[0]).contains(&node)
+                || entry.checks("count(down")
+        };
+        let down =
+            self.scene.nodes.iter().filter(|it| it.condition == Condition::Down && !is_told(it.id));
+        let ids: Vec<String> = down.map(|it| it.id.to_string()).collect();
+        let nodes = (!ids.is_empty()).then(|| format_list(&ids))?;
+        let text = trn!(ids.len(), "{nodes} is down.", "{nodes} are down.");
+        Some(sentence_case(&text, self.lab))
     }
 
     /// Returns whether a general claim names a fault.

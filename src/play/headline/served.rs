@@ -95,9 +95,9 @@ impl ServedCount {
         let predates_fault = caveat.is_some();
         let is_forecast = service.failing == 0
             && has_outcome
-            && served + waiting < total
             && clients(scene).count() == total as usize
-            && clients(scene).all(|it| it.condition == Condition::Up);
+            && clients(scene).filter(|it| it.condition == Condition::Up).count()
+                > (served + waiting) as usize;
         let period = match service.users {
             // Translators: follows "1 of 2 clients served", if the other one has not sent a request since it lost its server.
             _ if is_forecast => Some(tr!("(if all asked now)")),

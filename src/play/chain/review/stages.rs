@@ -317,6 +317,8 @@ pub(super) fn mark_delays(faults: &mut [ShownFault], session: &Session, scene: &
         return;
     }
     let count = ServedCount::new(session.run(), scene);
+    let are_all_served = count.total > 0 && count.served == count.total && !count.predates_fault;
+    faults.iter_mut().for_each(|it| it.relevance.are_all_served = are_all_served);
     if count.waiting == 0 {
         // The only user has not asked yet, but the one node that could answer has stopped.
         for ShownFault { record, relevance, .. } in
