@@ -3,6 +3,7 @@
 use faultline_sim::{Claim, Condition, Fact, NodeId, RequestLog, World, claim};
 
 use crate::config::Order;
+use crate::history::Fate;
 use crate::node::Phone;
 use crate::post::{PHONES, Post, phone_id};
 use crate::spec::{ClocksSpec, has_same_screens, is_down, store};
@@ -46,6 +47,11 @@ pub fn claims(spec: &ClocksSpec, world: &World<Phone>, requests: &RequestLog) ->
         None if !behind.is_empty() && !requests.service().failed => {
             claim!(not_caught_up, phones = behind)
         }
+        None if !requests.service().failed
+            && let Some(claim) = slow_link_claim(spec, world) =>
+        {
+            claim
+        }
         None if requests.service().failed || !are_all_up || !spec.has_questions_first(world) => {
             return Vec::new();
         }
@@ -61,6 +67,21 @@ pub fn claims(spec: &ClocksSpec, world: &World<Phone>, requests: &RequestLog) ->
         None => claim!(chatting),
     };
     vec![claim]
+}
+
+/// Names a slow link that keeps somebody waiting, if another fault could be taken for the cause.
+fn slow_link_claim(spec: &ClocksSpec, world: &World<Phone>) -> Option<Claim> {
+    let present = || world.ledger().faults().filter(|it| it.present);
+    present().nth(1)?;
+    spec.history.visible_trips(world).filter(|it| it.fate == Fate::Travelling).find_map(|trip| {
+        let (from, to) = (phone_id(trip.from), phone_id(trip.to));
+        let link = format!("link {from} {to} latency");
+        let fault = present().find(|it| it.what.starts_with(&link))?.what.as_str();
+        (world.reaches(from, to)
+            && world.now().since(trip.sent_at) > world.config().latency
+            && spec.expectations[trip.to].awaits(trip.post))
+        .then(|| claim!(post_in_transit, from, to, fault))
+    })
 }
 
 fn lacks_question_of_held_answer(world: &World<Phone>, phone: usize) -> bool {

@@ -2,6 +2,7 @@
 
 use std::collections::VecDeque;
 
+use faultline_sim::view::DeliveryOutcome::{Travelling, Waiting};
 use faultline_sim::world::{FlightKey, StepKind};
 use faultline_sim::{Broken, Condition, SharedVec, Time, World, tr};
 
@@ -82,6 +83,16 @@ impl History {
         let (own, highest) = self.pasts[person];
         self.pasts[person] = (merged(own, past), highest.max(post.lamport));
         past
+    }
+
+    /// Returns the trips. An overdue post that can no longer arrive counts as lost already.
+    pub fn visible_trips(&self, world: &World<Phone>) -> impl Iterator<Item = Trip> {
+        self.trips.iter().map(|&(key, trip)| {
+            let is_lost = trip.fate == Fate::Travelling
+                && world.now().since(trip.sent_at) > world.config().latency
+                && world.flight(key).is_some_and(|it| !matches!(it.fate, Travelling | Waiting));
+            if is_lost { Trip { fate: Fate::Lost, ..trip } } else { trip }
+        })
     }
 
     pub fn follow_trips(&mut self, world: &World<Phone>) {

@@ -152,13 +152,12 @@ impl Chat {
         }
         posts.sort_by_key(|it| it.post.id);
         posts.dedup();
-        let trips = spec.history.trips.iter().map(|(_, trip)| *trip).collect();
         Chat {
             is_causal: world.config().causal,
             order: world.config().order,
             latency: world.config().latency,
             posts,
-            trips,
+            trips: spec.history.visible_trips(world).collect(),
             screens,
         }
     }
@@ -206,6 +205,7 @@ mod tests {
     use faultline_testkit::drawn::Drawn;
 
     use super::{Chat, Row};
+    use crate::history::Fate;
 
     #[test]
     fn a_screen_with_a_free_row_counts_the_posts_that_it_omits() {
@@ -239,5 +239,14 @@ mod tests {
         assert!(matches!(rows("2900ms")[..], [Row::Held(_), Row::Counts { .. }]));
         assert!(matches!(rows("2600ms set causal off; 2900ms")[..], [Row::Held(_), Row::Due]));
         assert!(matches!(rows("2600ms set causal off; 4010ms")[..], [Row::Shown(_)]));
+    }
+
+    #[test]
+    fn a_slow_post_that_was_sent_into_a_cut_is_drawn_as_lost() {
+        let drawn = Drawn::after(
+            "lab clocks talk_ms=0; 1s link n1 n3 latency=2s; 1s cut n1 n3; 1s command n1 say; 2s heal all; 2600ms stop",
+        );
+        let trip = drawn.subject::<Chat>().trips.iter().find(|it| it.to == 2).unwrap();
+        assert!(trip.fate == Fate::Lost);
     }
 }

@@ -158,7 +158,8 @@ impl Diagram<'_> {
                     sheet.pick(tr!("Post delayed on the way"), tr!("Delayed"), tr!("Delayed"))
                 }
             };
-            let at = self.place_on(trip, if trip.fate == Fate::Lost { 0.75 } else { 0.3 });
+            let at = self
+                .place_on(trip, if trip.fate == Fate::Lost { self.progress(trip) } else { 0.3 });
             room.note(sheet, (at, &[0.0, -1.0, 1.0]), text, Tone::Bad);
         }
         for (phone, screen) in

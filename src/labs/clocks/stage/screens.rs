@@ -67,7 +67,7 @@ impl Screen {
             _ => Tone::Plain,
         };
         let title = match tone {
-            Tone::Bad if self.mistake.is_none() => tr!("{name} is missing a post"),
+            Tone::Bad if self.mistake.is_none() => tr!("{name} is behind"),
             _ => tr!("{name}'s screen"),
         };
         let (padding, header, size) =
