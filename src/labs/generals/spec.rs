@@ -53,7 +53,7 @@ pub static SELECTORS: &[Definition] = &[
 pub struct GeneralsSpec {
     /// The decisions in the last battle, of the generals who were running and loyal then.
     pub last_battle: Vec<(NodeId, Order)>,
-    /// The part of `last_battle` that still stands: its generals are running and loyal, and have not restarted.
+    /// The decisions of the last battle that still stand: their generals are running and loyal, and have not restarted.
     pub loyal_decisions: Vec<(NodeId, Order)>,
     /// A general who decided wrongly after hearing both orders, with no signature to show which one is genuine.
     pub conflicted_general: Option<NodeId>,
@@ -77,6 +77,10 @@ pub struct GeneralsSpec {
     latest_battle_start: Option<Time>,
     /// The value of `latest_battle_start` when `last_battle` was decided.
     decided_battle_start: Option<Time>,
+    /// The value of `decided_battle_start` when decisions were last counted as requests.
+    counted_battle_start: Option<Time>,
+    /// The traitors who told no lie in the last battle and decided like the others. They count once they are loyal.
+    harmless_traitors: Vec<(NodeId, Order)>,
 }
 
 impl Spec<General> for GeneralsSpec {
@@ -148,9 +152,18 @@ impl Spec<General> for GeneralsSpec {
 
     fn record(&mut self, world: &World<General>, log: &mut RequestLog) {
         let service = self.service(world);
-        // The timeline counts outcomes, and an undecided general has none yet.
-        let total = self.loyal_decisions.len() as u32;
-        log.sample(Service { total, ..service }, Outcome::Wrong);
+        if self.counted_battle_start != self.decided_battle_start
+            || service.failed && !log.service().failed
+        {
+            self.counted_battle_start = self.decided_battle_start;
+            if !service.failed {
+                // The first agreement ends the start-up, during which nothing is counted.
+                log.advance(world.now(), false);
+            }
+            // The timeline counts outcomes, and an undecided general has none yet.
+            let total = self.loyal_decisions.len() as u32;
+            log.sample(Service { total, ..service }, Outcome::Wrong);
+        }
         log.report(service);
     }
 
@@ -286,6 +299,13 @@ impl GeneralsSpec {
         let liars: Vec<NodeId> = live_generals(world).filter(has_lied).map(|it| it.me).collect();
         let truthful = loyal().filter(|it| !liars.contains(&it.me));
         self.last_battle = truthful.filter_map(|it| Some((it.me, it.decision?))).collect();
+        self.harmless_traitors = live_generals(world)
+            .filter(|it| {
+                !it.lies.is_empty() && !liars.contains(&it.me) && !it.is_waiting_for_reports()
+            })
+            .filter_map(|it| Some((it.me, it.decision?)))
+            .filter(|(_, order)| self.last_battle.first().is_some_and(|it| it.1 == *order))
+            .collect();
         self.last_battle_liars = liars;
         self.last_battle_faults = Faults::of(world);
         self.was_lie_heard =
@@ -317,7 +337,8 @@ impl GeneralsSpec {
             running_loyal_generals(world).any(|it| it.me == *id && it.decision.is_some())
         };
         self.loyal_decisions.clear();
-        self.loyal_decisions.extend(self.last_battle.iter().filter(stands));
+        self.loyal_decisions
+            .extend(self.last_battle.iter().chain(&self.harmless_traitors).filter(stands));
     }
 
     /// Records whether the message just delivered to `hearer` was a lie by its sender.

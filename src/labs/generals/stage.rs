@@ -88,6 +88,8 @@ pub enum Outcome {
 pub enum Premise {
     Unsigned,
     Signed,
+    /// Signatures were switched on after the battle in the picture had begun.
+    SignedLater,
     /// No number of generals is enough if their messages are lost.
     CutLinks,
 }
@@ -191,6 +193,7 @@ impl Facts {
             }
             (summary, if is_small { it.battles_lost.clone() } else { Vec::new() })
         });
+        let battle = world.node(focus).and_then(|it| it.battle.as_ref());
         Facts {
             generals: world
                 .roster()
@@ -206,6 +209,9 @@ impl Facts {
             premise: match world.config().signed {
                 _ if all.iter().any(|from| all[1..].iter().any(|to| world.is_cut(*from, *to))) => {
                     Premise::CutLinks
+                }
+                true if battle.is_some_and(|it| !it.settings.uses_signatures) => {
+                    Premise::SignedLater
                 }
                 true => Premise::Signed,
                 false => Premise::Unsigned,

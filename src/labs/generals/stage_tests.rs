@@ -159,3 +159,17 @@ fn a_search_says_that_it_ignores_a_cut() {
     };
     assert_ne!(search("; 1s cut n1 n2"), search(""));
 }
+
+#[test]
+fn a_traitor_who_never_lied_has_a_decision_after_the_repair() {
+    let drawn = after("; 4041ms fault n3 tell n2 retreat; 4537ms command n3 mend; 6s stop");
+    assert_eq!(drawn.subject::<Facts>().generals[2].1, State::Decided(Order::Attack));
+}
+
+#[test]
+fn signatures_are_not_claimed_for_an_unsigned_battle() {
+    let premise =
+        |end| after(&format!("; 5s set signatures on; {end} stop")).subject::<Facts>().premise;
+    assert_ne!(premise("6s"), Premise::Signed);
+    assert_eq!(premise("8s"), Premise::Signed);
+}

@@ -50,6 +50,7 @@ pub fn draw_traitor_count(sheet: &mut Sheet, area: Rect, facts: &Facts) {
     let note = match faulty {
         _ if facts.premise == Premise::CutLinks => cut_links_note(silent),
         _ if facts.premise == Premise::Signed => tr!("Orders are signed").into(),
+        _ if facts.premise == Premise::SignedLater => tr!("New orders will be signed").into(),
         _ if faulty == 0 || !sheet.is_revealed() => String::new(),
         1 => tr!("Without signatures, it takes {needed} generals to outvote one"),
         _ => tr!("Without signatures, it takes {needed} generals to outvote {faulty}"),
