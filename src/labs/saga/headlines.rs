@@ -57,10 +57,10 @@ pub fn claim(spec: &SagaSpec, world: &World<Node>, requests: &RequestLog) -> Opt
         TransferPhase::Confirming if !is_reachable(world, asked) => {
             Some(claim!(confirmation_blocked, service = asked))
         }
-        TransferPhase::Undoing => undo_claim(world, journal, Some(journal.step_index)),
+        TransferPhase::Undoing => undo_claim(spec, world, journal, Some(journal.step_index)),
         TransferPhase::AwaitingOutcome if (0..STEP_COUNT).any(is_refused) => {
             let is_done = |step: &usize| step_state(world, journal, *step) == StepState::Done;
-            undo_claim(world, journal, (0..STEP_COUNT).rfind(is_done))
+            undo_claim(spec, world, journal, (0..STEP_COUNT).rfind(is_done))
         }
         TransferPhase::Executing | TransferPhase::Confirming | TransferPhase::AwaitingOutcome => {
             match in_transit {
@@ -73,7 +73,12 @@ pub fn claim(spec: &SagaSpec, world: &World<Node>, requests: &RequestLog) -> Opt
 
 /// Describes a compensation that has got as far as `step`. If it is held up by a crash or a cut link, the general
 /// headlines say so instead.
-fn undo_claim(world: &World<Node>, journal: Journal, step: Option<usize>) -> Option<Claim> {
+fn undo_claim(
+    spec: &SagaSpec,
+    world: &World<Node>,
+    journal: Journal,
+    step: Option<usize>,
+) -> Option<Claim> {
     let service = node_for_step(step.unwrap_or(0), journal.transfer_number);
     let is_connected = |one, other| world.reaches(one, other) && world.reaches(other, one);
     let is_connected_to_all = |one: NodeId| {
@@ -85,7 +90,8 @@ fn undo_claim(world: &World<Node>, journal: Journal, step: Option<usize>) -> Opt
     };
     let is_done = step.is_some_and(|step| step_state(world, journal, step) == StepState::Done);
     let is_spent = step == Some(2) && record(world, service).balance < TRANSFER_AMOUNT;
-    match is_done && (is_spent || has_refusal_fault(world, service, true)) {
+    let has_failed = spec.last_failed_undo == Some((service, journal.transfer_number));
+    match is_done && has_failed && (is_spent || has_refusal_fault(world, service, true)) {
         _ if !can_continue => None,
         true if world.config().exhibits_flaw(Flaw::GivesUpUndoing) => {
             Some(claim!(undo_abandoned, service))

@@ -65,6 +65,8 @@ pub struct SagaSpec {
     undone_transfers: u64,
     /// Number of failed undos.
     failed_undos: u64,
+    /// The service at which an undo last failed, and the number of that transfer.
+    pub last_failed_undo: Option<(NodeId, u64)>,
     /// Amount of money missing at the end of the last transfer. The amount still counts as lost while the next transfer
     /// is in progress.
     pub lost_money: i64,
@@ -83,6 +85,7 @@ impl Spec<Node> for SagaSpec {
             committed_transfers: 0,
             undone_transfers: 0,
             failed_undos: 0,
+            last_failed_undo: None,
             lost_money: 0,
             is_money_stranded: false,
             refused_for_insufficient_funds: false,
@@ -103,7 +106,11 @@ impl Spec<Node> for SagaSpec {
                     (self.undone_transfers, self.last_progress_at) =
                         (self.undone_transfers + 1, world.now())
                 }
-                Rule::CannotUndo => self.failed_undos += 1,
+                Rule::CannotUndo => {
+                    self.failed_undos += 1;
+                    self.last_failed_undo =
+                        world.last().node.map(|it| (it, record(world, it).transfer_number));
+                }
                 Rule::CarryOut => {
                     let node = world.last().node.expect("the step belongs to a node");
                     let transfer = record(world, node).transfer_number;

@@ -141,17 +141,17 @@ impl Transfer<'_> {
         let (account, refuses_undo) =
             (record(self.world, node), has_refusal_fault(self.world, node, true));
         let cannot_undo = refuses_undo || index == CREDIT && account.balance < TRANSFER_AMOUNT;
+        let has_failed = self.spec.last_failed_undo == Some((node, transfer_number));
         let progress = self.progress(index);
         let undo = match (progress, self.undoing()) {
             (Progress::Undone, _) => Some(Undo::Done),
             (Progress::Done, None) if phase == TransferPhase::Undone => Some(Undo::Abandoned),
             (Progress::Done, Some(current)) if current < index => Some(Undo::Abandoned),
+            (Progress::Done, Some(_)) if cannot_undo && has_failed => Some(Undo::Failing),
             (Progress::Done, Some(current)) if current > index || !self.can_run(index) => {
                 Some(Undo::Pending)
             }
-            (Progress::Done, Some(_)) => {
-                Some(if cannot_undo { Undo::Failing } else { Undo::Running })
-            }
+            (Progress::Done, Some(_)) => Some(Undo::Running),
             _ => None,
         };
         let refuses_step = has_refusal_fault(self.world, node, false);
@@ -193,7 +193,7 @@ impl Facts {
             is_in_transit && (is_choreography || transfer.can_run(transfer.journal.step_index));
         let is_accepted = !payee.refuses_step && payee.progress != Progress::Refused;
         let destination = match payer.undo {
-            Some(Undo::Running) => Some(payer.node),
+            Some(Undo::Running) if !payer.refuses_undo => Some(payer.node),
             None if is_accepted && transfer.can_run(CREDIT) => Some(payee.node),
             _ => None,
         };

@@ -73,3 +73,10 @@ fn the_error_outlasts_a_restart_until_the_money_arrives() {
     let has_error = |end| after(&format!("{restart}; {end} stop")).scene.error.is_some();
     assert_eq!(["+1ms", "+2s"].map(has_error), [true, false]);
 }
+
+#[test]
+fn an_undo_fails_from_its_first_refusal_even_if_the_service_then_stops() {
+    let undo = |end| debit(&format!("; 1s fault s3 refuse; 1s fault s2 refuse-undo; {end} stop")).1;
+    assert_eq!(undo("when sent UNDO o1 s2:"), Some(Undo::Running));
+    assert_eq!(undo("6s crash o1; 7s"), Some(Undo::Failing));
+}
