@@ -24,7 +24,9 @@ pub fn claim(world: &World<Node>, requests: &RequestLog) -> Option<Claim> {
     let lost = durable.lost_records.iter().filter(|lost| **lost).count();
     if requests.service().failed && !disks.is_empty() {
         if !survives(&disks) {
-            return Some(claim!(too_many_failed, disks));
+            // Without the running disks, "some records" would be an understatement.
+            let is_used = |disk| health.disk_state(disk).is_up && is_connected(disk);
+            return all().any(is_used).then(|| claim!(too_many_failed, disks));
         }
         if let Some(disk) = rebuilding
             && safety == StripeSafety::Unreadable
@@ -86,10 +88,11 @@ fn has_read_only_record(health: &ArrayHealth) -> bool {
     (1..=health.world.config().record_count()).any(|record| health.is_read_only(record))
 }
 
-/// Returns whether a disk is stopped or outdated. A cut is not an error until the disk has missed a write.
+/// Returns whether a disk is stopped, dropped or outdated. A cut is not an error until the array notices it.
 fn has_impaired_disk(health: &ArrayHealth) -> bool {
     health.world.roster().all('d').iter().any(|disk| {
         health.disk_condition(*disk) != Condition::Up
+            || !health.disk_state(*disk).is_up
             || health.disk_state(*disk).stale_stripes.contains(&true)
     })
 }

@@ -107,7 +107,7 @@ impl Spec<Node> for RaidSpec {
         let is_stale = |disk: &&NodeId| known(disk).stale_stripes.contains(&true);
         let is_stopped = |disk: &&NodeId| world.condition(**disk) != Some(Condition::Up);
         let stale = disks.iter().filter(is_stale).count();
-        if stale == 0 && !disks.iter().any(|disk| is_stopped(&disk)) {
+        if stale == 0 && !disks.iter().any(|disk| is_stopped(&disk) || !known(disk).is_up) {
             return None;
         }
         let is_unavailable = |disk: &&NodeId| {

@@ -116,16 +116,17 @@ impl Facts {
         let are_others_failing =
             served.clone().filter(|it| !it).count() <= requests.service().failing as usize;
         let are_all_failing = requests.service().failing == requests.service().total;
-        let sign = |(is_served, block): (bool, &Block)| match is_served {
+        let sign = |(index, (is_served, block)): (usize, (bool, &Block))| match is_served {
             _ if are_all_failing => Some(Sign::Wrong),
             false if are_others_failing || has_failed && *block == Block::Missing => {
                 Some(Sign::Wrong)
             }
             _ if *block == Block::Missing => Some(Sign::Alert),
+            _ if requests.is_client_delayed(index, world.now()) => None,
             _ => (is_served && is_answered).then_some(Sign::Right),
         };
         let records: Vec<_> =
-            served.zip(stripes.iter().flat_map(|it| &it.blocks)).map(sign).collect();
+            served.zip(stripes.iter().flat_map(|it| &it.blocks)).enumerate().map(sign).collect();
         let read_only = (0..records.len())
             .filter(|_| is_client_connected && world.is_prompt(ARRAY) && world.is_prompt(CLIENT))
             .filter(|it| records[*it] == Some(Sign::Wrong) && health.is_read_only(*it as u8 + 1))

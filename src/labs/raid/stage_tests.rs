@@ -128,3 +128,17 @@ fn an_unusable_chunk_is_not_called_recovered() {
     );
     assert_eq!(drawn.subject::<Facts>().computed_for, None);
 }
+
+#[test]
+fn a_record_with_a_delayed_request_is_not_shown_as_served() {
+    let drawn = Drawn::after(
+        "lab raid seed=9390; 3298ms fault d4 flip 1 3; 3716ms partition d3 | d1 d2 d4 a1 c1; 4673ms crash d2; 5606ms stop",
+    );
+    let records = &drawn.subject::<Facts>().records;
+    assert_eq!(records.iter().filter(|it| **it == Some(Sign::Right)).count(), 4);
+}
+
+#[test]
+fn a_disk_that_the_array_has_dropped_is_an_error_before_it_misses_a_write() {
+    assert!(after("write_ms=600000; 2s cut a1 d4; 4s stop").scene.error.is_some());
+}
