@@ -121,3 +121,12 @@ fn a_waiting_client_does_not_seem_to_wait_for_a_confirmed_write() {
         assert!(*state == ClientState::Reading || *state == ClientState::Writing(confirmed + 1));
     }
 }
+
+#[test]
+fn a_replica_that_misses_a_write_while_unavailable_is_an_error() {
+    for fault in ["partition n5 | n1 n2 n3 n4 c1 c2", "pause n5"] {
+        let has_error =
+            |end| after(&format!("read_quorum=3; 2s {fault}; {end} stop")).scene.error.is_some();
+        assert_eq!(["+1ms", "9s"].map(has_error), [false, true], "{fault}");
+    }
+}

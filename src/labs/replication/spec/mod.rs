@@ -9,6 +9,7 @@ use std::borrow::Cow;
 use faultline_kit::{Definition, goals};
 use faultline_sim::linearizability::ClientHistory;
 use faultline_sim::stage::{Drawing, Stage};
+use faultline_sim::world::StepKind;
 use faultline_sim::{
     Audience, Belief, Broken, Claim, Condition, Fact, Metric, NodeId, Outcome, Request, RequestLog,
     Span, Spec, Time, Value, World, msg, tr, trn,
@@ -73,7 +74,8 @@ pub struct ReplicationSpec {
     /// Time at which a replica last became primary.
     pub last_takeover_at: Time,
     accesses: history::AccessHistory,
-    /// Whether a replica has crashed, and the replicas have not all been available since.
+    /// Whether a replica has crashed, or has missed a message while it was behind, and the replicas have
+    /// not all been available since.
     is_degraded: bool,
     read_count: u64,
     stale_read_count: u64,
@@ -142,9 +144,16 @@ impl Spec<Node> for ReplicationSpec {
 
     fn observe(&mut self, world: &World<Node>) -> Result<(), Broken> {
         self.accesses.observe(world);
-        let is_down = |id: &NodeId| world.condition(*id) == Some(Condition::Down);
-        self.is_degraded = world.roster().all('n').iter().any(is_down)
-            || self.is_degraded && !unavailable_replicas(world).is_empty();
+        let newest =
+            |id: &NodeId| Some(replica(world, *id)?.durable.log.newest_version().order_key());
+        let is_missed = matches!(world.last().happening, StepKind::Undelivered | StepKind::Held);
+        self.is_degraded = unavailable_replicas(world).iter().any(|id| {
+            self.is_degraded
+                || world.condition(*id) == Some(Condition::Down)
+                || is_missed
+                    && world.last().node == Some(*id)
+                    && world.roster().all('n').iter().any(|other| newest(other) > newest(id))
+        });
         let Some(id) = world.last().node else { return Ok(()) };
         match world.node(id) {
             Some(Node::Replica(replica)) => self.observe_replica(id, replica, world),
