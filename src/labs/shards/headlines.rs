@@ -40,7 +40,9 @@ pub fn claims(spec: &ShardsSpec, world: &World<Node>, requests: &RequestLog) -> 
         && poisoned == routes.original_servers(router.poisonous);
     let slow = lagging_servers(world) & routes.live;
     let claim = match routes.scheme {
-        _ if poisoned | exhausted | loading != 0 && have_most_unserved(slow, spec, world) => {
+        _ if poisoned | exhausted | loading | overloaded != 0
+            && have_most_unserved(slow, spec, world) =>
+        {
             claim!(slow_survivors, servers = ids(slow))
         }
         _ if has_poison && moved > 0 && poisoned.count_ones() > 1 => {
@@ -50,6 +52,10 @@ pub fn claims(spec: &ShardsSpec, world: &World<Node>, requests: &RequestLog) -> 
             if exhausted != 0 && overloaded & spec.down.rotate_left(1) != 0 =>
         {
             claim!(cascade)
+        }
+        // Otherwise, another fault would seem to explain the whole overload.
+        _ if overloaded != 0 && exhausted != 0 && world.ledger().faults().count() > 1 => {
+            claim!(overloaded_after_crash, crashed = ids(exhausted), servers = ids(overloaded))
         }
         _ if overloaded != 0 => claim!(overloaded, servers = ids(overloaded)),
         Scheme::Pairs | Scheme::Shuffle { .. } if is_contained && harmed > 1 => {
