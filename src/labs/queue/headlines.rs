@@ -29,11 +29,15 @@ pub fn claims(spec: &QueueSpec, world: &World<Node>, requests: &RequestLog) -> V
     if !is_up(world, SHOP) {
         claims.push(claim!(shop_stopped));
     }
-    if has_failed && orders.all.iter().any(|it| it.has_waited(DEADLINE, now)) {
+    let overdue = || orders.all.iter().filter(|it| it.has_waited(DEADLINE, now));
+    let is_overdue = has_failed && overdue().next().is_some();
+    if is_overdue {
         claims.push(claim!(overdue));
     }
     if can_take_over(world) {
         claims.extend(stranded_order(world).map(|(order, worker)| claim!(stranded, order, worker)));
+    }
+    if can_take_over(world) || is_overdue && overdue().all(|it| it.is_poison) {
         // A poison order does no harm until it is delivered.
         let is_tried_poison = |it: Letter| it.is_poison && it.deliveries > 0;
         if let Some(index) = queue.entries.iter().position(|it| is_tried_poison(it.letter)) {
@@ -44,9 +48,9 @@ pub fn claims(spec: &QueueSpec, world: &World<Node>, requests: &RequestLog) -> V
     }
     // A rescue is news only until the next fault, and not beside a poison order.
     let last_fault = world.ledger().faults().map(|it| it.introduced().time).max();
-    // If the first worker is fine, a present fault would be taken for the cause of its missing acknowledgement.
-    let has_later_fault = world.ledger().faults().any(|it| it.present)
-        && world.ledger().faults().any(|it| !it.present);
+    // If the first worker is fine, another fault would be taken for the cause of its missing acknowledgement.
+    let has_other_fault =
+        world.ledger().faults().count() > 1 && world.ledger().faults().any(|it| !it.present);
     let is_fine = |worker| world.is_prompt(worker) && is_connected(world, worker);
     let is_news = |it: &Order| {
         !has_failed
@@ -55,7 +59,7 @@ pub fn claims(spec: &QueueSpec, world: &World<Node>, requests: &RequestLog) -> V
             && !queue.entries.iter().any(|it| it.letter.is_poison)
             && it.is_recent(now)
             && Some(it.changed_at) > last_fault
-            && !(has_later_fault && it.redelivery.is_some_and(|again| is_fine(again.from)))
+            && !(has_other_fault && it.redelivery.is_some_and(|again| is_fine(again.from)))
     };
     claims.extend(orders.latest(&|it| is_news(it) && rescue(it).is_some()).and_then(rescue));
     claims.extend(orders.latest(&|it| it.is_recent(now) && it.status.is_damage()).map(damage));

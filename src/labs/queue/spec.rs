@@ -165,7 +165,7 @@ impl Spec<Node> for QueueSpec {
                 msg!("an order cannot be packed"),
             ),
             (!is_up(world, SHOP), msg!("the shop takes no orders")),
-            (unpublished(world).len() > 1, msg!("publishing is delayed")),
+            (unpublished(world).len() > 1, msg!("publishing is not acknowledged")),
             (
                 self.orders.all.iter().any(|it| it.has_waited(patience, world.now())),
                 msg!("shipping is delayed"),

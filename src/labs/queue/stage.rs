@@ -203,7 +203,7 @@ impl Subject for Pipeline {
 
     fn table(&self) -> Vec<(String, String)> {
         let counts = [
-            (tr!("Orders to publish"), self.unpublished.len()),
+            (tr!("Orders pending at the shop"), self.unpublished.len()),
             (tr!("Waiting messages"), self.waiting.len()),
             (tr!("Hidden messages"), self.hidden.len()),
             (tr!("Dead letters"), self.dead.len()),

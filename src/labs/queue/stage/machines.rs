@@ -67,7 +67,7 @@ impl Pipeline {
             }
             if let count @ 2.. = self.unpublished.len() {
                 let at = area.at(0.0, 1.0).moved(2.0, sheet.pick(28.0, 19.0, 17.0));
-                sheet.text(at, &tr!("{count} to publish"), sheet.note_style(Tone::Doubt));
+                sheet.text(at, &tr!("{count} pending"), sheet.note_style(Tone::Doubt));
             }
         });
     }
