@@ -114,3 +114,21 @@ fn two_requests_for_the_same_amount_look_different() {
     });
     assert_eq!(std::collections::BTreeSet::from_iter(labels).len(), 2);
 }
+
+#[test]
+fn the_cut_of_a_diagonal_is_marked_away_from_the_other_diagonal() {
+    for cuts in ["cut n1 n4", "cut n3 n2", "cut n2 n3; +0ms cut n3 n2"] {
+        let drawn = after(&format!("; 2s {cuts}; +1ms stop"));
+        let lines = drawn.marks().iter().filter_map(|mark| match &mark.ink {
+            MarkShape::Outline(line) => Some((mark, line)),
+            _ => None,
+        });
+        let (cut, _) = lines.clone().find(|(_, line)| line.edge == Paint::Bad).expect(cuts);
+        let centre = cut.area().centre();
+        let nearby = lines.filter(|(mark, line)| {
+            mark.area().width().min(mark.area().height()) > 100.0
+                && line.points.iter().any(|it| mark.at.moved(it.x, it.y).distance(centre) < 45.0)
+        });
+        assert_eq!(nearby.count(), 1, "{cuts}");
+    }
+}

@@ -2,8 +2,8 @@
 
 use faultline_kit::scene::SceneExt;
 use faultline_picture::{
-    Emblem, Glyph, Paint, Point, Rect, Sheet, Sign, Tone, bezier_points, bold, fill, palette,
-    point_along, stroke, xy, xywh,
+    Brush, Emblem, Glyph, Paint, Point, Rect, Sheet, Sign, Tone, bezier_points, bold, fill,
+    palette, point_along, stroke, xy, xywh,
 };
 use faultline_sim::language::translate;
 use faultline_sim::{NodeId, tr};
@@ -92,7 +92,7 @@ pub fn draw(sheet: &mut Sheet, facts: &Facts) {
             if has_message || matches!(replica.role, Role::Primary | Role::LyingPrimary) {
                 sheet.link(
                     ends[0],
-                    &path(&seat(*client), &seat(replica.id), false),
+                    &path(&seat(*client), &seat(replica.id)),
                     stroke(Paint::Wire, 1.4),
                 );
             }
@@ -101,9 +101,7 @@ pub fn draw(sheet: &mut Sheet, facts: &Facts) {
     }
     for (index, one) in facts.replicas.iter().enumerate() {
         for other in &facts.replicas[index + 1..] {
-            let is_cut =
-                sheet.scene().is_cut(one.id, other.id) || sheet.scene().is_cut(other.id, one.id);
-            draw_link(sheet, [one, other], path(&seat(one.id), &seat(other.id), is_cut));
+            draw_link(sheet, [one, other], [&seat(one.id), &seat(other.id)]);
         }
     }
     for replica in &facts.replicas {
@@ -136,15 +134,12 @@ pub fn draw(sheet: &mut Sheet, facts: &Facts) {
 }
 
 /// Returns the path between two discs. Within a column, it bends around the discs in between.
-fn path(from: &Seat, to: &Seat, is_cut: bool) -> Vec<Point> {
+fn path(from: &Seat, to: &Seat) -> Vec<Point> {
     let (start, end) = (from.centre, to.centre);
     let is_next = start.distance(end) < 1.5 * to.card.height();
     let reach = from.facing * (to.radius * 2.0 + start.distance(end) * 0.16);
     let bulge = if from.facing != to.facing || is_next { 0.0 } else { reach };
-    // Diagonals cross in their middles, where a cut would seem to belong to both.
-    let is_diagonal = from.facing != to.facing && start.y != end.y;
-    let sag = if is_cut && is_diagonal { from.facing * to.radius } else { 0.0 };
-    let controls = [0.15, 0.85].map(|share| start.towards(end, share).moved(bulge, sag));
+    let controls = [0.15, 0.85].map(|share| start.towards(end, share).moved(bulge, 0.0));
     let mut points = bezier_points([start, controls[0], controls[1], end], 60);
     points.retain(|at| {
         at.distance(start) >= from.radius * 1.08 && at.distance(end) >= to.radius * 1.08
@@ -153,7 +148,8 @@ fn path(from: &Seat, to: &Seat, is_cut: bool) -> Vec<Point> {
 }
 
 /// Draws the link between two replicas, as an orange arrow if it has carried a liar's vote.
-fn draw_link(sheet: &mut Sheet, [one, other]: [&ReplicaFacts; 2], mut path: Vec<Point>) {
+fn draw_link(sheet: &mut Sheet, [one, other]: [&ReplicaFacts; 2], [from, to]: [&Seat; 2]) {
+    let mut path = path(from, to);
     let [forward, backward] = [(one, other), (other, one)].map(|(voter, hearer)| {
         let vote = &hearer.votes[usize::from(voter.id.number()) - 1];
         let is_false = vote.lie != Some(Lie::Truth) && (vote.is_odd || hearer.has_diverged);
@@ -165,7 +161,11 @@ fn draw_link(sheet: &mut Sheet, [one, other]: [&ReplicaFacts; 2], mut path: Vec<
         (Some(false), Some(false)) => stroke(Paint::Special, width),
         _ => stroke(Paint::Wire, 1.4),
     };
-    sheet.link((one.id, other.id), &path, brush);
+    if from.facing != to.facing && from.centre.y != to.centre.y {
+        draw_diagonal(sheet, (one.id, other.id), &path, brush);
+    } else {
+        sheet.link((one.id, other.id), &path, brush);
+    }
     for vote in [forward, backward] {
         if vote == Some(true) {
             let (tip, direction) = point_along(&path, 1.0);
@@ -173,6 +173,19 @@ fn draw_link(sheet: &mut Sheet, [one, other]: [&ReplicaFacts; 2], mut path: Vec<
         }
         path.reverse();
     }
+}
+
+/// Draws a link with its cut near one end. In the middle, the cut would seem to belong to the crossing link too.
+fn draw_diagonal(sheet: &mut Sheet, (from, to): (NodeId, NodeId), path: &[Point], brush: Brush) {
+    match (sheet.scene().is_cut(from, to), sheet.scene().is_cut(to, from)) {
+        (false, false) => return sheet.link((from, to), path, brush),
+        (false, true) => sheet.one_way_link((from, to), path, brush),
+        (true, false) => {
+            sheet.one_way_link((to, from), &Vec::from_iter(path.iter().rev().copied()), brush)
+        }
+        (true, true) => sheet.path(path, Brush::RESERVED),
+    }
+    sheet.cut_mark((from, to), &path[..path.len() / 2]);
 }
 
 fn draw_disc(sheet: &mut Sheet, seat: &Seat, replica: &ReplicaFacts) {
