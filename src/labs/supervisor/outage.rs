@@ -139,6 +139,15 @@ pub fn track(
 }
 
 impl Outage {
+    /// Stops counting the attempts of other outages that have left the window.
+    pub fn renumber(&mut self, attempts_in_window: u64) {
+        let last = self.attempts.last().map_or(0, |it| it.number);
+        let expired = last.saturating_sub(attempts_in_window);
+        for (attempt, own) in self.attempts.iter_mut().rev().zip((1..=self.attempt_count).rev()) {
+            attempt.number = attempt.number.saturating_sub(expired).max(own);
+        }
+    }
+
     fn update_result(&mut self, world: &World<Node>, node: NodeId, is_recovered: bool) {
         let is_open = |it: &&mut Attempt| {
             matches!(it.result, Status::Ordered | Status::Starting | Status::Running)

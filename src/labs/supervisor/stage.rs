@@ -43,6 +43,7 @@ pub struct Process {
     /// What the client gets from this process, unless that is undecided.
     pub service: Option<Sign>,
     is_slow: bool,
+    is_suspected: bool,
     has_bad_config: bool,
     /// Memory in use, in percent, if the program leaks.
     leak: Option<u64>,
@@ -71,6 +72,7 @@ impl Process {
             status,
             is_cut_off: world.is_cut(node, SUPERVISOR) || world.is_cut(SUPERVISOR, node),
             service,
+            is_suspected: spec::is_wrongly_suspected(world, node),
             is_slow: !world.is_prompt(node),
             has_bad_config: host.is_some_and(|it| it.has_bad_config),
             leak: host
@@ -103,17 +105,22 @@ impl Facts {
             }
             _ => None,
         };
+        let attempts_in_window = spec.attempts_in_window(world);
+        let mut focus = focus.map(|(index, outage)| (index, outage.clone()));
+        if let Some((_, outage)) = focus.as_mut().filter(|_| !spec.has_given_up) {
+            outage.renumber(attempts_in_window);
+        }
         Facts {
             processes: (0..spec.outages.len())
                 .map(|it| Process::new(world, requests, it))
                 .collect(),
-            focus: focus.map(|(index, outage)| (index, outage.clone())),
+            focus,
             is_page_open: spec.is_page_open,
             backoff_end,
             condition,
             has_given_up: spec.has_given_up,
             obstacle: decisive.map(|it| it.1),
-            attempts_in_window: spec.attempts_in_window(world),
+            attempts_in_window,
             restarts_max: config.restarts_max,
             window: config.window,
             request_rate: 1_000_000_u64.div_ceil(config.request.us()),

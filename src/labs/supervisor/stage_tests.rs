@@ -1,5 +1,6 @@
 //! Tests that the picture stays true when nodes are crashed, paused or cut off.
 
+use faultline_picture::Subject;
 use faultline_sim::faults::FaultStage;
 use faultline_testkit::drawn::Drawn;
 
@@ -95,4 +96,21 @@ fn giving_up_is_an_error_even_if_no_process_hears_of_it() {
 fn a_process_that_got_no_restart_is_not_shown_as_the_reason_for_giving_up() {
     let script = "lab supervisor seed=5078; 2730ms crash w1; 3788ms restart w1; 4375ms fault w2 exit; 6s stop";
     assert_eq!(Drawn::after(script).subject::<Facts>().focus, None);
+}
+
+#[test]
+fn suspecting_running_processes_is_an_error_and_marks_each_of_them() {
+    let drawn = Drawn::after("lab supervisor seed=4200; 4239ms slow s1 200ms; 7248ms stop");
+    assert!(drawn.scene.error.is_some());
+    let [suspected, healthy] = [drawn, after("2s stop")].map(|it| it.subject::<Facts>().table());
+    assert!((1..=3).all(|row| suspected[row] != healthy[row]));
+}
+
+#[test]
+fn restarts_that_have_left_the_window_are_not_numbered() {
+    let number = |end| {
+        let drawn = after(&format!("3s fault w2 exit; 6s fault w2 exit; {end} stop"));
+        drawn.subject::<Facts>().focus.as_ref().unwrap().1.attempts[0].number
+    };
+    assert_eq!(["7s", "9s"].map(number), [2, 1]);
 }

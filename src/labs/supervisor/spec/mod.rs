@@ -191,7 +191,11 @@ impl Spec<Node> for SupervisorSpec {
             .filter(|worker| active_host(world, worker.node).is_none_or(is_not_ready));
         // A process that has never been ready is still starting, which is not an error.
         let Some(first) = down.next().filter(|worker| worker.last_ready_incarnation > 0) else {
-            return self.has_given_up.then(|| tr!("the supervisor has given up").into());
+            if self.has_given_up {
+                return Some(tr!("the supervisor has given up").into());
+            }
+            let is_mistaken = self.workers.iter().any(|it| is_wrongly_suspected(world, it.node));
+            return is_mistaken.then(|| tr!("a running process is considered down").into());
         };
         Some(match down.next() {
             None => tr!("{node} is not ready", node = first.node).into(),
@@ -501,6 +505,22 @@ pub fn host_unless_crashed(world: &World<Node>, node: NodeId) -> Option<&Host> {
         Node::Host(host) => Some(host),
         Node::Supervisor(_) | Node::Printed(_) | Node::Operator(_) | Node::Client(_) => None,
     }
+}
+
+/// Returns whether the supervisor considers a ready process down, and is not about to hear that it has started.
+pub fn is_wrongly_suspected(world: &World<Node>, node: NodeId) -> bool {
+    let ready = active_host(world, node).and_then(Host::ready_incarnation);
+    let Some((supervisor, ready)) = supervisor(world).zip(ready) else { return false };
+    let is_awaited = match supervisor.activity {
+        SupervisorActivity::Starting { child, .. } => {
+            let child = &supervisor.children[child];
+            (child.node, child.incarnation) == (node, ready) && !world.is_cut(node, SUPERVISOR)
+        }
+        SupervisorActivity::GivenUp { .. } => return false,
+        SupervisorActivity::Monitoring | SupervisorActivity::BackingOff { .. } => false,
+    };
+    !is_awaited
+        && supervisor.children.iter().any(|it| it.node == node && it.incarnation > 0 && !it.is_up)
 }
 
 fn is_not_ready(host: &Host) -> bool {

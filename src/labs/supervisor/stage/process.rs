@@ -36,6 +36,7 @@ impl Process {
             Status::Running if self.has_lost_session => (tr!("Session lost"), Tone::Bad),
             Status::Running if self.leak.is_some() => (tr!("Leaking"), Tone::Doubt),
             Status::Running if self.is_slow => (tr!("Slow"), Tone::Bad),
+            Status::Running if self.is_suspected => (tr!("Suspected"), Tone::Seen),
             status => label(status),
         }
     }
