@@ -38,8 +38,14 @@ pub fn claims(world: &World<Node>, requests: &RequestLog, taken_over: &[NodeId])
             && taken_over.contains(node)
             && owns(world, SPARE, *node)
     };
-    if is_served && is_up(SPARE) && !suspected.is_empty() && suspected.iter().all(is_replaced) {
-        return vec![claim!(taken_over, nodes = suspected)];
+    // A monitor that has restarted has forgotten its suspicions, but has not overlooked those crashes.
+    let is_missing = |node: &NodeId| match suspected.is_empty() {
+        true => world.condition(*node) == Some(Condition::Down),
+        false => suspected.contains(node),
+    };
+    let missing: Vec<NodeId> = nodes.iter().copied().filter(is_missing).collect();
+    if is_served && is_up(SPARE) && !missing.is_empty() && missing.iter().all(is_replaced) {
+        return vec![claim!(taken_over, nodes = missing)];
     }
     let is_calm = is_served && world.living().all(|(_, node)| judged(node, true).is_empty());
     let calm = is_calm.then(|| claim!(nobody_suspected));

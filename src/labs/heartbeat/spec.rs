@@ -14,7 +14,7 @@ use faultline_sim::{
 
 use super::headlines;
 use super::message::Msg;
-use super::monitor::Diagnosis;
+use super::monitor::{Diagnosis, RecoveryState};
 use super::node::{Node, SPARE, STORE};
 use super::rules::Rule;
 use super::stage;
@@ -155,6 +155,7 @@ impl Spec<Node> for HeartbeatSpec {
                 has_backlog(world, stage::MONITOR, world.config().interval)
                     .then(|| tr!("{node} has fallen behind", node = stage::MONITOR).into())
             })
+            .or_else(|| is_takeover_pending(world).then(|| tr!("a takeover is incomplete").into()))
     }
 
     fn service(&self, world: &World<Node>) -> Service {
@@ -369,6 +370,23 @@ impl HeartbeatSpec {
         shard.newest_accepted_order = assigned;
         Ok(())
     }
+}
+
+/// Returns whether m1 is reassigning the shard of a suspected node, and the spare does not own it yet.
+fn is_takeover_pending(world: &World<Node>) -> bool {
+    let Some(Node::Monitor(monitor)) = world.node(stage::MONITOR) else { return false };
+    let mut suspects = monitor
+        .watched_nodes
+        .iter()
+        .filter(|it| it.is_suspected && !stage::owns(world, SPARE, it.node));
+    suspects.any(|it| match it.recovery {
+        // No takeover follows while another monitor hears the node.
+        RecoveryState::AwaitingOpinions { .. } => {
+            !world.roster().all('m').iter().any(|to| world.reaches(it.node, *to))
+        }
+        RecoveryState::Fencing { .. } | RecoveryState::HandingOver { .. } => true,
+        RecoveryState::Idle | RecoveryState::Done { .. } => false,
+    })
 }
 
 /// Returns whether a running monitor watches several nodes, and its links from all of them are cut.

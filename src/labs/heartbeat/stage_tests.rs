@@ -132,3 +132,13 @@ fn a_trace_that_skips_time_has_an_axis_break() {
     };
     assert_eq!(["2600ms", "5s"].map(has_break), [false, true]);
 }
+
+#[test]
+fn the_error_lasts_until_the_spare_has_taken_over() {
+    let has_error = |end| {
+        let cuts = "2943ms crash n2; 3820ms cut n1 m1; +0ms cut n1 m2";
+        Drawn::after(&format!("lab heartbeat seed=4196; {cuts}; {end} stop")).scene.error.is_some()
+    };
+    assert_eq!(["4188ms", "4200ms", "4210ms"].map(has_error), [true, true, false]);
+    assert_eq!(after("1s cut n1 m1; 3s stop").scene.error, None);
+}
