@@ -47,7 +47,7 @@ pub fn claims(world: &World<Node>, requests: &RequestLog, trace: &GossipTrace) -
         let support = |node: &NodeId| votes(*node, MemberStatus::Failed);
         let most = declared.iter().map(support).max().unwrap_or_default();
         let nodes: Vec<NodeId> =
-            declared.into_iter().filter(|it| support(it) * 2 >= most).collect();
+            declared.iter().copied().filter(|it| support(it) * 2 >= most).collect();
         claims.push(claim!(running_but_declared, nodes));
     } else if !suspected.is_empty() {
         claims.push(claim!(running_but_suspected, nodes = suspected));
@@ -64,6 +64,9 @@ pub fn claims(world: &World<Node>, requests: &RequestLog, trace: &GossipTrace) -
             (count, true) => claim!(crash_noticed, node, count),
             (count, false) => claim!(pause_noticed, node, count),
         });
+        if is_declared && let [other] = declared[..] {
+            claims.push(claim!(another_declared, node, other));
+        }
         // A member that has restarted or is cut off can stay unaware long after the others have agreed.
         if running.len() > 2 && votes(node, MemberStatus::Failed) + 1 == running.len() {
             let status = |id: NodeId| Some(world.node(id)?.member(node)?.status);

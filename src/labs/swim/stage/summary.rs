@@ -66,7 +66,7 @@ fn counts(sheet: &Sheet, facts: &Facts) -> Vec<(usize, &'static str, Tone)> {
     vec![
         (
             unanswered,
-            sheet.pick(tr!("Unanswered pings shown"), tr!("Unanswered"), tr!("No answer")),
+            sheet.pick(tr!("Timed-out pings shown"), tr!("Timed out"), tr!("Timed out")),
             Tone::Bad,
         ),
         (
