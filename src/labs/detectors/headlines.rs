@@ -55,7 +55,12 @@ pub fn claims(
                 && tradeoff(results).is_some() =>
         {
             let (fast, slow) = (results[0].false_alarms, results[results.len() - 1].false_alarms);
-            vec![claim!(detected, nodes = silent), claim!(speed_costs_accuracy, node, fast, slow)]
+            // The general rule needs the fastest detector to be no better than the average.
+            let claim = match fast * results.len() as u64 >= alarms {
+                true => claim!(speed_costs_accuracy, node, fast, slow),
+                false => claim!(crash_detected, node),
+            };
+            vec![claim!(detected, nodes = silent), claim]
         }
         Some(_) => {
             // The detector that was fastest by chance may have raised no false alarm, although others have.
