@@ -48,7 +48,7 @@ pub fn worker_claim(
     let is_up = |node| world.condition(node) == Some(Condition::Up);
     // Behind a cut, the state of the worker is not the only reason why no results arrive.
     if world.is_cut(WORKER, CUSTOMER) && is_up(CUSTOMER) {
-        return None;
+        return (spec.history.current.activity == Activity::Repeating).then(|| claim!(repeating));
     }
     if world.condition(WORKER) == Some(Condition::Down) {
         return Some(match spec.history.has_lost_power_while_down() {

@@ -53,6 +53,8 @@ pub struct History {
     pub last_received: Option<u64>,
     /// Number of results that the customer lacked, and that were sent while it was down or the link was cut.
     pub undeliverable_results: u64,
+    /// Whether a result that the customer lacks was lost, and none has arrived since.
+    pub is_losing_results: bool,
     /// Number of completed pieces, while the process runs.
     pieces_done: Option<u64>,
     results_in_flight: Vec<(MsgId, u64)>,
@@ -111,7 +113,10 @@ impl History {
         if let StepKind::Deliver { msg, .. } = world.last().happening {
             let index = results.iter().position(|(id, _)| *id == msg);
             self.last_received = index.map(|index| results.remove(index).1);
+            self.is_losing_results = false;
         }
+        self.is_losing_results |=
+            world.last().happening == StepKind::Undelivered && self.pieces_done > Some(delivered);
         for (flight, msg) in world.last_sent() {
             if let Msg::Result(piece) = msg {
                 results.push((flight.id, *piece));

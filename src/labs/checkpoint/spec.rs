@@ -107,7 +107,7 @@ impl Spec<Node> for CheckpointSpec {
             return Some(tr!("lost work must be repeated").into());
         }
         (world.is_cut(WORKER, CUSTOMER)
-            && self.history.undeliverable_results > 0
+            && self.history.is_losing_results
             && done > self.newest_delivered_piece)
             .then(|| tr!("new results are lost").into())
     }

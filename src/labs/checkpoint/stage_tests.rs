@@ -1,5 +1,6 @@
 //! Tests that the picture stays true when nodes are crashed, paused or cut off.
 
+use faultline_sim::faults::FaultStage;
 use faultline_testkit::drawn::Drawn;
 
 use crate::history::Activity::{Restarting, Saving, Working};
@@ -91,4 +92,13 @@ fn a_restarted_customer_waits_until_a_result_arrives() {
 fn losing_new_results_at_a_cut_is_an_error() {
     let has_error = |lines| after(&format!("; 2s {lines}; 4s stop")).scene.error.is_some();
     assert_eq!(["cut w1 c1", "cut c1 w1"].map(has_error), [true, false]);
+}
+
+#[test]
+fn the_error_of_a_cut_begins_with_the_first_lost_result() {
+    let drawn = after(
+        "; 2988ms partition w1 | c1; 6s crash c1; 7700ms heal all; +0ms restart c1; 8500ms stop",
+    );
+    let error = drawn.scene.faults[0].reached(FaultStage::Error).unwrap();
+    assert!(error.time.0 < 3_100_000, "{}", error.time);
 }
