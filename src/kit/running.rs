@@ -98,12 +98,12 @@ impl<P: Protocol, S: Spec<P>> Running<P, S> {
     fn apply_deadlines_until(&mut self, time: Option<Time>) {
         while let Some(due) = self.next_deadline.filter(|due| Some(*due) <= time) {
             let Running { spec, world, requests, .. } = self;
-            let (error, settle) = (Self::find_error(spec, world), spec.settle(world));
+            let settle = spec.settle(world);
             requests.advance(due, world.ledger().is_starting(due, settle));
             if spec.next_client_deadline(world) == Some(due) {
                 spec.record_deadline(due, requests);
             }
-            let is_repairing = spec.is_repairing(world);
+            let (error, is_repairing) = (Self::find_error(spec, world), spec.is_repairing(world));
             let findings = Findings { error, violated: None, requests, is_repairing, settle };
             world.assess_between_steps(findings, due);
             self.update_next_deadline(due);

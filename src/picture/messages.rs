@@ -34,8 +34,10 @@ impl Canvas<'_> {
                 && !(hides_quick
                     && message.arrives_at.since(message.sent_at) < SLOW_MESSAGE_THRESHOLD)
         };
-        let flights: Vec<&Flight> =
+        let mut flights: Vec<&Flight> =
             scene.messages.iter().rev().filter(is_shown).take(MESSAGES_PER_LINK_MAX).collect();
+        // The label of a lost message must not cover one that will arrive.
+        flights.sort_by_key(|it| it.fate == DeliveryOutcome::Cut);
         for flight in &flights {
             self.draw_message(flight, path, flight.message.from == from, !has_stream);
         }

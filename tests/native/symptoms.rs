@@ -221,13 +221,13 @@ fn a_weakness_of_the_setup_gives_way_to_the_latest_outage() {
 
 #[test]
 fn a_node_that_has_crashed_by_itself_is_named() {
-    assert!(headline("shards seed=2097; 2268ms partition n2 | n1 n3 n4 n5 n6 n7 n8 r1; 2773ms fault r1 hot 400; 3744ms command r1 mend", 4_838).other_faults.contains("n8"));
+    assert!(headline("shards seed=6495; 1593ms slow n4 200ms; 4266ms pause n3; 4889ms fault r1 hot 400", 8_749).other_faults.contains("n8"));
 }
 
 #[test]
 fn the_chain_s_fault_is_named_if_the_headline_names_another() {
     let is_named = [
-        ("clocks seed=4611; 1826ms slow n1 200ms; 3166ms link n1 n3 latency=2s", 6_225),
+        ("raft seed=9051; 2960ms crash n2; 5415ms slow n4 200ms; 8278ms crash n1", 9_253),
         (
             "checkpoint seed=9829; 3860ms crash w1; 4226ms restart w1; 4881ms partition w1 | c1",
             7_889,
@@ -265,4 +265,15 @@ fn a_recovery_after_two_separate_outages_has_no_time() {
         .detail
         .contains("876")
     );
+}
+
+#[test]
+fn one_timeout_detects_each_node_that_it_waited_for() {
+    assert!(step("versions seed=8733; 2151ms fault v1 program set; 2151ms fault v2 program set; 2151ms command c1 sort 4 2 7 4; 2890ms crash v2; 5447ms partition v1 | c1 g1 v2 v3", 9_091, 2, Detected).reached.is_some());
+}
+
+#[test]
+fn an_error_that_begins_at_a_deadline_does_not_wait_for_the_next_event() {
+    let crash = session_at("paxos seed=3536; 3390ms crash a2; 3390ms wipe a2; 3390ms restart a2; 6383ms pause a2; 8052ms crash p2; 9897ms resume a2", 10_799).scene().faults.into_iter().find(|it| it.what == "crash p2");
+    assert_eq!(crash.unwrap().reached(Error).unwrap().time.0 / 1_000, 9_500);
 }

@@ -146,6 +146,7 @@ impl Trial {
         };
         let is_same = |it: &HistoryEntry| {
             (it.stage, it.by) == (entry.stage, entry.by)
+                && (it.stage != FaultStage::Detected || it.note == entry.note)
                 && it.time < self.end
                 && it.time.0.abs_diff(entry.time.0) <= margin(it).0
         };

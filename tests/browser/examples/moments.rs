@@ -39,6 +39,7 @@ fn main() {
         }
         Task::Describe => moments().for_each(|(number, moment)| describe(number, &moment)),
         Task::Shoot { folder } => {
+            std::fs::create_dir_all(&folder).expect("the folder can be created");
             let page = Page::blank();
             page.set_viewport_size(1440, 900);
             for (number, moment) in moments() {
