@@ -22,8 +22,12 @@ impl Drawn {
             lines.replace("; ", "\n").parse().unwrap_or_else(|error| panic!("{error}\n{lines}"));
         let mut session = Session::play_script(&script).expect("the setup is valid");
         session.follow_script(STEPS_PER_MOVE_MAX);
+        Drawn::of(&session)
+    }
+
+    pub(crate) fn of(session: &Session) -> Drawn {
         let scene = session.scene();
-        let picture = fit_to_area_with_names(script.setup.lab(), &scene, None, (1_376.0, 536.0));
+        let picture = fit_to_area_with_names(session.lab(), &scene, None, (1_376.0, 536.0));
         Drawn { scene, picture }
     }
 
@@ -37,6 +41,14 @@ impl Drawn {
     /// Returns the marks of the wide layout.
     pub fn marks(&self) -> &[Mark] {
         &self.picture.marks
+    }
+
+    /// Returns the texts of the wide layout.
+    pub fn texts(&self) -> impl Iterator<Item = &str> {
+        self.marks().iter().filter_map(|mark| match &mark.ink {
+            MarkShape::Text { text, .. } => Some(text.as_str()),
+            _ => None,
+        })
     }
 
     /// Returns whether a stream of requests is drawn to the right of a node. Panics if the node is not in the picture.

@@ -25,6 +25,7 @@ pub mod drawn;
 pub mod headlines;
 pub mod languages;
 pub mod manual;
+pub mod moments;
 pub mod orders;
 pub mod pictures;
 pub mod played_script;
