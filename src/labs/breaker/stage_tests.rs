@@ -3,6 +3,7 @@
 use faultline_picture::{Mark, MarkShape};
 use faultline_sim::stage::{Look, Sign};
 use faultline_testkit::drawn::Drawn;
+use faultline_testkit::moments;
 
 use crate::guard::{GATEWAY, SERVICE};
 use crate::stage::{Evidence, Facts};
@@ -133,4 +134,9 @@ fn errors_leave_the_lane_after_a_series_of_answers() {
     };
     assert_ne!(look("4860ms"), Some(Look::Served));
     assert_eq!(look("5045ms"), Some(Look::Served));
+}
+
+#[test]
+fn the_users_agree_with_the_served_count() {
+    moments::assert_counts_agree(&crate::LAB, &["{served} of {total} served"]);
 }

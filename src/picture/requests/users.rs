@@ -1,11 +1,13 @@
 //! The crowd of users, and how it is served.
 
 use faultline_kit::path::stage::format_with_separators;
-use faultline_kit::path::{Mechanism, PathNode};
-use faultline_sim::{Condition, RequestLog, World, tr, trn};
+use faultline_sim::{Condition, Protocol, RequestLog, Span, Time, World, tr, trn};
 
 use super::{CLIENT, squares};
 use crate::{Paint, Rect, Sheet, Sign, Tone};
+
+/// After this time without a good answer, the earlier ones say nothing about the present.
+const SILENCE: Span = Span::from_ms(500);
 
 /// The outcomes of the users' requests in the last second.
 #[derive(Clone, Copy, Debug, PartialEq)]
@@ -15,8 +17,10 @@ pub struct Users {
     pub served: u64,
     /// Number of requests that were not.
     pub failed: u64,
-    /// Number of requests that have had no answer for a long time.
+    /// Number of open requests, or 0 if none of them has waited noticeably.
     pub waiting: u64,
+    /// Whether the served requests are too old to describe the present. Then nobody gets a tick.
+    pub is_stale: bool,
     /// Whether good answers can reach the users now. Otherwise nobody gets a tick.
     pub get_answers: bool,
     /// The condition of their client.
@@ -25,24 +29,20 @@ pub struct Users {
 
 impl Users {
     /// Takes the counts from the request log, so that they agree with the rest of the page.
-    pub fn of<M: Mechanism>(
-        world: &World<PathNode<M>>,
-        requests: &RequestLog,
-        get_answers: bool,
-    ) -> Users {
-        let service = requests.service();
-        let waiting = requests.waiting(world.now());
-        let held_up = if service.failed && waiting == 0 {
-            0
-        } else {
-            // The log knows the obstacle of only the first few requests in front of a slow node.
-            requests
-                .held_up(world.now(), service.failed || requests.held_up(world.now(), false) > 0)
-        };
+    pub fn of<P: Protocol>(world: &World<P>, requests: &RequestLog, get_answers: bool) -> Users {
+        let (service, now) = (requests.service(), world.now());
+        let some_wait = requests.waiting(now) > 0
+            || !service.failed && requests.held_up(now, world.ledger().error().is_some()) > 0;
+        // The log keeps its last outcomes while nothing happens.
+        let has_expired = some_wait && !service.failed && requests.is_crowd_silent(now);
+        let served = if has_expired { 0 } else { service.total.saturating_sub(service.failing) };
         Users {
-            served: service.total.saturating_sub(service.failing).into(),
+            served: served.into(),
             failed: service.failing.into(),
-            waiting: waiting.max(held_up).into(),
+            waiting: if some_wait { requests.waiting(Time(u64::MAX)).into() } else { 0 },
+            is_stale: served > 0
+                && (service.failed || some_wait)
+                && requests.last_served_at().is_some_and(|at| now.since(at) >= SILENCE),
             get_answers,
             condition: world.condition(CLIENT).unwrap_or(Condition::Up),
         }
@@ -67,6 +67,7 @@ impl Users {
             Condition::Up if served > 0 && !self.get_answers => {
                 (tr!("No answers now").into(), tone)
             }
+            Condition::Up if self.is_stale => (tr!("None served").into(), tone),
             Condition::Up if failed == 0 && waiting > served => (tr!("Most wait").into(), tone),
             Condition::Up if failed == 0 && waiting > 0 => (tr!("Some wait").into(), tone),
             Condition::Up => (tr!("{served} of {total} served"), tone),
@@ -82,7 +83,7 @@ impl Users {
         match count.saturating_sub(index) {
             rank if rank <= share(self.failed) => Some(Sign::Wrong),
             rank if rank <= share(self.failed + self.waiting) => None,
-            _ => (self.served > 0 && self.get_answers).then_some(Sign::Right),
+            _ => (self.served > 0 && self.get_answers && !self.is_stale).then_some(Sign::Right),
         }
     }
 
