@@ -2,6 +2,7 @@
 
 use faultline_kit::path::{Arrivals, PathNode, carries_calls, stage};
 use faultline_kit::words::format_list;
+use faultline_sim::faults::FaultStage;
 use faultline_sim::{Claim, Condition, Fact, NodeId, RequestLog, Span, World, claim};
 
 use super::feature::{ALL_FEATURES, Feature, PAGE_FEATURES};
@@ -95,7 +96,17 @@ fn blamed_threads(world: &ToggleWorld, requests: &RequestLog) -> u64 {
     let is_recent = |end| world.now().since(end) < Span::from_secs(2);
     let is_aftermath = requests.service().failed
         && world.ledger().faults().any(|it| it.harms() && it.ended.is_some_and(is_recent));
-    if is_bank_working && !is_aftermath { stage::pool_usage(world, GATEWAY, 0).lost } else { 0 }
+    // Features that another fault has turned off return only one by one.
+    let has_other_cause = world.ledger().faults().any(|it| {
+        it.reached(FaultStage::Error).is_some()
+            && !it.what.contains("capacity")
+            && it.ended.is_some_and(|end| world.now().since(end) < Span::from_secs(10))
+    });
+    if is_bank_working && !is_aftermath && !has_other_cause {
+        stage::pool_usage(world, GATEWAY, 0).lost
+    } else {
+        0
+    }
 }
 
 fn is_healthy(world: &ToggleWorld, id: NodeId) -> bool {

@@ -4,6 +4,7 @@ use faultline_sim::panel::Form;
 use faultline_sim::stage::Sign;
 use faultline_sim::{Input, NodeId};
 use faultline_testkit::drawn::Drawn;
+use faultline_testkit::moments;
 
 use crate::shop::{BANK, GATEWAY};
 use crate::stage::Facts;
@@ -98,5 +99,10 @@ fn all_users_in_front_of_a_slow_gateway_wait() {
     let picture =
         Drawn::after("lab toggle seed=482; 2921ms crash s1; 5996ms slow g1 200ms; 6940ms stop");
     let users = picture.subject::<Facts>().users;
-    assert_eq!((users.served, users.waiting), (8, 51));
+    assert_eq!((users.served, users.waiting), (8, 66));
+}
+
+#[test]
+fn the_users_agree_with_the_served_count() {
+    moments::assert_counts_agree(&crate::LAB, &["{served} of {total} served"]);
 }
