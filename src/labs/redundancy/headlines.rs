@@ -5,6 +5,7 @@ use faultline_sim::{Claim, Condition, Fact, NodeId, RequestLog, Span, Time, Worl
 use super::node::{BALANCER, Node, STORAGE, USERS};
 use super::spec::{balancer, primaries, storage, workers};
 use super::stage::{PAIR_SERVERS, is_pair_link_cut};
+use super::traffic::Traffic;
 
 /// How long the headline explains a refused write.
 const REFUSAL_NOTICE_DURATION: Span = Span::from_secs(10);
@@ -53,6 +54,22 @@ pub fn out_of_memory_claim(world: &World<Node>, requests: &RequestLog) -> Option
     let servers: Vec<NodeId> = crashed.map(|(id, _)| id).collect();
     let is_relevant = requests.service().failed && are_connected(world, USERS, BALANCER);
     (is_relevant && !servers.is_empty()).then(|| claim!(out_of_memory, servers))
+}
+
+/// Returns the servers that have restarted so recently that their outage still affects the served count.
+pub fn restarted_servers(world: &World<Node>, traffic: &Traffic) -> Vec<NodeId> {
+    let has_restarted =
+        |id: &NodeId| traffic.recent_overflow(*id, world.now(), LOSS_NOTICE_DURATION).is_some();
+    workers(world).map(|it| it.0).filter(has_restarted).collect()
+}
+
+/// Names an outage that has just ended, unless the load exceeds even the whole pool.
+pub fn restart_claim(world: &World<Node>, traffic: &Traffic) -> Option<Claim> {
+    let (servers, config) = (restarted_servers(world, traffic), world.config());
+    let is_relevant = !servers.is_empty()
+        && config.rate <= config.capacity * world.roster().all('s').len() as u64
+        && servers.iter().chain([&USERS]).all(|id| are_connected(world, BALANCER, *id));
+    is_relevant.then(|| claim!(restarted_after_overflow, servers))
 }
 
 pub fn are_connected(world: &World<Node>, one: NodeId, other: NodeId) -> bool {

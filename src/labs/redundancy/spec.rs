@@ -264,7 +264,9 @@ impl Spec<Node> for RedundancySpec {
 
     fn claims(&self, world: &World<Node>, requests: &RequestLog) -> Vec<Claim> {
         let misrouted = self.last_misrouted.and_then(|it| headlines::misrouting_claim(world, it));
-        let claim = misrouted.or_else(|| headlines::claim(world, requests));
+        let claim = misrouted
+            .or_else(|| headlines::restart_claim(world, &self.traffic))
+            .or_else(|| headlines::claim(world, requests));
         claim.or_else(|| headlines::out_of_memory_claim(world, requests)).into_iter().collect()
     }
 
@@ -273,6 +275,9 @@ impl Spec<Node> for RedundancySpec {
             // Once every request fails at the balancer, the state of the servers makes no difference.
             "optional-nodes" => (world.now().since(self.last_connected_at) > REQUEST_TIMEOUT)
                 .then(|| Fact::Nodes(world.roster().all('s').to_vec())),
+            "just-restarted" => {
+                Some(Fact::Nodes(headlines::restarted_servers(world, &self.traffic)))
+            }
             "last-misrouted" => Some(Fact::Nodes(vec![self.last_misrouted?.0])),
             _ => headlines::fact(name, world),
         }

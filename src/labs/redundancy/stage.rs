@@ -6,6 +6,7 @@ mod entrance;
 mod pair;
 mod pool;
 
+use faultline_picture::requests::Users;
 use faultline_picture::{Sheet, Subject};
 use faultline_sim::{Condition, NodeId, RequestLog, Service, Span, World, tr};
 
@@ -13,6 +14,9 @@ use super::LAB;
 use super::node::{BALANCER, Node, STORAGE, USERS, server_id, server_index};
 use super::spec::{balancer, primaries, storage, workers};
 use super::traffic::{Handover, Traffic};
+
+/// How long a restarted server shows that it had run out of memory.
+const OVERFLOW_NOTICE_DURATION: Span = Span::from_secs(5);
 
 /// The two servers of a pair.
 pub const PAIR_SERVERS: [NodeId; 2] = [NodeId::new('s', 1), NodeId::new('s', 2)];
@@ -51,7 +55,9 @@ pub struct Server {
     is_reachable: bool,
     pub answered: u64,
     limit: u64,
-    queued: u64,
+    pub queued: u64,
+    /// The time since it ran out of memory, if it has recently restarted from that.
+    seconds_since_overflow: Option<u64>,
     /// The server's epoch, if it believes that it is the primary.
     epoch: Option<u64>,
     pub is_writing: bool,
@@ -90,6 +96,8 @@ impl Cluster {
     ) -> Cluster {
         let (config, now) = (world.config(), world.now());
         let mut service = requests.service();
+        let waiting = Users::of(world, requests, true).waiting as u32;
+        service.total += waiting;
         // The log keeps its last failure until the next request.
         if world.condition(USERS) != Some(Condition::Up) {
             (service.failing, service.total, service.failed) = (0, 0, false);
@@ -101,7 +109,7 @@ impl Cluster {
                 0
             },
             service,
-            waiting: requests.waiting(now),
+            waiting,
             entrance_trouble: entrance_trouble(world),
             is_entrance_cut: world.is_cut(USERS, BALANCER) || world.is_cut(BALANCER, USERS),
             capacity: config.capacity,
@@ -147,11 +155,11 @@ impl Server {
     fn new(world: &World<Node>, traffic: &Traffic, id: NodeId) -> Server {
         let (now, index) = (world.now(), server_index(id));
         let worker = workers(world).find(|it| it.0 == id).map(|it| it.1);
+        let seconds_since = |at| (now.since(at).us() + 500_000) / 1_000_000;
         let health = match world.condition(id) {
-            Some(Condition::Down) => Health::Crashed {
-                seconds_ago: traffic.down_since[index]
-                    .map_or(0, |at| (now.since(at).us() + 500_000) / 1_000_000),
-            },
+            Some(Condition::Down) => {
+                Health::Crashed { seconds_ago: traffic.down_since[index].map_or(0, seconds_since) }
+            }
             Some(Condition::Paused) => Health::Paused,
             _ if worker.is_some_and(|it| it.is_restarting) => Health::OutOfMemory,
             _ if world.is_cut(BALANCER, id) || world.is_cut(id, BALANCER) => Health::CutOff,
@@ -161,21 +169,29 @@ impl Server {
         };
         let (is_used, capacity) = (is_in_rotation(world, id), world.config().capacity);
         let is_fed = is_used && world.reaches(USERS, BALANCER);
-        let load = if is_fed { traffic.forwarded[index].per_second(now) } else { 0 };
+        let load = if is_fed { traffic.load(world, index) } else { 0 };
         let queued = worker.map_or(0, |it| it.queued_requests);
         let epoch = primaries(world).find(|it| it.0 == id).map(|it| it.1.epoch);
         let is_reachable = !world.is_cut(BALANCER, id);
         let limit = worker.map_or(capacity, |it| it.requests_per_second(capacity));
-        let is_idle = health == Health::Paused
-            || worker.is_some() && world.is_cut(id, BALANCER)
-            || health != Health::Slow && load + queued == 0;
+        let answered_max = match health {
+            Health::Paused => 0,
+            _ if worker.is_some() && world.is_cut(id, BALANCER) => 0,
+            Health::Slow => limit,
+            // The rare groups of a slow client make the meters disagree.
+            _ if !world.is_prompt(USERS) || load + queued == 0 => limit.min(load + queued),
+            _ => limit,
+        };
         Server {
             id,
             health,
             is_used,
             load,
             is_reachable,
-            answered: if is_idle { 0 } else { traffic.answered[index].per_second(now).min(limit) },
+            answered: traffic.answered[index].per_second(now).min(answered_max),
+            seconds_since_overflow: traffic
+                .recent_overflow(id, now, OVERFLOW_NOTICE_DURATION)
+                .map(seconds_since),
             limit,
             queued,
             epoch,

@@ -1,7 +1,9 @@
 //! Tests that the picture stays true when nodes are crashed, paused, slow or cut off.
 
 use faultline_testkit::drawn::Drawn;
+use faultline_testkit::moments;
 
+use crate::node::{BALANCER, USERS};
 use crate::stage::{Cluster, Health, Server};
 
 fn after(lines: &str) -> Drawn {
@@ -167,4 +169,32 @@ fn an_interruption_that_is_over_does_not_lower_the_rates() {
 fn a_server_answers_no_more_than_its_present_limit() {
     let lines = "; 500ms set rate 240; 2s fault s1 half-speed; 2400ms";
     assert_eq!(each_server(lines, |it| it.answered), [50, 80, 80]);
+}
+
+#[test]
+fn the_users_agree_with_the_served_count() {
+    moments::assert_counts_agree(&crate::LAB, &["{failed} of {total} failed", "{waiting} waiting"]);
+}
+
+#[test]
+fn the_rates_agree_with_each_other() {
+    moments::assert_always(&crate::LAB, |drawn, _| {
+        let cluster = drawn.subject::<Cluster>();
+        let load: u64 = cluster.servers.iter().map(|it| it.load).sum();
+        let is_slow = |id| drawn.scene.nodes.iter().any(|it| it.id == id && it.slow.us() > 0);
+        let is_possible =
+            |it: &Server| it.health == Health::Slow || it.answered <= it.load + it.queued;
+        // A repaired balancer stays busy with its last slow step.
+        let lags = is_slow(BALANCER) || cluster.entrance_trouble == Some("The balancer is slow");
+        // Each server's share is rounded.
+        (lags || load == 0 || load.abs_diff(cluster.sent) <= 1)
+            && (!is_slow(USERS) || cluster.servers.iter().all(is_possible))
+    });
+}
+
+#[test]
+fn a_restarted_server_shows_that_it_ran_out_of_memory() {
+    let drawn =
+        Drawn::after("lab redundancy seed=7344; 2672ms crash s1; 3378ms crash s2; 8231ms stop");
+    assert!(drawn.texts().any(|it| it.ends_with("memory 4 s ago")));
 }

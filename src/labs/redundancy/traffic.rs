@@ -3,11 +3,11 @@
 use std::collections::VecDeque;
 
 use faultline_sim::world::StepKind;
-use faultline_sim::{Span, Time, World};
+use faultline_sim::{NodeId, Span, Time, World};
 
 use super::message::Msg;
 use super::node::{BALANCER, Node, SERVERS_MAX, STORAGE, USERS, server_id, server_index};
-use super::spec::{balancer, pair_members};
+use super::spec::{balancer, pair_members, workers};
 use super::users::REQUEST_GROUP_INTERVAL;
 
 const WINDOW: Span = Span::from_secs(1);
@@ -21,15 +21,25 @@ pub struct Traffic {
     pub forwarded: [RateMeter; SERVERS_MAX],
     /// The servers that were in rotation for the latest group.
     rotation: [bool; SERVERS_MAX],
+    /// The servers that are in rotation now.
+    in_use: [bool; SERVERS_MAX],
     pub handover: Option<Handover>,
     /// For each standby, whether it has asked to take over since it last heard the primary.
     pub is_claiming: [bool; SERVERS_MAX],
     pub answered: [RateMeter; SERVERS_MAX],
     /// For each server that is down, when it crashed.
     pub down_since: [Option<Time>; SERVERS_MAX],
+    /// Each server's latest outage for lack of memory.
+    overflows: [Option<Overflow>; SERVERS_MAX],
 }
 
-/// The moment at which the requests of a dropped server first went to the others.
+#[derive(Clone, Copy)]
+struct Overflow {
+    at: Time,
+    restarted_at: Option<Time>,
+}
+
+/// The moment at which the balancer gave the share of a dropped server to the others.
 #[derive(Clone, Copy, PartialEq)]
 pub struct Handover {
     pub at: Time,
@@ -53,8 +63,10 @@ impl Traffic {
                 _ => {}
             }
         }
+        self.observe_rotation(world);
+        self.observe_overflows(world);
         if shares != [0; SERVERS_MAX] {
-            self.add_shares(world, shares);
+            self.add_shares(now, shares);
         } else if balancer(world)
             .is_some_and(|it| !world.roster().all('s').iter().any(|id| it.is_in_rotation(*id)))
         {
@@ -67,15 +79,53 @@ impl Traffic {
         }
     }
 
-    fn add_shares(&mut self, world: &World<Node>, shares: [u64; SERVERS_MAX]) {
-        let (now, before) = (world.now(), self.rotation);
-        for (number, is_used) in (1..=world.config().server_count()).zip(&mut self.rotation) {
-            *is_used = balancer(world).is_some_and(|it| it.is_in_rotation(server_id(number)));
+    /// Returns when a server ran out of memory, if it has restarted from that within `period`.
+    pub fn recent_overflow(&self, id: NodeId, now: Time, period: Span) -> Option<Time> {
+        let Overflow { at, restarted_at } = self.overflows[server_index(id)]?;
+        (now.since(restarted_at?) < period).then_some(at)
+    }
+
+    fn observe_overflows(&mut self, world: &World<Node>) {
+        // A crashed server loses its record, since its next start has another cause.
+        let (now, before) = (world.now(), std::mem::take(&mut self.overflows));
+        for (id, worker) in workers(world) {
+            self.overflows[server_index(id)] = match before[server_index(id)] {
+                Some(Overflow { at, restarted_at: None }) => {
+                    Some(Overflow { at, restarted_at: (!worker.is_restarting).then_some(now) })
+                }
+                _ if worker.is_restarting => Some(Overflow { at: now, restarted_at: None }),
+                past => past,
+            };
         }
-        if self.rotation != before {
+    }
+
+    fn observe_rotation(&mut self, world: &World<Node>) {
+        let Some(balancer) = balancer(world) else { return };
+        let (now, before) = (world.now(), self.in_use);
+        for (number, is_used) in (1..=world.config().server_count()).zip(&mut self.in_use) {
+            *is_used = balancer.is_in_rotation(server_id(number));
+        }
+        if self.in_use != before {
             let loads = self.forwarded.each_ref().map(|it| it.per_second(now));
-            let dropped = (0..SERVERS_MAX).find(|it| before[*it] && !self.rotation[*it]);
+            let dropped = (0..SERVERS_MAX).find(|it| before[*it] && !self.in_use[*it]);
             self.handover = dropped.map(|from| Handover { at: now, from, loads });
+        }
+    }
+
+    /// Returns the rate at which the balancer sends to a server in rotation. A prompt balancer forwards exactly what the
+    /// users send, so its own meters, whose periods differ, only give the proportions.
+    pub fn load(&self, world: &World<Node>, index: usize) -> u64 {
+        let rate = |index: usize| self.forwarded[index].per_second(world.now());
+        let sum: u64 = (0..SERVERS_MAX).filter(|it| self.in_use[*it]).map(rate).sum();
+        let is_prompt = world.is_prompt(BALANCER);
+        match is_prompt && sum > 0 {
+            true => (self.sent.per_second(world.now()) * rate(index) + sum / 2) / sum,
+            false => rate(index),
+        }
+    }
+
+    fn add_shares(&mut self, now: Time, shares: [u64; SERVERS_MAX]) {
+        if std::mem::replace(&mut self.rotation, self.in_use) != self.in_use {
             self.forwarded.iter_mut().for_each(RateMeter::restart);
         }
         for (meter, count) in self.forwarded.iter_mut().zip(shares) {

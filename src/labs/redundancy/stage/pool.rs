@@ -272,8 +272,11 @@ impl Card<'_> {
             sheet.text(title, &trn!(queued, "1 waits in memory", "{queued} wait in memory"), style);
             sheet.text(
                 corner,
-                // Translators: The server crashes if more requests than this wait.
-                &tr!("Crashes if over {capacity} wait"),
+                &match self.server.seconds_since_overflow {
+                    Some(seconds) => tr!("Out of memory {seconds} s ago"),
+                    // Translators: The server crashes if more requests than this wait.
+                    None => tr!("Crashes if over {capacity} wait"),
+                },
                 sheet.note_style(if tone == Tone::Doubt { Tone::Bad } else { tone }).right(),
             );
         } else if !sheet.text_if_free(corner, &tr!("Memory: {queued}/{capacity}"), style.right()) {
