@@ -9,6 +9,7 @@ use faultline_kit::path::{self, Outcome, PathNode, Rule as PathRule};
 use faultline_kit::{Definition, goals};
 use faultline_picture::requests::Traffic;
 use faultline_sim::panel::{Mark, Scale};
+use faultline_sim::requests::WINDOW;
 use faultline_sim::stage::{Drawing, Stage};
 use faultline_sim::world::StepKind;
 use faultline_sim::{
@@ -96,6 +97,10 @@ pub struct RetrySpec {
     replayed_budgets: Vec<Budget>,
     calls_by_node: Vec<(u64, u64)>,
     call_tree: CallTree,
+    /// When a defect last made the database fail a call.
+    call_failed_at: Option<Time>,
+    /// When a user last gave up because the retry budget was empty.
+    budget_empty_at: Option<Time>,
 }
 
 type RetryWorld = World<PathNode<Retrier>>;
@@ -112,6 +117,8 @@ impl Spec<PathNode<Retrier>> for RetrySpec {
             replayed_budgets: vec![Budget::new(BudgetKind::None, 0); count],
             calls_by_node: vec![(0, 0); count],
             call_tree: CallTree::default(),
+            call_failed_at: None,
+            budget_empty_at: None,
         }
     }
 
@@ -126,7 +133,17 @@ impl Spec<PathNode<Retrier>> for RetrySpec {
             self.replayed_budgets[slot] = Budget::new(BudgetKind::None, 0);
         }
         let capacity_check = self.flow.check_within_capacity(world);
+        if node.is_client() && world.fired().any(|it| it == PathRule::Own(Rule::GiveUpBudget)) {
+            self.budget_empty_at = Some(world.now());
+        }
         if is_database(id) {
+            if node.health.is_failing()
+                && world
+                    .last_sent()
+                    .any(|(_, it)| matches!(it, path::Msg::Reply(it) if !it.outcome.is_good()))
+            {
+                self.call_failed_at = Some(world.now());
+            }
             return capacity_check.and(check_executed_once(node, world.config()));
         }
         // Update the budget copy even if another invariant is broken.
@@ -143,6 +160,9 @@ impl Spec<PathNode<Retrier>> for RetrySpec {
         let pool = &database.pools[0];
         if pool.busy >= pool.room.threads && !pool.queue.is_empty() {
             return Some(msg!("all database threads are busy").into());
+        }
+        if is_recent(self.call_failed_at, world) {
+            return Some(msg!("recent database calls failed").into());
         }
         (!self.has_few_retries(world.now())).then(|| msg!("recent calls were retried").into())
     }
@@ -218,7 +238,13 @@ impl Spec<PathNode<Retrier>> for RetrySpec {
     }
 
     fn drawing(&self, world: &RetryWorld, requests: &RequestLog) -> Option<Drawing> {
-        let facts = stage::Facts::of(world, requests, &self.traffic, &self.call_tree);
+        let facts = stage::Facts::of(
+            world,
+            requests,
+            &self.traffic,
+            &self.call_tree,
+            is_recent(self.budget_empty_at, world),
+        );
         Some(faultline_picture::drawing(facts))
     }
 
@@ -380,6 +406,10 @@ fn check_executed_once(database: &PathNode<Retrier>, config: &Config) -> Result<
         return violation("done-once", tr!("the database executed a request twice").into());
     }
     Ok(())
+}
+
+fn is_recent(time: Option<Time>, world: &RetryWorld) -> bool {
+    time.is_some_and(|it| world.now().since(it) < WINDOW)
 }
 
 /// Checks the calls sent in the last step.

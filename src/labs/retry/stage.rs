@@ -54,6 +54,8 @@ pub struct Facts {
     timeout: Span,
     attempts: u32,
     is_hedging: bool,
+    /// Whether the retry budget has made a user give up in the last second.
+    is_budget_empty: bool,
     /// Whether a new call waits for the work of all calls before it.
     serves_all_in_order: bool,
     /// Whether the counts of the last second are lasting rates.
@@ -68,6 +70,7 @@ impl Facts {
         requests: &RequestLog,
         traffic: &Traffic,
         tree: &CallTree,
+        is_budget_empty: bool,
     ) -> Facts {
         let (config, path) = (world.config(), nodes_in_call_order(world));
         let hop = |path: &[NodeId]| Hop {
@@ -94,6 +97,7 @@ impl Facts {
                 .filter(|it| *it > Span::ZERO)
                 .fold(config.deadline, Span::min),
             attempts: config.attempts,
+            is_budget_empty,
             is_hedging: config.hedge > Span::ZERO,
             serves_all_in_order: !config.newest_first && !config.propagate,
             is_steady: config.arrivals == Arrivals::Constant

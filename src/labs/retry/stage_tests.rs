@@ -2,6 +2,7 @@
 
 use faultline_sim::{NodeId, Span};
 use faultline_testkit::drawn::Drawn;
+use faultline_testkit::moments;
 
 use crate::stage::Facts;
 
@@ -101,4 +102,22 @@ fn calls_that_a_faulty_service_keeps_open_are_not_described_as_wanted() {
             .awaited_label(3)
     };
     assert_eq!(["slow s1 200ms", "pause s1"].map(label), ["crash c1"; 2].map(label));
+}
+
+#[test]
+fn the_users_agree_with_the_served_count() {
+    moments::assert_counts_agree(&crate::LAB, &["{served} of {total} served", "{waiting} wait"]);
+}
+
+#[test]
+fn the_first_failed_call_is_an_error() {
+    let drawn = Drawn::after("lab retry seed=5138; 3143ms fault d1 failing 100%; 3160ms stop");
+    assert!(drawn.scene.error.is_some());
+}
+
+#[test]
+fn a_budget_that_stops_retries_is_named() {
+    let is_named = |it: Drawn| it.texts().any(|it| it.contains("budget"));
+    assert!(is_named(drawn("rate=20; 1s fault d1 failing 100%; 4s stop")));
+    assert!(!is_named(drawn("budget=none; 1s fault d1 failing 100%; 4s stop")));
 }

@@ -47,6 +47,9 @@ impl Facts {
             return self.draw_storm_steps(sheet);
         }
         let (title, tone) = match self.attempts {
+            _ if self.is_budget_empty => {
+                (tr!("Users give up when the retry budget is empty").into(), Tone::Doubt)
+            }
             _ if is_retrying && self.is_hedging => {
                 (tr!("Users send slow or failed calls again").into(), Tone::Doubt)
             }
