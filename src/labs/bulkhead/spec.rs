@@ -2,6 +2,7 @@
 
 use std::borrow::Cow;
 
+use faultline_kit::detection::stage::has_backlog;
 use faultline_kit::path::flow::{self, Flow};
 use faultline_kit::path::latency::{self, Latencies};
 use faultline_kit::path::shares::Shares;
@@ -18,6 +19,9 @@ use super::config::{DEPENDENCIES, Isolation};
 use super::gate::{Bulkheads, DEPENDENCY_NAMES, GATEWAY, dependency_index};
 use super::rules::Rule;
 use super::{headlines, stage};
+
+/// Messages that have waited this long for a slow gateway are an error.
+const BACKLOG_AGE: Span = Span::from_ms(250);
 
 pub static INVARIANTS: &[Definition] = &[
     Definition {
@@ -112,7 +116,10 @@ impl Spec<PathNode<Bulkheads>> for BulkheadSpec {
         if full {
             return Some(msg!("a thread pool is full").into());
         }
-        spent.then(|| msg!("a call limit is reached").into())
+        if spent {
+            return Some(msg!("a call limit is reached").into());
+        }
+        has_backlog(world, GATEWAY, BACKLOG_AGE).then(|| msg!("the gateway has a backlog").into())
     }
 
     fn audience(&self, _: &PathWorld) -> Audience {

@@ -14,7 +14,7 @@ use faultline_sim::{NodeId, RequestLog, World, tr};
 
 use crate::LAB;
 use crate::config::{DEPENDENCIES, Isolation};
-use crate::gate::{Bulkheads, DEPENDENCY_NAMES, GATEWAY};
+use crate::gate::{Bulkheads, DEPENDENCY_NAMES, GATEWAY, dependency_index};
 use crate::headlines::{chain, waiting_requests, was_gateway_unreachable};
 
 type PathWorld = World<PathNode<Bulkheads>>;
@@ -80,7 +80,11 @@ impl Facts {
             let held_up = if pool.is_stuck() || is_gateway_behind { own(&pool.queued) } else { 0 };
             let mut users = everybody;
             users.get_answers = carries_calls(world, &path) && carries_answers(world, &path);
-            users.served = if users.get_answers { good } else { 0 };
+            users.served = if users.get_answers && everybody.served > 0 && !everybody.is_stale {
+                good
+            } else {
+                0
+            };
             users.failed = if everybody.failed > 0 { bad } else { 0 };
             users.waiting = waiting[index].max(held_up);
             let work = Pool::of(world, path[2], 0, DOTS_MAX);
@@ -104,6 +108,13 @@ impl Facts {
                 users.failed =
                     std::mem::take(&mut users.waiting).max((everybody.served == 0).into());
             }
+        }
+        // The log notices a wait sooner than the rules above.
+        if everybody.waiting > 0
+            && dependencies.iter().all(|it| it.users.failed + it.users.waiting == 0)
+            && let Some(oldest) = world.node(CLIENT).and_then(|it| it.jobs.values().next())
+        {
+            dependencies[dependency_index(oldest.class)].users.waiting = 1;
         }
         let (door, gateway) =
             (traffic.passage(world, &[CLIENT, GATEWAY]), Server::of(world, &LAB, GATEWAY));

@@ -3,6 +3,7 @@
 use faultline_sim::stage::{Sign, Tone};
 use faultline_sim::{Input, NodeId};
 use faultline_testkit::drawn::Drawn;
+use faultline_testkit::moments;
 
 use crate::gate::GATEWAY;
 use crate::stage::Facts;
@@ -120,4 +121,20 @@ fn users_wait_in_the_first_second_of_a_slowdown() {
         picture.subject::<Facts>().dependencies.each_ref().map(|it| it.users.waiting > 0)
     };
     assert_eq!(["g1", "s1"].map(waits), [[true; 3], [true, false, false]]);
+}
+
+#[test]
+fn the_users_agree_with_the_served_count() {
+    moments::assert_always(&crate::LAB, |drawn, count| {
+        let groups = &drawn.subject::<Facts>().dependencies;
+        let all_served = groups.iter().all(|it| it.outcome().1 == Tone::Good);
+        (count.served > 0 || groups.iter().all(|it| it.users.served == 0))
+            && (count.served == count.total || !all_served)
+    });
+}
+
+#[test]
+fn calls_in_front_of_a_slow_gateway_are_an_error() {
+    let drawn = Drawn::after("lab bulkhead seed=1; 1s slow g1 200ms; 2500ms stop");
+    assert!(drawn.scene.error.is_some());
 }
