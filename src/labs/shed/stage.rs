@@ -75,7 +75,7 @@ impl Facts {
             door.rejections = 0;
         }
         // The log keeps its last outcomes while nothing happens.
-        if door.answers == 0 && !users.get_answers {
+        if door.answers == 0 && users.condition != Condition::Up {
             users.served = 0;
         }
         Facts {

@@ -2,6 +2,7 @@
 
 use faultline_sim::Span;
 use faultline_testkit::drawn::Drawn;
+use faultline_testkit::moments;
 
 use crate::stage::Facts;
 
@@ -111,4 +112,16 @@ fn old_answers_that_a_slow_client_reads_are_no_throughput() {
         Drawn::after("lab shed seed=805; 2579ms set rate 200; 4697ms slow c1 200ms; 6303ms stop");
     let facts: &Facts = picture.subject();
     assert!(facts.throughput() < facts.users.served);
+}
+
+#[test]
+fn the_users_agree_with_the_served_count() {
+    moments::assert_always(&crate::LAB, |drawn, count| {
+        let users = drawn.subject::<Facts>().users;
+        let served = if users.is_stale { 0 } else { users.served };
+        let admits_silence = drawn.texts().any(|it| it == "but none now");
+        count.total == 0
+            || [served, users.waiting] == [count.served, count.waiting].map(u64::from)
+                && (served == users.served || admits_silence)
+    });
 }

@@ -57,12 +57,14 @@ impl Facts {
         let (answers, served) = (self.throughput(), self.users.served);
         let period = if self.is_steady { tr!("per second") } else { tr!("in the last 1 s") };
         let tone = match self.users.label().1 {
+            tone if self.users.is_stale => tone,
             Tone::Bad if served > 0 && self.users.get_answers && 10 * served >= 9 * answers => {
                 Tone::Good
             }
             tone => tone,
         };
         let (verdict, verdict_tone) = match (self.users.failed, self.users.waiting) {
+            _ if served > 0 && self.users.is_stale => (tr!("but none now").into(), Tone::Doubt),
             // Beside a stopped client, earlier failures would seem to be its doing.
             (failed @ 1.., _) if served > 0 && self.users.condition == Condition::Up => {
                 // Translators: This and the next four messages stand under "80 users served".
