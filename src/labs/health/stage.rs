@@ -7,6 +7,7 @@ mod servers;
 
 use faultline_kit::detection::stage::has_backlog;
 use faultline_kit::words::capitalized;
+use faultline_picture::requests::Users;
 use faultline_picture::{Look, Paint, Rect, Sheet, Subject, Tone, bold};
 use faultline_sim::language::translate;
 use faultline_sim::{Condition, NodeId, RequestLog, Service, Span, Time, World, tr};
@@ -74,16 +75,17 @@ impl Traffic {
     pub fn new(world: &World<Node>, requests: &RequestLog, offered: u64) -> Traffic {
         // The window includes both of its ends, so it can count one request too many.
         let offered = offered.min(1_000_000_u64.div_ceil(world.config().request.us()));
-        let mut service = requests.service();
+        let (mut service, users) = (requests.service(), Users::of(world, requests, true));
+        service.total = (users.served + users.failed) as u32;
         // The log keeps its last failure until the next request.
-        if requests.is_crowd_silent(world.now()) {
+        if requests.is_crowd_silent(world.now()) && users.condition != Condition::Up {
             (service.failing, service.total) = (0, 0);
         }
         let silence = Span(4 * world.config().request.us()).max(Span::from_ms(250));
         Traffic {
             offered: if world.condition(CLIENT) == Some(Condition::Up) { offered } else { 0 },
             has_full_window: world.now().since(Time::ZERO) >= Span::from_secs(1),
-            waiting: requests.waiting(world.now()),
+            waiting: users.waiting as u32,
             service,
             is_failure_fading: requests.is_failure_fading(),
             is_arriving: !world.is_cut(CLIENT, BALANCER),
@@ -184,7 +186,14 @@ impl Subject for Facts {
             }
             .into(),
         );
-        let users = (LAB.node_name(CLIENT), self.traffic.service.served());
+        let users = (
+            LAB.node_name(CLIENT),
+            tr!(
+                "{served} of {total} served",
+                served = self.traffic.served(),
+                total = self.traffic.service.total + self.traffic.waiting
+            ),
+        );
         [users, database].into_iter().chain(self.servers.iter().map(server)).collect()
     }
 }

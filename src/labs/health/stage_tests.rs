@@ -2,6 +2,7 @@
 
 use faultline_picture::Look;
 use faultline_testkit::drawn::Drawn;
+use faultline_testkit::moments;
 
 use crate::stage::Facts;
 
@@ -97,4 +98,14 @@ fn the_error_describes_the_later_of_a_server_fault_and_a_database_fault() {
     let error = |lines: &str| after(&format!("{lines}; +10ms stop")).scene.error;
     assert_eq!(error("1s crash s1; 2s fault d1 refuse"), error("2s fault d1 refuse"));
     assert_eq!(error("1s fault d1 refuse; 2s crash s1"), error("2s crash s1"));
+}
+
+#[test]
+fn the_users_agree_with_the_served_count() {
+    moments::assert_counts_agree(&crate::LAB, &["{waiting} waiting", "{failed} failed"]);
+    // The number of servers in use has the same form as this one.
+    moments::assert_always(&crate::LAB, |drawn, count| {
+        let served = count.total.saturating_sub(count.waiting + drawn.scene.service.failing);
+        count.total == 0 || drawn.texts().any(|it| it == format!("{served} of {}", count.total))
+    });
 }

@@ -138,7 +138,7 @@ fn draw_counts(sheet: &mut Sheet, facts: &Facts) {
     } else {
         Tone::Quiet
     };
-    let count = match service.total {
+    let count = match service.total + waiting {
         total if sheet.is_wide() => tr!("{served} of {total}"),
         _ if facts.flows()[1] > 0 && failing + waiting == 0 => tr!("All served").into(),
         _ => trn!(served, "{served} served", "{served} served"),
