@@ -1,6 +1,7 @@
 //! Tests that the picture stays true when nodes are crashed, paused, slow or cut off.
 
 use faultline_testkit::drawn::Drawn;
+use faultline_testkit::moments;
 
 use crate::history::Fate;
 use crate::stage::{Payment, ShopState};
@@ -45,4 +46,11 @@ fn a_double_charge_is_shown_with_the_attempt_that_caused_it() {
     let drawn =
         Drawn::after(&format!("lab request seed=1 variant=memory-not-saved; {faults}; 5s stop"));
     assert_eq!(drawn.subject::<Payment>().attempts.map(|it| it?.charge), [Some(1), Some(2)]);
+}
+
+#[test]
+fn the_users_agree_with_the_served_count() {
+    moments::assert_always(&crate::LAB, |drawn, count| {
+        count.served == 1 || drawn.texts().all(|it| it != "Is served")
+    });
 }

@@ -64,6 +64,9 @@ fn draw_customer(sheet: &mut Sheet, area: Rect, shop: ShopState) {
     let (note, tone, sign) = match shop {
         _ if sheet.scene().damage.is_some() => (tr!("Wrong bill"), Tone::Bad, Some(Sign::Wrong)),
         _ if sheet.scene().service.failed => (tr!("Kept waiting"), Tone::Bad, Some(Sign::Wrong)),
+        ShopState::Confirmed if sheet.scene().links.iter().any(|it| it.cut) => {
+            (tr!("Has paid"), Tone::Quiet, None)
+        }
         ShopState::Confirmed => (tr!("Is served"), Tone::Good, Some(Sign::Right)),
         ShopState::Stopped => (tr!("Cannot pay"), Tone::Quiet, None),
         _ => (tr!("Waits"), Tone::Quiet, None),
