@@ -10,7 +10,11 @@ use super::spec::{release_service, router, server};
 /// How long the headline reports that a change was stopped.
 const STOP_NOTICE_DURATION: Span = Span::from_secs(30);
 
-pub fn claim(world: &World<Node>, requests: &RequestLog) -> Option<Claim> {
+pub fn claim(
+    world: &World<Node>,
+    requests: &RequestLog,
+    has_mostly_timeouts: bool,
+) -> Option<Claim> {
     let (release, config) = (release_service(world)?, world.config());
     let (plan, shares) = (&release.rollout, router(world)?.traffic_split.percent_per_server());
     let is_connected = |node| world.reaches(ROUTER, node) && world.reaches(node, ROUTER);
@@ -43,7 +47,10 @@ pub fn claim(world: &World<Node>, requests: &RequestLog) -> Option<Claim> {
             claim!(stopped_by_gate, version)
         }
         (RolloutPhase::RollingBack(ReleaseBarrier::Canary), 1..100)
-            if build.change == Change::Bug && config.validation && config.review =>
+            if build.change == Change::Bug
+                && config.validation
+                && config.review
+                && !has_mostly_timeouts =>
         {
             claim!(gate_catches_bug, users = share)
         }
@@ -60,7 +67,7 @@ pub fn claim(world: &World<Node>, requests: &RequestLog) -> Option<Claim> {
         (RolloutPhase::Canary, 1..100) if counts.failed > 0 && counts.total < config.samples => {
             claim!(too_early_to_tell, version, needed = config.samples)
         }
-        (RolloutPhase::Canary, 1..100) if is_bad && counts.failed > 0 => {
+        (RolloutPhase::Canary, 1..100) if is_bad && counts.failed > 0 && !has_mostly_timeouts => {
             claim!(canary_fails, version)
         }
         (RolloutPhase::Canary, 1..100) => claim!(canary, version),

@@ -18,7 +18,7 @@ const REQUEST_TIMEOUT: Span = Span::from_secs(1);
 pub struct Router {
     pub traffic_split: TrafficSplit,
     /// Request counts of each server since the traffic split last changed.
-    server_counts: [RequestCounts; 2],
+    pub server_counts: [RequestCounts; 2],
     /// Groups of requests that are not fully answered, oldest first.
     pending_groups: VecDeque<PendingRequestGroup>,
     /// Number of requests in the latest group that the users sent.

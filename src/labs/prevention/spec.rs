@@ -76,6 +76,10 @@ pub struct PreventionSpec {
     /// version is bad.
     excess_failures: VecDeque<(u64, NodeId, u64)>,
     group_logs: GroupLogs,
+    /// Number of failures that the router has counted for the latest canary.
+    canary_failures: u64,
+    /// Number of those failures that were timeouts.
+    canary_timeouts: u64,
 }
 
 impl Spec<Node> for PreventionSpec {
@@ -86,6 +90,8 @@ impl Spec<Node> for PreventionSpec {
             good_changes_stopped: 0,
             excess_failures: VecDeque::new(),
             group_logs: GroupLogs::new(),
+            canary_failures: 0,
+            canary_timeouts: 0,
         }
     }
 
@@ -104,6 +110,15 @@ impl Spec<Node> for PreventionSpec {
         let (Some(release), Some(router)) = (release_service(world), router(world)) else {
             return Ok(());
         };
+        if release.rollout.phase == RolloutPhase::Canary {
+            let failures = router.server_counts[release.rollout.new_server_index()].failed;
+            if world.fired().any(|rule| rule == Rule::WriteOff) {
+                self.canary_timeouts += failures.saturating_sub(self.canary_failures);
+            }
+            // The router counts from zero for each traffic split.
+            self.canary_timeouts = self.canary_timeouts.min(failures);
+            self.canary_failures = failures;
+        }
         let percent = router.traffic_split.percent_per_server()[release.rollout.new_server_index()];
         if matches!(release.rollout.phase, RolloutPhase::Stopped(_)) && percent > 0 {
             let why = tr!("{percent} % of the users still have the new version");
@@ -217,7 +232,7 @@ impl Spec<Node> for PreventionSpec {
         if has_canary && self.group_logs.counts(requests, world.now())[1].failed > 0 {
             return Vec::new();
         }
-        headlines::claim(world, requests).into_iter().collect()
+        headlines::claim(world, requests, self.has_mostly_timeouts()).into_iter().collect()
     }
 
     fn fact(&self, name: &str, arguments: &[Fact], world: &World<Node>) -> Option<Fact> {
@@ -246,11 +261,20 @@ impl Spec<Node> for PreventionSpec {
 
     fn drawing(&self, world: &World<Node>, requests: &RequestLog) -> Option<Drawing> {
         let recent = self.group_logs.counts(requests, world.now());
-        Some(faultline_picture::drawing(stage::Release::new(world, recent, self.failed_requests)))
+        Some(faultline_picture::drawing(stage::Release::new(
+            world,
+            recent,
+            self.failed_requests,
+            self.has_mostly_timeouts(),
+        )))
     }
 }
 
 impl PreventionSpec {
+    fn has_mostly_timeouts(&self) -> bool {
+        2 * self.canary_timeouts > self.canary_failures
+    }
+
     fn count_stopped_change(&mut self, world: &World<Node>) {
         let Some(plan) = release_service(world).map(|release| release.rollout) else { return };
         // A rejected change counts as stopped only once no user is sent to its server.

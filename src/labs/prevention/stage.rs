@@ -41,6 +41,8 @@ pub struct Release {
     sample_size: u64,
     /// Number of requests that have failed with a bad version.
     failed_requests: u64,
+    /// Whether most of the canary's failures were timeouts, which no change causes.
+    has_mostly_timeouts: bool,
 }
 
 #[derive(PartialEq)]
@@ -109,7 +111,12 @@ const UPRIGHT: Areas = Areas {
 };
 
 impl Release {
-    pub fn new(world: &World<Node>, recent: [RequestCounts; 2], failed_requests: u64) -> Release {
+    pub fn new(
+        world: &World<Node>,
+        recent: [RequestCounts; 2],
+        failed_requests: u64,
+        has_mostly_timeouts: bool,
+    ) -> Release {
         let (plan, config) = (rollout(world), world.config());
         let counts = release_service(world).map(|release| match plan.phase {
             RolloutPhase::Canary => (release.old_counts, release.new_counts),
@@ -140,6 +147,7 @@ impl Release {
             new_counts,
             sample_size: config.samples,
             failed_requests,
+            has_mostly_timeouts,
         }
     }
 

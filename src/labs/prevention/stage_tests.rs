@@ -1,6 +1,7 @@
 //! Tests that the picture stays true when nodes are crashed, paused, slow or cut off.
 
 use faultline_testkit::drawn::Drawn;
+use faultline_testkit::moments;
 
 use crate::stage::Release;
 
@@ -137,4 +138,24 @@ fn a_fault_between_the_users_and_the_servers_is_named_at_the_router() {
 fn a_committed_fault_is_shown_before_its_release() {
     let drawn = Drawn::after("lab prevention seed=1; 1s fault r1 bug; 2s stop");
     assert!(drawn.subject::<Release>().has_unreleased_fault);
+}
+
+#[test]
+fn the_users_agree_with_the_served_count() {
+    moments::assert_always(&crate::LAB, |drawn, count| {
+        let groups = &drawn.subject::<Release>().groups;
+        let failed: u64 = groups.iter().map(|it| it.recent.failed).sum();
+        count.total == 0 || failed == u64::from(drawn.scene.service.failing)
+    });
+}
+
+#[test]
+fn timeouts_are_not_credited_to_the_bug() {
+    let names_timeouts = |fault: &str| {
+        let script = format!(
+            "lab prevention seed=7996; 3s fault r1 bug; 3s command r1 release; {fault}20s stop"
+        );
+        Drawn::after(&script).texts().any(|it| it.contains("timeouts"))
+    };
+    assert_eq!(["", "5517ms cut g1 s2; "].map(names_timeouts), [false, true]);
 }

@@ -238,6 +238,9 @@ fn draw_gate(sheet: &mut Sheet, areas: &Areas, release: &Release) {
     let factor = (share(release.new_counts) / share(release.old_counts)).round();
     let (new, old) = (release.build.version, release.old_version);
     let note = match tone {
+        Tone::Seen if release.has_mostly_timeouts => {
+            tr!("Most failures were timeouts, not errors of version {new}")
+        }
         Tone::Seen if factor.is_finite() && factor >= 2.0 => {
             tr!("Version {new} failed {factor} times as often as version {old}")
         }
