@@ -364,6 +364,9 @@ pub fn can_get_page(world: &World<Node>, person: usize) -> bool {
     is_connected(PEOPLE) && (person.is_multiple_of(2) || can_order)
 }
 
+/// After this time without a page, the page's count shows nobody as served during a failure.
+const SILENCE: Span = Span::from_secs(2);
+
 /// Returns each person's state. The numbers come from the request log, so that they agree with the page's count.
 fn visitor_states(
     world: &World<Node>,
@@ -374,7 +377,10 @@ fn visitor_states(
     let is_obstructed = has_error || requests.held_up(now, false) > 0;
     let waiting = if is_obstructed { requests.delayed_clients(now) } else { requests.waiting(now) };
     // An earlier page says nothing about the present if no page can arrive.
-    let is_serving = !requests.is_stalled(now)
+    let is_silent = requests.service().failed
+        && requests.last_served_at().is_some_and(|at| now.since(at) >= SILENCE);
+    let is_serving = !is_silent
+        && !requests.is_stalled(now)
         && !requests.are_outcomes_outdated()
         && requests.served_as_of().is_some();
     let mut states = std::array::from_fn(|person| {

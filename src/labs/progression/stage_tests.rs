@@ -2,6 +2,7 @@
 
 use faultline_picture::MarkShape;
 use faultline_testkit::drawn::Drawn;
+use faultline_testkit::moments;
 
 use crate::history::Loss;
 use crate::node::WEBSITE;
@@ -148,4 +149,14 @@ fn a_stopped_browser_does_not_deny_an_earlier_error() {
     for lines in ["2s pause w1; 5s pause c1; 10s", "2s cut c1 w1; 2800ms pause c1; 4s"] {
         assert!(!format!("{:?}", after(lines).marks()).contains("\"None\""), "{lines}");
     }
+}
+
+#[test]
+fn the_users_agree_with_the_served_count() {
+    moments::assert_always(&crate::LAB, |drawn, count| {
+        let visitors = drawn.subject::<Shop>().visitors;
+        let number = |state| visitors.iter().filter(|it| **it == state).count() as u32;
+        count.total == 0
+            || [Visitor::Served, Visitor::Waiting].map(number) == [count.served, count.waiting]
+    });
 }
