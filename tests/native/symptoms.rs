@@ -221,13 +221,20 @@ fn a_weakness_of_the_setup_gives_way_to_the_latest_outage() {
 
 #[test]
 fn a_node_that_has_crashed_by_itself_is_named() {
-    assert!(headline("shards seed=6495; 1593ms slow n4 200ms; 4266ms pause n3; 4889ms fault r1 hot 400", 8_749).other_faults.contains("n8"));
+    assert!(
+        headline(
+            "shards seed=6495; 1593ms slow n4 200ms; 4266ms pause n3; 4889ms fault r1 hot 400",
+            8_749
+        )
+        .other_faults
+        .contains("n8")
+    );
 }
 
 #[test]
 fn the_chain_s_fault_is_named_if_the_headline_names_another() {
     let is_named = [
-        ("raft seed=9051; 2960ms crash n2; 5415ms slow n4 200ms; 8278ms crash n1", 9_253),
+        ("queue seed=6758; 3405ms crash w1; 6493ms crash d1; 8597ms restart d1", 9_026),
         (
             "checkpoint seed=9829; 3860ms crash w1; 4226ms restart w1; 4881ms partition w1 | c1",
             7_889,
@@ -276,4 +283,57 @@ fn one_timeout_detects_each_node_that_it_waited_for() {
 fn an_error_that_begins_at_a_deadline_does_not_wait_for_the_next_event() {
     let crash = session_at("paxos seed=3536; 3390ms crash a2; 3390ms wipe a2; 3390ms restart a2; 6383ms pause a2; 8052ms crash p2; 9897ms resume a2", 10_799).scene().faults.into_iter().find(|it| it.what == "crash p2");
     assert_eq!(crash.unwrap().reached(Error).unwrap().time.0 / 1_000, 9_500);
+}
+
+#[test]
+fn lasting_damage_is_the_failure_of_the_fault_that_caused_it() {
+    let (run, ms) = (
+        "conflicts seed=8355; 3103ms cut n1 n2; 3947ms cut n1 c1; 5112ms command c1 remove eggs; 7328ms heal all",
+        8_755,
+    );
+    assert_eq!(shown_fault(run, ms), Some(0));
+    assert!(step(run, ms, 0, Failure).reached.is_some());
+}
+
+#[test]
+fn a_handover_after_a_return_leaves_the_first_recovery() {
+    assert!(
+        step(
+            "bully seed=9302; 2962ms crash n5; 4221ms slow n5 200ms; 6166ms restart n5",
+            6_756,
+            0,
+            Recovered
+        )
+        .reached
+        .is_some()
+    );
+}
+
+#[test]
+fn a_partition_that_another_has_regrouped_is_marked_as_ended() {
+    let fault = step(
+        "paxos seed=6162; 2593ms crash a2; 2593ms wipe a2; 2593ms restart a2; 3886ms partition p2 | p1 a1 a2 a3; 6322ms partition a2 | p1 p2 a1 a3",
+        9_637,
+        1,
+        Introduced,
+    );
+    assert_ne!(fault.detail, fault.note);
+}
+
+#[test]
+fn a_weakness_of_the_setup_is_not_listed_as_present() {
+    let (run, ms) = ("shed seed=6429; 1517ms partition c1 | s1; 3042ms pause c1", 5_762);
+    assert!(!headline(run, ms).other_faults.contains(&faults(&session_at(run, ms))[0].label));
+}
+
+#[test]
+fn a_client_that_has_not_asked_since_its_cut_is_counted_with_a_reservation() {
+    assert!(
+        count(
+            "conflicts seed=5589; 1709ms command c1 remove eggs; 3902ms crash n1; 6319ms cut n2 c2",
+            9_760
+        )
+        .period
+        .is_some()
+    );
 }

@@ -46,6 +46,8 @@ pub(super) fn captions(
                 if fault.relevance.are_users_waiting
                     && fault.relevance.role.keeps_users_unserved
                     && !fault.relevance.stops_client
+                    && FaultAction::of(&fault.record).keyword != "fault"
+                    && !fault.record.has(FaultStage::Recovered)
                     && !fault.record.has(FaultStage::Failure) =>
             {
                 tr!("users are waiting")
@@ -71,7 +73,7 @@ pub(super) fn captions(
     }
     let is_after_cut = FaultAction::of(&fault.record).is_cut()
         && fault.record.ended.is_some_and(|end| end <= entry.time);
-    if cell.stage == FaultStage::Error && is_after_cut && !is_inferred(&fault.record, entry) {
+    if cell.stage == FaultStage::Error && is_after_cut && !fault.record.has(FaultStage::Failure) {
         return both(tr!("after the repair"));
     }
     let is_joint =
@@ -95,6 +97,7 @@ pub(super) fn captions(
                     false => tr!("joins an earlier one"),
                 }
             }
+            FaultStage::Failure if fault.relevance.role.harms_alone => tr!("would cause it alone"),
             _ => "",
         });
     }
@@ -152,12 +155,17 @@ pub(super) fn captions(
 
 /// Returns whether a fault that had a duration has ended, and could be taken for the cause of another one's trouble.
 fn is_over_beside_another(scene: &Scene, fault: &ShownFault) -> bool {
-    let present = || scene.faults.iter().filter(|it| it.present && it.introduced().step > 0);
+    let present = || {
+        scene
+            .faults
+            .iter()
+            .filter(|it| it.present && it.introduced().step > 0 && it.id != fault.record.id)
+    };
     !fault.record.present
         && !fault.relevance.keeps_node_down
         && !is_one_off(&fault.record)
         && fault.record.introduced().step > 0
-        && (present().next().is_some() || scene.faults.len() > 1)
+        && scene.faults.len() > 1
         && present().all(|it| it.what != fault.record.what)
 }
 

@@ -18,6 +18,9 @@ pub(super) fn main_episode(shown: &ShownFault, scene: Option<&Scene>) -> FaultRe
         && !shown.relevance.role.is_unrelated
         && scene.is_some_and(|it| it.error.is_some())
         || shown.relevance.is_far_behind && !fault.has(FaultStage::Detected);
+    let is_back = !fault.present
+        && FaultAction::of(fault).is_stop()
+        && scene.is_some_and(|it| !it.service.failed && it.error.is_none());
     let first = |stage| history.iter().position(|it| it.stage == stage);
     let harm = first(FaultStage::Failure).or(first(FaultStage::Error));
     let end = harm.and_then(|harm| {
@@ -34,7 +37,7 @@ pub(super) fn main_episode(shown: &ShownFault, scene: Option<&Scene>) -> FaultRe
             FaultStage::Failure | FaultStage::Detected => Some(*index) == first(entry.stage),
             FaultStage::Recovered => {
                 Some(*index) == end
-                    && !fault.harms()
+                    && (!fault.harms() || is_back && has_relapsed(fault, entry))
                     && !is_doubtful
                     && !scene.is_some_and(|it| is_in_the_way(it, fault, entry))
             }

@@ -8,6 +8,7 @@ use faultline_sim::faults::FaultStage;
 use faultline_sim::{Scene, Span, Time};
 
 use super::ShownFault;
+use super::amend::{blame, moment};
 use super::pending::{are_clients_stopped, stops_client};
 use super::relevance::NOVELTY;
 use super::suspects::{Replays, Suspect};
@@ -178,6 +179,9 @@ pub(super) fn assign_roles(
             [&actual, &baseline, &without, &alone],
         ));
     }
+    for it in all.iter_mut().filter(|it| it.damage.weight() == 100) {
+        it.is_blamed |= blame_for_damage(&mut faults[it.index], session, scene);
+    }
     let leaders = leaders(&all, scene);
     let is_harmful = scene.service.failed || actual.amount(Symptom::Unserved, &actual) > 0;
     let is_explained =
@@ -207,6 +211,16 @@ pub(super) fn assign_roles(
         acquit_setup(faults, &actual, &baseline);
     }
     Some(())
+}
+
+/// Gives the latest failure to the sole cause of lasting damage. Returns whether the fault lacked one.
+fn blame_for_damage(fault: &mut ShownFault, session: &Session, scene: &Scene) -> bool {
+    let failure = scene.failures.last().filter(|_| !fault.record.has(FaultStage::Failure));
+    let Some((&(start, _), damage)) = failure.zip(scene.damage.as_ref()) else { return false };
+    let time = start.max(fault.record.introduced().time);
+    blame(&mut fault.record, moment(session, time), time, damage, scene);
+    fault.untimed.extend([FaultStage::Error, FaultStage::Failure]);
+    true
 }
 
 /// A weakness of the setup cannot be left out of a replay, but the baseline shows how many requests it fails alone.

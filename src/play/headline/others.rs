@@ -30,12 +30,16 @@ impl Situation<'_> {
             .map(|nodes| Named { entry: Some(entry), nodes });
         let is_subject = |it: &Suspect| it.shown.relevance.role.headline == Some(entry.id);
         let contributes = |it: &Suspect| {
-            it.shown.relevance.role.keeps_users_unserved && !(it.is_lead && is_subject(it))
+            it.shown.relevance.role.keeps_users_unserved
+                && !(it.is_lead && is_subject(it) && it.action.keyword != "slow")
         };
         // The chain names its own fault, which suffices unless the headline points at another one.
         let names_rival = all
             .iter()
             .any(|other| !other.is_lead && claims.iter().any(|it| self.is_about(it, other)));
+        let has_defect = |fault: &Suspect| {
+            all.iter().any(|it| it.action.keyword == "fault" && it.nodes == fault.nodes)
+        };
         let is_named = |fault: &&Suspect| {
             fault.is_lead && !contributes(fault) && (!names_rival || is_subject(fault))
                 || (is_subject(fault) || contributes(fault) && fault.action.keyword == "fault")
@@ -44,6 +48,7 @@ impl Situation<'_> {
                 || fault.shown.relevance.keeps_node_down
                     && claims.iter().any(|it| it.id == "crashed")
                 || causes.covers(fault, &all)
+                    && (!fault.action.is_stop() || causes.names_kind(fault) || !has_defect(fault))
                     && (fault.is_present || fault.shown.relevance.keeps_node_down)
                 || fault.is_present
                     && fault.action.keyword != "fault"
@@ -54,7 +59,10 @@ impl Situation<'_> {
         let mut labels: Vec<&str> = all.iter().filter(is_named).map(|it| it.label).collect();
         let mut list = |limit: usize, is_listed: &dyn Fn(&Suspect) -> bool| {
             let mut quoted = Vec::new();
-            for fault in all.iter().filter(|it| it.is_listable() && is_listed(it)) {
+            for fault in all
+                .iter()
+                .filter(|it| !it.is_setup() && !it.shown.relevance.is_cure && is_listed(it))
+            {
                 if quoted.len() < limit && !labels.contains(&fault.label) {
                     labels.push(fault.label);
                     quoted.push(tr!("“{label}”", label = fault.label));
@@ -63,7 +71,10 @@ impl Situation<'_> {
             (!quoted.is_empty()).then(|| format_list(&quoted))
         };
         let cause =
-            list(1, &|it| contributes(it) && !(it.record.present && self.is_partly_healed(it)));
+            list(1, &|it| contributes(it) && it.record.present && !self.is_partly_healed(it));
+        let past_cause = list(usize::from(cause.is_none()), &|it| {
+            contributes(it) && !it.record.present && !it.shown.is_bystander
+        });
         let sufficient = list(LISTED_MAX, &|it| {
             it.shown.relevance.role.harms_alone && it.record.present && !self.is_partly_healed(it)
         });
@@ -82,6 +93,8 @@ impl Situation<'_> {
         let sentences = [
             self.secondary_crashes(entry, claims, &all),
             cause.map(|fault| tr!("Fewer users would fail or wait without {fault}.")),
+            past_cause
+                .map(|fault| tr!("Fewer users would fail or wait without the earlier {fault}.")),
             sufficient.map(|faults| tr!("Harmful even alone: {faults}.")),
             present.map(|faults| tr!("Also present: {faults}.")),
             // Translators: introduces a list of faults that have ended, although their effects may remain.
@@ -125,14 +138,6 @@ impl Situation<'_> {
         };
         claim.argument("fault") == Some(&fault.record.what.as_str().into())
             || fault.is_present && self.node_and_link_faults(&[fault.record]).iter().any(is_part)
-    }
-}
-
-impl Suspect<'_> {
-    /// Returns whether the fault may be listed. The label of a weakness of the setup can be a whole sentence.
-    fn is_listable(&self) -> bool {
-        !self.shown.relevance.is_cure
-            && (!self.is_setup() || self.shown.english_label.split(' ').count() <= 3)
     }
 }
 

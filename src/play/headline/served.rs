@@ -93,11 +93,13 @@ impl ServedCount {
         };
         let covers_last_second = is_crowd && waiting == 0 && served > 0;
         let predates_fault = caveat.is_some();
-        let is_forecast = service.failing == 0
-            && has_outcome
+        let is_forecast = has_outcome
+            && !is_stalled
+            && silence.is_none()
+            && !is_crowd
             && clients(scene).count() == total as usize
             && clients(scene).filter(|it| it.condition == Condition::Up).count()
-                > (served + waiting) as usize;
+                > (served + waiting + service.failing) as usize;
         let period = match service.users {
             // Translators: follows "1 of 2 clients served", if the other one has not sent a request since it lost its server.
             _ if is_forecast => Some(tr!("(if all asked now)")),
