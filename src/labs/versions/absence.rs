@@ -17,6 +17,8 @@ pub enum Absence {
 pub struct Absences {
     /// For each version, the first obstacle that it met while the checker waited for its answer.
     versions: [Option<Absence>; 3],
+    /// For each version, whether it has sent an answer since the checker last called it.
+    pub has_answered: [bool; 3],
     /// The cut, or the crash of the checker, that has lost the user's pending request, or its answer.
     pub request_loss: Option<Absence>,
 }
@@ -29,6 +31,9 @@ impl Absences {
                 self.request_loss = world.is_cut(flight.from, flight.to).then_some(Absence::CutOff);
             } else if flight.from == GUARD {
                 self.request_loss = None;
+                self.has_answered[version_index(flight.to)] = false;
+            } else {
+                self.has_answered[version_index(flight.from)] = true;
             }
         }
         let crash = (world.condition(GUARD) == Some(Condition::Down)).then_some(Absence::Down);

@@ -188,8 +188,12 @@ impl Spec<Node> for VersionsSpec {
     }
 
     fn error(&self, world: &World<Node>) -> Option<Cow<'static, str>> {
-        let erring = first_wrong_version(world)?;
-        Some(tr!("{erring}'s last answer was wrong").into())
+        match first_wrong_version(world) {
+            Some(erring) => Some(tr!("{erring}'s last answer was wrong").into()),
+            None => {
+                self.absences.request_loss.map(|_| tr!("a request or its answer is lost").into())
+            }
+        }
     }
 
     /// Returns whether bugs keep failing a share of a fast stream of requests. The gaps between such failures are longer

@@ -11,7 +11,7 @@ use faultline_sim::language::translate;
 use faultline_sim::{Condition, NodeId, RequestLog, Span, World, tr};
 
 use super::LAB;
-use super::absence::Absence;
+use super::absence::{Absence, Absences};
 use super::config::{AcceptanceTest, Config, ToleranceMethod};
 use super::guard::{Decision, Guard, VersionAttempt};
 use super::node::{GUARD, Node, USERS, VERSIONS, initial_program, version_index};
@@ -88,7 +88,7 @@ impl Ballot {
             .filter(|guard| latest_input.is_none_or(|input| *input == guard.checkpoint))
             .unwrap_or(&idle);
         let (config, is_vote) = (world.config(), guard.method == ToleranceMethod::Vote);
-        let versions = VERSIONS.map(|id| VersionView::new(world, guard, id, spec.absences.of(id)));
+        let versions = VERSIONS.map(|id| VersionView::new(world, guard, id, spec.absences));
         let has_bugs = versions.iter().any(|it| it.has_bug);
         Ballot {
             input: guard.checkpoint.clone(),
@@ -159,12 +159,7 @@ impl Received {
 }
 
 impl VersionView {
-    fn new(
-        world: &World<Node>,
-        guard: &Guard,
-        id: NodeId,
-        absence: Option<Absence>,
-    ) -> VersionView {
+    fn new(world: &World<Node>, guard: &Guard, id: NodeId, absences: Absences) -> VersionView {
         let (index, state) = (version_index(id), version_state(world, id));
         let (attempt, input) = (&guard.attempts[index], &guard.inputs[index]);
         let is_asked = *attempt != VersionAttempt::NotStarted;
@@ -178,10 +173,16 @@ impl VersionView {
                 | VersionAttempt::Threw(it) => Some(it.clone()),
                 _ => None,
             },
-            verdict: match absence.filter(|_| is_asked) {
+            verdict: match absences.of(id).filter(|_| is_asked) {
                 Some(Absence::Down) => (tr!("No answer: it was down").into(), Tone::Bad),
                 Some(Absence::Paused) => (tr!("No answer: it was paused").into(), Tone::Bad),
                 Some(Absence::CutOff) => (tr!("No answer: it was cut off").into(), Tone::Bad),
+                None if *attempt == VersionAttempt::Working
+                    && absences.has_answered[index]
+                    && !world.is_prompt(GUARD) =>
+                {
+                    (tr!("Answer waits at the checker").into(), Tone::Quiet)
+                }
                 None => verdict(guard, world.config(), index),
             },
             damaged_input: (is_asked

@@ -82,3 +82,19 @@ fn no_stream_is_drawn_until_the_user_sends_many_requests() {
     };
     assert_eq!(["3s", "9s"].map(has_stream), [false, true]);
 }
+
+#[test]
+fn an_answer_that_waits_at_a_slow_checker_differs_from_unfinished_work() {
+    let verdict = |end| {
+        let drawn = after(&format!("; 2s slow g1 100ms; 2s command c1 sort 4 2; {end}"));
+        drawn.subject::<Ballot>().versions[2].verdict.clone()
+    };
+    assert_ne!(verdict("when sent SORT g1 v3:"), verdict("when sent RESULT v3 g1:"));
+}
+
+#[test]
+fn a_lost_request_is_an_error_while_the_user_waits_for_it() {
+    let loss = "; 2s cut c1 g1; 2s command c1 sort 4 2; 2500ms heal all";
+    let has_error = |end| after(&format!("{loss}; {end}")).scene.error.is_some();
+    assert_eq!(["3s", "20s"].map(has_error), [true, false]);
+}
