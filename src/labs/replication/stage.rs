@@ -60,6 +60,8 @@ pub struct Exchange {
     pub is_current: bool,
     /// Whether the write lacks its quorum, or the read has missed a confirmed write.
     pub has_failed: bool,
+    /// The number of the confirmed write that the read has missed, if any.
+    pub missed: Option<u64>,
 }
 
 #[derive(PartialEq)]
@@ -240,13 +242,15 @@ impl<'a> StageBuilder<'a> {
         });
         let read = stale.map(|it| &it.read).or(self.spec.last_read.as_ref())?;
         let newest = read.newest_confirmed_at_start;
+        let has_failed = read.result.order_key() < newest.order_key();
         Some(Exchange {
             client: read.client,
             number: read.result.number,
             answers: read.answers.clone(),
             is_current: self.is_repeatable(read)
                 && newest.max(read.result) >= self.spec.newest_confirmed(),
-            has_failed: read.result.order_key() < newest.order_key(),
+            has_failed,
+            missed: has_failed.then_some(newest.number),
         })
     }
 
@@ -280,6 +284,7 @@ impl<'a> StageBuilder<'a> {
             answers: replicas.iter().map(|id| (*id, version)).collect(),
             is_current: self.can_exchange(client, replicas),
             has_failed: false,
+            missed: None,
         }
     }
 

@@ -130,3 +130,11 @@ fn a_replica_that_misses_a_write_while_unavailable_is_an_error() {
         assert_eq!(["+1ms", "9s"].map(has_error), [false, true], "{fault}");
     }
 }
+
+#[test]
+fn a_stale_read_says_that_it_preceded_the_write_in_the_picture() {
+    let drawn = Drawn::after(
+        "lab replication seed=5217; 1715ms command c2 read n1 n2; 4061ms crash n1; 6051ms stop",
+    );
+    assert!(drawn.texts().any(|it| it.contains("read") && it.contains("#3")));
+}

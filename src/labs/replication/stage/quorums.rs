@@ -254,7 +254,12 @@ fn read_caption(quorums: &Quorums) -> (String, String, Tone) {
         return (tr!("No read has finished yet").into(), String::new(), Tone::Quiet);
     };
     let number = read.number;
+    let later = quorums.write.as_ref().filter(|it| !it.has_failed).map_or(0, |it| it.number);
     let (title, tone) = match read.answers.len() {
+        // The highlighted quorum is not the one that the read has missed.
+        _ if let Some(missed) = read.missed.filter(|it| *it < later) => {
+            (tr!("A read before write #{later} missed #{missed}"), Tone::Bad)
+        }
         count if read.has_failed => (
             trn!(
                 count,
