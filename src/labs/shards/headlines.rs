@@ -23,7 +23,7 @@ pub fn claims(spec: &ShardsSpec, world: &World<Node>, requests: &RequestLog) -> 
     if world.nodes().any(|(id, condition, _)| id == ROUTER && condition != Condition::Up) {
         return vec![claim!(router_stopped)];
     }
-    let Some(router) = router(world).filter(|_| !is_router_at_fault(world, requests)) else {
+    let Some(router) = router(world).filter(|_| !is_router_at_fault(spec, world, requests)) else {
         return Vec::new();
     };
     let (loading, overloaded) = (loading & up, overloaded & up);
@@ -43,7 +43,11 @@ pub fn claims(spec: &ShardsSpec, world: &World<Node>, requests: &RequestLog) -> 
         _ if poisoned | exhausted | loading | overloaded != 0
             && have_most_unserved(slow, spec, world) =>
         {
-            claim!(slow_survivors, servers = ids(slow))
+            let theirs = spec.requests.harmed.iter().filter(|it| routes.current[*it] & slow != 0);
+            match theirs.count() > spec.waiting(world.now()).len() as usize {
+                true => claim!(too_slow, servers = ids(slow)),
+                false => claim!(slow_survivors, servers = ids(slow)),
+            }
         }
         _ if has_poison && moved > 0 && poisoned.count_ones() > 1 => {
             claim!(poison_spreads, count = poisoned.count_ones())
@@ -98,9 +102,10 @@ fn have_most_unserved(servers: Servers, spec: &ShardsSpec, world: &World<Node>) 
 }
 
 /// Returns whether the router's own state matters more than that of the servers.
-fn is_router_at_fault(world: &World<Node>, requests: &RequestLog) -> bool {
+fn is_router_at_fault(spec: &ShardsSpec, world: &World<Node>, requests: &RequestLog) -> bool {
     members(ALL_SERVERS).all(|it| world.is_cut(ROUTER, server_id(it)))
-        || requests.service().failed && !world.is_prompt(ROUTER)
+        || !world.is_prompt(ROUTER)
+            && (requests.service().failed || !spec.waiting(world.now()).is_empty())
 }
 
 /// Returns whether the only loading server is back from the latest outage, so that it loads its own customers.
