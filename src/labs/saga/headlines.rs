@@ -101,7 +101,7 @@ fn undo_claim(
     }
 }
 
-fn is_reachable(world: &World<Node>, service: NodeId) -> bool {
+pub fn is_reachable(world: &World<Node>, service: NodeId) -> bool {
     world.reaches(COORDINATOR, service) && world.reaches(service, COORDINATOR)
 }
 

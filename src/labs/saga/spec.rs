@@ -141,11 +141,16 @@ impl Spec<Node> for SagaSpec {
     }
 
     fn error(&self, world: &World<Node>) -> Option<Cow<'static, str>> {
-        match journal(world).phase {
+        let Journal { transfer_number, phase, step_index } = journal(world);
+        let is_blocked = matches!(phase, TransferPhase::Executing | TransferPhase::Confirming)
+            && !headlines::is_reachable(world, node_for_step(step_index, transfer_number));
+        match phase {
             TransferPhase::Undoing => Some(tr!("a transfer must be undone").into()),
-            _ if self.is_money_stranded => Some(tr!("$30 is in neither account").into()),
+            _ if self.is_money_stranded || is_blocked && missing_money(world) > self.lost_money => {
+                Some(tr!("$30 is in neither account").into())
+            }
             _ => match self.lost_money {
-                0 => None,
+                0 => is_blocked.then(|| tr!("a transfer is blocked").into()),
                 1.. => Some(tr!("${amount} is lost", amount = self.lost_money).into()),
                 _ => Some(tr!("${amount} appeared from nowhere", amount = -self.lost_money).into()),
             },

@@ -80,3 +80,14 @@ fn an_undo_fails_from_its_first_refusal_even_if_the_service_then_stops() {
     assert_eq!(undo("when sent UNDO o1 s2:"), Some(Undo::Running));
     assert_eq!(undo("6s crash o1; 7s"), Some(Undo::Failing));
 }
+
+#[test]
+fn a_blocked_transfer_is_an_error() {
+    for run in [
+        "seed=9715; 3306ms slow o1 200ms; 5423ms crash s1; 9885ms stop",
+        "seed=5200; 1754ms cut s2 o1; 3324ms crash o1; 6422ms restart o1; 8430ms stop",
+    ] {
+        assert!(Drawn::after(&format!("lab saga {run}")).scene.error.is_some(), "{run}");
+    }
+    assert_eq!(after("; 1s crash s1; +1ms stop").scene.error, None);
+}
