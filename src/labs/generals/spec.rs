@@ -287,7 +287,10 @@ impl GeneralsSpec {
     /// Records the loyal generals' decisions once all of them have decided.
     fn record_decisions(&mut self, world: &World<General>) {
         let loyal = || running_loyal_generals(world);
-        if loyal().any(General::is_waiting_for_reports) {
+        // A battle of which only traitors have heard has no result.
+        let is_unheard =
+            loyal().next().is_some() && loyal().all(|it| stage::has_missed_battle(world, it.me));
+        if is_unheard || loyal().any(General::is_waiting_for_reports) {
             return;
         }
         let has_lied = |it: &&General| {

@@ -173,3 +173,19 @@ fn signatures_are_not_claimed_for_an_unsigned_battle() {
     assert_ne!(premise("6s"), Premise::Signed);
     assert_eq!(premise("8s"), Premise::Signed);
 }
+
+#[test]
+fn a_battle_of_which_no_loyal_general_has_heard_is_not_counted() {
+    let faults = "; 1837ms partition n1 | n2 n3 n4; 2407ms fault n1 tell n2 retreat";
+    let [before, later] = ["3s", "5096ms"].map(|end| after(&format!("{faults}; {end} stop")));
+    assert_eq!(before.subject::<Facts>().last_battle, later.subject::<Facts>().last_battle);
+}
+
+#[test]
+fn the_tally_says_that_a_report_arrived_before_its_sender_crashed() {
+    let rule = |fault| {
+        let lies = "; 3380ms fault n1 tell n2 retreat; 3795ms fault n3 tell n2 retreat";
+        after(&format!("{lies}{fault}; 6s stop")).subject::<Facts>().heard.rule
+    };
+    assert_eq!(["; 4092ms crash n2", ""].map(|it| rule(it).contains("before")), [true, false]);
+}
