@@ -155,7 +155,8 @@ impl Facts {
             // The time omits a slow client's own delay.
             latency: spec
                 .last_latency
-                .filter(|_| is_answered && !has_failed && world.is_prompt(CLIENT)),
+                .filter(|_| is_answered && !has_failed && world.is_prompt(CLIENT))
+                .filter(|_| requests.delayed_clients(world.now()) == 0),
             records,
             read_only,
         }

@@ -142,3 +142,10 @@ fn a_record_with_a_delayed_request_is_not_shown_as_served() {
 fn a_disk_that_the_array_has_dropped_is_an_error_before_it_misses_a_write() {
     assert!(after("write_ms=600000; 2s cut a1 d4; 4s stop").scene.error.is_some());
 }
+
+#[test]
+fn a_waiting_client_is_not_shown_with_a_quick_answer() {
+    let drawn =
+        Drawn::after("lab raid seed=4854; 1034ms slow d4 200ms; 2497ms slow d3 200ms; 4147ms stop");
+    assert_eq!(drawn.subject::<Facts>().latency, None);
+}
