@@ -102,3 +102,12 @@ fn the_error_of_a_cut_begins_with_the_first_lost_result() {
     let error = drawn.scene.faults[0].reached(FaultStage::Error).unwrap();
     assert!(error.time.0 < 3_100_000, "{}", error.time);
 }
+
+#[test]
+fn a_dead_process_is_detected_only_at_its_restart() {
+    for other in ["", "1s crash c1; ", "1s slow c1 200ms; 1500ms pause c1; "] {
+        let drawn = after(&format!("; {other}2s fault w1 die; 4s stop"));
+        let detected = drawn.scene.faults.last().unwrap().reached(FaultStage::Detected);
+        assert_eq!(detected.map(|it| it.time.0), Some(3_000_000), "{other}");
+    }
+}

@@ -1,7 +1,7 @@
 //! The worker, which completes one piece of work after another and regularly saves its progress to disk.
 
 use faultline_kit::{NodeRole, fire};
-use faultline_sim::{Cx, NodeId, Span, Time, exactly};
+use faultline_sim::{Cx, NodeId, Span, Time, exactly, tr};
 
 use super::disk::{Disk, FileName};
 use super::message::{Command, Fault, Msg, Timer};
@@ -89,7 +89,7 @@ impl NodeRole<Node> for Worker {
             Timer::Save => self.begin_checkpoint(cx),
             Timer::Step => self.write_next_step(cx),
             Timer::Fail => self.on_failure_timer(cx),
-            Timer::Restart => self.restart(cx),
+            Timer::Restart => self.on_restart_timer(cx),
             _ => panic!("unexpected timer {timer} at {}", cx.me()),
         }
     }
@@ -149,6 +149,17 @@ impl Worker {
         cx.save(Durable::Machine(self.machine.clone()));
     }
 
+    /// Reports the death of the process, which it could not notice itself, and starts a new one.
+    fn on_restart_timer(&mut self, cx: &mut Cx<'_, Node>) {
+        let note = tr!("{worker} restarts its dead process", worker = cx.me());
+        // A process that dies by itself has no injected fault.
+        if cx.config().failures != Span::ZERO || cx.config().is_printed() {
+            cx.report_detection(note.clone());
+        }
+        cx.detect_fault(None, note);
+        self.restart(cx);
+    }
+
     /// Starts the process from the newest usable checkpoint and the log.
     pub fn restart(&mut self, cx: &mut Cx<'_, Node>) {
         let (found, mixed) = match self.load_checkpoint(cx) {
@@ -176,7 +187,6 @@ impl Worker {
             version: self.machine.version,
             ..Process::default()
         });
-        cx.trust(cx.me());
         self.resume_work(cx.config().piece, cx);
         cx.set_timer(Timer::Save, exactly(cx.config().interval));
         self.schedule_failure(cx);
@@ -219,7 +229,6 @@ impl Worker {
         for timer in [Timer::Work, Timer::Save, Timer::Step, Timer::Fail] {
             cx.cancel_timer(timer);
         }
-        cx.suspect(cx.me());
         fire!(cx, Die, pieces_done = process.pieces_done);
         cx.set_timer(Timer::Restart, exactly(cx.config().restart));
     }
