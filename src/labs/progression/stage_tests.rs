@@ -160,3 +160,9 @@ fn the_users_agree_with_the_served_count() {
             || [Visitor::Served, Visitor::Waiting].map(number) == [count.served, count.waiting]
     });
 }
+
+#[test]
+fn a_full_tank_does_not_cap_the_articles_sold_twice() {
+    let drawn = after("1s fault s1 race-condition; 1s set rate 40; 9s");
+    assert!(drawn.texts().any(|it| it == "10 or more"));
+}

@@ -84,11 +84,16 @@ impl Gauge {
             ("deadlock", _) => {
                 count(tr!("locks stuck"), tr!("Stuck locks: {value}"), tr!("Locks are stuck"))
             }
-            ("race-condition", _) => count(
-                tr!("articles sold twice"),
-                tr!("Sold twice: {value} of {most}"),
-                tr!("The stock is wrong"),
-            ),
+            ("race-condition", _) => {
+                // The sales go on after the tank is full.
+                let count = if value == most { tr!("{value} or more") } else { value.to_string() };
+                state(
+                    &count,
+                    tr!("articles sold twice"),
+                    &tr!("Sold twice: {count}"),
+                    tr!("The stock is wrong"),
+                )
+            }
             (_, ActivationCondition::Restart) if damage > 0 => state(
                 tr!("Loaded"),
                 tr!("at the last start"),
