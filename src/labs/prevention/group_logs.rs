@@ -81,6 +81,11 @@ impl GroupLogs {
         }
     }
 
+    /// Returns whether each group has a recent request that is unanswered after its timeout.
+    pub fn has_timeouts(&self) -> [bool; 2] {
+        [0, 1].map(|group| self.batches.iter().skip(BATCHES_MAX / 2).any(|it| it.1[group] > 0))
+    }
+
     /// Returns each group's requests of the last second. A log keeps its last failure until its next request, so the
     /// failures are limited to those that the `whole` log still has.
     pub fn counts(&self, whole: &RequestLog, now: Time) -> [RequestCounts; 2] {

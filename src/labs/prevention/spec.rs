@@ -264,6 +264,7 @@ impl Spec<Node> for PreventionSpec {
         Some(faultline_picture::drawing(stage::Release::new(
             world,
             recent,
+            self.group_logs.has_timeouts(),
             self.failed_requests,
             self.has_mostly_timeouts(),
         )))

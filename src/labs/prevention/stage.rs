@@ -52,6 +52,8 @@ pub struct Group {
     pub failing: u64,
     /// The group's requests of the last second.
     pub recent: RequestCounts,
+    /// Whether some of those timed out, which no version causes.
+    has_timeouts: bool,
     /// Whether the group's requests reach a server, and its answers return.
     pub is_connected: bool,
     /// The version that these users have.
@@ -114,6 +116,7 @@ impl Release {
     pub fn new(
         world: &World<Node>,
         recent: [RequestCounts; 2],
+        has_timeouts: [bool; 2],
         failed_requests: u64,
         has_mostly_timeouts: bool,
     ) -> Release {
@@ -128,7 +131,7 @@ impl Release {
             _ => (release.old_counts, RequestCounts::default()),
         });
         let (old_counts, new_counts) = counts.unwrap_or_default();
-        let groups = user_groups(world, recent, &plan);
+        let groups = user_groups(world, recent, has_timeouts, &plan);
         Release {
             phase: plan.phase,
             build: plan.new_build(),
@@ -233,7 +236,12 @@ pub fn canary_size(world: &World<Node>) -> u64 {
     }
 }
 
-fn user_groups(world: &World<Node>, recent: [RequestCounts; 2], plan: &Rollout) -> [Group; 2] {
+fn user_groups(
+    world: &World<Node>,
+    recent: [RequestCounts; 2],
+    has_timeouts: [bool; 2],
+    plan: &Rollout,
+) -> [Group; 2] {
     let (percent, canary) = (new_version_percent(world, plan), canary_size(world));
     let sizes = [canary, 100 - canary];
     let own = [plan.new_server_index(), plan.traffic_split.old_server_index];
@@ -244,6 +252,7 @@ fn user_groups(world: &World<Node>, recent: [RequestCounts; 2], plan: &Rollout) 
             size: sizes[group],
             failing: ((sizes[group] * failed + total / 2) / total.max(1)).max(failed.min(1)),
             recent: recent[group],
+            has_timeouts: failed > 0 && has_timeouts[group],
             is_connected: [USERS, SERVERS[used[group]]]
                 .into_iter()
                 .all(|it| is_connected_to_router(world, it)),

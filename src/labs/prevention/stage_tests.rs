@@ -159,3 +159,10 @@ fn timeouts_are_not_credited_to_the_bug() {
     };
     assert_eq!(["", "5517ms cut g1 s2; "].map(names_timeouts), [false, true]);
 }
+
+#[test]
+fn requests_lost_before_the_canary_are_not_credited_to_its_version() {
+    let names_losses = |lines| after_release(lines).texts().any(|it| it.contains("got no answer"));
+    let runs = ["3400ms", "1400ms cut g1 s1; 2300ms heal all; 3400ms"];
+    assert_eq!(runs.map(names_losses), [false, true]);
+}

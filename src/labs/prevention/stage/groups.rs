@@ -150,6 +150,7 @@ fn draw_server(sheet: &mut Sheet, area: Rect, margin: f64, group: &Group) {
         (_, true, true) if group.is_server_cut_off => tr!("{name} has a cut link to the router"),
         (_, true, true) if gets_nothing => tr!("{name} runs, but they are not served"),
         (_, false, true) if gets_nothing => tr!("They are not served. {name} is not in use."),
+        (.., true) if group.has_timeouts => tr!("Earlier requests got no answer in time").into(),
         (_, true, true) => tr!("{name} gives them version {version}"),
         (_, true, false) => tr!("Version {version} · {name}"),
         (_, false, true) => tr!("They have version {version}. {name} is idle."),
