@@ -1,5 +1,6 @@
 //! Tests that the picture stays true when nodes are crashed, paused, slow or cut off.
 
+use faultline_picture::MarkShape;
 use faultline_testkit::drawn::Drawn;
 use faultline_testkit::moments;
 
@@ -197,4 +198,28 @@ fn a_restarted_server_shows_that_it_ran_out_of_memory() {
     let drawn =
         Drawn::after("lab redundancy seed=7344; 2672ms crash s1; 3378ms crash s2; 8231ms stop");
     assert!(drawn.texts().any(|it| it.ends_with("memory 4 s ago")));
+}
+
+#[test]
+fn the_equal_share_is_stated_only_for_a_server_that_left_a_full_pool() {
+    let is_stated = |lines| after(lines).texts().any(|it| it.starts_with("Its 40"));
+    assert!(is_stated("; 1s crash s1; 3s"));
+    assert!(!is_stated("; 1s pause s3; 2s crash s1; 3s"));
+    assert!(!is_stated("; 1s pause s3; 2s crash s1; 3s resume s3; 5s"));
+}
+
+#[test]
+fn a_swinging_line_never_leads_to_the_dropped_server() {
+    let lowest_end = |time| {
+        let drawn = after(&format!("; 500ms set rate 240; 1s crash s3; {time}"));
+        let ends = drawn.marks().iter().filter_map(|mark| match &mark.ink {
+            MarkShape::Outline(line) if mark.key.0.0 == "stream" => {
+                Some(mark.at.y + line.points.last()?.y)
+            }
+            _ => None,
+        });
+        ends.reduce(f64::max).unwrap()
+    };
+    // The last slot is less than 25 pixels from the edge of its card.
+    assert!(lowest_end("1502ms") < lowest_end("2s") + 25.0);
 }

@@ -117,11 +117,17 @@ impl Card<'_> {
         };
         let share = self.cluster.servers.iter().map(|it| it.load).sum::<u64>()
             / self.cluster.servers.len() as u64;
+        // A server had the equal share only if it left a full pool.
+        let had_share = self.cluster.used_count() + 1 == self.cluster.servers.len()
+            && self.cluster.handover.is_some();
         let note = match self.server.load {
             _ if self.server.health == Health::OutOfMemory => {
                 tr!("Its queue overflowed; it restarts").into()
             }
-            0 if share == 0 || self.cluster.servers.iter().any(|it| it.is_used && it.load == 0) => {
+            0 if !had_share
+                || share == 0
+                || self.cluster.servers.iter().any(|it| it.is_used && it.load == 0) =>
+            {
                 tr!("It gets no requests").into()
             }
             0 if sheet.is_wide()

@@ -25,7 +25,8 @@ pub(super) fn draw(sheet: &mut Sheet, balancer: Rect, cards: &[Card]) {
         for line in 0..card.drawn_lines() {
             let mut to = card.line_end(sheet, line);
             if let Some((from, share)) = card.cluster.swing(card.server, line, sheet.scene().time) {
-                let before = cards[from].area.at(0.0, port(next, count));
+                // Starting beside the dropped server would show requests that it no longer gets.
+                let before = card.area.at(0.0, if from < index { 0.1 } else { 0.95 });
                 to = before.moved(-balancer.width() * 0.2, 0.0).towards(to, share);
             }
             let path = if is_aside(index) {
