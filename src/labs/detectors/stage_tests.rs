@@ -206,3 +206,9 @@ fn a_punctual_heartbeat_that_fooled_a_detector_is_not_called_late() {
             .any(|it| matches!(&it.ink, MarkShape::Text { text, .. } if text.contains("late")))
     );
 }
+
+#[test]
+fn a_stopped_monitor_does_not_deny_that_it_detected_a_slow_node() {
+    let drawn = after("1s slow n1 200ms; 4s pause m1; 5s stop");
+    assert!(!drawn.texts().any(|it| it.starts_with("No detection")));
+}
