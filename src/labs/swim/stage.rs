@@ -46,6 +46,8 @@ pub struct Member {
     suspected_by: usize,
     /// Number of running members that have declared it failed.
     declared_by: usize,
+    /// One of those members.
+    accuser: Option<NodeId>,
 }
 
 impl Facts {
@@ -69,15 +71,22 @@ impl Facts {
                 belief: entry.map(|it| it.status),
                 suspected_by: 0,
                 declared_by: 0,
+                accuser: None,
             }
         };
         let mut members: Vec<Member> = ids.iter().zip(&trace.pings).map(member).collect();
         let running = world.nodes().filter(|(_, condition, _)| *condition == Condition::Up);
-        for opinion in running.flat_map(|(_, _, node)| &node.members) {
+        for (id, opinion) in
+            running.flat_map(|(id, _, node)| node.members.iter().map(move |it| (id, it)))
+        {
+            let member = &mut members[index_of(opinion.node)];
             match opinion.status {
                 MemberStatus::Alive => {}
-                MemberStatus::Suspect => members[index_of(opinion.node)].suspected_by += 1,
-                MemberStatus::Failed => members[index_of(opinion.node)].declared_by += 1,
+                MemberStatus::Suspect => member.suspected_by += 1,
+                MemberStatus::Failed => {
+                    member.declared_by += 1;
+                    member.accuser = Some(id);
+                }
             }
         }
         let is_split = ids.iter().any(|id| world.is_cut(ids[0], *id) || world.is_cut(*id, ids[0]));

@@ -114,3 +114,9 @@ fn an_isolated_member_is_not_shown_asking_others() {
     let run = "lab swim seed=6710; 2144ms cut n1 n8; 3946ms partition n1 | n2 n3 n4 n5 n6 n7 n8; 6308ms stop";
     assert_eq!(Drawn::after(run).subject::<Facts>().detour, None);
 }
+
+#[test]
+fn a_lone_accuser_is_named() {
+    let run = "lab swim seed=6858; 1365ms fault n1 slander n2; 2531ms slow n6 200ms; 5406ms stop";
+    assert!(Drawn::after(run).texts().any(|it| it.contains('6') && it.contains("says")));
+}

@@ -20,6 +20,8 @@ const SMALL_CLUSTER: usize = 12;
 const ELLIPSE_MEMBERS_MAX: usize = 32;
 /// Maximum number of cut directions that are drawn as links. Beyond that, the members get badges.
 const CUTS_MAX: usize = 6;
+/// Maximum number of members declared failed for which each gets a label.
+const VERDICTS_MAX: usize = 3;
 
 struct Ring {
     centre: Point,
@@ -46,10 +48,13 @@ pub fn draw(sheet: &mut Sheet, facts: &Facts, area: Rect) {
     if let Some(detour) = &facts.detour {
         ring.draw_detour(sheet, detour);
     }
-    // An isolated member declares all others failed. Only the verdicts with the most support get a label.
+    // An isolated member declares all others failed. Of many verdicts, only those with the most support get a label.
     let most = facts.members.iter().map(|it| it.declared_by).max().unwrap_or_default();
+    let has_room = sheet.is_wide()
+        && facts.members.iter().filter(|it| it.declared_by > 0).count() <= VERDICTS_MAX;
     for member in &facts.members {
-        ring.draw_member(sheet, member, member.declared_by * 2 >= most || !member.is_running);
+        let has_label = member.declared_by * 2 >= most || has_room && member.declared_by > 0;
+        ring.draw_member(sheet, member, has_label || !member.is_running);
     }
     if facts.detour.is_none() && facts.members.len() <= SMALL_CLUSTER {
         for (from, (to, result)) in pings() {
@@ -157,6 +162,10 @@ impl Ring {
                 (Condition::Down, ..) => (tr!("{name} crashed"), Tone::Bad),
                 (_, 0, 0) => (String::new(), Tone::Plain),
                 (_, 0, _) => (tr!("Suspected").into(), Tone::Doubt),
+                (_, 1, _) if sheet.is_wide() => {
+                    let accuser = member.accuser.map(|it| LAB.node_name(it)).unwrap_or_default();
+                    (tr!("{accuser} says “failed”"), Tone::Seen)
+                }
                 (_, count, _) => {
                     (trn!(count, "One says “failed”", "{count} say “failed”"), Tone::Seen)
                 }
