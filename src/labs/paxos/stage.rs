@@ -84,6 +84,13 @@ impl Sale {
         let (config, choices) = (world.config(), spec.history.choices.clone());
         let mut rounds: Vec<Round> = spec.history.rounds.iter().rev().copied().collect();
         rounds.sort_by_key(|round| choices.iter().all(|it| it.round != round.number));
+        // An agent without a column would seem never to have run a round.
+        let other = rounds
+            .iter()
+            .position(|it| Name::of_round(it.number) != Name::of_round(rounds[0].number));
+        if let Some(index @ COLUMNS_MAX..) = other {
+            rounds.swap(index, COLUMNS_MAX - 1);
+        }
         rounds.truncate(COLUMNS_MAX);
         let letters = world.flights().map(|(flight, msg)| Letter {
             id: flight.id,

@@ -5,6 +5,7 @@ use faultline_picture::{ClickAction, Layout, fit_drawing_to_area};
 use faultline_play::story::Story;
 use faultline_play::{Limits, Outcome, Script, run_script};
 use faultline_sim::{Input, Time};
+use faultline_testkit::drawn::Drawn;
 use faultline_testkit::effort;
 
 use crate::LAB;
@@ -194,4 +195,12 @@ fn the_duel_is_solved_only_when_both_clients_are_served() {
 fn keeping_the_choice_is_good_news_and_losing_the_quorum_is_not() {
     let story = Story::parse(include_str!("story.txt")).unwrap();
     assert!(story.is_good_news("must_propose") && !story.is_good_news("no_quorum"));
+}
+
+#[test]
+fn the_board_keeps_the_last_round_of_a_crashed_agent() {
+    for end in ["9472ms", "30s"] {
+        let run = format!("lab paxos seed=5032; 1934ms crash a2; 3268ms crash p2; {end} stop");
+        assert!(Drawn::after(&run).texts().any(|it| it.ends_with("round 2")), "{end}");
+    }
 }
