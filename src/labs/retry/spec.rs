@@ -99,6 +99,8 @@ pub struct RetrySpec {
     call_tree: CallTree,
     /// When a defect last made the database fail a call.
     call_failed_at: Option<Time>,
+    /// When a call last timed out while a node was stopped or a link was cut.
+    timed_out_at: Option<Time>,
     /// When a user last gave up because the retry budget was empty.
     budget_empty_at: Option<Time>,
 }
@@ -118,6 +120,7 @@ impl Spec<PathNode<Retrier>> for RetrySpec {
             calls_by_node: vec![(0, 0); count],
             call_tree: CallTree::default(),
             call_failed_at: None,
+            timed_out_at: None,
             budget_empty_at: None,
         }
     }
@@ -135,6 +138,15 @@ impl Spec<PathNode<Retrier>> for RetrySpec {
         let capacity_check = self.flow.check_within_capacity(world);
         if node.is_client() && world.fired().any(|it| it == PathRule::Own(Rule::GiveUpBudget)) {
             self.budget_empty_at = Some(world.now());
+        }
+        if world.fired().any(|it| it == PathRule::Path(path::PathRule::TimeOut))
+            && world
+                .roster()
+                .ids()
+                .iter()
+                .any(|it| !world.reaches(id, *it) || !world.reaches(*it, id))
+        {
+            self.timed_out_at = Some(world.now());
         }
         if is_database(id) {
             if node.health.is_failing()
@@ -156,7 +168,9 @@ impl Spec<PathNode<Retrier>> for RetrySpec {
     }
 
     fn error(&self, world: &RetryWorld) -> Option<Cow<'static, str>> {
-        let database = world.node(DATABASE)?;
+        let timeouts =
+            is_recent(self.timed_out_at, world).then(|| msg!("recent calls timed out").into());
+        let Some(database) = world.node(DATABASE) else { return timeouts };
         let pool = &database.pools[0];
         if pool.busy >= pool.room.threads && !pool.queue.is_empty() {
             return Some(msg!("all database threads are busy").into());
@@ -164,7 +178,9 @@ impl Spec<PathNode<Retrier>> for RetrySpec {
         if is_recent(self.call_failed_at, world) {
             return Some(msg!("recent database calls failed").into());
         }
-        (!self.has_few_retries(world.now())).then(|| msg!("recent calls were retried").into())
+        (!self.has_few_retries(world.now()))
+            .then(|| msg!("recent calls were retried").into())
+            .or(timeouts)
     }
 
     fn audience(&self, _: &RetryWorld) -> Audience {

@@ -121,3 +121,11 @@ fn a_budget_that_stops_retries_is_named() {
     assert!(is_named(drawn("rate=20; 1s fault d1 failing 100%; 4s stop")));
     assert!(!is_named(drawn("budget=none; 1s fault d1 failing 100%; 4s stop")));
 }
+
+#[test]
+fn the_first_timeout_on_a_broken_path_is_an_error() {
+    for fault in ["pause d1", "crash d1", "cut s1 d1"] {
+        let drawn = Drawn::after(&format!("lab retry seed=7500; 7489ms {fault}; 8600ms stop"));
+        assert!(drawn.scene.error.is_some(), "{fault}");
+    }
+}
