@@ -77,13 +77,17 @@ impl Replay {
     /// Creates a replay that begins just before the input `first`.
     pub fn new(session: &Session, first: &Recorded, omitted: Vec<StepIndex>) -> Replay {
         let next_input = session.inputs().take_while(|it| it.step < first.step).count();
-        Replay::resume(session.run_before(first), next_input, omitted)
+        let run = session.run_before(first);
+        Replay {
+            keyframes: vec![(run.snapshot(), next_input)],
+            ..Replay::resume(run, next_input, omitted)
+        }
     }
 
     fn resume(run: Box<dyn Run>, next_input: usize, omitted: Vec<StepIndex>) -> Replay {
         Replay {
             next_input,
-            keyframes: vec![(run.snapshot(), next_input)],
+            keyframes: Vec::new(),
             symptoms: None,
             tallies: vec![Tally::of(&*run, run.next_step())],
             errors: ErrorSamples::new(run.now()),

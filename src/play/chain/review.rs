@@ -44,15 +44,15 @@ impl BlameReview {
             relevance.has_window = matches!(audience, Some(Audience::Crowd(_)));
         }
         // A step of a learner's program can take too long to repeat it.
-        let is_learners =
-            session.run().program().is_some() && session.setup().written_program().is_some();
+        let is_python = session.run().program().is_some();
+        let is_learners = is_python && session.setup().written_program().is_some();
         let is_harmless = scene.error.is_none()
             && !faults.iter().any(|it| it.record.has(Error))
             && faults.iter().filter(|it| it.record.has(Detected)).count() < 2;
         // The ledger misses the error of a single fault only if another error had begun just before it.
         let is_plain = faults.len() < 2
             && (scene.error.is_none() || faults.iter().all(|it| it.record.has(Error)));
-        if is_plain || is_learners {
+        if is_plain || is_learners || is_python && is_harmless {
             return faults;
         }
         let suspects = self.0.suspects(session, scene, presses, &faults);
@@ -60,7 +60,10 @@ impl BlameReview {
         if !is_harmless {
             review.correct_stages(&suspects);
         }
-        assign_roles(review.replays, session, scene, &suspects, &mut review.faults);
+        // Reading the state of Python nodes in every replay would take longer than a frame.
+        if !is_python {
+            assign_roles(review.replays, session, scene, &suspects, &mut review.faults);
+        }
         review.faults
     }
 }

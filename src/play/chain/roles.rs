@@ -15,8 +15,8 @@ use super::suspects::{Replays, Suspect};
 use super::symptoms::{Symptom, Symptoms};
 use crate::Session;
 
-/// Symptoms are compared at multiples of this time, so that the frames of a slow playback share the work.
-const INTERVAL: Span = Span::from_ms(20);
+/// Symptoms are compared at multiples of this time, so that several frames share the work.
+const INTERVAL: Span = Span::from_ms(50);
 
 /// A fault with at least this [weight](Share::weight) is a cause.
 const CAUSE_MIN: u64 = 35;
