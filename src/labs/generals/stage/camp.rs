@@ -23,7 +23,7 @@ impl State {
             State::Paused => (tr!("is paused"), Tone::Bad),
             State::Traitor => (tr!("is a traitor"), Tone::Bad),
             State::Lied => (tr!("has lied"), Tone::Quiet),
-            State::LeftOut(order) => (tr!("military command" => "old order"), order_tone(order)),
+            State::LeftOut(order) => (tr!("military command" => "old plan"), order_tone(order)),
             State::Waits => (tr!("waits"), Tone::Quiet),
             State::Decided(Order::Attack) => (tr!("attacks"), Tone::Special),
             State::Decided(Order::Retreat) => (tr!("retreats"), Tone::Doubt),
