@@ -70,7 +70,15 @@ pub fn chain_in_order(lab: &Lab, scene: &Scene, fault: Option<&ShownFault>) -> [
         FaultStage::Error => it.brief.is_empty(),
         stage => stage == FaultStage::Introduced,
     };
-    reached.sort_by_key(|it| (!is_first(it), it.time, it.step.reached.map(|(event, _)| event)));
+    // The ledger notices a fault's share in another failure late.
+    let untimed = fault.filter(|it| it.untimed.contains(&FaultStage::Failure));
+    let failure_at = untimed.and_then(|it| it.relevance.failure_alone_at);
+    let error_at = steps[1].time.filter(|_| !is_first(&steps[1]));
+    let time = |it: &TimedStep| match (it.step.stage, failure_at) {
+        (FaultStage::Failure, Some(_)) => it.time.min(failure_at.max(error_at)),
+        _ => it.time,
+    };
+    reached.sort_by_key(|it| (!is_first(it), time(it), it.step.reached.map(|(event, _)| event)));
     for (place, step) in steps.iter_mut().filter(|it| it.time.is_some()).zip(reached) {
         *place = step;
     }

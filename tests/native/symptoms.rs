@@ -337,3 +337,29 @@ fn a_client_that_has_not_asked_since_its_cut_is_counted_with_a_reservation() {
         .is_some()
     );
 }
+
+#[test]
+fn a_measured_cause_is_listed_even_if_the_lab_claims_to_explain_its_node() {
+    assert_ne!(headline("supervisor seed=1711; 1718ms partition s1 | w1 w2 w3 o1 c1; 4386ms slow w2 200ms; 7423ms crash w1", 10_363).other_faults, "");
+}
+
+#[test]
+fn a_failure_without_a_time_keeps_the_place_that_it_has_alone() {
+    let (run, ms) = (
+        "bulkhead seed=3208; 1528ms crash s3; 2475ms restart s3; 3573ms cut g1 s1; 3573ms cut s1 g1; 6414ms heal all",
+        6_957,
+    );
+    let session = session_at(run, ms);
+    let fault = faults(&session).remove(shown_fault(run, ms).unwrap());
+    let steps = chain_in_order(session.lab(), &session.scene(), Some(&fault));
+    assert_eq!([steps[2].step.stage, steps[3].step.stage], [Failure, Detected]);
+}
+
+#[test]
+fn a_lasting_error_is_not_denied_while_a_node_is_cut_off() {
+    let (run, ms) = (
+        "raft seed=6169; 1016ms partition n3 | n1 n2 n4 n5 c1 c2; 3053ms partition n5 | n1 n2 n3 n4 c1 c2",
+        4_882,
+    );
+    assert_eq!(step(run, ms, shown_fault(run, ms).unwrap(), Error).detail, "");
+}

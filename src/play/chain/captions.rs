@@ -42,16 +42,6 @@ pub(super) fn captions(
             {
                 tr!("not yet")
             }
-            FaultStage::Failure
-                if fault.relevance.are_users_waiting
-                    && fault.relevance.role.keeps_users_unserved
-                    && !fault.relevance.stops_client
-                    && FaultAction::of(&fault.record).keyword != "fault"
-                    && !fault.record.has(FaultStage::Recovered)
-                    && !fault.record.has(FaultStage::Failure) =>
-            {
-                tr!("users are waiting")
-            }
             FaultStage::Error if fault.relevance.is_far_behind => "",
             FaultStage::Error | FaultStage::Failure if fault.relevance.may_delay => "",
             // A program need not report what it has noticed.
@@ -90,12 +80,11 @@ pub(super) fn captions(
         return both(match cell.stage {
             FaultStage::Failure if fault.relevance.shares_failure => tr!("one of several causes"),
             FaultStage::Failure
-                if scene.is_some_and(|it| began_during_failure(&fault.record, it)) =>
+                if scene.is_some_and(|it| {
+                    has_goal_window(&it.service) && began_during_failure(&fault.record, it)
+                }) =>
             {
-                match scene.is_some_and(|it| has_goal_window(&it.service)) {
-                    true => tr!("goal missed already"),
-                    false => tr!("joins an earlier one"),
-                }
+                tr!("goal missed already")
             }
             FaultStage::Failure if fault.relevance.role.harms_alone => tr!("would cause it alone"),
             _ => "",

@@ -49,7 +49,7 @@ pub(super) fn caption(
         FaultStage::Error if holds(|scene, fault| fault.present && scene.error.is_some()) => "",
         // The system has noticed something wrong, such as a flipped bit that it corrected in the same step.
         FaultStage::Error if fault.has(FaultStage::Detected) => {
-            if is_open {
+            if is_open || fault.present && FaultAction::of(fault).is_cut() {
                 ""
             } else {
                 tr!("none that lasted")

@@ -2,7 +2,7 @@
 
 use faultline_sim::faults::{FaultRecord, FaultStage};
 use faultline_sim::requests::WINDOW;
-use faultline_sim::{Condition, Scene, Span};
+use faultline_sim::{Condition, Scene, Span, Time};
 
 use super::is_one_off;
 use super::pending::{are_clients_stopped, stops_client};
@@ -20,6 +20,8 @@ pub(crate) const AFTERMATH: Span = Span::from_secs(3);
 #[derive(Clone, Copy, Debug, Default, PartialEq)]
 pub(crate) struct Relevance {
     pub role: Role,
+    /// When the fault's failure begins if it is the only fault.
+    pub failure_alone_at: Option<Time>,
     /// Whether the fault slows a node so much that its messages have been waiting for a second.
     pub is_far_behind: bool,
     /// Whether a replay has shown that users would be clearly better off now without the fault.

@@ -48,6 +48,7 @@ impl Situation<'_> {
                 || fault.shown.relevance.keeps_node_down
                     && claims.iter().any(|it| it.id == "crashed")
                 || causes.covers(fault, &all)
+                    && (!contributes(fault) || is_subject(fault) || causes.names_kind(fault))
                     && (!fault.action.is_stop() || causes.names_kind(fault) || !has_defect(fault))
                     && (fault.is_present || fault.shown.relevance.keeps_node_down)
                 || fault.is_present
