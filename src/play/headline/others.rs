@@ -94,8 +94,9 @@ impl Situation<'_> {
         let sentences = [
             self.secondary_crashes(entry, claims, &all),
             cause.map(|fault| tr!("Fewer users would fail or wait without {fault}.")),
-            past_cause
-                .map(|fault| tr!("Fewer users would fail or wait without the earlier {fault}.")),
+            past_cause.map(|fault| {
+                tr!("Fewer users would fail or wait without the earlier fault {fault}.")
+            }),
             sufficient.map(|faults| tr!("Harmful even alone: {faults}.")),
             present.map(|faults| tr!("Also present: {faults}.")),
             // Translators: introduces a list of faults that have ended, although their effects may remain.
