@@ -24,8 +24,9 @@ use crate::headline::{SERVED, user_noun};
 use crate::labels;
 use crate::strip::strip_row;
 use captions::captions;
+use episode::is_one_off;
 
-pub(crate) use episode::{continues, is_one_off};
+pub(crate) use episode::continues;
 pub use lead::most_relevant_fault;
 pub(crate) use relevance::AFTERMATH;
 pub use review::BlameReview;

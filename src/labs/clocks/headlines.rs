@@ -69,7 +69,7 @@ pub fn claims(spec: &ClocksSpec, world: &World<Phone>, requests: &RequestLog) ->
     vec![claim]
 }
 
-/// Names a slow link that keeps somebody waiting, if another fault could be taken for the cause.
+/// Names a slow link that delays an awaited post, if another fault could be mistaken for the cause.
 fn slow_link_claim(spec: &ClocksSpec, world: &World<Phone>) -> Option<Claim> {
     let present = || world.ledger().faults().filter(|it| it.present);
     present().nth(1)?;

@@ -1,7 +1,7 @@
 //! The crowd of users, and how it is served.
 
 use faultline_kit::path::stage::format_with_separators;
-use faultline_sim::{Condition, Protocol, RequestLog, Span, Time, World, tr, trn};
+use faultline_sim::{Condition, Protocol, RequestLog, Span, World, tr, trn};
 
 use super::{CLIENT, squares};
 use crate::{Paint, Rect, Sheet, Sign, Tone};
@@ -31,17 +31,16 @@ impl Users {
     /// Takes the counts from the request log, so that they agree with the rest of the page.
     pub fn of<P: Protocol>(world: &World<P>, requests: &RequestLog, get_answers: bool) -> Users {
         let (service, now) = (requests.service(), world.now());
-        let some_wait = requests.waiting(now) > 0
-            || !service.failed && requests.held_up(now, world.ledger().error().is_some()) > 0;
+        let waiting = requests.crowd_waiting(now, service.failed, world.ledger().error().is_some());
         // The log keeps its last outcomes while nothing happens.
-        let has_expired = some_wait && !service.failed && requests.is_crowd_silent(now);
+        let has_expired = waiting > 0 && !service.failed && requests.is_crowd_silent(now);
         let served = if has_expired { 0 } else { service.total.saturating_sub(service.failing) };
         Users {
             served: served.into(),
             failed: service.failing.into(),
-            waiting: if some_wait { requests.waiting(Time(u64::MAX)).into() } else { 0 },
+            waiting: waiting.into(),
             is_stale: served > 0
-                && (service.failed || some_wait)
+                && (service.failed || waiting > 0)
                 && requests.last_served_at().is_some_and(|at| now.since(at) >= SILENCE),
             get_answers,
             condition: world.condition(CLIENT).unwrap_or(Condition::Up),

@@ -144,18 +144,18 @@ pub(super) fn captions(
 
 /// Returns whether a fault that had a duration has ended, and could be taken for the cause of another one's trouble.
 fn is_over_beside_another(scene: &Scene, fault: &ShownFault) -> bool {
-    let present = || {
-        scene
-            .faults
-            .iter()
-            .filter(|it| it.present && it.introduced().step > 0 && it.id != fault.record.id)
+    let is_repetition = |it: &FaultRecord| {
+        it.present
+            && it.introduced().step > 0
+            && it.id != fault.record.id
+            && it.what == fault.record.what
     };
     !fault.record.present
         && !fault.relevance.keeps_node_down
         && !is_one_off(&fault.record)
         && fault.record.introduced().step > 0
         && scene.faults.len() > 1
-        && present().all(|it| it.what != fault.record.what)
+        && !scene.faults.iter().any(is_repetition)
 }
 
 /// Returns whether the system would have coped with the fault alone, and the ledger blames another one at that moment.

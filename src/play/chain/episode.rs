@@ -114,7 +114,7 @@ pub(crate) fn continues(later: &FaultRecord, earlier: &FaultRecord, scene: &Scen
 }
 
 /// Returns whether a fault was over as soon as it took effect, like a flipped bit, and lives on only in its error.
-pub(crate) fn is_one_off(fault: &FaultRecord) -> bool {
+pub(super) fn is_one_off(fault: &FaultRecord) -> bool {
     let is_defect = FaultAction::of(fault).keyword == "fault";
     let start =
         fault.reached(FaultStage::Activated).filter(|_| is_defect).unwrap_or(fault.introduced());

@@ -58,7 +58,7 @@ impl Share {
     }
 }
 
-/// What the replays say about one fault.
+/// The replay results for one fault.
 struct Evidence {
     index: usize,
     failing: Share,

@@ -1,4 +1,4 @@
-//! What is wrong at one moment of a run, in a form that can be compared between replays.
+//! The symptoms of a run at one moment, in a form that can be compared between replays.
 
 use faultline_kit::Run;
 use faultline_kit::headline::{Facts, HeadlineFile};

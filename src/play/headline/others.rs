@@ -112,7 +112,7 @@ impl Situation<'_> {
         claims: &[&Claim],
         all: &[Suspect],
     ) -> Option<String> {
-        let is_told = |node: NodeId| {
+        let is_named = |node: NodeId| {
             let keeps_down =
                 |it: &Suspect| it.shown.relevance.keeps_node_down && it.action.targets(node);
             let mut actions = self.scene.faults.iter().filter(|it| it.present).map(FaultAction::of);
@@ -121,8 +121,11 @@ impl Situation<'_> {
                 || entry.checks("down") && nodes(claims[0]).contains(&node)
                 || entry.checks("count(down")
         };
-        let down =
-            self.scene.nodes.iter().filter(|it| it.condition == Condition::Down && !is_told(it.id));
+        let down = self
+            .scene
+            .nodes
+            .iter()
+            .filter(|it| it.condition == Condition::Down && !is_named(it.id));
         let ids: Vec<String> = down.map(|it| it.id.to_string()).collect();
         let nodes = (!ids.is_empty()).then(|| format_list(&ids))?;
         let text = trn!(ids.len(), "{nodes} is down.", "{nodes} are down.");

@@ -230,16 +230,11 @@ fn is_isolated(client: &SceneNode, scene: &Scene) -> bool {
 /// Counts the users whom a fault delays. Only the requests that have ended are judged, so the service looks perfect
 /// until the first deadline passes.
 fn held_up(log: &RequestLog, scene: &Scene) -> u32 {
-    let all_open = || log.waiting(faultline_sim::Time(u64::MAX));
     match log.audience() {
         // Hardly any time passes in a manual network, so every open request counts.
-        _ if scene.is_network_manual() => all_open(),
-        // If waiting users are shown at all, their number must be that of the queues in the picture.
-        Audience::Crowd(_)
-            if log.waiting(scene.time) > 0
-                || !scene.service.failed && log.held_up(scene.time, scene.error.is_some()) > 0 =>
-        {
-            all_open()
+        _ if scene.is_network_manual() => log.waiting(faultline_sim::Time(u64::MAX)),
+        Audience::Crowd(_) => {
+            log.crowd_waiting(scene.time, scene.service.failed, scene.error.is_some())
         }
         Audience::Clients(..) | Audience::Items(..)
             if scene.error.is_some() || log.held_up(scene.time, false) > 0 =>

@@ -32,6 +32,14 @@ impl RequestLog {
         self.waiting_for(WINDOW, now)
     }
 
+    /// Returns the number of a crowd's open requests, or 0 unless one is [waiting](Self::waiting) or, before a failure,
+    /// [held up](Self::held_up). Counting all of them matches the queues in a lab's picture.
+    pub fn crowd_waiting(&self, now: Time, has_failed: bool, has_error: bool) -> u32 {
+        let is_noticeable =
+            self.waiting(now) > 0 || !has_failed && self.held_up(now, has_error) > 0;
+        if is_noticeable { self.waiting_for(Span::ZERO, now) } else { 0 }
+    }
+
     pub(super) fn waiting_for(&self, least: Span, now: Time) -> u32 {
         let is_old = |request: &&Request| now.since(request.sent_at) >= least;
         let open = self.open_requests.iter().filter(|request| !request.is_unattended);

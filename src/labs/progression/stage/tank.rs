@@ -85,7 +85,7 @@ impl Gauge {
                 count(tr!("locks stuck"), tr!("Stuck locks: {value}"), tr!("Locks are stuck"))
             }
             ("race-condition", _) => {
-                // The sales go on after the tank is full.
+                // Sales continue after the tank is full.
                 let count = if value == most { tr!("{value} or more") } else { value.to_string() };
                 state(
                     &count,
