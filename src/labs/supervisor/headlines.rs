@@ -88,8 +88,8 @@ pub fn claims(
     }
     claims.extend(ended_session(world));
     if !is_up(SUPERVISOR) {
-        let has_exited = |host: &Host| host.has_failed && host.process.is_none();
-        // A supervisor could not bring back a machine that is down.
+        let has_exited = |it: &Host| it.has_failed && it.process.is_none() && !it.has_bad_config;
+        // A supervisor could not bring back a machine that is down, or repair a configuration.
         let node =
             workers.iter().copied().find(|it| active_host(world, *it).is_some_and(has_exited));
         claims.extend(node.map(|node| claim!(unsupervised, node)));
@@ -103,6 +103,12 @@ pub fn claims(
         (SupervisorActivity::GivenUp { acknowledged }, _) => reason_for_giving_up(spec)
             .or(Some(if acknowledged { claim!(operator_paged) } else { claim!(given_up) })),
         (_, None) => None,
+        // A false alarm does not explain a real failure.
+        (_, Some(Restart { has_failed: false, .. }))
+            if is_behind(world) && ready_count(world) < workers.len() =>
+        {
+            Some(claim!(supervisor_behind))
+        }
         (_, Some(Restart { node, has_failed: false, .. }))
             if is_behind(world) && is_ready(node) =>
         {
@@ -136,6 +142,9 @@ pub fn ready_count(world: &World<Node>) -> usize {
 
 /// Names the fault that used up the restarts, even if it has ended or others have followed.
 fn reason_for_giving_up(spec: &SupervisorSpec) -> Option<Claim> {
+    if spec.obstacles.was_isolated {
+        return Some(claim!(isolated_given_up));
+    }
     let Some((node, obstacle)) = spec.obstacles.decisive else {
         let node = spec.obstacles.refused?;
         return Some(claim!(restarts_used_on_others, node, others = spec.obstacles.restarted()));

@@ -50,6 +50,8 @@ pub struct Obstacles {
     pub refused: Option<NodeId>,
     /// The obstacle that made the supervisor give up, with the node that had it.
     pub decisive: Option<(NodeId, Obstacle)>,
+    /// Whether the supervisor could reach no process when it gave up, and thus stopped none.
+    pub was_isolated: bool,
 }
 
 impl Obstacles {
@@ -81,6 +83,7 @@ impl Obstacles {
                     let have_helped =
                         !self.restarted.is_empty() && self.restarted.iter().all(is_back);
                     let mut workers = world.roster().all('w').iter().copied();
+                    self.was_isolated = workers.clone().all(|it| world.is_cut(SUPERVISOR, it));
                     self.refused =
                         workers.find(|it| have_helped && Status::of(world, *it).is_fault());
                 }

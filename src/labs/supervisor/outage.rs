@@ -70,6 +70,8 @@ pub struct Attempt {
     pub number: u64,
     pub wait: Span,
     pub result: Status,
+    /// Whether the order was sent over a cut link, or to a machine that was down.
+    pub is_lost: bool,
     incarnation: Incarnation,
 }
 
@@ -124,7 +126,9 @@ pub fn track(
     {
         let number = outage.attempts.last().map_or(0, |it| it.number + 1).max(attempts_in_window());
         let wait = world.now().since(std::mem::replace(&mut outage.waiting_since, world.now()));
-        outage.attempts.push(Attempt { number, wait, result: Status::Ordered, incarnation });
+        let is_lost = world.is_cut(SUPERVISOR, node) || status == Status::MachineDown;
+        let result = Status::Ordered;
+        outage.attempts.push(Attempt { number, wait, result, is_lost, incarnation });
         outage.attempts.drain(..outage.attempts.len().saturating_sub(ATTEMPTS_MAX));
         outage.attempt_count += 1;
     } else if is_backing_off && fired(Rule::WaitBeforeRestart) {
@@ -155,6 +159,7 @@ impl Outage {
         let Some(attempt) = self.attempts.last_mut().filter(is_open) else { return };
         let has_arrived =
             active_host(world, node).is_some_and(|it| it.newest_incarnation == attempt.incarnation);
+        attempt.is_lost &= !has_arrived;
         let ending = world.fired().find_map(|rule| match rule {
             Rule::NotReadyInTime => Some(Status::TimedOut),
             Rule::WaitBeforeRestart | Rule::GiveUp | Rule::StartChildren => Some(Status::Cancelled),

@@ -101,14 +101,16 @@ impl Facts {
             });
         let backoff_end = match spec::supervisor(world).map(|it| it.activity) {
             Some(SupervisorActivity::BackingOff { until, .. }) if condition == Condition::Up => {
-                Some(until)
+                // A slow supervisor waits for longer than it planned.
+                Some(until.max(world.now()))
             }
             _ => None,
         };
         let attempts_in_window = spec.attempts_in_window(world);
         let mut focus = focus.map(|(index, outage)| (index, outage.clone()));
-        if let Some((_, outage)) = focus.as_mut().filter(|_| !spec.has_given_up) {
-            outage.renumber(attempts_in_window);
+        if let Some((_, outage)) = &mut focus {
+            let limit = config.restarts_max;
+            outage.renumber(if spec.has_given_up { limit } else { attempts_in_window });
         }
         Facts {
             processes: (0..spec.outages.len())
@@ -172,9 +174,10 @@ impl Subject for Facts {
                     Some(sequence) => sequence.draw(sheet),
                     None => process::draw(sheet, process, *card),
                 });
-                // The arrow of the latest restart already shows the link.
+                // The arrow of the latest restart already shows the link, but a cut may be newer than that restart.
                 if let Some(slot) =
                     sequence.and_then(|it| it.slots.iter().rfind(|it| it.result.is_some()))
+                    && !process.is_cut_off
                 {
                     let path = [head.bottom, row.top].map(|y| xy(slot.centre.x, y));
                     sheet.link((SUPERVISOR, process.node), &path, fill(Paint::None));

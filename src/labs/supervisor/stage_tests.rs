@@ -1,6 +1,7 @@
 //! Tests that the picture stays true when nodes are crashed, paused or cut off.
 
-use faultline_picture::Subject;
+use faultline_picture::{Sign, Subject};
+use faultline_sim::NodeId;
 use faultline_sim::faults::FaultStage;
 use faultline_testkit::drawn::Drawn;
 
@@ -113,4 +114,36 @@ fn restarts_that_have_left_the_window_are_not_numbered() {
         drawn.subject::<Facts>().focus.as_ref().unwrap().1.attempts[0].number
     };
     assert_eq!(["7s", "9s"].map(number), [2, 1]);
+}
+
+#[test]
+fn the_last_restart_before_giving_up_has_the_number_of_the_limit() {
+    let drawn = after("1209ms fault w2 exit; 3268ms fault w2 exit; 5573ms pause w3; 8s stop");
+    let (_, outage) = drawn.subject::<Facts>().focus.as_ref().unwrap();
+    assert_eq!(outage.attempts.iter().map(|it| it.number).collect::<Vec<_>>(), [2, 3]);
+}
+
+#[test]
+fn only_orders_that_were_lost_are_crossed_out() {
+    let has_cross = |lines| after(lines).has_badge(NodeId::new('w', 2), Sign::Wrong);
+    assert!(has_cross("1s partition w2 | s1; 4s heal all; 5s stop"));
+    assert!(has_cross("1s crash w2; 5s stop"));
+    assert!(!has_cross("1s fault w2 exit; 2s cut s1 w2; 3s stop"));
+}
+
+#[test]
+fn an_overdue_wait_is_shown_with_its_real_length() {
+    let drawn = Drawn::after("lab supervisor seed=7771; 3098ms slow s1 200ms; 5536ms stop");
+    assert!(drawn.texts().all(|it| it != "0.1 s"));
+}
+
+#[test]
+fn a_good_configuration_is_not_shown_as_the_one_that_failed() {
+    let drawn = after(&format!("{BAD_CONFIG}; 3s command w2 mend; 4s stop"));
+    assert_eq!(drawn.texts().filter(|it| *it == "Good configuration").count(), 2);
+}
+
+#[test]
+fn an_earlier_obstacle_does_not_hide_a_crash() {
+    assert!(after("1s slow w2 200ms; 4s crash w2; 5s stop").texts().any(|it| it == "Machine down"));
 }

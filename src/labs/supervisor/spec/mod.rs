@@ -351,6 +351,7 @@ impl Spec<Node> for SupervisorSpec {
         match name {
             "reachable-users" if self.has_given_up => Some(headlines::ready_count(world).into()),
             "gave-up" => Some(self.has_given_up.into()),
+            "was-isolated" => Some(self.obstacles.was_isolated.into()),
             "obstacle" => Some(self.obstacles.decisive?.1.keyword().into()),
             "supervisor-backlog" => Some(headlines::is_behind(world).into()),
             "obstructed" => Some(self.obstacles.decisive?.0.into()),

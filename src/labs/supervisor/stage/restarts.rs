@@ -2,7 +2,8 @@
 
 use faultline_kit::detection::stage::brief;
 use faultline_picture::{
-    Brush, Paint, Point, Rect, Sheet, Tone, bezier_points, bold, palette, regular, stroke, xy, xywh,
+    Brush, Paint, Point, Rect, Sheet, Sign, Tone, bezier_points, bold, palette, regular, stroke,
+    xy, xywh,
 };
 use faultline_sim::{Span, tr};
 
@@ -104,7 +105,11 @@ impl<'a> Sequence<'a> {
             };
             let path =
                 [xy(slot.centre.x, card.top - 1.0), slot.centre.moved(0.0, -self.radius - 7.0)];
-            sheet.arrow(&path, stroke(Paint::Blue, sheet.pick(3.0, 2.0, 2.0)));
+            if self.outage.attempts.iter().any(|it| it.number == slot.number && it.is_lost) {
+                sheet.sign(path[0], sheet.pick(24.0, 14.0, 14.0), Sign::Wrong);
+            } else {
+                sheet.arrow(&path, stroke(Paint::Blue, sheet.pick(3.0, 2.0, 2.0)));
+            }
             self.draw_incarnation(sheet, slot.centre, result);
         }
         if self.process.status == Status::MachineDown {
@@ -212,7 +217,10 @@ impl<'a> Sequence<'a> {
         let (title, tone) = self.process.config_label();
         let style = if is_bad { sheet.title_style(tone) } else { sheet.note_style(tone) };
         let room = file.left - card.left - 2.0 * gap;
-        let title = if room > 90.0 {
+        let was_bad = self.slots.iter().any(|it| it.result == Some(Status::CannotStart));
+        let title = if was_bad && !is_bad {
+            tr!("Repaired file")
+        } else if room > 90.0 {
             title
         } else if is_bad {
             tr!("Bad file")
@@ -241,6 +249,7 @@ impl<'a> Sequence<'a> {
             (Status::Running, _) if self.process.is_cut_off => {
                 (pick(tr!("Still runs, but its link is cut"), tr!("Runs, but cut off")), Tone::Bad)
             }
+            (Status::Paused | Status::MachineDown, _) => self.process.label(),
             _ if matches!(self.obstacle, Some(Obstacle::Cut | Obstacle::LostOrders)) => {
                 (tr!("Its link was cut"), Tone::Bad)
             }
@@ -248,7 +257,6 @@ impl<'a> Sequence<'a> {
             (Status::Running, Some(percent)) => {
                 return (tr!("Memory: {percent} % full"), Tone::Doubt);
             }
-            (Status::Paused | Status::MachineDown, _) => self.process.label(),
             _ if blames_file => {
                 (pick(tr!("Every restart reads it again"), tr!("Read every time")), Tone::Plain)
             }

@@ -15,6 +15,7 @@ pub fn status(facts: &Facts) -> (String, Tone) {
         Condition::Down => tr!("Has crashed").into(),
         Condition::Paused => tr!("Is paused").into(),
         _ if facts.has_given_up => {
+            let max = latest.map_or(max, |it| it.number.max(max));
             trn!(max, "Gave up after 1 restart", "Gave up after {max} restarts")
         }
         _ if used > max => {
