@@ -1,6 +1,5 @@
 //! Chooses the lab's headlines. Their words and conditions are in `headlines.txt`.
 
-use faultline_kit::detection::stage::has_backlog;
 use faultline_sim::{Claim, Condition, NodeId, RequestLog, Span, World, claim};
 
 use super::node::{BALANCER, CLIENT, Node};
@@ -26,32 +25,36 @@ pub fn claims(
     let is_up = |node| world.condition(node) == Some(Condition::Up) && world.node(node).is_some();
     let is_connected = !world.is_cut(CLIENT, BALANCER) && !world.is_cut(BALANCER, CLIENT);
     let is_only_waiting = !requests.service().failed && requests.waiting(world.now()) > 0;
-    let is_behind =
-        |node| requests.service().failed && has_backlog(world, node, world.config().request);
+    let is_behind = |node| requests.service().failed && !world.is_prompt(node);
     let passes_pages = |node| is_up(node) && !is_behind(node);
     // If pages do not even pass the balancer, its verdicts do not explain what users see.
     if !passes_pages(BALANCER) || !passes_pages(CLIENT) || !is_connected || is_only_waiting {
         return Vec::new();
     }
     let out: Vec<&ServerView> = servers.iter().filter(|server| server.is_taken_out).collect();
-    let fails_in_rotation = |it: &ServerView| it.in_rotation && it.problem.is_some();
+    let failing = failing_in_rotation(servers);
     let is_recent = |end| world.now().since(end) < AFTERMATH;
     let faults = world.ledger().faults().filter(|it| it.present || it.ended.is_some_and(is_recent));
     let has_several_faults = faults.count() > 1;
-    let keeps_faulty = has_several_faults && servers.iter().any(fails_in_rotation);
+    let keeps_faulty = has_several_faults && !failing.is_empty();
     let claim = match outage {
         // The faulty servers, which the headline goes on to name, would be mistaken for those that are out.
-        Some(_) if keeps_faulty && !out.is_empty() => Some(claim!(faulty_in_rotation)),
+        Some(_) if keeps_faulty => Some(claim!(faulty_in_rotation, servers = failing)),
         // Taking a server out ends its harm, so the pages may fail for another reason.
         None if requests.service().failed && has_several_faults && out.len() < servers.len() => {
             None
         }
         Some(outage) => outage_claim(world, requests, &out, servers.len(), outage),
         // The pages of the last second do not vouch for a server that has failed since.
-        None if !requests.service().failed && servers.iter().any(fails_in_rotation) => None,
+        None if !requests.service().failed && !failing.is_empty() => None,
         None => rotation_claim(&out, requests.serves_everybody(world.now()), servers.len()),
     };
     claim.into_iter().collect()
+}
+
+/// Returns the servers that get pages although they have a problem.
+pub fn failing_in_rotation(servers: &[ServerView]) -> Vec<NodeId> {
+    servers.iter().filter(|it| it.in_rotation && it.problem.is_some()).map(|it| it.node).collect()
 }
 
 /// Describes the rotation while the database works. `all` is the number of servers.

@@ -79,9 +79,11 @@ impl Traffic {
         service.total = (users.served + users.failed) as u32;
         // The log keeps its last failure until the next request.
         if requests.is_crowd_silent(world.now()) && users.condition != Condition::Up {
-            (service.failing, service.total) = (0, 0);
+            (service.failing, service.total, service.failed) = (0, 0, false);
         }
         let silence = Span(4 * world.config().request.us()).max(Span::from_ms(250));
+        let is_serving =
+            requests.last_served_at().is_some_and(|it| world.now().since(it) < silence);
         Traffic {
             offered: if world.condition(CLIENT) == Some(Condition::Up) { offered } else { 0 },
             has_full_window: world.now().since(Time::ZERO) >= Span::from_secs(1),
@@ -89,8 +91,11 @@ impl Traffic {
             service,
             is_failure_fading: requests.is_failure_fading(),
             is_arriving: !world.is_cut(CLIENT, BALANCER),
-            is_answering: world.reaches(CLIENT, BALANCER) && world.reaches(BALANCER, CLIENT),
-            is_serving: requests.last_served_at().is_some_and(|it| world.now().since(it) < silence),
+            // A slow client's pages fail by timing out, whatever the balancer answers.
+            is_answering: world.reaches(CLIENT, BALANCER)
+                && world.reaches(BALANCER, CLIENT)
+                && (is_serving || world.is_prompt(CLIENT)),
+            is_serving,
             is_reliable: world.is_prompt(BALANCER) && world.config().network.loss.0 == 0,
         }
     }

@@ -1,9 +1,10 @@
 //! Tests that the picture stays true when nodes are crashed, paused or cut off.
 
-use faultline_picture::Look;
+use faultline_picture::{Look, Sign};
 use faultline_testkit::drawn::Drawn;
 use faultline_testkit::moments;
 
+use crate::node::CLIENT;
 use crate::stage::Facts;
 
 fn after(lines: &str) -> Drawn {
@@ -108,4 +109,47 @@ fn the_users_agree_with_the_served_count() {
         let served = count.total.saturating_sub(count.waiting + drawn.scene.service.failing);
         count.total == 0 || drawn.texts().any(|it| it == format!("{served} of {}", count.total))
     });
+}
+
+/// Counts the marks whose shape has this word in its debug form.
+fn count_marks(lines: &str, word: &str) -> usize {
+    after(lines).marks().iter().filter(|it| format!("{:?}", it.ink).contains(word)).count()
+}
+
+#[test]
+fn a_crashed_balancer_has_no_levers() {
+    assert_eq!(["2s stop", "1s crash b1; 2s stop"].map(|it| count_marks(it, "Arm")), [5, 0]);
+}
+
+#[test]
+fn no_query_fails_while_the_balancer_makes_no_checks() {
+    let crosses = |lines| count_marks(lines, "Wrong");
+    assert_eq!(
+        crosses("1s fault d1 refuse; 3s pause b1; 5s stop"),
+        crosses("3s pause b1; 5s stop")
+    );
+}
+
+#[test]
+fn a_stopped_server_gets_pages_until_it_is_taken_out() {
+    let dots = |lines| after(lines).marks().iter().filter(|it| it.key.0.0 == "stream").count();
+    assert_eq!(dots("2s crash s1; 2001ms stop"), dots("2001ms stop"));
+}
+
+#[test]
+fn pages_that_failed_otherwise_are_not_counted_as_turned_away() {
+    let says_so = |end| {
+        let drawn = after(&format!("1s set floor_percent 0; 1s fault d1 refuse; {end} stop"));
+        drawn.texts().any(|it| it.ends_with("turned away"))
+    };
+    assert_eq!(
+        ["4s", "2s", "2s cut c1 b1; 4s heal all; 4500ms"].map(says_so),
+        [true, false, false]
+    );
+}
+
+#[test]
+fn a_faulty_client_is_not_shown_as_getting_errors() {
+    assert_eq!(flows("1s slow c1 200ms; 4s stop"), [true, false, false]);
+    assert!(!after("1s crash b1; 3s crash c1; 6s stop").has_badge(CLIENT, Sign::Wrong));
 }

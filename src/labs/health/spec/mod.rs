@@ -387,11 +387,9 @@ impl Spec<Node> for HealthSpec {
             "stopped-in-error" => Fact::Nodes(self.stopped_in_error(world)),
             "deep-readiness" => config.deep.into(),
             "as-printed" => matches!(world.node(BALANCER), Some(Node::AsPrintedChecker(_))).into(),
-            "failing-in-rotation" => self
-                .server_views(world)
-                .iter()
-                .any(|it| it.in_rotation && it.problem.is_some())
-                .into(),
+            "failing-in-rotation" => {
+                Fact::Nodes(headlines::failing_in_rotation(&self.server_views(world)))
+            }
             "restarts-during-outage" => (self.restart_count - self.restarts_before_outage).into(),
             _ => return None,
         })

@@ -121,9 +121,11 @@ fn draw_counts(sheet: &mut Sheet, facts: &Facts) {
         &demand,
         sheet.title_style(tone),
     );
+    // After a change, the last second also has servers' errors, and timeouts of older requests.
+    let is_steady = served == 0 && u64::from(failing) <= offered + 1;
     let failures = match failing {
         0 => String::new(),
-        _ if facts.failure_look() == Look::Rejected => {
+        _ if is_steady && facts.failure_look() == Look::Rejected => {
             trn!(failing, "{failing} turned away", "{failing} turned away")
         }
         _ if is_failure_fading => {

@@ -49,9 +49,10 @@ fn draw_feed(sheet: &mut Sheet, facts: &Facts, server: &ServerView, gate: Rect, 
     } else {
         s_curve(xy(balancer.right, sheet.area().centre().y - 2.0), pivot, false, 20)
     };
-    sheet.lane((BALANCER, server.node), &path, brush);
-    let is_reached =
-        !sheet.scene().is_cut(BALANCER, server.node) && stopped_note(sheet, server.node).is_none();
+    // Checks that pile up at a server that is taken out would look like pages.
+    let hides_messages = server.is_taken_out && server.problem.is_some();
+    sheet.stream_lane((BALANCER, server.node), &path, brush, hides_messages.into());
+    let is_reached = !sheet.scene().is_cut(BALANCER, server.node);
     let is_forwarding = stopped_note(sheet, BALANCER).is_none() && !facts.is_balancer_behind;
     if server.in_rotation && is_reached && is_forwarding {
         sheet.stream(
@@ -79,6 +80,7 @@ fn draw_query(sheet: &mut Sheet, facts: &Facts, server: &ServerView, card: Rect,
         && !facts.has_database
         && server.problem.is_none()
         && server.verdicts != [true; 2]
+        && server.recent_checks.contains(&Some(false))
     {
         sheet.sign(
             point_along(&path, sheet.pick(0.4, 0.25, 0.5)).0,
@@ -97,7 +99,9 @@ fn draw_gate(sheet: &mut Sheet, server: &ServerView, area: Rect) {
     let raised = (area.height() * 0.34 / length).to_degrees().min(36.0);
     let (degrees, knob) =
         if server.in_rotation { (0.0, Paint::Good) } else { (-raised, Paint::Doubt) };
-    sheet.lever(pivot, length, degrees, knob);
+    if server.in_rotation || server.is_taken_out {
+        sheet.lever(pivot, length, degrees, knob);
+    }
     if server.is_taken_out && area.height() > sheet.pick(70.0, 50.0, 44.0) {
         let at = area.at(0.45, 0.5).moved(0.0, sheet.pick(32.0, 19.0, 19.0));
         sheet.text(
@@ -122,7 +126,7 @@ fn draw_card(sheet: &mut Sheet, facts: &Facts, server: &ServerView, card: Rect) 
         _ if !is_well => &state,
         _ if is_cut_from_database(sheet, server) => tr!("Cut off from the database"),
         (true, false) if facts.floor > 0 => tr!("Kept by the panic threshold"),
-        (false, _) if !facts.has_database => tr!("Could serve cached pages"),
+        _ if server.is_taken_out && !facts.has_database => tr!("Could serve cached pages"),
         _ => &state,
     };
     let tone = if is_cut_from_database(sheet, server) { Tone::Bad } else { tone };
