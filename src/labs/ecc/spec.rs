@@ -81,6 +81,8 @@ pub struct TrackedRecord {
     /// Whether the whole record was replaced, by a lost or misplaced write, a miscorrection or an attacker.
     pub is_replaced: bool,
     pub is_tampered: bool,
+    /// Whether a write, rather than the code, removed the latest damage.
+    pub was_overwritten: bool,
     /// The server's latest answer to a read since the record last changed.
     answered: Option<DecodeResult>,
     /// That answer, once the client has it.
@@ -123,6 +125,7 @@ impl Spec<Node> for EccSpec {
             flipped_positions: BTreeSet::new(),
             is_replaced: false,
             is_tampered: false,
+            was_overwritten: false,
             answered: None,
             received: None,
         };
@@ -138,6 +141,9 @@ impl Spec<Node> for EccSpec {
         match world.last().node {
             Some(SERVER) => self.observe_server(world),
             Some(CLIENT) => {
+                if world.last().happening == StepKind::Start {
+                    self.records.iter_mut().for_each(|it| it.received = None);
+                }
                 let waits = client(world).is_some_and(Client::waits);
                 self.ground_truth.client_waits(waits, world.now());
                 if !waits
@@ -306,6 +312,7 @@ impl EccSpec {
                         .config()
                         .encode(value, RecordLabel { record_number: record, write_number: write });
                     let known = &mut self.records[usize::from(record) - 1];
+                    known.was_overwritten |= known.wrong_bit_count > 0;
                     (known.value, known.write_number, known.expected_bits) = (value, write, bits);
                     (known.is_replaced, known.is_tampered, known.damaged_read) =
                         (false, false, None);
@@ -361,6 +368,7 @@ impl EccSpec {
         self.focused_record_index = usize::from(record) - 1;
         let known = &mut self.records[self.focused_record_index];
         (known.damaged_read, known.answered, known.received) = (None, None, None);
+        known.was_overwritten = false;
         known
     }
 

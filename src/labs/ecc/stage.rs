@@ -34,6 +34,7 @@ pub struct Facts {
     /// The data of `found`, encoded again.
     recomputed: Bits,
     damage: Damage,
+    was_overwritten: bool,
     /// The result of the server's first read after the damage.
     decoded: Option<DecodeResult>,
     next_write_fault: Option<WriteFault>,
@@ -94,6 +95,7 @@ impl Facts {
             current: stored.bits.clone(),
             recomputed: config.encode(config.unchecked_value(found), label),
             damage: read.map_or(record.damage(), |it| it.damage),
+            was_overwritten: record.was_overwritten,
             decoded: read.map(|it| it.decode_result),
             next_write_fault: live_server(world).and_then(|it| it.next_write_fault),
             damaged_records: spec.records.iter().map(|it| it.wrong_bit_count > 0).collect(),

@@ -82,3 +82,18 @@ fn no_two_flip_targets_overlap() {
         }
     }
 }
+
+#[test]
+fn an_overwritten_error_is_not_mistaken_for_a_repair() {
+    let credits_write = |flips| {
+        let drawn = after(&format!("; 1s fault s1 flip 1 5; {flips}1s command c1 read 1; 6s stop"));
+        drawn.texts().any(|it| it.contains("new write"))
+    };
+    assert_eq!(["", "1s fault s1 flip 1 3; "].map(credits_write), [false, true]);
+}
+
+#[test]
+fn a_restarted_client_has_forgotten_what_it_read() {
+    let drawn = after("read_ms=60000; 1s command c1 read 1; 2s crash c1; 3s restart c1; +1ms stop");
+    assert_eq!(drawn.subject::<Facts>().reading, Reading::NotYet);
+}

@@ -49,7 +49,9 @@ impl Verdict {
                 Tone::Bad,
             ),
             None | Some(DecodeResult::Clean(_)) => {
-                verdict(passed, tr!("The record is intact"), "", Tone::Good)
+                let note =
+                    facts.was_overwritten.then(|| tr!("A new write replaced the wrong bits"));
+                verdict(passed, tr!("The record is intact"), note.unwrap_or(""), Tone::Good)
             }
             Some(DecodeResult::Corrected(value, bit)) if value != facts.value => {
                 let note = tr!("The damage looked like a single flip of bit {bit}");
@@ -75,7 +77,7 @@ impl Verdict {
                     true => (sum_of_checks(syndrome), tr!("There is no such bit")),
                     false => (
                         tr!("Several flips").into(),
-                        tr!("A check is odd, but all bits together are even"),
+                        tr!("Not every check is even, but “All bits” is"),
                     ),
                 };
                 verdict(&evidence, tr!("Detected, not repaired"), note, Tone::Seen)
