@@ -5,7 +5,7 @@ use faultline_sim::{Claim, Condition, Fact, World, claim};
 use crate::message::{Name, Vote};
 use crate::node::Node;
 use crate::proposer::{Phase, acceptor_ids};
-use crate::spec::{PaxosSpec, Setback, agent_of, holders, is_running};
+use crate::spec::{PaxosSpec, Setback, agent_of, agents_without_quorum, holders, is_running};
 
 pub fn claims(spec: &PaxosSpec, world: &World<Node>) -> Vec<Claim> {
     let config = world.config();
@@ -14,7 +14,7 @@ pub fn claims(spec: &PaxosSpec, world: &World<Node>) -> Vec<Claim> {
         .count();
     let (quorum, blank) =
         (config.promise_quorum().max(config.accept_quorum()), spec.blank_acceptors(world));
-    let agents = spec.stranded_agents(world);
+    let agents = agents_without_quorum(world);
     vec![match spec.history.choices[..] {
         [_, _] if !spec.erased.is_empty() => {
             claim!(sold_twice_with_lost_disk, nodes = spec.erased.clone())
@@ -23,11 +23,22 @@ pub fn claims(spec: &PaxosSpec, world: &World<Node>) -> Vec<Claim> {
             claim!(sold_twice, first = first.name.text(), second = second.name.text())
         }
         _ if running < quorum.into() => claim!(no_quorum, quorum),
+        _ if !spec.stranded_agents(world).is_empty() => claim!(out_of_reach, agents),
         _ if !blank.is_empty() => claim!(forgotten, nodes = blank),
-        _ if !agents.is_empty() => claim!(out_of_reach, agents),
-        [choice] => after_choice(choice, spec, world),
+        [choice] => competition(spec, world).unwrap_or_else(|| after_choice(choice, spec, world)),
         _ => before_choice(spec, world),
     }]
+}
+
+/// Explains a wait that outlasts a repair, for which a remaining fault would otherwise be blamed alone.
+fn competition(spec: &PaxosSpec, world: &World<Node>) -> Option<Claim> {
+    let is_competing = |name: Name| {
+        world.is_prompt(name.agent()) && spec.clients[name as usize].waiting_since.is_some()
+    };
+    let mut latest = spec.history.rounds.iter().rev().take(2).take_while(|it| it.chosen.is_none());
+    let round = latest.find(|it| it.rejected.count() > 0)?.number;
+    (world.ledger().faults().count() > 1 && Name::BOTH.into_iter().all(is_competing))
+        .then(|| claim!(competing, round))
 }
 
 fn after_choice(choice: Vote, spec: &PaxosSpec, world: &World<Node>) -> Claim {
@@ -99,7 +110,8 @@ pub fn fact(fact: &str, arguments: &[Fact], spec: &PaxosSpec, world: &World<Node
             let running = Name::BOTH.iter().filter(|it| is_running(world, **it)).count();
             (running - spec.stranded_agents(world).len()).into()
         }
-        "stranded" => spec.stranded_agents(world).into(),
+        "stranded" => agents_without_quorum(world).into(),
+        "rejections" => history.round(arguments.first()?.number()? as u64)?.rejected.count().into(),
         "rounds" => history.rounds_started.into(),
         "erased" => spec.erased.clone().into(),
         "holders" => holders(world, name?).collect::<Vec<_>>().into(),

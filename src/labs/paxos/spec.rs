@@ -59,7 +59,7 @@ pub enum Setback {
 pub struct Client {
     /// When the client asks next. It does so even if its agent has stopped.
     asks_at: Option<Time>,
-    waiting_since: Option<Time>,
+    pub waiting_since: Option<Time>,
     pub told: Option<Name>,
     /// The latest proposal of the client's agent.
     pub proposal: Option<Vote>,
@@ -96,6 +96,19 @@ pub fn disk(world: &World<Node>, node: NodeId) -> Disk {
 pub fn holders(world: &World<Node>, name: Name) -> impl Iterator<Item = NodeId> {
     acceptor_ids(world.config().acceptors)
         .filter(move |id| disk(world, *id).accepted.is_some_and(|vote| vote.name == name))
+}
+
+/// Returns the running agents that have too few acceptors within reach for a new round.
+pub fn agents_without_quorum(world: &World<Node>) -> Vec<NodeId> {
+    let config = world.config();
+    let lacks_quorum = |name: &Name| {
+        let talks =
+            |it: &NodeId| world.reaches(name.agent(), *it) && world.reaches(*it, name.agent());
+        is_running(world, *name)
+            && acceptor_ids(config.acceptors).filter(talks).count()
+                < config.promise_quorum().max(config.accept_quorum()).into()
+    };
+    Name::BOTH.into_iter().filter(lacks_quorum).map(|it| it.agent()).collect()
 }
 
 impl PaxosSpec {
@@ -165,16 +178,9 @@ impl PaxosSpec {
 
     /// Returns the running agents that have an open request, but too few acceptors within reach for a new round.
     pub fn stranded_agents(&self, world: &World<Node>) -> Vec<NodeId> {
-        let config = world.config();
-        let is_stranded = |name: &Name| {
-            let talks =
-                |it: &NodeId| world.reaches(name.agent(), *it) && world.reaches(*it, name.agent());
-            self.clients[*name as usize].waiting_since.is_some()
-                && is_running(world, *name)
-                && acceptor_ids(config.acceptors).filter(talks).count()
-                    < config.promise_quorum().max(config.accept_quorum()).into()
-        };
-        Name::BOTH.into_iter().filter(is_stranded).map(|it| it.agent()).collect()
+        let mut agents = agents_without_quorum(world);
+        agents.retain(|it| self.clients[Name::of_agent(*it) as usize].waiting_since.is_some());
+        agents
     }
 
     /// Counts the clients that have waited for longer than a round takes, but not beyond their deadline.

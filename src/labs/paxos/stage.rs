@@ -70,6 +70,7 @@ pub struct Sale {
     acceptors: Vec<(NodeId, Acceptor)>,
     /// The first round that chose each name, and then the others, latest first.
     rounds: Vec<Round>,
+    rounds_started: u64,
     letters: Vec<Letter>,
     choices: Vec<Vote>,
     erased: Vec<NodeId>,
@@ -106,6 +107,7 @@ impl Sale {
             agents: Name::BOTH.map(|name| agent_of(world, name).copied()),
             acceptors: acceptor_ids(config.acceptors).map(acceptor).collect(),
             rounds,
+            rounds_started: spec.history.rounds_started,
             letters: letters.collect(),
             choices,
             erased: spec.erased.clone(),

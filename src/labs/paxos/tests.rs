@@ -204,3 +204,24 @@ fn the_board_keeps_the_last_round_of_a_crashed_agent() {
         assert!(Drawn::after(&run).texts().any(|it| it.ends_with("round 2")), "{end}");
     }
 }
+
+#[test]
+fn the_picture_says_when_rounds_are_left_out() {
+    for (end, is_partial) in [("5s", false), ("9s", true)] {
+        let drawn = Drawn::after(&format!("lab paxos seed=1; {end} stop"));
+        assert_eq!(drawn.texts().any(|it| it.starts_with("Rounds shown: 4 of")), is_partial);
+    }
+}
+
+#[test]
+fn the_picture_calls_no_answer_overdue_once_it_is_given() {
+    let drawn = Drawn::after("lab paxos seed=1; 1450ms pause p1; 8s resume p1; +1ms stop");
+    assert!(drawn.texts().any(|it| it == "Told Anna:"));
+    assert!(!drawn.texts().any(|it| it.ends_with("overdue")));
+}
+
+#[test]
+fn the_headline_includes_an_idle_agent_without_a_quorum() {
+    let end = play("lab paxos seed=1; 2600ms crash a3; +0ms partition a1 | p1 p2 a2 a3; 4s stop");
+    assert_eq!(end.run.fact("stranded", &[]).unwrap().nodes().len(), 2);
+}

@@ -21,7 +21,7 @@ pub fn status(sale: &Sale, client: Name) -> String {
         Phase::Idle => tr!("No round yet").into(),
         Phase::Preparing { promises, .. } => {
             let count = sale.promise_quorum.saturating_sub(promises.count());
-            trn!(count, "Needs {count} promise", "Needs {count} promises")
+            trn!(count, "Awaits {count} promise", "Awaits {count} promises")
         }
         Phase::Prepared { name, .. } | Phase::Proposing { name, .. } => {
             if name == client { tr!("Proposes:") } else { tr!("Must propose:") }.into()

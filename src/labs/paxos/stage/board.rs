@@ -70,6 +70,11 @@ impl<'a> Board<'a> {
                 }
             });
         }
+        let (shown, total) = (self.rounds.len() as u64, self.sale.rounds_started);
+        if shown < total && sheet.is_wide() {
+            let at = xy(6.0, self.areas.board.top - 6.0);
+            sheet.text(at, &tr!("Rounds shown: {shown} of {total}"), sheet.note_style(Tone::Quiet));
+        }
         for index in self.rounds.len()..2 {
             let cells: Vec<Rect> = self
                 .sale
