@@ -45,11 +45,18 @@ fn leader_claims(
     if !reaches_majority(world, leader, server) {
         return vec![claim!(leader_without_majority, leader)];
     }
-    if !is_agreed && live_servers(world).any(|(_, other)| other.term() > server.term()) {
+    // The later term of an isolated candidate does not affect the leader.
+    let can_depose = |(id, other): (NodeId, &Server)| {
+        other.term() > server.term()
+            && (world.reaches(id, leader) || reaches_majority(world, id, other))
+    };
+    if !is_agreed && live_servers(world).any(can_depose) {
         return vec![claim!(leader_outdated, leader, term)];
     }
-    let earlier = stopped_leaders(world).filter(|(_, other)| other.term() < server.term());
-    let (settled, elected) = match earlier.max_by_key(|(_, other)| other.term()) {
+    let position = |it: &Server| spec.leader_of(it.term()).0;
+    let predecessor =
+        stopped_leaders(world).find(|(_, other)| position(other) + 1 == position(server));
+    let (settled, elected) = match predecessor {
         Some((former, _)) => (
             claim!(new_leader, leader, term, former),
             claim!(new_leader_elected, leader, term, former),
