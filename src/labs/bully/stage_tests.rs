@@ -81,3 +81,32 @@ fn a_client_without_its_storage_has_no_tick() {
     assert!(users.iter().all(|it| it.sign != Some(Sign::Right)));
     assert_eq!(users.iter().filter(|it| it.has_setback).count(), 1);
 }
+
+#[test]
+fn an_isolated_node_in_the_middle_is_not_two_splits() {
+    let drawn = after("; 1s partition n3 | n1 n2 n4 n5; 3s stop");
+    assert!(!drawn.texts().any(|it| it == "Network split"));
+    assert!(drawn.texts().any(|it| it == "n3 is cut off"));
+}
+
+#[test]
+fn an_election_with_two_winners_names_neither() {
+    let drawn = after("; 1s crash n5; +0ms partition n1 n2 | n3 n4 n5; 3s stop");
+    assert!(drawn.texts().any(|it| it.starts_with("Last election: candidates")));
+}
+
+#[test]
+fn a_question_that_waits_at_a_paused_node_is_not_crossed_out() {
+    let has_cross = |fault| {
+        let drawn = after(&format!("; 1s {fault} n5; 3s stop"));
+        let mut election = drawn.marks().iter().filter(|it| it.key.0.0 == "election");
+        election.any(|it| matches!(it.ink, MarkShape::Glyph { .. }))
+    };
+    assert_eq!(["crash", "pause"].map(has_cross), [true, false]);
+}
+
+#[test]
+fn a_cut_link_to_a_crashed_leader_is_not_the_followers_problem() {
+    let drawn = after("; 1s cut n1 n5; 2s crash n5; +1ms stop");
+    assert!(matches!(drawn.subject::<Facts>().members[0].state, State::StillFollows(_)));
+}

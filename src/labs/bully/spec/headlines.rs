@@ -31,9 +31,12 @@ fn leader_claim<P: ElectionParticipant>(world: &World<P>, leader: NodeId) -> Opt
     if !nodes.is_empty() {
         return Some(claim!(leader_unreachable, leader, nodes));
     }
-    if let Some((node, _)) = others().find(|(_, node)| node.known_leader() != Some(leader)) {
+    let mut dissenters = others().filter(|(_, node)| node.known_leader() != Some(leader));
+    if let Some((node, _)) = dissenters.next() {
         // Without a name, a stopped node would be mistaken for the one that does not follow.
-        if world.nodes().any(|(_, condition, _)| condition != Condition::Up) {
+        if dissenters.next().is_none()
+            && world.nodes().any(|(_, condition, _)| condition != Condition::Up)
+        {
             return Some(claim!(node_not_following, leader, node));
         }
         return Some(claim!(leader_not_followed, leader));

@@ -143,11 +143,11 @@ fn state<P: ElectionParticipant>(world: &World<P>, id: NodeId, node: &P) -> Stat
         _ if node.is_electing() && node.is_electing_or_announcing() => State::Candidate,
         _ if node.is_electing() => State::Stuck,
         Some(leader) if leader == id => State::WithoutMajority,
+        Some(leader) if !is_elected(world, leader) => State::StillFollows(leader),
         Some(leader) if world.is_cut(leader, id) || world.is_cut(id, leader) => {
             State::CutOffFrom(leader)
         }
-        Some(leader) if is_elected(world, leader) => State::Follows(leader),
-        Some(leader) => State::StillFollows(leader),
+        Some(leader) => State::Follows(leader),
         None => State::Leaderless,
     }
 }

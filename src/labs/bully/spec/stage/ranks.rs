@@ -5,7 +5,7 @@ use faultline_picture::{
     Brush, Emblem, Glyph, Key, Paint, Rect, Sheet, Sign, Tone, bold, palette, point_along, stroke,
     xy, zigzag,
 };
-use faultline_sim::{NodeId, tr, trn};
+use faultline_sim::{Condition, NodeId, tr, trn};
 
 use super::{Facts, Layout, MemberFacts, State};
 
@@ -67,6 +67,12 @@ fn draw_camps(sheet: &mut Sheet, layout: &Layout, facts: &Facts) {
     }
     let groups = partition_groups(sheet.scene());
     let group = |member: &MemberFacts| groups.iter().find(|it| it.0 == member.id).map(|it| it.1);
+    // A node in the middle has a rift on each side. Two labels would suggest three groups.
+    let sides: Vec<_> = facts.members.chunk_by(|a, b| group(a) == group(b)).collect();
+    let island = match sides[..] {
+        [[left, ..], [middle], [right, ..]] if group(left) == group(right) => Some(middle.id),
+        _ => None,
+    };
     for pair in facts.members.windows(2) {
         if group(&pair[0]).zip(group(&pair[1])).is_some_and(|(one, other)| one != other) {
             let (lower, higher): (Vec<_>, Vec<_>) =
@@ -82,10 +88,14 @@ fn draw_camps(sheet: &mut Sheet, layout: &Layout, facts: &Facts) {
             let rift = zigzag(layout.across(ends[0], -3.0 * width), ends[1], width);
             sheet.path(&rift, stroke(Paint::Ground, width * 3.0));
             sheet.path(&rift, stroke(Paint::Bad, width * 0.7));
-            if sheet.is_wide() {
+            if sheet.is_wide() && island != Some(pair[1].id) {
+                let (at, label) = match island {
+                    Some(node) => (cell.at(0.5, 0.0), tr!("{node} is cut off")),
+                    None => (rift[0], tr!("Network split").into()),
+                };
                 sheet.text_if_free(
-                    rift[0].moved(0.0, -12.0),
-                    tr!("Network split"),
+                    at.moved(0.0, -12.0),
+                    &label,
                     bold(18.0, Paint::BadInk).centred(),
                 );
             }
@@ -125,6 +135,8 @@ fn draw_election(sheet: &mut Sheet, layout: &Layout, facts: &Facts) {
             (layout.election_arc(from, to), stroke(paint, sheet.pick(2.2, 1.5, 1.5)));
         if was_reachable {
             sheet.arrow(&path, brush);
+        } else if sheet.condition(to) == Condition::Paused && !sheet.scene().is_cut(from, to) {
+            sheet.path(&path, brush.dashed());
         } else {
             sheet.path(&path, brush.dashed());
             sheet.glyph(
@@ -141,7 +153,8 @@ fn draw_election(sheet: &mut Sheet, layout: &Layout, facts: &Facts) {
             && asked.peek().is_some()
             && asked.all(|(.., was_reachable)| !was_reachable)
     };
-    let text = match facts.members.iter().find(has_won_unheard) {
+    let mut winners = facts.members.iter().filter(has_won_unheard);
+    let text = match winners.next().filter(|_| winners.next().is_none()) {
         _ if facts.is_electing => tr!("Election: each candidate asks “Anyone higher?”").into(),
         Some(winner) => {
             tr!("Last election: {winner} reached no higher node, and won", winner = winner.id)
