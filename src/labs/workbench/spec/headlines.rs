@@ -129,10 +129,12 @@ fn election_claim(world: &World<Node>) -> Claim {
         running(world)
             .all(|(id, _)| id == leader || (world.reaches(leader, id) && world.reaches(id, leader)))
     };
+    let has_follower = |leader| {
+        running(world).any(|(id, it)| id != leader && it.reported_state.leader == Some(leader))
+    };
     let is_alone = |leader| {
         running(world).all(|(id, _)| id == leader || world.is_cut(leader, id))
-            && running(world)
-                .all(|(id, it)| id == leader || it.reported_state.leader != Some(leader))
+            && !has_follower(leader)
     };
     // In a bully election, a lower leader was only a rival.
     let can_succeed = |leader: NodeId, former: NodeId| {
@@ -147,9 +149,15 @@ fn election_claim(world: &World<Node>) -> Claim {
                 }
             }
             Some(former) => claim!(leader_paused, former),
-            None => claim!(no_leader),
+            None => match running(world).filter(|(id, _)| has_follower(*id)).last() {
+                Some((node, _)) => claim!(followed_without_leading, node),
+                None => claim!(no_leader),
+            },
         },
-        [leader] if !is_followed(&leader) => claim!(leader_not_followed, leader),
+        [leader] if !is_followed(&leader) => match has_follower(leader) {
+            true => claim!(leader_not_followed, leader),
+            false => claim!(leader_without_followers, leader),
+        },
         // A cut is more important news than the new leader, and its general headline outranks `leader`.
         [leader]
             if stopped_leaders.any(|former| can_succeed(leader, former)) && reaches_all(leader) =>
