@@ -61,7 +61,9 @@ fn ending(transfer: &Transfer, world: &World<Node>) -> Option<Claim> {
         ),
         (_, Some(bank), _) => claim!(learned, bank),
         _ if !transfer.has(Decision::Abort) => return None,
-        (.., Some(bank)) => claim!(voted_no, bank = BANKS[bank]),
+        (.., Some(bank)) if transfer.decision.is_none() || transfer.is_vetoed => {
+            claim!(voted_no, bank = BANKS[bank])
+        }
         _ if transfer.decision.is_some() && transfer.bank_with(Source::Timeout).is_none() => {
             claim!(aborted)
         }
@@ -89,13 +91,13 @@ fn doubt(spec: &CommitSpec, world: &World<Node>) -> Option<Claim> {
     let can_be_told =
         |bank: &NodeId| !is_stopped(world, *bank) && !world.is_cut(COORDINATOR, *bank);
     Some(match must_wait {
+        _ if banks.iter().all(|it| is_stopped(world, *it)) => return None,
         true if is_stopped(world, COORDINATOR) && BANKS.iter().all(can_be_told) => {
             claim!(blocked, total = total_money(world))
         }
         true if BANKS.iter().all(|it| world.is_cut(COORDINATOR, *it)) => claim!(blocked_by_cut),
-        _ if banks.iter().all(|it| is_stopped(world, *it)) => return None,
-        _ if banks.len() == 1 && is_stopped(world, COORDINATOR) => {
-            claim!(left_in_doubt, bank = banks[0])
+        _ if (must_wait || banks.len() == 1) && is_stopped(world, COORDINATOR) => {
+            claim!(left_in_doubt, banks)
         }
         _ => claim!(in_doubt, banks),
     })
@@ -136,11 +138,8 @@ pub fn fact(name: &str, spec: &CommitSpec, world: &World<Node>) -> Option<Fact> 
     let split = spec.history.last_split.unwrap_or_default().outcomes();
     let banks = |test: &dyn Fn(usize) -> bool| Fact::from(banks_where(test));
     Some(match name {
-        // The log would count a customer who cannot pay a second time, as waiting.
-        "waiting-users" if spec.cannot_pay.contains(&true) => {
-            banks_where(|it| !spec.cannot_pay[it] && !spec.customers.waiting[it].is_empty())
-                .len()
-                .into()
+        "waiting-users" if !world.is_network_manual() => {
+            banks_where(|it| spec.is_waiting(it, world)).len().into()
         }
         "money" => total_money(world).into(),
         "surplus" => spec.history.surplus.into(),

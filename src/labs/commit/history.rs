@@ -40,6 +40,8 @@ pub struct Transfer {
     pub decision: Option<Decision>,
     pub parts: [Part; 2],
     pub lacks_funds: bool,
+    /// Whether the coordinator aborted because a no vote reached it.
+    pub is_vetoed: bool,
 }
 
 impl Transfer {
@@ -76,7 +78,9 @@ impl Transfer {
                 // A bank that acknowledges a commit without having applied it has dropped the transfer.
                 (Kind::Ack, ..) => part.outcome = part.outcome.or(Some(Decision::Abort)),
                 (Kind::Ask(_), _, COORDINATOR) => part.questions += 1,
-                (Kind::Decided(_) | Kind::Unsure(_), _, to) if to != COORDINATOR => {
+                (Kind::Decided(_) | Kind::Unsure(_), _, to)
+                    if to != COORDINATOR && world.reaches(flight.from, to) =>
+                {
                     part.answer = Some(msg.kind)
                 }
                 _ => {}
@@ -171,6 +175,9 @@ impl History {
                     _ => None,
                 });
             }
+            transfer.is_vetoed |= transfer.number == self.latest
+                && matches!(world.last().happening, StepKind::Deliver { .. })
+                && world.fired().any(|it| it == Rule::DecideAbort);
             self.contradictions +=
                 u64::from(transfer.is_contradictory() && !before.is_contradictory());
             if transfer.is_split() && !before.is_split() {

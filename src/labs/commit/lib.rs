@@ -39,6 +39,8 @@ mod rules;
 mod spec;
 mod stage;
 #[cfg(test)]
+mod stage_tests;
+#[cfg(test)]
 mod tests;
 mod variants;
 

@@ -78,6 +78,18 @@ impl CommitSpec {
         self.refused_at.is_some() && world.ledger().faults().any(|it| it.ended > self.refused_at)
     }
 
+    /// Returns whether a customer who has not failed waits for more than the one read that a normal transfer delays.
+    pub fn is_waiting(&self, customer: usize, world: &World<Node>) -> bool {
+        let bank = BANKS[customer];
+        let is_held_up = world.is_network_manual()
+            || is_stopped(world, bank)
+            || self.banks_in_doubt(world).contains(&bank);
+        (2 - usize::from(is_held_up)..=WAITING_MAX)
+            .contains(&self.customers.waiting[customer].len())
+            && !self.cannot_pay[customer]
+            && !self.customers.was_refused[customer]
+    }
+
     fn damage(&self) -> Option<String> {
         match self.history.surplus {
             0 => (self.history.contradictions > 0)
@@ -117,11 +129,12 @@ impl CommitSpec {
         self.aborted += u64::from(!is_committed);
         let is_refused = !is_committed && !transfer.lacks_funds;
         self.refused_at = is_refused.then(|| world.now());
-        self.customers.was_refused[payer(transfer.number)] = is_refused;
         let harmed = log.history().totals().harmed();
         log.answer(TRANSFER_REQUEST, if is_refused { Outcome::Refused } else { Outcome::Correct });
         // The log ignores a refusal while the service is still starting.
-        self.cannot_pay[payer(transfer.number)] = log.history().totals().harmed() > harmed;
+        let is_harmed = log.history().totals().harmed() > harmed;
+        self.cannot_pay[payer(transfer.number)] = is_harmed;
+        self.customers.was_refused[payer(transfer.number)] = is_harmed;
     }
 }
 

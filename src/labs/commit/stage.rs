@@ -41,6 +41,7 @@ struct Branch {
     part: Part,
     /// Whether a later transfer has begun since then.
     is_behind: bool,
+    is_decided: bool,
     is_wrong: bool,
     refuses: bool,
     is_closed: bool,
@@ -96,11 +97,13 @@ impl Branch {
         let is_overdue = customers.waiting[index].len() > WAITING_MAX;
         let is_failing = requests.service().failed && !requests.serves_client(index);
         let experience = match is_failing {
-            true if is_overdue && account.is_locked() => Experience::LockedOut,
+            true if is_overdue && account.is_locked() && !is_stopped(world, BANKS[index]) => {
+                Experience::LockedOut
+            }
             true if is_overdue => Experience::Unanswered,
             true if customers.was_refused[index] => Experience::Refused,
             _ if spec.cannot_pay[index] => Experience::Refused,
-            _ if is_closed && waiting_reads > 0 || waiting_reads > 1 => Experience::Waiting,
+            _ if spec.is_waiting(index, world) => Experience::Waiting,
             _ if requests.serves_client(index) && !is_closed => Experience::Served,
             _ => Experience::New,
         };
@@ -110,6 +113,7 @@ impl Branch {
             account,
             part,
             is_behind: transfer.number < spec.history.latest().number,
+            is_decided: transfer.decision.is_some(),
             is_wrong: transfer.is_contradictory() && part.outcome != transfer.decision,
             refuses: bank(world, index).is_some_and(|it| it.refuses),
             is_closed,

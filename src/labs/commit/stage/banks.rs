@@ -115,7 +115,7 @@ fn draw_coins(sheet: &mut Sheet, Branch { account, index, .. }: &Branch, area: R
 
 type Chip = (&'static str, Tone, Option<Glyph>);
 
-fn outcome_chip(Branch { account, part, is_behind, is_wrong, .. }: &Branch) -> Chip {
+fn outcome_chip(Branch { account, part, is_behind, is_decided, is_wrong, .. }: &Branch) -> Chip {
     let (text, tone, glyph) = match (part.outcome, part.source) {
         _ if *is_behind => return (tr!("Earlier transfer"), Tone::Doubt, Some(Glyph::Question)),
         _ if account.state == State::Precommitted => {
@@ -127,6 +127,7 @@ fn outcome_chip(Branch { account, part, is_behind, is_wrong, .. }: &Branch) -> C
         (None, _) if part.vote == Some(Kind::Yes) => {
             return (tr!("Forgot its vote"), Tone::Bad, Some(Glyph::Alert));
         }
+        (None, _) if *is_decided => return (tr!("Has not heard"), Tone::Pending, None),
         (None, _) => return (tr!("No outcome yet"), Tone::Pending, None),
         (Some(Decision::Commit), Source::Guess) => {
             (tr!("Guessed commit"), Tone::Doubt, Glyph::Alert)

@@ -1,0 +1,52 @@
+//! Tests that the picture stays true under overlapping faults.
+
+use faultline_testkit::drawn::Drawn;
+use faultline_testkit::moments::assert_always;
+
+use crate::LAB;
+
+fn count(drawn: &Drawn, texts: &[&str]) -> u32 {
+    drawn.texts().filter(|it| texts.contains(it)).count() as u32
+}
+
+#[test]
+fn only_a_guess_wrongs_a_customer() {
+    assert_always(&LAB, |drawn, _| {
+        count(drawn, &["Wrong result", "Was not paid"]) == 0
+            || drawn.scene.faults.iter().any(|it| it.what.contains("guess"))
+    });
+}
+
+#[test]
+fn the_customers_agree_with_the_served_count() {
+    assert_always(&LAB, |drawn, page| {
+        let harmed = count(drawn, &["Is locked out", "Could not pay", "Got no answer"]);
+        (count(drawn, &["Sees the balance"])..=2 - harmed).contains(&page.served)
+    });
+}
+
+#[test]
+fn a_lost_answer_of_the_other_bank_is_not_shown() {
+    let drawn = Drawn::after(
+        "lab commit seed=1; 3550ms crash o1; +0ms cut s2 s3; 4800ms heal all; 5s stop",
+    );
+    // The only "Commit" is the record on the disk.
+    assert_eq!(count(&drawn, &["Commit"]), 1);
+}
+
+#[test]
+fn a_customer_who_counts_as_served_is_not_waiting() {
+    assert_always(&LAB, |drawn, page| count(drawn, &["Is waiting"]) + page.served <= 2);
+}
+
+#[test]
+fn a_bank_that_missed_an_aborted_transfer_expects_no_outcome() {
+    let drawn = Drawn::after("lab commit seed=1; 2s partition o1 | s2 s3; 5s stop");
+    assert_eq!(count(&drawn, &["No outcome yet"]), 0);
+}
+
+#[test]
+fn the_lock_is_not_blamed_while_the_bank_is_down() {
+    let drawn = Drawn::after("lab commit seed=1; 3335ms crash s3; 8s stop");
+    assert_eq!(count(&drawn, &["Is locked out"]), 0);
+}
