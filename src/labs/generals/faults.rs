@@ -9,6 +9,7 @@ use super::stage::liars;
 pub struct Faults {
     liars: Vec<NodeId>,
     pub stopped: Vec<NodeId>,
+    crashed: Vec<NodeId>,
     /// The cut links that would carry orders or reports.
     pub cuts: Vec<(NodeId, NodeId)>,
 }
@@ -20,6 +21,7 @@ impl Faults {
         Faults {
             liars: liars(world),
             stopped: all().filter(|it| world.condition(*it) != Some(Condition::Up)).collect(),
+            crashed: all().filter(|it| world.node(*it).is_none()).collect(),
             cuts: links.filter(|(from, to)| world.is_cut(*from, *to)).collect(),
         }
     }
@@ -27,6 +29,7 @@ impl Faults {
     pub fn is_within(&self, other: &Faults) -> bool {
         self.liars.iter().all(|it| other.liars.contains(it))
             && self.stopped.iter().all(|it| other.stopped.contains(it))
+            && self.crashed.iter().all(|it| other.crashed.contains(it))
             && self.cuts.iter().all(|it| other.cuts.contains(it))
     }
 

@@ -174,14 +174,6 @@ pub fn fact(
                 .filter(|it| has_missed_battle(world, *it))
                 .collect(),
         ),
-        "reachable-users" => {
-            let (misled, generals) =
-                (spec.misled(), spec.loyal_decisions.iter().map(|(it, _)| *it));
-            generals
-                .filter(|it| !misled.contains(it) && !has_missed_battle(world, *it))
-                .count()
-                .into()
-        }
         "rare-requests" => true.into(),
         "outdated-answers" => spec.is_result_outdated(world).into(),
         "later-fault" => spec.has_later_fault(world).into(),

@@ -53,7 +53,7 @@ pub struct Report {
     pub ends: (NodeId, NodeId),
     pub order: Option<Order>,
     pub is_lie: bool,
-    /// Whether the lie has yet to be told.
+    /// Whether the lie has yet to arrive.
     pub is_planned: bool,
     /// With more than three generals, only orders, lies and the reports to the general in focus stand out.
     pub is_prominent: bool,
@@ -248,7 +248,10 @@ fn heard(
     let rule = match world.node(general) {
         None => tr!("Lost in the crash"),
         Some(it) if it.battle.is_none() && !it.order_timed_out => tr!("Waits for an order"),
-        Some(_) if has_missed_battle(world, general) => tr!("In an earlier battle"),
+        Some(it) if it.order_timed_out => tr!("Silence means retreat"),
+        Some(_) if has_missed_battle(world, general) || is_late(world, general) => {
+            tr!("In an earlier battle")
+        }
         Some(_) if matches!(outcome(world, spec), Outcome::Outdated | Outcome::Superseded) => {
             tr!("In the last battle")
         }
@@ -256,7 +259,7 @@ fn heard(
         Some(it) if it.battle.as_ref().is_some_and(|it| it.settings.uses_signatures) => {
             tr!("Only signed orders count")
         }
-        Some(it) if it.is_waiting_for_reports() => tr!("The majority decides"),
+        Some(it) if it.is_waiting_for_reports() => tr!("In the current battle"),
         Some(_) if is_revised => tr!("After cross-checking"),
         Some(_) if count(None) > 0 => tr!("Silence means retreat"),
         // No arrow is drawn for such an order, so it would be mistaken for silence.
@@ -272,7 +275,8 @@ fn heard(
     let has_no_order =
         world.node(general).is_some_and(|it| it.battle.is_none() && !it.order_timed_out);
     let is_deciding = has_no_order || is_deciding(world, general);
-    let battle = world.node(general).and_then(|it| it.battle.as_ref());
+    let battle =
+        world.node(general).filter(|it| !it.order_timed_out).and_then(|it| it.battle.as_ref());
     let silent = if is_deciding { 0 } else { count(None) };
     let tally = battle
         .filter(|it| !it.settings.uses_signatures)
@@ -295,6 +299,12 @@ pub fn has_missed_battle(world: &World<General>, id: NodeId) -> bool {
     let latest = others.filter_map(battle_id).max();
     id != COMMANDER
         && world.node(id).is_some_and(|it| !it.order_timed_out && battle_id(it) < latest)
+}
+
+/// Returns whether another lieutenant has joined a battle of which this one has heard nothing yet.
+fn is_late(world: &World<General>, id: NodeId) -> bool {
+    world.node(id).is_some_and(|it| id != COMMANDER && !it.order_timed_out)
+        && live_generals(world).any(|it| it.me != COMMANDER && is_ahead(world, it.me, id))
 }
 
 fn battle_id(general: &General) -> Option<u64> {
@@ -322,7 +332,10 @@ fn state(world: &World<General>, spec: &GeneralsSpec, id: NodeId) -> State {
         // The arrows already belong to the next battle.
         _ if is_deciding(world, id) => State::Waits,
         (_, Some((_, order))) if has_missed_battle(world, id) => State::LeftOut(*order),
-        (_, Some((_, order))) => State::Decided(*order),
+        (_, Some(_)) if is_late(world, id) => State::Waits,
+        (_, Some((_, order))) if world.node(id).is_some_and(|it| it.decision == Some(*order)) => {
+            State::Decided(*order)
+        }
         _ if spec.last_battle_liars.contains(&id) => State::Lied,
         _ => State::Waits,
     }
@@ -356,7 +369,7 @@ fn report(
         is_lie,
         is_planned: is_lie
             && (spec.untested_lie.is_some()
-                || world.node(receiver).is_some_and(|it| it.battle.is_none()))
+                || world.node(receiver).is_some_and(|it| it.proven_traitor.is_none()))
             && received_order(world, speaker, receiver) != order,
         is_prominent: is_lie
             || speaker == COMMANDER
@@ -408,6 +421,7 @@ fn outcome(world: &World<General>, spec: &GeneralsSpec) -> Outcome {
     let shows_last_battle =
         is_outdated && !live_generals(world).any(|it| is_deciding(world, it.me));
     match spec.loyal_decisions.first() {
+        None if shows_last_battle && !spec.last_battle.is_empty() => Outcome::Outdated,
         None => Outcome::Undecided,
         Some(_) if !spec.misled().is_empty() => Outcome::Lost,
         Some(_) if spec.is_battle_under_way(world) && !shows_last_battle => {

@@ -2,6 +2,7 @@
 
 use faultline_sim::NodeId;
 use faultline_testkit::drawn::Drawn;
+use faultline_testkit::moments::assert_always;
 
 use crate::battle::Order;
 use crate::stage::{Facts, Outcome, Premise, State};
@@ -188,4 +189,48 @@ fn the_tally_says_that_a_report_arrived_before_its_sender_crashed() {
         after(&format!("{lies}{fault}; 6s stop")).subject::<Facts>().heard.rule
     };
     assert_eq!(["; 4092ms crash n2", ""].map(|it| rule(it).contains("before")), [true, false]);
+}
+
+#[test]
+fn a_timeout_is_not_shown_as_a_vote() {
+    assert_eq!(after("; 2s pause n1; 8s crash n3; 9s stop").subject::<Facts>().heard.tally, None);
+}
+
+#[test]
+fn a_general_acts_as_the_tally_says() {
+    assert_always(&crate::LAB, |drawn, _| {
+        let Facts { heard, generals, .. } = drawn.subject();
+        match (generals[usize::from(heard.general.number()) - 1].1, heard.tally) {
+            (State::Decided(order), Some((attack, retreat))) => {
+                (order == Order::Attack) == (attack > retreat)
+            }
+            _ => !heard.is_deciding || !heard.rule.contains("majority"),
+        }
+    });
+}
+
+#[test]
+fn a_general_who_is_late_for_a_battle_does_not_act_in_it() {
+    let drawn = after("; 2s cut n1 n2; 3900ms stop");
+    assert_eq!(drawn.subject::<Facts>().generals[1].1, State::Waits);
+}
+
+#[test]
+fn a_lie_that_was_lost_is_not_drawn_as_delivered() {
+    let drawn = after("; 2s fault n3 tell n2 retreat; 2s cut n3 n2; 5s heal all; 6s stop");
+    assert!(drawn.subject::<Facts>().reports.iter().all(|it| it.is_lie == it.is_planned));
+}
+
+#[test]
+fn stopping_every_general_does_not_undo_the_decision() {
+    let drawn = after("; 2s crash n1; 2s pause n2; 2s pause n3; 3s stop");
+    assert_eq!(drawn.subject::<Facts>().outcome, Outcome::Outdated);
+}
+
+#[test]
+fn the_count_leaves_out_only_misled_and_undecided_generals() {
+    assert_always(&crate::LAB, |drawn, count| {
+        let misled = drawn.subject::<Facts>().misled.len() as u32;
+        count.total == 0 || count.served + count.waiting + misled == count.total
+    });
 }

@@ -53,6 +53,8 @@ pub fn draw_traitor_count(sheet: &mut Sheet, area: Rect, facts: &Facts) {
         _ if facts.premise == Premise::SignedLater => tr!("New orders will be signed").into(),
         _ if faulty == 0 || !sheet.is_revealed() => String::new(),
         1 => tr!("Without signatures, it takes {needed} generals to outvote one"),
+        // The bound is for liars. Fewer generals can outvote silent ones.
+        _ if silent > 0 => String::new(),
         _ => tr!("Without signatures, it takes {needed} generals to outvote {faulty}"),
     };
     let title = match (faulty, silent) {
