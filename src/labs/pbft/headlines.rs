@@ -30,6 +30,7 @@ pub fn claims(spec: &PbftSpec, world: &World<Node>, requests: &RequestLog) -> Ve
     );
     match changing[..] {
         [] => {}
+        _ if !running_replicas(world, |it| spec.is_joining_view(it)).is_empty() => {}
         [replica]
             if !lacks_honest_votes && !has_honest_primary(world) && behind.contains(&replica) =>
         {
@@ -38,11 +39,15 @@ pub fn claims(spec: &PbftSpec, world: &World<Node>, requests: &RequestLog) -> Ve
         [replica] => claims.push(claim!(lone_view_change, replica)),
         _ => claims.push(claim!(view_change)),
     }
+    // Without proposals, the liars have nothing to vote on.
+    let primary = config.primary(spec.latest_view);
+    let can_propose =
+        live_replicas(world).any(|(id, _)| id != primary && world.reaches(primary, id));
     if running < quorum {
         claims.push(claim!(too_few_running, quorum));
     } else if !liars.is_empty() && !has_connected_quorum(world, |_| true) {
         claims.push(claim!(too_few_connected, quorum));
-    } else if !liars.is_empty() {
+    } else if !liars.is_empty() && can_propose {
         let can_agree = has_connected_quorum(world, |it| !it.lies.is_liar());
         let is_outvoted = spec.was_liar_outvoted
             && is_served

@@ -13,7 +13,7 @@ use faultline_sim::{
 
 use super::client::Client;
 use super::headlines;
-use super::log::LogSlot;
+use super::log::{LogSlot, ReplicaState};
 use super::message::{Account, Digest, Msg};
 use super::node::Node;
 use super::replica::Replica;
@@ -77,6 +77,8 @@ pub struct PbftSpec {
     /// Whether each client's last accepted result is false.
     pub has_false_result: [bool; 2],
     requests_answered: u64,
+    /// Each replica's state before a checkpoint discarded its latest votes, which the picture still shows.
+    pub before_checkpoint: BTreeMap<NodeId, Rc<ReplicaState>>,
     /// The time at which a replica last executed a request.
     pub last_execution_at: Time,
     /// The latest view that has started.
@@ -100,6 +102,7 @@ impl Spec<Node> for PbftSpec {
             waiting_since: [None; 2],
             has_false_result: [false; 2],
             requests_answered: 0,
+            before_checkpoint: BTreeMap::new(),
             last_execution_at: Time::ZERO,
             latest_view: 0,
             was_asked_with_liar: [false; 2],
@@ -114,6 +117,9 @@ impl Spec<Node> for PbftSpec {
             Some(Node::Client(client)) => self.observe_client(node, client, world),
             Some(Node::Replica(replica)) => {
                 self.count_messages(world);
+                if !replica.state.slots.is_empty() {
+                    self.before_checkpoint.insert(node, replica.state.clone());
+                }
                 if world.fired().any(|rule| rule == Rule::Execute) {
                     self.last_execution_at = world.now();
                 }
@@ -167,6 +173,12 @@ impl Spec<Node> for PbftSpec {
                 }) =>
             {
                 tr!("the primary lies").into()
+            }
+            false
+                if world.condition(world.config().primary(self.latest_view))
+                    != Some(Condition::Up) =>
+            {
+                tr!("the primary is not running").into()
             }
             false => tr!("no honest primary has a quorum").into(),
         })
@@ -436,6 +448,11 @@ impl PbftSpec {
         let latency = world.config().latency;
         let is_recent = world.now().since(self.last_execution_at) <= latency + latency;
         replica.state.last_executed + u64::from(is_recent) < newest
+    }
+
+    /// Returns whether a replica still asks for a view that has already begun.
+    pub fn is_joining_view(&self, replica: &Replica) -> bool {
+        replica.state.is_changing_view && replica.state.view <= self.latest_view
     }
 
     /// Returns whether no client has timed out or accepted a false result.

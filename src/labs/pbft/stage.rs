@@ -1,4 +1,4 @@
-//! The facts of the lab's picture: the votes that each replica has received for the latest request.
+//! The facts of the lab's picture: the votes that each replica has received for the current request.
 
 mod actions;
 mod ballots;
@@ -10,7 +10,7 @@ use faultline_sim::{Condition, NodeId, World, msg, tr};
 
 use super::LAB;
 use super::lies::Lie;
-use super::message::Digest;
+use super::message::{Digest, Msg};
 use super::node::Node;
 use super::replica::Replica;
 use super::spec::{PbftSpec, is_up_and_honest, live_replicas};
@@ -24,6 +24,8 @@ pub struct Facts {
     /// The index of the current phase in [`PHASES`].
     pub phase: usize,
     pub quorum: usize,
+    /// The primary of the latest view, even if it has stopped.
+    primary: NodeId,
     /// Whether the votes and the phase belong to a finished request, while a client waits for a newer one.
     pub is_outdated: bool,
 }
@@ -47,6 +49,8 @@ pub enum Role {
     Liar,
     LyingPrimary,
     ChangingView,
+    /// Has yet to learn that the view which it asked for has begun.
+    JoiningView,
     Behind,
     Primary,
     OldPrimary,
@@ -110,8 +114,8 @@ impl ReplicaFacts {
 }
 
 /// Returns the sequence number to show. If honest replicas have diverged, this is the number at which they diverged, as
-/// long as that number is still in their logs. Otherwise it is the latest sequence number, or the next one if a
-/// running client waits for a request that has no number yet.
+/// long as that number is still in their logs. Otherwise it is the last executed one, or the next one if that is in
+/// progress or a running client waits for it. Later numbers cannot be executed before that one.
 fn displayed_sequence(spec: &PbftSpec, world: &World<Node>) -> u64 {
     let honest = || live_replicas(world).filter(|(node, _)| is_up_and_honest(world, *node));
     if let Some((number, ..)) = spec.divergence
@@ -119,14 +123,18 @@ fn displayed_sequence(spec: &PbftSpec, world: &World<Node>) -> u64 {
     {
         return number;
     }
-    let last = |replica: &Replica| {
-        let slots = replica.state.slots.last_key_value();
-        slots.map_or(replica.state.last_executed, |(number, _)| *number)
+    let Some((_, replica)) = honest().max_by_key(|(_, it)| it.state.last_executed) else {
+        return 0;
     };
-    let latest = honest().map(|(_, replica)| last(replica)).max().unwrap_or_default();
-    let Some((_, replica)) = honest().find(|(_, it)| it.state.last_executed >= latest) else {
-        return latest;
-    };
+    let latest = replica.state.last_executed;
+    if honest().any(|(_, it)| {
+        it.state.view >= spec.latest_view && it.state.slots.contains_key(&(latest + 1))
+    }) {
+        return latest + 1;
+    }
+    let is_replying = world
+        .flights()
+        .any(|(flight, msg)| matches!(msg, Msg::Reply { .. }) && world.is_prompt(flight.to));
     let has_new_request = world.nodes().any(|(id, _, node)| match node {
         Node::Client(client) if is_followed(world, id) => {
             let executed = replica.state.account.last_reply(id).timestamp;
@@ -137,7 +145,7 @@ fn displayed_sequence(spec: &PbftSpec, world: &World<Node>) -> u64 {
         }
         Node::Client(_) | Node::Replica(_) => false,
     });
-    latest + u64::from(has_new_request)
+    latest + u64::from(has_new_request && !is_replying)
 }
 
 /// Collects the facts and the suggested actions.
@@ -188,10 +196,12 @@ impl<'a> StageBuilder<'a> {
     /// Returns the votes that a replica has received for the shown sequence number.
     fn received_votes(&self, node: NodeId, phase: VotePhase) -> Vec<(NodeId, Digest)> {
         let Some(replica) = self.replica(node) else { return Vec::new() };
-        let memory = &replica.state;
-        let Some(slot) = memory.slots.get(&self.sequence) else { return Vec::new() };
+        let mut states = [&replica.state].into_iter().chain(self.spec.before_checkpoint.get(&node));
+        let Some(slot) = states.find_map(|it| it.slots.get(&self.sequence)) else {
+            return Vec::new();
+        };
         // During a view change, the replica's votes for this number belong to the previous view.
-        let view = slot.proposal.map_or(memory.view, |(view, _)| view);
+        let view = slot.proposal.map_or(self.spec.latest_view, |(view, _)| view);
         match phase {
             VotePhase::Commit => slot.commits.in_view(view).collect(),
             VotePhase::Prepare => {
@@ -221,6 +231,7 @@ impl<'a> StageBuilder<'a> {
                 .map(|id| (*id, self.client_state(*id)))
                 .collect(),
             phase: phase_index,
+            primary: self.world.config().primary(self.spec.latest_view),
             quorum: self.world.config().quorum(),
             is_outdated: phase_index + 1 == PHASES.len() && self.has_unexecuted_request(),
         }
@@ -247,6 +258,7 @@ impl<'a> StageBuilder<'a> {
             Some(_) if self.is_paused(id) => Role::Paused,
             Some(it) if self.is_liar(id) && self.is_primary(it) => Role::LyingPrimary,
             Some(_) if self.is_liar(id) => Role::Liar,
+            Some(it) if self.spec.is_joining_view(it) => Role::JoiningView,
             Some(it) if it.state.is_changing_view => Role::ChangingView,
             Some(it) if self.is_primary(it) => Role::Primary,
             Some(it) if self.spec.is_behind(it, self.world) => Role::Behind,

@@ -2,6 +2,7 @@
 
 use faultline_picture::{MarkShape, Paint};
 use faultline_testkit::drawn::Drawn;
+use faultline_testkit::moments::assert_always;
 
 use crate::stage::{ClientState, Facts, Role};
 
@@ -131,4 +132,62 @@ fn the_cut_of_a_diagonal_is_marked_away_from_the_other_diagonal() {
         });
         assert_eq!(nearby.count(), 1, "{cuts}");
     }
+}
+
+#[test]
+fn a_checkpoint_does_not_erase_the_votes() {
+    let drawn = after("; 11800ms stop");
+    assert!(drawn.subject::<Facts>().replicas.iter().all(|it| it.equal_votes == 4));
+}
+
+#[test]
+fn no_quorum_of_commits_is_shown_while_an_earlier_request_is_stuck() {
+    let is_true = |drawn: &Drawn| {
+        let facts = drawn.subject::<Facts>();
+        let mut primaries = facts.replicas.iter().filter(|it| it.role == Role::Primary);
+        let newest = facts.replicas.iter().map(|it| it.balance).max();
+        facts.phase != 2 || primaries.all(|it| it.equal_votes < 3 || Some(it.balance) < newest)
+    };
+    assert!(is_true(&after(
+        "; 2s cut n1 n2; 4700ms pause n4; 7600ms heal all; 9100ms resume n4; 9650ms stop"
+    )));
+    assert_always(&crate::LAB, |drawn, _| is_true(drawn));
+}
+
+#[test]
+fn an_old_primary_does_not_hide_the_progress_of_the_new_one() {
+    let drawn = after(
+        "; 2023ms pause c2; 4307ms crash n1; 7275ms slow n1 200ms; 9631ms resume c2; 9631ms restart n1; 10164ms stop",
+    );
+    assert_eq!(drawn.subject::<Facts>().phase, 1);
+}
+
+#[test]
+fn the_votes_stay_while_the_replies_are_on_their_way() {
+    assert_eq!(
+        after("; 2148ms crash n1; 7599ms stop").subject::<Facts>().replicas[1].equal_votes,
+        3
+    );
+}
+
+#[test]
+fn a_replica_does_not_want_to_replace_the_primary_that_it_asked_for() {
+    let drawn = after("; 4885ms crash n1; 10071ms stop");
+    let replicas = &drawn.subject::<Facts>().replicas;
+    assert_eq!(replicas[1].role, Role::Primary);
+    assert_ne!(replicas[2].role, Role::ChangingView);
+}
+
+#[test]
+fn a_stopped_primary_is_named_as_the_primary() {
+    let is_named = |node| {
+        after(&format!("; 2s pause {node}; 3s stop")).texts().any(|it| it.contains("proposes"))
+    };
+    assert_eq!(["n1", "n2"].map(is_named), [true, false]);
+}
+
+#[test]
+fn a_liar_without_a_vote_is_not_said_to_vote() {
+    let drawn = after("; 2s crash n1; 2s fault n4 wrong-digest; 4s stop");
+    assert!(!drawn.texts().any(|it| it.starts_with("Votes for")));
 }

@@ -20,6 +20,7 @@ impl ReplicaFacts {
             Role::LyingPrimary => (tr!("Lying primary"), Tone::Bad),
             _ if self.has_diverged => (tr!("history differs"), Tone::Bad),
             Role::ChangingView => (tr!("wants new primary"), Tone::Doubt),
+            Role::JoiningView => (tr!("awaits new primary"), Tone::Doubt),
             Role::Behind => (tr!("has fallen behind"), Tone::Doubt),
             Role::Primary => (tr!("Primary"), Tone::Special),
             Role::OldPrimary => (tr!("Old primary"), Tone::Doubt),
@@ -112,12 +113,12 @@ fn conduct(replica: &ReplicaFacts, facts: &Facts) -> &'static str {
     let others = facts.replicas.iter().filter(|it| it.id != replica.id);
     let votes = others.flat_map(|it| &it.votes).filter(|it| it.voter == replica.id);
     let has_forged = votes.clone().any(|it| it.digest == Some(Digest::Forged));
-    let has_voted_honestly = !has_forged && votes.clone().any(|it| it.digest.is_some());
     let mut digests = votes.clone().filter_map(|it| it.digest);
     let do_votes_differ = digests.next().is_some_and(|first| digests.any(|it| it != first));
     match votes.filter_map(|it| it.lie).find(|it| *it != Lie::Truth) {
-        _ if !replica.is_liar() => tr!("Casts no votes"),
-        Some(Lie::Forgery) if has_voted_honestly => tr!("Will forge its next votes"),
+        _ if !replica.is_liar() && replica.id == facts.primary => tr!("Primary: proposes nothing"),
+        _ if !replica.is_liar() => tr!("Casts no more votes"),
+        Some(Lie::Forgery) if !has_forged => tr!("Will forge its next votes"),
         Some(Lie::Forgery) => tr!("Votes for made-up requests"),
         Some(Lie::ConflictingRequest | Lie::EchoVotes) if do_votes_differ => {
             tr!("Votes for both sides")

@@ -192,7 +192,7 @@ fn draw_disc(sheet: &mut Sheet, seat: &Seat, replica: &ReplicaFacts) {
     let (tone, emblem) = match replica.role {
         Role::Liar | Role::LyingPrimary => (Tone::Bad, Some(Emblem::Mask)),
         Role::Primary => (Tone::Special, Some(Emblem::Crown)),
-        Role::ChangingView => (Tone::Doubt, None),
+        Role::ChangingView | Role::JoiningView => (Tone::Doubt, None),
         _ => (Tone::Plain, None),
     };
     sheet.node(seat.id, Rect::around(seat.centre, seat.radius), |sheet| {
