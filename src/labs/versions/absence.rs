@@ -17,8 +17,8 @@ pub enum Absence {
 pub struct Absences {
     /// For each version, the first obstacle that it met while the checker waited for its answer.
     versions: [Option<Absence>; 3],
-    /// For each version, whether it has sent an answer since the checker last called it.
-    pub has_answered: [bool; 3],
+    /// The sequence number of the user's latest request.
+    pub request_id: u64,
     /// The cut, or the crash of the checker, that has lost the user's pending request, or its answer.
     pub request_loss: Option<Absence>,
 }
@@ -31,17 +31,17 @@ impl Absences {
                 self.request_loss = world.is_cut(flight.from, flight.to).then_some(Absence::CutOff);
             } else if flight.from == GUARD {
                 self.request_loss = None;
-                self.has_answered[version_index(flight.to)] = false;
-            } else {
-                self.has_answered[version_index(flight.from)] = true;
             }
         }
-        let crash = (world.condition(GUARD) == Some(Condition::Down)).then_some(Absence::Down);
-        let is_pending = users_state(world).is_some_and(|users| users.pending.is_some());
-        self.request_loss = self.request_loss.or(crash).filter(|_| is_pending);
+        let is_down = world.condition(GUARD) == Some(Condition::Down);
+        let crash = (is_down && !is_in_flight(world, GUARD, USERS)).then_some(Absence::Down);
+        let pending = users_state(world).and_then(|users| users.pending.as_ref());
+        self.request_id = pending.map_or(self.request_id, |it| it.0);
+        self.request_loss = self.request_loss.or(crash).filter(|_| pending.is_some());
         for (id, absence) in VERSIONS.into_iter().zip(&mut self.versions) {
             *absence = match attempts.map(|it| &it[version_index(id)]) {
                 _ if world.last_sent().any(|(flight, _)| flight.to == id) => obstacle(world, id),
+                Some(VersionAttempt::Working) if is_in_flight(world, id, GUARD) => *absence,
                 Some(VersionAttempt::Working) => absence.or_else(|| obstacle(world, id)),
                 Some(VersionAttempt::TimedOut) => *absence,
                 _ => None,
@@ -52,6 +52,11 @@ impl Absences {
     pub fn of(self, version: NodeId) -> Option<Absence> {
         self.versions[version_index(version)]
     }
+}
+
+/// Returns whether a message is on its way, or waits at its receiver.
+pub fn is_in_flight(world: &World<Node>, from: NodeId, to: NodeId) -> bool {
+    world.flights().any(|(it, _)| (it.from, it.to) == (from, to))
 }
 
 fn obstacle(world: &World<Node>, version: NodeId) -> Option<Absence> {

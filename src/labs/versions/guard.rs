@@ -15,7 +15,7 @@ use super::variants::Flaw;
 #[derive(Clone, Debug)]
 pub struct Guard {
     /// Sequence number of the request.
-    request_id: u64,
+    pub request_id: u64,
     /// The method that was configured when the request arrived. Changing the setting later does not affect this
     /// request.
     pub method: ToleranceMethod,

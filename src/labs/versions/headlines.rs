@@ -37,7 +37,8 @@ pub fn claim(world: &World<Node>, requests: &RequestLog, spec: &VersionsSpec) ->
         {
             Some(claim!(last_request_failed))
         }
-        true => statistics_claim(world, &spec.tally).filter(|_| is_complete),
+        true => statistics_claim(world, &spec.tally)
+            .filter(|_| is_complete && world.roster().ids().iter().all(|it| world.is_prompt(*it))),
         false => request_claim(world, guard, spec.absences, requests.service().failed),
     };
     let is_calm = is_complete
@@ -56,19 +57,28 @@ fn has_test(config: &Config) -> bool {
 
 fn statistics_claim(world: &World<Node>, tally: &Tally) -> Option<Claim> {
     let config = world.config();
-    let has_bugs =
-        |node| version_state(world, node).is_some_and(|it| it.bugs_injected_at.is_some());
-    let comparison = tally.compare_with_single_version(config)?;
     let (failures, alone) = (tally.failures_per_thousand(), config.errs * 10);
     let method = match config.method() {
         ToleranceMethod::Vote => msg!("vote"),
         ToleranceMethod::RecoveryBlock => msg!("recovery block"),
     };
-    VERSIONS.into_iter().all(has_bugs).then(|| match comparison {
-        ComparisonWithSingleVersion::FarBetter => claim!(far_better, method, failures, alone),
-        ComparisonWithSingleVersion::Better => claim!(better, method, failures, alone),
-        ComparisonWithSingleVersion::NoBetter => claim!(no_better, method, failures, alone),
+    (count_buggy(world) == VERSIONS.len()).then(|| {
+        match tally.compare_with_single_version(config) {
+            None => claim!(all_have_bugs),
+            Some(ComparisonWithSingleVersion::FarBetter) => {
+                claim!(far_better, method, failures, alone)
+            }
+            Some(ComparisonWithSingleVersion::Better) => claim!(better, method, failures, alone),
+            Some(ComparisonWithSingleVersion::NoBetter) => {
+                claim!(no_better, method, failures, alone)
+            }
+        }
     })
+}
+
+/// Counts the versions that have a bug and are not down.
+fn count_buggy(world: &World<Node>) -> usize {
+    VERSIONS.into_iter().filter_map(|it| version_state(world, it)?.bugs_injected_at).count()
 }
 
 /// Describes the latest request, once the user has received the guard's decision.
@@ -93,7 +103,7 @@ fn request_claim(
         return None;
     }
     if guard.method != config.method()
-        || last.input != guard.checkpoint
+        || absences.request_id != guard.request_id
         || last.answer.as_ref() != answer
         || is_right == is_failing
     {
@@ -206,6 +216,7 @@ pub fn fact(name: &str, world: &World<Node>, spec: &VersionsSpec) -> Option<Fact
     };
     match name {
         "reachable-users" => Some(u64::from(crate::stage::is_connected(world, USERS)).into()),
+        "buggy-versions" => Some(count_buggy(world).into()),
         "user-is-idle" => Some(users_state(world)?.pending.is_none().into()),
         "lost-in-cut" => Some((spec.absences.request_loss == Some(Absence::CutOff)).into()),
         "lost-in-crash" => Some((spec.absences.request_loss == Some(Absence::Down)).into()),

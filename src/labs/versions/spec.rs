@@ -9,7 +9,7 @@ use faultline_sim::{
     Spec, Time, World, msg, tr,
 };
 
-use super::absence::Absences;
+use super::absence::{Absences, is_in_flight};
 use super::config::{AcceptanceTest, Config, FailureMode, ToleranceMethod};
 use super::guard::{Decision, Guard, VersionAttempt};
 use super::message::Msg;
@@ -99,7 +99,7 @@ pub enum ComparisonWithSingleVersion {
 pub struct Tally {
     pub requests: u64,
     pub wrong_answers: u64,
-    unanswered: u64,
+    pub unanswered: u64,
     /// Ring buffer of the latest results, indexed by request count.
     pub recent_results: [Option<RequestResult>; RECENT_RESULTS_MAX],
     /// Number of correct answers that the acceptance test has refused.
@@ -190,6 +190,7 @@ impl Spec<Node> for VersionsSpec {
     fn error(&self, world: &World<Node>) -> Option<Cow<'static, str>> {
         match first_wrong_version(world) {
             Some(erring) => Some(tr!("{erring}'s last answer was wrong").into()),
+            None if is_in_flight(world, USERS, GUARD) => None,
             None => {
                 self.absences.request_loss.map(|_| tr!("a request or its answer is lost").into())
             }

@@ -11,7 +11,7 @@ use faultline_sim::language::translate;
 use faultline_sim::{Condition, NodeId, RequestLog, Span, World, tr};
 
 use super::LAB;
-use super::absence::{Absence, Absences};
+use super::absence::{Absence, Absences, is_in_flight};
 use super::config::{AcceptanceTest, Config, ToleranceMethod};
 use super::guard::{Decision, Guard, VersionAttempt};
 use super::node::{GUARD, Node, USERS, VERSIONS, initial_program, version_index};
@@ -85,7 +85,7 @@ impl Ballot {
             idle.checkpoint.clone_from(input);
         }
         let guard = guard_state(world)
-            .filter(|guard| latest_input.is_none_or(|input| *input == guard.checkpoint))
+            .filter(|guard| latest_input.is_none() || guard.request_id == spec.absences.request_id)
             .unwrap_or(&idle);
         let (config, is_vote) = (world.config(), guard.method == ToleranceMethod::Vote);
         let versions = VERSIONS.map(|id| VersionView::new(world, guard, id, spec.absences));
@@ -178,7 +178,7 @@ impl VersionView {
                 Some(Absence::Paused) => (tr!("No answer: it was paused").into(), Tone::Bad),
                 Some(Absence::CutOff) => (tr!("No answer: it was cut off").into(), Tone::Bad),
                 None if *attempt == VersionAttempt::Working
-                    && absences.has_answered[index]
+                    && is_in_flight(world, id, GUARD)
                     && !world.is_prompt(GUARD) =>
                 {
                     (tr!("Answer waits at the checker").into(), Tone::Quiet)
@@ -190,7 +190,10 @@ impl VersionView {
                 && *input != guard.checkpoint)
                 .then(|| input.clone()),
             is_asked,
-            open_ways: [world.reaches(GUARD, id), world.reaches(id, GUARD)],
+            open_ways: [
+                world.reaches(GUARD, id) && absences.of(id) != Some(Absence::Down),
+                world.reaches(id, GUARD),
+            ],
             is_connected: is_connected(world, USERS) && is_connected(world, id),
         }
     }

@@ -98,3 +98,47 @@ fn a_lost_request_is_an_error_while_the_user_waits_for_it() {
     let has_error = |end| after(&format!("{loss}; {end}")).scene.error.is_some();
     assert_eq!(["3s", "20s"].map(has_error), [true, false]);
 }
+
+#[test]
+fn a_repeated_input_does_not_show_the_answers_to_the_earlier_request() {
+    let drawn = after("; 2s command c1 sort 4 2; 3s cut c1 g1; 3s command c1 sort 4 2; 4s");
+    assert!(!drawn.texts().any(|it| it == "3 of 3"));
+}
+
+#[test]
+fn a_fault_after_an_answer_does_not_make_it_missing() {
+    let verdict = |fault| {
+        let drawn = after(&format!("; 2s command c1 sort 4 2; 2100ms pause g1{fault}; 4s"));
+        drawn.subject::<Ballot>().versions[0].verdict.clone()
+    };
+    assert_eq!(verdict("; 3s crash v1"), verdict(""));
+}
+
+#[test]
+fn an_answer_that_waits_at_the_user_is_not_lost() {
+    let drawn = after("; 2s command c1 sort 4 2; 2100ms pause c1; 3s crash g1; 4s");
+    assert_eq!(drawn.scene.error, None);
+}
+
+#[test]
+fn a_call_to_a_crashed_version_is_not_drawn_as_delivered() {
+    let drawn = after("; 2s crash v1; 7s restart v1; 8s");
+    assert!(!drawn.subject::<Ballot>().versions[0].open_ways[0]);
+}
+
+#[test]
+fn a_small_sample_is_not_shown_as_a_rate() {
+    let has_rate = |end| {
+        after(&format!("pause_ms=20 work_ms=2; {end}")).texts().any(|it| it.ends_with("in 1000"))
+    };
+    assert_eq!(["1s", "9s"].map(has_rate), [false, true]);
+}
+
+#[test]
+fn a_wrong_answer_is_shown_with_its_bug_after_a_crash_or_a_repair() {
+    for change in ["crash v1", "command v1 mend", "fault v1 program text"] {
+        let drawn =
+            after(&format!("; 2s fault v1 program set; 2s command c1 sort 4 2 4; 3s {change}; 4s"));
+        assert!(drawn.texts().any(|it| it.contains("with a bug")), "{change}");
+    }
+}

@@ -141,12 +141,22 @@ fn draw_version(sheet: &mut Sheet, card: Rect, ballot: &Ballot, version: &Versio
             bold(24.0, Paint::Ink).wrap(200.0),
             (&note, tone),
         );
-        if is_harmless && version.answer.is_some() && version.has_bug && !ballot.is_outdated {
-            sheet.text(
-                xy(caption.left, caption.bottom + 20.0),
-                tr!("Not triggered here"),
-                sheet.note_style(Tone::Good),
-            );
+        let at = xy(caption.left, caption.bottom + 20.0);
+        let is_triggered =
+            version.has_bug && version.program.sort(&ballot.input) != ballot.input.sorted();
+        if is_wrong
+            && !(is_triggered && stopped_note(sheet, version.id).is_none())
+            && version.damaged_input.is_none()
+        {
+            // The note above does not explain this answer.
+            sheet.text(at, tr!("Ran earlier with a bug"), sheet.note_style(Tone::Bad));
+        } else if is_harmless
+            && version.answer.is_some()
+            && version.has_bug
+            && !is_triggered
+            && !ballot.is_outdated
+        {
+            sheet.text(at, tr!("Not triggered here"), sheet.note_style(Tone::Good));
         }
         xywh(card.left + 246.0, card.top + 30.0, 300.0, 70.0)
     } else {

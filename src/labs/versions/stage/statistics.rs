@@ -8,7 +8,7 @@ use faultline_sim::tr;
 use super::Ballot;
 use crate::LAB;
 use crate::node::{GUARD, USERS};
-use crate::spec::{RequestResult, Tally};
+use crate::spec::{RECENT_RESULTS_MAX, RequestResult, Tally};
 
 /// The density of a stream that stands for many requests.
 const STREAM_RATE: u64 = 40;
@@ -169,7 +169,15 @@ fn draw_rates(sheet: &mut Sheet, area: Rect, tally: &Tally, alone: Option<u64>) 
     for (index, (label, rate, tone)) in rows.into_iter().enumerate() {
         let (row, colours) = (area.cell(index, (1, 2), 0.0), palette(tone));
         sheet.text(row.at(0.0, 0.48), label, sheet.title_style(tone));
-        let text = rate.map_or("–".into(), |rate| tr!("{rate} in 1000"));
+        let text = match rate {
+            None => "–".into(),
+            Some(_) if tally.requests <= RECENT_RESULTS_MAX as u64 => tr!(
+                "{failed} of {total}",
+                failed = tally.wrong_answers + tally.unanswered,
+                total = tally.requests
+            ),
+            Some(rate) => tr!("{rate} in 1000"),
+        };
         sheet.text(
             row.at(1.0, 0.48),
             &text,
