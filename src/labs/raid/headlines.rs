@@ -6,6 +6,7 @@ use super::health::{ArrayHealth, StripeSafety};
 use super::message::{ARRAY, Stripe};
 use super::node::Node;
 use super::spec::running_array;
+use super::stage::is_backlogged;
 
 pub fn claim(world: &World<Node>, requests: &RequestLog) -> Option<Claim> {
     let is_connected = |node| world.reaches(ARRAY, node) && world.reaches(node, ARRAY);
@@ -22,11 +23,13 @@ pub fn claim(world: &World<Node>, requests: &RequestLog) -> Option<Claim> {
     let safety = health.worst_stripe_safety();
     let survives = |lost: &[NodeId]| config.survives_loss_of(config.code(), lost);
     let lost = durable.lost_records.iter().filter(|lost| **lost).count();
-    if requests.service().failed && !disks.is_empty() {
+    if lost == 0 && is_backlogged(world, requests) {
+        return None;
+    }
+    // If no record can be read, "some records" would be an understatement.
+    if requests.service().failed && !disks.is_empty() && health.readable_records() > 0 {
         if !survives(&disks) {
-            // Without the running disks, "some records" would be an understatement.
-            let is_used = |disk| health.disk_state(disk).is_up && is_connected(disk);
-            return all().any(is_used).then(|| claim!(too_many_failed, disks));
+            return Some(claim!(too_many_failed, disks));
         }
         if let Some(disk) = rebuilding
             && safety == StripeSafety::Unreadable
@@ -75,8 +78,7 @@ pub fn claim(world: &World<Node>, requests: &RequestLog) -> Option<Claim> {
             has_impaired_disk(&health).then(|| claim!(disks_unreachable, unreachable))
         }
         _ if !disks.is_empty() => Some(claim!(disks_failed, disks)),
-        Some(disk) => Some(claim!(rebuilding, disk)),
-
+        Some(disk) => (impaired.len() == 1).then(|| claim!(rebuilding, disk)),
         None => match all().find(|disk| !is_complete(disk)) {
             Some(disk) => Some(claim!(chunk_unusable, disk)),
             None => world.ledger().faults().all(|it| !it.present).then(|| claim!(whole)),
@@ -99,12 +101,12 @@ fn has_impaired_disk(health: &ArrayHealth) -> bool {
 
 /// Returns the facts that the conditions ask for. Those with an argument are about a set of disks.
 pub fn fact(name: &str, arguments: &[Fact], world: &World<Node>) -> Option<Fact> {
-    if name == "optional-nodes" {
-        return blameless_disks(world);
-    }
-    if name == "has-read-only-record" {
-        let health = ArrayHealth { world, durable: &running_array(world)?.durable };
-        return Some(has_read_only_record(&health).into());
+    let health = || Some(ArrayHealth { world, durable: &running_array(world)?.durable });
+    match name {
+        "optional-nodes" => return blameless_disks(world),
+        "has-read-only-record" => return Some(has_read_only_record(&health()?).into()),
+        "reachable-users" => return Some(health()?.readable_records().into()),
+        _ => {}
     }
     let [Fact::Nodes(disks)] = arguments else { return None };
     let config = world.config();
@@ -122,7 +124,7 @@ pub fn fact(name: &str, arguments: &[Fact], world: &World<Node>) -> Option<Fact>
         "hold-every-record" => suffice(disks).into(),
         "one-is-needed" => disks.iter().any(|gone| !suffice(&without(gone))).into(),
         "used-among" => {
-            let health = ArrayHealth { world, durable: &running_array(world)?.durable };
+            let health = health()?;
             Fact::Nodes(disks.iter().copied().filter(|it| health.disk_state(*it).is_up).collect())
         }
         "complete" => disks.iter().all(is_complete).into(),

@@ -77,6 +77,17 @@ impl ArrayHealth<'_> {
         (0..config.code().chunk_count()).filter(good).collect()
     }
 
+    /// Counts the records that the usable chunks yield.
+    pub fn readable_records(&self) -> usize {
+        let config = self.world.config();
+        let is_readable = |record: &u8| {
+            let (stripe, block) = config.locate_record(*record);
+            !self.durable.lost_records[usize::from(*record) - 1]
+                && config.code().recovery_equation(block, &self.usable_chunks(stripe)).is_some()
+        };
+        (1..=config.record_count()).filter(is_readable).count()
+    }
+
     /// Returns whether a record can be read but not written. Its parity depends on an unreadable block, and the array
     /// waits for a missing disk before it gives that block up.
     pub fn is_read_only(&self, record: u8) -> bool {

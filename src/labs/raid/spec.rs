@@ -3,7 +3,7 @@
 use std::borrow::Cow;
 use std::rc::Rc;
 
-use faultline_kit::records::{Client, Truth};
+use faultline_kit::records::{Client, Request, Truth};
 use faultline_kit::{Definition, goals};
 use faultline_picture::{Drawing, drawing};
 use faultline_sim::stage::Stage;
@@ -18,7 +18,7 @@ use super::array::{Array, ArrayDurable, Reconstruction, RecordEvent};
 use super::code::Chunk;
 use super::headlines;
 use super::health::ArrayHealth;
-use super::message::{ARRAY, Stripe, format_chunk};
+use super::message::{ARRAY, Msg, Stripe, format_chunk};
 use super::node::{Durable, Node};
 use super::stage::{Facts, actions};
 
@@ -81,13 +81,11 @@ impl Spec<Node> for RaidSpec {
             Some(CLIENT) => {
                 let waits = client(world).is_some_and(Client::waits);
                 self.expected_values.client_waits(waits, world.now());
-                match (self.request_started_at, waits) {
-                    (None, true) => self.request_started_at = Some(world.now()),
-                    (Some(asked), false) => {
-                        (self.request_started_at, self.last_latency) =
-                            (None, Some(world.now().since(asked)));
-                    }
-                    (None, false) | (Some(_), true) => {}
+                // A new read replaces the pending one.
+                if world.last_sent().any(|it| matches!(it.1, Msg::Ask(Request::Read { .. }))) {
+                    self.request_started_at = Some(world.now());
+                } else if let Some(asked) = self.request_started_at.take_if(|_| !waits) {
+                    self.last_latency = client(world).map(|_| world.now().since(asked));
                 }
                 Ok(())
             }

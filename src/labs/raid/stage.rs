@@ -22,11 +22,15 @@ pub use stripe::{Block, StripeFacts};
 /// How long the picture mentions a reconstruction.
 const HIGHLIGHT_DURATION: Span = Span::from_ms(800);
 
+/// The time without a timely answer after which a slow array or client counts as backlogged.
+const BACKLOG_SILENCE: Span = Span::from_ms(500);
+
 #[derive(PartialEq)]
 pub struct Facts {
     code: Code,
     is_mirrored: bool,
     is_array_slow: bool,
+    is_backlogged: bool,
     disks: Vec<Disk>,
     pub stripes: Vec<StripeFacts>,
     /// Index of the stripe that the array's card explains: the one that is closest to losing data.
@@ -85,6 +89,14 @@ fn is_connected(world: &World<Node>, node: NodeId) -> bool {
     world.reaches(ARRAY, node) && world.reaches(node, ARRAY)
 }
 
+/// Returns whether a slow array or client keeps every answer from arriving in time, whatever the disks hold.
+pub fn is_backlogged(world: &World<Node>, requests: &RequestLog) -> bool {
+    let limit = BACKLOG_SILENCE + world.config().client_settings().read;
+    is_connected(world, CLIENT)
+        && !(world.is_prompt(ARRAY) && world.is_prompt(CLIENT))
+        && requests.last_served_at().is_none_or(|it| world.now().since(it) > limit)
+}
+
 fn failure_pairs(config: &Config, disks: &[NodeId]) -> Vec<([NodeId; 2], [Option<bool>; 2])> {
     if !(3..=4).contains(&disks.len()) {
         return Vec::new();
@@ -111,6 +123,7 @@ impl Facts {
         let (is_client_connected, has_failed) =
             (is_connected(world, CLIENT), requests.service().failed);
         let is_answered = is_client_connected && requests.waiting(world.now()) == 0;
+        let is_backlogged = is_backlogged(world, requests);
         let served = (0..config.record_count().into()).map(|it| requests.serves_client(it));
         // A record that was never requested is neither served nor failing, and the log does not tell them apart.
         let are_others_failing =
@@ -118,6 +131,7 @@ impl Facts {
         let are_all_failing = requests.service().failing == requests.service().total;
         let sign = |(index, (is_served, block)): (usize, (bool, &Block))| match is_served {
             _ if are_all_failing => Some(Sign::Wrong),
+            _ if is_backlogged => None,
             false if are_others_failing || has_failed && *block == Block::Missing => {
                 Some(Sign::Wrong)
             }
@@ -141,6 +155,7 @@ impl Facts {
         Facts {
             code: config.code().clone(),
             is_array_slow: !world.is_prompt(ARRAY),
+            is_backlogged,
             is_mirrored: config.scheme == RedundancyScheme::Raid10,
             disks: disks.iter().map(|it| Disk::new(health, *it, is_readable)).collect(),
             focus,
@@ -156,7 +171,7 @@ impl Facts {
             latency: spec
                 .last_latency
                 .filter(|_| is_answered && !has_failed && world.is_prompt(CLIENT))
-                .filter(|_| requests.delayed_clients(world.now()) == 0),
+                .filter(|_| !is_backlogged && requests.delayed_clients(world.now()) == 0),
             records,
             read_only,
         }

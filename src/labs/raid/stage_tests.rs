@@ -149,3 +149,29 @@ fn a_waiting_client_is_not_shown_with_a_quick_answer() {
         Drawn::after("lab raid seed=4854; 1034ms slow d4 200ms; 2497ms slow d3 200ms; 4147ms stop");
     assert_eq!(drawn.subject::<Facts>().latency, None);
 }
+
+#[test]
+fn late_answers_are_not_shown_as_served() {
+    let drawn = Drawn::after(
+        "lab raid seed=8710; 2009ms slow c1 200ms; 3646ms crash d2; 4168ms fault d4 flip 1 3; 8225ms stop",
+    );
+    assert!(!drawn.subject::<Facts>().records.contains(&Some(Sign::Right)));
+    assert!(!drawn.texts().any(|it| it.contains("1 of 6")));
+}
+
+#[test]
+fn the_latency_is_that_of_one_read() {
+    let drawn = Drawn::after(
+        "lab raid seed=5993; 1150ms slow d3 200ms; 4462ms fault d4 flip 1 3; 7723ms stop",
+    );
+    assert!(drawn.subject::<Facts>().latency < Some(faultline_sim::Span::from_ms(20)));
+}
+
+#[test]
+fn the_count_leaves_out_unreadable_records() {
+    faultline_testkit::moments::assert_always(&crate::LAB, |drawn, count| {
+        let facts = drawn.subject::<Facts>();
+        let readable = facts.stripes.iter().flat_map(|it| &it.blocks).filter(|it| **it != Missing);
+        !facts.is_client_connected || count.served as usize <= readable.count()
+    });
+}

@@ -18,9 +18,10 @@ pub fn draw(sheet: &mut Sheet, facts: &Facts, areas: &Areas) {
             trn!(read_only, "{read_only} record is read-only", "{read_only} records are read-only"),
             Tone::Doubt,
         ),
+        _ if *failed && facts.is_backlogged => (tr!("No timely answers").into(), Tone::Bad),
         _ if *failed && *total == 1 => (tr!("Her request failed").into(), Tone::Bad),
         _ if *failed => (tr!("{failing} of {total} not served"), Tone::Bad),
-        _ if !facts.is_client_connected => (tr!("Cannot reach the array").into(), Tone::Bad),
+        _ if !facts.is_client_connected => (tr!("Gets no answers").into(), Tone::Bad),
         _ if facts.records.contains(&Some(Sign::Alert)) => {
             (tr!("Has not noticed yet").into(), Tone::Doubt)
         }
