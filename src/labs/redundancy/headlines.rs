@@ -24,7 +24,8 @@ pub fn misrouting_claim(world: &World<Node>, (server, at): (NodeId, Time)) -> Op
         && world.is_prompt(BALANCER)
         && world.roster().all('s').iter().all(|id| is_connected(*id) == (*id != server))
         && workers(world).any(|(id, _)| is_connected(id) && balancer.is_in_rotation(id))
-        && workers(world).all(|(_, worker)| !worker.is_restarting);
+        && workers(world)
+            .all(|(id, it)| !it.is_restarting && (id == server || balancer.is_in_rotation(id)));
     let is_used = balancer.is_in_rotation(server);
     is_main_problem.then(|| match is_used {
         true if world.is_cut(BALANCER, server) || world.is_cut(server, BALANCER) => {
@@ -49,8 +50,8 @@ pub fn claim(world: &World<Node>, requests: &RequestLog) -> Option<Claim> {
 
 /// Names the servers that an overload has crashed, whatever began it.
 pub fn out_of_memory_claim(world: &World<Node>, requests: &RequestLog) -> Option<Claim> {
-    let crashed =
-        workers(world).filter(|(id, it)| it.is_restarting && are_connected(world, BALANCER, *id));
+    let crashed = workers(world)
+        .filter(|(id, it)| it.is_restarting && world.condition(*id) == Some(Condition::Up));
     let servers: Vec<NodeId> = crashed.map(|(id, _)| id).collect();
     let is_relevant = requests.service().failed && are_connected(world, USERS, BALANCER);
     (is_relevant && !servers.is_empty()).then(|| claim!(out_of_memory, servers))
@@ -63,10 +64,11 @@ pub fn restarted_servers(world: &World<Node>, traffic: &Traffic) -> Vec<NodeId> 
     workers(world).map(|it| it.0).filter(has_restarted).collect()
 }
 
-/// Names an outage that has just ended, unless the load exceeds even the whole pool.
+/// Names an outage that has just ended, unless another continues or the load exceeds even the whole pool.
 pub fn restart_claim(world: &World<Node>, traffic: &Traffic) -> Option<Claim> {
     let (servers, config) = (restarted_servers(world, traffic), world.config());
     let is_relevant = !servers.is_empty()
+        && workers(world).all(|(_, it)| !it.is_restarting)
         && config.rate <= config.capacity * world.roster().all('s').len() as u64
         && servers.iter().chain([&USERS]).all(|id| are_connected(world, BALANCER, *id));
     is_relevant.then(|| claim!(restarted_after_overflow, servers))
@@ -99,14 +101,14 @@ fn active_active_claim(world: &World<Node>, is_served: bool) -> Option<Claim> {
         && remaining.iter().all(|id| balancer.is_in_rotation(*id) && world.is_prompt(*id));
     let have_failed = states().all(|(_, worker)| worker.is_restarting);
     // If a missing server has overflowed too, its absence did not start the overload.
-    if workers(world).any(|(id, worker)| worker.is_restarting && missing == [id]) {
+    if workers(world).any(|(id, worker)| worker.is_restarting && missing.contains(&id)) {
         return None;
     }
     Some(match missing.is_empty() {
         false if have_failed => claim!(cascade, remaining),
         _ if !is_load_arriving => return None,
         true if load > capacity => claim!(all_overloaded, load, capacity),
-        false if !states().any(|(id, it)| !it.is_restarting && balancer.is_in_rotation(id)) => {
+        false if states().any(|(id, it)| it.is_restarting || !balancer.is_in_rotation(id)) => {
             return None;
         }
         false if load > capacity => {

@@ -178,8 +178,10 @@ impl Server {
             Health::Paused => 0,
             _ if worker.is_some() && world.is_cut(id, BALANCER) => 0,
             Health::Slow => limit,
-            // The rare groups of a slow client make the meters disagree.
-            _ if !world.is_prompt(USERS) || load + queued == 0 => limit.min(load + queued),
+            // The rare groups of a slow client or balancer make the meters disagree.
+            _ if !world.is_prompt(USERS) || !world.is_prompt(BALANCER) || load + queued == 0 => {
+                limit.min(load + queued)
+            }
             _ => limit,
         };
         Server {

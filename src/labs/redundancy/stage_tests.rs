@@ -223,3 +223,30 @@ fn a_swinging_line_never_leads_to_the_dropped_server() {
     // The last slot is less than 25 pixels from the edge of its card.
     assert!(lowest_end("1502ms") < lowest_end("2s") + 25.0);
 }
+
+#[test]
+fn a_server_gets_its_share_as_soon_as_the_balancer_uses_it() {
+    moments::assert_always(&crate::LAB, |drawn, _| {
+        let cluster = drawn.subject::<Cluster>();
+        let loaded = cluster.servers.iter().filter(|it| it.load > 0).count();
+        cluster.entrance_trouble.is_some()
+            || cluster.sent == 0
+            || drawn.texts().any(|it| it.starts_with(&format!("Uses {loaded} of")))
+    });
+}
+
+#[test]
+fn answers_after_a_gap_are_counted_and_not_estimated() {
+    let drawn = Drawn::after(
+        "lab redundancy seed=5001; 3851ms fault s1 half-speed; 6793ms crash s1; 8599ms crash s2; 12393ms stop",
+    );
+    assert_eq!(drawn.subject::<Cluster>().servers[2].answered, 24);
+}
+
+#[test]
+fn behind_a_slow_balancer_no_server_answers_more_than_it_gets() {
+    let drawn = Drawn::after(
+        "lab redundancy seed=2771; 3917ms set rate 200; 4033ms crash s1; 4512ms slow b1 200ms; 6668ms restart s1; 7714ms stop",
+    );
+    assert!(drawn.subject::<Cluster>().servers.iter().all(|it| it.answered <= it.load));
+}

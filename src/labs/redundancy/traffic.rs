@@ -117,11 +117,13 @@ impl Traffic {
     pub fn load(&self, world: &World<Node>, index: usize) -> u64 {
         let rate = |index: usize| self.forwarded[index].per_second(world.now());
         let sum: u64 = (0..SERVERS_MAX).filter(|it| self.in_use[*it]).map(rate).sum();
-        let is_prompt = world.is_prompt(BALANCER);
-        match is_prompt && sum > 0 {
-            true => (self.sent.per_second(world.now()) * rate(index) + sum / 2) / sum,
-            false => rate(index),
-        }
+        let (share, sum) = match sum > 0 && self.rotation == self.in_use {
+            _ if !world.is_prompt(BALANCER) => return rate(index),
+            true => (rate(index), sum),
+            // No group has been divided among these servers yet.
+            false => (1, self.in_use.iter().filter(|it| **it).count().max(1) as u64),
+        };
+        (self.sent.per_second(world.now()) * share + sum / 2) / sum
     }
 
     fn add_shares(&mut self, now: Time, shares: [u64; SERVERS_MAX]) {
@@ -170,7 +172,7 @@ impl RateMeter {
             Some((at, sum)) if *at == now => *sum += count,
             _ => self.0.push_back((now, count)),
         }
-        while self.0.len() > 2 && now.since(self.0[0].0) > WINDOW {
+        while self.0.len() > 2 && now.since(self.0[1].0) > WINDOW {
             self.0.pop_front();
         }
     }
@@ -184,10 +186,15 @@ impl RateMeter {
         let expired = self.0.partition_point(|(at, _)| now.since(*at) > WINDOW);
         let first = expired.max(1).min(self.0.len() - 1);
         let measured = last.since(self.0[first.saturating_sub(1)].0);
-        // There is no pace to report if the next group is overdue, or the second had only one.
+        // There is no pace to report if the next group is overdue, or the second had only one, or a gap.
         let is_sparse = now.since(self.0[first].0) > measured + REQUEST_GROUP_INTERVAL
-            || expired > 0 && expired + 1 == self.0.len();
-        let period = measured.max(if is_sparse { WINDOW } else { REQUEST_GROUP_INTERVAL }).us();
+            || expired > 0 && expired + 1 == self.0.len()
+            || (first.max(1)..self.0.len())
+                .any(|it| self.0[it].0.since(self.0[it - 1].0) > GAP_MAX + REQUEST_GROUP_INTERVAL);
+        let (first, period) = match is_sparse {
+            true => (expired, WINDOW.us()),
+            false => (first, measured.max(REQUEST_GROUP_INTERVAL).us()),
+        };
         let count: u64 = self.0.iter().skip(first).map(|(_, count)| count).sum();
         (count * 1_000_000 + period / 2) / period
     }
