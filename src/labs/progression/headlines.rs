@@ -51,6 +51,7 @@ pub fn claim(world: &World<Node>, requests: &RequestLog, has_failed_order: bool)
         () if defects().any(|it| it.is_active) => return None,
         // A slowdown would be taken for the dormant fault.
         () if !world.is_prompt(ORDER_SERVICE) => return None,
+        () if defects().filter(|it| !it.is_fixed).count() > 1 => claim!(faults_dormant),
         () if defects().any(|it| !it.is_fixed) => claim!(fault_dormant),
         () if world.ledger().faults().all(|fault| !fault.present) => claim!(no_fault),
         () => return None,

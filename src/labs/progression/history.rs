@@ -2,6 +2,7 @@
 
 use std::collections::VecDeque;
 
+use faultline_kit::detection::stage::has_backlog;
 use faultline_sim::{Condition, RequestLog, Span, Time, World};
 
 use super::node::{Node, ORDER_SERVICE, PEOPLE, WEBSITE};
@@ -20,6 +21,7 @@ const SECOND: Span = Span::from_secs(1);
 pub enum Loss {
     Crash,
     Cut,
+    Both,
 }
 
 #[derive(Clone, Default)]
@@ -33,8 +35,8 @@ pub struct ServiceHistory {
     /// The times of recent orders, since the load last changed or the path was broken.
     orders: VecDeque<Time>,
     measured_since: Time,
-    /// The configured load, and whether the orders' path has no slow node. A change restarts the measurement.
-    conditions: (u64, bool),
+    /// The configured load, and whether the orders' path is prompt, and is broken. A change restarts the measurement.
+    conditions: (u64, bool, bool),
     last_order_at: Option<Time>,
     error_at: Option<Time>,
     total_damage: u64,
@@ -51,7 +53,7 @@ impl ServiceHistory {
             || !world.reaches(WEBSITE, ORDER_SERVICE)
             || service.is_some_and(|it| it.hang_cause.is_some());
         let is_prompt = [PEOPLE, WEBSITE, ORDER_SERVICE].into_iter().all(|it| world.is_prompt(it));
-        let conditions = (world.config().rate, is_prompt);
+        let conditions = (world.config().rate, is_prompt, is_interrupted);
         if is_interrupted
             || self.conditions != conditions
             || !self.orders.is_empty() && !self.takes_orders(world)
@@ -92,7 +94,9 @@ impl ServiceHistory {
 
     /// Returns whether the service is still taking orders.
     pub fn takes_orders(&self, world: &World<Node>) -> bool {
-        let patience = if blocked_thread_count(world) == THREAD_COUNT { SECOND } else { GAP_MAX };
+        let is_held_up = blocked_thread_count(world) == THREAD_COUNT
+            || has_backlog(world, ORDER_SERVICE, Span::from_ms(250));
+        let patience = if is_held_up { SECOND } else { GAP_MAX };
         self.last_order_at.is_some_and(|at| world.now().since(at) < patience)
     }
 
@@ -116,15 +120,18 @@ impl ServiceHistory {
         } else {
             return;
         };
+        let is_mixed = self.lasting_loss(world).is_some_and(|earlier| earlier != loss);
+        let loss = if is_mixed { Loss::Both } else { loss };
         self.last_loss = world.clock(WEBSITE).map(|clock| (loss, clock));
     }
 
     fn count_order(&mut self, now: Time) {
         self.orders.drain(..self.orders.partition_point(|at| now.since(*at) >= RATE_WINDOW));
         self.orders.push_back(now);
-        let period = now.since(self.measured_since).clamp(Span::from_ms(500), RATE_WINDOW);
-        // The period ends with an order, which is only half within it.
-        let rate = (self.orders.len() as f64 - 0.5) * 1e6 / period.us() as f64;
+        let period = now.since(self.measured_since).clamp(SECOND, RATE_WINDOW);
+        // The first second is counted, not extrapolated. A longer period ends with an order, which is only half within it.
+        let outside = if period > SECOND { 0.5 } else { 0.0 };
+        let rate = (self.orders.len() as f64 - outside) * 1e6 / period.us() as f64;
         self.order_rate = if rate < 1.0 { (rate * 10.0).round() / 10.0 } else { rate.round() };
         self.last_order_at = Some(now);
     }

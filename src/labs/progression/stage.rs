@@ -94,6 +94,7 @@ pub struct ServiceView {
     pub order_rate: f64,
     hangs: bool,
     is_down: bool,
+    is_slow: bool,
     /// Whether orders are adding to the damage.
     is_leaking: bool,
     /// Whether answers of the order service reach the website.
@@ -119,7 +120,11 @@ impl Shop {
         let visitors = visitor_states(world, requests, has_error);
         let is_total = requests.service().failed && !visitors.contains(&Visitor::Served);
         let outage = match first.progress {
-            FaultProgress::Failure if first.hangs || !is_total => None,
+            FaultProgress::Failure if first.hangs => None,
+            // An article that was sold twice counts as one unserved person.
+            FaultProgress::Failure if !is_total => {
+                first_outage(world).filter(|_| requests.service().failing > 1)
+            }
             // A defect that spoils some orders does not explain why nobody gets a page.
             FaultProgress::Failure => {
                 first_outage(world).or_else(|| slow_entrance(world).map(Outage::Slow))
@@ -270,6 +275,7 @@ impl ServiceView {
             order_rate: if takes_orders || hang_cause.is_some() { history.order_rate } else { 0.0 },
             hangs: hang_cause.is_some(),
             is_down: world.condition(ORDER_SERVICE) == Some(Condition::Down),
+            is_slow: !world.is_prompt(ORDER_SERVICE),
             is_leaking: takes_orders && defect.is_some_and(|it| !it.is_fixed && is_triggered(it)),
             is_heard,
         }
@@ -361,7 +367,8 @@ pub fn can_get_page(world: &World<Node>, person: usize) -> bool {
     let is_connected = |node| world.reaches(WEBSITE, node) && world.reaches(node, WEBSITE);
     let can_order =
         is_connected(ORDER_SERVICE) || world.config().spare && is_connected(SPARE_SERVICE);
-    is_connected(PEOPLE) && (person.is_multiple_of(2) || can_order)
+    let can_browse = person.is_multiple_of(2) && blocked_thread_count(world) < THREAD_COUNT;
+    is_connected(PEOPLE) && (can_browse || can_order)
 }
 
 /// After this time without a page, the page's count shows nobody as served during a failure.

@@ -166,3 +166,54 @@ fn a_full_tank_does_not_cap_the_articles_sold_twice() {
     let drawn = after("1s fault s1 race-condition; 1s set rate 40; 9s");
     assert!(drawn.texts().any(|it| it == "10 or more"));
 }
+
+fn shows(lines: &str, text: &str) -> bool {
+    after(lines).texts().any(|it| it == text)
+}
+
+#[test]
+fn the_rate_after_an_interruption_is_not_extrapolated() {
+    for (lines, expected) in [
+        ("seed=2513; 3359ms fault s1 memory-leak; 5057ms pause w1; 7388ms resume w1; 7921ms", 6.0),
+        ("seed=4307; 3564ms slow s1 200ms; 5222ms crash c1; 6545ms restart c1; 7409ms", 1.0),
+    ] {
+        let drawn = Drawn::after(&format!("lab progression {lines} stop"));
+        assert_eq!(drawn.subject::<Shop>().service.order_rate, expected);
+    }
+}
+
+#[test]
+fn a_slow_service_that_takes_no_orders_confirms_none() {
+    let faults = crate::faults::FAULT_KEYWORDS.map(|it| format!("3s fault s1 {it}")).join("; ");
+    assert!(shows(&format!("2s slow s1 200ms; {faults}; 5200ms"), "Is slow"));
+}
+
+#[test]
+fn the_order_service_is_not_called_silent_because_the_website_has_stopped() {
+    let runs = ["1s crash w1; 3s", "1s pause w1; 3s", "1s crash s1; 3s"];
+    assert_eq!(runs.map(|it| shows(it, "No answers")), [false, false, true]);
+}
+
+#[test]
+fn orders_lost_to_a_cut_and_a_crash_are_blamed_on_both() {
+    assert!(shows("1s cut w1 s1; 3s crash s1; 7s heal all; 7s restart s1; 8s", "Several faults"));
+}
+
+#[test]
+fn nobody_is_shown_as_served_once_the_last_thread_is_stuck() {
+    let drawn = Drawn::after("lab progression seed=5789; 3968ms crash s1; 9599ms stop");
+    assert_eq!(drawn.subject::<Shop>().count(Visitor::Served), 0);
+}
+
+#[test]
+fn a_defect_is_not_blamed_for_orders_that_no_longer_reach_it() {
+    let drawn =
+        after("1s fault s1 race-condition; 1s set rate 40; 3s set rate 4; 4s cut w1 s1; 7s");
+    assert_eq!(drawn.subject::<Shop>().outage, Some(Outage::Cut));
+}
+
+#[test]
+fn an_isolated_node_has_more_than_one_cut_link() {
+    let runs = ["1s cut w1 c1; 3s", "1s partition w1 | c1 s1 s2; 3s"];
+    assert_eq!(runs.map(|it| shows(it, "A link is cut")), [true, false]);
+}

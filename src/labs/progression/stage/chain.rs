@@ -94,6 +94,7 @@ pub fn draw_sign(sheet: &mut Sheet, at: Point, radius: f64, sign: Sign, is_lit: 
 fn fault(sheet: &Sheet, shop: &Shop) -> Caption {
     match shop.outage {
         _ if shop.has_several_suspects => return (true, tr!("Several faults").into()),
+        Some(Outage::Earlier(Loss::Both)) => return (true, tr!("Several faults").into()),
         Some(Outage::Earlier(Loss::Crash)) => return (true, tr!("An earlier crash").into()),
         Some(Outage::Earlier(Loss::Cut)) => return (true, tr!("A link was cut").into()),
         Some(Outage::Over) => return (true, tr!("An earlier fault").into()),
@@ -121,9 +122,11 @@ fn fault(sheet: &Sheet, shop: &Shop) -> Caption {
             Condition::Up => (node.slow > Span::ZERO).then(|| tr!("{name} is slow")),
         }
     });
+    let cut_directions = scene.links.iter().filter(|link| link.cut).count();
     match of_node {
         Some(note) => (true, note),
-        None if scene.links.iter().any(|link| link.cut) => (true, tr!("A link is cut").into()),
+        None if cut_directions > 2 => (true, tr!("Links are cut").into()),
+        None if cut_directions > 0 => (true, tr!("A link is cut").into()),
         None if shop.spare_defect.is_some() => (true, tr!("In the second server").into()),
         None => {
             (false, if scene.faults.is_empty() { tr!("None") } else { tr!("No defect") }.into())
@@ -203,10 +206,13 @@ fn activation(shop: &Shop, has_fault: bool) -> Caption {
     if shop.outage.is_some() {
         return (false, String::new());
     }
+    let is_light = shop.service.inflow() <= shop.service.measured_kind().cleanup_per_second as f64;
     let label = match (shop.service.progress, shop.service.measured_kind().condition) {
         (FaultProgress::NoFault, _) if has_fault || shop.count(Visitor::Unserved) > 0 => "",
         (FaultProgress::NoFault, _) => tr!("has to be activated"),
-        (FaultProgress::Fault, ActivationCondition::ManyOrders) => tr!("is dormant at this load"),
+        (FaultProgress::Fault, ActivationCondition::ManyOrders) if is_light => {
+            tr!("is dormant at this load")
+        }
         (FaultProgress::Fault, _) => tr!("is dormant"),
         (_, ActivationCondition::ManyOrders) => tr!("activated by the load"),
         (_, ActivationCondition::ConcurrentOrders) => tr!("activated by two orders"),

@@ -64,6 +64,7 @@ fn status(sheet: &Sheet, service: &ServiceView) -> (String, Tone) {
         }
         _ if service.hangs && kind.name == "memory-leak" => tr!("Full, so it hangs"),
         _ if service.hangs => tr!("At its limit, so it hangs"),
+        _ if rate == 0.0 && service.is_slow => tr!("Is slow"),
         _ if rate == 0.0 => return (tr!("No orders arrive").into(), Tone::Quiet),
         _ if !service.is_heard => tr!("Its answers are lost"),
         (_, Some(FailureEffect::SellsTwice)) if service.has_unfixed_defect() => {
@@ -172,7 +173,7 @@ fn draw_outlet(sheet: &mut Sheet, areas: &Areas, service: &ServiceView) {
         [end.moved(-28.0, 0.0), end.moved(-8.0, 0.0)],
         [areas.service.bottom + 8.0, areas.website.top - 6.0].map(|y| xy(areas.valve, y)),
     );
-    if service.hangs || !service.is_heard {
+    if service.hangs || !service.is_heard && stopped_note(sheet, WEBSITE).is_none() {
         sheet.arrow(&path, stroke(Paint::Bad, 2.0 + areas.scale));
         if let Some((x, y)) = sheet.pick(Some((-8.0, 6.0)), None, Some((-16.0, 18.0))) {
             let style = bold(sheet.pick(16.0, 13.0, 13.0), Paint::BadInk).right();
