@@ -64,7 +64,9 @@ pub fn claim(
         {
             claim!(canary_misses_bug, version)
         }
-        (RolloutPhase::Canary, 1..100) if counts.failed > 0 && counts.total < config.samples => {
+        (RolloutPhase::Canary, 1..100)
+            if counts.failed > 0 && counts.total < config.samples && !has_mostly_timeouts =>
+        {
             claim!(too_early_to_tell, version, needed = config.samples)
         }
         (RolloutPhase::Canary, 1..100) if is_bad && counts.failed > 0 && !has_mostly_timeouts => {

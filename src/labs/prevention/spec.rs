@@ -226,10 +226,12 @@ impl Spec<Node> for PreventionSpec {
     }
 
     fn claims(&self, world: &World<Node>, requests: &RequestLog) -> Vec<Claim> {
-        // The version in the canary does not explain why the other users fail.
+        // The version in the canary does not explain why the other users fail, or why requests time out.
         let has_canary =
             release_service(world).is_some_and(|it| it.rollout.phase == RolloutPhase::Canary);
-        if has_canary && self.group_logs.counts(requests, world.now())[1].failed > 0 {
+        let [canary, others] = self.group_logs.counts(requests, world.now());
+        let has_timeouts = canary.failed > 0 && self.group_logs.has_timeouts()[0];
+        if has_canary && (others.failed > 0 || has_timeouts) {
             return Vec::new();
         }
         headlines::claim(world, requests, self.has_mostly_timeouts()).into_iter().collect()

@@ -8,7 +8,7 @@ mod road;
 
 use faultline_picture::{Point, Rect, Sheet, Subject, Tone, xy, xywh};
 use faultline_sim::language::translate;
-use faultline_sim::{NodeId, World, tr};
+use faultline_sim::{Condition, NodeId, World, tr};
 
 use super::change::{Build, Change, ReleaseBarrier};
 use super::gate::RequestCounts;
@@ -248,6 +248,8 @@ fn user_groups(
     let used = [own[usize::from(percent == 0)], own[usize::from(percent < 100)]];
     [0, 1].map(|group| {
         let RequestCounts { total, failed } = recent[group];
+        // The log keeps its last failure until the next request.
+        let failed = if world.condition(USERS) == Some(Condition::Up) { failed } else { 0 };
         Group {
             size: sizes[group],
             failing: ((sizes[group] * failed + total / 2) / total.max(1)).max(failed.min(1)),

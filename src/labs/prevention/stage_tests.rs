@@ -166,3 +166,31 @@ fn requests_lost_before_the_canary_are_not_credited_to_its_version() {
     let runs = ["3400ms", "1400ms cut g1 s1; 2300ms heal all; 3400ms"];
     assert_eq!(runs.map(names_losses), [false, true]);
 }
+
+fn shows(lines: &str, words: &str) -> bool {
+    after_release(lines).texts().any(|it| it.contains(words))
+}
+
+#[test]
+fn users_who_send_nothing_have_no_crosses() {
+    let drawn = after_release("2s cut c1 g1; 5s pause c1; 9s");
+    assert!(drawn.subject::<Release>().groups.iter().all(|it| it.failing == 0));
+}
+
+#[test]
+fn a_version_that_reaches_no_user_does_not_look_stopped_by_the_gate() {
+    let runs = ["5s", "2s cut s2 r1; 5s", "2s pause g1; 5s"];
+    assert_eq!(runs.map(|it| shows(it, "has not started")), [false, true, true]);
+}
+
+#[test]
+fn the_gate_does_not_compare_with_an_old_version_that_is_silent() {
+    let words = ["compares both", "omits these timeouts"];
+    assert_eq!(words.map(|it| shows("2s crash s1; 6s", it)), [false, true]);
+}
+
+#[test]
+fn a_version_is_not_withdrawn_while_users_have_it() {
+    let runs = ["4s command r1 roll-back; 5s", "3s cut r1 g1; 4s command r1 roll-back; 5s"];
+    assert_eq!(runs.map(|it| shows(it, "was withdrawn")), [true, false]);
+}

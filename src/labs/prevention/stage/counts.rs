@@ -104,21 +104,24 @@ fn draw_arrows(sheet: &mut Sheet, areas: &Areas, release: &Release, rows: Rect, 
 }
 
 fn verdict(release: &Release, is_worse: bool, is_wide: bool) -> (String, Tone) {
+    let others = &release.groups[1];
     match (release.awaited_sample(), release.failed_requests) {
         _ if is_worse && is_wide => {
             (tr!("Too large a difference to be bad luck").into(), Tone::Seen)
         }
         _ if is_worse => (tr!("Too different to be bad luck").into(), Tone::Seen),
         _ if !release.gets_counts => (tr!("No new counts arrive").into(), Tone::Bad),
+        _ if others.failing > 0 && release.new_users == 0
+            || others.has_timeouts && others.is_server_used =>
+        {
+            (tr!("It omits these timeouts").into(), Tone::Bad)
+        }
         (Some(needed), _) => (
             trn!(needed, "Passing takes {needed} requests", "Passing takes {needed} requests"),
             Tone::Doubt,
         ),
         _ if release.phase == RolloutPhase::Canary => {
             (tr!("No clear difference so far").into(), Tone::Quiet)
-        }
-        _ if release.groups[1].failing > 0 && release.new_users == 0 => {
-            (tr!("It omits these timeouts").into(), Tone::Bad)
         }
         (_, 0) if release.old_counts.failed == 0 => (String::new(), Tone::Quiet),
         (_, 0) if is_wide => {

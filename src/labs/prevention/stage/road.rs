@@ -82,6 +82,9 @@ fn describe_version(release: &Release) -> String {
             tr!("A fault awaits release").into()
         }
         _ if release.phase == RolloutPhase::Idle => tr!("No release is under way").into(),
+        _ if release.passed().is_none() && release.new_users > 0 => {
+            tr!("Version {version} is still in use")
+        }
         _ if release.passed().is_none() => tr!("Version {version} was withdrawn"),
         _ if release.build.flag == FeatureFlag::Off => tr!("Version {version} is turned off"),
         Change::Good => tr!("Version {version} is good"),
@@ -223,7 +226,7 @@ fn draw_gate(sheet: &mut Sheet, areas: &Areas, release: &Release) {
             (tr!("The gate is halted"), tr!("Halted"), Tone::Bad)
         }
         _ if !release.gets_counts => (tr!("The gate gets no data"), tr!("Gets no data"), Tone::Bad),
-        RolloutPhase::Canary => {
+        RolloutPhase::Canary if release.new_users > 0 && release.groups[1].is_connected => {
             (tr!("The gate compares both versions"), tr!("Comparing"), Tone::Doubt)
         }
         _ => (tr!("Gate"), tr!("Ready"), Tone::Plain),
@@ -237,6 +240,7 @@ fn draw_gate(sheet: &mut Sheet, areas: &Areas, release: &Release) {
     let share = |counts: RequestCounts| counts.failed as f64 / counts.total as f64;
     let factor = (share(release.new_counts) / share(release.old_counts)).round();
     let (new, old) = (release.build.version, release.old_version);
+    let is_at_gate = matches!(release.phase, RolloutPhase::Installing | RolloutPhase::Canary);
     let note = match tone {
         Tone::Seen if release.has_mostly_timeouts => {
             tr!("Most failures were timeouts, not errors of version {new}")
@@ -245,6 +249,7 @@ fn draw_gate(sheet: &mut Sheet, areas: &Areas, release: &Release) {
             tr!("Version {new} failed {factor} times as often as version {old}")
         }
         _ if is_open => tr!("It saw no clear difference in the canary").into(),
+        _ if is_at_gate && release.new_users == 0 => tr!("The canary has not started yet").into(),
         _ if !sheet.is_revealed() => String::new(),
         _ => tr!("Stops a version as soon as it is clearly worse").into(),
     };
