@@ -1,5 +1,6 @@
 //! Headlines about a cache and the part behind it.
 
+use faultline_sim::faults::SETUP;
 use faultline_sim::{Claim, NodeId, Span, World, claim};
 
 use super::path::running;
@@ -34,13 +35,18 @@ pub fn bulkhead_effect(world: &World<Node>, part: &Part, is_goal_met: bool) -> O
     }
 }
 
-/// Says that a cold cache overloads its callee. Beside a present fault, it names a recent flush, because that fault
+/// Says that a cold cache overloads its callee. Beside another fault, it names a recent flush, because that fault
 /// would otherwise seem to have emptied the cache.
 pub fn cold_cache(world: &World<Node>, caller: NodeId, callee: NodeId) -> Claim {
     let (flush, faults) = (format!("fault {caller} flush"), || world.ledger().faults());
-    let is_flushed = faults()
-        .any(|it| it.what == flush && world.now().since(it.introduced().time) < FLUSH_AGE_MAX);
-    match is_flushed && faults().any(|it| it.present) {
+    let crash = format!("crash {caller}");
+    let emptied_by = faults()
+        .filter(|it| it.what == flush || it.what == crash)
+        .max_by_key(|it| it.introduced().time);
+    let is_flushed = emptied_by.is_some_and(|it| {
+        it.what == flush && world.now().since(it.introduced().time) < FLUSH_AGE_MAX
+    });
+    match is_flushed && faults().any(|it| it.present || it.what != flush && it.what != SETUP) {
         true => claim!(flushed_cache, caller, callee),
         false => claim!(cold_cache, caller, callee),
     }

@@ -49,7 +49,7 @@ pub fn claim(world: &World<Node>, spec: &SystemSpec, requests: &RequestLog) -> O
 /// only the earlier faults.
 fn has_unmeasured_fault(world: &World<Node>, limit: Span) -> bool {
     let mut later = world.ledger().faults().filter(|fault| fault.what != SETUP).skip(1);
-    later.any(|fault| fault.present && world.now().since(fault.introduced().time) < limit)
+    later.any(|fault| world.now().since(fault.introduced().time) < limit)
 }
 
 /// Describes the most informative symptom of a running node.

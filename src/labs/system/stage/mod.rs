@@ -151,7 +151,7 @@ fn call_edge(world: &World<Node>, traffic: &Traffic, call: &Call) -> Edge {
     let design = &world.config().design;
     let (from, to) = (&design.parts[call.from], &design.parts[call.to]);
     let (mut clauses, mut calls, mut errors, mut is_open) = (&call.clauses, 0, 0, false);
-    let (mut attempts, mut fired) = (0, Vec::new());
+    let (mut attempts, mut served, mut fired) = (0, 0, Vec::new());
     for (id, node) in from.nodes().filter_map(|id| Some((id, world.node(id)?))) {
         let caller = &node.base.caller;
         let Some(route) = caller.routes.iter().find(|route| route.callee == to.id) else {
@@ -160,7 +160,8 @@ fn call_edge(world: &World<Node>, traffic: &Traffic, call: &Call) -> Edge {
         clauses = &route.clauses;
         let now = world.clock(id).unwrap_or_default();
         let mechanisms = labelled_clauses(clauses).filter_map(|(mechanism, _)| mechanism);
-        fired.extend(mechanisms.filter(|mechanism| route.has_fired(*mechanism, now)));
+        let is_running = world.condition(id) == Some(Condition::Up);
+        fired.extend(mechanisms.filter(|mechanism| is_running && route.has_fired(*mechanism, now)));
         is_open |= caller.is_breaker_open(route);
         if traffic.senders.contains(&id) {
             let [last, current] = route.meter.recent(now);
@@ -169,6 +170,7 @@ fn call_edge(world: &World<Node>, traffic: &Traffic, call: &Call) -> Edge {
             let counts = if is_outdated { current } else { last };
             calls += counts.calls;
             errors += last.errors + current.errors;
+            served += last.served + current.served;
             attempts += last.calls + current.calls;
         }
     }
@@ -186,8 +188,10 @@ fn call_edge(world: &World<Node>, traffic: &Traffic, call: &Call) -> Edge {
     if is_open {
         labels.insert(0, tr!("breaker open").into());
     }
+    // Timeouts are counted late: they go on after new calls succeed again, and are few at first although none does.
     let tone = match errors * 100 / attempts.max(1) {
-        25.. => Tone::Bad,
+        25.. if 5 * served <= 4 * attempts => Tone::Bad,
+        1.. if served == 0 => Tone::Bad,
         _ if is_open => Tone::Seen,
         _ => Tone::Special,
     };

@@ -217,3 +217,18 @@ fn cold_cache_names_the_flush_unless_a_crash_emptied_it_again() {
     assert!(names_flush("5s stop"));
     assert!(!names_flush("3s crash items; 4s restart items; 5s stop"));
 }
+
+#[test]
+fn lane_is_red_while_new_calls_fail_and_not_while_old_ones_time_out() {
+    let is_red = |lines| {
+        graph(&Drawn::after(&format!("lab system {lines} stop"))).edges[0].tone == Tone::Bad
+    };
+    let runs = ["seed=5287; 1594ms crash web3; 5546ms", "seed=5419; 2290ms pause lb; 4554ms"];
+    assert_eq!(runs.map(is_red), [false, true]);
+}
+
+#[test]
+fn no_policy_of_a_paused_caller_is_shown_as_firing() {
+    let picture = Drawn::after("lab system seed=1; 1s crash db; 3s pause items; 3500ms stop");
+    assert!(graph(&picture).edges[3].labels.is_empty());
+}
