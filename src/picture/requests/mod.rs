@@ -14,5 +14,13 @@ pub use users::Users;
 
 use faultline_sim::NodeId;
 
+use crate::{Brush, Point, Sheet};
+
 /// The node that sends the users' requests.
 pub const CLIENT: NodeId = NodeId::client(1);
+
+/// Draws a lane whose single messages appear only on request, even without a stream. Replies and calls that wait at a
+/// slow or paused node would look like new calls.
+pub fn draw_call_lane(sheet: &mut Sheet, ends: (NodeId, NodeId), path: &[Point], brush: Brush) {
+    sheet.stream_lane(ends, path, brush, 1);
+}

@@ -3,7 +3,7 @@
 use std::collections::VecDeque;
 
 use faultline_kit::path::flow::active_node;
-use faultline_kit::path::{CallId, Mechanism, Msg, Outcome, PathNode};
+use faultline_kit::path::{CallId, Mechanism, Msg, Outcome, PathNode, carries_calls};
 use faultline_sim::requests::WINDOW;
 use faultline_sim::{Condition, NodeId, Span, Time, World};
 
@@ -45,6 +45,8 @@ pub struct Passage {
     pub is_calling: bool,
     /// Whether calls are lost, because the link is cut or the callee has crashed.
     pub loses_calls: bool,
+    /// Whether the callee has sent replies, and the way back is cut.
+    pub loses_replies: bool,
     /// The kind of reply that still reaches the caller, and its rate. Failures take precedence.
     pub returning: Option<(Look, u64)>,
 }
@@ -61,7 +63,7 @@ impl Traffic {
     pub fn observe<M: Mechanism>(&mut self, world: &World<PathNode<M>>) {
         let Some((from, node)) = active_node(world) else { return };
         for _ in node.waits.just_changed.iter().filter(|(_, outcome)| outcome.is_none()) {
-            self.record(Event::Request, world.now());
+            self.record(Event::Request, world.now(), world.now());
         }
         for (flight, message) in world.last_sent() {
             let reply = |look| Event::Reply(from, flight.to, look);
@@ -72,14 +74,18 @@ impl Traffic {
                 Msg::Request(_) => Event::FirstTry(from, flight.to),
                 Msg::Reply(it) if it.outcome.is_good() => {
                     if world.node(flight.to).is_some_and(|to| to.calls.get(it.call).is_none()) {
-                        self.record(Event::LateAnswer(from, flight.to), world.now());
+                        self.record(
+                            Event::LateAnswer(from, flight.to),
+                            flight.sent_at,
+                            world.now(),
+                        );
                     }
                     reply(Look::Served)
                 }
                 Msg::Reply(it) if it.outcome == Outcome::Refused => reply(Look::Rejected),
                 Msg::Reply(_) => reply(Look::Failed),
             };
-            self.record(event, world.now());
+            self.record(event, flight.sent_at, world.now());
         }
     }
 
@@ -112,9 +118,11 @@ impl Traffic {
             errors,
             is_calling: (first_tries.1 || retries.1)
                 && world.condition(caller) == Some(Condition::Up)
-                && faultline_kit::path::carries_calls(world, &path[..path.len() - 1]),
+                // A slow caller still works through its backlog.
+&& (!world.is_prompt(caller) || carries_calls(world, &path[..path.len() - 1])),
             loses_calls: world.is_cut(caller, callee)
                 || world.condition(callee) == Some(Condition::Down),
+            loses_replies: world.is_cut(callee, caller) && answers + rejections + errors > 0,
             returning,
         }
     }
@@ -126,12 +134,13 @@ impl Traffic {
         last(look) < last(Look::Served) && last(look).is_some_and(|it| now.since(it) >= SILENCE_MIN)
     }
 
-    fn record(&mut self, event: Event, now: Time) {
+    /// Records an event at a time that may lie ahead, because the messages of a slow node leave late.
+    fn record(&mut self, event: Event, at: Time, now: Time) {
         let Some((_, times)) = self.0.iter_mut().find(|(other, _)| *other == event) else {
-            return self.0.push((event, [now].into()));
+            return self.0.push((event, [at].into()));
         };
         while times.pop_front_if(|time| *time + WINDOW <= now).is_some() {}
-        times.push_back(now);
+        times.push_back(times.back().map_or(at, |last| at.max(*last)));
     }
 
     /// Returns how often an event has occurred in the last second, and whether it continues to.
@@ -139,9 +148,10 @@ impl Traffic {
         let Some((_, times)) = self.0.iter().find(|(other, _)| *other == event) else {
             return (0, false);
         };
-        let count = (times.len() - times.partition_point(|time| *time + WINDOW <= now)) as u64;
-        let silence = Span(3 * WINDOW.us() / times.len().max(3) as u64).max(SILENCE_MIN);
-        (count, times.back().is_some_and(|last| now.since(*last) < silence))
+        let past = times.partition_point(|time| *time <= now);
+        let count = (past - times.partition_point(|time| *time + WINDOW <= now)) as u64;
+        let silence = Span(3 * WINDOW.us() / past.max(3) as u64).max(SILENCE_MIN);
+        (count, past > 0 && now.since(times[past - 1]) < silence)
     }
 }
 

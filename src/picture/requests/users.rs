@@ -25,6 +25,8 @@ pub struct Users {
     pub get_answers: bool,
     /// The condition of their client.
     pub condition: Condition,
+    /// Whether their client runs slowly, and so sends fewer requests.
+    pub is_client_slow: bool,
 }
 
 impl Users {
@@ -43,6 +45,8 @@ impl Users {
                 && (service.failed || waiting > 0)
                 && requests.last_served_at().is_some_and(|at| now.since(at) >= SILENCE),
             get_answers,
+            is_client_slow: world.condition(CLIENT) == Some(Condition::Up)
+                && !world.is_prompt(CLIENT),
             condition: world.condition(CLIENT).unwrap_or(Condition::Up),
         }
     }
@@ -63,6 +67,11 @@ impl Users {
                 trn!(waiting, "1 waits", "{count} wait", count = format_with_separators(waiting)),
                 tone,
             ),
+            Condition::Up
+                if self.is_client_slow && (total == served || served > 0 && !self.get_answers) =>
+            {
+                (tr!("Client is slow").into(), Tone::Doubt)
+            }
             Condition::Up if served > 0 && !self.get_answers => {
                 (tr!("No answers now").into(), tone)
             }
@@ -73,13 +82,14 @@ impl Users {
         }
     }
 
-    /// Returns the sign of one of `count` people. The shares of failed and waiting users are rounded up, but one person
-    /// remains for those who are served.
+    /// Returns the sign of one of `count` people. Shares are rounded, but the served and the unserved each keep a person.
+    /// The users of a stopped client have no outcomes.
     pub fn sign(&self, index: u64, count: u64) -> Option<Sign> {
         let total = (self.served + self.failed + self.waiting).max(1);
         let most = count - u64::from(self.served > 0 && count > 1);
-        let share = |part: u64| (part * count).div_ceil(total).min(most);
+        let share = |part: u64| ((part * count + total / 2) / total).max(part.min(1)).min(most);
         match count.saturating_sub(index) {
+            _ if self.condition != Condition::Up => None,
             rank if rank <= share(self.failed) => Some(Sign::Wrong),
             rank if rank <= share(self.failed + self.waiting) => None,
             _ => (self.served > 0 && self.get_answers && !self.is_stale).then_some(Sign::Right),
