@@ -138,6 +138,7 @@ impl Facts {
     pub fn is_storm(&self) -> bool {
         self.serves_all_in_order
             && !self.is_hedging
+            && self.users.get_answers
             && self.backlog() > self.timeout
             && self.pool.wasted() >= self.pool.threads
             && self.hops[0].calls.retries > 0

@@ -129,3 +129,40 @@ fn the_first_timeout_on_a_broken_path_is_an_error() {
         assert!(drawn.scene.error.is_some(), "{fault}");
     }
 }
+
+#[test]
+fn held_messages_are_not_drawn_as_travelling_calls() {
+    for faults in ["pause d1; 2s crash s1", "slow s1 200ms; 2s crash c1"] {
+        let picture = Drawn::after(&format!("lab retry seed=1; 1s {faults}; 4s stop"));
+        assert!(picture.marks().iter().all(|it| it.key.0.0 != "message"), "{faults}");
+    }
+}
+
+fn says(faults: &str, words: &str) -> bool {
+    Drawn::after(&format!("lab retry seed=1; {faults} stop")).texts().any(|it| it.contains(words))
+}
+
+#[test]
+fn calls_of_a_slow_client_count_when_they_leave() {
+    let picture = Drawn::after(
+        "lab retry seed=8621; 1884ms slow c1 200ms; 2724ms pause d1; 4951ms resume d1; 6383ms stop",
+    );
+    assert!(picture.subject::<Facts>().hops.iter().all(|it| it.calls.retries == 3));
+}
+
+#[test]
+fn useless_answers_are_not_counted_as_successes() {
+    assert!(says("1s cut d1 s1; 4s", "Answers lost"));
+    assert!(says("1s fault d1 slow 1500ms; 3s", "too late"));
+}
+
+#[test]
+fn crashed_caller_has_not_given_up() {
+    assert!(says("1s pause d1; 3s", "given up"));
+    assert!(!says("1s pause d1; 1500ms crash s1; 1600ms", "given up"));
+}
+
+#[test]
+fn slow_client_is_not_shown_as_full_service() {
+    assert!(says("1s slow c1 200ms; 5s", "Client is slow"));
+}

@@ -1,6 +1,6 @@
 //! The users, and the bands on which their first tries and retries travel.
 
-use faultline_picture::requests::{CLIENT, squares};
+use faultline_picture::requests::{CLIENT, draw_call_lane, squares};
 use faultline_picture::{
     Brush, Look, Paint, Point, Rect, Sheet, Sign, Tone, bold, fill, palette, s_curve, stroke, xy,
     xywh,
@@ -110,12 +110,7 @@ impl Facts {
             let size = (width * 0.85).min(sheet.pick(32.0, 18.0, 18.0));
 
             if is_retry == (calls.retries > calls.first_tries) {
-                sheet.stream_lane(
-                    (CLIENT, server.id),
-                    &path,
-                    stroke(Paint::None, full),
-                    calls.flow(),
-                );
+                draw_call_lane(sheet, (CLIENT, server.id), &path, stroke(Paint::None, full));
             }
             let length = size * sheet.pick(1.11, 1.0, 1.0);
             sheet.stream_of(&path, count.min(calls.flow()), length, &|sheet, at| {
@@ -212,11 +207,11 @@ impl Facts {
 
 fn draw_lane(sheet: &mut Sheet, hop: &Hop, path: &[Point]) {
     let (size, is_retry) = (sheet.pick(20.0, 10.0, 8.0), hop.calls.retries > hop.calls.first_tries);
-    sheet.stream_lane(
+    draw_call_lane(
+        sheet,
         (hop.caller, hop.server.id),
         path,
         stroke(if is_retry { Paint::Lit } else { Paint::PaleBlue }, size * 1.4),
-        hop.calls.flow(),
     );
     sheet.stream_of(path, hop.calls.flow(), size, &|sheet, at| draw_try(sheet, at, size, is_retry));
 }

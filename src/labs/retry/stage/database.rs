@@ -4,7 +4,7 @@ use faultline_kit::detection::stage::brief;
 use faultline_picture::requests::{Call, draw_calls};
 use faultline_picture::{Brush, Paint, Rect, Sheet, Tone, bold, fill, palette, stroke, xy, xywh};
 use faultline_sim::language::grouped;
-use faultline_sim::{tr, trn};
+use faultline_sim::{Condition, tr, trn};
 
 use super::callers::draw_try;
 use super::{DOTS_MAX, Facts, Hop};
@@ -111,11 +111,15 @@ impl Facts {
         match () {
             () if calls.loses_calls && calls.is_calling => tr!("Calls are lost").into(),
             () if sent + ended + rejected == 0 => tr!("Gets no calls").into(),
+            () if calls.loses_replies => tr!("Answers lost").into(),
             () if rejected > 0 => {
                 trn!(rejected, "{rejected} rejected in 1 s", "{rejected} rejected in 1 s")
             }
             () if self.is_steady && sent.min(ended) > 1 => {
                 tr!("Each second, {sent} arrive and {ended} leave")
+            }
+            () if calls.answers > 0 && calls.late_answers == calls.answers => {
+                tr!("Answers came too late").into()
             }
             () if calls.errors > 0 => {
                 tr!("{errors} of {ended} failed in 1 s", errors = calls.errors)
@@ -180,7 +184,8 @@ impl Facts {
         if sheet.is_upright() {
             return;
         }
-        let given_up = match sheet.is_wide() {
+        let has_crashed = sheet.condition(self.database().caller) == Condition::Down;
+        let given_up = match sheet.is_wide() && !has_crashed {
             true => trn!(
                 abandoned,
                 "1 call whose caller has given up",
