@@ -2,7 +2,7 @@
 
 use faultline_kit::path::shares::Shares;
 use faultline_kit::path::stage::HANGS;
-use faultline_kit::path::{Arrivals, PathNode};
+use faultline_kit::path::{Arrivals, PathNode, carries_answers, carries_calls};
 use faultline_kit::scene::parse_partition;
 use faultline_sim::requests::WINDOW;
 use faultline_sim::{Claim, Condition, Fact, Input, NodeId, RequestLog, World, claim};
@@ -93,12 +93,16 @@ fn claim_about(
     let hanging = chain(world, index).find(|id| hangs(world, *id));
     let others = others.map(|other| outcomes[other]);
     if others.iter().all(|(good, unserved)| *good > 0 && *unserved == 0) {
+        let path: Vec<_> = [GATEWAY].into_iter().chain(chain(world, index)).collect();
+        let is_connected = carries_calls(world, &path) && carries_answers(world, &path);
         return Some(match hanging {
             Some(service) => claim!(hang_contained, service, name, second, third),
             None if is_chain_working(world, index) && is_undersized(world, index) => {
                 claim!(too_few_threads, name, second, third)
             }
-            None if outcomes[index].0 > 0 => claim!(partly_contained, name, second, third),
+            None if outcomes[index].0 > 0 && is_connected => {
+                claim!(partly_contained, name, second, third)
+            }
             None => claim!(contained, name, second, third),
         });
     }

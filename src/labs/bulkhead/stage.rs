@@ -39,7 +39,7 @@ pub struct Facts {
 #[derive(PartialEq)]
 pub struct Dependency {
     name: &'static str,
-    /// These counts cover up to 1.1 s, so only their shares are shown.
+    /// These counts cover up to 1.1 s, so they are not shown as numbers.
     pub users: Users,
     /// Whether users wait for requests that are neither in the gateway nor on the network.
     pub has_lost_requests: bool,
@@ -47,8 +47,6 @@ pub struct Dependency {
     loses_answers: bool,
     /// Whether requests cannot reach the gateway.
     loses_requests: bool,
-    /// Whether the client, which all users share, is slowed down.
-    is_client_slow: bool,
     services: Vec<Server>,
     /// The traffic between the gateway and the first service.
     pub calls: Passage,
@@ -68,6 +66,7 @@ impl Facts {
         let travelling =
             world.flights().filter(|(it, _)| it.from == CLIENT || it.to == CLIENT).count() as u64;
         let is_gateway_behind = everybody.waiting > 0 && !world.is_prompt(GATEWAY);
+        let door = traffic.passage(world, &[CLIENT, GATEWAY]);
         let dependency = |index: usize| {
             let path: Vec<NodeId> =
                 [CLIENT, GATEWAY].into_iter().chain(chain(world, index)).collect();
@@ -96,19 +95,11 @@ impl Facts {
                 services: path[2..].iter().map(|id| Server::of(world, &LAB, *id)).collect(),
                 calls: traffic.passage(world, &path[..3]),
                 unfinished: work.busy() + work.waiting(),
-                is_client_slow: !world.is_prompt(CLIENT),
-                loses_requests: !world.reaches(CLIENT, GATEWAY),
+                loses_requests: door.loses_calls,
                 loses_answers: world.reaches(CLIENT, GATEWAY) && world.is_cut(GATEWAY, CLIENT),
             }
         };
         let mut dependencies: [Dependency; DEPENDENCIES] = std::array::from_fn(dependency);
-        // The request log also fails a request whose client is still waiting, and remembers the last failure.
-        if everybody.failed > 0 && dependencies.iter().all(|it| it.users.failed == 0) {
-            for Dependency { users, .. } in &mut dependencies {
-                users.failed =
-                    std::mem::take(&mut users.waiting).max((everybody.served == 0).into());
-            }
-        }
         // The log notices a wait sooner than the rules above.
         if everybody.waiting > 0
             && dependencies.iter().all(|it| it.users.failed + it.users.waiting == 0)
@@ -116,8 +107,7 @@ impl Facts {
         {
             dependencies[dependency_index(oldest.class)].users.waiting = 1;
         }
-        let (door, gateway) =
-            (traffic.passage(world, &[CLIENT, GATEWAY]), Server::of(world, &LAB, GATEWAY));
+        let gateway = Server::of(world, &LAB, GATEWAY);
         let was_unreachable = was_gateway_unreachable(world)
             && dependencies.iter().all(|it| it.users.failed + it.users.waiting > 0);
         Facts { door, gateway, was_unreachable, walls: world.config().walls, pools, dependencies }

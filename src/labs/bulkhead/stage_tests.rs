@@ -1,7 +1,7 @@
 //! Tests that the picture shows only what is true while nodes are stopped, slow or cut off.
 
 use faultline_sim::stage::{Sign, Tone};
-use faultline_sim::{Input, NodeId};
+use faultline_sim::{Condition, Input, NodeId};
 use faultline_testkit::drawn::Drawn;
 use faultline_testkit::moments;
 
@@ -137,4 +137,50 @@ fn the_users_agree_with_the_served_count() {
 fn calls_in_front_of_a_slow_gateway_are_an_error() {
     let drawn = Drawn::after("lab bulkhead seed=1; 1s slow g1 200ms; 2500ms stop");
     assert!(drawn.scene.error.is_some());
+}
+
+#[test]
+fn held_messages_are_not_drawn_as_travelling_calls() {
+    for faults in ["cut g1 s3; 2s pause c1", "pause s2; 2s crash g1"] {
+        let picture = Drawn::after(&format!("lab bulkhead seed=1; 1s {faults}; 4s stop"));
+        assert!(picture.marks().iter().all(|it| it.key.0.0 != "message"), "{faults}");
+    }
+}
+
+fn says(faults: &str, words: &str) -> bool {
+    Drawn::after(&format!("lab bulkhead seed=1; {faults} stop"))
+        .texts()
+        .any(|it| it.contains(words))
+}
+
+#[test]
+fn failures_of_one_group_are_not_given_to_the_others() {
+    let picture = Drawn::after(
+        "lab bulkhead seed=777; 1361ms fault s1 slow 30s; 2446ms crash c1; 5s restart c1; 5001ms stop",
+    );
+    assert_eq!(picture.subject::<Facts>().dependencies[1].users.failed, 0);
+}
+
+#[test]
+fn crosses_need_a_running_client_and_keep_the_majority() {
+    moments::assert_always(&crate::LAB, |drawn, _| {
+        drawn.subject::<Facts>().dependencies.iter().map(|it| it.users).all(|users| {
+            let crosses = (0..3).filter(|it| users.sign(*it, 3) == Some(Sign::Wrong)).count();
+            (crosses == 0 || users.condition == Condition::Up)
+                && (crosses < 2 || users.failed >= users.served)
+        })
+    });
+}
+
+#[test]
+fn healthy_service_keeps_its_answers_during_a_random_gap() {
+    let picture =
+        Drawn::after("lab bulkhead seed=8855; 5122ms crash s2; 5447ms restart s2; 8167ms stop");
+    assert_eq!(picture.texts().filter(|it| it.contains("answers in")).count(), 3);
+}
+
+#[test]
+fn cut_on_the_way_back_loses_answers_and_no_requests() {
+    assert!(says("1s cut s1 g1; 1800ms", "Answers lost"));
+    assert!(!says("1s cut g1 c1; 3s heal all; 4s", "requests were lost"));
 }

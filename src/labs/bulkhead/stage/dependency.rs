@@ -1,6 +1,6 @@
 //! The two ends of a dependency: its users and its services.
 
-use faultline_picture::requests::Users;
+use faultline_picture::requests::{Users, draw_call_lane};
 use faultline_picture::{Look, Paint, Rect, Sheet, Tone, stroke, xy};
 use faultline_sim::language::grouped;
 use faultline_sim::{Condition, tr, trn};
@@ -23,16 +23,14 @@ impl Dependency {
             // The path works again, so it no longer tells in which direction they were lost.
             (1.., ..) if self.has_lost_requests => (tr!("Some lost").into(), Tone::Bad),
             _ if self.has_lost_requests => (tr!("Unanswered").into(), Tone::Bad),
-            (_, 0, _) if self.is_client_slow => (tr!("Client is slow").into(), Tone::Doubt),
+            (_, 0, _) if self.users.is_client_slow => (tr!("Client is slow").into(), Tone::Doubt),
             (0, 0, 0) => (tr!("No answers").into(), Tone::Quiet),
             (0, 0, _) => (tr!("They wait").into(), Tone::Doubt),
             (0, ..) => (tr!("None served").into(), Tone::Bad),
             (_, 0, 0) => (tr!("All served").into(), Tone::Good),
             (_, 0, _) => (tr!("Some wait").into(), Tone::Doubt),
-            _ => (
-                tr!("{share} % served", share = served * 100 / (served + failed + waiting)),
-                Tone::Bad,
-            ),
+            _ if served < failed => (tr!("Some served").into(), Tone::Bad),
+            _ => (tr!("Some failed").into(), Tone::Bad),
         }
     }
 
@@ -59,12 +57,7 @@ impl Dependency {
             true => [xy(middle.x, gateway.bottom), xy(middle.x, area.top)],
             false => [xy(gateway.right, middle.y), xy(area.left, middle.y)],
         };
-        sheet.stream_lane(
-            (GATEWAY, first.id),
-            &path,
-            stroke(Paint::Sunken, size * 1.4),
-            self.calls.flow(),
-        );
+        draw_call_lane(sheet, (GATEWAY, first.id), &path, stroke(Paint::Sunken, size * 1.4));
         sheet.stream(&path, self.calls.flow(), size, Look::Waits);
         if self.services.len() == 1 {
             return first.draw_card(sheet, area, &|sheet| self.draw_work(sheet, area));
@@ -89,7 +82,17 @@ impl Dependency {
             Rect { right: card.right + 8.0, ..card },
             (tr!("Healthy"), Tone::Good),
         );
-        let (count, look, label) = match self.calls.returning {
+        // A random gap between answers is no change in the service.
+        let is_serving = self.users.served > 0 && self.calls.answers > 0;
+        let replies =
+            self.calls.returning.or(is_serving.then_some((Look::Served, self.calls.answers)));
+        let (count, look, label) = match replies {
+            _ if self.calls.loses_replies
+                && !self.calls.loses_calls
+                && service.trouble.is_none() =>
+            {
+                (0, Look::Waits, tr!("Answers lost").into())
+            }
             Some((Look::Served, count)) if service.trouble.is_none() => (
                 count,
                 Look::Served,

@@ -1,6 +1,6 @@
 //! The gateway: its entrances, its pools and the walls between them.
 
-use faultline_picture::requests::{CLIENT, Call, Pool};
+use faultline_picture::requests::{CLIENT, Call, Pool, draw_call_lane};
 use faultline_picture::{Brush, Look, Paint, Rect, Sheet, Tone, bold, fill, palette, stroke, xy};
 use faultline_sim::language::grouped;
 use faultline_sim::{tr, trn};
@@ -17,15 +17,14 @@ impl Facts {
             at if sheet.is_upright() => [xy(at.x, users.bottom), xy(at.x, areas.gateway.top)],
             at => [xy(users.right, at.y), xy(areas.gateway.left, at.y)],
         });
-        sheet.stream_lane(
-            (CLIENT, GATEWAY),
-            &calls,
-            stroke(Paint::Sunken, size * 1.4),
-            self.door.flow(),
-        );
-        sheet.stream(&calls, self.door.flow().div_ceil(DEPENDENCIES as u64), size, Look::Waits);
+        draw_call_lane(sheet, (CLIENT, GATEWAY), &calls, stroke(Paint::Sunken, size * 1.4));
+        let dependency = &self.dependencies[index];
+        // The few calls of a slow client do not come from all groups.
+        let least = if dependency.users.is_client_slow { dependency.calls.first_tries } else { 1 };
+        let rate = (self.door.flow() / DEPENDENCIES as u64).max(least).min(self.door.flow());
+        sheet.stream(&calls, rate, size, Look::Waits);
         let (pool, failed) =
-            (&self.pools[index.min(self.pools.len() - 1)], self.dependencies[index].users.failed);
+            (&self.pools[index.min(self.pools.len() - 1)], dependency.users.failed);
         if self.door.rejections > 0
             && self.door.returning.is_some()
             && failed > 0
@@ -58,7 +57,7 @@ impl Facts {
         };
         self.gateway.draw_card(sheet, areas.gateway, &|sheet| {
             let note = if self.was_unreachable {
-                (tr!("Reachable again, but requests were lost"), Tone::Bad)
+                (tr!("Reconnected, but messages were lost"), Tone::Bad)
             } else {
                 (note, Tone::Quiet)
             };
