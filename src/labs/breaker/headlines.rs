@@ -1,5 +1,6 @@
 //! Chooses the lab's headlines. Their words and conditions are in `headlines.txt`.
 
+use faultline_kit::detection::stage::has_backlog;
 use faultline_kit::path::flow::Counts;
 use faultline_kit::path::stage::HANGS;
 use faultline_kit::path::{PathNode, flow};
@@ -17,6 +18,10 @@ pub fn claims(world: &PathWorld, requests: &RequestLog, last: Counts) -> Vec<Cla
     let is_connected = world.reaches(client, GATEWAY) && world.reaches(GATEWAY, client);
     // The general headline says that users are waiting, and why.
     if !is_connected || !has_failed && requests.waiting(world.now()) > 0 {
+        return Vec::new();
+    }
+    // Users time out in front of a gateway with a backlog, whatever its breaker does.
+    if has_backlog(world, GATEWAY, world.config().user_timeout) {
         return Vec::new();
     }
     let hangs =

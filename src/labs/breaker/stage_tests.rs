@@ -140,3 +140,30 @@ fn errors_leave_the_lane_after_a_series_of_answers() {
 fn the_users_agree_with_the_served_count() {
     moments::assert_counts_agree(&crate::LAB, &["{served} of {total} served"]);
 }
+
+#[test]
+fn held_messages_are_not_drawn_as_travelling_calls() {
+    for faults in ["pause s1; 2s crash g1", "slow g1 200ms; 2s crash s1"] {
+        let picture = Drawn::after(&format!("lab breaker seed=1; 1s {faults}; 4s stop"));
+        assert!(picture.marks().iter().all(|it| it.key.0.0 != "message"), "{faults}");
+    }
+}
+
+fn says(faults: &str, words: &str) -> bool {
+    Drawn::after(&format!("lab breaker seed=1; {faults} stop")).texts().any(|it| it.contains(words))
+}
+
+#[test]
+fn captions_agree_with_the_breaker_and_the_traffic() {
+    moments::assert_always(&crate::LAB, |drawn, _| {
+        let (door, has) =
+            (drawn.subject::<Facts>().door, |text| drawn.texts().any(|it| it == text));
+        !(has("No call gets through") && has("The next call tests the service")
+            || has("Answers lost") && door.answers + door.errors + door.rejections == 0)
+    });
+}
+
+#[test]
+fn too_few_calls_have_no_failure_rate() {
+    assert!(!says("1s crash c1; 9s", "%"));
+}

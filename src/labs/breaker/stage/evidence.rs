@@ -100,12 +100,14 @@ impl Evidence {
             None => tr!("Failures that the breaker has counted").into(),
             Some(WindowKind::InARow) => tr!("Failures in a row").into(),
             _ if self.were_slow => tr!("Why it first opened: {failed} of {calls} too slow"),
-            _ if is_closed => tr!("Recent calls: {failed} of {calls} failed"),
+            _ if is_closed => tr!("Breaker's count: {failed} of {calls} failed"),
             _ => tr!("Why it first opened: {failed} of {calls} failed"),
         };
         let number = match self.percent {
-            Some(_) => format!("{share} %", share = failed * 100 / calls.max(1)),
-            None => failed.to_string(),
+            Some(_) if calls >= self.minimum => {
+                format!("{share} %", share = failed * 100 / calls.max(1))
+            }
+            _ => failed.to_string(),
         };
         let bar = draw_figure(sheet, area, &title, &number, failed > 0);
         let share = |count: u32| f64::from(count) / f64::from(scale.max(1));

@@ -1,5 +1,6 @@
 //! The breaker as a lever, and its three states.
 
+use faultline_picture::requests::draw_call_lane;
 use faultline_picture::{
     Brush, Look, Paint, Rect, Sheet, Tone, arc_points, bold, fill, palette, s_curve, stroke, xy,
 };
@@ -16,6 +17,9 @@ impl Facts {
             Some(StateKind::Closed) => (tr!("Breaker is closed"), tr!("It lets calls through")),
             Some(StateKind::HalfOpen) => {
                 (tr!("Breaker is half-open"), tr!("It lets trial calls through"))
+            }
+            Some(StateKind::Open) if self.open_for == Some(Span::ZERO) => {
+                (tr!("Breaker is open"), tr!("Its wait is over"))
             }
             Some(StateKind::Open) => (tr!("Breaker is open"), tr!("No call gets through")),
             None if self.has_breaker => {
@@ -51,7 +55,7 @@ impl Facts {
         }
         sheet.path(&[start, pivot], wire);
         sheet.path(&[pivot, contact], if self.has_breaker { Brush::RESERVED } else { wire });
-        sheet.lane((GATEWAY, SERVICE), &exit, stroke(Paint::Line, length * 0.035));
+        draw_call_lane(sheet, (GATEWAY, SERVICE), &exit, stroke(Paint::Line, length * 0.035));
         if let Some(state) = self.state {
             let (degrees, knob) = match state {
                 StateKind::Closed => (0.0, Paint::Good),
@@ -123,8 +127,8 @@ impl Facts {
             (Some(StateKind::Open), ..) => tr!("After a wait, it tests the service again").into(),
             (.., Some(trials)) => trn!(
                 trials,
-                "1 trial call tests the service",
-                "{count} trial calls test the service",
+                "It decides after 1 trial call",
+                "It decides after at most {count} trial calls",
                 count = grouped(trials.into())
             ),
             (.., None) => tr!("All calls test the service").into(),

@@ -2,8 +2,7 @@
 
 use std::f64::consts::FRAC_PI_2;
 
-use faultline_kit::scene::SceneExt;
-use faultline_picture::requests::{CLIENT, draw_dot};
+use faultline_picture::requests::{CLIENT, draw_call_lane, draw_dot};
 use faultline_picture::{Look, Paint, Rect, Sheet, Tone, arc_points, palette, stroke, xy};
 use faultline_sim::tr;
 
@@ -65,7 +64,7 @@ impl Facts {
             Some((Look::Served, _)) => (tr!("Answers return"), Tone::Good),
             Some((Look::Waits, _)) => (tr!("Answers are sent"), Tone::Quiet),
             Some(_) => (tr!("Errors return"), Tone::Bad),
-            None if self.door.flow() > 0 && sheet.scene().is_cut(GATEWAY, CLIENT) => {
+            None if self.door.flow() > 0 && self.door.loses_replies => {
                 (tr!("Answers lost"), Tone::Bad)
             }
             None => (tr!("No answers"), Tone::Quiet),
@@ -83,9 +82,7 @@ impl Facts {
         }
         sheet.path(&[replies[0], area.at(0.0, 1.0)], track);
         sheet.chevron(area.at(-0.01, 1.0), xy(-1.0, 0.0), stroke(palette(tone).line, 2.0));
-        // A rate of zero would show single messages, which without calls are all replies in the wrong lane.
-        let rate = if self.door.is_calling { self.door.flow() } else { 1 };
-        sheet.stream_lane((CLIENT, GATEWAY), &calls, track, rate);
+        draw_call_lane(sheet, (CLIENT, GATEWAY), &calls, track);
         sheet.stream(&calls, self.door.flow(), size, Look::Waits);
         if let Some((look, rate)) = self.door.returning {
             sheet.stream(&replies, rate, size, look);
