@@ -88,6 +88,11 @@ pub fn worker_claim(
         };
     }
     if process.pending_checkpoint.is_some() && !is_printed {
+        // A general headline would blame the wait on a fault.
+        let is_waiting = requests.waiting(world.now()) > 0 || requests.service().failed;
+        if is_waiting && is_up(CUSTOMER) && world.ledger().faults().any(|it| it.present) {
+            return Some(claim!(saving_delays));
+        }
         let is_too_often = world.config().save > world.config().interval;
         return Some(if is_too_often { claim!(saves_too_often) } else { claim!(saving) });
     }

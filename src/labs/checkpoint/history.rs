@@ -50,13 +50,14 @@ pub struct History {
     pub current: Phase,
     /// Number of pieces that the process had completed when it last failed.
     pub crashed_at: Option<u64>,
+    pub has_crashed_again: bool,
     pub last_received: Option<u64>,
     /// Number of results that the customer lacked, and that were sent while it was down or the link was cut.
     pub undeliverable_results: u64,
     /// Whether a result that the customer lacks was lost, and none has arrived since.
     pub is_losing_results: bool,
     /// Number of completed pieces, while the process runs.
-    pieces_done: Option<u64>,
+    pub pieces_done: Option<u64>,
     results_in_flight: Vec<(MsgId, u64)>,
 }
 
@@ -78,7 +79,9 @@ impl History {
         let process = live_worker(world).and_then(|worker| worker.process);
         let done = process.map(|it| it.pieces_done);
         match (std::mem::replace(&mut self.pieces_done, done), done) {
-            (Some(before), None) => self.crashed_at = Some(before),
+            (Some(before), None) => {
+                self.has_crashed_again = self.crashed_at.replace(before).is_some()
+            }
             (None, Some(restored)) => {
                 for phase in Rc::make_mut(&mut self.finished) {
                     phase.is_lost |= phase.last_piece > restored;

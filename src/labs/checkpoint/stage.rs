@@ -27,6 +27,7 @@ pub struct Facts {
     pub most: u64,
     /// The piece at which the process last failed, and the piece that it went back to.
     pub crash: Option<(u64, u64)>,
+    has_crashed_again: bool,
     pub finished_phases: Vec<Phase>,
     pub phase: Phase,
     pub delivery: Delivery,
@@ -69,6 +70,7 @@ impl Facts {
             done,
             most,
             crash: crashed_at.map(|piece| (piece, back_to)),
+            has_crashed_again: spec.history.has_crashed_again,
             finished_phases: spec.history.finished.to_vec(),
             phase: spec.history.current,
             delivery: Delivery::new(spec, world, requests),

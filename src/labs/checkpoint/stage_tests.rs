@@ -111,3 +111,34 @@ fn a_dead_process_is_detected_only_at_its_restart() {
         assert_eq!(detected.map(|it| it.time.0), Some(3_000_000), "{other}");
     }
 }
+
+#[test]
+fn results_lost_at_a_crashed_customer_are_the_error_of_that_crash() {
+    let drawn = after("; 2070ms crash c1; 4622ms cut w1 c1; 8s stop");
+    let error = drawn.scene.faults[0].reached(FaultStage::Error);
+    assert!(error.is_some_and(|it| it.time.0 < 2_300_000));
+}
+
+#[test]
+fn repeated_results_flow_if_they_are_new_to_the_customer() {
+    let faults = "; 1100ms cut w1 c1; 4s fault w1 die; 5s heal all";
+    assert_eq!(delivery(&format!("{faults}; 5500ms stop")), Delivery::Waiting);
+    assert_eq!(delivery(&format!("{faults}; 8s stop")), Delivery::Flowing);
+}
+
+#[test]
+fn a_file_that_was_never_renamed_is_not_a_checkpoint() {
+    let drawn = after("; 4619ms command w1 save; 7175ms fault w1 die; 8680ms stop");
+    assert!(drawn.texts().all(|it| it != "Checkpoint"));
+}
+
+#[test]
+fn a_second_crash_is_not_shown_as_the_only_one() {
+    let drawn = after("; 2841ms fault w1 die; 4378ms crash w1; 7s stop");
+    assert!(drawn.texts().any(|it| it == "Crashed again at piece 2"));
+}
+
+#[test]
+fn a_dead_process_is_not_shown_as_starting() {
+    assert!(after("; 2s fault w1 die; 2537ms crash w1; 7s stop").texts().all(|it| it != "Start"));
+}

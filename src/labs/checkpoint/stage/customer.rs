@@ -29,9 +29,12 @@ impl Delivery {
         world: &World<Node>,
         requests: &RequestLog,
     ) -> Delivery {
-        let is_sent = spec.history.current.activity == Activity::Working
-            && world.reaches(WORKER, CUSTOMER)
-            && !requests.are_outcomes_outdated();
+        let is_sent =
+            matches!(spec.history.current.activity, Activity::Working | Activity::Repeating)
+                && spec.history.pieces_done >= Some(spec.newest_delivered_piece)
+                && !spec.history.is_losing_results
+                && world.reaches(WORKER, CUSTOMER)
+                && !requests.are_outcomes_outdated();
         match (world.condition(CUSTOMER), requests.service().failed) {
             (Some(Condition::Down), _) => Delivery::Crashed,
             (Some(Condition::Paused), _) => Delivery::Paused,
@@ -81,7 +84,7 @@ pub fn draw(sheet: &mut Sheet, facts: &Facts, areas: &Areas) {
         [xy(296.0, 214.0), xy(296.0, 233.0)],
     );
     let paint = match facts.phase.activity {
-        _ if facts.delivery == Delivery::Flowing => Paint::Blue,
+        _ if matches!(facts.delivery, Delivery::Flowing | Delivery::Missed) => Paint::Blue,
         Activity::Repeating if facts.is_connected => Paint::DoubtLine,
         _ => return sheet.link((WORKER, CUSTOMER), &path, Brush::RESERVED),
     };

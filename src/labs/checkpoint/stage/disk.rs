@@ -20,7 +20,7 @@ pub enum File {
     Current(u64),
     Other(u64),
     Unsynced(u64),
-    /// A file that is being written, and has this many blocks.
+    /// A file that is being written or was never renamed, and has this many blocks.
     Growing(usize),
     Torn,
     /// A file whose blocks come from different states.
@@ -43,6 +43,7 @@ pub fn newest_files(disk: &Disk, config: &Config, is_saving: bool) -> Vec<File> 
             (None, BLOCKS_PER_CHECKPOINT) => File::Mixed,
             (None, count) if is_saving && newest == Some(*name) => File::Growing(count),
             (None, _) => File::Torn,
+            (_, count) if *name == FileName::Temporary && !is_saving => File::Growing(count),
             (Some(file), _) if !is_synced => File::Unsynced(file.pieces_done),
             (Some(file), _) if loaded == Some(*name) => File::Current(file.pieces_done),
             (Some(file), _) => File::Other(file.pieces_done),

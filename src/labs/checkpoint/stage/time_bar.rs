@@ -82,10 +82,7 @@ fn appearance(facts: &Facts, phase: &Phase, duration: Span) -> (Brush, Paint, [S
             tr!("noun on a timeline" => "Save"),
         ),
         Activity::Paused => (Paint::Wire, Paint::Ink, tr!("Paused for {time}"), tr!("Paused")),
-        Activity::Restarting => {
-            (Paint::Wire, Paint::Ink, tr!("Down for {time}"), tr!("noun on a timeline" => "Start"))
-        }
-        Activity::Unpowered => {
+        Activity::Restarting | Activity::Unpowered => {
             (Paint::Wire, Paint::Ink, tr!("Down for {time}"), tr!("noun on a timeline" => "Down"))
         }
         _ if phase.is_lost || facts.phase.activity.is_down() && !is_saved => {
