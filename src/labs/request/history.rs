@@ -96,11 +96,13 @@ impl PaymentHistory {
         let ordinal = self.attempts.last().map_or(1, |it| it.ordinal + 1);
         match self.attempts.len() {
             0 => self.number = number,
-            // The first attempt and the first two charges explain the rest, so they are kept.
+            // The first attempt and the first two charges explain the rest, so they are kept. So is the oldest unread
+            // request, which may yet be charged.
             ATTEMPTS_MAX => {
+                let unread = self.attempts.iter().find(|it| it.request.fate == Fate::Travelling);
                 let kept = self.attempts[1..]
                     .iter()
-                    .take_while(|it| matches!(it.charge, Some(1 | 2)))
+                    .take_while(|it| matches!(it.charge, Some(1 | 2)) || Some(*it) == unread)
                     .count();
                 self.attempts.remove(1 + kept);
             }
@@ -134,7 +136,10 @@ impl Transit {
                     DeliveryOutcome::Travelling | DeliveryOutcome::Waiting
                 ) =>
             {
-                self.arrives_at = world.arrival(flight)
+                // Waiting for a busy receiver is not part of the journey.
+                if self.arrives_at > world.now() {
+                    self.arrives_at = flight.arrives_at;
+                }
             }
             None if world.condition(self.to) == Some(Condition::Down) => {
                 self.fate = Fate::ReceiverDown

@@ -54,3 +54,24 @@ fn the_users_agree_with_the_served_count() {
         count.served == 1 || drawn.texts().all(|it| it != "Is served")
     });
 }
+
+#[test]
+fn old_attempts_are_not_shown_as_current() {
+    let drawn = after("2495ms crash s1; 4742ms crash c1; 5584ms restart s1; 7s stop");
+    assert_eq!(drawn.texts().filter(|it| it.ends_with("the shop stopped")).count(), 2);
+    assert!(drawn.texts().all(|it| it != "Service crashed"));
+}
+
+#[test]
+fn a_request_that_waits_at_a_slow_service_has_crossed_the_network() {
+    let drawn = after("2100ms slow s1 200ms; 4349ms cut s1 c1; 5997ms heal s1 c1; 10248ms stop");
+    let request = drawn.subject::<Payment>().attempts[0].unwrap().request;
+    assert_eq!(request.fate, Fate::Travelling);
+    assert!(request.arrives_at < drawn.scene.time);
+}
+
+#[test]
+fn the_attempt_that_charged_is_shown_after_a_long_wait() {
+    let drawn = after("1s partition c1 | s1; 2s pause s1; 3s heal c1 s1; 6s resume s1; 7s stop");
+    assert_eq!(drawn.subject::<Payment>().attempts[0].unwrap().charge, Some(1));
+}

@@ -31,6 +31,9 @@ pub fn draw(sheet: &mut Sheet, areas: &Areas, payment: &Payment) {
                 (tr!("Before the shop stopped").into(), Tone::Quiet)
             }
             None | Some(1) => (tr!("First attempt").into(), Tone::Plain),
+            Some(ordinal) if payment.shop == ShopState::Stopped => {
+                (tr!("Attempt {ordinal}, before the shop stopped"), Tone::Quiet)
+            }
             Some(ordinal)
                 if payment.attempts[0]
                     .and_then(|it| it.reply)
@@ -60,15 +63,16 @@ fn draw_message(sheet: &mut Sheet, [from, to]: [Point; 2], transit: &Transit, la
     let elapsed = sheet.scene().time.since(transit.sent_at).us() as f64;
     let progress =
         (elapsed / transit.arrives_at.since(transit.sent_at).us().max(1) as f64).min(1.0);
+    let is_queued = transit.arrives_at < sheet.scene().time && !sheet.scene().is_network_manual();
     let (share, note) = match transit.fate {
-        Fate::Travelling if sheet.condition(transit.to) == Condition::Paused => {
+        Fate::Travelling if is_queued || sheet.condition(transit.to) == Condition::Paused => {
             (progress, tr!("Not read yet"))
         }
         Fate::Travelling => (progress, ""),
         Fate::Delivered => (1.0, ""),
         Fate::Lost => (LOSS_SHARE, if is_reply { tr!("Reply lost") } else { tr!("Request lost") }),
         Fate::ReceiverDown => {
-            (0.95, if is_reply { tr!("Shop crashed") } else { tr!("Service crashed") })
+            (0.95, if is_reply { tr!("Shop was down") } else { tr!("Service was down") })
         }
     };
     let tip = from.towards(to, share.max(0.01));
