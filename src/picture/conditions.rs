@@ -11,6 +11,9 @@ use crate::{Anchor, MarkShape, Paint, Rect, xywh};
 /// The sides of a partition are named only if it has at most this many nodes.
 const NAMED_SIDES_NODES_MAX: usize = 10;
 
+/// A node with more cut directions than this can carry the only badge for its cut links.
+const FEW_CUTS: usize = 4;
+
 impl Canvas<'_> {
     /// Adds a badge to each node that is paused, slow or cut off, unless the picture already shows that.
     pub fn draw_condition_badges(&mut self) {
@@ -103,16 +106,19 @@ impl Canvas<'_> {
     }
 
     /// Returns whether a node has a cut link that no wire shows. Links to the `separated` nodes of a partition do not
-    /// count, because those nodes have a badge.
+    /// count, because those nodes have a badge. Nor do links to a node with many more cuts, such as a partly healed one.
     fn has_hidden_cut(&self, node: NodeId, separated: &[NodeId]) -> bool {
-        let mut cuts = self.style.scene.links.iter().filter(|link| link.cut);
-        cuts.any(|link| {
+        let cuts = || self.style.scene.links.iter().filter(|link| link.cut);
+        let count = |id| cuts().filter(|link| link.from == id || link.to == id).count();
+        let limit = (count(node) + 1).max(FEW_CUTS);
+        cuts().any(|link| {
             [(link.from, link.to), (link.to, link.from)].into_iter().any(|(own, other)| {
                 own == node
                     && !separated.contains(&other)
                     && !self.shown_cuts.contains(&(own, other))
                     && !self.shown_cuts.contains(&(other, own))
                     && !self.is_cut_latent(link.from, link.to)
+                    && (count(other) <= limit || self.bounds_of(Key::node(other)).is_none())
             })
         })
     }
