@@ -77,6 +77,8 @@ struct ShardHistory {
     shard_id: NodeId,
     /// The last writer, and when it wrote.
     last_write: Option<(NodeId, Time)>,
+    /// Whether it was served at the last step. The page's count also changes only with a step.
+    is_served: bool,
     /// Every node that was ordered to take over this shard, with the sequence number of its latest takeover order.
     takeover_assignments: Vec<(NodeId, u64)>,
     /// Sequence number of the newest takeover order that has taken effect. An order has taken effect once the store has
@@ -91,6 +93,7 @@ impl Spec<Node> for HeartbeatSpec {
         let shard = |&name: &NodeId| ShardHistory {
             shard_id: name,
             last_write: None,
+            is_served: false,
             takeover_assignments: Vec::new(),
             newest_accepted_order: 0,
             spare_token: None,
@@ -125,6 +128,9 @@ impl Spec<Node> for HeartbeatSpec {
         }
         self.observe_takeover_orders(world);
         let written = self.check_single_writer(world);
+        for shard in &mut self.shards {
+            shard.is_served = is_served(shard, world);
+        }
         let fired = |rule| world.fired().filter(|fired| *fired == rule).count();
         judged?;
         let printed = fired(Rule::PrintedDeclare) + fired(Rule::PrintedDeclareAgain);
@@ -140,6 +146,9 @@ impl Spec<Node> for HeartbeatSpec {
             .or_else(|| {
                 let mut unwritten = self.shards.iter().filter(|it| !is_recently_written(it, world));
                 Some(match (unwritten.next()?, unwritten.next()) {
+                    _ if has_backlog(world, STORE, world.config().interval) => {
+                        tr!("{node} has fallen behind", node = STORE).into()
+                    }
                     (shard, None) => {
                         tr!("{node}'s shard gets no writes", node = shard.shard_id).into()
                     }
@@ -158,8 +167,8 @@ impl Spec<Node> for HeartbeatSpec {
             .or_else(|| is_takeover_pending(world).then(|| tr!("a takeover is incomplete").into()))
     }
 
-    fn service(&self, world: &World<Node>) -> Service {
-        let failing = self.shards.iter().filter(|shard| !is_served(shard, world)).count() as u32;
+    fn service(&self, _world: &World<Node>) -> Service {
+        let failing = self.shards.iter().filter(|shard| !shard.is_served).count() as u32;
         let total = self.shards.len() as u32;
         Service { users: "shards that need an owner", failing, total, failed: failing > 0 }
     }
@@ -212,8 +221,7 @@ impl Spec<Node> for HeartbeatSpec {
 
     fn drawing(&self, world: &World<Node>, requests: &RequestLog) -> Option<Drawing> {
         let row = |shard: &ShardHistory| {
-            let (node, write) =
-                (shard.shard_id, shard.last_write.filter(|_| is_served(shard, world)));
+            let (node, write) = (shard.shard_id, shard.last_write.filter(|_| shard.is_served));
             let suspected_after = self.suspected_after.get(&node).copied();
             stage::Row::new(
                 world,
@@ -247,7 +255,7 @@ impl Spec<Node> for HeartbeatSpec {
 
     fn fact(&self, name: &str, _: &[Fact], world: &World<Node>) -> Option<Fact> {
         let has_lost_writer = |shard: &&ShardHistory| {
-            is_served(shard, world)
+            shard.is_served
                 && shard
                     .last_write
                     .is_some_and(|(by, _)| !stage::can_write(world, by, shard.shard_id))

@@ -57,6 +57,8 @@ pub struct Row {
     is_served: bool,
     /// Whether the spare owns the shard, even if none of its writes has been accepted lately.
     pub is_taken_over: bool,
+    /// Whether an owner sends writes, but it or the store is slow.
+    has_late_writes: bool,
     /// Whether the node owns its shard, but its link to the store is cut.
     is_cut_from_store: bool,
     token: FencingToken,
@@ -90,9 +92,17 @@ impl Row {
                 _ => Default::default(),
             };
         let token = world.durable(STORE).map_or(0, |it| token_of(&it.tokens, node));
-        // The spare keeps a fenced token until a refusal reaches it.
-        let is_spare_fenced = recent_writer != Some(SPARE)
-            && matches!(world.node(SPARE), Some(Node::Owner(it)) if token_of(&it.tokens, node) < token);
+        // An owner keeps a fenced token until a refusal reaches it.
+        let is_fenced = |owner| match world.node(owner) {
+            Some(Node::Owner(it)) => token_of(&it.tokens, node) < token,
+            _ => false,
+        };
+        let is_owner = |id| owns(world, id, node) && (recent_writer == Some(id) || !is_fenced(id));
+        let is_late = |id| {
+            is_owner(id)
+                && world.reaches(id, STORE)
+                && !(world.is_prompt(id) && world.is_prompt(STORE))
+        };
         Row {
             node,
             state: NodeState::of(world, node, MONITOR),
@@ -102,8 +112,9 @@ impl Row {
             suspected_after: suspected_after.filter(|_| is_suspected == Some(true)),
             writer: recent_writer.filter(|it| can_write(world, *it, node)),
             is_served: recent_writer.is_some(),
-            is_taken_over: owns(world, SPARE, node) && !is_spare_fenced,
-            is_cut_from_store: owns(world, node, node) && world.is_cut(node, STORE),
+            is_taken_over: is_owner(SPARE),
+            has_late_writes: is_late(node) || is_late(SPARE),
+            is_cut_from_store: is_owner(node) && world.is_cut(node, STORE),
             token,
         }
     }
@@ -117,8 +128,11 @@ impl Row {
     }
 
     fn writer_label(&self) -> String {
-        self.writer
-            .map_or(tr!("No writes").into(), |it| tr!("{name} writes", name = LAB.node_name(it)))
+        match self.writer {
+            Some(writer) => tr!("{name} writes", name = LAB.node_name(writer)),
+            None if self.has_late_writes => tr!("Writes lag").into(),
+            None => tr!("No writes").into(),
+        }
     }
 }
 

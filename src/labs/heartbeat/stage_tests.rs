@@ -142,3 +142,32 @@ fn the_error_lasts_until_the_spare_has_taken_over() {
     assert_eq!(["4188ms", "4200ms", "4210ms"].map(has_error), [true, true, false]);
     assert_eq!(after("1s cut n1 m1; 3s stop").scene.error, None);
 }
+
+#[test]
+fn the_store_counts_the_same_shards_as_the_page() {
+    let forms = ["Shards served: {served} of {total}"];
+    faultline_testkit::moments::assert_counts_agree(&crate::LAB, &forms);
+}
+
+#[test]
+fn the_cut_link_of_a_fenced_node_does_not_explain_its_shard() {
+    let drawn = after("1s partition n2 | n1 n3 m1 m2 s1 r1; 3s pause s1; 4s stop");
+    assert!(drawn.texts().any(|it| it == "Token 2"));
+}
+
+#[test]
+fn writes_that_wait_at_a_slow_store_are_not_called_missing() {
+    for end in (4_000..4_600).step_by(50) {
+        let drawn = after(&format!("1s slow s1 200ms; {end}ms stop"));
+        let mut texts = drawn.texts().chain(drawn.scene.error.as_deref());
+        assert!(!texts.any(|it| it.to_lowercase().contains("no writes")), "{end} ms");
+    }
+}
+
+#[test]
+fn a_partly_healed_isolation_marks_only_the_isolated_node() {
+    let drawn = after("1s partition n2 | n1 n3 m1 m2 s1 r1; 2s heal n2 m1; 3s stop");
+    let nodes = drawn.scene.nodes.iter().map(|it| it.id);
+    let marked = nodes.filter(|it| drawn.has_badge(*it, faultline_picture::Sign::Cut));
+    assert_eq!(Vec::from_iter(marked), [NodeId::new('n', 2)]);
+}

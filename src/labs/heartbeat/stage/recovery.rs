@@ -115,9 +115,9 @@ fn draw_shard(sheet: &mut Sheet, row: &Row, cell: Rect, has_failed: bool) {
         None => (Tone::Doubt, Sign::Alert),
     };
     let style = bold(sheet.pick(18.0, 13.0, 13.0), palette(tone).text);
-    let label = match sheet.is_upright() {
-        true => row.writer.map_or(tr!("No writes").into(), |it| LAB.node_name(it)),
-        false => row.writer_label(),
+    let label = match row.writer {
+        Some(writer) if sheet.is_upright() => LAB.node_name(writer),
+        _ => row.writer_label(),
     };
     if cell.height() < TALL_ROW {
         return sheet.text_in(cell, &label, style);
