@@ -6,6 +6,7 @@ mod curve;
 mod frame;
 
 use faultline_kit::detection::phi::{Phi, Settings};
+use faultline_kit::detection::stage::brief;
 use faultline_picture::heartbeats::{NodeState, draw_users};
 use faultline_picture::{Sheet, Subject, Tone};
 use faultline_sim::{NodeId, Service, Span, World, tr};
@@ -50,6 +51,14 @@ pub struct Reading {
     has_timed_out: bool,
     /// Whether a heartbeat has arrived since the monitor started. Otherwise the silence began when one was due.
     has_heard: bool,
+}
+
+impl Reading {
+    /// Describes the silence. A monitor that has heard nothing since it started knows only how long it has waited.
+    fn silence_note(&self) -> String {
+        let time = brief(self.silence);
+        if self.has_heard { tr!("Silence: {time}") } else { tr!("Waited: {time}") }
+    }
 }
 
 impl PartialEq for Reading {

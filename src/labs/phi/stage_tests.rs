@@ -94,3 +94,15 @@ fn a_monitor_that_has_fallen_behind_is_an_error() {
         assert!(drawn.scene.error.is_some(), "{end} s");
     }
 }
+
+#[test]
+fn a_restarted_monitor_does_not_know_how_long_a_node_has_been_silent() {
+    let drawn = after("1s cut n1 m1; 2s crash m1; 4s restart m1; 5s stop");
+    assert!(!drawn.texts().any(|it| it.starts_with("Silen")));
+}
+
+#[test]
+fn no_tick_reads_as_the_value_of_the_fixed_timeout() {
+    let drawn = Drawn::after("lab phi seed=4148; 1391ms slow n1 200ms; 7836ms stop");
+    assert_eq!(["225 ms", "405 ms"].map(|tick| drawn.texts().any(|it| it == tick)), [false, true]);
+}

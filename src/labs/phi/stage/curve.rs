@@ -101,7 +101,7 @@ impl Chart<'_> {
         let levels = [
             (
                 1.0,
-                sheet.pick(tr!("1 heartbeat in 10 is this late"), tr!("1 in 10"), tr!("1 in 10")),
+                sheet.pick(tr!("Estimate: 1 in 10 is this late"), tr!("1 in 10"), tr!("1 in 10")),
             ),
             (3.0, tr!("1 in 1,000")),
         ];
@@ -203,7 +203,10 @@ impl Chart<'_> {
                 sheet.note_style(Tone::Doubt).centred(),
             );
         }
-        let text = tr!("Silent for {time}", time = brief(silence));
+        let text = match self.reading.has_heard {
+            true => tr!("Silent for {time}", time = brief(silence)),
+            false => self.reading.silence_note(),
+        };
         let at =
             xy(self.plot.left + 4.0, self.y(self.facts.threshold) + sheet.pick(40.0, 22.0, 22.0));
         sheet.text_if_free(at, &text, sheet.title_style(Tone::Seen));
@@ -218,7 +221,10 @@ impl Chart<'_> {
                 &[xy(self.x(time), origin.y), xy(self.x(time), origin.y + 6.0)],
                 stroke(Paint::Line, 1.2),
             );
-            sheet.text_if_free(xy(self.x(time), y), &Span(time).to_string(), style);
+            // Beside the label of the fixed timeout, a time would read as its value.
+            if time.abs_diff(fixed) > self.length / 5 {
+                sheet.text_if_free(xy(self.x(time), y), &Span(time).to_string(), style);
+            }
         }
     }
 }

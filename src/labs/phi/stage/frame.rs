@@ -1,6 +1,5 @@
 //! Draws the nodes, the monitor's card, and the verdicts of phi and the fixed timeout.
 
-use faultline_kit::detection::stage::brief;
 use faultline_picture::heartbeats::{NodeState, draw_numbered_node};
 use faultline_picture::{Paint, Rect, Sheet, Sign, Tone, bold, palette, stroke, xy};
 use faultline_sim::{NodeId, tr};
@@ -120,7 +119,7 @@ pub fn draw_verdicts(
         (
             tr!("Fixed timeout"),
             facts.fixed_timeout.to_string(),
-            tr!("Silence: {time}", time = brief(reading.silence)),
+            reading.silence_note(),
             reading.has_timed_out,
             Tone::Doubt,
         ),
