@@ -64,7 +64,10 @@ pub fn claims(world: &World<Node>, requests: &RequestLog, trace: &GossipTrace) -
             (count, true) => claim!(crash_noticed, node, count),
             (count, false) => claim!(pause_noticed, node, count),
         });
-        if is_declared && let [other] = declared[..] {
+        if is_declared
+            && let [other] = declared[..]
+            && votes(other, MemberStatus::Failed) * 2 > running.len()
+        {
             claims.push(claim!(another_declared, node, other));
         }
         // A member that has restarted or is cut off can stay unaware long after the others have agreed.

@@ -46,7 +46,7 @@ pub struct Member {
     suspected_by: usize,
     /// Number of running members that have declared it failed.
     declared_by: usize,
-    /// One of those members.
+    /// One of those members, or else one that suspects it.
     accuser: Option<NodeId>,
 }
 
@@ -55,9 +55,10 @@ impl Facts {
         let ids = world.roster().ids();
         let member = |(&node, ping): (&NodeId, &Option<(NodeId, PingResult)>)| {
             let is_running = world.condition(node) == Some(Condition::Up);
-            let is_current = |(to, result): &(NodeId, PingResult)| {
-                *result != PingResult::Answered
-                    || world.reaches(node, *to) && world.reaches(*to, node)
+            let is_current = |(to, result): &(NodeId, PingResult)| match result {
+                PingResult::Pending => world.reaches(node, *to),
+                PingResult::Answered => world.reaches(node, *to) && world.reaches(*to, node),
+                PingResult::Unanswered => true,
             };
             let informed = trace.informed.iter().find(|it| it.node == node).copied();
             let known = world.node(node).filter(|_| is_running).zip(trace.subject);
@@ -82,7 +83,10 @@ impl Facts {
             let member = &mut members[index_of(opinion.node)];
             match opinion.status {
                 MemberStatus::Alive => {}
-                MemberStatus::Suspect => member.suspected_by += 1,
+                MemberStatus::Suspect => {
+                    member.suspected_by += 1;
+                    member.accuser.get_or_insert(id);
+                }
                 MemberStatus::Failed => {
                     member.declared_by += 1;
                     member.accuser = Some(id);

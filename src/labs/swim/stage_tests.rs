@@ -120,3 +120,47 @@ fn a_lone_accuser_is_named() {
     let run = "lab swim seed=6858; 1365ms fault n1 slander n2; 2531ms slow n6 200ms; 5406ms stop";
     assert!(Drawn::after(run).texts().any(|it| it.contains('6') && it.contains("says")));
 }
+
+#[test]
+fn a_probe_from_before_a_repair_is_not_shown() {
+    for run in [
+        "lab swim seed=6137; 3349ms pause n2; 5696ms pause n7; 6589ms resume n7; 7057ms stop",
+        "lab swim seed=1; 1s partition n3 | n7 n8; 3100ms heal all; 3300ms stop",
+    ] {
+        assert_eq!(Drawn::after(run).subject::<Facts>().detour, None, "{run}");
+    }
+}
+
+#[test]
+fn a_late_answer_is_not_shown_as_a_successful_probe() {
+    for end in (1_300..5_000).step_by(200) {
+        let drawn = after(&format!("1s slow n5 200ms; {end}ms stop"));
+        let mut helpers = drawn.subject::<Facts>().detour.iter().flat_map(|it| &it.helpers);
+        assert!(!helpers.any(|it| it.1), "{end} ms");
+    }
+}
+
+#[test]
+fn a_ping_over_a_cut_link_is_not_drawn_as_delivered() {
+    let drawn = after("1s partition n3 | n1 n2 n4 n5 n6 n7 n8; 1220ms stop");
+    assert_eq!(drawn.subject::<Facts>().members[2].ping, None);
+}
+
+#[test]
+fn new_doubts_about_a_restarted_member_are_not_shown_as_missing_news() {
+    let drawn = after("1s crash n3; 3s restart n3; 6s slow n3 200ms; 7s stop");
+    assert_eq!(drawn.subject::<Facts>().subject, None);
+}
+
+#[test]
+fn a_lone_suspicion_names_its_holder() {
+    let run = "lab swim seed=1696; 1906ms fault n1 slander n2; 2641ms slow n5 200ms; 4535ms stop";
+    assert!(Drawn::after(run).texts().any(|it| it.contains("5 suspects")));
+}
+
+#[test]
+fn one_cut_link_does_not_look_like_the_isolation_beside_it() {
+    let drawn = after("1s partition n3 | n1 n2 n4 n5 n6 n7 n8; 2s cut n5 n2; 6100ms stop");
+    let is_marked = |id: &str| drawn.has_badge(id.parse().unwrap(), faultline_picture::Sign::Cut);
+    assert_eq!(["n2", "n3", "n5"].map(is_marked), [false, true, false]);
+}

@@ -52,16 +52,15 @@ pub struct GossipSubject {
     pub node: NodeId,
     /// True if the event is a restart of the member; false if it is a crash or a pause.
     pub has_restarted: bool,
-    since: Time,
+    /// When the news of a restart stops being shown.
+    expires_at: Time,
 }
 
 impl GossipSubject {
     /// Returns whether the event still describes the member. A pause ends with a resume, and a restart expires.
     pub fn is_current(self, world: &World<Node>) -> bool {
         match world.condition(self.node) {
-            Some(Condition::Up) => {
-                self.has_restarted && world.now().since(self.since) <= RESTART_DISPLAY_TIME
-            }
+            Some(Condition::Up) => self.has_restarted && world.now() < self.expires_at,
             Some(Condition::Paused | Condition::Down) | None => !self.has_restarted,
         }
     }
@@ -101,6 +100,10 @@ impl GossipTrace {
     /// Updates the trace after a simulation step.
     pub fn observe(&mut self, world: &World<Node>) {
         let last = world.last();
+        // After a fault or a repair, the same probe could end differently.
+        if last.happening == StepKind::Disturbed {
+            self.indirect_probe = None;
+        }
         let Some(id) = last.node else { return };
         let Some(slot) = world.roster().slot(id) else { return };
         let from = match last.happening {
@@ -117,7 +120,8 @@ impl GossipTrace {
         let is_traced = self.subject.is_some_and(|it| it.node == id && !it.has_restarted)
             && !self.informed.is_empty();
         if last.happening == StepKind::Disturbed && gone && !is_traced || back {
-            let about = GossipSubject { node: id, has_restarted: back, since: world.now() };
+            let expires_at = world.now() + RESTART_DISPLAY_TIME;
+            let about = GossipSubject { node: id, has_restarted: back, expires_at };
             // Members may know already, for example if the member was cut off.
             let knowing = world.roster().ids().iter().filter(|it| about.is_known_to(world, **it));
             let direct = |node| InformedMember { node, hop: 0, source: Some(id) };
@@ -131,6 +135,8 @@ impl GossipTrace {
         let knows = about.is_known_to(world, id);
         let is_listed = self.informed.iter().any(|informed| informed.node == id);
         if is_listed && !knows {
+            // The member knew of the restart, so its new doubt has another cause.
+            self.subject = Some(GossipSubject { expires_at: Time::ZERO, ..about });
             Rc::make_mut(&mut self.informed).retain(|informed| informed.node != id);
         } else if knows && !is_listed {
             let source = self.informed.iter().find(|informed| Some(informed.node) == from);
@@ -216,7 +222,8 @@ impl GossipTrace {
         for (flight, msg) in world.last_sent() {
             let current = self.indirect_probe.as_mut();
             match msg.kind {
-                MessageKind::PingReq(number, target) => {
+                // A slow prober may have an answer that it has not read yet.
+                MessageKind::PingReq(number, target) if world.is_prompt(sender) => {
                     // Keep showing one indirect probe for a while, so that the user can read it.
                     if current.is_none_or(|indirect_probe| !is_recent_probe(world, indirect_probe))
                     {
@@ -240,6 +247,7 @@ impl GossipTrace {
                     for indirect_probe in current
                         .into_iter()
                         .filter(|it| (it.prober, it.sequence_number) == (flight.to, number))
+                        .filter(|it| is_in_time(world, it))
                     {
                         Rc::make_mut(indirect_probe)
                             .helpers
@@ -247,10 +255,15 @@ impl GossipTrace {
                             .for_each(|(helper, has_answered)| *has_answered |= *helper == sender);
                     }
                 }
-                MessageKind::Ping(_) | MessageKind::Heartbeat => {}
+                MessageKind::PingReq(..) | MessageKind::Ping(_) | MessageKind::Heartbeat => {}
             }
         }
     }
+}
+
+/// Returns whether the probe's period is still running. A later answer is ignored.
+fn is_in_time(world: &World<Node>, probe: &IndirectProbe) -> bool {
+    world.now().since(probe.started_at) + world.config().timeout < world.config().period
 }
 
 fn is_recent_probe(world: &World<Node>, indirect_probe: &IndirectProbe) -> bool {

@@ -18,7 +18,7 @@ use crate::trace::{IndirectProbe, PingResult};
 const SMALL_CLUSTER: usize = 12;
 /// Maximum number of members that fit on an ellipse. More need the corners of the area too.
 const ELLIPSE_MEMBERS_MAX: usize = 32;
-/// Maximum number of cut directions that are drawn as links. Beyond that, the members get badges.
+/// Maximum number of cut directions that are drawn as links. Beyond that, members with many cuts get badges.
 const CUTS_MAX: usize = 6;
 /// Maximum number of members declared failed for which each gets a label.
 const VERDICTS_MAX: usize = 3;
@@ -50,11 +50,14 @@ pub fn draw(sheet: &mut Sheet, facts: &Facts, area: Rect) {
     }
     // An isolated member declares all others failed. Of many verdicts, only those with the most support get a label.
     let most = facts.members.iter().map(|it| it.declared_by).max().unwrap_or_default();
-    let has_room = sheet.is_wide()
-        && facts.members.iter().filter(|it| it.declared_by > 0).count() <= VERDICTS_MAX;
+    let are_few = |test: fn(&&Member) -> bool| {
+        sheet.is_wide() && facts.members.iter().filter(test).count() <= VERDICTS_MAX
+    };
+    let has_room = are_few(|it| it.declared_by > 0);
+    let has_room_for_all = are_few(|it| it.declared_by + it.suspected_by > 0);
     for member in &facts.members {
         let has_label = member.declared_by * 2 >= most || has_room && member.declared_by > 0;
-        ring.draw_member(sheet, member, has_label || !member.is_running);
+        ring.draw_member(sheet, member, has_label || has_room_for_all || !member.is_running);
     }
     if facts.detour.is_none() && facts.members.len() <= SMALL_CLUSTER {
         for (from, (to, result)) in pings() {
@@ -104,7 +107,9 @@ impl Ring {
 
     fn draw_links(&mut self, sheet: &mut Sheet, facts: &Facts) {
         let scene = sheet.scene();
-        let has_few_cuts = scene.links.iter().filter(|it| it.cut).count() <= CUTS_MAX;
+        let cuts = || scene.links.iter().filter(|it| it.cut);
+        let has_few_cuts = cuts().count() <= CUTS_MAX;
+        let is_connected = |id| cuts().filter(|it| it.from == id || it.to == id).count() < CUTS_MAX;
         let is_small = facts.members.len() <= SMALL_CLUSTER;
         let (mut mesh, paint) =
             (Vec::new(), if facts.is_all_to_all { Paint::Blue } else { Paint::Wire });
@@ -112,7 +117,8 @@ impl Ring {
             for other in &facts.members[..index] {
                 let (from, to) = (one.node, other.node);
                 let is_cut = || scene.is_cut(from, to) || scene.is_cut(to, from);
-                if has_few_cuts && is_cut() {
+                if (has_few_cuts || is_small && is_connected(from) && is_connected(to)) && is_cut()
+                {
                     let path = self.path(from, to);
                     sheet.link((from, to), &path, Brush::RESERVED);
                     self.taken.push(Rect::around(point_along(&path, 0.5).0, 10.0));
@@ -157,15 +163,14 @@ impl Ring {
 
     fn draw_member(&mut self, sheet: &mut Sheet, member: &Member, has_label: bool) {
         let (seat, name) = (self.seats[index_of(member.node)], LAB.node_name(member.node));
+        let accuser = member.accuser.map(|it| LAB.node_name(it)).unwrap_or_default();
         let (text, tone) =
             match (sheet.condition(member.node), member.declared_by, member.suspected_by) {
                 (Condition::Down, ..) => (tr!("{name} crashed"), Tone::Bad),
                 (_, 0, 0) => (String::new(), Tone::Plain),
+                (_, 0, 1) if sheet.is_wide() => (tr!("{accuser} suspects it"), Tone::Doubt),
                 (_, 0, _) => (tr!("Suspected").into(), Tone::Doubt),
-                (_, 1, _) if sheet.is_wide() => {
-                    let accuser = member.accuser.map(|it| LAB.node_name(it)).unwrap_or_default();
-                    (tr!("{accuser} says “failed”"), Tone::Seen)
-                }
+                (_, 1, _) if sheet.is_wide() => (tr!("{accuser} says “failed”"), Tone::Seen),
                 (_, count, _) => {
                     (trn!(count, "One says “failed”", "{count} say “failed”"), Tone::Seen)
                 }

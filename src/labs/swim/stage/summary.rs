@@ -70,8 +70,8 @@ fn counts(sheet: &Sheet, facts: &Facts) -> Vec<(usize, &'static str, Tone)> {
             Tone::Bad,
         ),
         (
-            count(|it| it.suspected_by > 0),
-            sheet.pick(tr!("Suspected by someone"), tr!("Suspected"), tr!("Suspected")),
+            count(|it| it.suspected_by > 0 && it.declared_by == 0),
+            sheet.pick(tr!("Only suspected"), tr!("Suspected"), tr!("Suspected")),
             Tone::Doubt,
         ),
         declared,
