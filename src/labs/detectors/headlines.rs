@@ -11,7 +11,7 @@ use super::stage::DetectorResult;
 /// How long the headline mentions a false alarm.
 const FALSE_ALARM_DISPLAY_TIME: Span = Span::from_secs(10);
 
-/// Number of false alarms that matter more than a node that is really silent or slow.
+/// Number of false alarms that matter more than a node that is really silent.
 const NOTABLE_FALSE_ALARMS: u64 = 5;
 
 /// Returns the candidates. `results` lists the detectors, fastest first.
@@ -71,12 +71,9 @@ pub fn claims(
                 .chain(mistakes.filter(|_| are_notable))
                 .collect()
         }
-        None if has_recent_alarm
-            && (are_notable || nodes.iter().all(|it| world.is_prompt(*it))) =>
-        {
-            // The picture of a slow node orders the detectors differently.
-            let ranking = tradeoff(results).filter(|_| nodes.iter().all(|it| world.is_prompt(*it)));
-            [claim!(false_alarm, alarms)].into_iter().chain(ranking).collect()
+        // The picture would show a slow node, and suspecting that is no false alarm.
+        None if has_recent_alarm && nodes.iter().all(|it| world.is_prompt(*it)) => {
+            [claim!(false_alarm, alarms)].into_iter().chain(tradeoff(results)).collect()
         }
         None => {
             let is_calm = nodes.iter().all(|node| suspecting(*node) == 0)

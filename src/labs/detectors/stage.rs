@@ -119,8 +119,10 @@ impl Facts {
             kind == DetectorKind::Probe && node.state == NodeState::CutOff && node.has_helper;
         match silence.alarm(kind, self.setting) {
             Some((at, alarm)) if suspects || has_ended => match alarm {
-                // The time since the fault says nothing about a detector that was already waiting.
-                AlarmKind::Detection(_) if silence.head_start(self.interval).is_some() => {
+                // The time since the fault says nothing about a detector that was already waiting, or not running.
+                AlarmKind::Detection(_)
+                    if silence.follows_restart || silence.head_start(self.interval).is_some() =>
+                {
                     Verdict::Alarm(at, AlarmKind::Stall)
                 }
                 // A heartbeat was missing before the fault, and the alarm followed within one interval.

@@ -212,3 +212,32 @@ fn a_stopped_monitor_does_not_deny_that_it_detected_a_slow_node() {
     let drawn = after("1s slow n1 200ms; 4s pause m1; 5s stop");
     assert!(!drawn.texts().any(|it| it.starts_with("No detection")));
 }
+
+#[test]
+fn the_downtime_of_the_monitor_is_not_shown_as_a_detection_time() {
+    let drawn = after("1s crash n1; 2s crash m1; 4s restart m1; 6s stop");
+    let facts: &Facts = drawn.subject();
+    let node = &facts.nodes[0];
+    for kind in DetectorKind::ALL {
+        let verdict = facts.verdict(node, &node.trace.current, kind);
+        assert!(matches!(verdict, Verdict::Alarm(_, AlarmKind::Stall)), "{kind:?}: {verdict:?}");
+    }
+}
+
+#[test]
+fn only_a_monitor_that_has_restarted_is_said_to_have() {
+    let says_so = |(fault, repair)| {
+        let drawn = after(&format!("2s {fault} m1; 3s crash n1; 4s {repair} m1; 6s stop"));
+        drawn.texts().any(|it| it.contains("restart"))
+    };
+    assert_eq!([("pause", "resume"), ("crash", "restart")].map(says_so), [false, true]);
+}
+
+#[test]
+fn a_gap_between_heartbeats_is_not_blamed_for_unanswered_pings() {
+    let drawn = Drawn::after(
+        "lab detectors seed=4894; 1762ms partition m1 | n1 n2 n3 n4; 2365ms heal all; 4s stop",
+    );
+    let earlier = &drawn.subject::<Facts>().nodes[0].trace.earlier;
+    assert!(earlier.as_ref().is_some_and(|it| it.fault.is_some()));
+}

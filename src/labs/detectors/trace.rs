@@ -43,6 +43,8 @@ pub struct Silence {
     pub is_monitor_late: bool,
     /// Whether that was so before the first alarm.
     has_late_alarm: bool,
+    /// Whether it began with a restart of the monitor, and not with a heartbeat.
+    pub follows_restart: bool,
     /// The heartbeats around the silence, each with whether it arrived.
     pub beats: Vec<(Time, bool)>,
     /// The instances that suspect the node at the latest moment of the silence.
@@ -97,7 +99,7 @@ fn is_long(silence: Span, interval: Span) -> bool {
 
 impl Trace {
     pub fn new(node: NodeId, start: Time) -> Trace {
-        let current = Silence { start, ..Silence::default() };
+        let current = Silence { start, follows_restart: start > Time::ZERO, ..Silence::default() };
         Trace { node, current, earlier: None, crash: None, lost: 0, sent: 0, newest: None }
     }
 
@@ -161,7 +163,10 @@ impl Trace {
             &mut self.current,
             Silence { start: now, beats, ..Silence::default() },
         );
-        let has_alarm = |kind| ended.alarm(kind, config.setting_index()).is_some();
+        // The probe detector ignores heartbeats, so no gap between them can fool it.
+        let has_alarm = |kind| {
+            kind != DetectorKind::Probe && ended.alarm(kind, config.setting_index()).is_some()
+        };
         let is_long = is_long(now.since(ended.start), config.interval);
         // A lag spans many silences, so a harmless one says nothing about whether it fooled a detector.
         let is_lag = ended.is_monitor_late || matches!(ended.fault, Some((NodeState::Slow, _)));

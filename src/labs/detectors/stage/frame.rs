@@ -70,7 +70,7 @@ fn draw_caption(sheet: &mut Sheet, facts: &Facts) {
     let notes = [
         is_beating.then(|| tr!("A heartbeat every {interval}", interval = facts.interval)),
         // Translators: the share of all heartbeats.
-        (lost > 0).then(|| tr!("So far, {percent} % got lost")),
+        (lost > 0).then(|| tr!("Network loss so far: {percent} %")),
     ];
     for (note, y) in notes.iter().flatten().zip([44.0, 65.0]) {
         sheet.text(xy(1.0, y), note, sheet.note_style(Tone::Quiet));

@@ -141,12 +141,7 @@ impl<'a> Window<'a> {
         let note = match paint {
             _ if !sheet.is_wide() => String::new(),
             Paint::Doubt => tr!("{name} was healthy"),
-            // A restarted monitor begins a new silence.
-            _ if onset
-                .is_some_and(|(_, since)| since + self.facts.interval < self.silence.start) =>
-            {
-                tr!("Noticed again after a restart").into()
-            }
+            _ if self.silence.follows_restart => tr!("The monitor has restarted").into(),
             _ if lead > self.facts.interval => {
                 tr!("Timed from a fault {lead} earlier", lead = brief(lead))
             }
