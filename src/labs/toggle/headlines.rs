@@ -6,7 +6,6 @@ use faultline_sim::faults::FaultStage;
 use faultline_sim::{Claim, Condition, Fact, NodeId, RequestLog, Span, World, claim};
 
 use super::feature::{ALL_FEATURES, Feature, PAGE_FEATURES};
-use super::mechanism::Health;
 use super::shop::{BANK, GATEWAY, Shop};
 
 type ToggleWorld = World<PathNode<Shop>>;
@@ -19,12 +18,10 @@ pub fn claims(world: &ToggleWorld, requests: &RequestLog) -> Vec<Claim> {
     let off: Vec<Feature> = ALL_FEATURES.into_iter().filter(|it| !shop.is_on(*it)).collect();
     let (features, lost) = (list(off.iter().copied()), blamed_threads(world, requests));
     let is_allowed = |feature: &Feature| shop.enabled_by_operator[feature.index()];
-    let is_dimmed = |feature: &Feature| shop.toggles[feature.index()].dimmed;
+    let is_dimmed = |feature: &Feature| shop.is_off_for_threads(*feature);
     // Saving threads is the reason only for a feature that could otherwise be served.
-    let is_available = |feature: &Feature| {
-        carries_calls(world, &[GATEWAY, feature.service(), GATEWAY])
-            && matches!(shop.toggles[feature.index()].health, Health::Healthy)
-    };
+    let is_available =
+        |feature: &Feature| carries_calls(world, &[GATEWAY, feature.service(), GATEWAY]);
     let (dimmed, others): (Vec<Feature>, Vec<Feature>) =
         off.iter().partition(|it| is_allowed(it) && is_dimmed(it) && is_available(it));
     let is_brownout = others.is_empty();
@@ -65,10 +62,7 @@ pub fn claims(world: &ToggleWorld, requests: &RequestLog) -> Vec<Claim> {
             match (feature.service(), world.condition(feature.service())) {
                 (service, Some(Condition::Down)) => claim!(service_crashed, service, features),
                 (service, Some(Condition::Paused)) => claim!(service_paused, service, features),
-                (service, _)
-                    if is_healthy(world, service)
-                        && (world.is_cut(GATEWAY, service) || world.is_cut(service, GATEWAY)) =>
-                {
+                (service, _) if !carries_calls(world, &[GATEWAY, service, GATEWAY]) => {
                     claim!(service_cut_off, service, features)
                 }
                 (service, _) if is_healthy(world, service) => claim!(omitted, features),
@@ -138,11 +132,8 @@ pub fn fact(name: &str, arguments: &[Fact], world: &ToggleWorld) -> Option<Fact>
         }
         "off" => services(&|it| !shop.is_on(it)),
         "off-by-operator" => services(&|it| !shop.enabled_by_operator[it.index()]),
-        "off-for-threads" => services(&|it| shop.toggles[it.index()].dimmed),
-        "unavailable" => services(&|it| {
-            !carries_calls(world, &[GATEWAY, it.service(), GATEWAY])
-                || !matches!(shop.toggles[it.index()].health, Health::Healthy)
-        }),
+        "off-for-threads" => services(&|it| shop.is_off_for_threads(it)),
+        "unavailable" => services(&|it| !carries_calls(world, &[GATEWAY, it.service(), GATEWAY])),
         "with-failed-calls" => services(&|it| {
             shop.last_failure_causes[it.index()].is_some() || shop.failure_counts[it.index()] > 0
         }),

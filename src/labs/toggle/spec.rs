@@ -139,12 +139,19 @@ impl Spec<PathNode<Shop>> for ToggleSpec {
         let shop = &gateway.mech.gateway;
         let off =
             |feature: &Feature| shop.enabled_by_operator[feature.index()] && !shop.is_on(*feature);
+        let client = NodeId::client(1);
+        // Otherwise the cut would be shown as the cause of the missing features.
+        if ALL_FEATURES.iter().any(off)
+            && (world.is_cut(client, GATEWAY) || world.is_cut(GATEWAY, client))
+        {
+            return Some(msg!("pages cannot load").into());
+        }
         if ALL_FEATURES.into_iter().filter(off).count() > 1 {
             return Some(msg!("several features are off").into());
         }
         if let Some(feature) = ALL_FEATURES.into_iter().find(off) {
             let feature = feature.display_name();
-            return Some(match world.reaches(GATEWAY, NodeId::client(1)) {
+            return Some(match world.reaches(GATEWAY, client) {
                 true => tr!("the page omits {feature}").into(),
                 false => tr!("the gateway omits {feature}").into(),
             });

@@ -18,7 +18,7 @@ use faultline_sim::requests::WINDOW;
 use faultline_sim::{NodeId, RequestLog, Time, World, tr, trn};
 
 use crate::feature::{ALL_FEATURES, FEATURE_COUNT, Feature};
-use crate::shop::{BANK, GATEWAY, Shop};
+use crate::shop::{BANK, GATEWAY, Gateway, Shop};
 use crate::{LAB, view};
 
 type ToggleWorld = World<PathNode<Shop>>;
@@ -74,19 +74,20 @@ impl Facts {
             is_allowed: shop.is_some_and(|shop| shop.enabled_by_operator[feature.index()]),
             status: match shop {
                 None => tr!("Not running").into(),
-                // Saving threads is the reason only for a feature that could otherwise be served.
+                // Saving threads is the reason only for a feature that could otherwise be served, and an old failure
+                // only for one that could not.
                 Some(shop)
                     if shop.toggles[feature.index()].dimmed
-                        && !answers(world, GATEWAY, feature.service()) =>
+                        && shop.is_off_for_threads(feature) != delivers(world, shop, feature) =>
                 {
                     tr!("state of a feature" => "Off").into()
                 }
                 Some(shop) => capitalized(&shop.status_text(feature)),
             },
             service: Server::of(world, &LAB, feature.service()),
-            block: shop.filter(|_| users.get_answers).map(|shop| {
-                view::page_block(shop, feature, answers(world, GATEWAY, feature.service()))
-            }),
+            block: shop
+                .filter(|_| users.get_answers)
+                .map(|shop| view::page_block(shop, feature, delivers(world, shop, feature))),
         });
         let (gateway, bank) = (Server::of(world, &LAB, GATEWAY), Server::of(world, &LAB, BANK));
         let door = traffic.passage(world, &[CLIENT, GATEWAY]);
@@ -101,12 +102,17 @@ impl Facts {
         };
         let is_reduced =
             rows.iter().flat_map(|row| &row.block).any(|block| block.form != Form::Full);
+        let pool = Pool::of(world, GATEWAY, 0, DOTS_MAX);
+        // The estimate knows nothing of bursts, or of threads that an earlier fault has blocked.
+        let is_short =
+            door.rejections > 0 || shop.is_some_and(|shop| shop.toggles.iter().any(|it| it.dimmed));
+        let is_refuted = is_short && need(&|_| true) <= pool.threads as f64;
         Facts {
-            demand: is_predictable
+            demand: (is_predictable && !is_refuted)
                 .then(|| (need(&|feature| rows[feature.index()].is_on), need(&|_| true))),
             // Failed requests lower the value too, which would make a page look poorer than it is.
             has_simpler_pages: worth.0 < worth.1 && is_reduced && users.failed == 0,
-            pool: Pool::of(world, GATEWAY, 0, DOTS_MAX),
+            pool,
             users,
             door,
             gateway,
@@ -182,6 +188,16 @@ impl Facts {
 /// Returns whether new calls from `caller` to `callee` get an answer.
 fn answers(world: &ToggleWorld, caller: NodeId, callee: NodeId) -> bool {
     carries_calls(world, &[caller, callee]) && carries_answers(world, &[caller, callee])
+}
+
+/// Returns whether a call to the feature's service can be expected to succeed.
+fn delivers(world: &ToggleWorld, shop: &Gateway, feature: Feature) -> bool {
+    let works = |caller, callee| {
+        answers(world, caller, callee)
+            && (world.is_prompt(callee) || shop.failure_counts[feature.index()] == 0)
+    };
+    let service = feature.service();
+    works(GATEWAY, service) && (feature != Feature::Wallet || works(service, BANK))
 }
 
 struct Areas {

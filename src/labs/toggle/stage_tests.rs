@@ -106,3 +106,42 @@ fn all_users_in_front_of_a_slow_gateway_wait() {
 fn the_users_agree_with_the_served_count() {
     moments::assert_counts_agree(&crate::LAB, &["{served} of {total} served"]);
 }
+
+#[test]
+fn the_number_of_busy_threads_agrees_with_its_label() {
+    moments::assert_always(&crate::LAB, |drawn, _| {
+        let facts: &Facts = drawn.subject();
+        facts.busy_label().contains(&facts.pool.busy().to_string())
+    });
+}
+
+#[test]
+fn no_estimate_says_that_everything_fits_during_a_brownout() {
+    moments::assert_always(&crate::LAB, |drawn, _| {
+        let facts: &Facts = drawn.subject();
+        facts.demand.is_none_or(|(_, with_all)| with_all > facts.pool.threads as f64)
+            || facts.rows.iter().all(|it| it.status != "Off to save threads")
+    });
+}
+
+#[test]
+fn feature_that_is_on_but_fails_is_not_shown_in_full() {
+    assert_eq!(forms(&drawn_after("cut s4 d1"))[3], Some(Form::Simple));
+    let slow = Drawn::after("lab toggle seed=1; 2s slow s3 200ms; 2250ms stop");
+    assert_eq!(forms(&slow)[2], Some(Form::Simple));
+}
+
+#[test]
+fn old_timeout_is_not_the_reason_for_a_brownout() {
+    let script = "lab toggle seed=2259; 1531ms cut g1 s1; 1957ms pause d1; 5s heal all; 8s stop";
+    assert_eq!(Drawn::after(script).subject::<Facts>().rows[0].status, "Off");
+}
+
+#[test]
+fn error_of_a_cut_off_gateway_is_not_an_earlier_missing_feature() {
+    let error = |service: &str| {
+        let script = format!("lab toggle seed=1; 1s crash {service}; 3s cut c1 g1; 5s stop");
+        Drawn::after(&script).scene.error
+    };
+    assert_eq!(error("s1"), error("s2"));
+}

@@ -17,6 +17,12 @@ impl Gateway {
         }
     }
 
+    /// Returns whether the brownout has turned the feature off, and failures had not already done so.
+    pub fn is_off_for_threads(&self, feature: Feature) -> bool {
+        let toggle = &self.toggles[feature.index()];
+        toggle.dimmed && matches!(toggle.health, Health::Healthy)
+    }
+
     /// Returns the number of toggles. In the course's code this number can exceed the number of features, because
     /// disabling an unknown feature creates a toggle.
     pub fn toggle_count(&self) -> usize {

@@ -55,17 +55,8 @@ impl Facts {
 
     /// Explains the number of busy threads.
     pub fn busy_label(&self) -> String {
-        match self.pool.is_paused {
-            true => {
-                trn!(
-                    self.pool.busy(),
-                    "1 thread holds a call",
-                    "{count} threads hold a call",
-                    count = grouped(self.pool.busy())
-                )
-            }
-            false => self.pool.threads_label().0,
-        }
+        let busy = self.pool.busy();
+        trn!(busy, "1 thread holds a call", "{count} threads hold a call", count = grouped(busy))
     }
 
     /// Compares the threads that are needed, or else those that are busy, with those that the gateway has.
