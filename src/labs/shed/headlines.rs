@@ -50,7 +50,9 @@ pub fn claims(world: &ShedWorld, requests: &RequestLog, last: Counts) -> Vec<Cla
         () if accepts_every_call(world) => None,
         () if last.bad > last.refused && is_bound_too_high => Some(claim!(bound_too_high)),
         () if last.bad > last.refused => Some(claim!(shedding_too_little, load, capacity)),
-        () if failing < total && is_prompt => Some(claim!(shedding, load, capacity)),
+        () if failing < total && is_prompt && !was_interrupted(world) => {
+            Some(claim!(shedding, load, capacity))
+        }
         () => Some(claim!(rejecting, load, capacity)),
     };
     claim.into_iter().collect()

@@ -43,9 +43,8 @@ pub struct Facts {
     /// The time needed for all queued calls, or `None` while a service is stopped, cut off or working slowly.
     pub backlog: Option<Span>,
     is_working: bool,
-    /// Whether the link from the users to the service is cut, and whether the way back is.
-    cuts: (bool, bool),
-    is_client_slow: bool,
+    /// Whether the link from the users to the service is cut.
+    is_cut: bool,
     patience: Span,
     /// `None` for the printed code, which has its own policy.
     policy: Option<SheddingPolicy>,
@@ -74,6 +73,10 @@ impl Facts {
         if accepts_every_call(world) {
             door.rejections = 0;
         }
+        // Count the rejections that users have received, as the goodput does.
+        if world.is_sound() && users.failed > 0 {
+            door.rejections = door.rejections.min(users.failed);
+        }
         // The log keeps its last outcomes while nothing happens.
         if door.answers == 0 && users.condition != Condition::Up {
             users.served = 0;
@@ -88,8 +91,7 @@ impl Facts {
             admits: pool.bound.map(|_| config.bound).into_iter().chain(limit).min(),
             capacity: config.capacity(),
             is_working,
-            is_client_slow: users.condition == Condition::Up && !world.is_prompt(CLIENT),
-            cuts: (world.is_cut(CLIENT, SERVICE), world.is_cut(SERVICE, CLIENT)),
+            is_cut: world.is_cut(CLIENT, SERVICE),
             backlog: (is_working && (is_idle || ids.iter().all(|id| world.is_prompt(*id))))
                 .then(|| Span(waiting.saturating_mul(per_call.us()) / threads.max(1))),
             is_work_constant: config.work_kind == Work::Constant,

@@ -125,3 +125,50 @@ fn the_users_agree_with_the_served_count() {
                 && (served == users.served || admits_silence)
     });
 }
+
+#[test]
+fn held_messages_are_not_drawn_as_travelling_calls() {
+    for faults in ["set rate 200; 2s pause c1", "pause s1; 2s crash c1"] {
+        let picture = Drawn::after(&format!("lab shed seed=1; 1s {faults}; 4s stop"));
+        assert!(picture.marks().iter().all(|it| it.key.0.0 != "message"), "{faults}");
+    }
+}
+
+fn says(faults: &str, words: &str) -> bool {
+    Drawn::after(&format!("lab shed seed=1; {faults} stop")).texts().any(|it| it.contains(words))
+}
+
+#[test]
+fn idle_or_paused_service_has_no_closed_gate() {
+    for lines in [
+        "5728; 1522ms set rate 200; 2568ms pause s1; 3205ms",
+        "7645; 3887ms cut s1 c1; 5766ms pause c1; 8319ms resume c1; 11827ms",
+    ] {
+        let picture = Drawn::after(&format!("lab shed seed={lines} stop"));
+        assert!(!picture.subject::<Facts>().is_rejecting(), "{lines}");
+    }
+}
+
+#[test]
+fn rejections_on_their_way_do_not_exceed_the_unserved_users() {
+    let picture = Drawn::after(
+        "lab shed seed=5466; 1272ms pause c1; 1408ms resume c1; 2756ms set rate 200; 5041ms stop",
+    );
+    let facts: &Facts = picture.subject();
+    assert_eq!(facts.door.rejections, facts.users.failed);
+}
+
+#[test]
+fn slow_client_explains_goodput_without_throughput() {
+    let picture = Drawn::after(
+        "lab shed seed=2080; 2697ms set rate 200; 5664ms slow c1 200ms; 7647ms pause s1; 10675ms stop",
+    );
+    for text in ["after a delay", "Client is slow"] {
+        assert!(picture.texts().any(|it| it == text), "{text}");
+    }
+}
+
+#[test]
+fn users_of_a_paused_client_do_not_give_up() {
+    assert!(!says("1s pause c1; 3s", "Users give up"));
+}

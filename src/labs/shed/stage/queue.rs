@@ -3,7 +3,7 @@
 use std::f64::consts::{FRAC_PI_2, PI};
 
 use faultline_kit::detection::stage::brief;
-use faultline_picture::requests::{CLIENT, Call, draw_calls};
+use faultline_picture::requests::{CLIENT, Call, draw_call_lane, draw_calls};
 use faultline_picture::{
     Brush, Emblem, Glyph, Look, Paint, Point, Rect, Sheet, Tone, arc_points, bold, fill, stroke,
     xy, xywh,
@@ -180,13 +180,16 @@ impl Facts {
         self.pool.waiting() < self.pool.threads
             && self.backlog.is_some()
             && !self.pool.is_stuck()
-            && self.door.rejections == 0
+            && !self.is_rejecting()
             && self.door.answers > 0
     }
 
     /// Returns whether calls are still arriving and being rejected.
     pub fn is_rejecting(&self) -> bool {
-        self.door.rejections > 0 && self.door.flow() > 0
+        let is_full = self.pool.busy() >= self.pool.threads && !self.pool.is_paused;
+        self.door.rejections > 0
+            && self.door.flow() > 0
+            && (is_full || matches!(self.door.returning, Some((Look::Rejected, _))))
     }
 
     /// Draws the people who arrive, and those who turn back.
@@ -208,13 +211,16 @@ impl Facts {
             fill(Paint::Sunken),
         );
         let radius = lane.person_height * 0.17;
+        // People who walk over free places would seem to wait in them.
+        let is_crossed = is_direct && self.door.flow() > 0;
         let free = (self.pool.waiting()..self.places().unwrap_or(0))
-            .map(|index| Rect::around(lane.place(index as usize), radius));
+            .map(|index| Rect::around(lane.place(index as usize), radius))
+            .filter(|place| !is_crossed || place.top > start.y);
         sheet.rects(&free.collect::<Vec<_>>(), radius, stroke(Paint::Line, 1.0));
         // The walkers stand for the calls, so single messages appear only on request.
         match self.door.flow() > 0 && sheet.selected_node().is_none() {
             true => sheet.cut_mark((CLIENT, SERVICE), &ends.map(|at| at.moved(0.0, half))),
-            false => sheet.lane((CLIENT, SERVICE), &ends, stroke(Paint::None, 30.0)),
+            false => draw_call_lane(sheet, (CLIENT, SERVICE), &ends, stroke(Paint::None, 30.0)),
         }
         let has_arrow =
             sheet.is_wide() && !is_direct && self.door.rejections == 0 && self.door.flow() > 0;
@@ -240,7 +246,7 @@ impl Facts {
     }
 
     fn draw_rejected(&self, sheet: &mut Sheet, lane: &Lane, areas: &Areas, start: Point) {
-        if self.is_rejecting() {
+        if self.door.rejections > 0 && self.door.flow() > 0 && !self.pool.is_paused {
             let bend = xy((lane.bounds.left - lane.pitch * 1.9).max(start.x), start.y + lane.pitch);
             let back =
                 [lane.turn(bend, true).into_iter().rev().collect(), vec![xy(start.x, bend.y)]]

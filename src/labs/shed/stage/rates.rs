@@ -46,7 +46,7 @@ impl Facts {
 
     /// Returns the number of answers in the last second, whether or not they were of use.
     pub fn throughput(&self) -> u64 {
-        match self.is_client_slow {
+        match self.users.is_client_slow {
             true => self.door.answers,
             // An answer that arrived in the last second may have been sent just before it.
             false => self.door.answers.max(self.users.served + self.door.late_answers),
@@ -65,13 +65,16 @@ impl Facts {
         };
         let (verdict, verdict_tone) = match (self.users.failed, self.users.waiting) {
             _ if served > 0 && self.users.is_stale => (tr!("but none now").into(), Tone::Doubt),
+            _ if self.users.is_client_slow && served > answers => {
+                (tr!("after a delay").into(), Tone::Doubt)
+            }
             // Beside a stopped client, earlier failures would seem to be its doing.
             (failed @ 1.., _) if served > 0 && self.users.condition == Condition::Up => {
                 // Translators: This and the next four messages stand under "80 users served".
                 (trn!(failed, "1 was not", "{count} were not", count = grouped(failed)), Tone::Bad)
             }
             _ if served > 0 && !self.users.get_answers => (tr!("but none now").into(), Tone::Doubt),
-            (0, _) if self.is_client_slow && served > 0 => {
+            (0, _) if self.users.is_client_slow && served > 0 => {
                 (tr!("after a delay").into(), Tone::Doubt)
             }
             (0, 1..) => (tr!("some wait").into(), Tone::Doubt),
@@ -135,7 +138,10 @@ impl Facts {
             _ if self.door.answers == 0 && self.users.served == 0 => {
                 (tr!("No answers"), Tone::Pending, 0)
             }
-            _ if self.cuts.1 => (tr!("Lost on the way"), Tone::Pending, 0),
+            _ if self.users.is_client_slow && self.users.served > self.door.answers => {
+                (tr!("Client is slow"), Tone::Pending, 0)
+            }
+            _ if self.door.loses_replies => (tr!("Lost on the way"), Tone::Pending, 0),
             _ if !self.users.get_answers => (tr!("None arrive now"), Tone::Pending, 0),
             1.. if self.users.served == 0 && self.users.failed > 0 => {
                 (tr!("All come too late"), Tone::Bad, 3)
@@ -149,7 +155,7 @@ impl Facts {
             _ if self.users.failed > 0 && 10 * self.users.served < 9 * self.door.answers => {
                 (tr!("Some late or lost"), Tone::Bad, 1)
             }
-            _ if self.is_client_slow => (tr!("Client is slow"), Tone::Pending, 0),
+            _ if self.users.is_client_slow => (tr!("Client is slow"), Tone::Pending, 0),
             _ => (tr!("In time"), Tone::Good, 0),
         }
     }

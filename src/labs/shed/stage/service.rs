@@ -2,10 +2,10 @@
 
 use faultline_kit::detection::stage::brief;
 use faultline_picture::requests::Passage;
-use faultline_picture::{Paint, Rect, Sheet, Tone, bold, fill, regular, stroke};
+use faultline_picture::{Brush, Paint, Rect, Sheet, Tone, bold, fill, regular, stroke};
 use faultline_sim::language::grouped;
 use faultline_sim::language::join_sentences;
-use faultline_sim::{Span, tr, trn};
+use faultline_sim::{Condition, Span, tr, trn};
 
 use super::{Areas, Facts};
 use crate::config::SheddingPolicy;
@@ -120,7 +120,7 @@ impl Facts {
         let is_forecast =
             self.policy == Some(SheddingPolicy::None) && self.is_steady && sheet.is_revealed();
         let title = match self.backlog {
-            _ if self.cuts.0 && self.door.is_calling && self.pool.waiting() == 0 => {
+            _ if self.is_cut && self.door.is_calling && self.pool.waiting() == 0 => {
                 tr!("Calls are lost on the way").into()
             }
             None if self.is_working => tr!("Work is slowed down").into(),
@@ -139,7 +139,12 @@ impl Facts {
         let share = (limit * wait.us() as f64 / self.patience.us() as f64).min(1.0);
         let section =
             |from, to| Rect { left: bar.at(from, 0.0).x, right: bar.at(to, 0.0).x, ..bar };
-        sheet.meter(bar, share, if share > limit { Paint::Bad } else { Paint::GoodInk }, None);
+        let paint = if share > limit { Paint::Bad } else { Paint::GoodInk };
+        match self.backlog {
+            Some(_) => sheet.meter(bar, share, paint, None),
+            // An empty gauge would say that nobody has to wait.
+            None => sheet.rect(bar, bar.height() / 2.0, Brush::RESERVED),
+        }
         if share > limit {
             sheet.rect(section(0.2, limit), 0.0, fill(Paint::GoodInk));
             sheet.rect(section(0.0, limit), bar.height() / 2.0, fill(Paint::GoodInk));
@@ -156,7 +161,8 @@ impl Facts {
             &[bar.at(limit, -0.25), bar.at(limit, 1.25)],
             stroke(Paint::Ink, sheet.pick(4.0, 3.0, 3.0)),
         );
-        let label = match self.is_client_slow {
+        let label = match self.users.is_client_slow {
+            _ if self.users.condition == Condition::Paused => self.users.label().0,
             // Its timer waits behind the answers that it has not read yet.
             true => tr!("A slow client gives up late").into(),
             false => tr!("Users give up after {patience}", patience = self.patience),
