@@ -1,5 +1,6 @@
 //! Chooses the lab's headlines. Their words and conditions are in `headlines.txt`.
 
+use faultline_sim::view::DeliveryOutcome;
 use faultline_sim::{Claim, Condition, Fact, NodeId, RequestLog, World, claim};
 
 use super::coordinator::{Journal, TransferPhase};
@@ -54,7 +55,7 @@ pub fn claim(spec: &SagaSpec, world: &World<Node>, requests: &RequestLog) -> Opt
             }
         }),
         TransferPhase::Committed => is_calm.then(|| claim!(completed, payer, payee)),
-        TransferPhase::Confirming if !is_reachable(world, asked) => {
+        TransferPhase::Confirming if is_blocked(world) => {
             Some(claim!(confirmation_blocked, service = asked))
         }
         TransferPhase::Undoing => undo_claim(spec, world, journal, Some(journal.step_index)),
@@ -101,7 +102,18 @@ fn undo_claim(
     }
 }
 
-pub fn is_reachable(world: &World<Node>, service: NodeId) -> bool {
+/// Returns whether the transfer service cannot get an answer to its current request.
+pub fn is_blocked(world: &World<Node>) -> bool {
+    let Journal { transfer_number, step_index, .. } = journal(world);
+    let asked = node_for_step(step_index, transfer_number);
+    let has_answered = world.condition(COORDINATOR) == Some(Condition::Up)
+        && world.flights().any(|(it, _)| {
+            (it.from, it.to, it.fate) == (asked, COORDINATOR, DeliveryOutcome::Travelling)
+        });
+    !has_answered && !is_reachable(world, asked)
+}
+
+fn is_reachable(world: &World<Node>, service: NodeId) -> bool {
     world.reaches(COORDINATOR, service) && world.reaches(service, COORDINATOR)
 }
 

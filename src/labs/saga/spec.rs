@@ -6,8 +6,8 @@ use faultline_kit::{Definition, goals};
 use faultline_picture::{Drawing, drawing};
 use faultline_sim::stage::Stage;
 use faultline_sim::{
-    Audience, Belief, Broken, Claim, Fact, Metric, NodeId, Outcome, Request, RequestLog, Span,
-    Spec, Time, World, msg, tr, trn,
+    Audience, Belief, Broken, Claim, Condition, Fact, Metric, NodeId, Outcome, Request, RequestLog,
+    Span, Spec, Time, World, msg, tr, trn,
 };
 
 use super::coordinator::{Journal, TransferPhase};
@@ -141,16 +141,18 @@ impl Spec<Node> for SagaSpec {
     }
 
     fn error(&self, world: &World<Node>) -> Option<Cow<'static, str>> {
-        let Journal { transfer_number, phase, step_index } = journal(world);
+        let phase = journal(world).phase;
+        let is_stopped = world.nodes().any(|(id, it, _)| id == COORDINATOR && it != Condition::Up);
         let is_blocked = matches!(phase, TransferPhase::Executing | TransferPhase::Confirming)
-            && !headlines::is_reachable(world, node_for_step(step_index, transfer_number));
+            && headlines::is_blocked(world);
         match phase {
             TransferPhase::Undoing => Some(tr!("a transfer must be undone").into()),
             _ if self.is_money_stranded || is_blocked && missing_money(world) > self.lost_money => {
                 Some(tr!("$30 is in neither account").into())
             }
             _ => match self.lost_money {
-                0 => is_blocked.then(|| tr!("a transfer is blocked").into()),
+                0 if is_blocked => Some(tr!("a transfer is blocked").into()),
+                0 => is_stopped.then(|| tr!("no transfer can start").into()),
                 1.. => Some(tr!("${amount} is lost", amount = self.lost_money).into()),
                 _ => Some(tr!("${amount} appeared from nowhere", amount = -self.lost_money).into()),
             },

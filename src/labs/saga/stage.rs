@@ -5,10 +5,12 @@ mod money;
 mod steps;
 
 use faultline_picture::{Rect, Sheet, Subject, Tone, xywh};
+use faultline_sim::view::DeliveryOutcome;
 use faultline_sim::{Condition, NodeId, World, tr};
 
 use crate::LAB;
 use crate::coordinator::{Journal, TransferPhase};
+use crate::headlines::is_blocked;
 use crate::message::{
     ANNAS_BANK, BENS_BANK, COORDINATOR, STEP_COUNT, TRANSFER_AMOUNT, node_for_step,
 };
@@ -172,7 +174,7 @@ impl Transfer<'_> {
             (Some(Condition::Paused), _) => (tr!("Is paused"), Tone::Bad),
             (_, TransferPhase::AwaitingOutcome) => (tr!("Waits for the outcome"), Tone::Quiet),
             (_, TransferPhase::Undone | TransferPhase::Committed) => (tr!("Is idle"), Tone::Quiet),
-            _ if !self.can_run(self.journal.step_index) => (tr!("Is blocked"), Tone::Bad),
+            _ if is_blocked(self.world) => (tr!("Is blocked"), Tone::Bad),
             (_, TransferPhase::Executing) => (tr!("Runs the steps in order"), Tone::Special),
             (_, TransferPhase::Confirming) => (tr!("Confirms the steps"), Tone::Special),
             (_, TransferPhase::Undoing) => (tr!("Undoes the last step first"), Tone::Doubt),
@@ -189,8 +191,9 @@ impl Facts {
         let is_in_transit = payer.progress == Progress::Done
             && !matches!(payee.progress, Progress::Done | Progress::Confirmed)
             && !transfer.journal.phase.is_finished();
-        let can_move =
-            is_in_transit && (is_choreography || transfer.can_run(transfer.journal.step_index));
+        let can_move = is_in_transit
+            && world.flights().any(|(it, _)| it.fate == DeliveryOutcome::Travelling)
+            && (is_choreography || transfer.can_run(transfer.journal.step_index));
         let is_accepted = !payee.refuses_step && payee.progress != Progress::Refused;
         let destination = match payer.undo {
             Some(Undo::Running) if !payer.refuses_undo => Some(payer.node),

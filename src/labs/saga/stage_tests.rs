@@ -91,3 +91,28 @@ fn a_blocked_transfer_is_an_error() {
     }
     assert_eq!(after("; 1s crash s1; +1ms stop").scene.error, None);
 }
+
+#[test]
+fn a_stopped_transfer_service_is_an_error_between_transfers() {
+    for fault in ["crash", "pause"] {
+        assert!(after(&format!("; 1s {fault} o1; 5s stop")).scene.error.is_some(), "{fault}");
+    }
+}
+
+#[test]
+fn a_service_that_has_answered_does_not_block_the_transfer() {
+    let drawn = after("; 3700ms pause s2; 3750ms stop");
+    assert_eq!(drawn.scene.error, None);
+    assert!(drawn.texts().all(|it| it != "Is blocked"));
+}
+
+#[test]
+fn money_does_not_move_between_a_repair_and_the_next_attempt() {
+    let drawn = after("; 1s crash s3; 5200ms restart s3; 5500ms stop");
+    assert_eq!(drawn.subject::<Facts>().destination, None);
+}
+
+#[test]
+fn a_bank_that_answered_the_undo_is_not_shown_as_silent() {
+    assert!(after("; 1s crash s3; 8s restart s3; 10s stop").texts().all(|it| it != "No answer"));
+}

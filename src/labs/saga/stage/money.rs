@@ -157,7 +157,7 @@ fn draw_gate(sheet: &mut Sheet, facts: &Facts, bank: &Step, pipe: Rect) {
         (Some(Undo::Failing), _) => (tr!("Undo fails"), Tone::Bad),
         (Some(Undo::Abandoned), _) => (tr!("Not undone"), Tone::Bad),
         (_, Progress::Refused) => (tr!("Refused"), Tone::Bad),
-        (_, Progress::Failed) => (tr!("No answer"), Tone::Bad),
+        (_, Progress::Failed) => (tr!("Timed out"), Tone::Bad),
         _ => return,
     };
     let (size, colours) = (pipe.height(), palette(tone));

@@ -28,7 +28,7 @@ pub fn status(step: &Step) -> (&'static str, Tone, Option<Sign>) {
         }
         Progress::NotStarted => (tr!("Not started"), Tone::Pending, None),
         Progress::Requested => (tr!("Requested"), Tone::Special, Some(Sign::Unknown)),
-        Progress::Failed => (tr!("No answer"), Tone::Bad, Some(Sign::Wrong)),
+        Progress::Failed => (tr!("Timed out"), Tone::Bad, Some(Sign::Wrong)),
         Progress::Refused => (tr!("Refused"), Tone::Bad, Some(Sign::Wrong)),
         Progress::Done => (tr!("state of a step" => "Done"), Tone::Quiet, Some(Sign::Right)),
         Progress::Confirmed => (tr!("Final"), Tone::Good, Some(Sign::Right)),
