@@ -32,7 +32,7 @@ pub fn claims(spec: &QueueSpec, world: &World<Node>, requests: &RequestLog) -> V
     let overdue = || orders.all.iter().filter(|it| it.has_waited(DEADLINE, now));
     let is_overdue = has_failed && overdue().next().is_some();
     if is_overdue {
-        claims.push(claim!(overdue));
+        claims.push(claim!(overdue, count = overdue().count()));
     }
     if can_take_over(world) {
         claims.extend(stranded_order(world).map(|(order, worker)| claim!(stranded, order, worker)));
@@ -52,8 +52,11 @@ pub fn claims(spec: &QueueSpec, world: &World<Node>, requests: &RequestLog) -> V
     let has_other_fault =
         world.ledger().faults().count() > 1 && world.ledger().faults().any(|it| !it.present);
     let is_fine = |worker| world.is_prompt(worker) && is_connected(world, worker);
+    let has_backlog = world.ledger().faults().count() > 1
+        && orders.all.iter().any(|it| it.has_waited(world.config().visibility, now));
     let is_news = |it: &Order| {
         !has_failed
+            && !has_backlog
             && is_up(world, SHOP)
             && can_take_over(world)
             && !queue.entries.iter().any(|it| it.letter.is_poison)
@@ -112,6 +115,15 @@ pub fn fact(name: &str, arguments: &[Fact], orders: &Orders, world: &World<Node>
     let entries = queue.entries.iter().filter(|it| it.letter.order == number);
     Some(match name {
         "rare-requests" => true.into(),
+        "optional-nodes" => {
+            // A stopped shop does not delay the orders that the queue already has.
+            let mut open = orders.all.iter().filter(|it| it.status == Status::Open).peekable();
+            let is_done = open.peek().is_some() && open.all(|it| it.is_stored);
+            (is_done && !is_up(world, SHOP)).then_some(SHOP).into()
+        }
+        "overdue-orders" => {
+            orders.all.iter().filter(|it| it.has_waited(DEADLINE, world.now())).count().into()
+        }
         "strict" => (world.config().ordering == Ordering::Strict).into(),
         "oldest" => queue.entries.first().map_or(0, |it| it.letter.order).into(),
         "queued" => (entries.count() > 0).into(),

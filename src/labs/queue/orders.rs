@@ -45,7 +45,7 @@ pub struct Order {
     pub forgotten_by: Option<NodeId>,
     pub redelivery: Option<Redelivery>,
     delivery: Option<(Letter, NodeId, Time)>,
-    is_stored: bool,
+    pub is_stored: bool,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq)]

@@ -61,11 +61,13 @@ pub fn is_up(world: &World<Node>, node: NodeId) -> bool {
 /// Returns an order that is hidden on behalf of a stopped worker with no acknowledgement on its way, and that worker.
 pub fn stranded_order(world: &World<Node>) -> Option<(u64, NodeId)> {
     let entries = disk(world, QUEUE).queue.entries.iter();
-    let is_acknowledged =
-        |order| world.flights().any(|(_, msg)| matches!(msg, Msg::Ack(it) if it.order == order));
     entries
         .filter_map(|it| Some((it.letter.order, it.lease?.worker)))
-        .find(|(order, worker)| !is_up(world, *worker) && !is_acknowledged(*order))
+        .find(|(order, worker)| !is_up(world, *worker) && !is_ack_in_flight(world, *order))
+}
+
+pub fn is_ack_in_flight(world: &World<Node>, order: u64) -> bool {
+    world.flights().any(|(_, msg)| matches!(msg, Msg::Ack(it) if it.order == order))
 }
 
 /// Returns whether stopped nodes or cut links block every path from the shop to the warehouse.

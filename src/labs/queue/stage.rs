@@ -12,11 +12,11 @@ pub use actions::suggested_actions;
 
 use crate::LAB;
 use crate::config::{Ordering, WriteMode};
-use crate::message::{Letter, QUEUE, SHOP, WORKERS};
+use crate::message::{Letter, QUEUE, SHOP, WAREHOUSE, WORKERS};
 use crate::node::{Node, disk, unpublished};
 use crate::orders::{DEADLINE, ORDERS_SHOWN, Order, Orders, Status};
 use crate::queue::Lease;
-use crate::spec::{QueueSpec, shared_order};
+use crate::spec::{QueueSpec, is_ack_in_flight, shared_order};
 use crate::worker::Job;
 
 struct Areas {
@@ -78,15 +78,19 @@ struct WorkerFacts {
     froze_for: Option<Span>,
     /// The order of the latest delivery that awaits this worker's acknowledgement, and its lease in world time.
     timeout: Option<(u64, Lease)>,
+    /// Whether that acknowledgement is in flight.
+    has_sent_ack: bool,
+    reaches_warehouse: bool,
     /// The time between the previous delivery of the job's message and this one.
     redelivered_after: Option<Span>,
 }
 
 impl WorkerFacts {
-    fn new(index: usize, spec: &QueueSpec, world: &World<Node>) -> WorkerFacts {
+    fn new(index: usize, rows: &[Order], spec: &QueueSpec, world: &World<Node>) -> WorkerFacts {
         let id = WORKERS[index];
         let job = world.nodes().find(|(node, ..)| *node == id).and_then(|(.., node)| node.job());
-        let is_relevant = |it: &Order| it.parcels == 0 || it.is_recent(world.now());
+        let is_relevant =
+            |it: &Order| it.parcels == 0 || it.is_recent(world.now()) && rows.contains(it);
         let job = job.filter(|it| {
             world.node(id).is_some() || spec.orders.get(it.letter.order).is_some_and(is_relevant)
         });
@@ -106,6 +110,8 @@ impl WorkerFacts {
             job,
             froze_for,
             timeout,
+            has_sent_ack: timeout.is_some_and(|(order, _)| is_ack_in_flight(world, order)),
+            reaches_warehouse: world.reaches(id, WAREHOUSE),
             redelivered_after: redelivery.filter(|it| it.to == id).map(|it| it.after),
         }
     }
@@ -141,7 +147,7 @@ impl Pipeline {
         let (now, config, shop, queue) =
             (world.now(), world.config(), disk(world, SHOP), &disk(world, QUEUE).queue);
         let victim = victim(&spec.orders, now, log.service().failed).copied();
-        let unpublished = unpublished(world);
+        let (unpublished, rows) = (unpublished(world), rows(&spec.orders.all, victim));
         Pipeline {
             now,
             publish: config.publish,
@@ -165,13 +171,13 @@ impl Pipeline {
                 .map(|it| it.letter)
                 .collect(),
             dead: queue.dead.clone(),
-            workers: [0, 1].map(|index| WorkerFacts::new(index, spec, world)),
+            workers: [0, 1].map(|index| WorkerFacts::new(index, &rows, spec, world)),
             shared_order: shared_order(world),
             in_transit: world
                 .flights()
                 .filter_map(|(flight, msg)| Some((flight.id, msg.carried_order()?)))
                 .collect(),
-            rows: rows(&spec.orders.all, victim),
+            rows,
             victim,
         }
     }
@@ -266,5 +272,28 @@ mod tests {
             (facts.shared_order, facts.workers[0].froze_for),
             (Some(3), Some(Span::from_ms(2_400)))
         );
+    }
+
+    #[test]
+    fn a_crashed_worker_keeps_a_shipped_order_only_beside_its_parcel() {
+        let drawn = Drawn::after("lab queue; 3866ms crash w1; 9251ms stop");
+        assert!(drawn.subject::<Pipeline>().workers[0].job.is_none());
+    }
+
+    #[test]
+    fn an_acknowledged_order_is_not_about_to_time_out() {
+        assert!(Drawn::after("lab queue; 1950ms stop").texts().all(|it| !it.contains("times out")));
+    }
+
+    #[test]
+    fn no_worker_is_shipping_to_a_crashed_warehouse() {
+        let drawn = Drawn::after("lab queue; 5169ms crash d1; 5996ms stop");
+        assert!(drawn.texts().all(|it| it != "Shipping"));
+    }
+
+    #[test]
+    fn a_crashed_worker_gets_no_delivery() {
+        let drawn = Drawn::after("lab queue; 3274ms crash d1; 5492ms crash w1; 7867ms stop");
+        assert!(drawn.texts().filter(|it| it.starts_with("Delivery")).all(|it| it != "Delivery 2"));
     }
 }

@@ -217,7 +217,8 @@ impl Pipeline {
                     _ if job.letter.deliveries > 1 => tr!("Got another copy"),
                     Phase::Checking => tr!("Checking"),
                     Phase::Packing => tr!("Packing"),
-                    Phase::Shipping => tr!("Shipping"),
+                    Phase::Shipping if worker.reaches_warehouse => tr!("Shipping"),
+                    Phase::Shipping => tr!("Tries to ship"),
                 };
                 (activity.into(), Tone::Quiet)
             }

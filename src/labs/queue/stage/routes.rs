@@ -112,6 +112,7 @@ impl Pipeline {
                 (tr!("Order {order} again"), Some(again.after), Paint::BadInk)
             }
             (Some((order, _)), _) => (tr!("Order {order}"), None, Paint::BadInk),
+            _ if sheet.condition(worker.id) == Condition::Down => return,
             (None, Some(it)) if it.deliveries > 1 || self.is_troubled(it) => {
                 let paint = if self.is_troubled(it) { Paint::BadInk } else { Paint::Blue };
                 (tr!("Delivery {number}", number = it.deliveries), worker.redelivered_after, paint)
@@ -151,7 +152,9 @@ impl Pipeline {
                 );
                 let beside =
                     centre.moved(radius + 6.0, if worker.id == WORKERS[0] { 16.0 } else { 2.0 });
-                let meaning = match worker.job.is_some_and(|it| it.letter.order == order) {
+                let meaning = match worker.has_sent_ack
+                    || worker.job.is_some_and(|it| it.letter.order == order)
+                {
                     true => tr!("after a remaining time" => "until the ACK timeout").into(),
                     // Translators: follows a remaining time.
                     false => tr!("until order {order} times out"),
