@@ -5,7 +5,7 @@ use faultline_sim::{Claim, Condition, Fact, NodeId, RequestLog, World, claim};
 use crate::node::{Node, ROUTER, router, server_id};
 use crate::placement::{ALL_SERVERS, Scheme, Servers, members, servers_where};
 use crate::server::State;
-use crate::spec::{ShardsSpec, workloads};
+use crate::spec::{ShardsSpec, connected_servers, workloads};
 
 fn ids(servers: Servers) -> Vec<NodeId> {
     members(servers).map(server_id).collect()
@@ -26,14 +26,13 @@ pub fn claims(spec: &ShardsSpec, world: &World<Node>, requests: &RequestLog) -> 
     let Some(router) = router(world).filter(|_| !is_router_at_fault(spec, world, requests)) else {
         return Vec::new();
     };
-    let (loading, overloaded) = (loading & up, overloaded & up);
+    let connected = connected_servers(world);
+    let (loading, overloaded) = (loading & connected, overloaded & connected);
     let (routes, harmed) = (&spec.routes, spec.requests.harmed.len());
     let (moved, has_poison) = (routes.moved.len(), router.poisonous.len() == 1);
     let is_served = requests.serves_everybody(world.now())
         && spec.requests.waiting(world.now()).is_empty()
-        && members(routes.live)
-            .map(server_id)
-            .all(|it| world.reaches(ROUTER, it) && world.reaches(it, ROUTER))
+        && routes.live & !connected == 0
         && !routes.current.contains(&0);
     let is_contained = has_poison
         && poisoned == spec.down
@@ -43,8 +42,7 @@ pub fn claims(spec: &ShardsSpec, world: &World<Node>, requests: &RequestLog) -> 
         _ if poisoned | exhausted | loading | overloaded != 0
             && have_most_unserved(slow, spec, world) =>
         {
-            let theirs = spec.requests.harmed.iter().filter(|it| routes.current[*it] & slow != 0);
-            match theirs.count() > spec.waiting(world.now()).len() as usize {
+            match spec.requests.harmed.iter().any(|it| routes.current[it] & slow != 0) {
                 true => claim!(too_slow, servers = ids(slow)),
                 false => claim!(slow_survivors, servers = ids(slow)),
             }
@@ -94,10 +92,11 @@ fn lagging_servers(world: &World<Node>) -> Servers {
     servers_where(|it| world.reaches(ROUTER, server_id(it)) && !world.is_prompt(server_id(it)))
 }
 
-/// Returns whether `servers` have most of the harmed and waiting customers.
+/// Returns whether `servers` have most of the harmed and waiting customers, not counting inherited ones.
 fn have_most_unserved(servers: Servers, spec: &ShardsSpec, world: &World<Node>) -> bool {
-    let unserved = spec.requests.harmed | spec.waiting(world.now());
-    let theirs = unserved.iter().filter(|it| spec.routes.current[*it] & servers != 0).count();
+    let unserved = spec.requests.harmed | spec.waiting(world);
+    let unmoved = unserved - spec.routes.moved;
+    let theirs = unmoved.iter().filter(|it| spec.routes.current[*it] & servers != 0).count();
     2 * theirs > unserved.len() as usize
 }
 
@@ -105,7 +104,7 @@ fn have_most_unserved(servers: Servers, spec: &ShardsSpec, world: &World<Node>) 
 fn is_router_at_fault(spec: &ShardsSpec, world: &World<Node>, requests: &RequestLog) -> bool {
     members(ALL_SERVERS).all(|it| world.is_cut(ROUTER, server_id(it)))
         || !world.is_prompt(ROUTER)
-            && (requests.service().failed || !spec.waiting(world.now()).is_empty())
+            && (requests.service().failed || !spec.waiting(world).is_empty())
 }
 
 /// Returns whether the only loading server is back from the latest outage, so that it loads its own customers.

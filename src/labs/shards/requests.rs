@@ -29,6 +29,8 @@ pub struct Requests {
     pub harmed: Customers,
     pub ever_harmed: Customers,
     pub ever_answered: Customers,
+    /// The customers whose last answer came after a noticeable wait.
+    pub answered_late: Customers,
 }
 
 impl Requests {
@@ -37,6 +39,8 @@ impl Requests {
         if last_rule == Some(Rule::ForwardAnswers)
             && let Some(router) = router(world)
         {
+            let late = (self.waiting(now) | self.harmed) & router.answered;
+            self.answered_late = (self.answered_late - router.answered) | late;
             self.answer(router.answered, log);
         }
         self.expire(now, log);

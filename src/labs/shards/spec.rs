@@ -57,7 +57,6 @@ pub struct ShardsSpec {
     pub routes: Rc<Routes>,
     pub healthy_routes: Rc<Routes>,
     pub down: Servers,
-    paused: Servers,
     pub peak_load: u32,
     states: [State; SERVERS],
     /// The servers that have had an injected fault, or a fault on their links.
@@ -78,6 +77,17 @@ pub fn workloads(world: &World<Node>) -> [Workload; SERVERS] {
         }
     }
     workloads
+}
+
+/// Returns the servers that can exchange messages with the router.
+pub fn connected_servers(world: &World<Node>) -> Servers {
+    servers_where(|it| world.reaches(ROUTER, server_id(it)) && world.reaches(server_id(it), ROUTER))
+}
+
+/// Returns the servers that get and answer a batch in every round.
+pub fn prompt_servers(world: &World<Node>) -> Servers {
+    connected_servers(world)
+        & servers_where(|it| world.is_prompt(ROUTER) && world.is_prompt(server_id(it)))
 }
 
 fn applies_to(scheme: Scheme, property: &str) -> bool {
@@ -116,11 +126,14 @@ fn check_routes(
 }
 
 impl ShardsSpec {
-    /// Returns the customers that are not harmed yet, but have waited noticeably or have no running server.
-    pub fn waiting(&self, now: Time) -> Customers {
-        let stranded =
-            Customers::matching(|it| self.routes.current[it] & !(self.down | self.paused) == 0);
-        self.requests.waiting(now) | (stranded - self.requests.harmed)
+    /// Returns the customers that are not harmed yet, but have waited noticeably or are bound to: they have no reachable
+    /// server, or only the slow ones that delayed their last answer.
+    pub fn waiting(&self, world: &World<Node>) -> Customers {
+        let without =
+            |servers: Servers| Customers::matching(|it| self.routes.current[it] & servers == 0);
+        let stranded = without(connected_servers(world))
+            | without(prompt_servers(world)) & self.requests.answered_late;
+        self.requests.waiting(world.now()) | (stranded - self.requests.harmed)
     }
 
     fn observe_server(&mut self, id: NodeId, world: &World<Node>) {
@@ -168,7 +181,6 @@ impl Spec<Node> for ShardsSpec {
             healthy_routes: Rc::clone(&routes),
             routes,
             down: 0,
-            paused: 0,
             peak_load: 0,
             states: Default::default(),
             touched: 0,
@@ -179,8 +191,6 @@ impl Spec<Node> for ShardsSpec {
 
     fn observe(&mut self, world: &World<Node>) -> Result<(), Broken> {
         if world.last().happening == StepKind::Disturbed {
-            self.paused =
-                servers_where(|it| world.condition(server_id(it)) == Some(Condition::Paused));
             self.observe_injection(world);
         }
         if let Some(server) = world.last().node.filter(|id| *id != ROUTER) {
@@ -203,6 +213,10 @@ impl Spec<Node> for ShardsSpec {
     }
 
     fn error(&self, world: &World<Node>) -> Option<Cow<'static, str>> {
+        // A server that gets no more batches keeps the state of its last one.
+        let is_any = |state| {
+            (0..SERVERS).any(|it| self.states[it] == state && world.reaches(ROUTER, server_id(it)))
+        };
         Some(Cow::Borrowed(match () {
             // The first round counts as start-up.
             () if world.now().0 < ROUND.0 => return None,
@@ -210,9 +224,9 @@ impl Spec<Node> for ShardsSpec {
                 msg!("no request is routed")
             }
             () if self.states.contains(&State::Poisoned) => msg!("poison crashed a server"),
-            () if self.states.contains(&State::Overloaded) => msg!("a server is overloaded"),
+            () if is_any(State::Overloaded) => msg!("a server is overloaded"),
             () if self.states.contains(&State::Exhausted) => msg!("overload crashed a server"),
-            () if self.states.contains(&State::Loading) => msg!("customers are not loaded"),
+            () if is_any(State::Loading) => msg!("customers are not loaded"),
             () if self.down & self.routes.live != 0 => msg!("a dead server has customers"),
             () => return None,
         }))
@@ -317,7 +331,7 @@ impl Spec<Node> for ShardsSpec {
 
     fn fact(&self, name: &str, _: &[Fact], world: &World<Node>) -> Option<Fact> {
         match name {
-            "waiting-users" => Some(self.waiting(world.now()).len().into()),
+            "waiting-users" => Some(self.waiting(world).len().into()),
             _ => headlines::fact(name, world),
         }
     }

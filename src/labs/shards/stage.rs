@@ -16,7 +16,7 @@ use crate::customers::Customers;
 use crate::node::{Node, ROUTER, router, server_id, server_index};
 use crate::placement::{Routes, SERVERS, Servers, includes, servers_where};
 use crate::server::State;
-use crate::spec::{ShardsSpec, workloads};
+use crate::spec::{ShardsSpec, prompt_servers, workloads};
 use crate::variants::Flaw;
 
 /// The areas of the customers and of the loads.
@@ -32,6 +32,8 @@ pub struct Cluster {
     suspected: Servers,
     /// The servers that are slow or paused, so that their latest batch may be an old one.
     delayed: Servers,
+    /// The servers whose next rounds can be predicted.
+    prompt: Servers,
     capacity: u32,
     pub loads: [Load; SERVERS],
     pub served: Customers,
@@ -88,13 +90,14 @@ impl Cluster {
         };
         let (hot, poisonous, suspected) =
             router(world).map(|it| (it.hot, it.poisonous, !it.trusted)).unwrap_or_default();
-        let (harmed, waiting) = (spec.requests.harmed, spec.waiting(world.now()));
+        let (harmed, waiting) = (spec.requests.harmed, spec.waiting(world));
         Cluster {
             routes: Rc::clone(&spec.routes),
             flaw: world.config().flaw,
             down: spec.down,
             suspected,
             delayed: servers_where(|it| !world.is_prompt(server_id(it))) & !spec.down,
+            prompt: prompt_servers(world),
             capacity: world.config().capacity,
             loads: std::array::from_fn(load),
             served: spec.requests.ever_answered - harmed - waiting,

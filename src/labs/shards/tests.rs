@@ -284,3 +284,36 @@ fn the_picture_does_not_count_a_paused_server_as_a_survivor() {
     let drawn = Drawn::after("lab shards placement=shuffle; 1s crash n1; 1s pause n2; 3s stop");
     assert!(format!("{:?}", drawn.marks()).contains("450 still have both"));
 }
+
+#[test]
+fn a_late_answer_from_a_slow_server_does_not_end_the_wait() {
+    let drawn = Drawn::after("lab shards; 1209ms pause n6; 2737ms slow n3 200ms; 7264ms stop");
+    let cluster = drawn.subject::<Cluster>();
+    assert_eq!(cluster.served.len(), 840 - cluster.loads[2].total);
+}
+
+#[test]
+fn the_picture_serves_nobody_across_a_broken_path() {
+    let served = |fault| {
+        let drawn = Drawn::after(&format!("lab shards; 1050ms {fault}; 1200ms stop"));
+        drawn.subject::<Cluster>().served.len()
+    };
+    assert_eq!(["cut r1 n4", "cut n4 r1", "pause r1"].map(served), [742, 742, 0]);
+}
+
+#[test]
+fn a_paused_server_is_not_overloaded() {
+    let drawn = Drawn::after("lab shards; 1s fault r1 hot 400; 1550ms pause n8; 1600ms stop");
+    assert_eq!(drawn.scene.error, None);
+}
+
+#[test]
+fn the_picture_predicts_a_crash_only_while_the_rounds_go_on() {
+    let predicts = |fault| {
+        Drawn::after(&format!("lab shards; 1s fault r1 hot 400; 1550ms {fault}; 1650ms stop"))
+            .texts()
+            .any(|it| it.contains("until it crashes"))
+    };
+    assert!(predicts("cut n1 n2"));
+    assert_eq!(["pause n8", "slow n8 200ms", "cut n8 r1", "pause r1"].map(predicts), [false; 4]);
+}

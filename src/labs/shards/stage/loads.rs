@@ -105,8 +105,8 @@ impl Cluster {
             (_, Some(customer)) => Some(tr!("Customer {customer} sends 100 times as much")),
             _ => None,
         };
-        let worst =
-            members(!self.down).max_by_key(|it| (self.loads[*it].overloads, self.loads[*it].total));
+        let worst = members(self.prompt)
+            .max_by_key(|it| (self.loads[*it].overloads, self.loads[*it].total));
         let heirs = members(!self.down)
             .map(|it| self.loads[it])
             .filter(|it| it.total > it.own + it.hot + 1)
@@ -120,13 +120,15 @@ impl Cluster {
                     "{heirs} servers share the inherited load"
                 )),
                 (FATAL_OVERLOADS, 0 | 1) => None,
-                (FATAL_OVERLOADS, _) if includes(self.delayed, index) => None,
                 (FATAL_OVERLOADS, count) => Some(trn!(
                     count,
                     "{server} has inherited {count} requests per round",
                     "{server} has inherited {count} requests per round"
                 )),
-                _ if !sheet.is_revealed() => Some(tr!("{server} is overloaded")),
+                // Poison may crash it sooner.
+                _ if !sheet.is_revealed() || !self.poisonous.is_empty() => {
+                    Some(tr!("{server} is overloaded"))
+                }
                 (1, _) => Some(tr!("{server} is overloaded and about to crash")),
                 (rounds, _) => Some(trn!(
                     rounds,
