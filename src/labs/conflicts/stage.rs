@@ -9,7 +9,7 @@ mod labels;
 use std::rc::Rc;
 
 use faultline_picture::{Sheet, Subject};
-use faultline_sim::{Condition, Outcome, RequestLog, World, tr};
+use faultline_sim::{Condition, Outcome, RequestLog, Time, World, tr};
 
 use crate::LAB;
 use crate::config::{Data, Policy};
@@ -36,6 +36,8 @@ pub struct Facts {
     are_running: [bool; 2],
     /// Whether both replicas run and can exchange messages.
     are_connected: bool,
+    /// Whether at least one replica has the changes of both sides.
+    is_half_merged: bool,
     clients: [Option<Condition>; 2],
     has_converged: bool,
     has_diverged: bool,
@@ -49,9 +51,14 @@ pub struct Facts {
 
 impl Facts {
     pub fn new(spec: &ConflictsSpec, world: &World<Node>, requests: &RequestLog) -> Facts {
-        let (config, latest, conflict) =
-            (world.config(), &spec.forks.latest, spec.forks.conflict.as_ref());
-        let is_copying = !spec.has_diverged && world.reaches(REPLICAS[0], REPLICAS[1]);
+        let (config, mut latest) = (world.config(), spec.forks.latest.clone());
+        // The winner of a merge need not receive the losing value for the replicas to be identical.
+        let ([one, other], complete) = (&spec.replicas.now, spec.replicas.most_complete());
+        if latest.merged.is_none() && one.state == other.state {
+            latest.merged = complete.map(|it| (Time::ZERO, it.clone()));
+        }
+        let links = [0, 1].map(|side| world.reaches(REPLICAS[side], REPLICAS[1 - side]));
+        let is_copying = !spec.has_diverged && links == [true; 2];
         let common =
             latest.merged.as_ref().map(|(_, merged)| merged).or(is_copying.then_some(&latest.base));
         let [first, second] = REPLICAS.map(|id| world.clock(id).unwrap_or_default().0 as i64);
@@ -66,14 +73,14 @@ impl Facts {
             } else {
                 0
             },
-            fork: conflict.unwrap_or(latest).clone(),
+            fork: spec.forks.conflict.as_ref().unwrap_or(&latest).clone(),
             replicas: spec.replicas.now.clone(),
             common: common.cloned(),
             are_running: REPLICAS.map(|id| world.condition(id) == Some(Condition::Up)),
-            are_connected: world.reaches(REPLICAS[0], REPLICAS[1])
-                && world.reaches(REPLICAS[1], REPLICAS[0]),
+            are_connected: links == [true; 2],
+            is_half_merged: latest.is_concurrent() && complete.is_some(),
             clients: CLIENTS.map(|id| world.condition(id)),
-            has_converged: spec.replicas.have_converged(),
+            has_converged: latest.merged.is_some() || spec.replicas.have_converged(),
             has_diverged: spec.has_diverged,
             failures: [0, 1].map(|side| spec.history.outcomes[side].filter(|_| is_failing(side))),
             are_reachable: [0, 1].map(|side| {

@@ -284,3 +284,32 @@ fn the_picture_shows_a_refusal_as_past_once_the_network_is_healed() {
     let table = |end| Drawn::after(&format!("{split}; {end} stop")).scene.stage.table();
     assert_ne!(table("3001ms"), table("3s heal all; 3001ms"));
 }
+
+#[test]
+fn the_picture_shows_identical_replicas_as_merged() {
+    let drawn = Drawn::after("lab conflicts; 5s cut n2 n1; 9s stop");
+    assert!(drawn.subject::<Facts>().common.as_ref().is_some_and(|it| it.is_damaged()));
+    faultline_testkit::moments::assert_always(&LAB, |drawn, _| {
+        let Facts { replicas: [one, other], fork, .. } = drawn.subject();
+        one.state != other.state || fork.merged.is_some()
+    });
+}
+
+#[test]
+fn the_picture_shows_a_merge_on_one_replica() {
+    let drawn = Drawn::after(
+        "lab conflicts shop_ms=0; 1s partition n1 c1 | n2 c2; 1s command c1 add tea; \
+         2s command c2 add jam; 3s heal n1 n2; 3s cut n2 n1; 5s stop",
+    );
+    assert!(drawn.texts().any(|it| it == "Merged on one side only"));
+}
+
+#[test]
+fn the_picture_shows_no_merge_across_a_fault() {
+    let is_past = |fault| {
+        let drawn = Drawn::after(&format!("lab conflicts; 1s {fault}; 2s stop"));
+        drawn.texts().any(|it| it == "Merged earlier")
+    };
+    let faults = ["partition n1 c1 | n2 c2", "crash n2", "crash c2"];
+    assert_eq!(faults.map(is_past), [true, true, false]);
+}

@@ -117,6 +117,13 @@ impl Replicas {
         self.have_same_changes() && self.have_same_value()
     }
 
+    /// Returns a replica that has received all changes of the other one.
+    pub fn most_complete(&self) -> Option<&Snapshot> {
+        self.now.iter().find(|it| {
+            self.now.iter().all(|other| it.changes.counts.includes(&other.changes.counts))
+        })
+    }
+
     /// Returns the first side whose value contradicts the changes that have reached it.
     pub fn damaged_side(&self) -> Option<usize> {
         self.now.iter().position(Snapshot::is_damaged)

@@ -29,7 +29,7 @@ impl Facts {
             (Some(Outcome::Refused), ..) if self.are_connected => tr!("{name} was refused"),
             (Some(Outcome::Refused), ..) => tr!("{name} is refused"),
             (Some(Outcome::Unanswered), ..) if self.are_reachable[side] => {
-                tr!("{name} missed a reply earlier")
+                tr!("{name} got no reply earlier")
             }
             (Some(Outcome::Unanswered), ..) => tr!("{name} got no reply"),
             _ if self.is_change_refused[side] => tr!("{name} was refused"),
@@ -87,6 +87,9 @@ impl Facts {
             .and_then(|it| it.main_wrong_item().map(|item| (item, it.value.cart.has(item))));
         let problem = match (&self.common, wrong) {
             _ if sales > stock => tr!("Oversold by {count}", count = sales - stock),
+            (None, _) if self.is_half_merged => {
+                return (tr!("Merged on one side only").into(), Tone::Quiet);
+            }
             (None, _) => return (tr!("Not merged yet").into(), Tone::Quiet),
             (_, Some((Item::Eggs, true))) => tr!("The eggs are back").into(),
             (_, Some((Item::Eggs, false))) => tr!("The eggs are lost").into(),
@@ -116,6 +119,7 @@ impl Facts {
         let title = match self.data {
             _ if has_moved_on => tr!("Merged, with later changes"),
             _ if self.fork.merged.is_none() && self.common.is_some() => tr!("Last shared value"),
+            _ if self.common.is_some() && !self.are_connected => tr!("Merged earlier"),
             Data::Cart => tr!("Merged cart"),
             Data::Tickets => tr!("Merged count"),
         };
