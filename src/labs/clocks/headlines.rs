@@ -105,7 +105,9 @@ fn with_misplaced_answer(world: &World<Phone>, is_below: bool) -> Vec<NodeId> {
 
 pub fn fact(name: &str, spec: &ClocksSpec, world: &World<Phone>) -> Option<Fact> {
     let is_up = |phone| world.condition(phone_id(phone)) == Some(Condition::Up);
-    let unharmed = (0..PHONES).filter(|it| !spec.is_failing[*it]);
+    // A deadline may have passed since the last step.
+    let unharmed = (0..PHONES)
+        .filter(|it| !spec.is_failing[*it] && !spec.expectations[*it].is_overdue(world.now()));
     Some(match name {
         "reachable-users" => {
             unharmed.filter(|it| is_up(*it) && !spec.is_waiting(*it, world)).count().into()

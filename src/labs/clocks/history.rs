@@ -85,11 +85,10 @@ impl History {
         past
     }
 
-    /// Returns the trips. An overdue post that can no longer arrive counts as lost already.
+    /// Returns the trips. A post that can no longer arrive counts as lost already.
     pub fn visible_trips(&self, world: &World<Phone>) -> impl Iterator<Item = Trip> {
         self.trips.iter().map(|&(key, trip)| {
             let is_lost = trip.fate == Fate::Travelling
-                && world.now().since(trip.sent_at) > world.config().latency
                 && world.flight(key).is_some_and(|it| !matches!(it.fate, Travelling | Waiting));
             if is_lost { Trip { fate: Fate::Lost, ..trip } } else { trip }
         })

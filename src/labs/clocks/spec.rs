@@ -126,6 +126,7 @@ impl ClocksSpec {
         self.expectations[phone]
             .has_waited(world.config().latency + Span::from_ms(100), world.now())
             || self.has_missed_posts(phone, world)
+            || self.lacks_lost_post(phone)
     }
 
     /// Returns whether a restarted phone lacks posts from before its restart, which the log does not await.

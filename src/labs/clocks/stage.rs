@@ -43,6 +43,8 @@ pub struct Chat {
 #[derive(PartialEq)]
 struct Screen {
     rows: Vec<Row>,
+    /// Number of posts on the phone that the rows neither show nor count.
+    omitted: usize,
     mistake: Option<Mistake>,
     held: Option<Post>,
     /// The ids of the posts that were shown last, with their times.
@@ -50,6 +52,7 @@ struct Screen {
     shift: Shift,
     is_failing: bool,
     is_waiting: bool,
+    is_disordered: bool,
 }
 
 #[derive(Clone, Copy, PartialEq)]
@@ -117,7 +120,12 @@ impl Screen {
             ]);
         }
         let shown = store.shown.iter().rev().zip(spec.readers[phone].shown_at.iter().rev());
+        let covered = rows.iter().map(|row| match row {
+            Row::Gap(count) => *count,
+            _ => usize::from(matches!(row, Row::Shown(_))),
+        });
         Screen {
+            omitted: store.shown.len().saturating_sub(covered.sum()),
             rows,
             mistake,
             held,
@@ -125,6 +133,7 @@ impl Screen {
             shift: world.node(phone_id(phone)).map(|it| it.shift).unwrap_or_default(),
             is_failing: spec.expectations[phone].is_failing(world.now(), log),
             is_waiting: spec.is_waiting(phone, world),
+            is_disordered: spec.is_disordered[phone],
         }
     }
 
@@ -202,6 +211,8 @@ impl Subject for Chat {
 
 #[cfg(test)]
 mod tests {
+    use faultline_play::Session;
+    use faultline_play::headline::ServedCount;
     use faultline_testkit::drawn::Drawn;
 
     use super::{Chat, Row};
@@ -248,5 +259,47 @@ mod tests {
         );
         let trip = drawn.subject::<Chat>().trips.iter().find(|it| it.to == 2).unwrap();
         assert!(trip.fate == Fate::Lost);
+    }
+
+    #[test]
+    fn the_count_agrees_with_the_screens_between_steps() {
+        let script =
+            "lab clocks seed=654\n1575ms slow n3 200ms\n4472ms partition n3 | n1 n2\n9877ms stop";
+        let mut session = Session::play_script(&script.parse().unwrap()).unwrap();
+        session.follow_script(10_000);
+        assert_eq!(ServedCount::new(session.run(), &session.scene()).waiting, 0);
+        faultline_testkit::moments::assert_always(&crate::LAB, |drawn, count| {
+            let screens = drawn.subject::<Chat>().screens.iter();
+            count.waiting as usize <= screens.filter(|it| it.is_waiting && !it.is_failing).count()
+        });
+    }
+
+    #[test]
+    fn a_post_never_travels_on_a_cut_link() {
+        let at = |end| {
+            Drawn::after(&format!("lab clocks talk_ms=0; 1s cut n1 n3; 1s command n1 say; {end}"))
+        };
+        assert!(at("1200ms stop").subject::<Chat>().trips.iter().any(|it| it.fate == Fate::Lost));
+        assert!(at("1450ms stop").subject::<Chat>().screens[2].is_waiting);
+    }
+
+    #[test]
+    fn a_note_names_what_has_delayed_a_post() {
+        for (before, after, note) in [
+            ("pause n3", "cut n1 n3", "The receiver is paused"),
+            ("pause n3", "resume n3", "The receiver was paused"),
+            ("link n1 n3 latency=2s", "cut n1 n3", "Post delayed on the way"),
+        ] {
+            let drawn = Drawn::after(&format!(
+                "lab clocks talk_ms=0; 1s {before}; 1s command n1 say; 3200ms {after}; 3500ms stop"
+            ));
+            assert!(drawn.texts().any(|it| it == note), "{note}");
+        }
+    }
+
+    #[test]
+    fn a_full_screen_counts_the_posts_that_it_omits() {
+        let drawn = Drawn::after("lab clocks seed=1; 7s stop");
+        assert_eq!(drawn.texts().filter(|it| *it == "2 more posts").count(), 3);
     }
 }

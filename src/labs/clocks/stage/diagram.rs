@@ -96,7 +96,12 @@ impl<'a> Diagram<'a> {
     pub fn progress(&self, trip: &Trip) -> f64 {
         let share = self.now.since(trip.sent_at).0 as f64
             / trip.ends_at.since(trip.sent_at).0.max(1) as f64;
-        share.min(if trip.fate == Fate::Lost { 0.75 } else { 1.0 })
+        share.min(match trip.fate {
+            Fate::Lost => 0.75,
+            // On the receiver's line, it would seem delivered.
+            Fate::Travelling if trip.was_receiver_paused => 0.9,
+            _ => 1.0,
+        })
     }
 
     pub fn path_of(&self, trip: &Trip) -> Vec<Point> {

@@ -1,14 +1,13 @@
 //! The diagram's speech bubbles, stamps and notes. Each takes the nearest free place, or is left out.
 
-use faultline_kit::scene::SceneExt;
 use faultline_picture::{Paint, Point, Rect, Sheet, Tone, bold, fill, palette, stroke, xywh};
 use faultline_sim::language::translate;
-use faultline_sim::{Span, tr};
+use faultline_sim::{Condition, Span, tr};
 
 use super::diagram::Diagram;
 use super::screens::{bubble_width, draw_bubble, draw_vector, post_colours, text_size};
 use crate::config::Order;
-use crate::history::{Fate, Written};
+use crate::history::{Fate, Trip, Written};
 use crate::post::phone_id;
 use crate::post::{Kind, NAMES};
 
@@ -140,17 +139,32 @@ impl Diagram<'_> {
     fn label_faults(&self, sheet: &mut Sheet, room: &mut Room) {
         let is_question =
             |id| self.chat.written(id).is_some_and(|it| it.post.kind == Kind::Question);
+        let is_queued = |it: &Trip| {
+            it.fate == Fate::Travelling
+                && it.ends_at <= self.now
+                && sheet.condition(phone_id(it.to)) == Condition::Paused
+        };
         let troubled = self
             .trips()
-            .filter(|it| it.fate == Fate::Lost || self.is_slow(it) && self.progress(it) > 0.3);
+            // The fate of a second copy does not matter.
+            .filter(|it| {
+                self.chat.screens[it.to].shown_at(it.post).is_none_or(|at| at > it.sent_at)
+            })
+            .filter(|it| {
+                it.fate == Fate::Lost
+                    || is_queued(it)
+                    || self.is_slow(it) && self.progress(it) > 0.3
+            });
         if let Some(trip) = troubled.min_by_key(|it| (!is_question(it.post), it.sent_at)) {
             let text = match (trip.fate, is_question(trip.post)) {
                 (Fate::Lost, true) => tr!("Question lost"),
                 (Fate::Lost, false) => tr!("Post lost"),
-                _ if sheet.scene().is_cut(phone_id(trip.from), phone_id(trip.to)) => {
-                    tr!("The link is cut")
+                _ if is_queued(trip) && sheet.is_wide() => tr!("The receiver is paused"),
+                (Fate::Delivered | Fate::Held, _)
+                    if trip.was_receiver_paused && sheet.is_wide() =>
+                {
+                    tr!("The receiver was paused")
                 }
-                _ if trip.was_receiver_paused && sheet.is_wide() => tr!("The receiver was paused"),
                 (_, true) => {
                     sheet.pick(tr!("Question delayed on the way"), tr!("Delayed"), tr!("Delayed"))
                 }
@@ -158,8 +172,8 @@ impl Diagram<'_> {
                     sheet.pick(tr!("Post delayed on the way"), tr!("Delayed"), tr!("Delayed"))
                 }
             };
-            let at = self
-                .place_on(trip, if trip.fate == Fate::Lost { self.progress(trip) } else { 0.3 });
+            let at =
+                self.place_on(trip, if self.is_slow(trip) { 0.3 } else { self.progress(trip) });
             room.note(sheet, (at, &[0.0, -1.0, 1.0]), text, Tone::Bad);
         }
         for (phone, screen) in

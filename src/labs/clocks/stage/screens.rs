@@ -67,7 +67,7 @@ impl Screen {
             _ => Tone::Plain,
         };
         let title = match tone {
-            Tone::Bad if self.mistake.is_none() => tr!("{name} is behind"),
+            Tone::Bad if self.mistake.is_none() && self.is_waiting => tr!("{name} is behind"),
             _ => tr!("{name}'s screen"),
         };
         let (padding, header, size) =
@@ -81,12 +81,21 @@ impl Screen {
         let corner = xy(card.right - padding - size / 2.0, card.top + header * 0.53);
         match tone {
             _ if self.is_failing => sheet.sign(corner, size, Sign::Wrong),
-            Tone::Doubt if self.held.is_some() && !self.rows.contains(&Row::Due) => {
+            Tone::Doubt
+                if condition == Condition::Paused
+                    || self.held.is_some() && !self.rows.contains(&Row::Due) =>
+            {
                 sheet.glyph(corner, size, Glyph::Pause, Paint::DoubtLine)
             }
             Tone::Doubt => sheet.clock(corner, size / 2.0, Paint::DoubtLine),
-            Tone::Plain if !self.rows.is_empty() => sheet.sign(corner, size, Sign::Right),
+            Tone::Plain if !self.rows.is_empty() && !self.is_disordered => {
+                sheet.sign(corner, size, Sign::Right)
+            }
             _ => {}
+        }
+        if self.omitted > 0 && sheet.is_wide() && condition != Condition::Down {
+            let style = sheet.note_style(Tone::Quiet).right();
+            sheet.text_if_free(corner.moved(-size, 6.0), &more_posts(self.omitted), style);
         }
         let body = Rect { top: card.top + header, ..card.inset(padding) };
         match condition {
@@ -105,11 +114,9 @@ impl Screen {
         for (index, row) in self.rows.iter().enumerate() {
             let area = body.cell(index, (1, SCREEN_ROWS), sheet.pick(6.0, 2.5, 4.0));
             match *row {
-                Row::Gap(count) => sheet.text_in(
-                    area,
-                    &trn!(count, "{count} more post", "{count} more posts"),
-                    sheet.note_style(Tone::Quiet),
-                ),
+                Row::Gap(count) => {
+                    sheet.text_in(area, &more_posts(count), sheet.note_style(Tone::Quiet))
+                }
                 Row::Due => sheet.text_in(area, translate(DUE_NOTE), sheet.note_style(Tone::Quiet)),
                 Row::Counts { needs, has } => draw_counts(sheet, area, needs, has),
                 Row::Held(post) => {
@@ -173,6 +180,10 @@ impl Screen {
             [] => {}
         }
     }
+}
+
+fn more_posts(count: usize) -> String {
+    trn!(count, "{count} more post", "{count} more posts")
 }
 
 /// Writes a note at the left of an area, if it fits.
