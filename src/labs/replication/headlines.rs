@@ -1,13 +1,13 @@
 //! Chooses the lab's headlines. Their words and conditions are in `headlines.txt`.
 
-use faultline_sim::{Claim, Condition, Fact, NodeId, RequestLog, Time, World, claim};
+use faultline_sim::{Claim, Fact, NodeId, RequestLog, Time, World, claim};
 
 use super::message::MANAGER;
 use super::node::Node;
 use super::spec::{
-    ReplicationSpec, crashed_replicas, replica, unavailable_replicas, writable_replicas,
+    ReplicationSpec, client, crashed_replicas, replica, unavailable_replicas, writable_replicas,
 };
-use super::stage::STALE_READ_NOTICE_DURATION;
+use super::stage::{STALE_READ_NOTICE_DURATION, is_connected};
 
 pub fn claim(spec: &ReplicationSpec, world: &World<Node>, requests: &RequestLog) -> Option<Claim> {
     if world.now() == Time::ZERO {
@@ -71,22 +71,30 @@ fn overlap_claim(spec: &ReplicationSpec, world: &World<Node>) -> Option<Claim> {
     .then(|| claim!(found_in_overlap, holder))
 }
 
-/// Reports a client whose last read has missed a write, unless other clients fail for another reason.
+/// Reports a client whose last read has missed a write, unless a client fails for another reason.
 fn stale_read_claim(
     spec: &ReplicationSpec,
     world: &World<Node>,
     requests: &RequestLog,
 ) -> Option<Claim> {
     let readers = world.roster().all('c').iter().copied().zip(&spec.read_histories);
-    let stale = readers
-        .filter(|(id, it)| it.was_last_read_stale && world.condition(*id) == Some(Condition::Up));
-    let (client, reader) = stale.clone().max_by_key(|(_, it)| it.last_read_end.0)?;
+    let is_failing = |id: NodeId| {
+        requests.service().failed && !requests.serves_client(usize::from(id.number()) - 1)
+    };
+    let is_stuck = |id| {
+        !is_connected(world, id)
+            || client(world, id).is_some_and(|it| it.has_exceeded_retry_limit())
+    };
+    let stale = readers.filter(|(id, it)| it.was_last_read_stale && !is_stuck(*id));
+    let explained = stale.clone().filter(|(id, _)| is_failing(*id)).count();
+    let (client, reader) = stale.max_by_key(|(id, it)| (is_failing(*id), it.last_read_end.0))?;
     let ((at, newest), service) = (reader.last_read_end, requests.service());
     let (read, newest) = (reader.last_result.number, newest.number);
-    let is_current = service.failed || world.now().since(at) < STALE_READ_NOTICE_DURATION;
+    let is_current =
+        is_failing(client) || !service.failed && world.now().since(at) < STALE_READ_NOTICE_DURATION;
     // A failover can reuse the numbers of lost writes.
     let is_in_order = read < newest && newest <= spec.newest_confirmed().number;
-    (is_current && is_in_order && service.failing as usize <= stale.count())
+    (is_current && is_in_order && service.failing as usize <= explained)
         .then(|| claim!(stale_read, client, read, newest))
 }
 
@@ -127,13 +135,9 @@ pub fn fact(
     world: &World<Node>,
 ) -> Option<Fact> {
     Some(match name {
-        "reachable-users" => world
-            .roster()
-            .all('c')
-            .iter()
-            .filter(|it| crate::stage::is_connected(world, **it))
-            .count()
-            .into(),
+        "reachable-users" => {
+            world.roster().all('c').iter().filter(|it| is_connected(world, **it)).count().into()
+        }
         "unavailable" => unavailable_replicas(world).into(),
         "has-primary" => world.config().primary.into(),
         "write-quorum" => world.config().effective_write_quorum().into(),

@@ -159,6 +159,10 @@ impl Facts {
     }
 }
 
+fn has_newer(replicas: &[ReplicaFacts], number: u64) -> bool {
+    replicas.iter().any(|it| it.newest.number > number)
+}
+
 /// Returns the kind of a message that is in flight between two nodes, in either direction.
 fn message_between<'a>(sheet: &Sheet<'a>, one: NodeId, other: NodeId) -> Option<&'a str> {
     let mut messages = sheet.scene().messages.iter().map(|it| &it.message);
@@ -179,6 +183,7 @@ impl<'a> StageBuilder<'a> {
     }
 
     pub fn facts(&self, requests: &RequestLog) -> Facts {
+        let replicas: Vec<_> = self.replicas.iter().map(|id| self.replica_facts(*id)).collect();
         let (mode, confirmed) = if self.config.primary {
             let assigned = match self.world.node(MANAGER) {
                 Some(Node::Manager(manager)) => manager.assignment.primary,
@@ -190,7 +195,7 @@ impl<'a> StageBuilder<'a> {
             )
         } else {
             let quorums = Quorums {
-                write: self.blocked_write().or_else(|| self.confirmed_write()),
+                write: self.blocked_write().or_else(|| self.confirmed_write(&replicas)),
                 read: self.displayed_read(),
                 sizes: (
                     self.spec.write_quorum_size(self.world),
@@ -201,7 +206,7 @@ impl<'a> StageBuilder<'a> {
             (Mode::Quorums(quorums), self.spec.newest_confirmed().number)
         };
         Facts {
-            replicas: self.replicas.iter().map(|id| self.replica_facts(*id)).collect(),
+            replicas,
             clients: [1, 2].map(NodeId::client).map(|id| (id, self.client_state(id, requests))),
             confirmed,
             lost_writes: self.spec.lost_writes,
@@ -254,9 +259,12 @@ impl<'a> StageBuilder<'a> {
         })
     }
 
-    fn confirmed_write(&self) -> Option<Exchange> {
+    fn confirmed_write(&self, all: &[ReplicaFacts]) -> Option<Exchange> {
         let (version, replicas) = &self.spec.last_quorum_write;
-        (!replicas.is_empty()).then(|| self.write(*version, replicas))
+        let mut write = self.write(*version, replicas);
+        // Its arrows would seem to carry the newer write.
+        write.is_current &= !has_newer(all, write.number);
+        (!replicas.is_empty()).then_some(write)
     }
 
     /// Returns an unconfirmed write whose client cannot reach a quorum.
@@ -330,7 +338,9 @@ impl<'a> StageBuilder<'a> {
             _ if !is_served && client.is_some_and(Client::has_exceeded_retry_limit) => {
                 ClientState::Unanswered
             }
-            _ if history.was_last_read_stale => ClientState::Stale { read, newest, is_served },
+            _ if history.was_last_read_stale && !(is_served && is_waiting) => {
+                ClientState::Stale { read, newest, is_served }
+            }
             _ if has_lost_write => {
                 ClientState::LostWrite { is_served: is_served && !is_loss_counted }
             }

@@ -138,3 +138,30 @@ fn a_stale_read_says_that_it_preceded_the_write_in_the_picture() {
     );
     assert!(drawn.texts().any(|it| it.contains("read") && it.contains("#3")));
 }
+
+#[test]
+fn a_write_loses_its_band_once_a_newer_one_is_stored() {
+    faultline_testkit::moments::assert_always(&crate::LAB, |drawn, _| {
+        let replicas = &drawn.subject::<Facts>().replicas;
+        let banded = quorums(drawn).write.as_ref().filter(|it| it.is_current && !it.has_failed);
+        banded.is_none_or(|write| replicas.iter().all(|it| it.newest.number <= write.number))
+    });
+}
+
+#[test]
+fn no_replica_is_up_to_date_beside_a_newer_one() {
+    assert!(!after("; 2003ms crash c1; 3s stop").texts().any(|it| it == "up to date"));
+}
+
+#[test]
+fn an_old_stale_read_does_not_hide_that_a_client_waits() {
+    let drawn =
+        Drawn::after("lab replication seed=4004; 2679ms crash n5; 4255ms crash n2; 5055ms stop");
+    assert!(drawn.subject::<Facts>().clients[0].1 == ClientState::Reading);
+}
+
+#[test]
+fn a_read_with_a_smaller_quorum_says_so() {
+    let drawn = after("; 3s set read_quorum 3; +1ms stop");
+    assert!(drawn.texts().any(|it| it.contains("fewer")));
+}

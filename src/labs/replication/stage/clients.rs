@@ -12,7 +12,7 @@ impl ClientState {
         match self {
             ClientState::Down => (tr!("is down").into(), Tone::Bad, None),
             ClientState::Paused => (tr!("is paused").into(), Tone::Bad, None),
-            ClientState::Unanswered => (tr!("gets no answer").into(), Tone::Bad, wrong),
+            ClientState::Unanswered => (tr!("is not served").into(), Tone::Bad, wrong),
             ClientState::LostWrite { is_served: true } => {
                 (tr!("lost a write").into(), Tone::Doubt, None)
             }

@@ -4,7 +4,7 @@ use faultline_kit::scene::SceneExt;
 use faultline_picture::{Paint, Point, Rect, Sheet, Tone, bold, fill, palette, stroke, xy, xywh};
 use faultline_sim::{NodeId, tr, trn};
 
-use super::{Exchange, Facts, Quorums, ReplicaFacts, Role, clients, message_between};
+use super::{Exchange, Facts, Quorums, ReplicaFacts, Role, clients, has_newer, message_between};
 use crate::LAB;
 
 struct Areas {
@@ -76,13 +76,7 @@ pub fn draw(sheet: &mut Sheet, facts: &Facts, quorums: &Quorums) {
             }
         }
         for replica in &facts.replicas {
-            draw_replica(
-                sheet,
-                areas.seat(facts, replica.id),
-                replica,
-                facts.confirmed,
-                quorums.conflict,
-            );
+            draw_replica(sheet, areas.seat(facts, replica.id), replica, facts, quorums.conflict);
         }
         for (at, (title, note, tone)) in areas.captions.into_iter().zip(captions) {
             let style = sheet.title_style(tone).fit(areas.replicas.right - at.x);
@@ -162,10 +156,10 @@ fn draw_replica(
     sheet: &mut Sheet,
     seat: Rect,
     replica: &ReplicaFacts,
-    confirmed: u64,
+    facts: &Facts,
     conflict: Option<u64>,
 ) {
-    let number = replica.newest.number;
+    let (number, confirmed) = (replica.newest.number, facts.confirmed);
     let (tone, note) = match replica.role {
         Role::Down => (Tone::Bad, tr!("is down").into()),
         Role::Paused => (Tone::Quiet, tr!("is paused").into()),
@@ -174,6 +168,7 @@ fn draw_replica(
         }
         _ if number > confirmed => (Tone::Doubt, tr!("unconfirmed").into()),
         _ if number < confirmed => (Tone::Quiet, tr!("lacks #{confirmed}")),
+        _ if has_newer(&facts.replicas, number) => (Tone::Special, String::new()),
         _ => (Tone::Special, tr!("up to date").into()),
     };
     let (width, height) = ((seat.width() * 0.8).min(seat.height() * 0.6), seat.height() * 0.54);
@@ -230,6 +225,8 @@ fn write_caption(facts: &Facts, quorums: &Quorums) -> (String, String, Tone) {
         );
     }
     let note = match facts.replicas.iter().filter(|it| it.newest.number < number).count() {
+        // A replica with a newer write may have skipped this one.
+        _ if has_newer(&facts.replicas, number) => String::new(),
         0 => tr!("It has reached every replica").into(),
         lagging => trn!(
             lagging,
@@ -279,6 +276,9 @@ fn read_caption(quorums: &Quorums) -> (String, String, Tone) {
         ),
     };
     let note = match read.has_failed {
+        _ if read.answers.len() < quorums.sizes.1 => {
+            tr!("It used fewer answers than the present read quorum").into()
+        }
         true => tr!("It got #{number}, although a newer write was already confirmed"),
         false => tr!("A read takes the newest answer").into(),
     };
