@@ -163,6 +163,17 @@ fn title_alternatives(node: &SceneNode, card: &NodeCard) -> (Vec<String>, Paint)
     }
 }
 
+/// Returns whether the ring marks a node as suspected. A suspicion can long outlast its cause, so the lab's own caption
+/// or a follower's leader takes its place.
+pub fn shows_suspicion(scene: &Scene, node: &SceneNode) -> bool {
+    let has_better_detail = node.caption.is_some()
+        || node.view.look == Look::Follower
+            && node.beliefs.first().is_some_and(|it| it.about == "leader");
+    node.condition != Condition::Down
+        && !has_better_detail
+        && !scene.suspected_by(node.id).is_empty()
+}
+
 fn detail_alternatives(scene: &Scene, node: &SceneNode, card: &NodeCard) -> (Vec<String>, Paint) {
     let soft = |text: String| (vec![text], Paint::Soft);
     let has_backlog = || {
@@ -188,14 +199,10 @@ fn detail_alternatives(scene: &Scene, node: &SceneNode, card: &NodeCard) -> (Vec
         }
         Condition::Paused | Condition::Up => {}
     }
-    // A suspicion can long outlast its cause, so prefer the lab's own caption or a follower's leader.
-    let has_better_detail = node.caption.is_some()
-        || node.view.look == Look::Follower
-            && card.crown.as_ref().is_some_and(|it| it.about == "leader");
-    let skips_suspicion = has_better_detail && !scene.suspected_by(node.id).is_empty();
+    let is_suspicion = shows_suspicion(scene, node);
+    let skips_suspicion = !is_suspicion && !scene.suspected_by(node.id).is_empty();
     if let Some(state) = card.states.get(usize::from(skips_suspicion)) {
         let first_word = state.split([' ', ',']).next().unwrap_or_default();
-        let is_suspicion = !skips_suspicion && !scene.suspected_by(node.id).is_empty();
         let forms = match is_suspicion {
             true => vec![state.clone(), tr!("suspected").into()],
             false => with_english_abbreviation(state.clone(), first_word.into()),

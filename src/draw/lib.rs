@@ -55,7 +55,7 @@ mod traffic;
 pub mod worksheet;
 
 pub use action_form::{ActionField, FieldKind, GROUPS, action_fields, action_text};
-pub use caption::{CaptionLine, caption, caption_with_names};
+pub use caption::{CaptionLine, caption, caption_with_names, shows_suspicion};
 pub use card::{BeliefCrown, DataMiniature, NodeCard, StripEntry, short_badge};
 pub use chart::{
     Bar, BarFill, Chart, ChartLabel, Limit, Polyline, SAMPLE as CHART_SAMPLE, Tick, VerticalLine,

@@ -1,6 +1,6 @@
 //! Positions the numeric labels of message flows so that the labels overlap neither nodes nor each other.
 
-use faultline_sim::tr;
+use faultline_sim::{NodeId, tr};
 
 use super::ring::{Point, Rect, Ring, message_path, offset_sideways};
 use super::traffic::{Amount, Flow};
@@ -49,9 +49,17 @@ pub fn pill_half(text: &str) -> f64 {
 
 /// Positions the numeric labels of these flows, omitting any label that does not fit. Loss rates take precedence.
 pub fn place_pills(flows: &[Flow], ring: &Ring) -> Vec<Pill> {
+    place_pills_with_backlogs(flows, &[], ring)
+}
+
+/// Like [`place_pills`], and also labels each backlog: a sender, a receiver and the number of messages waiting there.
+pub(crate) fn place_pills_with_backlogs(
+    flows: &[Flow],
+    backlogs: &[(NodeId, NodeId, usize)],
+    ring: &Ring,
+) -> Vec<Pill> {
     let mut pills: Vec<Pill> = Vec::new();
-    let mut place = |flow: &Flow, words: String, losing: bool| {
-        let way = message_path(ring, flow.from, flow.to);
+    let mut place = |way: (Point, Point), words: String, losing: bool| {
         let half = pill_half(&words);
         let sides: &[f64] =
             if losing { &[LOSS_LABEL_OFFSET, 2.0 * LOSS_LABEL_OFFSET] } else { &[0.0] };
@@ -69,7 +77,7 @@ pub fn place_pills(flows: &[Flow], ring: &Ring) -> Vec<Pill> {
     };
     for flow in flows {
         if let Amount::Rate { lost: lost @ 1.., .. } = flow.amount {
-            place(flow, tr!("{lost}/s lost"), true);
+            place(message_path(ring, flow.from, flow.to), tr!("{lost}/s lost"), true);
         }
     }
     for flow in flows {
@@ -77,7 +85,11 @@ pub fn place_pills(flows: &[Flow], ring: &Ring) -> Vec<Pill> {
             Amount::Now(count) => format!("×{count}"),
             Amount::Rate { arrived, .. } => format!("{arrived}/s"),
         };
-        place(flow, words, false);
+        place(message_path(ring, flow.from, flow.to), words, false);
+    }
+    for &(from, to, count) in backlogs {
+        let (sender, receiver) = message_path(ring, from, to);
+        place((receiver, sender), tr!("{count} unread"), false);
     }
     pills
 }

@@ -116,7 +116,8 @@ pub fn group_overlapping(positions: &[f64], width: f64) -> Vec<std::ops::Range<u
 }
 
 /// Returns the periods in which users are not served although no request ends, so that there are no bars. Each lasts from
-/// a harmed request to the next outcome or recovery, or to the present if the service is still failing.
+/// a harmed request to the next outcome or recovery, or to the present if the service is still failing. They are
+/// clipped to the failures that the run has recorded.
 pub fn silent_outages(scene: &Scene) -> Vec<(Time, Time)> {
     let (interval, counts) = scene.requests.intervals();
     let start_of = |index: usize| Time(interval.us() * index as u64);
@@ -143,7 +144,16 @@ pub fn silent_outages(scene: &Scene) -> Vec<(Time, Time)> {
         Some((from, recoveries.map(|it| it.time).fold(next, Time::min)))
     };
     let harmed = (0..counts.len()).filter(|index| counts[*index].harmed() > 0);
-    harmed.filter_map(outage).filter(|(from, to)| from < to).collect()
+    let mut outages = Vec::new();
+    for (from, to) in harmed.filter_map(outage) {
+        for (index, &(start, end)) in scene.failures.iter().enumerate() {
+            // An ongoing failure is recorded only up to the last step.
+            let is_ongoing = scene.service.failed && index + 1 == scene.failures.len();
+            let (from, to) = (from.max(start), if is_ongoing { to } else { to.min(end) });
+            outages.extend((from < to).then_some((from, to)));
+        }
+    }
+    outages
 }
 
 /// What an action did to the system. A group of markers is named after its action with the greatest effect.

@@ -9,9 +9,10 @@ use faultline_sim::view::{DeliveryOutcome, Envelope, Flight};
 use faultline_sim::{MessageLabel, MsgId, NodeId, Scene, Step, Time, Topic, tr};
 
 use super::link_labels::link_notes;
-use super::pills::{Pill, place_pills};
+use super::pills::{Pill, place_pills_with_backlogs};
 use super::ring::{Point, Rect, Ring, Seat, message_path};
 use super::stage::text_metrics;
+use faultline_picture::is_queued;
 use faultline_play::labels;
 use faultline_play::words::{SceneExt, format_kind, initials};
 
@@ -66,6 +67,14 @@ pub struct SingleMessage {
     pub fate: Option<&'static str>,
     /// A note next to the message, if it has one and there is space.
     pub label: Option<Label>,
+}
+
+impl SingleMessage {
+    /// Returns whether a line joins the message to its sender. A waiting message has none, because its sender may have
+    /// crashed or been cut off since it arrived.
+    pub fn has_trail(&self) -> bool {
+        self.fate != visible_status(DeliveryOutcome::Waiting)
+    }
 }
 
 /// A text next to a message or a node.
@@ -160,20 +169,22 @@ pub fn traffic(
     }
     let least = if scene.messages.len() > SINGLE_MESSAGES_MAX { 2 } else { MIN_MESSAGES_FOR_FLOW };
     let is_flow = |flights: &[&Flight]| streams.is_some() || flights.len() >= least;
+    let mut backlogs = Vec::new();
     let mut flows = streams.unwrap_or_default().to_vec();
     for (&(from, to), flights) in links.iter().filter(|(_, flights)| is_flow(flights)) {
-        let counted = flights
-            .iter()
-            .filter(|flight| streams.is_none() || flight.fate == DeliveryOutcome::Waiting);
-        let (count, kind) =
-            (counted.clone().count() as u64, most_common_kind(counted.map(|it| it.message.kind)));
-        if count > 0 && flows.iter().all(|flow| (flow.from, flow.to) != (from, to)) {
-            flows.push(Flow { from, to, amount: Amount::Now(count), kind });
+        let travelling = flights.iter().filter(|it| !is_queued(scene, it));
+        let count = travelling.clone().count();
+        if count < flights.len() {
+            backlogs.push((from, to, flights.len() - count));
+        }
+        if count > 0 && streams.is_none() {
+            let kind = most_common_kind(travelling.map(|it| it.message.kind));
+            flows.push(Flow { from, to, amount: Amount::Now(count as u64), kind });
         }
     }
     // A flow spans its whole link, so it would seem to pass the cut.
     flows.retain(|flow| !scene.is_cut(flow.from, flow.to));
-    let pills = place_pills(&flows, ring);
+    let pills = place_pills_with_backlogs(&flows, &backlogs, ring);
     let mut taken: Vec<Rect> = link_notes(scene, ring).into_iter().map(|note| note.rect).collect();
     taken.extend(pills.iter().map(|pill| pill.rect(ring.unit)));
     let losses = recent.iter().filter_map(|step| loss_position(&step.cause, ring));
@@ -190,7 +201,8 @@ pub fn traffic(
         let in_flow = !is_chosen && is_flow(&links[&(message.from, message.to)]);
         // Skip a message that its flow represents. Waiting messages are skipped even while paused, because they would
         // all be drawn at the same point.
-        if in_flow && (!has_dots || flight.fate == DeliveryOutcome::Waiting) {
+        let is_queued = is_queued(scene, flight);
+        if in_flow && (!has_dots || is_queued) {
             continue;
         }
         let MessageLabel { text, topic, is_reply } = stage_label(message, ring);
@@ -206,7 +218,7 @@ pub fn traffic(
             taken.push(room);
             labelled += 1;
         }
-        let fate = visible_status(flight.fate);
+        let fate = visible_status(if is_queued { DeliveryOutcome::Waiting } else { flight.fate });
         let note = fate.map(str::to_string).or_else(|| is_chosen.then(|| format_kind(message)));
         let label = note.filter(|_| !in_flow).and_then(|note| place_label(ring, at, note, &taken));
         taken.extend(label.iter().map(|(_, rect)| *rect));
@@ -381,9 +393,10 @@ impl FlightPath {
         }
     }
 
-    /// Like [`FlightPath::new`], but a message that waits in the scene's manual network stands still.
+    /// Like [`FlightPath::new`], but a message that waits at a slow node or in the manual network stands still.
     pub fn in_scene(flight: &Flight, ring: &Ring, scene: &Scene) -> FlightPath {
         let mut path = FlightPath::new(flight, ring);
+        path.is_waiting = is_queued(scene, flight);
         if let Some(place) = scene.waiting_place(&flight.message) {
             path.path_fraction_range = (place, place);
         }

@@ -1,7 +1,7 @@
 //! Marks a cut link, and shows which of its directions still works.
 
 use faultline_kit::scene::SceneExt;
-use faultline_sim::NodeId;
+use faultline_sim::{Condition, NodeId, Scene};
 
 use crate::canvas::{Canvas, Pen};
 use crate::palette::Paint;
@@ -13,10 +13,21 @@ use crate::{Point, zigzag};
 pub(crate) struct Cut {
     pub forward: bool,
     pub backward: bool,
+    /// Whether the node at either end is down, so that the other direction does not work either.
+    has_dead_end: bool,
 }
 
 impl Cut {
-    pub const BOTH: Cut = Cut { forward: true, backward: true };
+    pub const BOTH: Cut = Cut { forward: true, backward: true, has_dead_end: false };
+
+    pub fn between(scene: &Scene, from: NodeId, to: NodeId) -> Cut {
+        let is_down = |id| scene.node(id).is_some_and(|it| it.condition == Condition::Down);
+        Cut {
+            forward: scene.is_cut(from, to),
+            backward: scene.is_cut(to, from),
+            has_dead_end: is_down(from) || is_down(to),
+        }
+    }
 
     pub fn is_any(self) -> bool {
         self.forward || self.backward
@@ -28,14 +39,14 @@ impl Canvas<'_> {
     /// direction is either intact or cut through.
     pub fn record_shown_cut(&mut self, link: Option<(NodeId, NodeId)>, is_two_way: bool) -> Cut {
         let Some((from, to)) = link else { return Cut::default() };
-        let forward = self.style.scene.is_cut(from, to);
-        let backward = if is_two_way { self.style.scene.is_cut(to, from) } else { forward };
-        self.shown_cuts.extend(link.filter(|_| forward || backward));
-        Cut { forward, backward }
+        let cut = Cut::between(self.style.scene, from, to);
+        let cut = if is_two_way { cut } else { Cut { backward: cut.forward, ..cut } };
+        self.shown_cuts.extend(link.filter(|_| cut.is_any()));
+        cut
     }
 
     /// Draws a jagged line across the middle of a path, `reach` to each side. A one-way cut blocks one side, where a red
-    /// arrow runs into it, and a green arrow passes on the other side.
+    /// arrow runs into it, and a green arrow passes on the other side unless a node is down.
     pub fn draw_cut(&mut self, path: &[Point], cut: Cut, reach: f64) {
         if !cut.is_any() {
             return;
@@ -53,7 +64,13 @@ impl Canvas<'_> {
         if is_one_way {
             let (width, head) = (self.scaled(2.4), self.scaled(6.0));
             self.draw_arrow(&[at(-1.0, 0.5), at(-0.25, 0.5)], Pen::new(Paint::Bad, width), head);
-            self.draw_arrow(&[at(0.9, -0.5), at(-1.0, -0.5)], Pen::new(Paint::Good, width), head);
+            if !cut.has_dead_end {
+                self.draw_arrow(
+                    &[at(0.9, -0.5), at(-1.0, -0.5)],
+                    Pen::new(Paint::Good, width),
+                    head,
+                );
+            }
         }
     }
 }

@@ -74,6 +74,7 @@ pub use geometry::{Point, Rect, offset_sideways, xy, xywh, zigzag};
 pub use glyphs::Glyph;
 pub use layout::Layout;
 pub use mark::{Anchor, Box, Mark, MarkShape, Outline, Picture, PictureScale, Target, ZOOM_MIN};
+pub use messages::is_queued;
 pub use outlines::{ENVELOPE, STANDING_PERSON, svg_path};
 pub use palette::{Paint, Palette, palette};
 pub use render::{drawing_height_range, fit_drawing_to_area};

@@ -273,14 +273,16 @@ impl Canvas<'_> {
         };
         let travelled = self.style.scene.time.0 as f64 / 1e6 * self.scaled(STREAM_SPEED) / pitch;
         let (first, count) = (travelled as u64, ((length - size) / pitch).max(0.0) as u64 + 1);
+        // A learner may count the items, so there are never more than the rate.
+        let spacing = count.div_ceil(per_second).next_power_of_two().min(count).max(slots_per_item);
         let belt = self.path_id(path);
         let item = |index: u64| {
-            let slot = (first + 1_024 - index) % 1_024;
+            let slot = first + 1_024 - index;
             let distance = size / 2.0 + (index as f64 + travelled.fract()) * pitch;
-            let is_filled = slot.is_multiple_of(slots_per_item);
+            let is_filled = slot.is_multiple_of(spacing);
             (is_filled && distance <= length - size / 2.0).then(|| {
                 let (at, direction) = point_along(path, distance / length);
-                (Key("stream", belt << 10 | slot), at, direction)
+                (Key("stream", belt << 10 | (slot % 1_024)), at, direction)
             })
         };
         (0..count.min(1_024)).filter_map(item).collect()

@@ -148,18 +148,27 @@ impl Ring {
     }
 
     /// Returns the place nearest to the middle of a link that no other link or node touches, as a fraction of the link.
+    /// On a client's link, the place is near the client, because the middle lies among the links between servers.
     fn clear_fraction(&self, from: NodeId, to: NodeId) -> f64 {
-        if to < from {
+        let is_server =
+            |id| !self.structure.columns.is_empty() || !self.structure.clients.contains(&id);
+        if (is_server(to), to) < (is_server(from), from) {
             return 1.0 - self.clear_fraction(to, from);
         }
         let (start, end) = super::line(self, from, to);
         let is_clear = |share: &f64| {
             let mark = Rect::around(start.towards(end, *share), 10.0 * self.unit);
-            let mut others =
-                self.ties.iter().filter(|it| (it.a.min(it.b), it.a.max(it.b)) != (from, to));
+            let mut others = self
+                .ties
+                .iter()
+                .filter(|it| (it.a.min(it.b), it.a.max(it.b)) != (from.min(to), from.max(to)));
             others.all(|it| !mark.is_crossed(self.at(it.a), self.at(it.b)))
                 && self.seats.iter().all(|it| it.at.distance(mark.centre()) > self.radius)
         };
-        [0.5, 0.4, 0.6, 0.3, 0.7, 0.2, 0.8, 0.1, 0.9].into_iter().find(is_clear).unwrap_or(0.5)
+        let shares: &[f64] = match is_server(from) == is_server(to) {
+            true => &[0.5, 0.4, 0.6, 0.3, 0.7, 0.2, 0.8, 0.1, 0.9],
+            false => &[0.2, 0.15, 0.25, 0.1],
+        };
+        shares.iter().copied().find(is_clear).unwrap_or(shares[0])
     }
 }

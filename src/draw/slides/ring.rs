@@ -11,7 +11,7 @@ use crate::{
 };
 use faultline_kit::Lab;
 use faultline_play::words::SceneExt;
-use faultline_sim::view::{DeliveryOutcome, Flight, SceneNode};
+use faultline_sim::view::{Flight, SceneNode};
 use faultline_sim::{Cause, Condition, Look, NodeId, Scene, Step, Time, Topic};
 
 const WHITE: &str = "#ffffff";
@@ -59,8 +59,7 @@ pub(super) fn draw_ring(
     for single in &traffic.singles {
         if let Some(flight) = scene.messages.iter().find(|flight| flight.message.id == single.id) {
             let at = FlightPath::in_scene(flight, ring, scene).position_at(scene.time, false);
-            // A waiting message has arrived, and its link may have been cut since.
-            if flight.fate != DeliveryOutcome::Waiting {
+            if single.has_trail() {
                 draw_trail(single, at, out);
             }
             draw_message(single, at, out);
@@ -104,7 +103,8 @@ fn draw_links(scene: &Scene, ring: &Ring, out: &mut SvgWriter) {
             let [start, end] =
                 [-13.0, 13.0].map(|by| crate::ring::offset_sideways(middle, (from, to), by));
             out.draw_line(&zigzag(start, end, 3.5), fault);
-            if scene.is_cut(a, b) != scene.is_cut(b, a) {
+            let is_down = |id| scene.node(id).is_some_and(|it| it.condition == Condition::Down);
+            if scene.is_cut(a, b) != scene.is_cut(b, a) && !is_down(a) && !is_down(b) {
                 draw_open_direction(
                     middle,
                     if scene.is_cut(a, b) { (to, from) } else { (from, to) },

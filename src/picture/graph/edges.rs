@@ -116,8 +116,7 @@ impl Canvas<'_> {
             });
         }
         if is_cut {
-            let cut = Cut { forward: scene.is_cut(from, to), backward: scene.is_cut(to, from) };
-            self.draw_cut(path, cut, 30.0);
+            self.draw_cut(path, Cut::between(scene, from, to), 30.0);
             // No label may hide the cut.
             self.text_areas.push(Rect::around(point_along(path, 0.5).0, self.scaled(28.0)));
         }

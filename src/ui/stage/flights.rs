@@ -65,7 +65,7 @@ pub fn render_trails(singles: &[SingleMessage]) -> Html {
         let (x, y) = (px(start.x), px(start.y));
         html! { <line key={single.id.0} {class} data-trail={single.id.0.to_string()} x1={x} y1={y} x2={x} y2={y} /> }
     };
-    html! { <g>{ for singles.iter().map(trail) }</g> }
+    html! { <g>{ for singles.iter().filter(|it| it.has_trail()).map(trail) }</g> }
 }
 
 /// Properties of [`Flights`].

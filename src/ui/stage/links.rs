@@ -157,8 +157,8 @@ fn LinkPicture(props: &LinkPictureProps) -> Html {
             if *cut != (false, false) {
                 { cut_mark(*a, *b, props.cut_at) }
             }
-            if *cut == (true, false) { { render_working_direction(*b, *a) } }
-            if *cut == (false, true) { { render_working_direction(*a, *b) } }
+            if *cut == (true, false) && !props.is_dead { { render_working_direction(*b, *a) } }
+            if *cut == (false, true) && !props.is_dead { { render_working_direction(*a, *b) } }
             <>{ for notes.iter().map(|note| html! {
                 <text class="tie-words" x={px(note.at.x)} y={px(note.at.y)}>{ &note.text }</text>
             }) }</>

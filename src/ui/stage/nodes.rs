@@ -3,8 +3,7 @@
 use yew::prelude::{Html, Properties, classes, component, html};
 
 use faultline_draw::stage::Anchor;
-use faultline_draw::{CaptionLine, Label, Point};
-use faultline_play::words::SceneExt;
+use faultline_draw::{CaptionLine, Label, Point, shows_suspicion};
 use faultline_sim::view::SceneNode;
 use faultline_sim::{Condition, Look, NodeId, Scene, Span, Standing};
 
@@ -52,14 +51,11 @@ pub struct NodeViewData {
 
 /// Returns up to three status icons for a node's rim, the most important first.
 pub fn status_icons_for(scene: &Scene, node: &SceneNode) -> Vec<(&'static str, Icon)> {
-    let is_up = node.condition != Condition::Down;
-    // A lab's own caption replaces the text that explains the eye.
-    let is_suspected = is_up && node.caption.is_none() && !scene.suspected_by(node.id).is_empty();
     let all = [
         (node.condition == Condition::Paused, "is-fault", Icon::Pause),
         (node.caption.as_ref().is_some_and(|it| it.is_trouble), "is-fault", Icon::Cross),
         (node.ails, "is-fault", Icon::Bolt),
-        (is_suspected, "is-seen", Icon::Eye),
+        (shows_suspicion(scene, node), "is-seen", Icon::Eye),
         (node.slow > Span::ZERO || node.slow_disk > Span::ZERO, "is-doubt", Icon::Snail),
         (node.skew_ppm != 0, "is-doubt", Icon::Clock),
     ];
