@@ -60,7 +60,8 @@ impl RequestLog {
         self.open_requests.iter().filter(move |request| {
             let age = now.since(request.sent_at);
             age >= OBSTRUCTING_DELAY
-                && (has_error || request.obstacles[0].is_some() && age > usual)
+                && age > usual
+                && (has_error || request.obstacles[0].is_some())
                 && !request.is_unattended
         })
     }
@@ -77,7 +78,8 @@ impl RequestLog {
 
     /// Counts the clients or items that are not failing, but have waited for a noticeable time.
     pub fn delayed_clients(&self, now: Time) -> u32 {
-        self.waiting_for(OBSTRUCTING_DELAY, now)
+        let unusual = self.quickest_answer.unwrap_or(Span::ZERO) + Span(1);
+        self.waiting_for(OBSTRUCTING_DELAY.max(unusual), now)
     }
 
     /// Returns the obstacles of each request that was harmed (`true`), or served despite an obstacle (`false`), since

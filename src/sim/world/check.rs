@@ -180,19 +180,25 @@ impl Core {
             }
         }
         let (mut cut, mut heal) = (Vec::new(), Vec::new());
+        let mut kept = Vec::new();
         for &(from, from_group) in &members {
             for &(to, to_group) in members.iter().filter(|&&(to, _)| to != from) {
                 let is_cut = self.links[self.link_index(from, to)].cut_fault.is_some();
                 match (from_group == to_group, is_cut) {
                     (true, true) => heal.push((from, to)),
                     (false, false) => cut.push((from, to)),
-                    (true, false) | (false, true) => {}
+                    (false, true) => kept.push((from, to)),
+                    (true, false) => {}
                 }
             }
         }
         if cut.is_empty() && heal.is_empty() {
             return refuse(tr!("the network already has this partition"));
         }
+        // A partition that regroups the nodes of an earlier one takes over the links that stay cut.
+        let owner = |&(from, to): &(usize, usize)| self.links[self.link_index(from, to)].cut_fault;
+        kept.retain(|link| !cut.is_empty() && heal.iter().any(|it| owner(it) == owner(link)));
+        cut.append(&mut kept);
         Ok(ValidatedInput::Rewire(cut, heal))
     }
 
