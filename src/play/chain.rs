@@ -10,10 +10,12 @@ mod relevance;
 mod replay;
 mod review;
 mod roles;
+mod settings;
 mod shown;
 mod solo;
 mod suspects;
 mod symptoms;
+mod times;
 mod trial;
 
 use faultline_kit::Lab;
@@ -58,6 +60,8 @@ pub struct TimedStep {
     pub brief: String,
     /// When the stage was reached.
     pub time: Option<Time>,
+    /// Whether the stage may have been reached, although another fault hides the evidence.
+    pub is_unclear: bool,
 }
 
 /// Returns the five steps for a fault of a scene, or an empty chain if there is no fault. The steps that were reached
@@ -71,13 +75,17 @@ pub fn chain_in_order(lab: &Lab, scene: &Scene, fault: Option<&ShownFault>) -> [
         FaultStage::Error => it.brief.is_empty(),
         stage => stage == FaultStage::Introduced,
     };
-    // The ledger notices a fault's share in another failure late.
-    let untimed = fault.filter(|it| it.untimed.contains(&FaultStage::Failure));
-    let failure_at = untimed.and_then(|it| it.relevance.failure_alone_at);
+    // The ledger notices a fault's share in another one's failure or detection late.
     let error_at = steps[1].time.filter(|_| !is_first(&steps[1]));
-    let time = |it: &TimedStep| match (it.step.stage, failure_at) {
-        (FaultStage::Failure, Some(_)) => it.time.min(failure_at.max(error_at)),
-        _ => it.time,
+    let time = |it: &TimedStep| {
+        let stage = it.step.stage;
+        let is_late = |fault: &&ShownFault| {
+            let first = fault.record.history.iter().find(|it| it.stage == stage);
+            matches!(stage, FaultStage::Failure | FaultStage::Detected)
+                && first.is_some_and(|it| !fault.is_timed(it))
+        };
+        let alone_at = fault.filter(is_late).and_then(|it| it.timing.alone_at(stage));
+        alone_at.map_or(it.time, |_| it.time.min(alone_at.max(error_at)))
     };
     reached.sort_by_key(|it| (!is_first(it), time(it), it.step.reached.map(|(event, _)| event)));
     for (place, step) in steps.iter_mut().filter(|it| it.time.is_some()).zip(reached) {
@@ -102,6 +110,7 @@ pub fn chain(lab: &Lab, fault: Option<&FaultRecord>) -> [ChainStep; 5] {
         is_bystander: false,
         relevance: relevance::Relevance::default(),
         untimed: Vec::new(),
+        timing: times::Timing::default(),
     });
     timed_steps(lab, None, shown.as_ref()).map(|timed| timed.step)
 }
@@ -145,7 +154,12 @@ fn timed_steps(lab: &Lab, scene: Option<&Scene>, fault: Option<&ShownFault>) -> 
                 .as_ref()
                 .map(|it| (it.step, cell.shown_at.unwrap_or(it.step) + 1)),
         };
-        TimedStep { step, brief, time: cell.reached.as_ref().map(|entry| entry.time) }
+        let is_unclear = cell.reached.is_none()
+            && step.detail.is_empty()
+            && scene
+                .zip(fault)
+                .is_some_and(|(scene, it)| pending::is_unclear(scene, it, cell.stage));
+        TimedStep { step, brief, time: cell.reached.as_ref().map(|entry| entry.time), is_unclear }
     })
 }
 

@@ -215,7 +215,6 @@ fn a_fault_that_the_headline_leaves_out_is_listed() {
     let (headline, faults) = (headline(&run, 10_186), faults(&session_at(&run, 10_186)));
     assert_eq!(headline.added, ["slow"]);
     assert!(headline.other_faults.contains(&faults[1].label));
-    assert!(!headline.other_faults.contains(&faults[0].label));
 }
 
 #[test]
@@ -264,7 +263,7 @@ fn a_general_who_gets_no_orders_is_not_served() {
 #[test]
 fn a_count_is_qualified_just_after_a_harmed_request() {
     assert!(
-        count("shards seed=2090; 3144ms slow n4 200ms; 5452ms slow n1 200ms", 7_719).predates_fault
+        count("raft seed=9562; 1964ms crash n1; 2962ms partition n3 | n1 n2 n4 n5 c1 c2; 5844ms heal all", 6_606).predates_fault
     );
 }
 

@@ -8,6 +8,7 @@ mod causes;
 mod chain_steps;
 mod cli;
 mod compare;
+mod confirmed_claims;
 mod design_comparison;
 mod detectors;
 mod determinism;

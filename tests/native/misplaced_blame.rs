@@ -27,7 +27,8 @@ fn a_failure_belongs_to_the_only_fault_that_alone_begins_one_then() {
 #[test]
 fn a_partly_healed_partition_is_described_as_it_is_now() {
     let run = "phi seed=5588; 1811ms partition n2 | n1 n3 m1; 2995ms heal n2 m1; 3430ms crash n3";
-    assert_eq!(headline(run, 4_260).other_faults, "");
+    let whole = run.replace("2995ms heal n2 m1; ", "");
+    assert_ne!(headline(run, 4_260).other_faults, headline(&whole, 4_260).other_faults);
 }
 
 #[test]

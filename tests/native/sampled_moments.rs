@@ -72,7 +72,9 @@ fn a_cut_that_no_request_has_met_has_no_failure() {
             7_901,
         ),
     ] {
-        assert!(!faults(&session_at(run, ms))[2].record.has(FaultStage::Failure), "{run}");
+        let faults = faults(&session_at(run, ms));
+        let cut = faults.iter().find(|it| it.record.what.starts_with("cut")).unwrap();
+        assert!(!cut.record.has(FaultStage::Failure), "{run}");
     }
 }
 

@@ -3,10 +3,10 @@
 use faultline_kit::Lab;
 use faultline_sim::faults::{FaultRecord, FaultStage, HistoryEntry, NOT_SERVED};
 use faultline_sim::language::{self, is_ideographic};
-use faultline_sim::{Scene, Span, Time, tr};
+use faultline_sim::{Scene, Span, tr};
 
 use super::episode::began_during_failure;
-use super::{AFTERMATH, ShownFault, continues, episode, is_one_off, pending};
+use super::{ShownFault, episode, is_one_off, pending};
 use crate::fault_action::FaultAction;
 use crate::headline::has_goal_window;
 use crate::labels;
@@ -15,9 +15,6 @@ use crate::words::{format_span, violated_invariant};
 
 /// Maximum number of words that a caption quotes from a lab. A longer text appears only in the step's details.
 const QUOTED_WORDS_MAX: usize = 8;
-
-/// A timeout that expires sooner after a crash, pause or cut was running already, perhaps because of a recent fault.
-const TIMEOUT_MIN: Span = Span::from_ms(10);
 
 /// Returns the full and the brief caption of a step.
 pub(super) fn captions(
@@ -75,9 +72,16 @@ pub(super) fn captions(
     let is_unseen = fault.relevance.stops_client
         && fault.relevance.has_window
         && matches!(cell.stage, FaultStage::Error | FaultStage::Failure);
-    let is_untimed = is_unseen || fault.untimed.contains(&cell.stage);
-    if is_untimed || scene.is_some_and(|scene| has_foreign_time(scene, &fault.record, entry)) {
+    if cell.stage == FaultStage::Masked {
+        return both(tr!("no harm found"));
+    }
+    let is_error = cell.stage == FaultStage::Error;
+    let is_quoted = is_error && !is_unseen && !fault.untimed.contains(&cell.stage);
+    let quotation = is_quoted.then(|| error_caption(lab, scene, fault, entry)).flatten();
+    if is_unseen || !fault.is_timed(entry) || is_out_of_order(&fault.record, entry) {
         return both(match cell.stage {
+            _ if let Some(quotation) = quotation => return (quotation, String::new()),
+            FaultStage::Failure if is_joint => tr!("with another fault"),
             FaultStage::Failure if fault.relevance.shares_failure => tr!("one of several causes"),
             FaultStage::Failure
                 if scene.is_some_and(|it| {
@@ -93,7 +97,6 @@ pub(super) fn captions(
     let last_harm = scene.and_then(|scene| episode::last_harm_before(entry, fault, scene));
     let gap = last_harm.map(|it| it.since(fault.record.introduced().time)).or(cell.gap);
     let delay = gap.filter(|gap| *gap > Span::ZERO).map(format_span);
-    let is_error = cell.stage == FaultStage::Error;
     let is_repeated =
         fault.record.history.iter().any(|it| it.stage == cell.stage && it.time < entry.time);
     let when = match &delay {
@@ -109,7 +112,7 @@ pub(super) fn captions(
             // A record that no input caused describes the setup, often in a long sentence.
             let is_quotable =
                 is_quotable(&fault.english_label) || fault.english_label != fault.record.what;
-            if scene.is_some_and(|it| is_over_beside_another(it, fault)) {
+            if is_quotable && scene.is_some_and(|it| is_over_beside_another(it, fault)) {
                 return (tr!("{label} (ended)", label = fault.label), fault.label.clone());
             }
             return both(if is_quotable { &fault.label } else { tr!("in the setup") });
@@ -123,8 +126,7 @@ pub(super) fn captions(
         {
             return (tr!("for users, after {delay}"), tr!("for users").into());
         }
-        (FaultStage::Masked, ..) => return both(tr!("no harm found")),
-        (FaultStage::Error, ..) => error_caption(lab, scene, fault, entry),
+        (FaultStage::Error, ..) => quotation,
         (FaultStage::Failure, _, Some(delay)) if is_joint => {
             return (tr!("with another fault, after {delay}"), tr!("with another fault").into());
         }
@@ -137,7 +139,13 @@ pub(super) fn captions(
         (FaultStage::Failure, _, None) => Some(tr!("users affected at once").into()),
         (FaultStage::Detected, Some(by), Some(delay)) => Some(tr!("by {by}, after {delay}")),
         (FaultStage::Detected, Some(by), None) => Some(tr!("by {by}, at once")),
-        (FaultStage::Detected | FaultStage::FalseAlarm | FaultStage::Recovered, ..) => None,
+        (
+            FaultStage::Detected
+            | FaultStage::FalseAlarm
+            | FaultStage::Recovered
+            | FaultStage::Masked,
+            ..,
+        ) => None,
     };
     (full.unwrap_or_else(|| when.clone()), when)
 }
@@ -153,7 +161,6 @@ fn is_over_beside_another(scene: &Scene, fault: &ShownFault) -> bool {
     !fault.record.present
         && !fault.relevance.keeps_node_down
         && !is_one_off(&fault.record)
-        && fault.record.introduced().step > 0
         && scene.faults.len() > 1
         && !scene.faults.iter().any(is_repetition)
 }
@@ -220,68 +227,19 @@ fn sole_error(lab: &Lab, scene: &Scene) -> Option<String> {
     Some(labels::note_with_names(lab, error)).filter(|it| is_quotable(it))
 }
 
-/// Returns whether an entry was made together with a failure, which may be its only evidence.
-fn is_inferred(fault: &FaultRecord, entry: &HistoryEntry) -> bool {
-    fault.history.iter().any(|it| (it.stage, it.time) == (FaultStage::Failure, entry.time))
-}
-
-/// Returns whether a stage's time may be due to another fault: users were failing already, or the recovery had to wait
-/// for the end of another failure.
-fn has_foreign_time(scene: &Scene, fault: &FaultRecord, entry: &HistoryEntry) -> bool {
-    let outlasts = |other: &FaultRecord| {
-        fault.ended.map_or(other.ended.is_some(), |ended| other.ended.is_none_or(|it| it > ended))
-            && other.has(FaultStage::Failure)
-            && other.history.iter().any(|it| (it.stage, it.time) == (entry.stage, entry.time))
-    };
-    let overlaps = |it: &(Time, Time)| it.0 < entry.time && it.1 > fault.introduced().time;
-    let start = fault.introduced().time;
-    let is_too_quick = (FaultAction::of(fault).is_stop() || FaultAction::of(fault).is_cut())
-        && entry.time > start
-        && entry.time.since(start) < TIMEOUT_MIN;
+/// Returns whether an entry's time would put an effect before its cause.
+fn is_out_of_order(fault: &FaultRecord, entry: &HistoryEntry) -> bool {
+    let first = |stage| fault.history.iter().find(|it| it.stage == stage).map(|it| it.time);
     match entry.stage {
-        FaultStage::Recovered => {
-            // Another node's return has begun a failure of its own.
-            let is_return = |it: &(Time, Time)| {
-                it.0 > start
-                    && scene
-                        .faults
-                        .iter()
-                        .any(|other| other.introduced().time != start && other.ended == Some(it.0))
-            };
-            scene.faults.iter().any(outlasts)
-                || scene.failures.iter().any(|it| overlaps(it) && is_return(it))
-                || !fault.has(FaultStage::Failure) && scene.failures.iter().any(overlaps)
-        }
         // Calls that fail are detected by their error replies, so the error came first.
-        FaultStage::Error
-            if fault.what.split(' ').nth(2) == Some("failing")
-                && fault.reached(FaultStage::Detected).is_some_and(|it| it.time < entry.time) =>
-        {
-            true
-        }
-        FaultStage::Error | FaultStage::Failure => {
-            entry.time > start
-                && is_inferred(fault, entry)
-                && scene.faults.iter().any(|it| it.introduced().time != start)
-                && scene.failures.iter().any(|it| it.0 < entry.time && entry.time <= it.1)
+        FaultStage::Error if fault.what.split(' ').nth(2) == Some("failing") => {
+            first(FaultStage::Detected).is_some_and(|it| it < entry.time)
         }
         // A cut that has lost no message cannot have been noticed.
-        FaultStage::Detected
-            if FaultAction::of(fault).is_cut()
-                && fault.reached(FaultStage::Activated).is_none_or(|it| it.time > entry.time) =>
-        {
-            true
+        FaultStage::Detected => {
+            FaultAction::of(fault).is_cut()
+                && first(FaultStage::Activated).is_none_or(|it| it > entry.time)
         }
-        FaultStage::Detected => scene.faults.iter().any(|it| {
-            // A node that crashes while it is paused has been silent since the pause.
-            continues(fault, it, scene)
-                || is_too_quick
-                    && it.introduced().time < start
-                    && it.ended.is_none_or(|end| start <= end + AFTERMATH)
-                || it.what == fault.what
-                    && it.reached(FaultStage::Detected).is_some_and(|it| it.time < start)
-                    && it.reached(FaultStage::Recovered).is_none_or(|it| it.time > start)
-        }),
         _ => false,
     }
 }

@@ -49,6 +49,15 @@ pub(super) fn main_episode(shown: &ShownFault, scene: Option<&Scene>) -> FaultRe
     };
     let mut history: Vec<HistoryEntry> =
         history.iter().enumerate().filter(is_kept).map(|(_, it)| it.clone()).collect();
+    // An error that is only inferred from the failure existed when the system detected it.
+    let inferred =
+        history.iter().position(|it| it.stage == FaultStage::Error && it.note == NOT_SERVED);
+    let detection = history.iter().position(|it| it.stage == FaultStage::Detected);
+    if let Some((detection, error)) = detection.zip(inferred).filter(|it| it.0 < it.1) {
+        let HistoryEntry { time, step, .. } = history[detection];
+        let entry = HistoryEntry { time, step, note: String::new(), ..history.remove(error) };
+        history.insert(detection, entry);
+    }
     // The ledger dates a recovery to the last harm, which can precede the detection that ended it.
     if let Some(end) = history.iter().position(|it| it.stage == FaultStage::Recovered) {
         history[end].time =
@@ -132,7 +141,7 @@ pub(super) fn has_relapsed(fault: &FaultRecord, recovery: &HistoryEntry) -> bool
     fault.reached(FaultStage::Failure).is_some_and(|failure| failure.step > recovery.step)
 }
 
-/// Returns whether the recovery from a present crash, pause or cut is only a lull: users were harmed again, an error
+/// Returns whether the recovery from a present fault is only a lull: users were harmed again, an error
 /// remains and nothing has reacted, or the requests had stopped.
 fn is_in_the_way(scene: &Scene, fault: &FaultRecord, recovery: &HistoryEntry) -> bool {
     let is_unhandled = scene.error.is_some()
@@ -147,5 +156,6 @@ fn is_in_the_way(scene: &Scene, fault: &FaultRecord, recovery: &HistoryEntry) ->
     let is_calm =
         |(_, end): &(Time, Time)| scene.time.since(*end) > WINDOW && !scene.service.failed;
     let has_adapted = fault.has(FaultStage::Detected) && scene.failures.last().is_some_and(is_calm);
-    blocks(fault) && (has_relapsed(fault, recovery) && !has_adapted || is_unhandled || is_untested)
+    fault.present && has_relapsed(fault, recovery) && !has_adapted
+        || blocks(fault) && (is_unhandled || is_untested)
 }

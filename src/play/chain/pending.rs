@@ -5,6 +5,8 @@ use faultline_sim::faults::{FaultRecord, FaultStage};
 use faultline_sim::view::SceneNode;
 use faultline_sim::{Condition, Look, Scene, tr};
 
+use super::ShownFault;
+use super::relevance::blocks;
 use crate::fault_action::FaultAction;
 
 /// Returns the caption of a stage that the fault has not reached in its current episode.
@@ -47,6 +49,8 @@ pub(super) fn caption(
         }
         FaultStage::Error | FaultStage::Failure if holds(is_harm_unknown) => "",
         FaultStage::Error if holds(|scene, fault| fault.present && scene.error.is_some()) => "",
+        // A node that is stopped or cut off falls behind, which not every lab counts as an error.
+        FaultStage::Error if blocks(fault) && has_settled => "",
         // The system has noticed something wrong, such as a flipped bit that it corrected in the same step.
         FaultStage::Error if fault.has(FaultStage::Detected) => {
             if is_open || fault.present && FaultAction::of(fault).is_cut() {
@@ -63,6 +67,23 @@ pub(super) fn caption(
         FaultStage::Failure if fault.harms() => tr!("no error or failure" => "none so far"),
         _ => "",
     }
+}
+
+/// Returns whether one of several faults may have reached a stage that its record lacks.
+pub(super) fn is_unclear(scene: &Scene, shown: &ShownFault, stage: FaultStage) -> bool {
+    let (fault, start) = (&shown.record, shown.record.introduced().time);
+    let has_effect = fault.has(FaultStage::Activated)
+        || FaultAction::of(fault).is_stop()
+        || fault.has(FaultStage::Error);
+    let is_noticed =
+        |it: &FaultRecord| it.has(FaultStage::Detected) || it.has(FaultStage::FalseAlarm);
+    scene.faults.iter().any(|it| it.introduced().time != start)
+        && match stage {
+            FaultStage::Error => has_effect || shown.timing.alone_at(stage).is_some(),
+            FaultStage::Failure => has_effect && scene.failures.iter().any(|it| it.1 > start),
+            FaultStage::Detected => has_effect && scene.faults.iter().any(is_noticed),
+            _ => fault.has(FaultStage::Error) || fault.has(FaultStage::Detected),
+        }
 }
 
 /// Returns whether the fault has had two failures, and a request was served between them.

@@ -2,7 +2,7 @@
 
 use faultline_sim::faults::{FaultRecord, FaultStage};
 use faultline_sim::requests::WINDOW;
-use faultline_sim::{Condition, Scene, Span, Time};
+use faultline_sim::{Condition, Scene, Span};
 
 use super::is_one_off;
 use super::pending::{are_clients_stopped, stops_client};
@@ -20,8 +20,6 @@ pub(crate) const AFTERMATH: Span = Span::from_secs(3);
 #[derive(Clone, Copy, Debug, Default, PartialEq)]
 pub(crate) struct Relevance {
     pub role: Role,
-    /// When the fault's failure begins if it is the only fault.
-    pub failure_alone_at: Option<Time>,
     /// Whether the fault slows a node so much that its messages have been waiting for a second.
     pub is_far_behind: bool,
     /// Whether a replay has shown that users would be clearly better off now without the fault.
@@ -188,6 +186,22 @@ impl Relevance {
             ..Relevance::default()
         }
     }
+}
+
+/// Returns whether a fault only cuts a link of a node, or slows a node, that has been down since before it.
+pub(super) fn is_void(fault: &FaultRecord, scene: &Scene) -> bool {
+    let action = FaultAction::of(fault);
+    let mut down =
+        scene.nodes.iter().filter(|it| it.condition == Condition::Down && action.mentions(it.id));
+    let keeps_down = |crash: &FaultRecord, node| {
+        crash.present
+            && (crash.has(FaultStage::Error) || !fault.has(FaultStage::Error))
+            && crash.id < fault.id
+            && FaultAction::of(crash).is_stop()
+            && FaultAction::of(crash).targets(node)
+    };
+    matches!(action.keyword, "cut" | "slow")
+        && down.any(|node| scene.faults.iter().any(|it| keeps_down(it, node.id)))
 }
 
 /// Returns whether a defect has had its effect, and its node is down although nobody crashed it.

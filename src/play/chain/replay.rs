@@ -134,10 +134,14 @@ impl Replay {
                     // The run refuses to repair a fault that was left out.
                     self.run.apply(&due.input).ok();
                 } else if let Input::Partition(groups) = &due.input {
-                    // A partition also heals the links within its groups, which ends earlier faults.
+                    // A partition also heals the links within its groups, and replaces an earlier partition.
                     for link in self.run.outline().links {
-                        if groups.iter().any(|it| it.contains(&link.from) && it.contains(&link.to))
-                        {
+                        let [from, to] = [link.from, link.to]
+                            .map(|node| groups.iter().position(|it| it.contains(&node)));
+                        let cut = Input::Cut(link.from, link.to);
+                        let is_own_fault =
+                            inputs[..self.next_input].iter().any(|it| it.input == cut);
+                        if from.zip(to).is_some() && (from == to || !is_own_fault) {
                             self.run.apply(&Input::Heal(link.from, link.to)).ok();
                         }
                     }

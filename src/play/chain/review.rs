@@ -4,6 +4,7 @@
 //! and [with only that fault](super::solo) overrule it where the result is clear. Scripts and marks use the ledger alone,
 //! because they must judge every step quickly.
 
+mod detection;
 mod failure;
 mod stages;
 
@@ -12,14 +13,16 @@ use faultline_sim::{Audience, RequestLog, Scene};
 
 use super::amend::clear;
 use super::continues;
+use super::relevance::is_void;
 use super::roles::assign_roles;
-use super::shown::{ShownFault, shown_faults};
+use super::settings::unrecorded_setting;
+use super::shown::{ShownFault, show_records, shown_faults};
 use super::solo::is_congested;
 use super::suspects::{Replays, Suspect};
 use crate::Session;
 use crate::press::Presses;
 use failure::explains;
-use stages::{hide_foreign_times, mark_delays, unmask_stopped_users};
+use stages::{mark_delays, unmask_stopped_users};
 
 /// The replays that check the faults of one setup's runs. Keeping them makes the next frame cheap, and never changes
 /// the result.
@@ -34,7 +37,30 @@ impl BlameReview {
         scene: &Scene,
         presses: &Presses,
     ) -> Vec<ShownFault> {
-        let mut faults = shown_faults(session.lab(), scene, presses);
+        if let Some(setting) = unrecorded_setting(scene, presses) {
+            let (mut records, start) = (scene.faults.clone(), setting.introduced().time);
+            records.insert(
+                records.partition_point(|it| it.introduced().time <= start),
+                setting.clone(),
+            );
+            let faults = show_records(session.lab(), scene, presses, &records);
+            let faults = self.review(session, scene, presses, faults);
+            let is_fault =
+                |it: &ShownFault| it.record.has(Failure) && it.timing.alone_at(Failure).is_some();
+            if faults.iter().any(|it| it.record.id == setting.id && is_fault(it)) {
+                return faults;
+            }
+        }
+        self.review(session, scene, presses, shown_faults(session.lab(), scene, presses))
+    }
+
+    fn review(
+        &mut self,
+        session: &Session,
+        scene: &Scene,
+        presses: &Presses,
+        mut faults: Vec<ShownFault>,
+    ) -> Vec<ShownFault> {
         unmask_stopped_users(&mut faults, session, scene);
         mark_delays(&mut faults, session, scene);
         let is_congested = is_congested(session.run());
@@ -60,6 +86,7 @@ impl BlameReview {
         if !is_harmless {
             review.correct_stages(&suspects);
         }
+        suspects.iter().for_each(|it| review.compare_times(it));
         // Reading the state of Python nodes in every replay would take longer than a frame.
         if !is_python {
             assign_roles(review.replays, session, scene, &suspects, &mut review.faults);
@@ -79,6 +106,14 @@ struct Review<'a> {
 impl Review<'_> {
     fn correct_stages(&mut self, suspects: &[Suspect]) {
         let scene = self.scene;
+        let (void, suspects): (Vec<_>, Vec<_>) =
+            suspects.iter().cloned().partition(|it| is_void(&self.faults[it.index].record, scene));
+        for suspect in void {
+            let fault = &mut self.faults[suspect.index];
+            fault.record.history.truncate(1);
+            fault.relevance.is_superseded = true;
+        }
+        let suspects = &suspects[..];
         let mut bystanders = Vec::new();
         for suspect in suspects {
             let fails_anyway = self.judge_without(suspect);
@@ -127,9 +162,6 @@ impl Review<'_> {
             self.inherit_detection(suspect);
             self.share_setup_detection(suspect);
             self.supersede_error(suspect);
-            self.hide_doubtful_recovery(suspect);
-            self.hide_borrowed_times(suspect);
-            hide_foreign_times(&mut self.faults[suspect.index], suspect, scene);
         }
     }
 }

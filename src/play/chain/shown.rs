@@ -6,6 +6,7 @@ use faultline_sim::faults::{FaultRecord, FaultStage, HistoryEntry};
 use faultline_sim::{Input, language, tr};
 
 use super::relevance::Relevance;
+use super::times::Timing;
 use crate::fault_action::FaultAction;
 use crate::press::{Press, Presses};
 use crate::{Recorded, labels};
@@ -25,6 +26,7 @@ pub struct ShownFault {
     pub(crate) relevance: Relevance,
     /// The stages whose exact time is unknown, because only a replay has shown them.
     pub(super) untimed: Vec<FaultStage>,
+    pub(super) timing: Timing,
 }
 
 impl ShownFault {
@@ -44,8 +46,17 @@ impl ShownFault {
 
 /// Returns the faults of a scene in the ledger's order. `presses` must belong to the scene's run.
 pub fn shown_faults(lab: &Lab, scene: &Scene, presses: &Presses) -> Vec<ShownFault> {
+    show_records(lab, scene, presses, &scene.faults)
+}
+
+pub(super) fn show_records(
+    lab: &Lab,
+    scene: &Scene,
+    presses: &Presses,
+    records: &[FaultRecord],
+) -> Vec<ShownFault> {
     let mut groups: Vec<(Option<&Press>, Vec<&FaultRecord>)> = Vec::new();
-    for record in &scene.faults {
+    for record in records {
         let press = press_of(record, presses);
         match groups.iter_mut().find(|(other, _)| press.is_some() && *other == press) {
             Some((_, records)) => records.push(record),
@@ -72,12 +83,13 @@ pub fn shown_faults(lab: &Lab, scene: &Scene, presses: &Presses) -> Vec<ShownFau
             None => label.clone(),
         };
         let mut record = merge(&records);
-        follow_replacements(&mut record, scene);
+        follow_repetitions(&mut record, scene);
         share_detection(&mut record, scene);
         let relevance = Relevance::of(&record, scene);
         ShownFault {
             label,
             english_label,
+            timing: Timing::of(&record, scene),
             record,
             is_bystander: false,
             relevance,
@@ -111,24 +123,13 @@ fn is_partly_undone(
         && later.any(undoes)
 }
 
-/// Corrects the end of a fault that a later one has replaced. A repeated fault goes on. A partition ends when the
-/// nodes are regrouped, even if some of its links stay cut.
-fn follow_replacements(fault: &mut FaultRecord, scene: &Scene) {
+/// Lets a fault go on that its own repetition has replaced.
+fn follow_repetitions(fault: &mut FaultRecord, scene: &Scene) {
     let start = fault.introduced().time;
-    let is_partition = |it: &FaultRecord| FaultAction::of(it).keyword == "partition";
     for later in scene.faults.iter().filter(|it| it.introduced().time > start) {
         let time = Some(later.introduced().time);
         if fault.ended == time && fault.what == later.what {
             (fault.present, fault.ended) = (later.present, later.ended);
-        } else if is_partition(fault)
-            && is_partition(later)
-            && (fault.present || fault.ended > time)
-        {
-            let [old, new] = [&*fault, later].map(|it| FaultAction::of(it).links(scene));
-            let is_regrouped = old.iter().all(|link| new.iter().any(|it| it.0 == link.0));
-            if is_regrouped && old.iter().any(|link| !new.contains(link)) {
-                (fault.present, fault.ended) = (false, time);
-            }
         }
     }
 }

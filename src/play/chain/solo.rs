@@ -6,7 +6,6 @@ use faultline_sim::{Audience, NodeId, Service, Span, StepIndex, Time};
 
 use super::replay::{Replay, failing_percent, recent_failing_percent};
 use super::symptoms::Symptoms;
-use crate::fault_action::FaultAction;
 use crate::headline::has_goal_window;
 use crate::{Recorded, Session};
 
@@ -124,12 +123,6 @@ impl Solo {
         let Solo { replay, verdicts, .. } = self;
         let before = |end| verdicts[..verdicts.partition_point(|it| it.0 < end)].last();
         let (_, mut alone) = *before(end)?;
-        // Once the nodes are regrouped, the replay shows what a longer partition would have done.
-        let is_replaced = |end: &Time| {
-            before(*end + INTERVAL + INTERVAL).is_some_and(|it| it.1.is_present)
-                && FaultAction::of(fault).keyword == "partition"
-        };
-        alone = fault.ended.filter(is_replaced).and_then(before).map_or(alone, |it| it.1);
         alone.stalls &= replay.before(covered).served
             == replay.before(Time(covered.0.saturating_sub(STALL.0))).served;
         // A fault that another one has replaced never ends in the replay.

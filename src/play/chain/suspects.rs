@@ -15,6 +15,7 @@ use crate::{Recorded, Session};
 const REVIEWED_MAX: usize = 4;
 
 /// A fault under review.
+#[derive(Clone)]
 pub(super) struct Suspect<'a> {
     /// Its index among the shown faults.
     pub index: usize,

@@ -196,7 +196,10 @@ impl Situation<'_> {
         let causes =
             if has_trouble && is_ambiguous { self.present_causes(&all) } else { Vec::new() };
         let is_described = |node: &&NodeId| {
-            all.iter().any(|it| it.is_present && it.nodes.contains(node) && named.names_kind(it))
+            let hits = |it: &Suspect| {
+                it.nodes.contains(node) || it.action.is_stop() && !self.is_up(**node)
+            };
+            all.iter().any(|it| it.is_present && hits(it) && named.names_kind(it))
         };
         let nodes = subjects.iter().filter(is_described).chain(&named.nodes).copied().collect();
         let mentioned = Named { nodes, ..*named };
@@ -284,6 +287,7 @@ impl Situation<'_> {
                         && !causes.iter().any(|it| it.harms())
                     || is_partner(it))
                 && is_felt(it)
+                && !(all.len() > 1 && it.shown.relevance.keeps_node_down)
                 && !it.is_unrelated()
                 && !self.is_off_path(it)
                 && !is_continued(it, all)

@@ -157,6 +157,15 @@ impl Situation<'_> {
                 || it.shown.relevance.role.keeps_users_unserved
                 || !self.node_and_link_faults(&[it.record]).is_empty()
         });
+        // Beside waiting users, a fault that the system has overcome would be taken for a cause.
+        let is_overcome = |it: &&Suspect| {
+            it.is_unrelated()
+                || it.record.stage() == FaultStage::Recovered
+                    && !it.shown.relevance.role.keeps_users_unserved
+        };
+        if self.shows_waiting() && !faults.iter().all(is_overcome) {
+            faults.retain(|it| !is_overcome(it));
+        }
         let is_unused = |fault: &Suspect| {
             !fault.is_active()
                 && !fault.shown.relevance.role.keeps_users_unserved

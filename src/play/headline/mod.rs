@@ -65,7 +65,7 @@ pub struct CheckedHeadline {
     pub sentence: Sentence,
     /// A supporting sentence with the reason or the numbers. May be empty.
     pub more: String,
-    /// Sentences about the faults that neither the words nor the chain name. May be empty.
+    /// Sentences that list the run's faults, if it has several.
     pub other_faults: String,
 }
 
@@ -290,7 +290,7 @@ impl<'a> Composer<'a> {
         added
     }
 
-    /// Appends the optional claims for as long as the headline has room, and lists the faults that are left.
+    /// Appends the optional claims for as long as the headline has room, and lists the faults.
     fn finished(
         &self,
         mut headline: CheckedHeadline,
@@ -308,9 +308,7 @@ impl<'a> Composer<'a> {
             }
             headline = longer;
         }
-        let claims = [first].into_iter().chain(required).chain(optional);
-        let claims: Vec<&Claim> = claims.take(1 + headline.added.len()).collect();
-        headline.other_faults = self.situation.other_faults(entry, &claims, &self.facts);
+        headline.other_faults = self.situation.other_faults(entry, first);
         headline
     }
 

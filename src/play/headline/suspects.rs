@@ -235,7 +235,13 @@ impl Situation<'_> {
                     let came_first = fault.record.id < other.record.id
                         && fault.is_unsettled()
                         && (fault.reach == Reach::SinglePoint || fault.removes_node());
-                    stops_node && fault.action.is_cut() && !fault.is_lead && !came_first
+                    // The messages for a paused node would otherwise wait for it.
+                    let loses_more = other.action.keyword == "pause" && fault.is_blamed;
+                    stops_node
+                        && fault.action.is_cut()
+                        && !fault.is_lead
+                        && !came_first
+                        && !loses_more
                 }
             }
         };

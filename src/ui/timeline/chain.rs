@@ -77,7 +77,7 @@ impl ChainProps {
         }
     }
 
-    fn render_step(&self, TimedStep { step, time, .. }: &TimedStep, caption: &str) -> Html {
+    fn render_step(&self, TimedStep { step, time, is_unclear, .. }: &TimedStep, caption: &str) -> Html {
         let tone = match step.stage {
             _ if step.reached.is_none() => "pending",
             FaultStage::Introduced
@@ -88,15 +88,20 @@ impl ChainProps {
             FaultStage::Detected | FaultStage::FalseAlarm => "is-seen",
             FaultStage::Recovered | FaultStage::Masked => "is-good",
         };
+        let icon = if *is_unclear { Icon::Question } else { Icon::for_fault_stage(step.stage) };
         let content = html! {
             <>
-                <span class={classes!("sign", tone)}>{ Icon::for_fault_stage(step.stage).html() }</span>
+                <span class={classes!("sign", tone)}>{ icon.html() }</span>
                 <b>{ step.title }</b>{ " " }<small>{ caption.to_string() }</small>
             </>
         };
         let (stage, meaning) = (step.stage.word().replace(' ', "-"), stage_meaning(step.stage));
         let Some(((event, position), time)) = step.reached.zip(*time) else {
-            return html! { <li key={step.title} data-stage-name={stage}><span title={meaning}>{ content }<span class="unseen">{ ": " }{ tr!("not reached") }</span></span></li> };
+            let (meaning, state) = match is_unclear {
+                true => (tr!("With several faults, the run does not show whether this fault has reached this stage."), tr!("unclear")),
+                false => (meaning, tr!("not reached")),
+            };
+            return html! { <li key={step.title} data-stage-name={stage}><span title={meaning}>{ content }<span class="unseen">{ ": " }{ state }</span></span></li> };
         };
         let seek =
             self.dispatch.reform(move |_: MouseEvent| Msg::Playback(PlaybackMsg::ToStep(position)));

@@ -194,7 +194,7 @@ fn render_fault_row(lab: &Lab, dispatch: &Callback<Msg>, index: usize, shown: &S
         Some(html! {
             <li><button type="button" class="chip" onclick={seek} title={note_with_names(lab, &reached.note)}>
                 { Icon::for_fault_stage(cell.stage).html() }{ translate(cell.stage.word()) }
-                <span class="soft number">{ note_with_names(lab, &cell.when()) }</span>
+                if shown.is_timed(reached) { <span class="soft number">{ note_with_names(lab, &cell.when()) }</span> }
                 <span class="unseen">{ ": " }{ tr!("go there") }</span>
             </button></li>
         })

@@ -121,7 +121,8 @@ fn describe(number: usize, moment: &str) {
     let faults = review.faults(&session, &scene, &Presses::of(&session));
     for (index, fault) in faults.iter().enumerate() {
         let steps = chain_in_order(session.lab(), &scene, Some(fault)).map(|it| {
-            let text = format!("{} {}", it.step.title, it.step.detail);
+            let caption = if it.is_unclear { "?" } else { &it.step.detail };
+            let text = format!("{} {caption}", it.step.title);
             if it.time.is_some() { text } else { format!("({})", text.trim_end()) }
         });
         let mark = if most_relevant_fault(&faults) == Some(index) { '>' } else { ' ' };

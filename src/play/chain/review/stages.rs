@@ -3,14 +3,12 @@
 use faultline_sim::faults::FaultStage::{
     Activated, Detected, Error, Failure, Latent, Masked, Recovered,
 };
-use faultline_sim::faults::HistoryEntry;
-use faultline_sim::{Condition, NodeId, Outcome, Scene, Span, Time};
+use faultline_sim::{Scene, Span, Time};
 
 use super::Review;
 use super::failure::was_tolerated;
 use crate::Session;
 use crate::chain::amend::{add_untimed, moment, remove};
-use crate::chain::episode::began_during_failure;
 use crate::chain::pending::stops_client;
 use crate::chain::suspects::Suspect;
 use crate::chain::{AFTERMATH, ShownFault};
@@ -19,9 +17,6 @@ use crate::headline::ServedCount;
 
 /// Times that differ by less than this count as the same.
 pub(super) const TIME_MARGIN: Span = Span::from_ms(250);
-
-/// The same for two times at which a stage could have begun.
-const SAME_TIME: Span = Span::from_ms(50);
 
 impl Review<'_> {
     /// Gives the present error to a fault that has one alone, or without which there is none.
@@ -121,7 +116,11 @@ impl Review<'_> {
             // A slowdown or a stopped client shifts every event, so the same stage has another time without it.
             let is_slight = FaultAction::of(record).keyword == "slow"
                 && (!record.has(Failure) || relevance.swamps_client)
-                || relevance.stops_client;
+                || relevance.stops_client
+                || stage == Error
+                    && record
+                        .ended
+                        .is_some_and(|end| entries.clone().all(|it| end + AFTERMATH < it.time));
             let is_foreign = is_slight && is_dispensable && suspect.alone.is_some()
                 || entries.all(|it| trial.happens_anyway(it));
             if stage == Detected && is_foreign {
@@ -153,146 +152,29 @@ impl Review<'_> {
         relevance.is_superseded |= has_heir && is_over && record.harms() && !record.has(Failure);
     }
 
-    /// Hides the time of an error or a failure that begins then without the fault too, unless the fault alone has it then.
-    pub(super) fn hide_borrowed_times(&mut self, suspect: &Suspect) {
+    /// Notes when the fault reaches each stage alone. A failure that begins then without it too has no time, nor
+    /// has a recovery before a failure that it also has alone.
+    pub(super) fn compare_times(&mut self, suspect: &Suspect) {
         let alone = suspect.alone.unwrap_or_default();
-        let ShownFault { record, untimed, .. } = &mut self.faults[suspect.index];
-        for (stage, alone_at) in [(Error, alone.error_at), (Failure, alone.failure_at)] {
-            let Some(entry) = record.history.iter().find(|it| it.stage == stage) else { continue };
-            let is_own = entry.time == record.introduced().time
-                || alone_at.is_some_and(|it| it.0.abs_diff(entry.time.0) <= SAME_TIME.0);
-            if !is_own && self.replays.trial(self.session, suspect).0.happens_anyway(entry) {
-                untimed.push(stage);
-            }
+        let ShownFault { record, untimed, timing, .. } = &mut self.faults[suspect.index];
+        let times = [
+            (Error, alone.error_at),
+            (Failure, alone.failure_at),
+            (Detected, alone.detection.map(|it| it.0)),
+            (Recovered, alone.recovered_at),
+        ];
+        timing.alone = times.into_iter().filter_map(|(stage, time)| Some((stage, time?))).collect();
+        if let Some((own, end)) = record.reached(Recovered).zip(alone.recovered_at) {
+            let is_lull = self.scene.failures.iter().any(|it| own.time < it.0 && it.1 <= end);
+            untimed.extend(is_lull.then_some(Recovered));
         }
-    }
-
-    /// Hides the time of a recovery before a failure that the fault also has alone, and of one during another fault's
-    /// slowdown that no replay can check.
-    pub(super) fn hide_doubtful_recovery(&mut self, suspect: &Suspect) {
-        let own = &self.faults[suspect.index].record;
-        let Some(recovery) = own.reached(Recovered) else { return };
-        let slows = |ShownFault { record, .. }: &ShownFault| {
-            record.id != own.id
-                && FaultAction::of(record).keyword == "slow"
-                && record.reached(Activated).is_some_and(|it| it.time < recovery.time)
-                && record.ended.is_none_or(|end| end > own.introduced().time)
-        };
-        let is_doubtful = match suspect.alone.and_then(|it| it.recovered_at) {
-            Some(end) => self.scene.failures.iter().any(|it| recovery.time < it.0 && it.1 <= end),
-            None => self.faults.iter().any(slows),
-        };
-        if is_doubtful {
-            self.faults[suspect.index].untimed.push(Recovered);
-        }
-    }
-
-    /// Shares the detection of a weakness of the setup with a changed setting, after which requests were refused as well.
-    pub(super) fn share_setup_detection(&mut self, suspect: &Suspect) {
-        let own = &self.faults[suspect.index].record;
-        let is_noticed = self
-            .scene
-            .faults
-            .iter()
-            .any(|it| it.introduced().step == 0 && it.harms() && it.has(Detected));
-        let (width, bars) = self.scene.requests.intervals();
-        let first = (own.introduced().time.0 / width.0) as usize + 1;
-        let refusal = (first..bars.len()).find(|it| bars[*it][Outcome::Refused] > 0);
-        let is_open =
-            FaultAction::of(own).keyword == "set" && own.has(Failure) && !own.has(Detected);
-        if let Some(bar) = refusal.filter(|_| is_open && is_noticed) {
-            let at = moment(self.session, Time(bar as u64 * width.0));
-            add_untimed(&mut self.faults[suspect.index], Detected, at, "");
-        }
-    }
-
-    /// Adds the detection that a fault has alone, if the detector suspects the node already and so reports nothing new.
-    pub(super) fn inherit_detection(&mut self, suspect: &Suspect) {
-        let Some((time, Some(by))) = suspect.alone.and_then(|it| it.detection) else { return };
-        let (own, nodes) = (&self.faults[suspect.index].record, &self.scene.nodes);
-        let own_action = FaultAction::of(own);
-        let target = nodes.iter().find(|it| own_action.targets(it.id));
-        // The ledger gives a symptom that names no node to the fault that the detector knows already.
-        let is_symptom = own_action.keyword == "fault"
-            || own_action.keyword == "slow" && self.faults[suspect.index].relevance.has_window;
-        let delay = Span(time.0.saturating_sub(own.introduced().time.0));
-        let has_had_time = |since: Time| since + delay <= self.scene.time;
-        let has_preceded = |ShownFault { record, .. }: &ShownFault| {
-            let action = FaultAction::of(record);
-            let has_same_target = target.is_some_and(|it| action.targets(it.id));
-            let is_same_alarm = |detector| match detector == Some(by) {
-                true => {
-                    has_same_target
-                        || !is_symptom && action.is_cut() && action.targets(by)
-                        || (is_symptom || own_action.keyword == "partition")
-                            && own_action.targets(by)
-                        || is_symptom && record.ended.is_some_and(has_had_time)
-                }
-                false => {
-                    has_same_target
-                        && suspect.is_destructive
-                        && (action.is_stop() || action.keyword == "partition")
-                }
-            };
-            // A detector's doubt can outlast the recovery.
-            let doubt = if is_symptom { AFTERMATH } else { Span::ZERO };
-            record.reached(Detected).is_some_and(|it| is_same_alarm(it.by))
-                && record.reached(Recovered).is_none_or(|it| it.time + doubt > time)
-        };
-        let is_watched = nodes.iter().any(|it| it.id == by && it.condition == Condition::Up);
-        // The ledger gives a reaction to one fault, even if another one is enough to bring it about.
-        let is_same_reaction = |it: &HistoryEntry| {
-            (it.stage, it.by) == (Detected, Some(by))
-                && it.time.0.abs_diff(time.0) <= TIME_MARGIN.0
-                && own.reached(Activated).is_some_and(|first| first.time <= it.time)
-        };
-        let is_hit = |node: &NodeId| {
-            own_action.targets(*node) || own_action.keyword == "cut" && own_action.mentions(*node)
-        };
-        let is_suspected = nodes.iter().any(|it| it.id == by && it.suspects.iter().any(is_hit));
-        if is_watched
-            && own.has(Error)
-            && !own.has(Detected)
-            && (is_suspected && own.present && suspect.is_destructive
-                || self.faults[..suspect.index].iter().any(has_preceded)
-                || self.scene.faults.iter().flat_map(|it| &it.history).any(is_same_reaction))
+        let first = record.history.iter().find(|it| it.stage == Failure);
+        if let Some(failure) = first.filter(|it| it.time > record.introduced().time)
+            && self.replays.trial(self.session, suspect).0.happens_anyway(failure)
         {
-            let is_late = own.reached(Recovered).is_some_and(|it| it.time < time);
-            let at = moment(self.session, if is_late { own.introduced().time } else { time });
-            add_untimed(&mut self.faults[suspect.index], Detected, at, "");
+            let together = record.history.iter().filter(|it| it.time == failure.time);
+            untimed.extend(together.map(|it| it.stage));
         }
-    }
-}
-
-/// Hides each time that other faults have changed by more than a quarter.
-pub(super) fn hide_foreign_times(fault: &mut ShownFault, suspect: &Suspect, scene: &Scene) {
-    let (alone, record) = (suspect.alone.unwrap_or_default(), &fault.record);
-    let first = |stage| record.history.iter().find(|it| it.stage == stage).map(|it| it.time);
-    let detected_at = alone.detection.map(|it| it.0);
-    for (stage, expected) in [
-        (Error, alone.error_at.filter(|it| Some(*it) < first(Error))),
-        (Failure, alone.failure_at),
-        (Detected, detected_at),
-        (Recovered, alone.recovered_at),
-    ] {
-        let Some((actual, expected)) = first(stage).zip(expected) else { continue };
-        let delay = actual.max(expected).0.saturating_sub(record.introduced().time.0);
-        if actual.0.abs_diff(expected.0) > (2 * SAME_TIME.0).max(delay / 4) {
-            fault.untimed.push(stage);
-        }
-    }
-    // A fault that alone is still unnoticed has met a timeout that another fault had started.
-    let was_failing = began_during_failure(record, scene);
-    let is_idle_cut = FaultAction::of(record).is_cut() && !record.has(Error);
-    if suspect.alone.is_some()
-        && detected_at.is_none()
-        && (was_failing || is_idle_cut || fault.untimed.contains(&Error))
-    {
-        fault.untimed.push(Detected);
-    }
-    let is_error_late = alone.error_at.is_some_and(|it| Some(it + TIME_MARGIN) < first(Error));
-    if (is_error_late || fault.untimed.contains(&Failure)) && first(Error) == first(Failure) {
-        fault.untimed.push(Error);
     }
 }
 

@@ -106,12 +106,16 @@ impl FigurePage {
         let steps = chain_in_order(lab, scene, fault).into_iter().map(|timed| {
             let step = timed.step;
             let is_reached = step.reached.is_some();
+            let (icon, state) = match timed.is_unclear {
+                true => (Icon::Question, tr!("unclear")),
+                false => (Icon::for_fault_stage(step.stage), tr!("not reached")),
+            };
             html! {
                 <li class={is_reached.then_some("reached")} data-stage-name={step.stage.word().replace(' ', "-")}>
-                    <span class="sign">{ Icon::for_fault_stage(step.stage).html() }</span>
+                    <span class="sign">{ icon.html() }</span>
                     <b>{ step.title }</b>
                     <small>{ step.detail.clone() }</small>
-                    if !is_reached { <span class="unseen">{ tr!("not reached") }</span> }
+                    if !is_reached { <span class="unseen">{ state }</span> }
                 </li>
             }
         });

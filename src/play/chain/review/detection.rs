@@ -1,0 +1,100 @@
+//! Adds the detections that the ledger has given to another fault with the same symptom.
+
+use faultline_kit::scene::SceneExt;
+use faultline_sim::faults::FaultStage::{
+    Activated, Detected, Error, Failure, FalseAlarm, Recovered,
+};
+use faultline_sim::faults::HistoryEntry;
+use faultline_sim::{Condition, NodeId, Outcome, Span, Time};
+
+use super::Review;
+use super::stages::TIME_MARGIN;
+use crate::chain::amend::{add_untimed, moment};
+use crate::chain::suspects::Suspect;
+use crate::chain::{AFTERMATH, ShownFault};
+use crate::fault_action::FaultAction;
+
+impl Review<'_> {
+    /// Shares the detection of a weakness of the setup with a changed setting, after which requests were refused as well.
+    pub(super) fn share_setup_detection(&mut self, suspect: &Suspect) {
+        let own = &self.faults[suspect.index].record;
+        let is_noticed = self
+            .scene
+            .faults
+            .iter()
+            .any(|it| it.introduced().step == 0 && it.harms() && it.has(Detected));
+        let (width, bars) = self.scene.requests.intervals();
+        let first = (own.introduced().time.0 / width.0) as usize + 1;
+        let refusal = (first..bars.len()).find(|it| bars[*it][Outcome::Refused] > 0);
+        let is_open =
+            FaultAction::of(own).keyword == "set" && own.has(Failure) && !own.has(Detected);
+        if let Some(bar) = refusal.filter(|_| is_open && is_noticed) {
+            let at = moment(self.session, Time(bar as u64 * width.0));
+            add_untimed(&mut self.faults[suspect.index], Detected, at, "");
+        }
+    }
+
+    /// Adds the detection that a fault has alone, if the detector suspects the node already and so reports nothing new.
+    pub(super) fn inherit_detection(&mut self, suspect: &Suspect) {
+        let Some((time, Some(by))) = suspect.alone.and_then(|it| it.detection) else { return };
+        let (own, nodes) = (&self.faults[suspect.index].record, &self.scene.nodes);
+        let own_action = FaultAction::of(own);
+        let target = nodes.iter().find(|it| own_action.targets(it.id));
+        // The ledger gives a symptom that names no node to the fault that the detector knows already.
+        let is_symptom = own_action.keyword == "fault"
+            || own_action.keyword == "slow" && self.faults[suspect.index].relevance.has_window;
+        let delay = Span(time.0.saturating_sub(own.introduced().time.0));
+        let has_had_time = |since: Time| since + delay <= self.scene.time;
+        let has_preceded = |ShownFault { record, .. }: &ShownFault| {
+            let action = FaultAction::of(record);
+            let has_same_target = target.is_some_and(|it| action.targets(it.id));
+            let is_same_alarm = |detector| match detector == Some(by) {
+                true => {
+                    has_same_target
+                        || !is_symptom && action.is_cut() && action.targets(by)
+                        || (is_symptom || own_action.keyword == "partition")
+                            && own_action.targets(by)
+                        || is_symptom && record.ended.is_some_and(has_had_time)
+                }
+                false => {
+                    has_same_target
+                        && suspect.is_destructive
+                        && (action.is_stop() || action.keyword == "partition")
+                }
+            };
+            // A detector's doubt can outlast the recovery.
+            let doubt = if is_symptom { AFTERMATH } else { Span::ZERO };
+            record.reached(Detected).is_some_and(|it| is_same_alarm(it.by))
+                && record.reached(Recovered).is_none_or(|it| it.time + doubt > time)
+        };
+        let is_watched = nodes.iter().any(|it| it.id == by && it.condition == Condition::Up);
+        // The ledger gives a reaction to one fault, even if another one is enough to bring it about.
+        let is_same_reaction = |it: &HistoryEntry| {
+            (it.stage, it.by) == (Detected, Some(by))
+                && it.time.0.abs_diff(time.0) <= TIME_MARGIN.0
+                && own.reached(Activated).is_some_and(|first| first.time <= it.time)
+        };
+        let is_hit = |node: &NodeId| {
+            own_action.targets(*node) || own_action.keyword == "cut" && own_action.mentions(*node)
+        };
+        let is_suspected = nodes.iter().any(|it| it.id == by && it.suspects.iter().any(is_hit));
+        // A detector that cannot hear the node, or that suspected it wrongly, has learned nothing.
+        let is_blind =
+            !suspect.is_destructive && target.is_some_and(|it| self.scene.is_cut(it.id, by))
+                || self.scene.faults.iter().any(|it| {
+                    it.harms() && it.reached(FalseAlarm).is_some_and(|it| it.by == Some(by))
+                });
+        if is_watched
+            && !is_blind
+            && own.has(Error)
+            && !own.has(Detected)
+            && (is_suspected && own.present && suspect.is_destructive
+                || self.faults[..suspect.index].iter().any(has_preceded)
+                || self.scene.faults.iter().flat_map(|it| &it.history).any(is_same_reaction))
+        {
+            let is_late = own.reached(Recovered).is_some_and(|it| it.time < time);
+            let at = moment(self.session, if is_late { own.introduced().time } else { time });
+            add_untimed(&mut self.faults[suspect.index], Detected, at, "");
+        }
+    }
+}
