@@ -14,6 +14,7 @@ use super::LAB;
 use super::node::{BALANCER, Node, STORAGE, USERS, server_id, server_index};
 use super::spec::{balancer, primaries, storage, workers};
 use super::traffic::{Handover, Traffic};
+use super::users::REQUEST_GROUPS_PER_SECOND;
 
 /// How long a restarted server shows that it had run out of memory.
 const OVERFLOW_NOTICE_DURATION: Span = Span::from_secs(5);
@@ -52,7 +53,10 @@ pub struct Server {
     is_used: bool,
     /// The measured rate at which the balancer sends to this server.
     pub load: u64,
-    is_reachable: bool,
+    /// The rate at which requests arrive.
+    arriving: u64,
+    /// Number of requests that arrived in the last second.
+    received: u64,
     pub answered: u64,
     limit: u64,
     pub queued: u64,
@@ -174,14 +178,24 @@ impl Server {
         let epoch = primaries(world).find(|it| it.0 == id).map(|it| it.1.epoch);
         let is_reachable = !world.is_cut(BALANCER, id);
         let limit = worker.map_or(capacity, |it| it.requests_per_second(capacity));
+        let is_entrance_slow = !world.is_prompt(USERS) || !world.is_prompt(BALANCER);
+        let received = traffic.received[index].count(now);
+        let arriving = match health {
+            _ if !is_reachable || load == 0 => 0,
+            Health::Crashed { .. } => load,
+            _ if is_entrance_slow => received,
+            _ => load,
+        };
+        // Answers leave in groups, so the count of a saturated server would flicker around its limit.
+        let answered = traffic.answered[index].count(now);
+        let is_saturated =
+            load > limit && answered + load / REQUEST_GROUPS_PER_SECOND as u64 > limit;
         let answered_max = match health {
             Health::Paused => 0,
             _ if worker.is_some() && world.is_cut(id, BALANCER) => 0,
             Health::Slow => limit,
             // The rare groups of a slow client or balancer make the meters disagree.
-            _ if !world.is_prompt(USERS) || !world.is_prompt(BALANCER) || load + queued == 0 => {
-                limit.min(load + queued)
-            }
+            _ if is_entrance_slow || load + queued == 0 => limit.min(load + queued),
             _ => limit,
         };
         Server {
@@ -189,8 +203,9 @@ impl Server {
             health,
             is_used,
             load,
-            is_reachable,
-            answered: traffic.answered[index].per_second(now).min(answered_max),
+            arriving,
+            received,
+            answered: answered_max.min(if is_saturated { limit } else { answered }),
             seconds_since_overflow: traffic
                 .recent_overflow(id, now, OVERFLOW_NOTICE_DURATION)
                 .map(seconds_since),
@@ -202,14 +217,9 @@ impl Server {
         }
     }
 
-    /// Returns the rate at which requests arrive.
-    fn arriving(&self) -> u64 {
-        if self.is_reachable { self.load } else { 0 }
-    }
-
     /// Returns the rate at which requests enter the slots and the memory. A paused server reads none.
     pub fn accepted(&self) -> u64 {
-        if self.health == Health::Paused { 0 } else { self.arriving() }
+        if self.health == Health::Paused { 0 } else { self.arriving }
     }
 
     /// Returns the rate by which the load exceeds the limit. It is 0 for a slowed server, which cannot reach its limit.
@@ -247,7 +257,7 @@ impl Subject for Cluster {
 
     fn table(&self) -> Vec<(String, String)> {
         let row = |server: &Server| {
-            let (health, rate, queued) = (server.health.label(), server.arriving(), server.queued);
+            let (health, rate, queued) = (server.health.label(), server.arriving, server.queued);
             let state = match server.epoch {
                 Some(epoch) => tr!("{health}, primary in epoch {epoch}"),
                 None => tr!("{health}, gets {rate} requests/s, {queued} waiting"),

@@ -250,3 +250,37 @@ fn behind_a_slow_balancer_no_server_answers_more_than_it_gets() {
     );
     assert!(drawn.subject::<Cluster>().servers.iter().all(|it| it.answered <= it.load));
 }
+
+#[test]
+fn requests_that_a_slow_balancer_still_holds_have_not_arrived() {
+    let drawn = Drawn::after(
+        "lab redundancy seed=7982; 2203ms slow s3 200ms; 2634ms crash s3; 3581ms slow b1 200ms; 7273ms stop",
+    );
+    assert_eq!(drawn.subject::<Cluster>().servers[0].accepted(), 36);
+    assert!(!drawn.texts().any(|it| it.starts_with("Its ")));
+}
+
+#[test]
+fn the_rare_groups_of_a_slow_client_are_counted() {
+    let drawn = Drawn::after(
+        "lab redundancy seed=6056; 3102ms slow s3 200ms; 3368ms crash s2; 5412ms slow c1 200ms; 8401ms stop",
+    );
+    assert_eq!(drawn.subject::<Cluster>().servers[0].accepted(), 36);
+}
+
+#[test]
+fn a_server_that_has_just_returned_shows_the_counts_of_the_last_second() {
+    let drawn = Drawn::after(
+        "lab redundancy seed=6512; 2474ms set rate 200; 2742ms partition s2 | s1 s3 b1 c1; 3859ms slow s1 200ms; 5211ms heal all; 5510ms stop",
+    );
+    assert_eq!(drawn.subject::<Cluster>().servers[1].answered, 20);
+    assert!(drawn.texts().any(|it| it == "got 30 in 1 s"));
+}
+
+#[test]
+fn an_overloaded_server_answers_steadily_at_its_limit() {
+    for end in (3_000..3_120).step_by(20) {
+        let lines = format!("; 500ms set rate 240; 1s crash s3; {end}ms");
+        assert_eq!(each_server(&lines, |it| it.answered), [100, 100, 0], "{end}");
+    }
+}

@@ -2,6 +2,7 @@
 
 use std::collections::VecDeque;
 
+use faultline_sim::requests::WINDOW;
 use faultline_sim::world::StepKind;
 use faultline_sim::{NodeId, Span, Time, World};
 
@@ -10,7 +11,6 @@ use super::node::{BALANCER, Node, SERVERS_MAX, STORAGE, USERS, server_id, server
 use super::spec::{balancer, pair_members, workers};
 use super::users::REQUEST_GROUP_INTERVAL;
 
-const WINDOW: Span = Span::from_secs(1);
 /// Groups that flow normally are less than this far apart.
 const GAP_MAX: Span = Span::from_ms(190);
 
@@ -26,7 +26,8 @@ pub struct Traffic {
     pub handover: Option<Handover>,
     /// For each standby, whether it has asked to take over since it last heard the primary.
     pub is_claiming: [bool; SERVERS_MAX],
-    pub answered: [RateMeter; SERVERS_MAX],
+    pub received: [WindowCounter; SERVERS_MAX],
+    pub answered: [WindowCounter; SERVERS_MAX],
     /// For each server that is down, when it crashed.
     pub down_since: [Option<Time>; SERVERS_MAX],
     /// Each server's latest outage for lack of memory.
@@ -56,9 +57,15 @@ impl Traffic {
         for (flight, msg) in world.last_sent() {
             match (*msg, flight.from) {
                 (Msg::Requests(group), USERS) => self.sent.add(now, group.count),
-                (Msg::Requests(group), BALANCER) => shares[server_index(flight.to)] += group.count,
+                (Msg::Requests(group), BALANCER) => {
+                    let index = server_index(flight.to);
+                    shares[index] += group.count;
+                    if self.down_since[index].is_none() && !world.is_cut(BALANCER, flight.to) {
+                        self.received[index].add(now, flight.sent_at, group.count);
+                    }
+                }
                 (Msg::Answers { server, group }, from) if server == from => {
-                    self.answered[server_index(server)].add(now, group.count)
+                    self.answered[server_index(server)].add(now, now, group.count)
                 }
                 _ => {}
             }
@@ -147,6 +154,22 @@ impl Traffic {
             StepKind::Deliver { from, .. } if ![BALANCER, STORAGE].contains(&from) => false,
             _ => *is_claiming || world.last_sent().any(|(flight, _)| flight.to == STORAGE),
         };
+    }
+}
+
+/// Counts requests over the same second as the page's served count.
+#[derive(Clone, Default)]
+pub struct WindowCounter(Vec<(Time, u64)>);
+
+impl WindowCounter {
+    /// Adds requests at a time that may lie ahead, because the messages of a slow node leave late.
+    fn add(&mut self, now: Time, at: Time, count: u64) {
+        self.0.retain(|it| now < it.0 + WINDOW);
+        self.0.push((at, count));
+    }
+
+    pub fn count(&self, now: Time) -> u64 {
+        self.0.iter().filter(|it| (it.0..it.0 + WINDOW).contains(&now)).map(|it| it.1).sum()
     }
 }
 

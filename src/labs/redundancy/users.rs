@@ -16,7 +16,7 @@ pub const REQUEST_GROUP_INTERVAL: Span = Span::from_ms(100);
 pub const REQUEST_TIMEOUT: Span = Span::from_secs(1);
 
 /// Number of groups sent per second.
-const REQUEST_GROUPS_PER_SECOND: usize = 10;
+pub const REQUEST_GROUPS_PER_SECOND: usize = 10;
 
 #[derive(Clone, Debug, Default)]
 pub struct Users {

@@ -52,7 +52,7 @@ pub fn draw(sheet: &mut Sheet, balancer: Rect, servers: &[Server], storage: &Sha
                 (BALANCER, server.id),
                 side(balancer, 1.0, across),
                 side(area, 0.0, 0.5),
-                server.arriving(),
+                server.arriving,
             ),
             ((server.id, STORAGE), side(area, 1.0, 0.5), side(areas.storage, 0.0, across), written),
         ] {

@@ -85,13 +85,13 @@ impl Card<'_> {
     }
 
     fn line_count(&self) -> usize {
-        (self.slots_for(self.server.arriving()).ceil() as usize).min(SLOTS + 1)
+        (self.slots_for(self.server.arriving).ceil() as usize).min(SLOTS + 1)
     }
 
     /// Returns whether a line carries only requests that a dropped server would otherwise get.
     fn is_inherited(&self, line: usize) -> bool {
         (line * self.cluster.servers.len()) as f64
-            >= self.slots_for(self.server.arriving()) * self.cluster.used_count() as f64
+            >= self.slots_for(self.server.arriving) * self.cluster.used_count() as f64
     }
 
     fn line_tone(&self, line: usize) -> Tone {
@@ -119,6 +119,7 @@ impl Card<'_> {
             / self.cluster.servers.len() as u64;
         // A server had the equal share only if it left a full pool.
         let had_share = self.cluster.used_count() + 1 == self.cluster.servers.len()
+            && self.cluster.entrance_trouble.is_none()
             && self.cluster.handover.is_some();
         let note = match self.server.load {
             _ if self.server.health == Health::OutOfMemory => {
@@ -158,17 +159,23 @@ impl Card<'_> {
     }
 
     fn draw_running(&self, sheet: &mut Sheet) {
-        let (server, body, rate) = (self.server, self.body, self.server.arriving());
+        let (server, body, rate) = (self.server, self.body, self.server.arriving);
         let is_healthy = server.health == Health::Working;
         sheet.card(self.area, if is_healthy { Tone::Plain } else { Tone::Bad });
         let y = body.top - if self.is_large { 15.0 } else { 6.0 };
         let name =
             sheet.text(xy(body.left, y), &LAB.node_name(server.id), sheet.title_style(Tone::Plain));
+        // Beside the answers of the last second, a newer rate would suggest that requests vanish.
+        let is_new_rate = self.is_large && rate > 0 && rate.abs_diff(server.received) > 1;
         let note = match (is_healthy, sheet.is_wide()) {
+            // Translators: The number of requests that a server received in the last second.
+            (true, _) if is_new_rate => tr!("got {count} in 1 s", count = server.received),
             (true, true) => tr!("gets {rate} per second"),
             (true, false) => tr!("gets {rate}/s"),
-            (false, true) => tr!("{health}, gets {rate}/s", health = server.health.label()),
-            (false, false) => server.health.label().into(),
+            (false, true) if !is_new_rate => {
+                tr!("{health}, gets {rate}/s", health = server.health.label())
+            }
+            (false, _) => server.health.label().into(),
         };
         let tone = if is_healthy && rate <= server.limit { Tone::Quiet } else { Tone::Bad };
         let note = sheet.text(

@@ -59,7 +59,7 @@ impl Cluster {
         let handover = self.handover?;
         let before = handover.loads[server_index(server.id)];
         let is_new =
-            server.arriving() > before && line as u64 * server.limit >= before * SLOTS as u64;
+            server.arriving > before && line as u64 * server.limit >= before * SLOTS as u64;
         let share = now.since(handover.at).us() as f64 / 1e6 / SWING_SECONDS;
         // A line that swung past another server would seem to lead there.
         let is_adjacent = handover.from.abs_diff(server_index(server.id)) == 1;
