@@ -49,6 +49,8 @@ pub struct Shop {
     pub outage: Option<Outage>,
     /// Whether more than one fault could explain the failure, so that none may be named as its cause.
     pub has_several_suspects: bool,
+    /// Whether the outage would let a new visit through, for those who order and those who browse.
+    is_passable: [bool; 2],
 }
 
 /// A break in the path from the people to the order service.
@@ -135,7 +137,14 @@ impl Shop {
             FaultProgress::Error => None,
             _ => first_outage(world),
         };
+        let is_website_free =
+            blocked_thread_count(world) < THREAD_COUNT && slow_entrance(world).is_none();
         Shop {
+            is_passable: [1, 0].map(|person| {
+                outage.is_some_and(|it| {
+                    it == Outage::Over || is_website_free && can_get_page(world, person)
+                })
+            }),
             service: first,
             outage,
             has_several_suspects: outage.is_some()
@@ -325,7 +334,7 @@ fn has_visits(world: &World<Node>) -> bool {
     world.condition(PEOPLE) == Some(Condition::Up)
 }
 
-/// Counts what may have kept pages from people: stopped or slow nodes, a cut, and an earlier fault.
+/// Counts what may have kept pages from people: stopped or slow nodes, a cut, and earlier faults.
 fn suspect_count(world: &World<Node>, requests: &RequestLog) -> usize {
     let is_faulty = |node| world.condition(node) != Some(Condition::Up) || !world.is_prompt(node);
     let is_cut = |node| world.is_cut(node, WEBSITE) || world.is_cut(WEBSITE, node);
@@ -341,13 +350,12 @@ fn suspect_count(world: &World<Node>, requests: &RequestLog) -> usize {
         is_faulty(WEBSITE),
         is_faulty(ORDER_SERVICE),
         is_cut(PEOPLE) || is_cut(ORDER_SERVICE),
-        can_linger
-            && world.ledger().faults().any(|it| {
-                !it.present && it.harms()
-                    || it.has(FaultStage::Failure) && it.ended.is_some_and(is_recent)
-            }),
     ];
-    suspects.into_iter().filter(|it| *it).count().min(world.ledger().faults().count())
+    let earlier = world.ledger().faults().filter(|it| {
+        !it.present && it.harms() || it.has(FaultStage::Failure) && it.ended.is_some_and(is_recent)
+    });
+    let lingering = if can_linger { earlier.count() } else { 0 };
+    (suspects.into_iter().filter(|it| *it).count() + lingering).min(world.ledger().faults().count())
 }
 
 /// Returns the node that every page has to pass, if it is so slow that it has fallen behind.

@@ -217,3 +217,28 @@ fn an_isolated_node_has_more_than_one_cut_link() {
     let runs = ["1s cut w1 c1; 3s", "1s partition w1 | c1 s1 s2; 3s"];
     assert_eq!(runs.map(|it| shows(it, "A link is cut")), [true, false]);
 }
+
+#[test]
+fn each_fault_that_has_just_ended_is_a_suspect() {
+    let drawn = Drawn::after(
+        "lab progression seed=2708; 2408ms cut w1 s1; 3784ms crash w1; 6703ms restart w1; 7254ms heal all; 7980ms stop",
+    );
+    assert!(drawn.subject::<Shop>().has_several_suspects);
+}
+
+#[test]
+fn browsing_is_not_called_down_once_its_path_is_repaired() {
+    let drawn = Drawn::after(
+        "lab progression seed=4958; 1109ms crash s2; 4038ms pause s1; 6674ms partition w1 | c1 s1 s2; 7867ms restart s2; 7867ms heal all; 8301ms stop",
+    );
+    let count = |text| drawn.texts().filter(|it| *it == text).count();
+    assert_eq!(["get no page", "Nobody gets a page"].map(count), [1, 0]);
+}
+
+#[test]
+fn earlier_failures_are_not_the_error_of_a_stopped_browser() {
+    let drawn = Drawn::after(
+        "lab progression seed=3730; 3506ms crash s1; 4259ms restart s1; 6016ms crash c1; 10421ms stop",
+    );
+    assert!(!drawn.texts().any(|it| it.contains("failed")));
+}

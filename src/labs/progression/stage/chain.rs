@@ -156,7 +156,7 @@ fn error(sheet: &Sheet, shop: &Shop) -> Caption {
         _ if has_abandoned_visits(sheet) => (true, tr!("Visits got no answer")),
         // Nobody visits while the browser is stopped, so nothing shows that the failure is over.
         _ if sheet.scene().service.failed && sheet.condition(PEOPLE) != Condition::Up => {
-            (false, tr!("Earlier visits failed"))
+            (false, "")
         }
         _ if sheet.condition(ORDER_SERVICE) != Condition::Up => (false, ""),
         _ if is_noticed || service.stuck_threads > 0 || shop.spare_defect.is_some() => {
@@ -170,7 +170,7 @@ fn error(sheet: &Sheet, shop: &Shop) -> Caption {
 fn failure(sheet: &Sheet, shop: &Shop) -> Caption {
     let sells_twice = shop.service.measured_kind().effect == FailureEffect::SellsTwice;
     match (shop.count(Visitor::Unserved), shop.service.progress) {
-        (1.., _) if shop.count(Visitor::Served) == 0 && shop.outage != Some(Outage::Over) => {
+        (1.., _) if shop.count(Visitor::Served) == 0 && shop.is_passable == [false; 2] => {
             (true, tr!("Nobody gets a page").into())
         }
         (_, FaultProgress::Failure) if sells_twice && shop.outage.is_none() => {

@@ -7,7 +7,7 @@ use faultline_sim::language::translate;
 use faultline_sim::{msg, tr, trn};
 
 use super::areas::Areas;
-use super::{Outage, Shop, Spare, Visitor, pipe, stopped_note};
+use super::{Shop, Spare, Visitor, pipe, stopped_note};
 use crate::LAB;
 use crate::node::{PEOPLE, SPARE_SERVICE, WEBSITE};
 use crate::website::THREAD_COUNT;
@@ -117,14 +117,14 @@ fn draw_spare(sheet: &mut Sheet, area: Rect, shop: &Shop) {
     }
 }
 
-fn group_note(sheet: &Sheet, states: &[Visitor], is_over: bool) -> (String, Tone) {
+fn group_note(sheet: &Sheet, states: &[Visitor], is_passable: bool) -> (String, Tone) {
     let count = |state| states.iter().filter(|it| **it == state).count();
     match (count(Visitor::Unserved), count(Visitor::Waiting)) {
         _ if stopped_note(sheet, PEOPLE).is_some() => {
             (tr!("Their browser stopped").into(), Tone::Bad)
         }
         // Translators: follows "People who order" or "People who only browse".
-        (1.., _) if count(Visitor::Served) == 0 && !is_over => {
+        (1.., _) if count(Visitor::Served) == 0 && !is_passable => {
             (tr!("get no page").into(), Tone::Bad)
         }
         (0, 0) if count(Visitor::Idle) > 0 => (tr!("No pages arrive").into(), Tone::Quiet),
@@ -151,7 +151,7 @@ fn draw_group(sheet: &mut Sheet, areas: &Areas, shop: &Shop, group: usize) {
     // The people with odd numbers order.
     let states: [Visitor; GROUP_SIZE] =
         std::array::from_fn(|index| shop.visitors[2 * index + 1 - group]);
-    let (mut note, tone) = group_note(sheet, &states, shop.outage == Some(Outage::Over));
+    let (mut note, tone) = group_note(sheet, &states, shop.is_passable[group]);
     if group == 1 && shop.outage.is_none() && shop.count(Visitor::Unserved) == 2 * GROUP_SIZE {
         // Translators: follows "People who only browse".
         note = tr!("get no page either").into();
