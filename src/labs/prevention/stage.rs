@@ -250,9 +250,12 @@ fn user_groups(
         let RequestCounts { total, failed } = recent[group];
         // The log keeps its last failure until the next request.
         let failed = if world.condition(USERS) == Some(Condition::Up) { failed } else { 0 };
+        let share = (sizes[group] * failed + total / 2) / total.max(1);
+        // The share omits open requests, so the first timeouts would mark the whole group.
+        let users_max = (failed * 100).div_ceil(world.config().rate.clamp(1, 100));
         Group {
             size: sizes[group],
-            failing: ((sizes[group] * failed + total / 2) / total.max(1)).max(failed.min(1)),
+            failing: share.max(1).min(users_max),
             recent: recent[group],
             has_timeouts: failed > 0 && has_timeouts[group],
             is_connected: [USERS, SERVERS[used[group]]]

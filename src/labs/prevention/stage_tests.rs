@@ -194,3 +194,11 @@ fn a_version_is_not_withdrawn_while_users_have_it() {
     let runs = ["4s command r1 roll-back; 5s", "3s cut r1 g1; 4s command r1 roll-back; 5s"];
     assert_eq!(runs.map(|it| shows(it, "was withdrawn")), [true, false]);
 }
+
+#[test]
+fn requests_that_have_not_timed_out_get_no_cross() {
+    let drawn = Drawn::after(
+        "lab prevention seed=7154; 3506ms fault r1 bug; 3506ms command r1 release; 5934ms crash s2; 7041ms stop",
+    );
+    assert_eq!(drawn.subject::<Release>().groups.each_ref().map(|it| it.failing), [2, 0]);
+}
