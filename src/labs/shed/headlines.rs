@@ -2,6 +2,7 @@
 
 use faultline_kit::path::flow::{self, Counts};
 use faultline_kit::path::{Arrivals, PathNode, params, stage};
+use faultline_picture::requests::Traffic;
 use faultline_sim::{Claim, Condition, Fact, NodeId, RequestLog, Service, Span, World, claim};
 
 use super::config::SheddingPolicy;
@@ -14,7 +15,12 @@ const CLIENT: NodeId = NodeId::client(1);
 /// A request that has been open for this long is not served in time, however patient its user is.
 const LONG_WAIT: Span = Span::from_secs(5);
 
-pub fn claims(world: &ShedWorld, requests: &RequestLog, last: Counts) -> Vec<Claim> {
+pub fn claims(
+    world: &ShedWorld,
+    requests: &RequestLog,
+    last: Counts,
+    traffic: &Traffic,
+) -> Vec<Claim> {
     // Every headline here explains the outcomes by the load, which is wrong if something else is broken.
     if !world.is_sound() || flow::unhealthy_node(world).is_some() || world.longest_down().is_some()
     {
@@ -34,12 +40,13 @@ pub fn claims(world: &ShedWorld, requests: &RequestLog, last: Counts) -> Vec<Cla
     let config = world.config();
     let is_bound_too_high = config.policy == SheddingPolicy::Bounded
         && u64::from(config.bound) * 1_000_000 > capacity.saturating_mul(config.user_timeout.us());
+    let is_in_time = || traffic.passage(world, &[CLIENT, SERVICE]).late_answers == 0;
     let claim = match () {
         () if load <= capacity && is_served => Some(claim!(within_capacity, load, capacity)),
         () if load <= capacity => {
             (2 * failing > total && works_for_nobody()).then(|| claim!(backlog, load, capacity))
         }
-        () if is_served => Some(claim!(overloaded, load, capacity)),
+        () if is_served => is_in_time().then(|| claim!(overloaded, load, capacity)),
         () if !failed => None,
         () if last.refused == 0 && failing == total && is_all_work_wasted(world) => {
             Some(claim!(serves_nobody, load, capacity))

@@ -233,7 +233,7 @@ impl Spec<PathNode<Shedder>> for ShedSpec {
     }
 
     fn claims(&self, world: &ShedWorld, requests: &RequestLog) -> Vec<Claim> {
-        headlines::claims(world, requests, self.flow.last_second(world.now()))
+        headlines::claims(world, requests, self.flow.last_second(world.now()), &self.traffic)
     }
 
     fn fact(&self, name: &str, _: &[Fact], world: &ShedWorld) -> Option<Fact> {

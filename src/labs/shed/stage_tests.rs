@@ -172,3 +172,21 @@ fn slow_client_explains_goodput_without_throughput() {
 fn users_of_a_paused_client_do_not_give_up() {
     assert!(!says("1s pause c1; 3s", "Users give up"));
 }
+
+#[test]
+fn idle_threads_beside_a_queue_are_explained() {
+    let drawn = Drawn::after(
+        "lab shed seed=1348; 1727ms pause s1; 3040ms slow s1 200ms; 5024ms resume s1; 5813ms stop",
+    );
+    // The last step finished four calls, and only two others had been read.
+    assert_eq!(drawn.subject::<Facts>().pool.busy(), 2);
+    assert!(drawn.texts().any(|it| it == "Calls wait to be read"));
+}
+
+#[test]
+fn goodput_never_exceeds_throughput() {
+    moments::assert_always(&crate::LAB, |drawn, _| {
+        let facts: &Facts = drawn.subject();
+        facts.users.served <= facts.throughput() || drawn.texts().all(|it| it != "Goodput")
+    });
+}

@@ -95,7 +95,8 @@ impl Facts {
             ),
             (
                 second,
-                tr!("Goodput"),
+                // A slow client reads answers that were sent before the last second.
+                if served > answers { tr!("Answers read") } else { tr!("Goodput") },
                 (served, tone),
                 trn!(served, "user served", "users served"),
                 (verdict.as_str(), verdict_tone),
