@@ -48,7 +48,7 @@ pub fn claims(spec: &ShardsSpec, world: &World<Node>, requests: &RequestLog) -> 
             }
         }
         _ if has_poison && moved > 0 && poisoned.count_ones() > 1 => {
-            claim!(poison_spreads, count = poisoned.count_ones())
+            claim!(poison_spreads)
         }
         Scheme::Ring { points: 1 }
             if exhausted != 0 && overloaded & spec.down.rotate_left(1) != 0 =>
