@@ -273,6 +273,8 @@ impl<'a> StageBuilder<'a> {
             received.iter().filter(move |(_, it)| *it == digest && digest != Digest::Forged)
         };
         let equal_votes = received.iter().map(|(_, it)| equal(*it).count()).max().unwrap_or(0);
+        // Votes are stored in the order of arrival, but those of a later view may take the places of older ones.
+        let marked = if self.spec.latest_view == 0 { quorum } else { received.len() };
         let vote = |&voter: &NodeId| {
             let digest = received.iter().find(|(other, _)| *other == voter).map(|(_, it)| *it);
             Vote {
@@ -281,7 +283,7 @@ impl<'a> StageBuilder<'a> {
                 is_odd: digest.is_some_and(|it| equal(it).count() < equal_votes.max(1)),
                 is_in_quorum: digest.is_some_and(|it| {
                     equal(it).count() >= quorum
-                        && equal(it).filter(|(other, _)| *other < voter).count() < quorum
+                        && equal(it).take(marked).any(|(other, _)| *other == voter)
                 }),
                 is_connected: self.world.reaches(voter, id),
                 lie: self.replica(voter).map(|it| it.lies.for_receiver(id)),

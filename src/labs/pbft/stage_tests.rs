@@ -191,3 +191,11 @@ fn a_liar_without_a_vote_is_not_said_to_vote() {
     let drawn = after("; 2s crash n1; 2s fault n4 wrong-digest; 4s stop");
     assert!(!drawn.texts().any(|it| it.starts_with("Votes for")));
 }
+
+#[test]
+fn a_vote_that_came_after_the_decision_is_not_in_the_quorum() {
+    let drawn =
+        Drawn::after("lab pbft seed=5604; 2415ms slow n1 200ms; 3409ms slow c2 200ms; 5122ms stop");
+    let votes = &drawn.subject::<Facts>().replicas[3].votes;
+    assert!(!votes[0].is_in_quorum && votes[3].is_in_quorum);
+}
