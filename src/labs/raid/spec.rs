@@ -61,6 +61,8 @@ pub struct RaidSpec {
     /// Start time of the client's pending request, if there is one.
     request_started_at: Option<Time>,
     pub last_latency: Option<Span>,
+    /// For each record, whether no read of it has been answered since all records were failing.
+    pub is_unconfirmed: Vec<bool>,
 }
 
 impl Spec<Node> for RaidSpec {
@@ -72,6 +74,7 @@ impl Spec<Node> for RaidSpec {
             reconstruction_count_and_latest: (0, Time::ZERO, None),
             request_started_at: None,
             last_latency: None,
+            is_unconfirmed: vec![false; world.config().record_count().into()],
         }
     }
 
@@ -86,6 +89,9 @@ impl Spec<Node> for RaidSpec {
                     self.request_started_at = Some(world.now());
                 } else if let Some(asked) = self.request_started_at.take_if(|_| !waits) {
                     self.last_latency = client(world).map(|_| world.now().since(asked));
+                    if let Some((record, _)) = client(world).and_then(Client::last_read_result) {
+                        self.is_unconfirmed[usize::from(record) - 1] = false;
+                    }
                 }
                 Ok(())
             }
@@ -135,6 +141,11 @@ impl Spec<Node> for RaidSpec {
 
     fn record(&mut self, world: &World<Node>, log: &mut RequestLog) {
         self.expected_values.record(world, client(world), log);
+        if world.last().node == Some(CLIENT)
+            && log.service().failing as usize == self.is_unconfirmed.len()
+        {
+            self.is_unconfirmed.fill(true);
+        }
         if let Some(array) = running_array(world) {
             let lost = array.durable.lost_records.iter().zip(&mut self.was_lost);
             lost.for_each(|(is_lost, was_lost)| *was_lost |= *is_lost);
@@ -218,7 +229,10 @@ impl Spec<Node> for RaidSpec {
     }
 
     fn fact(&self, name: &str, arguments: &[Fact], world: &World<Node>) -> Option<Fact> {
-        headlines::fact(name, arguments, world)
+        match name {
+            "outdated-answers" => Some(self.is_unconfirmed.contains(&true).into()),
+            _ => headlines::fact(name, arguments, world),
+        }
     }
 
     fn metrics(&self, world: &World<Node>) -> Vec<Metric> {

@@ -137,7 +137,7 @@ impl Facts {
             }
             _ if *block == Block::Missing => Some(Sign::Alert),
             _ if requests.is_client_delayed(index, world.now()) => None,
-            _ => (is_served && is_answered).then_some(Sign::Right),
+            _ => (is_served && is_answered && !spec.is_unconfirmed[index]).then_some(Sign::Right),
         };
         let records: Vec<_> =
             served.zip(stripes.iter().flat_map(|it| &it.blocks)).enumerate().map(sign).collect();

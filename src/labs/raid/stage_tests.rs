@@ -175,3 +175,13 @@ fn the_count_leaves_out_unreadable_records() {
         !facts.is_client_connected || count.served as usize <= readable.count()
     });
 }
+
+#[test]
+fn after_an_outage_a_record_is_served_only_once_it_has_been_read() {
+    let faults =
+        "3891ms partition a1 | d1 d2 d3 d4 c1; 6355ms crash d1; 6355ms crash d2; 6549ms heal all";
+    for (time, sign) in [("6797ms", None), ("12s", Some(Sign::Right))] {
+        let drawn = Drawn::after(&format!("lab raid seed=629; {faults}; {time} stop"));
+        assert_eq!(drawn.subject::<Facts>().records[..3], [sign; 3], "{time}");
+    }
+}
