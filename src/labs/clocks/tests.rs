@@ -192,3 +192,8 @@ fn a_delay_at_a_paused_phone_is_not_blamed_on_the_network() {
     let script = "lab clocks seed=8671; 2380ms pause n3; 5372ms resume n3; 5394ms stop";
     assert_eq!(times_drawn(script, "paused"), 1);
 }
+
+#[test]
+fn the_picture_says_why_a_crashed_phone_causes_no_failure() {
+    assert_eq!(times_drawn("lab clocks seed=7159; 3992ms crash n3; 11s stop", "as failures"), 1);
+}

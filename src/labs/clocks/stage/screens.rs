@@ -100,7 +100,11 @@ impl Screen {
         let body = Rect { top: card.top + header, ..card.inset(padding) };
         match condition {
             Condition::Down => {
-                sheet.text_in(body, tr!("The phone is off"), sheet.note_style(Tone::Bad))
+                sheet.text_in(body, tr!("The phone is off"), sheet.note_style(Tone::Bad));
+                if sheet.is_wide() {
+                    let note = tr!("Its missed posts do not count as failures");
+                    sheet.text_in(body.cell(2, (1, 3), 0.0), note, sheet.note_style(Tone::Quiet));
+                }
             }
             _ if self.rows.is_empty() => {
                 sheet.text_in(body, tr!("No posts yet"), sheet.note_style(Tone::Quiet))
