@@ -72,6 +72,17 @@ pub fn claim(spec: &SagaSpec, world: &World<Node>, requests: &RequestLog) -> Opt
     }
 }
 
+/// Announces a refusal that other faults would hide, although they hold nothing up.
+pub fn coming_refusal(world: &World<Node>, requests: &RequestLog) -> Option<Claim> {
+    let services = world.roster().all('s');
+    let service = *services.iter().find(|it| has_refusal_fault(world, **it, false))?;
+    (world.ledger().faults().any(|it| !it.what.contains("refuse"))
+        && services.iter().all(|it| is_reachable(world, *it))
+        && !requests.service().failed
+        && requests.waiting(world.now()) == 0)
+        .then(|| claim!(will_refuse, service))
+}
+
 /// Describes a compensation that has got as far as `step`. If it is held up by a crash or a cut link, the general
 /// headlines say so instead.
 fn undo_claim(

@@ -263,7 +263,8 @@ impl Spec<Node> for SagaSpec {
     }
 
     fn claims(&self, world: &World<Node>, requests: &RequestLog) -> Vec<Claim> {
-        headlines::claim(self, world, requests).into_iter().collect()
+        let claim = headlines::claim(self, world, requests);
+        claim.or_else(|| headlines::coming_refusal(world, requests)).into_iter().collect()
     }
 
     fn fact(&self, name: &str, arguments: &[Fact], world: &World<Node>) -> Option<Fact> {
