@@ -18,6 +18,7 @@ pub struct Payment {
     pub shop: ShopState,
     /// The two attempts that best explain the payment.
     pub attempts: [Option<Attempt>; 2],
+    attempt_count: u64,
     pub charges: u64,
     pub duplicate_detected: bool,
     timeout: Span,
@@ -90,6 +91,7 @@ impl Payment {
         Payment {
             shop,
             attempts: [first, second].map(|index| all.get(index).copied()),
+            attempt_count: all.last().map_or(0, |it| it.ordinal),
             charges: history.charges,
             duplicate_detected: history.duplicate_detected,
             timeout: world.config().timeout,

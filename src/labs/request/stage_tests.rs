@@ -75,3 +75,10 @@ fn the_attempt_that_charged_is_shown_after_a_long_wait() {
     let drawn = after("1s partition c1 | s1; 2s pause s1; 3s heal c1 s1; 6s resume s1; 7s stop");
     assert_eq!(drawn.subject::<Payment>().attempts[0].unwrap().charge, Some(1));
 }
+
+#[test]
+fn attempts_after_the_pictured_one_are_counted() {
+    let faults = "2905ms crash c1; 4752ms restart c1; 6134ms slow c1 200ms";
+    let drawn = Drawn::after(&format!("lab request seed=5205; {faults}; 7182ms stop"));
+    assert!(drawn.texts().any(|it| it.contains("2 of 3")));
+}

@@ -34,6 +34,10 @@ pub fn draw(sheet: &mut Sheet, areas: &Areas, payment: &Payment) {
             Some(ordinal) if payment.shop == ShopState::Stopped => {
                 (tr!("Attempt {ordinal}, before the shop stopped"), Tone::Quiet)
             }
+            Some(ordinal) if index > 0 && ordinal < payment.attempt_count => {
+                let total = payment.attempt_count;
+                (tr!("Attempt {ordinal} of {total}, after a timeout"), Tone::Doubt)
+            }
             Some(ordinal)
                 if payment.attempts[0]
                     .and_then(|it| it.reply)
