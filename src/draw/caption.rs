@@ -164,14 +164,17 @@ fn title_alternatives(node: &SceneNode, card: &NodeCard) -> (Vec<String>, Paint)
 }
 
 /// Returns whether the ring marks a node as suspected. A suspicion can long outlast its cause, so the lab's own caption
-/// or a follower's leader takes its place.
+/// or a follower's leader takes its place. Marking only the monitor's other suspects would single them out.
 pub fn shows_suspicion(scene: &Scene, node: &SceneNode) -> bool {
-    let has_better_detail = node.caption.is_some()
-        || node.view.look == Look::Follower
-            && node.beliefs.first().is_some_and(|it| it.about == "leader");
+    let shows_leader = |node: &SceneNode| {
+        node.condition != Condition::Down
+            && node.view.look == Look::Follower
+            && node.beliefs.first().is_some_and(|it| it.about == "leader")
+    };
+    let mut monitors = scene.suspected_by(node.id).into_iter().filter_map(|id| scene.node(id));
     node.condition != Condition::Down
-        && !has_better_detail
-        && !scene.suspected_by(node.id).is_empty()
+        && node.caption.is_none()
+        && monitors.any(|it| !it.suspects.iter().filter_map(|id| scene.node(*id)).any(shows_leader))
 }
 
 fn detail_alternatives(scene: &Scene, node: &SceneNode, card: &NodeCard) -> (Vec<String>, Paint) {

@@ -359,4 +359,15 @@ mod tests {
         let marks: Vec<_> = entries.iter().map(|e| (e.index, e.term, e.committed)).collect();
         assert_eq!(marks, [(5, 3, true), (6, 4, true), (7, 5, false), (8, 6, false)]);
     }
+
+    #[test]
+    fn the_ring_does_not_single_out_one_of_several_suspects() {
+        let mut scene = scene(3);
+        scene.nodes[1].beliefs = vec![leader_belief(true)];
+        scene.nodes[2].view.look = faultline_sim::Look::Leader;
+        scene.nodes[0].suspects = vec![NodeId::server(2), NodeId::server(3)];
+        assert!(!crate::shows_suspicion(&scene, &scene.nodes[2]));
+        scene.nodes[1].condition = Condition::Down;
+        assert!(crate::shows_suspicion(&scene, &scene.nodes[2]));
+    }
 }

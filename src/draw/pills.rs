@@ -59,7 +59,7 @@ pub(crate) fn place_pills_with_backlogs(
     ring: &Ring,
 ) -> Vec<Pill> {
     let mut pills: Vec<Pill> = Vec::new();
-    let mut place = |way: (Point, Point), words: String, losing: bool| {
+    let mut place = |way: (Point, Point), words: String, losing: bool, owner: Option<NodeId>| {
         let half = pill_half(&words);
         let sides: &[f64] =
             if losing { &[LOSS_LABEL_OFFSET, 2.0 * LOSS_LABEL_OFFSET] } else { &[0.0] };
@@ -69,7 +69,11 @@ pub(crate) fn place_pills_with_backlogs(
                 let pill = Pill { at, half, words: words.clone(), losing };
                 let rect = pill.rect(ring.unit);
                 let taken = pills.iter().any(|other| other.rect(ring.unit).overlaps(&rect));
-                if ring.is_free(&rect) && !taken {
+                // A backlog seems to belong to the nearest node.
+                let is_astray = owner.is_some_and(|owner| {
+                    ring.seats.iter().any(|it| at.distance(it.at) < at.distance(ring.at(owner)))
+                });
+                if ring.is_free(&rect) && !taken && !is_astray {
                     return pills.push(pill);
                 }
             }
@@ -77,7 +81,7 @@ pub(crate) fn place_pills_with_backlogs(
     };
     for flow in flows {
         if let Amount::Rate { lost: lost @ 1.., .. } = flow.amount {
-            place(message_path(ring, flow.from, flow.to), tr!("{lost}/s lost"), true);
+            place(message_path(ring, flow.from, flow.to), tr!("{lost}/s lost"), true, None);
         }
     }
     for flow in flows {
@@ -85,11 +89,11 @@ pub(crate) fn place_pills_with_backlogs(
             Amount::Now(count) => format!("×{count}"),
             Amount::Rate { arrived, .. } => format!("{arrived}/s"),
         };
-        place(message_path(ring, flow.from, flow.to), words, false);
+        place(message_path(ring, flow.from, flow.to), words, false, None);
     }
     for &(from, to, count) in backlogs {
         let (sender, receiver) = message_path(ring, from, to);
-        place((receiver, sender), tr!("{count} unread"), false);
+        place((receiver, sender), tr!("{count} unread"), false, Some(to));
     }
     pills
 }

@@ -579,4 +579,17 @@ mod tests {
         assert_eq!([share(DeliveryOutcome::Cut), share(DeliveryOutcome::Lost)], [46, 80]);
         assert!(share(DeliveryOutcome::Travelling) >= 90);
     }
+
+    #[test]
+    fn a_backlog_is_labelled_only_beside_its_receiver() {
+        let (_, ring) = scene_with_messages(&[]);
+        let receiver = NodeId::server(3);
+        let backlogs = [1, 2, 4, 5].map(|it| (NodeId::server(it), receiver, 9)).repeat(2);
+        let pills = place_pills_with_backlogs(&[], &backlogs, &ring);
+        assert!(pills.len() >= 2, "{pills:?}");
+        for pill in pills {
+            let distance = pill.at.distance(ring.at(receiver));
+            assert!(ring.seats.iter().all(|it| pill.at.distance(it.at) >= distance), "{pill:?}");
+        }
+    }
 }
