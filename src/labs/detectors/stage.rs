@@ -119,9 +119,12 @@ impl Facts {
             kind == DetectorKind::Probe && node.state == NodeState::CutOff && node.has_helper;
         match silence.alarm(kind, self.setting) {
             Some((at, alarm)) if suspects || has_ended => match alarm {
-                // The time since the fault says nothing about a detector that was already waiting, or not running.
+                // The time since the fault says nothing about a detector that was already waiting, was not running,
+                // or still reached the node.
                 AlarmKind::Detection(_)
-                    if silence.follows_restart || silence.head_start(self.interval).is_some() =>
+                    if silence.follows_restart
+                        || silence.was_relayed(kind, at)
+                        || silence.head_start(self.interval).is_some() =>
                 {
                     Verdict::Alarm(at, AlarmKind::Stall)
                 }

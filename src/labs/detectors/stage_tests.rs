@@ -241,3 +241,27 @@ fn a_gap_between_heartbeats_is_not_blamed_for_unanswered_pings() {
     let earlier = &drawn.subject::<Facts>().nodes[0].trace.earlier;
     assert!(earlier.as_ref().is_some_and(|it| it.fault.is_some()));
 }
+
+#[test]
+fn alarms_before_the_named_fault_are_marked_as_earlier() {
+    let drawn = after("1s slow n4 200ms; 4400ms slow m1 200ms; 7s pause n4; 9s stop");
+    assert!(drawn.texts().filter(|it| *it == "Earlier").count() >= DetectorKind::ALL.len());
+}
+
+#[test]
+fn a_slowdown_does_not_take_over_the_silence_of_another_fault() {
+    for (fault, repair) in [("cut n1 m1", "heal all"), ("pause n1", "resume n1")] {
+        let drawn = after(&format!("1s {fault}; 3s slow n1 200ms; 4s {repair}; +1ms stop"));
+        let fault = drawn.subject::<Facts>().nodes[0].trace.current.fault;
+        assert_eq!(fault.map(|it| it.1.0), Some(1_000_000), "{repair}");
+    }
+}
+
+#[test]
+fn the_time_in_which_helpers_reached_a_node_is_not_a_detection_time() {
+    let drawn = after("1s crash n3; 3s cut n2 m1; 4s crash n4; 7s stop");
+    let facts: &Facts = drawn.subject();
+    let node = &facts.nodes[1];
+    let verdict = facts.verdict(node, &node.trace.current, DetectorKind::Probe);
+    assert!(matches!(verdict, Verdict::Alarm(_, AlarmKind::Stall)), "{verdict:?}");
+}

@@ -11,6 +11,7 @@ use faultline_sim::{NodeId, Span, Time, World};
 use crate::ensemble::{DetectorKind, InstanceSet};
 use crate::message::Msg;
 use crate::node::{MONITOR, Node};
+use crate::spec::has_helper;
 
 /// Number of heartbeats that are kept before a silence, and also from its start.
 const BEATS_KEPT: usize = 24;
@@ -28,6 +29,7 @@ pub struct Trace {
     pub lost: u64,
     pub sent: u64,
     newest: Option<Beat>,
+    answered_period: Option<u64>,
 }
 
 /// The time from one received heartbeat to the next.
@@ -35,7 +37,7 @@ pub struct Trace {
 pub struct Silence {
     pub start: Time,
     pub end: Option<Time>,
-    /// The node's latest fault during the silence, and when it began.
+    /// The node's latest fault during the silence, and when it began. A slowdown replaces no other fault.
     pub fault: Option<(NodeState, Time)>,
     /// Number of heartbeats that were lost during the silence.
     pub lost: u64,
@@ -49,6 +51,8 @@ pub struct Silence {
     pub beats: Vec<(Time, bool)>,
     /// The instances that suspect the node at the latest moment of the silence.
     pub suspecting: InstanceSet,
+    /// When a helper first reached the node despite its cut link.
+    relayed_at: Option<Time>,
     alarms: Vec<(Time, InstanceSet, AlarmKind)>,
 }
 
@@ -86,6 +90,11 @@ impl Silence {
         is_long(lead, interval).then_some(lead)
     }
 
+    /// Returns whether the detector had reached the node through helpers before `time`.
+    pub fn was_relayed(&self, kind: DetectorKind, time: Time) -> bool {
+        kind == DetectorKind::Probe && self.relayed_at.is_some_and(|it| it < time)
+    }
+
     /// Returns a detector's latest alarm during the silence.
     pub fn alarm(&self, kind: DetectorKind, setting: usize) -> Option<(Time, AlarmKind)> {
         let (at, _, alarm) = self.alarms.iter().rfind(|(_, by, _)| by.contains(kind, setting))?;
@@ -100,7 +109,16 @@ fn is_long(silence: Span, interval: Span) -> bool {
 impl Trace {
     pub fn new(node: NodeId, start: Time) -> Trace {
         let current = Silence { start, follows_restart: start > Time::ZERO, ..Silence::default() };
-        Trace { node, current, earlier: None, crash: None, lost: 0, sent: 0, newest: None }
+        Trace {
+            node,
+            current,
+            earlier: None,
+            crash: None,
+            lost: 0,
+            sent: 0,
+            newest: None,
+            answered_period: None,
+        }
     }
 
     /// Records the last step. A trace that a scene shares is copied only if it changes.
@@ -121,6 +139,13 @@ impl Trace {
             } else if watched.newest_heartbeat != trace.newest {
                 Rc::make_mut(trace).add_received(watched.newest_heartbeat, world);
             }
+            if trace.answered_period != watched.last_answered_period {
+                let trace = Rc::make_mut(trace);
+                trace.answered_period = watched.last_answered_period;
+                if world.is_cut(node, MONITOR) && has_helper(world, node) {
+                    trace.current.relayed_at.get_or_insert(now);
+                }
+            }
             may_have_new_fault |= trace.current.start == now;
             let suspecting = watched.ensemble.suspecting_instances();
             if trace.current.suspecting != suspecting {
@@ -132,7 +157,8 @@ impl Trace {
         }
         if may_have_new_fault {
             let state = NodeState::of(world, node, MONITOR);
-            if state != NodeState::Works && trace.current.fault.is_none_or(|(it, _)| it != state) {
+            let replaces = |(old, _)| old != state && state != NodeState::Slow;
+            if state != NodeState::Works && trace.current.fault.is_none_or(replaces) {
                 Rc::make_mut(trace).current.fault = Some((state, now));
             }
         }

@@ -271,6 +271,7 @@ impl<'a> Window<'a> {
 
     fn draw_bar(&self, sheet: &mut Sheet, kind: DetectorKind, lane: Rect) {
         let verdict = self.facts.verdict(self.node, self.silence, kind);
+        let earlier = tr!("when a detector raised its alarm" => "Earlier");
         let (end, sign, tone, label) = match verdict {
             Verdict::Waits => return self.draw_waiting_bar(sheet, kind, lane),
             Verdict::Alarm(at, AlarmKind::False) => {
@@ -280,14 +281,16 @@ impl<'a> Window<'a> {
                 (at, Sign::Seen, Tone::Plain, milliseconds(took))
             }
             Verdict::Alarm(at, AlarmKind::Stall) => {
-                (at, Sign::Seen, Tone::Seen, tr!("Alarm").into())
+                let label = match self.silence.fault {
+                    Some((_, onset)) if at < onset => earlier,
+                    _ if self.silence.was_relayed(kind, at) => tr!("Reached it at first"),
+                    _ => tr!("Alarm"),
+                };
+                (at, Sign::Seen, Tone::Seen, label.into())
             }
-            Verdict::SuspectedEarlier => (
-                self.silence.start,
-                Sign::Seen,
-                Tone::Seen,
-                tr!("when a detector raised its alarm" => "Earlier").into(),
-            ),
+            Verdict::SuspectedEarlier => {
+                (self.silence.start, Sign::Seen, Tone::Seen, earlier.into())
+            }
             Verdict::NoAlarm if self.silence.fault.is_some_and(|it| !it.0.is_running()) => (
                 self.end,
                 Sign::Alert,
