@@ -23,6 +23,8 @@ pub struct Host {
     pub has_bad_config: bool,
     /// Whether the process ended without a stop command, possibly because the machine crashed.
     pub has_failed: bool,
+    /// Whether the configuration was repaired after that, which ends the fault even before a restart.
+    is_mended: bool,
 }
 
 /// One incarnation of a process.
@@ -94,6 +96,7 @@ impl NodeRole<Node> for Host {
                 None => fire!(cx, NothingToStop::NoProcess),
             },
             Command::Mend => {
+                self.is_mended |= self.has_bad_config;
                 (self.leaks_memory, self.has_bad_config) = (false, false);
                 fire!(cx, Mend);
             }
@@ -134,7 +137,7 @@ impl NodeRole<Node> for Host {
     /// Returns whether any of the lab's faults still affects this machine.
     fn has_active_fault(&self) -> bool {
         let hangs = self.process.is_some_and(|process| process.state == ProcessState::Hung);
-        self.leaks_memory || self.has_bad_config || self.has_failed || hangs
+        self.leaks_memory || self.has_bad_config || self.has_failed && !self.is_mended || hangs
     }
 }
 
@@ -154,6 +157,7 @@ impl Host {
             leaks_memory: false,
             has_bad_config: false,
             has_failed: failed,
+            is_mended: false,
         }
     }
 
@@ -263,7 +267,7 @@ impl Host {
     /// Ends the process as a failure, and reports the exit to the supervisor.
     fn fail_process(&mut self, incarnation: Incarnation, cx: &mut Cx<'_, Node>) {
         self.end_process(cx);
-        self.has_failed = true;
+        (self.has_failed, self.is_mended) = (true, false);
         cx.send(SUPERVISOR, Msg::Exited { incarnation });
     }
 

@@ -112,10 +112,20 @@ impl Facts {
             let limit = config.restarts_max;
             outage.renumber(if spec.has_given_up { limit } else { attempts_in_window });
         }
+        let process = |index| {
+            let mut process = Process::new(world, requests, index);
+            // Resuming its machine would not bring back a process that the supervisor has stopped.
+            if spec.has_given_up
+                && focus.as_ref().is_none_or(|it| it.0 != index)
+                && host_unless_crashed(world, process.node)
+                    .is_some_and(|it| !it.should_run && !it.has_failed && it.newest_incarnation > 0)
+            {
+                process.status = Status::Stopped;
+            }
+            process
+        };
         Facts {
-            processes: (0..spec.outages.len())
-                .map(|it| Process::new(world, requests, it))
-                .collect(),
+            processes: (0..spec.outages.len()).map(process).collect(),
             focus,
             is_page_open: spec.is_page_open,
             backoff_end,

@@ -147,3 +147,18 @@ fn a_good_configuration_is_not_shown_as_the_one_that_failed() {
 fn an_earlier_obstacle_does_not_hide_a_crash() {
     assert!(after("1s slow w2 200ms; 4s crash w2; 5s stop").texts().any(|it| it == "Machine down"));
 }
+
+#[test]
+fn a_pause_does_not_hide_that_the_supervisor_has_stopped_a_process() {
+    let drawn = after(&format!("{BAD_CONFIG}; 3s pause w1; 4s stop"));
+    assert_eq!(drawn.subject::<Facts>().processes[0].status, Status::Stopped);
+}
+
+#[test]
+fn a_mended_configuration_is_no_present_fault_even_before_a_restart() {
+    let is_present = |faults| {
+        let drawn = after(&format!("900ms pause s1; {faults}; 2s command w2 mend; 3s stop"));
+        drawn.scene.faults[1].present
+    };
+    assert_eq!([BAD_CONFIG, "1s fault w2 exit"].map(is_present), [false, true]);
+}
