@@ -19,12 +19,12 @@ pub fn claims(world: &ToggleWorld, requests: &RequestLog) -> Vec<Claim> {
     let (features, lost) = (list(off.iter().copied()), blamed_threads(world, requests));
     let is_allowed = |feature: &Feature| shop.enabled_by_operator[feature.index()];
     let is_dimmed = |feature: &Feature| shop.is_off_for_threads(*feature);
-    // Saving threads is the reason only for a feature that could otherwise be served.
+    // Saving threads is the whole reason only for a feature that could otherwise be served.
     let is_available =
         |feature: &Feature| carries_calls(world, &[GATEWAY, feature.service(), GATEWAY]);
     let (dimmed, others): (Vec<Feature>, Vec<Feature>) =
-        off.iter().partition(|it| is_allowed(it) && is_dimmed(it) && is_available(it));
-    let is_brownout = others.is_empty();
+        off.iter().partition(|it| is_allowed(it) && is_dimmed(it));
+    let is_brownout = others.is_empty() && dimmed.iter().all(is_available);
     let has_failed =
         |it: &Feature| is_allowed(it) && !is_dimmed(it) && shop.failure_counts[it.index()] > 0;
     let config = world.config();
@@ -63,13 +63,17 @@ pub fn claims(world: &ToggleWorld, requests: &RequestLog) -> Vec<Claim> {
                 (service, Some(Condition::Down)) => claim!(service_crashed, service, features),
                 (service, Some(Condition::Paused)) => claim!(service_paused, service, features),
                 (service, _) if !carries_calls(world, &[GATEWAY, service, GATEWAY]) => {
-                    claim!(service_cut_off, service, features)
+                    // Either the cut or the service's own fault may have turned the feature off.
+                    match is_healthy(world, service) {
+                        true => claim!(service_cut_off, service, features),
+                        false => claim!(omitted, features),
+                    }
                 }
                 (service, _) if is_healthy(world, service) => claim!(omitted, features),
                 (service, _) => claim!(service_failed, service, features),
             }
         }
-        _ if !dimmed.is_empty() => {
+        _ if !dimmed.is_empty() && !others.is_empty() => {
             claim!(
                 partly_brownout,
                 dimmed = list(dimmed.into_iter()),
@@ -133,7 +137,11 @@ pub fn fact(name: &str, arguments: &[Fact], world: &ToggleWorld) -> Option<Fact>
         "off" => services(&|it| !shop.is_on(it)),
         "off-by-operator" => services(&|it| !shop.enabled_by_operator[it.index()]),
         "off-for-threads" => services(&|it| shop.is_off_for_threads(it)),
-        "unavailable" => services(&|it| !carries_calls(world, &[GATEWAY, it.service(), GATEWAY])),
+        "coping-gateway" => {
+            let copes = stage::pool_usage(world, GATEWAY, 0).lost > 0
+                && !ALL_FEATURES.into_iter().any(|it| shop.is_off_for_threads(it));
+            Fact::Nodes(copes.then_some(GATEWAY).into_iter().collect())
+        }
         "with-failed-calls" => services(&|it| {
             shop.last_failure_causes[it.index()].is_some() || shop.failure_counts[it.index()] > 0
         }),

@@ -74,11 +74,11 @@ impl Facts {
             is_allowed: shop.is_some_and(|shop| shop.enabled_by_operator[feature.index()]),
             status: match shop {
                 None => tr!("Not running").into(),
-                // Saving threads is the reason only for a feature that could otherwise be served, and an old failure
-                // only for one that could not.
+                // An old failure is not the reason for a feature that could be served again.
                 Some(shop)
                     if shop.toggles[feature.index()].dimmed
-                        && shop.is_off_for_threads(feature) != delivers(world, shop, feature) =>
+                        && !shop.is_off_for_threads(feature)
+                        && delivers(world, shop, feature) =>
                 {
                     tr!("state of a feature" => "Off").into()
                 }

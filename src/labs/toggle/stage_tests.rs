@@ -145,3 +145,11 @@ fn error_of_a_cut_off_gateway_is_not_an_earlier_missing_feature() {
     };
     assert_eq!(error("s1"), error("s2"));
 }
+
+#[test]
+fn later_crash_does_not_change_why_a_feature_is_off() {
+    let script = "lab toggle seed=5729; 3759ms fault g1 capacity 60%; 5797ms crash s1; 8462ms stop";
+    let picture = Drawn::after(script);
+    let rows = &picture.subject::<Facts>().rows;
+    assert_eq!(rows[0].status, rows[1].status);
+}
