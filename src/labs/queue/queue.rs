@@ -143,6 +143,10 @@ impl Queue {
         } else {
             fire!(cx, Reveal, order = letter.order, worker = lease.worker);
             self.store.entries[index].lease = None;
+            if let Some(step) = self.store.poison_fault(letter.order) {
+                let note = tr!("order {order} is not acknowledged in time", order = letter.order);
+                cx.detect_fault(Some(step), note);
+            }
         }
         self.save(cx);
     }

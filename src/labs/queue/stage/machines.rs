@@ -214,7 +214,7 @@ impl Pipeline {
             (.., Some(job)) => {
                 let activity = match job.phase {
                     _ if job.letter.is_poison => tr!("Poison order"),
-                    _ if job.letter.deliveries > 1 => tr!("Got another copy"),
+                    _ if job.letter.deliveries > 1 => tr!("Got a redelivery"),
                     Phase::Checking => tr!("Checking"),
                     Phase::Packing => tr!("Packing"),
                     Phase::Shipping if worker.reaches_warehouse => tr!("Shipping"),
