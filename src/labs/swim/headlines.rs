@@ -48,7 +48,16 @@ pub fn claims(world: &World<Node>, requests: &RequestLog, trace: &GossipTrace) -
         let most = declared.iter().map(support).max().unwrap_or_default();
         let nodes: Vec<NodeId> =
             declared.iter().copied().filter(|it| support(it) * 2 >= most).collect();
-        claims.push(claim!(running_but_declared, nodes));
+        // Another fault that is appended would read as the cause of every verdict.
+        let has_other_fault = world.ledger().faults().any(|it| it.present);
+        let victim = nodes
+            .iter()
+            .copied()
+            .find(|it| support(it) * 2 > running.len() && was_slandered(world, *it));
+        claims.push(match victim.filter(|_| has_other_fault) {
+            Some(node) => claim!(declared_after_slander, nodes, node),
+            None => claim!(running_but_declared, nodes),
+        });
     } else if !suspected.is_empty() {
         claims.push(claim!(running_but_suspected, nodes = suspected));
     }
@@ -87,6 +96,17 @@ pub fn claims(world: &World<Node>, requests: &RequestLog, trace: &GossipTrace) -
     claims
 }
 
+/// Returns whether a member that is neither slow nor cut off was falsely reported as failed in the last ten periods.
+fn was_slandered(world: &World<Node>, node: NodeId) -> bool {
+    let (fault, recent) = (format!("slander {node}"), Span(10 * world.config().period.0));
+    world.is_prompt(node)
+        && !world.roster().ids().iter().any(|it| world.is_cut(node, *it))
+        && world
+            .ledger()
+            .faults()
+            .any(|it| it.what.ends_with(&fault) && world.now().since(it.introduced().time) < recent)
+}
+
 /// The facts that the conditions ask for, taken from the rules that the members fire and the fields that they show.
 #[derive(Clone)]
 pub struct MemberFacts {
@@ -121,6 +141,7 @@ impl MemberFacts {
             ("period", []) => world.config().period.into(),
             ("since-asking", [node]) => since(&self.asked_at, node)?.into(),
             ("since-relaying", [node]) => since(&self.relayed_at, node)?.into(),
+            ("slandered", [node]) => was_slandered(world, node.node()?).into(),
             ("suspected", []) => listed(world, &["suspects"]).into(),
             ("declared", []) => listed(world, &["failed"]).into(),
             ("doubts", [nodes]) => {
