@@ -167,3 +167,9 @@ fn captions_agree_with_the_breaker_and_the_traffic() {
 fn too_few_calls_have_no_failure_rate() {
     assert!(!says("1s crash c1; 9s", "%"));
 }
+
+#[test]
+fn the_count_of_a_second_outage_is_not_called_the_first() {
+    let outages = "1s crash s1; 3s restart s1; 15s crash s1; 18s";
+    assert!(says(outages, "opened:") && !says(outages, "first opened"));
+}

@@ -99,9 +99,9 @@ impl Evidence {
         let title = match self.window {
             None => tr!("Failures that the breaker has counted").into(),
             Some(WindowKind::InARow) => tr!("Failures in a row").into(),
-            _ if self.were_slow => tr!("Why it first opened: {failed} of {calls} too slow"),
+            _ if self.were_slow => tr!("Before it opened: {failed} of {calls} too slow"),
             _ if is_closed => tr!("Breaker's count: {failed} of {calls} failed"),
-            _ => tr!("Why it first opened: {failed} of {calls} failed"),
+            _ => tr!("Before it opened: {failed} of {calls} failed"),
         };
         let number = match self.percent {
             Some(_) if calls >= self.minimum => {
