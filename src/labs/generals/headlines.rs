@@ -179,7 +179,13 @@ pub fn fact(
         "later-fault" => spec.has_later_fault(world).into(),
         "lie-heard" => spec.was_lie_heard.into(),
         "unused" => unused_generals(world).into(),
-        "waiting-users" => spec.undecided_count(world).into(),
+        "waiting-users" => {
+            let (misled, generals) =
+                (spec.misled(), spec.loyal_decisions.iter().map(|(it, _)| *it));
+            let left_out =
+                generals.filter(|it| !misled.contains(it) && has_missed_battle(world, *it));
+            (spec.undecided_count(world) + left_out.count() as u32).into()
+        }
         "heard-both-orders" => spec.conflicted_general.into(),
         "searched-liars" => search()?.liars.clone().into(),
         "searched-battles" => search()?.battle_count.into(),
