@@ -17,7 +17,9 @@ const CONNECTOR_WIDTH: f64 = 16.0 + 2.0 * GAP;
 /// Returns a caption for each step such that the chain is at most `width` pixels wide. Captions are first shortened and
 /// then omitted, the least important first. They are never cut.
 pub fn fit_captions(steps: &[TimedStep; 5], width: f64) -> [&str; 5] {
-    let mut captions = steps.each_ref().map(|it| if it.is_unclear { tr!("unclear") } else { it.step.detail.as_str() });
+    let mut captions = steps
+        .each_ref()
+        .map(|it| if it.is_unclear { tr!("unclear") } else { it.step.detail.as_str() });
     let mut order = [0, 1, 2, 3, 4];
     order.sort_by_key(|&index| importance(&steps[index]));
     // The error's description says more than the times of all other steps, so it is shortened only after they are gone.

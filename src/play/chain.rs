@@ -28,6 +28,7 @@ use crate::strip::strip_row;
 use captions::captions;
 use episode::is_one_off;
 
+pub(crate) use captions::is_quotable;
 pub(crate) use episode::continues;
 pub use lead::most_relevant_fault;
 pub(crate) use relevance::AFTERMATH;
@@ -75,14 +76,13 @@ pub fn chain_in_order(lab: &Lab, scene: &Scene, fault: Option<&ShownFault>) -> [
         FaultStage::Error => it.brief.is_empty(),
         stage => stage == FaultStage::Introduced,
     };
-    // The ledger notices a fault's share in another one's failure or detection late.
+    // The ledger notices a fault's share in another failure late.
     let error_at = steps[1].time.filter(|_| !is_first(&steps[1]));
     let time = |it: &TimedStep| {
         let stage = it.step.stage;
         let is_late = |fault: &&ShownFault| {
             let first = fault.record.history.iter().find(|it| it.stage == stage);
-            matches!(stage, FaultStage::Failure | FaultStage::Detected)
-                && first.is_some_and(|it| !fault.is_timed(it))
+            stage == FaultStage::Failure && first.is_some_and(|it| !fault.is_timed(it))
         };
         let alone_at = fault.filter(is_late).and_then(|it| it.timing.alone_at(stage));
         alone_at.map_or(it.time, |_| it.time.min(alone_at.max(error_at)))

@@ -172,3 +172,93 @@ fn a_stage_is_unclear_only_beside_another_fault() {
     );
     assert_eq!(unclear("supervisor seed=1; 1s slow w2 200ms", 1_100, 0), []);
 }
+
+#[test]
+fn a_stage_inside_another_failure_has_no_time() {
+    for (run, ms, fault, stage) in [
+        ("shed seed=8890; 3825ms set rate 200; 4804ms slow c1 200ms", 6_808, 1, Failure),
+        ("system seed=3195; 2863ms crash web3; 5531ms slow lb 200ms", 8_006, 1, Failure),
+        (
+            "request seed=3650; 2241ms crash s1; 2898ms slow s1 200ms; 4638ms restart s1",
+            5_262,
+            1,
+            Error,
+        ),
+        ("raft seed=6317; 2451ms crash n1; 3065ms crash n2", 5_152, 0, Recovered),
+    ] {
+        assert!(!step(run, ms, fault, stage).detail.contains(char::is_numeric), "{run}");
+    }
+}
+
+#[test]
+fn a_late_answer_is_no_recovery_from_a_slowdown() {
+    assert_eq!(
+        step(
+            "request seed=5205; 2905ms crash c1; 4752ms restart c1; 6134ms slow c1 200ms",
+            7_182,
+            1,
+            Recovered
+        )
+        .reached,
+        None
+    );
+}
+
+#[test]
+fn a_cut_behind_a_hung_service_is_not_blamed() {
+    assert_eq!(
+        shown_fault("breaker seed=5752; 2876ms fault s1 slow 30s; 4888ms cut s1 g1", 8_327),
+        Some(0)
+    );
+}
+
+#[test]
+fn two_past_causes_are_both_named() {
+    for (run, ms) in [
+        (
+            "retry seed=7609; 3593ms pause d1; 3963ms partition s1 | c1 d1; 7604ms resume d1; 7604ms heal all",
+            8_253,
+        ),
+        (
+            "pbft seed=3757; 2845ms cut c1 n3; 4622ms cut c1 n1; 6869ms partition n1 | n2 n3 n4 c1 c2; 8680ms heal all",
+            9_376,
+        ),
+    ] {
+        assert_eq!(headline(run, ms).added, ["ended_faults"], "{run}");
+    }
+}
+
+#[test]
+fn a_weakness_of_the_setup_is_listed_but_gives_way_to_a_cut() {
+    let (run, ms) = ("shed seed=4991; 1891ms slow c1 200ms; 4483ms cut c1 s1", 5_256);
+    assert!(headline(run, ms).other_faults.contains(&faults(&session_at(run, ms))[0].label));
+    assert_eq!(shown_fault(run, ms), Some(2));
+}
+
+#[test]
+fn a_client_without_any_answer_is_not_served() {
+    assert_eq!(
+        count("pbft seed=183; 1554ms slow c1 200ms; 2373ms cut n4 c2; 2541ms crash n2", 3_040)
+            .served,
+        1
+    );
+}
+
+#[test]
+fn a_press_has_the_error_of_its_last_input() {
+    assert!(step("raid seed=6301; 3885ms crash c1; 6968ms crash d1; 6968ms crash d2; 9649ms restart c1; 9649ms restart d1; 9649ms restart d2", 10_157, 1, Error).note.contains('2'));
+}
+
+#[test]
+fn a_slow_client_is_not_masked() {
+    assert_eq!(
+        step(
+            "breaker seed=1696; 2046ms slow c1 200ms; 2913ms cut s1 c1; 4900ms heal all",
+            7_121,
+            0,
+            Recovered
+        )
+        .reached,
+        None
+    );
+}

@@ -103,7 +103,9 @@ pub(super) fn captions(
         None => tr!("at once").to_string(),
         Some(delay) if is_error && is_repeated => tr!("again after {delay}"),
         // The state can be wrong before the lab's checks or a failure reveal it.
-        Some(delay) if is_error => tr!("within {delay}"),
+        Some(_) if let Some(gap) = gap.filter(|_| is_error) => {
+            tr!("within {delay}", delay = format_upper_bound(gap))
+        }
         Some(delay) => tr!("after {delay}"),
     };
     let by = entry.by.map(|node| lab.node_in_sentence(node));
@@ -148,6 +150,12 @@ pub(super) fn captions(
         ) => None,
     };
     (full.unwrap_or_else(|| when.clone()), when)
+}
+
+/// Rounds up where [`format_span`] would drop more than a millisecond.
+fn format_upper_bound(span: Span) -> String {
+    let ms = span.0 / 1_000;
+    format_span(if ms < 1_000 { span } else { Span::from_ms(ms.next_multiple_of(100)) })
 }
 
 /// Returns whether a fault that had a duration has ended, and could be taken for the cause of another one's trouble.
@@ -278,7 +286,8 @@ fn may_be_foreign(scene: &Scene, shown: &ShownFault, error: &HistoryEntry) -> bo
     })
 }
 
-fn is_quotable(text: &str) -> bool {
+/// Returns whether a text is short enough for a caption.
+pub(crate) fn is_quotable(text: &str) -> bool {
     // A translation needs more words than the English, and a word has about two ideographs.
     let limit =
         if language::current().is_some() { QUOTED_WORDS_MAX * 3 / 2 } else { QUOTED_WORDS_MAX };

@@ -156,6 +156,10 @@ fn is_in_the_way(scene: &Scene, fault: &FaultRecord, recovery: &HistoryEntry) ->
     let is_calm =
         |(_, end): &(Time, Time)| scene.time.since(*end) > WINDOW && !scene.service.failed;
     let has_adapted = fault.has(FaultStage::Detected) && scene.failures.last().is_some_and(is_calm);
-    fault.present && has_relapsed(fault, recovery) && !has_adapted
+    let (width, bars) = scene.requests.intervals();
+    let is_only_late = FaultAction::of(fault).keyword == "slow"
+        && fault.has(FaultStage::Failure)
+        && bars.iter().skip((recovery.time.0 / width.0) as usize).all(|it| it.served() == 0);
+    fault.present && (has_relapsed(fault, recovery) && !has_adapted || is_only_late)
         || blocks(fault) && (is_unhandled || is_untested)
 }

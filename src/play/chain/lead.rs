@@ -135,7 +135,11 @@ fn rank_by_interest(faults: &[ShownFault], index: usize) -> InterestRank {
         it.reached(FaultStage::Failure).map(|it| it.time) > failure.map(|it| it.time)
     };
     let is_stale = !is_action
-        && faults.iter().any(|it| it.relevance.stops_client || has_failed_since(&it.record))
+        && faults.iter().any(|it| {
+            blocks(&it.record) && it.record.has(FaultStage::Activated)
+                || it.relevance.stops_client
+                || has_failed_since(&it.record)
+        })
         && !relevance.is_harm_visible;
     let is_overtaken = relevance.has_later_error && !relevance.is_harm_visible
         || relevance.is_long_over

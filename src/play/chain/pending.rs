@@ -3,11 +3,14 @@
 
 use faultline_sim::faults::{FaultRecord, FaultStage};
 use faultline_sim::view::SceneNode;
-use faultline_sim::{Condition, Look, Scene, tr};
+use faultline_sim::{Condition, Look, Scene, Span, tr};
 
 use super::ShownFault;
 use super::relevance::blocks;
 use crate::fault_action::FaultAction;
+
+/// A client that takes this long for each event cannot keep up its load.
+const THROTTLING_DELAY: Span = Span::from_ms(20);
 
 /// Returns the caption of a stage that the fault has not reached in its current episode.
 pub(super) fn caption(
@@ -126,7 +129,11 @@ pub(super) fn is_harm_unknown(scene: &Scene, fault: &FaultRecord) -> bool {
             && (action.is_stop() || action.keyword == "slow" && it.id != fault.id)
             && scene.nodes.iter().any(|node| node.id.letter() == 'm' && action.targets(node.id))
     };
+    // A slow client sends fewer requests, and those that it does not send cannot fail.
+    let action = FaultAction::of(fault);
+    let is_throttled = |it: &SceneNode| action.targets(it.id) && it.slow >= THROTTLING_DELAY;
     stops_client(scene, fault)
+        || action.keyword == "slow" && senders(scene).any(is_throttled)
         || fault.present && scene.faults.iter().any(hinders_monitor)
         || senders(scene).count() == 1 && scene.faults.iter().any(was_unobserved)
         || overlaps_failure

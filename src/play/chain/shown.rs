@@ -74,7 +74,7 @@ pub(super) fn show_records(
         let is_partly_undone =
             press.is_some_and(|it| is_partly_undone(it, &records, presses, scene));
         let describe = || match is_partly_undone {
-            true => tr!("{label} (partly repaired)", label = name()),
+            true => tr!("{label} (partly ended)", label = name()),
             false => name(),
         };
         let label = describe();
@@ -191,6 +191,14 @@ fn merge(records: &[&FaultRecord]) -> FaultRecord {
             FaultStage::FalseAlarm => true,
             FaultStage::Introduced | FaultStage::Latent | FaultStage::Masked => false,
         };
+        // Nobody sees the state between two inputs of one press.
+        let is_interim =
+            |it: &&mut HistoryEntry| (it.stage, it.time) == (FaultStage::Error, entry.time);
+        if let Some(interim) =
+            history.iter_mut().find(is_interim).filter(|it| it.stage == entry.stage)
+        {
+            interim.note.clone_from(&entry.note);
+        }
         history.extend(is_kept.then(|| entry.clone()));
     }
     history.extend(harmless_ending(records).cloned());

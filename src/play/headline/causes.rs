@@ -86,7 +86,22 @@ impl Situation<'_> {
         if let Some(origin) = self.origin(&all, &causes).filter(|it| !is_named(it)) {
             let is_alone =
                 origin.is_blamed && causes.is_empty() && !all.iter().any(Suspect::is_injected);
-            let claim = origin.claim(if is_alone { "began_with" } else { "ended_fault" });
+            let mut claim = origin.claim(if is_alone { "began_with" } else { "ended_fault" });
+            let is_partner = |it: &&Suspect| {
+                it.label != origin.label
+                    && it.record.harms()
+                    && (it.action.is_stop() || it.action.is_cut())
+                    && it.is_active()
+                    && !origin.record.present
+                    && !is_continued(it, &all)
+                    && self.has_ended_within(it, Span::from_secs(2))
+                    && !it.is_unrelated()
+            };
+            if let Some(other) = all.iter().find(is_partner).filter(|_| causes.is_empty()) {
+                claim.id = "ended_faults";
+                claim.arguments.push(("other_fault", other.record.what.as_str().into()));
+                claim.arguments.push(("other", other.label.into()));
+            }
             if origin.is_lead
                 || causes.first().is_some_and(|it| self.only_ends_load(it))
                 || !causes.iter().any(|it| it.harms())

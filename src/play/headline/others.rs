@@ -7,7 +7,9 @@ use faultline_sim::{Claim, Condition, NodeId, Span, tr, trn};
 
 use super::general::Situation;
 use super::sentence_case;
+use super::served::has_no_client;
 use super::suspects::Suspect;
+use crate::chain::is_quotable;
 use crate::fault_action::FaultAction;
 
 /// Maximum number of present faults in the list, and of ended ones.
@@ -23,7 +25,7 @@ impl Situation<'_> {
             return String::new();
         }
         let mut all = self.suspects();
-        all.retain(|it| !it.is_setup() && !it.shown.relevance.is_cure);
+        all.retain(|it| !it.shown.relevance.is_cure);
         all.sort_by_key(|it| it.record.introduced().step);
         let mut labels = Vec::new();
         let mut list = |is_listed: &dyn Fn(&Suspect) -> bool| {
@@ -32,7 +34,7 @@ impl Situation<'_> {
                 if !labels.contains(&fault.label) {
                     labels.push(fault.label);
                     let label = match fault.is_present && self.is_partly_healed(fault) {
-                        true => tr!("{label} (partly repaired)", label = fault.label),
+                        true => tr!("{label} (partly ended)", label = fault.label),
                         false => fault.label.into(),
                     };
                     quoted.push(tr!("“{label}”"));
@@ -44,6 +46,11 @@ impl Situation<'_> {
             }
             (!quoted.is_empty()).then(|| format_list(&quoted))
         };
+        let is_in_use = !has_no_client(self.scene);
+        let setup =
+            list(&|it| is_in_use && it.is_setup() && it.is_present && is_quotable(it.label));
+        let mut list =
+            |is_listed: &dyn Fn(&Suspect) -> bool| list(&|it| !it.is_setup() && is_listed(it));
         let present = list(&|it| {
             it.is_present
                 || it.record.present && !it.action.is_stop()
@@ -59,6 +66,7 @@ impl Situation<'_> {
             present.map(|faults| tr!("Present faults: {faults}.")),
             // Translators: introduces a list of faults that have ended, although their effects may remain.
             earlier.map(|faults| tr!("Earlier: {faults}.")),
+            setup.map(|faults| tr!("In the setup: {faults}.")),
         ];
         join_sentences(&sentences.into_iter().flatten().collect::<Vec<_>>())
     }

@@ -101,6 +101,7 @@ impl ServedCount {
             && clients(scene).filter(|it| it.condition == Condition::Up).count()
                 > (served + waiting + service.failing) as usize;
         let period = match service.users {
+            _ if is_forecast && served > 0 && predates_fault => caveat,
             // Translators: follows "1 of 2 clients served", if the other one has not sent a request since it lost its server.
             _ if is_forecast => Some(tr!("(if all asked now)")),
             "loyal generals" if has_outcome => Some(tr!("(latest decisions)")),
@@ -192,7 +193,11 @@ fn count_users(run: &dyn Run, scene: &Scene) -> (u32, u32, u32) {
         Some(Audience::Clients(_, count)) if count == clients(scene).count() && !service.failed => {
             let is_served = |(index, node): &(usize, &SceneNode)| {
                 let is_delayed = log.is_some_and(|log| log.is_client_delayed(*index, scene.time));
-                !(is_isolated(node, scene) && !gets_results || waiting > 0 && is_delayed)
+                let is_untested =
+                    scene.faults.len() > 1 && log.is_some_and(|log| !log.serves_client(*index));
+                !(is_isolated(node, scene) && !gets_results
+                    || waiting > 0 && is_delayed
+                    || is_untested)
             };
             let served = clients(scene).enumerate().filter(is_served).count() as u32;
             (served.min(unharmed.saturating_sub(waiting + stopped)), service.total)

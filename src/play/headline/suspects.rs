@@ -229,7 +229,9 @@ impl Situation<'_> {
                         || fault.is_setup()
                             && other.is_lead
                             && !other.is_setup()
-                            && (!other.is_present || other.shown.relevance.is_sufficient)
+                            && (!other.is_present
+                                || other.shown.relevance.is_sufficient
+                                || other.shown.relevance.is_decisive)
                 }
                 _ => {
                     let came_first = fault.record.id < other.record.id

@@ -470,7 +470,8 @@ impl RequestLog {
         if is_served {
             self.served_since_harm += request.count;
             self.last_served_at = Some(now);
-            let took = now.since(request.sent_at);
+            // During start-up, `sent_at` follows the clock.
+            let took = now.since(request.origin);
             self.quickest_answer = Some(self.quickest_answer.map_or(took, |it| it.min(took)));
         } else {
             (self.last_harm_obstacles, self.served_since_harm) = (request.obstacles, 0);

@@ -77,7 +77,11 @@ impl ChainProps {
         }
     }
 
-    fn render_step(&self, TimedStep { step, time, is_unclear, .. }: &TimedStep, caption: &str) -> Html {
+    fn render_step(
+        &self,
+        TimedStep { step, time, is_unclear, .. }: &TimedStep,
+        caption: &str,
+    ) -> Html {
         let tone = match step.stage {
             _ if step.reached.is_none() => "pending",
             FaultStage::Introduced
@@ -98,7 +102,12 @@ impl ChainProps {
         let (stage, meaning) = (step.stage.word().replace(' ', "-"), stage_meaning(step.stage));
         let Some(((event, position), time)) = step.reached.zip(*time) else {
             let (meaning, state) = match is_unclear {
-                true => (tr!("With several faults, the run does not show whether this fault has reached this stage."), tr!("unclear")),
+                true => (
+                    tr!(
+                        "With several faults, the run does not show whether this fault has reached this stage."
+                    ),
+                    tr!("unclear"),
+                ),
                 false => (meaning, tr!("not reached")),
             };
             return html! { <li key={step.title} data-stage-name={stage}><span title={meaning}>{ content }<span class="unseen">{ ": " }{ state }</span></span></li> };

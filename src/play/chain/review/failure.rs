@@ -78,12 +78,13 @@ impl Review<'_> {
                     && FaultAction::of(&it.record).is_stop()
                     && it.is_blamed_now()
             });
-        // A fault behind a present crash, pause or cut may meet no request at all.
+        // A fault behind a present crash, pause or cut may meet no request at all. So may a cut behind any fault.
+        let is_cut = FaultAction::of(&self.faults[suspect.index].record).is_cut();
         let is_hidden = !self.has_effect(suspect)
             && all.iter().any(|it| {
                 let ShownFault { record, relevance, .. } = &self.faults[it.index];
                 it.index != suspect.index
-                    && it.is_destructive
+                    && (it.is_destructive || is_cut)
                     && (it.fails_alone() || relevance.stops_all_requests)
                     && record.present
             });

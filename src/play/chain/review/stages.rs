@@ -3,6 +3,8 @@
 use faultline_sim::faults::FaultStage::{
     Activated, Detected, Error, Failure, Latent, Masked, Recovered,
 };
+use faultline_sim::faults::HistoryEntry;
+use faultline_sim::requests::WINDOW;
 use faultline_sim::{Scene, Span, Time};
 
 use super::Review;
@@ -152,10 +154,9 @@ impl Review<'_> {
         relevance.is_superseded |= has_heir && is_over && record.harms() && !record.has(Failure);
     }
 
-    /// Notes when the fault reaches each stage alone. A failure that begins then without it too has no time, nor
-    /// has a recovery before a failure that it also has alone.
+    /// Notes when the fault reaches each stage alone, and hides the times that agree with those only by chance.
     pub(super) fn compare_times(&mut self, suspect: &Suspect) {
-        let alone = suspect.alone.unwrap_or_default();
+        let (alone, failures) = (suspect.alone.unwrap_or_default(), &self.scene.failures);
         let ShownFault { record, untimed, timing, .. } = &mut self.faults[suspect.index];
         let times = [
             (Error, alone.error_at),
@@ -164,13 +165,24 @@ impl Review<'_> {
             (Recovered, alone.recovered_at),
         ];
         timing.alone = times.into_iter().filter_map(|(stage, time)| Some((stage, time?))).collect();
-        if let Some((own, end)) = record.reached(Recovered).zip(alone.recovered_at) {
-            let is_lull = self.scene.failures.iter().any(|it| own.time < it.0 && it.1 <= end);
-            untimed.extend(is_lull.then_some(Recovered));
+        if let Some(own) = record.reached(Recovered).map(|it| it.time) {
+            let resumes = |it: &(Time, Time)| {
+                own < it.0 && (it.0 < own + WINDOW || Some(it.1) <= alone.recovered_at)
+            };
+            untimed.extend(failures.iter().any(resumes).then_some(Recovered));
         }
-        let first = record.history.iter().find(|it| it.stage == Failure);
-        if let Some(failure) = first.filter(|it| it.time > record.introduced().time)
-            && self.replays.trial(self.session, suspect).0.happens_anyway(failure)
+        let start = record.introduced().time;
+        let first =
+            |stage| record.history.iter().find(|it| it.stage == stage).filter(|it| it.time > start);
+        let is_inside = |entry: &HistoryEntry| {
+            failures.iter().any(|it| it.0 < entry.time && entry.time <= it.1)
+        };
+        if first(Error).is_some_and(is_inside) {
+            timing.alone.retain(|it| it.0 != Error);
+        }
+        if let Some(failure) = first(Failure)
+            && (is_inside(failure)
+                || self.replays.trial(self.session, suspect).0.happens_anyway(failure))
         {
             let together = record.history.iter().filter(|it| it.time == failure.time);
             untimed.extend(together.map(|it| it.stage));
