@@ -190,3 +190,10 @@ fn goodput_never_exceeds_throughput() {
         facts.users.served <= facts.throughput() || drawn.texts().all(|it| it != "Goodput")
     });
 }
+
+#[test]
+fn calls_that_a_slow_service_has_not_read_are_not_shown_as_admitted() {
+    let drawn =
+        Drawn::after("lab shed seed=349; 2711ms set rate 200; 3930ms slow s1 200ms; 6237ms stop");
+    assert!(drawn.texts().any(|it| it == "Calls wait to be read"));
+}

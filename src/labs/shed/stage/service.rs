@@ -123,10 +123,7 @@ impl Facts {
             _ if self.is_cut && self.door.is_calling && self.pool.waiting() == 0 => {
                 tr!("Calls are lost on the way").into()
             }
-            None if self.is_working
-                && self.pool.busy() < self.pool.threads
-                && self.pool.queued.iter().any(|it| it.request.is_none()) =>
-            {
+            None if self.is_working && self.pool.queued.iter().any(|it| it.request.is_none()) => {
                 tr!("Calls wait to be read").into()
             }
             None if self.is_working => tr!("Work is slowed down").into(),
