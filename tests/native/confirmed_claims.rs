@@ -262,3 +262,25 @@ fn a_slow_client_is_not_masked() {
         None
     );
 }
+
+#[test]
+fn a_client_whose_request_was_lost_waits_during_an_error() {
+    assert_eq!(
+        count(
+            "pbft seed=3072; 2516ms pause c1; 4329ms cut n4 c2; 4516ms crash n1; 7236ms heal all",
+            8_253
+        )
+        .served,
+        0
+    );
+}
+
+#[test]
+fn a_slow_client_that_waits_is_not_served_by_old_answers() {
+    assert_eq!(count("raid seed=6314; 1983ms slow c1 200ms; 4812ms crash d4", 6_943).served, 0);
+}
+
+#[test]
+fn an_error_just_after_a_repair_puts_the_recovery_in_doubt() {
+    assert_eq!(step("shards seed=7337; 3265ms partition n2 | n1 n3 n4 n5 n6 n7 n8 r1; 6354ms crash n3; 7246ms restart n3; 9952ms heal all", 10_205, 0, Recovered).reached, None);
+}

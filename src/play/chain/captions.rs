@@ -103,9 +103,7 @@ pub(super) fn captions(
         None => tr!("at once").to_string(),
         Some(delay) if is_error && is_repeated => tr!("again after {delay}"),
         // The state can be wrong before the lab's checks or a failure reveal it.
-        Some(_) if let Some(gap) = gap.filter(|_| is_error) => {
-            tr!("within {delay}", delay = format_upper_bound(gap))
-        }
+        Some(delay) if is_error => tr!("within {delay}"),
         Some(delay) => tr!("after {delay}"),
     };
     let by = entry.by.map(|node| lab.node_in_sentence(node));
@@ -150,12 +148,6 @@ pub(super) fn captions(
         ) => None,
     };
     (full.unwrap_or_else(|| when.clone()), when)
-}
-
-/// Rounds up where [`format_span`] would drop more than a millisecond.
-fn format_upper_bound(span: Span) -> String {
-    let ms = span.0 / 1_000;
-    format_span(if ms < 1_000 { span } else { Span::from_ms(ms.next_multiple_of(100)) })
 }
 
 /// Returns whether a fault that had a duration has ended, and could be taken for the cause of another one's trouble.

@@ -39,6 +39,7 @@ pub(super) fn main_episode(shown: &ShownFault, scene: Option<&Scene>) -> FaultRe
                 Some(*index) == end
                     && (!fault.harms() || is_back && has_relapsed(fault, entry))
                     && !is_doubtful
+                    && !scene.is_some_and(|it| is_catching_up(it, fault, entry))
                     && !scene.is_some_and(|it| is_in_the_way(it, fault, entry))
             }
             FaultStage::Introduced
@@ -64,6 +65,12 @@ pub(super) fn main_episode(shown: &ShownFault, scene: Option<&Scene>) -> FaultRe
             history[..=end].iter().fold(history[end].time, |time, it| time.max(it.time));
     }
     FaultRecord { history, what: fault.what.clone(), ..*fault }
+}
+
+/// Returns whether a fault was repaired after this recovery, and the error of the moment may follow from that repair.
+fn is_catching_up(scene: &Scene, fault: &FaultRecord, recovery: &HistoryEntry) -> bool {
+    let is_recent = |end: Time| recovery.time < end && scene.time.since(end) <= WINDOW;
+    scene.error.is_some() && fault.ended.is_some_and(is_recent)
 }
 
 /// Returns when the last request was harmed, if a recovery has only waited for that request to leave the window.

@@ -70,7 +70,8 @@ impl ServedCount {
         let caveat = log.filter(|_| served > 0).and_then(|log| caveat(log, scene, served == total));
         let is_outdated = run.fact("outdated-answers", &[]) == Some(true.into());
         let caveat = is_outdated.then_some(tr!("(unconfirmed)")).filter(|_| served > 0).or(caveat);
-        let is_in_doubt = service.failed || is_crowd && waiting > 0;
+        let has_slow_client = clients(scene).any(|it| it.slow > Span::ZERO);
+        let is_in_doubt = service.failed || (is_crowd || has_slow_client) && waiting > 0;
         let are_rare = run.fact("rare-requests", &[]).is_some();
         let silence = log
             .filter(|_| served > 0 && is_in_doubt && !are_rare)

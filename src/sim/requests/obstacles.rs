@@ -78,8 +78,7 @@ impl RequestLog {
 
     /// Counts the clients or items that are not failing, but have waited for a noticeable time.
     pub fn delayed_clients(&self, now: Time) -> u32 {
-        let unusual = self.quickest_answer.unwrap_or(Span::ZERO) + Span(1);
-        self.waiting_for(OBSTRUCTING_DELAY.max(unusual), now)
+        self.waiting_for(OBSTRUCTING_DELAY, now)
     }
 
     /// Returns the obstacles of each request that was harmed (`true`), or served despite an obstacle (`false`), since

@@ -158,6 +158,10 @@ pub fn render_stage_definitions() -> Html {
                     <dd>{ stage_meaning(stage) }</dd>
                 </div>
             }) }
+            <div>
+                <dt>{ Icon::Question.html() }{ tr!("unclear") }</dt>
+                <dd>{ tr!("With several faults, the run does not show whether this fault has reached this stage.") }</dd>
+            </div>
         </dl>
     }
 }
