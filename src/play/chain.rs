@@ -78,14 +78,15 @@ pub fn chain_in_order(lab: &Lab, scene: &Scene, fault: Option<&ShownFault>) -> [
     };
     // The ledger notices a fault's share in another failure late.
     let error_at = steps[1].time.filter(|_| !is_first(&steps[1]));
-    let time = |it: &TimedStep| {
-        let stage = it.step.stage;
-        let is_late = |fault: &&ShownFault| {
-            let first = fault.record.history.iter().find(|it| it.stage == stage);
-            stage == FaultStage::Failure && first.is_some_and(|it| !fault.is_timed(it))
-        };
-        let alone_at = fault.filter(is_late).and_then(|it| it.timing.alone_at(stage));
-        alone_at.map_or(it.time, |_| it.time.min(alone_at.max(error_at)))
+    let is_untimed = |fault: &&ShownFault| {
+        let first = fault.record.history.iter().find(|it| it.stage == FaultStage::Failure);
+        first.is_some_and(|it| !fault.is_timed(it))
+    };
+    let failure_at =
+        fault.filter(is_untimed).and_then(|it| it.timing.alone_at(FaultStage::Failure));
+    let time = |it: &TimedStep| match (it.step.stage, failure_at) {
+        (FaultStage::Failure, Some(_)) => it.time.min(failure_at.max(error_at)),
+        _ => it.time,
     };
     reached.sort_by_key(|it| (!is_first(it), time(it), it.step.reached.map(|(event, _)| event)));
     for (place, step) in steps.iter_mut().filter(|it| it.time.is_some()).zip(reached) {

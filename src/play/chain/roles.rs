@@ -34,8 +34,6 @@ pub(crate) struct Role {
     pub keeps_users_unserved: bool,
     /// Whether most of the failing users would fail with only this fault too.
     pub harms_alone: bool,
-    /// The id of the lab's headline, if it is true with only this fault, and false without it.
-    pub headline: Option<&'static str>,
     /// Whether another fault explains clearly more of the most pressing symptom in which they differ.
     pub is_outweighed: bool,
     /// Whether other faults explain the most pressing symptom, and this one has no share in it or in the headline.
@@ -192,7 +190,6 @@ pub(super) fn assign_roles(
         let role = Role {
             keeps_users_unserved: is_cause(it.failing) || is_cause(it.unserved),
             harms_alone: it.failing.alone >= 2 * CAUSE_MIN,
-            headline: actual.headline().filter(|_| it.is_subject()),
             is_outweighed,
             is_unrelated: is_explained
                 && is_outweighed

@@ -123,7 +123,7 @@ fn is_partly_undone(
         && later.any(undoes)
 }
 
-/// Lets a fault go on that its own repetition has replaced.
+/// Extends a fault to the end of the repetition that replaced it.
 fn follow_repetitions(fault: &mut FaultRecord, scene: &Scene) {
     let start = fault.introduced().time;
     for later in scene.faults.iter().filter(|it| it.introduced().time > start) {

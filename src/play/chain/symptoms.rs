@@ -62,7 +62,7 @@ impl Symptoms {
         }
     }
 
-    pub fn headline(&self) -> Option<&'static str> {
+    fn headline(&self) -> Option<&'static str> {
         self.claims.last().map(|it| it.id)
     }
 

@@ -10,10 +10,10 @@ use crate::fault_action::FaultAction;
 /// Two delays are the same if they differ by at most this percentage.
 const TOLERANCE_PERCENT: u64 = 5;
 
-/// What is known about the times of a fault's stages.
+/// The evidence for the times of a fault's stages.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub(super) struct Timing {
-    /// From when another fault can have changed them.
+    /// The earliest time that another fault may have influenced.
     pub overlap: Option<Time>,
     /// When the fault reaches each stage alone.
     pub alone: Vec<(FaultStage, Time)>,

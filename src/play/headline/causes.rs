@@ -38,7 +38,7 @@ pub(super) struct Named<'a> {
 
 impl Named<'_> {
     /// Returns whether the condition of the words asks about this kind of fault.
-    pub fn names_kind(&self, fault: &Suspect) -> bool {
+    fn names_kind(&self, fault: &Suspect) -> bool {
         let words: &[&str] = match fault.action.keyword {
             "crash" | "pause" => &["down", "paused", "stopped"],
             "cut" | "partition" => &["cut", "reaches"],

@@ -188,7 +188,7 @@ fn call_edge(world: &World<Node>, traffic: &Traffic, call: &Call) -> Edge {
     if is_open {
         labels.insert(0, tr!("breaker open").into());
     }
-    // Timeouts are counted late: they go on after new calls succeed again, and are few at first although none does.
+    // The error rate lags by one timeout, so the colour also depends on how many calls succeed.
     let tone = match errors * 100 / attempts.max(1) {
         25.. if 5 * served <= 4 * attempts => Tone::Bad,
         1.. if served == 0 => Tone::Bad,
