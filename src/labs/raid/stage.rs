@@ -35,7 +35,7 @@ pub struct Facts {
     pub stripes: Vec<StripeFacts>,
     /// Index of the stripe that the array's card explains: the one that is closest to losing data.
     pub focus: usize,
-    /// The disk whose chunk the array has just computed, unless its chunk in the focused stripe is unusable.
+    /// The disk whose chunk the array has just computed, unless that chunk or the focused one is unusable.
     pub computed_for: Option<NodeId>,
     /// Pairs of disks, and whether this code and two copies survive their loss.
     pairs: Vec<([NodeId; 2], [Option<bool>; 2])>,
@@ -161,6 +161,7 @@ impl Facts {
             focus,
             stripes,
             computed_for: recent
+                .filter(|it| health.has_usable_chunk(it.disk, it.stripe))
                 .map(|it| it.disk)
                 .filter(|it| health.has_usable_chunk(*it, focus as u8)),
             pairs: failure_pairs(config, disks),

@@ -185,3 +185,17 @@ fn after_an_outage_a_record_is_served_only_once_it_has_been_read() {
         assert_eq!(drawn.subject::<Facts>().records[..3], [sign; 3], "{time}");
     }
 }
+
+#[test]
+fn a_possible_reconstruction_is_not_shown_as_happening() {
+    let drawn = after("; 2s cut a1 d4; +1ms stop");
+    assert!(drawn.texts().any(|it| it.starts_with("Can compute")));
+}
+
+#[test]
+fn read_only_records_are_not_counted_by_their_failed_writes() {
+    let drawn = Drawn::after(
+        "lab raid seed=813; 1619ms crash d4; 3473ms crash d3; 5081ms fault d2 flip 1 3; 8510ms stop",
+    );
+    assert!(drawn.texts().any(|it| it == "A is read-only"));
+}

@@ -22,7 +22,7 @@ fn status(sheet: &Sheet, facts: &Facts) -> (String, Tone) {
         }
         _ if !facts.is_client_connected => (tr!("Could supply the data"), Tone::Quiet),
         _ if stripe.blocks.contains(&Block::Computable) => {
-            (tr!("Computes data from parity"), Tone::Special)
+            (tr!("Can compute from parity"), Tone::Special)
         }
         (_, Some(disk)) => {
             return (

@@ -2,7 +2,7 @@
 
 use faultline_kit::detection::stage::brief;
 use faultline_picture::{Brush, Paint, Rect, Sheet, Sign, Tone, bold, fill, palette, stroke, xy};
-use faultline_sim::{Condition, Service, tr, trn};
+use faultline_sim::{Condition, Service, tr};
 
 use super::{Areas, Facts};
 use crate::message::ARRAY;
@@ -10,12 +10,13 @@ use crate::spec::CLIENT;
 
 pub fn draw(sheet: &mut Sheet, facts: &Facts, areas: &Areas) {
     let (card, Service { failed, failing, total, .. }) = (areas.client, &sheet.scene().service);
-    let read_only = facts.read_only.len();
+    let width = facts.code.data_block_count();
     let (note, tone) = match (sheet.condition(CLIENT), facts.latency) {
         (Condition::Down, _) => (tr!("Is down").into(), Tone::Bad),
         (Condition::Paused, _) => (tr!("Is paused").into(), Tone::Bad),
-        _ if read_only > 0 => (
-            trn!(read_only, "{read_only} record is read-only", "{read_only} records are read-only"),
+        // A count would leave out the records that she has not tried to write.
+        _ if let Some(index) = facts.read_only.first() => (
+            tr!("{record} is read-only", record = facts.block_name(index / width, index % width)),
             Tone::Doubt,
         ),
         _ if *failed && facts.is_backlogged => (tr!("No timely answers").into(), Tone::Bad),
