@@ -392,7 +392,7 @@ fn visitor_states(
     let is_obstructed = has_error || requests.held_up(now, false) > 0;
     let waiting = if is_obstructed { requests.delayed_clients(now) } else { requests.waiting(now) };
     // An earlier page says nothing about the present if no page can arrive.
-    let is_silent = requests.service().failed
+    let is_silent = (requests.service().failed || waiting > 0 && !world.is_prompt(PEOPLE))
         && requests.last_served_at().is_some_and(|at| now.since(at) >= SILENCE);
     let is_serving = !is_silent
         && !requests.is_stalled(now)

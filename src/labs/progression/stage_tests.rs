@@ -242,3 +242,31 @@ fn earlier_failures_are_not_the_error_of_a_stopped_browser() {
     );
     assert!(!drawn.texts().any(|it| it.contains("failed")));
 }
+
+#[test]
+fn a_failure_before_the_browser_stopped_is_labelled_as_earlier() {
+    let drawn = after("1s pause w1; 4s crash c1; 8s");
+    assert_eq!(drawn.texts().filter(|it| *it == "Occurred earlier").count(), 2);
+}
+
+#[test]
+fn the_chain_denies_an_error_only_if_it_can_tell() {
+    for (lines, expected) in [
+        ("1s fault s1 memory-leak; 3s", 2),
+        ("1s fault s1 memory-leak; 1s set rate 40; 2500ms", 1),
+        ("1s slow s1 20ms; 3s", 1),
+        ("1s crash c1; 3s", 0),
+    ] {
+        assert_eq!(after(lines).texts().filter(|it| *it == "None").count(), expected, "{lines}");
+    }
+}
+
+#[test]
+fn the_unused_second_server_does_not_hide_another_fault() {
+    assert!(shows("1s slow w1 20ms; 2s crash s2; 3s", "Website is slow"));
+}
+
+#[test]
+fn late_pages_are_not_called_missing() {
+    assert!(shows("1s slow w1 200ms; 7s", "No answer in time"));
+}

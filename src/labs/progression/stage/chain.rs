@@ -111,10 +111,10 @@ fn fault(sheet: &Sheet, shop: &Shop) -> Caption {
         return (true, if fits { full } else { short.into() });
     }
     let scene = sheet.scene();
-    let suspects = scene.nodes.iter().filter(|node| {
+    let mut suspects = scene.nodes.iter().filter(|node| {
         shop.outage.is_none_or(|it| it == Outage::Stopped(node.id) || it == Outage::Slow(node.id))
     });
-    let of_node = suspects.rev().find_map(|node| {
+    let of_node = suspects.find_map(|node| {
         let name = if node.id == PEOPLE { tr!("Browser").into() } else { LAB.node_name(node.id) };
         match node.condition {
             Condition::Down => Some(tr!("{name} crashed")),
@@ -151,16 +151,19 @@ fn error(sheet: &Sheet, shop: &Shop) -> Caption {
             (true, tr!("Orders got no answer"))
         }
         _ if shop.busy_threads == THREAD_COUNT => (true, tr!("No thread is free")),
-        _ if is_noticed && shop.outage.is_some() => (true, tr!("Visits got no answer")),
+        _ if is_noticed && shop.outage.is_some() => (true, tr!("No answer in time")),
         FaultProgress::Error => (false, tr!("Defect is not the cause")),
-        _ if has_abandoned_visits(sheet) => (true, tr!("Visits got no answer")),
+        _ if has_abandoned_visits(sheet) => (true, tr!("No answer in time")),
         // Nobody visits while the browser is stopped, so nothing shows that the failure is over.
-        _ if sheet.scene().service.failed && sheet.condition(PEOPLE) != Condition::Up => {
-            (false, "")
-        }
-        _ if sheet.condition(ORDER_SERVICE) != Condition::Up => (false, ""),
+        _ if shop.has_several_suspects => (false, tr!("Occurred earlier")),
+        _ if matches!(shop.outage, Some(Outage::Stopped(_))) => (false, ""),
         _ if is_noticed || service.stuck_threads > 0 || shop.spare_defect.is_some() => {
             (false, tr!("None in this service"))
+        }
+        FaultProgress::Activated => (false, tr!("Within tolerance")),
+        // The tank does not measure lost or delayed messages.
+        _ if shop.outage.is_some() || sheet.scene().nodes.iter().any(|it| it.slow > Span::ZERO) => {
+            (false, "")
         }
         _ => (false, tr!("None")),
     };
@@ -176,10 +179,13 @@ fn failure(sheet: &Sheet, shop: &Shop) -> Caption {
         (_, FaultProgress::Failure) if sells_twice && shop.outage.is_none() => {
             (true, tr!("Articles sold twice").into())
         }
+        (0, _) if shop.has_several_suspects && !has_abandoned_visits(sheet) => {
+            (false, tr!("Occurred earlier").into())
+        }
         (0, _) if shop.spare == Spare::TakesOver => {
             (false, tr!("state of a failure" => "Masked").into())
         }
-        (0, FaultProgress::Error | FaultProgress::Failure) if shop.failure_delay.is_none() => {
+        (0, FaultProgress::Error | FaultProgress::Failure) if sheet.scene().failures.is_empty() => {
             (false, tr!("Not yet").into())
         }
         (0, _) if sheet.condition(PEOPLE) != Condition::Up => {
