@@ -33,7 +33,7 @@ pub struct DetectorResult {
     pub has_suspected_slow_node: bool,
     /// Whether it has suspected any node that had not crashed.
     pub has_suspected_live_node: bool,
-    /// Mean detection time, or `None` before the first detection.
+    /// Mean detection time, or `None` before the first timed detection.
     pub mean_detection_time: Option<Span>,
     /// Whether the detector trusts a node whose link to the monitor is cut, because other nodes still reach it.
     pub hears_indirectly: bool,

@@ -265,3 +265,28 @@ fn the_time_in_which_helpers_reached_a_node_is_not_a_detection_time() {
     let verdict = facts.verdict(node, &node.trace.current, DetectorKind::Probe);
     assert!(matches!(verdict, Verdict::Alarm(_, AlarmKind::Stall)), "{verdict:?}");
 }
+
+#[test]
+fn the_mean_time_leaves_out_detections_that_another_fault_has_shifted() {
+    let means = |lines| {
+        let drawn = after(&format!("1s crash n1; {lines}; 9s stop"));
+        Vec::from_iter(drawn.subject::<Facts>().results.iter().map(|it| it.mean_detection_time))
+    };
+    let expected = means("3s crash m1");
+    assert!(expected.iter().all(Option::is_some));
+    for lines in [
+        "3s crash m1; 5s restart m1",
+        "3s pause m1; 4s crash n2; 6s resume m1",
+        "3s slow n2 200ms; 3500ms crash n2",
+    ] {
+        assert_eq!(means(lines), expected, "{lines}");
+    }
+}
+
+#[test]
+fn a_detector_that_missed_a_crash_is_not_called_never_wrong() {
+    let drawn =
+        after("3s link n1 m1 loss=100%; +200ms heal all; 4s crash n1; +200ms restart n1; 5s stop");
+    assert!(drawn.texts().any(|it| it == "Missed"));
+    assert!(!drawn.texts().any(|it| it.contains("wrong")));
+}

@@ -74,6 +74,8 @@ pub struct DetectorsSpec {
 pub struct DetectorScore {
     /// Number of correct detections, that is, suspicions of nodes that were unreachable.
     pub detections: u64,
+    /// Number of detections in the two times below, which leave out those that a second fault has shifted.
+    timed_detections: u64,
     pub total_detection_time: Span,
     pub longest_detection_time: Span,
     /// Number of suspicions of reachable nodes.
@@ -95,18 +97,24 @@ struct GroundTruth {
     unreachable_since: Option<Time>,
     /// Time of the node's crash, if it is down.
     down_since: Option<Time>,
+    /// Whether the node was slow before its outage, or the monitor was stopped or slow during it.
+    is_timing_skewed: bool,
 }
 
 impl DetectorScore {
     fn mean_detection_time(&self) -> Option<Span> {
-        (self.detections > 0).then(|| Span(self.total_detection_time.0 / self.detections))
+        self.total_detection_time.0.checked_div(self.timed_detections).map(Span)
     }
 }
 
 impl Spec<Node> for DetectorsSpec {
     fn new(world: &World<Node>) -> DetectorsSpec {
-        let truth =
-            |&node: &NodeId| GroundTruth { node, unreachable_since: None, down_since: None };
+        let truth = |&node: &NodeId| GroundTruth {
+            node,
+            unreachable_since: None,
+            down_since: None,
+            is_timing_skewed: false,
+        };
         let mut pairs = Pairs::new(world, 'm', 'n');
         pairs.asks_others =
             world.config().kind == DetectorKind::Probe && world.config().helpers > 0;
@@ -296,7 +304,7 @@ impl Spec<Node> for DetectorsSpec {
 
     fn panels(&self, world: &World<Node>) -> Vec<Panel> {
         let mut panels = vec![self.detector_classes_panel(world)];
-        if self.scores.iter().any(|score| score.detections > 0) {
+        if self.scores.iter().any(|score| score.timed_detections > 0) {
             panels.insert(0, self.tradeoff_panel(world.config()));
         }
         panels
@@ -345,6 +353,9 @@ impl DetectorsSpec {
                 || world.is_cut(truth.node, MONITOR);
             truth.unreachable_since =
                 if unreachable { truth.unreachable_since.or(Some(now)) } else { None };
+            truth.is_timing_skewed = unreachable && truth.is_timing_skewed
+                || NodeState::of(world, truth.node, MONITOR) == NodeState::Slow
+                || NodeState::of(world, MONITOR, MONITOR) != NodeState::Works;
             let ended = truth.down_since.filter(|_| !down);
             truth.down_since = if down { truth.down_since.or(Some(now)) } else { None };
             if ended.is_none_or(|since| now.since(since) < long) {
@@ -398,8 +409,12 @@ impl DetectorsSpec {
                     score.last_wrong_suspicion_times[usize::from(node.number()) - 1] = Some(now);
                 }
                 match kind {
+                    AlarmKind::Detection(_) if truth.is_some_and(|it| it.is_timing_skewed) => {
+                        score.detections += 1;
+                    }
                     AlarmKind::Detection(took) => {
                         score.detections += 1;
+                        score.timed_detections += 1;
                         score.total_detection_time += took;
                         score.longest_detection_time = score.longest_detection_time.max(took);
                     }

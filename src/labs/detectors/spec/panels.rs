@@ -81,7 +81,7 @@ impl DetectorsSpec {
                 None => score.false_alarms.to_string(),
                 Some(last) => format!("{}, last at {}", score.false_alarms, format_time(last)),
             };
-            let crashes = match score.detections {
+            let crashes = match score.timed_detections {
                 0 => format!("{found} of {all}"),
                 _ => format!(
                     "{found} of {all}, slowest {} ms",

@@ -102,7 +102,7 @@ pub fn draw_stopped_monitor(sheet: &mut Sheet, facts: &Facts, areas: &Areas) {
     for (index, result) in facts.results.iter().enumerate() {
         let text = match result.mean_detection_time.map(milliseconds) {
             Some(time) => tr!("Mean time to detect: {time}"),
-            None => tr!("No crash detected so far").into(),
+            None => tr!("No time measured yet").into(),
         };
         let at = xy(areas.earlier.left, areas.row(index).at(0.0, sheet.pick(0.63, 0.66, 0.85)).y);
         sheet.text(at, &text, sheet.note_style(Tone::Quiet));
@@ -138,7 +138,7 @@ pub fn draw_detectors(sheet: &mut Sheet, facts: &Facts, areas: &Areas) {
                     && facts.results.iter().any(|it| it.false_alarms > 0);
                 let note = match result.has_suspected_live_node || !stands_out {
                     true => tr!("false alarms" => "None"),
-                    false => tr!("Never wrong"),
+                    false => tr!("Never fooled"),
                 };
                 sheet.text(end.moved(13.0, 0.0), note, sheet.note_style(tone));
             }
