@@ -17,7 +17,12 @@ pub fn claim(spec: &EccSpec, world: &World<Node>, requests: &RequestLog) -> Opti
     // Damaged bits do not explain why intact records fail.
     let damaged = spec.records.iter().filter(|record| record.wrong_bit_count > 0).count();
     if requests.service().failing as usize > damaged {
-        return None;
+        let (record, known) =
+            (spec.focused_record_index + 1, &spec.records[spec.focused_record_index]);
+        let is_only_failure =
+            requests.service().failing == 1 && !requests.serves_client(record - 1);
+        return (is_only_failure && known.was_misread && known.was_overwritten)
+            .then(|| claim!(rewritten_after_wrong_read, record));
     }
     let is_waiting = requests.waiting(world.now()) > 0 && !requests.service().failed;
     let is_intact = spec.records.iter().all(|record| record.wrong_bit_count == 0)
@@ -92,6 +97,7 @@ pub fn fact(spec: &EccSpec, name: &str, arguments: &[Fact], world: &World<Node>)
             let read = known.damaged_read.as_ref();
             read.map_or(0, |read| read.bits.differences(&known.expected_bits).len()).into()
         }
+        "misread-and-rewritten" => (known.was_misread && known.was_overwritten).into(),
         "tampered" => known.is_tampered.into(),
         _ => return None,
     })

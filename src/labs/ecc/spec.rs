@@ -87,6 +87,10 @@ pub struct TrackedRecord {
     answered: Option<DecodeResult>,
     /// That answer, once the client has it.
     pub received: Option<DecodeResult>,
+    /// The value in the server's latest answer, if it was wrong. It outlasts a write.
+    wrong_answer: Option<u64>,
+    /// Whether the client's latest completed read returned a wrong value.
+    pub was_misread: bool,
 }
 
 /// A read of a damaged record.
@@ -128,6 +132,8 @@ impl Spec<Node> for EccSpec {
             was_overwritten: false,
             answered: None,
             received: None,
+            wrong_answer: None,
+            was_misread: false,
         };
         let records = (1..=config.records).map(record).collect();
         EccSpec {
@@ -151,6 +157,7 @@ impl Spec<Node> for EccSpec {
                 {
                     let known = &mut self.records[usize::from(record) - 1];
                     known.received = known.answered.filter(|it| it.value() == value);
+                    known.was_misread = value.is_some() && value == known.wrong_answer;
                 }
                 Ok(())
             }
@@ -342,7 +349,9 @@ impl EccSpec {
                         known.is_replaced |= value != known.value;
                     }
                     if asked {
-                        self.records[usize::from(record) - 1].answered = Some(reading);
+                        let known = &mut self.records[usize::from(record) - 1];
+                        known.answered = Some(reading);
+                        known.wrong_answer = reading.value().filter(|it| *it != known.value);
                         self.ground_truth.answered(record, reading.value());
                     }
                 }

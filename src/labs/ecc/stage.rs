@@ -49,6 +49,8 @@ pub enum Reading {
     NotYet,
     /// The client cannot read at the moment, for this reason.
     Blocked(&'static str),
+    /// She has not read it since, and her last read returned a wrong value.
+    WrongEarlier,
     Error,
     Value(u64),
 }
@@ -80,6 +82,7 @@ impl Facts {
             _ if service.failing == service.total && record.wrong_bit_count == 0 => {
                 Reading::Blocked(tr!("Requests have failed"))
             }
+            _ if record.was_misread && record.received.is_none() => Reading::WrongEarlier,
             _ => record
                 .received
                 .map_or(Reading::NotYet, |it| it.value().map_or(Reading::Error, Reading::Value)),

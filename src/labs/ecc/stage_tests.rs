@@ -97,3 +97,12 @@ fn a_restarted_client_has_forgotten_what_it_read() {
     let drawn = after("read_ms=60000; 1s command c1 read 1; 2s crash c1; 3s restart c1; +1ms stop");
     assert_eq!(drawn.subject::<Facts>().reading, Reading::NotYet);
 }
+
+#[test]
+fn a_wrong_value_is_not_called_a_failed_request_after_a_write() {
+    let flips = [1, 3, 5].map(|bit| format!("1s fault s1 flip 1 {bit}")).join("; ");
+    let drawn = after(&format!(
+        "read_ms=60000 write_ms=600000; {flips}; 1s command c1 read 1; 2s command c1 write 1 9; +50ms stop"
+    ));
+    assert!(drawn.texts().collect::<Vec<_>>().join(" ").contains("wrong value"));
+}

@@ -16,6 +16,7 @@ pub fn status(facts: &Facts) -> (&'static str, Tone) {
     match facts.reading {
         Reading::NotYet => (tr!("Has not read it yet"), Tone::Quiet),
         Reading::Blocked(reason) => (reason, Tone::Bad),
+        Reading::WrongEarlier => (tr!("Got a wrong value earlier"), Tone::Bad),
         Reading::Error => (tr!("Got an error"), Tone::Bad),
         Reading::Value(value) if value == facts.value => (tr!("Got the right value"), Tone::Good),
         Reading::Value(_) => (tr!("Believes a wrong value"), Tone::Bad),
@@ -25,7 +26,9 @@ pub fn status(facts: &Facts) -> (&'static str, Tone) {
 pub fn draw(sheet: &mut Sheet, facts: &Facts, areas: &Areas) {
     let (card, (mut note, mut tone)) = (areas.client, status(facts));
     let read = match facts.reading {
-        Reading::NotYet | Reading::Blocked(_) => (("?".into(), None), Tone::Pending),
+        Reading::NotYet | Reading::WrongEarlier | Reading::Blocked(_) => {
+            (("?".into(), None), Tone::Pending)
+        }
         Reading::Error => ((tr!("Error").into(), None), Tone::Seen),
         Reading::Value(value) => (value_label(value), tone),
     };
