@@ -8,7 +8,12 @@ use super::spec::{is_isolated, opinion_of};
 use super::stage::{MONITOR, owns};
 
 /// Returns the candidates. `taken_over` lists the nodes whose shards the spare was the last to write to.
-pub fn claims(world: &World<Node>, requests: &RequestLog, taken_over: &[NodeId]) -> Vec<Claim> {
+pub fn claims(
+    world: &World<Node>,
+    requests: &RequestLog,
+    taken_over: &[NodeId],
+    replaced_alive: &[NodeId],
+) -> Vec<Claim> {
     let is_up = |node| world.condition(node) == Some(Condition::Up);
     let has_failed = requests.service().failed;
     // Without the store or the monitor, the general headline about that fault matters most.
@@ -45,7 +50,10 @@ pub fn claims(world: &World<Node>, requests: &RequestLog, taken_over: &[NodeId])
     };
     let missing: Vec<NodeId> = nodes.iter().copied().filter(is_missing).collect();
     if is_served && is_up(SPARE) && !missing.is_empty() && missing.iter().all(is_replaced) {
-        return vec![claim!(taken_over, nodes = missing)];
+        return vec![match missing.iter().copied().find(|it| replaced_alive.contains(it)) {
+            Some(node) => claim!(taken_over_before_crash, node),
+            None => claim!(taken_over, nodes = missing),
+        }];
     }
     let is_calm = is_served && world.living().all(|(_, node)| judged(node, true).is_empty());
     let calm = is_calm.then(|| claim!(nobody_suspected));

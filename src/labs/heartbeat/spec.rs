@@ -86,6 +86,8 @@ struct ShardHistory {
     newest_accepted_order: u64,
     /// Fencing token of the last takeover order sent to the spare. The course's code has no tokens and always sends 0.
     spare_token: Option<u64>,
+    /// Whether the node had not crashed when the spare was ordered to replace it.
+    was_replaced_alive: bool,
 }
 
 impl Spec<Node> for HeartbeatSpec {
@@ -97,6 +99,7 @@ impl Spec<Node> for HeartbeatSpec {
             takeover_assignments: Vec::new(),
             newest_accepted_order: 0,
             spare_token: None,
+            was_replaced_alive: false,
         };
         HeartbeatSpec {
             opinions: Pairs::new(world, 'm', 'n'),
@@ -250,7 +253,7 @@ impl Spec<Node> for HeartbeatSpec {
         {
             return vec![claim!(starting_up)];
         }
-        headlines::claims(world, requests, &self.taken_over())
+        headlines::claims(world, requests, &self.taken_over(), &self.replaced_alive())
     }
 
     fn fact(&self, name: &str, _: &[Fact], world: &World<Node>) -> Option<Fact> {
@@ -268,6 +271,7 @@ impl Spec<Node> for HeartbeatSpec {
             "optional-nodes" if headlines::is_store_unusable(world) => {
                 Some(Fact::Nodes([world.roster().all('m'), &[SPARE]].concat()))
             }
+            "replaced-alive" => Some(Fact::Nodes(self.replaced_alive())),
             "unwritten-shards" => {
                 Some(self.shards.iter().filter(|it| it.last_write.is_none()).count().into())
             }
@@ -285,6 +289,10 @@ impl HeartbeatSpec {
     fn taken_over(&self) -> Vec<NodeId> {
         let by_spare = |shard: &&ShardHistory| shard.last_write.is_some_and(|(by, _)| by == SPARE);
         self.shards.iter().filter(by_spare).map(|shard| shard.shard_id).collect()
+    }
+
+    fn replaced_alive(&self) -> Vec<NodeId> {
+        self.shards.iter().filter(|it| it.was_replaced_alive).map(|it| it.shard_id).collect()
     }
 
     /// Returns a table of each monitor's belief about each node, next to the truth and the monitor's diagnosis.
@@ -345,6 +353,9 @@ impl HeartbeatSpec {
                 continue;
             }
             history.spare_token = Some(*token);
+            if history.last_write.is_none_or(|(by, _)| by != SPARE) {
+                history.was_replaced_alive = world.condition(*shard) != Some(Condition::Down);
+            }
             self.recoveries += 1;
             let up = |id: NodeId| world.condition(id) == Some(Condition::Up);
             let mut others = world.roster().all('m').iter().filter(|id| **id != flight.from);
