@@ -4,7 +4,7 @@ use faultline_kit::path::stage::format_with_separators;
 use faultline_kit::path::{CallId, Config as _, Job, Mechanism, Msg, PathNode, stage};
 use faultline_sim::{Condition, NodeId, Span, World, tr, trn};
 
-use super::traffic::is_retry;
+use super::traffic::{is_lost, is_retry};
 use crate::{Look, Request, Tone};
 
 /// Maximum number of slots. Beyond that, each represents several threads.
@@ -211,8 +211,9 @@ impl Pool {
 /// Returns the calls that have reached a server, but that it has not looked at yet, oldest first.
 fn held_calls<M: Mechanism>(world: &World<PathNode<M>>, id: NodeId) -> Vec<(CallId, Call)> {
     let mut held = Vec::new();
-    for (flight, message) in
-        world.flights().filter(|(it, _)| it.to == id && it.arrives_at < world.now())
+    for (flight, message) in world
+        .flights()
+        .filter(|(it, _)| it.to == id && it.arrives_at < world.now() && !is_lost(it.fate))
     {
         let Msg::Request(it) = message else { continue };
         let is_retry = is_retry(world, it.attempt, Some((flight.from, it.call)));

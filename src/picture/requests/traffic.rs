@@ -5,6 +5,7 @@ use std::collections::VecDeque;
 use faultline_kit::path::flow::active_node;
 use faultline_kit::path::{CallId, Mechanism, Msg, Outcome, PathNode, carries_calls};
 use faultline_sim::requests::WINDOW;
+use faultline_sim::view::DeliveryOutcome;
 use faultline_sim::{Condition, NodeId, Span, Time, World};
 
 use crate::Look;
@@ -23,6 +24,7 @@ enum Event {
     Retry(NodeId, NodeId),
     Reply(NodeId, NodeId, Look),
     LateAnswer(NodeId, NodeId),
+    LostReply(NodeId, NodeId),
 }
 
 /// The traffic of the last second between a caller and a callee.
@@ -41,11 +43,13 @@ pub struct Passage {
     pub rejections: u64,
     /// Number of other replies.
     pub errors: u64,
+    /// Number of replies that the network has lost, or that were sent to a crashed caller.
+    pub lost_replies: u64,
     /// Whether the caller is still sending calls.
     pub is_calling: bool,
     /// Whether calls are lost, because the link is cut or the callee has crashed.
     pub loses_calls: bool,
-    /// Whether the callee has sent replies, and the way back is cut.
+    /// Whether replies have been lost, and the way back is cut.
     pub loses_replies: bool,
     /// The kind of reply that still reaches the caller, and its rate. Failures take precedence.
     pub returning: Option<(Look, u64)>,
@@ -86,6 +90,11 @@ impl Traffic {
                 Msg::Reply(_) => reply(Look::Failed),
             };
             self.record(event, flight.sent_at, world.now());
+            if matches!(message, Msg::Reply(_))
+                && (is_lost(flight.fate) || world.node(flight.to).is_none())
+            {
+                self.record(Event::LostReply(from, flight.to), flight.sent_at, world.now());
+            }
         }
     }
 
@@ -109,6 +118,7 @@ impl Traffic {
             .filter(|(look, _)| !self.has_given_way(callee, caller, *look, world.now()))
             .map(|(look, (count, _))| (look, count))
             .max_by_key(|(look, count)| (*look != Look::Served, *count));
+        let lost_replies = measure(Event::LostReply(callee, caller)).0;
         Passage {
             first_tries: first_tries.0,
             retries: retries.0,
@@ -116,13 +126,14 @@ impl Traffic {
             late_answers: measure(Event::LateAnswer(callee, caller)).0,
             rejections,
             errors,
+            lost_replies,
             is_calling: (first_tries.1 || retries.1)
                 && world.condition(caller) == Some(Condition::Up)
                 // A slow caller still works through its backlog.
-&& (!world.is_prompt(caller) || carries_calls(world, &path[..path.len() - 1])),
+                && (!world.is_prompt(caller) || carries_calls(world, &path[..path.len() - 1])),
             loses_calls: world.is_cut(caller, callee)
                 || world.condition(callee) == Some(Condition::Down),
-            loses_replies: world.is_cut(callee, caller) && answers + rejections + errors > 0,
+            loses_replies: world.is_cut(callee, caller) && lost_replies > 0,
             returning,
         }
     }
@@ -153,6 +164,11 @@ impl Traffic {
         let silence = Span(3 * WINDOW.us() / past.max(3) as u64).max(SILENCE_MIN);
         (count, past > 0 && now.since(times[past - 1]) < silence)
     }
+}
+
+/// Returns whether the network discards a message. It stays in flight for as long as its receiver is busy.
+pub(super) fn is_lost(fate: DeliveryOutcome) -> bool {
+    matches!(fate, DeliveryOutcome::Cut | DeliveryOutcome::Lost | DeliveryOutcome::Dropped)
 }
 
 /// Returns whether a call is a retry, or is made because some node upstream has retried.
