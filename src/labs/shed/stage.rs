@@ -11,7 +11,7 @@ use faultline_kit::path::{Arrivals, PathNode, Work, carries_answers, carries_cal
 use faultline_picture::requests::{CLIENT, Passage, Pool, Server, Traffic, Users};
 use faultline_picture::{Look, Rect, Request, Sheet, Subject, xywh};
 use faultline_sim::requests::WINDOW;
-use faultline_sim::{Condition, RequestLog, Span, Time, World, tr};
+use faultline_sim::{Condition, Input, RequestLog, Span, Time, World, tr};
 
 use crate::LAB;
 use crate::config::SheddingPolicy;
@@ -32,6 +32,8 @@ pub struct Facts {
     pub door: Passage,
     /// Whether the counts of the last second are lasting rates.
     is_steady: bool,
+    /// Whether the client is slow, or has resumed in the last second.
+    reads_old_answers: bool,
     services: Vec<Server>,
     /// The pool of the first service.
     pub pool: Pool,
@@ -88,6 +90,11 @@ impl Facts {
                 && world.now() >= Time::ZERO + WINDOW
                 && users.get_answers
                 && world.is_sound(),
+            reads_old_answers: users.is_client_slow
+                || world.ledger().faults().any(|it| {
+                    it.ended.is_some_and(|end| world.now().since(end) < WINDOW)
+                        && it.what == Input::Pause(CLIENT).to_string()
+                }),
             admits: pool.bound.map(|_| config.bound).into_iter().chain(limit).min(),
             capacity: config.capacity(),
             is_working,

@@ -197,3 +197,33 @@ fn calls_that_a_slow_service_has_not_read_are_not_shown_as_admitted() {
         Drawn::after("lab shed seed=349; 2711ms set rate 200; 3930ms slow s1 200ms; 6237ms stop");
     assert!(drawn.texts().any(|it| it == "Calls wait to be read"));
 }
+
+#[test]
+fn answers_that_a_slow_client_has_not_read_are_not_late_or_lost() {
+    let faults = "1503ms slow c1 200ms; 4345ms set rate 200; 6741ms cut c1 s1; 7684ms heal all";
+    for end in (7_790..9_500).step_by(100) {
+        let picture = Drawn::after(&format!("lab shed seed=1094; {faults}; {end}ms stop"));
+        assert_eq!(picture.subject::<Facts>().answers_label().2, 0, "{end} ms");
+    }
+}
+
+#[test]
+fn answers_lost_in_a_short_cut_are_not_in_time() {
+    let picture = drawn("rate=40; 2s cut s1 c1; 2400ms heal all; 2800ms stop");
+    assert_eq!(picture.subject::<Facts>().answers_label().2, 1);
+}
+
+#[test]
+fn old_answers_that_a_resumed_client_reads_are_no_throughput() {
+    let picture = drawn("rate=200; 2s pause c1; 4s resume c1; 4001ms stop");
+    assert_eq!(picture.subject::<Facts>().throughput(), 0);
+}
+
+#[test]
+fn calls_lost_in_a_cut_do_not_wait_at_a_slow_service() {
+    let waiting = |end| {
+        let picture = drawn(&format!("rate=200; 1s slow s1 200ms; 2020ms cut c1 s1; {end} stop"));
+        picture.subject::<Facts>().pool.waiting()
+    };
+    assert!(waiting("2190ms") <= waiting("2030ms"));
+}

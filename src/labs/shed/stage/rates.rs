@@ -46,7 +46,7 @@ impl Facts {
 
     /// Returns the number of answers in the last second, whether or not they were of use.
     pub fn throughput(&self) -> u64 {
-        match self.users.is_client_slow {
+        match self.reads_old_answers {
             true => self.door.answers,
             // An answer that arrived in the last second may have been sent just before it.
             false => self.door.answers.max(self.users.served + self.door.late_answers),
@@ -65,9 +65,7 @@ impl Facts {
         };
         let (verdict, verdict_tone) = match (self.users.failed, self.users.waiting) {
             _ if served > 0 && self.users.is_stale => (tr!("but none now").into(), Tone::Doubt),
-            _ if self.users.is_client_slow && served > answers => {
-                (tr!("after a delay").into(), Tone::Doubt)
-            }
+            _ if served > answers => (tr!("after a delay").into(), Tone::Doubt),
             // Beside a stopped client, earlier failures would seem to be its doing.
             (failed @ 1.., _) if served > 0 && self.users.condition == Condition::Up => {
                 // Translators: This and the next four messages stand under "80 users served".
@@ -95,7 +93,7 @@ impl Facts {
             ),
             (
                 second,
-                // A slow client reads answers that were sent before the last second.
+                // A slow or resumed client reads answers that were sent before the last second.
                 if served > answers { tr!("Answers read") } else { tr!("Goodput") },
                 (served, tone),
                 trn!(served, "user served", "users served"),
@@ -135,6 +133,7 @@ impl Facts {
 
     /// Says whether the answers are of use, and how many of three are late.
     pub fn answers_label(&self) -> (&'static str, Tone, u8) {
+        let (late, lost) = (self.door.late_answers, self.door.lost_replies);
         match self.pool.wasted() {
             _ if self.door.answers == 0 && self.users.served == 0 => {
                 (tr!("No answers"), Tone::Pending, 0)
@@ -144,19 +143,25 @@ impl Facts {
             }
             _ if self.door.loses_replies => (tr!("Lost on the way"), Tone::Pending, 0),
             _ if !self.users.get_answers => (tr!("None arrive now"), Tone::Pending, 0),
+            0 if self.users.is_client_slow && late + lost == 0 => {
+                (tr!("Client is slow"), Tone::Pending, 0)
+            }
             1.. if self.users.served == 0 && self.users.failed > 0 => {
                 (tr!("All come too late"), Tone::Bad, 3)
             }
-            _ if self.users.served == 0 && self.users.failed > 0 => {
+            _ if self.users.served == 0 && self.users.failed > 0 && !self.users.is_client_slow => {
                 (tr!("None in time"), Tone::Bad, 3)
             }
-            _ if self.users.served == 0 => (tr!("On their way"), Tone::Pending, 0),
+            _ if self.users.served + late + lost == 0 => (tr!("On their way"), Tone::Pending, 0),
             1.. => (tr!("Some come too late"), Tone::Bad, 1),
-            _ if self.door.late_answers > 0 => (tr!("Some came too late"), Tone::Bad, 1),
-            _ if self.users.failed > 0 && 10 * self.users.served < 9 * self.door.answers => {
+            _ if late > 0 => (tr!("Some came too late"), Tone::Bad, 1),
+            // An answer can also become late on its way. The newest ones may still arrive.
+            _ if lost > 0
+                || self.users.failed > self.door.rejections
+                    && 10 * (self.users.served + self.pool.threads) < 9 * self.door.answers =>
+            {
                 (tr!("Some late or lost"), Tone::Bad, 1)
             }
-            _ if self.users.is_client_slow => (tr!("Client is slow"), Tone::Pending, 0),
             _ => (tr!("In time"), Tone::Good, 0),
         }
     }
