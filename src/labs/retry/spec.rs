@@ -99,7 +99,7 @@ pub struct RetrySpec {
     call_tree: CallTree,
     /// When a defect last made the database fail a call.
     call_failed_at: Option<Time>,
-    /// When a call last timed out while a node was stopped or a link was cut.
+    /// When a call last timed out that a fault may have lost or held up.
     timed_out_at: Option<Time>,
     /// When a user last gave up because the retry budget was empty.
     budget_empty_at: Option<Time>,
@@ -140,11 +140,7 @@ impl Spec<PathNode<Retrier>> for RetrySpec {
             self.budget_empty_at = Some(world.now());
         }
         if world.fired().any(|it| it == PathRule::Path(path::PathRule::TimeOut))
-            && world
-                .roster()
-                .ids()
-                .iter()
-                .any(|it| !world.reaches(id, *it) || !world.reaches(*it, id))
+            && was_disrupted(world, id)
         {
             self.timed_out_at = Some(world.now());
         }
@@ -426,6 +422,20 @@ fn check_executed_once(database: &PathNode<Retrier>, config: &Config) -> Result<
 
 fn is_recent(time: Option<Time>, world: &RetryWorld) -> bool {
     time.is_some_and(|it| world.now().since(it) < WINDOW)
+}
+
+/// Returns whether a node is slow or out of a caller's reach, or a fault has ended within the caller's timeout.
+fn was_disrupted(world: &RetryWorld, id: NodeId) -> bool {
+    let timeout = world.config().call_timeout_of(id);
+    world
+        .roster()
+        .ids()
+        .iter()
+        .any(|it| !world.reaches(id, *it) || !world.reaches(*it, id) || !world.is_prompt(*it))
+        || world
+            .ledger()
+            .faults()
+            .any(|it| it.ended.is_some_and(|end| world.now().since(end) <= timeout))
 }
 
 /// Checks the calls sent in the last step.

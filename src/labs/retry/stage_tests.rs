@@ -166,3 +166,20 @@ fn crashed_caller_has_not_given_up() {
 fn slow_client_is_not_shown_as_full_service() {
     assert!(says("1s slow c1 200ms; 5s", "Client is slow"));
 }
+
+#[test]
+fn the_first_timeout_on_a_slow_database_is_an_error() {
+    let drawn = Drawn::after("lab retry seed=4221; 1211ms slow d1 200ms; 2450ms stop");
+    assert!(drawn.scene.error.is_some());
+}
+
+#[test]
+fn answers_from_before_a_cut_are_not_lost() {
+    assert!(!says("2s pause d1; 2200ms cut d1 s1; 2400ms", "Answers lost"));
+}
+
+#[test]
+fn a_timeout_of_a_call_lost_before_the_repair_is_an_error() {
+    let drawn = Drawn::after("lab retry seed=663; 4292ms cut s1 d1; 4712ms heal all; 5400ms stop");
+    assert!(drawn.scene.error.is_some());
+}
