@@ -1,6 +1,5 @@
 //! Chooses the lab's headlines. Their words and conditions are in `headlines.txt`.
 
-use faultline_kit::path::shares::Shares;
 use faultline_kit::path::stage::HANGS;
 use faultline_kit::path::{Arrivals, PathNode, carries_answers, carries_calls};
 use faultline_kit::scene::parse_partition;
@@ -9,15 +8,17 @@ use faultline_sim::{Claim, Condition, Fact, Input, NodeId, RequestLog, World, cl
 
 use super::config::{DEPENDENCIES, Isolation, next_in_chain};
 use super::gate::{Bulkheads, DEPENDENCY_NAMES, GATEWAY, dependency_index};
+use super::outcomes::RecentOutcomes;
 
 type PathWorld = World<PathNode<Bulkheads>>;
 
 const CLIENT: NodeId = NodeId::client(1);
 
-pub fn claims(world: &PathWorld, requests: &RequestLog, shares: &Shares) -> Vec<Claim> {
-    // A stopped gateway outweighs any other fault, even before its own requests time out.
+pub fn claims(world: &PathWorld, requests: &RequestLog, recent: &RecentOutcomes) -> Vec<Claim> {
+    // A stopped gateway outweighs any fault behind it, even before its own requests time out.
     if !requests.serves_everybody(world.now())
         && world.condition(CLIENT) == Some(Condition::Up)
+        && !world.is_cut(CLIENT, GATEWAY)
         && world.ledger().faults().filter(|it| it.present).count() > 1
     {
         match world.condition(GATEWAY) {
@@ -50,12 +51,13 @@ pub fn claims(world: &PathWorld, requests: &RequestLog, shares: &Shares) -> Vec<
     }
     let waiting = waiting_requests(world);
     let outcomes: [_; DEPENDENCIES] = std::array::from_fn(|index| {
-        let (good, bad) = shares.last_second(world.now(), index..index + 1);
+        let (good, bad) = recent.last_second(world.now(), index);
         (good, bad + waiting[index])
     });
     // These failures are no evidence that a service's trouble has crossed a wall.
     if was_gateway_unreachable(world) && outcomes.iter().all(|(_, unserved)| *unserved > 0) {
-        let is_only_cause = !world.ledger().faults().any(|it| it.present && it.harms());
+        let is_only_cause = !world.ledger().faults().any(|it| it.present && it.harms())
+            && (0..DEPENDENCIES).all(|index| is_chain_working(world, index));
         return is_only_cause.then(|| claim!(lost_earlier)).into_iter().collect();
     }
     (0..DEPENDENCIES).filter_map(|index| claim_about(world, index, outcomes)).collect()
@@ -167,11 +169,16 @@ fn is_working(world: &PathWorld, caller: NodeId, callee: NodeId) -> bool {
 }
 
 /// Returns a fact that a condition in `headlines.txt` asks for.
-pub fn fact(name: &str, arguments: &[Fact], world: &PathWorld, shares: &Shares) -> Option<Fact> {
+pub fn fact(
+    name: &str,
+    arguments: &[Fact],
+    world: &PathWorld,
+    recent: &RecentOutcomes,
+) -> Option<Fact> {
     let index = || {
         DEPENDENCY_NAMES.iter().position(|it| Some(*it) == arguments.first().and_then(Fact::text))
     };
-    let outcomes = || index().map(|index| shares.last_second(world.now(), index..index + 1));
+    let outcomes = || index().map(|index| recent.last_second(world.now(), index));
     let jobs_at = |node| {
         let (jobs, index) = (world.node(node)?.jobs.values(), index()?);
         Some(jobs.filter(move |job| usize::from(job.class.0) == index))

@@ -75,6 +75,7 @@ mod config;
 mod gate;
 mod headlines;
 mod mechanism;
+mod outcomes;
 mod rules;
 mod spec;
 mod stage;

@@ -17,6 +17,7 @@ use faultline_sim::{
 
 use super::config::{DEPENDENCIES, Isolation};
 use super::gate::{Bulkheads, DEPENDENCY_NAMES, GATEWAY, dependency_index};
+use super::outcomes::{RecentOutcomes, USER_DEADLINE};
 use super::rules::Rule;
 use super::{headlines, stage};
 
@@ -63,6 +64,7 @@ pub struct BulkheadSpec {
     flow: Flow,
     traffic: Traffic,
     shares: Shares,
+    recent: RecentOutcomes,
     /// Latencies of served requests, per dependency.
     latencies: [Latencies; DEPENDENCIES],
     /// Peak number of busy gateway threads.
@@ -80,6 +82,7 @@ impl Spec<PathNode<Bulkheads>> for BulkheadSpec {
             flow,
             traffic: Traffic::default(),
             shares: Shares::default(),
+            recent: RecentOutcomes::default(),
             latencies: Default::default(),
             peak_busy_threads: 0,
             in_flight: [0; DEPENDENCIES],
@@ -91,7 +94,13 @@ impl Spec<PathNode<Bulkheads>> for BulkheadSpec {
         self.traffic.observe(world);
         let Some((id, node)) = flow::active_node(world) else { return Ok(()) };
         if node.is_client() {
+            let mut before = self.shares.total;
             self.shares.observe(world.now(), &node.mech.outcomes);
+            for &(class, latency) in &node.waits.just_served {
+                let is_late = latency > USER_DEADLINE && !world.is_network_manual();
+                before.good[dependency_index(class)] += u64::from(is_late);
+            }
+            self.recent.observe(world.now(), &before, &self.shares.total);
             for &(class, latency) in &node.waits.just_served {
                 self.latencies[usize::from(class.0).min(DEPENDENCIES - 1)]
                     .add(world.now(), latency);
@@ -193,7 +202,7 @@ impl Spec<PathNode<Bulkheads>> for BulkheadSpec {
     }
 
     fn drawing(&self, world: &PathWorld, requests: &RequestLog) -> Option<Drawing> {
-        let facts = stage::Facts::of(world, requests, &self.traffic, &self.shares);
+        let facts = stage::Facts::of(world, requests, &self.traffic, &self.recent);
         Some(faultline_picture::drawing(facts))
     }
 
@@ -206,11 +215,11 @@ impl Spec<PathNode<Bulkheads>> for BulkheadSpec {
     }
 
     fn claims(&self, world: &PathWorld, requests: &RequestLog) -> Vec<Claim> {
-        headlines::claims(world, requests, &self.shares)
+        headlines::claims(world, requests, &self.recent)
     }
 
     fn fact(&self, name: &str, arguments: &[Fact], world: &PathWorld) -> Option<Fact> {
-        headlines::fact(name, arguments, world, &self.shares)
+        headlines::fact(name, arguments, world, &self.recent)
     }
 
     fn panels(&self, world: &PathWorld) -> Vec<Panel> {

@@ -6,7 +6,6 @@ mod gateway;
 
 pub use actions::suggested_actions;
 
-use faultline_kit::path::shares::Shares;
 use faultline_kit::path::{PathNode, carries_answers, carries_calls};
 use faultline_picture::requests::{CLIENT, Call, Passage, Pool, Server, Traffic, Users};
 use faultline_picture::{Look, Rect, Request, Sheet, Subject, xywh};
@@ -16,6 +15,7 @@ use crate::LAB;
 use crate::config::{DEPENDENCIES, Isolation};
 use crate::gate::{Bulkheads, DEPENDENCY_NAMES, GATEWAY, dependency_index};
 use crate::headlines::{chain, waiting_requests, was_gateway_unreachable};
+use crate::outcomes::RecentOutcomes;
 
 type PathWorld = World<PathNode<Bulkheads>>;
 
@@ -39,7 +39,6 @@ pub struct Facts {
 #[derive(PartialEq)]
 pub struct Dependency {
     name: &'static str,
-    /// These counts cover up to 1.1 s, so they are not shown as numbers.
     pub users: Users,
     /// Whether users wait for requests that are neither in the gateway nor on the network.
     pub has_lost_requests: bool,
@@ -59,7 +58,7 @@ impl Facts {
         world: &PathWorld,
         requests: &RequestLog,
         traffic: &Traffic,
-        shares: &Shares,
+        recent: &RecentOutcomes,
     ) -> Facts {
         let (pools, waiting, everybody) =
             (pools(world), waiting_requests(world), Users::of(world, requests, false));
@@ -75,7 +74,7 @@ impl Facts {
                 calls.iter().filter(|it| usize::from(it.class) == index && !it.is_abandoned).count()
                     as u64
             };
-            let (good, bad) = shares.last_second(world.now(), index..index + 1);
+            let (good, bad) = recent.last_second(world.now(), index);
             let held_up = if pool.is_stuck() || is_gateway_behind { own(&pool.queued) } else { 0 };
             let mut users = everybody;
             users.get_answers = carries_calls(world, &path) && carries_answers(world, &path);

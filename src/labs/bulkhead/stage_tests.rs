@@ -184,3 +184,11 @@ fn cut_on_the_way_back_loses_answers_and_no_requests() {
     assert!(says("1s cut s1 g1; 1800ms", "Answers lost"));
     assert!(!says("1s cut g1 c1; 3s heal all; 4s", "requests were lost"));
 }
+
+#[test]
+fn groups_count_no_old_answers() {
+    moments::assert_always(&crate::LAB, |drawn, count| {
+        let groups = &drawn.subject::<Facts>().dependencies;
+        groups.iter().map(|it| it.users.served).sum::<u64>() <= count.served.into()
+    });
+}
