@@ -82,3 +82,12 @@ fn attempts_after_the_pictured_one_are_counted() {
     let drawn = Drawn::after(&format!("lab request seed=5205; {faults}; 7182ms stop"));
     assert!(drawn.texts().any(|it| it.contains("2 of 3")));
 }
+
+#[test]
+fn a_reply_that_is_not_read_yet_is_not_called_lost() {
+    moments::assert_always(&crate::LAB, |drawn, _| {
+        let reply = drawn.subject::<Payment>().attempts[0].and_then(|it| it.reply);
+        reply.is_none_or(|it| it.fate != Fate::Travelling)
+            || drawn.texts().all(|it| !it.contains("no reply came"))
+    });
+}

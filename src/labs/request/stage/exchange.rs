@@ -41,7 +41,7 @@ pub fn draw(sheet: &mut Sheet, areas: &Areas, payment: &Payment) {
             Some(ordinal)
                 if payment.attempts[0]
                     .and_then(|it| it.reply)
-                    .is_some_and(|it| it.fate == Fate::Delivered) =>
+                    .is_some_and(|it| matches!(it.fate, Fate::Delivered | Fate::Travelling)) =>
             {
                 (tr!("Attempt {ordinal}, after a timeout"), Tone::Doubt)
             }
