@@ -142,7 +142,8 @@ pub fn ready_count(world: &World<Node>) -> usize {
 
 /// Names the fault that used up the restarts, even if it has ended or others have followed.
 fn reason_for_giving_up(spec: &SupervisorSpec) -> Option<Claim> {
-    if spec.obstacles.was_isolated {
+    let is_cut = |(_, it)| matches!(it, Obstacle::Cut | Obstacle::LostOrders);
+    if spec.obstacles.was_isolated && spec.obstacles.decisive.is_none_or(is_cut) {
         return Some(claim!(isolated_given_up));
     }
     let Some((node, obstacle)) = spec.obstacles.decisive else {

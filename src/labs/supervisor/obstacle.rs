@@ -7,7 +7,7 @@ use faultline_sim::{Fact, NodeId, World};
 use crate::node::{Node, SUPERVISOR};
 use crate::outage::Status;
 use crate::rules::Rule;
-use crate::spec::{active_host, supervisor};
+use crate::spec::{active_host, host_unless_crashed, supervisor};
 use crate::supervision::SupervisorActivity;
 
 /// A fault that a restart cannot repair.
@@ -75,8 +75,14 @@ impl Obstacles {
                 }
                 Rule::GiveUp => {
                     // If the obstacle is gone, the last restart might have helped but for another fault.
-                    let remains = |it: &(NodeId, Obstacle)| {
-                        it.0 == SUPERVISOR || obstacle(world, (it.0, false), false) == Some(*it)
+                    let remains = |&(node, kind): &(NodeId, Obstacle)| match kind {
+                        // A later fault of the same node does not end these.
+                        Obstacle::Slowness => node == SUPERVISOR || !world.is_prompt(node),
+                        Obstacle::Cut => world.is_cut(node, SUPERVISOR),
+                        Obstacle::BadConfig => {
+                            host_unless_crashed(world, node).is_some_and(|it| it.has_bad_config)
+                        }
+                        _ => obstacle(world, (node, false), false) == Some((node, kind)),
                     };
                     self.decisive = self.prevailing().filter(remains);
                     let is_back = |it: &NodeId| Status::of(world, *it) == Status::Running;

@@ -119,6 +119,10 @@ pub fn track(
         });
     }
     let Some(outage) = slot.as_mut().filter(|it| it.ended_at.is_none()) else { return };
+    // The first restart repairs a real failure, even if a false alarm has scheduled it.
+    if outage.cause == Status::Unheard && outage.attempts.is_empty() && status == Status::Crashed {
+        outage.cause = status;
+    }
     let is_recovered = status == Status::Running && !is_failing && !is_suspected(world, node);
     outage.update_result(world, node, is_recovered);
     if let Some((_, incarnation)) = order

@@ -162,3 +162,20 @@ fn a_mended_configuration_is_no_present_fault_even_before_a_restart() {
     };
     assert_eq!([BAD_CONFIG, "1s fault w2 exit"].map(is_present), [false, true]);
 }
+
+#[test]
+fn a_false_alarm_does_not_hide_the_crash_that_the_restart_repaired() {
+    let script =
+        "lab supervisor seed=3779; 3875ms slow s1 200ms; 5386ms fault w2 exit; 9207ms stop";
+    assert_eq!(Drawn::after(script).subject::<Facts>().focus.as_ref().unwrap().1.cause, Crashed);
+}
+
+#[test]
+fn a_crash_is_not_credited_with_the_restarts_of_an_earlier_fault() {
+    let status = |end| after(&format!("{BAD_CONFIG}; {end}")).subject::<Facts>().table().remove(0);
+    assert_eq!(
+        status("1400ms command w2 mend; 3s fault w2 exit; 4s stop").1,
+        "Restarts were already used up"
+    );
+    assert_eq!(status("4s stop").1, "Gave up after 3 restarts");
+}

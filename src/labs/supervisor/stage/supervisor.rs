@@ -14,6 +14,10 @@ pub fn status(facts: &Facts) -> (String, Tone) {
     let failure = match facts.condition {
         Condition::Down => tr!("Has crashed").into(),
         Condition::Paused => tr!("Is paused").into(),
+        // The failure that made it give up got none of the restarts.
+        _ if facts.has_given_up && latest.is_none() && facts.obstacle.is_none() => {
+            tr!("Restarts were already used up").into()
+        }
         _ if facts.has_given_up => {
             let max = latest.map_or(max, |it| it.number.max(max));
             trn!(max, "Gave up after 1 restart", "Gave up after {max} restarts")
