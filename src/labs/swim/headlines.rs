@@ -74,8 +74,8 @@ pub fn claims(world: &World<Node>, requests: &RequestLog, trace: &GossipTrace) -
             (count, false) => claim!(pause_noticed, node, count),
         });
         if is_declared
-            && let [other] = declared[..]
-            && votes(other, MemberStatus::Failed) * 2 > running.len()
+            && let Some(&other) =
+                declared.iter().find(|it| votes(**it, MemberStatus::Failed) * 2 > running.len())
         {
             claims.push(claim!(another_declared, node, other));
         }
@@ -88,8 +88,10 @@ pub fn claims(world: &World<Node>, requests: &RequestLog, trace: &GossipTrace) -
         }
     }
     // A member that is stopped, or doubted more widely, explains more than the restart does.
-    let matters_most =
-        |node| stopped.is_empty() && running.iter().all(|it| doubts(*it) <= doubts(node));
+    let matters_most = |node| {
+        stopped.is_empty()
+            && (declared == [node] || running.iter().all(|it| doubts(*it) <= doubts(node)))
+    };
     if let Some(node) = restarted.filter(|node| doubts(*node) > 0 && matters_most(*node)) {
         claims.push(claim!(back_unnoticed, node));
     }

@@ -160,10 +160,16 @@ impl Spec<Node> for SwimSpec {
             let (member, other) = first_excluded_slow_member(world)?;
             return Some(tr!("{member} considers {other} failed, but it is only slow").into());
         };
+        let has_declared = |(_, node): (NodeId, &Node)| {
+            node.member(opinion.1).is_some_and(|it| it.status == MemberStatus::Failed)
+        };
         Some(match opinion {
             (member, other, true) => tr!("{member} wrongly considers {other} failed").into(),
             (member, other, false) if world.condition(other) == Some(Condition::Up) => {
                 tr!("{member} cannot reach {other}").into()
+            }
+            (_, other, false) if !world.living().any(has_declared) => {
+                tr!("{other} is not yet declared failed").into()
             }
             (member, other, false) => tr!("{member} has not declared {other} failed").into(),
         })

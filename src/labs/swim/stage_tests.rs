@@ -164,3 +164,9 @@ fn one_cut_link_does_not_look_like_the_isolation_beside_it() {
     let is_marked = |id: &str| drawn.has_badge(id.parse().unwrap(), faultline_picture::Sign::Cut);
     assert_eq!(["n2", "n3", "n5"].map(is_marked), [false, true, false]);
 }
+
+#[test]
+fn the_error_singles_out_no_member_while_none_has_a_verdict() {
+    let error = after("2s crash n3; +10ms stop").scene.error.unwrap();
+    assert_eq!(error.matches(char::is_numeric).collect::<String>(), "3");
+}
