@@ -30,6 +30,8 @@ pub struct ServerView {
     pub in_rotation: bool,
     /// Whether the balancer has taken the server out. A crashed balancer neither uses nor takes out any server.
     pub is_taken_out: bool,
+    /// Whether the balancer has ejected the server because its pages failed.
+    pub is_ejected: bool,
     /// The server's problem, if it has one.
     pub problem: Option<ServerProblem>,
     /// Whether the balancer considers the server live and ready.

@@ -153,3 +153,12 @@ fn a_faulty_client_is_not_shown_as_getting_errors() {
     assert_eq!(flows("1s slow c1 200ms; 4s stop"), [true, false, false]);
     assert!(!after("1s crash b1; 3s crash c1; 6s stop").has_badge(CLIENT, Sign::Wrong));
 }
+
+#[test]
+fn a_server_that_is_out_despite_its_checks_shows_the_reason() {
+    let drawn = Drawn::after(
+        "lab health seed=7634; 1038ms partition s1 | d1 x1 s2 s3 s4 s5 b1 o1 c1; \
+         4080ms set floor_percent 0; 4080ms fault d1 refuse; 5063ms set readiness 0; 6225ms stop",
+    );
+    assert_eq!(drawn.texts().filter(|it| *it == "Too many pages failed").count(), 2);
+}

@@ -427,6 +427,8 @@ impl HealthSpec {
             node: history.node,
             in_rotation: out.as_ref().is_some_and(|out| !out.contains(&history.node)),
             is_taken_out: out.as_ref().is_some_and(|out| out.contains(&history.node)),
+            is_ejected: matches!(world.node(BALANCER), Some(Node::Balancer(it))
+                if it.servers.iter().any(|it| it.node == history.node && it.ejected_until.is_some())),
             problem: server_problem(world, history.node),
             verdicts: history.verdicts,
             has_restarted: history.has_restarted,

@@ -120,16 +120,20 @@ fn draw_card(sheet: &mut Sheet, facts: &Facts, server: &ServerView, card: Rect) 
     let (state, tone) = server.state();
     let (is_well, is_tall) = (tone == Tone::Good, card.height() > sheet.pick(60.0, 42.0, 42.0));
     sheet.card(card, if is_well { Tone::Plain } else { tone });
+    let is_only_ejected =
+        is_well && server.is_taken_out && server.is_ejected && server.verdicts == [true; 2];
     let note = match (server.in_rotation, server.verdicts == [true; 2]) {
         _ if !is_tall => "",
         _ if server.problem == Some(ServerProblem::CutOff) => tr!("Cut off from the balancer"),
         _ if !is_well => &state,
         _ if is_cut_from_database(sheet, server) => tr!("Cut off from the database"),
+        _ if is_only_ejected => tr!("Too many pages failed"),
         (true, false) if facts.floor > 0 => tr!("Kept by the panic threshold"),
         _ if server.is_taken_out && !facts.has_database => tr!("Could serve cached pages"),
         _ => &state,
     };
-    let tone = if is_cut_from_database(sheet, server) { Tone::Bad } else { tone };
+    let tone =
+        if is_only_ejected || is_cut_from_database(sheet, server) { Tone::Bad } else { tone };
     let at =
         card.at(0.0, 0.5).moved(sheet.pick(24.0, 20.0, 20.0), if is_tall { -4.0 } else { 5.5 });
     sheet.caption(at, &LAB.node_name(server.node), sheet.title_style(Tone::Plain), (note, tone));
