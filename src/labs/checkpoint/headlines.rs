@@ -46,8 +46,12 @@ pub fn worker_claim(
     requests: &RequestLog,
 ) -> Option<Claim> {
     let is_up = |node| world.condition(node) == Some(Condition::Up);
+    let is_only_saving = is_up(WORKER)
+        && live_worker(world).and_then(|it| it.process).is_some_and(|it| {
+            it.pending_checkpoint.is_some() && it.pieces_done == spec.newest_delivered_piece
+        });
     // Behind a cut, the state of the worker is not the only reason why no results arrive.
-    if world.is_cut(WORKER, CUSTOMER) && is_up(CUSTOMER) {
+    if world.is_cut(WORKER, CUSTOMER) && is_up(CUSTOMER) && !is_only_saving {
         return (spec.history.current.activity == Activity::Repeating).then(|| claim!(repeating));
     }
     if world.condition(WORKER) == Some(Condition::Down) {

@@ -109,7 +109,7 @@ impl Spec<Node> for CheckpointSpec {
         ((world.is_cut(WORKER, CUSTOMER) || world.node(CUSTOMER).is_none())
             && self.history.is_losing_results
             && done > self.newest_delivered_piece)
-            .then(|| tr!("new results are lost").into())
+            .then(|| tr!("results have been lost").into())
     }
 
     fn audience(&self, world: &World<Node>) -> Audience {
