@@ -43,19 +43,22 @@ pub fn claims(spec: &PbftSpec, world: &World<Node>, requests: &RequestLog) -> Ve
     let primary = config.primary(spec.latest_view);
     let can_propose =
         live_replicas(world).any(|(id, _)| id != primary && world.reaches(primary, id));
+    let can_lie = liars.iter().any(|it| *it == primary || world.reaches(primary, *it));
+    let have_lied = liars.iter().all(|it| spec.active_liars.contains(it));
     if running < quorum {
         claims.push(claim!(too_few_running, quorum));
     } else if !liars.is_empty() && !has_connected_quorum(world, |_| true) {
         claims.push(claim!(too_few_connected, quorum));
-    } else if !liars.is_empty() && can_propose {
+    } else if can_lie && can_propose {
         let can_agree = has_connected_quorum(world, |it| !it.lies.is_liar());
         let is_outvoted = spec.was_liar_outvoted
+            && have_lied
             && is_served
             && liars.len() <= config.max_faulty()
             && can_agree
             && changing.len() < 2;
         claims.push(match () {
-            () if lacks_honest_votes && is_stalled => claim!(stalled, liars, quorum),
+            () if lacks_honest_votes && is_stalled && have_lied => claim!(stalled, liars, quorum),
             () if is_outvoted => claim!(outvoted, liars, quorum),
             () if !can_agree && liars.len() <= config.max_faulty() => {
                 claim!(too_few_honest, liars, quorum)
@@ -87,6 +90,13 @@ pub fn fact(spec: &PbftSpec, name: &str, world: &World<Node>) -> Option<Fact> {
     let lies = |id: &NodeId| world.node(*id).is_some_and(Node::has_active_fault);
     Some(match name {
         "liars" => Fact::Nodes(replicas().filter(lies).collect()),
+        // Until a deadline passes, the count would rest on answers from before the quorum was lost.
+        "reachable-users"
+            if !spec.has_overdue_client(world)
+                && !has_connected_quorum(world, |it| !it.lies.forges_all_votes()) =>
+        {
+            0_usize.into()
+        }
         "reachable-users" => world
             .roster()
             .all('c')

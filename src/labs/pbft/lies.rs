@@ -98,6 +98,10 @@ impl LieTable {
         *self != LieTable::default()
     }
 
+    pub fn forges_all_votes(&self) -> bool {
+        self.to_replicas == [Lie::Forgery; 7]
+    }
+
     pub fn for_receiver(&self, node: NodeId) -> Lie {
         match node.letter() {
             'c' => self.to_clients,

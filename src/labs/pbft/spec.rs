@@ -64,6 +64,8 @@ pub static SELECTORS: &[Definition] = &[
 pub struct PbftSpec {
     /// Replicas that have ever lied. They stay listed, because their old messages remain valid.
     pub liars: Vec<NodeId>,
+    /// Replicas that have altered a message since they were last honest.
+    pub(super) active_liars: Vec<NodeId>,
     /// The request that honest replicas executed at each sequence number, and the first replica to do so.
     executed_requests: Rc<BTreeMap<u64, (Digest, NodeId)>>,
     /// The account after each sequence number, and the first replica to reach it.
@@ -95,6 +97,7 @@ impl Spec<Node> for PbftSpec {
     fn new(_: &World<Node>) -> PbftSpec {
         PbftSpec {
             liars: Vec::new(),
+            active_liars: Vec::new(),
             executed_requests: Rc::default(),
             account_history: Rc::default(),
             honest_votes: Rc::default(),
@@ -123,6 +126,13 @@ impl Spec<Node> for PbftSpec {
                 if world.fired().any(|rule| rule == Rule::Execute) {
                     self.last_execution_at = world.now();
                 }
+                if !replica.lies.is_liar() {
+                    self.active_liars.retain(|it| *it != node);
+                } else if world.fired().any(|rule| rule == Rule::Lie)
+                    && !self.active_liars.contains(&node)
+                {
+                    self.active_liars.push(node);
+                }
                 if replica.lies.is_liar() && !self.liars.contains(&node) {
                     self.liars.push(node);
                 }
@@ -149,7 +159,11 @@ impl Spec<Node> for PbftSpec {
             return Some(tr!("{one} and {other} have different histories").into());
         }
         let quorum = world.config().quorum();
-        if has_honest_primary(world) {
+        // Until its first lie, a liar is only a dormant fault.
+        let is_sound = |node| {
+            world.condition(node) == Some(Condition::Up) && !self.active_liars.contains(&node)
+        };
+        if has_primary_among(world, &is_sound) {
             // Errors are sampled at steps, and none may follow for a replica that the votes cannot reach.
             let newest = live_replicas(world).map(|(_, it)| it.state.last_executed).max()?;
             let is_stranded = |node, replica: &Replica| {
@@ -164,21 +178,17 @@ impl Spec<Node> for PbftSpec {
             })?;
             return Some(tr!("{node} has fallen behind").into());
         }
-        let sound = live_replicas(world).filter(|(node, _)| is_up_and_honest(world, *node)).count();
+        let sound = live_replicas(world).filter(|(node, _)| is_sound(*node)).count();
         Some(match sound < quorum {
             true => tr!("too few honest replicas are running").into(),
-            false
-                if live_replicas(world).any(|(_, it)| {
-                    it.is_current_primary && it.state.view >= self.latest_view && it.lies.is_liar()
-                }) =>
-            {
-                tr!("the primary lies").into()
-            }
             false
                 if world.condition(world.config().primary(self.latest_view))
                     != Some(Condition::Up) =>
             {
                 tr!("the primary is not running").into()
+            }
+            false if !is_sound(world.config().primary(self.latest_view)) => {
+                tr!("the primary lies").into()
             }
             false => tr!("no honest primary has a quorum").into(),
         })
@@ -512,15 +522,18 @@ fn first_liar(world: &World<Node>) -> Option<NodeId> {
 
 /// Returns whether a quorum of honest replicas follows an honest primary and can reach it.
 pub fn has_honest_primary(world: &World<Node>) -> bool {
-    let leads = |(node, replica): &(NodeId, &Replica)| {
-        replica.is_current_primary && is_up_and_honest(world, *node)
-    };
+    has_primary_among(world, &|node| is_up_and_honest(world, node))
+}
+
+fn has_primary_among(world: &World<Node>, is_sound: &dyn Fn(NodeId) -> bool) -> bool {
+    let leads =
+        |(node, replica): &(NodeId, &Replica)| replica.is_current_primary && is_sound(*node);
     live_replicas(world).filter(leads).any(|(primary, replica)| {
         let view = replica.state.view;
         let follows = |(node, other): &(NodeId, &Replica)| {
             let same = other.state.view == view && !other.state.is_changing_view;
             let hears = world.reaches(primary, *node) && world.reaches(*node, primary);
-            same && is_up_and_honest(world, *node) && (*node == primary || hears)
+            same && is_sound(*node) && (*node == primary || hears)
         };
         live_replicas(world).filter(follows).count() >= world.config().quorum()
     })

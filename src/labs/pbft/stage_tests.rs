@@ -199,3 +199,20 @@ fn a_vote_that_came_after_the_decision_is_not_in_the_quorum() {
     let votes = &drawn.subject::<Facts>().replicas[3].votes;
     assert!(!votes[0].is_in_quorum && votes[3].is_in_quorum);
 }
+
+#[test]
+fn a_liar_causes_no_error_before_its_first_lie() {
+    for lie in ["fault n1 equivocate", "fault n3 wrong-digest; +0ms fault n4 wrong-digest"] {
+        let has_error = |end| after(&format!("; 2s {lie}; {end} stop")).scene.error.is_some();
+        assert_eq!(["2600ms", "3s"].map(has_error), [false, true], "{lie}");
+    }
+}
+
+#[test]
+fn no_client_counts_as_served_while_a_failure_for_lack_of_replicas_is_coming() {
+    assert_always(&crate::LAB, |drawn, count| {
+        let replicas = drawn.subject::<Facts>().replicas.iter();
+        let stopped = replicas.filter(|it| matches!(it.role, Role::Down | Role::Paused));
+        stopped.count() < 2 || drawn.scene.service.failed || count.served == 0
+    });
+}

@@ -213,7 +213,7 @@ impl ClientState {
             ClientState::CutOff => (tr!("is cut off").into(), Tone::Doubt, None),
             ClientState::Idle => (tr!("is idle").into(), Tone::Quiet, None),
             ClientState::Deceived => wrong(tr!("got a false result")),
-            ClientState::Unanswered => wrong(tr!("gets no answer")),
+            ClientState::Unanswered => wrong(tr!("answer is overdue")),
             ClientState::Doubtful => wrong(tr!("result is unsafe")),
             ClientState::Asks(amount) => (tr!("asks to add {amount}"), Tone::Quiet, None),
             ClientState::Served(result) => {
