@@ -26,6 +26,7 @@ pub fn claims(spec: &ConflictsSpec, world: &World<Node>, requests: &RequestLog) 
         is_calm.then_some(calm),
         merge_claim(spec, world).filter(|_| is_calm),
         two_outages_claim(spec, world).filter(|_| requests.service().failed),
+        past_outage_claim(spec, world).filter(|_| requests.service().failed),
         damage_claim(spec, world),
         split_claim(spec, world).filter(|_| are_up && is_split(world)),
         (sales > stock).then(|| claim!(oversold, sales, stock)),
@@ -44,6 +45,17 @@ fn two_outages_claim(spec: &ConflictsSpec, world: &World<Node>) -> Option<Claim>
     (world.condition(client) == Some(Condition::Up)
         && spec.history.outcomes[1 - side] == Some(Outcome::Unanswered))
     .then(|| claim!(two_outages, client, replica, other))
+}
+
+/// Replaces "Users are not served" if the only evidence is timeouts from before a repair.
+fn past_outage_claim(spec: &ConflictsSpec, world: &World<Node>) -> Option<Claim> {
+    let names = Vec::from_iter(
+        CLIENTS.into_iter().filter(|it| world.condition(*it) == Some(Condition::Up)),
+    );
+    let is_past = names.iter().map(|it| side_of(*it)).all(|side| {
+        can_use_replica(world, side) && spec.history.outcomes[side] == Some(Outcome::Unanswered)
+    });
+    (is_past && !names.is_empty()).then(|| claim!(past_outage, names))
 }
 
 fn merge_claim(spec: &ConflictsSpec, world: &World<Node>) -> Option<Claim> {
@@ -123,13 +135,7 @@ pub fn fact(
         "policy" => Policy::WORDS[config.policy as usize].into(),
         "data" => Data::WORDS[config.data as usize].into(),
         "rare-requests" => true.into(),
-        "reachable-users" => {
-            let is_served = |side: &usize| {
-                can_use_replica(world, *side)
-                    && history.outcomes[*side] != Some(Outcome::Unanswered)
-            };
-            (0..2).filter(is_served).count().into()
-        }
+        "reachable-users" => (0..2).filter(|it| can_use_replica(world, *it)).count().into(),
         "stock" => config.stock.into(),
         "sales" => spec.replicas.sales.into(),
         "stored" => value()?.read(config.data).to_string().into(),

@@ -313,3 +313,11 @@ fn the_picture_shows_no_merge_across_a_fault() {
     let faults = ["partition n1 c1 | n2 c2", "crash n2", "crash c2"];
     assert_eq!(faults.map(is_past), [true, true, false]);
 }
+
+#[test]
+fn an_earlier_timeout_does_not_make_a_client_unreachable() {
+    let script = "lab conflicts\n1s pause n1\n2s cut c2 n2\n3500ms heal all\n4s stop";
+    let mut session = Session::play_script(&script.parse().unwrap()).unwrap();
+    session.follow_script(faultline_play::STEPS_PER_MOVE_MAX);
+    assert_eq!(session.run().fact("reachable-users", &[]), Some(1_usize.into()));
+}
