@@ -11,7 +11,7 @@ use super::traffic::Traffic;
 const REFUSAL_NOTICE_DURATION: Span = Span::from_secs(10);
 
 /// How long a lost request affects the served count: its timeout, the count's window, and one request interval.
-const LOSS_NOTICE_DURATION: Span = Span::from_ms(2_100);
+pub const LOSS_NOTICE_DURATION: Span = Span::from_ms(2_100);
 
 /// Explains the requests that go to a missing server until the balancer removes it. They are lost however much capacity
 /// remains, so they must not be mistaken for an overload.
@@ -61,7 +61,7 @@ pub fn out_of_memory_claim(world: &World<Node>, requests: &RequestLog) -> Option
 pub fn restarted_servers(world: &World<Node>, traffic: &Traffic) -> Vec<NodeId> {
     let has_restarted =
         |id: &NodeId| traffic.recent_overflow(*id, world.now(), LOSS_NOTICE_DURATION).is_some();
-    workers(world).map(|it| it.0).filter(has_restarted).collect()
+    workers(world).filter(|it| !it.1.is_restarting).map(|it| it.0).filter(has_restarted).collect()
 }
 
 /// Names an outage that has just ended, unless another continues or the load exceeds even the whole pool.

@@ -88,6 +88,8 @@ pub struct RedundancySpec {
     last_misrouted: Option<(NodeId, Time)>,
     /// When the users could last exchange messages with the balancer.
     last_connected_at: Time,
+    /// Until then, the served count may have requests that were lost between the users and the balancer.
+    entrance_losses_until: Time,
     traffic: Traffic,
 }
 
@@ -108,6 +110,8 @@ impl Spec<Node> for RedundancySpec {
         self.traffic.observe(world);
         if headlines::are_connected(world, USERS, BALANCER) {
             self.last_connected_at = world.now();
+        } else if world.now() > Time::ZERO {
+            self.entrance_losses_until = world.now() + headlines::LOSS_NOTICE_DURATION;
         }
         let mut shares = Vec::new();
         for (flight, msg) in world.last_sent() {
@@ -263,6 +267,9 @@ impl Spec<Node> for RedundancySpec {
     }
 
     fn claims(&self, world: &World<Node>, requests: &RequestLog) -> Vec<Claim> {
+        if requests.service().failed && world.now() < self.entrance_losses_until {
+            return Vec::new();
+        }
         let misrouted = self.last_misrouted.and_then(|it| headlines::misrouting_claim(world, it));
         let claim = misrouted
             .or_else(|| headlines::restart_claim(world, &self.traffic))

@@ -60,7 +60,7 @@ pub struct Server {
     pub answered: u64,
     limit: u64,
     pub queued: u64,
-    /// The time since it ran out of memory, if it has recently restarted from that.
+    /// The time since it ran out of memory, unless it has long since restarted.
     seconds_since_overflow: Option<u64>,
     /// The server's epoch, if it believes that it is the primary.
     epoch: Option<u64>,
@@ -173,13 +173,19 @@ impl Server {
         };
         let (is_used, capacity) = (is_in_rotation(world, id), world.config().capacity);
         let is_fed = is_used && world.reaches(USERS, BALANCER);
-        let load = if is_fed { traffic.load(world, index) } else { 0 };
+        let received = traffic.received[index].count(now);
+        // A slow balancer forwards its backlog, whatever the users do now.
+        let lags = world.reaches(BALANCER, id) && !world.is_prompt(BALANCER);
+        let load = match is_fed {
+            _ if is_used && lags => received,
+            true => traffic.load(world, index),
+            false => 0,
+        };
         let queued = worker.map_or(0, |it| it.queued_requests);
         let epoch = primaries(world).find(|it| it.0 == id).map(|it| it.1.epoch);
         let is_reachable = !world.is_cut(BALANCER, id);
         let limit = worker.map_or(capacity, |it| it.requests_per_second(capacity));
         let is_entrance_slow = !world.is_prompt(USERS) || !world.is_prompt(BALANCER);
-        let received = traffic.received[index].count(now);
         let arriving = match health {
             _ if !is_reachable || load == 0 => 0,
             Health::Crashed { .. } => load,

@@ -284,3 +284,30 @@ fn an_overloaded_server_answers_steadily_at_its_limit() {
         assert_eq!(each_server(&lines, |it| it.answered), [100, 100, 0], "{end}");
     }
 }
+
+#[test]
+fn the_backlog_of_a_slow_balancer_arrives_after_the_users_have_stopped() {
+    let drawn =
+        Drawn::after("lab redundancy seed=347; 3012ms slow b1 200ms; 4686ms pause c1; 7380ms stop");
+    let server = &drawn.subject::<Cluster>().servers[0];
+    assert_eq!([server.accepted(), server.answered], [24, 24]);
+}
+
+#[test]
+fn a_later_fault_does_not_hide_that_a_server_ran_out_of_memory() {
+    let shows = |lines| {
+        let run = "lab redundancy seed=1359; 2315ms crash s3; 2721ms cut b1 s2";
+        Drawn::after(&format!("{run}; 5703ms {lines}; 9619ms stop"))
+            .texts()
+            .any(|it| it.ends_with("memory 6 s ago"))
+    };
+    assert_eq!(
+        ["crash s1", "pause s1", "crash s1; 9600ms restart s1"].map(shows),
+        [true, true, false]
+    );
+}
+
+#[test]
+fn an_earlier_load_does_not_overload_a_server() {
+    assert_eq!(rates("; 1s set rate 300; 3050ms set rate 100; 3350ms")[0], 100);
+}

@@ -17,6 +17,8 @@ const GAP_MAX: Span = Span::from_ms(190);
 #[derive(Clone, Default)]
 pub struct Traffic {
     pub sent: RateMeter,
+    /// The configured rate of the latest group.
+    rate: u64,
     /// What the balancer has sent to each server since the rotation last changed.
     pub forwarded: [RateMeter; SERVERS_MAX],
     /// The servers that were in rotation for the latest group.
@@ -56,7 +58,13 @@ impl Traffic {
         let mut shares = [0; SERVERS_MAX];
         for (flight, msg) in world.last_sent() {
             match (*msg, flight.from) {
-                (Msg::Requests(group), USERS) => self.sent.add(now, group.count),
+                (Msg::Requests(group), USERS) => {
+                    let rate = world.config().rate;
+                    if std::mem::replace(&mut self.rate, rate) != rate && world.is_prompt(USERS) {
+                        self.sent.restart();
+                    }
+                    self.sent.add(now, group.count)
+                }
                 (Msg::Requests(group), BALANCER) => {
                     let index = server_index(flight.to);
                     shares[index] += group.count;
@@ -86,17 +94,19 @@ impl Traffic {
         }
     }
 
-    /// Returns when a server ran out of memory, if it has restarted from that within `period`.
+    /// Returns when a server ran out of memory, unless it restarted from that at least `period` ago.
     pub fn recent_overflow(&self, id: NodeId, now: Time, period: Span) -> Option<Time> {
         let Overflow { at, restarted_at } = self.overflows[server_index(id)]?;
-        (now.since(restarted_at?) < period).then_some(at)
+        restarted_at.is_none_or(|it| now.since(it) < period).then_some(at)
     }
 
     fn observe_overflows(&mut self, world: &World<Node>) {
-        // A crashed server loses its record, since its next start has another cause.
-        let (now, before) = (world.now(), std::mem::take(&mut self.overflows));
+        let now = world.now();
         for (id, worker) in workers(world) {
-            self.overflows[server_index(id)] = match before[server_index(id)] {
+            let index = server_index(id);
+            self.overflows[index] = match self.overflows[index] {
+                // A start after a crash has another cause.
+                _ if self.down_since[index].is_some() => None,
                 Some(Overflow { at, restarted_at: None }) => {
                     Some(Overflow { at, restarted_at: (!worker.is_restarting).then_some(now) })
                 }

@@ -125,6 +125,7 @@ impl Card<'_> {
             _ if self.server.health == Health::OutOfMemory => {
                 tr!("Its queue overflowed; it restarts").into()
             }
+            0 if self.server.seconds_since_overflow.is_some() => self.memory_note(),
             0 if !had_share
                 || share == 0
                 || self.cluster.servers.iter().any(|it| it.is_used && it.load == 0) =>
@@ -276,6 +277,14 @@ impl Card<'_> {
         }
     }
 
+    fn memory_note(&self) -> String {
+        match self.server.seconds_since_overflow {
+            Some(seconds) => tr!("Out of memory {seconds} s ago"),
+            // Translators: The server crashes if more requests than this wait.
+            None => tr!("Crashes if over {capacity} wait", capacity = self.cluster.capacity),
+        }
+    }
+
     fn draw_memory(&self, sheet: &mut Sheet, area: Rect, title: Point) {
         let (queued, capacity) = (self.server.queued, self.cluster.capacity);
         let tone = if queued * 4 > capacity { Tone::Doubt } else { Tone::Quiet };
@@ -285,11 +294,7 @@ impl Card<'_> {
             sheet.text(title, &trn!(queued, "1 waits in memory", "{queued} wait in memory"), style);
             sheet.text(
                 corner,
-                &match self.server.seconds_since_overflow {
-                    Some(seconds) => tr!("Out of memory {seconds} s ago"),
-                    // Translators: The server crashes if more requests than this wait.
-                    None => tr!("Crashes if over {capacity} wait"),
-                },
+                &self.memory_note(),
                 sheet.note_style(if tone == Tone::Doubt { Tone::Bad } else { tone }).right(),
             );
         } else if !sheet.text_if_free(corner, &tr!("Memory: {queued}/{capacity}"), style.right()) {
