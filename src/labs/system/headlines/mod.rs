@@ -102,7 +102,8 @@ fn missed_goal(world: &World<Node>, tracker: &GoalTracker) -> Claim {
     let (latest, pending) = (tracker.latest_tally(now), tracker.pending_tally());
     let is_unmeasured = has_unmeasured_fault(world, limit);
     if latest.total > 0 && goal.is_met_by(latest.served_in_time, latest.total) {
-        return if is_unmeasured { claim!(missed, limit) } else { claim!(recovering) };
+        let may_relapse = is_unmeasured || injected().count() > 1 && uses_faulty_replica(world);
+        return if may_relapse { claim!(missed, limit) } else { claim!(recovering) };
     }
     let is_over = injected().all(|fault| {
         !fault.present
@@ -124,14 +125,25 @@ fn missed_goal(world: &World<Node>, tracker: &GoalTracker) -> Claim {
     }
 }
 
+fn is_sound(world: &World<Node>, id: NodeId) -> bool {
+    world.is_prompt(id) && world.node(id).is_some_and(|it| !it.has_active_fault())
+}
+
+/// Returns whether a replica in rotation has a fault or a cut link to its caller, so that open requests may yet fail.
+fn uses_faulty_replica(world: &World<Node>) -> bool {
+    world.living().any(|(from, node)| {
+        let mut used = node.base.caller.routes.iter().flat_map(crate::stage::in_rotation);
+        used.any(|to| !is_sound(world, to) || is_cut_either_way(world, from, to))
+    })
+}
+
 /// Returns whether the failures may stem from a fault that has just ended, while one elsewhere is present. Naming
 /// the call beside the present fault would blame that fault.
 fn is_left_over(world: &World<Node>, hop: &Hop) -> bool {
     let injected = || world.ledger().faults().filter(|fault| fault.what != SETUP);
-    let is_sound =
-        |id| world.is_prompt(id) && world.node(id).is_some_and(|it| !it.has_active_fault());
     let is_linked = |from| hop.callee.nodes().all(|to| !is_cut_either_way(world, from, to));
-    let works = hop.callee.nodes().all(is_sound) && hop.caller.nodes().all(is_linked);
+    let works =
+        hop.callee.nodes().all(|id| is_sound(world, id)) && hop.caller.nodes().all(is_linked);
     let is_recent = |end| world.now().since(end) < RECOVERY_GRACE_PERIOD;
     injected().any(|fault| fault.present)
         && injected().any(|it| {

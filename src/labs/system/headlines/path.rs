@@ -88,6 +88,8 @@ impl<'a> Hop<'a> {
         if crashed.len() < callee.replicas() {
             crashed.retain(|id| !ejected.contains(id));
         }
+        // Calls across a cut would fail without the crash too.
+        crashed.retain(|to| !caller.nodes().all(|from| is_cut_either_way(world, from, *to)));
         let holds_threads = threads > 0 && 2 * in_flight > threads;
         Hop {
             caller,

@@ -17,6 +17,7 @@ use layout::Slot;
 use traffic::Traffic;
 
 pub use actions::suggested_actions;
+pub use traffic::in_rotation;
 
 /// Returns the diagram.
 pub fn drawing(world: &World<Node>, spec: &SystemSpec) -> Drawing {
@@ -105,7 +106,7 @@ fn node_card(world: &World<Node>, traffic: &Traffic, part: &Part, id: NodeId) ->
             let route = &node.base.caller.routes[0];
             // The balancer may not have noticed a fault yet, so the note says what it does, and not what is healthy.
             let all = route.targets.len();
-            let used = traffic::in_rotation(route).count();
+            let used = in_rotation(route).count();
             (card.notes, card.details) = (vec![tr!("uses {used} of {all}")], rate);
             if route.targets.iter().take(route.active_count).any(|target| !target.is_healthy) {
                 card.tone = Tone::Doubt;

@@ -232,3 +232,9 @@ fn no_policy_of_a_paused_caller_is_shown_as_firing() {
     let picture = Drawn::after("lab system seed=1; 1s crash db; 3s pause items; 3500ms stop");
     assert!(graph(&picture).edges[3].labels.is_empty());
 }
+
+#[test]
+fn backlog_of_a_slow_node_is_traffic_after_the_users_have_stopped() {
+    let picture = Drawn::after("lab system seed=1; 1s slow lb 200ms; 3s crash people; 6500ms stop");
+    assert!(card(&picture, "items").requests_per_second > 0);
+}
