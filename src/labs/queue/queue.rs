@@ -17,6 +17,8 @@ pub struct Queue {
     pub store: Store,
     /// The workers that have asked for a message, in the order in which they asked.
     pub ready: Vec<NodeId>,
+    /// When each worker last asked for a message.
+    asked_at: [Time; 2],
     /// The request of each message, by message number.
     traces: Vec<(u64, RequestTrace)>,
 }
@@ -63,7 +65,8 @@ impl Store {
 
 impl Queue {
     pub fn start(store: Store, cx: &mut Cx<'_, Node>) -> Queue {
-        let mut queue = Queue { store, ready: Vec::new(), traces: Vec::new() };
+        let mut queue =
+            Queue { store, ready: Vec::new(), asked_at: [Time::ZERO; 2], traces: Vec::new() };
         queue.dispatch(cx);
         queue
     }
@@ -143,7 +146,10 @@ impl Queue {
         } else {
             fire!(cx, Reveal, order = letter.order, worker = lease.worker);
             self.store.entries[index].lease = None;
-            if let Some(step) = self.store.poison_fault(letter.order) {
+            // The timeout of a silent worker says nothing about the order.
+            let asked_at = self.asked_at[usize::from(lease.worker.number()) - 1];
+            let has_moved_on = asked_at + lease.duration > lease.until + cx.config().work;
+            if let Some(step) = self.store.poison_fault(letter.order).filter(|_| has_moved_on) {
                 let note = tr!("order {order} is not acknowledged in time", order = letter.order);
                 cx.detect_fault(Some(step), note);
             }
@@ -167,7 +173,12 @@ impl NodeRole<Node> for Queue {
         match msg {
             Msg::Publish(order) => self.accept(order, cx),
             Msg::Ack(letter) => self.delete(letter, cx),
-            Msg::Ready if !self.ready.contains(&from) => self.ready.push(from),
+            Msg::Ready => {
+                self.asked_at[usize::from(from.number()) - 1] = cx.now();
+                if !self.ready.contains(&from) {
+                    self.ready.push(from);
+                }
+            }
             _ => {}
         }
         // The timer may be due at this instant, and an older message must not lose its turn.
