@@ -202,3 +202,14 @@ fn requests_that_have_not_timed_out_get_no_cross() {
     );
     assert_eq!(drawn.subject::<Release>().groups.each_ref().map(|it| it.failing), [2, 0]);
 }
+
+#[test]
+fn an_unused_server_does_not_explain_why_users_fail() {
+    let drawn = Drawn::after("lab prevention seed=1; 1s crash s1; 4s stop");
+    assert!(drawn.texts().any(|it| it.replace('\u{a0}', " ").contains("server 1, not server 2")));
+}
+
+#[test]
+fn a_server_with_a_backlog_is_not_idle() {
+    assert!(!shows("2s slow s1 400ms; 5s pause c1; 5500ms", "idle"));
+}

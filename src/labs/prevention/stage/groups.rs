@@ -10,7 +10,7 @@ use super::actions::release_command;
 use super::{Areas, Group, Release};
 use crate::LAB;
 use crate::change::FeatureFlag;
-use crate::node::{RELEASE_SERVICE, ROUTER, USERS};
+use crate::node::{RELEASE_SERVICE, ROUTER, SERVERS, USERS, server_index};
 use crate::release::RolloutPhase;
 
 const NAMES: [&str; 10] = ["Anna", "Ben", "Eli", "Dev", "Gus", "Femi", "Ines", "Jun", "Mia", "Leo"];
@@ -144,12 +144,14 @@ fn draw_server(sheet: &mut Sheet, area: Rect, margin: f64, group: &Group) {
         (Condition::Paused, false, true) => tr!("{name} (not in use) is paused"),
         (Condition::Down, ..) => tr!("{name} has crashed"),
         (Condition::Paused, ..) => tr!("{name} is paused"),
-        (.., true) if sheet.condition(USERS) != Condition::Up => {
-            tr!("They send nothing. {name} is idle.")
-        }
+        (.., true) if sheet.condition(USERS) != Condition::Up => tr!("They send nothing").into(),
         (_, true, true) if group.is_server_cut_off => tr!("{name} has a cut link to the router"),
         (_, true, true) if gets_nothing => tr!("{name} runs, but they are not served"),
-        (_, false, true) if gets_nothing => tr!("They are not served. {name} is not in use."),
+        (_, false, true) if gets_nothing => tr!(
+            "They use {used}, not {unused}",
+            used = LAB.node_in_sentence(SERVERS[1 - server_index(group.server)]),
+            unused = LAB.node_in_sentence(group.server)
+        ),
         (.., true) if group.has_timeouts => tr!("Earlier requests got no answer in time").into(),
         (_, true, true) => tr!("{name} gives them version {version}"),
         (_, true, false) => tr!("Version {version} · {name}"),
