@@ -26,6 +26,7 @@ pub struct Router {
     pub answered: Customers,
     faults: CustomerFaults,
     round: u64,
+    is_first_round: bool,
     /// Number of batches that each server has been sent since its last reply.
     missed: [u64; SERVERS],
     /// The open requests, by the round in which they were first sent, oldest first.
@@ -41,6 +42,7 @@ impl Router {
             poisonous: Customers::NONE,
             answered: Customers::NONE,
             round: cx.now().0 / ROUND.0,
+            is_first_round: true,
             missed: [0; SERVERS],
             waiting: Vec::new(),
             faults,
@@ -167,6 +169,7 @@ impl NodeRole<Node> for Router {
 
     fn on_timer(&mut self, _: &'static str, cx: &mut Cx<'_, Node>) {
         self.round += 1;
+        self.is_first_round = false;
         self.update_routes(cx);
         self.send_round(cx);
     }
@@ -186,6 +189,7 @@ impl NodeRole<Node> for Router {
     }
 
     fn has_active_fault(&self) -> bool {
-        !self.faults.is_empty()
+        // The ledger would take a fault at the start for a crash that the restart has not ended.
+        !self.is_first_round && !self.faults.is_empty()
     }
 }

@@ -317,3 +317,17 @@ fn the_picture_predicts_a_crash_only_while_the_rounds_go_on() {
     assert!(predicts("cut n1 n2"));
     assert_eq!(["pause n8", "slow n8 200ms", "cut n8 r1", "pause r1"].map(predicts), [false; 4]);
 }
+
+#[test]
+fn a_restart_ends_the_crash_of_the_router_but_not_a_hot_customer() {
+    let drawn = Drawn::after(
+        "lab shards; 1s fault r1 hot 400; 1200ms crash r1; 1500ms restart r1; 2s stop",
+    );
+    assert_eq!(drawn.scene.faults.iter().map(|it| it.present).collect::<Vec<_>>(), [true, false]);
+}
+
+#[test]
+fn the_picture_states_no_load_between_the_rounds_of_a_slow_router() {
+    let drawn = Drawn::after("lab shards seed=5481; 3789ms slow r1 200ms; 10199ms stop");
+    assert!(drawn.texts().all(|it| it != "0%"));
+}

@@ -233,6 +233,14 @@ impl Cluster {
             State::Loading => {
                 (tr!("state of a server, at most 8 letters" => "loading"), Tone::Doubt)
             }
+            // A slow router's rounds are rare, but they have not stopped.
+            State::Serving
+                if load.total == 0
+                    && self.prompt == 0
+                    && sheet.condition(ROUTER) == Condition::Up =>
+            {
+                ("", Tone::Plain)
+            }
             State::Serving => (percent.as_str(), Tone::Plain),
         };
         let at = tanks.slice(server, 0, 0).centre().moved(0.0, sheet.pick(23.0, 16.0, 15.0));
