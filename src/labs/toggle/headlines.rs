@@ -10,7 +10,22 @@ use super::shop::{BANK, GATEWAY, Shop};
 
 type ToggleWorld = World<PathNode<Shop>>;
 
-pub fn claims(world: &ToggleWorld, requests: &RequestLog) -> Vec<Claim> {
+/// For each feature that is off, the faults that its service had when it was turned off.
+pub type Causes = [Option<[bool; 4]>; ALL_FEATURES.len()];
+
+/// Returns whether the service has crashed, is paused, is cut off, and is slow or faulty.
+pub fn faults_of(world: &ToggleWorld, service: NodeId) -> [bool; 4] {
+    let is = |condition| world.condition(service) == Some(condition);
+    let is_cut = world.is_cut(GATEWAY, service) || world.is_cut(service, GATEWAY);
+    [
+        is(Condition::Down),
+        is(Condition::Paused),
+        is_cut,
+        is(Condition::Up) && !is_healthy(world, service),
+    ]
+}
+
+pub fn claims(world: &ToggleWorld, requests: &RequestLog, causes: &Causes) -> Vec<Claim> {
     let client = NodeId::client(1);
     let is_connected = world.reaches(client, GATEWAY) && world.reaches(GATEWAY, client);
     let Some(gateway) = world.node(GATEWAY).filter(|_| is_connected) else { return Vec::new() };
@@ -31,6 +46,7 @@ pub fn claims(world: &ToggleWorld, requests: &RequestLog) -> Vec<Claim> {
     let is_beyond_help = PAGE_FEATURES.iter().all(|it| off.contains(it))
         && matches!(config.arrivals, Arrivals::Constant | Arrivals::Poisson)
         && config.rate >= bare_page_capacity(world);
+    let has_faulty_service = causes.iter().flatten().any(|it| it.contains(&true));
     let payer = if shop.is_on(Feature::Wallet) { Feature::Wallet.service() } else { GATEWAY };
     let claim = match off[..] {
         _ if requests.service().failed && is_beyond_help => {
@@ -47,6 +63,13 @@ pub fn claims(world: &ToggleWorld, requests: &RequestLog) -> Vec<Claim> {
         [_, ..] if requests.service().failed && is_brownout && lost > 0 => {
             claim!(threads_gone_failing, lost, features)
         }
+        // The fault that fails requests would read as the reason for a feature that another fault has turned off.
+        _ if requests.service().failed
+            && has_faulty_service
+            && world.ledger().faults().count() > 1 =>
+        {
+            return Vec::new();
+        }
         [_, ..] if requests.service().failed => claim!(omitted_failing, features),
         _ if !requests.serves_everybody(world.now()) || requests.damage().is_some() => {
             return Vec::new();
@@ -59,18 +82,17 @@ pub fn claims(world: &ToggleWorld, requests: &RequestLog) -> Vec<Claim> {
         _ if is_brownout => claim!(brownout, features),
         _ if !off.iter().any(is_allowed) => claim!(turned_off, features),
         [feature] if has_failed(&feature) => {
-            match (feature.service(), world.condition(feature.service())) {
-                (service, Some(Condition::Down)) => claim!(service_crashed, service, features),
-                (service, Some(Condition::Paused)) => claim!(service_paused, service, features),
-                (service, _) if !carries_calls(world, &[GATEWAY, service, GATEWAY]) => {
-                    // Either the cut or the service's own fault may have turned the feature off.
-                    match is_healthy(world, service) {
-                        true => claim!(service_cut_off, service, features),
-                        false => claim!(omitted, features),
-                    }
+            let service = feature.service();
+            let (then, now @ [.., is_faulty]) =
+                (causes[feature.index()].unwrap_or_default(), faults_of(world, service));
+            match std::array::from_fn(|it| then[it] && now[it]) {
+                [true, _, _, _] => claim!(service_crashed, service, features),
+                [_, true, _, _] => claim!(service_paused, service, features),
+                [_, _, true, _] if !is_faulty => {
+                    claim!(service_cut_off, service, features)
                 }
-                (service, _) if is_healthy(world, service) => claim!(omitted, features),
-                (service, _) => claim!(service_failed, service, features),
+                [_, _, false, true] => claim!(service_failed, service, features),
+                _ => claim!(omitted, features),
             }
         }
         _ if !dimmed.is_empty() && !others.is_empty() => {

@@ -85,6 +85,7 @@ pub struct ToggleSpec {
     user_counts: Shares,
     /// Number of duplicate charges, across restarts of the bank.
     duplicate_charges: LifetimeCount,
+    causes: headlines::Causes,
 }
 
 type ToggleWorld = World<PathNode<Shop>>;
@@ -98,6 +99,7 @@ impl Spec<PathNode<Shop>> for ToggleSpec {
             page_counts: Shares::default(),
             user_counts: Shares::default(),
             duplicate_charges: LifetimeCount::default(),
+            causes: Default::default(),
         }
     }
 
@@ -111,6 +113,11 @@ impl Spec<PathNode<Shop>> for ToggleSpec {
         let capacity_check = self.flow.check_within_capacity(world);
         if id == GATEWAY {
             self.page_counts.observe(world.now(), &node.mech.counts);
+            for (feature, cause) in ALL_FEATURES.into_iter().zip(&mut self.causes) {
+                *cause = (!node.mech.gateway.is_on(feature)).then(|| {
+                    cause.unwrap_or_else(|| headlines::faults_of(world, feature.service()))
+                });
+            }
             check_calls(world, node)?;
             check_toggles(world, node)?;
         }
@@ -273,7 +280,7 @@ impl Spec<PathNode<Shop>> for ToggleSpec {
     }
 
     fn claims(&self, world: &ToggleWorld, requests: &RequestLog) -> Vec<Claim> {
-        headlines::claims(world, requests)
+        headlines::claims(world, requests, &self.causes)
     }
 
     fn fact(&self, name: &str, arguments: &[Fact], world: &ToggleWorld) -> Option<Fact> {
