@@ -6,7 +6,7 @@ use super::battle::Order;
 use super::faults::Faults;
 use super::node::General;
 use super::spec::{GeneralsSpec, live_generals};
-use super::stage::{generals_who_chose, has_missed_battle, liars};
+use super::stage::{State, generals_who_chose, has_missed_battle, liars, state};
 
 pub fn claims(world: &World<General>, spec: &GeneralsSpec) -> Vec<Claim> {
     let liars: Vec<NodeId> = liars(world).into_iter().filter(|it| is_up(world, *it)).collect();
@@ -74,7 +74,9 @@ fn unused_general_claim(world: &World<General>, spec: &GeneralsSpec) -> Option<C
     Some(match () {
         () if !stopped.is_empty() => claim!(not_running, stopped),
         () if has_cut => claim!(messages_blocked),
-        () if spec.undecided_count(world) > 0 => claim!(decision_missing),
+        () if spec.undecided_count(world) > 0 && spec.last_battle_liars.is_empty() => {
+            claim!(decision_missing)
+        }
         () if !slowed.is_empty() => claim!(slow_participants, slowed),
         () => claim!(fault_in_reserve, fault),
     })
@@ -124,6 +126,8 @@ fn battle_claim(world: &World<General>, spec: &GeneralsSpec, liars: Vec<NodeId>)
         _ if !liars.is_empty() && is_untested => {
             (!Faults::of(world).block_messages()).then(|| claim!(lying, liars))
         }
+        _ if !liars.is_empty() && spec.left_out_count(world) > 0 => None,
+        _ if !spec.was_lie_heard && !liars.is_empty() && Faults::of(world).block_messages() => None,
         [_, _, ..] if !liars.is_empty() => Some(claim!(outvoted, liars)),
         [(_, order), ..] if generals.is_empty() => Some(claim!(together, order = order.as_str())),
         _ if !spec.last_battle_liars.is_empty() => None,
@@ -179,12 +183,14 @@ pub fn fact(
         "later-fault" => spec.has_later_fault(world).into(),
         "lie-heard" => spec.was_lie_heard.into(),
         "unused" => unused_generals(world).into(),
+        "waiting-users" if spec.undecided_count(world) + spec.left_out_count(world) == 0 => {
+            0_u32.into()
+        }
+        // Once anybody counts as waiting, so must every general who waits in the picture.
         "waiting-users" => {
-            let (misled, generals) =
-                (spec.misled(), spec.loyal_decisions.iter().map(|(it, _)| *it));
-            let left_out =
-                generals.filter(|it| !misled.contains(it) && has_missed_battle(world, *it));
-            (spec.undecided_count(world) + left_out.count() as u32).into()
+            let waits = |it: &NodeId| !matches!(state(world, spec, *it), State::Decided(_));
+            (spec.undecided_count(world) + spec.right_generals().filter(waits).count() as u32)
+                .into()
         }
         "heard-both-orders" => spec.conflicted_general.into(),
         "searched-liars" => search()?.liars.clone().into(),

@@ -160,8 +160,8 @@ impl Spec<General> for GeneralsSpec {
                 // The first agreement ends the start-up, during which nothing is counted.
                 log.advance(world.now(), false);
             }
-            // The timeline counts outcomes, and an undecided general has none yet.
-            let total = self.loyal_decisions.len() as u32;
+            // The timeline counts outcomes, and a general who is undecided or missed the battle has none.
+            let total = self.loyal_decisions.len() as u32 - self.left_out_count(world);
             log.sample(Service { total, ..service }, Outcome::Wrong);
         }
         log.report(service);
@@ -329,10 +329,22 @@ impl GeneralsSpec {
             return 0;
         }
         let is_undecided = |it: &&General| {
-            !self.last_battle_liars.contains(&it.me)
+            (!self.last_battle_liars.contains(&it.me)
+                || it.me != COMMANDER && it.is_waiting_for_reports())
                 && self.loyal_decisions.iter().all(|(id, _)| *id != it.me)
         };
         running_loyal_generals(world).filter(is_undecided).count() as u32
+    }
+
+    /// Counts the generals who have missed a battle, and whose earlier decision is not wrong.
+    pub(super) fn left_out_count(&self, world: &World<General>) -> u32 {
+        self.right_generals().filter(|it| stage::has_missed_battle(world, *it)).count() as u32
+    }
+
+    /// Returns the generals whose right decision still stands.
+    pub(super) fn right_generals(&self) -> impl Iterator<Item = NodeId> {
+        let misled = self.misled();
+        self.loyal_decisions.iter().map(|it| it.0).filter(move |it| !misled.contains(it))
     }
 
     fn update_loyal_decisions(&mut self, world: &World<General>) {

@@ -225,6 +225,7 @@ impl Facts {
         let is_past =
             matches!(self.outcome, Outcome::Outdated | Outcome::Superseded | Outcome::Lost);
         let decision = self.last_battle.iter().find(|it| is_past && it.0 == id);
+        let state = if matches!(state, State::LeftOut(_)) { State::Waits } else { state };
         decision.map_or(state, |it| State::Decided(it.1))
     }
 
@@ -321,7 +322,7 @@ fn order_tone(order: Order) -> Tone {
     if order == Order::Attack { Tone::Special } else { Tone::Doubt }
 }
 
-fn state(world: &World<General>, spec: &GeneralsSpec, id: NodeId) -> State {
+pub fn state(world: &World<General>, spec: &GeneralsSpec, id: NodeId) -> State {
     // Decisions appear together, when the battle is over, so that they agree with the city and the headline.
     let decision = spec.loyal_decisions.iter().find(|(it, _)| *it == id);
     match (world.condition(id), decision) {
@@ -431,12 +432,8 @@ fn outcome(world: &World<General>, spec: &GeneralsSpec) -> Outcome {
                 false => Outcome::Undecided,
             }
         }
-        Some(_)
-            if is_outdated
-                || spec.loyal_decisions.iter().any(|(it, _)| has_missed_battle(world, *it)) =>
-        {
-            Outcome::Outdated
-        }
+        Some(_) if is_outdated => Outcome::Outdated,
+        Some(_) if spec.left_out_count(world) > 0 => Outcome::Incomplete,
         Some(_) if spec.loyal_decisions.len() < loyal_count.max(2) => Outcome::Incomplete,
         Some((_, order)) => Outcome::Together(*order),
     }

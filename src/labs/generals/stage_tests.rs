@@ -234,3 +234,35 @@ fn the_count_leaves_out_only_misled_and_undecided_generals() {
         count.total == 0 || count.served + count.waiting + misled == count.total
     });
 }
+
+#[test]
+fn an_army_with_an_old_plan_does_not_march_in_a_new_battle() {
+    let drawn = after("; 2s partition n2 | n1 n3 n4; 3800ms stop");
+    let facts = drawn.subject::<Facts>();
+    assert_eq!(facts.army(facts.generals[1]), State::Waits);
+}
+
+#[test]
+fn a_count_of_waiting_generals_includes_all_who_wait_in_the_picture() {
+    assert_always(&crate::LAB, |drawn, count| {
+        let Facts { generals, misled, .. } = drawn.subject();
+        let waiting = generals.iter().filter(|(id, state)| {
+            matches!(state, State::Waits | State::LeftOut(_)) && !misled.contains(id)
+        });
+        count.waiting == 0 || count.waiting == waiting.count() as u32
+    });
+}
+
+#[test]
+fn the_timeline_counts_no_decision_for_a_general_who_missed_the_battle() {
+    let served = |end| {
+        after(&format!("; 2s partition n1 | n2 n3 n4; {end} stop")).scene.requests.totals().served()
+    };
+    assert_eq!(served("5s") - served("3s"), 1);
+}
+
+#[test]
+fn a_battle_that_a_general_missed_is_not_dated_before_the_fault() {
+    let drawn = after("; 2s partition n1 | n2 n3 n4; 5s stop");
+    assert_eq!(drawn.subject::<Facts>().outcome, Outcome::Incomplete);
+}

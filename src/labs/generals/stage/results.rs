@@ -153,7 +153,7 @@ fn draw_army(sheet: &mut Sheet, lane: Rect, state: State) {
     let scale = (lane.width() / 58.0).min(lane.height() / 100.0);
     let (place, paint) = match state {
         State::Traitor => return sheet.sign(lane.centre(), (scale * 32.0).max(16.0), Sign::Liar),
-        State::Decided(order) | State::LeftOut(order) => {
+        State::Decided(order) => {
             let (place, tail, tip) =
                 if order == Order::Attack { (0.46, 0.28, 0.02) } else { (0.54, 0.72, 0.98) };
             let paint = palette(order_tone(order)).line;
