@@ -1,5 +1,6 @@
 //! Tests that the picture stays true while nodes are crashed, paused or cut off.
 
+use faultline_picture::{MarkShape, Paint};
 use faultline_testkit::drawn::Drawn;
 
 use super::spec::RequestResult;
@@ -141,4 +142,19 @@ fn a_wrong_answer_is_shown_with_its_bug_after_a_crash_or_a_repair() {
             after(&format!("; 2s fault v1 program set; 2s command c1 sort 4 2 4; 3s {change}; 4s"));
         assert!(drawn.texts().any(|it| it.contains("with a bug")), "{change}");
     }
+}
+
+#[test]
+fn without_a_comparison_the_bar_shows_the_share_of_failed_requests() {
+    let drawn = after("pause_ms=20 work_ms=2; 1s crash v1; 1s crash v2; 1500ms");
+    let tally = drawn.subject::<Ballot>().tally.expect("the requests are fast");
+    let width = |paint| {
+        let mut boxes = drawn.marks().iter().filter_map(|mark| match &mark.ink {
+            MarkShape::Box(it) if it.fill == paint => Some(it.width),
+            _ => None,
+        });
+        boxes.rfind(|it| *it > 50.0).expect("the bar is drawn")
+    };
+    let drawn_rate = 1000.0 * width(Paint::Bad) / width(Paint::Sunken);
+    assert_eq!(drawn_rate.round() as u64, tally.failures_per_thousand());
 }

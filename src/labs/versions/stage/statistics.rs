@@ -157,7 +157,8 @@ fn draw_board(sheet: &mut Sheet, area: Rect, tally: &Tally) {
 fn draw_rates(sheet: &mut Sheet, area: Rect, tally: &Tally, alone: Option<u64>) {
     let together =
         (tally.requests > 0 && sheet.is_revealed()).then(|| tally.failures_per_thousand());
-    let end = together.max(alone).unwrap_or(0).max(100) as f64 * 1.2;
+    // A bar without a second one to compare it with reads as a share of all requests.
+    let end = alone.map_or(1000.0, |it| it.max(together.unwrap_or(0)).max(100) as f64 * 1.2);
     let rows = [
         (
             tr!("Failures for the user"),
