@@ -1,5 +1,6 @@
 //! Records each process's latest outage: its cause, and the wait and result of each restart.
 
+use faultline_sim::world::StepKind;
 use faultline_sim::{Condition, NodeId, Span, Time, World};
 
 use crate::host::ProcessState;
@@ -123,7 +124,11 @@ pub fn track(
     if outage.cause == Status::Unheard && outage.attempts.is_empty() && status == Status::Crashed {
         outage.cause = status;
     }
-    let is_recovered = status == Status::Running && !is_failing && !is_suspected(world, node);
+    // Giving up marks every process as down, even one that was confirmed in the same step.
+    let is_confirmed = fired(Rule::ChildIsReady)
+        && matches!(world.last().happening, StepKind::Deliver { from, .. } if from == node);
+    let is_recovered =
+        status == Status::Running && !is_failing && (is_confirmed || !is_suspected(world, node));
     outage.update_result(world, node, is_recovered);
     if let Some((_, incarnation)) = order
         && (is_printed_attempt || outage.is_backing_off && fired(Rule::CountAttempt))

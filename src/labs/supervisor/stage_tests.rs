@@ -179,3 +179,15 @@ fn a_crash_is_not_credited_with_the_restarts_of_an_earlier_fault() {
     );
     assert_eq!(status("4s stop").1, "Gave up after 3 restarts");
 }
+
+#[test]
+fn a_restart_that_succeeds_as_the_supervisor_gives_up_is_not_aborted() {
+    let script = "lab supervisor seed=9151; 3087ms cut s1 w1; 4488ms partition s1 | w1 w2 w3 o1 c1; 5113ms heal all; 5929ms stop";
+    assert_eq!(Drawn::after(script).subject::<Facts>().focus, None);
+}
+
+#[test]
+fn restarts_of_other_outages_are_counted_separately() {
+    let drawn = after("1s fault w2 exit; 2s fault w2 exit; 3s slow w3 200ms; 5s stop");
+    assert!(drawn.subject::<Facts>().table()[0].1.contains("2 of 3"));
+}

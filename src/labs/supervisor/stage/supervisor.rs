@@ -20,7 +20,10 @@ pub fn status(facts: &Facts) -> (String, Tone) {
         }
         _ if facts.has_given_up => {
             let max = latest.map_or(max, |it| it.number.max(max));
-            trn!(max, "Gave up after 1 restart", "Gave up after {max} restarts")
+            match facts.focus.as_ref().map_or(0, |it| max.saturating_sub(it.1.attempt_count)) {
+                0 => trn!(max, "Gave up after 1 restart", "Gave up after {max} restarts"),
+                others => tr!("Other outages used {others} of {max} restarts"),
+            }
         }
         _ if used > max => {
             trn!(used, "{used} restarts; the limit is {max}", "{used} restarts; the limit is {max}")
