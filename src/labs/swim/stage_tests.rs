@@ -170,3 +170,18 @@ fn the_error_singles_out_no_member_while_none_has_a_verdict() {
     let error = after("2s crash n3; +10ms stop").scene.error.unwrap();
     assert_eq!(error.matches(char::is_numeric).collect::<String>(), "3");
 }
+
+#[test]
+fn a_suspicion_from_before_the_crash_is_not_shown_as_its_detection() {
+    let run =
+        "lab swim seed=2204; 1829ms crash n1; 4885ms slow n4 200ms; 6010ms crash n6; 9056ms stop";
+    let is_early = |drawn: Drawn| drawn.texts().any(|it| it.contains("beforehand"));
+    assert_eq!([Drawn::after(run), after("1s crash n3; 4s stop")].map(is_early), [true, false]);
+}
+
+#[test]
+fn a_direct_answer_ends_the_indirect_probe() {
+    let run = "lab swim seed=2391; 2861ms pause n4; 3553ms pause n5; 4437ms resume n5; 5444ms stop";
+    let detour = Drawn::after(run).subject::<Facts>().detour.clone();
+    assert!(detour.is_none_or(|it| it.target.number() != 5));
+}

@@ -85,6 +85,8 @@ pub struct InformedMember {
     /// Number of members that the update passed through.
     pub hop: usize,
     pub source: Option<NodeId>,
+    /// Whether the member held this opinion before the event.
+    pub is_early: bool,
 }
 
 impl GossipTrace {
@@ -124,9 +126,10 @@ impl GossipTrace {
             let about = GossipSubject { node: id, has_restarted: back, expires_at };
             // Members may know already, for example if the member was cut off.
             let knowing = world.roster().ids().iter().filter(|it| about.is_known_to(world, **it));
-            let direct = |node| InformedMember { node, hop: 0, source: Some(id) };
+            let direct = |node| InformedMember { node, hop: 0, source: Some(id), is_early: false };
+            let early = |it| InformedMember { is_early: true, ..it };
             self.informed = Rc::new(
-                knowing.map(|it| self.doubt(world, *it, id).unwrap_or(direct(*it))).collect(),
+                knowing.map(|it| self.doubt(world, *it, id).map_or(direct(*it), early)).collect(),
             );
             (self.subject, self.indirect_probe) = (Some(about), None);
             return;
@@ -145,6 +148,7 @@ impl GossipTrace {
                 node: id,
                 hop,
                 source: from,
+                is_early: false,
             });
             Rc::make_mut(&mut self.informed).push(informed);
         }
@@ -169,7 +173,12 @@ impl GossipTrace {
                 source.map_or(0, |it| self.doubt(world, it, target).map_or(1, |it| it.hop + 1));
             (
                 target,
-                self.doubt(world, node, target).unwrap_or(InformedMember { node, hop, source }),
+                self.doubt(world, node, target).unwrap_or(InformedMember {
+                    node,
+                    hop,
+                    source,
+                    is_early: false,
+                }),
             )
         };
         let doubts = doubted.map(trace).collect();
@@ -185,6 +194,8 @@ impl GossipTrace {
                 }
                 (Rule::AskHelpers, Some((to, _))) => Some((to, PingResult::Unanswered)),
                 (Rule::HearAnswer, Some((to, _))) if from == Some(to) => {
+                    self.indirect_probe
+                        .take_if(|it| (it.prober, it.target) == (world.roster().ids()[slot], to));
                     Some((to, PingResult::Answered))
                 }
                 (_, ping) => ping,

@@ -147,6 +147,9 @@ fn draw_heading(sheet: &mut Sheet, facts: &Facts, band: &Band, tone: Tone) {
     let (count, note, tone) = match band.rank {
         // Translators: each heading tells how a group of members learned that a node failed or is back.
         0 if tone == Tone::Good => (all, tr!("Heard from it directly"), tone),
+        0 if band.members.iter().all(|it| it.informed.is_some_and(|it| it.is_early)) => {
+            (all, tr!("Suspected it beforehand"), tone)
+        }
         0 if facts.is_all_to_all => (all, tr!("Missed its heartbeats"), tone),
         0 => (all, tr!("Suspected it first-hand"), tone),
         1 => (all, tr!("Heard by gossip"), tone),
