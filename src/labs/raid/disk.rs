@@ -123,7 +123,9 @@ impl NodeRole<Node> for Disk {
             (Some(_), None) => {}
             (None, _) => *sector = None,
         }
-        self.damaged_stripes[index] = true;
+        // A second flip of the same bit restores the sector.
+        self.damaged_stripes[index] = sector
+            .is_none_or(|it| cx.config().checksummed_sector(stripe - 1, cx.me(), it.chunk) != it);
         cx.save(Durable::Disk(self.slots.clone()));
         match bit {
             Some(bit) => fire!(cx, SectorIsHarmed::Flipped, bit, stripe),

@@ -28,6 +28,13 @@ pub fn claim(world: &World<Node>, requests: &RequestLog) -> Option<Claim> {
     }
     // If no record can be read, "some records" would be an understatement.
     if requests.service().failed && !disks.is_empty() && health.readable_records() > 0 {
+        let is_needed = |it: &Stripe| health.stripe_safety(*it) == StripeSafety::Unreadable;
+        let is_damaged = |disk: &NodeId| {
+            (0..config.stripes).filter(is_needed).any(|it| health.has_corrupt_chunk(*disk, it))
+        };
+        if let Some(disk) = disks.iter().copied().find(is_damaged) {
+            return Some(claim!(damaged_and_down, disk));
+        }
         if !survives(&disks) {
             return Some(claim!(too_many_failed, disks));
         }
@@ -64,6 +71,8 @@ pub fn claim(world: &World<Node>, requests: &RequestLog) -> Option<Claim> {
     let unreachable: Vec<NodeId> = all().filter(|disk| !is_in_use(*disk)).collect();
     let impaired: Vec<NodeId> = all().filter(|it| !is_in_use(*it) || is_behind(it)).collect();
     match rebuilding {
+        // The array may drop a slow disk again before it has rebuilt anything.
+        Some(disk) if impaired == [disk] && !world.is_prompt(disk) => None,
         Some(_)
             if safety == StripeSafety::AtRisk
                 && all().all(|it| is_in_use(it) || disks.contains(&it)) =>
@@ -126,6 +135,10 @@ pub fn fact(name: &str, arguments: &[Fact], world: &World<Node>) -> Option<Fact>
         "used-among" => {
             let health = health()?;
             Fact::Nodes(disks.iter().copied().filter(|it| health.disk_state(*it).is_up).collect())
+        }
+        "has-corrupt-chunk" => {
+            let (health, disk) = (health()?, *disks.first()?);
+            (0..config.stripes).any(|it| health.has_corrupt_chunk(disk, it)).into()
         }
         "complete" => disks.iter().all(is_complete).into(),
         "code-tolerates" => config.survives_loss_of(config.code(), disks).into(),

@@ -61,13 +61,19 @@ impl ArrayHealth<'_> {
     /// Returns whether a chunk is available, up to date and undamaged.
     pub fn has_usable_chunk(&self, disk: NodeId, stripe: Stripe) -> bool {
         let sector = self.sector_slot(disk, stripe).and_then(|slot| slot.sector);
-        let is_intact = sector
-            .is_some_and(|it| self.world.config().checksummed_sector(stripe, disk, it.chunk) == it);
+        let is_intact = sector.is_some() && !self.has_corrupt_chunk(disk, stripe);
         self.disk_condition(disk) == Condition::Up
             && self.disk_state(disk).is_up
             && !self.is_cut_off(disk)
             && is_intact
             && !self.has_stale_chunk(disk, stripe)
+    }
+
+    /// Returns whether a stored chunk fails its checksum, even if its disk is down.
+    pub fn has_corrupt_chunk(&self, disk: NodeId, stripe: Stripe) -> bool {
+        let sector = self.sector_slot(disk, stripe).and_then(|slot| slot.sector);
+        sector
+            .is_some_and(|it| self.world.config().checksummed_sector(stripe, disk, it.chunk) != it)
     }
 
     fn usable_chunks(&self, stripe: Stripe) -> Vec<usize> {

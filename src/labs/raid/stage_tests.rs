@@ -199,3 +199,26 @@ fn read_only_records_are_not_counted_by_their_failed_writes() {
     );
     assert!(drawn.texts().any(|it| it == "A is read-only"));
 }
+
+#[test]
+fn a_crash_does_not_hide_a_damaged_chunk() {
+    let drawn = after("; 2s fault d4 flip 1 3; +0ms crash d4; 3s stop");
+    assert!(drawn.texts().any(|it| it == "damaged"));
+}
+
+#[test]
+fn flipping_a_bit_back_ends_the_fault() {
+    for (bit, is_present) in [(3, false), (4, true)] {
+        let drawn = after(&format!(
+            "; 1s pause c1; 2s fault d4 flip 1 3; 3s fault d4 flip 1 {bit}; 4s stop"
+        ));
+        assert_eq!(drawn.scene.faults[2].present, is_present);
+    }
+}
+
+#[test]
+fn the_clients_count_includes_unreadable_records_that_she_has_not_tried() {
+    let script =
+        "lab raid seed=7861; 2954ms crash d1; 3093ms pause d3; 3519ms crash d2; 4126ms stop";
+    assert!(Drawn::after(script).texts().any(|it| it.starts_with("5 of 6")));
+}

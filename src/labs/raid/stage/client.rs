@@ -11,6 +11,9 @@ use crate::spec::CLIENT;
 pub fn draw(sheet: &mut Sheet, facts: &Facts, areas: &Areas) {
     let (card, Service { failed, failing, total, .. }) = (areas.client, &sheet.scene().service);
     let width = facts.code.data_block_count();
+    let unnoticed = facts.records.iter().filter(|it| **it == Some(Sign::Alert)).count();
+    let failing = *failing as usize + unnoticed;
+    let total = *total as usize;
     let (note, tone) = match (sheet.condition(CLIENT), facts.latency) {
         (Condition::Down, _) => (tr!("Is down").into(), Tone::Bad),
         (Condition::Paused, _) => (tr!("Is paused").into(), Tone::Bad),
@@ -20,12 +23,12 @@ pub fn draw(sheet: &mut Sheet, facts: &Facts, areas: &Areas) {
             Tone::Doubt,
         ),
         _ if *failed && facts.is_backlogged => (tr!("No timely answers").into(), Tone::Bad),
-        _ if *failed && *total == 1 => (tr!("Her request failed").into(), Tone::Bad),
-        _ if *failed => (tr!("{failing} of {total} not served"), Tone::Bad),
-        _ if !facts.is_client_connected => (tr!("Gets no answers").into(), Tone::Bad),
-        _ if facts.records.contains(&Some(Sign::Alert)) => {
-            (tr!("Has not noticed yet").into(), Tone::Doubt)
+        _ if *failed && total == 1 => (tr!("Her request failed").into(), Tone::Bad),
+        _ if *failed => {
+            (tr!("{failing} of {total} not served", failing = failing.min(total)), Tone::Bad)
         }
+        _ if !facts.is_client_connected => (tr!("Gets no answers").into(), Tone::Bad),
+        _ if unnoticed > 0 => (tr!("Has not noticed yet").into(), Tone::Doubt),
         (_, Some(took)) => (tr!("Got her record in {time}", time = brief(took)), Tone::Good),
         (_, None) if facts.is_client_slow => (tr!("Is slow").into(), Tone::Doubt),
         (_, None) => (tr!("Waits").into(), Tone::Quiet),

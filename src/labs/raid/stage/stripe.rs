@@ -47,12 +47,11 @@ impl Chunk {
         let sector = health.sector_slot(disk, stripe).and_then(|slot| slot.sector);
         let state = match sector {
             _ if health.has_usable_chunk(disk, stripe) => ChunkState::Usable,
+            _ if health.has_corrupt_chunk(disk, stripe) => ChunkState::Damaged,
             _ if condition == Condition::Down => ChunkState::OnFailedDisk,
             _ if health.has_stale_chunk(disk, stripe) => ChunkState::Unavailable,
-            Some(it) if config.checksummed_sector(stripe, disk, it.chunk) == it => {
-                ChunkState::Unavailable
-            }
-            _ => ChunkState::Damaged,
+            Some(_) => ChunkState::Unavailable,
+            None => ChunkState::Damaged,
         };
         let can_flip = condition == Condition::Up && sector.is_some();
         Chunk { index: config.chunk_index(stripe, disk), state, can_flip }
