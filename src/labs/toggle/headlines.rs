@@ -25,7 +25,12 @@ pub fn faults_of(world: &ToggleWorld, service: NodeId) -> [bool; 4] {
     ]
 }
 
-pub fn claims(world: &ToggleWorld, requests: &RequestLog, causes: &Causes) -> Vec<Claim> {
+pub fn claims(
+    world: &ToggleWorld,
+    requests: &RequestLog,
+    causes: &Causes,
+    is_brownout_older: bool,
+) -> Vec<Claim> {
     let client = NodeId::client(1);
     let is_connected = world.reaches(client, GATEWAY) && world.reaches(GATEWAY, client);
     let Some(gateway) = world.node(GATEWAY).filter(|_| is_connected) else { return Vec::new() };
@@ -79,6 +84,9 @@ pub fn claims(world: &ToggleWorld, requests: &RequestLog, causes: &Causes) -> Ve
         _ if !world.is_prompt(client) || !world.is_prompt(GATEWAY) => return Vec::new(),
         [] => claim!(all_on),
         _ if is_brownout && lost > 0 => claim!(threads_gone, lost, features),
+        _ if is_brownout && is_brownout_older && stage::pool_usage(world, GATEWAY, 0).lost > 0 => {
+            claim!(earlier_brownout, features)
+        }
         _ if is_brownout => claim!(brownout, features),
         _ if !off.iter().any(is_allowed) => claim!(turned_off, features),
         [feature] if has_failed(&feature) => {
@@ -129,7 +137,7 @@ fn blamed_threads(world: &ToggleWorld, requests: &RequestLog) -> u64 {
     }
 }
 
-fn is_healthy(world: &ToggleWorld, id: NodeId) -> bool {
+pub fn is_healthy(world: &ToggleWorld, id: NodeId) -> bool {
     world.is_prompt(id) && world.node(id).is_some_and(|it| it.health.is_healthy())
 }
 

@@ -86,6 +86,8 @@ pub struct ToggleSpec {
     /// Number of duplicate charges, across restarts of the bank.
     duplicate_charges: LifetimeCount,
     causes: headlines::Causes,
+    /// Whether no feature has been turned off since the gateway last had all its threads.
+    is_brownout_older: bool,
 }
 
 type ToggleWorld = World<PathNode<Shop>>;
@@ -100,6 +102,7 @@ impl Spec<PathNode<Shop>> for ToggleSpec {
             user_counts: Shares::default(),
             duplicate_charges: LifetimeCount::default(),
             causes: Default::default(),
+            is_brownout_older: true,
         }
     }
 
@@ -114,10 +117,13 @@ impl Spec<PathNode<Shop>> for ToggleSpec {
         if id == GATEWAY {
             self.page_counts.observe(world.now(), &node.mech.counts);
             for (feature, cause) in ALL_FEATURES.into_iter().zip(&mut self.causes) {
+                self.is_brownout_older &= cause.is_some() || node.mech.gateway.is_on(feature);
                 *cause = (!node.mech.gateway.is_on(feature)).then(|| {
                     cause.unwrap_or_else(|| headlines::faults_of(world, feature.service()))
                 });
             }
+            let threads = world.config().gateway_threads;
+            self.is_brownout_older |= node.health.threads(threads) == threads;
             check_calls(world, node)?;
             check_toggles(world, node)?;
         }
@@ -163,8 +169,15 @@ impl Spec<PathNode<Shop>> for ToggleSpec {
                 false => tr!("the gateway omits {feature}").into(),
             });
         }
+        // Short queues also form without a fault.
+        let is_sound = |id| headlines::faults_of(world, id) == [false; 4];
+        let is_hindered = !headlines::is_healthy(world, GATEWAY)
+            || gateway.calls.values().any(|it| {
+                !is_sound(it.to) || it.to == Feature::Wallet.service() && !is_sound(BANK)
+            });
         let full = gateway.pools.iter().any(|pool| {
-            pool.busy >= gateway.health.threads(pool.room.threads) && !pool.queue.is_empty()
+            let ordinary = if is_hindered { 0 } else { pool.room.queue as usize / 2 };
+            pool.busy >= gateway.health.threads(pool.room.threads) && pool.queue.len() > ordinary
         });
         full.then(|| msg!("all gateway threads are busy").into())
     }
@@ -280,11 +293,14 @@ impl Spec<PathNode<Shop>> for ToggleSpec {
     }
 
     fn claims(&self, world: &ToggleWorld, requests: &RequestLog) -> Vec<Claim> {
-        headlines::claims(world, requests, &self.causes)
+        headlines::claims(world, requests, &self.causes, self.is_brownout_older)
     }
 
     fn fact(&self, name: &str, arguments: &[Fact], world: &ToggleWorld) -> Option<Fact> {
-        headlines::fact(name, arguments, world)
+        match name {
+            "is-brownout-older" => Some(self.is_brownout_older.into()),
+            _ => headlines::fact(name, arguments, world),
+        }
     }
 
     fn panels(&self, world: &ToggleWorld) -> Vec<Panel> {
