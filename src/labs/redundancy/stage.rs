@@ -98,7 +98,7 @@ impl Cluster {
         traffic: &Traffic,
         overwritten: u64,
     ) -> Cluster {
-        let (config, now) = (world.config(), world.now());
+        let config = world.config();
         let mut service = requests.service();
         let waiting = Users::of(world, requests, true).waiting as u32;
         service.total += waiting;
@@ -108,7 +108,7 @@ impl Cluster {
         }
         Cluster {
             sent: if world.condition(USERS) == Some(Condition::Up) {
-                traffic.sent.per_second(now)
+                traffic.sending_rate(world)
             } else {
                 0
             },
@@ -140,11 +140,15 @@ impl Cluster {
 
 fn entrance_trouble(world: &World<Node>) -> Option<&'static str> {
     let is_stopped = |node| world.condition(node) != Some(Condition::Up);
+    let can_answer = |id: &NodeId| is_in_rotation(world, *id) && world.reaches(*id, BALANCER);
+    let has_answers = world.roster().all('s').iter().any(can_answer);
     Some(match () {
         () if is_stopped(USERS) => tr!("They send nothing"),
         () if world.is_cut(USERS, BALANCER) => tr!("Requests are lost on the cut link"),
         () if is_stopped(BALANCER) => tr!("The balancer forwards nothing"),
-        () if world.is_cut(BALANCER, USERS) => tr!("Answers are lost on the cut link"),
+        () if has_answers && world.is_cut(BALANCER, USERS) => {
+            tr!("Answers are lost on the cut link")
+        }
         () if !world.is_prompt(BALANCER) => tr!("The balancer is slow"),
         () if !world.is_prompt(USERS) => tr!("Their client is slow"),
         () => return None,

@@ -311,3 +311,21 @@ fn a_later_fault_does_not_hide_that_a_server_ran_out_of_memory() {
 fn an_earlier_load_does_not_overload_a_server() {
     assert_eq!(rates("; 1s set rate 300; 3050ms set rate 100; 3350ms")[0], 100);
 }
+
+#[test]
+fn the_requests_of_a_slow_client_count_from_when_they_leave() {
+    for end in (5_356..6_000).step_by(100) {
+        let drawn = Drawn::after(&format!(
+            "lab redundancy seed=9116; 1606ms slow c1 200ms; 1899ms crash s3; {end}ms stop"
+        ));
+        let cluster = drawn.subject::<Cluster>();
+        assert_eq!(cluster.sent, 2 * cluster.servers[0].accepted(), "{end}");
+        assert!(end != 5_956 || cluster.servers[0].answered == 24);
+    }
+}
+
+#[test]
+fn no_answers_are_lost_while_no_server_answers() {
+    let drawn = after("; 1s cut b1 c1; 1s crash s1; 1s crash s2; 1s cut s3 b1; 4s");
+    assert_eq!(drawn.subject::<Cluster>().entrance_trouble, None);
+}

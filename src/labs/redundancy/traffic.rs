@@ -16,7 +16,9 @@ const GAP_MAX: Span = Span::from_ms(190);
 
 #[derive(Clone, Default)]
 pub struct Traffic {
-    pub sent: RateMeter,
+    sent: RateMeter,
+    /// The requests that have left the users' client.
+    departed: WindowCounter,
     /// The configured rate of the latest group.
     rate: u64,
     /// What the balancer has sent to each server since the rotation last changed.
@@ -63,6 +65,7 @@ impl Traffic {
                     if std::mem::replace(&mut self.rate, rate) != rate && world.is_prompt(USERS) {
                         self.sent.restart();
                     }
+                    self.departed.add(now, flight.sent_at, group.count);
                     self.sent.add(now, group.count)
                 }
                 (Msg::Requests(group), BALANCER) => {
@@ -129,6 +132,14 @@ impl Traffic {
         }
     }
 
+    /// Returns the rate at which the users send. The rare groups of a slow client are counted, as they are at the servers.
+    pub fn sending_rate(&self, world: &World<Node>) -> u64 {
+        match world.is_prompt(USERS) {
+            true => self.sent.per_second(world.now()),
+            false => self.departed.count(world.now()),
+        }
+    }
+
     /// Returns the rate at which the balancer sends to a server in rotation. A prompt balancer forwards exactly what the
     /// users send, so its own meters, whose periods differ, only give the proportions.
     pub fn load(&self, world: &World<Node>, index: usize) -> u64 {
@@ -140,7 +151,7 @@ impl Traffic {
             // No group has been divided among these servers yet.
             false => (1, self.in_use.iter().filter(|it| **it).count().max(1) as u64),
         };
-        (self.sent.per_second(world.now()) * share + sum / 2) / sum
+        (self.sending_rate(world) * share + sum / 2) / sum
     }
 
     fn add_shares(&mut self, now: Time, shares: [u64; SERVERS_MAX]) {
