@@ -227,3 +227,10 @@ fn calls_lost_in_a_cut_do_not_wait_at_a_slow_service() {
     };
     assert!(waiting("2190ms") <= waiting("2030ms"));
 }
+
+#[test]
+fn queued_work_is_not_called_in_time() {
+    let picture =
+        Drawn::after("lab shed seed=1720; 2539ms set rate 200; 5223ms set policy 0; 6972ms stop");
+    assert!(picture.texts().all(|it| it != "In time"));
+}

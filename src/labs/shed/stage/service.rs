@@ -148,7 +148,8 @@ impl Facts {
             // An empty gauge would say that nobody has to wait.
             None => sheet.rect(bar, bar.height() / 2.0, Brush::RESERVED),
         }
-        if share > limit {
+        // The sections apply only to a new call, because queued ones have used up some of their time.
+        if is_forecast && share > limit {
             sheet.rect(section(0.2, limit), 0.0, fill(Paint::GoodInk));
             sheet.rect(section(0.0, limit), bar.height() / 2.0, fill(Paint::GoodInk));
         }
@@ -156,7 +157,7 @@ impl Facts {
             (section(0.0, share.min(limit)), tr!("In time")),
             (section(limit, share), tr!("Too late")),
         ] {
-            if sheet.is_wide() && part.width() > 100.0 {
+            if is_forecast && sheet.is_wide() && part.width() > 100.0 {
                 sheet.text_in(part, label, bold(16.0, Paint::OnBlue));
             }
         }
