@@ -46,11 +46,32 @@ fn icon(group: &NodeGroup) -> Icon {
 }
 
 /// Returns the tone of the branch of `edge` that leads to `card`, which is one of `replicas`.
-fn branch_tone(graph: &Graph, edge: &Edge, replicas: &[NodeCard], card: &NodeCard) -> Tone {
-    // The failures are those of the troubled replicas, unless all replicas depend on a failing call.
+fn branch_tone(_: &Graph, edge: &Edge, replicas: &[NodeCard], card: &NodeCard) -> Tone {
+    // The failures are those of the troubled replicas.
     let is_troubled = card.sign.is_some() || card.tone != Tone::Special;
     let is_local = edge.tone == Tone::Bad
-        && replicas.iter().any(|card| card.sign.is_some() || card.tone == Tone::Bad)
-        && graph.edges.iter().all(|it| it.from != edge.to || it.tone == Tone::Special);
+        && replicas.iter().any(|card| card.sign.is_some() || card.tone == Tone::Bad);
     if is_local && !is_troubled { Tone::Special } else { edge.tone }
+}
+
+#[cfg(test)]
+mod tests {
+    use faultline_sim::stage::PartKind;
+    use faultline_testkit::drawn::Drawn;
+
+    use super::*;
+
+    fn red_branches(faults: &str) -> Vec<bool> {
+        let drawn = Drawn::after(&format!("lab system seed=6793; {faults}; 7705ms stop"));
+        let PartKind::Graph(graph) = &drawn.scene.stage.parts[0].what else { panic!("no graph") };
+        let edge = &graph.edges[1];
+        let cards = &graph.groups().find(|it| it.id == edge.to).unwrap().cards;
+        cards.iter().map(|it| branch_tone(graph, edge, cards, it) == Tone::Bad).collect()
+    }
+
+    #[test]
+    fn cut_of_one_replica_does_not_colour_the_branches_of_the_others() {
+        assert_eq!(red_branches("4697ms cut web2 items"), [false, true, false]);
+        assert_eq!(red_branches("4697ms cut web2 items; 5s crash items"), [true; 3]);
+    }
 }

@@ -49,13 +49,37 @@ pub fn drawing(world: &World<Node>, spec: &SystemSpec) -> Drawing {
 }
 
 fn node_group(world: &World<Node>, traffic: &Traffic, part: &Part) -> NodeGroup {
-    let cards = part.nodes().map(|id| node_card(world, traffic, part, id)).collect();
+    let mut cards: Vec<_> = part.nodes().map(|id| node_card(world, traffic, part, id)).collect();
+    mark_troubled_replicas(world, part, &mut cards);
     NodeGroup {
         id: part.id,
         kind: part.kind.keyword(),
         is_crowd: part.kind == DesignPartKind::Users,
         has_gauge: !matches!(part.kind, DesignPartKind::Users | DesignPartKind::Balancer),
         cards,
+    }
+}
+
+/// Marks the replicas that a cut sets apart. Beside a marked replica, an unmarked one counts as working, so those
+/// whose own calls fail are then marked too.
+fn mark_troubled_replicas(world: &World<Node>, part: &Part, cards: &mut [NodeCard]) {
+    let design = &world.config().design;
+    let is_cut = |id| {
+        let ends = design.calls.iter().flat_map(|it| [(it.from, it.to), (it.to, it.from)]);
+        ends.filter(|it| design.parts[it.0].id == part.id).any(|it| {
+            design.parts[it.1].nodes().all(|to| world.is_cut(id, to) || world.is_cut(to, id))
+        })
+    };
+    if !part.nodes().all(is_cut) {
+        cards.iter_mut().filter(|it| is_cut(it.node)).for_each(|it| it.tone = Tone::Bad);
+    }
+    let has_mark = cards.iter().any(|it| it.sign.is_some() || it.tone == Tone::Bad);
+    for card in cards.iter_mut().filter(|it| has_mark && it.tone == Tone::Special) {
+        let now = world.clock(card.node).unwrap_or_default();
+        let routes = world.node(card.node).into_iter().flat_map(|it| &it.base.caller.routes);
+        if routes.flat_map(|it| it.meter.recent(now)).any(|it| 4 * it.errors > it.served) {
+            card.tone = Tone::Doubt;
+        }
     }
 }
 
