@@ -34,8 +34,10 @@ pub fn claims(world: &World<General>, spec: &GeneralsSpec) -> Vec<Claim> {
             spec.conflicted_general.filter(|it| is_up(world, *it) && !liars.contains(it));
         return vec![match conflicted.filter(|_| !liars.is_empty()) {
             Some(general) => claim!(cannot_tell, attackers, retreaters, general),
-            None if let Some(general) = left_out(world, spec) => {
-                claim!(split_by_old_order, general)
+            None if let Some(general) =
+                left_out(world, spec).filter(|it| attackers.contains(it)) =>
+            {
+                claim!(split_by_old_order, retreaters, general)
             }
             None => claim!(split, attackers, retreaters),
         }];
@@ -85,7 +87,7 @@ fn unused_general_claim(world: &World<General>, spec: &GeneralsSpec) -> Option<C
 /// Returns a running loyal general whose decision belongs to an earlier battle than the others'.
 fn left_out(world: &World<General>, spec: &GeneralsSpec) -> Option<NodeId> {
     let mut generals = spec.loyal_decisions.iter().map(|(general, _)| *general);
-    generals.find(|it| is_up(world, *it) && has_missed_battle(world, *it))
+    generals.find(|it| is_up(world, *it) && spec.was_absent(world, *it))
 }
 
 fn unused_generals(world: &World<General>) -> Vec<NodeId> {
@@ -132,7 +134,10 @@ fn battle_claim(world: &World<General>, spec: &GeneralsSpec, liars: Vec<NodeId>)
         [(_, order), ..] if generals.is_empty() => Some(claim!(together, order = order.as_str())),
         _ if !spec.last_battle_liars.is_empty() => None,
         [_, ..] if liars.is_empty() && all().all(|it| is_up(world, it)) => {
-            Some(claim!(undecided, generals))
+            Some(match spec.is_battle_under_way(world) {
+                true => claim!(deciding),
+                false => claim!(undecided, generals),
+            })
         }
         _ => None,
     }
@@ -175,9 +180,10 @@ pub fn fact(
         "left-out" => Fact::Nodes(
             live_generals(world)
                 .map(|it| it.me)
-                .filter(|it| has_missed_battle(world, *it))
+                .filter(|it| has_missed_battle(world, spec, *it))
                 .collect(),
         ),
+        "deciding" => live_generals(world).any(General::is_waiting_for_reports).into(),
         "rare-requests" => true.into(),
         "outdated-answers" => spec.is_result_outdated(world).into(),
         "later-fault" => spec.has_later_fault(world).into(),

@@ -53,6 +53,7 @@ pub static SELECTORS: &[Definition] = &[
 pub struct GeneralsSpec {
     /// The decisions in the last battle, of the generals who were running and loyal then.
     pub last_battle: Vec<(NodeId, Order)>,
+    pub(super) last_battle_id: Option<u64>,
     /// The decisions of the last battle that still stand: their generals are running and loyal, and have not restarted.
     pub loyal_decisions: Vec<(NodeId, Order)>,
     /// A general who decided wrongly after hearing both orders, with no signature to show which one is genuine.
@@ -79,8 +80,8 @@ pub struct GeneralsSpec {
     decided_battle_start: Option<Time>,
     /// The value of `decided_battle_start` when decisions were last counted as requests.
     counted_battle_start: Option<Time>,
-    /// The traitors who told no lie in the last battle and decided like the others. They count once they are loyal.
-    harmless_traitors: Vec<(NodeId, Order)>,
+    /// The traitors who told no lie in the last battle. They count once they are loyal, if they decided like the others.
+    pub(super) truthful_traitors: Vec<(NodeId, Order)>,
 }
 
 impl Spec<General> for GeneralsSpec {
@@ -284,12 +285,18 @@ impl GeneralsSpec {
             && running_loyal_generals(world).any(General::is_waiting_for_reports)
     }
 
+    /// Returns whether a general acts on a battle before the last one that was decided.
+    pub(super) fn was_absent(&self, world: &World<General>, id: NodeId) -> bool {
+        let battle = world.node(id).filter(|it| !it.order_timed_out).and_then(stage::battle_id);
+        battle.is_some() && battle < self.last_battle_id
+    }
+
     /// Records the loyal generals' decisions once all of them have decided.
     fn record_decisions(&mut self, world: &World<General>) {
         let loyal = || running_loyal_generals(world);
         // A battle of which only traitors have heard has no result.
-        let is_unheard =
-            loyal().next().is_some() && loyal().all(|it| stage::has_missed_battle(world, it.me));
+        let is_unheard = loyal().next().is_some()
+            && loyal().all(|it| stage::has_missed_battle(world, self, it.me));
         if is_unheard || loyal().any(General::is_waiting_for_reports) {
             return;
         }
@@ -302,13 +309,13 @@ impl GeneralsSpec {
         let liars: Vec<NodeId> = live_generals(world).filter(has_lied).map(|it| it.me).collect();
         let truthful = loyal().filter(|it| !liars.contains(&it.me));
         self.last_battle = truthful.filter_map(|it| Some((it.me, it.decision?))).collect();
-        self.harmless_traitors = live_generals(world)
+        self.truthful_traitors = live_generals(world)
             .filter(|it| {
                 !it.lies.is_empty() && !liars.contains(&it.me) && !it.is_waiting_for_reports()
             })
             .filter_map(|it| Some((it.me, it.decision?)))
-            .filter(|(_, order)| self.last_battle.first().is_some_and(|it| it.1 == *order))
             .collect();
+        self.last_battle_id = loyal().filter_map(stage::battle_id).max();
         self.last_battle_liars = liars;
         self.last_battle_faults = Faults::of(world);
         self.was_lie_heard =
@@ -338,7 +345,7 @@ impl GeneralsSpec {
 
     /// Counts the generals who have missed a battle, and whose earlier decision is not wrong.
     pub(super) fn left_out_count(&self, world: &World<General>) -> u32 {
-        self.right_generals().filter(|it| stage::has_missed_battle(world, *it)).count() as u32
+        self.right_generals().filter(|it| stage::has_missed_battle(world, self, *it)).count() as u32
     }
 
     /// Returns the generals whose right decision still stands.
@@ -351,9 +358,10 @@ impl GeneralsSpec {
         let stands = |(id, _): &&(NodeId, Order)| {
             running_loyal_generals(world).any(|it| it.me == *id && it.decision.is_some())
         };
+        let order = self.last_battle.first().map(|it| it.1);
+        let harmless = self.truthful_traitors.iter().filter(|it| Some(it.1) == order);
         self.loyal_decisions.clear();
-        self.loyal_decisions
-            .extend(self.last_battle.iter().chain(&self.harmless_traitors).filter(stands));
+        self.loyal_decisions.extend(self.last_battle.iter().chain(harmless).filter(stands));
     }
 
     /// Records whether the message just delivered to `hearer` was a lie by its sender.

@@ -23,7 +23,7 @@ const MAX_BATTLE_CELLS: usize = 64;
 pub struct Facts {
     pub generals: Vec<(NodeId, State)>,
     /// What each general did in the last battle, whatever has happened to it since.
-    pub last_battle: Vec<(NodeId, Order)>,
+    pub last_battle: Vec<(NodeId, State)>,
     pub misled: Vec<NodeId>,
     pub reports: Vec<Report>,
     pub heard: Heard,
@@ -194,6 +194,12 @@ impl Facts {
             (summary, if is_small { it.battles_lost.clone() } else { Vec::new() })
         });
         let battle = world.node(focus).and_then(|it| it.battle.as_ref());
+        // An old plan is drawn only if it may have lost the battle.
+        let armies = spec.last_battle.iter().chain(&spec.truthful_traitors).map(|&(id, order)| {
+            let is_idle = misled.is_empty() && spec.was_absent(world, id);
+            (id, if is_idle { State::Waits } else { State::Decided(order) })
+        });
+        let masks = spec.last_battle_liars.iter().map(|id| (*id, State::Traitor));
         Facts {
             generals: world
                 .roster()
@@ -201,7 +207,7 @@ impl Facts {
                 .iter()
                 .map(|id| (*id, state(world, spec, *id)))
                 .collect(),
-            last_battle: spec.last_battle.clone(),
+            last_battle: armies.chain(masks).collect(),
             misled,
             heard: heard(world, spec, focus, &reports),
             reports,
@@ -226,7 +232,7 @@ impl Facts {
             matches!(self.outcome, Outcome::Outdated | Outcome::Superseded | Outcome::Lost);
         let decision = self.last_battle.iter().find(|it| is_past && it.0 == id);
         let state = if matches!(state, State::LeftOut(_)) { State::Waits } else { state };
-        decision.map_or(state, |it| State::Decided(it.1))
+        decision.map_or(state, |it| it.1)
     }
 
     fn participants(&self) -> impl Iterator<Item = &(NodeId, State)> {
@@ -250,7 +256,7 @@ fn heard(
         None => tr!("Lost in the crash"),
         Some(it) if it.battle.is_none() && !it.order_timed_out => tr!("Waits for an order"),
         Some(it) if it.order_timed_out => tr!("Silence means retreat"),
-        Some(_) if has_missed_battle(world, general) || is_late(world, general) => {
+        Some(_) if has_missed_battle(world, spec, general) || is_late(world, general) => {
             tr!("In an earlier battle")
         }
         Some(_) if matches!(outcome(world, spec), Outcome::Outdated | Outcome::Superseded) => {
@@ -293,11 +299,11 @@ fn is_deciding(world: &World<General>, id: NodeId) -> bool {
 
 /// Returns whether another general has already decided a later battle than the one that this lieutenant acts on, or has
 /// begun one whose order cannot reach the lieutenant.
-pub fn has_missed_battle(world: &World<General>, id: NodeId) -> bool {
+pub fn has_missed_battle(world: &World<General>, spec: &GeneralsSpec, id: NodeId) -> bool {
     let mut all = (1..=world.config().generals).map(NodeId::server);
     let is_isolated = all.all(|from| from == id || world.is_cut(from, id));
     let others = live_generals(world).filter(|it| is_isolated || !it.is_waiting_for_reports());
-    let latest = others.filter_map(battle_id).max();
+    let latest = others.filter_map(battle_id).max().max(spec.last_battle_id);
     id != COMMANDER
         && world.node(id).is_some_and(|it| !it.order_timed_out && battle_id(it) < latest)
 }
@@ -308,7 +314,7 @@ fn is_late(world: &World<General>, id: NodeId) -> bool {
         && live_generals(world).any(|it| it.me != COMMANDER && is_ahead(world, it.me, id))
 }
 
-fn battle_id(general: &General) -> Option<u64> {
+pub fn battle_id(general: &General) -> Option<u64> {
     general.battle.as_ref().map(|state| state.settings.battle_id)
 }
 
@@ -332,7 +338,7 @@ pub fn state(world: &World<General>, spec: &GeneralsSpec, id: NodeId) -> State {
         (Some(Condition::Paused), _) => State::Paused,
         // The arrows already belong to the next battle.
         _ if is_deciding(world, id) => State::Waits,
-        (_, Some((_, order))) if has_missed_battle(world, id) => State::LeftOut(*order),
+        (_, Some((_, order))) if has_missed_battle(world, spec, id) => State::LeftOut(*order),
         (_, Some(_)) if is_late(world, id) => State::Waits,
         (_, Some((_, order))) if world.node(id).is_some_and(|it| it.decision == Some(*order)) => {
             State::Decided(*order)
@@ -355,7 +361,7 @@ fn report(
         Some(Lie::Silence) => None,
         Some(Lie::Order(order)) => Some(order),
         None if is_ahead(world, speaker, receiver)
-            && (speaker != COMMANDER || has_missed_battle(world, receiver)) =>
+            && (speaker != COMMANDER || has_missed_battle(world, spec, receiver)) =>
         {
             None
         }

@@ -266,3 +266,23 @@ fn a_battle_that_a_general_missed_is_not_dated_before_the_fault() {
     let drawn = after("; 2s partition n1 | n2 n3 n4; 5s stop");
     assert_eq!(drawn.subject::<Facts>().outcome, Outcome::Incomplete);
 }
+
+#[test]
+fn a_missed_battle_stays_missed_when_the_next_order_is_given() {
+    let drawn = after("; 2726ms partition n1 | n2 n3 n4; 6s crash n4; 6788ms stop");
+    let facts = drawn.subject::<Facts>();
+    assert_eq!(facts.generals[1].1, State::LeftOut(Order::Attack));
+    assert_eq!(facts.army(facts.generals[1]), State::Waits);
+}
+
+#[test]
+fn a_past_battle_shows_a_mask_only_for_those_who_lied_in_it() {
+    let army = |lines| {
+        let drawn = after(lines);
+        let facts = drawn.subject::<Facts>();
+        facts.army(facts.generals[2])
+    };
+    let late = "; 2245ms crash n2; 3994ms restart n2; 4692ms fault n3 tell n2 retreat; 6s stop";
+    assert_eq!(army(late), State::Decided(Order::Retreat));
+    assert_eq!(army("; 2s fault n3 tell n2 retreat; 5s crash n3; 6s stop"), State::Traitor);
+}
