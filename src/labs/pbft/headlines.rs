@@ -88,6 +88,10 @@ fn running_replicas(world: &World<Node>, test: impl Fn(&Replica) -> bool) -> Vec
 pub fn fact(spec: &PbftSpec, name: &str, world: &World<Node>) -> Option<Fact> {
     let replicas = || world.roster().all('n').iter().copied();
     let lies = |id: &NodeId| world.node(*id).is_some_and(Node::has_active_fault);
+    let is_neglected = |(id, node): (NodeId, &Node)| {
+        matches!(node, Node::Client(it) if it.is_waiting && it.attempts > 1)
+            && crate::stage::is_connected(world, id)
+    };
     Some(match name {
         "liars" => Fact::Nodes(replicas().filter(lies).collect()),
         // Until a deadline passes, the count would rest on answers from before the quorum was lost.
@@ -104,6 +108,13 @@ pub fn fact(spec: &PbftSpec, name: &str, world: &World<Node>) -> Option<Fact> {
             .filter(|it| crate::stage::is_connected(world, **it))
             .count()
             .into(),
+        // A gap between requests is no outage, while only stopped or isolated clients lack an answer.
+        "rare-requests"
+            if has_connected_quorum(world, |it| !it.lies.is_liar())
+                && !world.living().any(is_neglected) =>
+        {
+            true.into()
+        }
         "behind" => running_replicas(world, |it| spec.is_behind(it, world)).into(),
         "quorum" => world.config().quorum().into(),
         "timeout" => world.config().timeout.into(),

@@ -132,9 +132,6 @@ fn displayed_sequence(spec: &PbftSpec, world: &World<Node>) -> u64 {
     }) {
         return latest + 1;
     }
-    let is_replying = world
-        .flights()
-        .any(|(flight, msg)| matches!(msg, Msg::Reply { .. }) && world.is_prompt(flight.to));
     let has_new_request = world.nodes().any(|(id, _, node)| match node {
         Node::Client(client) if is_followed(world, id) => {
             let executed = replica.state.account.last_reply(id).timestamp;
@@ -145,7 +142,13 @@ fn displayed_sequence(spec: &PbftSpec, world: &World<Node>) -> u64 {
         }
         Node::Client(_) | Node::Replica(_) => false,
     });
-    latest + u64::from(has_new_request && !is_replying)
+    latest + u64::from(has_new_request && !is_replying(world))
+}
+
+fn is_replying(world: &World<Node>) -> bool {
+    world
+        .flights()
+        .any(|(flight, msg)| matches!(msg, Msg::Reply { .. }) && world.is_prompt(flight.to))
 }
 
 /// Collects the facts and the suggested actions.
@@ -233,7 +236,9 @@ impl<'a> StageBuilder<'a> {
             phase: phase_index,
             primary: self.world.config().primary(self.spec.latest_view),
             quorum: self.world.config().quorum(),
-            is_outdated: phase_index + 1 == PHASES.len() && self.has_unexecuted_request(),
+            is_outdated: phase_index + 1 == PHASES.len()
+                && self.has_unexecuted_request()
+                && !is_replying(self.world),
         }
     }
 

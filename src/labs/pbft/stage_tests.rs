@@ -216,3 +216,10 @@ fn no_client_counts_as_served_while_a_failure_for_lack_of_replicas_is_coming() {
         stopped.count() < 2 || drawn.scene.service.failed || count.served == 0
     });
 }
+
+#[test]
+fn votes_are_current_while_their_client_waits_for_the_replies() {
+    let drawn = after("; 2621ms crash n1; 7557ms stop");
+    let facts = drawn.subject::<Facts>();
+    assert_eq!((facts.phase, facts.is_outdated), (3, false));
+}
