@@ -167,14 +167,15 @@ impl Spec<Phone> for ClocksSpec {
         results.into_iter().collect()
     }
 
-    fn error(&self, _: &World<Phone>) -> Option<Cow<'static, str>> {
+    fn error(&self, world: &World<Phone>) -> Option<Cow<'static, str>> {
         if self.mistakes.iter().any(Option::is_some) {
             return Some(tr!("posts are out of order").into());
         }
         if self.is_disordered.contains(&true) {
             return Some(tr!("a post stands above an older one").into());
         }
-        let mut behind = (0..PHONES).filter(|it| self.lacks_lost_post(*it));
+        let mut behind =
+            (0..PHONES).filter(|it| self.lacks_lost_post(*it) || self.has_missed_posts(*it, world));
         let phone = phone_id(behind.next()?);
         Some(match behind.next() {
             None => tr!("{phone} is out of date").into(),

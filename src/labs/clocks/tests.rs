@@ -197,3 +197,12 @@ fn a_delay_at_a_paused_phone_is_not_blamed_on_the_network() {
 fn the_picture_says_why_a_crashed_phone_causes_no_failure() {
     assert_eq!(times_drawn("lab clocks seed=7159; 3992ms crash n3; 11s stop", "as failures"), 1);
 }
+
+#[test]
+fn a_restarted_phone_that_lacks_posts_is_an_error() {
+    let has_error = |end| {
+        let script = format!("lab clocks seed=333; 2337ms crash n1; 9369ms restart n1; {end} stop");
+        Drawn::after(&script).scene.error.is_some()
+    };
+    assert_eq!(["9775ms", "30s"].map(has_error), [true, false]);
+}
