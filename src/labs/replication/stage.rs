@@ -232,6 +232,11 @@ impl<'a> StageBuilder<'a> {
         replicas.iter().all(|id| self.world.reaches(client, *id) && self.world.reaches(*id, client))
     }
 
+    fn is_reading(&self, client: NodeId) -> bool {
+        let read = spec::client(self.world, client).and_then(|it| it.latest_read.as_ref());
+        read.is_some_and(|it| it.result.is_none())
+    }
+
     /// Returns whether a read would get the same answers now.
     fn is_repeatable(&self, read: &CompletedRead) -> bool {
         read.answers.iter().all(|(id, version)| {
@@ -253,6 +258,7 @@ impl<'a> StageBuilder<'a> {
             number: read.result.number,
             answers: read.answers.clone(),
             is_current: self.is_repeatable(read)
+                && (has_failed || !self.is_reading(read.client))
                 && newest.max(read.result) >= self.spec.newest_confirmed(),
             has_failed,
             missed: has_failed.then_some(newest.number),
@@ -330,8 +336,7 @@ impl<'a> StageBuilder<'a> {
             requests.service().failed && (0..2).all(|it| requests.serves_client(it));
         let open_write =
             client.and_then(|it| it.latest_write.as_ref()).filter(|it| !it.is_confirmed);
-        let is_waiting = open_write.is_some()
-            || client.and_then(|it| it.latest_read.as_ref()).is_some_and(|it| it.result.is_none());
+        let is_waiting = open_write.is_some() || self.is_reading(id);
         match self.condition(id) {
             Condition::Down => ClientState::Down,
             Condition::Paused => ClientState::Paused,

@@ -165,3 +165,12 @@ fn a_read_with_a_smaller_quorum_says_so() {
     let drawn = after("; 3s set read_quorum 3; +1ms stop");
     assert!(drawn.texts().any(|it| it.contains("fewer")));
 }
+
+#[test]
+fn a_read_loses_its_band_once_its_client_reads_again() {
+    let drawn = Drawn::after(
+        "lab replication seed=7393; 1989ms set read_quorum 3; 4200ms crash c1; 6575ms partition n3 | n1 n2 n4 n5 c1 c2; 7757ms stop",
+    );
+    assert!(drawn.subject::<Facts>().clients[1].1 == ClientState::Reading);
+    assert!(!quorums(&drawn).read.as_ref().unwrap().is_current);
+}
