@@ -113,7 +113,7 @@ impl<P: Protocol, S: Spec<P>> Running<P, S> {
     fn with_requests(&self, mut scene: Scene) -> Scene {
         let damage = self.requests.damage().map(str::to_string);
         scene.set_requests(self.requests.history());
-        Scene { damage, ..scene }
+        Scene { damage, service: self.service(), ..scene }
     }
 
     /// Returns the record of the step that has just run. Any invariant violation, and any progress that faults made in
@@ -161,6 +161,7 @@ impl<P: Protocol, S: Spec<P>> Run for Running<P, S> {
 
     fn wait_until(&mut self, time: Time) {
         self.apply_deadlines_until(Some(time));
+        self.requests.move_window(time);
         self.world.wait_until(time);
     }
 
@@ -206,7 +207,11 @@ impl<P: Protocol, S: Spec<P>> Run for Running<P, S> {
     }
 
     fn service(&self) -> Service {
-        let judged = self.world.ledger().service().cloned();
+        let judged = self.world.ledger().service().map(|it| match self.requests.audience() {
+            // The window may have moved since the last assessment.
+            Audience::Crowd(_) => Service { failed: it.failed, ..self.requests.service() },
+            _ => it.clone(),
+        });
         judged.unwrap_or_else(|| match self.spec.audience(&self.world) {
             Audience::Dependents => self.spec.service(&self.world),
             Audience::Clients(..) | Audience::Items(..) | Audience::Crowd(_) => {

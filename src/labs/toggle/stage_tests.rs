@@ -99,7 +99,7 @@ fn all_users_in_front_of_a_slow_gateway_wait() {
     let picture =
         Drawn::after("lab toggle seed=482; 2921ms crash s1; 5996ms slow g1 200ms; 6940ms stop");
     let users = picture.subject::<Facts>().users;
-    assert_eq!((users.served, users.waiting), (8, 66));
+    assert_eq!((users.served, users.waiting), (6, 66));
 }
 
 #[test]

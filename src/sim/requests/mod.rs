@@ -11,6 +11,7 @@ mod outcome;
 #[cfg(test)]
 mod tests;
 mod verdict;
+mod window;
 
 pub use outcome::{INTERVALS_MAX, Outcome, OutcomeCounts, RequestHistory};
 
@@ -152,7 +153,7 @@ pub struct RequestLog {
     /// The latest outcome of any request.
     latest_status: ClientStatus,
     /// A crowd's outcomes in the last [`WINDOW`], and their sum.
-    crowd_outcomes: VecDeque<(Time, Outcome, u64)>,
+    crowd_outcomes: VecDeque<(Time, Outcome, u64, Obstacles)>,
     crowd_counts: OutcomeCounts,
     /// The latest harm: its time, the time at which the request was sent, and the outcome.
     last_harm: Option<(Time, Time, Outcome)>,
@@ -379,13 +380,9 @@ impl RequestLog {
             self.expire_requests();
         }
         // Keep the last harmful outcome: only a later request can show that the failure is over.
-        while let Some(&(time, outcome, count)) = self.crowd_outcomes.front()
-            && now.since(time) >= WINDOW
-            && (self.crowd_outcomes.len() > 1 || !outcome.is_harmful())
-        {
-            self.crowd_counts.remove(outcome, count);
-            self.crowd_outcomes.pop_front();
-        }
+        self.forget_outcomes(now, |log, outcome, _| {
+            log.crowd_outcomes.len() == 1 && outcome.is_harmful()
+        });
     }
 
     /// Sets whether open requests keep the time that they have left, as they do in a [manual network](crate::manual).
@@ -430,6 +427,9 @@ impl RequestLog {
         } else if let Some(request) = take_requests(&mut self.overdue_requests, id, count) {
             let outcome = if outcome.is_harmful() { outcome } else { Outcome::Late };
             self.history.reclassify(request.expires_at(), outcome, request.count);
+            if outcome != Outcome::Late {
+                self.uncount_expiry(&request);
+            }
             self.record_outcome(&request, outcome, is_flawed);
         }
     }
@@ -456,10 +456,12 @@ impl RequestLog {
             }
             // A late answer was already counted when its deadline passed.
             Audience::Crowd(_) if outcome != Outcome::Late => {
-                self.crowd_outcomes.push_back((now, outcome, request.count));
+                self.crowd_outcomes.push_back((now, outcome, request.count, request.obstacles));
                 self.crowd_counts.add(outcome, request.count);
             }
-            Audience::Crowd(_) => self.crowd_outcomes.push_back((now, Outcome::Correct, 0)),
+            Audience::Crowd(_) => {
+                self.crowd_outcomes.push_back((now, Outcome::Correct, 0, request.obstacles))
+            }
             Audience::Dependents => {}
         }
         // A late answer was already counted when its deadline passed, and a served part says nothing about its group.

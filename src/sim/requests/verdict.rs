@@ -76,6 +76,7 @@ impl RequestLog {
             && self.damage().is_none()
             && !self.is_backlog_growing()
             && !self.has_obstructed_request()
+            && self.held_up(self.now, true) == 0
             && self.service().failed
     }
 
