@@ -8,7 +8,7 @@ use faultline_play::embed::options::Action;
 use faultline_play::labels::has_name;
 use faultline_play::words::SceneExt;
 use faultline_sim::language::translate;
-use faultline_sim::{Condition, Input, LinkSettings, MsgId, NodeId, Ppm, Scene, Span, tr};
+use faultline_sim::{Condition, Input, LinkSettings, Look, MsgId, NodeId, Ppm, Scene, Span, tr};
 
 use crate::state::{
     Dialog, Edit, Msg, PanelMsg, PartitionDraft, PartitionEdit, PartitionPreset, Selection,
@@ -253,6 +253,8 @@ fn partition_editor(props: &DockProps, groups: &PartitionDraft) -> Html {
         (tr!("Bridge"), PartitionPreset::Bridge),
         (tr!("Leader cannot receive"), PartitionPreset::LeaderCannotReceive),
     ];
+    let has_leader = props.scene.nodes.iter().any(|it| it.view.look == Look::Leader && it.condition != Condition::Down);
+    let presets = presets.into_iter().filter(|it| has_leader || matches!(it.1, PartitionPreset::Halves | PartitionPreset::Bridge));
     html! {
         <>
             <p class="hint">{ tr!("Select nodes to move them to the next side, or choose a split.") }</p>

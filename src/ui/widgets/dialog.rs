@@ -9,7 +9,7 @@ use faultline_play::embed::options::Motion;
 use faultline_play::labels::note_with_names;
 use faultline_play::narrate::capitalized;
 use faultline_play::strip::{STAGES, stage_meaning, strip_row};
-use faultline_sim::language::{number, translate};
+use faultline_sim::language::translate;
 use faultline_sim::{NodeId, tr};
 
 use crate::allowed::AllowedActions;
@@ -172,7 +172,7 @@ pub fn render_fault_table(lab: &Lab, faults: &[ShownFault], dispatch: &Callback<
         <div class="scroll" tabindex="0">
             <table class="table">
                 <thead><tr>
-                    <th>{ tr!("Fault") }</th><th>{ tr!("Introduced") }</th><th>{ tr!("Reached") }</th>
+                    <th>{ tr!("Fault") }</th><th>{ tr!("Reached") }</th>
                     <th><span class="unseen">{ tr!("Show") }</span></th>
                 </tr></thead>
                 <tbody>
@@ -206,7 +206,6 @@ fn render_fault_row(lab: &Lab, dispatch: &Callback<Msg>, index: usize, shown: &S
     html! {
         <tr>
             <td>{ capitalized(&shown.label) }</td>
-            <td class="number">{ number(fault.introduced().time) }</td>
             <td>
                 <ul class="row">{ for reached }</ul>
             </td>
