@@ -22,8 +22,6 @@ fn a_detection_that_two_faults_share_is_shown_without_a_time() {
     for run in [
         "breaker seed=7850; 1138ms pause c1; 3441ms fault s1 slow 30s; 5090ms fault s1 slow 30s; 5383ms resume c1; 9882ms",
         "swim seed=2370; 2067ms partition n8 | n1 n2 n3 n4 n5 n6 n7; 2218ms crash n8; 4572ms",
-        "toggle seed=8670; 2535ms pause s3; 4286ms resume s3; 4502ms fault g1 capacity 60%; 6732ms",
-        "saga seed=3769; 1481ms crash s2; 3901ms partition o1 | s1 s2 s3 s4; 6845ms",
         "health seed=8009; 2407ms crash s1; 3428ms restart s1; 3432ms crash s1; 6227ms",
     ] {
         assert_eq!(step(run, Detected).expect(run).detail, "", "{run}");
@@ -67,8 +65,9 @@ fn a_node_that_has_crashed_again_is_not_shown_as_recovered() {
 
 #[test]
 fn a_hang_behind_a_cut_is_not_detected_before_a_call_can_time_out() {
-    let run = "breaker seed=6244; 2564ms partition g1 | c1 s1; 2715ms fault s1 slow 30s; 4998ms heal all; 5334ms";
-    assert_eq!(step(run, Detected), None);
+    let run =
+        "breaker seed=6244; 2564ms partition g1 | c1 s1; 2715ms fault s1 slow 30s; 4998ms heal all";
+    assert_eq!(crate::sampled_moments::step(run, 5_334, 1, Detected).reached, None);
 }
 
 #[test]

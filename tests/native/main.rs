@@ -33,6 +33,7 @@ mod outages;
 mod overlapping_faults;
 mod parallel;
 mod play;
+mod preempted_faults;
 mod properties;
 mod regressions;
 mod released;

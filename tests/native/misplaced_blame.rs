@@ -45,10 +45,9 @@ fn a_slow_monitor_does_not_show_that_a_fault_is_masked() {
 }
 
 #[test]
-fn an_error_after_a_client_has_returned_is_not_timed_from_its_crash() {
+fn an_ordinary_queue_after_a_client_has_returned_is_no_error() {
     let run = "toggle seed=4020; 3133ms crash c1; 4679ms restart c1; 5156ms cut s4 s2";
-    let error = step(run, 7_000, 0, Error);
-    assert!(error.reached.is_some() && !error.detail.contains(char::is_numeric));
+    assert_eq!(step(run, 7_000, 0, Error).reached, None);
 }
 
 #[test]

@@ -335,11 +335,10 @@ fn the_chain_shows_the_fault_that_alone_explains_the_present_failure() {
             "health seed=7199; 2572ms crash s5; 3330ms fault d1 refuse; 3870ms fault d1 refuse",
             5_848,
         ),
-        ("redundancy seed=8624; 2772ms crash s3; 5271ms pause c1; 7535ms crash b1", 10_030),
         ("ecc seed=1093; 2514ms slow s1 200ms; 4545ms crash s1", 7_738),
         ("phi seed=3005; 2804ms pause n3; 5170ms crash n3", 7_535),
     ];
-    assert_eq!(cases.map(shown_fault), [Some(1); 4]);
+    assert_eq!(cases.map(shown_fault), [Some(1); 3]);
     let collapse = "system seed=8039; 1883ms pause web1; 3068ms fault items flush";
     let stall = "bulkhead seed=1099; 2310ms fault s1 slow 30s; 2638ms crash g1";
     assert_eq!([(collapse, 8_100), (stall, 4_319)].map(shown_fault), [Some(1); 2]);

@@ -88,9 +88,9 @@ fn a_recovery_has_no_caption_if_another_fault_may_have_delayed_it() {
     for (run, ms, fault) in [
         ("bully seed=6618; 2727ms slow n1 200ms; 4341ms crash n5; 6465ms crash n4", 12_393, 2),
         (
-            "toggle seed=3112; 2301ms fault g1 capacity 60%; 3723ms partition s2 | c1 g1 s1 s3 s4 d1; 5387ms heal all",
-            11_997,
-            1,
+            "toggle seed=8199; 3260ms cut g1 s2; 3906ms partition g1 | c1 s1 s2 s3 s4 d1; 5569ms heal all",
+            8_849,
+            0,
         ),
     ] {
         assert_eq!(last_step(run, ms, fault).detail, "", "{run}");

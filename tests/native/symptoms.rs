@@ -321,9 +321,9 @@ fn a_partition_that_another_has_regrouped_is_marked_as_ended() {
 }
 
 #[test]
-fn a_weakness_of_the_setup_is_not_listed_as_present() {
+fn a_weakness_of_the_setup_is_listed_because_the_chain_counts_it() {
     let (run, ms) = ("shed seed=6429; 1517ms partition c1 | s1; 3042ms pause c1", 5_762);
-    assert!(!headline(run, ms).other_faults.contains(&faults(&session_at(run, ms))[0].label));
+    assert!(headline(run, ms).other_faults.contains(&faults(&session_at(run, ms))[0].label));
 }
 
 #[test]

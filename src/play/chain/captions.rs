@@ -29,6 +29,7 @@ pub(super) fn captions(
             FaultStage::Failure
                 if fault.is_bystander
                     && !fault.relevance.stops_client
+                    && !fault.relevance.role.keeps_users_unserved
                     && scene.is_some_and(|it| it.service.failed) =>
             {
                 tr!("also without it")
@@ -39,6 +40,15 @@ pub(super) fn captions(
             {
                 tr!("not yet")
             }
+            FaultStage::Recovered
+                if fault.relevance.is_long_over
+                    && scene.is_some_and(|it| {
+                        it.faults.len() > 1 && it.error.is_some() && !it.service.failed
+                    }) =>
+            {
+                ""
+            }
+            FaultStage::Detected if fault.timing.alone_at(FaultStage::Detected).is_some() => "",
             FaultStage::Error if fault.relevance.is_far_behind => "",
             FaultStage::Error | FaultStage::Failure if fault.relevance.may_delay => "",
             // A program need not report what it has noticed.
@@ -58,10 +68,11 @@ pub(super) fn captions(
     if episode::follows_return(entry, &fault.record, scene) {
         return both(tr!("after it came back"));
     }
+    // The error of a cut began when it lost a message, even if that came to light only after the repair.
     let is_after_cut = FaultAction::of(&fault.record).is_cut()
         && fault.record.ended.is_some_and(|end| end <= entry.time);
     if cell.stage == FaultStage::Error && is_after_cut && !fault.record.has(FaultStage::Failure) {
-        return both(tr!("after the repair"));
+        return both("");
     }
     let is_joint =
         cell.stage == FaultStage::Failure && scene.is_some_and(|it| is_joint(it, fault, entry));
@@ -69,7 +80,7 @@ pub(super) fn captions(
         return both(tr!("with another fault"));
     }
     // The requests of a stopped client fail at a deadline that nobody sees.
-    let is_unseen = fault.relevance.stops_client
+    let is_unseen = scene.is_some_and(|it| pending::stops_client(it, &fault.record))
         && fault.relevance.has_window
         && matches!(cell.stage, FaultStage::Error | FaultStage::Failure);
     if cell.stage == FaultStage::Masked {
@@ -90,7 +101,13 @@ pub(super) fn captions(
             {
                 tr!("goal missed already")
             }
-            FaultStage::Failure if fault.relevance.role.harms_alone => tr!("would cause it alone"),
+            FaultStage::Failure if fault.relevance.role.harms_alone => tr!("enough on its own"),
+            FaultStage::Failure
+                if fault.relevance.is_tolerated_alone
+                    && scene.is_some_and(|it| has_partner(it, fault, entry)) =>
+            {
+                tr!("with another fault")
+            }
             _ => "",
         });
     }
@@ -113,7 +130,7 @@ pub(super) fn captions(
             let is_quotable =
                 is_quotable(&fault.english_label) || fault.english_label != fault.record.what;
             if is_quotable && scene.is_some_and(|it| is_over_beside_another(it, fault)) {
-                return (tr!("{label} (ended)", label = fault.label), fault.label.clone());
+                return both(&tr!("{label} (ended)", label = fault.label));
             }
             return both(if is_quotable { &fault.label } else { tr!("in the setup") });
         }
@@ -160,6 +177,7 @@ fn is_over_beside_another(scene: &Scene, fault: &ShownFault) -> bool {
     };
     !fault.record.present
         && !fault.relevance.keeps_node_down
+        && !fault.relevance.is_partly_undone
         && !is_one_off(&fault.record)
         && scene.faults.len() > 1
         && !scene.faults.iter().any(is_repetition)
@@ -176,6 +194,14 @@ fn is_joint(scene: &Scene, fault: &ShownFault, failure: &HistoryEntry) -> bool {
             && (fault.relevance.is_overcome_alone || since > start)
     };
     fault.relevance.is_tolerated_alone && scene.faults.iter().any(is_partner)
+}
+
+/// Returns whether another fault that has had an effect was injected before a failure.
+fn has_partner(scene: &Scene, fault: &ShownFault, failure: &HistoryEntry) -> bool {
+    let others = scene.faults.iter().filter(|it| it.has(FaultStage::Activated));
+    others.map(|it| it.introduced()).any(|it| {
+        it.step > 0 && it.time != fault.record.introduced().time && it.time <= failure.time
+    })
 }
 
 /// Returns whether a failure that takes several faults has no time of its own, or needed a later one.

@@ -14,7 +14,9 @@ use crate::fault_action::FaultAction;
 /// recovery from that episode is kept unless the fault is doing harm again, is still in the way, or may keep users waiting.
 pub(super) fn main_episode(shown: &ShownFault, scene: Option<&Scene>) -> FaultRecord {
     let (fault, history) = (&shown.record, &shown.record.history);
-    let is_doubtful = (shown.relevance.are_users_waiting || shown.relevance.keeps_node_down)
+    let is_doubtful = (shown.relevance.are_users_waiting
+        || shown.relevance.keeps_node_down
+        || fault.present && FaultAction::of(fault).keyword == "slow")
         && !shown.relevance.role.is_unrelated
         && scene.is_some_and(|it| it.error.is_some())
         || shown.relevance.is_far_behind && !fault.has(FaultStage::Detected);
@@ -109,10 +111,13 @@ pub(super) fn follows_return(
     // The review removes the recoveries of a fault that it blames, so they are taken from the ledger.
     let recorded = scene.and_then(|it| it.faults.iter().find(|it| it.id == fault.id));
     let mut absence = recorded.unwrap_or(fault).history.iter().filter(|it| it.time < end);
+    let was_harmless = absence.clone().all(|it| it.stage != FaultStage::Error);
     let is_overcome = absence.next_back().is_some_and(|it| it.stage == FaultStage::Recovered);
     let is_client = scene.is_some_and(|scene| stops_client(scene, fault));
     match harm.stage {
-        FaultStage::Failure => end == harm.time || end < harm.time && (is_overcome || is_client),
+        FaultStage::Failure => {
+            end == harm.time && was_harmless || end <= harm.time && (is_overcome || is_client)
+        }
         FaultStage::Error => end < harm.time && is_client && !fault.has(FaultStage::Failure),
         _ => false,
     }

@@ -102,6 +102,16 @@ fn only_weakens(faults: &[ShownFault], index: usize) -> bool {
         })
 }
 
+/// Returns whether a fault has replaced a crashed node with an empty one, and harmed nobody. That is a repair.
+fn is_replacement(faults: &[ShownFault], index: usize) -> bool {
+    let record = &faults[index].record;
+    FaultAction::of(record).keyword == "wipe"
+        && !record.has(FaultStage::Failure)
+        && faults[..index].iter().any(|it| {
+            it.record.ended == Some(record.introduced().time) && it.record.has(FaultStage::Error)
+        })
+}
+
 /// How much a fault's chain has to tell. The first field that differs decides.
 #[derive(PartialEq, Eq, PartialOrd, Ord)]
 struct InterestRank {
@@ -201,7 +211,7 @@ fn rank_by_interest(faults: &[ShownFault], index: usize) -> InterestRank {
 pub fn most_relevant_fault(faults: &[ShownFault]) -> Option<usize> {
     let rank = |index: &usize| (rank_as_cause(faults, *index), rank_by_interest(faults, *index));
     let candidates = || (0..faults.len()).filter(|it| !faults[*it].relevance.role.is_outweighed);
-    let chosen = candidates().max_by_key(rank)?;
+    let chosen = candidates().max_by_key(|it| (!is_replacement(faults, *it), rank(it)))?;
     // Of the actions whose failures ended together, a present and detected one still shapes the scene. Otherwise
     // the first one began the trouble.
     let recovery = |ShownFault { record, .. }: &ShownFault| {

@@ -83,7 +83,11 @@ pub(super) fn is_unclear(scene: &Scene, shown: &ShownFault, stage: FaultStage) -
     scene.faults.iter().any(|it| it.introduced().time != start)
         && match stage {
             FaultStage::Error => has_effect || shown.timing.alone_at(stage).is_some(),
-            FaultStage::Failure => has_effect && scene.failures.iter().any(|it| it.1 > start),
+            FaultStage::Failure => {
+                has_effect
+                    && (scene.failures.iter().any(|it| it.1 > start)
+                        || (fault.present || fault.harms()) && !shown.relevance.are_all_served)
+            }
             FaultStage::Detected => has_effect && scene.faults.iter().any(is_noticed),
             _ if fault.present && shown.is_blamed_now() && scene.service.failed => false,
             _ => fault.has(FaultStage::Error) || fault.has(FaultStage::Detected),

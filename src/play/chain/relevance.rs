@@ -20,6 +20,10 @@ pub(crate) const AFTERMATH: Span = Span::from_secs(3);
 #[derive(Clone, Copy, Debug, Default, PartialEq)]
 pub(crate) struct Relevance {
     pub role: Role,
+    /// Whether some of the press's inputs are still in force, and others are not.
+    pub is_partly_undone: bool,
+    /// Whether users have fared no worse with the fault, because another one harmed them first.
+    pub is_preempted: bool,
     /// Whether the fault slows a node so much that its messages have been waiting for a second.
     pub is_far_behind: bool,
     /// Whether a replay has shown that users would be clearly better off now without the fault.

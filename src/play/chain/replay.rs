@@ -2,7 +2,7 @@
 
 use faultline_kit::Run;
 use faultline_sim::requests::WINDOW;
-use faultline_sim::{Input, Service, StepIndex, Time};
+use faultline_sim::{Input, Outcome, Service, StepIndex, Time};
 
 use super::errors::ErrorSamples;
 use super::symptoms::Symptoms;
@@ -47,6 +47,7 @@ pub(super) struct Tally {
     pub step: StepIndex,
     pub harmed: u64,
     pub served: u64,
+    pub correct: u64,
     pub is_failing: bool,
 }
 
@@ -54,7 +55,14 @@ impl Tally {
     fn of(run: &dyn Run, step: StepIndex) -> Tally {
         let totals = run.requests().map(|log| log.history().totals()).unwrap_or_default();
         let (harmed, served, is_failing) = (totals.harmed(), totals.served(), run.service().failed);
-        Tally { time: run.now(), step, harmed, served, is_failing }
+        Tally {
+            time: run.now(),
+            step,
+            harmed,
+            served,
+            correct: totals[Outcome::Correct],
+            is_failing,
+        }
     }
 }
 

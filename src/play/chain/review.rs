@@ -6,6 +6,7 @@
 
 mod detection;
 mod failure;
+mod preemption;
 mod stages;
 
 use faultline_sim::faults::FaultStage::{Detected, Error, Failure};
@@ -90,6 +91,9 @@ impl BlameReview {
         // Reading the state of Python nodes in every replay would take longer than a frame.
         if !is_python {
             assign_roles(review.replays, session, scene, &suspects, &mut review.faults);
+        }
+        if !is_harmless {
+            review.acquit_preempted(&suspects);
         }
         review.faults
     }

@@ -32,6 +32,8 @@ const WEIGHT_MARGIN: u64 = 30;
 pub(crate) struct Role {
     /// Whether clearly fewer users would be failing or waiting without the fault.
     pub keeps_users_unserved: bool,
+    /// Whether most failed requests met the fault, or the lab's headline is true only with it and another one.
+    pub is_involved: bool,
     /// Whether most of the failing users would fail with only this fault too.
     pub harms_alone: bool,
     /// Whether another fault explains clearly more of the most pressing symptom in which they differ.
@@ -64,6 +66,10 @@ struct Evidence {
     damage: Share,
     headline: Share,
     error: Share,
+    /// The percentage of the counted failures whose requests met the fault.
+    met: u64,
+    /// Whether the fault alone holds up every request.
+    stalls: bool,
     is_new: bool,
     is_blamed: bool,
     /// Whether the fault has had a failure, or an error without which the headline would have other arguments.
@@ -74,6 +80,7 @@ impl Evidence {
     fn new(
         suspect: &Suspect,
         fault: &ShownFault,
+        session: &Session,
         scene: &Scene,
         [actual, baseline, without, alone]: [&Symptoms; 4],
     ) -> Evidence {
@@ -85,7 +92,10 @@ impl Evidence {
         let share = |symptom| {
             // A fault that has ended without an error leaves individual users in another phase of their requests.
             let is_over = symptom == Symptom::Unserved
-                && !fault.record.present
+                && fault
+                    .record
+                    .ended
+                    .is_some_and(|end| !has_error || scene.time.since(end) > NOVELTY)
                 && !fault.record.harms()
                 && !fault.relevance.has_window;
             let added = |it: &Symptoms| {
@@ -111,6 +121,8 @@ impl Evidence {
                 false => share(Symptom::Headline),
             },
             error: share(Symptom::Error),
+            met: session.run().requests().map_or(0, |it| it.percent_harmed_by(fault.record.id)),
+            stalls: fault.relevance.stalls,
             is_new: scene.time.since(fault.record.introduced().time) <= NOVELTY,
             is_blamed: has_failure && fault.record.harms() && !fault.relevance.is_cure,
             is_notable: has_failure || has_error && without.claims.last() != actual.claims.last(),
@@ -141,6 +153,7 @@ fn leaders<'a>(all: &'a [Evidence], scene: &Scene) -> Vec<&'a Evidence> {
     narrow(|it| 100 * u64::from(it.is_blamed), &|_| !has_failed);
     narrow(|it| it.failing.weight(), &|it| has_failed && it.is_subject());
     narrow(|it| it.unserved.weight(), &|it| has_failed && it.is_subject());
+    narrow(|it| it.met, &|it| it.stalls || it.failing.needed >= WEIGHT_MARGIN);
     narrow(|it| it.damage.weight(), &|it| it.is_new);
     let subject = all.iter().find(|it| it.is_subject()).map(|it| it.index);
     narrow(|it| 100 * u64::from(it.is_subject()), &|it| {
@@ -173,6 +186,7 @@ pub(super) fn assign_roles(
         all.push(Evidence::new(
             suspect,
             &faults[suspect.index],
+            session,
             scene,
             [&actual, &baseline, &without, &alone],
         ));
@@ -189,6 +203,7 @@ pub(super) fn assign_roles(
         let is_outweighed = leaders.iter().all(|leader| leader.index != it.index);
         let role = Role {
             keeps_users_unserved: is_cause(it.failing) || is_cause(it.unserved),
+            is_involved: it.met >= 2 * CAUSE_MIN || it.headline.needed > it.headline.alone,
             harms_alone: it.failing.alone >= 2 * CAUSE_MIN,
             is_outweighed,
             is_unrelated: is_explained

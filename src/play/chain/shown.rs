@@ -85,7 +85,7 @@ pub(super) fn show_records(
         let mut record = merge(&records);
         follow_repetitions(&mut record, scene);
         share_detection(&mut record, scene);
-        let relevance = Relevance::of(&record, scene);
+        let relevance = Relevance { is_partly_undone, ..Relevance::of(&record, scene) };
         ShownFault {
             label,
             english_label,
@@ -117,8 +117,15 @@ fn is_partly_undone(
     let is_repeated = |record: &&FaultRecord| {
         scene.faults.iter().any(|it| it.id > record.id && it.what == record.what)
     };
+    // A setting stays in force when another fault replaces the rest of the press.
+    let is_replaced = |it: &&FaultRecord| {
+        scene.faults.iter().any(|other| it.ended == Some(other.introduced().time))
+    };
+    let keeps_setting = press.inputs.iter().any(|it| matches!(it.input, Input::Set(..)))
+        && records.iter().any(is_replaced)
+        && !later.clone().any(|it| matches!(it.input, Input::Set(..)) && undoes(it));
     press.inputs.len() > 1
-        && records.iter().any(|it| it.present)
+        && (records.iter().any(|it| it.present) || keeps_setting)
         && !records.iter().any(is_repeated)
         && later.any(undoes)
 }

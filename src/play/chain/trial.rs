@@ -89,6 +89,20 @@ impl Trial {
             && (self.excesses().next().is_none() || !is_destructive && is_chance())
     }
 
+    /// Returns whether no more requests have been harmed with the press than without it, until `end`.
+    pub fn adds_no_harm(&self, end: Time) -> bool {
+        self.end >= end && self.with.before(end).harmed <= self.without.before(end).harmed
+    }
+
+    /// Returns whether users have fared at least as well with the press as without it, until `end`.
+    pub fn changes_nothing(&self, end: Time) -> bool {
+        let [with, without] = [&self.with, &self.without].map(|it| it.before(end));
+        self.adds_no_harm(end)
+            && with.served >= without.served
+            && with.correct >= without.correct
+            && with.is_failing == without.is_failing
+    }
+
     /// Returns the first harm after the press, if users are failing `now` and would be clearly better off without it:
     /// nobody would have been harmed in the last window, or far more requests would have been served in it.
     pub fn decisive_harm(&self, now: Time) -> Option<Tally> {

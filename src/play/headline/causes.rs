@@ -139,6 +139,11 @@ impl Situation<'_> {
                     && !it.is_blamed
             };
             first.reach == Reach::AllClients
+                || first.shown.relevance.role.is_outweighed
+                    && !has_goal_window(&self.scene.service)
+                    && all
+                        .iter()
+                        .any(|it| it.is_lead && !it.is_present && it.is_blamed && !is_named(it))
                 || own.is_some_and(is_lesser)
                 || own.is_none() && first.shown.relevance.is_decisive && all.iter().any(is_survived)
         });
@@ -164,6 +169,7 @@ impl Situation<'_> {
             fault.is_injected()
                 && fault.removes_node()
                 && !fault.is_unrelated()
+                && !fault.shown.relevance.is_preempted
                 && !named.covers(fault, all)
                 && !causes.iter().any(is_twin)
         });
@@ -254,6 +260,24 @@ impl Situation<'_> {
         if ended.is_none() && present.iter().all(|it| it.action.keyword == "fault") {
             present.clear();
         }
+        // A stopped client alone would be taken for the cause of what another fault has done.
+        let is_client = |it: &&Suspect| it.action.is_stop() && self.has_client(&it.nodes);
+        if present.iter().any(is_client)
+            && present.iter().all(|it| is_client(it) || mentioned.covers(it, &all))
+        {
+            let lead = all
+                .iter()
+                .find(|it| it.is_lead && it.is_injected() && it.record.has(FaultStage::Error));
+            match lead.filter(|it| !is_client(it)) {
+                Some(lead)
+                    if mentioned.covers(lead, &all) && present[0].reach < Reach::AllClients =>
+                {
+                    present.clear()
+                }
+                Some(lead) => present.insert(0, lead),
+                None => {}
+            }
+        }
         let mut claims = self.describe(&present, &mentioned, &all);
         claims.extend(
             self.crashed_by_defect(&mentioned, &all).filter(|_| has_trouble && is_ambiguous),
@@ -284,6 +308,7 @@ impl Situation<'_> {
             }
             is_obstacle
                 || is_partner(fault)
+                || fault.shown.relevance.role.keeps_users_unserved
                 || fault.is_lead
                 || fault.shown.relevance.fails_alone
                 || !causes.iter().any(|it| it.is_blamed)
@@ -300,6 +325,7 @@ impl Situation<'_> {
                     || !self.scene.service.failed
                         && self.lingers(it)
                         && !causes.iter().any(|it| it.harms())
+                    || it.shown.relevance.role.keeps_users_unserved && it.record.harms()
                     || is_partner(it))
                 && is_felt(it)
                 && !(all.len() > 1 && it.shown.relevance.keeps_node_down)
@@ -328,8 +354,11 @@ impl Situation<'_> {
             && !fault.record.has(FaultStage::Error)
             && !self.is_off_path(fault);
         self.faults.len() > 1
-            && (fault.harms() || may_delay)
+            && (fault.harms() || may_delay || fault.shown.relevance.role.keeps_users_unserved)
             && !fault.is_unrelated()
+            && (!fault.shown.relevance.role.is_outweighed
+                || fault.shown.relevance.role.keeps_users_unserved
+                || !self.shows_waiting())
             && fault.action.keyword != "fault"
             && self.has_ended_within(fault, AFTERMATH)
             && self.scene.faults.iter().all(|it| !it.present || it.what != fault.record.what)

@@ -13,6 +13,7 @@ mod audience;
 mod causes;
 mod general;
 mod leader;
+mod omitted;
 mod others;
 mod pacer;
 mod phrase;
@@ -50,6 +51,9 @@ const UNCHECKED: &str = "unchecked";
 
 /// Maximum length in characters of a lab's headline with added sentences. A longer one gives way to a general one.
 const COMPLETED_LENGTH_MAX: usize = 150;
+
+/// The same limit for a headline that would otherwise [omit a cause](omitted).
+const EXTENDED_LENGTH_MAX: usize = 180;
 
 /// A headline whose claims are true.
 #[derive(Clone, Debug, PartialEq)]
@@ -212,6 +216,9 @@ impl<'a> Composer<'a> {
             Some(english) => english
                 .iter()
                 .any(|it| it.id == headline.id && it.added.starts_with(&headline.added)),
+            None if headline.added.last() == Some(&"contributing_fault") => {
+                headline.sentence.text.chars().count() <= EXTENDED_LENGTH_MAX
+            }
             None => headline.sentence.text.chars().count() <= COMPLETED_LENGTH_MAX,
         }
     }
@@ -300,16 +307,32 @@ impl<'a> Composer<'a> {
     ) -> CheckedHeadline {
         let is_complete = headline.added.len() == required.len();
         for claim in optional.iter().filter(|_| is_complete) {
-            let (mut longer, words) = (headline.clone(), self.words(claim));
-            longer.sentence.text = join_sentences(&[&headline.sentence.text, &words]);
-            longer.added.push(claim.id);
-            if !self.fits(&longer) {
-                break;
-            }
+            let Some(longer) = self.extended(&headline, claim) else { break };
             headline = longer;
+        }
+        if (self.situation.scene.service.failed || entry.id == "waiting")
+            && let Some(nodes) = entry.causes(first, &self.facts)
+        {
+            let named = Named {
+                entry: Some(entry).filter(|it| self.general.entry(it.id).is_none()),
+                nodes,
+            };
+            let added: Vec<&Claim> =
+                required.iter().chain(optional).take(headline.added.len()).collect();
+            let omitted =
+                self.situation.omitted_cause(&named, &added).filter(|_| entry.id != "no_requests");
+            headline = omitted.and_then(|it| self.extended(&headline, &it)).unwrap_or(headline);
         }
         headline.other_faults = self.situation.other_faults(entry, first);
         headline
+    }
+
+    /// Returns a headline with one more sentence, if that fits.
+    fn extended(&self, headline: &CheckedHeadline, claim: &Claim) -> Option<CheckedHeadline> {
+        let mut longer = headline.clone();
+        longer.sentence.text = join_sentences(&[&headline.sentence.text, &self.words(claim)]);
+        longer.added.push(claim.id);
+        self.fits(&longer).then_some(longer)
     }
 
     /// Returns the sentence of a general claim.

@@ -7,7 +7,6 @@ use faultline_sim::{Claim, Condition, NodeId, Span, tr, trn};
 
 use super::general::Situation;
 use super::sentence_case;
-use super::served::has_no_client;
 use super::suspects::Suspect;
 use crate::chain::is_quotable;
 use crate::fault_action::FaultAction;
@@ -16,7 +15,7 @@ use crate::fault_action::FaultAction;
 const LISTED_MAX: usize = 3;
 
 /// How long a fault stays in the list after its end, unless it still does harm.
-const ENDED_DISPLAY_TIME: Span = Span::from_secs(5);
+const ENDED_DISPLAY_TIME: Span = Span::from_secs(15);
 
 impl Situation<'_> {
     /// Returns the sentences that list the faults in the order of their injection. They claim nothing about effects.
@@ -46,9 +45,7 @@ impl Situation<'_> {
             }
             (!quoted.is_empty()).then(|| format_list(&quoted))
         };
-        let is_in_use = !has_no_client(self.scene);
-        let setup =
-            list(&|it| is_in_use && it.is_setup() && it.is_present && is_quotable(it.label));
+        let setup = list(&|it| it.is_setup() && it.is_present && is_quotable(it.label));
         let mut list =
             |is_listed: &dyn Fn(&Suspect) -> bool| list(&|it| !it.is_setup() && is_listed(it));
         let present = list(&|it| {

@@ -103,6 +103,7 @@ impl ServedCount {
                 > (served + waiting + service.failing) as usize;
         let period = match service.users {
             _ if is_forecast && served > 0 && predates_fault => caveat,
+            _ if is_forecast && service.failed => Some(tr!("(unconfirmed)")),
             // Translators: follows "1 of 2 clients served", if the other one has not sent a request since it lost its server.
             _ if is_forecast => Some(tr!("(if all asked now)")),
             "loyal generals" if has_outcome => Some(tr!("(latest decisions)")),
@@ -174,7 +175,6 @@ fn count_users(run: &dyn Run, scene: &Scene) -> (u32, u32, u32) {
     let logged = Facts::new(Some(run), scene).waiting().max(held_up);
     let reported_waiting = reported("waiting-users");
 
-    let stopped = clients(scene).filter(|node| node.condition != Condition::Up).count() as u32;
     let unharmed =
         service.total.saturating_sub(service.failing + reported("stopped-users").unwrap_or(0));
     let waiting = match log.map(|log| log.audience()) {
@@ -196,12 +196,18 @@ fn count_users(run: &dyn Run, scene: &Scene) -> (u32, u32, u32) {
                 let is_delayed = log.is_some_and(|log| log.is_client_delayed(*index, scene.time));
                 let is_untested =
                     scene.faults.len() > 1 && log.is_some_and(|log| !log.serves_client(*index));
-                !(is_isolated(node, scene) && !gets_results
-                    || waiting > 0 && is_delayed
-                    || is_untested)
+                node.condition == Condition::Up
+                    && !(is_isolated(node, scene) && !gets_results
+                        || waiting > 0 && is_delayed
+                        || is_untested)
             };
             let served = clients(scene).enumerate().filter(is_served).count() as u32;
-            (served.min(unharmed.saturating_sub(waiting + stopped)), service.total)
+            let is_absent = |(index, node): &(usize, &SceneNode)| {
+                node.condition != Condition::Up
+                    && !log.is_some_and(|log| log.is_client_delayed(*index, scene.time))
+            };
+            let absent = clients(scene).enumerate().filter(is_absent).count() as u32;
+            (served.min(unharmed.saturating_sub(waiting + absent)), service.total)
         }
         Some(Audience::Clients(_, count)) if count == clients(scene).count() => {
             let is_served = |(index, node): &(usize, &SceneNode)| {

@@ -188,7 +188,10 @@ impl Situation<'_> {
             || fault.is_active() && self.has_client(&fault.nodes);
         fault.is_present
             && (fault.reach == Reach::AllClients
-                || fault.reach == Reach::SinglePoint && is_outage && is_on_path)
+                || fault.reach == Reach::SinglePoint
+                    && is_outage
+                    && is_on_path
+                    && !fault.shown.relevance.is_preempted)
     }
 
     /// Returns whether the ledger blames a fault. A replay clears the second of two faults that each stop the service.
@@ -218,6 +221,9 @@ impl Situation<'_> {
                 return true;
             }
             match fault.reach {
+                _ if other.shown.relevance.is_preempted && other.reach != Reach::AllClients => {
+                    false
+                }
                 Reach::Behaviour => {
                     stops_node && !fault.shown.relevance.is_decisive
                         || other.is_lead
@@ -249,6 +255,9 @@ impl Situation<'_> {
         };
         fault.is_present
             && !fault.is_unrelated()
+            && (!fault.shown.relevance.is_preempted
+                || fault.reach > Reach::Behaviour
+                    && (fault.is_active() || self.has_client(&fault.nodes)))
             && (!self.is_off_path(fault) || fault.harms() && !has_failed)
             && (fault.is_injected() || has_failed)
             && !all.iter().any(hides)
@@ -293,6 +302,7 @@ impl Situation<'_> {
         let is_unexplained =
             has_failed && !replays.is_superseded && causes.iter().all(|it| it.is_setup());
         if replays.is_decisive
+            || replays.is_preempted && fault.reach == Reach::SinglePoint
             || replays.role.keeps_users_unserved
             || replays.fails_alone
                 && !fault.is_setup()

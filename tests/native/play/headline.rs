@@ -93,6 +93,10 @@ const GENERAL_CASES: &[(&str, &str)] = &[
         "ended_faults",
         "lab pbft seed=3757; 2845ms cut c1 n3; 4622ms cut c1 n1; 6869ms partition n1 | n2 n3 n4 c1 c2; 8680ms heal all; 9376ms stop",
     ),
+    (
+        "contributing_fault",
+        "lab redundancy seed=262; 1303ms crash s3; 3607ms cut b1 c1; 4263ms cut s1 b1; 7732ms stop",
+    ),
     ("dormant", "lab supervisor seed=1; 1s fault w2 bad-config; 2s stop"),
     ("still_served", "lab breaker seed=1; 2s slow s1 1ms; 40s stop"),
     ("error", "lab request seed=1; 1s crash s1; when in-doubt: stop"),

@@ -37,6 +37,7 @@ impl Review<'_> {
     /// Adds the detection that a fault has alone, if the detector suspects the node already and so reports nothing new.
     pub(super) fn inherit_detection(&mut self, suspect: &Suspect) {
         let Some((time, Some(by))) = suspect.alone.and_then(|it| it.detection) else { return };
+        let is_idle = self.replays.trial(self.session, suspect).0.changes_nothing(suspect.end);
         let (own, nodes) = (&self.faults[suspect.index].record, &self.scene.nodes);
         let own_action = FaultAction::of(own);
         let target = nodes.iter().find(|it| own_action.targets(it.id));
@@ -52,9 +53,10 @@ impl Review<'_> {
                 true => {
                     has_same_target
                         || !is_symptom && action.is_cut() && action.targets(by)
-                        || (is_symptom || own_action.keyword == "partition")
-                            && own_action.targets(by)
-                        || is_symptom && record.ended.is_some_and(has_had_time)
+                        || own_action.keyword == "partition" && own_action.targets(by)
+                        || is_symptom
+                            && !own_action.targets(by)
+                            && record.ended.is_some_and(has_had_time)
                 }
                 false => {
                     has_same_target
@@ -86,6 +88,7 @@ impl Review<'_> {
                 });
         if is_watched
             && !is_blind
+            && !is_idle
             && own.has(Error)
             && !own.has(Detected)
             && (is_suspected && own.present && suspect.is_destructive

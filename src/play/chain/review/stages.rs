@@ -100,6 +100,16 @@ impl Review<'_> {
         // A present error must remain with some fault.
         let is_dispensable = !own.harms()
             || self.faults.iter().any(|it| it.record.id != own.id && it.record.has(Error));
+        let has_rival = FaultAction::of(own).keyword == "cut"
+            && self.faults.iter().any(|it| it.record.what != own.what && it.record.has(Detected));
+        let has_elder = self.faults[..suspect.index].iter().any(|it| it.record.has(Detected));
+        // The calls that a defect has left hanging still time out after a crash has ended it.
+        let ends_defect =
+            self.faults[..suspect.index].iter().any(|ShownFault { record, .. }| {
+                FaultAction::of(record).keyword == "fault"
+                    && record.has(Detected)
+                    && record.ended == Some(own.introduced().time)
+            });
         let ShownFault { record, relevance, untimed, .. } = &mut self.faults[suspect.index];
         let is_error_doubtful = is_dispensable
             && !record.has(Failure)
@@ -109,7 +119,9 @@ impl Review<'_> {
                 || relevance.stops_all_requests && !alone.harms);
         let detected_at = record.reached(Detected).map(|it| it.time + TIME_MARGIN);
         let is_too_early = alone.detection.is_none_or(|it| Some(it.0) > detected_at);
-        for (stage, is_doubtful) in [(Detected, is_too_early), (Error, is_error_doubtful)] {
+        for (stage, is_doubtful) in
+            [(Detected, is_too_early || has_elder), (Error, is_error_doubtful)]
+        {
             if !is_doubtful || !record.has(stage) || untimed.contains(&stage) {
                 continue;
             }
@@ -123,9 +135,18 @@ impl Review<'_> {
                     && record
                         .ended
                         .is_some_and(|end| entries.clone().all(|it| end + AFTERMATH < it.time));
-            let is_foreign = is_slight && is_dispensable && suspect.alone.is_some()
+            let is_foreign = is_slight
+                && (stage == Error || is_too_early)
+                && is_dispensable
+                && suspect.alone.is_some()
                 || entries.all(|it| trial.happens_anyway(it));
-            if stage == Detected && is_foreign {
+            let is_silent_alone =
+                has_rival && suspect.alone.is_some_and(|it| it.detection.is_none());
+            if stage == Detected
+                && (is_foreign
+                    || is_silent_alone
+                    || ends_defect && trial.changes_nothing(suspect.end))
+            {
                 remove(record, &[Detected]);
             } else if stage == Error
                 && (is_foreign
@@ -207,7 +228,7 @@ pub(super) fn unmask_stopped_users(faults: &mut [ShownFault], session: &Session,
 
 /// Marks the faults that may keep users waiting, while none of them has failed yet.
 pub(super) fn mark_delays(faults: &mut [ShownFault], session: &Session, scene: &Scene) {
-    if scene.service.failed || !faults.iter().any(|it| it.record.present) {
+    if scene.service.failed || faults.iter().all(|it| it.relevance.is_long_over) {
         return;
     }
     let count = ServedCount::new(session.run(), scene);
@@ -222,6 +243,13 @@ pub(super) fn mark_delays(faults: &mut [ShownFault], session: &Session, scene: &
                 record.present && FaultAction::of(record).is_stop() && !relevance.hits_one_of_many;
         }
         return;
+    }
+    // A node that has just come back may have missed something.
+    for ShownFault { record, relevance, .. } in faults.iter_mut() {
+        relevance.may_delay = !record.present
+            && !relevance.is_long_over
+            && record.has(Masked)
+            && FaultAction::of(record).is_stop();
     }
     let is_unclear =
         faults.len() > 1 && faults.iter().any(|it| it.record.present && it.record.has(Masked));
