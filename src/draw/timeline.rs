@@ -116,7 +116,7 @@ pub fn group_overlapping(positions: &[f64], width: f64) -> Vec<std::ops::Range<u
 }
 
 /// Returns the periods in which users are not served although no request ends, so that there are no bars. Each lasts from
-/// a harmed request to the next outcome or recovery, or to the present if the service is still failing. They are
+/// a harmed request to the next outcome or recovery, or else to the present. They are
 /// clipped to the failures that the run has recorded.
 pub fn silent_outages(scene: &Scene) -> Vec<(Time, Time)> {
     let (interval, counts) = scene.requests.intervals();
@@ -136,7 +136,7 @@ pub fn silent_outages(scene: &Scene) -> Vec<(Time, Time)> {
         let next = match gap {
             Some(0) => return None,
             Some(gap) => start_of(index + 1 + gap),
-            None => return scene.service.failed.then_some((from, scene.time)),
+            None => return Some((from, scene.time)),
         };
         let entries = scene.faults.iter().flat_map(|fault| &fault.history);
         let recoveries =

@@ -1,6 +1,6 @@
 //! A fault that could have caused the trouble is not blamed if another one did.
 
-use faultline::sim::faults::FaultStage::{Detected, Failure, Introduced, Recovered};
+use faultline::sim::faults::FaultStage::{Detected, Error, Failure, Introduced, Recovered};
 use faultline_play::chain::chain_in_order;
 
 use crate::neighbouring_faults::shown_fault;
@@ -74,6 +74,13 @@ fn a_crash_that_no_message_has_met_keeps_nobody_waiting() {
 fn the_chain_shows_the_fault_that_the_failed_requests_met() {
     assert_eq!(
         shown_fault(
+            "redundancy seed=3711; 1659ms crash b1; 4455ms slow c1 200ms; 5408ms restart b1",
+            6_160
+        ),
+        Some(0)
+    );
+    assert_eq!(
+        shown_fault(
             "redundancy seed=1437; 3567ms partition s1 | s2 s3 b1 c1; 6329ms crash b1; 8864ms slow s1 200ms; 10534ms restart b1",
             11_062
         ),
@@ -121,6 +128,10 @@ fn a_crashed_client_is_not_given_as_the_cause_of_an_election() {
 #[test]
 fn a_cause_that_the_other_sentences_leave_out_is_appended() {
     for (run, ms) in [
+        (
+            "system seed=3197; 3850ms pause db; 5727ms partition lb | people web1 web2 web3 items db; 7137ms pause people; 8577ms heal all",
+            9_755,
+        ),
         (
             "pbft seed=3887; 2362ms partition n3 | n1 n2 n4 c1 c2; 2591ms crash n4; 2983ms partition c1 | n1 n2 n3 n4 c2; 4952ms restart n4",
             6_450,
@@ -238,4 +249,49 @@ fn a_press_whose_setting_remains_has_not_ended() {
         Introduced,
     );
     assert_eq!(fault.detail, fault.note);
+}
+
+#[test]
+fn a_cut_that_now_loses_every_request_is_named_after_the_first_cause() {
+    assert!(
+        headline("request seed=7878; 3712ms slow s1 200ms; 4570ms partition c1 | s1", 6_300)
+            .added
+            .ends_with(&["slow", "cut_off"])
+    );
+}
+
+#[test]
+fn a_bystander_is_not_appended_to_the_error_of_an_ended_fault() {
+    for (run, ms) in [
+        (
+            "checkpoint seed=3646; 3891ms fault w1 die; 4684ms crash c1; 7656ms command w1 save",
+            10_990,
+        ),
+        (
+            "checkpoint seed=7114; 2913ms cut c1 w1; 3247ms command w1 save; 3702ms crash w1; 6469ms restart w1",
+            7_133,
+        ),
+    ] {
+        assert!(headline(run, ms).added.iter().all(|it| *it == "ended_fault"), "{run}");
+    }
+}
+
+#[test]
+fn damage_that_was_found_late_is_not_called_brief() {
+    assert_eq!(
+        step("raid seed=45; 2454ms fault d4 flip 1 3; 3751ms fault d4 flip 1 3", 6_348, 1, Error)
+            .detail,
+        ""
+    );
+}
+
+#[test]
+fn the_timeline_shades_an_outage_that_a_late_answer_has_ended() {
+    let scene = session_at(
+        "request seed=588; 2006ms slow s1 200ms; 3787ms crash s1; 6832ms restart s1",
+        7_512,
+    )
+    .scene();
+    let outages = faultline_draw::timeline::silent_outages(&scene);
+    assert_eq!(outages.last().map(|it| it.1.0 / 1_000), Some(7_242));
 }

@@ -56,7 +56,8 @@ pub(super) fn caption(
         FaultStage::Error if blocks(fault) && has_settled => "",
         // The system has noticed something wrong, such as a flipped bit that it corrected in the same step.
         FaultStage::Error if fault.has(FaultStage::Detected) => {
-            if is_open || fault.present && FaultAction::of(fault).is_cut() {
+            let has_lasted = FaultAction::of(fault).keyword == "fault" && !is_found_at_once(fault);
+            if is_open || has_lasted || fault.present && FaultAction::of(fault).is_cut() {
                 ""
             } else {
                 tr!("none that lasted")
@@ -92,6 +93,11 @@ pub(super) fn is_unclear(scene: &Scene, shown: &ShownFault, stage: FaultStage) -
             _ if fault.present && shown.is_blamed_now() && scene.service.failed => false,
             _ => fault.has(FaultStage::Error) || fault.has(FaultStage::Detected),
         }
+}
+
+fn is_found_at_once(fault: &FaultRecord) -> bool {
+    let detection = fault.reached(FaultStage::Detected);
+    detection.is_some_and(|it| it.time.since(fault.introduced().time) < Span::from_ms(100))
 }
 
 /// Returns whether the fault has had two failures, and a request was served between them.

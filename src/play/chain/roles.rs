@@ -151,9 +151,9 @@ fn leaders<'a>(all: &'a [Evidence], scene: &Scene) -> Vec<&'a Evidence> {
     let has_failed = scene.service.failed;
     // A fault that would be harmful alone may never have met a request.
     narrow(|it| 100 * u64::from(it.is_blamed), &|_| !has_failed);
+    narrow(|it| if it.met >= 2 * CAUSE_MIN { it.met } else { 0 }, &|it| it.stalls);
     narrow(|it| it.failing.weight(), &|it| has_failed && it.is_subject());
     narrow(|it| it.unserved.weight(), &|it| has_failed && it.is_subject());
-    narrow(|it| it.met, &|it| it.stalls || it.failing.needed >= WEIGHT_MARGIN);
     narrow(|it| it.damage.weight(), &|it| it.is_new);
     let subject = all.iter().find(|it| it.is_subject()).map(|it| it.index);
     narrow(|it| 100 * u64::from(it.is_subject()), &|it| {

@@ -77,7 +77,14 @@ impl Situation<'_> {
         let is_total = causes.first().is_some_and(|it| self.blocks_everybody(it));
         let essential = causes
             .iter()
-            .take_while(|it| if is_total { self.blocks_everybody(it) } else { it.is_blamed })
+            .take_while(|it| {
+                if is_total {
+                    self.blocks_everybody(it)
+                } else {
+                    it.is_blamed
+                        || it.shown.relevance.is_preempted && it.reach == Reach::SinglePoint
+                }
+            })
             .count()
             .max(1)
             .min(causes.len());
@@ -243,7 +250,13 @@ impl Situation<'_> {
             let stops_client = fault.action.is_stop() && self.has_client(&fault.nodes)
                 || fault.shown.relevance.stops_all_requests
                 || fault.action.is_stop() && fault.is_lead && has_missing_users;
-            fault.is_present && (is_cause || is_threat || stops_client)
+            let is_idle_cut = has_culprit
+                && fault.action.keyword == "cut"
+                && !fault.is_active()
+                && !fault.is_lead
+                && !fault.harms()
+                && !fault.shown.relevance.role.keeps_users_unserved;
+            fault.is_present && !is_idle_cut && (is_cause || is_threat || stops_client)
         };
         let ended = all.iter().filter(|it| {
             has_trouble
@@ -275,6 +288,11 @@ impl Situation<'_> {
                     present.clear()
                 }
                 Some(lead) => present.insert(0, lead),
+                None if ended.is_none()
+                    && all.iter().any(|it| it.is_lead && !it.is_present && it.harms()) =>
+                {
+                    present.clear()
+                }
                 None => {}
             }
         }

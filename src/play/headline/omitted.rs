@@ -12,7 +12,7 @@ impl Situation<'_> {
         let all = self.suspects();
         let is_cause = |it: &&Suspect| {
             let relevance = it.shown.relevance;
-            it.is_lead && it.is_blamed && named.entry.is_none() && self.scene.service.failed
+            it.is_lead && it.is_blamed && self.scene.service.failed
                 || relevance.role.keeps_users_unserved
                     && it.is_active()
                     && (it.record.harms() || it.is_present || !relevance.is_long_over)

@@ -230,7 +230,7 @@ fn goal_gauge(goal: &GoalStatus, names_part: bool, scene: &Scene) -> Html {
     let ppm = goal.share_ppm();
     let mut last_second = scene.requests.recent_intervals(scene.time, WINDOW).iter();
     let is_outdated = !goal.is_met() && ppm > Some(0) && last_second.all(|it| it.served() == 0);
-    let period = if is_outdated { tr!("in 5 s, none lately") } else { tr!("in a 5 s window") };
+    let period = if is_outdated { tr!("in an earlier 5 s") } else { tr!("in a 5 s window") };
     let (tone, icon, word) = if ppm.is_none() {
         ("", Icon::Clock, tr!("No data"))
     } else if goal.is_met() {
