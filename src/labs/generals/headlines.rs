@@ -87,7 +87,7 @@ fn unused_general_claim(world: &World<General>, spec: &GeneralsSpec) -> Option<C
 /// Returns a running loyal general whose decision belongs to an earlier battle than the others'.
 fn left_out(world: &World<General>, spec: &GeneralsSpec) -> Option<NodeId> {
     let mut generals = spec.loyal_decisions.iter().map(|(general, _)| *general);
-    generals.find(|it| is_up(world, *it) && spec.was_absent(world, *it))
+    generals.find(|it| is_up(world, *it) && spec.absentees.contains(it))
 }
 
 fn unused_generals(world: &World<General>) -> Vec<NodeId> {
@@ -180,7 +180,7 @@ pub fn fact(
         "left-out" => Fact::Nodes(
             live_generals(world)
                 .map(|it| it.me)
-                .filter(|it| has_missed_battle(world, spec, *it))
+                .filter(|it| spec.absentees.contains(it) || has_missed_battle(world, spec, *it))
                 .collect(),
         ),
         "deciding" => live_generals(world).any(General::is_waiting_for_reports).into(),

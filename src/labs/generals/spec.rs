@@ -54,6 +54,8 @@ pub struct GeneralsSpec {
     /// The decisions in the last battle, of the generals who were running and loyal then.
     pub last_battle: Vec<(NodeId, Order)>,
     pub(super) last_battle_id: Option<u64>,
+    /// The generals who still acted on an earlier battle when the last one was decided.
+    pub(super) absentees: Vec<NodeId>,
     /// The decisions of the last battle that still stand: their generals are running and loyal, and have not restarted.
     pub loyal_decisions: Vec<(NodeId, Order)>,
     /// A general who decided wrongly after hearing both orders, with no signature to show which one is genuine.
@@ -135,9 +137,10 @@ impl Spec<General> for GeneralsSpec {
         let mut crashed = world.nodes().filter_map(|(_, condition, it)| {
             (condition == Condition::Down && !stage::liars(world).is_empty()).then_some(it)
         });
-        let deceived = live_generals(world)
-            .find(heard_lie)
-            .map(|it| tr!("{general} was lied to", general = it.me));
+        let deceived = live_generals(world).find(heard_lie).map(|it| match it.order_timed_out {
+            true => tr!("{general} was lied to in an earlier battle", general = it.me),
+            false => tr!("{general} was lied to", general = it.me),
+        });
         deceived
             .or_else(|| {
                 crashed.find(heard_lie).map(|it| tr!("{general} is missing", general = it.me))
@@ -286,7 +289,7 @@ impl GeneralsSpec {
     }
 
     /// Returns whether a general acts on a battle before the last one that was decided.
-    pub(super) fn was_absent(&self, world: &World<General>, id: NodeId) -> bool {
+    fn was_absent(&self, world: &World<General>, id: NodeId) -> bool {
         let battle = world.node(id).filter(|it| !it.order_timed_out).and_then(stage::battle_id);
         battle.is_some() && battle < self.last_battle_id
     }
@@ -316,6 +319,8 @@ impl GeneralsSpec {
             .filter_map(|it| Some((it.me, it.decision?)))
             .collect();
         self.last_battle_id = loyal().filter_map(stage::battle_id).max();
+        self.absentees =
+            live_generals(world).map(|it| it.me).filter(|it| self.was_absent(world, *it)).collect();
         self.last_battle_liars = liars;
         self.last_battle_faults = Faults::of(world);
         self.was_lie_heard =

@@ -196,7 +196,10 @@ impl Facts {
         let battle = world.node(focus).and_then(|it| it.battle.as_ref());
         // An old plan is drawn only if it may have lost the battle.
         let armies = spec.last_battle.iter().chain(&spec.truthful_traitors).map(|&(id, order)| {
-            let is_idle = misled.is_empty() && spec.was_absent(world, id);
+            let is_shared =
+                spec.last_battle.iter().any(|it| it.1 == order && !spec.absentees.contains(&it.0));
+            let is_harmless = misled.is_empty() || is_shared && !misled.contains(&id);
+            let is_idle = is_harmless && spec.absentees.contains(&id);
             (id, if is_idle { State::Waits } else { State::Decided(order) })
         });
         let masks = spec.last_battle_liars.iter().map(|id| (*id, State::Traitor));

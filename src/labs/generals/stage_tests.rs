@@ -286,3 +286,22 @@ fn a_past_battle_shows_a_mask_only_for_those_who_lied_in_it() {
     assert_eq!(army(late), State::Decided(Order::Retreat));
     assert_eq!(army("; 2s fault n3 tell n2 retreat; 5s crash n3; 6s stop"), State::Traitor);
 }
+
+#[test]
+fn an_absent_army_does_not_march_in_a_battle_that_others_lost() {
+    let cuts = "3409ms partition n3 | n1 n2 n4; 4750ms partition n2 | n1 n3 n4";
+    for end in ["4751ms", "6751ms"] {
+        let drawn = after(&format!("; {cuts}; {end} stop"));
+        let facts = drawn.subject::<Facts>();
+        assert_eq!((facts.outcome, facts.army(facts.generals[2])), (Outcome::Lost, State::Waits));
+    }
+}
+
+#[test]
+fn a_lie_is_dated_once_its_hearer_has_timed_out() {
+    let is_dated = |end| {
+        let lines = format!("; 1569ms fault n3 tell n2 retreat; 3854ms pause n1; {end} stop");
+        after(&lines).scene.error.unwrap().contains("earlier")
+    };
+    assert_eq!(["5s", "11s"].map(is_dated), [false, true]);
+}
