@@ -36,6 +36,8 @@ pub struct ReplicaFacts {
     pub role: Role,
     pub balance: u64,
     pub has_diverged: bool,
+    /// Whether it has altered a message, even if none of the votes in the picture shows that.
+    has_lied: bool,
     /// The vote that it has received from each replica.
     pub votes: Vec<Vote>,
     /// The size of the largest group of equal votes for a real request.
@@ -302,6 +304,7 @@ impl<'a> StageBuilder<'a> {
                 .spec
                 .divergence
                 .is_some_and(|(_, one, other)| id == one || id == other),
+            has_lied: self.spec.active_liars.contains(&id),
             votes: self.replica_ids.iter().map(vote).collect(),
             equal_votes,
         }

@@ -223,3 +223,13 @@ fn votes_are_current_while_their_client_waits_for_the_replies() {
     let facts = drawn.subject::<Facts>();
     assert_eq!((facts.phase, facts.is_outdated), (3, false));
 }
+
+#[test]
+fn forgery_is_announced_only_before_the_first_lie() {
+    let is_announced = |ms| {
+        let drawn = after(&format!("; 2s fault n4 wrong-digest; {ms}ms stop"));
+        drawn.texts().any(|it| it.starts_with("Will forge"))
+    };
+    assert!(is_announced(2_100));
+    assert_eq!((3_000..6_000).step_by(100).find(|ms| is_announced(*ms)), None);
+}

@@ -118,6 +118,7 @@ fn conduct(replica: &ReplicaFacts, facts: &Facts) -> &'static str {
     match votes.filter_map(|it| it.lie).find(|it| *it != Lie::Truth) {
         _ if !replica.is_liar() && replica.id == facts.primary => tr!("Primary: proposes nothing"),
         _ if !replica.is_liar() => tr!("Casts no more votes"),
+        Some(Lie::Forgery) if !has_forged && replica.has_lied => tr!("Has already lied"),
         Some(Lie::Forgery) if !has_forged => tr!("Will forge its next votes"),
         Some(Lie::Forgery) => tr!("Votes for made-up requests"),
         Some(Lie::ConflictingRequest | Lie::EchoVotes) if do_votes_differ => {
