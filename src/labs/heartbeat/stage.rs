@@ -129,8 +129,8 @@ impl Row {
 
     fn writer_label(&self) -> String {
         match self.writer {
+            _ if self.has_late_writes => tr!("Writes lag").into(),
             Some(writer) => tr!("{name} writes", name = LAB.node_name(writer)),
-            None if self.has_late_writes => tr!("Writes lag").into(),
             None => tr!("No writes").into(),
         }
     }

@@ -171,3 +171,12 @@ fn a_partly_healed_isolation_marks_only_the_isolated_node() {
     let marked = nodes.filter(|it| drawn.has_badge(*it, faultline_picture::Sign::Cut));
     assert_eq!(Vec::from_iter(marked), [NodeId::new('n', 2)]);
 }
+
+#[test]
+fn all_shards_lag_at_a_slow_store() {
+    let lagging = |lines: &str| after(lines).texts().filter(|it| *it == "Writes lag").count();
+    assert_eq!(lagging("1276ms pause n3; 1400ms slow s1 200ms; 3279ms stop"), 3);
+    for end in (1_200..1_600).step_by(3) {
+        assert_eq!(lagging(&format!("1s pause n3; {end}ms stop")), 0, "{end} ms");
+    }
+}

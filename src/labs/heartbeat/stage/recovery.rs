@@ -109,6 +109,7 @@ fn draw_small_card(
 
 fn draw_shard(sheet: &mut Sheet, row: &Row, cell: Rect, has_failed: bool) {
     let (tone, sign) = match row.writer {
+        Some(_) if row.has_late_writes => (Tone::Doubt, Sign::Right),
         Some(SPARE) => (Tone::Special, Sign::Right),
         Some(_) => (Tone::Plain, Sign::Right),
         None if has_failed && !row.is_served => (Tone::Bad, Sign::Wrong),
