@@ -185,3 +185,11 @@ fn a_direct_answer_ends_the_indirect_probe() {
     let detour = Drawn::after(run).subject::<Facts>().detour.clone();
     assert!(detour.is_none_or(|it| it.target.number() != 5));
 }
+
+#[test]
+fn an_early_suspicion_among_later_ones_is_not_shown_as_a_detection() {
+    let drawn =
+        Drawn::after("lab swim seed=575; 1790ms slow n6 200ms; 4103ms crash n3; 5795ms stop");
+    assert!(drawn.subject::<Facts>().members[5].informed.unwrap().is_early);
+    assert!(!drawn.texts().any(|it| it.contains("first-hand")));
+}

@@ -64,7 +64,7 @@ pub fn draw(sheet: &mut Sheet, facts: &Facts, subject: &Member, area: Rect) {
         } else {
             let line = path(subject.node, informed.node);
             sheet.path(&line, Brush::RESERVED);
-            if !sheet.is_upright() {
+            if !sheet.is_upright() && !informed.is_early {
                 sheet.sign(step_towards(line[0], line[1], size * 0.4), size * 0.4, Sign::Wrong);
             }
         }
@@ -144,12 +144,12 @@ fn wave(area: Rect, band: Rect, is_upright: bool) -> Vec<Point> {
 
 fn draw_heading(sheet: &mut Sheet, facts: &Facts, band: &Band, tone: Tone) {
     let (all, unaware) = (band.members.len(), facts.unaware_count());
+    let early = band.members.iter().filter(|it| it.informed.is_some_and(|it| it.is_early)).count();
     let (count, note, tone) = match band.rank {
         // Translators: each heading tells how a group of members learned that a node failed or is back.
         0 if tone == Tone::Good => (all, tr!("Heard from it directly"), tone),
-        0 if band.members.iter().all(|it| it.informed.is_some_and(|it| it.is_early)) => {
-            (all, tr!("Suspected it beforehand"), tone)
-        }
+        0 if early == all => (all, tr!("Suspected it beforehand"), tone),
+        0 if early > 0 => (all, tr!("Suspected it before or since"), tone),
         0 if facts.is_all_to_all => (all, tr!("Missed its heartbeats"), tone),
         0 => (all, tr!("Suspected it first-hand"), tone),
         1 => (all, tr!("Heard by gossip"), tone),
