@@ -87,8 +87,9 @@ fn active_active_claim(world: &World<Node>, is_served: bool) -> Option<Claim> {
     let is_load_arriving = world.is_prompt(USERS) && world.is_prompt(BALANCER);
     if let Some((server, worker)) = states().find(|(_, worker)| worker.is_half_speed) {
         let used = world.roster().all('s').iter().filter(|id| balancer.is_in_rotation(**id));
-        let is_overloaded =
-            is_load_arriving && 2 * config.rate > used.count() as u64 * config.capacity;
+        let is_overloaded = is_load_arriving
+            && world.is_prompt(server)
+            && 2 * config.rate > used.count() as u64 * config.capacity;
         return (is_overloaded && worker.is_falling_behind && balancer.is_in_rotation(server))
             .then(|| claim!(slow_server, server));
     }

@@ -312,6 +312,8 @@ impl Spec<Node> for RedundancySpec {
             requests,
             &self.traffic,
             self.overwritten_requests,
+            world.now() < self.entrance_losses_until
+                && headlines::are_connected(world, USERS, BALANCER),
         )))
     }
 }

@@ -37,6 +37,8 @@ pub struct Cluster {
     /// What hinders requests, however well the servers work.
     pub entrance_trouble: Option<&'static str>,
     is_entrance_cut: bool,
+    /// Whether the count may include the losses of an ended outage between the users and the balancer.
+    counts_past_outage: bool,
     /// The rate that a healthy server can answer, which is also the number of requests that its memory holds.
     capacity: u64,
     pub servers: Vec<Server>,
@@ -97,6 +99,7 @@ impl Cluster {
         requests: &RequestLog,
         traffic: &Traffic,
         overwritten: u64,
+        counts_past_outage: bool,
     ) -> Cluster {
         let config = world.config();
         let mut service = requests.service();
@@ -116,6 +119,7 @@ impl Cluster {
             waiting,
             entrance_trouble: entrance_trouble(world),
             is_entrance_cut: world.is_cut(USERS, BALANCER) || world.is_cut(BALANCER, USERS),
+            counts_past_outage,
             capacity: config.capacity,
             servers: (1..=config.server_count())
                 .map(|it| Server::new(world, traffic, server_id(it)))

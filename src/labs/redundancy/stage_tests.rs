@@ -329,3 +329,33 @@ fn no_answers_are_lost_while_no_server_answers() {
     let drawn = after("; 1s cut b1 c1; 1s crash s1; 1s crash s2; 1s cut s3 b1; 4s");
     assert_eq!(drawn.subject::<Cluster>().entrance_trouble, None);
 }
+
+#[test]
+fn equal_loads_have_equal_numbers_of_lines() {
+    let drawn = after("; 500ms set rate 240; 2s fault s1 half-speed; 3s");
+    let marks = [1, 2].map(|server| {
+        drawn
+            .marks()
+            .iter()
+            .filter(|it| it.key.0.0 == "stream" && it.key.0.1 >> 8 == server)
+            .count()
+    });
+    assert!(marks[0] > 0 && marks[0] == marks[1], "{marks:?}");
+}
+
+#[test]
+fn a_delayed_server_states_no_limit_that_it_cannot_reach() {
+    let states =
+        |end| after(&format!("; 1s fault s1 half-speed; {end}")).texts().any(|it| it == "Limit 50");
+    assert_eq!(["3s", "2s slow s1 200ms; 3s"].map(states), [true, false]);
+}
+
+#[test]
+fn a_slowdown_is_not_blamed_for_the_losses_of_an_outage() {
+    let blames = |end| {
+        let run =
+            "lab redundancy seed=3711; 1659ms crash b1; 4455ms slow c1 200ms; 5408ms restart b1";
+        Drawn::after(&format!("{run}; {end} stop")).texts().any(|it| it == "Their client is slow")
+    };
+    assert_eq!(["6160ms", "9s"].map(blames), [false, true]);
+}

@@ -96,7 +96,8 @@ pub fn draw(sheet: &mut Sheet, cluster: &Cluster) {
             sheet.title_style(Tone::Doubt),
         );
     }
-    if let Some(trouble) = cluster.entrance_trouble.filter(|_| sheet.is_wide()) {
+    let explains_count = failing == 0 || !cluster.counts_past_outage;
+    if let Some(trouble) = cluster.entrance_trouble.filter(|_| sheet.is_wide() && explains_count) {
         sheet.text(harm.moved(0.0, 25.0), trouble, sheet.note_style(Tone::Bad).wrap(190.0));
     }
     draw_balancer(sheet, cluster, balancer);

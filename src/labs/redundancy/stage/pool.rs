@@ -85,7 +85,15 @@ impl Card<'_> {
     }
 
     fn line_count(&self) -> usize {
-        (self.slots_for(self.server.arriving).ceil() as usize).min(SLOTS + 1)
+        (self.server.arriving as usize * SLOTS)
+            .div_ceil(self.cluster.capacity as usize)
+            .min(SLOTS + 1)
+    }
+
+    /// Returns the slot at which a line ends. At half speed, the same lines fill more slots.
+    fn slot_of(&self, line: usize) -> usize {
+        let filled = (self.slots_for(self.server.arriving).ceil() as usize).min(SLOTS + 1);
+        ((line + 1) * filled).checked_div(self.line_count()).map_or(line, |end| end - 1)
     }
 
     /// Returns whether a line carries only requests that a dropped server would otherwise get.
@@ -239,8 +247,9 @@ impl Card<'_> {
         let width = if self.is_large { 3.0 } else { 1.6 };
         sheet.path(&[xy(within.left - (x - within.right), y), xy(x, y)], stroke(Paint::Ink, width));
         let (limit, excess) = (server.limit, server.excess());
-        let is_stated = self.is_large && server.answered == limit;
-        let label = if is_stated { tr!("Limit").into() } else { tr!("Limit {limit}") };
+        let omits_number =
+            server.health == Health::Slow || self.is_large && server.answered == limit;
+        let label = if omits_number { tr!("Limit").into() } else { tr!("Limit {limit}") };
         let baseline = (y + 5.0).min(beyond.centre().y - 5.0);
         sheet.text(xy(x + 5.0, baseline), &label, bold(sheet.pick(14.0, 12.0, 12.0), Paint::Ink));
         if self.is_large {

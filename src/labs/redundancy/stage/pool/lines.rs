@@ -59,7 +59,7 @@ impl Cluster {
         let handover = self.handover?;
         let before = handover.loads[server_index(server.id)];
         let is_new =
-            server.arriving > before && line as u64 * server.limit >= before * SLOTS as u64;
+            server.arriving > before && line as u64 * self.capacity >= before * SLOTS as u64;
         let share = now.since(handover.at).us() as f64 / 1e6 / SWING_SECONDS;
         // A line that swung past another server would seem to lead there.
         let is_adjacent = handover.from.abs_diff(server_index(server.id)) == 1;
@@ -90,12 +90,13 @@ impl Card<'_> {
                 .area
                 .at(0.0, 0.5)
                 .moved(-3.0, self.line_offset(line) * sheet.pick(12.0, 7.0, 7.0)),
-            false => self.slot(line).at(0.0, 0.5),
+            false => self.slot(self.slot_of(line)).at(0.0, 0.5),
         }
     }
 
     fn draw_line(&self, sheet: &mut Sheet, path: &[Point], line: usize) {
-        let colours = palette(if self.is_broken() { Tone::Bad } else { self.line_tone(line) });
+        let colours =
+            palette(if self.is_broken() { Tone::Bad } else { self.line_tone(self.slot_of(line)) });
         let (id, width) = (self.server.id, sheet.pick(3.0, 1.7, 1.3));
         sheet.keyed(
             Key(
