@@ -54,7 +54,10 @@ pub fn claims(
         () if last.bad > last.refused && was_interrupted(world) => None,
         () if last.refused == 0 && failing == total => Some(claim!(collapsed, load, capacity)),
         () if last.refused == 0 => Some(claim!(collapsing, load, capacity)),
-        () if accepts_every_call(world) => None,
+        () if accepts_every_call(world) => {
+            (last.bad == last.refused && is_prompt && !was_interrupted(world))
+                .then(|| claim!(rejected_earlier))
+        }
         () if last.bad > last.refused && is_bound_too_high => Some(claim!(bound_too_high)),
         () if last.bad > last.refused => Some(claim!(shedding_too_little, load, capacity)),
         () if failing < total && is_prompt && !was_interrupted(world) => {
@@ -101,6 +104,7 @@ pub fn fact(name: &str, world: &ShedWorld, last: Counts) -> Option<Fact> {
         "offered" => last.offered.into(),
         "capacity" => world.config().capacity().into(),
         "threads" => world.node(SERVICE)?.pools[0].room.threads.into(),
+        "accepts-all" => accepts_every_call(world).into(),
         "rejected" => last.refused.into(),
         "unserved" => last.bad.into(),
         "longest-wait" => {
