@@ -38,6 +38,8 @@ pub fn claims(spec: &ShardsSpec, world: &World<Node>, requests: &RequestLog) -> 
         && poisoned == spec.down
         && poisoned == routes.original_servers(router.poisonous);
     let slow = lagging_servers(world) & routes.live;
+    let has_several_faults = world.ledger().faults().count() > 1;
+    let is_hot_to_blame = poisoned == 0 && (overloaded | exhausted) & !hot_servers(world) == 0;
     let claim = match routes.scheme {
         _ if poisoned | exhausted | loading | overloaded != 0
             && have_most_unserved(slow, spec, world) =>
@@ -56,7 +58,11 @@ pub fn claims(spec: &ShardsSpec, world: &World<Node>, requests: &RequestLog) -> 
             claim!(cascade)
         }
         // Otherwise, another fault would seem to explain the whole overload.
-        _ if overloaded != 0 && exhausted != 0 && world.ledger().faults().count() > 1 => {
+        _ if overloaded != 0 && has_several_faults && is_hot_to_blame => match exhausted {
+            0 => claim!(hot_overloads, servers = ids(overloaded)),
+            _ => claim!(hot_spreads, crashed = ids(exhausted), servers = ids(overloaded)),
+        },
+        _ if overloaded != 0 && exhausted != 0 && has_several_faults => {
             claim!(overloaded_after_crash, crashed = ids(exhausted), servers = ids(overloaded))
         }
         _ if overloaded != 0 => claim!(overloaded, servers = ids(overloaded)),
@@ -86,6 +92,13 @@ pub fn claims(spec: &ShardsSpec, world: &World<Node>, requests: &RequestLog) -> 
         _ => return Vec::new(),
     };
     vec![claim]
+}
+
+/// Returns the servers whose latest batch would have been within capacity without the only hot customer.
+fn hot_servers(world: &World<Node>) -> Servers {
+    let Some(router) = router(world).filter(|it| it.hot.len() == 1) else { return 0 };
+    let (batches, capacity) = (workloads(world).map(|it| it.customers), world.config().capacity);
+    servers_where(|it| batches[it].len() <= capacity && !(batches[it] & router.hot).is_empty())
 }
 
 fn lagging_servers(world: &World<Node>) -> Servers {
@@ -128,6 +141,7 @@ pub fn fact(name: &str, world: &World<Node>) -> Option<Fact> {
     Some(match name {
         "one-point-ring" => (router.routes.scheme == Scheme::Ring { points: 1 }).into(),
         "in-use" => ids(router.routes.live).into(),
+        "hot-servers" => ids(hot_servers(world)).into(),
         "lagging" => ids(lagging_servers(world)).into(),
         "sharded" => router.routes.scheme.shard_size().is_some().into(),
         "poisoned-shard" => ids(router.routes.original_servers(router.poisonous)).into(),
