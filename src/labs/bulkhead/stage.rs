@@ -46,6 +46,8 @@ pub struct Dependency {
     loses_answers: bool,
     /// Whether requests cannot reach the gateway.
     loses_requests: bool,
+    /// Whether the service's own late answers account for all failures.
+    has_only_timeouts: bool,
     services: Vec<Server>,
     /// The traffic between the gateway and the first service.
     pub calls: Passage,
@@ -85,6 +87,7 @@ impl Facts {
             };
             users.failed = if everybody.failed > 0 { bad } else { 0 };
             users.waiting = waiting[index].max(held_up);
+            let calls = traffic.passage(world, &path[..3]);
             let work = Pool::of(world, path[2], 0, DOTS_MAX);
             Dependency {
                 name: DEPENDENCY_NAMES[index],
@@ -92,7 +95,11 @@ impl Facts {
                 has_lost_requests: waiting[index]
                     > own(&pool.queued) + own(&pool.running) + travelling,
                 services: path[2..].iter().map(|id| Server::of(world, &LAB, *id)).collect(),
-                calls: traffic.passage(world, &path[..3]),
+                calls,
+                has_only_timeouts: users.failed > 0
+                    && users.failed == calls.late_answers
+                    && world.is_prompt(GATEWAY)
+                    && !was_gateway_unreachable(world),
                 unfinished: work.busy() + work.waiting(),
                 loses_requests: door.loses_calls,
                 loses_answers: world.reaches(CLIENT, GATEWAY) && world.is_cut(GATEWAY, CLIENT),

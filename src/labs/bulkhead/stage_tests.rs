@@ -192,3 +192,12 @@ fn groups_count_no_old_answers() {
         groups.iter().map(|it| it.users.served).sum::<u64>() <= count.served.into()
     });
 }
+
+#[test]
+fn timeout_of_a_healthy_service_is_not_left_to_the_fault_of_another() {
+    let picture = Drawn::after(
+        "lab bulkhead seed=3473; 1186ms cut g1 s1; 1186ms cut s1 g1; 2173ms pause s1; 5141ms set call_timeout_ms 500; 5900ms heal all; 6652ms stop",
+    );
+    assert_eq!(picture.subject::<Facts>().dependencies[1].outcome().0, "1 timed out");
+    assert!(picture.texts().any(|it| it == "1 answer took too long"));
+}

@@ -30,6 +30,9 @@ impl Dependency {
             (_, 0, 0) => (tr!("All served").into(), Tone::Good),
             (_, 0, _) => (tr!("Some wait").into(), Tone::Doubt),
             _ if served < failed => (tr!("Some served").into(), Tone::Bad),
+            _ if self.has_only_timeouts => {
+                (trn!(failed, "1 timed out", "{failed} timed out"), Tone::Bad)
+            }
             _ => (tr!("Some failed").into(), Tone::Bad),
         }
     }
@@ -92,6 +95,18 @@ impl Dependency {
                 && service.trouble.is_none() =>
             {
                 (0, Look::Waits, tr!("Answers lost").into())
+            }
+            Some((Look::Served, count))
+                if service.trouble.is_none()
+                    && self.has_only_timeouts
+                    && count > self.users.failed =>
+            {
+                let late = self.calls.late_answers;
+                (
+                    count - late,
+                    Look::Served,
+                    trn!(late, "1 answer took too long", "{late} answers took too long"),
+                )
             }
             Some((Look::Served, count)) if service.trouble.is_none() => (
                 count,
