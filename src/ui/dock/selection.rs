@@ -253,8 +253,14 @@ fn partition_editor(props: &DockProps, groups: &PartitionDraft) -> Html {
         (tr!("Bridge"), PartitionPreset::Bridge),
         (tr!("Leader cannot receive"), PartitionPreset::LeaderCannotReceive),
     ];
-    let has_leader = props.scene.nodes.iter().any(|it| it.view.look == Look::Leader && it.condition != Condition::Down);
-    let presets = presets.into_iter().filter(|it| has_leader || matches!(it.1, PartitionPreset::Halves | PartitionPreset::Bridge));
+    let has_leader = props
+        .scene
+        .nodes
+        .iter()
+        .any(|it| it.view.look == Look::Leader && it.condition != Condition::Down);
+    let presets = presets.into_iter().filter(|it| {
+        has_leader || matches!(it.1, PartitionPreset::Halves | PartitionPreset::Bridge)
+    });
     html! {
         <>
             <p class="hint">{ tr!("Select nodes to move them to the next side, or choose a split.") }</p>
