@@ -295,3 +295,17 @@ fn the_timeline_shades_an_outage_that_a_late_answer_has_ended() {
     let outages = faultline_draw::timeline::silent_outages(&scene);
     assert_eq!(outages.last().map(|it| it.1.0 / 1_000), Some(7_242));
 }
+
+#[test]
+fn a_cut_does_not_cause_an_existing_error_at_once() {
+    assert_eq!(step("conflicts seed=5254; 3668ms slow n2 200ms; 6335ms command c2 add tea; 6799ms cut n2 c1", 8_458, 1, Error).detail, "");
+}
+
+#[test]
+fn the_crash_of_a_paused_node_is_named_in_place_of_the_pause() {
+    assert!(
+        headline("conflicts seed=3701; 1652ms pause n2; 2699ms crash n2; 3263ms pause c2", 4_894)
+            .added
+            .contains(&"crashed")
+    );
+}

@@ -274,7 +274,7 @@ fn heard(
         Some(_) if count(None) > 0 => tr!("Silence means retreat"),
         // No arrow is drawn for such an order, so it would be mistaken for silence.
         Some(_) if orders.iter().any(|it| !world.reaches(it.0, general)) => {
-            tr!("Heard before the outage")
+            tr!("Sent before the outage")
         }
         Some(_) if count(Some(Order::Attack)) != count(Some(Order::Retreat)) => {
             tr!("The majority decides")

@@ -53,7 +53,9 @@ impl ShownFault {
     pub fn is_timed(&self, entry: &HistoryEntry) -> bool {
         let delay = entry.time.0.saturating_sub(self.record.introduced().time.0);
         let is_same = |it: Time| it.0.abs_diff(entry.time.0) <= delay * TOLERANCE_PERCENT / 100;
-        let is_immediate = delay == 0 && entry.stage != FaultStage::Detected;
+        // A cut has lost no message yet, so an error at its injection may be another fault's.
+        let is_new_cut = entry.stage == FaultStage::Error && FaultAction::of(&self.record).is_cut();
+        let is_immediate = delay == 0 && entry.stage != FaultStage::Detected && !is_new_cut;
         !self.untimed.contains(&entry.stage)
             && (is_immediate
                 || self.timing.overlap.is_none_or(|it| entry.time < it)

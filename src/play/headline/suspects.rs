@@ -254,7 +254,10 @@ impl Situation<'_> {
             }
         };
         fault.is_present
-            && !fault.is_unrelated()
+            && (!fault.is_unrelated()
+                || all
+                    .iter()
+                    .any(|it| it.is_lead && continues(fault.record, it.record, self.scene)))
             && (!fault.shown.relevance.is_preempted
                 || fault.reach > Reach::Behaviour
                     && (fault.is_active() || self.has_client(&fault.nodes)))

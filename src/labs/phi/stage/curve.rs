@@ -174,7 +174,7 @@ impl Chart<'_> {
         let at = self.gaps.at(side, 0.14).moved(if side == 0.0 { -40.0 } else { -10.0 }, 0.0);
         let note = match places.is_empty() {
             true => tr!("Assumed: {time}", time = brief(mean)),
-            false => tr!("Mean: {time}", time = brief(mean)),
+            false => tr!("Expected: {time}", time = brief(mean)),
         };
         sheet.caption(
             at,
