@@ -192,7 +192,7 @@ pub fn fact(
         "waiting-users" if spec.undecided_count(world) + spec.left_out_count(world) == 0 => {
             0_u32.into()
         }
-        // Once anybody counts as waiting, so must every general who waits in the picture.
+        // A non-zero count includes every general that the picture shows as waiting.
         "waiting-users" => {
             let waits = |it: &NodeId| !matches!(state(world, spec, *it), State::Decided(_));
             (spec.undecided_count(world) + spec.right_generals().filter(waits).count() as u32)
