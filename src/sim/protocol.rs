@@ -81,7 +81,7 @@ pub trait Protocol: Clone + Debug + 'static {
     }
 
     /// Returns whether a lab-specific fault still affects the node, for example by making it slow. While this is true,
-    /// the ledger counts the node's lab-specific faults as present. A crash ends those faults.
+    /// the ledger counts the node's lab-specific faults as present. A crash ends those that are not [stored](Protocol::is_stored).
     fn has_active_fault(&self) -> bool {
         #[allow(deprecated)]
         self.ails()
@@ -98,6 +98,11 @@ pub trait Protocol: Clone + Debug + 'static {
     /// Returns whether a fault stays latent until the node [activates](Cx::activate_fault) it. Unlike a
     /// [dormant](Protocol::is_dormant) fault, a latent fault lasts only while [`Protocol::has_active_fault`] is true.
     fn is_latent(_fault: &Self::Fault) -> bool {
+        false
+    }
+
+    /// Returns whether a fault damages stored data, and therefore outlasts a crash.
+    fn is_stored(_fault: &Self::Fault) -> bool {
         false
     }
 

@@ -105,6 +105,10 @@ impl Protocol for Node {
         }
     }
 
+    fn is_stored(fault: &Fault) -> bool {
+        matches!(fault, Fault::Flip(..) | Fault::Tamper(..))
+    }
+
     fn is_latent(_: &Fault) -> bool {
         true
     }

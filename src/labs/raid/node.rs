@@ -104,6 +104,10 @@ impl Protocol for Node {
         }
     }
 
+    fn is_stored(fault: &Fault) -> bool {
+        matches!(fault, Fault::LoseSector(_) | Fault::Flip(..))
+    }
+
     fn is_latent(_: &Fault) -> bool {
         true
     }

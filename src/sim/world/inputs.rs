@@ -182,8 +182,7 @@ impl Core {
                     if nodes.parsed_fault_replaces() {
                         self.end_lab_fault_of_same_kind(slot, text);
                     }
-                    let delay = nodes.parsed_fault_delay().unwrap_or(FOREVER);
-                    self.add_lab_fault(slot, fault, text, delay, nodes.parsed_fault_is_latent());
+                    self.add_lab_fault(nodes, slot, fault, text);
                 }
                 self.call_handler(nodes, slot, HandlerCall::Input);
             }
@@ -203,7 +202,7 @@ impl Core {
     fn crash(&mut self, nodes: &mut dyn Nodes, slot: usize, fault: Option<FaultId>) {
         let paused_by = std::mem::replace(&mut self.slots[slot].down_fault, fault);
         self.end_fault(paused_by);
-        self.end_lab_faults(slot);
+        self.end_volatile_faults(slot);
         let had_timers = !self.slots[slot].timers.is_empty();
         let this = &mut self.slots[slot];
         this.timers.clear();
@@ -247,8 +246,8 @@ impl Core {
         }
     }
 
-    /// Restarts a node. This ends the crash fault, unless the node still reports an active fault. In that case, the
-    /// node's machine is up but its software is still down.
+    /// Restarts a node. This ends the crash fault, unless the node reports an active fault that no stored one explains.
+    /// In that case, the node's machine is up but its software is still down.
     fn restart(&mut self, nodes: &mut dyn Nodes, slot: usize) {
         let id = self.slots[slot].id;
         let crashed_by = self.slots[slot].down_fault.take();
@@ -264,8 +263,10 @@ impl Core {
         self.slots[slot].busy_until = self.now;
         self.call_handler(nodes, slot, HandlerCall::Start);
         match crashed_by {
-            Some(fault) if nodes.has_active_fault(slot) => {
-                self.add_lab_fault(slot, fault, "crash", FOREVER, false)
+            Some(fault)
+                if nodes.has_active_fault(slot) && self.slots[slot].lab_faults.is_empty() =>
+            {
+                self.prolong_crash(slot, fault)
             }
             Some(_) | None => self.end_fault(crashed_by),
         }

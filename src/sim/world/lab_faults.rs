@@ -8,6 +8,7 @@ use crate::time::Span;
 use crate::tr;
 
 use super::core::Core;
+use super::nodes::Nodes;
 
 /// Maximum number of faults tracked per node. Adding another ends the oldest.
 const LAB_FAULTS_MAX: usize = 16;
@@ -22,23 +23,23 @@ pub struct LabFault {
     delay: Span,
     /// Whether the node reports each effect of the fault. Otherwise the fault affects everything that the node does.
     is_latent: bool,
+    is_stored: bool,
 }
 
 impl Core {
-    /// Adds a fault to a node. The new fault replaces any earlier fault with the same text.
-    pub fn add_lab_fault(
-        &mut self,
-        slot: usize,
-        fault: FaultId,
-        text: &str,
-        delay: Span,
-        is_latent: bool,
-    ) {
+    /// Adds the parsed fault to a node. The new fault replaces any earlier fault with the same text.
+    pub fn add_lab_fault(&mut self, nodes: &dyn Nodes, slot: usize, fault: FaultId, text: &str) {
         let lab_faults = &mut self.slots[slot].lab_faults;
         let same = lab_faults.iter().position(|lab_fault| *lab_fault.text == *text);
         let replaced = same.or((lab_faults.len() == LAB_FAULTS_MAX).then_some(0));
         let replaced = replaced.map(|index| lab_faults.remove(index).fault);
-        lab_faults.push(LabFault { fault, text: text.into(), delay, is_latent });
+        lab_faults.push(LabFault {
+            fault,
+            text: text.into(),
+            delay: nodes.parsed_fault_delay().unwrap_or(FOREVER),
+            is_latent: nodes.parsed_fault_is_latent(),
+            is_stored: nodes.parsed_fault_is_stored(),
+        });
         self.end_fault(replaced);
     }
 
@@ -48,6 +49,25 @@ impl Core {
         let same = lab_faults.iter().position(|it| it.text.split(' ').next() == keyword);
         let replaced = same.map(|index| lab_faults.remove(index).fault);
         self.end_fault(replaced);
+    }
+
+    /// Keeps a crash present for as long as the restarted node reports an active fault.
+    pub fn prolong_crash(&mut self, slot: usize, fault: FaultId) {
+        let crash = LabFault {
+            fault,
+            text: "crash".into(),
+            delay: FOREVER,
+            is_latent: false,
+            is_stored: false,
+        };
+        self.slots[slot].lab_faults.push(crash);
+    }
+
+    /// Ends the faults that a crash removes.
+    pub fn end_volatile_faults(&mut self, slot: usize) {
+        let stored = self.slots[slot].lab_faults.extract_if(.., |it| it.is_stored).collect();
+        self.end_lab_faults(slot);
+        self.slots[slot].lab_faults = stored;
     }
 
     pub fn end_lab_faults(&mut self, slot: usize) {

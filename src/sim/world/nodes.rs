@@ -61,6 +61,9 @@ pub trait Nodes {
     /// Returns whether the [parsed](Nodes::parse_input) fault stays latent until the node activates it.
     fn parsed_fault_is_latent(&self) -> bool;
 
+    /// Returns whether the [parsed](Nodes::parse_input) fault outlasts a crash.
+    fn parsed_fault_is_stored(&self) -> bool;
+
     /// Returns the delay that the [parsed](Nodes::parse_input) fault adds to each request, if that is all that it does.
     fn parsed_fault_delay(&self) -> Option<Span>;
 
@@ -342,6 +345,10 @@ impl<P: Protocol> Nodes for ProtocolNodes<P> {
 
     fn parsed_fault_is_dormant(&self) -> bool {
         matches!(&self.parsed_input, Some(ParsedInput::Fault(fault)) if P::is_dormant(fault))
+    }
+
+    fn parsed_fault_is_stored(&self) -> bool {
+        matches!(&self.parsed_input, Some(ParsedInput::Fault(fault)) if P::is_stored(fault))
     }
 
     fn parsed_fault_is_latent(&self) -> bool {
