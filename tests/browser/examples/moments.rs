@@ -9,12 +9,13 @@ use browser::Page;
 use clap::Parser;
 use faultline::labs::{ALL, Lab, Setup};
 use faultline::sim::rng::{Purpose, Rng};
-use faultline::sim::{Input, Span};
+use faultline::sim::{Input, Span, Time};
 use faultline_play::chain::{BlameReview, chain_in_order, most_relevant_fault, shown_faults};
 use faultline_play::headline::{CheckedHeadline, ServedCount, suggested_actions};
 use faultline_play::link::Link;
 use faultline_play::press::Presses;
 use faultline_play::{STEPS_PER_MOVE_MAX, Script, Session};
+use faultline_testkit::drawn::Drawn;
 
 #[derive(Parser)]
 enum Task {
@@ -22,6 +23,8 @@ enum Task {
     Draw { seed: u64, count: usize },
     /// Print the headline, the count and the chains of each moment on standard input.
     Describe,
+    /// Print the same, the picture's texts, and how the run ends without each action and with it alone.
+    Explain,
     /// Save a screenshot of each moment on standard input, named after its line number.
     Shoot { folder: PathBuf },
 }
@@ -38,6 +41,7 @@ fn main() {
             }
         }
         Task::Describe => moments().for_each(|(number, moment)| describe(number, &moment)),
+        Task::Explain => moments().for_each(|(number, moment)| explain(number, &moment)),
         Task::Shoot { folder } => {
             std::fs::create_dir_all(&folder).expect("the folder can be created");
             let page = Page::blank();
@@ -128,6 +132,42 @@ fn describe(number: usize, moment: &str) {
         let mark = if most_relevant_fault(&faults) == Some(index) { '>' } else { ' ' };
         println!("  {mark} {}", steps.join(" | "));
     }
+}
+
+fn explain(number: usize, moment: &str) {
+    describe(number, moment);
+    println!("  picture: {}", Drawn::after(moment).texts().collect::<Vec<_>>().join(" | "));
+    let (_, session) = play(moment);
+    println!("  all: {}", outcome(&session, |_| true));
+    let is_repair =
+        |it: &Input| matches!(it, Input::Restart(_) | Input::Resume(_) | Input::HealAll);
+    let actions = session.inputs().filter(|it| !is_repair(&it.input));
+    let mut times: Vec<Time> = actions.map(|it| it.time).collect();
+    times.dedup();
+    for own in &times {
+        let without = outcome(&session, |time| time != *own);
+        let alone = outcome(&session, |time| time == *own || !times.contains(&time));
+        println!("  {}ms: without {without}; alone {alone}", own.0 / 1_000);
+    }
+}
+
+/// Replays the inputs at the selected times. Returns the headline's id, and the numbers of served and harmed requests
+/// in the whole run and in its last second.
+fn outcome(session: &Session, is_selected: impl Fn(Time) -> bool) -> String {
+    let mut replay = Session::new(session.setup().clone()).expect("the setup is valid");
+    for recorded in session.inputs().filter(|it| is_selected(it.time)) {
+        replay.seek_time(recorded.time);
+        // The run refuses to repair a fault that was left out.
+        replay.act(recorded.input.clone()).ok();
+    }
+    replay.seek_time(session.clock());
+    let scene = replay.scene();
+    let id = CheckedHeadline::of(replay.lab(), replay.run(), &scene).id;
+    let recent = scene.requests.recent_intervals(scene.time, Span::from_secs(1)).iter();
+    let (served, harmed) =
+        recent.fold((0, 0), |sum, it| (sum.0 + it.served(), sum.1 + it.harmed()));
+    let totals = scene.requests.totals();
+    format!("[{id}] {}/{} ({served}/{harmed})", totals.served(), totals.harmed())
 }
 
 fn shoot(page: &Page, moment: &str, picture: &Path) {
