@@ -1,6 +1,7 @@
 //! The five-step chain from fault to recovery, with a short caption for each step.
 
 mod amend;
+mod bearing;
 mod captions;
 mod episode;
 mod errors;
@@ -28,6 +29,7 @@ use crate::strip::strip_row;
 use captions::captions;
 use episode::is_one_off;
 
+pub(crate) use bearing::Bearing;
 pub(crate) use captions::is_quotable;
 pub(crate) use episode::continues;
 pub use lead::most_relevant_fault;
@@ -111,6 +113,7 @@ pub fn chain(lab: &Lab, fault: Option<&FaultRecord>) -> [ChainStep; 5] {
         is_bystander: false,
         relevance: relevance::Relevance::default(),
         untimed: Vec::new(),
+        bearings: Vec::new(),
         timing: times::Timing::default(),
     });
     timed_steps(lab, None, shown.as_ref()).map(|timed| timed.step)

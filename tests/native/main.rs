@@ -42,6 +42,7 @@ mod requests;
 mod sampled_moments;
 mod scenario_timing;
 mod scripts;
+mod separate_faults;
 mod services;
 mod slides;
 mod submit;

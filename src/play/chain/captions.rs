@@ -102,12 +102,14 @@ pub(super) fn captions(
                 tr!("goal missed already")
             }
             FaultStage::Failure if fault.relevance.role.harms_alone => tr!("enough on its own"),
-            FaultStage::Failure
-                if fault.relevance.is_tolerated_alone
-                    && scene.is_some_and(|it| has_partner(it, fault, entry)) =>
-            {
-                tr!("with another fault")
+            FaultStage::Failure if scene.is_some_and(|it| has_partner(it, fault, entry)) => {
+                match fault.relevance.is_tolerated_alone {
+                    true => tr!("with another fault"),
+                    false => tr!("several faults overlap"),
+                }
             }
+            // Translators: follows "Detected", if the fault had been repaired by then.
+            _ if fault.is_found_too_late(entry) => tr!("only its effects"),
             _ => "",
         });
     }

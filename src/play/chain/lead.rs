@@ -190,7 +190,9 @@ fn rank_by_interest(faults: &[ShownFault], index: usize) -> InterestRank {
             && (record.harms()
                 || relevance.has_done_damage
                 || !faults.iter().any(|it| it.record.harms())),
-        is_present_or_had_error: record.has(FaultStage::Error) || record.present,
+        is_present_or_had_error: record.has(FaultStage::Error)
+            || record.present
+            || relevance.has_held_up,
         is_suspected: !(*is_bystander || relevance.is_superseded),
         is_action,
         has_visible_error: record.harms() && relevance.is_error_visible,
@@ -199,7 +201,7 @@ fn rank_by_interest(faults: &[ShownFault], index: usize) -> InterestRank {
         harms_alone: harms && !relevance.is_tolerated_alone,
         has_timed_error: harms && !fault.untimed.contains(&FaultStage::Error),
         is_more_than_delay: harms && FaultAction::of(record).keyword != "slow",
-        is_noteworthy: !relevance.is_incidental,
+        is_noteworthy: !relevance.is_incidental || relevance.has_held_up,
         is_still_unsettled: is_newest_idle && is_unsettled(record),
         latest_end: record.ended.filter(|_| have_all_ended),
     }

@@ -62,6 +62,8 @@ pub(crate) struct Relevance {
     pub are_users_waiting: bool,
     /// Whether the fault is present, and is the latest obstacle of a request of these users.
     pub holds_up_users: bool,
+    /// Whether a request that is still waiting has met the fault.
+    pub has_held_up: bool,
     /// Whether the service fails for as long as a harmed request stays in its window.
     pub has_window: bool,
     /// Whether many requests are queued, so that good answers are no sign of a recovery.
@@ -102,7 +104,9 @@ impl Relevance {
                 || it.present && stops_client(scene, it)
         };
         let overshadows = |other: &FaultRecord| {
-            let failed_since = other.reached(FaultStage::Failure).is_some_and(|it| it.time > start);
+            let failed_since = other
+                .reached(FaultStage::Failure)
+                .is_some_and(|it| it.time > start || other.ended > Some(start));
             let is_recent = other
                 .reached(FaultStage::Recovered)
                 .is_none_or(|it| scene.time.since(it.time) <= AFTERMATH);
@@ -115,6 +119,10 @@ impl Relevance {
         let has_stop = || {
             scene.faults.iter().any(|it| {
                 blocks(it) && (FaultAction::of(it).is_stop() || it.has(FaultStage::Detected))
+                    || it.has(FaultStage::Failure)
+                        && it
+                            .ended
+                            .is_some_and(|end| end > start && scene.time.since(end) <= AFTERMATH)
             })
         };
         let is_unused = !fault.has(FaultStage::Activated)

@@ -66,7 +66,9 @@ impl BlameReview {
         mark_delays(&mut faults, session, scene);
         let is_congested = is_congested(session.run());
         let audience = session.run().requests().map(RequestLog::audience);
-        for ShownFault { relevance, .. } in &mut faults {
+        for ShownFault { record, relevance, .. } in &mut faults {
+            relevance.has_held_up =
+                session.run().requests().is_some_and(|it| it.has_held_up(record.id, scene.time));
             relevance.is_congested = is_congested;
             relevance.has_window = matches!(audience, Some(Audience::Crowd(_)));
         }

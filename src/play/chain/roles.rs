@@ -9,6 +9,7 @@ use faultline_sim::{Scene, Span, Time};
 
 use super::ShownFault;
 use super::amend::{blame, moment};
+use super::bearing::assign_bearings;
 use super::pending::{are_clients_stopped, stops_client};
 use super::relevance::NOVELTY;
 use super::suspects::{Replays, Suspect};
@@ -36,6 +37,8 @@ pub(crate) struct Role {
     pub is_involved: bool,
     /// Whether most of the failing users would fail with only this fault too.
     pub harms_alone: bool,
+    /// Whether the failed requests met another fault instead, and would fail without this one too.
+    pub is_bypassed: bool,
     /// Whether another fault explains clearly more of the most pressing symptom in which they differ.
     pub is_outweighed: bool,
     /// Whether other faults explain the most pressing symptom, and this one has no share in it or in the headline.
@@ -97,6 +100,7 @@ impl Evidence {
                     .ended
                     .is_some_and(|end| !has_error || scene.time.since(end) > NOVELTY)
                 && !fault.record.harms()
+                && !fault.relevance.has_held_up
                 && !fault.relevance.has_window;
             let added = |it: &Symptoms| {
                 it.amount(symptom, actual).saturating_sub(baseline.amount(symptom, actual))
@@ -152,7 +156,9 @@ fn leaders<'a>(all: &'a [Evidence], scene: &Scene) -> Vec<&'a Evidence> {
     // A fault that would be harmful alone may never have met a request.
     narrow(|it| 100 * u64::from(it.is_blamed), &|_| !has_failed);
     narrow(|it| if it.met >= 2 * CAUSE_MIN { it.met } else { 0 }, &|it| it.stalls);
-    narrow(|it| it.failing.weight(), &|it| has_failed && it.is_subject());
+    narrow(|it| it.failing.weight(), &|it| {
+        has_failed && it.is_subject() && it.harm() >= WEIGHT_MIN
+    });
     narrow(|it| it.unserved.weight(), &|it| has_failed && it.is_subject());
     narrow(|it| it.damage.weight(), &|it| it.is_new);
     let subject = all.iter().find(|it| it.is_subject()).map(|it| it.index);
@@ -173,13 +179,13 @@ pub(super) fn assign_roles(
 ) -> Option<()> {
     let time = Time(scene.time.0 - scene.time.0 % INTERVAL.0);
     let has_changed = session.inputs().any(|it| (time..=scene.time).contains(&it.time));
-    if suspects.len() < 2 || has_changed || are_clients_stopped(scene) {
+    if suspects.len() < 2 || has_changed || are_clients_stopped(scene) && scene.service.failed {
         return None;
     }
     let actual =
         replays.actual_symptoms(session, &suspects[0], time).filter(|it| !it.is_healthy())?;
     let baseline = replays.baseline_symptoms(session, suspects, time)?;
-    let mut all = Vec::new();
+    let (mut all, mut symptoms) = (Vec::new(), Vec::new());
     for suspect in suspects {
         let [without, alone] =
             replays.symptoms_without_and_alone(session, suspect, suspects, time)?;
@@ -190,7 +196,9 @@ pub(super) fn assign_roles(
             scene,
             [&actual, &baseline, &without, &alone],
         ));
+        symptoms.push((suspect, [without, alone]));
     }
+    assign_bearings(scene, &actual, &symptoms, faults);
     for it in all.iter_mut().filter(|it| it.damage.weight() == 100) {
         it.is_blamed |= blame_for_damage(&mut faults[it.index], session, scene);
     }
@@ -205,6 +213,10 @@ pub(super) fn assign_roles(
             keeps_users_unserved: is_cause(it.failing) || is_cause(it.unserved),
             is_involved: it.met >= 2 * CAUSE_MIN || it.headline.needed > it.headline.alone,
             harms_alone: it.failing.alone >= 2 * CAUSE_MIN,
+            is_bypassed: is_outweighed
+                && it.met < WEIGHT_MIN
+                && it.failing.needed < WEIGHT_MARGIN
+                && all.iter().any(|it| it.met >= 2 * CAUSE_MIN),
             is_outweighed,
             is_unrelated: is_explained
                 && is_outweighed

@@ -5,6 +5,7 @@ use faultline_sim::Scene;
 use faultline_sim::faults::{FaultRecord, FaultStage, HistoryEntry};
 use faultline_sim::{Input, language, tr};
 
+use super::bearing::Bearing;
 use super::relevance::Relevance;
 use super::times::Timing;
 use crate::fault_action::FaultAction;
@@ -27,6 +28,7 @@ pub struct ShownFault {
     /// The stages whose exact time is unknown, because only a replay has shown them.
     pub(super) untimed: Vec<FaultStage>,
     pub(super) timing: Timing,
+    pub(super) bearings: Vec<(&'static str, Bearing)>,
 }
 
 impl ShownFault {
@@ -94,6 +96,7 @@ pub(super) fn show_records(
             is_bystander: false,
             relevance,
             untimed: Vec::new(),
+            bearings: Vec::new(),
         }
     };
     groups.into_iter().map(shown).collect()

@@ -66,6 +66,25 @@ impl Symptoms {
         self.claims.last().map(|it| it.id)
     }
 
+    /// Returns the ids of the lab's claims, and that of the general claim that states its error.
+    pub fn claim_ids(&self) -> impl Iterator<Item = &'static str> {
+        self.claims.iter().map(|it| it.id).chain(self.error.as_ref().map(|_| "error"))
+    }
+
+    /// Returns whether this run has a claim of the `actual` run too, whatever its arguments.
+    pub fn resembles(&self, actual: &Symptoms, id: &str) -> bool {
+        self.claims.iter().any(|it| it.id == id) || id == "error" && self.error == actual.error
+    }
+
+    /// Returns whether it has that claim about the same nodes.
+    pub fn agrees(&self, actual: &Symptoms, id: &str) -> bool {
+        let [own, actual_nodes] = [self, actual].map(|it| {
+            let claims = it.claims.iter().filter(|it| it.id == id);
+            claims.flat_map(|it| &it.arguments).flat_map(|it| it.1.nodes())
+        });
+        self.resembles(actual, id) && own.eq(actual_nodes)
+    }
+
     pub fn is_healthy(&self) -> bool {
         self.failing + self.unserved_per_mille == 0
             && !self.has_damage

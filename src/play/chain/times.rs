@@ -4,7 +4,7 @@
 use faultline_sim::faults::{FaultRecord, FaultStage, HistoryEntry};
 use faultline_sim::{Scene, Time};
 
-use super::ShownFault;
+use super::{ShownFault, is_one_off};
 use crate::fault_action::FaultAction;
 
 /// Two delays are the same if they differ by at most this percentage.
@@ -49,6 +49,15 @@ fn at_work_from(fault: &FaultRecord, start: Time) -> Option<Time> {
 }
 
 impl ShownFault {
+    /// Returns whether an entry is a detection that came after the repair of a crash, pause or cut.
+    pub(super) fn is_found_too_late(&self, entry: &HistoryEntry) -> bool {
+        let action = FaultAction::of(&self.record);
+        entry.stage == FaultStage::Detected
+            && (action.is_stop() || action.is_cut())
+            && !is_one_off(&self.record)
+            && self.record.ended.is_some_and(|end| end <= entry.time)
+    }
+
     /// Returns whether the time of an entry of the fault's history is known to be due to this fault.
     pub fn is_timed(&self, entry: &HistoryEntry) -> bool {
         let delay = entry.time.0.saturating_sub(self.record.introduced().time.0);
@@ -57,6 +66,7 @@ impl ShownFault {
         let is_new_cut = entry.stage == FaultStage::Error && FaultAction::of(&self.record).is_cut();
         let is_immediate = delay == 0 && entry.stage != FaultStage::Detected && !is_new_cut;
         !self.untimed.contains(&entry.stage)
+            && !self.is_found_too_late(entry)
             && (is_immediate
                 || self.timing.overlap.is_none_or(|it| entry.time < it)
                 || self.timing.alone_at(entry.stage).is_some_and(is_same))

@@ -164,7 +164,17 @@ impl Trial {
                 && it.time < self.end
                 && it.time.0.abs_diff(entry.time.0) <= margin(it).0
         };
-        self.without.run.faults().iter().any(|it| it.history.iter().any(is_same))
+        // Without the press, the same suspicion can be a false one.
+        let is_same_alarm = |it: &HistoryEntry| {
+            (entry.stage, it.stage) == (FaultStage::Detected, FaultStage::FalseAlarm)
+                && (it.time, it.by) == (entry.time, entry.by)
+        };
+        self.without
+            .run
+            .faults()
+            .iter()
+            .flat_map(|it| &it.history)
+            .any(|it| is_same(it) || is_same_alarm(it))
     }
 
     /// Returns whether users have been failing for half a window, and would have been served without the press.

@@ -1,7 +1,7 @@
 //! Chooses the sentences that name the faults behind the present trouble. They follow the order of the
 //! [suspects](super::suspects), and none is skipped, so a lesser fault is never named without a greater one.
 
-use faultline_kit::headline::Entry;
+use faultline_kit::headline::{Entry, Harm};
 use faultline_kit::scene::SceneExt;
 use faultline_sim::faults::FaultStage;
 use faultline_sim::{Claim, Look, NodeId, Span, Time};
@@ -9,7 +9,7 @@ use faultline_sim::{Claim, Look, NodeId, Span, Time};
 use super::general::Situation;
 use super::served::has_goal_window;
 use super::suspects::{Reach, Suspect};
-use crate::chain::AFTERMATH;
+use crate::chain::{AFTERMATH, Bearing};
 use crate::fault_action::FaultAction;
 
 /// The claims of a headline.
@@ -38,7 +38,7 @@ pub(super) struct Named<'a> {
 
 impl Named<'_> {
     /// Returns whether the condition of the words asks about this kind of fault.
-    fn names_kind(&self, fault: &Suspect) -> bool {
+    pub fn names_kind(&self, fault: &Suspect) -> bool {
         let words: &[&str] = match fault.action.keyword {
             "crash" | "pause" => &["down", "paused", "stopped"],
             "cut" | "partition" => &["cut", "reaches"],
@@ -105,9 +105,7 @@ impl Situation<'_> {
                     && !it.is_unrelated()
             };
             if let Some(other) = all.iter().find(is_partner).filter(|_| causes.is_empty()) {
-                claim.id = "ended_faults";
-                claim.arguments.push(("other_fault", other.record.what.as_str().into()));
-                claim.arguments.push(("other", other.label.into()));
+                claim = origin.claim_past(Some(other));
             }
             if origin.is_lead
                 || causes.first().is_some_and(|it| self.only_ends_load(it))
@@ -145,7 +143,13 @@ impl Situation<'_> {
                     && it.record.has(FaultStage::Error)
                     && !it.is_blamed
             };
+            let is_separate = |entry: &Entry| {
+                entry.harm == Some(Harm::Added)
+                    && first.is_blamed
+                    && first.shown.bearing(entry.id) == Some(Bearing::Separate)
+            };
             first.reach == Reach::AllClients
+                || named.entry.is_some_and(is_separate)
                 || first.shown.relevance.role.is_outweighed
                     && !has_goal_window(&self.scene.service)
                     && all
@@ -158,7 +162,7 @@ impl Situation<'_> {
     }
 
     /// Names the nodes that a defect has crashed. The ledger counts such a defect as ended.
-    fn crashed_by_defect(&self, named: &Named, all: &[Suspect]) -> Option<Claim> {
+    pub fn crashed_by_defect(&self, named: &Named, all: &[Suspect]) -> Option<Claim> {
         let defect =
             all.iter().find(|it| it.shown.relevance.keeps_node_down && !it.record.present)?;
         without_stopped(
@@ -209,102 +213,6 @@ impl Situation<'_> {
     /// Returns whether a fault's label no longer describes it, because some of its links work again.
     pub fn is_partly_healed(&self, fault: &Suspect) -> bool {
         fault.action.links(self.scene).iter().any(|it| !self.scene.is_cut(it.0, it.1))
-    }
-
-    /// Names the faults behind an error or a delay while no user is failing. `subjects` are the nodes that the headline
-    /// mentions, perhaps without saying what happened to them.
-    pub fn disturbances(&self, named: &Named, subjects: &[NodeId]) -> Vec<Claim> {
-        let all = self.suspects();
-        let has_trouble = self.scene.error.is_some()
-            || self.count.as_ref().is_some_and(|it| it.served < it.total);
-        let has_missing_users = all.len() > 1
-            && self.count.as_ref().is_some_and(|it| it.served + it.waiting < it.total);
-        // A lab's words about a single fault need no help.
-        let is_ambiguous = all.len() > 1 || named.entry.is_none();
-        let causes =
-            if has_trouble && is_ambiguous { self.present_causes(&all) } else { Vec::new() };
-        let is_described = |node: &&NodeId| {
-            let hits = |it: &Suspect| {
-                it.nodes.contains(node) || it.action.is_stop() && !self.is_up(**node)
-            };
-            all.iter().any(|it| it.is_present && hits(it) && named.names_kind(it))
-        };
-        let nodes = subjects.iter().filter(is_described).chain(&named.nodes).copied().collect();
-        let mentioned = Named { nodes, ..*named };
-        let has_culprit = all.iter().any(|it| it.harms() && !it.is_setup());
-        let is_explained = causes.first().is_some_and(|it| mentioned.covers(it, &all));
-        let matters = |fault: &&Suspect| {
-            let is_cause = causes.iter().any(|it| it.record.id == fault.record.id)
-                && (fault.harms()
-                    || fault.shown.relevance.role.keeps_users_unserved
-                    || fault.action.keyword == "slow" && self.shows_waiting()
-                    || (fault.removes_node()
-                        || fault.action.is_cut() && self.waiting > 0
-                        || fault.action.keyword != "fault" && !has_culprit)
-                        && (!is_explained || self.waiting > 0));
-            let is_threat = is_ambiguous
-                && fault.reach >= Reach::SinglePoint
-                && fault.removes_node()
-                && (fault.is_unsettled()
-                    || self.count.as_ref().is_some_and(|it| it.served == 0 && it.total > 0));
-            let stops_client = fault.action.is_stop() && self.has_client(&fault.nodes)
-                || fault.shown.relevance.stops_all_requests
-                || fault.action.is_stop() && fault.is_lead && has_missing_users;
-            let is_idle_cut = has_culprit
-                && fault.action.keyword == "cut"
-                && !fault.is_active()
-                && !fault.is_lead
-                && !fault.harms()
-                && !fault.shown.relevance.role.keeps_users_unserved;
-            fault.is_present && !is_idle_cut && (is_cause || is_threat || stops_client)
-        };
-        let ended = all.iter().filter(|it| {
-            has_trouble
-                && self.lingers(it)
-                && !it.shown.relevance.has_later_error
-                && (it.is_lead || !causes.iter().any(|it| it.harms()))
-                && !(is_explained && it.nodes.iter().any(|node| mentioned.nodes.contains(node)))
-                && !is_continued(it, &all)
-                && !named.covers(it, &all)
-        });
-        let ended = ended.min_by_key(|it| !it.nodes.iter().any(|node| subjects.contains(node)));
-        let mut present: Vec<&Suspect> = all.iter().filter(matters).collect();
-        // The lab's words describe its own defects, unless another fault could be taken for the cause.
-        if ended.is_none() && present.iter().all(|it| it.action.keyword == "fault") {
-            present.clear();
-        }
-        // A stopped client alone would be taken for the cause of what another fault has done.
-        let is_client = |it: &&Suspect| it.action.is_stop() && self.has_client(&it.nodes);
-        if present.iter().any(is_client)
-            && present.iter().all(|it| is_client(it) || mentioned.covers(it, &all))
-        {
-            let lead = all
-                .iter()
-                .find(|it| it.is_lead && it.is_injected() && it.record.has(FaultStage::Error));
-            match lead.filter(|it| !is_client(it)) {
-                Some(lead)
-                    if mentioned.covers(lead, &all) && present[0].reach < Reach::AllClients =>
-                {
-                    present.clear()
-                }
-                Some(lead) => present.insert(0, lead),
-                None if ended.is_none()
-                    && all.iter().any(|it| it.is_lead && !it.is_present && it.harms()) =>
-                {
-                    present.clear()
-                }
-                None => {}
-            }
-        }
-        let mut claims = self.describe(&present, &mentioned, &all);
-        claims.extend(
-            self.crashed_by_defect(&mentioned, &all).filter(|_| has_trouble && is_ambiguous),
-        );
-        if let Some(ended) = ended {
-            let is_first = present.iter().all(|it| it.reach == Reach::Behaviour && !it.harms());
-            claims.insert(if is_first { 0 } else { claims.len() }, ended.claim("ended_fault"));
-        }
-        claims
     }
 
     /// Returns the fault that has ended, but still explains some of the failure.
@@ -435,6 +343,15 @@ impl Situation<'_> {
 }
 
 impl Suspect<'_> {
+    /// Returns the claim that names a past fault, or two of them.
+    pub fn claim_past(&self, other: Option<&Suspect>) -> Claim {
+        let Some(other) = other else { return self.claim("ended_fault") };
+        let mut claim = self.claim("ended_faults");
+        claim.arguments.push(("other_fault", other.record.what.as_str().into()));
+        claim.arguments.push(("other", other.label.into()));
+        claim
+    }
+
     /// Returns a claim that quotes the fault's label.
     pub fn claim(&self, id: &'static str) -> Claim {
         let fault = self.record.what.as_str().into();
@@ -443,7 +360,7 @@ impl Suspect<'_> {
 }
 
 /// Returns whether a present fault has the same label or the same effect as one that has ended.
-fn is_continued(ended: &Suspect, all: &[Suspect]) -> bool {
+pub(super) fn is_continued(ended: &Suspect, all: &[Suspect]) -> bool {
     all.iter().filter(|it| it.is_present).any(|it| {
         it.label == ended.label
             || it.nodes == ended.nodes && it.action.is_stop() && ended.action.is_stop()

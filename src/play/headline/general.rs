@@ -8,8 +8,8 @@ use faultline_sim::language::translate;
 use faultline_sim::view::SceneNode;
 use faultline_sim::{Claim, Condition, FaultId, NodeId, Scene, Span, Time, claim};
 
-use super::causes::{Named, Sentences, without_stopped};
-use super::served::{SILENCE, ServedCount, clients, has_no_client};
+use super::causes::{Named, Sentences, is_continued, without_stopped};
+use super::served::{SILENCE, ServedCount, clients, has_no_client, swamped_client};
 use super::suspects::Suspect;
 use super::user_noun;
 use crate::chain::ShownFault;
@@ -41,6 +41,10 @@ pub(super) struct Situation<'a> {
     pub has_just_stopped: bool,
     /// The faults that stood in the way of the latest harmed request.
     pub obstacles: Vec<FaultId>,
+    /// Whether some requests fail without a fault, from the lab's fact `usual-failures`.
+    pub has_usual_failures: bool,
+    /// Whether users get results without asking, from the lab's fact `unsolicited-answers`.
+    pub needs_no_requests: bool,
     /// The nodes that no request needs, from the lab's fact `optional-nodes`.
     pub optional_nodes: Vec<NodeId>,
     /// The nodes whose crash or pause the lab's error states, from the lab's fact `stopped-in-error`.
@@ -75,7 +79,10 @@ impl Situation<'_> {
             // Another fault's error would be taken for the reason why nobody can be served.
             let is_foreign = suspects.len() > 1
                 && suspects.iter().any(|it| {
-                    it.is_lead && self.blocks_everybody(it) && !it.record.has(FaultStage::Error)
+                    it.shown.relevance.stops_all_requests && it.shown.relevance.has_window
+                        || it.is_lead
+                            && self.blocks_everybody(it)
+                            && !it.record.has(FaultStage::Error)
                 });
             candidates.extend(self.error().filter(|_| !is_foreign).map(|error| {
                 let causes = self.disturbances(&Named::default(), &[]).into_iter();
@@ -98,8 +105,20 @@ impl Situation<'_> {
         let is_disturbed = faults.iter().any(|fault| fault.present || fault.harms());
         let has_just_recovered =
             failures.last().is_some_and(|(_, end)| time.since(*end) <= RECOVERY_DISPLAY_TIME);
+        // If only clients are impaired, the users who are waiting may yet get their answers.
+        let may_be_served = || {
+            let spares_servers =
+                |it: &Suspect| !it.is_present && !it.harms() || self.has_client(&it.nodes);
+            service.failing > 0
+                && (swamped_client(self.scene).is_some()
+                    || clients(self.scene).count() > 1
+                        && self.shows_waiting()
+                        && self.suspects().iter().all(spares_servers))
+        };
         match () {
-            () if service.failed && has_no_client(self.scene) => claim!(no_requests),
+            () if service.failed && has_no_client(self.scene) && !self.needs_no_requests => {
+                claim!(no_requests)
+            }
             () if self.is_fading => claim!(failed_earlier),
             () if service.failed && service.failing == service.total => {
                 claim!(none_served, audience)
@@ -108,6 +127,7 @@ impl Situation<'_> {
                 claim!(none_served_lately)
             }
             () if service.failed
+                && !may_be_served()
                 && (self.has_just_stopped || count.is_some_and(|it| it.served == 0)) =>
             {
                 claim!(failing)
@@ -177,6 +197,10 @@ impl Situation<'_> {
                     && !fault.is_lead
                     && fault.nodes.iter().any(|it| !self.is_up(*it))
         };
+        // Beside the last client's stop, any other fault would be taken for a further reason.
+        if faults.iter().any(|it| it.shown.relevance.stops_all_requests) {
+            faults.retain(|it| it.action.is_stop() || it.is_active());
+        }
         if !faults.iter().all(is_idle_cut) {
             faults.retain(|it| !is_idle_cut(it));
         } else if !faults.is_empty() && self.service().id == "unconfirmed" {
@@ -198,6 +222,7 @@ impl Situation<'_> {
         let changes = self.scene.faults.iter().map(|it| it.ended.unwrap_or(it.introduced().time));
         let last_failure = self.scene.failures.last().map(|(_, end)| *end);
         if self.service().id == "served"
+            && !self.has_usual_failures
             && self.count.as_ref().is_none_or(|it| !it.predates_fault)
             && present.iter().all(is_masked)
             && last_failure < changes.max()
@@ -206,7 +231,14 @@ impl Situation<'_> {
             claims.push(claim!(still_served, audience = user_noun(&self.scene.service).singular));
         }
         let suspects = self.suspects();
-        let ended = suspects.iter().find(|it| self.shows_waiting() && self.lingers(it));
+        let ended = suspects.iter().find(|it| {
+            self.shows_waiting() && self.lingers(it)
+                || it.is_lead
+                    && !it.record.present
+                    && it.record.has(FaultStage::Failure)
+                    && !it.shown.relevance.is_long_over
+                    && !is_continued(it, &suspects)
+        });
         claims.extend(ended.map(|it| it.claim("ended_fault")));
         let optional = claims.split_off(1);
         Some(Sentences { optional, ..claims.into() })

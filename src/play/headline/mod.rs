@@ -11,6 +11,7 @@
 mod actions;
 mod audience;
 mod causes;
+mod disturbances;
 mod general;
 mod leader;
 mod omitted;
@@ -28,7 +29,7 @@ use faultline_sim::language::{self, join_sentences};
 use faultline_sim::stage::{Headline, Priority};
 use faultline_sim::{Claim, Scene, tr};
 
-use crate::chain::{BlameReview, ShownFault, shown_faults};
+use crate::chain::{Bearing, BlameReview, ShownFault, shown_faults};
 use crate::narrate::capitalized;
 use crate::press::Presses;
 use causes::{Named, Sentences};
@@ -182,6 +183,7 @@ impl<'a> Composer<'a> {
         let nodes = |name| {
             run.and_then(|run| run.fact(name, &[])).map_or(Vec::new(), |it| it.nodes().to_vec())
         };
+        let holds = |name| run.and_then(|run| run.fact(name, &[])) == Some(true.into());
         let situation = Situation {
             lab,
             scene,
@@ -193,6 +195,8 @@ impl<'a> Composer<'a> {
                 .and_then(Run::requests)
                 .is_some_and(|log| log.is_service_fading(scene.time)),
             obstacles: obstacles.unwrap_or_default(),
+            has_usual_failures: holds("usual-failures"),
+            needs_no_requests: holds("unsolicited-answers"),
             optional_nodes: nodes("optional-nodes"),
             stopped_in_error: nodes("stopped-in-error"),
         };
@@ -306,8 +310,16 @@ impl<'a> Composer<'a> {
         Sentences { required, optional, .. }: &Sentences,
     ) -> CheckedHeadline {
         let is_complete = headline.added.len() == required.len();
+        let causes =
+            self.situation.faults.iter().filter(|it| it.bearing(entry.id) == Some(Bearing::Cause));
+        // One of several causes would be taken for the only one.
+        let bare =
+            (!self.situation.scene.service.failed && causes.count() > 1).then(|| headline.clone());
         for claim in optional.iter().filter(|_| is_complete) {
-            let Some(longer) = self.extended(&headline, claim) else { break };
+            let Some(longer) = self.extended(&headline, claim) else {
+                headline = bare.filter(|_| claim.id != "separate_fault").unwrap_or(headline);
+                break;
+            };
             headline = longer;
         }
         if (self.situation.scene.service.failed || entry.id == "waiting")

@@ -4,7 +4,7 @@ use faultline_sim::Claim;
 
 use super::causes::Named;
 use super::general::Situation;
-use super::suspects::Suspect;
+use super::suspects::{Reach, Suspect};
 
 impl Situation<'_> {
     /// Names a fault that keeps users unserved, and is neither `named` by the lab's words nor in the `added` sentences.
@@ -13,6 +13,10 @@ impl Situation<'_> {
         let is_cause = |it: &&Suspect| {
             let relevance = it.shown.relevance;
             it.is_lead && it.is_blamed && self.scene.service.failed
+                || !self.scene.service.failed
+                    && !it.record.present
+                    && relevance.has_held_up
+                    && !it.is_unrelated()
                 || relevance.role.keeps_users_unserved
                     && it.is_active()
                     && (it.record.harms() || it.is_present || !relevance.is_long_over)
@@ -21,14 +25,25 @@ impl Situation<'_> {
             named.covers(fault, &all)
                 || named.entry.is_some()
                     && fault.is_lead
-                    && matches!(fault.action.keyword, "fault" | "set")
+                    && (matches!(fault.action.keyword, "fault" | "set")
+                        || fault.shown.relevance.is_partly_undone)
                 || added.iter().any(|claim| names(claim, fault))
         };
-        let mut causes = all
+        let mut unnamed = all
             .iter()
             .filter(|it| all.len() > 1 && !it.is_setup() && !it.shown.relevance.is_moot)
-            .filter(is_cause);
-        causes.find(|it| !is_named(it)).map(|it| it.claim("contributing_fault"))
+            .filter(|it| !is_named(it));
+        if let Some(cause) = unnamed.clone().find(is_cause) {
+            let is_past = !cause.record.present && !self.scene.service.failed;
+            return Some(cause.claim(if is_past { "ended_fault" } else { "contributing_fault" }));
+        }
+        // Repairing the named faults would not bring the service back.
+        let is_outage = self.count.as_ref().is_some_and(|it| it.served == 0)
+            && !all.iter().any(|it| self.blocks_everybody(it));
+        let stops_service = |it: &&Suspect| {
+            is_outage && it.is_present && it.action.is_stop() && it.reach == Reach::SinglePoint
+        };
+        unnamed.find(stops_service).map(|it| it.claim("separate_fault"))
     }
 }
 

@@ -74,7 +74,11 @@ impl ServedCount {
         let is_in_doubt = service.failed || (is_crowd || has_slow_client) && waiting > 0;
         let are_rare = run.fact("rare-requests", &[]).is_some();
         let silence = log
-            .filter(|_| served > 0 && is_in_doubt && !are_rare)
+            .filter(|it| {
+                (served > 0 || service.failed && !has_no_client && it.is_crowd_silent(scene.time))
+                    && is_in_doubt
+                    && !are_rare
+            })
             .and_then(|it| silence(it, scene));
         let (served, caveat) = if silence.is_some() { (0, None) } else { (served, caveat) };
         let count = |template| user_noun(service).count(template, [served, waiting, total]);
@@ -84,8 +88,16 @@ impl ServedCount {
                 _ => tr!("None served for {time}, {waiting} waiting"),
             },
             (0, 1..) if waiting == total => count(WAITING),
+            _ if has_no_client && run.fact("unsolicited-answers", &[]).is_some() => {
+                tr!("Not served").into()
+            }
             _ if has_no_client => tr!("No requests are sent").into(),
-            (_, 0) if !has_outcome && has_restarted => tr!("No recent answers").into(),
+            (_, 0)
+                if !has_outcome
+                    && (has_restarted || scene.requests.totals()[Outcome::Late] > 0) =>
+            {
+                tr!("No recent answers").into()
+            }
             (_, 0) if !has_outcome => tr!("No answers yet").into(),
             (_, 0) if total == 0 => tr!("No recent answers").into(),
             (_, 0) => count(SERVED),
@@ -101,9 +113,15 @@ impl ServedCount {
             && clients(scene).count() == total as usize
             && clients(scene).filter(|it| it.condition == Condition::Up).count()
                 > (served + waiting + service.failing) as usize;
+        let is_reach_known = run.fact("reachable-users", &[]).is_some();
         let period = match service.users {
-            _ if is_forecast && served > 0 && predates_fault => caveat,
-            _ if is_forecast && service.failed => Some(tr!("(unconfirmed)")),
+            _ if is_forecast && served > 0 && predates_fault && !is_reach_known => caveat,
+            _ if is_forecast
+                && (service.failed
+                    || !is_reach_known && !clients(scene).any(|it| is_isolated(it, scene))) =>
+            {
+                Some(tr!("(unconfirmed)"))
+            }
             // Translators: follows "1 of 2 clients served", if the other one has not sent a request since it lost its server.
             _ if is_forecast => Some(tr!("(if all asked now)")),
             "loyal generals" if has_outcome => Some(tr!("(latest decisions)")),
@@ -113,6 +131,7 @@ impl ServedCount {
                 // Translators: follows "98 of 98 requests served", if a few requests fail even without a fault.
                 Some(tr!("(usual failures aside)"))
             }
+            _ if is_crowd && are_rare && served > 0 => Some(tr!("(last second)")),
             _ => covers_last_second.then_some(tr!("(last second)")).or(caveat),
         };
         ServedCount {

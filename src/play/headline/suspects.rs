@@ -259,8 +259,14 @@ impl Situation<'_> {
                     .iter()
                     .any(|it| it.is_lead && continues(fault.record, it.record, self.scene)))
             && (!fault.shown.relevance.is_preempted
-                || fault.reach > Reach::Behaviour
-                    && (fault.is_active() || self.has_client(&fault.nodes)))
+                || fault.is_active()
+                    && (fault.reach >= Reach::SinglePoint
+                        || fault.reach > Reach::Behaviour
+                            && (!has_failed || fault.shown.relevance.is_moot))
+                || fault.reach > Reach::Behaviour && self.has_client(&fault.nodes))
+            && !(fault.reach == Reach::Behaviour
+                && fault.shown.relevance.role.is_bypassed
+                && all.iter().any(|it| it.is_lead && self.blocks_everybody(it)))
             && (!self.is_off_path(fault) || fault.harms() && !has_failed)
             && (fault.is_injected() || has_failed)
             && !all.iter().any(hides)

@@ -54,6 +54,11 @@ impl RequestLog {
         self.held_up_requests(now, false).any(|it| it.obstacles[0] == Some(fault))
     }
 
+    /// Returns whether a request that is [held up](Self::held_up) has met this fault at all.
+    pub fn has_held_up(&self, fault: FaultId, now: Time) -> bool {
+        self.held_up_requests(now, false).any(|it| it.obstacles.contains(&Some(fault)))
+    }
+
     fn held_up_requests(&self, now: Time, has_error: bool) -> impl Iterator<Item = &Request> {
         // A replicated service answers in its usual time, even if a message to one replica is lost.
         let usual = self.quickest_answer.unwrap_or(Span::ZERO);

@@ -97,6 +97,10 @@ const GENERAL_CASES: &[(&str, &str)] = &[
         "contributing_fault",
         "lab redundancy seed=262; 1303ms crash s3; 3607ms cut b1 c1; 4263ms cut s1 b1; 7732ms stop",
     ),
+    (
+        "separate_fault",
+        "lab saga seed=8743; 2301ms fault s3 refuse; 4710ms slow o1 200ms; 6552ms crash o1; 9673ms stop",
+    ),
     ("dormant", "lab supervisor seed=1; 1s fault w2 bad-config; 2s stop"),
     ("still_served", "lab breaker seed=1; 2s slow s1 1ms; 40s stop"),
     ("error", "lab request seed=1; 1s crash s1; when in-doubt: stop"),

@@ -85,7 +85,7 @@ impl Review<'_> {
                 let ShownFault { record, relevance, .. } = &self.faults[it.index];
                 it.index != suspect.index
                     && (it.is_destructive || is_cut)
-                    && (it.fails_alone() || relevance.stops_all_requests)
+                    && (it.fails_alone() || relevance.stops_all_requests || !suspect.is_destructive)
                     && record.present
             });
         let ShownFault { record, relevance, untimed, .. } = &mut self.faults[suspect.index];

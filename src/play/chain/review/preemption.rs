@@ -30,6 +30,10 @@ impl Review<'_> {
                 .requests()
                 .is_some_and(|it| it.audience() == Audience::Dependents);
         let (trial, _) = self.replays.trial(self.session, suspect);
+        // A design's goal remembers the requests that other faults failed before its users stopped.
+        if is_client && has_goal_window(&scene.service) && fault.relevance.is_tolerated_alone {
+            return true;
+        }
         // A stopped client, or a general who turns traitor, is neither served nor harmed.
         if is_client || has_dependents && FaultAction::of(&fault.record).keyword == "fault" {
             return trial.adds_no_harm(suspect.end);

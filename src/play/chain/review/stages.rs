@@ -13,7 +13,7 @@ use crate::Session;
 use crate::chain::amend::{add_untimed, moment, remove};
 use crate::chain::pending::stops_client;
 use crate::chain::suspects::Suspect;
-use crate::chain::{AFTERMATH, ShownFault};
+use crate::chain::{AFTERMATH, ShownFault, continues};
 use crate::fault_action::FaultAction;
 use crate::headline::ServedCount;
 
@@ -97,8 +97,10 @@ impl Review<'_> {
     pub(super) fn remove_foreign_stages(&mut self, suspect: &Suspect) {
         let alone = suspect.alone.unwrap_or_default();
         let own = &self.faults[suspect.index].record;
-        // A present error must remain with some fault.
+        // A present error must remain with some fault, unless a single link or a slowdown cannot explain it.
         let is_dispensable = !own.harms()
+            || matches!(FaultAction::of(own).keyword, "cut" | "slow")
+                && self.faults.iter().any(|it| it.record.id != own.id && it.record.has(Activated))
             || self.faults.iter().any(|it| it.record.id != own.id && it.record.has(Error));
         let has_rival = FaultAction::of(own).keyword == "cut"
             && self.faults.iter().any(|it| it.record.what != own.what && it.record.has(Detected));
@@ -191,6 +193,17 @@ impl Review<'_> {
                 own < it.0 && (it.0 < own + WINDOW || Some(it.1) <= alone.recovered_at)
             };
             untimed.extend(failures.iter().any(resumes).then_some(Recovered));
+        }
+        let mut others = self.scene.faults.iter().filter(|it| it.id != record.id);
+        if others.clone().any(|it| it.has(Failure) && continues(record, it, self.scene)) {
+            untimed.push(Failure);
+        }
+        // The ledger gives a detector's first reaction to a fault that the detector knows already.
+        if let Some(((time, by), own)) = alone.detection.zip(record.reached(Detected))
+            && time + TIME_MARGIN < own.time
+            && others.any(|it| it.present && it.reached(Detected).is_some_and(|it| it.by == by))
+        {
+            untimed.push(Detected);
         }
         let start = record.introduced().time;
         let first =

@@ -1,0 +1,58 @@
+//! Measures which faults each candidate for the headline is about. A reader takes a fault that is named after a
+//! sentence for its cause.
+
+use faultline_sim::Scene;
+use faultline_sim::faults::FaultStage;
+
+use super::ShownFault;
+use super::pending::stops_client;
+use super::suspects::Suspect;
+use super::symptoms::Symptoms;
+
+/// What a fault has to do with a claim.
+#[derive(Clone, Copy, Debug, PartialEq)]
+pub(crate) enum Bearing {
+    /// Without the fault, the claim would be false or about other nodes.
+    Cause,
+    /// Another fault is the cause, and this one is neither needed nor enough.
+    Separate,
+}
+
+impl ShownFault {
+    /// Returns the fault's bearing on the claim with this id, if the replays are clear about it.
+    pub(crate) fn bearing(&self, id: &str) -> Option<Bearing> {
+        self.bearings.iter().find(|it| it.0 == id).map(|it| it.1)
+    }
+}
+
+/// Gives the suspects their bearings. `replays` has the symptoms without each suspect, and with only that one.
+pub(super) fn assign_bearings(
+    scene: &Scene,
+    actual: &Symptoms,
+    replays: &[(&Suspect, [Symptoms; 2])],
+    faults: &mut [ShownFault],
+) {
+    for id in actual.claim_ids() {
+        let judge = |(suspect, [without, alone]): &(&Suspect, [Symptoms; 2])| {
+            let record = &faults[suspect.index].record;
+            let (is_needed, is_enough) = (!without.agrees(actual, id), alone.resembles(actual, id));
+            // Any fault can shift the phases of a protocol.
+            let is_plausible = record.harms() || suspect.is_destructive && record.present;
+            match (is_needed, is_enough) {
+                (true, true) => Some(Bearing::Cause),
+                (false, false) => Some(Bearing::Separate),
+                (true, false) if stops_client(scene, record) => Some(Bearing::Separate),
+                (true, false) if is_plausible && record.has(FaultStage::Activated) => {
+                    Some(Bearing::Cause)
+                }
+                _ => None,
+            }
+        };
+        let bearings: Vec<_> = replays.iter().map(judge).collect();
+        if bearings.contains(&Some(Bearing::Cause)) {
+            for ((suspect, _), bearing) in replays.iter().zip(bearings) {
+                faults[suspect.index].bearings.extend(bearing.map(|it| (id, it)));
+            }
+        }
+    }
+}
