@@ -51,7 +51,6 @@ pub fn claims(
     let is_beyond_help = PAGE_FEATURES.iter().all(|it| off.contains(it))
         && matches!(config.arrivals, Arrivals::Constant | Arrivals::Poisson)
         && config.rate >= bare_page_capacity(world);
-    let has_faulty_service = causes.iter().flatten().any(|it| it.contains(&true));
     let payer = if shop.is_on(Feature::Wallet) { Feature::Wallet.service() } else { GATEWAY };
     let claim = match off[..] {
         _ if requests.service().failed && is_beyond_help => {
@@ -69,10 +68,7 @@ pub fn claims(
             claim!(threads_gone_failing, lost, features)
         }
         // The fault that fails requests would read as the reason for a feature that another fault has turned off.
-        _ if requests.service().failed
-            && has_faulty_service
-            && world.ledger().faults().count() > 1 =>
-        {
+        _ if requests.service().failed && world.ledger().faults().count() > 1 => {
             return Vec::new();
         }
         [_, ..] if requests.service().failed => claim!(omitted_failing, features),
@@ -82,6 +78,9 @@ pub fn claims(
         // Earlier answers do not show that everybody is served if payments or pages are now held up.
         _ if !carries_calls(world, &[payer, BANK, payer]) => return Vec::new(),
         _ if !world.is_prompt(client) || !world.is_prompt(GATEWAY) => return Vec::new(),
+        _ if requests.crowd_waiting(world.now(), false, world.ledger().error().is_some()) > 0 => {
+            return Vec::new();
+        }
         [] => claim!(all_on),
         _ if is_brownout && lost > 0 => claim!(threads_gone, lost, features),
         _ if is_brownout && is_brownout_older && stage::pool_usage(world, GATEWAY, 0).lost > 0 => {
@@ -110,6 +109,7 @@ pub fn claims(
                 others = list(others.into_iter())
             )
         }
+        _ if others.len() > 1 => claim!(omitted_several, features),
         _ => claim!(omitted, features),
     };
     vec![claim]

@@ -68,6 +68,7 @@ impl Facts {
         let shop = node.map(|gateway| &gateway.mech.gateway);
         let mut users = Users::of(world, requests, answers(world, CLIENT, GATEWAY));
         users.get_answers &= users.served > 0 || users.failed + users.waiting == 0;
+        users.get_answers &= !users.is_stale;
         let rows = ALL_FEATURES.map(|feature| Row {
             feature,
             is_on: shop.is_some_and(|shop| shop.is_on(feature)),
@@ -110,8 +111,8 @@ impl Facts {
         Facts {
             demand: (is_predictable && !is_refuted)
                 .then(|| (need(&|feature| rows[feature.index()].is_on), need(&|_| true))),
-            // Failed requests lower the value too, which would make a page look poorer than it is.
-            has_simpler_pages: worth.0 < worth.1 && is_reduced && users.failed == 0,
+            // Beneath any other trouble of the users, simpler pages would read as its effect.
+            has_simpler_pages: worth.0 < worth.1 && is_reduced && users.label().1 == Tone::Good,
             pool,
             users,
             door,
@@ -175,7 +176,9 @@ impl Facts {
             &label,
             sheet.note_style(Tone::Special).centred().wrap(width * sheet.pick(1.2, 1.2, 1.0)),
         );
-        if let count @ 1.. = self.door.rejections {
+        if let count @ 1.. = self.door.rejections
+            && count <= self.door.first_tries
+        {
             sheet.text(
                 xy(x, sheet.pick(128.0, 86.0, 70.0)),
                 &trn!(count, "{count} turned away", "{count} turned away"),

@@ -153,3 +153,33 @@ fn later_crash_does_not_change_why_a_feature_is_off() {
     let rows = &picture.subject::<Facts>().rows;
     assert_eq!(rows[0].status, rows[1].status);
 }
+
+#[test]
+fn no_page_is_drawn_after_the_answers_have_stopped() {
+    let script = "lab toggle seed=4705; 3853ms fault g1 capacity 60%; 5428ms crash d1; 6594ms stop";
+    assert_eq!(forms(&Drawn::after(script)), [None; 4]);
+}
+
+#[test]
+fn slow_client_is_not_the_reason_for_simpler_pages() {
+    let picture =
+        Drawn::after("lab toggle seed=271; 3616ms crash s1; 4066ms slow c1 200ms; 6522ms stop");
+    assert!(!picture.texts().any(|it| it.contains("simpler")));
+}
+
+#[test]
+fn feature_whose_calls_time_out_does_not_claim_its_usual_cost() {
+    assert!(drawn_after("cut g1 s2").texts().any(|it| it.starts_with("Normally")));
+}
+
+#[test]
+fn crashed_gateway_has_no_threads() {
+    assert!(!drawn_after("crash g1").texts().any(|it| it.starts_with("Has")));
+}
+
+#[test]
+fn rejected_backlog_is_not_shown_as_part_of_the_new_requests() {
+    let script =
+        "lab toggle seed=9203; 2661ms pause g1; 3964ms pause c1; 4422ms resume g1; 5186ms stop";
+    assert!(!Drawn::after(script).texts().any(|it| it.contains("turned away")));
+}

@@ -6,6 +6,7 @@ use faultline_picture::{
     ClickAction, Key, Paint, Rect, Sheet, Tone, bold, fill, palette, stroke, xy,
 };
 use faultline_sim::language::{grouped, translate};
+use faultline_sim::panel::Form;
 use faultline_sim::{Input, tr, trn};
 
 use super::{Areas, Facts, Row};
@@ -37,8 +38,10 @@ impl Facts {
         let at = xy(areas.demand.left, sheet.pick(39.0, 25.0, 25.0));
         sheet.caption(at, &self.gateway.name, sheet.title_style(Tone::Plain), (&note, tone));
         self.pool.draw_threads(sheet, areas.threads, 1.0, &draw_dot);
-        self.draw_demand(sheet, areas.demand);
         let is_up = self.gateway.trouble != Some(Trouble::Crashed);
+        if is_up {
+            self.draw_demand(sheet, areas.demand);
+        }
         for (index, row) in self.rows.iter().enumerate() {
             let area = areas.switches.cell(index, (1, FEATURE_COUNT), sheet.pick(8.0, 4.0, 4.0));
             sheet.part(&["feature"], area, |sheet| row.draw_switch(sheet, area, is_up));
@@ -151,10 +154,11 @@ impl Row {
     /// Draws the thread time that the feature normally uses, or saves while it is off.
     fn draw_cost(&self, sheet: &mut Sheet, area: Rect, is_up: bool) {
         let time = self.feature.work_time();
+        let is_full = self.block.as_ref().is_some_and(|it| it.form == Form::Full);
         let label = match sheet.is_wide() && is_up {
             // Translators: Thread time that is not spent.
             true if !self.is_on => tr!("{time} saved"),
-            true if self.service.trouble.is_some() => tr!("Normally {time}"),
+            true if self.service.trouble.is_some() || !is_full => tr!("Normally {time}"),
             true => tr!("{time} of thread time"),
             false => time.to_string(),
         };
