@@ -8,7 +8,7 @@ use faultline_sim::faults::SETUP;
 use faultline_sim::{Claim, Condition, NodeId, Protocol, RequestLog, Span, World, claim};
 
 use crate::engine::{Node, Role};
-use crate::goals::GoalTracker;
+use crate::goals::{GOAL_WINDOW, GoalTracker};
 use crate::language::{DesignPartKind, Part};
 use crate::spec::{Symptom, SystemSpec};
 use cache::{bulkhead_effect, fill_percent};
@@ -28,6 +28,7 @@ pub fn claim(world: &World<Node>, spec: &SystemSpec, requests: &RequestLog) -> O
     // The general headlines report damage and waiting users, which matter more than a goal that is met.
     if service.failed
         || service.total == 0
+        || running(world, &world.config().design.parts[tracker.goal.part]).next().is_none()
         || requests.damage().is_some()
         || requests.waiting(world.now()) > 0
         || has_unmeasured_fault(world, tracker.goal.time_limit)
@@ -99,6 +100,9 @@ fn missed_goal(world: &World<Node>, tracker: &GoalTracker) -> Claim {
             None => claim!(missed_without_fault, limit),
         };
     }
+    if running(world, part).next().is_none() || !world.is_prompt(part.id) {
+        return claim!(missed, limit);
+    }
     let (latest, pending) = (tracker.latest_tally(now), tracker.pending_tally());
     let is_unmeasured = has_unmeasured_fault(world, limit);
     if latest.total > 0 && goal.is_met_by(latest.served_in_time, latest.total) {
@@ -115,13 +119,14 @@ fn missed_goal(world: &World<Node>, tracker: &GoalTracker) -> Claim {
         return claim;
     }
     let is_down = latest.share_in_time() < 0.5 && pending.share_in_time() < 0.5;
+    let recent = injected().filter(|it| it.ended.is_none_or(|end| now.since(end) < GOAL_WINDOW));
     match path.last() {
         Some(hop) if is_over && is_down && !hop.is_breaker_open => stays_down(world, hop),
         Some(hop) if is_cold(world, hop.caller) && is_saturated(world, hop.callee) => {
             cache::cold_cache(world, hop.caller.id, hop.callee.id)
         }
         Some(hop) if is_unmeasured || is_left_over(world, hop) => claim!(missed, limit),
-        _ => failing_call(&path).unwrap_or_else(|| claim!(missed, limit)),
+        _ => failing_call(&path, recent.count() > 1).unwrap_or_else(|| claim!(missed, limit)),
     }
 }
 
@@ -173,7 +178,7 @@ fn stays_down(world: &World<Node>, hop: &Hop) -> Claim {
 }
 
 /// Describes the end of the failing path.
-fn failing_call(path: &[Hop]) -> Option<Claim> {
+fn failing_call(path: &[Hop], has_several_faults: bool) -> Option<Claim> {
     let hop = path.last()?;
     let (caller, callee, replicas) = (hop.caller.id, hop.callee.id, hop.crashed.clone());
     let is_all_down = replicas.len() == hop.callee.replicas();
@@ -183,6 +188,8 @@ fn failing_call(path: &[Hop]) -> Option<Claim> {
         Some(held) if is_all_down && hop.harmed > 0 => {
             claim!(crash_holds_threads, replicas, caller, callee, waiter = held.caller.id)
         }
+        // The meters learn of a loss only at its timeout, so another fault may be losing more requests elsewhere.
+        _ if has_several_faults && !is_all_down && !hop.holds_threads => return None,
         _ if !replicas.is_empty() && hop.harmed > 0 => {
             claim!(crash_fails_calls, replicas, caller, callee)
         }

@@ -102,9 +102,11 @@ fn node_card(world: &World<Node>, traffic: &Traffic, part: &Part, id: NodeId) ->
     let [counts, current] = node.base.meter.recent(now);
     let is_receiving = traffic.receivers.contains(&id);
     let calls = if is_receiving { counts.calls.max(current.calls) } else { 0 };
-    // Omit the rate of the last complete second if the traffic has stopped or clearly changed since.
+    // Omit the rate of the last complete second if the traffic has stopped or may have changed since.
+    let mut changes = world.ledger().faults().map(|it| it.ended.unwrap_or(it.introduced().time));
     let expected = counts.calls * (now.0 % 1_000_000) / 1_000_000;
-    let is_steady = current.calls.abs_diff(expected) <= expected / 2 + 6;
+    let is_steady = current.calls.abs_diff(expected) <= expected / 2 + 6
+        && changes.all(|at| at.0.div_ceil(1_000_000) < world.now().0 / 1_000_000);
     let rate = match is_steady && (counts.calls..=2 * counts.calls).contains(&calls) {
         true => vec![tr!("gets {rate} req/s", rate = counts.calls), format!("{}/s", counts.calls)],
         false => Vec::new(),
@@ -165,7 +167,7 @@ fn node_card(world: &World<Node>, traffic: &Traffic, part: &Part, id: NodeId) ->
     }
     // A slowed node measures only what it gets round to, and slowed users do not reach their configured rate.
     if faults_named(world, id, "slow", "").any(|fault| fault.present) {
-        (card.notes, card.details) = (vec![tr!("slowed").into()], Vec::new());
+        (card.notes, card.details, card.gauge) = (vec![tr!("slowed").into()], Vec::new(), None);
         (card.requests_per_second, card.tone) = (traffic.rate_sent_to(world, id), Tone::Bad);
     }
     show_status(&mut card, world, node, part);

@@ -238,3 +238,14 @@ fn backlog_of_a_slow_node_is_traffic_after_the_users_have_stopped() {
     let picture = Drawn::after("lab system seed=1; 1s slow lb 200ms; 3s crash people; 6500ms stop");
     assert!(card(&picture, "items").requests_per_second > 0);
 }
+
+#[test]
+fn rate_from_before_a_fault_is_not_shown() {
+    let picture = drawn("2900ms slow people 200ms; 3050ms stop");
+    assert!(card(&picture, "db").details.is_empty());
+}
+
+#[test]
+fn slowed_node_has_no_unlabelled_gauge() {
+    assert_eq!(card(&drawn("1s slow db 200ms; 2s stop"), "db").gauge, None);
+}
