@@ -1,6 +1,8 @@
 //! Tests that the picture stays true while nodes are crashed, paused or cut off.
 
 use faultline_picture::{MarkShape, Sign};
+use faultline_play::headline::CheckedHeadline;
+use faultline_play::{STEPS_PER_MOVE_MAX, Session};
 use faultline_testkit::drawn::Drawn;
 
 use crate::spec::stage::{Facts, State};
@@ -109,4 +111,23 @@ fn a_question_that_waits_at_a_paused_node_is_not_crossed_out() {
 fn a_cut_link_to_a_crashed_leader_is_not_the_followers_problem() {
     let drawn = after("; 1s cut n1 n5; 2s crash n5; +1ms stop");
     assert!(matches!(drawn.subject::<Facts>().members[0].state, State::StillFollows(_)));
+}
+
+#[test]
+fn the_first_election_is_not_shown_as_the_result_of_a_fault() {
+    assert!(after("; 2s slow n3 200ms; 3s stop").subject::<Facts>().asked.is_empty());
+}
+
+#[test]
+fn stopped_followers_are_not_blamed_for_the_effect_of_a_cut() {
+    for lines in [
+        "lab bully seed=1284; 2971ms crash n3; 6007ms pause n1; 7728ms partition n4 | n1 n2 n3 n5; 10963ms stop",
+        "lab bully seed=7622; 1476ms crash n2; 4092ms cut n3 n4; 5295ms crash n5; 7665ms stop",
+    ] {
+        let script = lines.replace("; ", "\n").parse().unwrap();
+        let mut session = Session::play_script(&script).unwrap();
+        session.follow_script(STEPS_PER_MOVE_MAX);
+        let headline = CheckedHeadline::of(&crate::LAB, session.run(), &session.scene());
+        assert!(!headline.added.contains(&"crashed"), "{}", headline.sentence.text);
+    }
 }

@@ -32,7 +32,7 @@ pub struct ElectionStats {
     initiator: NodeId,
     started_at: Time,
     /// Time of the latest change of a node's role or leader.
-    settled_at: Time,
+    pub settled_at: Time,
     election_messages: u64,
     ok_messages: u64,
     coordinator_messages: u64,

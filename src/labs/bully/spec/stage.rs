@@ -98,8 +98,11 @@ impl Facts {
                     && world.reaches(*from, *to) == *was_reachable
             })
         });
+        // An election from before all faults would be taken for their effect.
+        let first_fault = world.ledger().faults().map(|it| it.introduced().time).min();
+        let shown = unchanged.filter(|it| Some(it.settled_at) >= first_fault);
         Facts {
-            asked: unchanged.map(|it| it.election_pairs.clone()).unwrap_or_default(),
+            asked: shown.map(|it| it.election_pairs.clone()).unwrap_or_default(),
             is_electing: members
                 .iter()
                 .any(|it| matches!(it.state, State::Candidate | State::Outranked(_))),
