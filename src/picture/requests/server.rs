@@ -62,6 +62,8 @@ impl Server {
             (Some(Condition::Down), _) => Some(Trouble::Crashed),
             (Some(Condition::Paused), _) => Some(Trouble::Paused),
             (_, Some(health)) if health.slow >= HANGS => Some(Trouble::Hangs),
+            // Calls time out before their errors can return.
+            (_, Some(it)) if it.is_failing() && !world.is_prompt(id) => Some(Trouble::Sluggish),
             (_, Some(health)) if health.is_failing() => Some(Trouble::Fails),
             (_, Some(health)) if health.slow > Span::ZERO => Some(Trouble::Slower(health.slow)),
             (_, Some(health)) if !health.is_healthy() => Some(Trouble::Shrunk),

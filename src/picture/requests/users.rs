@@ -83,15 +83,16 @@ impl Users {
     }
 
     /// Returns the sign of one of `count` people. Shares are rounded, but the served and the unserved each keep a person.
-    /// The users of a stopped client have no outcomes.
+    /// The users of a stopped client have no outcomes. With failures, signs never outnumber their requests.
     pub fn sign(&self, index: u64, count: u64) -> Option<Sign> {
         let total = (self.served + self.failed + self.waiting).max(1);
         let most = count - u64::from(self.served > 0 && count > 1);
         let share = |part: u64| ((part * count + total / 2) / total).max(part.min(1)).min(most);
         match count.saturating_sub(index) {
             _ if self.condition != Condition::Up => None,
-            rank if rank <= share(self.failed) => Some(Sign::Wrong),
+            rank if rank <= share(self.failed).min(self.failed) => Some(Sign::Wrong),
             rank if rank <= share(self.failed + self.waiting) => None,
+            _ if self.failed > 0 && index >= self.served => None,
             _ => (self.served > 0 && self.get_answers && !self.is_stale).then_some(Sign::Right),
         }
     }
