@@ -7,6 +7,7 @@ mod service;
 
 pub use actions::suggested_actions;
 
+use faultline_kit::path::flow::Counts;
 use faultline_kit::path::{Arrivals, PathNode, Work, carries_answers, carries_calls, stage};
 use faultline_picture::requests::{CLIENT, Passage, Pool, Server, Traffic, Users};
 use faultline_picture::{Look, Rect, Request, Sheet, Subject, xywh};
@@ -53,7 +54,7 @@ pub struct Facts {
 }
 
 impl Facts {
-    pub fn of(world: &ShedWorld, requests: &RequestLog, traffic: &Traffic) -> Facts {
+    pub fn of(world: &ShedWorld, requests: &RequestLog, traffic: &Traffic, last: Counts) -> Facts {
         let (config, ids) = (world.config(), world.roster().all(SERVICE.letter()));
         let (path, policy) =
             ([&[CLIENT], ids].concat(), (!config.is_printed()).then_some(config.policy));
@@ -72,12 +73,19 @@ impl Facts {
         let is_idle = ids.len() == 1 && waiting == 0 && pool.busy() == 0;
         let mut users = Users::of(world, requests, carries_answers(world, &path));
         let mut door = traffic.passage(world, &path[..2]);
-        if accepts_every_call(world) {
+        // A slow service rejects calls after their wait, and not at the entrance.
+        if accepts_every_call(world) || !world.is_prompt(SERVICE) {
             door.rejections = 0;
         }
         // Count the rejections that users have received, as the goodput does.
-        if world.is_sound() && users.failed > 0 {
-            door.rejections = door.rejections.min(users.failed);
+        let are_all_rejected = door.rejections > 0
+            && last.bad == last.refused
+            && config.throttle_multiplier().is_none();
+        if world.is_sound()
+            && users.failed > 0
+            && (are_all_rejected || door.rejections > users.failed)
+        {
+            door.rejections = users.failed;
         }
         // The log keeps its last outcomes while nothing happens.
         if door.answers == 0 && users.condition != Condition::Up {

@@ -1,6 +1,7 @@
 //! Tests that the picture shows only what is true while nodes are stopped, slow or cut off.
 
 use faultline_sim::Span;
+use faultline_sim::stage::Tone;
 use faultline_testkit::drawn::Drawn;
 use faultline_testkit::moments;
 
@@ -233,4 +234,51 @@ fn queued_work_is_not_called_in_time() {
     let picture =
         Drawn::after("lab shed seed=1720; 2539ms set rate 200; 5223ms set policy 0; 6972ms stop");
     assert!(picture.texts().all(|it| it != "In time"));
+}
+
+#[test]
+fn unread_calls_are_not_behind_a_gate() {
+    let picture = Drawn::after(
+        "lab shed seed=4116; 3925ms crash s1; 6142ms restart s1; 7758ms slow s1 200ms; 10174ms stop",
+    );
+    assert!(!picture.subject::<Facts>().is_rejecting());
+}
+
+#[test]
+fn rejections_account_for_all_failures_of_plain_shedding() {
+    let picture = Drawn::after(
+        "lab shed seed=3849; 3849ms crash c1; 4805ms set rate 200; 5047ms restart c1; 7238ms stop",
+    );
+    let facts: &Facts = picture.subject();
+    assert_eq!(facts.door.rejections, facts.users.failed);
+}
+
+#[test]
+fn a_few_old_answers_do_not_make_all_delayed() {
+    let picture = Drawn::after(
+        "lab shed seed=475; 2979ms pause c1; 3325ms crash s1; 6159ms resume c1; 6502ms restart s1; 7098ms stop",
+    );
+    assert!(picture.texts().all(|it| it != "after a delay"));
+}
+
+#[test]
+fn paused_client_has_no_stopwatch() {
+    let picture = Drawn::after("lab shed seed=8440; 1553ms pause s1; 3752ms pause c1; 7755ms stop");
+    assert!(picture.texts().all(|it| it != "1 s"));
+}
+
+#[test]
+fn envelopes_show_that_most_answers_were_late() {
+    let picture =
+        Drawn::after("lab shed seed=7774; 1287ms set rate 200; 2574ms set policy 0; 4911ms stop");
+    assert_eq!(picture.subject::<Facts>().answers_label().2, 2);
+}
+
+#[test]
+fn no_envelope_has_a_tick_once_nobody_is_served() {
+    moments::assert_always(&crate::LAB, |drawn, _| {
+        let facts: &Facts = drawn.subject();
+        let (_, tone, late) = facts.answers_label();
+        !facts.users.is_stale || tone == Tone::Pending || late == 3
+    });
 }

@@ -327,7 +327,8 @@ impl Facts {
                 stroke(Paint::Bad, 2.0),
             );
         }
-        if sheet.is_wide() && gone > 0 && count < self.pool.waiting() {
+        let is_punctual = self.users.condition == Condition::Up && !self.users.is_client_slow;
+        if sheet.is_wide() && is_punctual && gone > 0 && count < self.pool.waiting() {
             let y = (lane.place(gone - 1).y + lane.place(gone).y) / 2.0;
             sheet.stopwatch(xy(lane.bounds.right + 34.0, y), 22.0, &patience);
         }

@@ -65,7 +65,9 @@ impl Facts {
         };
         let (verdict, verdict_tone) = match (self.users.failed, self.users.waiting) {
             _ if served > 0 && self.users.is_stale => (tr!("but none now").into(), Tone::Doubt),
-            _ if served > answers => (tr!("after a delay").into(), Tone::Doubt),
+            _ if served > answers && self.users.is_client_slow => {
+                (tr!("after a delay").into(), Tone::Doubt)
+            }
             // Beside a stopped client, earlier failures would seem to be its doing.
             (failed @ 1.., _) if served > 0 && self.users.condition == Condition::Up => {
                 // Translators: This and the next four messages stand under "80 users served".
@@ -76,6 +78,7 @@ impl Facts {
                 (tr!("after a delay").into(), Tone::Doubt)
             }
             (0, 1..) => (tr!("some wait").into(), Tone::Doubt),
+            _ if served > 0 && self.reads_old_answers => (String::new(), Tone::Quiet),
             _ => (tr!("in time").into(), Tone::Quiet),
         };
         let second = sheet.pick(
@@ -142,7 +145,12 @@ impl Facts {
                 (tr!("Client is slow"), Tone::Pending, 0)
             }
             _ if self.door.loses_replies => (tr!("Lost on the way"), Tone::Pending, 0),
-            _ if !self.users.get_answers => (tr!("None arrive now"), Tone::Pending, 0),
+            1.. if self.users.is_stale && self.users.get_answers && late > 0 => {
+                (tr!("All come too late"), Tone::Bad, 3)
+            }
+            _ if !self.users.get_answers || self.users.is_stale => {
+                (tr!("None arrive now"), Tone::Pending, 0)
+            }
             0 if self.users.is_client_slow && late + lost == 0 => {
                 (tr!("Client is slow"), Tone::Pending, 0)
             }
@@ -153,8 +161,9 @@ impl Facts {
                 (tr!("None in time"), Tone::Bad, 3)
             }
             _ if self.users.served + late + lost == 0 => (tr!("On their way"), Tone::Pending, 0),
-            1.. => (tr!("Some come too late"), Tone::Bad, 1),
-            _ if late > 0 => (tr!("Some came too late"), Tone::Bad, 1),
+            _ if late > 0 => {
+                (tr!("Some came too late"), Tone::Bad, 1 + u8::from(late > self.users.served))
+            }
             // An answer can also become late on its way. The newest ones may still arrive.
             _ if lost > 0
                 || self.users.failed > self.door.rejections
