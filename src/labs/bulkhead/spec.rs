@@ -65,6 +65,8 @@ pub struct BulkheadSpec {
     traffic: Traffic,
     shares: Shares,
     recent: RecentOutcomes,
+    /// When the gateway last rejected a waiting user of each dependency.
+    rejected_at: [Option<Time>; DEPENDENCIES],
     /// Latencies of served requests, per dependency.
     latencies: [Latencies; DEPENDENCIES],
     /// Peak number of busy gateway threads.
@@ -83,6 +85,7 @@ impl Spec<PathNode<Bulkheads>> for BulkheadSpec {
             traffic: Traffic::default(),
             shares: Shares::default(),
             recent: RecentOutcomes::default(),
+            rejected_at: [None; DEPENDENCIES],
             latencies: Default::default(),
             peak_busy_threads: 0,
             in_flight: [0; DEPENDENCIES],
@@ -109,6 +112,16 @@ impl Spec<PathNode<Bulkheads>> for BulkheadSpec {
         let capacity_check = self.flow.check_within_capacity(world);
         if id != GATEWAY {
             return capacity_check;
+        }
+        for (flight, message) in world.last_sent() {
+            if let path::Msg::Reply(reply) = message
+                && reply.outcome == path::Outcome::Refused
+                && let Some(client) = world.node(flight.to)
+                && let Some(job) =
+                    client.calls.get(reply.call).and_then(|it| client.jobs.get(it.job_id))
+            {
+                self.rejected_at[dependency_index(job.class)] = Some(world.now());
+            }
         }
         self.peak_busy_threads =
             self.peak_busy_threads.max(node.pools.iter().map(|pool| pool.busy).sum());
@@ -202,7 +215,8 @@ impl Spec<PathNode<Bulkheads>> for BulkheadSpec {
     }
 
     fn drawing(&self, world: &PathWorld, requests: &RequestLog) -> Option<Drawing> {
-        let facts = stage::Facts::of(world, requests, &self.traffic, &self.recent);
+        let facts =
+            stage::Facts::of(world, requests, &self.traffic, &self.recent, self.rejected_at);
         Some(faultline_picture::drawing(facts))
     }
 

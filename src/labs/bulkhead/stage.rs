@@ -9,7 +9,8 @@ pub use actions::suggested_actions;
 use faultline_kit::path::{PathNode, carries_answers, carries_calls};
 use faultline_picture::requests::{CLIENT, Call, Passage, Pool, Server, Traffic, Users};
 use faultline_picture::{Look, Rect, Request, Sheet, Subject, xywh};
-use faultline_sim::{NodeId, RequestLog, World, tr};
+use faultline_sim::requests::WINDOW;
+use faultline_sim::{NodeId, RequestLog, Time, World, tr};
 
 use crate::LAB;
 use crate::config::{DEPENDENCIES, Isolation};
@@ -40,6 +41,10 @@ pub struct Facts {
 pub struct Dependency {
     name: &'static str,
     pub users: Users,
+    /// Whether the last second has a served request, even one that says nothing about the present.
+    was_served: bool,
+    was_rejected: bool,
+    is_reachable: bool,
     /// Whether users wait for requests that are neither in the gateway nor on the network.
     pub has_lost_requests: bool,
     /// Whether requests reach the gateway, but its answers cannot return.
@@ -61,6 +66,7 @@ impl Facts {
         requests: &RequestLog,
         traffic: &Traffic,
         recent: &RecentOutcomes,
+        rejected_at: [Option<Time>; DEPENDENCIES],
     ) -> Facts {
         let (pools, waiting, everybody) =
             (pools(world), waiting_requests(world), Users::of(world, requests, false));
@@ -92,6 +98,9 @@ impl Facts {
             Dependency {
                 name: DEPENDENCY_NAMES[index],
                 users,
+                was_served: good > 0,
+                was_rejected: rejected_at[index].is_some_and(|at| world.now().since(at) < WINDOW),
+                is_reachable: carries_calls(world, &path[..3]),
                 has_lost_requests: waiting[index]
                     > own(&pool.queued) + own(&pool.running) + travelling,
                 services: path[2..].iter().map(|id| Server::of(world, &LAB, *id)).collect(),

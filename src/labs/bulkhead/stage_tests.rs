@@ -201,3 +201,45 @@ fn timeout_of_a_healthy_service_is_not_left_to_the_fault_of_another() {
     assert_eq!(picture.subject::<Facts>().dependencies[1].outcome().0, "1 timed out");
     assert!(picture.texts().any(|it| it == "1 answer took too long"));
 }
+
+#[test]
+fn group_with_a_recent_answer_is_not_called_unserved() {
+    let picture =
+        Drawn::after("lab bulkhead seed=2556; 3321ms cut s3 s2; 5983ms slow g1 200ms; 8718ms stop");
+    assert!(picture.texts().all(|it| it != "None served"));
+}
+
+#[test]
+fn slow_client_does_not_hide_which_service_has_crashed() {
+    let picture = Drawn::after(
+        "lab bulkhead seed=1720; 3582ms crash s2; 5887ms slow c1 200ms; 8904ms crash s3; 13406ms stop",
+    );
+    let [first, second, _] = &picture.subject::<Facts>().dependencies;
+    assert_ne!(first.outcome(), second.outcome());
+}
+
+#[test]
+fn reachable_service_is_only_idle_between_calls() {
+    let picture = Drawn::after(
+        "lab bulkhead seed=1638; 2701ms slow g1 200ms; 3223ms partition s2 | c1 g1 s1 s3; 5070ms heal all; 9096ms stop",
+    );
+    assert!(picture.texts().all(|it| it != "Gets no calls"));
+}
+
+#[test]
+fn crashed_gateway_loses_the_requests_of_all_groups() {
+    let picture = Drawn::after(
+        "lab bulkhead seed=6115; 1412ms slow s2 200ms; 4188ms cut s3 s2; 6387ms crash g1; 6971ms stop",
+    );
+    assert!(picture.texts().all(|it| it != "No answers"));
+}
+
+#[test]
+fn rejections_of_one_group_are_not_drawn_for_another() {
+    // The first calls to B time out before any has waited too long for a thread.
+    let faults = "1s crash s1; 3s crash s2; 3550ms stop";
+    let picture = Drawn::after(&format!(
+        "lab bulkhead seed=1 call_timeout_ms=500 threads_a=1 rate=90; {faults}"
+    ));
+    assert_eq!(picture.texts().filter(|it| *it == "Got no thread").count(), 1);
+}

@@ -11,21 +11,21 @@ use crate::gate::GATEWAY;
 impl Dependency {
     /// Says how the users are served.
     pub fn outcome(&self) -> (String, Tone) {
-        let Users { served, failed, waiting, condition, .. } = self.users;
+        let Users { served, failed, waiting, condition, is_client_slow, .. } = self.users;
+        let misses_answers = self.has_lost_requests || self.users.is_stale && !is_client_slow;
         match (served, failed, waiting) {
             _ if condition != Condition::Up => self.users.label(),
-            _ if self.has_lost_requests && self.loses_answers => {
-                (tr!("Answers lost").into(), Tone::Bad)
-            }
-            _ if self.has_lost_requests && self.loses_requests => {
-                (tr!("Requests lost").into(), Tone::Bad)
-            }
+            _ if misses_answers && self.loses_answers => (tr!("Answers lost").into(), Tone::Bad),
+            _ if misses_answers && self.loses_requests => (tr!("Requests lost").into(), Tone::Bad),
             // The path works again, so it no longer tells in which direction they were lost.
             (1.., ..) if self.has_lost_requests => (tr!("Some lost").into(), Tone::Bad),
             _ if self.has_lost_requests => (tr!("Unanswered").into(), Tone::Bad),
-            (_, 0, _) if self.users.is_client_slow => (tr!("Client is slow").into(), Tone::Doubt),
+            (_, 0, _) if is_client_slow && (self.users.get_answers || self.was_served) => {
+                (tr!("Client is slow").into(), Tone::Doubt)
+            }
             (0, 0, 0) => (tr!("No answers").into(), Tone::Quiet),
             (0, 0, _) => (tr!("They wait").into(), Tone::Doubt),
+            (0, ..) if self.was_served => (tr!("Some failed").into(), Tone::Bad),
             (0, ..) => (tr!("None served").into(), Tone::Bad),
             (_, 0, 0) => (tr!("All served").into(), Tone::Good),
             (_, 0, _) => (tr!("Some wait").into(), Tone::Doubt),
@@ -122,15 +122,12 @@ impl Dependency {
             _ if self.unfinished > 0 => {
                 (self.unfinished, Look::Waits, tr!("Unfinished work").into())
             }
-            _ if self.users.served > 0 || self.calls.answers > 0 && service.is_running() => {
+            _ if self.is_reachable
+                || self.calls.answers + self.calls.flow() > 0 && service.is_running() =>
+            {
                 (0, Look::Waits, tr!("Idle now").into())
             }
-            _ => (
-                0,
-                Look::Waits,
-                if self.calls.flow() == 0 { tr!("Gets no calls") } else { tr!("No answers") }
-                    .into(),
-            ),
+            _ => (0, Look::Waits, tr!("Gets no calls").into()),
         };
         let (at, size) = sheet.pick(
             (card.offset(24.0, 84.0), 23.0),

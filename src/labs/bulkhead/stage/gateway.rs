@@ -25,7 +25,7 @@ impl Facts {
         sheet.stream(&calls, rate, size, Look::Waits);
         let (pool, failed) =
             (&self.pools[index.min(self.pools.len() - 1)], dependency.users.failed);
-        if self.door.rejections > 0
+        if dependency.was_rejected
             && self.door.returning.is_some()
             && failed > 0
             && pool.busy() >= pool.threads
