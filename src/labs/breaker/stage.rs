@@ -25,7 +25,7 @@ const DOTS_MAX: u64 = 40;
 
 #[derive(PartialEq)]
 pub struct Facts {
-    users: Users,
+    pub users: Users,
     /// The traffic between the users and the gateway.
     pub door: Passage,
     gateway: Server,
@@ -72,7 +72,7 @@ impl Facts {
             door.returning.filter(|(look, _)| *look != Look::Served || users.get_answers);
         // An answer that no user has got in time gets no tick.
         if let Some((look @ Look::Served, _)) = &mut door.returning
-            && users.served == 0
+            && (users.served == 0 || users.is_stale)
         {
             *look = Look::Waits;
         }

@@ -173,3 +173,36 @@ fn the_count_of_a_second_outage_is_not_called_the_first() {
     let outages = "1s crash s1; 3s restart s1; 15s crash s1; 18s";
     assert!(says(outages, "opened:") && !says(outages, "first opened"));
 }
+
+#[test]
+fn closed_breaker_says_that_it_has_too_few_calls() {
+    let picture = Drawn::after(
+        "lab breaker seed=5505; 1067ms slow c1 200ms; 3011ms crash s1; 5771ms pause g1; 7519ms stop",
+    );
+    assert!(picture.texts().any(|it| it == "Needs 10 calls"));
+}
+
+#[test]
+fn lane_has_no_ticks_once_nobody_is_served() {
+    let picture = Drawn::after(
+        "lab breaker seed=837; 2143ms slow c1 200ms; 4509ms slow s1 200ms; 7824ms stop",
+    );
+    assert!(picture.texts().all(|it| it != "Answers return"));
+}
+
+#[test]
+fn slow_service_is_not_said_to_return_errors() {
+    let picture = Drawn::after(
+        "lab breaker seed=9950; 1769ms slow s1 200ms; 4473ms fault s1 failing 80%; 6289ms stop",
+    );
+    assert!(picture.texts().all(|it| it != "Returns errors"));
+}
+
+#[test]
+fn crosses_do_not_outnumber_the_failures() {
+    let picture = Drawn::after(
+        "lab breaker seed=3129; 3607ms pause s1; 4031ms resume s1; 6247ms cut c1 g1; 7302ms stop",
+    );
+    let users = picture.subject::<Facts>().users;
+    assert_eq!((0..8).filter_map(|it| users.sign(it, 8)).count(), 2);
+}

@@ -3,7 +3,7 @@
 use faultline_kit::breaker::{Settings, State, WindowKind};
 use faultline_kit::detection::stage::brief;
 use faultline_picture::{Brush, Look, Paint, Rect, Sheet, Tone, bold, stroke, xy};
-use faultline_sim::{Time, tr};
+use faultline_sim::{Time, tr, trn};
 
 use super::Facts;
 use crate::guard::BreakerImpl;
@@ -85,6 +85,9 @@ impl Evidence {
     pub fn limit_label(&self, is_closed: bool) -> String {
         let Evidence { limit, minimum, .. } = *self;
         match self.percent {
+            _ if self.calls < minimum && self.failed >= limit => {
+                trn!(minimum, "Needs 1 call", "Needs {minimum} calls")
+            }
             // Translators: The breaker opens when {limit} of {minimum} calls have failed.
             _ if self.calls < minimum => tr!("Opens at {limit} of {minimum}"),
             // Old successes can leave a time window, but the breaker evaluates it only when a call ends.
