@@ -112,16 +112,14 @@ impl Facts {
         &self.hops[self.hops.len() - 1]
     }
 
-    /// Describes the queued calls whose callers still wait. A service waits even after its users are gone,
-    /// and a faulty one even after its timeout.
-    pub fn awaited_label(&self, count: u64) -> String {
+    /// Describes the queued calls that are still wanted, if that is known. A service waits even after its users are
+    /// gone, and a faulty one even after its timeout.
+    pub fn awaited_label(&self, count: u64) -> Option<String> {
         let is_service_faulty =
             self.hops.iter().rev().skip(1).any(|it| it.server.trouble.is_some());
-        match self.users.condition == Condition::Down || is_service_faulty {
-            // Translators: This and the next message count calls in a queue.
-            true => trn!(count, "{count} still open", "{count} still open"),
-            false => trn!(count, "{count} still wanted", "{count} still wanted"),
-        }
+        let is_known = self.users.condition != Condition::Down && !is_service_faulty;
+        // Translators: Counts calls in a queue.
+        is_known.then(|| trn!(count, "{count} still wanted", "{count} still wanted"))
     }
 
     /// Returns the calls per second that the database can serve.

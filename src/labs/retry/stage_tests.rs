@@ -183,3 +183,18 @@ fn a_timeout_of_a_call_lost_before_the_repair_is_an_error() {
     let drawn = Drawn::after("lab retry seed=663; 4292ms cut s1 d1; 4712ms heal all; 5400ms stop");
     assert!(drawn.scene.error.is_some());
 }
+
+#[test]
+fn calls_past_the_timeout_of_a_paused_service_are_not_counted_as_open() {
+    let picture =
+        Drawn::after("lab retry seed=2422; 1753ms pause d1; 4299ms pause s1; 5737ms stop");
+    assert!(picture.texts().all(|it| !it.contains("still")));
+}
+
+#[test]
+fn answers_to_a_crashed_service_are_lost() {
+    let picture = Drawn::after(
+        "lab retry seed=4163; 3687ms pause d1; 4051ms crash s1; 6028ms crash c1; 8329ms resume d1; 8545ms stop",
+    );
+    assert!(picture.texts().any(|it| it == "Answers lost"));
+}

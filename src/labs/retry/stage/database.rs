@@ -111,7 +111,9 @@ impl Facts {
         match () {
             () if calls.loses_calls && calls.is_calling => tr!("Calls are lost").into(),
             () if sent + ended + rejected == 0 => tr!("Gets no calls").into(),
-            () if calls.loses_replies => tr!("Answers lost").into(),
+            () if calls.loses_replies || calls.lost_replies >= (ended + rejected).max(1) => {
+                tr!("Answers lost").into()
+            }
             () if rejected > 0 => {
                 trn!(rejected, "{rejected} rejected in 1 s", "{rejected} rejected in 1 s")
             }
@@ -197,11 +199,13 @@ impl Facts {
         let wanted = self.awaited_label(self.pool.waiting() - abandoned);
         let mut limit = tray.right;
         for (is_abandoned, label, paint) in
-            [(true, given_up, Paint::Ink), (false, wanted, Paint::Blue)]
+            [(true, Some(given_up), Paint::Ink), (false, wanted, Paint::Blue)]
         {
             let places =
                 calls.iter().filter(|(_, call)| call.is_abandoned == is_abandoned).map(|it| it.0);
-            let Some(span) = places.reduce(|a, b| a.union(&b)) else { continue };
+            let Some((span, label)) = places.reduce(|a, b| a.union(&b)).zip(label) else {
+                continue;
+            };
             let (left, right, top) = (span.left, span.right.min(limit), tray.bottom + 8.0);
             if sheet.is_wide() && left < right {
                 sheet.path(
