@@ -34,7 +34,7 @@ pub fn claims(spec: &QueueSpec, world: &World<Node>, requests: &RequestLog) -> V
     if is_overdue {
         claims.push(claim!(overdue, count = overdue().count()));
     }
-    if can_take_over(world) {
+    if can_take_over(world) && !is_overdue {
         claims.extend(stranded_order(world).map(|(order, worker)| claim!(stranded, order, worker)));
     }
     if can_take_over(world) || is_overdue && overdue().all(|it| it.is_poison) {
@@ -43,7 +43,11 @@ pub fn claims(spec: &QueueSpec, world: &World<Node>, requests: &RequestLog) -> V
         if let Some(index) = queue.entries.iter().position(|it| is_tried_poison(it.letter)) {
             let order = queue.entries[index].letter.order;
             let blocks = index == 0 && world.config().ordering == Ordering::Strict;
-            claims.push(if blocks { claim!(blocked, order) } else { claim!(poison, order) });
+            if blocks {
+                claims.push(claim!(blocked, order));
+            } else if overdue().all(|it| it.is_poison) {
+                claims.push(claim!(poison, order));
+            }
         }
     }
     // A rescue is news only until the next fault, and not beside a poison order.

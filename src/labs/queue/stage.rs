@@ -76,12 +76,12 @@ struct WorkerFacts {
     /// The current job, or the one that a crash ended, until that order is long settled.
     job: Option<Job>,
     froze_for: Option<Span>,
-    /// The order of the latest delivery that awaits this worker's acknowledgement, and its lease in world time.
+    /// The order in hand, or else the latest, that awaits this worker's acknowledgement, and its lease in world time.
     timeout: Option<(u64, Lease)>,
     /// Whether that acknowledgement is in flight.
     has_sent_ack: bool,
     reaches_warehouse: bool,
-    /// The time between the previous delivery of the job's message and this one.
+    /// The time between the previous delivery of the job's message and this one, if the timeout explains it.
     redelivered_after: Option<Span>,
 }
 
@@ -103,7 +103,9 @@ impl WorkerFacts {
         let clock = world.clock(QUEUE).unwrap_or(world.now());
         let timeout = (disk(world, QUEUE).queue.entries.iter())
             .filter_map(|it| Some((it.letter.order, it.lease.filter(|lease| lease.worker == id)?)))
-            .max_by_key(|(_, lease)| lease.until)
+            .max_by_key(|(order, lease)| {
+                (job.is_some_and(|it| it.letter.order == *order), lease.until)
+            })
             .map(|(order, it)| (order, Lease { until: world.now() + it.until.since(clock), ..it }));
         WorkerFacts {
             id,
@@ -112,7 +114,9 @@ impl WorkerFacts {
             timeout,
             has_sent_ack: timeout.is_some_and(|(order, _)| is_ack_in_flight(world, order)),
             reaches_warehouse: world.reaches(id, WAREHOUSE),
-            redelivered_after: redelivery.filter(|it| it.to == id).map(|it| it.after),
+            redelivered_after: redelivery
+                .filter(|it| it.to == id && it.after <= world.config().visibility)
+                .map(|it| it.after),
         }
     }
 }
@@ -295,5 +299,27 @@ mod tests {
     fn a_crashed_worker_gets_no_delivery() {
         let drawn = Drawn::after("lab queue; 3274ms crash d1; 5492ms crash w1; 7867ms stop");
         assert!(drawn.texts().filter(|it| it.starts_with("Delivery")).all(|it| it != "Delivery 2"));
+    }
+
+    #[test]
+    fn the_countdown_prefers_the_order_in_hand() {
+        let drawn =
+            Drawn::after("lab queue seed=1603; 2870ms slow w2 200ms; 5340ms pause w1; 7575ms stop");
+        assert_eq!(drawn.subject::<Pipeline>().workers[1].timeout.map(|it| it.0), Some(5));
+    }
+
+    #[test]
+    fn a_wait_in_the_queue_is_not_called_a_missing_ack() {
+        let drawn = Drawn::after(
+            "lab queue seed=7214; 3925ms pause q1; 5342ms crash s1; 7101ms slow d1 200ms; 10043ms resume q1; 10469ms stop",
+        );
+        assert_eq!(drawn.subject::<Pipeline>().workers[1].redelivered_after, None);
+    }
+
+    #[test]
+    fn shipped_orders_are_not_pending_at_the_shop() {
+        let drawn =
+            Drawn::after("lab queue seed=5786; 1007ms cut q1 s1; 1135ms pause w2; 4690ms stop");
+        assert!(drawn.texts().all(|it| it != "4 pending"));
     }
 }

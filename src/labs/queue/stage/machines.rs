@@ -67,7 +67,7 @@ impl Pipeline {
             }
             if let count @ 2.. = self.unpublished.len() {
                 let at = area.at(0.0, 1.0).moved(2.0, sheet.pick(28.0, 19.0, 17.0));
-                sheet.text(at, &tr!("{count} pending"), sheet.note_style(Tone::Doubt));
+                sheet.text(at, &tr!("{count} without ACK"), sheet.note_style(Tone::Doubt));
             }
         });
     }
@@ -96,7 +96,7 @@ impl Pipeline {
             sheet.rect(record, 8.0, Brush::RESERVED);
         } else {
             sheet.rect(record, 8.0, fill(Paint::PaleBlue).edge(Paint::Blue, 1.4));
-            sheet.text_in(record, &self.saved_order.to_string(), bold(20.0, Paint::Blue));
+            sheet.text_in(record, &format!("#{}", self.saved_order), bold(20.0, Paint::Blue));
         }
         xywh(record.left, area.top + slot_top, 66.0, 48.0)
     }
