@@ -2,7 +2,7 @@
 
 use faultline_sim::{Claim, Condition, Fact, RequestLog, World, claim};
 
-use super::history::PaymentHistory;
+use super::history::{Fate, PaymentHistory};
 use super::node::{CLIENT, Client, Msg, Node, SERVER};
 use super::rules::Rule;
 
@@ -17,6 +17,9 @@ pub fn claims(
     let is_connected =
         is_up(SERVER) && !world.is_cut(CLIENT, SERVER) && !world.is_cut(SERVER, CLIENT);
     let is_served = requests.serves_everybody(world.now()) && requests.damage().is_none();
+    let mut replies = payment.attempts.iter().filter_map(|it| it.reply);
+    let has_unread_reply =
+        !world.is_prompt(CLIENT) && replies.any(|it| it.fate == Fate::Travelling);
     let claim = match payment.charges {
         _ if !is_up(CLIENT) => None,
         2.. if world.config().flaw.is_none() && payment.has_service_restarted => {
@@ -29,7 +32,7 @@ pub fn claims(
         _ if is_doubtful && world.condition(SERVER) == Some(Condition::Down) => {
             Some(claim!(in_doubt_after_crash))
         }
-        _ if is_doubtful => Some(claim!(in_doubt)),
+        _ if is_doubtful => (!has_unread_reply).then(|| claim!(in_doubt)),
         _ => (is_connected && is_served).then(|| claim!(paying)),
     };
     claim.into_iter().collect()

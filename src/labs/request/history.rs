@@ -52,6 +52,8 @@ pub enum Fate {
     Delivered,
     Lost,
     ReceiverDown,
+    /// It had arrived, but the receiver crashed before reading it.
+    NeverRead,
 }
 
 impl PaymentHistory {
@@ -142,7 +144,8 @@ impl Transit {
                 }
             }
             None if world.condition(self.to) == Some(Condition::Down) => {
-                self.fate = Fate::ReceiverDown
+                let had_arrived = self.arrives_at < world.now();
+                self.fate = if had_arrived { Fate::NeverRead } else { Fate::ReceiverDown }
             }
             _ => self.fate = Fate::Lost,
         }

@@ -91,3 +91,10 @@ fn a_reply_that_is_not_read_yet_is_not_called_lost() {
             || drawn.texts().all(|it| !it.contains("no reply came"))
     });
 }
+
+#[test]
+fn a_request_that_arrived_before_the_crash_did_not_find_the_service_down() {
+    let drawn = Drawn::after("lab request; 1s pause s1; 2s crash s1; 3s stop");
+    let fates = drawn.subject::<Payment>().attempts.map(|it| it.unwrap().request.fate);
+    assert_eq!(fates.map(|it| it == Fate::ReceiverDown), [false, true]);
+}

@@ -75,13 +75,14 @@ fn draw_message(sheet: &mut Sheet, [from, to]: [Point; 2], transit: &Transit, la
         Fate::Travelling => (progress, ""),
         Fate::Delivered => (1.0, ""),
         Fate::Lost => (LOSS_SHARE, if is_reply { tr!("Reply lost") } else { tr!("Request lost") }),
+        Fate::NeverRead => (0.95, tr!("Never read")),
         Fate::ReceiverDown => {
             (0.95, if is_reply { tr!("Shop was down") } else { tr!("Service was down") })
         }
     };
     let tip = from.towards(to, share.max(0.01));
     sheet.arrow(&[from, tip], brush);
-    if matches!(transit.fate, Fate::Lost | Fate::ReceiverDown) {
+    if matches!(transit.fate, Fate::Lost | Fate::ReceiverDown | Fate::NeverRead) {
         sheet.sign(tip, sheet.pick(44.0, 22.0, 22.0), Sign::Wrong);
     }
     let at = from.towards(to, LOSS_SHARE).moved(0.0, sheet.pick(46.0, 26.0, 26.0));
