@@ -5,7 +5,7 @@
 
 use faultline_kit::Lab;
 use faultline_sim::linearizability::{Bar, ClientHistory, Finding, OpId};
-use faultline_sim::{NodeId, Scene, tr};
+use faultline_sim::{NodeId, Scene, Time, tr};
 
 use crate::{
     Layout, Mark, Paint, Rect, Sheet, TextStyle, Tone, bold, fill, palette, regular, stroke, xy,
@@ -190,7 +190,25 @@ fn name_style(sheet: &Sheet) -> TextStyle {
 impl Sheet<'_> {
     /// Draws as many bars as fit into an area, and returns their number. `clients` get a row even if they have no bar.
     pub fn history(&mut self, area: Rect, history: &ClientHistory, clients: &[NodeId]) -> usize {
-        let plan = Plan::fitted(self, history, clients, (area.width(), area.height()));
+        self.history_with_endings(area, history, clients, &[])
+    }
+
+    /// Like [`history`](Sheet::history), with the times at which clients stopped waiting. A bar without a response ends
+    /// there, unless the order needs its request to take effect.
+    pub fn history_with_endings(
+        &mut self,
+        area: Rect,
+        history: &ClientHistory,
+        clients: &[NodeId],
+        endings: &[(OpId, Time)],
+    ) -> usize {
+        let mut closed = history.clone();
+        for bar in &mut closed.bars {
+            if !matches!(&history.finding, Finding::Order(order) if order.contains(&bar.op)) {
+                bar.ended = bar.ended.or(endings.iter().find(|it| it.0 == bar.op).map(|it| it.1));
+            }
+        }
+        let plan = Plan::fitted(self, &closed, clients, (area.width(), area.height()));
         let track = Rect { left: area.left + plan.names_width, ..area };
         let stretch = (track.width() / plan.length).min(STRETCH_MAX);
         let pitch = area.height() / plan.rows.len().max(1) as f64;
@@ -238,7 +256,9 @@ impl Sheet<'_> {
                 stroke(Paint::GoodInk, 1.6),
             );
         }
-        plan.bars.iter().for_each(|placed| self.history_bar(place(placed), placed.0));
+        for placed in &plan.bars {
+            self.history_bar(place(placed), history.bar(placed.0.op).unwrap_or(placed.0));
+        }
         dots.iter().for_each(|dot| self.rect(*dot, 3.5, fill(Paint::GoodInk)));
         plan.bars.len()
     }

@@ -14,6 +14,7 @@ use faultline_sim::{Condition, Outcome, RequestLog, Time, World, tr};
 use crate::LAB;
 use crate::config::{Data, Policy};
 use crate::node::{CLIENTS, Node, REPLICAS};
+use crate::shop::Command;
 use crate::spec::ConflictsSpec;
 use crate::spec::fork::Fork;
 use crate::spec::history::Consistency;
@@ -46,6 +47,8 @@ pub struct Facts {
     /// Whether each client can use its replica without a delay.
     are_reachable: [bool; 2],
     is_change_refused: [bool; 2],
+    /// Each client's last request that has ended.
+    last_commands: [Option<Command>; 2],
     consistency: Rc<Consistency>,
 }
 
@@ -90,6 +93,10 @@ impl Facts {
                     .all(|(from, to)| world.reaches(*from, *to) && world.is_prompt(*to))
             }),
             is_change_refused: spec.history.is_change_refused,
+            last_commands: CLIENTS.map(|id| {
+                let last = spec.history.finished.iter().rfind(|it| it.operation.op.client == id);
+                last.map(|it| it.operation.act.command)
+            }),
             consistency: spec.history.consistency().clone(),
         }
     }

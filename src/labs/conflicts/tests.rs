@@ -1,6 +1,7 @@
 //! The reference figures, the merge laws, and the search for the seeded bugs.
 
 use faultline_kit::Setup;
+use faultline_picture::MarkShape;
 use faultline_picture::history::scope;
 use faultline_play::headline::CheckedHeadline;
 use faultline_play::search::{DEFAULT_FAILURE_DURATION, Plan, RUNS_MAX, Search, Target};
@@ -320,4 +321,28 @@ fn an_earlier_timeout_does_not_make_a_client_unreachable() {
     let mut session = Session::play_script(&script.parse().unwrap()).unwrap();
     session.follow_script(faultline_play::STEPS_PER_MOVE_MAX);
     assert_eq!(session.run().fact("reachable-users", &[]), Some(1_usize.into()));
+}
+
+#[test]
+fn the_picture_names_the_request_that_got_no_reply() {
+    let drawn = Drawn::after("lab conflicts; 3s cut n1 c1; 7s stop");
+    assert!(drawn.texts().any(|it| it == "Request: read"));
+}
+
+#[test]
+fn the_picture_does_not_fail_the_request_of_a_crashed_client() {
+    let drawn = Drawn::after("lab conflicts; 4210ms crash c1; 7s stop");
+    assert!(drawn.texts().all(|it| !it.contains("no reply")));
+}
+
+#[test]
+fn the_picture_ends_a_bar_when_its_client_gives_up() {
+    let drawn = Drawn::after("lab conflicts; 3s cut n1 c1; 7s stop");
+    let place = |label: &str| {
+        let mut marks = drawn.marks().iter();
+        let mark =
+            marks.find(|it| matches!(&it.ink, MarkShape::Text { text, .. } if text == label));
+        mark.unwrap().area()
+    };
+    assert!(place("read: no reply").right < place("remove milk").left);
 }

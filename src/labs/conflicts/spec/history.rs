@@ -10,6 +10,7 @@ use faultline_sim::{Outcome, SharedVec, Time, World, tr};
 
 use super::changes::Changes;
 use super::replicas::Snapshot;
+use crate::client::TIMEOUT;
 use crate::node::{CLIENTS, Node, Request, side_of};
 use crate::shop::{Answer, Call, Shop};
 
@@ -23,6 +24,8 @@ pub struct Entry {
     pub outcome: Outcome,
     /// The changes that were confirmed before the request began, or, once it is executed, that its answer is based on.
     pub changes: Rc<Changes>,
+    /// When the client stopped waiting.
+    ended: Time,
 }
 
 /// The results of the checks. `None` means that the history is too large to decide.
@@ -31,6 +34,7 @@ pub struct Consistency {
     pub history: ClientHistory,
     /// For each bar, a label without the word "read".
     pub short_labels: Vec<String>,
+    pub endings: Vec<(OpId, Time)>,
     pub is_linearizable: Option<bool>,
     pub is_sequential: Option<bool>,
 }
@@ -57,8 +61,12 @@ impl History {
         let act = Call::new(command, world.config());
         let operation =
             Operation { op: OpId { client, number }, act, begun: world.now(), answered: None };
-        self.pending[side_of(client)] =
-            Some(Entry { operation, outcome: Outcome::Correct, changes: confirmed });
+        self.pending[side_of(client)] = Some(Entry {
+            operation,
+            outcome: Outcome::Correct,
+            changes: confirmed,
+            ended: Time::ZERO,
+        });
         self.checked.take();
     }
 
@@ -86,10 +94,15 @@ impl History {
     }
 
     /// Ends a client's request with an answer, or with the outcome of its failure.
-    pub fn end(&mut self, side: usize, result: Result<(Answer, Time), Outcome>) -> Option<&Entry> {
+    pub fn end(
+        &mut self,
+        side: usize,
+        result: Result<Answer, Outcome>,
+        now: Time,
+    ) -> Option<&Entry> {
         let mut entry = self.pending[side].take()?;
-        (entry.operation.answered, entry.outcome) =
-            (result.ok(), result.err().unwrap_or(entry.outcome));
+        (entry.operation.answered, entry.outcome, entry.ended) =
+            (result.ok().map(|it| (it, now)), result.err().unwrap_or(entry.outcome), now);
         self.outcomes[side] = Some(entry.outcome);
         if !Shop::only_reads(&entry.operation.act) {
             self.is_change_refused[side] = entry.outcome == Outcome::Refused;
@@ -108,9 +121,10 @@ impl History {
         let entries = || self.finished.iter().chain(self.pending.iter().flatten());
         let all: Vec<_> = entries().map(|it| &it.operation).collect();
         let mut history = ClientHistory::check(all.clone(), &|it| it.act.command.label());
-        let mut short_labels = Vec::new();
+        let (mut short_labels, mut endings) = (Vec::new(), Vec::new());
         for bar in &mut history.bars {
             let entry = self.finished.iter().rfind(|it| it.operation.op == bar.op);
+            endings.extend(entry.map(|it| (bar.op, it.ended)));
             let answer = entry
                 .and_then(|it| Some(it.operation.answered?.0))
                 .filter(|it| *it != Answer::Done)
@@ -124,7 +138,12 @@ impl History {
                     (tr!("stale read: {answer}"), Tone::Doubt)
                 }
                 (Some(Outcome::Refused), _) => (tr!("{command}: refused"), Tone::Bad),
-                (Some(Outcome::Unanswered), _) => (tr!("{command}: no reply"), Tone::Bad),
+                // The client may have crashed before the reply was due.
+                (Some(Outcome::Unanswered), _)
+                    if entry.is_some_and(|it| it.ended >= bar.begun + TIMEOUT) =>
+                {
+                    (tr!("{command}: no reply"), Tone::Bad)
+                }
                 (Some(Outcome::Wrong), _) => (label, Tone::Bad),
                 _ => (label, bar.tone),
             };
@@ -138,7 +157,7 @@ impl History {
             Some(true) => Some(true),
             _ => (all.len() <= SEQUENTIAL_REQUESTS_MAX).then(|| is_sequential(&all)),
         };
-        Consistency { history, short_labels, is_linearizable, is_sequential }
+        Consistency { history, short_labels, endings, is_linearizable, is_sequential }
     }
 }
 

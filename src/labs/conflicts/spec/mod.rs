@@ -112,23 +112,25 @@ impl ConflictsSpec {
     }
 
     fn observe_client(&mut self, id: NodeId, world: &World<Node>) -> Result<(), Broken> {
-        let (side, mut needs_check) = (side_of(id), false);
+        let (side, now, mut needs_check) = (side_of(id), world.now(), false);
         let Some(Node::Client(client)) = world.node(id) else {
-            self.history.end(side, Err(Outcome::Unanswered));
+            self.history.end(side, Err(Outcome::Unanswered), now);
             return Ok(());
         };
         for rule in world.fired() {
             match (rule, client.answer, client.pending) {
                 (Rule::TakeReply, Some(answer), _) => {
                     needs_check = self.history.finished.len() < ALWAYS_CHECKED_REQUESTS;
-                    if let Some(entry) = self.history.end(side, Ok((answer, world.now()))) {
+                    if let Some(entry) = self.history.end(side, Ok(answer), now) {
                         self.replicas.confirmed =
                             Rc::new(self.replicas.confirmed.union(&entry.changes));
                         needs_check |= entry.outcome != Outcome::Correct;
                     }
                 }
-                (Rule::TakeReply, None, _) => _ = self.history.end(side, Err(Outcome::Refused)),
-                (Rule::GiveUp, ..) => _ = self.history.end(side, Err(Outcome::Unanswered)),
+                (Rule::TakeReply, None, _) => {
+                    _ = self.history.end(side, Err(Outcome::Refused), now)
+                }
+                (Rule::GiveUp, ..) => _ = self.history.end(side, Err(Outcome::Unanswered), now),
                 (Rule::SendRequest, _, Some(request)) => {
                     self.history.begin(request, self.replicas.confirmed.clone(), world)
                 }

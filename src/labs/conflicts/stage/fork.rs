@@ -167,13 +167,15 @@ fn draw_client(facts: &Facts, sheet: &mut Sheet, area: Rect, side: usize) {
         &facts.client_label(side),
         bold(sheet.pick(18.0, 13.0, 13.0), colours.on_solid),
     );
-    if count > 1 && tone == Tone::Special && facts.sales == 0 && !sheet.is_upright() {
-        sheet.text(
-            area.at(0.5, 1.55),
-            &trn!(count, "one of {count} changes", "one of {count} changes"),
-            sheet.note_style(Tone::Quiet).centred(),
-        );
-    }
+    let note = match (facts.failures[side], facts.last_commands[side]) {
+        _ if sheet.is_upright() || sheet.condition(CLIENTS[side]) != Condition::Up => return,
+        (Some(Outcome::Unanswered), Some(it)) => tr!("Request: {command}", command = it.label()),
+        _ if count > 1 && tone == Tone::Special && facts.sales == 0 => {
+            trn!(count, "one of {count} changes", "one of {count} changes")
+        }
+        _ => return,
+    };
+    sheet.text(area.at(0.5, 1.55), &note, sheet.note_style(Tone::Quiet).centred());
 }
 
 fn draw_replica_caption(facts: &Facts, sheet: &mut Sheet, at: Point, side: usize) {

@@ -27,8 +27,9 @@ pub fn draw(facts: &Facts, sheet: &mut Sheet) {
     }
     sheet.part(&["history"], card, |sheet| {
         sheet.card(card, Tone::Plain);
-        let (shown, total) = (sheet.history(bars, &history, &CLIENTS), history.total);
-        let note = sheet.note_style(Tone::Quiet);
+        let shown =
+            sheet.history_with_endings(bars, &history, &CLIENTS, &facts.consistency.endings);
+        let (total, note) = (history.total, sheet.note_style(Tone::Quiet));
         let excerpt = (shown < total)
             .then(|| trn!(total, "{shown} of {total} requests", "{shown} of {total} requests"));
         if sheet.is_wide() {
