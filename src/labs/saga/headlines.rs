@@ -27,6 +27,7 @@ pub fn claim(spec: &SagaSpec, world: &World<Node>, requests: &RequestLog) -> Opt
         spec.last_executed_transfer[usize::from(bank.number()) - 1] == journal.transfer_number
     };
     let is_refused = |step| step_state(world, journal, step) == StepState::Refused;
+    let is_started = |step| step_state(world, journal, step) != StepState::NotRequested;
     let asked = node_for_step(journal.step_index, journal.transfer_number);
     match journal.phase {
         TransferPhase::Undone
@@ -57,6 +58,12 @@ pub fn claim(spec: &SagaSpec, world: &World<Node>, requests: &RequestLog) -> Opt
         TransferPhase::Committed => is_calm.then(|| claim!(completed, payer, payee)),
         TransferPhase::Confirming if is_blocked(world) => {
             Some(claim!(confirmation_blocked, service = asked))
+        }
+        // The general headlines would name the fault that made the undo necessary.
+        TransferPhase::Undoing
+            if is_blocked(world) && (journal.step_index + 1..STEP_COUNT).any(is_started) =>
+        {
+            Some(claim!(undo_blocked, service = asked))
         }
         TransferPhase::Undoing => undo_claim(spec, world, journal, Some(journal.step_index)),
         TransferPhase::AwaitingOutcome if (0..STEP_COUNT).any(is_refused) => {

@@ -23,10 +23,9 @@ pub fn title(index: usize, step: &Step) -> String {
 pub fn status(step: &Step) -> (&'static str, Tone, Option<Sign>) {
     match step.progress {
         Progress::Unused => (tr!("Not used"), Tone::Pending, None),
-        Progress::NotStarted if step.refuses_step => {
-            (tr!("Faulty"), Tone::Pending, Some(Sign::Fault))
+        Progress::NotStarted => {
+            (tr!("Not started"), Tone::Pending, step.refuses_step.then_some(Sign::Fault))
         }
-        Progress::NotStarted => (tr!("Not started"), Tone::Pending, None),
         Progress::Requested => (tr!("Requested"), Tone::Special, Some(Sign::Unknown)),
         Progress::Failed => (tr!("Timed out"), Tone::Bad, Some(Sign::Wrong)),
         Progress::Refused => (tr!("Refused"), Tone::Bad, Some(Sign::Wrong)),
@@ -100,13 +99,14 @@ fn draw_step(sheet: &mut Sheet, facts: &Facts, index: usize, card: Rect) {
     // The banks show their faults on their own cards.
     let is_service = index != DEBIT && index != CREDIT;
     let note = match step.undo {
+        Some(undo) if !facts.has_passed(index) => undo_label(undo),
         _ if is_service && sheet.condition(step.node) == Condition::Down => {
             (tr!("Is down"), Tone::Bad)
         }
         _ if is_service && sheet.condition(step.node) == Condition::Paused => {
             (tr!("Is paused"), Tone::Bad)
         }
-        Some(undo) if sheet.is_upright() || !facts.has_passed(index) => undo_label(undo),
+        Some(undo) if sheet.is_upright() => undo_label(undo),
         _ => (note, tone),
     };
     let style = bold(
