@@ -44,6 +44,8 @@ pub struct WriteAttempt {
     pub write_count: u64,
     /// The version that the batch creates. If there is a primary, the primary assigns the version.
     pub version: Version,
+    /// The replicas that were asked first, if there is no primary.
+    asked: Vec<NodeId>,
     /// The replicas that have acknowledged this batch.
     pub acked_by: Vec<NodeId>,
     pub is_confirmed: bool,
@@ -57,6 +59,7 @@ pub struct ReadAttempt {
     request: RequestId,
     /// Number of answers required.
     required_answers: usize,
+    asked: Vec<NodeId>,
     pub answers: Vec<(NodeId, Version)>,
     /// The newest version among the answers, once the read is complete.
     pub result: Option<Version>,
@@ -170,6 +173,7 @@ impl Client {
             request,
             write_count: queued,
             version,
+            asked: Vec::new(),
             acked_by: Vec::new(),
             is_confirmed: false,
             retries: 0,
@@ -192,6 +196,7 @@ impl Client {
         write.acked_by.clear();
         let some =
             random_replicas(cx.config().effective_write_quorum(), &mut self.rng_position, cx);
+        write.asked.clone_from(&some);
         fire!(cx, PutToSome, version, quorum = some.len());
         some.into_iter().for_each(|replica| cx.send(replica, Msg::Put(version)));
         if !self.is_propagation_pending {
@@ -223,6 +228,8 @@ impl Client {
         };
         let waited = cx.config().write_retry_timeout();
         fire!(cx, AskAll::Write, waited);
+        let silent = write.asked.iter().filter(|id| !write.acked_by.contains(id));
+        silent.for_each(|id| cx.time_out(*id, waited));
         send_to_all(&message, cx);
         cx.set_timer(Timer::WriteAgain, exactly(waited));
     }
@@ -304,6 +311,7 @@ impl Client {
         self.latest_read = Some(ReadAttempt {
             request,
             required_answers: needs,
+            asked: asked.clone(),
             answers: Vec::new(),
             result: None,
             read_repair: None,
@@ -326,6 +334,11 @@ impl Client {
         let needs = read.required_answers;
         let waited = cx.config().retry;
         fire!(cx, AskAll::Read, has, needs, waited);
+        // With a primary, detection is the failover manager's task.
+        if !cx.config().primary {
+            let silent = read.asked.iter().filter(|id| read.answers.iter().all(|it| it.0 != **id));
+            silent.for_each(|id| cx.time_out(*id, waited));
+        }
         send_to_all(&message, cx);
         cx.set_timer(Timer::ReadAgain, exactly(waited));
     }

@@ -90,8 +90,9 @@ fn stale_read_claim(
     let (client, reader) = stale.max_by_key(|(id, it)| (is_failing(*id), it.last_read_end.0))?;
     let ((at, newest), service) = (reader.last_read_end, requests.service());
     let (read, newest) = (reader.last_result.number, newest.number);
-    let is_current =
-        is_failing(client) || !service.failed && world.now().since(at) < STALE_READ_NOTICE_DURATION;
+    let is_recent = world.now().since(at) < STALE_READ_NOTICE_DURATION
+        && (world.config().primary || newest == spec.newest_confirmed().number);
+    let is_current = is_failing(client) || !service.failed && is_recent;
     // A failover can reuse the numbers of lost writes.
     let is_in_order = read < newest && newest <= spec.newest_confirmed().number;
     (is_current && is_in_order && service.failing as usize <= explained)

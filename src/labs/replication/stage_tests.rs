@@ -174,3 +174,11 @@ fn a_read_loses_its_band_once_its_client_reads_again() {
     assert!(drawn.subject::<Facts>().clients[1].1 == ClientState::Reading);
     assert!(!quorums(&drawn).read.as_ref().unwrap().is_current);
 }
+
+#[test]
+fn the_caption_of_a_read_names_its_client() {
+    let drawn = Drawn::after(
+        "lab replication seed=6162; 3039ms partition c2 | n1 n2 n3 n4 n5 c1; 3606ms pause n3; 5604ms stop",
+    );
+    assert!(drawn.texts().any(|it| it.starts_with("Client 1") && it.contains("#2")));
+}

@@ -184,11 +184,11 @@ impl Spec<Node> for ReplicationSpec {
         }
         self.is_degraded.then(|| {
             let all = world.roster().all('n').len();
-            let available = all - unavailable_replicas(world).len();
+            let count = unavailable_replicas(world).len();
             trn!(
-                available,
-                "{available} of {all} replicas is available",
-                "{available} of {all} replicas are available"
+                count,
+                "{count} of {all} replicas is unavailable",
+                "{count} of {all} replicas are unavailable"
             )
             .into()
         })

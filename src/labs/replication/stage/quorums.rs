@@ -250,7 +250,7 @@ fn read_caption(quorums: &Quorums) -> (String, String, Tone) {
     let Some(read) = &quorums.read else {
         return (tr!("No read has finished yet").into(), String::new(), Tone::Quiet);
     };
-    let number = read.number;
+    let (number, client) = (read.number, read.client.number());
     let later = quorums.write.as_ref().filter(|it| !it.has_failed).map_or(0, |it| it.number);
     let (title, tone) = match read.answers.len() {
         // The highlighted quorum is not the one that the read has missed.
@@ -265,12 +265,12 @@ fn read_caption(quorums: &Quorums) -> (String, String, Tone) {
             ),
             Tone::Bad,
         ),
-        _ if !read.is_current => (tr!("An earlier read got #{number}"), Tone::Quiet),
+        _ if !read.is_current => (tr!("Client {client} read #{number} earlier"), Tone::Quiet),
         count => (
             trn!(
                 count,
-                "The read used one answer and got #{number}",
-                "The read used {count} answers and got #{number}"
+                "Client {client} read #{number}, using one answer",
+                "Client {client} read #{number}, using {count} answers"
             ),
             Tone::Doubt,
         ),
