@@ -95,12 +95,12 @@ pub fn claims(
         claims.extend(node.map(|node| claim!(unsupervised, node)));
         claims.extend(
             spec.has_given_up
-                .then(|| reason_for_giving_up(spec).unwrap_or(claim!(gave_up_earlier))),
+                .then(|| reason_for_giving_up(spec, world).unwrap_or(claim!(gave_up_earlier))),
         );
     }
     let Some(supervisor) = supervisor(world).filter(|_| is_up(SUPERVISOR)) else { return claims };
     claims.extend(match (supervisor.activity, restart) {
-        (SupervisorActivity::GivenUp { acknowledged }, _) => reason_for_giving_up(spec)
+        (SupervisorActivity::GivenUp { acknowledged }, _) => reason_for_giving_up(spec, world)
             .or(Some(if acknowledged { claim!(operator_paged) } else { claim!(given_up) })),
         (_, None) => None,
         // A false alarm does not explain a real failure.
@@ -141,10 +141,14 @@ pub fn ready_count(world: &World<Node>) -> usize {
 }
 
 /// Names the fault that used up the restarts, even if it has ended or others have followed.
-fn reason_for_giving_up(spec: &SupervisorSpec) -> Option<Claim> {
+fn reason_for_giving_up(spec: &SupervisorSpec, world: &World<Node>) -> Option<Claim> {
     let is_cut = |(_, it)| matches!(it, Obstacle::Cut | Obstacle::LostOrders);
     if spec.obstacles.was_isolated && spec.obstacles.decisive.is_none_or(is_cut) {
         return Some(claim!(isolated_given_up));
+    }
+    // The remaining headlines give the whole cause, but processes that were not stopped can fail by themselves.
+    if spec.obstacles.was_isolated && ready_count(world) > 0 {
+        return None;
     }
     let Some((node, obstacle)) = spec.obstacles.decisive else {
         let node = spec.obstacles.refused?;

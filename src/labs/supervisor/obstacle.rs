@@ -137,10 +137,12 @@ fn obstacle(
         {
             Obstacle::LostOrders
         }
-        _ if active_host(world, node).is_some_and(|it| it.has_bad_config) => Obstacle::BadConfig,
         // Slowness explains only a timeout.
+        status if !has_exited && status != Status::Hung && !world.is_prompt(node) => {
+            Obstacle::Slowness
+        }
+        _ if active_host(world, node).is_some_and(|it| it.has_bad_config) => Obstacle::BadConfig,
         status if has_exited || status == Status::Hung => return None,
-        _ if !world.is_prompt(node) => Obstacle::Slowness,
         _ => return was_supervisor_slow.then_some((SUPERVISOR, Obstacle::Slowness)),
     };
     Some((node, obstacle))

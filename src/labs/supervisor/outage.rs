@@ -121,8 +121,9 @@ pub fn track(
     }
     let Some(outage) = slot.as_mut().filter(|it| it.ended_at.is_none()) else { return };
     // The first restart repairs a real failure, even if a false alarm has scheduled it.
-    if outage.cause == Status::Unheard && outage.attempts.is_empty() && status == Status::Crashed {
-        outage.cause = status;
+    let has_crashed = matches!(status, Status::Crashed | Status::MachineDown);
+    if outage.cause == Status::Unheard && outage.attempts.is_empty() && has_crashed {
+        (outage.cause, outage.waiting_since) = (status, world.now());
     }
     // Giving up marks every process as down, even one that was confirmed in the same step.
     let is_confirmed = fired(Rule::ChildIsReady)

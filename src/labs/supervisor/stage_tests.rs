@@ -191,3 +191,20 @@ fn restarts_of_other_outages_are_counted_separately() {
     let drawn = after("1s fault w2 exit; 2s fault w2 exit; 3s slow w3 200ms; 5s stop");
     assert!(drawn.subject::<Facts>().table()[0].1.contains("2 of 3"));
 }
+
+#[test]
+fn the_wait_after_a_crash_does_not_include_an_earlier_false_alarm() {
+    for fault in ["fault w2 exit", "crash w2"] {
+        let script =
+            format!("lab supervisor seed=3779; 3875ms slow s1 200ms; 5386ms {fault}; 9207ms stop");
+        let drawn = Drawn::after(&script);
+        let (_, outage) = drawn.subject::<Facts>().focus.as_ref().unwrap();
+        assert!(outage.cause.is_fault() && outage.attempts[0].wait.us() < 2_200_000, "{outage:?}");
+    }
+}
+
+#[test]
+fn a_cut_link_does_not_hide_that_the_process_has_exited() {
+    let drawn = after("1s partition w2 | s1; 4s fault w2 exit; 5s stop");
+    assert!(drawn.texts().any(|it| it == "Not running"));
+}

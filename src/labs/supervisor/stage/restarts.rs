@@ -250,6 +250,9 @@ impl<'a> Sequence<'a> {
                 (pick(tr!("Still runs, but its link is cut"), tr!("Runs, but cut off")), Tone::Bad)
             }
             (Status::Paused | Status::MachineDown, _) => self.process.label(),
+            (Status::Crashed, _) if self.obstacle == Some(Obstacle::Cut) => {
+                (tr!("Not running"), Tone::Bad)
+            }
             _ if matches!(self.obstacle, Some(Obstacle::Cut | Obstacle::LostOrders)) => {
                 (tr!("Its link was cut"), Tone::Bad)
             }
