@@ -14,7 +14,7 @@ use faultline_sim::{Condition, NodeId, RequestLog, Service, Span, Time, World, t
 
 use crate::LAB;
 use crate::headlines::has_deep_checks;
-use crate::node::{BALANCER, CLIENT, DATABASE, Node, OPERATOR};
+use crate::node::{BALANCER, CLIENT, DATABASE, Node};
 use crate::spec::ServerProblem;
 
 pub use actions::suggested_actions;
@@ -59,6 +59,8 @@ pub struct Facts {
 #[derive(PartialEq)]
 pub struct Traffic {
     offered: u64,
+    /// Number of failed or wrong pages that reached the client, unlike those that timed out.
+    errors: u64,
     /// Whether a whole second has passed, so that the counts are rates.
     pub has_full_window: bool,
     waiting: u32,
@@ -74,7 +76,7 @@ pub struct Traffic {
 
 impl Traffic {
     /// `offered` is the number of pages requested in the last second.
-    pub fn new(world: &World<Node>, requests: &RequestLog, offered: u64) -> Traffic {
+    pub fn new(world: &World<Node>, requests: &RequestLog, offered: u64, errors: u64) -> Traffic {
         // The window includes both of its ends, so it can count one request too many.
         let offered = offered.min(1_000_000_u64.div_ceil(world.config().request.us()));
         let (mut service, users) = (requests.service(), Users::of(world, requests, true));
@@ -88,6 +90,7 @@ impl Traffic {
             requests.last_served_at().is_some_and(|it| world.now().since(it) < silence);
         Traffic {
             offered: if world.condition(CLIENT) == Some(Condition::Up) { offered } else { 0 },
+            errors,
             has_full_window: world.now().since(Time::ZERO) >= Span::from_secs(1),
             waiting: users.waiting as u32,
             service,
@@ -123,13 +126,10 @@ impl Facts {
         servers: Vec<ServerView>,
         traffic: Traffic,
         has_database: bool,
+        alerts: u64,
     ) -> Facts {
         let floor = match world.node(BALANCER) {
             Some(Node::Balancer(_)) => (world.config().floor * servers.len() as u64).div_ceil(100),
-            _ => 0,
-        };
-        let alerts = match world.node(OPERATOR) {
-            Some(Node::Operator(operator)) => operator.alert_count,
             _ => 0,
         };
         Facts {
@@ -155,7 +155,7 @@ impl Facts {
         [
             (it.is_arriving, it.offered),
             (is_answering && it.is_serving && self.used_count() > 0, it.served().into()),
-            (is_answering && !it.is_failure_fading, it.service.failing.into()),
+            (is_answering && !it.is_failure_fading, it.errors.min(it.service.failing.into())),
         ]
         .map(|(flows, rate)| if flows { rate } else { 0 })
     }

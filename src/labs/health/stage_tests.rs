@@ -162,3 +162,29 @@ fn a_server_that_is_out_despite_its_checks_shows_the_reason() {
     );
     assert_eq!(drawn.texts().filter(|it| *it == "Too many pages failed").count(), 2);
 }
+
+#[test]
+fn unanswered_requests_are_not_drawn_as_error_replies() {
+    assert_eq!(flows("1s crash b1; 3s restart b1; +250ms stop"), [true, true, false]);
+}
+
+#[test]
+fn the_request_rate_does_not_contradict_the_count() {
+    let has_rate = |lines| after(lines).texts().any(|it| it.ends_with("pages/s"));
+    assert_eq!(
+        ["1s crash s1; 2s stop", "1s crash b1; 3s restart b1; +400ms stop"].map(has_rate),
+        [true, false]
+    );
+}
+
+#[test]
+fn a_restart_of_the_operator_does_not_undo_alerts() {
+    let drawn = after("1s crash s1; 3s crash o1; 4s restart o1; 5s stop");
+    assert!(drawn.texts().any(|it| it == "Alerts: 2"));
+}
+
+#[test]
+fn an_isolated_balancer_is_not_an_error_of_the_servers() {
+    let error = |lines: &str| after(&format!("{lines}; 2s stop")).scene.error;
+    assert_ne!(error("1s partition b1 | s1 s2 s3 s4 s5"), error("1s crash s1; 1s crash s2"));
+}

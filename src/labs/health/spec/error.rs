@@ -6,7 +6,7 @@ use faultline_sim::{Condition, NodeId, Time, World, tr};
 
 use super::HealthSpec;
 use super::ground_truth::{ServerProblem, is_database_available, server_problem};
-use crate::node::{DATABASE, Node};
+use crate::node::{BALANCER, DATABASE, Node};
 
 impl HealthSpec {
     pub(super) fn describe_error(&self, world: &World<Node>) -> Option<Cow<'static, str>> {
@@ -15,6 +15,9 @@ impl HealthSpec {
             None => problem.describe(node).into(),
             Some((_, ServerProblem::Starting)) if problem == ServerProblem::Starting => {
                 tr!("several servers are starting").into()
+            }
+            Some(_) if self.servers.iter().all(|it| world.is_cut(BALANCER, it.node)) => {
+                tr!("the balancer reaches no server").into()
             }
             Some(_) => tr!("several servers are unavailable").into(),
         });

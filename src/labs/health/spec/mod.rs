@@ -120,6 +120,7 @@ pub struct HealthSpec {
     /// The value of `restart_count` when the database was last available.
     restarts_before_outage: u64,
     alert_count: u64,
+    delivered_alert_count: u64,
     /// Length of the longest chain of cascading checks so far.
     max_cascade_depth: u64,
 }
@@ -189,6 +190,7 @@ impl Spec<Node> for HealthSpec {
             restart_count: 0,
             restarts_before_outage: 0,
             alert_count: 0,
+            delivered_alert_count: 0,
             max_cascade_depth: 0,
         }
     }
@@ -196,6 +198,7 @@ impl Spec<Node> for HealthSpec {
     fn observe(&mut self, world: &World<Node>) -> Result<(), Broken> {
         self.observe_ground_truth(world);
         self.observe_client(world);
+        self.delivered_alert_count += u64::from(world.fired().any(|it| it == Rule::GetAlert));
         let asked = self.check_no_cascade(world).and(check_no_probes_after_failure(world));
         if world.last().node != Some(BALANCER) {
             return asked;
@@ -352,12 +355,15 @@ impl Spec<Node> for HealthSpec {
     }
 
     fn drawing(&self, world: &World<Node>, requests: &RequestLog) -> Option<Drawing> {
-        let traffic = stage::Traffic::new(world, requests, self.recent_requests.len() as u64);
+        let (correct, offered) = self.recent_page_counts();
+        let errors = self.recent_replies.len() as u64 - correct;
+        let traffic = stage::Traffic::new(world, requests, offered, errors);
         let facts = stage::Facts::new(
             world,
             self.server_views(world),
             traffic,
             is_database_available(world),
+            self.delivered_alert_count,
         );
         Some(faultline_picture::drawing(facts))
     }

@@ -114,6 +114,10 @@ fn draw_counts(sheet: &mut Sheet, facts: &Facts) {
         None if !facts.traffic.has_full_window => {
             (trn!(offered, "{offered} sent", "{offered} sent"), Tone::Special)
         }
+        // Timeouts are counted late, so the count can differ widely from the rate.
+        None if 5 * offered.abs_diff(service.total.into()) > offered => {
+            (String::new(), Tone::Quiet)
+        }
         None => (trn!(offered, "1 page/s", "{offered} pages/s"), Tone::Special),
     };
     sheet.text(
