@@ -2,6 +2,7 @@
 
 use faultline_sim::{Claim, Condition, Fact, NodeId, RequestLog, World, claim};
 
+use crate::customers::Customers;
 use crate::node::{Node, ROUTER, router, server_id};
 use crate::placement::{ALL_SERVERS, Scheme, Servers, members, servers_where};
 use crate::server::State;
@@ -74,7 +75,7 @@ pub fn claims(spec: &ShardsSpec, world: &World<Node>, requests: &RequestLog) -> 
         }
         _ if poisoned != 0 && !is_served => claim!(poisoned, servers = ids(poisoned)),
         _ if exhausted != 0 && !is_served => claim!(exhausted, servers = ids(exhausted)),
-        _ if loading != 0 && moved > 1 && !has_server_returned(world, loading) => {
+        _ if loading != 0 && moved > 1 && is_loading_for(routes.moved, world) => {
             claim!(moving, moved)
         }
         _ if loading != 0 => claim!(loading, servers = ids(loading)),
@@ -120,10 +121,13 @@ fn is_router_at_fault(spec: &ShardsSpec, world: &World<Node>, requests: &Request
             && (requests.service().failed || !spec.waiting(world).is_empty())
 }
 
-/// Returns whether the only loading server is back from the latest outage, so that it loads its own customers.
-fn has_server_returned(world: &World<Node>, loading: Servers) -> bool {
-    let latest = world.ledger().faults().max_by_key(|it| it.ended.unwrap_or(it.introduced().time));
-    loading.is_power_of_two() && latest.is_some_and(|it| !it.present)
+/// Returns whether most of the data that the servers lack belongs to `customers`.
+fn is_loading_for(customers: Customers, world: &World<Node>) -> bool {
+    let unloaded = world.living().fold(Customers::NONE, |all, (_, node)| match node {
+        Node::Server(server) => all | server.unloaded(),
+        Node::Router(_) => all,
+    });
+    2 * (unloaded & customers).len() > unloaded.len()
 }
 
 /// Explains why all servers are down, unless they were all killed.

@@ -98,9 +98,9 @@ impl Server {
         answered.fold(Customers::NONE, |all, group| all | group)
     }
 
-    /// Returns the number of customers in the latest batch whose data is not loaded yet.
-    pub fn unloaded_count(&self) -> u32 {
-        (self.workload.customers - self.loaded).len()
+    /// Returns the customers in the latest batch whose data is not loaded yet.
+    pub fn unloaded(&self) -> Customers {
+        self.workload.customers - self.loaded
     }
 
     pub fn view(&self) -> NodeView {

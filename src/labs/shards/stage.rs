@@ -75,7 +75,7 @@ impl Cluster {
             let hot = work.requests - work.customers.len();
             let unloaded = match world.node(id) {
                 Some(Node::Server(it)) if work.requests > 0 && world.is_prompt(id) => {
-                    it.unloaded_count()
+                    it.unloaded().len()
                 }
                 _ => 0,
             };

@@ -331,3 +331,19 @@ fn the_picture_states_no_load_between_the_rounds_of_a_slow_router() {
     let drawn = Drawn::after("lab shards seed=5481; 3789ms slow r1 200ms; 10199ms stop");
     assert!(drawn.texts().all(|it| it != "0%"));
 }
+
+#[test]
+fn the_picture_does_not_single_out_one_of_several_overloaded_servers() {
+    let drawn = Drawn::after("lab shards; 1089ms fault r1 hot 400; 6330ms stop");
+    assert!(drawn.texts().all(|it| !it.contains("is overloaded")));
+}
+
+#[test]
+fn the_picture_counts_no_heirs_while_a_dead_server_has_a_share() {
+    let counts = |end| {
+        Drawn::after(&format!("lab shards; 1s crash n4; 3s crash n6; {end} stop"))
+            .texts()
+            .any(|it| it.contains("inherited"))
+    };
+    assert_eq!(["3150ms", "5s"].map(counts), [false, true]);
+}

@@ -111,9 +111,12 @@ impl Cluster {
             .map(|it| self.loads[it])
             .filter(|it| it.total > it.own + it.hot + 1)
             .count();
-        let strain = worst.and_then(|index| {
+        let overloaded = members(!self.down).filter(|it| self.loads[*it].total > self.capacity);
+        let strain = worst.filter(|_| overloaded.count() <= 1).and_then(|index| {
             let (server, load) = (server_id(index), self.loads[index]);
             match (FATAL_OVERLOADS - load.overloads, load.total - load.own - load.hot) {
+                // A server that does not keep up has a share, too.
+                (FATAL_OVERLOADS, _) if self.routes.live & !self.prompt != 0 => None,
                 (FATAL_OVERLOADS, _) if heirs > 1 => Some(trn!(
                     heirs,
                     "{heirs} servers share the inherited load",
