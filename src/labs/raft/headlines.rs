@@ -42,6 +42,10 @@ fn leader_claims(
     server: &Server,
 ) -> Vec<Claim> {
     let (term, is_agreed) = (server.term().0, spec.has_agreed_leader());
+    let has_later_term = live_servers(world).any(|(_, it)| it.term() > server.term());
+    if has_later_term && spec.latest_leader() != Some(leader) {
+        return vec![claim!(leader_outdated, leader, term)];
+    }
     if !reaches_majority(world, leader, server) {
         return vec![claim!(leader_without_majority, leader)];
     }
@@ -54,8 +58,12 @@ fn leader_claims(
         return vec![claim!(leader_outdated, leader, term)];
     }
     let position = |it: &Server| spec.leader_of(it.term()).0;
-    let predecessor =
-        stopped_leaders(world).find(|(_, other)| position(other) + 1 == position(server));
+    // A stopped client would be taken for the cause of the election, and a cut may have been the real one.
+    let has_all_clients =
+        world.nodes().all(|(id, it, _)| id.letter() != 'c' || it == Condition::Up);
+    let predecessor = stopped_leaders(world)
+        .find(|(_, other)| position(other) + 1 == position(server))
+        .filter(|(former, _)| has_all_clients && !world.is_cut(*former, leader));
     let (settled, elected) = match predecessor {
         Some((former, _)) => (
             claim!(new_leader, leader, term, former),
