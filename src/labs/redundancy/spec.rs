@@ -271,9 +271,15 @@ impl Spec<Node> for RedundancySpec {
             return Vec::new();
         }
         let misrouted = self.last_misrouted.and_then(|it| headlines::misrouting_claim(world, it));
+        // An overload must not be blamed for requests that went to a missing server.
+        let counts_misrouted = requests.service().failed
+            && !world.config().is_active_passive()
+            && self
+                .last_misrouted
+                .is_some_and(|it| world.now() < it.1 + headlines::LOSS_NOTICE_DURATION);
         let claim = misrouted
             .or_else(|| headlines::restart_claim(world, &self.traffic))
-            .or_else(|| headlines::claim(world, requests));
+            .or_else(|| headlines::claim(world, requests).filter(|_| !counts_misrouted));
         claim.or_else(|| headlines::out_of_memory_claim(world, requests)).into_iter().collect()
     }
 

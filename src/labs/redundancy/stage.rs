@@ -59,7 +59,9 @@ pub struct Server {
     arriving: u64,
     /// Number of requests that arrived in the last second.
     received: u64,
+    /// The answers that are shown: the count of the last second, or the present rate if that count would mislead.
     pub answered: u64,
+    is_answered_a_rate: bool,
     limit: u64,
     pub queued: u64,
     /// The time since it ran out of memory, unless it has long since restarted.
@@ -212,6 +214,7 @@ impl Server {
             _ if is_entrance_slow || load + queued == 0 => limit.min(load + queued),
             _ => limit,
         };
+        let shown = answered_max.min(if is_saturated { limit } else { answered });
         Server {
             id,
             health,
@@ -219,7 +222,8 @@ impl Server {
             load,
             arriving,
             received,
-            answered: answered_max.min(if is_saturated { limit } else { answered }),
+            answered: shown,
+            is_answered_a_rate: shown != answered || shown == limit,
             seconds_since_overflow: traffic
                 .recent_overflow(id, now, OVERFLOW_NOTICE_DURATION)
                 .map(seconds_since),

@@ -359,3 +359,40 @@ fn a_slowdown_is_not_blamed_for_the_losses_of_an_outage() {
     };
     assert_eq!(["6160ms", "9s"].map(blames), [false, true]);
 }
+
+fn shows(lines: &str, words: &str) -> bool {
+    after(lines).texts().any(|it| it.contains(words))
+}
+
+#[test]
+fn answers_that_are_not_a_count_are_marked_as_a_rate() {
+    for (lines, rate) in
+        [("; 500ms set rate 240; 1s crash s3; 3s", "100/s"), ("; 2s pause b1; 2400ms", "0/s")]
+    {
+        assert!(after(lines).texts().any(|it| it == rate), "{lines}");
+    }
+}
+
+#[test]
+fn the_excess_is_stated_only_beside_the_rate_that_it_comes_from() {
+    let states = |end| shows(&format!("; 500ms set rate 240; 2s crash s3; {end}"), "+20/s");
+    assert_eq!(["2850ms", "4050ms"].map(states), [false, true]);
+}
+
+#[test]
+fn a_server_that_leaves_requests_unread_states_no_rate() {
+    for fault in ["pause s1", "slow s1 200ms"] {
+        assert!(!shows(&format!("; 2s {fault}; 2350ms"), ", gets"), "{fault}");
+    }
+}
+
+#[test]
+fn a_crashed_server_states_no_share_that_it_never_had() {
+    assert!(!shows("; 2s crash s3; 4s set rate 60; 6s", "now go"));
+    assert!(!shows("; 1s slow b1 200ms; 2s crash s3; 2700ms", "still sent"));
+}
+
+#[test]
+fn the_requests_around_a_short_gap_are_counted() {
+    assert_eq!(rates("; 4145ms crash c1; 4276ms restart c1; 4540ms")[0], 96);
+}

@@ -132,10 +132,11 @@ impl Traffic {
         }
     }
 
-    /// Returns the rate at which the users send. The rare groups of a slow client are counted, as they are at the servers.
+    /// Returns the rate at which the users send. Rare or irregular groups are counted, as they are at the servers.
     pub fn sending_rate(&self, world: &World<Node>) -> u64 {
-        match world.is_prompt(USERS) {
-            true => self.sent.per_second(world.now()),
+        let pace = self.sent.per_second(world.now());
+        match world.is_prompt(USERS) && pace.abs_diff(self.rate) * 20 <= self.rate {
+            true => pace,
             false => self.departed.count(world.now()),
         }
     }

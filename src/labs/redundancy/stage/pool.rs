@@ -128,7 +128,10 @@ impl Card<'_> {
         // A server had the equal share only if it left a full pool.
         let had_share = self.cluster.used_count() + 1 == self.cluster.servers.len()
             && self.cluster.entrance_trouble.is_none()
-            && self.cluster.handover.is_some();
+            && self
+                .cluster
+                .handover
+                .is_some_and(|it| it.loads[it.from].abs_diff(share) * 10 <= share);
         let note = match self.server.load {
             _ if self.server.health == Health::OutOfMemory => {
                 tr!("Its queue overflowed; it restarts").into()
@@ -157,6 +160,7 @@ impl Card<'_> {
                 )
             }
             0 => tr!("Its {share} requests/s go to the rest"),
+            _ if self.cluster.entrance_trouble.is_some() => String::new(),
             load => tr!("It is still sent {load} requests/s"),
         };
         sheet.caption(
@@ -181,7 +185,7 @@ impl Card<'_> {
             (true, _) if is_new_rate => tr!("got {count} in 1 s", count = server.received),
             (true, true) => tr!("gets {rate} per second"),
             (true, false) => tr!("gets {rate}/s"),
-            (false, true) if !is_new_rate => {
+            (false, true) if !is_new_rate && server.health == Health::HalfSpeed => {
                 tr!("{health}, gets {rate}/s", health = server.health.label())
             }
             (false, _) => server.health.label().into(),
@@ -198,7 +202,7 @@ impl Card<'_> {
             ..body
         };
         self.draw_slots(sheet);
-        self.draw_limit(sheet, memory.left);
+        self.draw_limit(sheet, memory.left, is_new_rate);
         self.draw_memory(sheet, memory, xy((memory.left + 4.0).max(note.right + 12.0), y));
     }
 
@@ -240,7 +244,7 @@ impl Card<'_> {
     }
 
     /// Draws the limit, what is answered within it, and the excess that flows into the memory.
-    fn draw_limit(&self, sheet: &mut Sheet, memory_left: f64) {
+    fn draw_limit(&self, sheet: &mut Sheet, memory_left: f64, is_new_rate: bool) {
         let (server, within, beyond) =
             (self.server, self.slot(0).union(&self.slot(SLOTS - 1)), self.slot(SLOTS));
         let (y, x) = ((within.bottom + beyond.top) / 2.0, within.right + sheet.pick(8.0, 5.0, 5.0));
@@ -262,7 +266,11 @@ impl Card<'_> {
             sheet.path(&bracket, stroke(Paint::GoodInk, 2.0));
             sheet.caption(
                 xy(x + 20.0, within.centre().y - 8.0),
-                &server.answered.to_string(),
+                &format!(
+                    "{}{}",
+                    server.answered,
+                    if server.is_answered_a_rate { "/s" } else { "" }
+                ),
                 bold(26.0, Paint::GoodInk),
                 (tr!("answered"), Tone::Quiet),
             );
@@ -276,7 +284,7 @@ impl Card<'_> {
                 memory_left - sheet.pick(22.0, 16.0, 16.0),
                 baseline - sheet.pick(0.0, 18.0, 18.0),
             );
-            if at.y > self.body.top + 12.0 {
+            if !is_new_rate && at.y > self.body.top + 12.0 {
                 sheet.text_if_free(
                     at,
                     &format!("+{excess}/s"),
