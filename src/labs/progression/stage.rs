@@ -137,8 +137,7 @@ impl Shop {
             FaultProgress::Error => None,
             _ => first_outage(world),
         };
-        let is_website_free =
-            blocked_thread_count(world) < THREAD_COUNT && slow_entrance(world).is_none();
+        let is_website_free = blocked_thread_count(world) < THREAD_COUNT;
         Shop {
             is_passable: [1, 0].map(|person| {
                 outage.is_some_and(|it| {
@@ -259,7 +258,9 @@ impl ServiceView {
             () if defect.is_active => FaultProgress::Activated,
             () => FaultProgress::Fault,
         };
-        let rank = |defect: &Defect| (progress(defect), defect.damage, !defect.is_fixed);
+        let blocks_orders =
+            |it: &Defect| causes_failure(it) && it.fault.kind().effect != FailureEffect::SellsTwice;
+        let rank = |it: &Defect| (progress(it), blocks_orders(it), it.damage, !it.is_fixed);
         // The faults of a crashed service remain in its code and files.
         let all = service.map(|it| &it.defects).or(world.durable(ORDER_SERVICE));
         // Ignore faults that are fixed and have left no damage.
@@ -271,8 +272,10 @@ impl ServiceView {
         let (is_asked, is_heard) =
             (world.reaches(WEBSITE, ORDER_SERVICE), world.reaches(ORDER_SERVICE, WEBSITE));
         let blocked = blocked_thread_count(world);
-        let takes_orders =
-            is_asked && world.reaches(PEOPLE, WEBSITE) && history.takes_orders(world);
+        let takes_orders = is_asked
+            && world.reaches(PEOPLE, WEBSITE)
+            && history.takes_orders(world)
+            && !is_jammed(world);
         let is_triggered = |defect: &Defect| {
             defect.fault.kind().condition == ActivationCondition::ManyOrders
                 || defect.is_active && history.is_damage_growing(world.now())
@@ -376,7 +379,15 @@ pub fn can_get_page(world: &World<Node>, person: usize) -> bool {
     let can_order =
         is_connected(ORDER_SERVICE) || world.config().spare && is_connected(SPARE_SERVICE);
     let can_browse = person.is_multiple_of(2) && blocked_thread_count(world) < THREAD_COUNT;
-    is_connected(PEOPLE) && (can_browse || can_order)
+    is_connected(PEOPLE) && (can_browse || can_order) && !is_jammed(world)
+}
+
+/// Returns whether every thread waits for an answer that is missing, and not merely slow.
+fn is_jammed(world: &World<Node>) -> bool {
+    let Some(Node::Website(website)) = world.node(WEBSITE) else { return false };
+    let newest = website.blocked_threads.get(THREAD_COUNT - 1).zip(world.clock(WEBSITE));
+    [WEBSITE, ORDER_SERVICE].into_iter().all(|it| world.is_prompt(it))
+        && newest.is_some_and(|(it, now)| now.since(it.blocked_since) > Span::from_ms(250))
 }
 
 /// After this time without a page, the page's count shows nobody as served during a failure.

@@ -141,7 +141,7 @@ fn a_stopped_browser_does_not_keep_an_earlier_failure_lit() {
         let shop = drawn.subject::<Shop>();
         assert_eq!((shop.has_several_suspects, shop.count(Visitor::Unserved)), (false, 0));
     }
-    assert_eq!(chain("1s crash w1; 4s crash c1; 6s"), [true, false, false]);
+    assert_eq!(chain("1s crash w1; 4s crash c1; 5s restart w1; 6s"), [true, false, false]);
 }
 
 #[test]
@@ -244,9 +244,10 @@ fn earlier_failures_are_not_the_error_of_a_stopped_browser() {
 }
 
 #[test]
-fn a_failure_before_the_browser_stopped_is_labelled_as_earlier() {
-    let drawn = after("1s pause w1; 4s crash c1; 8s");
-    assert_eq!(drawn.texts().filter(|it| *it == "Occurred earlier").count(), 2);
+fn a_stopped_browser_does_not_end_an_outage() {
+    for lines in ["1s pause w1; 4s crash c1; 8s", "1s crash w1; 4s crash c1; 6s"] {
+        assert_eq!(chain(lines), [true; 3], "{lines}");
+    }
 }
 
 #[test]
@@ -269,4 +270,37 @@ fn the_unused_second_server_does_not_hide_another_fault() {
 #[test]
 fn late_pages_are_not_called_missing() {
     assert!(shows("1s slow w1 200ms; 7s", "No answer in time"));
+}
+
+#[test]
+fn a_restart_that_frees_no_thread_serves_nobody() {
+    let drawn =
+        Drawn::after("lab progression seed=3976; 4214ms crash s1; 9530ms restart s1; 10306ms stop");
+    assert_eq!(drawn.subject::<Shop>().count(Visitor::Served), 0);
+}
+
+#[test]
+fn no_orders_flow_once_every_thread_is_stuck() {
+    assert_eq!(rate("1s set rate 40; 3s cut s1 w1; 4s"), 0.0);
+}
+
+#[test]
+fn no_cleanup_is_promised_while_the_tank_cannot_drain() {
+    let promises = |end| shows(&format!("1s fault s1 memory-leak; {end}"), "A clean-up can free");
+    assert_eq!(["6s", "3s crash w1; 6s"].map(promises), [true, false]);
+}
+
+#[test]
+fn refused_orders_are_not_blamed_on_a_race() {
+    let faults = "1s fault s1 race-condition; 1s fault s1 bad-config; 1s set rate 40";
+    assert!(shows(&format!("{faults}; 3s command s1 restart; 7s"), "Refuses orders"));
+}
+
+#[test]
+fn a_slow_website_is_not_said_to_send_no_page() {
+    assert!(
+        !after("1s slow w1 200ms; 7s")
+            .texts()
+            .any(|it| it.ends_with("no page") || it.starts_with("Nobody"))
+    );
 }

@@ -152,10 +152,11 @@ fn error(sheet: &Sheet, shop: &Shop) -> Caption {
         }
         _ if shop.busy_threads == THREAD_COUNT => (true, tr!("No thread is free")),
         _ if is_noticed && shop.outage.is_some() => (true, tr!("No answer in time")),
-        FaultProgress::Error => (false, tr!("Defect is not the cause")),
-        _ if has_abandoned_visits(sheet) => (true, tr!("No answer in time")),
         // Nobody visits while the browser is stopped, so nothing shows that the failure is over.
-        _ if shop.has_several_suspects => (false, tr!("Occurred earlier")),
+        _ if shop.has_several_suspects || has_abandoned_visits(sheet) => {
+            (true, tr!("No answer in time"))
+        }
+        FaultProgress::Error => (false, tr!("Defect is not the cause")),
         _ if matches!(shop.outage, Some(Outage::Stopped(_))) => (false, ""),
         _ if is_noticed || service.stuck_threads > 0 || shop.spare_defect.is_some() => {
             (false, tr!("None in this service"))
@@ -179,9 +180,7 @@ fn failure(sheet: &Sheet, shop: &Shop) -> Caption {
         (_, FaultProgress::Failure) if sells_twice && shop.outage.is_none() => {
             (true, tr!("Articles sold twice").into())
         }
-        (0, _) if shop.has_several_suspects && !has_abandoned_visits(sheet) => {
-            (false, tr!("Occurred earlier").into())
-        }
+        (0, _) if shop.has_several_suspects => (true, tr!("Nobody gets a page").into()),
         (0, _) if shop.spare == Spare::TakesOver => {
             (false, tr!("state of a failure" => "Masked").into())
         }
@@ -194,7 +193,7 @@ fn failure(sheet: &Sheet, shop: &Shop) -> Caption {
         (0, _) if !sheet.scene().failures.is_empty() => (false, tr!("None now").into()),
         (0, _) if shop.outage.is_some() => (false, tr!("Not yet").into()),
         (0, _) => (false, tr!("None").into()),
-        (count, _) => (true, trn!(count, "1 person got no page", "{count} people got no page")),
+        (count, _) => (true, trn!(count, "A visit has failed", "Visits have failed")),
     }
 }
 

@@ -249,6 +249,9 @@ pub fn draw_rates(sheet: &mut Sheet, areas: &Areas, service: &ServiceView) {
         (rates.top, if service.inflow() > 0.0 { Tone::Doubt } else { Tone::Quiet }),
         (rates.bottom - sheet.pick(38.0, 24.0, 0.0), Tone::Good),
     ];
+    // The service cleans up only when it takes an order.
+    let is_stagnant = service.order_rate == 0.0 && service.damage() > 0;
+    let rows = rows.into_iter().take(if is_stagnant { 1 } else { 2 });
     for ((label, amount), (y, tone)) in rate_labels(service, sheet.is_wide()).into_iter().zip(rows)
     {
         let (at, paint) = (xy(rates.left, y), palette(tone).text);
