@@ -266,7 +266,8 @@ impl Spec<Node> for PreventionSpec {
         Some(faultline_picture::drawing(stage::Release::new(
             world,
             recent,
-            self.group_logs.has_timeouts(),
+            // Until a bad version has failed a request, only lost or late answers count as failures.
+            self.group_logs.has_timeouts().map(|it| it || self.failed_requests == 0),
             self.failed_requests,
             self.has_mostly_timeouts(),
         )))

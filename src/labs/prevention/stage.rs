@@ -143,7 +143,7 @@ impl Release {
             },
             checks: [config.validation, config.review],
             gets_counts: is_connected_to_router(world, RELEASE_SERVICE)
-                && world.reaches(USERS, ROUTER),
+                && (world.reaches(USERS, ROUTER) || !world.is_prompt(ROUTER)),
             new_users: new_version_percent(world, &plan),
             groups,
             old_counts,

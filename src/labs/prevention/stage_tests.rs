@@ -213,3 +213,26 @@ fn an_unused_server_does_not_explain_why_users_fail() {
 fn a_server_with_a_backlog_is_not_idle() {
     assert!(!shows("2s slow s1 400ms; 5s pause c1; 5500ms", "idle"));
 }
+
+#[test]
+fn lost_counts_are_not_said_to_have_never_existed() {
+    assert!(shows("5s crash r1; 6s", "No current counts"));
+}
+
+#[test]
+fn a_server_that_failed_the_canary_is_not_called_unused() {
+    let runs = ["1s crash s2; 7s", "4s crash s2; 7s"];
+    assert_eq!(runs.map(|it| shows(it, "not in use")), [true, false]);
+}
+
+#[test]
+fn late_answers_are_not_credited_to_the_version() {
+    let drawn =
+        Drawn::after("lab prevention seed=1; 1034ms pause s1; 3665ms resume s1; 4069ms stop");
+    assert!(drawn.texts().any(|it| it.contains("no answer in time")));
+}
+
+#[test]
+fn the_backlog_of_a_slow_router_is_counted_after_the_users_have_stopped() {
+    assert!(after_release("3s slow g1 200ms; 6s crash c1; 7s").subject::<Release>().gets_counts);
+}

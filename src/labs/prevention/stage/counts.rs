@@ -147,7 +147,7 @@ fn draw_range(
     let track = Rect { top: row.at(0.0, 0.5).y, bottom: row.at(0.0, 0.85).y, ..row }
         .moved(0.0, sheet.pick(-2.5, 0.0, 0.0));
     if counts.total == 0 {
-        sheet.text(beside, tr!("Nothing counted"), sheet.note_style(Tone::Quiet));
+        sheet.text(beside, tr!("No current counts"), sheet.note_style(Tone::Quiet));
         return sheet.rect(track, 4.0, Brush::RESERVED);
     }
     let (least, value, most) = counts.confidence_interval();

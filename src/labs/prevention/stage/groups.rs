@@ -106,7 +106,8 @@ fn draw_group(sheet: &mut Sheet, areas: &Areas, release: &Release, index: usize)
     sheet.text(area.offset(margin, areas.title.y), &title, sheet.title_style(Tone::Plain));
     let label =
         xywh(area.left, area.top + areas.title.y + 4.0, area.width(), sheet.pick(30.0, 24.0, 24.0));
-    sheet.node(group.server, label, |sheet| draw_server(sheet, label, margin, group));
+    let was_used = release.stopped_at() == Some(2);
+    sheet.node(group.server, label, |sheet| draw_server(sheet, label, margin, group, was_used));
     let mut crowd = Rect {
         top: label.bottom + sheet.pick(7.0, 2.0, 2.0),
         bottom: area.bottom - margin / 2.0,
@@ -134,14 +135,14 @@ fn draw_group(sheet: &mut Sheet, areas: &Areas, release: &Release, index: usize)
     }
 }
 
-fn draw_server(sheet: &mut Sheet, area: Rect, margin: f64, group: &Group) {
+fn draw_server(sheet: &mut Sheet, area: Rect, margin: f64, group: &Group, was_used: bool) {
     let (name, version, condition) =
         (LAB.node_name(group.server), group.version, sheet.condition(group.server));
     let gets_nothing =
         !group.is_connected || group.recent.failed > 0 && group.recent.failed == group.recent.total;
     let text = match (condition, group.is_server_used, sheet.is_wide()) {
-        (Condition::Down, false, true) => tr!("{name} (not in use) has crashed"),
-        (Condition::Paused, false, true) => tr!("{name} (not in use) is paused"),
+        (Condition::Down, false, true) if !was_used => tr!("{name} (not in use) has crashed"),
+        (Condition::Paused, false, true) if !was_used => tr!("{name} (not in use) is paused"),
         (Condition::Down, ..) => tr!("{name} has crashed"),
         (Condition::Paused, ..) => tr!("{name} is paused"),
         (.., true) if sheet.condition(USERS) != Condition::Up => tr!("They send nothing").into(),
