@@ -1,6 +1,6 @@
 //! Chooses the lab's headlines. Their words and conditions are in `headlines.txt`.
 
-use faultline_sim::{Claim, Fact, NodeId, RequestLog, World, claim, msg};
+use faultline_sim::{Claim, Fact, NodeId, RequestLog, Span, World, claim, msg};
 
 use super::absence::{Absence, Absences};
 use super::config::{AcceptanceTest, Config, ToleranceMethod};
@@ -11,10 +11,11 @@ use super::spec::{
     ComparisonWithSingleVersion, Tally, VersionsSpec, first_wrong_version, guard_state, is_correct,
     users_state, version_state,
 };
-use super::stage::MAX_PAUSE_FOR_STATISTICS_VIEW;
+use super::stage::{MAX_PAUSE_FOR_STATISTICS_VIEW, is_connected};
+use super::variants::Flaw;
 
 pub fn claim(world: &World<Node>, requests: &RequestLog, spec: &VersionsSpec) -> Option<Claim> {
-    let is_connected = |node| world.reaches(GUARD, node) && world.reaches(node, GUARD);
+    let is_connected = |node| is_connected(world, node);
     if is_connected(USERS)
         && let Some(loss) = spec.absences.request_loss
     {
@@ -29,6 +30,10 @@ pub fn claim(world: &World<Node>, requests: &RequestLog, spec: &VersionsSpec) ->
     }
     let (guard, config) = (guard_state(world)?, world.config());
     let is_complete = VERSIONS.into_iter().all(is_connected);
+    let is_sporadic = requests.service().failed
+        && can_answer(world)
+        && requests.last_served_at().is_some_and(|at| world.now().since(at) < Span::from_ms(500));
+    let can_compare = is_complete && spec.tally.compare_with_single_version(config).is_some();
     let specific = match config.pause < MAX_PAUSE_FOR_STATISTICS_VIEW {
         // The user is still in the long pause that followed a single request.
         true if spec.tally.requests == 0
@@ -37,6 +42,7 @@ pub fn claim(world: &World<Node>, requests: &RequestLog, spec: &VersionsSpec) ->
         {
             Some(claim!(last_request_failed))
         }
+        true if is_sporadic && !can_compare => Some(claim!(some_requests_fail)),
         true => statistics_claim(world, &spec.tally)
             .filter(|_| is_complete && world.roster().ids().iter().all(|it| world.is_prompt(*it))),
         false => request_claim(world, guard, spec.absences, requests.service().failed),
@@ -49,6 +55,14 @@ pub fn claim(world: &World<Node>, requests: &RequestLog, spec: &VersionsSpec) ->
         ToleranceMethod::Vote => Some(claim!(voting)),
         ToleranceMethod::RecoveryBlock => has_test(config).then(|| claim!(testing)),
     })
+}
+
+/// Returns whether the checker is connected to the user, and to enough versions for an answer.
+fn can_answer(world: &World<Node>) -> bool {
+    let needs_two = world.config().method() == ToleranceMethod::Vote
+        && ![Flaw::CountsPresent, Flaw::TakesFirst].into_iter().any(|it| world.config().has(it));
+    let connected = VERSIONS.into_iter().filter(|it| is_connected(world, *it)).count();
+    is_connected(world, USERS) && connected > usize::from(needs_two)
 }
 
 fn has_test(config: &Config) -> bool {
@@ -215,7 +229,7 @@ pub fn fact(name: &str, world: &World<Node>, spec: &VersionsSpec) -> Option<Fact
         ))
     };
     match name {
-        "reachable-users" => Some(u64::from(crate::stage::is_connected(world, USERS)).into()),
+        "reachable-users" => Some(u64::from(can_answer(world)).into()),
         "buggy-versions" => Some(count_buggy(world).into()),
         "user-is-idle" => Some(users_state(world)?.pending.is_none().into()),
         "lost-in-cut" => Some((spec.absences.request_loss == Some(Absence::CutOff)).into()),

@@ -85,7 +85,7 @@ impl Ballot {
             idle.checkpoint.clone_from(input);
         }
         let guard = guard_state(world)
-            .filter(|guard| latest_input.is_none() || guard.request_id == spec.absences.request_id)
+            .filter(|guard| guard.request_id == spec.absences.request_id)
             .unwrap_or(&idle);
         let (config, is_vote) = (world.config(), guard.method == ToleranceMethod::Vote);
         let versions = VERSIONS.map(|id| VersionView::new(world, guard, id, spec.absences));
@@ -290,9 +290,8 @@ fn received(world: &World<Node>, requests: &RequestLog, guard: &Guard) -> Receiv
     let Some(users) = users_state(world) else { return Received::Idle };
     // The checker's decision counts only once the user has received it.
     match users.last_finished.as_ref().and_then(|last| last.answer.clone()) {
-        _ if users.pending.is_some() && is_connected(world, USERS) => Received::Waiting,
-        None if requests.service().failed => Received::NoAnswer,
         _ if users.pending.is_some() => Received::Waiting,
+        None if requests.service().failed => Received::NoAnswer,
         None => Received::Idle,
         Some(answer) if is_correct(&guard.checkpoint, &answer, world.config()) => {
             Received::Right(answer)

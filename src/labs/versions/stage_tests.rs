@@ -158,3 +158,35 @@ fn without_a_comparison_the_bar_shows_the_share_of_failed_requests() {
     let drawn_rate = 1000.0 * width(Paint::Bad) / width(Paint::Sunken);
     assert_eq!(drawn_rate.round() as u64, tally.failures_per_thousand());
 }
+
+#[test]
+fn forgotten_answers_are_not_drawn_as_missing() {
+    assert!(!after("; 2s crash g1; 3s").texts().any(|it| it.starts_with("No answer")));
+    let gaps = |lines| {
+        after(lines)
+            .marks()
+            .iter()
+            .filter(|mark| matches!(&mark.ink, MarkShape::Box(it) if it.fill == Paint::None))
+            .count()
+    };
+    assert_eq!(gaps("; 2s crash c1; 3s restart c1; +1ms"), gaps("; 3s"));
+}
+
+#[test]
+fn an_open_request_has_not_failed_with_its_predecessor() {
+    assert_eq!(after("; 3s crash g1; 14s").subject::<Ballot>().received, Received::Waiting);
+}
+
+#[test]
+fn the_request_before_a_lost_one_is_not_called_the_last() {
+    assert!(!after("; 2s cut c1 g1; 6s crash c1; 7s").texts().any(|it| it == "Last request"));
+}
+
+#[test]
+fn nobody_counts_as_served_by_a_vote_without_a_majority() {
+    faultline_testkit::moments::assert_always(&crate::LAB, |drawn, count| {
+        let connected =
+            drawn.subject::<Ballot>().versions.iter().filter(|it| it.is_connected).count();
+        count.served == 0 || connected > 1 || !drawn.texts().any(|it| it.starts_with("Takes the"))
+    });
+}

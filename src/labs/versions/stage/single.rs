@@ -167,6 +167,10 @@ fn draw_version(sheet: &mut Sheet, card: Rect, ballot: &Ballot, version: &Versio
     if is_wrong && version.has_bug && version.damaged_input.is_none() && sheet.is_wide() {
         sheet.badge(card, Sign::Fault);
     }
+    // Empty tiles would deny the answers that a crashed checker has forgotten.
+    if !ballot.versions[0].is_asked && ballot.received.answer().is_some() {
+        return;
+    }
     let counts = *verdict_tone == Tone::Good;
     tiles::draw(sheet, row, &answer, if counts { Tone::Special } else { Tone::Plain });
     let (text, tone) = match &version.damaged_input {
@@ -253,5 +257,7 @@ fn draw_user(sheet: &mut Sheet, areas: &Areas, ballot: &Ballot) {
         style,
         stopped_note(sheet, USERS).unwrap_or((&note, tone)),
     );
-    tiles::draw(sheet, areas.result, &ballot.tiles(ballot.received.answer()), Tone::Plain);
+    if ballot.received != Received::Idle || ballot.decision == Decision::Pending {
+        tiles::draw(sheet, areas.result, &ballot.tiles(ballot.received.answer()), Tone::Plain);
+    }
 }
