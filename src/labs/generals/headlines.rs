@@ -11,6 +11,9 @@ use super::stage::{State, generals_who_chose, has_missed_battle, liars, state};
 pub fn claims(world: &World<General>, spec: &GeneralsSpec) -> Vec<Claim> {
     let liars: Vec<NodeId> = liars(world).into_iter().filter(|it| is_up(world, *it)).collect();
     if !spec.misled().is_empty() {
+        if spec.have_settings_changed(world) {
+            return vec![claim!(split_before_change)];
+        }
         if spec.has_later_fault(world) {
             return vec![match spec.was_lie_heard {
                 true => claim!(split_earlier_with_lie),
@@ -52,12 +55,12 @@ pub fn claims(world: &World<General>, spec: &GeneralsSpec) -> Vec<Claim> {
     claims.into_iter().flatten().collect()
 }
 
-/// Replaces the general headlines about faults, if they would name a general who is not in use.
-fn unused_general_claim(world: &World<General>, spec: &GeneralsSpec) -> Option<Claim> {
+/// Returns whether a fault concerns a general who is not in use.
+pub fn is_in_reserve(world: &World<General>, action: &str) -> bool {
     let Faults { stopped, cuts, .. } = Faults::of(world);
     let has_cut = !cuts.is_empty();
     let unused = unused_generals(world);
-    let names_unused = |action: &&str| match action.split_once(' ') {
+    match action.split_once(' ') {
         Some(("partition", _)) if has_cut => false,
         Some(("fault", words)) if !has_cut && stopped.is_empty() => {
             unused.iter().any(|it| words.starts_with(&format!("{it} ")))
@@ -66,16 +69,23 @@ fn unused_general_claim(world: &World<General>, spec: &GeneralsSpec) -> Option<C
             words.split(' ').any(|word| unused.iter().any(|it| it.to_string() == word))
         }
         _ => false,
-    };
+    }
+}
+
+/// Replaces the general headlines about faults, if they would name a general who is not in use.
+fn unused_general_claim(world: &World<General>, spec: &GeneralsSpec) -> Option<Claim> {
+    let Faults { stopped, cuts, .. } = Faults::of(world);
     let present = world.ledger().faults().filter(|it| it.present);
-    let fault = present.map(|it| it.what.as_str()).find(names_unused)?;
+    let fault = present.map(|it| it.what.as_str()).find(|it| is_in_reserve(world, it))?;
     let is_slow = |id: &NodeId| {
         world.ledger().faults().any(|it| it.present && it.what.starts_with(&format!("slow {id} ")))
     };
     let slowed: Vec<NodeId> = live_generals(world).map(|it| it.me).filter(is_slow).collect();
     Some(match () {
-        () if !stopped.is_empty() => claim!(not_running, stopped),
-        () if has_cut => claim!(messages_blocked),
+        () if !stopped.is_empty() && (cuts.is_empty() || spec.left_out_count(world) == 0) => {
+            claim!(not_running, stopped)
+        }
+        () if !cuts.is_empty() => claim!(messages_blocked),
         () if spec.undecided_count(world) > 0 && spec.last_battle_liars.is_empty() => {
             claim!(decision_missing)
         }
@@ -125,9 +135,9 @@ fn battle_claim(world: &World<General>, spec: &GeneralsSpec, liars: Vec<NodeId>)
         all().filter(|id| decisions.iter().all(|(it, _)| it != id)).collect();
     match decisions[..] {
         // A cut or a stopped general may decide the battle before any lie is told.
-        _ if !liars.is_empty() && is_untested => {
-            (!Faults::of(world).block_messages()).then(|| claim!(lying, liars))
-        }
+        _ if !liars.is_empty() && is_untested => (!Faults::of(world).block_messages()
+            && all().count() > liars.len() + 1)
+            .then(|| claim!(lying, liars)),
         _ if !liars.is_empty() && spec.left_out_count(world) > 0 => None,
         _ if !spec.was_lie_heard && !liars.is_empty() && Faults::of(world).block_messages() => None,
         [_, _, ..] if !liars.is_empty() => Some(claim!(outvoted, liars)),
@@ -171,6 +181,8 @@ pub fn fact(
     world: &World<General>,
 ) -> Option<Fact> {
     let search = || spec.lie_search.as_ref();
+    let lacks_order =
+        |id| spec.absentees.contains(&id) || state(world, spec, id) == State::TimedOut;
     Some(match name {
         "chose" => {
             let order = arguments.first()?.text()?;
@@ -187,9 +199,13 @@ pub fn fact(
         "rare-requests" => true.into(),
         "outdated-answers" => spec.is_result_outdated(world).into(),
         "later-fault" => spec.has_later_fault(world).into(),
+        "new-settings" => spec.have_settings_changed(world).into(),
         "lie-heard" => spec.was_lie_heard.into(),
         "unused" => unused_generals(world).into(),
-        "waiting-users" if spec.undecided_count(world) + spec.left_out_count(world) == 0 => {
+        "waiting-users"
+            if spec.undecided_count(world) + spec.left_out_count(world) == 0
+                && !spec.right_generals().any(lacks_order) =>
+        {
             0_u32.into()
         }
         // A non-zero count includes every general that the picture shows as waiting.

@@ -54,6 +54,7 @@ pub struct GeneralsSpec {
     /// The decisions in the last battle, of the generals who were running and loyal then.
     pub last_battle: Vec<(NodeId, Order)>,
     pub(super) last_battle_id: Option<u64>,
+    last_settings: Option<BattleSettings>,
     /// The generals who still acted on an earlier battle when the last one was decided.
     pub(super) absentees: Vec<NodeId>,
     /// The decisions of the last battle that still stand: their generals are running and loyal, and have not restarted.
@@ -137,9 +138,11 @@ impl Spec<General> for GeneralsSpec {
         let mut crashed = world.nodes().filter_map(|(_, condition, it)| {
             (condition == Condition::Down && !stage::liars(world).is_empty()).then_some(it)
         });
-        let deceived = live_generals(world).find(heard_lie).map(|it| match it.order_timed_out {
-            true => tr!("{general} was lied to in an earlier battle", general = it.me),
-            false => tr!("{general} was lied to", general = it.me),
+        let deceived = live_generals(world).find(heard_lie).map(|it| {
+            match it.order_timed_out || it.battle.is_none() {
+                true => tr!("{general} was lied to in an earlier battle", general = it.me),
+                false => tr!("{general} was lied to", general = it.me),
+            }
         });
         deceived
             .or_else(|| {
@@ -268,8 +271,15 @@ impl GeneralsSpec {
 
     /// Returns whether the last battle began before a fault that is still present.
     pub fn is_result_outdated(&self, world: &World<General>) -> bool {
-        let mut faults = world.ledger().faults();
-        faults.any(|it| it.present && Some(it.introduced().time) > self.decided_battle_start)
+        let mut faults = world
+            .ledger()
+            .faults()
+            .filter(|it| it.present && Some(it.introduced().time) > self.decided_battle_start);
+        faults.any(|it| !headlines::is_in_reserve(world, &it.what))
+    }
+
+    pub(super) fn have_settings_changed(&self, world: &World<General>) -> bool {
+        self.last_settings.is_some_and(|it| !matches_current_settings(it, world))
     }
 
     /// Returns whether a participant has a fault that it did not have when the last battle was decided, or has
@@ -319,6 +329,7 @@ impl GeneralsSpec {
             .filter_map(|it| Some((it.me, it.decision?)))
             .collect();
         self.last_battle_id = loyal().filter_map(stage::battle_id).max();
+        self.last_settings = loyal().filter_map(|it| Some(it.battle.as_ref()?.settings)).max();
         self.absentees =
             live_generals(world).map(|it| it.me).filter(|it| self.was_absent(world, *it)).collect();
         self.last_battle_liars = liars;

@@ -42,6 +42,8 @@ pub enum State {
     /// Loyal again, after lying in the last battle.
     Lied,
     Waits,
+    /// Has given up waiting for an order since the last battle.
+    TimedOut,
     Decided(Order),
     /// Has heard nothing of the last battle, and keeps an earlier decision.
     LeftOut(Order),
@@ -65,6 +67,7 @@ pub struct Heard {
     pub general: NodeId,
     pub orders: Vec<(NodeId, Option<Order>)>,
     pub is_deciding: bool,
+    pub forger: Option<NodeId>,
     /// The votes for an attack and for a retreat, unless signatures decide.
     pub tally: Option<(usize, usize)>,
     pub rule: &'static str,
@@ -79,6 +82,7 @@ pub enum Outcome {
     Superseded,
     /// Too few loyal generals have a decision to compare.
     Incomplete,
+    Alone,
     Together(Order),
     Lost,
 }
@@ -252,6 +256,10 @@ fn heard(
     let speakers = reports.iter().filter(|it| it.ends.1 == general).map(|it| it.ends.0);
     // What a crashed general had counted is unknown.
     let speakers = speakers.filter(|_| world.node(general).is_some());
+    let battle =
+        world.node(general).filter(|it| !it.order_timed_out).and_then(|it| it.battle.as_ref());
+    let speakers =
+        speakers.filter(|id| battle.is_none_or(|it| id.number() <= it.settings.general_count));
     let orders: Vec<_> = speakers.map(|it| (it, attributed_order(world, it, general))).collect();
     let count = |order| orders.iter().filter(|(_, it)| *it == order).count();
     let is_revised = orders.iter().any(|(it, order)| *order != received_order(world, *it, general));
@@ -285,13 +293,13 @@ fn heard(
     let has_no_order =
         world.node(general).is_some_and(|it| it.battle.is_none() && !it.order_timed_out);
     let is_deciding = has_no_order || is_deciding(world, general);
-    let battle =
-        world.node(general).filter(|it| !it.order_timed_out).and_then(|it| it.battle.as_ref());
     let silent = if is_deciding { 0 } else { count(None) };
     let tally = battle
         .filter(|it| !it.settings.uses_signatures)
         .map(|_| (count(Some(Order::Attack)), count(Some(Order::Retreat)) + silent));
-    Heard { general, orders, is_deciding, tally, rule }
+    let forger =
+        battle.and_then(|_| world.node(general)?.proven_traitor.filter(|it| *it != COMMANDER));
+    Heard { general, orders, is_deciding, forger, tally, rule }
 }
 
 /// Returns whether a lieutenant is in a battle that it has not decided yet.
@@ -347,6 +355,7 @@ pub fn state(world: &World<General>, spec: &GeneralsSpec, id: NodeId) -> State {
             State::Decided(*order)
         }
         _ if spec.last_battle_liars.contains(&id) => State::Lied,
+        _ if world.node(id).is_some_and(|it| it.order_timed_out) => State::TimedOut,
         _ => State::Waits,
     }
 }
@@ -443,7 +452,8 @@ fn outcome(world: &World<General>, spec: &GeneralsSpec) -> Outcome {
         }
         Some(_) if is_outdated => Outcome::Outdated,
         Some(_) if spec.left_out_count(world) > 0 => Outcome::Incomplete,
-        Some(_) if spec.loyal_decisions.len() < loyal_count.max(2) => Outcome::Incomplete,
+        Some(_) if loyal_count == 1 => Outcome::Alone,
+        Some(_) if spec.loyal_decisions.len() < loyal_count => Outcome::Incomplete,
         Some((_, order)) => Outcome::Together(*order),
     }
 }

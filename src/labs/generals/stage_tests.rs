@@ -247,7 +247,8 @@ fn a_count_of_waiting_generals_includes_all_who_wait_in_the_picture() {
     assert_always(&crate::LAB, |drawn, count| {
         let Facts { generals, misled, .. } = drawn.subject();
         let waiting = generals.iter().filter(|(id, state)| {
-            matches!(state, State::Waits | State::LeftOut(_)) && !misled.contains(id)
+            matches!(state, State::Waits | State::TimedOut | State::LeftOut(_))
+                && !misled.contains(id)
         });
         count.waiting == 0 || count.waiting == waiting.count() as u32
     });
@@ -304,4 +305,64 @@ fn a_lie_is_dated_once_its_hearer_has_timed_out() {
         after(&lines).scene.error.unwrap().contains("earlier")
     };
     assert_eq!(["5s", "11s"].map(is_dated), [false, true]);
+}
+
+#[test]
+fn the_bound_for_liars_is_not_applied_to_a_silent_general() {
+    let drawn = Drawn::after("lab generals seed=1; 2s crash n1; 9s stop");
+    assert!(!drawn.texts().any(|it| it.contains("outvote")));
+}
+
+#[test]
+fn the_bound_is_not_shown_for_a_commander_who_cannot_split_three() {
+    let drawn = Drawn::after(
+        "lab generals seed=736; 2034ms fault n1 tell n2 retreat; 3229ms slow n3 200ms; 6301ms stop",
+    );
+    assert!(!drawn.texts().any(|it| it.contains("outvote")));
+}
+
+#[test]
+fn a_fault_of_the_unused_general_does_not_outdate_the_battle() {
+    let drawn = Drawn::after(
+        "lab generals seed=1936; 1923ms crash n3; 3060ms restart n3; 4464ms crash n4; 6354ms stop",
+    );
+    assert_eq!(drawn.subject::<Facts>().outcome, Outcome::Together(Order::Attack));
+}
+
+#[test]
+fn a_lie_is_dated_once_its_hearer_has_restarted() {
+    let drawn = Drawn::after(
+        "lab generals seed=5633; 2427ms fault n1 tell n2 retreat; 5511ms crash n2; 8159ms restart n2; 9171ms stop",
+    );
+    assert!(drawn.scene.error.unwrap().contains("earlier"));
+}
+
+#[test]
+fn a_general_who_was_added_later_is_not_in_the_tally() {
+    let drawn = Drawn::after("lab generals seed=1; 2s cut n2 n3; 5s set generals 4; 6s stop");
+    assert_eq!(drawn.subject::<Facts>().heard.tally, Some((1, 1)));
+}
+
+#[test]
+fn a_general_who_has_timed_out_does_not_wait() {
+    let drawn = Drawn::after(
+        "lab generals seed=3704; 1254ms partition n2 | n1 n3 n4; 3371ms crash n4; 6232ms crash n1; 8521ms stop",
+    );
+    assert_ne!(drawn.subject::<Facts>().generals[1].1, State::Waits);
+}
+
+#[test]
+fn a_forged_report_is_not_shown_as_missing() {
+    let drawn = Drawn::after(
+        "lab generals seed=8179; 1300ms fault n3 tell n2 retreat; 4093ms set signatures 1; 5331ms slow n1 200ms; 7650ms stop",
+    );
+    assert!(!drawn.texts().any(|it| it.contains("not yet")));
+}
+
+#[test]
+fn traitors_take_part_in_a_battle() {
+    let drawn = Drawn::after(
+        "lab generals seed=1; 2s fault n1 tell n2 retreat; 2s fault n3 tell n2 retreat; 5s stop",
+    );
+    assert_ne!(drawn.subject::<Facts>().outcome, Outcome::Incomplete);
 }

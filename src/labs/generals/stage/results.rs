@@ -20,6 +20,7 @@ impl Outcome {
             Outcome::Outdated => (tr!("Last battle"), tr!("Began before a fault"), Tone::Quiet),
             Outcome::Superseded => (tr!("Last battle"), tr!("A new order was sent"), Tone::Plain),
             Outcome::Incomplete => (tr!("The city"), tr!("Not all take part"), Tone::Plain),
+            Outcome::Alone => (tr!("The city"), tr!("Only one is loyal"), Tone::Plain),
             Outcome::Together(Order::Attack) => {
                 (tr!("They act together"), tr!("Loyal armies attack"), Tone::Good)
             }
@@ -51,10 +52,10 @@ pub fn draw_traitor_count(sheet: &mut Sheet, area: Rect, facts: &Facts) {
         _ if facts.premise == Premise::CutLinks => cut_links_note(silent),
         _ if facts.premise == Premise::Signed => tr!("Orders are signed").into(),
         _ if facts.premise == Premise::SignedLater => tr!("New orders will be signed").into(),
-        _ if faulty == 0 || !sheet.is_revealed() => String::new(),
+        // The bound is for liars, and a lying commander alone splits nobody.
+        _ if faulty == 0 || silent > 0 || !sheet.is_revealed() => String::new(),
+        1 if facts.generals[0].1 == State::Traitor => String::new(),
         1 => tr!("Without signatures, it takes {needed} generals to outvote one"),
-        // The bound is for liars. Fewer generals can outvote silent ones.
-        _ if silent > 0 => String::new(),
         _ => tr!("Without signatures, it takes {needed} generals to outvote {faulty}"),
     };
     let title = match (faulty, silent) {
@@ -91,10 +92,12 @@ pub fn draw_heard(sheet: &mut Sheet, area: Rect, facts: &Facts) {
             (row.height() * 0.92).min(line * 1.2),
         );
         let colours = palette(order.map_or(Tone::Quiet, order_tone));
-        let word = order
-            .map_or(if heard.is_deciding { tr!("not yet") } else { tr!("nothing") }, |it| {
-                translate(it.as_str())
-            });
+        let word = match order {
+            Some(order) => translate(order.as_str()),
+            None if heard.forger == Some(*speaker) => tr!("forged"),
+            None if heard.is_deciding => tr!("not yet"),
+            None => tr!("nothing"),
+        };
         sheet.text(
             row.at(0.0, 0.5).moved(0.0, 5.0),
             &LAB.node_name(*speaker),
