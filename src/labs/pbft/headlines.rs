@@ -28,21 +28,24 @@ pub fn claims(spec: &PbftSpec, world: &World<Node>, requests: &RequestLog) -> Ve
     claims.extend(
         (is_served && behind.is_empty() && has_honest_primary(world)).then(|| claim!(agreeing)),
     );
+    // Without proposals, there is nothing to vote on.
+    let primary = config.primary(spec.latest_view);
+    let can_propose =
+        live_replicas(world).any(|(id, _)| id != primary && world.reaches(primary, id));
     match changing[..] {
         [] => {}
         _ if !running_replicas(world, |it| spec.is_joining_view(it)).is_empty() => {}
         [replica]
-            if !lacks_honest_votes && !has_honest_primary(world) && behind.contains(&replica) =>
+            if can_propose
+                && !lacks_honest_votes
+                && !has_honest_primary(world)
+                && behind.contains(&replica) =>
         {
             claims.push(claim!(left_behind, replica))
         }
         [replica] => claims.push(claim!(lone_view_change, replica)),
         _ => claims.push(claim!(view_change)),
     }
-    // Without proposals, the liars have nothing to vote on.
-    let primary = config.primary(spec.latest_view);
-    let can_propose =
-        live_replicas(world).any(|(id, _)| id != primary && world.reaches(primary, id));
     let can_lie = liars.iter().any(|it| *it == primary || world.reaches(primary, *it));
     let have_lied = liars.iter().all(|it| spec.active_liars.contains(it));
     if running < quorum {
@@ -51,16 +54,22 @@ pub fn claims(spec: &PbftSpec, world: &World<Node>, requests: &RequestLog) -> Ve
         claims.push(claim!(too_few_connected, quorum));
     } else if can_lie && can_propose {
         let can_agree = has_connected_quorum(world, |it| !it.lies.is_liar());
+        // A liar that votes for both sides may complete a quorum.
+        let echoes = running_replicas(world, |it| it.lies.echoes_votes_of(NodeId::server(1))).len();
+        let is_tolerable = liars.len() <= config.max_faulty();
         let is_outvoted = spec.was_liar_outvoted
             && have_lied
             && is_served
-            && liars.len() <= config.max_faulty()
+            && is_tolerable
+            && (echoes == 0 || live_replicas(world).all(|it| !world.is_cut(primary, it.0)))
             && can_agree
             && changing.len() < 2;
         claims.push(match () {
-            () if lacks_honest_votes && is_stalled && have_lied => claim!(stalled, liars, quorum),
+            () if lacks_honest_votes && is_stalled && have_lied && echoes < 2 => {
+                claim!(stalled, liars, quorum)
+            }
             () if is_outvoted => claim!(outvoted, liars, quorum),
-            () if !can_agree && liars.len() <= config.max_faulty() => {
+            () if !can_agree && echoes == 0 && (is_tolerable || running == quorum) => {
                 claim!(too_few_honest, liars, quorum)
             }
             () => claim!(lying, liars),
@@ -70,7 +79,7 @@ pub fn claims(spec: &PbftSpec, world: &World<Node>, requests: &RequestLog) -> Ve
 }
 
 /// Returns whether a quorum of the running replicas that pass `test` can each hear a quorum of them.
-fn has_connected_quorum(world: &World<Node>, test: fn(&Replica) -> bool) -> bool {
+pub fn has_connected_quorum(world: &World<Node>, test: fn(&Replica) -> bool) -> bool {
     let (voters, quorum) = (running_replicas(world, test), world.config().quorum());
     let heard_by =
         |to: NodeId| voters.iter().filter(|from| **from == to || !world.is_cut(**from, to)).count();

@@ -172,10 +172,11 @@ impl Spec<Node> for PbftSpec {
                     && (heard.count() < quorum
                         || world.is_cut(world.config().primary(self.latest_view), node))
             };
-            let (node, _) = live_replicas(world).find(|(node, it)| {
+            let behind = live_replicas(world).filter(|(node, it)| {
                 is_up_and_honest(world, *node)
                     && (self.is_behind(it, world) || is_stranded(*node, it))
-            })?;
+            });
+            let (node, _) = behind.min_by_key(|(_, it)| it.is_current_primary)?;
             return Some(tr!("{node} has fallen behind").into());
         }
         let sound = live_replicas(world).filter(|(node, _)| is_sound(*node)).count();

@@ -9,6 +9,7 @@ use faultline_sim::language::translate;
 use faultline_sim::{Condition, NodeId, World, msg, tr};
 
 use super::LAB;
+use super::headlines::has_connected_quorum;
 use super::lies::Lie;
 use super::message::{Digest, Msg};
 use super::node::Node;
@@ -24,6 +25,7 @@ pub struct Facts {
     /// The index of the current phase in [`PHASES`].
     pub phase: usize,
     pub quorum: usize,
+    can_decide: bool,
     /// The primary of the latest view, even if it has stopped.
     primary: NodeId,
     /// Whether the votes and the phase belong to a finished request, while a client waits for a newer one.
@@ -236,6 +238,7 @@ impl<'a> StageBuilder<'a> {
                 .map(|id| (*id, self.client_state(*id)))
                 .collect(),
             phase: phase_index,
+            can_decide: has_connected_quorum(self.world, |it| !it.lies.forges_all_votes()),
             primary: self.world.config().primary(self.spec.latest_view),
             quorum: self.world.config().quorum(),
             is_outdated: phase_index + 1 == PHASES.len()

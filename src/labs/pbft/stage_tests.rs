@@ -233,3 +233,17 @@ fn forgery_is_announced_only_before_the_first_lie() {
     assert!(is_announced(2_100));
     assert_eq!((3_000..6_000).step_by(100).find(|ms| is_announced(*ms)), None);
 }
+
+#[test]
+fn the_error_names_the_replica_that_is_labelled_as_behind() {
+    let drawn = Drawn::after(
+        "lab pbft seed=33; 2135ms fault n1 equivocate; 3164ms crash n1; 4570ms restart n1; 5499ms stop",
+    );
+    assert!(drawn.scene.error.unwrap().contains('4'));
+}
+
+#[test]
+fn no_client_looks_served_without_a_quorum() {
+    let drawn = Drawn::after("lab pbft seed=5981; 3278ms pause n4; 3761ms crash n1; 5247ms stop");
+    assert!(!drawn.texts().any(|it| it.contains("got balance")));
+}

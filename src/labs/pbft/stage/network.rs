@@ -97,7 +97,7 @@ pub fn draw(sheet: &mut Sheet, facts: &Facts) {
                 );
             }
         }
-        draw_client(sheet, &seat(*client), *state);
+        draw_client(sheet, &seat(*client), *state, facts.can_decide);
     }
     for (index, one) in facts.replicas.iter().enumerate() {
         for other in &facts.replicas[index + 1..] {
@@ -223,12 +223,12 @@ impl ClientState {
     }
 }
 
-fn draw_client(sheet: &mut Sheet, seat: &Seat, state: ClientState) {
+fn draw_client(sheet: &mut Sheet, seat: &Seat, state: ClientState, can_decide: bool) {
     let (_, bars) = sheet.scene().requests.intervals();
     let has_harm_followed =
         bars.iter().rfind(|it| it.served() + it.harmed() > 0).is_some_and(|it| it.served() == 0);
     let (note, tone, sign) = match state {
-        ClientState::Served(result) if has_harm_followed => {
+        ClientState::Served(result) if has_harm_followed || !can_decide => {
             (tr!("last got {result}"), Tone::Quiet, None)
         }
         _ => state.note(),
