@@ -61,7 +61,7 @@ fn after_choice(choice: Vote, spec: &PaxosSpec, world: &World<Node>) -> Claim {
         }
     } else if spec.clients.iter().all(|it| it.told.is_none()) {
         claim!(chosen_unknown, name)
-    } else if spec.clients.iter().all(|it| it.told.is_some()) {
+    } else if spec.clients.iter().all(|it| it.told.is_some()) && spec.delayed_count(world) == 0 {
         claim!(both_told, name)
     } else {
         claim!(chosen, name, round = choice.round)

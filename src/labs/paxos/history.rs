@@ -24,6 +24,7 @@ pub struct Round {
     /// The report that the proposer relies on, and its sender.
     pub report: Option<(NodeId, Vote)>,
     pub chosen: Option<Name>,
+    pub has_timed_out: bool,
 }
 
 #[derive(Clone, Default)]
@@ -63,7 +64,7 @@ impl History {
             .collect();
         let round = self.round(number).copied().unwrap_or_default();
         self.rounds.retain(|it| it.number != number && needed.contains(&it.number));
-        self.rounds.push(Round { number, report: None, ..round });
+        self.rounds.push(Round { number, report: None, has_timed_out: false, ..round });
         self.rounds_started += 1;
     }
 

@@ -123,6 +123,9 @@ impl PaxosSpec {
                     client.proposal = agent.proposal().map(|name| Vote { round: agent.round, name })
                 }
                 Rule::BackOff if step == StepKind::Timer => {
+                    for round in &mut self.history.rounds {
+                        round.has_timed_out |= round.number == agent.round;
+                    }
                     client.setback = Some(Setback::TimedOut)
                 }
                 Rule::BackOff => client.setback = Some(Setback::Rejected),
@@ -183,11 +186,16 @@ impl PaxosSpec {
         agents
     }
 
-    /// Counts the clients that have waited for longer than a round takes, but not beyond their deadline.
+    /// Counts the clients within their deadline that are blocked, or have waited for longer than a round takes.
     pub fn delayed_count(&self, world: &World<Node>) -> usize {
         let round = Span(5 * world.config().latency.0) + PAUSE;
-        let waits = self.clients.iter().filter_map(|it| it.waiting_since);
-        waits.filter(|it| (round..DEADLINE).contains(&world.now().since(*it))).count()
+        let stranded = agents_without_quorum(world);
+        let is_delayed = |name: &Name| {
+            let is_blocked = !is_running(world, *name) || stranded.contains(&name.agent());
+            let wait = self.clients[*name as usize].waiting_since.map(|it| world.now().since(it));
+            wait.is_some_and(|it| it < DEADLINE && (is_blocked || it >= round))
+        };
+        Name::BOTH.into_iter().filter(is_delayed).count()
     }
 
     /// Returns the acceptors that have lost their disks, and have not voted since.

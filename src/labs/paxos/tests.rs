@@ -225,3 +225,27 @@ fn the_headline_includes_an_idle_agent_without_a_quorum() {
     let end = play("lab paxos seed=1; 2600ms crash a3; +0ms partition a1 | p1 p2 a2 a3; 4s stop");
     assert_eq!(end.run.fact("stranded", &[]).unwrap().nodes().len(), 2);
 }
+
+#[test]
+fn the_picture_says_that_a_round_has_timed_out() {
+    let drawn = Drawn::after(
+        "lab paxos seed=7520; 1706ms slow p2 200ms; 2767ms partition a1 | p1 p2 a2 a3; 3984ms stop",
+    );
+    assert!(drawn.texts().any(|it| it.contains("Timed out")));
+}
+
+#[test]
+fn the_picture_draws_no_report_from_a_forgotten_vote() {
+    let drawn = Drawn::after(
+        "lab paxos seed=1; 1600ms crash a1; 2600ms crash a2; +0ms wipe a2; +0ms restart a2; 3s stop",
+    );
+    assert!(!drawn.texts().any(|it| it.contains("“I accepted")));
+}
+
+#[test]
+fn a_blocked_request_in_the_picture_counts_as_waiting_at_once() {
+    for fault in ["crash p1", "partition p1 | p2 a1 a2 a3"] {
+        let end = play(&format!("lab paxos seed=1; 3s {fault}; 3700ms stop"));
+        assert_eq!(end.run.fact("waiting-users", &[]), Some(1_usize.into()), "{fault}");
+    }
+}

@@ -28,6 +28,9 @@ impl<'a> Board<'a> {
             .rfind(|round| sale.agent_in(round.number).is_some_and(|it| it.proposal().is_some()));
         let report =
             latest.and_then(|round| round.report.map(|(from, vote)| (round.number, from, vote)));
+        let report = report.filter(|(_, from, vote)| {
+            !rounds.iter().any(|it| it.number == vote.round && it.erased.contains(*from))
+        });
         Board { sale, areas, rounds, report }
     }
 
@@ -169,6 +172,9 @@ impl<'a> Board<'a> {
             .unwrap_or(round.promised);
         let count = members.count();
         let (label, tone) = match round.chosen.filter(|_| sheet.is_revealed()) {
+            None if round.has_timed_out && voters.count() == 0 => {
+                (tr!("Timed out").into(), Tone::Quiet)
+            }
             _ if count == 0 => return,
             Some(name) => {
                 (tr!("Chosen: {count} of {total}"), cell::name_tone(sheet, self.sale, name))
