@@ -64,7 +64,10 @@ fn ending(transfer: &Transfer, world: &World<Node>) -> Option<Claim> {
         (.., Some(bank)) if transfer.decision.is_none() || transfer.is_vetoed => {
             claim!(voted_no, bank = BANKS[bank])
         }
-        _ if transfer.decision.is_some() && transfer.bank_with(Source::Timeout).is_none() => {
+        _ if transfer.decision.is_some()
+            && transfer.bank_with(Source::Timeout).is_none()
+            && !is_stopped(world, COORDINATOR) =>
+        {
             claim!(aborted)
         }
         _ => return None,
@@ -90,13 +93,17 @@ fn doubt(spec: &CommitSpec, world: &World<Node>) -> Option<Claim> {
         && !is_decision_travelling(world);
     let can_be_told =
         |bank: &NodeId| !is_stopped(world, *bank) && !world.is_cut(COORDINATOR, *bank);
+    // If the decision was sent, another fault has kept it from the bank.
+    let was_sent = (0..2)
+        .zip(accounts(world))
+        .any(|(index, it)| it.is_locked() && spec.history.get(it.transfer).parts[index].is_told);
     Some(match must_wait {
         _ if banks.iter().all(|it| is_stopped(world, *it)) => return None,
         true if is_stopped(world, COORDINATOR) && BANKS.iter().all(can_be_told) => {
             claim!(blocked, total = total_money(world))
         }
         true if BANKS.iter().all(|it| world.is_cut(COORDINATOR, *it)) => claim!(blocked_by_cut),
-        _ if (must_wait || banks.len() == 1) && is_stopped(world, COORDINATOR) => {
+        _ if (must_wait || banks.len() == 1) && is_stopped(world, COORDINATOR) && !was_sent => {
             claim!(left_in_doubt, banks)
         }
         _ => claim!(in_doubt, banks),

@@ -42,6 +42,8 @@ struct Branch {
     /// Whether a later transfer has begun since then.
     is_behind: bool,
     is_decided: bool,
+    /// Whether the votes are hidden, because a present fault would be mistaken for their reason.
+    is_idle: bool,
     is_wrong: bool,
     refuses: bool,
     is_closed: bool,
@@ -108,12 +110,18 @@ impl Branch {
             _ => Experience::New,
         };
         let part = transfer.parts[index];
+        let is_outdated = transfer.decision == Some(Decision::Abort)
+            && !transfer.is_contradictory()
+            && !transfer.is_vetoed
+            && accounts(world).iter().all(|it| !it.is_locked())
+            && world.ledger().faults().any(|it| it.ended > Some(spec.decided_at));
         Branch {
             index,
             account,
             part,
             is_behind: transfer.number < spec.history.latest().number,
             is_decided: transfer.decision.is_some(),
+            is_idle: is_outdated || transfer.number == 0 && is_stopped(world, COORDINATOR),
             is_wrong: transfer.is_contradictory() && part.outcome != transfer.decision,
             refuses: bank(world, index).is_some_and(|it| it.refuses),
             is_closed,

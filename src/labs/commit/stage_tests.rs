@@ -50,3 +50,31 @@ fn the_lock_is_not_blamed_while_the_bank_is_down() {
     let drawn = Drawn::after("lab commit seed=1; 3335ms crash s3; 8s stop");
     assert_eq!(count(&drawn, &["Is locked out"]), 0);
 }
+
+#[test]
+fn an_abort_is_not_shown_once_its_cause_may_have_ended() {
+    let drawn = Drawn::after(
+        "lab commit seed=2067; 2185ms partition s3 | o1 s2; 5248ms pause o1; 5677ms heal all; 6942ms stop",
+    );
+    assert_eq!(count(&drawn, &["Aborted", "No vote"]), 0);
+}
+
+#[test]
+fn no_outcome_is_awaited_if_the_service_stopped_before_any_transfer() {
+    let drawn = Drawn::after("lab commit seed=1; 2s crash o1; 5s stop");
+    assert!(!drawn.texts().any(|it| it.contains("No outcome yet")));
+}
+
+#[test]
+fn an_abort_that_the_locked_banks_never_heard_is_shown() {
+    let drawn = Drawn::after(
+        "lab commit seed=228; 1281ms cut s2 o1; 1878ms fault o1 crash-after-votes; 3586ms heal all; 6518ms stop",
+    );
+    assert!(drawn.texts().any(|it| it.contains("chose to abort")));
+}
+
+#[test]
+fn the_empty_disk_is_explained_after_a_commit() {
+    let drawn = Drawn::after("lab commit seed=1; 5s stop");
+    assert!(drawn.texts().any(|it| it.contains("open commits")));
+}

@@ -151,7 +151,9 @@ fn draw_footer(sheet: &mut Sheet, branch: &Branch, area: Rect) {
         None if !branch.account.is_locked() => (tr!("No vote"), Tone::Pending, None),
         _ => (tr!("Voted yes"), Tone::Good, Some(Glyph::Check)),
     };
-    if sheet.is_wide() {
+    if branch.is_idle {
+        draw_chip(sheet, area, (tr!("No open transfer"), Tone::Pending, None));
+    } else if sheet.is_wide() {
         draw_chip(sheet, Rect { right: area.left + 124.0, ..area }, vote);
         draw_chip(sheet, Rect { left: area.left + 130.0, ..area }, outcome_chip(branch));
     } else {

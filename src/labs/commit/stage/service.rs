@@ -8,7 +8,7 @@ use faultline_sim::{Condition, tr};
 use super::{Areas, Facts, on_side};
 use crate::bank::{AMOUNT, payer};
 use crate::coordinator::Phase;
-use crate::message::{ABORT, BANKS, COMMIT, COORDINATOR, Kind};
+use crate::message::{ABORT, BANKS, COMMIT, COORDINATOR, Decision, Kind};
 
 pub fn draw(sheet: &mut Sheet, facts: &Facts, areas: &Areas) {
     let (disc, condition) = (areas.service, sheet.condition(COORDINATOR));
@@ -46,10 +46,14 @@ fn draw_process(sheet: &mut Sheet, facts: &Facts, disc: Rect) {
 }
 
 fn activity(facts: &Facts, condition: Condition) -> &'static str {
+    let is_awaited = facts.branches.iter().any(|it| it.account.awaits(facts.transfer.number));
     match facts.phase.filter(|_| condition == Condition::Up) {
         None if facts.record == Some(COMMIT) => tr!("It had decided"),
         None if facts.transfer.number > 0 && facts.transfer.decision.is_none() => {
             tr!("It had not decided")
+        }
+        None if is_awaited && facts.transfer.decision == Some(Decision::Abort) => {
+            tr!("It chose to abort")
         }
         None => tr!("No transfer starts"),
         Some(_) if facts.will_crash => tr!("Will crash after the next votes"),
@@ -106,6 +110,9 @@ fn draw_disk(sheet: &mut Sheet, facts: &Facts, disk: Rect) {
         Some(COMMIT) if is_secret => (tr!("The only copy"), tr!("No bank knows the decision")),
         Some(COMMIT) => (tr!("The decision"), tr!("Kept until both banks confirm")),
         Some(_) => (tr!("Its plan"), tr!("This is not a decision yet")),
+        None if facts.transfer.decision.is_some() => {
+            (tr!("Its disk"), tr!("Keeps only open commits"))
+        }
         None => (tr!("Its disk"), tr!("Survives a crash")),
     };
     if sheet.is_upright() {
