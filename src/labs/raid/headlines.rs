@@ -23,7 +23,7 @@ pub fn claim(world: &World<Node>, requests: &RequestLog) -> Option<Claim> {
     let safety = health.worst_stripe_safety();
     let survives = |lost: &[NodeId]| config.survives_loss_of(config.code(), lost);
     let lost = durable.lost_records.iter().filter(|lost| **lost).count();
-    if lost == 0 && is_backlogged(world, requests) {
+    if lost == 0 && is_backlogged(world, requests.last_served_at()) {
         return None;
     }
     // If no record can be read, "some records" would be an understatement.
@@ -49,7 +49,9 @@ pub fn claim(world: &World<Node>, requests: &RequestLog) -> Option<Claim> {
         return Some(claim!(records_lost, lost));
     }
     if safety != StripeSafety::Unreadable && requests.service().failed && !disks.is_empty() {
-        return Some(claim!(enough_disks));
+        // A slow disk holds its chunks, but may not deliver them in time.
+        let are_prompt = all().all(|it| world.is_prompt(it) || !is_connected(it));
+        return are_prompt.then(|| claim!(enough_disks));
     }
     if safety == StripeSafety::Unreadable
         && requests.service().failed
@@ -59,7 +61,9 @@ pub fn claim(world: &World<Node>, requests: &RequestLog) -> Option<Claim> {
         let disks: Vec<NodeId> = all().filter(|it| is_behind(it) && is_connected(*it)).collect();
         return Some(claim!(not_rebuilt, disks));
     }
-    if requests.service().failed && world.is_prompt(ARRAY) && has_read_only_record(&health) {
+    let is_stuck = |it| health.is_read_only(it) && !requests.serves_client(usize::from(it) - 1);
+    let has_stuck_write = (1..=config.record_count()).any(is_stuck);
+    if requests.service().failed && world.is_prompt(ARRAY) && has_stuck_write {
         return Some(claim!(read_only));
     }
     if safety == StripeSafety::Unreadable || !requests.serves_everybody(world.now()) {

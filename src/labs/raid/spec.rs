@@ -20,7 +20,7 @@ use super::headlines;
 use super::health::ArrayHealth;
 use super::message::{ARRAY, Msg, Stripe, format_chunk};
 use super::node::{Durable, Node};
-use super::stage::{Facts, actions};
+use super::stage::{Facts, actions, is_backlogged};
 
 pub static INVARIANTS: &[Definition] = &[
     Definition {
@@ -63,6 +63,7 @@ pub struct RaidSpec {
     pub last_latency: Option<Span>,
     /// For each record, whether no read of it has been answered since all records were failing.
     pub is_unconfirmed: Vec<bool>,
+    last_served_at: Option<Time>,
 }
 
 impl Spec<Node> for RaidSpec {
@@ -74,6 +75,7 @@ impl Spec<Node> for RaidSpec {
             reconstruction_count_and_latest: (0, Time::ZERO, None),
             request_started_at: None,
             last_latency: None,
+            last_served_at: None,
             is_unconfirmed: vec![false; world.config().record_count().into()],
         }
     }
@@ -141,6 +143,7 @@ impl Spec<Node> for RaidSpec {
 
     fn record(&mut self, world: &World<Node>, log: &mut RequestLog) {
         self.expected_values.record(world, client(world), log);
+        self.last_served_at = log.last_served_at();
         if world.last().node == Some(CLIENT)
             && log.service().failing as usize == self.is_unconfirmed.len()
         {
@@ -231,6 +234,7 @@ impl Spec<Node> for RaidSpec {
     fn fact(&self, name: &str, arguments: &[Fact], world: &World<Node>) -> Option<Fact> {
         match name {
             "outdated-answers" => Some(self.is_unconfirmed.contains(&true).into()),
+            "reachable-users" if is_backlogged(world, self.last_served_at) => Some(0_u64.into()),
             _ => headlines::fact(name, arguments, world),
         }
     }

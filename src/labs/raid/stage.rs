@@ -7,7 +7,7 @@ mod disks;
 mod stripe;
 
 use faultline_picture::{Rect, Sheet, Sign, Subject, Tone, xywh};
-use faultline_sim::{Condition, NodeId, RequestLog, Span, World, tr};
+use faultline_sim::{Condition, NodeId, RequestLog, Span, Time, World, tr};
 
 use crate::LAB;
 use crate::code::Code;
@@ -30,7 +30,7 @@ pub struct Facts {
     code: Code,
     is_mirrored: bool,
     is_array_slow: bool,
-    is_backlogged: bool,
+    pub is_backlogged: bool,
     disks: Vec<Disk>,
     pub stripes: Vec<StripeFacts>,
     /// Index of the stripe that the array's card explains: the one that is closest to losing data.
@@ -70,7 +70,7 @@ impl Disk {
             Condition::Up if !health.world.is_prompt(node) => Some((tr!("is slow"), Tone::Bad)),
             Condition::Up if !known.is_up => Some((tr!("not in use"), Tone::Bad)),
             Condition::Up if !known.stale_stripes.contains(&true) => None,
-            Condition::Up if is_readable && is_connected(health.world, node) => {
+            Condition::Up if is_readable && health.world.is_prompt(ARRAY) => {
                 Some((tr!("rebuilds"), Tone::Doubt))
             }
             Condition::Up => Some((tr!("not rebuilt"), Tone::Doubt)),
@@ -90,11 +90,11 @@ fn is_connected(world: &World<Node>, node: NodeId) -> bool {
 }
 
 /// Returns whether a slow array or client keeps every answer from arriving in time, whatever the disks hold.
-pub fn is_backlogged(world: &World<Node>, requests: &RequestLog) -> bool {
+pub fn is_backlogged(world: &World<Node>, last_served_at: Option<Time>) -> bool {
     let limit = BACKLOG_SILENCE + world.config().client_settings().read;
     is_connected(world, CLIENT)
         && !(world.is_prompt(ARRAY) && world.is_prompt(CLIENT))
-        && requests.last_served_at().is_none_or(|it| world.now().since(it) > limit)
+        && last_served_at.is_none_or(|it| world.now().since(it) > limit)
 }
 
 fn failure_pairs(config: &Config, disks: &[NodeId]) -> Vec<([NodeId; 2], [Option<bool>; 2])> {
@@ -123,7 +123,7 @@ impl Facts {
         let (is_client_connected, has_failed) =
             (is_connected(world, CLIENT), requests.service().failed);
         let is_answered = is_client_connected && requests.waiting(world.now()) == 0;
-        let is_backlogged = is_backlogged(world, requests);
+        let is_backlogged = is_backlogged(world, requests.last_served_at());
         let served = (0..config.record_count().into()).map(|it| requests.serves_client(it));
         // A record that was never requested is neither served nor failing, and the log does not tell them apart.
         let are_others_failing =

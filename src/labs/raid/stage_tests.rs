@@ -222,3 +222,23 @@ fn the_clients_count_includes_unreadable_records_that_she_has_not_tried() {
         "lab raid seed=7861; 2954ms crash d1; 3093ms pause d3; 3519ms crash d2; 4126ms stop";
     assert!(Drawn::after(script).texts().any(|it| it.starts_with("5 of 6")));
 }
+
+#[test]
+fn no_record_counts_as_served_behind_a_backlog() {
+    faultline_testkit::moments::assert_always(&crate::LAB, |drawn, count| {
+        !drawn.subject::<Facts>().is_backlogged || count.served == 0
+    });
+}
+
+#[test]
+fn a_slow_array_is_not_shown_as_rebuilding() {
+    let drawn =
+        after("; 1s crash d1; 2s wipe d1; 2s restart d1; 2050ms slow a1 200ms; 2100ms stop");
+    assert!(drawn.texts().all(|it| it != "rebuilds"));
+}
+
+#[test]
+fn an_isolated_array_does_not_seem_to_read_some_data() {
+    let drawn = after("; 1s partition a1 | d1 d2 d3 d4 c1; 3s stop");
+    assert!(drawn.texts().any(|it| it == "Too few usable chunks"));
+}

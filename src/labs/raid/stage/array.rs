@@ -14,9 +14,7 @@ fn status(sheet: &Sheet, facts: &Facts) -> (String, Tone) {
         (Condition::Down, _) => (tr!("Is down"), Tone::Bad),
         (Condition::Paused, _) => (tr!("Is paused"), Tone::Bad),
         _ if facts.is_array_slow => (tr!("Is slow"), Tone::Bad),
-        _ if stripe.safety == StripeSafety::Unreadable => {
-            (tr!("Cannot read all the data"), Tone::Bad)
-        }
+        _ if stripe.safety == StripeSafety::Unreadable => (tr!("Too few usable chunks"), Tone::Bad),
         _ if stripe.blocks.contains(&Block::Missing) => {
             (tr!("The data was lost earlier"), Tone::Bad)
         }
