@@ -35,6 +35,9 @@ pub fn draw(sheet: &mut Sheet, facts: &Facts, areas: &Areas) {
     let has_failed = sheet.scene().service.failed;
     if has_failed && tone != Tone::Bad {
         (note, tone) = (tr!("Requests have failed"), Tone::Bad);
+    } else if facts.reading == Reading::NotYet {
+        // She may have read the record before a write or her restart.
+        note = "";
     }
     let sign =
         if has_failed { Some(Sign::Wrong) } else { (tone == Tone::Good).then_some(Sign::Right) };
