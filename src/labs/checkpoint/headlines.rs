@@ -48,7 +48,7 @@ pub fn worker_claim(
     let is_up = |node| world.condition(node) == Some(Condition::Up);
     let is_only_saving = is_up(WORKER)
         && live_worker(world).and_then(|it| it.process).is_some_and(|it| {
-            it.pending_checkpoint.is_some() && it.pieces_done == spec.newest_delivered_piece
+            it.pending_checkpoint.is_some() && it.pieces_done <= spec.newest_delivered_piece
         });
     // Behind a cut, the state of the worker is not the only reason why no results arrive.
     if world.is_cut(WORKER, CUSTOMER) && is_up(CUSTOMER) && !is_only_saving {
@@ -73,6 +73,9 @@ pub fn worker_claim(
         });
     };
     if process.pieces_done < spec.max_pieces_done {
+        if spec.history.current.activity == Activity::Saving {
+            return (is_up(CUSTOMER) && is_only_saving).then(|| claim!(saving_while_behind));
+        }
         let Recovery { interrupted_pieces, restored_pieces, has_found_checkpoint, .. } =
             spec.recovery;
         let pieces = spec.max_pieces_done - process.pieces_done;

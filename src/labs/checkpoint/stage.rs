@@ -55,7 +55,10 @@ impl Facts {
         let mut saved = newest.map_or(0, |(_, found)| found.pieces_done);
         let is_saving = process.is_some_and(|it| it.pending_checkpoint.is_some());
         let restored = spec.recovery.restored_pieces;
-        if is_saving {
+        let files = machine
+            .map_or(Vec::new(), |it| disk::newest_files(&it.disk, world.config(), is_saving));
+        let is_unsynced = matches!(files.last(), Some(disk::File::Unsynced(_)));
+        if is_saving || is_unsynced && live_worker(world).is_none() {
             // A file has its final name before it is safe from a power failure.
             saved = saved.min(spec.pieces_saved.max(restored));
         }
@@ -76,8 +79,7 @@ impl Facts {
             delivery: Delivery::new(spec, world, requests),
             is_connected: world.reaches(WORKER, CUSTOMER),
             is_saving,
-            files: machine
-                .map_or(Vec::new(), |it| disk::newest_files(&it.disk, world.config(), is_saving)),
+            files,
             logged,
             newest_result: spec.newest_delivered_piece,
             last_received: spec.history.last_received,

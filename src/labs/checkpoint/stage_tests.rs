@@ -142,3 +142,30 @@ fn a_second_crash_is_not_shown_as_the_only_one() {
 fn a_dead_process_is_not_shown_as_starting() {
     assert!(after("; 2s fault w1 die; 2537ms crash w1; 7s stop").texts().all(|it| it != "Start"));
 }
+
+#[test]
+fn an_unsynced_file_is_not_a_checkpoint() {
+    assert!(after("; 1s command w1 save; 5100ms stop").texts().all(|it| it != "Checkpoint"));
+}
+
+#[test]
+fn a_power_cut_does_not_make_an_unsynced_file_safe() {
+    let saved = |time| {
+        after(&format!("; 1s command w1 save; {time}ms crash w1; 7s stop")).subject::<Facts>().saved
+    };
+    assert_eq!([5100, 5900].map(saved), [0, 5]);
+}
+
+#[test]
+fn the_downtime_counts_from_the_first_of_two_failures() {
+    let drawn = after("; 2s fault w1 die; 2300ms crash w1; 7s stop");
+    assert!(drawn.texts().any(|it| it.starts_with("Down for 5")));
+}
+
+#[test]
+fn the_customer_does_not_await_a_result_that_will_not_be_resent() {
+    let is_named = |fault| {
+        after(&format!("; 2100ms {fault}; 4s stop")).texts().any(|it| it.ends_with("result 11"))
+    };
+    assert_eq!(["cut w1 c1", "crash w1"].map(is_named), [false, true]);
+}

@@ -49,7 +49,11 @@ impl Delivery {
 }
 
 pub fn status(facts: &Facts) -> (String, Tone, Option<Sign>) {
-    let waits = || tr!("Waits for result {next}", next = facts.newest_result + 1);
+    let waits = || match facts.newest_result + 1 {
+        // The worker does not resend a lost result.
+        next if next < facts.done => tr!("Waits for a result").into(),
+        next => tr!("Waits for result {next}"),
+    };
     match facts.delivery {
         Delivery::Flowing => (tr!("Gets new results").into(), Tone::Good, Some(Sign::Right)),
         Delivery::Waiting => (waits(), Tone::Doubt, None),

@@ -162,7 +162,7 @@ fn draw_file(sheet: &mut Sheet, file: File, area: Rect) {
     let tiles: Vec<Rect> =
         (0..count).map(|it| content.cell(it, (columns, columns), side / 48.0)).collect();
     sheet.rects(&tiles, side / 34.0, fill(paint));
-    if area.width() > 130.0 {
+    if area.width() > 130.0 && !matches!(file, File::Unsynced(_)) {
         sheet.text(area.offset(14.0, 28.0), tr!("Checkpoint"), bold(16.0, palette(tone).text));
     }
     let style = bold(sheet.pick(18.0, 13.0, 13.0), Paint::Ink).centred();

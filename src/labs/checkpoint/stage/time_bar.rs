@@ -10,7 +10,8 @@ use crate::history::{Activity, Phase};
 const FLAG: &str = "M-1.5 0V-34H24l-6 8 6 8H1.5V0z";
 
 pub fn draw(sheet: &mut Sheet, facts: &Facts, bar: Rect) {
-    let phases: Vec<&Phase> = facts.finished_phases.iter().chain([&facts.phase]).collect();
+    let mut phases: Vec<&Phase> = facts.finished_phases.iter().chain([&facts.phase]).collect();
+    phases.dedup_by(|next, phase| next.activity.is_down() && phase.activity.is_down());
     let (start, now) = (phases[0].from, sheet.scene().time);
     let total = now.since(start).us().max(1) as f64;
     let x_of = |phase: &Phase| bar.at(phase.from.since(start).us() as f64 / total, 0.0).x;
@@ -37,8 +38,7 @@ pub fn draw(sheet: &mut Sheet, facts: &Facts, bar: Rect) {
             sheet.text_in(area, label, style);
         }
         (until, right) = (phase.from, left);
-        let is_crash =
-            phase.activity.is_down() && index > 0 && !phases[index - 1].activity.is_down();
+        let is_crash = phase.activity.is_down() && index > 0;
         let at = xy(left.min(bar.right - icon), baseline - icon * 0.2);
         if !(is_crash || phase.follows_checkpoint)
             || at.x < title.right + icon
