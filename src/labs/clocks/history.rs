@@ -38,6 +38,8 @@ pub struct Trip {
     pub from: usize,
     pub to: usize,
     pub sent_at: Time,
+    /// When the link delivers the post, even if the receiver does not read it then.
+    due_at: Time,
     pub ends_at: Time,
     pub fate: Fate,
     pub was_receiver_paused: bool,
@@ -97,6 +99,7 @@ impl History {
     pub fn follow_trips(&mut self, world: &World<Phone>) {
         let is_paused = |phone| world.condition(phone_id(phone)) == Some(Condition::Paused);
         for (key, trip) in self.trips.iter_mut().filter(|(_, trip)| trip.fate == Fate::Travelling) {
+            trip.was_receiver_paused &= trip.due_at <= world.now();
             trip.was_receiver_paused |= is_paused(trip.to);
             (trip.ends_at, trip.fate) = match (world.flight(*key), world.fired().last()) {
                 (Some(flight), _) => (world.arrival(flight), Fate::Travelling),
@@ -119,6 +122,7 @@ impl History {
                     from,
                     to,
                     sent_at,
+                    due_at: ends_at,
                     ends_at,
                     fate: Fate::Travelling,
                     was_receiver_paused: is_paused(to),

@@ -89,7 +89,7 @@ fn visible_rows(posts: &[&Post], mistake: Option<Mistake>) -> Vec<Row> {
     };
     // An answer whose question has scrolled away would look like a mistake.
     let mut start = end.saturating_sub(SCREEN_ROWS);
-    if mistake.is_none() && start > 0 && posts[start].is_answer() {
+    while mistake.is_none() && start > 0 && start + 1 < end && posts[start].is_answer() {
         start += 1;
     }
     // An empty row would suggest that the phone has no other posts.
@@ -301,5 +301,48 @@ mod tests {
     fn a_full_screen_counts_the_posts_that_it_omits() {
         let drawn = Drawn::after("lab clocks seed=1; 7s stop");
         assert_eq!(drawn.texts().filter(|it| *it == "2 more posts").count(), 3);
+    }
+
+    #[test]
+    fn a_post_that_has_arrived_is_not_called_lost() {
+        let drawn = Drawn::after(
+            "lab clocks seed=2326; 1520ms cut n1 n3; 3074ms fault n2 clock -2s; 4554ms heal all; 6220ms stop",
+        );
+        assert!(drawn.texts().all(|it| it != "Question lost"));
+    }
+
+    #[test]
+    fn the_note_prefers_a_running_receiver() {
+        let drawn = Drawn::after(
+            "lab clocks seed=2032; 3060ms link n1 n3 latency=2s; 3837ms crash n3; 6322ms partition n2 | n1 n3; 8328ms stop",
+        );
+        assert!(drawn.texts().any(|it| it == "Question lost"));
+    }
+
+    #[test]
+    fn a_pause_that_ended_before_the_arrival_is_no_cause() {
+        let drawn = Drawn::after(
+            "lab clocks talk_ms=0; 1s link n1 n3 latency=2s; 1s command n1 say; 1500ms pause n3; 2s resume n3; 3500ms stop",
+        );
+        assert!(drawn.texts().any(|it| it == "Post delayed on the way"));
+    }
+
+    #[test]
+    fn answers_scroll_away_with_their_questions() {
+        let drawn = Drawn::after(
+            "lab clocks seed=8717; 1111ms command n1 ask; 1250ms fault n2 clock -2s; 3450ms pause n3; 4014ms resume n3; 5394ms stop",
+        );
+        assert!(matches!(
+            drawn.subject::<Chat>().screens[1].rows[..],
+            [Row::Gap(4), Row::Shown(_)]
+        ));
+    }
+
+    #[test]
+    fn a_phone_that_failed_before_its_crash_is_not_excused() {
+        let drawn = Drawn::after(
+            "lab clocks talk_ms=0; 1s pause n3; 1s command n1 say; 7s crash n3; 8s stop",
+        );
+        assert!(drawn.texts().all(|it| !it.contains("do not count")));
     }
 }

@@ -146,16 +146,22 @@ impl Diagram<'_> {
         };
         let troubled = self
             .trips()
-            // The fate of a second copy does not matter.
+            // Once another copy has arrived, this one matters only if it explains a mistake.
             .filter(|it| {
-                self.chat.screens[it.to].shown_at(it.post).is_none_or(|at| at > it.sent_at)
+                let screen = &self.chat.screens[it.to];
+                let matters = screen.mistake.is_some()
+                    || screen.is_disordered
+                    || matches!(it.fate, Fate::Delivered | Fate::Held);
+                screen.shown_at(it.post).is_none_or(|at| matters && at > it.sent_at)
             })
             .filter(|it| {
                 it.fate == Fate::Lost
                     || is_queued(it)
                     || self.is_slow(it) && self.progress(it) > 0.3
             });
-        if let Some(trip) = troubled.min_by_key(|it| (!is_question(it.post), it.sent_at)) {
+        let is_stopped = |phone| sheet.condition(phone_id(phone)) != Condition::Up;
+        let rank = |it: &&Trip| (is_stopped(it.to), !is_question(it.post), it.sent_at);
+        if let Some(trip) = troubled.min_by_key(rank) {
             let text = match (trip.fate, is_question(trip.post)) {
                 (Fate::Lost, true) => tr!("Question lost"),
                 (Fate::Lost, false) => tr!("Post lost"),

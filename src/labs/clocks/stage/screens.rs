@@ -101,7 +101,7 @@ impl Screen {
         match condition {
             Condition::Down => {
                 sheet.text_in(body, tr!("The phone is off"), sheet.note_style(Tone::Bad));
-                if sheet.is_wide() {
+                if sheet.is_wide() && !self.is_failing {
                     let note = tr!("Its missed posts do not count as failures");
                     sheet.text_in(body.cell(2, (1, 3), 0.0), note, sheet.note_style(Tone::Quiet));
                 }
