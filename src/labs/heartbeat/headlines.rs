@@ -13,6 +13,7 @@ pub fn claims(
     requests: &RequestLog,
     taken_over: &[NodeId],
     replaced_alive: &[NodeId],
+    unserved: &[NodeId],
 ) -> Vec<Claim> {
     let is_up = |node| world.condition(node) == Some(Condition::Up);
     let has_failed = requests.service().failed;
@@ -36,6 +37,10 @@ pub fn claims(
     let suspected = judged(monitor, true);
     if suspected == nodes && is_isolated(world, MONITOR) {
         return vec![claim!(monitor_cut_off)];
+    }
+    // A suspicion does not explain the failure of another node's shard.
+    if has_failed && !suspected.is_empty() && !suspected.iter().any(|it| unserved.contains(it)) {
+        return Vec::new();
     }
     let is_served = requests.serves_everybody(world.now());
     let is_replaced = |node: &NodeId| {

@@ -253,7 +253,9 @@ impl Spec<Node> for HeartbeatSpec {
         {
             return vec![claim!(starting_up)];
         }
-        headlines::claims(world, requests, &self.taken_over(), &self.replaced_alive())
+        let unserved =
+            Vec::from_iter(self.shards.iter().filter(|it| !it.is_served).map(|it| it.shard_id));
+        headlines::claims(world, requests, &self.taken_over(), &self.replaced_alive(), &unserved)
     }
 
     fn fact(&self, name: &str, _: &[Fact], world: &World<Node>) -> Option<Fact> {

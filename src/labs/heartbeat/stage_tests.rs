@@ -180,3 +180,9 @@ fn all_shards_lag_at_a_slow_store() {
         assert_eq!(lagging(&format!("1s pause n3; {end}ms stop")), 0, "{end} ms");
     }
 }
+
+#[test]
+fn unread_heartbeats_are_not_called_silence() {
+    let drawn = after("1s slow m1 200ms; 4s stop");
+    assert!(!drawn.texts().any(|it| it.contains("of silence")));
+}

@@ -79,7 +79,8 @@ fn draw_trace(sheet: &mut Sheet, facts: &Facts, row: &Row, cell: Rect) {
             fill(colours.tint),
         );
         draw_silence(sheet, Rect { left: right, ..area });
-        if is_tall {
+        // Heartbeats may be waiting unread at a slow monitor.
+        if is_tall && facts.monitor == NodeState::Works {
             let size = sheet.pick(20.0, 13.0, 13.0);
             let text = tr!("{time} of silence", time = brief(silence));
             sheet.text(
