@@ -43,7 +43,12 @@ pub fn claims(world: &World<Node>, requests: &RequestLog, alarms: FalseAlarms) -
     if ignores_late && is_false_alarm {
         return vec![claim!(late_heartbeats_ignored, nodes = suspected)];
     }
-    claims.extend(suspicion_claim(world, suspected, &trusted));
+    let is_cut = suspected.iter().any(|it| world.is_cut(*it, MONITOR));
+    claims.extend(suspicion_claim(world, suspected.clone(), &trusted).and_then(|it| match it.id {
+        "pause_suspected" if is_cut => Some(claim!(suspected_without_crash, nodes = suspected)),
+        "some_suspects_crashed" if trusted.iter().any(|it| world.node(*it).is_none()) => None,
+        _ => Some(it),
+    }));
     claims.extend(monitor.and_then(|monitor| longer_silence_claim(world, monitor)));
     claims
 }

@@ -39,6 +39,7 @@ pub struct Sender {
     pub node: NodeId,
     state: NodeState,
     pub is_stalled: bool,
+    has_altered_link: bool,
     is_suspected: bool,
     reading: Option<Reading>,
 }
@@ -54,10 +55,11 @@ pub struct Reading {
 }
 
 impl Reading {
-    /// Describes the silence. A monitor that has heard nothing since it started knows only how long it has waited.
-    fn silence_note(&self) -> String {
-        let time = brief(self.silence);
-        if self.has_heard { tr!("Silence: {time}") } else { tr!("Waited: {time}") }
+    /// Describes the silence. A monitor that is slow, or has heard nothing yet, knows only how long it has waited.
+    fn silence_note(&self, monitor: NodeState) -> String {
+        let time = time_text(self.silence);
+        let is_known = self.has_heard && monitor == NodeState::Works;
+        if is_known { tr!("Silence: {time}") } else { tr!("Waited: {time}") }
     }
 }
 
@@ -107,10 +109,15 @@ impl Facts {
             });
             let is_suspected =
                 running.and_then(|it| phi_opinion(it, node)).is_some_and(|it| it.suspected);
+            let link = format!("link {node} {MONITOR} ");
             Sender {
                 node,
                 state,
                 is_stalled: state.is_running() && stalled.contains(&node),
+                has_altered_link: world
+                    .ledger()
+                    .faults()
+                    .any(|it| it.present && it.what.starts_with(&link)),
                 is_suspected,
                 reading,
             }
@@ -150,6 +157,7 @@ impl Facts {
                 it.state == NodeState::Crashed,
                 it.state != NodeState::Works || it.is_stalled,
                 reading.has_timed_out,
+                it.has_altered_link,
                 reading.detector.deviation_us() as u64 / 100_000,
             )
         })
@@ -185,6 +193,11 @@ impl Subject for Facts {
         };
         self.nodes.iter().map(row).collect()
     }
+}
+
+/// Formats a time precisely enough to compare it with the fixed timeout.
+fn time_text(time: Span) -> String {
+    if time < Span::from_secs(1) { format!("{} ms", time.us() / 1_000) } else { brief(time) }
 }
 
 fn phi_text(phi: f64) -> String {

@@ -106,3 +106,28 @@ fn no_tick_reads_as_the_value_of_the_fixed_timeout() {
     let drawn = Drawn::after("lab phi seed=4148; 1391ms slow n1 200ms; 7836ms stop");
     assert_eq!(["225 ms", "405 ms"].map(|tick| drawn.texts().any(|it| it == tick)), [false, true]);
 }
+
+#[test]
+fn unread_heartbeats_are_not_called_silence() {
+    let drawn = after("1s slow m1 200ms; 4s stop");
+    assert!(!drawn.texts().any(|it| it.contains("Silen")));
+}
+
+#[test]
+fn the_curve_belongs_to_the_node_with_an_irregular_link() {
+    assert_eq!(shown("1s link n2 m1 latency=0s..60ms; 1050ms stop", ""), Some(2));
+}
+
+#[test]
+fn false_alarms_are_not_attributed_to_the_shown_node() {
+    let drawn = after("1s set jitter_ms 40; 9s stop");
+    assert!(drawn.texts().any(|it| it.contains("all nodes")));
+}
+
+#[test]
+fn a_silence_is_not_rounded_to_the_fixed_timeout() {
+    let is_at_limit = |end: &u32| {
+        after(&format!("1s crash n1; {end}ms stop")).texts().any(|it| it == "Silence: 160 ms")
+    };
+    assert!((1_040..1_180).step_by(2).filter(is_at_limit).count() <= 1);
+}

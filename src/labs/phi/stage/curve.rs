@@ -1,12 +1,11 @@
 //! Draws phi against the time since the last heartbeat, above the gaps from which the monitor computes it.
 
-use faultline_kit::detection::stage::brief;
-use faultline_picture::heartbeats::{BASELINE, draw_heartbeats};
+use faultline_picture::heartbeats::{BASELINE, NodeState, draw_heartbeats};
 use faultline_picture::{Key, Paint, Point, Rect, Sheet, Sign, Tone, bold, fill, stroke, xy, xywh};
 use faultline_sim::{Span, tr};
 
 use super::areas::Areas;
-use super::{Facts, Reading, Sender};
+use super::{Facts, Reading, Sender, time_text};
 
 /// Number of straight segments of a curve.
 const SEGMENTS: u64 = 80;
@@ -173,8 +172,8 @@ impl Chart<'_> {
             if mean.us() * 3 > self.length { (0.0, style) } else { (1.0, style.right()) };
         let at = self.gaps.at(side, 0.14).moved(if side == 0.0 { -40.0 } else { -10.0 }, 0.0);
         let note = match places.is_empty() {
-            true => tr!("Assumed: {time}", time = brief(mean)),
-            false => tr!("Expected: {time}", time = brief(mean)),
+            true => tr!("Assumed: {time}", time = time_text(mean)),
+            false => tr!("Expected: {time}", time = time_text(mean)),
         };
         sheet.caption(
             at,
@@ -203,9 +202,9 @@ impl Chart<'_> {
                 sheet.note_style(Tone::Doubt).centred(),
             );
         }
-        let text = match self.reading.has_heard {
-            true => tr!("Silent for {time}", time = brief(silence)),
-            false => self.reading.silence_note(),
+        let text = match self.reading.has_heard && self.facts.monitor == NodeState::Works {
+            true => tr!("Silent for {time}", time = time_text(silence)),
+            false => self.reading.silence_note(self.facts.monitor),
         };
         let at =
             xy(self.plot.left + 4.0, self.y(self.facts.threshold) + sheet.pick(40.0, 22.0, 22.0));

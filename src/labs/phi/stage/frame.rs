@@ -119,7 +119,7 @@ pub fn draw_verdicts(
         (
             tr!("Fixed timeout"),
             facts.fixed_timeout.to_string(),
-            reading.silence_note(),
+            reading.silence_note(facts.monitor),
             reading.has_timed_out,
             Tone::Doubt,
         ),
@@ -127,9 +127,9 @@ pub fn draw_verdicts(
     for (index, (title, value, note, suspects, tone)) in detectors.into_iter().enumerate() {
         let cell = area.cell(index, sheet.pick((1, 2), (1, 2), (2, 1)), sheet.pick(16.0, 8.0, 8.0));
         sheet.panel(cell, if suspects { tone } else { Tone::Quiet });
-        let rows = [0.17, 0.72, 0.88];
-        let [top, middle, bottom] =
-            sheet.pick(rows, rows, [0.3, 0.57, 0.83]).map(|y| cell.at(0.5, y));
+        let [top, middle, bottom] = sheet
+            .pick([0.17, 0.68, 0.82], [0.17, 0.72, 0.88], [0.3, 0.57, 0.83])
+            .map(|y| cell.at(0.5, y));
         let title =
             if sheet.is_upright() && index == 0 { tr!("Phi: {value}") } else { title.into() };
         sheet.text(top, &title, sheet.title_style(tone).centred());
@@ -156,7 +156,9 @@ pub fn draw_verdicts(
         );
         if let Some(count) = alarms.and_then(|it| it[index]) {
             let tone = if count > 0 { Tone::Bad } else { Tone::Quiet };
-            sheet.text(bottom, &tr!("False alarms: {count}"), sheet.note_style(tone).centred());
+            let scope = if count > 0 && sheet.is_wide() { tr!("Total for all nodes") } else { "" };
+            let style = sheet.note_style(tone).centred();
+            sheet.caption(bottom, &tr!("False alarms: {count}"), style, (scope, Tone::Quiet));
         }
     }
 }
