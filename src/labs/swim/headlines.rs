@@ -73,10 +73,9 @@ pub fn claims(world: &World<Node>, requests: &RequestLog, trace: &GossipTrace) -
             (count, true) => claim!(crash_noticed, node, count),
             (count, false) => claim!(pause_noticed, node, count),
         });
-        if is_declared
-            && let Some(&other) =
-                declared.iter().find(|it| votes(**it, MemberStatus::Failed) * 2 > running.len())
-        {
+        let mut excluded =
+            declared.iter().filter(|it| votes(**it, MemberStatus::Failed) * 2 > running.len());
+        if is_declared && let (Some(&other), None) = (excluded.next(), excluded.next()) {
             claims.push(claim!(another_declared, node, other));
         }
         // A member that has restarted or is cut off can stay unaware long after the others have agreed.

@@ -193,3 +193,24 @@ fn an_early_suspicion_among_later_ones_is_not_shown_as_a_detection() {
     assert!(drawn.subject::<Facts>().members[5].informed.unwrap().is_early);
     assert!(!drawn.texts().any(|it| it.contains("first-hand")));
 }
+
+#[test]
+fn the_detection_of_a_pause_is_not_that_of_a_later_crash() {
+    let drawn = after("1s pause n3; 4s crash n3; 5s stop");
+    assert!(!drawn.texts().any(|it| it.contains("first-hand")));
+}
+
+#[test]
+fn an_earlier_false_claim_is_not_news_of_a_pause() {
+    let drawn = Drawn::after(
+        "lab swim seed=8974; 1220ms crash n3; 2810ms fault n1 slander n2; 3100ms pause n2; 6742ms stop",
+    );
+    assert!(!drawn.texts().any(|it| it.contains("Heard by gossip")));
+}
+
+#[test]
+fn a_member_that_has_withdrawn_its_verdict_is_not_called_late() {
+    let drawn =
+        Drawn::after("lab swim seed=9729; 1757ms slow n8 200ms; 4082ms crash n3; 7586ms stop");
+    assert!(!drawn.texts().any(|it| it.contains("yet")));
+}

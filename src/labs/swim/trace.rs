@@ -52,6 +52,8 @@ pub struct GossipSubject {
     pub node: NodeId,
     /// True if the event is a restart of the member; false if it is a crash or a pause.
     pub has_restarted: bool,
+    /// The member's condition after the event.
+    condition: Option<Condition>,
     /// When the news of a restart stops being shown.
     expires_at: Time,
 }
@@ -115,15 +117,16 @@ impl GossipTrace {
         self.observe_probes(world, id);
         self.observe_ping(world, slot, from);
         self.observe_doubts(world, slot, from);
-        let gone = world.condition(id) != Some(Condition::Up);
+        let condition = world.condition(id);
+        let gone = condition != Some(Condition::Up);
         let back =
             last.happening == StepKind::Start && self.subject.is_some_and(|it| it.node == id);
-        // A further fault of a stopped member does not change how the others learned of its silence.
-        let is_traced = self.subject.is_some_and(|it| it.node == id && !it.has_restarted)
+        // Slowing a stopped member does not change how the others learned of its silence.
+        let is_traced = self.subject.is_some_and(|it| it.node == id && it.condition == condition)
             && !self.informed.is_empty();
         if last.happening == StepKind::Disturbed && gone && !is_traced || back {
             let expires_at = world.now() + RESTART_DISPLAY_TIME;
-            let about = GossipSubject { node: id, has_restarted: back, expires_at };
+            let about = GossipSubject { node: id, has_restarted: back, condition, expires_at };
             // Members may know already, for example if the member was cut off.
             let knowing = world.roster().ids().iter().filter(|it| about.is_known_to(world, **it));
             let direct = |node| InformedMember { node, hop: 0, source: Some(id), is_early: false };

@@ -152,12 +152,12 @@ fn draw_heading(sheet: &mut Sheet, facts: &Facts, band: &Band, tone: Tone) {
         0 if early > 0 => (all, tr!("Suspected it before or since"), tone),
         0 if facts.is_all_to_all => (all, tr!("Missed its heartbeats"), tone),
         0 => (all, tr!("Suspected it first-hand"), tone),
+        1 if early == all => (all, tr!("Earlier gossip"), tone),
         1 => (all, tr!("Heard by gossip"), tone),
         2 => (all, tr!("Two or more hops"), tone),
         _ if unaware == 0 => (all, tr!("Not running"), Tone::Bad),
         _ if facts.has_unconvinced_source() => (unaware, tr!("Not convinced"), Tone::Quiet),
-        _ if unaware < all => (unaware, tr!("Running, unaware"), Tone::Quiet),
-        _ => (all, tr!("Not yet aware"), Tone::Quiet),
+        _ => (unaware, tr!("Running, unaware"), Tone::Quiet),
     };
     let title = trn!(count, "{count} member", "{count} members");
     let style = bold(sheet.pick(20.0, 13.0, 13.0), palette(tone).text);
