@@ -42,7 +42,9 @@ pub fn claims(
             && results.iter().any(|it| it.hears_indirectly)
             && !detector_suspects(world, DetectorKind::Probe, world.config().setting_index(), node)
     };
-    let are_notable = alarms >= NOTABLE_FALSE_ALARMS;
+    // Beside a paused or cut-off node, they would seem to mean the present suspicion.
+    let are_notable =
+        alarms >= NOTABLE_FALSE_ALARMS && silent.iter().all(|it| world.node(*it).is_none());
     match least_suspected {
         Some((0, node)) => vec![claim!(undetected, node)],
         Some((count, node)) if count + 1 == results.len() && is_reached_indirectly(node) => {

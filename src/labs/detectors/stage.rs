@@ -98,7 +98,7 @@ impl Facts {
             } else {
                 0
             },
-            has_helper: has_helper(world, trace.node),
+            has_helper: monitor == NodeState::Works && has_helper(world, trace.node),
             patience: patience(trace.node),
         };
         Facts {
@@ -120,9 +120,10 @@ impl Facts {
         match silence.alarm(kind, self.setting) {
             Some((at, alarm)) if suspects || has_ended => match alarm {
                 // The time since the fault says nothing about a detector that was already waiting, was not running,
-                // or still reached the node.
+                // lagged, or still reached the node.
                 AlarmKind::Detection(_)
                     if silence.follows_restart
+                        || silence.is_late(at)
                         || silence.was_relayed(kind, at)
                         || silence.head_start(self.interval).is_some() =>
                 {

@@ -290,3 +290,79 @@ fn a_detector_that_missed_a_crash_is_not_called_never_wrong() {
     assert!(drawn.texts().any(|it| it == "Missed"));
     assert!(!drawn.texts().any(|it| it.contains("wrong")));
 }
+
+#[test]
+fn a_loss_is_not_blamed_for_the_lag_of_the_monitor() {
+    let drawn = after("1s slow m1 200ms; 1s link n1 m1 loss=50%; 5s stop");
+    assert!(!drawn.texts().any(|it| it.contains(" lost")));
+}
+
+#[test]
+fn unread_heartbeats_are_not_called_silence() {
+    let drawn = after("1s slow m1 200ms; 4s stop");
+    assert!(!drawn.texts().any(|it| it.contains("Silent")));
+}
+
+#[test]
+fn a_slow_monitor_promises_no_waiting_times() {
+    let drawn = Drawn::after(
+        "lab detectors seed=9940; 3979ms slow m1 200ms; 6343ms pause n2; 7772ms slow n4 200ms; 10172ms stop",
+    );
+    assert!(!drawn.texts().any(|it| it.contains("Up to")));
+}
+
+#[test]
+fn an_alarm_that_the_monitor_delayed_has_no_detection_time() {
+    let drawn = Drawn::after(
+        "lab detectors seed=6664; 3951ms crash n4; 4577ms slow m1 200ms; 6126ms cut n3 n1; 8447ms stop",
+    );
+    assert!(!drawn.texts().any(|it| it.contains("1040 ms")));
+}
+
+#[test]
+fn a_cut_that_outlasts_a_pause_is_not_a_new_fault() {
+    let drawn = after("1s cut n1 m1; 2s pause n1; 4s resume n1; 5s stop");
+    assert!(!drawn.texts().any(|it| it.contains("3 s earlier")));
+}
+
+#[test]
+fn a_silence_that_outlasts_a_crash_is_not_its_length() {
+    let drawn = after("1s crash n1; 2s cut n1 m1; 3s restart n1; 5s stop");
+    assert!(!drawn.texts().any(|it| it.contains("Silent for")));
+}
+
+#[test]
+fn a_silence_from_before_a_crash_is_not_its_length() {
+    let drawn = Drawn::after(
+        "lab detectors seed=7955; 1128ms slow n3 200ms; 3956ms crash n4; 5331ms crash n3; 8549ms stop",
+    );
+    assert!(!drawn.texts().any(|it| it.contains("Silent for")));
+}
+
+#[test]
+fn suspecting_a_running_node_behind_a_cut_is_explained() {
+    let drawn = after("1s partition n2 | n1 n3 n4 m1; 2s crash n1; 4s stop");
+    assert!(!drawn.texts().any(|it| it.contains("None")));
+}
+
+#[test]
+fn a_lost_heartbeat_raises_a_false_alarm_only_about_a_healthy_node() {
+    let has_false_alarms = |fault| {
+        let drawn = after(&format!("1s {fault}; 2s link n1 m1 loss=50%; 9s stop"));
+        drawn.subject::<Facts>().results.iter().any(|it| it.false_alarms > 0)
+    };
+    assert_eq!(["cut m1 n1", "slow n1 200ms"].map(has_false_alarms), [true, false]);
+}
+
+#[test]
+fn one_lost_heartbeat_does_not_make_suspecting_a_slow_node_a_false_alarm() {
+    let drawn = Drawn::after(
+        "lab detectors seed=1771; 3808ms pause m1; \
+         6046ms link n1 m1 latency=1ms..10ms loss=20%; \
+         6046ms link n2 m1 latency=1ms..10ms loss=20%; \
+         6046ms link n3 m1 latency=1ms..10ms loss=20%; \
+         6046ms link n4 m1 latency=1ms..10ms loss=20%; \
+         8199ms slow n1 200ms; 9664ms resume m1; 10977ms stop",
+    );
+    assert!(!drawn.texts().any(|it| it == "False alarm"));
+}

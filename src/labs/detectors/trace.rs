@@ -37,14 +37,14 @@ pub struct Trace {
 pub struct Silence {
     pub start: Time,
     pub end: Option<Time>,
-    /// The node's latest fault during the silence, and when it began. A slowdown replaces no other fault.
+    /// The node's fault during the silence, and its start. A stop replaces any fault, and a cut a slowdown.
     pub fault: Option<(NodeState, Time)>,
     /// Number of heartbeats that were lost during the silence.
     pub lost: u64,
     /// Whether the monitor itself was paused or slow during the silence.
     pub is_monitor_late: bool,
-    /// Whether that was so before the first alarm.
-    has_late_alarm: bool,
+    /// The time of the first alarm since then.
+    first_late_alarm: Option<Time>,
     /// Whether it began with a restart of the monitor, and not with a heartbeat.
     pub follows_restart: bool,
     /// The heartbeats around the silence, each with whether it arrived.
@@ -71,9 +71,14 @@ impl Silence {
         matches!(self.fault, Some((NodeState::Crashed, _)))
     }
 
-    /// Returns whether the monitor's lag has delayed an alarm, or may still do so.
+    /// Returns whether the monitor's lag has delayed every alarm, or may still do so.
     pub fn is_detection_late(&self) -> bool {
-        self.has_late_alarm || self.is_monitor_late && self.alarms.is_empty()
+        self.is_monitor_late && self.alarms.iter().all(|it| self.is_late(it.0))
+    }
+
+    /// Returns whether the monitor had lagged before the alarm at `time`.
+    pub fn is_late(&self, time: Time) -> bool {
+        self.first_late_alarm.is_some_and(|it| it <= time)
     }
 
     /// Returns the time from which detections are measured, once there is one.
@@ -84,9 +89,10 @@ impl Silence {
         })
     }
 
-    /// Returns how long the silence had lasted when the node became unreachable, if it was long by then.
+    /// Returns how long the silence had lasted when the node became faulty, if it was long by then.
     pub fn head_start(&self, interval: Span) -> Option<Span> {
-        let lead = self.unreachable_since()?.max(self.start).since(self.start);
+        let onset = self.unreachable_since().or(self.fault.map(|it| it.1))?;
+        let lead = onset.max(self.start).since(self.start);
         is_long(lead, interval).then_some(lead)
     }
 
@@ -157,7 +163,8 @@ impl Trace {
         }
         if may_have_new_fault {
             let state = NodeState::of(world, node, MONITOR);
-            let replaces = |(old, _)| old != state && state != NodeState::Slow;
+            let replaces =
+                |(old, _)| old != state && (old == NodeState::Slow || !state.is_running());
             if state != NodeState::Works && trace.current.fault.is_none_or(replaces) {
                 Rc::make_mut(trace).current.fault = Some((state, now));
             }
@@ -165,8 +172,9 @@ impl Trace {
     }
 
     pub fn add_alarm(&mut self, now: Time, instances: InstanceSet, kind: AlarmKind) {
-        self.current.has_late_alarm |=
-            self.current.is_monitor_late && self.current.alarms.is_empty();
+        if self.current.is_monitor_late {
+            self.current.first_late_alarm.get_or_insert(now);
+        }
         self.current.alarms.retain(|(_, by, _)| *by != instances);
         self.current.alarms.push((now, instances, kind));
     }

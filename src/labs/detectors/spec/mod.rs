@@ -396,8 +396,12 @@ impl DetectorsSpec {
             let truth = self.ground_truth.iter().find(|truth| truth.node == *node);
             let unreachable = truth.and_then(|truth| truth.unreachable_since);
             let is_alive = truth.is_some_and(|truth| truth.down_since.is_none());
+            let silence = &self.traces[usize::from(node.number()) - 1].current;
+            let is_disturbed = silence.lost > 0 || silence.is_monitor_late;
             let kind = match unreachable {
                 Some(since) => AlarmKind::Detection(now.since(since)),
+                None if silence.fault.is_none() && is_disturbed => AlarmKind::False,
+                None if has_backlog(world, *node, world.config().interval) => AlarmKind::Stall,
                 None if world.is_silent(*node, MONITOR) => AlarmKind::Stall,
                 None => AlarmKind::False,
             };

@@ -50,11 +50,11 @@ pub fn draw_nodes(sheet: &mut Sheet, facts: &Facts, shown: &Watched, areas: &Are
         );
     }
     if sheet.is_wide() {
-        draw_caption(sheet, facts);
+        draw_caption(sheet, facts, shown);
     }
 }
 
-fn draw_caption(sheet: &mut Sheet, facts: &Facts) {
+fn draw_caption(sheet: &mut Sheet, facts: &Facts, shown: &Watched) {
     let title = match facts.nodes.len() {
         4 => tr!("Four nodes").into(),
         count => trn!(count, "One node", "{count} nodes"),
@@ -64,8 +64,8 @@ fn draw_caption(sheet: &mut Sheet, facts: &Facts) {
         .nodes
         .iter()
         .fold((0, 0), |(lost, sent), it| (lost + it.trace.lost, sent + it.trace.sent));
-    let is_beating =
-        facts.nodes.iter().any(|it| matches!(it.state, NodeState::Works | NodeState::CutOff));
+    let is_beating = shown.state != NodeState::Slow
+        && facts.nodes.iter().any(|it| matches!(it.state, NodeState::Works | NodeState::CutOff));
     let percent = ((100 * lost + sent / 2) / sent.max(1)).max(1);
     let notes = [
         is_beating.then(|| tr!("A heartbeat every {interval}", interval = facts.interval)),
@@ -100,18 +100,16 @@ pub fn draw_stopped_monitor(sheet: &mut Sheet, facts: &Facts, areas: &Areas) {
     };
     sheet.text_in(areas.trace, title, sheet.title_style(Tone::Bad));
     for (index, result) in facts.results.iter().enumerate() {
-        let text = match result.mean_detection_time.map(milliseconds) {
-            Some(time) => tr!("Mean time to detect: {time}"),
-            None => tr!("No time measured yet").into(),
-        };
+        let Some(time) = result.mean_detection_time.map(milliseconds) else { continue };
         let at = xy(areas.earlier.left, areas.row(index).at(0.0, sheet.pick(0.63, 0.66, 0.85)).y);
-        sheet.text(at, &text, sheet.note_style(Tone::Quiet));
+        sheet.text(at, &tr!("Mean time to detect: {time}"), sheet.note_style(Tone::Quiet));
     }
 }
 
 pub fn draw_detectors(sheet: &mut Sheet, facts: &Facts, areas: &Areas) {
     let (size, left) = (sheet.pick(18.0, 13.0, 13.0), sheet.pick(1_108.0, 544.0, 262.0));
-    let heading = sheet.pick(tr!("False alarms so far"), tr!("False alarms"), tr!("False alarms"));
+    let heading =
+        sheet.pick(tr!("False alarms, all nodes"), tr!("False alarms"), tr!("False alarms"));
     sheet.text(xy(left, areas.heading_y()), heading, bold(size, Paint::Ink));
     for (index, result) in facts.results.iter().enumerate() {
         let (at, count) =
@@ -125,22 +123,18 @@ pub fn draw_detectors(sheet: &mut Sheet, facts: &Facts, areas: &Areas) {
             bold(sheet.pick(22.0, 15.0, 15.0), palette(tone).text).right(),
         );
         match (count, sheet.is_wide()) {
-            (0, true) if result.has_suspected_slow_node => {
-                sheet.text(
-                    end.moved(12.0, 0.0),
-                    tr!("Slow nodes do not count"),
-                    sheet.note_style(Tone::Quiet),
-                );
-            }
             (0, true) => {
                 // The stronger words need a working monitor, and a detector that has done worse.
                 let stands_out = facts.monitor == NodeState::Works
                     && facts.results.iter().any(|it| it.false_alarms > 0);
-                let note = match result.has_suspected_live_node || !stands_out {
-                    true => tr!("false alarms" => "None"),
-                    false => tr!("Never fooled"),
-                };
-                sheet.text(end.moved(13.0, 0.0), note, sheet.note_style(tone));
+                let (note, tone) =
+                    match (result.has_suspected_slow_node, result.has_suspected_live_node) {
+                        (true, _) => (tr!("Slow nodes do not count"), Tone::Quiet),
+                        (_, true) => (tr!("Outages do not count"), Tone::Quiet),
+                        _ if stands_out => (tr!("Never fooled"), tone),
+                        _ => (tr!("false alarms" => "None"), tone),
+                    };
+                sheet.text(end.moved(12.0, 0.0), note, sheet.note_style(tone));
             }
             (0, false) => {}
             (_, true) => draw_crosses(sheet, end.moved(22.0, -6.0), count),

@@ -151,6 +151,11 @@ impl<'a> Window<'a> {
             }
             _ if self.excuses_suspicions() => tr!("Suspecting it is not a false alarm").into(),
             _ if self.follows_lost_heartbeats() => tr!("At first, the silence is the same").into(),
+            // The length would include unread heartbeats, or the time since a repair.
+            Paint::Special if self.silence.is_monitor_late => String::new(),
+            Paint::Seen if self.silence.end.is_none() && self.node.state.is_running() => {
+                String::new()
+            }
             _ => tr!("Silent for {time}"),
         };
         sheet.caption(
@@ -197,7 +202,7 @@ impl<'a> Window<'a> {
                     (tr!("The monitor is slow").into(), Tone::Bad)
                 }
                 (None, _) => (tr!("Since the last beat").into(), Tone::Special),
-                (_, 0) if self.silence.is_monitor_late => {
+                _ if self.silence.is_detection_late() => {
                     (tr!("The monitor lagged").into(), Tone::Doubt)
                 }
                 (Some(end), 0)
@@ -275,7 +280,9 @@ impl<'a> Window<'a> {
         let (end, sign, tone, label) = match verdict {
             Verdict::Waits => return self.draw_waiting_bar(sheet, kind, lane),
             Verdict::Alarm(at, AlarmKind::False) => {
-                (at, Sign::Wrong, Tone::Bad, tr!("False alarm").into())
+                let is_earlier = self.silence.fault.is_some_and(|(_, onset)| at < onset);
+                let label = if is_earlier { earlier } else { tr!("False alarm") };
+                (at, Sign::Wrong, Tone::Bad, label.into())
             }
             Verdict::Alarm(at, AlarmKind::Detection(took)) => {
                 (at, Sign::Seen, Tone::Plain, milliseconds(took))
@@ -345,7 +352,7 @@ impl<'a> Window<'a> {
         shade(sheet, bar, fill(Paint::Blue));
         let Some(patience) = self.node.patience.filter(|_| sheet.is_revealed()) else { return };
         // A slow monitor or an indirect answer can prolong the wait.
-        if self.end > self.silence.start + patience[kind as usize] {
+        if self.silence.is_monitor_late || self.end > self.silence.start + patience[kind as usize] {
             return;
         }
         let outline = self.until(self.silence.start + patience[kind as usize], lane);
