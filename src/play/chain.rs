@@ -125,6 +125,7 @@ fn timed_steps(lab: &Lab, scene: Option<&Scene>, fault: Option<&ShownFault>) -> 
         pending::is_harm_unknown(scene, &it.record)
             || it.relevance.may_delay
             || it.relevance.is_far_behind
+            || it.timing.alone_at(FaultStage::Error).is_some()
             || it.record.present && scene.error.is_some()
     };
     if scene.zip(fault).is_some_and(may_do_harm) {

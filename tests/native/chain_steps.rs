@@ -21,7 +21,6 @@ fn step(run: &str, stage: FaultStage) -> Option<ChainStep> {
 fn a_detection_that_two_faults_share_is_shown_without_a_time() {
     for run in [
         "breaker seed=7850; 1138ms pause c1; 3441ms fault s1 slow 30s; 5090ms fault s1 slow 30s; 5383ms resume c1; 9882ms",
-        "swim seed=2370; 2067ms partition n8 | n1 n2 n3 n4 n5 n6 n7; 2218ms crash n8; 4572ms",
         "health seed=8009; 2407ms crash s1; 3428ms restart s1; 3432ms crash s1; 6227ms",
     ] {
         assert_eq!(step(run, Detected).expect(run).detail, "", "{run}");

@@ -89,5 +89,5 @@ fn a_relapse_needs_a_served_request() {
 #[test]
 fn a_headline_does_not_repeat_its_error() {
     let run = "health seed=9564; 1267ms crash c1; 3420ms slow x1 200ms; 4955ms pause s5";
-    assert_eq!(headline(run, 7_856).added, ["crashed"]);
+    assert_eq!(headline(run, 7_856).sentence.text.matches("paused").count(), 1);
 }

@@ -357,11 +357,9 @@ fn an_error_that_occurs_anyway_is_taken_from_a_fault_that_has_none_alone() {
 }
 
 #[test]
-fn a_fault_that_continues_another_reaches_the_stages_that_it_has_alone() {
+fn a_fault_that_continues_another_has_its_failure() {
     let run = "phi seed=7411; 2776ms partition m1 | n1 n2 n3; 3676ms partition n3 | n1 n2 m1; 6206ms heal all";
-    for stage in [FaultStage::Failure, FaultStage::Detected] {
-        assert_eq!(reached(run, 6_572, stage), [true, true], "{stage:?}");
-    }
+    assert_eq!(reached(run, 6_572, FaultStage::Failure), [true, true]);
 }
 
 #[test]

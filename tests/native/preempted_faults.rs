@@ -122,7 +122,7 @@ fn an_overdue_request_counts_once() {
 
 #[test]
 fn a_crashed_client_is_not_given_as_the_cause_of_an_election() {
-    assert_ne!(headline("raft seed=4127; 2015ms crash c1; 2795ms partition c1 | n1 n2 n3 n4 n5 c2; 2998ms pause n2; 4991ms heal all", 5_821).added.first(), Some(&"crashed"));
+    assert_eq!(headline("raft seed=4127; 2015ms crash c1; 2795ms partition c1 | n1 n2 n3 n4 n5 c2; 2998ms pause n2; 4991ms heal all", 5_821).id, "paused");
 }
 
 #[test]

@@ -1,6 +1,8 @@
 //! A fault is not put beside words or marks that belong to another one.
 
-use faultline::sim::faults::FaultStage::{Detected, Error, Failure};
+use faultline::sim::faults::FaultStage;
+use faultline::sim::faults::FaultStage::{Detected, Error, Failure, FalseAlarm, Masked, Recovered};
+use faultline_play::chain::chain_in_order;
 
 use crate::neighbouring_faults::shown_fault;
 use crate::overlapping_faults::session_at;
@@ -32,7 +34,7 @@ fn the_cause_of_the_words_is_named_before_any_other_fault() {
             6_958,
             "cut_off_from_all",
         ),
-        ("checkpoint seed=1289; 1682ms slow w1 200ms; 3046ms crash c1", 5_600, "crashed"),
+        ("checkpoint seed=4136; 3635ms pause c1; 5727ms cut w1 c1", 8_365, "link_cut"),
     ] {
         assert_eq!(headline(run, ms).added.first(), Some(&cause), "{run}");
     }
@@ -176,5 +178,229 @@ fn a_customer_who_never_asks_is_not_said_to_have_stopped_asking() {
         )
         .id,
         "no_requests"
+    );
+}
+
+fn reached_stages(run: &str, ms: u64) -> Vec<FaultStage> {
+    let session = session_at(run, ms);
+    let fault = &faults(&session)[shown_fault(run, ms).unwrap()];
+    let steps = chain_in_order(session.lab(), &session.scene(), Some(fault));
+    steps.iter().filter(|it| it.time.is_some()).map(|it| it.step.stage).collect()
+}
+
+#[test]
+fn the_chain_gives_no_verdict_that_the_run_has_not_tested() {
+    for (run, ms, stage) in [
+        (
+            "supervisor seed=2637; 2134ms partition s1 | w1 w2 w3 o1 c1; 2881ms crash w2; 5520ms heal all",
+            7_090,
+            Detected,
+        ),
+        (
+            "supervisor seed=3257; 3798ms partition s1 | w1 w2 w3 o1 c1; 5878ms crash w3; 8805ms restart w3",
+            12_093,
+            Detected,
+        ),
+        (
+            "generals seed=9667; 2520ms slow n1 200ms; 3444ms partition n3 | n1 n2 n4; 4493ms heal all",
+            4_724,
+            FalseAlarm,
+        ),
+        (
+            "heartbeat seed=564; 2754ms crash n1; 3696ms cut n1 m1; 3696ms cut n1 m2; 5894ms crash m1",
+            10_090,
+            Masked,
+        ),
+        (
+            "detectors seed=7455; 1600ms crash m1; 4102ms link n1 m1 latency=1ms..10ms loss=20%; 4102ms link n2 m1 latency=1ms..10ms loss=20%; 4102ms link n3 m1 latency=1ms..10ms loss=20%; 4102ms link n4 m1 latency=1ms..10ms loss=20%; 6822ms restart m1",
+            7_114,
+            Masked,
+        ),
+        (
+            "heartbeat seed=6001; 1876ms crash m1; 3718ms cut n1 m1; 3718ms cut n1 m2",
+            7_971,
+            Recovered,
+        ),
+    ] {
+        assert!(!reached_stages(run, ms).contains(&stage), "{run}");
+    }
+}
+
+#[test]
+fn an_error_precedes_its_detection() {
+    assert_eq!(
+        reached_stages("shards seed=6626; 1634ms crash n4; 2164ms pause n8", 3_980)[1],
+        Error
+    );
+}
+
+#[test]
+fn a_fault_that_has_harmed_no_further_request_has_no_failure() {
+    for (run, ms, fault) in [
+        (
+            "shards seed=2663; 1531ms slow n8 200ms; 2402ms pause n3; 3899ms fault r1 poison 400; 5622ms resume n3",
+            6_295,
+            2,
+        ),
+        (
+            "bulkhead seed=2541; 1582ms cut g1 s1; 1582ms cut s1 g1; 2036ms crash s2; 2187ms heal all",
+            2_673,
+            1,
+        ),
+    ] {
+        assert_eq!(step(run, ms, fault, Failure).reached, None, "{run}");
+    }
+}
+
+#[test]
+fn a_fault_that_blocks_requests_alone_needs_no_partner() {
+    let joint = step("shards seed=5996; 1401ms pause n8; 4405ms crash n5; 7302ms partition n4 | n1 n2 n3 n5 n6 n7 n8 r1", 9_699, 2, Failure).detail;
+    for (run, ms, fault) in [
+        (
+            "bulkhead seed=6367; 3343ms crash s3; 3748ms restart s3; 6001ms partition g1 | c1 s1 s2 s3",
+            8_861,
+            1,
+        ),
+        (
+            "versions seed=2065; 2062ms partition c1 | g1 v1 v2 v3; 2808ms fault v1 program set; 2808ms fault v2 program text; 2808ms fault v3 program swaps; 2808ms command c1 sort 4 2 7 4; 4578ms pause c1; 6938ms heal all",
+            7_897,
+            0,
+        ),
+    ] {
+        assert_ne!(step(run, ms, fault, Failure).detail, joint, "{run}");
+    }
+}
+
+#[test]
+fn a_fault_with_a_negligible_share_is_not_named() {
+    for (run, ms, id) in [
+        (
+            "bulkhead seed=1793; 3108ms fault s1 slow 30s; 5490ms crash c1; 6349ms set call_timeout_ms 500; 6629ms restart c1",
+            7_839,
+            "fault_present",
+        ),
+        (
+            "bulkhead seed=6367; 3343ms crash s3; 3748ms restart s3; 6001ms partition g1 | c1 s1 s2 s3",
+            8_861,
+            "contributing_fault",
+        ),
+        (
+            "bully seed=8050; 1572ms slow n1 200ms; 1977ms partition n1 | n2 n3 n4 n5; 3649ms crash n4; 5378ms heal all",
+            5_829,
+            "crashed",
+        ),
+    ] {
+        assert!(!headline(run, ms).added.contains(&id), "{run}");
+    }
+}
+
+#[test]
+fn every_cause_of_a_labs_words_is_named_during_a_failure() {
+    assert!(headline("shards seed=2985; 3920ms pause n3; 6670ms fault r1 hot 400; 8094ms partition n8 | n1 n2 n3 n4 n5 n6 n7 r1; 10544ms heal all", 11_953).added.contains(&"contributing_fault"));
+}
+
+#[test]
+fn the_present_obstacle_of_a_user_precedes_a_past_fault() {
+    assert_eq!(headline("conflicts seed=5055; 3556ms pause n1; 6091ms resume n1; 6300ms partition c1 | n1 n2 c2", 9_171).added[0], "cut_off_from_all");
+}
+
+#[test]
+fn a_client_between_two_requests_is_not_silenced_by_the_fault_of_another() {
+    assert_eq!(count("pbft seed=2391; 3251ms cut c2 n1; 5163ms slow c1 200ms", 9_527).served, 1);
+}
+
+#[test]
+fn a_detection_is_unclear_if_the_node_was_suspected_already() {
+    for (run, ms, fault) in [
+        ("swim seed=2370; 2067ms partition n8 | n1 n2 n3 n4 n5 n6 n7; 2218ms crash n8", 4_572, 1),
+        (
+            "phi seed=6792; 1513ms partition n3 | n1 n2 m1; 3839ms heal n3 m1; 5317ms crash n3",
+            6_857,
+            1,
+        ),
+        (
+            "phi seed=4852; 3010ms slow m1 200ms; 3156ms crash n2; 4240ms partition m1 | n1 n2 n3",
+            7_249,
+            2,
+        ),
+        (
+            "phi seed=7411; 2776ms partition m1 | n1 n2 n3; 3676ms partition n3 | n1 n2 m1; 6206ms heal all",
+            6_572,
+            1,
+        ),
+        (
+            "raid seed=4690; 2468ms crash d4; 5015ms fault d3 flip 1 3; 6638ms cut a1 d4; 8036ms restart d4",
+            8_970,
+            2,
+        ),
+    ] {
+        let session = session_at(run, ms);
+        let steps = chain_in_order(session.lab(), &session.scene(), Some(&faults(&session)[fault]));
+        assert!(steps.iter().any(|it| it.step.stage == Detected && it.is_unclear), "{run}");
+    }
+}
+
+#[test]
+fn an_outage_names_a_further_fault_in_the_way() {
+    for (run, ms, id) in [
+        ("breaker seed=9100; 3973ms fault s1 failing 80%; 6942ms slow g1 200ms", 10_342, "slow"),
+        (
+            "saga seed=9126; 3953ms fault s3 refuse; 6395ms crash s1; 8283ms crash s4",
+            9_641,
+            "crashed",
+        ),
+        (
+            "checkpoint seed=1306; 2264ms partition w1 | c1; 4295ms fault w1 die; 6701ms crash w1; 8464ms restart w1",
+            9_167,
+            "cut_off",
+        ),
+        (
+            "checkpoint seed=556; 1114ms crash w1; 3550ms restart w1; 5750ms cut w1 c1; 6958ms heal all",
+            8_091,
+            "ended_fault",
+        ),
+        ("saga seed=7376; 2906ms crash s1; 5833ms restart s1; 8424ms pause s1", 10_891, "paused"),
+    ] {
+        assert!(headline(run, ms).added.contains(&id), "{run}");
+    }
+}
+
+#[test]
+fn a_tolerated_fault_does_not_share_a_failure_that_it_made_no_worse() {
+    for (run, ms, fault) in [
+        (
+            "raid seed=3211; 1318ms crash d1; 1318ms crash d2; 1755ms partition c1 | d1 d2 d3 d4 a1; 2683ms heal all",
+            3_367,
+            0,
+        ),
+        (
+            "bully seed=2656; 3123ms crash n5; 4260ms pause n4; 5954ms cut n1 n3; 6168ms restart n5",
+            6_393,
+            2,
+        ),
+        (
+            "progression seed=6024; 1938ms fault s1 memory-leak; 2270ms fault s1 memory-leak; 2270ms fault s1 race-condition; 2270ms fault s1 deadlock; 2270ms fault s1 buffer-overflow; 2270ms fault s1 overheating; 2270ms fault s1 bad-sector; 2270ms fault s1 bit-flip; 2270ms fault s1 packet-corruption; 2270ms fault s1 bad-config; 2270ms fault s1 bad-deployment; 2270ms fault s1 wrong-command; 2270ms fault s1 design-flaw; 3873ms set rate 40",
+            7_073,
+            0,
+        ),
+    ] {
+        assert_eq!(step(run, ms, fault, Failure).reached, None, "{run}");
+    }
+}
+
+#[test]
+fn a_random_burst_is_not_blamed_on_a_healed_cut() {
+    assert_eq!(shown_fault("shed seed=1194; 3803ms cut c1 s1; 4848ms heal all", 6_902), Some(0));
+}
+
+#[test]
+fn a_defect_behind_the_obstacle_keeps_nobody_waiting() {
+    assert_eq!(
+        headline(
+            "saga seed=4989; 3462ms fault s3 refuse; 3662ms partition s3 | o1 s1 s2 s4",
+            5_703
+        )
+        .added,
+        ["cut_off_from_all"]
     );
 }

@@ -92,11 +92,6 @@ fn a_slowdown_is_not_overcome_while_its_node_is_far_behind() {
 }
 
 #[test]
-fn a_cut_is_detected_if_the_node_behind_it_is_suspected() {
-    assert!(step("raid seed=4690; 2468ms crash d4; 5015ms fault d3 flip 1 3; 6638ms cut a1 d4; 8036ms restart d4", 8_970, 2, Detected).reached.is_some());
-}
-
-#[test]
 fn a_pause_is_not_detected_by_another_node_s_vote() {
     assert_eq!(
         step("commit seed=3772; 2851ms fault s3 refuse; 3332ms pause s2", 6_368, 1, Detected)

@@ -50,7 +50,13 @@ pub(super) fn captions(
             }
             FaultStage::Detected if fault.timing.alone_at(FaultStage::Detected).is_some() => "",
             FaultStage::Error if fault.relevance.is_far_behind => "",
-            FaultStage::Error | FaultStage::Failure if fault.relevance.may_delay => "",
+            FaultStage::Error | FaultStage::Failure
+                if fault.relevance.may_delay
+                    || fault.record.has(FaultStage::Masked)
+                        && fault.timing.alone_at(FaultStage::Error).is_some() =>
+            {
+                ""
+            }
             // A program need not report what it has noticed.
             FaultStage::Detected if lab.program.is_some() && lab.designer.is_none() => "",
             stage => match pending::caption(scene, &fault.record, stage) {
@@ -89,7 +95,7 @@ pub(super) fn captions(
     let is_error = cell.stage == FaultStage::Error;
     let is_quoted = is_error && !is_unseen && !fault.untimed.contains(&cell.stage);
     let quotation = is_quoted.then(|| error_caption(lab, scene, fault, entry)).flatten();
-    if is_unseen || !fault.is_timed(entry) || is_out_of_order(&fault.record, entry) {
+    if is_unseen || !fault.is_timed(entry) || is_out_of_order(&fault.record, entry, scene) {
         return both(match cell.stage {
             _ if let Some(quotation) = quotation => return (quotation, String::new()),
             FaultStage::Failure if is_joint => tr!("with another fault"),
@@ -102,14 +108,29 @@ pub(super) fn captions(
                 tr!("goal missed already")
             }
             FaultStage::Failure if fault.relevance.role.harms_alone => tr!("enough on its own"),
-            FaultStage::Failure if scene.is_some_and(|it| has_partner(it, fault, entry)) => {
-                match fault.relevance.is_tolerated_alone {
-                    true => tr!("with another fault"),
-                    false => tr!("several faults overlap"),
-                }
+            FaultStage::Failure
+                if needs_partner(fault)
+                    && scene.is_some_and(|it| has_partner(it, fault, entry)) =>
+            {
+                tr!("with another fault")
+            }
+            FaultStage::Failure
+                if FaultAction::of(&fault.record).is_stop()
+                    && fault
+                        .record
+                        .ended
+                        .is_some_and(|end| Some(end) == fault.timing.alone_at(cell.stage)) =>
+            {
+                tr!("after it came back")
             }
             // Translators: follows "Detected", if the fault had been repaired by then.
             _ if fault.is_found_too_late(entry) => tr!("only its effects"),
+            FaultStage::Recovered
+                if fault.record.has(FaultStage::Failure)
+                    && scene.is_some_and(|it| it.error.is_some() && !it.service.failed) =>
+            {
+                tr!("for users")
+            }
             _ => "",
         });
     }
@@ -195,7 +216,12 @@ fn is_joint(scene: &Scene, fault: &ShownFault, failure: &HistoryEntry) -> bool {
             && failures.any(|it| it.time == failure.time)
             && (fault.relevance.is_overcome_alone || since > start)
     };
-    fault.relevance.is_tolerated_alone && scene.faults.iter().any(is_partner)
+    needs_partner(fault) && scene.faults.iter().any(is_partner)
+}
+
+/// Returns whether a fault alone harms nobody, and not merely because no deadline has passed yet.
+fn needs_partner(fault: &ShownFault) -> bool {
+    fault.relevance.is_tolerated_alone && !fault.relevance.delays_alone
 }
 
 /// Returns whether another fault that has had an effect was injected before a failure.
@@ -240,7 +266,11 @@ fn error_caption(
     match fault.harms() {
         true if is_unchanged => Some(text),
         true => scene.and_then(|it| sole_error(lab, it)),
-        false if scene.is_some_and(|it| is_unchanged || fault.present && it.error.is_some()) => {
+        false
+            if scene.is_some_and(|it| {
+                is_unchanged || it.error.is_some() && it.faults.iter().any(|it| it.present)
+            }) =>
+        {
             None
         }
         false => Some(tr!("was “{text}”")),
@@ -256,11 +286,14 @@ fn sole_error(lab: &Lab, scene: &Scene) -> Option<String> {
 }
 
 /// Returns whether an entry's time would put an effect before its cause.
-fn is_out_of_order(fault: &FaultRecord, entry: &HistoryEntry) -> bool {
+fn is_out_of_order(fault: &FaultRecord, entry: &HistoryEntry, scene: Option<&Scene>) -> bool {
     let first = |stage| fault.history.iter().find(|it| it.stage == stage).map(|it| it.time);
     match entry.stage {
-        // Calls that fail are detected by their error replies, so the error came first.
-        FaultStage::Error if fault.what.split(' ').nth(2) == Some("failing") => {
+        // Calls that fail are detected by their error replies, so the error came first. Another fault can hide it.
+        FaultStage::Error
+            if fault.what.split(' ').nth(2) == Some("failing")
+                || scene.is_some_and(|it| it.faults.len() > 1) =>
+        {
             first(FaultStage::Detected).is_some_and(|it| it < entry.time)
         }
         // A cut that has lost no message cannot have been noticed.

@@ -35,7 +35,10 @@ pub(super) fn main_episode(shown: &ShownFault, scene: Option<&Scene>) -> FaultRe
             FaultStage::Error => {
                 is_in_time && (entry.note != NOT_SERVED || Some(*index) == first(entry.stage))
             }
-            FaultStage::FalseAlarm => is_in_time && Some(*index) == first(entry.stage),
+            // A cut loses messages, so the silence that it causes is real.
+            FaultStage::FalseAlarm => {
+                !FaultAction::of(fault).is_cut() && is_in_time && Some(*index) == first(entry.stage)
+            }
             FaultStage::Failure | FaultStage::Detected => Some(*index) == first(entry.stage),
             FaultStage::Recovered => {
                 Some(*index) == end
@@ -93,6 +96,8 @@ pub(super) fn last_harm_before(
         .record
         .ended
         .filter(|it| *it <= recovery.time && !fault.record.has(FaultStage::Detected));
+    let back =
+        back.or(fault.record.reached(FaultStage::Detected).map(|it| it.time.min(recovery.time)));
     (ends_window && is_harmed).then_some(back.map_or(harm, |it| it.max(harm)))
 }
 
@@ -165,6 +170,10 @@ fn is_in_the_way(scene: &Scene, fault: &FaultRecord, recovery: &HistoryEntry) ->
     let is_untested = are_clients_stopped(scene)
         && fault.has(FaultStage::Failure)
         && scene.faults.iter().any(had_stopped);
+    // Some labs end the error of an unnoticed fault with its detection, which repairs nothing.
+    let is_only_noticed = scene.faults.len() > 1
+        && !fault.has(FaultStage::Failure)
+        && fault.reached(FaultStage::Detected).is_some_and(|it| it.time == recovery.time);
     let is_calm =
         |(_, end): &(Time, Time)| scene.time.since(*end) > WINDOW && !scene.service.failed;
     let has_adapted = fault.has(FaultStage::Detected) && scene.failures.last().is_some_and(is_calm);
@@ -173,5 +182,5 @@ fn is_in_the_way(scene: &Scene, fault: &FaultRecord, recovery: &HistoryEntry) ->
         && fault.has(FaultStage::Failure)
         && bars.iter().skip((recovery.time.0 / width.0) as usize).all(|it| it.served() == 0);
     fault.present && (has_relapsed(fault, recovery) && !has_adapted || is_only_late)
-        || blocks(fault) && (is_unhandled || is_untested)
+        || blocks(fault) && (is_unhandled || is_untested || is_only_noticed)
 }

@@ -132,6 +132,7 @@ struct InterestRank {
     has_timed_error: bool,
     is_more_than_delay: bool,
     is_noteworthy: bool,
+    has_something_to_show: bool,
     is_still_unsettled: bool,
     latest_end: Option<Time>,
 }
@@ -202,6 +203,7 @@ fn rank_by_interest(faults: &[ShownFault], index: usize) -> InterestRank {
         has_timed_error: harms && !fault.untimed.contains(&FaultStage::Error),
         is_more_than_delay: harms && FaultAction::of(record).keyword != "slow",
         is_noteworthy: !relevance.is_incidental || relevance.has_held_up,
+        has_something_to_show: !relevance.is_incidental || record.has(FaultStage::Error),
         is_still_unsettled: is_newest_idle && is_unsettled(record),
         latest_end: record.ended.filter(|_| have_all_ended),
     }

@@ -131,12 +131,9 @@ pub(super) fn is_harm_unknown(scene: &Scene, fault: &FaultRecord) -> bool {
             |time| it.introduced().time <= time && it.ended.is_none_or(|end| time < end);
         stops_client(scene, it) && settled.is_some_and(is_stopped)
     };
-    let has_monitor =
-        scene.nodes.iter().any(|it| it.id.letter() == 'm' && it.condition == Condition::Up);
     let hinders_monitor = |it: &FaultRecord| {
         let action = FaultAction::of(it);
         it.present
-            && (it.id != fault.id || !has_monitor)
             && (action.is_stop() || action.keyword == "slow" && it.id != fault.id)
             && scene.nodes.iter().any(|node| node.id.letter() == 'm' && action.targets(node.id))
     };
@@ -195,9 +192,13 @@ fn may_relapse(scene: &Scene, fault: &FaultRecord) -> bool {
         || scene.faults.iter().any(is_active_rival)
 }
 
-/// Returns whether the fault has ended while another one still does harm.
+/// Returns whether the fault has ended while another one is still at work.
 fn is_outlasted(scene: &Scene, fault: &FaultRecord) -> bool {
-    !fault.present && scene.faults.iter().any(|other| other.present && other.harms())
+    !fault.present
+        && scene
+            .faults
+            .iter()
+            .any(|it| it.present && (it.harms() || blocks(it) && it.has(FaultStage::Activated)))
 }
 
 /// Returns whether the system may be reacting to the fault, although the ledger has no detection of it. Error replies

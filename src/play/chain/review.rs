@@ -96,6 +96,10 @@ impl BlameReview {
         }
         if !is_harmless {
             review.acquit_preempted(&suspects);
+            review.acquit_harmless(&suspects);
+        }
+        if let Some(log) = session.run().requests() {
+            preemption::acquit_bygones(&mut review.faults, log);
         }
         review.faults
     }

@@ -209,6 +209,12 @@ pub(super) fn assign_roles(
     for it in &all {
         let is_cause = |share: Share| share.weight() >= CAUSE_MIN && share.needed >= WEIGHT_MARGIN;
         let is_outweighed = leaders.iter().all(|leader| leader.index != it.index);
+        // A stopped node changes the number of users, and with it each fraction.
+        let is_marginal = faults[it.index].relevance.hits_one_of_many
+            && !faults[it.index].record.has(FaultStage::Error)
+            && it.harm() < WEIGHT_MARGIN / 2
+            && !it.is_subject()
+            && scene.service.failed;
         let role = Role {
             keeps_users_unserved: is_cause(it.failing) || is_cause(it.unserved),
             is_involved: it.met >= 2 * CAUSE_MIN || it.headline.needed > it.headline.alone,
@@ -221,8 +227,8 @@ pub(super) fn assign_roles(
             is_unrelated: is_explained
                 && is_outweighed
                 && !it.is_new
-                && it.harm() < WEIGHT_MIN
-                && it.headline.weight() == 0
+                && !(faults[it.index].relevance.has_held_up && faults[it.index].record.harms())
+                && (it.harm() < WEIGHT_MIN && it.headline.weight() == 0 || is_marginal)
                 && (scene.service.failed || it.error.weight() == 0),
         };
         for index in it.index..faults.len() {

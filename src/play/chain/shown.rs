@@ -39,8 +39,12 @@ impl ShownFault {
 
     /// Returns whether this fault only repeats an earlier one that was still present.
     pub(super) fn repeats(&self, earlier: &ShownFault) -> bool {
+        // Different buttons can begin with the same defect.
+        let is_same_press =
+            self.label == earlier.label || FaultAction::of(&self.record).keyword != "fault";
         let (own, earlier) = (&self.record, &earlier.record);
-        earlier.id < own.id
+        is_same_press
+            && earlier.id < own.id
             && earlier.what == own.what
             && earlier.ended.is_none_or(|it| it > own.introduced().time)
     }

@@ -35,6 +35,8 @@ pub(super) struct Alone {
     pub recovered_at: Option<Time>,
     /// Whether the service has stalled, even if no request has reached its deadline yet.
     pub stalls: bool,
+    /// Whether any request is held up.
+    pub delays: bool,
     pub is_present: bool,
     /// Whether the system has masked it, or has recovered from it.
     pub is_overcome: bool,
@@ -60,6 +62,7 @@ impl Alone {
             detection: first(FaultStage::Detected).map(|it| (it.time, it.by)),
             recovered_at: first(FaultStage::Recovered).map(|it| it.time),
             stalls: has_backlog(run),
+            delays: run.requests().is_some_and(|log| log.held_up(run.now(), false) > 0),
             is_present: own().any(|it| it.present),
             is_overcome: own()
                 .all(|it| matches!(it.stage(), FaultStage::Masked | FaultStage::Recovered)),

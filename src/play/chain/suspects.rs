@@ -61,7 +61,12 @@ impl Replays {
             faults.iter().enumerate().skip(faults.len().saturating_sub(REVIEWED_MAX))
         {
             let Some(press) = press_of(&fault.record, presses) else { continue };
-            let steps = press.inputs.iter().map(|it| it.step);
+            // A button's request only shows its fault, and other faults can harm that request too.
+            let is_request = |it: &&Recorded| {
+                matches!(it.input, Input::Command(node, _) if node.letter() == 'c')
+                    && matches!(press.inputs[0].input, Input::Fault(..))
+            };
+            let steps = press.inputs.iter().filter(|it| !is_request(it)).map(|it| it.step);
             let is_original = |it: &&mut Suspect| fault.repeats(&faults[it.index]);
             if let Some(original) = suspects.iter_mut().find(is_original) {
                 original.steps.extend(steps);

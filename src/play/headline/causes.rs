@@ -52,7 +52,9 @@ impl Named<'_> {
     pub fn covers(&self, fault: &Suspect, all: &[Suspect]) -> bool {
         let is_kind_named = fault.action.is_stop() || self.names_kind(fault);
         let has_rival = |node: &NodeId| {
-            let mut rivals = all.iter().filter(|it| it.is_present || it.harms());
+            let mut rivals = all
+                .iter()
+                .filter(|it| it.is_present || it.harms() || fault.action.is_cut() && fault.is_lead);
             rivals.any(|it| {
                 it.action.targets(*node)
                     && !it.action.is_cut()
@@ -107,7 +109,16 @@ impl Situation<'_> {
             if let Some(other) = all.iter().find(is_partner).filter(|_| causes.is_empty()) {
                 claim = origin.claim_past(Some(other));
             }
-            if origin.is_lead
+            // An individual user's failed request is history once a present fault holds up the next one.
+            let is_overtaken = causes.first().is_some_and(|it| {
+                it.reach > Reach::Behaviour
+                    && it.shown.relevance.has_held_up
+                    && !it.shown.relevance.has_window
+                    && self.has_client(&it.nodes)
+            });
+            if is_overtaken {
+                optional.insert(0, claim);
+            } else if origin.is_lead
                 || causes.first().is_some_and(|it| self.only_ends_load(it))
                 || !causes.iter().any(|it| it.harms())
             {

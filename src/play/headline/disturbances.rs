@@ -66,6 +66,9 @@ impl Situation<'_> {
                 && !named.covers(it, &all)
         });
         let ended = ended.min_by_key(|it| !it.nodes.iter().any(|node| subjects.contains(node)));
+        let has_failed =
+            |it: &&Suspect| it.is_lead && !it.record.present && it.record.has(FaultStage::Failure);
+        let ended = ended.map(|it| all.iter().find(has_failed).unwrap_or(it));
         let mut present: Vec<&Suspect> = all.iter().filter(matters).collect();
         // The lab's words describe its own defects, unless another fault could be taken for the cause.
         if ended.is_none() && present.iter().all(|it| it.action.keyword == "fault") {
@@ -95,7 +98,11 @@ impl Situation<'_> {
             }
         }
         let bearing = |it: &Suspect| it.shown.bearing(named.entry.map_or("error", |it| it.id));
-        let is_separate = |it: &Suspect| bearing(it) == Some(Bearing::Separate);
+        // The loss of one more server is part of the same trouble, even if the words count only some of them.
+        let is_peer = |it: &Suspect| {
+            it.reach == Reach::Node && it.shown.relevance.has_held_up && !self.has_client(&it.nodes)
+        };
+        let is_separate = |it: &Suspect| bearing(it) == Some(Bearing::Separate) && !is_peer(it);
         let separate = present.iter().copied().find(|it| is_separate(it) && self.is_felt(it));
         present.retain(|it| !is_separate(it));
         let mut ended = Vec::from_iter(ended.filter(|it| !is_separate(it)));
@@ -124,7 +131,8 @@ impl Situation<'_> {
             self.crashed_by_defect(&mentioned, &all).filter(|_| has_trouble && is_ambiguous),
         );
         if let Some(first) = ended.first() {
-            let is_first = present.iter().all(|it| it.reach == Reach::Behaviour && !it.harms());
+            let is_first = first.is_lead && !present.iter().any(|it| it.harms())
+                || present.iter().all(|it| it.reach == Reach::Behaviour && !it.harms());
             claims.insert(
                 if is_first { 0 } else { claims.len() },
                 first.claim_past(ended.get(1).copied()),

@@ -12,7 +12,7 @@ use super::causes::{Named, Sentences, is_continued, without_stopped};
 use super::served::{SILENCE, ServedCount, clients, has_no_client, swamped_client};
 use super::suspects::Suspect;
 use super::user_noun;
-use crate::chain::ShownFault;
+use crate::chain::{Bearing, ShownFault};
 use crate::fault_action::FaultAction;
 use crate::words::violated_invariant;
 
@@ -63,6 +63,12 @@ impl Situation<'_> {
             about_users = self.causes(&Named::default());
             if about_users.required.is_empty() && about_users.optional.is_empty() {
                 about_users.required.extend(self.explanation());
+                let suspects = self.suspects();
+                let causes = suspects.iter().filter(|it| {
+                    it.is_present && it.shown.bearing("error") == Some(Bearing::Cause)
+                });
+                about_users.optional =
+                    self.describe(&causes.collect::<Vec<_>>(), &Named::default(), &suspects);
             }
         }
         about_users.required.insert(0, verdict);
@@ -237,6 +243,7 @@ impl Situation<'_> {
                     && !it.record.present
                     && it.record.has(FaultStage::Failure)
                     && !it.shown.relevance.is_long_over
+                    && !it.shown.relevance.has_window
                     && !is_continued(it, &suspects)
         });
         claims.extend(ended.map(|it| it.claim("ended_fault")));

@@ -5,11 +5,13 @@ use faultline_sim::Claim;
 use super::causes::Named;
 use super::general::Situation;
 use super::suspects::{Reach, Suspect};
+use crate::chain::Bearing;
 
 impl Situation<'_> {
     /// Names a fault that keeps users unserved, and is neither `named` by the lab's words nor in the `added` sentences.
     pub fn omitted_cause(&self, named: &Named, added: &[&Claim]) -> Option<Claim> {
         let all = self.suspects();
+        let is_blocked = all.iter().any(|it| self.blocks_everybody(it));
         let is_cause = |it: &&Suspect| {
             let relevance = it.shown.relevance;
             it.is_lead && it.is_blamed && self.scene.service.failed
@@ -17,7 +19,16 @@ impl Situation<'_> {
                     && !it.record.present
                     && relevance.has_held_up
                     && !it.is_unrelated()
+                || it.is_present
+                    && named
+                        .entry
+                        .is_some_and(|entry| it.shown.bearing(entry.id) == Some(Bearing::Cause))
+                    && !it.is_unrelated()
+                    && (it.action.keyword != "fault"
+                        || relevance.role.keeps_users_unserved
+                        || !it.is_blamed)
                 || relevance.role.keeps_users_unserved
+                    && !(is_blocked && !it.is_present && relevance.has_window)
                     && it.is_active()
                     && (it.record.harms() || it.is_present || !relevance.is_long_over)
         };
@@ -33,17 +44,28 @@ impl Situation<'_> {
             .iter()
             .filter(|it| all.len() > 1 && !it.is_setup() && !it.shown.relevance.is_moot)
             .filter(|it| !is_named(it));
+        let describe = |it: &Suspect| self.describe(&[it], named, &all).into_iter().next();
         if let Some(cause) = unnamed.clone().find(is_cause) {
-            let is_past = !cause.record.present && !self.scene.service.failed;
-            return Some(cause.claim(if is_past { "ended_fault" } else { "contributing_fault" }));
+            let is_first = !all.iter().any(&is_named);
+            return match cause.record.present {
+                false if is_first || !self.scene.service.failed => Some(cause.claim("ended_fault")),
+                true if is_first => describe(cause),
+                _ => Some(cause.claim("contributing_fault")),
+            };
         }
         // Repairing the named faults would not bring the service back.
-        let is_outage = self.count.as_ref().is_some_and(|it| it.served == 0)
-            && !all.iter().any(|it| self.blocks_everybody(it));
-        let stops_service = |it: &&Suspect| {
-            is_outage && it.is_present && it.action.is_stop() && it.reach == Reach::SinglePoint
+        let is_outage = self.count.as_ref().is_some_and(|it| it.served == 0) && !is_blocked;
+        let is_in_the_way = |it: &&Suspect| {
+            let relevance = it.shown.relevance;
+            it.action.is_stop()
+                && it.record.harms()
+                && !self.is_off_path(it)
+                && (!it.shown.is_bystander || it.reach == Reach::SinglePoint)
+                || relevance.is_far_behind && relevance.is_sufficient
         };
-        unnamed.find(stops_service).map(|it| it.claim("separate_fault"))
+        unnamed
+            .find(|it| is_outage && self.scene.service.failed && it.is_present && is_in_the_way(it))
+            .and_then(describe)
     }
 }
 

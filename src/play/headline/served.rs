@@ -149,10 +149,17 @@ impl ServedCount {
 
 /// Returns the time since the last successful request, if it is long enough to make the count stale.
 fn silence(log: &RequestLog, scene: &Scene) -> Option<Span> {
+    let is_at_client = |fault: &FaultRecord| {
+        let action = FaultAction::of(fault);
+        clients(scene)
+            .any(|it| action.targets(it.id) || action.keyword == "cut" && action.mentions(it.id))
+    };
     let limit = match (scene.service.users, log.audience()) {
         // The log's answers go to users, not to jobs.
         (GOAL_WINDOW_JOBS, _) => return None,
         (GOAL_WINDOW_USERS, _) | (_, Audience::Crowd(_)) => CROWD_SILENCE,
+        // One client's fault says nothing about another one, which may be between two requests.
+        (_, Audience::Clients(_, 2..)) if scene.faults.iter().all(is_at_client) => return None,
         (_, Audience::Clients(..) | Audience::Items(..)) => SILENCE,
         _ => return None,
     };

@@ -227,6 +227,12 @@ impl Situation<'_> {
                 Reach::Behaviour => {
                     stops_node && !fault.shown.relevance.is_decisive
                         || other.is_lead
+                            && other.shown.relevance.holds_up_users
+                            && other.reach > Reach::Behaviour
+                            && fault.action.keyword == "fault"
+                            && !fault.shown.relevance.has_held_up
+                            && !fault.shown.relevance.role.keeps_users_unserved
+                        || other.is_lead
                             && other.shown.relevance.swamps_client
                             && other.is_blamed
                             && !fault.is_lead
@@ -268,6 +274,10 @@ impl Situation<'_> {
                 && fault.shown.relevance.role.is_bypassed
                 && all.iter().any(|it| it.is_lead && self.blocks_everybody(it)))
             && (!self.is_off_path(fault) || fault.harms() && !has_failed)
+            && (fault.action.keyword != "set"
+                || !all.iter().any(|it| it.is_lead && it.is_present)
+                || !fault.shown.relevance.role.is_outweighed
+                || fault.shown.relevance.role.keeps_users_unserved)
             && (fault.is_injected() || has_failed)
             && !all.iter().any(hides)
     }
@@ -318,6 +328,7 @@ impl Situation<'_> {
                 && (fault.reach > Reach::Behaviour
                     || fault.is_active() && (replays.is_sufficient || !fault.shown.is_bystander))
             || replays.holds_up_users && fault.is_lead
+            || replays.has_held_up && causes.is_empty()
         {
             return true;
         }

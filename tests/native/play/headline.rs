@@ -97,10 +97,7 @@ const GENERAL_CASES: &[(&str, &str)] = &[
         "contributing_fault",
         "lab redundancy seed=262; 1303ms crash s3; 3607ms cut b1 c1; 4263ms cut s1 b1; 7732ms stop",
     ),
-    (
-        "separate_fault",
-        "lab saga seed=8743; 2301ms fault s3 refuse; 4710ms slow o1 200ms; 6552ms crash o1; 9673ms stop",
-    ),
+    ("separate_fault", "lab replication seed=8549; 3899ms crash n3; 5706ms crash c1; 8906ms stop"),
     ("dormant", "lab supervisor seed=1; 1s fault w2 bad-config; 2s stop"),
     ("still_served", "lab breaker seed=1; 2s slow s1 1ms; 40s stop"),
     ("error", "lab request seed=1; 1s crash s1; when in-doubt: stop"),
@@ -117,7 +114,20 @@ fn every_general_headline_appears_in_a_run() {
     let file = HeadlineFile::parse(GENERAL_HEADLINES).expect("the file is valid");
     let ids: Vec<&str> = file.entries.iter().map(|entry| entry.id).collect();
     assert_eq!(ids, GENERAL_CASES.iter().map(|(id, _)| *id).collect::<Vec<_>>());
-    let endings = GENERAL_CASES.iter().map(|(id, lines)| (id, Ending::of(lines).ids()));
+    let endings = GENERAL_CASES.iter().map(|(id, lines)| {
+        let mut shown = Ending::of(lines).ids();
+        // Some sentences need the evidence of replays.
+        if !shown.contains(id) {
+            let script: Script = lines.replace("; ", "\n").parse().unwrap();
+            let mut session = faultline_play::Session::play_script(&script).unwrap();
+            session.follow_script(faultline_play::STEPS_PER_MOVE_MAX);
+            shown.extend(
+                CheckedHeadline::reviewed(&session, &session.scene(), &mut Default::default())
+                    .added,
+            );
+        }
+        (id, shown)
+    });
     let missing: Vec<_> = endings.filter(|(id, shown)| !shown.contains(*id)).collect();
     assert!(missing.is_empty(), "{missing:#?}");
 }

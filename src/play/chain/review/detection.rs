@@ -5,7 +5,7 @@ use faultline_sim::faults::FaultStage::{
     Activated, Detected, Error, Failure, FalseAlarm, Recovered,
 };
 use faultline_sim::faults::HistoryEntry;
-use faultline_sim::{Condition, NodeId, Outcome, Span, Time};
+use faultline_sim::{Condition, Outcome, Span, Time};
 
 use super::Review;
 use super::stages::TIME_MARGIN;
@@ -34,7 +34,7 @@ impl Review<'_> {
         }
     }
 
-    /// Adds the detection that a fault has alone, if the detector suspects the node already and so reports nothing new.
+    /// Adds the detection that a fault has alone, if the ledger has given the same reaction to another fault.
     pub(super) fn inherit_detection(&mut self, suspect: &Suspect) {
         let Some((time, Some(by))) = suspect.alone.and_then(|it| it.detection) else { return };
         let is_idle = self.replays.trial(self.session, suspect).0.changes_nothing(suspect.end);
@@ -45,29 +45,14 @@ impl Review<'_> {
         let is_symptom = own_action.keyword == "fault"
             || own_action.keyword == "slow" && self.faults[suspect.index].relevance.has_window;
         let delay = Span(time.0.saturating_sub(own.introduced().time.0));
-        let has_had_time = |since: Time| since + delay <= self.scene.time;
         let has_preceded = |ShownFault { record, .. }: &ShownFault| {
-            let action = FaultAction::of(record);
-            let has_same_target = target.is_some_and(|it| action.targets(it.id));
-            let is_same_alarm = |detector| match detector == Some(by) {
-                true => {
-                    has_same_target
-                        || !is_symptom && action.is_cut() && action.targets(by)
-                        || own_action.keyword == "partition" && own_action.targets(by)
-                        || is_symptom
-                            && !own_action.targets(by)
-                            && record.ended.is_some_and(has_had_time)
-                }
-                false => {
-                    has_same_target
-                        && suspect.is_destructive
-                        && (action.is_stop() || action.keyword == "partition")
-                }
-            };
+            let has_same_symptom = target.is_some_and(|it| FaultAction::of(record).targets(it.id))
+                || !own_action.targets(by)
+                    && record.ended.is_some_and(|end| end + delay <= self.scene.time);
             // A detector's doubt can outlast the recovery.
-            let doubt = if is_symptom { AFTERMATH } else { Span::ZERO };
-            record.reached(Detected).is_some_and(|it| is_same_alarm(it.by))
-                && record.reached(Recovered).is_none_or(|it| it.time + doubt > time)
+            has_same_symptom
+                && record.reached(Detected).is_some_and(|it| it.by == Some(by))
+                && record.reached(Recovered).is_none_or(|it| it.time + AFTERMATH > time)
         };
         let is_watched = nodes.iter().any(|it| it.id == by && it.condition == Condition::Up);
         // The ledger gives a reaction to one fault, even if another one is enough to bring it about.
@@ -76,10 +61,6 @@ impl Review<'_> {
                 && it.time.0.abs_diff(time.0) <= TIME_MARGIN.0
                 && own.reached(Activated).is_some_and(|first| first.time <= it.time)
         };
-        let is_hit = |node: &NodeId| {
-            own_action.targets(*node) || own_action.keyword == "cut" && own_action.mentions(*node)
-        };
-        let is_suspected = nodes.iter().any(|it| it.id == by && it.suspects.iter().any(is_hit));
         // A detector that cannot hear the node, or that suspected it wrongly, has learned nothing.
         let is_blind =
             !suspect.is_destructive && target.is_some_and(|it| self.scene.is_cut(it.id, by))
@@ -91,8 +72,7 @@ impl Review<'_> {
             && !is_idle
             && own.has(Error)
             && !own.has(Detected)
-            && (is_suspected && own.present && suspect.is_destructive
-                || self.faults[..suspect.index].iter().any(has_preceded)
+            && (is_symptom && self.faults[..suspect.index].iter().any(has_preceded)
                 || self.scene.faults.iter().flat_map(|it| &it.history).any(is_same_reaction))
         {
             let is_late = own.reached(Recovered).is_some_and(|it| it.time < time);

@@ -1,9 +1,10 @@
 //! Acquits a fault that would have harmed users, but came after another one had done so.
 
-use faultline_sim::Audience;
 use faultline_sim::faults::FaultStage::{Activated, Error, Failure};
+use faultline_sim::{Audience, RequestLog};
 
 use super::Review;
+use crate::chain::ShownFault;
 use crate::chain::amend::clear;
 use crate::chain::pending::{are_clients_stopped, stops_client};
 use crate::chain::suspects::Suspect;
@@ -11,16 +12,39 @@ use crate::fault_action::FaultAction;
 use crate::headline::has_goal_window;
 
 impl Review<'_> {
+    /// Returns whether a fault has ended another. Its replay then proves nothing, because the other remains in it.
+    fn replaces_another(&self, suspect: &Suspect, all: &[Suspect]) -> bool {
+        let start = self.faults[suspect.index].record.introduced().time;
+        all.iter()
+            .any(|it| it.index < suspect.index && self.faults[it.index].record.ended == Some(start))
+    }
+
+    /// Takes the failure from a fault that has harmed no further request, if that failure is over or is not its own.
+    pub(super) fn acquit_harmless(&mut self, suspects: &[Suspect]) {
+        let (mut harmless, mut has_cause) = (Vec::new(), false);
+        for suspect in suspects.iter().filter(|it| self.faults[it.index].record.has(Failure)) {
+            let relevance = self.faults[suspect.index].relevance;
+            let is_exempt = self.replaces_another(suspect, suspects) || self.scene.damage.is_some();
+            let (trial, _) = self.replays.trial(self.session, suspect);
+            let is_past = !self.scene.service.failed && trial.changes_nothing(suspect.end);
+            let is_early = (relevance.has_window || !self.scene.service.failed)
+                && relevance.is_tolerated_alone
+                && !relevance.stalls
+                && !(relevance.role.is_involved && self.scene.service.failed);
+            if !trial.adds_no_harm(suspect.end) {
+                has_cause = true;
+            } else if !is_exempt && (is_past || is_early) {
+                harmless.push(suspect.index);
+            }
+        }
+        harmless.into_iter().filter(|_| has_cause).for_each(|it| clear(&mut self.faults[it]));
+    }
+
     /// Returns whether users have fared no worse with a fault than without it.
     fn is_idle(&mut self, suspect: &Suspect, all: &[Suspect]) -> bool {
         let (scene, fault) = (self.scene, &self.faults[suspect.index]);
         let (role, is_client) = (fault.relevance.role, stops_client(scene, &fault.record));
-        // The replay without a successor proves nothing, because the replaced fault remains in it.
-        let replaces = |other: &Suspect| {
-            other.index < suspect.index
-                && self.faults[other.index].record.ended == Some(fault.record.introduced().time)
-        };
-        if all.iter().any(replaces) && !is_client {
+        if self.replaces_another(suspect, all) && !is_client {
             return false;
         }
         let has_dependents = !has_goal_window(&scene.service)
@@ -97,6 +121,25 @@ impl Review<'_> {
                     relevance.role.is_outweighed,
                     relevance.role.is_unrelated,
                 ) = (false, false, false);
+            }
+        }
+    }
+}
+
+/// Leaves the present failure to a weakness of the setup, if its requests have met none of the faults that have ended.
+pub(super) fn acquit_bygones(faults: &mut [ShownFault], log: &RequestLog) {
+    let is_weakness = |it: &ShownFault| it.record.introduced().step == 0 && it.record.known > 0;
+    if faults.iter().any(|it| is_weakness(it) && it.is_blamed_now() && it.relevance.has_window) {
+        for ShownFault { record, relevance, .. } in faults {
+            let action = FaultAction::of(record);
+            let leaves_no_backlog = action.is_cut() || action.keyword == "crash";
+            if leaves_no_backlog
+                && !record.present
+                && relevance.is_harm_visible
+                && log.percent_harmed_by(record.id) == 0
+                && !relevance.has_held_up
+            {
+                relevance.is_superseded = true;
             }
         }
     }

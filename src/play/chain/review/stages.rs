@@ -137,7 +137,13 @@ impl Review<'_> {
                     && record
                         .ended
                         .is_some_and(|end| entries.clone().all(|it| end + AFTERMATH < it.time));
-            let is_foreign = is_slight
+            // A check that runs at each step can find an older error in the step that cuts a link.
+            let is_coincidence = stage == Error
+                && FaultAction::of(record).keyword == "cut"
+                && self.scene.error.is_none()
+                && entries.clone().all(|it| it.time == record.introduced().time)
+                && trial.changes_nothing(suspect.end);
+            let is_foreign = (is_slight || is_coincidence)
                 && (stage == Error || is_too_early)
                 && is_dispensable
                 && suspect.alone.is_some()
