@@ -404,3 +404,16 @@ fn a_defect_behind_the_obstacle_keeps_nobody_waiting() {
         ["cut_off_from_all"]
     );
 }
+
+#[test]
+fn a_tolerated_crash_is_not_named_behind_a_bottleneck() {
+    for (run, ms) in [
+        ("health seed=2960; 2050ms slow b1 200ms; 3955ms crash s5", 6_755),
+        (
+            "raid seed=9857; 2412ms fault d4 flip 1 3; 5321ms crash d1; 5321ms crash d2; 6602ms slow a1 200ms",
+            10_243,
+        ),
+    ] {
+        assert_eq!(headline(run, ms).added, ["slow"], "{run}");
+    }
+}

@@ -39,9 +39,10 @@ impl ShownFault {
 
     /// Returns whether this fault only repeats an earlier one that was still present.
     pub(super) fn repeats(&self, earlier: &ShownFault) -> bool {
-        // Different buttons can begin with the same defect.
-        let is_same_press =
-            self.label == earlier.label || FaultAction::of(&self.record).keyword != "fault";
+        // Different buttons can begin with the same defect, and the later one may fail through its others.
+        let is_same_press = self.label == earlier.label
+            || !self.record.has(FaultStage::Failure)
+            || FaultAction::of(&self.record).keyword != "fault";
         let (own, earlier) = (&self.record, &earlier.record);
         is_same_press
             && earlier.id < own.id

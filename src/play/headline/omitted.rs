@@ -55,12 +55,14 @@ impl Situation<'_> {
         }
         // Repairing the named faults would not bring the service back.
         let is_outage = self.count.as_ref().is_some_and(|it| it.served == 0) && !is_blocked;
+        let has_bottleneck = all.iter().any(|it| it.shown.relevance.is_far_behind);
         let is_in_the_way = |it: &&Suspect| {
             let relevance = it.shown.relevance;
             it.action.is_stop()
                 && it.record.harms()
                 && !self.is_off_path(it)
-                && (!it.shown.is_bystander || it.reach == Reach::SinglePoint)
+                && (it.reach == Reach::SinglePoint
+                    || !has_bottleneck && !relevance.has_window && self.scene.error.is_some())
                 || relevance.is_far_behind && relevance.is_sufficient
         };
         unnamed
