@@ -229,7 +229,10 @@ fn open_finding(script: &str, lab: &'static Lab, start: StartPosition) -> Msg {
 fn goal_gauge(goal: &GoalStatus, names_part: bool, scene: &Scene) -> Html {
     let ppm = goal.share_ppm();
     let mut last_second = scene.requests.recent_intervals(scene.time, WINDOW).iter();
-    let is_outdated = !goal.is_met() && ppm > Some(0) && last_second.all(|it| it.served() == 0);
+    let is_outdated = scene.time.0 > 5 * WINDOW.0
+        && !goal.is_met()
+        && ppm > Some(0)
+        && last_second.all(|it| it.served() == 0);
     let period = if is_outdated { tr!("in an earlier 5 s") } else { tr!("in a 5 s window") };
     let (tone, icon, word) = if ppm.is_none() {
         ("", Icon::Clock, tr!("No data"))
