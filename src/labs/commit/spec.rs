@@ -17,7 +17,7 @@ use crate::coordinator::Phase;
 use crate::customers::{Customers, READ_DEADLINE, WAITING_MAX};
 use crate::history::{History, Source};
 use crate::message::{BANKS, COORDINATOR, Decision, bank_index};
-use crate::node::{Node, accounts, coordinator, total_money};
+use crate::node::{Node, accounts, bank, coordinator, total_money};
 use crate::rules::Rule;
 use crate::{headlines, stage};
 
@@ -75,7 +75,11 @@ impl CommitSpec {
 
     /// Returns whether a fault has ended since the last abort, so that the remaining ones may not explain it.
     pub fn is_abort_outdated(&self, world: &World<Node>) -> bool {
-        self.refused_at.is_some() && world.ledger().faults().any(|it| it.ended > self.refused_at)
+        let still_refuses = self.history.latest().is_vetoed
+            && (0..2).any(|index| bank(world, index).is_some_and(|it| it.refuses));
+        self.refused_at.is_some()
+            && !still_refuses
+            && world.ledger().faults().any(|it| it.ended > self.refused_at)
     }
 
     /// Returns whether a customer who has not failed waits for more than the one read that a normal transfer delays.
@@ -180,7 +184,7 @@ impl Spec<Node> for CommitSpec {
             1 => tr!("a bank is in doubt"),
             _ if BANKS.iter().any(|it| is_stopped(world, *it)) => tr!("an account is unavailable"),
             _ if is_stopped(world, COORDINATOR) => tr!("no transfer can start"),
-            _ if is_voting_cut(world) => tr!("no new transfer can commit"),
+            _ if is_voting_cut(world) => tr!("not all votes can arrive"),
             _ if self.refused_at.is_some() && !self.is_abort_outdated(world) => {
                 tr!("a transfer was aborted")
             }

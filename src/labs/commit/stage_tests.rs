@@ -78,3 +78,19 @@ fn the_empty_disk_is_explained_after_a_commit() {
     let drawn = Drawn::after("lab commit seed=1; 5s stop");
     assert!(drawn.texts().any(|it| it.contains("open commits")));
 }
+
+#[test]
+fn another_repair_does_not_end_the_error_of_a_refusal() {
+    let drawn = Drawn::after(
+        "lab commit seed=7462; 2201ms fault s3 refuse; 2424ms crash s2; 4072ms restart s2; 5327ms stop",
+    );
+    assert!(drawn.scene.error.is_some());
+}
+
+#[test]
+fn the_error_of_a_cut_says_only_what_its_repair_ends() {
+    let drawn = Drawn::after(
+        "lab commit seed=9680; 3852ms fault s3 refuse; 4430ms partition o1 s2 | s3; 6684ms stop",
+    );
+    assert!(!drawn.scene.error.unwrap().contains("commit"));
+}
