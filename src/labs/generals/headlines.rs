@@ -2,7 +2,7 @@
 
 use faultline_sim::{Claim, Condition, Fact, NodeId, World, claim};
 
-use super::battle::Order;
+use super::battle::{COMMANDER, Order};
 use super::faults::Faults;
 use super::node::General;
 use super::spec::{GeneralsSpec, live_generals};
@@ -113,7 +113,11 @@ fn can_deceive(world: &World<General>, liar: NodeId) -> bool {
 
 /// Names both a lie and a silence, because either may have split the generals.
 fn mixed_causes_claim(world: &World<General>, liars: Vec<NodeId>) -> Option<Claim> {
-    let Faults { stopped, cuts, .. } = Faults::of(world);
+    let Faults { stopped, mut cuts, .. } = Faults::of(world);
+    // With one round of reports, nobody passes on what a lieutenant tells a traitor.
+    cuts.retain(|(from, to)| {
+        *from == COMMANDER || world.config().reports > 1 || !liars.contains(to)
+    });
     let has_traitor = live_generals(world).any(|it| !it.lies.is_empty());
     match () {
         () if liars.is_empty() && has_traitor && !cuts.is_empty() => {
@@ -140,6 +144,7 @@ fn battle_claim(world: &World<General>, spec: &GeneralsSpec, liars: Vec<NodeId>)
             .then(|| claim!(lying, liars)),
         _ if !liars.is_empty() && spec.left_out_count(world) > 0 => None,
         _ if !spec.was_lie_heard && !liars.is_empty() && Faults::of(world).block_messages() => None,
+        _ if !liars.is_empty() && !Faults::of(world).cuts.is_empty() => None,
         [_, _, ..] if !liars.is_empty() => Some(claim!(outvoted, liars)),
         [(_, order), ..] if generals.is_empty() => Some(claim!(together, order = order.as_str())),
         _ if !spec.last_battle_liars.is_empty() => None,

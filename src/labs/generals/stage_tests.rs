@@ -366,3 +366,11 @@ fn traitors_take_part_in_a_battle() {
     );
     assert_ne!(drawn.subject::<Facts>().outcome, Outcome::Incomplete);
 }
+
+#[test]
+fn the_error_dates_a_lie_once_no_traitor_is_left() {
+    let drawn = Drawn::after(
+        "lab generals seed=4515; 2789ms fault n1 tell n2 retreat; 5218ms crash n1; 6022ms restart n1; 6779ms stop",
+    );
+    assert!(drawn.scene.error.unwrap().contains("earlier"));
+}
