@@ -20,7 +20,10 @@ pub fn claims(spec: &PbftSpec, world: &World<Node>, requests: &RequestLog) -> Ve
     let changing = running_replicas(world, |it| it.state.is_changing_view);
     let is_served = requests.serves_everybody(world.now()) && spec.serves_all_clients(world);
     let lacks_honest_votes = running - liars.len() < quorum;
+    let first_lie = world.ledger().faults().find(|it| it.present && it.what.starts_with("fault "));
+    let lied_at = first_lie.map_or(Time::ZERO, |it| it.introduced().time);
     let is_stalled = world.now().since(spec.last_execution_at) > config.timeout
+        && spec.waiting_since.iter().flatten().all(|it| *it + config.timeout > lied_at)
         && spec.has_overdue_client(world);
 
     let mut claims = Vec::new();
@@ -97,9 +100,12 @@ fn running_replicas(world: &World<Node>, test: impl Fn(&Replica) -> bool) -> Vec
 pub fn fact(spec: &PbftSpec, name: &str, world: &World<Node>) -> Option<Fact> {
     let replicas = || world.roster().all('n').iter().copied();
     let lies = |id: &NodeId| world.node(*id).is_some_and(Node::has_active_fault);
+    let (clients, primary) = (world.roster().all('c'), world.config().primary(spec.latest_view));
+    let connected = || clients.iter().filter(|it| crate::stage::is_connected(world, **it)).count();
     let is_neglected = |(id, node): (NodeId, &Node)| {
         matches!(node, Node::Client(it) if it.is_waiting && it.attempts > 1)
             && crate::stage::is_connected(world, id)
+            && !world.is_cut(id, primary)
     };
     Some(match name {
         "liars" => Fact::Nodes(replicas().filter(lies).collect()),
@@ -110,16 +116,12 @@ pub fn fact(spec: &PbftSpec, name: &str, world: &World<Node>) -> Option<Fact> {
         {
             0_usize.into()
         }
-        "reachable-users" => world
-            .roster()
-            .all('c')
-            .iter()
-            .filter(|it| crate::stage::is_connected(world, **it))
-            .count()
-            .into(),
-        // A gap between requests is no outage, while only stopped or isolated clients lack an answer.
+        "reachable-users" if connected() < clients.len() => connected().into(),
+        // A gap between requests is no outage, while only clients that cannot ask the primary lack an answer.
         "rare-requests"
             if has_connected_quorum(world, |it| !it.lies.is_liar())
+                && (!spec.has_overdue_client(world)
+                    || replicas().any(|it| it != primary && world.reaches(primary, it)))
                 && !world.living().any(is_neglected) =>
         {
             true.into()

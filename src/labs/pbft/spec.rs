@@ -75,7 +75,7 @@ pub struct PbftSpec {
     /// Number of messages that replicas sent for each sequence number.
     message_counts: Rc<BTreeMap<u64, u64>>,
     /// The time at which each client started waiting, if it is waiting.
-    waiting_since: [Option<Time>; 2],
+    pub(super) waiting_since: [Option<Time>; 2],
     /// Whether each client's last accepted result is false.
     pub has_false_result: [bool; 2],
     requests_answered: u64,
@@ -165,29 +165,21 @@ impl Spec<Node> for PbftSpec {
         };
         if has_primary_among(world, &is_sound) {
             // Errors are sampled at steps, and none may follow for a replica that the votes cannot reach.
-            let newest = live_replicas(world).map(|(_, it)| it.state.last_executed).max()?;
-            let is_stranded = |node, replica: &Replica| {
-                let heard = world.roster().all('n').iter().filter(|it| !world.is_cut(**it, node));
-                replica.state.last_executed < newest
-                    && (heard.count() < quorum
-                        || world.is_cut(world.config().primary(self.latest_view), node))
-            };
             let behind = live_replicas(world).filter(|(node, it)| {
                 is_up_and_honest(world, *node)
-                    && (self.is_behind(it, world) || is_stranded(*node, it))
+                    && (self.is_behind(it, world) || self.is_stranded(*node, it, world))
             });
             let (node, _) = behind.min_by_key(|(_, it)| it.is_current_primary)?;
             return Some(tr!("{node} has fallen behind").into());
         }
         let sound = live_replicas(world).filter(|(node, _)| is_sound(*node)).count();
         Some(match sound < quorum {
-            true => tr!("too few honest replicas are running").into(),
-            false
-                if world.condition(world.config().primary(self.latest_view))
-                    != Some(Condition::Up) =>
+            _ if world.condition(world.config().primary(self.latest_view))
+                != Some(Condition::Up) =>
             {
                 tr!("the primary is not running").into()
             }
+            true => tr!("too few honest replicas are running").into(),
             false if !is_sound(world.config().primary(self.latest_view)) => {
                 tr!("the primary lies").into()
             }
@@ -459,6 +451,14 @@ impl PbftSpec {
         let latency = world.config().latency;
         let is_recent = world.now().since(self.last_execution_at) <= latency + latency;
         replica.state.last_executed + u64::from(is_recent) < newest
+    }
+
+    /// Returns whether a replica lacks a request whose proposal or votes cannot reach it.
+    pub(super) fn is_stranded(&self, node: NodeId, replica: &Replica, world: &World<Node>) -> bool {
+        let heard = world.roster().all('n').iter().filter(|it| !world.is_cut(**it, node));
+        live_replicas(world).any(|(_, it)| it.state.last_executed > replica.state.last_executed)
+            && (heard.count() < world.config().quorum()
+                || world.is_cut(world.config().primary(self.latest_view), node))
     }
 
     /// Returns whether a replica still asks for a view that has already begun.

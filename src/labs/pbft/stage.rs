@@ -273,6 +273,7 @@ impl<'a> StageBuilder<'a> {
             Some(it) if self.is_primary(it) => Role::Primary,
             Some(it) if self.spec.is_behind(it, self.world) => Role::Behind,
             Some(it) if it.is_current_primary => Role::OldPrimary,
+            Some(it) if self.spec.is_stranded(id, it, self.world) => Role::Behind,
             Some(_) => Role::Backup,
         }
     }

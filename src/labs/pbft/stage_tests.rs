@@ -247,3 +247,19 @@ fn no_client_looks_served_without_a_quorum() {
     let drawn = Drawn::after("lab pbft seed=5981; 3278ms pause n4; 3761ms crash n1; 5247ms stop");
     assert!(!drawn.texts().any(|it| it.contains("got balance")));
 }
+
+#[test]
+fn the_error_does_not_blame_one_crash_for_a_lost_quorum() {
+    let drawn = Drawn::after(
+        "lab pbft seed=9394; 3647ms cut c2 n1; 5651ms fault n4 wrong-digest; 6355ms crash n1; 7691ms stop",
+    );
+    assert!(drawn.scene.error.unwrap().contains("primary"));
+}
+
+#[test]
+fn the_error_and_the_card_agree_on_an_isolated_replica() {
+    let drawn = Drawn::after(
+        "lab pbft seed=5575; 1559ms partition n2 | n1 n3 n4 c1 c2; 2106ms partition n4 | n1 n2 n3 c1 c2; 3367ms stop",
+    );
+    assert_eq!(drawn.subject::<Facts>().replicas[3].role, Role::Behind);
+}
