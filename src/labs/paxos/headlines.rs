@@ -108,7 +108,8 @@ pub fn fact(fact: &str, arguments: &[Fact], spec: &PaxosSpec, world: &World<Node
         "accept-quorum" => config.accept_quorum().into(),
         "reachable-users" => {
             let running = Name::BOTH.iter().filter(|it| is_running(world, **it)).count();
-            (running - spec.stranded_agents(world).len()).into()
+            let is_stalled = !spec.stranded_agents(world).is_empty();
+            (running - if is_stalled { agents_without_quorum(world).len() } else { 0 }).into()
         }
         "stranded" => agents_without_quorum(world).into(),
         "rejections" => history.round(arguments.first()?.number()? as u64)?.rejected.count().into(),

@@ -249,3 +249,9 @@ fn a_blocked_request_in_the_picture_counts_as_waiting_at_once() {
         assert_eq!(end.run.fact("waiting-users", &[]), Some(1_usize.into()), "{fault}");
     }
 }
+
+#[test]
+fn the_picture_counts_no_idle_client_as_served_during_a_stall() {
+    let end = play("lab paxos seed=3442; 3818ms crash a3; 3958ms pause a1; 5528ms stop");
+    assert_eq!(end.run.fact("reachable-users", &[]), Some(0_usize.into()));
+}
