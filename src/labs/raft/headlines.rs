@@ -100,6 +100,10 @@ fn stopped_leader_claim(world: &World<Node>, former: NodeId, server: &Server) ->
         (true, true) => claim!(leader_down_unnoticed, former),
         (false, true) => claim!(leader_paused_unnoticed, former),
         (false, false) => claim!(leader_paused, former),
+        // `needs_votes` does not name the leader, so another crashed server would be taken for it.
+        _ if all_servers(world).any(|(id, it, _)| id != former && it == Condition::Down) => {
+            claim!(leader_down, former)
+        }
         (true, false) => match best_candidate(world).filter(|(_, it, _)| it.term() > server.term())
         {
             Some((candidate, it, votes)) => {
