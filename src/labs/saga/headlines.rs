@@ -17,6 +17,7 @@ pub fn claim(spec: &SagaSpec, world: &World<Node>, requests: &RequestLog) -> Opt
     let (journal, amount) = (journal(world), missing_money(world));
     let in_transit = amount > 0 && spec.lost_money == 0 && !journal.phase.is_finished();
     match world.condition(COORDINATOR)? {
+        Condition::Down if journal.phase == TransferPhase::Undoing => return None,
         Condition::Down => return in_transit.then(|| claim!(crashed_in_the_middle, amount)),
         Condition::Paused => return None,
         Condition::Up => {}
@@ -63,7 +64,8 @@ pub fn claim(spec: &SagaSpec, world: &World<Node>, requests: &RequestLog) -> Opt
         TransferPhase::Undoing
             if is_blocked(world) && (journal.step_index + 1..STEP_COUNT).any(is_started) =>
         {
-            Some(claim!(undo_blocked, service = asked))
+            let reaches_others = world.roster().all('s').iter().any(|it| is_reachable(world, *it));
+            reaches_others.then(|| claim!(undo_blocked, service = asked))
         }
         TransferPhase::Undoing => undo_claim(spec, world, journal, Some(journal.step_index)),
         TransferPhase::AwaitingOutcome if (0..STEP_COUNT).any(is_refused) => {

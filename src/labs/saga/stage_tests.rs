@@ -128,3 +128,9 @@ fn a_step_that_will_be_refused_has_not_started() {
     let drawn = Drawn::after("lab saga; 1s fault s3 refuse; 2s stop");
     assert_eq!(drawn.texts().filter(|it| *it == "Not started").count(), 4);
 }
+
+#[test]
+fn a_completed_transfer_is_not_called_blocked() {
+    let error = |at| after(&format!("; {at}s crash o1; 7s stop")).scene.error;
+    assert_eq!(error(5), error(1));
+}
