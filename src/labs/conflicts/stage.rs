@@ -13,7 +13,7 @@ use faultline_sim::{Condition, Outcome, RequestLog, Time, World, tr};
 
 use crate::LAB;
 use crate::config::{Data, Policy};
-use crate::node::{CLIENTS, Node, REPLICAS};
+use crate::node::{CLIENTS, Node, REPLICAS, side_of};
 use crate::shop::Command;
 use crate::spec::ConflictsSpec;
 use crate::spec::fork::Fork;
@@ -44,10 +44,8 @@ pub struct Facts {
     has_diverged: bool,
     /// The last outcome of each client that is not served.
     failures: [Option<Outcome>; 2],
-    /// Whether each client can use its replica without a delay.
-    are_reachable: [bool; 2],
     is_change_refused: [bool; 2],
-    /// Each client's last request that has ended.
+    /// Each client's last request, if it has ended.
     last_commands: [Option<Command>; 2],
     consistency: Rc<Consistency>,
 }
@@ -86,16 +84,11 @@ impl Facts {
             has_converged: latest.merged.is_some() || spec.replicas.have_converged(),
             has_diverged: spec.has_diverged,
             failures: [0, 1].map(|side| spec.history.outcomes[side].filter(|_| is_failing(side))),
-            are_reachable: [0, 1].map(|side| {
-                let (client, replica) = (CLIENTS[side], REPLICAS[side]);
-                [(client, replica), (replica, client)]
-                    .iter()
-                    .all(|(from, to)| world.reaches(*from, *to) && world.is_prompt(*to))
-            }),
             is_change_refused: spec.history.is_change_refused,
             last_commands: CLIENTS.map(|id| {
                 let last = spec.history.finished.iter().rfind(|it| it.operation.op.client == id);
-                last.map(|it| it.operation.act.command)
+                let is_idle = spec.history.pending[side_of(id)].is_none();
+                last.filter(|_| is_idle).map(|it| it.operation.act.command)
             }),
             consistency: spec.history.consistency().clone(),
         }

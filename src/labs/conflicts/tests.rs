@@ -346,3 +346,10 @@ fn the_picture_ends_a_bar_when_its_client_gives_up() {
     };
     assert!(place("read: no reply").right < place("remove milk").left);
 }
+
+#[test]
+fn an_old_timeout_is_not_blamed_on_a_new_cut() {
+    let drawn = Drawn::after("lab conflicts; 3s pause n1; 6s resume n1; 7s cut c1 n1; 9s stop");
+    assert!(drawn.texts().any(|it| it.contains("no reply earlier")));
+    assert!(drawn.texts().all(|it| it != "Request: read"));
+}
