@@ -158,6 +158,12 @@ impl Client {
         write || read
     }
 
+    /// Returns whether a write has been sent only to its quorum so far.
+    pub fn has_yet_to_propagate(&self, version: Version) -> bool {
+        self.is_propagation_pending
+            && self.latest_write.as_ref().is_some_and(|it| it.version == version && it.retries == 0)
+    }
+
     // ---- Writing ----
 
     /// Sends the queued writes, unless the previous batch is still unconfirmed.

@@ -48,6 +48,7 @@ pub struct Quorums {
     pub sizes: (usize, usize),
     /// The number that two confirmed writes share, if any.
     pub conflict: Option<u64>,
+    pub is_propagation_pending: bool,
 }
 
 /// A write or a read, and the replicas that have answered it.
@@ -194,7 +195,10 @@ impl<'a> StageBuilder<'a> {
                 self.spec.epochs.confirmed_count(),
             )
         } else {
+            let (version, _) = self.spec.last_quorum_write;
+            let writer = spec::client(self.world, NodeId::client(version.client.max(1)));
             let quorums = Quorums {
+                is_propagation_pending: writer.is_some_and(|it| it.has_yet_to_propagate(version)),
                 write: self.blocked_write().or_else(|| self.confirmed_write(&replicas)),
                 read: self.displayed_read(),
                 sizes: (

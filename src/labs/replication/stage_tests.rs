@@ -182,3 +182,9 @@ fn the_caption_of_a_read_names_its_client() {
     );
     assert!(drawn.texts().any(|it| it.starts_with("Client 1") && it.contains("#2")));
 }
+
+#[test]
+fn a_write_that_was_sent_only_to_its_quorum_says_so() {
+    let is_unsent = |end| after(end).texts().any(|it| it.contains("not sent"));
+    assert_eq!(["; 3s stop", "; 1s crash n1; 3900ms stop"].map(is_unsent), [true, false]);
+}

@@ -228,6 +228,9 @@ fn write_caption(facts: &Facts, quorums: &Quorums) -> (String, String, Tone) {
         // A replica with a newer write may have skipped this one.
         _ if has_newer(&facts.replicas, number) => String::new(),
         0 => tr!("It has reached every replica").into(),
+        _ if quorums.is_propagation_pending => {
+            tr!("The client has not sent it to the rest yet").into()
+        }
         lagging => trn!(
             lagging,
             "One replica does not have it yet",
@@ -302,7 +305,7 @@ fn draw_rule(sheet: &mut Sheet, area: Rect, facts: &Facts, quorums: &Quorums) {
         }
         true => (
             format!("{write} + {read} > {all}"),
-            tr!("Every read overlaps the latest write"),
+            tr!("Reads overlap every confirmed write"),
             Tone::Good,
         ),
         false => (
