@@ -37,6 +37,11 @@ pub fn claims(spec: &QueueSpec, world: &World<Node>, requests: &RequestLog) -> V
     if can_take_over(world) && !is_overdue {
         claims.extend(stranded_order(world).map(|(order, worker)| claim!(stranded, order, worker)));
     }
+    let has_backlog = world.ledger().faults().count() > 1
+        && orders
+            .all
+            .iter()
+            .any(|it| !it.is_poison && it.has_waited(world.config().visibility, now));
     if can_take_over(world) || is_overdue && overdue().all(|it| it.is_poison) {
         // A poison order does no harm until it is delivered.
         let is_tried_poison = |it: Letter| it.is_poison && it.deliveries > 0;
@@ -45,7 +50,7 @@ pub fn claims(spec: &QueueSpec, world: &World<Node>, requests: &RequestLog) -> V
             let blocks = index == 0 && world.config().ordering == Ordering::Strict;
             if blocks {
                 claims.push(claim!(blocked, order));
-            } else if overdue().all(|it| it.is_poison) {
+            } else if overdue().all(|it| it.is_poison) && (is_overdue || !has_backlog) {
                 claims.push(claim!(poison, order));
             }
         }
@@ -56,8 +61,6 @@ pub fn claims(spec: &QueueSpec, world: &World<Node>, requests: &RequestLog) -> V
     let has_other_fault =
         world.ledger().faults().count() > 1 && world.ledger().faults().any(|it| !it.present);
     let is_fine = |worker| world.is_prompt(worker) && is_connected(world, worker);
-    let has_backlog = world.ledger().faults().count() > 1
-        && orders.all.iter().any(|it| it.has_waited(world.config().visibility, now));
     let is_news = |it: &Order| {
         !has_failed
             && !has_backlog

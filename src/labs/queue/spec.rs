@@ -93,6 +93,7 @@ impl QueueSpec {
     fn observe_pauses(&mut self, world: &World<Node>) {
         for (pause, worker) in self.pauses.iter_mut().zip(WORKERS) {
             *pause = match (*pause, world.condition(worker) == Some(Condition::Paused)) {
+                _ if world.node(worker).is_none() => None,
                 (Some((start, None)), false) => Some((start, Some(world.now()))),
                 (None | Some((_, Some(_))), true) => Some((world.now(), None)),
                 (unchanged, _) => unchanged,

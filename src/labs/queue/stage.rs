@@ -322,4 +322,12 @@ mod tests {
             Drawn::after("lab queue seed=5786; 1007ms cut q1 s1; 1135ms pause w2; 4690ms stop");
         assert!(drawn.texts().all(|it| it != "4 pending"));
     }
+
+    #[test]
+    fn a_restarted_worker_does_not_seem_to_have_resumed() {
+        let drawn = Drawn::after(
+            "lab queue seed=9625; 3745ms pause w1; 5295ms crash w1; 6697ms restart w1; 7849ms stop",
+        );
+        assert!(drawn.texts().all(|it| !it.contains("Froze")));
+    }
 }
