@@ -54,6 +54,8 @@ pub enum Fate {
     ReceiverDown,
     /// It had arrived, but the receiver crashed before reading it.
     NeverRead,
+    /// The slow sender crashed before the message left.
+    NeverSent,
 }
 
 impl PaymentHistory {
@@ -143,6 +145,7 @@ impl Transit {
                     self.arrives_at = flight.arrives_at;
                 }
             }
+            None if self.sent_at > world.now() => self.fate = Fate::NeverSent,
             None if world.condition(self.to) == Some(Condition::Down) => {
                 let had_arrived = self.arrives_at < world.now();
                 self.fate = if had_arrived { Fate::NeverRead } else { Fate::ReceiverDown }

@@ -98,3 +98,14 @@ fn a_request_that_arrived_before_the_crash_did_not_find_the_service_down() {
     let fates = drawn.subject::<Payment>().attempts.map(|it| it.unwrap().request.fate);
     assert_eq!(fates.map(|it| it == Fate::ReceiverDown), [false, true]);
 }
+
+#[test]
+fn a_message_that_never_left_its_crashed_sender_is_not_lost_on_the_link() {
+    let drawn =
+        Drawn::after("lab request seed=8025; 2505ms slow c1 200ms; 3814ms crash c1; 6955ms stop");
+    assert!(drawn.texts().all(|it| !it.contains("lost")));
+    let drawn = Drawn::after(
+        "lab request seed=3900; 1022ms slow s1 200ms; 1281ms crash s1; 2384ms pause c1; 5892ms stop",
+    );
+    assert!(drawn.texts().all(|it| !it.contains("lost")));
+}

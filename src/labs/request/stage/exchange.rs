@@ -36,7 +36,7 @@ pub fn draw(sheet: &mut Sheet, areas: &Areas, payment: &Payment) {
             }
             Some(ordinal) if index > 0 && ordinal < payment.attempt_count => {
                 let total = payment.attempt_count;
-                (tr!("Attempt {ordinal} of {total}, after a timeout"), Tone::Doubt)
+                (tr!("Attempt {ordinal} of {total} sent so far"), Tone::Doubt)
             }
             Some(ordinal)
                 if payment.attempts[0]
@@ -75,6 +75,7 @@ fn draw_message(sheet: &mut Sheet, [from, to]: [Point; 2], transit: &Transit, la
         Fate::Travelling => (progress, ""),
         Fate::Delivered => (1.0, ""),
         Fate::Lost => (LOSS_SHARE, if is_reply { tr!("Reply lost") } else { tr!("Request lost") }),
+        Fate::NeverSent => (0.05, tr!("Never sent")),
         Fate::NeverRead => (0.95, tr!("Never read")),
         Fate::ReceiverDown => {
             (0.95, if is_reply { tr!("Shop was down") } else { tr!("Service was down") })
@@ -82,7 +83,7 @@ fn draw_message(sheet: &mut Sheet, [from, to]: [Point; 2], transit: &Transit, la
     };
     let tip = from.towards(to, share.max(0.01));
     sheet.arrow(&[from, tip], brush);
-    if matches!(transit.fate, Fate::Lost | Fate::ReceiverDown | Fate::NeverRead) {
+    if !matches!(transit.fate, Fate::Travelling | Fate::Delivered) {
         sheet.sign(tip, sheet.pick(44.0, 22.0, 22.0), Sign::Wrong);
     }
     let at = from.towards(to, LOSS_SHARE).moved(0.0, sheet.pick(46.0, 26.0, 26.0));
