@@ -26,6 +26,7 @@ pub fn claims(spec: &ClocksSpec, world: &World<Phone>, requests: &RequestLog) ->
     // A cut link explains missing posts just as well.
     let is_cut = |to| (0..PHONES).any(|from| world.is_cut(phone_id(from), phone_id(to)));
     let behind = phones_where(|it| spec.has_missed_posts(it, world) && !is_cut(it));
+    let missed = phones_where(|it| spec.has_missed_posts(it, world));
     let claim = match holder {
         _ if !inverted.is_empty() && config.order == Order::Arrival => {
             claim!(overtaken, phones = inverted)
@@ -36,7 +37,9 @@ pub fn claims(spec: &ClocksSpec, world: &World<Phone>, requests: &RequestLog) ->
             claim!(answer_held, phone = phone_id(phone))
         }
         Some(phone) => claim!(post_held, phone = phone_id(phone)),
-        None if !overdue.is_empty() => claim!(post_missing, phones = overdue),
+        None if !overdue.is_empty() && missed.iter().all(|it| overdue.contains(it)) => {
+            claim!(post_missing, phones = overdue)
+        }
         None if !disordered.is_empty()
             && config.order == Order::Arrival
             && !requests.service().failed
@@ -44,7 +47,7 @@ pub fn claims(spec: &ClocksSpec, world: &World<Phone>, requests: &RequestLog) ->
         {
             claim!(arrived_late, phones = disordered)
         }
-        None if !behind.is_empty() && !requests.service().failed => {
+        None if !behind.is_empty() && behind == late && !requests.service().failed => {
             claim!(not_caught_up, phones = behind)
         }
         None if !requests.service().failed

@@ -39,7 +39,7 @@ pub struct Trip {
     pub to: usize,
     pub sent_at: Time,
     /// When the link delivers the post, even if the receiver does not read it then.
-    due_at: Time,
+    pub due_at: Time,
     pub ends_at: Time,
     pub fate: Fate,
     pub was_receiver_paused: bool,

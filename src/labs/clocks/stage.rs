@@ -345,4 +345,24 @@ mod tests {
         );
         assert!(drawn.texts().all(|it| !it.contains("do not count")));
     }
+
+    #[test]
+    fn the_note_prefers_a_post_that_is_still_awaited() {
+        let drawn = Drawn::after(
+            "lab clocks seed=1526; 1864ms pause n1; 2335ms fault n2 clock -2s; 4839ms cut n1 n3; 7328ms resume n1; 8493ms stop",
+        );
+        assert!(drawn.texts().any(|it| it.contains("Post lost")));
+        let drawn = Drawn::after(
+            "lab clocks seed=1273; 2280ms crash n3; 4975ms pause n1; 6815ms fault n2 clock -2s; 11592ms stop",
+        );
+        assert!(drawn.texts().any(|it| it.contains("is paused")));
+    }
+
+    #[test]
+    fn a_pause_does_not_hide_the_slow_link_that_reordered_posts() {
+        let drawn = Drawn::after(
+            "lab clocks seed=2342; 3339ms pause n3; 4333ms link n1 n3 latency=2s; 5200ms command n1 ask; 7372ms resume n3; 7911ms stop",
+        );
+        assert!(drawn.texts().any(|it| it.contains("delayed on the way")));
+    }
 }

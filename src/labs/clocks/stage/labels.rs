@@ -159,15 +159,22 @@ impl Diagram<'_> {
                     || is_queued(it)
                     || self.is_slow(it) && self.progress(it) > 0.3
             });
-        let is_stopped = |phone| sheet.condition(phone_id(phone)) != Condition::Up;
-        let rank = |it: &&Trip| (is_stopped(it.to), !is_question(it.post), it.sent_at);
+        let rank = |it: &&Trip| {
+            let (screen, condition) = (&self.chat.screens[it.to], sheet.condition(phone_id(it.to)));
+            let is_settled = !screen.is_disordered && screen.shown_at(it.post).is_some();
+            let [is_down, is_paused] =
+                [Condition::Down, Condition::Paused].map(|it| it == condition);
+            (is_down, is_settled, is_paused, !is_question(it.post), it.sent_at)
+        };
         if let Some(trip) = troubled.min_by_key(rank) {
             let text = match (trip.fate, is_question(trip.post)) {
                 (Fate::Lost, true) => tr!("Question lost"),
                 (Fate::Lost, false) => tr!("Post lost"),
                 _ if is_queued(trip) && sheet.is_wide() => tr!("The receiver is paused"),
                 (Fate::Delivered | Fate::Held, _)
-                    if trip.was_receiver_paused && sheet.is_wide() =>
+                    if trip.was_receiver_paused
+                        && trip.due_at.since(trip.sent_at).0 <= 2 * self.chat.latency.0
+                        && sheet.is_wide() =>
                 {
                     tr!("The receiver was paused")
                 }
