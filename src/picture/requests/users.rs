@@ -19,7 +19,7 @@ pub struct Users {
     pub failed: u64,
     /// Number of open requests, or 0 if none of them has waited noticeably.
     pub waiting: u64,
-    /// Whether the served requests are too old to describe the present. Then nobody gets a tick.
+    /// Whether the counted requests are too old to describe the present. Then nobody gets a tick.
     pub is_stale: bool,
     /// Whether good answers can reach the users now. Otherwise nobody gets a tick.
     pub get_answers: bool,
@@ -41,7 +41,7 @@ impl Users {
             served: served.into(),
             failed: service.failing.into(),
             waiting: waiting.into(),
-            is_stale: served > 0
+            is_stale: (served > 0 || service.failed && requests.is_crowd_silent(now))
                 && (service.failed || waiting > 0)
                 && requests.last_served_at().is_some_and(|at| now.since(at) >= SILENCE),
             get_answers,
@@ -92,7 +92,7 @@ impl Users {
             _ if self.condition != Condition::Up => None,
             rank if rank <= share(self.failed).min(self.failed) => Some(Sign::Wrong),
             rank if rank <= share(self.failed + self.waiting) => None,
-            _ if self.failed > 0 && index >= self.served => None,
+            _ if (self.failed > 0 || self.is_client_slow) && index >= self.served => None,
             _ => (self.served > 0 && self.get_answers && !self.is_stale).then_some(Sign::Right),
         }
     }
