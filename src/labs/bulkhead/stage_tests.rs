@@ -243,3 +243,27 @@ fn rejections_of_one_group_are_not_drawn_for_another() {
     ));
     assert_eq!(picture.texts().filter(|it| *it == "Got no thread").count(), 1);
 }
+
+#[test]
+fn slow_service_is_not_idle_while_it_sends_an_answer() {
+    let picture = Drawn::after(
+        "lab bulkhead seed=7439; 1422ms crash s2; 2115ms slow s2 200ms; 3846ms restart s2; 4386ms stop",
+    );
+    assert!(picture.texts().all(|it| !it.contains("Idle")));
+}
+
+#[test]
+fn all_groups_lose_requests_right_after_a_crash() {
+    let picture = Drawn::after(
+        "lab bulkhead seed=386; 1991ms cut g1 s1; 1991ms cut s1 g1; 2465ms crash g1; 2926ms stop",
+    );
+    assert!(picture.texts().all(|it| !it.contains("No answers")));
+}
+
+#[test]
+fn restart_is_not_called_a_reconnection() {
+    let picture = Drawn::after(
+        "lab bulkhead seed=6906; 3285ms crash s1; 3631ms crash g1; 3983ms restart g1; 4728ms stop",
+    );
+    assert!(picture.texts().all(|it| !it.contains("Reconnected")));
+}

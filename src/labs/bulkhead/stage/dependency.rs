@@ -12,7 +12,8 @@ impl Dependency {
     /// Says how the users are served.
     pub fn outcome(&self) -> (String, Tone) {
         let Users { served, failed, waiting, condition, is_client_slow, .. } = self.users;
-        let misses_answers = self.has_lost_requests || self.users.is_stale && !is_client_slow;
+        let misses_answers =
+            self.has_lost_requests || (self.users.is_stale || self.was_served) && !is_client_slow;
         match (served, failed, waiting) {
             _ if condition != Condition::Up => self.users.label(),
             _ if misses_answers && self.loses_answers => (tr!("Answers lost").into(), Tone::Bad),
@@ -125,7 +126,9 @@ impl Dependency {
             _ if self.is_reachable
                 || self.calls.answers + self.calls.flow() > 0 && service.is_running() =>
             {
-                (0, Look::Waits, tr!("Idle now").into())
+                // A slow service is still busy with an answer that has left its pool.
+                let label = if service.trouble.is_none() { tr!("Idle now") } else { "" };
+                (0, Look::Waits, label.into())
             }
             _ => (0, Look::Waits, tr!("Gets no calls").into()),
         };

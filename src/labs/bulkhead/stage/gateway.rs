@@ -57,7 +57,7 @@ impl Facts {
         };
         self.gateway.draw_card(sheet, areas.gateway, &|sheet| {
             let note = if self.was_unreachable {
-                (tr!("Reconnected, but messages were lost"), Tone::Bad)
+                (tr!("Reachable again; messages were lost"), Tone::Bad)
             } else {
                 (note, Tone::Quiet)
             };
