@@ -282,3 +282,33 @@ fn no_envelope_has_a_tick_once_nobody_is_served() {
         !facts.users.is_stale || tone == Tone::Pending || late == 3
     });
 }
+
+#[test]
+fn unread_answers_have_no_ticks() {
+    let picture = Drawn::after(
+        "lab shed seed=5668; 2134ms set rate 200; 3919ms set policy 0; 6509ms slow c1 200ms; 8506ms stop",
+    );
+    assert!(picture.subject::<Facts>().answers_label().1 == Tone::Pending);
+}
+
+#[test]
+fn answers_that_served_users_are_not_lost() {
+    let picture = Drawn::after(
+        "lab shed seed=6726; 1541ms crash c1; 4412ms restart c1; 4572ms partition s1 | c1; 5400ms stop",
+    );
+    assert!(picture.texts().all(|it| !it.contains("Lost on the way")));
+}
+
+#[test]
+fn slow_service_with_a_backlog_is_not_in_time() {
+    let picture =
+        Drawn::after("lab shed seed=7225; 1022ms set rate 200; 2574ms slow s1 200ms; 3108ms stop");
+    assert!(picture.subject::<Facts>().answers_label().1 == Tone::Pending);
+}
+
+#[test]
+fn paused_client_does_not_wait_for_the_service() {
+    let picture =
+        Drawn::after("lab shed seed=4223; 1312ms pause c1; 1851ms cut s1 c1; 5327ms stop");
+    assert!(picture.texts().all(|it| !it.contains("some wait")));
+}

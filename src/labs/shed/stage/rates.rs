@@ -77,7 +77,9 @@ impl Facts {
             (0, _) if self.users.is_client_slow && served > 0 => {
                 (tr!("after a delay").into(), Tone::Doubt)
             }
-            (0, 1..) => (tr!("some wait").into(), Tone::Doubt),
+            (0, 1..) if self.users.condition == Condition::Up => {
+                (tr!("some wait").into(), Tone::Doubt)
+            }
             _ if served > 0 && self.reads_old_answers => (String::new(), Tone::Quiet),
             _ => (tr!("in time").into(), Tone::Quiet),
         };
@@ -144,7 +146,12 @@ impl Facts {
             _ if self.users.is_client_slow && self.users.served > self.door.answers => {
                 (tr!("Client is slow"), Tone::Pending, 0)
             }
-            _ if self.door.loses_replies => (tr!("Lost on the way"), Tone::Pending, 0),
+            _ if self.door.loses_replies && lost > self.users.served => {
+                (tr!("Lost on the way"), Tone::Pending, 0)
+            }
+            _ if self.users.is_client_slow && self.users.served == 0 => {
+                (tr!("Client is slow"), Tone::Pending, 0)
+            }
             1.. if self.users.is_stale && self.users.get_answers && late > 0 => {
                 (tr!("All come too late"), Tone::Bad, 3)
             }
@@ -157,7 +164,7 @@ impl Facts {
             1.. if self.users.served == 0 && self.users.failed > 0 => {
                 (tr!("All come too late"), Tone::Bad, 3)
             }
-            _ if self.users.served == 0 && self.users.failed > 0 && !self.users.is_client_slow => {
+            _ if self.users.served == 0 && self.users.failed + late > 0 => {
                 (tr!("None in time"), Tone::Bad, 3)
             }
             _ if self.users.served + late + lost == 0 => (tr!("On their way"), Tone::Pending, 0),
@@ -170,6 +177,9 @@ impl Facts {
                     && 10 * (self.users.served + self.pool.threads) < 9 * self.door.answers =>
             {
                 (tr!("Some late or lost"), Tone::Bad, 1)
+            }
+            _ if self.backlog.is_none() && self.pool.waiting() > self.users.served => {
+                (tr!("Work is slowed down"), Tone::Pending, 0)
             }
             _ => (tr!("In time"), Tone::Good, 0),
         }
