@@ -63,6 +63,14 @@ impl Facts {
             (world.clock(GATEWAY).unwrap_or_default(), gateway.map(|it| &it.mech.breaker));
         let users = Users::of(world, requests, carries_answers(world, &path));
         let mut door = traffic.passage(world, &path[..2]);
+        let state = gateway.and_then(|it| it.mech.state_kind());
+        let gateway_pool = Pool::of(world, GATEWAY, 0, DOTS_MAX);
+        let admits_all =
+            state == Some(StateKind::Closed) && 2 * gateway_pool.busy() < gateway_pool.threads;
+        if admits_all && matches!(door.returning, Some((Look::Rejected, _))) {
+            let replies = [(Look::Failed, door.errors), (Look::Served, door.answers)];
+            door.returning = replies.into_iter().find(|it| it.1 > 0).or(door.returning);
+        }
         // Failures have ended once answers have filled three of the average gaps between them.
         let failures = door.errors + door.rejections;
         if answer_streak * failures > 3 * (door.answers + failures) {
@@ -76,7 +84,7 @@ impl Facts {
         {
             *look = Look::Waits;
         }
-        let state = gateway.and_then(|it| it.mech.state_kind());
+
         // Just after the breaker opens, the last second still has more errors than rejections.
         if state == Some(StateKind::Open) && door.rejections > 0 && door.flow() > 0 {
             door.returning = door.returning.map(|_| (Look::Rejected, door.rejections));
@@ -92,7 +100,7 @@ impl Facts {
             users,
             door,
             gateway: Server::of(world, &LAB, GATEWAY),
-            gateway_pool: Pool::of(world, GATEWAY, 0, DOTS_MAX),
+            gateway_pool,
             onward: traffic.passage(world, &path[..3]),
             is_link_cut: world.is_cut(GATEWAY, SERVICE) || world.is_cut(SERVICE, GATEWAY),
             services: path[2..].iter().map(|id| Server::of(world, &LAB, *id)).collect(),

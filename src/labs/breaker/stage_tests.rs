@@ -206,3 +206,19 @@ fn crosses_do_not_outnumber_the_failures() {
     let users = picture.subject::<Facts>().users;
     assert_eq!((0..8).filter_map(|it| users.sign(it, 8)).count(), 2);
 }
+
+#[test]
+fn closed_breaker_turns_nobody_away() {
+    let picture = Drawn::after(
+        "lab breaker seed=8718; 2280ms crash c1; 4547ms restart c1; 4720ms fault s1 failing 80%; 7299ms stop",
+    );
+    assert!(matches!(picture.subject::<Facts>().door.returning, Some((Look::Failed, _))));
+}
+
+#[test]
+fn ticks_do_not_outnumber_the_answers_of_a_slow_client() {
+    let picture = Drawn::after(
+        "lab breaker seed=9883; 3447ms pause s1; 4671ms cut s1 c1; 7519ms slow c1 200ms; 8752ms resume s1; 10110ms stop",
+    );
+    assert!(picture.subject::<Facts>().users.sign(3, 8).is_none());
+}
