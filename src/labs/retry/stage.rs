@@ -91,7 +91,7 @@ impl Facts {
             replica: detour.as_deref().map(hop),
             pool: Pool::of(world, DATABASE, 0, DOTS_MAX),
             work: config.work_time + world.node(DATABASE).map_or(Span::ZERO, |it| it.health.slow),
-            past_pause: past_pause(world),
+            past_pause: past_pause(world).filter(|_| world.is_sound()),
             timeout: [config.timeout, config.hedge]
                 .into_iter()
                 .filter(|it| *it > Span::ZERO)

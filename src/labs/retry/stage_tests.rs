@@ -198,3 +198,34 @@ fn answers_to_a_crashed_service_are_lost() {
     );
     assert!(picture.texts().any(|it| it == "Answers lost"));
 }
+
+#[test]
+fn failure_from_before_a_restart_is_not_counted() {
+    let picture = Drawn::after(
+        "lab retry seed=4868; 3095ms pause d1; 6180ms crash c1; 8818ms restart c1; 9593ms stop",
+    );
+    assert!(picture.texts().all(|it| !it.contains("0 of 1 served")));
+}
+
+#[test]
+fn lost_replies_do_not_hide_lost_tries() {
+    let picture = Drawn::after(
+        "lab retry seed=3168; 1549ms pause d1; 3489ms partition s1 | c1 d1; 4941ms resume d1; 5288ms stop",
+    );
+    assert!(picture.subject::<Facts>().are_tries_lost());
+}
+
+#[test]
+fn healed_link_loses_no_answers() {
+    let picture = Drawn::after(
+        "lab retry seed=4606; 3420ms slow d1 200ms; 3561ms partition s1 | c1 d1; 3751ms heal all; 4732ms stop",
+    );
+    assert!(picture.texts().all(|it| !it.contains("Answers lost")));
+}
+
+#[test]
+fn unreachable_database_is_not_healthy_again() {
+    let picture =
+        Drawn::after("lab retry seed=1; 1s cut s1 d1; 2s pause d1; 3s resume d1; 4s stop");
+    assert!(picture.subject::<Facts>().past_pause.is_none());
+}

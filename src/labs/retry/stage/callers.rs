@@ -125,7 +125,7 @@ impl Facts {
         let calls = self.hops[0].calls;
         calls.loses_calls
             && calls.is_calling
-            && calls.answers + calls.errors + calls.rejections == 0
+            && calls.answers + calls.errors + calls.rejections <= calls.lost_replies
     }
 
     fn draw_rate(&self, sheet: &mut Sheet, area: Rect, count: u64, is_retry: bool) {

@@ -111,7 +111,9 @@ impl Facts {
         match () {
             () if calls.loses_calls && calls.is_calling => tr!("Calls are lost").into(),
             () if sent + ended + rejected == 0 => tr!("Gets no calls").into(),
-            () if calls.loses_replies || calls.lost_replies >= (ended + rejected).max(1) => {
+            () if calls.loses_replies
+                || !self.users.get_answers && calls.lost_replies >= (ended + rejected).max(1) =>
+            {
                 tr!("Answers lost").into()
             }
             () if rejected > 0 => {
