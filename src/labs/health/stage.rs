@@ -61,7 +61,7 @@ pub struct Traffic {
     offered: u64,
     /// Number of failed or wrong pages that reached the client, unlike those that timed out.
     errors: u64,
-    /// Whether a whole second has passed, so that the counts are rates.
+    /// Whether the client has sent for a whole second, so that the counts are rates.
     pub has_full_window: bool,
     waiting: u32,
     service: Service,
@@ -82,8 +82,9 @@ impl Traffic {
         let (mut service, users) = (requests.service(), Users::of(world, requests, true));
         service.total = (users.served + users.failed) as u32;
         // The log keeps its last failure until the next request.
-        if requests.is_crowd_silent(world.now()) && users.condition != Condition::Up {
-            (service.failing, service.total, service.failed) = (0, 0, false);
+        if requests.is_crowd_silent(world.now()) {
+            (service.failing, service.total) = (0, 0);
+            service.failed &= users.condition == Condition::Up;
         }
         let silence = Span(4 * world.config().request.us()).max(Span::from_ms(250));
         let is_serving =
@@ -91,7 +92,8 @@ impl Traffic {
         Traffic {
             offered: if world.condition(CLIENT) == Some(Condition::Up) { offered } else { 0 },
             errors,
-            has_full_window: world.now().since(Time::ZERO) >= Span::from_secs(1),
+            has_full_window: world.now().since(Time::ZERO) >= Span::from_secs(1)
+                && (offered + 2) * world.config().request.us() >= 1_000_000,
             waiting: users.waiting as u32,
             service,
             is_failure_fading: requests.is_failure_fading(),

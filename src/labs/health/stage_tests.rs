@@ -188,3 +188,49 @@ fn an_isolated_balancer_is_not_an_error_of_the_servers() {
     let error = |lines: &str| after(&format!("{lines}; 2s stop")).scene.error;
     assert_ne!(error("1s partition b1 | s1 s2 s3 s4 s5"), error("1s crash s1; 1s crash s2"));
 }
+
+#[test]
+fn a_held_reply_is_not_drawn_as_a_request() {
+    let picture =
+        Drawn::after("lab health seed=6928; 3251ms pause c1; 3761ms cut s2 s4; 6936ms stop");
+    assert!(picture.marks().iter().all(|it| it.key.0.0 != "message"));
+}
+
+#[test]
+fn a_slow_server_is_not_merely_starting() {
+    let picture =
+        Drawn::after("lab health seed=7207; 3313ms slow s3 200ms; 4453ms crash b1; 6982ms stop");
+    assert!(picture.texts().all(|it| !it.contains("Starting")));
+}
+
+#[test]
+fn missing_check_results_are_not_old() {
+    let picture = Drawn::after(
+        "lab health seed=6592; 3972ms crash o1; 5277ms pause b1; 5965ms cut b1 d1; 9078ms stop",
+    );
+    assert!(picture.texts().all(|it| !it.contains("Old")));
+}
+
+#[test]
+fn a_restarted_client_has_no_rate_yet() {
+    let picture = Drawn::after(
+        "lab health seed=3761; 1757ms crash c1; 4277ms crash s1; 7100ms restart s1; 7298ms restart c1; 7623ms stop",
+    );
+    assert!(picture.texts().all(|it| !it.contains("pages/s")));
+}
+
+#[test]
+fn a_failure_from_before_a_restart_is_not_counted() {
+    let picture = Drawn::after(
+        "lab health seed=6243; 2025ms partition b1 | d1 x1 s1 s2 s3 s4 s5 o1 c1; 4995ms crash c1; 5321ms cut d1 s5; 5764ms restart c1; 6113ms stop",
+    );
+    assert!(picture.texts().all(|it| !it.contains("1 failed")));
+}
+
+#[test]
+fn a_server_that_hears_the_database_is_not_deaf() {
+    let picture = Drawn::after(
+        "lab health seed=2025; 1104ms slow s2 200ms; 4061ms set floor_percent 0; 4061ms fault d1 refuse; 4745ms cut b1 s5; 8500ms stop",
+    );
+    assert!(picture.texts().all(|it| !it.contains("Hears nothing")));
+}

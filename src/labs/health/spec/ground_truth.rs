@@ -88,7 +88,7 @@ impl ServerProblem {
             ServerProblem::Paused => msg!("paused"),
             ServerProblem::CutOff => msg!("cut off"),
             ServerProblem::Unheard => msg!("cannot be heard"),
-            ServerProblem::Unreachable => msg!("hears nothing"),
+            ServerProblem::Unreachable => msg!("gets no checks"),
             ServerProblem::Slow => msg!("slow"),
         }
     }

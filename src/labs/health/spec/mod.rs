@@ -435,7 +435,11 @@ impl HealthSpec {
             is_taken_out: out.as_ref().is_some_and(|out| out.contains(&history.node)),
             is_ejected: matches!(world.node(BALANCER), Some(Node::Balancer(it))
                 if it.servers.iter().any(|it| it.node == history.node && it.ejected_until.is_some())),
-            problem: server_problem(world, history.node),
+            problem: server_problem(world, history.node).map(|problem| match problem {
+                // A restart does not end a slowdown.
+                ServerProblem::Starting if !world.is_prompt(history.node) => ServerProblem::Slow,
+                other => other,
+            }),
             verdicts: history.verdicts,
             has_restarted: history.has_restarted,
             recent_checks: match world.condition(BALANCER) {

@@ -1,5 +1,6 @@
 //! Draws the users, their requests, the balancer, and the operator whom it alerts.
 
+use faultline_picture::requests::draw_call_lane;
 use faultline_picture::{
     Look, Paint, Rect, Sheet, Sign, Tone, bezier_points, bold, palette, stroke, xy,
 };
@@ -76,7 +77,7 @@ fn draw_lanes(sheet: &mut Sheet, facts: &Facts, areas: &Areas) {
         sheet.path(&bezier_points([there[1], from, to, back[0]], 12), brush);
     }
     sheet.path(&back, brush);
-    sheet.lane((CLIENT, BALANCER), &there, brush);
+    draw_call_lane(sheet, (CLIENT, BALANCER), &there, brush);
     sheet.chevron(there[1].moved(5.0, 0.0), xy(1.0, 0.0), stroke(Paint::Line, 1.6));
     sheet.chevron(back[1].moved(-5.0, 0.0), xy(-1.0, 0.0), stroke(Paint::Line, 1.6));
     sheet.stream(&there, offered, width * 0.55, Look::Waits);
@@ -111,12 +112,12 @@ fn draw_counts(sheet: &mut Sheet, facts: &Facts) {
         None if waiting > 0 => {
             (trn!(waiting, "{waiting} waiting", "{waiting} waiting"), Tone::Doubt)
         }
-        None if !facts.traffic.has_full_window => {
-            (trn!(offered, "{offered} sent", "{offered} sent"), Tone::Special)
-        }
         // Timeouts are counted late, so the count can differ widely from the rate.
         None if 5 * offered.abs_diff(service.total.into()) > offered => {
             (String::new(), Tone::Quiet)
+        }
+        None if !facts.traffic.has_full_window => {
+            (trn!(offered, "{offered} sent", "{offered} sent"), Tone::Special)
         }
         None => (trn!(offered, "1 page/s", "{offered} pages/s"), Tone::Special),
     };

@@ -49,11 +49,11 @@ fn draw_feed(sheet: &mut Sheet, facts: &Facts, server: &ServerView, gate: Rect, 
     } else {
         s_curve(xy(balancer.right, sheet.area().centre().y - 2.0), pivot, false, 20)
     };
-    // Checks that pile up at a server that is taken out would look like pages.
-    let hides_messages = server.is_taken_out && server.problem.is_some();
+    let is_forwarding = stopped_note(sheet, BALANCER).is_none() && !facts.is_balancer_behind;
+    // Where no pages flow, checks and held replies would look like them.
+    let hides_messages = server.is_taken_out || !is_forwarding || facts.flows()[0] == 0;
     sheet.stream_lane((BALANCER, server.node), &path, brush, hides_messages.into());
     let is_reached = !sheet.scene().is_cut(BALANCER, server.node);
-    let is_forwarding = stopped_note(sheet, BALANCER).is_none() && !facts.is_balancer_behind;
     if server.in_rotation && is_reached && is_forwarding {
         sheet.stream(
             &path,
@@ -147,7 +147,7 @@ fn draw_card(sheet: &mut Sheet, facts: &Facts, server: &ServerView, card: Rect) 
         if sheet.is_wide() {
             sheet.text(
                 xy(checks.left - 4.0, at.y - 1.0),
-                if is_balancer_behind(sheet) {
+                if is_balancer_behind(sheet) && stopped_note(sheet, BALANCER).is_none() {
                     tr!("results of checks" => "Old")
                 } else {
                     tr!("Checks")
