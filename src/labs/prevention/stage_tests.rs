@@ -236,3 +236,27 @@ fn late_answers_are_not_credited_to_the_version() {
 fn the_backlog_of_a_slow_router_is_counted_after_the_users_have_stopped() {
     assert!(after_release("3s slow g1 200ms; 6s crash c1; 7s").subject::<Release>().gets_counts);
 }
+
+#[test]
+fn an_unconfirmed_rollback_is_not_called_finished() {
+    let drawn = Drawn::after(
+        "lab prevention seed=9862; 3967ms set step_percent 25; 3967ms fault r1 load-bug; 3967ms command r1 release; 5413ms partition r1 | c1 g1 s1 s2; 7691ms command r1 roll-back; 10608ms stop",
+    );
+    assert!(!drawn.texts().any(|it| it.contains("was withdrawn")));
+}
+
+#[test]
+fn the_factor_does_not_contradict_the_rounded_percentages() {
+    let drawn = Drawn::after(
+        "lab prevention seed=4999; 3011ms slow s1 200ms; 4186ms fault r1 bug; 4186ms command r1 release; 10135ms stop",
+    );
+    assert!(!drawn.texts().any(|it| it.contains("times as often")));
+}
+
+#[test]
+fn a_cross_that_the_gate_has_not_counted_is_explained() {
+    let drawn = Drawn::after(
+        "lab prevention seed=2809; 3038ms fault r1 bug; 3038ms command r1 release; 4839ms partition s1 | c1 g1 s2 r1; 6016ms stop",
+    );
+    assert!(drawn.texts().any(|it| it.contains("recent failures")));
+}

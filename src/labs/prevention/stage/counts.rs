@@ -104,13 +104,15 @@ fn draw_arrows(sheet: &mut Sheet, areas: &Areas, release: &Release, rows: Rect, 
 }
 
 fn verdict(release: &Release, is_worse: bool, is_wide: bool) -> (String, Tone) {
-    let others = &release.groups[1];
+    let [canary, others] = &release.groups;
+    let lags = canary.failing > 0 && !canary.has_timeouts && release.new_counts.failed == 0;
     match (release.awaited_sample(), release.failed_requests) {
         _ if is_worse && is_wide => {
             (tr!("Too large a difference to be bad luck").into(), Tone::Seen)
         }
         _ if is_worse => (tr!("Too different to be bad luck").into(), Tone::Seen),
         _ if !release.gets_counts => (tr!("No new counts arrive").into(), Tone::Bad),
+        _ if lags && release.new_users > 0 => (tr!("It lacks recent failures").into(), Tone::Doubt),
         _ if others.failing > 0 && release.new_users == 0
             || others.has_timeouts && others.is_server_used =>
         {

@@ -85,7 +85,10 @@ fn describe_version(release: &Release) -> String {
         _ if release.passed().is_none() && release.new_users > 0 => {
             tr!("Version {version} is still in use")
         }
-        _ if release.passed().is_none() => tr!("Version {version} was withdrawn"),
+        _ if release.passed().is_none() => match release.phase {
+            RolloutPhase::RollingBack(_) => tr!("Withdrawing version {version}"),
+            _ => tr!("Version {version} was withdrawn"),
+        },
         _ if release.build.flag == FeatureFlag::Off => tr!("Version {version} is turned off"),
         Change::Good => tr!("Version {version} is good"),
         Change::Typo => tr!("Version {version} has a syntax error"),
@@ -239,13 +242,16 @@ fn draw_gate(sheet: &mut Sheet, areas: &Areas, release: &Release) {
     }
     let share = |counts: RequestCounts| counts.failed as f64 / counts.total as f64;
     let factor = (share(release.new_counts) / share(release.old_counts)).round();
+    // The factor must agree with the rounded percentages below it.
+    let old_percent = 100.0 * share(release.old_counts);
+    let agrees = (old_percent.round() - old_percent).abs() < 0.2 * old_percent;
     let (new, old) = (release.build.version, release.old_version);
     let is_at_gate = matches!(release.phase, RolloutPhase::Installing | RolloutPhase::Canary);
     let note = match tone {
         Tone::Seen if release.has_mostly_timeouts => {
             tr!("Most failures were timeouts, not errors of version {new}")
         }
-        Tone::Seen if factor.is_finite() && factor >= 2.0 => {
+        Tone::Seen if agrees && factor >= 2.0 => {
             tr!("Version {new} failed {factor} times as often as version {old}")
         }
         _ if is_open => tr!("It saw no clear difference in the canary").into(),
