@@ -156,7 +156,7 @@ fn entrance_trouble(world: &World<Node>) -> Option<&'static str> {
             tr!("Answers are lost on the cut link")
         }
         () if !world.is_prompt(BALANCER) => tr!("The balancer is slow"),
-        () if !world.is_prompt(USERS) => tr!("Their client is slow"),
+        () if has_answers && !world.is_prompt(USERS) => tr!("Their client is slow"),
         () => return None,
     })
 }

@@ -396,3 +396,25 @@ fn a_crashed_server_states_no_share_that_it_never_had() {
 fn the_requests_around_a_short_gap_are_counted() {
     assert_eq!(rates("; 4145ms crash c1; 4276ms restart c1; 4540ms")[0], 96);
 }
+
+#[test]
+fn an_older_count_does_not_contradict_the_lines() {
+    let drawn = Drawn::after(
+        "lab redundancy seed=3777; 1868ms crash s1; 2432ms restart s1; 3244ms slow s3 200ms; 4010ms stop",
+    );
+    assert!(!drawn.texts().any(|it| it.contains("got 84")));
+    assert!(!drawn.texts().any(|it| it.contains("Each line")));
+}
+
+#[test]
+fn a_delayed_server_adds_no_capacity() {
+    assert!(!shows("; 1s slow s1 200ms; 2s", "could answer"));
+}
+
+#[test]
+fn a_slow_client_is_not_blamed_while_no_server_answers() {
+    let drawn = Drawn::after(
+        "lab redundancy seed=203; 3434ms cut s2 b1; 3785ms crash s3; 6270ms slow c1 200ms; 7405ms stop",
+    );
+    assert!(!drawn.texts().any(|it| it.contains("client is slow")));
+}

@@ -160,7 +160,7 @@ pub fn draw_totals(sheet: &mut Sheet, cluster: &Cluster) {
         return;
     }
     let (all, each) = (cluster.servers.len() as u64, cluster.capacity / SLOTS as u64);
-    if count < all {
+    if count < all && cluster.servers.iter().all(|it| it.health != Health::Slow) {
         let limit = cluster.servers.iter().map(|it| it.limit).sum::<u64>();
         sheet.text(
             xy(1.0, 478.0),
@@ -179,6 +179,7 @@ pub fn draw_totals(sheet: &mut Sheet, cluster: &Cluster) {
         it.limit == each * SLOTS as u64
             && it.load.is_multiple_of(each)
             && it.load <= it.limit + each
+            && (it.arriving == 0 || it.arriving.abs_diff(it.received) < each)
     };
     if cluster.sent.is_multiple_of(each)
         && (1..=each * LINES_MAX).contains(&cluster.sent)

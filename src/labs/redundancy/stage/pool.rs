@@ -181,6 +181,11 @@ impl Card<'_> {
         // Beside the answers of the last second, a newer rate would suggest that requests vanish.
         let is_new_rate = self.is_large && rate > 0 && rate.abs_diff(server.received) > 1;
         let note = match (is_healthy, sheet.is_wide()) {
+            (true, _)
+                if is_new_rate && (rate > server.limit) != (server.received > server.limit) =>
+            {
+                String::new()
+            }
             // Translators: The number of requests that a server received in the last second.
             (true, _) if is_new_rate => tr!("got {count} in 1 s", count = server.received),
             (true, true) => tr!("gets {rate} per second"),
