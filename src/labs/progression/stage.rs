@@ -125,7 +125,8 @@ impl Shop {
             FaultProgress::Failure if first.hangs => None,
             // An article that was sold twice counts as one unserved person.
             FaultProgress::Failure if !is_total => {
-                first_outage(world).filter(|_| requests.service().failing > 1)
+                let delay = delay_or_past_fault(world).filter(|it| !refuses && *it != Outage::Over);
+                first_outage(world).or(delay).filter(|_| requests.service().failing > 1)
             }
             // A defect that spoils some orders does not explain why nobody gets a page.
             FaultProgress::Failure => {
@@ -137,6 +138,9 @@ impl Shop {
             FaultProgress::Error => None,
             _ => first_outage(world),
         };
+        let shares_blame = first.progress == FaultProgress::Failure
+            && !is_total
+            && matches!(outage, Some(Outage::Slow(_)));
         let is_website_free = blocked_thread_count(world) < THREAD_COUNT;
         Shop {
             is_passable: [1, 0].map(|person| {
@@ -148,7 +152,7 @@ impl Shop {
             outage,
             has_several_suspects: outage.is_some()
                 && requests.service().failed
-                && suspect_count(world, requests) > 1,
+                && (shares_blame || suspect_count(world, requests) > 1),
             spare: match second.and_then(|it| it.hang_cause) {
                 Some(_) => Spare::Hangs,
                 None if !world.config().spare => Spare::Off,
@@ -339,7 +343,9 @@ fn has_visits(world: &World<Node>) -> bool {
 
 /// Counts what may have kept pages from people: stopped or slow nodes, a cut, and earlier faults.
 fn suspect_count(world: &World<Node>, requests: &RequestLog) -> usize {
-    let is_faulty = |node| world.condition(node) != Some(Condition::Up) || !world.is_prompt(node);
+    let is_fed = |node| world.reaches(PEOPLE, WEBSITE) && !world.is_cut(WEBSITE, node);
+    let delays = |node| !world.is_prompt(node) && (is_fed(node) || !has_visits(world));
+    let is_faulty = |node| world.condition(node) != Some(Condition::Up) || delays(node);
     let is_cut = |node| world.is_cut(node, WEBSITE) || world.is_cut(WEBSITE, node);
     // The backlog of a fault can outlast its recorded recovery.
     let is_recent = |end| world.now().since(end) < Span::from_secs(5);

@@ -304,3 +304,22 @@ fn a_slow_website_is_not_said_to_send_no_page() {
             .any(|it| it.ends_with("no page") || it.starts_with("Nobody"))
     );
 }
+
+#[test]
+fn a_slow_node_that_gets_nothing_is_no_suspect() {
+    for lines in ["1s cut c1 w1; 3s slow w1 200ms; 5s", "1s cut w1 s1; 3s slow s1 200ms; 5s"] {
+        assert!(!after(lines).subject::<Shop>().has_several_suspects, "{lines}");
+    }
+}
+
+#[test]
+fn late_pages_are_not_blamed_on_a_race_alone() {
+    let faults = crate::faults::FAULT_KEYWORDS.map(|it| format!("4079ms fault s1 {it}")).join("; ");
+    let script = format!("lab progression seed=2552; 3492ms slow s1 200ms; {faults}; 7325ms stop");
+    assert!(Drawn::after(&script).subject::<Shop>().has_several_suspects);
+}
+
+#[test]
+fn a_crashed_service_promises_no_cleanup() {
+    assert!(!shows("1s crash s1; 3s", "A clean-up can free"));
+}

@@ -250,7 +250,7 @@ pub fn draw_rates(sheet: &mut Sheet, areas: &Areas, service: &ServiceView) {
         (rates.bottom - sheet.pick(38.0, 24.0, 0.0), Tone::Good),
     ];
     // The service cleans up only when it takes an order.
-    let is_stagnant = service.order_rate == 0.0 && service.damage() > 0;
+    let is_stagnant = service.is_down || service.order_rate == 0.0 && service.damage() > 0;
     let rows = rows.into_iter().take(if is_stagnant { 1 } else { 2 });
     for ((label, amount), (y, tone)) in rate_labels(service, sheet.is_wide()).into_iter().zip(rows)
     {
