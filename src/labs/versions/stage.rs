@@ -236,6 +236,7 @@ fn is_outdated(world: &World<Node>, requests: &RequestLog, guard: &Guard) -> boo
     let has_result =
         guard.decision != Decision::Pending || received(world, requests, guard).answer().is_some();
     has_result
+        && received(world, requests, guard) != Received::Waiting
         && (guard.method != world.config().method()
             || !is_connected(world, USERS)
             || world
