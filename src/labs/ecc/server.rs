@@ -21,6 +21,8 @@ pub struct StoredRecord {
     pub bits: Bits,
     /// Number of the record's latest write, stored separately from its bits.
     pub write_number: Number,
+    /// The bits of the latest write. They only tell the ledger when a fault ends; reads never use them.
+    written: Bits,
     /// Whether a fault has changed the record since it was last written.
     pub is_damaged: bool,
 }
@@ -145,10 +147,9 @@ impl Server {
     /// Starts from the saved records, or from records that hold 0.
     pub fn start(saved: Option<Rc<Vec<StoredRecord>>>, cx: &mut Cx<'_, Node>) -> Server {
         let records = saved.unwrap_or_else(|| {
-            let fresh = |record| StoredRecord {
-                bits: cx.config().encode(0, RecordLabel { record_number: record, write_number: 0 }),
-                write_number: 0,
-                is_damaged: false,
+            let fresh = |record_number| {
+                let bits = cx.config().encode(0, RecordLabel { record_number, write_number: 0 });
+                StoredRecord { written: bits.clone(), bits, write_number: 0, is_damaged: false }
             };
             Rc::new((1..=cx.config().records).map(fresh).collect())
         });
@@ -206,6 +207,7 @@ impl Server {
             Some(WriteFault::Misplaced) => Some(record % cx.config().records + 1),
         };
         self.record_mut(record).write_number = number;
+        self.record_mut(record).written = bits.clone();
         if let Some(target) = target {
             let stored = self.record_mut(target);
             (stored.bits, stored.is_damaged) = (bits, target != record);
@@ -243,7 +245,7 @@ impl Server {
                 fire!(cx, CorrectBit, record, position, value);
                 if !cx.config().has(Flaw::NoWriteBack) {
                     let stored = self.record_mut(record);
-                    (stored.bits, stored.is_damaged) = (bits, false);
+                    (stored.is_damaged, stored.bits) = (bits != stored.written, bits);
                     self.persist_records(cx);
                 }
             }
@@ -296,7 +298,7 @@ impl Server {
     fn flip_bit(&mut self, record: u8, bit: usize, cx: &mut Cx<'_, Node>) {
         let stored = self.record_mut(record);
         stored.bits.flip(bit);
-        stored.is_damaged = true;
+        stored.is_damaged = stored.bits != stored.written;
         self.events.push(RecordEvent::Flipped(record, bit));
         fire!(cx, BitFlips, bit, record);
         self.persist_records(cx);

@@ -120,3 +120,16 @@ fn a_late_write_does_not_hide_that_the_client_is_slow() {
     );
     assert!(matches!(drawn.subject::<Facts>().reading, Reading::Blocked(_)));
 }
+
+#[test]
+fn flips_are_present_exactly_while_bits_are_wrong() {
+    let flips = [1, 3, 5].map(|bit| format!("1s fault s1 flip 1 {bit}")).join("; ");
+    for (next, is_present) in [
+        ("1s command c1 read 1", true),
+        ("1s command c1 read 1; 2s command c1 write 1 9", false),
+        (flips.as_str(), false),
+    ] {
+        let drawn = after(&format!("write_ms=600000; {flips}; {next}; 3s stop"));
+        assert_eq!(drawn.scene.faults[0].present, is_present, "{next}");
+    }
+}
