@@ -119,6 +119,13 @@ impl GoalTracker {
         }
     }
 
+    /// Returns when a request next enters or leaves the window.
+    pub fn next_change(&self) -> Option<Time> {
+        let due =
+            |index| Some(self.entries.get(index)?.started_at + self.goal.time_limit + Span(1));
+        Time::earliest(due(self.window_tally.total as usize), due(0).map(|it| it + GOAL_WINDOW))
+    }
+
     /// Returns whether the goal is met in the window.
     pub fn is_met(&self) -> bool {
         self.goal.is_met_by(self.window_tally.served_in_time, self.window_tally.total)

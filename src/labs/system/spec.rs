@@ -1,6 +1,7 @@
 //! The specification. The invariants check the simulator, and only the goals judge the design.
 
 use std::borrow::Cow;
+use std::rc::Rc;
 
 use faultline_kit::Definition;
 use faultline_kit::path::Latencies;
@@ -14,7 +15,7 @@ use faultline_sim::{
 
 use crate::engine::{Msg, Node, Outcome, RequestEvent, Role};
 use crate::goals::{GOAL_WINDOW, GoalTracker};
-use crate::language::DesignPartKind;
+use crate::language::{Design, DesignPartKind};
 use crate::rules::Rule;
 use crate::{headlines, metrics, stage, survey};
 
@@ -137,6 +138,7 @@ fn describe_dropped_jobs(count: u64) -> String {
 /// Observer of a run, which checks the invariants and tracks the design's goals.
 #[derive(Clone)]
 pub struct SystemSpec {
+    design: Rc<Design>,
     /// One tracker for each goal, in the order of the text.
     pub trackers: Vec<GoalTracker>,
     /// The latencies of the first goal's served requests.
@@ -169,6 +171,19 @@ impl SystemSpec {
     /// goal.
     pub fn displayed_tracker(&self) -> &GoalTracker {
         self.trackers.iter().find(|tracker| !tracker.is_met()).unwrap_or(&self.trackers[0])
+    }
+
+    fn displayed_service(&self) -> Service {
+        let tracker = self.displayed_tracker();
+        Service {
+            users: match self.design.parts[tracker.goal.part].kind {
+                DesignPartKind::Queue => "jobs of the last 5 s",
+                _ => "requests of the last 5 s",
+            },
+            failing: tracker.window_tally.lost() as u32,
+            total: tracker.window_tally.total as u32,
+            failed: !tracker.is_met(),
+        }
     }
 
     /// Returns the most informative symptom, and the node that has it.
@@ -294,6 +309,7 @@ impl SystemSpec {
 impl Spec<Node> for SystemSpec {
     fn new(world: &World<Node>) -> SystemSpec {
         SystemSpec {
+            design: world.config().design.clone(),
             trackers: world.config().design.goals.iter().copied().map(GoalTracker::new).collect(),
             latencies: Latencies::default(),
             dropped_jobs: 0,
@@ -396,19 +412,19 @@ impl Spec<Node> for SystemSpec {
         }
     }
 
-    fn service(&self, world: &World<Node>) -> Service {
-        let (window, failed) =
-            (self.displayed_tracker().window_tally, !self.displayed_tracker().is_met());
-        let source = &world.config().design.parts[self.displayed_tracker().goal.part];
-        Service {
-            users: match source.kind {
-                DesignPartKind::Queue => "jobs of the last 5 s",
-                _ => "requests of the last 5 s",
-            },
-            failing: (window.total - window.served_in_time) as u32,
-            total: window.total as u32,
-            failed,
-        }
+    /// Steps move the goals' windows, so deadlines are needed only once no step is left.
+    fn next_client_deadline(&self, world: &World<Node>) -> Option<Time> {
+        let idle = self.trackers.iter().filter(|_| world.next_at().is_none());
+        idle.filter_map(GoalTracker::next_change).min()
+    }
+
+    fn record_deadline(&mut self, now: Time, log: &mut RequestLog) {
+        self.trackers.iter_mut().for_each(|tracker| tracker.advance(now));
+        log.report(self.displayed_service());
+    }
+
+    fn service(&self, _: &World<Node>) -> Service {
+        self.displayed_service()
     }
 
     fn settle(&self, _: &World<Node>) -> Span {

@@ -103,9 +103,11 @@ impl Canvas<'_> {
         let is_cut = replicas(from).all(|caller| {
             replicas(to).all(|it| scene.is_cut(caller.id, it.id) || scene.is_cut(it.id, caller.id))
         });
-        if is_cut || replicas(to).all(|it| it.condition == Condition::Down) {
+        let is_down = replicas(to).all(|it| it.condition == Condition::Down);
+        if is_cut || is_down && per_second == 0 {
             self.draw_polyline(path, Pen::thin(Paint::Line).dashed(true));
         } else {
+            let tone = if is_down { Tone::Bad } else { tone };
             let (colours, size) = (palette(tone), self.scaled(8.5).max(5.5));
             self.draw_polyline(
                 path,

@@ -91,12 +91,11 @@ fn node_card(world: &World<Node>, traffic: &Traffic, part: &Part, id: NodeId) ->
         gauge: None,
         tone: Tone::Bad,
         sign: None,
-        requests_per_second: 0,
+        requests_per_second: traffic.rate_sent_to(world, id),
     };
     let Some(node) = world.node(id) else { return card };
     if world.condition(id) == Some(Condition::Paused) {
-        let requests_per_second = traffic.rate_sent_to(world, id);
-        return NodeCard { notes: vec![tr!("paused").into()], requests_per_second, ..card };
+        return NodeCard { notes: vec![tr!("paused").into()], ..card };
     }
     let now = world.clock(id).unwrap_or_default();
     let [counts, current] = node.base.meter.recent(now);
@@ -380,6 +379,10 @@ fn show_status(card: &mut NodeCard, world: &World<Node>, node: &Node, part: &Par
         card.sign = Some(Sign::Fault);
     } else if targets.any(|target| target.node == card.node && !target.is_healthy) {
         card.sign = Some(Sign::Seen);
+        let has_room = card.gauge.is_some_and(|(busy, all)| busy < all);
+        if has_room && !routes().flat_map(in_rotation).any(|it| it == card.node) {
+            (card.notes, card.gauge) = (vec![tr!("taken out").into()], None);
+        }
     }
 }
 

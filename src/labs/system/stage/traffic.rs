@@ -47,15 +47,15 @@ impl Traffic {
         traffic
     }
 
-    /// Estimates the calls per second to a replica from its callers' meters, because a paused replica measures nothing.
+    /// Estimates the calls per second to a replica from its callers' meters, because a stopped replica measures nothing.
     pub fn rate_sent_to(&self, world: &World<Node>, replica: NodeId) -> u64 {
         let mut rate = 0;
         for &id in self.senders.iter().filter(|id| !world.is_cut(**id, replica)) {
             for route in world.node(id).into_iter().flat_map(|node| &node.base.caller.routes) {
                 let used = in_rotation(route);
                 if used.clone().any(|it| it == replica) {
-                    let [last, _] = route.meter.recent(world.clock(id).unwrap_or_default());
-                    rate += last.calls / used.count() as u64;
+                    let [last, current] = route.meter.recent(world.clock(id).unwrap_or_default());
+                    rate += last.calls.max(current.calls) / used.count() as u64;
                 }
             }
         }

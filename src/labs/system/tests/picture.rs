@@ -249,3 +249,27 @@ fn rate_from_before_a_fault_is_not_shown() {
 fn slowed_node_has_no_unlabelled_gauge() {
     assert_eq!(card(&drawn("1s slow db 200ms; 2s stop"), "db").gauge, None);
 }
+
+#[test]
+fn calls_go_to_a_crashed_replica_until_it_is_taken_out() {
+    let has_dots = |end| {
+        let picture = Drawn::after(&format!("lab system seed=1; 2s crash web; {end} stop"));
+        picture.has_traffic_beyond(node_id("lb"))
+    };
+    assert_eq!(["2900ms", "5s"].map(has_dots), [true, false]);
+}
+
+#[test]
+fn restarted_replica_says_that_it_is_still_taken_out() {
+    let picture = Drawn::after("lab system seed=1; 1s crash web3; 4s restart web3; 4200ms stop");
+    assert_eq!(["web2", "web3"].map(|it| card(&picture, it).notes == ["taken out"]), [false, true]);
+}
+
+#[test]
+fn goal_window_moves_on_while_no_node_takes_a_step() {
+    let total = |lines| {
+        let script = format!("lab system seed=863; 3462ms crash people; {lines} 8s stop");
+        Drawn::after(&script).scene.service.total
+    };
+    assert_eq!(total("4394ms crash lb;"), total(""));
+}
