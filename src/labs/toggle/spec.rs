@@ -154,7 +154,7 @@ impl Spec<PathNode<Shop>> for ToggleSpec {
             |feature: &Feature| shop.enabled_by_operator[feature.index()] && !shop.is_on(*feature);
         let client = NodeId::client(1);
         // Otherwise the cut would be shown as the cause of the missing features.
-        if ALL_FEATURES.iter().any(off)
+        if ALL_FEATURES.iter().any(|it| off(it) || shop.failure_counts[it.index()] > 0)
             && (world.is_cut(client, GATEWAY) || world.is_cut(GATEWAY, client))
         {
             return Some(msg!("pages cannot load").into());

@@ -164,6 +164,10 @@ impl Facts {
             self.door.flow(),
         );
         sheet.stream(&path, self.door.flow(), size, Look::Waits);
+        // The served count includes old requests that time out now, and would seem to contradict the rate.
+        if 2 * (self.users.served + self.users.failed) > 3 * self.door.first_tries + 10 {
+            return;
+        }
         let (x, width) = (areas.services.centre().x, areas.services.width());
         let label = trn!(
             self.door.first_tries,

@@ -183,3 +183,25 @@ fn rejected_backlog_is_not_shown_as_part_of_the_new_requests() {
         "lab toggle seed=9203; 2661ms pause g1; 3964ms pause c1; 4422ms resume g1; 5186ms stop";
     assert!(!Drawn::after(script).texts().any(|it| it.contains("turned away")));
 }
+
+#[test]
+fn thread_limit_is_omitted_while_more_threads_are_busy() {
+    let script = "lab toggle seed=1; 2s slow g1 200ms; 4500ms fault g1 capacity 60%; 5s stop";
+    assert!(!Drawn::after(script).texts().any(|it| it.starts_with("Has")));
+}
+
+#[test]
+fn new_requests_are_omitted_while_old_ones_swell_the_served_count() {
+    let shows_rate = |end| {
+        Drawn::after(&format!("lab toggle seed=1; 1s cut g1 c1; 4s heal all; {end} stop"))
+            .texts()
+            .any(|it| it.contains("in 1 s"))
+    };
+    assert_eq!(["5s", "7s"].map(shows_rate), [false, true]);
+}
+
+#[test]
+fn cut_off_gateway_has_an_error_by_its_first_timeout() {
+    let script = "lab toggle seed=1524; 1045ms partition g1 | c1 s1 s2 s3 s4 d1; 1135ms stop";
+    assert!(Drawn::after(script).scene.error.is_some());
+}

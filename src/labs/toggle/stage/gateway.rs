@@ -99,6 +99,8 @@ impl Facts {
                 );
                 tr!("Has {threads}; all features need {with_all:.1}")
             }
+            // Lost threads still finish their calls.
+            false if self.demand.is_none() && busy > threads => return,
             false => trn!(
                 self.pool.threads,
                 "Has 1 thread",
