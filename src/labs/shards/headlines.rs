@@ -41,11 +41,13 @@ pub fn claims(spec: &ShardsSpec, world: &World<Node>, requests: &RequestLog) -> 
     let slow = lagging_servers(world) & routes.live;
     let has_several_faults = world.ledger().faults().count() > 1;
     let is_hot_to_blame = poisoned == 0 && (overloaded | exhausted) & !hot_servers(world) == 0;
+    let is_too_slow = spec.requests.harmed.iter().any(|it| routes.current[it] & slow != 0);
     let claim = match routes.scheme {
         _ if poisoned | exhausted | loading | overloaded != 0
+            && (is_too_slow || harmed == 0)
             && have_most_unserved(slow, spec, world) =>
         {
-            match spec.requests.harmed.iter().any(|it| routes.current[it] & slow != 0) {
+            match is_too_slow {
                 true => claim!(too_slow, servers = ids(slow)),
                 false => claim!(slow_survivors, servers = ids(slow)),
             }
@@ -74,6 +76,9 @@ pub fn claims(spec: &ShardsSpec, world: &World<Node>, requests: &RequestLog) -> 
             claim!(poisoned_and_exhausted, count = (poisoned | exhausted).count_ones())
         }
         _ if poisoned != 0 && !is_served => claim!(poisoned, servers = ids(poisoned)),
+        _ if exhausted & hot_servers(world) != 0 && has_several_faults && !is_served => {
+            claim!(hot_exhausted, servers = ids(exhausted))
+        }
         _ if exhausted != 0 && !is_served => claim!(exhausted, servers = ids(exhausted)),
         _ if loading != 0 && moved > 1 && is_loading_for(routes.moved, world) => {
             claim!(moving, moved)

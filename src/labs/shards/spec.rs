@@ -127,12 +127,17 @@ fn check_routes(
 
 impl ShardsSpec {
     /// Returns the customers that are not harmed yet, but have waited noticeably or are bound to: they have no reachable
-    /// server, or only the slow ones that delayed their last answer.
+    /// server, only the slow ones that delayed their last answer, or only one that lacks their data.
     pub fn waiting(&self, world: &World<Node>) -> Customers {
         let without =
             |servers: Servers| Customers::matching(|it| self.routes.current[it] & servers == 0);
-        let stranded = without(connected_servers(world))
+        let mut stranded = without(connected_servers(world))
             | without(prompt_servers(world)) & self.requests.answered_late;
+        for index in members(prompt_servers(world)) {
+            if let Some(Node::Server(server)) = world.node(server_id(index)) {
+                stranded = stranded | server.unloaded() & without(!(1 << index));
+            }
+        }
         self.requests.waiting(world.now()) | (stranded - self.requests.harmed)
     }
 

@@ -347,3 +347,18 @@ fn the_picture_counts_no_heirs_while_a_dead_server_has_a_share() {
     };
     assert_eq!(["3150ms", "5s"].map(counts), [false, true]);
 }
+
+#[test]
+fn the_picture_shows_no_unloaded_customer_as_served() {
+    let drawn = Drawn::after("lab shards; 1s crash n4; 3031ms restart n4; 3309ms stop");
+    let cluster: &crate::stage::Cluster = drawn.subject();
+    assert!(cluster.loads[3].unloaded > 0);
+    assert_eq!(cluster.served.len() + cluster.loads[3].unloaded, 840);
+}
+
+#[test]
+fn the_picture_gives_no_unloaded_total_that_omits_a_slow_server() {
+    let drawn =
+        Drawn::after("lab shards; 1s pause r1; 2s slow n3 200ms; 4s resume r1; 4700ms stop");
+    assert!(drawn.texts().all(|it| !it.contains("not loaded")));
+}

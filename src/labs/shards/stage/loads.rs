@@ -90,7 +90,8 @@ impl Cluster {
 
     fn loading_note(&self) -> Option<String> {
         let count: u32 = self.loads.iter().map(|it| it.unloaded).sum();
-        (count > 0).then(|| {
+        let is_complete = members(self.delayed).all(|it| self.loads[it].state != State::Loading);
+        (count > 0 && is_complete).then(|| {
             trn!(
                 count,
                 "{count} customer's data is not loaded yet",
