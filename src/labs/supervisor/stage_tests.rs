@@ -208,3 +208,11 @@ fn a_cut_link_does_not_hide_that_the_process_has_exited() {
     let drawn = after("1s partition w2 | s1; 4s fault w2 exit; 5s stop");
     assert!(drawn.texts().any(|it| it == "Not running"));
 }
+
+#[test]
+fn a_repaired_process_is_not_said_to_be_unable_to_start() {
+    let drawn = after(&format!(
+        "{BAD_CONFIG}; 1600ms cut s1 w2; 1600ms crash s1; 2s command w2 mend; 3s stop"
+    ));
+    assert!(drawn.texts().any(|it| it == "Not running"));
+}

@@ -265,6 +265,9 @@ impl<'a> Sequence<'a> {
             }
             (_, Some(_)) => (tr!("Leaks memory"), Tone::Doubt),
             (Status::Crashed, _) if last != Status::Crashed => (tr!("Not running"), Tone::Bad),
+            (Status::CannotStart, _) if !self.process.has_bad_config => {
+                (tr!("Not running"), Tone::Bad)
+            }
             (status, _) if status != last => self.process.label(),
             _ => ("", Tone::Quiet),
         };
