@@ -45,9 +45,11 @@ pub fn claims(world: &World<Node>, requests: &RequestLog, trace: &GossipTrace) -
     } else if !declared.is_empty() {
         // An isolated member declares all others failed, which matters less than their verdict on it.
         let support = |node: &NodeId| votes(*node, MemberStatus::Failed);
-        let most = declared.iter().map(support).max().unwrap_or_default();
-        let nodes: Vec<NodeId> =
-            declared.iter().copied().filter(|it| support(it) * 2 >= most).collect();
+        // The verdict on a member that has just restarted was right at the time.
+        let wronged =
+            declared.iter().copied().filter(|it| declared.len() == 1 || Some(*it) != restarted);
+        let most = wronged.clone().map(|it| support(&it)).max().unwrap_or_default();
+        let nodes: Vec<NodeId> = wronged.filter(|it| support(it) * 2 >= most).collect();
         // Another fault that is appended would read as the cause of every verdict.
         let has_other_fault = world.ledger().faults().any(|it| it.present);
         let victim = nodes

@@ -214,3 +214,32 @@ fn a_member_that_has_withdrawn_its_verdict_is_not_called_late() {
         Drawn::after("lab swim seed=9729; 1757ms slow n8 200ms; 4082ms crash n3; 7586ms stop");
     assert!(!drawn.texts().any(|it| it.contains("yet")));
 }
+
+#[test]
+fn a_verdict_from_before_a_restart_is_not_listed_as_wrong() {
+    for lines in [
+        "lab swim seed=6406; 2327ms crash n2; 5309ms fault n1 slander n3; 7800ms slow n3 200ms; 8638ms restart n2; \
+         10027ms stop",
+        "lab swim seed=7626; 1083ms slow n6 200ms; 2457ms crash n3; 5387ms fault n1 slander n2; 6631ms restart n3; \
+         6973ms stop",
+    ] {
+        let script = lines.replace("; ", "\n").parse().unwrap();
+        let mut session = Session::play_script(&script).unwrap();
+        session.follow_script(faultline_play::STEPS_PER_MOVE_MAX);
+        let headline = faultline_play::headline::CheckedHeadline::of(
+            &crate::LAB,
+            session.run(),
+            &session.scene(),
+        );
+        let text = headline.sentence.text;
+        assert!(!text.contains("have been declared"), "{text}");
+    }
+}
+
+#[test]
+fn the_later_of_two_restarts_is_shown() {
+    let drawn = Drawn::after(
+        "lab swim seed=5305; 2563ms crash n3; 2687ms crash n2; 4290ms restart n2; 6413ms restart n3; 7455ms stop",
+    );
+    assert!(!drawn.texts().any(|it| it.contains("unaware")));
+}

@@ -119,8 +119,8 @@ impl GossipTrace {
         self.observe_doubts(world, slot, from);
         let condition = world.condition(id);
         let gone = condition != Some(Condition::Up);
-        let back =
-            last.happening == StepKind::Start && self.subject.is_some_and(|it| it.node == id);
+        let back = last.happening == StepKind::Start
+            && self.subject.is_some_and(|it| it.node == id || it.has_restarted);
         // Slowing a stopped member does not change how the others learned of its silence.
         let is_traced = self.subject.is_some_and(|it| it.node == id && it.condition == condition)
             && !self.informed.is_empty();
