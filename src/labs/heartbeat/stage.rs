@@ -57,9 +57,9 @@ pub struct Row {
     is_served: bool,
     /// Whether the spare owns the shard, even if none of its writes has been accepted lately.
     pub is_taken_over: bool,
-    /// Whether an owner sends writes, but it or the store is slow.
+    /// Whether an owner sends writes, but the store is slow, or the owner is too slow to serve the shard.
     has_late_writes: bool,
-    /// Whether the node owns its shard, but its link to the store is cut.
+    /// Whether the node owns its shard or is trusted, but its link to the store is cut.
     is_cut_from_store: bool,
     token: FencingToken,
 }
@@ -101,7 +101,7 @@ impl Row {
         let is_late = |id| {
             is_owner(id)
                 && world.reaches(id, STORE)
-                && !(world.is_prompt(id) && world.is_prompt(STORE))
+                && (!world.is_prompt(STORE) || !world.is_prompt(id) && recent_writer.is_none())
         };
         Row {
             node,
@@ -114,7 +114,8 @@ impl Row {
             is_served: recent_writer.is_some(),
             is_taken_over: is_owner(SPARE),
             has_late_writes: is_late(node) || is_late(SPARE),
-            is_cut_from_store: is_owner(node) && world.is_cut(node, STORE),
+            is_cut_from_store: (is_owner(node) || is_suspected == Some(false))
+                && world.is_cut(node, STORE),
             token,
         }
     }

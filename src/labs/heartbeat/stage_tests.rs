@@ -186,3 +186,20 @@ fn unread_heartbeats_are_not_called_silence() {
     let drawn = after("1s slow m1 200ms; 4s stop");
     assert!(!drawn.texts().any(|it| it.contains("of silence")));
 }
+
+#[test]
+fn a_slow_owner_that_serves_its_shard_is_named() {
+    let drawn = Drawn::after(
+        "lab heartbeat seed=5302; 3296ms pause n2; 3666ms resume n2; 4240ms slow n1 200ms; 7307ms stop",
+    );
+    assert!(drawn.texts().any(|it| it.contains("Node 1 writes")));
+}
+
+#[test]
+fn a_trusted_node_shows_its_cut_link_to_the_store() {
+    let drawn = Drawn::after(
+        "lab heartbeat seed=990; 3216ms partition n3 | n1 n2 m1 m2 s1 r1; 6014ms crash n2; 6177ms heal n3 m1; \
+         6177ms heal n3 m2; 8732ms stop",
+    );
+    assert!(drawn.texts().any(|it| it.contains("Link cut")));
+}
