@@ -52,14 +52,15 @@ pub struct Reading {
     has_timed_out: bool,
     /// Whether a heartbeat has arrived since the monitor started. Otherwise the silence began when one was due.
     has_heard: bool,
+    /// Whether the silence counts from a heartbeat that the monitor has certainly read on arrival.
+    is_exact: bool,
 }
 
 impl Reading {
-    /// Describes the silence. A monitor that is slow, or has heard nothing yet, knows only how long it has waited.
-    fn silence_note(&self, monitor: NodeState) -> String {
+    /// Describes the silence. A monitor that has lagged, or has heard nothing yet, knows only how long it has waited.
+    fn silence_note(&self) -> String {
         let time = time_text(self.silence);
-        let is_known = self.has_heard && monitor == NodeState::Works;
-        if is_known { tr!("Silence: {time}") } else { tr!("Waited: {time}") }
+        if self.is_exact { tr!("Silence: {time}") } else { tr!("Waited: {time}") }
     }
 }
 
@@ -98,6 +99,8 @@ impl Facts {
             Some(Node::Monitor(monitor)) => phi_readings(world, monitor),
             _ => Vec::new(),
         };
+        let has_lagged =
+            monitor != NodeState::Works || world.ledger().faults().any(|it| it.what == "pause m1");
         let sender = |&node: &NodeId| {
             let state = NodeState::of(world, node, MONITOR);
             let reading = readings.iter().find(|it| it.watched.node == node).map(|it| Reading {
@@ -105,6 +108,7 @@ impl Facts {
                 silence: it.silence,
                 phi: it.phi,
                 has_heard: it.watched.newest_heartbeat.is_some(),
+                is_exact: it.watched.newest_heartbeat.is_some() && !has_lagged,
                 has_timed_out: it.watched.fixed_timeout_suspects,
             });
             let is_suspected =

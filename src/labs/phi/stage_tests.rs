@@ -131,3 +131,19 @@ fn a_silence_is_not_rounded_to_the_fixed_timeout() {
     };
     assert!((1_040..1_180).step_by(2).filter(is_at_limit).count() <= 1);
 }
+
+#[test]
+fn a_heartbeat_that_was_read_late_does_not_date_the_silence() {
+    let drawn = Drawn::after(
+        "lab phi seed=4588; 1956ms slow n3 200ms; 2094ms pause m1; 3434ms crash n1; 4446ms resume m1; 5218ms stop",
+    );
+    assert!(!drawn.texts().any(|it| it.contains("Silent for")));
+}
+
+#[test]
+fn a_slow_monitor_gives_a_crashed_node_no_low_phi() {
+    let drawn = Drawn::after(
+        "lab phi seed=1431; 3285ms pause n1; 5815ms slow m1 200ms; 7963ms crash n3; 10468ms stop",
+    );
+    assert!(!drawn.texts().any(|it| it.contains("phi 0.0")));
+}

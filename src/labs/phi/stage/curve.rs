@@ -1,6 +1,6 @@
 //! Draws phi against the time since the last heartbeat, above the gaps from which the monitor computes it.
 
-use faultline_picture::heartbeats::{BASELINE, NodeState, draw_heartbeats};
+use faultline_picture::heartbeats::{BASELINE, draw_heartbeats};
 use faultline_picture::{Key, Paint, Point, Rect, Sheet, Sign, Tone, bold, fill, stroke, xy, xywh};
 use faultline_sim::{Span, tr};
 
@@ -202,9 +202,9 @@ impl Chart<'_> {
                 sheet.note_style(Tone::Doubt).centred(),
             );
         }
-        let text = match self.reading.has_heard && self.facts.monitor == NodeState::Works {
+        let text = match self.reading.is_exact {
             true => tr!("Silent for {time}", time = time_text(silence)),
-            false => self.reading.silence_note(self.facts.monitor),
+            false => self.reading.silence_note(),
         };
         let at =
             xy(self.plot.left + 4.0, self.y(self.facts.threshold) + sheet.pick(40.0, 22.0, 22.0));

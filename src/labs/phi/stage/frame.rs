@@ -73,7 +73,7 @@ pub fn draw_nodes(sheet: &mut Sheet, facts: &Facts, shown: Option<NodeId>, areas
 fn draw_node_caption(sheet: &mut Sheet, facts: &Facts, sender: &Sender, cell: Rect) {
     let has_room = facts.nodes.len() <= CAPTIONED_NODES_MAX;
     // A slow monitor has not computed this value yet.
-    let is_known = |it: &&Reading| sender.is_suspected || it.phi <= facts.threshold;
+    let is_known = sender.is_suspected || facts.monitor == NodeState::Works;
     let ((state, tone), left) = (sender.label(), cell.at(0.0, 0.5));
     match (sheet.is_upright(), has_room) {
         (true, false) => {}
@@ -90,7 +90,7 @@ fn draw_node_caption(sheet: &mut Sheet, facts: &Facts, sender: &Sender, cell: Re
             if let Some(phi) = sender
                 .reading
                 .as_ref()
-                .filter(|it| sheet.is_wide() && is_known(it))
+                .filter(|_| sheet.is_wide() && is_known)
                 .map(|it| phi_text(it.phi))
             {
                 sheet.text(left.moved(0.0, 30.0), &tr!("phi {phi}"), sheet.note_style(Tone::Seen));
@@ -119,7 +119,7 @@ pub fn draw_verdicts(
         (
             tr!("Fixed timeout"),
             facts.fixed_timeout.to_string(),
-            reading.silence_note(facts.monitor),
+            reading.silence_note(),
             reading.has_timed_out,
             Tone::Doubt,
         ),
