@@ -124,6 +124,7 @@ impl Facts {
                 AlarmKind::Detection(_)
                     if silence.follows_restart
                         || silence.is_late(at)
+                        || silence.alarms.iter().any(|it| it.2 == AlarmKind::Stall)
                         || silence.was_relayed(kind, at)
                         || silence.head_start(self.interval).is_some() =>
                 {
@@ -215,8 +216,12 @@ impl Subject for Facts {
 /// Returns the silent node that the fewest detectors suspect, as in the headline. If no node is silent, it is a slow
 /// node, or else one that has had a long silence, preferably the one that crashed last.
 fn featured_node(world: &World<Node>, traces: &[Rc<Trace>]) -> NodeId {
-    let silent =
-        silent_nodes(world).into_iter().min_by_key(|it| suspecting_detector_count(world, *it));
+    let silent = silent_nodes(world).into_iter().min_by_key(|node| {
+        // Of the nodes that all suspect, the fault chain usually shows the one that fell silent first.
+        let count = suspecting_detector_count(world, *node);
+        let trace = traces.iter().find(|it| it.node == *node && count == DetectorKind::ALL.len());
+        (count, trace.map(|it| it.current.start))
+    });
     let calm = |trace: &&Rc<Trace>| {
         let crashed_at = trace.crash.as_ref().map(|it| it.start);
         (

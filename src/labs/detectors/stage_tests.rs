@@ -366,3 +366,33 @@ fn one_lost_heartbeat_does_not_make_suspecting_a_slow_node_a_false_alarm() {
     );
     assert!(!drawn.texts().any(|it| it == "False alarm"));
 }
+
+#[test]
+fn an_alarm_just_before_a_pause_does_not_hide_the_lag() {
+    let drawn = Drawn::after(
+        "lab detectors seed=5412; 1917ms cut n2 n4; 3779ms pause m1; 4398ms resume m1; 6081ms stop",
+    );
+    assert!(drawn.texts().any(|it| it.contains("The monitor lagged")));
+}
+
+#[test]
+fn a_crash_that_is_still_in_the_backlog_is_not_missed() {
+    let drawn = Drawn::after(
+        "lab detectors seed=7481; 3934ms slow m1 200ms; 4828ms crash n3; 6438ms restart n3; 8042ms stop",
+    );
+    assert!(!drawn.texts().any(|it| it.contains("Missed")));
+}
+
+#[test]
+fn a_slowdown_before_a_crash_does_not_shorten_detection_times() {
+    let drawn =
+        Drawn::after("lab detectors seed=8311; 2811ms slow n3 200ms; 3011ms crash n3; 6175ms stop");
+    assert!(!drawn.texts().any(|it| it.contains("229 ms")));
+}
+
+#[test]
+fn the_first_detected_of_two_silent_nodes_is_shown() {
+    let drawn =
+        Drawn::after("lab detectors seed=3319; 1239ms crash n4; 3271ms crash n3; 4847ms stop");
+    assert!(drawn.texts().any(|it| it.contains("Node 4 has crashed")));
+}

@@ -53,7 +53,7 @@ pub struct Silence {
     pub suspecting: InstanceSet,
     /// When a helper first reached the node despite its cut link.
     relayed_at: Option<Time>,
-    alarms: Vec<(Time, InstanceSet, AlarmKind)>,
+    pub alarms: Vec<(Time, InstanceSet, AlarmKind)>,
 }
 
 /// How a new suspicion compares with the truth.
@@ -205,8 +205,10 @@ impl Trace {
         // A lag spans many silences, so a harmless one says nothing about whether it fooled a detector.
         let is_lag = ended.is_monitor_late || matches!(ended.fault, Some((NodeState::Slow, _)));
         if ended.is_crash() {
-            // A heartbeat that was sent before the crash does not end it.
-            if world.node(self.node).is_some() {
+            // A heartbeat that was sent before the crash does not end it. A lagging or absent monitor could not judge it.
+            let is_unjudged =
+                (ended.is_monitor_late || ended.follows_restart) && ended.alarms.is_empty();
+            if world.node(self.node).is_some() && !is_unjudged {
                 self.crash = Some(Silence { end: Some(now), ..ended });
             }
         } else if is_long && !is_lag || DetectorKind::ALL.into_iter().any(has_alarm) {

@@ -202,7 +202,7 @@ impl<'a> Window<'a> {
                     (tr!("The monitor is slow").into(), Tone::Bad)
                 }
                 (None, _) => (tr!("Since the last beat").into(), Tone::Special),
-                _ if self.silence.is_detection_late() => {
+                _ if self.silence.is_monitor_late => {
                     (tr!("The monitor lagged").into(), Tone::Doubt)
                 }
                 (Some(end), 0)
