@@ -131,3 +131,20 @@ fn stopped_followers_are_not_blamed_for_the_effect_of_a_cut() {
         assert!(!headline.added.contains(&"crashed"), "{}", headline.sentence.text);
     }
 }
+
+#[test]
+fn an_unrelated_stop_is_not_blamed_for_a_disagreement() {
+    for lines in [
+        "lab bully seed=8050; 1572ms slow n1 200ms; 1977ms partition n1 | n2 n3 n4 n5; 3649ms crash n4; 5378ms \
+         heal all; 5829ms stop",
+        "lab bully seed=9602; 1326ms slow n4 200ms; 2557ms pause n2; 4405ms crash n5; 7618ms stop",
+        "lab bully seed=9109; 2401ms crash n5; 3472ms crash n3; 4911ms partition n2 | n1 n3 n4 n5; 8832ms stop",
+    ] {
+        let script = lines.replace("; ", "\n").parse().unwrap();
+        let mut session = Session::play_script(&script).unwrap();
+        session.follow_script(STEPS_PER_MOVE_MAX);
+        let headline = CheckedHeadline::of(&crate::LAB, session.run(), &session.scene());
+        let text = headline.sentence.text;
+        assert!(!text.ends_with("has crashed.") && !text.contains("paused"), "{text}");
+    }
+}
