@@ -54,6 +54,11 @@ pub fn worker_claim(
     if world.is_cut(WORKER, CUSTOMER) && is_up(CUSTOMER) && !is_only_saving {
         return (spec.history.current.activity == Activity::Repeating).then(|| claim!(repeating));
     }
+    // The customer had stopped taking results before the worker failed.
+    let is_behind = spec.newest_delivered_piece + 1 < spec.max_pieces_done;
+    if !is_up(CUSTOMER) && is_behind && spec.history.current.activity.is_down() {
+        return None;
+    }
     if world.condition(WORKER) == Some(Condition::Down) {
         return Some(match spec.history.has_lost_power_while_down() {
             true => claim!(power_lost_while_down),
@@ -91,6 +96,7 @@ pub fn worker_claim(
             && matches!(world.node(CUSTOMER), Some(Node::Customer(it)) if it.newest_piece > process.pieces_done);
         return match gets_only_duplicates {
             true => Some(claim),
+            false if spec.skipped_results > 0 && requests.service().failed => None,
             false => process.pending_checkpoint.is_none().then(|| claim!(repeating)),
         };
     }

@@ -55,12 +55,15 @@ impl Facts {
         let mut saved = newest.map_or(0, |(_, found)| found.pieces_done);
         let is_saving = process.is_some_and(|it| it.pending_checkpoint.is_some());
         let restored = spec.recovery.restored_pieces;
-        let files = machine
+        let mut files = machine
             .map_or(Vec::new(), |it| disk::newest_files(&it.disk, world.config(), is_saving));
         let is_unsynced = matches!(files.last(), Some(disk::File::Unsynced(_)));
         if is_saving || is_unsynced && live_worker(world).is_none() {
             // A file has its final name before it is safe from a power failure.
             saved = saved.min(spec.pieces_saved.max(restored));
+            if files.pop_if(|it| matches!(it, disk::File::Current(n) if *n > saved)).is_some() {
+                files.push(disk::File::Growing(crate::writer::BLOCKS_PER_CHECKPOINT));
+            }
         }
         let logged = machine.map_or(0, |it| it.last_logged_piece);
         let done = process.map_or(saved.max(logged), |it| it.pieces_done);

@@ -169,3 +169,19 @@ fn the_customer_does_not_await_a_result_that_will_not_be_resent() {
     };
     assert_eq!(["cut w1 c1", "crash w1"].map(is_named), [false, true]);
 }
+
+#[test]
+fn a_file_is_not_called_a_checkpoint_while_its_pieces_count_as_unsaved() {
+    let drawn = Drawn::after(
+        "lab checkpoint seed=4833; 2894ms crash c1; 5030ms slow c1 200ms; 8118ms command w1 save; 12504ms stop",
+    );
+    assert!(!drawn.texts().any(|it| it == "Checkpoint"));
+}
+
+#[test]
+fn a_result_that_a_cut_has_just_lost_is_not_awaited() {
+    let drawn = Drawn::after(
+        "lab checkpoint seed=4334; 1470ms cut w1 c1; 2349ms crash w1; 4580ms restart w1; 6379ms stop",
+    );
+    assert!(!drawn.texts().any(|it| it.contains("result 8")));
+}

@@ -51,7 +51,9 @@ impl Delivery {
 pub fn status(facts: &Facts) -> (String, Tone, Option<Sign>) {
     let waits = || match facts.newest_result + 1 {
         // The worker does not resend a lost result.
-        next if next < facts.done => tr!("Waits for a result").into(),
+        next if next + u64::from(facts.is_connected) <= facts.done => {
+            tr!("Waits for a result").into()
+        }
         next => tr!("Waits for result {next}"),
     };
     match facts.delivery {
