@@ -327,3 +327,50 @@ fn a_cut_is_named_even_if_its_node_stops_later() {
             .contains(&"cut_off_from_all")
     );
 }
+
+#[test]
+fn no_fault_is_the_only_cause_while_requests_that_another_one_lost_are_open() {
+    let run = "bulkhead seed=647; 1427ms fault s1 slow 30s; 2803ms crash g1; 3102ms restart g1";
+    assert!(!headline(run, 4_197).added.contains(&"caused_by"));
+}
+
+#[test]
+fn a_stopped_checker_comes_before_an_old_error() {
+    let run =
+        "versions seed=1; 1s fault v1 program set; 1s command c1 sort 4 2 7 4; 2500ms crash g1";
+    assert_eq!((headline(run, 3_000).id, shown_fault(run, 3_000)), ("crashed", Some(1)));
+}
+
+#[test]
+fn the_timeline_shows_a_failure_for_as_long_as_one_client_is_not_served() {
+    let scene = session_at("commit seed=1; 1s cut s2 o1", 7_000).scene();
+    let outages = faultline_draw::timeline::silent_outages(&scene);
+    assert!(scene.service.failed && outages.last().is_some_and(|it| it.1 == scene.time));
+}
+
+#[test]
+fn decisions_from_before_a_crash_are_marked() {
+    assert!(count("generals seed=1; 2500ms crash n1", 6_000).predates_fault);
+}
+
+#[test]
+fn a_cut_between_two_clients_is_no_cause() {
+    let run = "pbft seed=9360; 3068ms cut c2 c1; 4062ms crash n1";
+    assert!(!headline(run, 8_945).added.contains(&"link_cut"));
+}
+
+#[test]
+fn flipped_bits_have_not_ended_while_the_record_is_corrupt() {
+    let flips = ["1", "3", "5"].map(|bit| format!("4392ms fault s1 flip 1 {bit}")).join("; ");
+    let run = format!("ecc seed=9240; 3228ms crash c1; {flips}");
+    let label = faults(&session_at(&run, 6_798))[1].label.clone();
+    assert_eq!(step(&run, 6_798, 1, Introduced).detail, label);
+}
+
+#[test]
+fn detectors_are_not_ranked_by_speed_beside_a_slow_node() {
+    let loss = (1..=4).map(|it| format!("7633ms link n{it} m1 loss=20%")).collect::<Vec<_>>();
+    let faults = format!("3218ms slow n4 200ms; 5290ms pause n3; {}", loss.join("; "));
+    let run = format!("detectors seed=2061; {faults}; 9206ms resume n3");
+    assert!(!headline(&run, 11_111).id.ends_with("less_accurate"));
+}
