@@ -28,6 +28,7 @@ pub fn fit_captions(steps: &[TimedStep; 5], width: f64) -> [&str; 5] {
     let shortened = |index: &usize| (*index, steps[*index].brief.as_str());
     let omitted = |index: &usize| (*index, "");
     let reductions = (minor.iter().map(shortened))
+        .chain(major.iter().filter(|it| steps[**it].is_qualified).map(shortened))
         .chain(minor.iter().map(omitted))
         .chain(major.iter().map(shortened))
         .chain(major.iter().map(omitted));
@@ -56,11 +57,12 @@ const ERROR_IMPORTANCE: u8 = 4;
 
 fn importance(timed: &TimedStep) -> u8 {
     match timed.step.stage {
+        _ if timed.is_qualified => 5,
         _ if timed.time.is_none() => 0,
         FaultStage::Failure => 1,
         FaultStage::Detected | FaultStage::FalseAlarm => 2,
         FaultStage::Recovered | FaultStage::Masked => 3,
         FaultStage::Error => ERROR_IMPORTANCE,
-        FaultStage::Introduced | FaultStage::Activated | FaultStage::Latent => 5,
+        FaultStage::Introduced | FaultStage::Activated | FaultStage::Latent => 6,
     }
 }

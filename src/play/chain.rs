@@ -65,6 +65,8 @@ pub struct TimedStep {
     pub time: Option<Time>,
     /// Whether the stage may have been reached, although another fault hides the evidence.
     pub is_unclear: bool,
+    /// Whether the title alone would say too much, as "Recovered" does without "for users".
+    pub is_qualified: bool,
 }
 
 /// Returns the five steps for a fault of a scene, or an empty chain if there is no fault. The steps that were reached
@@ -144,7 +146,8 @@ fn timed_steps(lab: &Lab, scene: Option<&Scene>, fault: Option<&ShownFault>) -> 
         or_exit(FaultStage::Recovered, FaultStage::Masked),
     ];
     cells.map(|cell| {
-        let (detail, brief) = fault.map(|it| captions(lab, scene, it, cell)).unwrap_or_default();
+        let (detail, brief, is_time) =
+            fault.map(|it| captions(lab, scene, it, cell)).unwrap_or_default();
         let note = fault.zip(cell.reached.as_ref()).map(|(fault, entry)| match cell.stage {
             FaultStage::Introduced => fault.label.clone(),
             _ => labels::note_with_names(lab, &entry.note),
@@ -164,7 +167,22 @@ fn timed_steps(lab: &Lab, scene: Option<&Scene>, fault: Option<&ShownFault>) -> 
             && scene
                 .zip(fault)
                 .is_some_and(|(scene, it)| pending::is_unclear(scene, it, cell.stage));
-        TimedStep { step, brief, time: cell.reached.as_ref().map(|entry| entry.time), is_unclear }
+        let is_qualified = match (cell.stage, &cell.reached) {
+            (FaultStage::Failure | FaultStage::Detected | FaultStage::Recovered, Some(_)) => {
+                !is_time
+            }
+            (FaultStage::Recovered, None) => fault.is_some_and(|it| {
+                it.record.has(FaultStage::Failure) && !it.relevance.is_harm_visible
+            }),
+            _ => false,
+        };
+        TimedStep {
+            is_qualified: is_qualified && !brief.is_empty(),
+            step,
+            brief,
+            time: cell.reached.as_ref().map(|entry| entry.time),
+            is_unclear,
+        }
     })
 }
 

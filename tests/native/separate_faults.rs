@@ -295,8 +295,23 @@ fn a_fault_with_a_negligible_share_is_not_named() {
 }
 
 #[test]
-fn every_cause_of_a_labs_words_is_named_during_a_failure() {
-    assert!(headline("shards seed=2985; 3920ms pause n3; 6670ms fault r1 hot 400; 8094ms partition n8 | n1 n2 n3 n4 n5 n6 n7 r1; 10544ms heal all", 11_953).added.contains(&"contributing_fault"));
+fn a_fault_that_only_shapes_the_labs_words_is_not_involved_in_the_failure() {
+    for (run, ms) in [
+        (
+            "health seed=8353; 2400ms crash s3; 3348ms set floor_percent 0; 3348ms fault d1 refuse; 3573ms set floor_percent 50",
+            4_534,
+        ),
+        (
+            "swim seed=3547; 3569ms pause n5; 6050ms pause n2; 6526ms cut n3 n6; 9309ms resume n5",
+            9_687,
+        ),
+        (
+            "detectors seed=1934; 1608ms link n1 m1 latency=1ms..10ms loss=20%; 1608ms link n2 m1 latency=1ms..10ms loss=20%; 1608ms link n3 m1 latency=1ms..10ms loss=20%; 1608ms link n4 m1 latency=1ms..10ms loss=20%; 1803ms crash n3; 4658ms restart n3",
+            6_485,
+        ),
+    ] {
+        assert!(!headline(run, ms).added.contains(&"contributing_fault"), "{run}");
+    }
 }
 
 #[test]
@@ -415,5 +430,87 @@ fn a_tolerated_crash_is_not_named_behind_a_bottleneck() {
         ),
     ] {
         assert_eq!(headline(run, ms).added, ["slow"], "{run}");
+    }
+}
+
+#[test]
+fn a_caption_that_qualifies_its_step_outlasts_the_times() {
+    for (run, ms, fault) in [
+        ("health seed=9948; 3613ms cut s2 s4; 4400ms slow s2 200ms", 8_703, 1),
+        (
+            "toggle seed=6390; 2001ms fault g1 capacity 60%; 4744ms command g1 mend; 6945ms crash s1; 7196ms restart s1",
+            8_623,
+            0,
+        ),
+    ] {
+        let session = session_at(run, ms);
+        let steps = chain_in_order(session.lab(), &session.scene(), Some(&faults(&session)[fault]));
+        for width in [850.0, 900.0, 950.0] {
+            assert_ne!(faultline_draw::chain::fit_captions(&steps, width)[4], "", "{width}: {run}");
+        }
+    }
+}
+
+#[test]
+fn a_fault_that_would_fail_later_alone_needs_no_partner() {
+    let joint = step("shards seed=5996; 1401ms pause n8; 4405ms crash n5; 7302ms partition n4 | n1 n2 n3 n5 n6 n7 n8 r1", 9_699, 2, Failure).detail;
+    for (run, ms) in [
+        ("pbft seed=8280; 3088ms slow c1 200ms; 5743ms pause n1", 9_160),
+        ("shards seed=4065; 2521ms crash n8; 4547ms fault r1 hot 400", 8_010),
+        ("generals seed=5514; 1609ms crash n1; 3943ms restart n1; 4291ms pause n2", 5_840),
+        (
+            "workbench seed=3614; 3297ms crash n5; 4363ms cut n3 n2; 7074ms restart n5; 8578ms heal all",
+            9_408,
+        ),
+    ] {
+        assert!(
+            !step(run, ms, shown_fault(run, ms).unwrap(), Failure).detail.contains(&joint),
+            "{run}"
+        );
+    }
+}
+
+#[test]
+fn a_mark_that_another_fault_has_produced_is_left_out() {
+    for (run, ms, stage) in [
+        ("breaker seed=2429; 3954ms fault s1 failing 80%; 6264ms slow g1 200ms", 9_246, Detected),
+        (
+            "bulkhead seed=447; 2148ms crash g1; 3430ms slow s2 200ms; 4596ms restart g1",
+            7_469,
+            Detected,
+        ),
+        ("workbench seed=239; 2589ms pause n1; 2858ms cut n5 n1", 6_432, Masked),
+    ] {
+        assert!(!reached_stages(run, ms).contains(&stage), "{run}");
+    }
+}
+
+#[test]
+fn a_detection_that_the_ledger_noticed_late_has_no_time() {
+    assert_eq!(
+        step(
+            "retry seed=4730; 2283ms pause s1; 5044ms resume s1; 6669ms fault d1 failing 100%",
+            10_223,
+            1,
+            Detected
+        )
+        .detail,
+        ""
+    );
+}
+
+#[test]
+fn a_cause_is_named_even_if_it_can_do_no_more_harm() {
+    for (run, ms) in [
+        (
+            "progression seed=5654; 3813ms slow w1 200ms; 4201ms slow s2 200ms; 7174ms pause w1",
+            7_648,
+        ),
+        (
+            "commit seed=9855; 1463ms slow s3 200ms; 3418ms partition o1 s2 | s3; 3794ms crash o1; 5475ms restart o1",
+            5_749,
+        ),
+    ] {
+        assert_eq!(headline(run, ms).added.last(), Some(&"contributing_fault"), "{run}");
     }
 }

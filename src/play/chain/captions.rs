@@ -16,14 +16,14 @@ use crate::words::{format_span, violated_invariant};
 /// Maximum number of words that a caption quotes from a lab. A longer text appears only in the step's details.
 const QUOTED_WORDS_MAX: usize = 8;
 
-/// Returns the full and the brief caption of a step.
+/// Returns the full and the brief caption of a step, and whether the brief one is only its time.
 pub(super) fn captions(
     lab: &Lab,
     scene: Option<&Scene>,
     fault: &ShownFault,
     cell: &Cell,
-) -> (String, String) {
-    let both = |caption: &str| (caption.to_string(), caption.to_string());
+) -> (String, String, bool) {
+    let both = |caption: &str| (caption.to_string(), caption.to_string(), false);
     let Some(entry) = &cell.reached else {
         return both(match cell.stage {
             FaultStage::Failure
@@ -97,7 +97,7 @@ pub(super) fn captions(
     let quotation = is_quoted.then(|| error_caption(lab, scene, fault, entry)).flatten();
     if is_unseen || !fault.is_timed(entry) || is_out_of_order(&fault.record, entry, scene) {
         return both(match cell.stage {
-            _ if let Some(quotation) = quotation => return (quotation, String::new()),
+            _ if let Some(quotation) = quotation => return (quotation, String::new(), false),
             FaultStage::Failure if is_joint => tr!("with another fault"),
             FaultStage::Failure if fault.relevance.shares_failure => tr!("one of several causes"),
             FaultStage::Failure
@@ -164,11 +164,15 @@ pub(super) fn captions(
             if fault.record.has(FaultStage::Failure)
                 && (last_harm.is_some() || scene.is_some_and(|it| it.error.is_some())) =>
         {
-            return (tr!("for users, after {delay}"), tr!("for users").into());
+            return (tr!("for users, after {delay}"), tr!("for users").into(), false);
         }
         (FaultStage::Error, ..) => quotation,
         (FaultStage::Failure, _, Some(delay)) if is_joint => {
-            return (tr!("with another fault, after {delay}"), tr!("with another fault").into());
+            return (
+                tr!("with another fault, after {delay}"),
+                tr!("with another fault").into(),
+                false,
+            );
         }
         (FaultStage::Failure, _, Some(delay))
             if scene.is_some_and(|it| has_goal_window(&it.service)) =>
@@ -187,7 +191,7 @@ pub(super) fn captions(
             ..,
         ) => None,
     };
-    (full.unwrap_or_else(|| when.clone()), when)
+    (full.unwrap_or_else(|| when.clone()), when, true)
 }
 
 /// Returns whether a fault that had a duration has ended, and could be taken for the cause of another one's trouble.
@@ -221,7 +225,7 @@ fn is_joint(scene: &Scene, fault: &ShownFault, failure: &HistoryEntry) -> bool {
 
 /// Returns whether a fault alone harms nobody, and not merely because no deadline has passed yet.
 fn needs_partner(fault: &ShownFault) -> bool {
-    fault.relevance.is_tolerated_alone && !fault.relevance.delays_alone
+    fault.relevance.is_tolerated_alone && fault.relevance.is_handled_alone
 }
 
 /// Returns whether another fault that has had an effect was injected before a failure.

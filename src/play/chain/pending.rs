@@ -140,7 +140,12 @@ pub(super) fn is_harm_unknown(scene: &Scene, fault: &FaultRecord) -> bool {
     // A slow client sends fewer requests, and those that it does not send cannot fail.
     let action = FaultAction::of(fault);
     let is_throttled = |it: &SceneNode| action.targets(it.id) && it.slow >= THROTTLING_DELAY;
+    let is_stopped_end = |it: &SceneNode| {
+        it.condition != Condition::Up
+            && (action.targets(it.id) || action.keyword == "cut" && action.mentions(it.id))
+    };
     stops_client(scene, fault)
+        || fault.present && !action.is_stop() && scene.nodes.iter().any(is_stopped_end)
         || action.keyword == "slow" && senders(scene).any(is_throttled)
         || fault.present && scene.faults.iter().any(hinders_monitor)
         || senders(scene).count() == 1 && scene.faults.iter().any(was_unobserved)

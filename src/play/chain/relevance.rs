@@ -42,8 +42,8 @@ pub(crate) struct Relevance {
     pub is_tolerated_alone: bool,
     /// Whether the system would have masked it then, or recovered from it.
     pub is_overcome_alone: bool,
-    /// Whether requests would be held up then.
-    pub delays_alone: bool,
+    /// Whether it would at least have noticed a crash, pause or cut, and kept nobody waiting.
+    pub is_handled_alone: bool,
     /// Whether its error has the same description without the others.
     pub has_error_alone: bool,
     /// Whether it is a defect that has crashed its node, which is still down.

@@ -171,6 +171,7 @@ impl Review<'_> {
             self.remove_foreign_stages(suspect);
             self.inherit_detection(suspect);
             self.share_setup_detection(suspect);
+            self.remove_doubtful_detection(suspect);
             self.supersede_error(suspect);
         }
     }

@@ -91,7 +91,13 @@ impl Trial {
 
     /// Returns whether no more requests have been harmed with the press than without it, until `end`.
     pub fn adds_no_harm(&self, end: Time) -> bool {
-        self.end >= end && self.with.before(end).harmed <= self.without.before(end).harmed
+        let [with, without] = [&self.with, &self.without].map(|it| it.before(end));
+        // Dependent nodes are counted only around events, so the input alone can add one sample of them.
+        let is_sampled =
+            self.with.run.requests().is_some_and(|log| log.audience() == Audience::Dependents);
+        let margin =
+            if is_sampled && with.served >= without.served { without.harmed / 10 } else { 0 };
+        self.end >= end && with.harmed <= without.harmed + margin
     }
 
     /// Returns whether users have fared at least as well with the press as without it, until `end`.

@@ -309,7 +309,7 @@ impl Situation<'_> {
             && nodes.any(|it| it.view.look == Look::Client)
     }
 
-    fn has_ended_within(&self, fault: &Suspect, span: Span) -> bool {
+    pub fn has_ended_within(&self, fault: &Suspect, span: Span) -> bool {
         fault.record.ended.is_some_and(|end| self.scene.time.since(end) <= span)
     }
 

@@ -1,6 +1,8 @@
 //! Finds a cause that a headline leaves out, so that the faults that it names are not taken for the whole explanation.
 
+use faultline_kit::headline::Harm;
 use faultline_sim::Claim;
+use faultline_sim::requests::WINDOW;
 
 use super::causes::Named;
 use super::general::Situation;
@@ -19,14 +21,11 @@ impl Situation<'_> {
                     && !it.record.present
                     && relevance.has_held_up
                     && !it.is_unrelated()
-                || it.is_present
-                    && named
-                        .entry
-                        .is_some_and(|entry| it.shown.bearing(entry.id) == Some(Bearing::Cause))
-                    && !it.is_unrelated()
-                    && (it.action.keyword != "fault"
-                        || relevance.role.keeps_users_unserved
-                        || !it.is_blamed)
+                || named.entry.is_some_and(|entry| {
+                    entry.harm == Some(Harm::Stated)
+                        && it.shown.bearing(entry.id) == Some(Bearing::Cause)
+                }) && it.record.harms()
+                    && it.action.keyword != "fault"
                 || relevance.role.keeps_users_unserved
                     && !(is_blocked && !it.is_present && relevance.has_window)
                     && it.is_active()
@@ -42,14 +41,25 @@ impl Situation<'_> {
         };
         let mut unnamed = all
             .iter()
-            .filter(|it| all.len() > 1 && !it.is_setup() && !it.shown.relevance.is_moot)
+            .filter(|it| {
+                all.len() > 1 && !it.is_setup() && (it.is_lead || !it.shown.relevance.is_moot)
+            })
             .filter(|it| !is_named(it));
         let describe = |it: &Suspect| self.describe(&[it], named, &all).into_iter().next();
         if let Some(cause) = unnamed.clone().find(is_cause) {
             let is_first = !all.iter().any(&is_named);
             return match cause.record.present {
-                false if is_first || !self.scene.service.failed => Some(cause.claim("ended_fault")),
-                true if is_first => describe(cause),
+                // An old fault also shifts later random events.
+                false
+                    if is_first
+                        || !self.scene.service.failed
+                        || !cause.is_lead
+                            && !cause.shown.relevance.has_window
+                            && !self.has_ended_within(cause, WINDOW) =>
+                {
+                    Some(cause.claim("ended_fault"))
+                }
+                true if is_first && cause.is_present => describe(cause),
                 _ => Some(cause.claim("contributing_fault")),
             };
         }

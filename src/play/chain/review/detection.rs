@@ -1,20 +1,44 @@
-//! Adds the detections that the ledger has given to another fault with the same symptom.
+//! Corrects the detections of faults that have the same symptom.
 
 use faultline_kit::scene::SceneExt;
 use faultline_sim::faults::FaultStage::{
     Activated, Detected, Error, Failure, FalseAlarm, Recovered,
 };
-use faultline_sim::faults::HistoryEntry;
+use faultline_sim::faults::{FaultRecord, HistoryEntry};
 use faultline_sim::{Condition, Outcome, Span, Time};
 
 use super::Review;
 use super::stages::TIME_MARGIN;
-use crate::chain::amend::{add_untimed, moment};
+use crate::chain::amend::{add_untimed, moment, remove};
 use crate::chain::suspects::Suspect;
 use crate::chain::{AFTERMATH, ShownFault};
 use crate::fault_action::FaultAction;
 
 impl Review<'_> {
+    /// Removes a detection that is more likely a reaction to another fault: the detector's own slowness, or a symptom
+    /// that the repaired fault does not have alone.
+    pub(super) fn remove_doubtful_detection(&mut self, suspect: &Suspect) {
+        let fault = &mut self.faults[suspect.index];
+        let Some(entry) = fault.record.history.iter().find(|it| it.stage == Detected) else {
+            return;
+        };
+        let slows_detector = |it: &FaultRecord| {
+            let action = FaultAction::of(it);
+            action.keyword == "slow"
+                && it.present
+                && it.introduced().time < entry.time
+                && entry.by.is_some_and(|by| action.targets(by))
+        };
+        let is_symptom =
+            fault.relevance.has_window && FaultAction::of(&fault.record).keyword == "fault";
+        if is_symptom && self.scene.faults.iter().any(slows_detector)
+            || fault.is_found_too_late(entry)
+                && suspect.alone.is_some_and(|it| it.detection.is_none())
+        {
+            remove(&mut fault.record, &[Detected]);
+        }
+    }
+
     /// Shares the detection of a weakness of the setup with a changed setting, after which requests were refused as well.
     pub(super) fn share_setup_detection(&mut self, suspect: &Suspect) {
         let own = &self.faults[suspect.index].record;

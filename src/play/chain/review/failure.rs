@@ -91,7 +91,8 @@ impl Review<'_> {
         let ShownFault { record, relevance, untimed, .. } = &mut self.faults[suspect.index];
         relevance.is_tolerated_alone = suspect.alone.is_some()
             && if record.has(Failure) { alone.failure_at } else { alone.error_at }.is_none();
-        relevance.delays_alone = alone.delays && !alone.is_overcome;
+        relevance.is_handled_alone = alone.is_overcome
+            || suspect.is_destructive && alone.detection.is_some() && !alone.delays;
         relevance.is_overcome_alone = relevance.is_tolerated_alone && alone.is_overcome;
         let mut errors = record.history.iter().filter(|it| it.stage == Error);
         relevance.has_error_alone = errors.all(|it| Some(&it.note) == suspect.own_error.as_ref());

@@ -207,7 +207,7 @@ impl Review<'_> {
         // The ledger gives a detector's first reaction to a fault that the detector knows already.
         if let Some(((time, by), own)) = alone.detection.zip(record.reached(Detected))
             && time + TIME_MARGIN < own.time
-            && others.any(|it| it.present && it.reached(Detected).is_some_and(|it| it.by == by))
+            && others.any(|it| it.reached(Detected).is_some_and(|it| it.by == by))
         {
             untimed.push(Detected);
         }
