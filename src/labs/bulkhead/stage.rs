@@ -51,7 +51,7 @@ pub struct Dependency {
     loses_answers: bool,
     /// Whether requests cannot reach the gateway.
     loses_requests: bool,
-    /// Whether the service's own late answers account for all failures.
+    /// Whether the service's own late answers, sent or not, account for all failures.
     has_only_timeouts: bool,
     services: Vec<Server>,
     /// The traffic between the gateway and the first service.
@@ -95,18 +95,22 @@ impl Facts {
             users.waiting = waiting[index].max(held_up);
             let calls = traffic.passage(world, &path[..3]);
             let work = Pool::of(world, path[2], 0, DOTS_MAX);
+            let was_rejected = rejected_at[index].is_some_and(|at| world.now().since(at) < WINDOW);
+            let has_errors = was_rejected || calls.errors + calls.rejections > 0;
+            let overdue = calls.late_answers + work.wasted() + work.abandoned();
             Dependency {
                 name: DEPENDENCY_NAMES[index],
                 users,
                 was_served: good > 0,
-                was_rejected: rejected_at[index].is_some_and(|at| world.now().since(at) < WINDOW),
+                was_rejected,
                 is_reachable: carries_calls(world, &path[..3]),
                 has_lost_requests: waiting[index]
                     > own(&pool.queued) + own(&pool.running) + travelling,
                 services: path[2..].iter().map(|id| Server::of(world, &LAB, *id)).collect(),
                 calls,
                 has_only_timeouts: users.failed > 0
-                    && users.failed == calls.late_answers
+                    && (users.failed == calls.late_answers
+                        || users.failed <= overdue && !has_errors)
                     && world.is_prompt(GATEWAY)
                     && !was_gateway_unreachable(world),
                 unfinished: work.busy() + work.waiting(),

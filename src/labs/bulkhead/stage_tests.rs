@@ -267,3 +267,12 @@ fn restart_is_not_called_a_reconnection() {
     );
     assert!(picture.texts().all(|it| !it.contains("Reconnected")));
 }
+
+#[test]
+fn timeout_is_named_before_the_late_answer_is_sent() {
+    let picture = Drawn::after(
+        "lab bulkhead seed=5690; 1565ms fault s1 slow 30s; 3525ms cut s1 s3; 6302ms set call_timeout_ms 500; 9528ms stop",
+    );
+    assert_eq!(picture.subject::<Facts>().dependencies[1].outcome().0, "1 timed out");
+    assert!(picture.texts().all(|it| !it.contains("took too long")));
+}

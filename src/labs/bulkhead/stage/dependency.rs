@@ -100,7 +100,7 @@ impl Dependency {
             Some((Look::Served, count))
                 if service.trouble.is_none()
                     && self.has_only_timeouts
-                    && count > self.users.failed =>
+                    && (1..count).contains(&self.calls.late_answers) =>
             {
                 let late = self.calls.late_answers;
                 (
