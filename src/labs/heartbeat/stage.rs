@@ -9,10 +9,11 @@ use faultline_kit::detection::stage::Beats;
 use faultline_picture::heartbeats::{NodeState, draw_numbered_node};
 use faultline_picture::{Paint, Rect, Sheet, Subject, Tone, stroke, xy};
 use faultline_sim::stage::PartKind;
+use faultline_sim::view::DeliveryOutcome::{Travelling, Waiting};
 use faultline_sim::{NodeId, Service, Span, World, tr};
 
 use crate::LAB;
-use crate::message::FencingToken;
+use crate::message::{FencingToken, Msg};
 use crate::node::{Node, SPARE, STORE, token_of};
 use crate::spec::opinion_of;
 use areas::Areas;
@@ -57,7 +58,7 @@ pub struct Row {
     is_served: bool,
     /// Whether the spare owns the shard, even if none of its writes has been accepted lately.
     pub is_taken_over: bool,
-    /// Whether an owner sends writes, but the store is slow, or the owner is too slow to serve the shard.
+    /// Whether valid writes are bound for a slow store, or the owner is too slow to serve the shard.
     has_late_writes: bool,
     /// Whether the node owns its shard or is trusted, but its link to the store is cut.
     is_cut_from_store: bool,
@@ -103,6 +104,11 @@ impl Row {
                 && world.reaches(id, STORE)
                 && (!world.is_prompt(STORE) || !world.is_prompt(id) && recent_writer.is_none())
         };
+        let has_backlog = !world.is_prompt(STORE) && NodeState::of(world, STORE, STORE).is_running()
+&& world.flights().any(|(flight, message)| {
+matches!(flight.fate, Travelling | Waiting)
+&& matches!(*message, Msg::Write { shard, token: it } if shard == node && it >= token)
+});
         Row {
             node,
             state: NodeState::of(world, node, MONITOR),
@@ -113,7 +119,7 @@ impl Row {
             writer: recent_writer.filter(|it| can_write(world, *it, node)),
             is_served: recent_writer.is_some(),
             is_taken_over: is_owner(SPARE),
-            has_late_writes: is_late(node) || is_late(SPARE),
+            has_late_writes: has_backlog || is_late(node) || is_late(SPARE),
             is_cut_from_store: (is_owner(node) || is_suspected == Some(false))
                 && world.is_cut(node, STORE),
             token,

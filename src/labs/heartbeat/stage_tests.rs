@@ -203,3 +203,10 @@ fn a_trusted_node_shows_its_cut_link_to_the_store() {
     );
     assert!(drawn.texts().any(|it| it.contains("Link cut")));
 }
+
+#[test]
+fn queued_writes_of_a_crashed_owner_lag() {
+    let picture =
+        Drawn::after("lab heartbeat seed=115; 1389ms slow s1 200ms; 3617ms crash n1; 6989ms stop");
+    assert_eq!(picture.texts().filter(|it| *it == "Writes lag").count(), 3);
+}
