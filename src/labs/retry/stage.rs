@@ -11,7 +11,7 @@ mod tree;
 pub use actions::suggested_actions;
 
 use faultline_kit::backoff::Backoff;
-use faultline_kit::path::{Arrivals, PathNode, carries_answers};
+use faultline_kit::path::{Arrivals, PathNode, carries_answers, stage::is_awaited};
 use faultline_picture::requests::{CLIENT, Passage, Pool, Server, Traffic, Users};
 use faultline_picture::{Look, Request, Sheet, Subject};
 use faultline_sim::requests::WINDOW;
@@ -89,7 +89,7 @@ impl Facts {
             backing_off: may_back_off.then_some(backing_off),
             hops: (1..path.len()).map(|end| hop(&path[..=end])).collect(),
             replica: detour.as_deref().map(hop),
-            pool: Pool::of(world, DATABASE, 0, DOTS_MAX),
+            pool: database_pool(world, path[path.len() - 2]),
             work: config.work_time + world.node(DATABASE).map_or(Span::ZERO, |it| it.health.slow),
             past_pause: past_pause(world).filter(|_| world.is_sound()),
             timeout: [config.timeout, config.hedge]
@@ -142,6 +142,18 @@ impl Facts {
             && self.hops[0].calls.retries > 0
             && self.database().calls.flow() > self.capacity()
     }
+}
+
+/// A paused or slow `caller` runs its timeouts late, so its oldest calls stay open although nobody waits for them.
+fn database_pool(world: &RetryWorld, caller: NodeId) -> Pool {
+    let mut pool = Pool::of(world, DATABASE, 0, DOTS_MAX);
+    if let Some(node) = world.node(caller).filter(|_| !world.is_prompt(caller)) {
+        let wanted =
+            node.jobs.values().filter(|it| is_awaited(world, it)).map(|it| it.open as usize);
+        let open = pool.running.iter_mut().chain(&mut pool.queued).filter(|it| !it.is_abandoned);
+        open.rev().skip(wanted.sum()).for_each(|it| it.is_abandoned = true);
+    }
+    pool
 }
 
 /// Returns the length of the database's pause, if that is over and was the latest fault.

@@ -229,3 +229,11 @@ fn unreachable_database_is_not_healthy_again() {
         Drawn::after("lab retry seed=1; 1s cut s1 d1; 2s pause d1; 3s resume d1; 4s stop");
     assert!(picture.subject::<Facts>().past_pause.is_none());
 }
+
+#[test]
+fn calls_that_only_a_paused_service_keeps_open_are_abandoned() {
+    let picture = Drawn::after(
+        "lab retry seed=313; 2268ms pause d1; 3301ms pause s1; 6293ms cut c1 d1; 7851ms stop",
+    );
+    assert_eq!(picture.subject::<Facts>().pool.abandoned(), 21);
+}

@@ -188,8 +188,8 @@ impl Facts {
         if sheet.is_upright() {
             return;
         }
-        let has_crashed = sheet.condition(self.database().caller) == Condition::Down;
-        let given_up = match sheet.is_wide() && !has_crashed {
+        let is_running = sheet.condition(self.database().caller) == Condition::Up;
+        let given_up = match sheet.is_wide() && is_running {
             true => trn!(
                 abandoned,
                 "1 call whose caller has given up",
