@@ -1,5 +1,6 @@
 //! A post, its three stamps, and its place on a screen.
 
+use faultline_sim::language::translate;
 use faultline_sim::{NodeId, msg};
 
 use crate::config::Order;
@@ -80,6 +81,13 @@ impl Post {
             Kind::Answer(_) => DIALOGUES[self.topic % DIALOGUES.len()].1,
             Kind::Remark => REMARKS[self.topic % REMARKS.len()],
         }
+    }
+
+    /// Returns the translated words, with the post's number once its author may have used them before.
+    pub fn label(&self) -> String {
+        let topics = if self.kind == Kind::Remark { REMARKS.len() } else { DIALOGUES.len() };
+        let text = translate(self.text());
+        if self.topic < topics { text.into() } else { format!("{text} #{}", self.number) }
     }
 
     pub fn is_answer(&self) -> bool {

@@ -192,10 +192,10 @@ impl Subject for Chat {
     fn table(&self) -> Vec<(String, String)> {
         let describe = |row: &Row| match row {
             Row::Shown(post) => {
-                tr!("{author}: {text}", author = NAMES[post.author], text = translate(post.text()))
+                tr!("{author}: {text}", author = NAMES[post.author], text = post.label())
             }
             Row::Gap(count) => trn!(*count, "{count} more post.", "{count} more posts."),
-            Row::Held(post) => tr!("Not shown: {text}", text = translate(post.text())),
+            Row::Held(post) => tr!("Not shown: {text}", text = post.label()),
             Row::Due => translate(DUE_NOTE).into(),
             Row::Counts { needs, has } => tr!("Needs {needs:?}, has {has:?}."),
         };
@@ -364,5 +364,14 @@ mod tests {
             "lab clocks seed=2342; 3339ms pause n3; 4333ms link n1 n3 latency=2s; 5200ms command n1 ask; 7372ms resume n3; 7911ms stop",
         );
         assert!(drawn.texts().any(|it| it.contains("delayed on the way")));
+    }
+
+    #[test]
+    fn a_post_with_repeated_words_is_numbered() {
+        let picture = Drawn::after(
+            "lab clocks seed=3091; 1345ms pause n2; 3944ms command n1 ask; 6722ms pause n3; 9811ms stop",
+        );
+        let count = |text| picture.texts().filter(|it| *it == text).count();
+        assert_eq!(["Shall I order pizza?", "Shall I order pizza? #4"].map(count), [1, 2]);
     }
 }

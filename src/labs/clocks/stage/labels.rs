@@ -1,7 +1,6 @@
 //! The diagram's speech bubbles, stamps and notes. Each takes the nearest free place, or is left out.
 
 use faultline_picture::{Paint, Point, Rect, Sheet, Tone, bold, fill, palette, stroke, xywh};
-use faultline_sim::language::translate;
 use faultline_sim::{Condition, Span, tr};
 
 use super::diagram::Diagram;
@@ -106,7 +105,7 @@ impl Diagram<'_> {
             * (sheet.text_width(&highest, bold(text_size(sheet), Paint::Ink))
                 + sheet.pick(16.0, 10.0, 10.0));
         let (width, more) = (
-            bubble_width(sheet, translate(post.text())),
+            bubble_width(sheet, &post.label()),
             stamp.as_ref().map_or(cells, |it| bubble_width(sheet, it)),
         );
         let origin = self.place(*at, post.author as f64);
@@ -117,7 +116,7 @@ impl Diagram<'_> {
         draw_bubble(
             sheet,
             Rect { right: area.left + width, ..area },
-            translate(post.text()),
+            &post.label(),
             post_colours(post),
         );
         let beside = Rect {

@@ -148,11 +148,11 @@ impl Screen {
                         misplaced.push(draw_post(sheet, area, &post, post_colours(&post)))
                     }
                     _ if post.author == phone => {
-                        let left = area.right - bubble_width(sheet, translate(post.text()));
+                        let left = area.right - bubble_width(sheet, &post.label());
                         draw_bubble(
                             sheet,
                             Rect { left, ..area },
-                            translate(post.text()),
+                            &post.label(),
                             post_colours(&post),
                         );
                     }
@@ -202,8 +202,9 @@ fn annotate(sheet: &mut Sheet, area: Rect, text: &str, tone: Tone) {
 fn draw_post(sheet: &mut Sheet, row: Rect, post: &Post, colours: (Brush, Paint)) -> Rect {
     annotate(sheet, row.moved(-6.0, 0.0), NAMES[post.author], Tone::Quiet);
     let left = row.left + sheet.pick(52.0, 39.0, 42.0);
-    let bubble = Rect { left, right: left + bubble_width(sheet, translate(post.text())), ..row };
-    draw_bubble(sheet, bubble, translate(post.text()), colours);
+    let bubble =
+        Rect { left, right: row.right.min(left + bubble_width(sheet, &post.label())), ..row };
+    draw_bubble(sheet, bubble, &post.label(), colours);
     bubble
 }
 
