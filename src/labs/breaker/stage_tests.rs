@@ -222,3 +222,11 @@ fn ticks_do_not_outnumber_the_answers_of_a_slow_client() {
     );
     assert!(picture.subject::<Facts>().users.sign(3, 8).is_none());
 }
+
+#[test]
+fn failure_rate_is_rounded_to_the_nearest_percent() {
+    let picture = Drawn::after(
+        "lab breaker seed=9617; 2254ms fault s1 slow 30s; 3379ms crash s1; 3379ms restart s1; 7632ms stop",
+    );
+    assert!(picture.texts().any(|it| it.starts_with("17") && it.ends_with('%')));
+}

@@ -107,8 +107,14 @@ impl Evidence {
             _ => tr!("Before it opened: {failed} of {calls} failed"),
         };
         let number = match self.percent {
-            Some(_) if calls >= self.minimum => {
-                format!("{share} %", share = failed * 100 / calls.max(1))
+            Some(percent) if calls >= self.minimum => {
+                // Rounding must not reach the threshold or 100 % too early.
+                let most = if failed < limit {
+                    percent.max(1) - 1
+                } else {
+                    99 + u32::from(failed == calls)
+                };
+                format!("{share} %", share = most.min((failed * 100 + calls / 2) / calls.max(1)))
             }
             _ => failed.to_string(),
         };
