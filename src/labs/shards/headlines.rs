@@ -40,7 +40,9 @@ pub fn claims(spec: &ShardsSpec, world: &World<Node>, requests: &RequestLog) -> 
         && poisoned == routes.original_servers(router.poisonous);
     let slow = lagging_servers(world) & routes.live;
     let has_several_faults = world.ledger().faults().count() > 1;
-    let is_hot_to_blame = poisoned == 0 && (overloaded | exhausted) & !hot_servers(world) == 0;
+    let is_hot_to_blame =
+        poisoned == 0 && (overloaded | exhausted) & !hot_servers(router.hot, world) == 0;
+    let was_hot = router.hot.is_empty() && exhausted & !hot_servers(spec.ever_hot, world) == 0;
     let is_too_slow = spec.requests.harmed.iter().any(|it| routes.current[it] & slow != 0);
     let claim = match routes.scheme {
         _ if poisoned | exhausted | loading | overloaded != 0
@@ -76,8 +78,14 @@ pub fn claims(spec: &ShardsSpec, world: &World<Node>, requests: &RequestLog) -> 
             claim!(poisoned_and_exhausted, count = (poisoned | exhausted).count_ones())
         }
         _ if poisoned != 0 && !is_served => claim!(poisoned, servers = ids(poisoned)),
-        _ if exhausted & hot_servers(world) != 0 && has_several_faults && !is_served => {
+        _ if exhausted & hot_servers(router.hot, world) != 0
+            && has_several_faults
+            && !is_served =>
+        {
             claim!(hot_exhausted, servers = ids(exhausted))
+        }
+        _ if exhausted != 0 && was_hot && !is_served => {
+            claim!(hot_crashed, servers = ids(exhausted))
         }
         _ if exhausted != 0 && !is_served => claim!(exhausted, servers = ids(exhausted)),
         _ if loading != 0 && moved > 1 && is_loading_for(routes.moved, world) => {
@@ -101,10 +109,11 @@ pub fn claims(spec: &ShardsSpec, world: &World<Node>, requests: &RequestLog) -> 
 }
 
 /// Returns the servers whose latest batch would have been within capacity without the only hot customer.
-fn hot_servers(world: &World<Node>) -> Servers {
-    let Some(router) = router(world).filter(|it| it.hot.len() == 1) else { return 0 };
+fn hot_servers(hot: Customers, world: &World<Node>) -> Servers {
     let (batches, capacity) = (workloads(world).map(|it| it.customers), world.config().capacity);
-    servers_where(|it| batches[it].len() <= capacity && !(batches[it] & router.hot).is_empty())
+    servers_where(|it| {
+        hot.len() == 1 && batches[it].len() <= capacity && !(batches[it] & hot).is_empty()
+    })
 }
 
 fn lagging_servers(world: &World<Node>) -> Servers {
@@ -145,12 +154,13 @@ fn collapse_claim(poisoned: u32, exhausted: u32) -> Option<Claim> {
     }
 }
 
-pub fn fact(name: &str, world: &World<Node>) -> Option<Fact> {
+pub fn fact(name: &str, spec: &ShardsSpec, world: &World<Node>) -> Option<Fact> {
     let router = router(world)?;
     Some(match name {
         "one-point-ring" => (router.routes.scheme == Scheme::Ring { points: 1 }).into(),
         "in-use" => ids(router.routes.live).into(),
-        "hot-servers" => ids(hot_servers(world)).into(),
+        "hot-servers" => ids(hot_servers(router.hot, world)).into(),
+        "once-hot-servers" => ids(hot_servers(spec.ever_hot, world)).into(),
         "lagging" => ids(lagging_servers(world)).into(),
         "sharded" => router.routes.scheme.shard_size().is_some().into(),
         "poisoned-shard" => ids(router.routes.original_servers(router.poisonous)).into(),

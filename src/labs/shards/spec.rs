@@ -63,6 +63,7 @@ pub struct ShardsSpec {
     touched: Servers,
     /// The customers that have ever been hot or poisonous.
     culprits: Customers,
+    pub ever_hot: Customers,
     has_harmed_bystander: bool,
 }
 
@@ -190,6 +191,7 @@ impl Spec<Node> for ShardsSpec {
             states: Default::default(),
             touched: 0,
             culprits: Customers::NONE,
+            ever_hot: Customers::NONE,
             has_harmed_bystander: false,
         }
     }
@@ -205,6 +207,7 @@ impl Spec<Node> for ShardsSpec {
         let Some(router) = router(world) else { return Ok(()) };
         if world.last().happening == StepKind::Asked {
             self.culprits = self.culprits | router.hot | router.poisonous;
+            self.ever_hot = self.ever_hot | router.hot;
         }
         if Rc::ptr_eq(&self.routes, &router.routes) {
             return Ok(());
@@ -337,7 +340,7 @@ impl Spec<Node> for ShardsSpec {
     fn fact(&self, name: &str, _: &[Fact], world: &World<Node>) -> Option<Fact> {
         match name {
             "waiting-users" => Some(self.waiting(world).len().into()),
-            _ => headlines::fact(name, world),
+            _ => headlines::fact(name, self, world),
         }
     }
 }
