@@ -188,6 +188,11 @@ pub fn fact(
     let search = || spec.lie_search.as_ref();
     let lacks_order =
         |id| spec.absentees.contains(&id) || state(world, spec, id) == State::TimedOut;
+    // These generals no longer wait, but their retreat is judged only when the battle ends.
+    let timed_out_count = || {
+        let unjudged = live_generals(world).filter(|it| !spec.misled().contains(&it.me));
+        unjudged.filter(|it| state(world, spec, it.me) == State::TimedOut).count() as u32
+    };
     Some(match name {
         "chose" => {
             let order = arguments.first()?.text()?;
@@ -207,6 +212,7 @@ pub fn fact(
         "new-settings" => spec.have_settings_changed(world).into(),
         "lie-heard" => spec.was_lie_heard.into(),
         "unused" => unused_generals(world).into(),
+        "stopped-users" => timed_out_count().into(),
         "waiting-users"
             if spec.undecided_count(world) + spec.left_out_count(world) == 0
                 && !spec.right_generals().any(lacks_order) =>
@@ -217,6 +223,7 @@ pub fn fact(
         "waiting-users" => {
             let waits = |it: &NodeId| !matches!(state(world, spec, *it), State::Decided(_));
             (spec.undecided_count(world) + spec.right_generals().filter(waits).count() as u32)
+                .saturating_sub(timed_out_count())
                 .into()
         }
         "heard-both-orders" => spec.conflicted_general.into(),

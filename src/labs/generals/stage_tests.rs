@@ -228,10 +228,12 @@ fn stopping_every_general_does_not_undo_the_decision() {
 }
 
 #[test]
-fn the_count_leaves_out_only_misled_and_undecided_generals() {
+fn the_count_leaves_out_only_misled_timed_out_and_undecided_generals() {
     assert_always(&crate::LAB, |drawn, count| {
-        let misled = drawn.subject::<Facts>().misled.len() as u32;
-        count.total == 0 || count.served + count.waiting + misled == count.total
+        let Facts { generals, misled, .. } = drawn.subject();
+        let unserved =
+            generals.iter().filter(|it| it.1 == State::TimedOut || misled.contains(&it.0));
+        count.total == 0 || count.served + count.waiting + unserved.count() as u32 == count.total
     });
 }
 
@@ -247,8 +249,7 @@ fn a_count_of_waiting_generals_includes_all_who_wait_in_the_picture() {
     assert_always(&crate::LAB, |drawn, count| {
         let Facts { generals, misled, .. } = drawn.subject();
         let waiting = generals.iter().filter(|(id, state)| {
-            matches!(state, State::Waits | State::TimedOut | State::LeftOut(_))
-                && !misled.contains(id)
+            matches!(state, State::Waits | State::LeftOut(_)) && !misled.contains(id)
         });
         count.waiting == 0 || count.waiting == waiting.count() as u32
     });
@@ -373,4 +374,12 @@ fn the_error_dates_a_lie_once_no_traitor_is_left() {
         "lab generals seed=4515; 2789ms fault n1 tell n2 retreat; 5218ms crash n1; 6022ms restart n1; 6779ms stop",
     );
     assert!(drawn.scene.error.unwrap().contains("earlier"));
+}
+
+#[test]
+fn a_general_who_gave_up_waiting_retreats() {
+    let drawn = Drawn::after(
+        "lab generals seed=2680; 2377ms partition n1 | n2 n3 n4; 4116ms pause n4; 5736ms fault n3 tell n2 retreat; 6631ms heal all; 7452ms stop",
+    );
+    assert!(drawn.texts().any(|it| it == "retreats"));
 }

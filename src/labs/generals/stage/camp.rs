@@ -24,7 +24,7 @@ impl State {
             State::Traitor => (tr!("is a traitor"), Tone::Bad),
             State::Lied => (tr!("has lied"), Tone::Quiet),
             State::LeftOut(order) => (tr!("military command" => "old plan"), order_tone(order)),
-            State::TimedOut => (tr!("got no order"), Tone::Quiet),
+            State::TimedOut => State::Decided(Order::Retreat).label(),
             State::Waits => (tr!("waits"), Tone::Quiet),
             State::Decided(Order::Attack) => (tr!("attacks"), Tone::Special),
             State::Decided(Order::Retreat) => (tr!("retreats"), Tone::Doubt),
