@@ -196,3 +196,9 @@ fn a_request_that_the_user_waits_for_is_not_past() {
     let drawn = after("; 2s cut g1 c1; 2s command c1 sort 4 2; 3s");
     assert!(!drawn.subject::<Ballot>().is_outdated);
 }
+
+#[test]
+fn a_button_that_adds_bugs_says_so() {
+    let drawn = after("; 1s fault v1 program set; 2s");
+    assert!(drawn.scene.stage.acts[1].label.contains("mistakes"));
+}

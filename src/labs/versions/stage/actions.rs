@@ -115,6 +115,10 @@ impl Actions<'_> {
             actions.extend((!is_printed).then(|| self.switch_method_action()));
             return actions;
         }
+        let fast_label = match each.is_empty() {
+            true => tr!("Send 40 requests a second"),
+            false => tr!("Speed up with 3 mistakes"),
+        };
         let fast = each
             .into_iter()
             .chain([set_param_input("pause_ms", 20), set_param_input("work_ms", 2)])
@@ -125,7 +129,7 @@ impl Actions<'_> {
             } else {
                 self.recovery_block_action()
             },
-            SuggestedAction::new(tr!("Send 40 requests a second"), fast),
+            SuggestedAction::new(fast_label, fast),
             match is_printed {
                 true => SuggestedAction::new(
                     tr!("Send an input that triggers every bug"),
