@@ -23,6 +23,8 @@ pub struct Release {
     phase: RolloutPhase,
     build: Build,
     old_version: u64,
+    /// Whether the new version has users, but causes no failures at their load.
+    is_harmless: bool,
     /// Whether a faulty change has been committed, but not released.
     pub has_unreleased_fault: bool,
     /// What keeps the running router from serving the users normally.
@@ -132,6 +134,8 @@ impl Release {
         });
         let (old_counts, new_counts) = counts.unwrap_or_default();
         let groups = user_groups(world, recent, has_timeouts, &plan);
+        let new_users = new_version_percent(world, &plan);
+        let load = (config.rate * new_users).div_ceil(100);
         Release {
             phase: plan.phase,
             build: plan.new_build(),
@@ -144,7 +148,8 @@ impl Release {
             checks: [config.validation, config.review],
             gets_counts: is_connected_to_router(world, RELEASE_SERVICE)
                 && (world.reaches(USERS, ROUTER) || !world.is_prompt(ROUTER)),
-            new_users: new_version_percent(world, &plan),
+            new_users,
+            is_harmless: load > 0 && plan.new_build().failure_percent(config, load) == 0,
             groups,
             old_counts,
             new_counts,

@@ -260,3 +260,13 @@ fn a_cross_that_the_gate_has_not_counted_is_explained() {
     );
     assert!(drawn.texts().any(|it| it.contains("recent failures")));
 }
+
+#[test]
+fn a_load_bug_is_dormant_below_its_load() {
+    for (rate, expected) in [(100, true), (1_000, false)] {
+        let drawn = Drawn::after(&format!(
+            "lab prevention seed=1 rate={rate}; 1s fault r1 load-bug; 1s command r1 release; 3500ms stop"
+        ));
+        assert_eq!(drawn.texts().any(|it| it.contains("dormant")), expected, "{rate}");
+    }
+}

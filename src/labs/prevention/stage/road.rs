@@ -94,6 +94,7 @@ fn describe_version(release: &Release) -> String {
         Change::Typo => tr!("Version {version} has a syntax error"),
         Change::WrongValue => tr!("Version {version} has a wrong value"),
         Change::Bug => tr!("Version {version} has a bug"),
+        Change::LoadBug if release.is_harmless => tr!("Version {version} has a dormant bug"),
         Change::LoadBug => tr!("Version {version} fails under load"),
     }
 }
