@@ -354,7 +354,13 @@ fn suspect_count(world: &World<Node>, requests: &RequestLog) -> usize {
         && world.ledger().faults().all(|it| it.ended < requests.last_served_at());
     let can_linger =
         has_visits(world) && !is_overcome || blocked_thread_count(world) == THREAD_COUNT;
+    let has_harmful_slowdown = world
+        .ledger()
+        .faults()
+        .any(|it| it.present && it.what.starts_with("slow ") && it.has(FaultStage::Failure));
     let suspects = [
+        // A break does not explain the visits that a slowdown has already spoiled.
+        has_harmful_slowdown && first_outage(world).is_some(),
         is_faulty(PEOPLE),
         is_faulty(WEBSITE),
         is_faulty(ORDER_SERVICE),

@@ -323,3 +323,11 @@ fn late_pages_are_not_blamed_on_a_race_alone() {
 fn a_crashed_service_promises_no_cleanup() {
     assert!(!shows("1s crash s1; 3s", "A clean-up can free"));
 }
+
+#[test]
+fn a_break_does_not_hide_a_harmful_slowdown() {
+    for fault in ["pause w1", "crash w1", "cut c1 w1"] {
+        let drawn = after(&format!("3s slow w1 200ms; 7s {fault}; +400ms"));
+        assert!(drawn.subject::<Shop>().has_several_suspects, "{fault}");
+    }
+}
