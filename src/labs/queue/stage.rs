@@ -330,4 +330,12 @@ mod tests {
         );
         assert!(drawn.texts().all(|it| !it.contains("Froze")));
     }
+
+    #[test]
+    fn envelopes_that_do_not_fit_are_counted() {
+        let drawn = Drawn::after(
+            "lab queue seed=6384; 1637ms crash d1; 3523ms partition w1 | s1 q1 w2 d1; 4724ms heal all; 5788ms stop",
+        );
+        assert!(drawn.texts().any(|it| it == "+2"));
+    }
 }

@@ -137,19 +137,24 @@ impl Pipeline {
                 [-0.15, 1.15].map(|y| slot(hidden_slots).at(1.0, y).moved(gap / 2.0, 0.0));
             sheet.path(&divider, stroke(Paint::Wire, 1.4));
             for index in 0..QUEUE_SLOTS {
-                let (letter, tone) = match index.checked_sub(hidden_slots) {
-                    Some(place) => (self.waiting.get(place).copied(), Tone::Doubt),
-                    None => (self.hidden.get(index).copied(), Tone::Special),
+                let (rest, tone) = match index.checked_sub(hidden_slots) {
+                    Some(place) => (self.waiting.get(place..), Tone::Doubt),
+                    None => (self.hidden.get(index..), Tone::Special),
                 };
-                match letter {
-                    Some(it) => envelope(
+                let is_last = [hidden_slots, QUEUE_SLOTS].contains(&(index + 1));
+                match rest {
+                    Some(rest @ [_, _, ..]) if is_last => {
+                        let more = format!("+{}", rest.len());
+                        sheet.text_in(slot(index), &more, bold(height * 0.44, palette(tone).text));
+                    }
+                    Some(&[it, ..]) => envelope(
                         sheet,
                         slot(index),
                         it.order,
                         if self.is_troubled(it) { Tone::Bad } else { tone },
                         index < hidden_slots,
                     ),
-                    None => sheet.rect(slot(index), height * 0.14, fill(Paint::Ground)),
+                    _ => sheet.rect(slot(index), height * 0.14, fill(Paint::Ground)),
                 }
             }
         });
