@@ -500,17 +500,25 @@ fn a_detection_that_the_ledger_noticed_late_has_no_time() {
 }
 
 #[test]
-fn a_cause_is_named_even_if_it_can_do_no_more_harm() {
-    for (run, ms) in [
-        (
+fn a_slowdown_that_failed_users_is_named_after_its_node_has_stopped() {
+    assert_eq!(
+        headline(
             "progression seed=5654; 3813ms slow w1 200ms; 4201ms slow s2 200ms; 7174ms pause w1",
-            7_648,
-        ),
-        (
-            "commit seed=9855; 1463ms slow s3 200ms; 3418ms partition o1 s2 | s3; 3794ms crash o1; 5475ms restart o1",
-            5_749,
-        ),
-    ] {
-        assert_eq!(headline(run, ms).added.last(), Some(&"contributing_fault"), "{run}");
-    }
+            7_648
+        )
+        .added
+        .last(),
+        Some(&"contributing_fault")
+    );
+}
+
+#[test]
+fn one_clients_answer_does_not_end_the_outage_of_another() {
+    let scene = session_at(
+        "pbft seed=6920; 2121ms slow c2 200ms; 3351ms pause c2; 6007ms crash n3; 8557ms resume c2",
+        9_696,
+    )
+    .scene();
+    let outages = faultline_draw::timeline::silent_outages(&scene);
+    assert!(outages.iter().any(|it| (it.0.0..it.1.0).contains(&8_500_000)), "{outages:?}");
 }

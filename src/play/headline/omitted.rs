@@ -1,13 +1,12 @@
 //! Finds a cause that a headline leaves out, so that the faults that it names are not taken for the whole explanation.
 
-use faultline_kit::headline::Harm;
 use faultline_sim::Claim;
 use faultline_sim::requests::WINDOW;
 
 use super::causes::Named;
 use super::general::Situation;
+use super::served::clients;
 use super::suspects::{Reach, Suspect};
-use crate::chain::Bearing;
 
 impl Situation<'_> {
     /// Names a fault that keeps users unserved, and is neither `named` by the lab's words nor in the `added` sentences.
@@ -21,11 +20,6 @@ impl Situation<'_> {
                     && !it.record.present
                     && relevance.has_held_up
                     && !it.is_unrelated()
-                || named.entry.is_some_and(|entry| {
-                    entry.harm == Some(Harm::Stated)
-                        && it.shown.bearing(entry.id) == Some(Bearing::Cause)
-                }) && it.record.harms()
-                    && it.action.keyword != "fault"
                 || relevance.role.keeps_users_unserved
                     && !(is_blocked && !it.is_present && relevance.has_window)
                     && it.is_active()
@@ -49,11 +43,12 @@ impl Situation<'_> {
         if let Some(cause) = unnamed.clone().find(is_cause) {
             let is_first = !all.iter().any(&is_named);
             return match cause.record.present {
-                // An old fault also shifts later random events.
+                // Without requests, an old fault may merely have shifted later random events.
                 false
                     if is_first
                         || !self.scene.service.failed
                         || !cause.is_lead
+                            && clients(self.scene).next().is_none()
                             && !cause.shown.relevance.has_window
                             && !self.has_ended_within(cause, WINDOW) =>
                 {
