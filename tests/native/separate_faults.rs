@@ -522,3 +522,77 @@ fn one_clients_answer_does_not_end_the_outage_of_another() {
     let outages = faultline_draw::timeline::silent_outages(&scene);
     assert!(outages.iter().any(|it| (it.0.0..it.1.0).contains(&8_500_000)), "{outages:?}");
 }
+
+#[test]
+fn a_fault_that_came_after_the_harm_does_not_inherit_it() {
+    for (run, ms, stage) in [
+        (
+            "commit seed=8953; 2102ms partition o1 s2 | s3; 3420ms partition o1 | s2 s3; 4159ms crash o1",
+            5_014,
+            Failure,
+        ),
+        ("system seed=863; 3462ms crash people; 4394ms crash lb", 8_482, Failure),
+        (
+            "saga seed=4831; 3825ms cut o1 s1; 4341ms fault s2 refuse; 4341ms fault s3 refuse-undo; 5520ms heal all",
+            6_174,
+            Error,
+        ),
+    ] {
+        assert_eq!(step(run, ms, 1, stage).reached, None, "{run}");
+    }
+}
+
+#[test]
+fn an_error_that_comes_later_alone_is_not_immediate() {
+    for (run, ms) in [
+        (
+            "queue seed=8333; 2103ms partition w2 | s1 q1 w1 d1; 3663ms fault q1 poison; 4667ms crash w2; 6429ms heal all; 6429ms restart w2",
+            7_609,
+        ),
+        (
+            "retry seed=1472; 1561ms pause d1; 4183ms crash d1; 4406ms cut c1 d1; 5194ms restart d1",
+            5_892,
+        ),
+    ] {
+        assert_eq!(step(run, ms, 1, Error).detail, "", "{run}");
+    }
+}
+
+#[test]
+fn a_fault_is_not_enough_if_fewer_would_fail_without_another() {
+    assert_eq!(
+        step(
+            "commit seed=9866; 1506ms slow o1 200ms; 3830ms crash s2; 4542ms cut o1 s3",
+            8_353,
+            1,
+            Failure
+        )
+        .detail,
+        ""
+    );
+}
+
+#[test]
+fn an_isolated_node_is_not_described_by_one_of_its_links() {
+    assert!(headline("detectors seed=4359; 3692ms cut n2 m1; 3807ms crash n4; 5973ms partition n2 | n1 n3 n4 m1; 8796ms restart n4", 9_063).added.contains(&"cut_off_from_all"));
+}
+
+#[test]
+fn a_link_with_a_message_in_flight_is_not_unused() {
+    assert_eq!(
+        headline("clocks seed=851; 3969ms fault n2 clock -2s; 5293ms cut n2 n3", 7_895).id,
+        "link_cut"
+    );
+}
+
+#[test]
+fn the_gaps_of_a_slow_client_are_no_total_outage() {
+    assert_eq!(
+        headline(
+            "bulkhead seed=1720; 3582ms crash s2; 5887ms slow c1 200ms; 8904ms crash s3",
+            13_406
+        )
+        .id,
+        "some_not_served"
+    );
+}

@@ -35,7 +35,7 @@ pub(crate) struct Role {
     pub keeps_users_unserved: bool,
     /// Whether most failed requests met the fault, or the lab's headline is true only with it and another one.
     pub is_involved: bool,
-    /// Whether most of the failing users would fail with only this fault too.
+    /// Whether most of the failing users would fail with only this fault too, and without any other one.
     pub harms_alone: bool,
     /// Whether the failed requests met another fault instead, and would fail without this one too.
     pub is_bypassed: bool,
@@ -218,7 +218,10 @@ pub(super) fn assign_roles(
         let role = Role {
             keeps_users_unserved: is_cause(it.failing) || is_cause(it.unserved),
             is_involved: it.met >= 2 * CAUSE_MIN || it.headline.needed > it.headline.alone,
-            harms_alone: it.failing.alone >= 2 * CAUSE_MIN,
+            harms_alone: it.failing.alone >= 2 * CAUSE_MIN
+                && all
+                    .iter()
+                    .all(|other| other.index == it.index || other.failing.needed < WEIGHT_MARGIN),
             is_bypassed: is_outweighed
                 && it.met < WEIGHT_MIN
                 && it.failing.needed < WEIGHT_MARGIN

@@ -64,7 +64,11 @@ impl ShownFault {
         let is_same = |it: Time| it.0.abs_diff(entry.time.0) <= delay * TOLERANCE_PERCENT / 100;
         // A cut has lost no message yet, so an error at its injection may be another fault's.
         let is_new_cut = entry.stage == FaultStage::Error && FaultAction::of(&self.record).is_cut();
-        let is_immediate = delay == 0 && entry.stage != FaultStage::Detected && !is_new_cut;
+        let is_immediate = delay == 0
+            && entry.stage != FaultStage::Detected
+            && !is_new_cut
+            && (entry.stage != FaultStage::Error
+                || self.timing.alone_at(entry.stage).is_none_or(|it| it <= entry.time));
         !self.untimed.contains(&entry.stage)
             && !self.is_found_too_late(entry)
             && (is_immediate

@@ -2,6 +2,7 @@
 //! conditions are in `headlines.txt`.
 
 use faultline_kit::Lab;
+use faultline_kit::scene::SceneExt;
 use faultline_kit::words::without_full_stop;
 use faultline_sim::faults::{FaultRecord, FaultStage, NOT_SERVED};
 use faultline_sim::language::translate;
@@ -9,7 +10,7 @@ use faultline_sim::view::SceneNode;
 use faultline_sim::{Claim, Condition, FaultId, NodeId, Scene, Span, Time, claim};
 
 use super::causes::{Named, Sentences, is_continued, without_stopped};
-use super::served::{SILENCE, ServedCount, clients, has_no_client, swamped_client};
+use super::served::{SILENCE, ServedCount, clients, has_no_client};
 use super::suspects::Suspect;
 use super::user_noun;
 use crate::chain::{Bearing, ShownFault};
@@ -116,7 +117,9 @@ impl Situation<'_> {
             let spares_servers =
                 |it: &Suspect| !it.is_present && !it.harms() || self.has_client(&it.nodes);
             service.failing > 0
-                && (swamped_client(self.scene).is_some()
+                && (count.is_some_and(|it| it.silence.is_some())
+                    && clients(self.scene).count() == 1
+                    && clients(self.scene).all(|it| it.slow > Span::ZERO)
                     || clients(self.scene).count() > 1
                         && self.shows_waiting()
                         && self.suspects().iter().all(spares_servers))
@@ -220,6 +223,11 @@ impl Situation<'_> {
         if let ([claim], [fault]) = (&mut claims[..], &faults[..])
             && claim.id == "link_cut"
             && is_unused(fault)
+            && !self
+                .scene
+                .messages
+                .iter()
+                .any(|it| self.scene.is_cut(it.message.from, it.message.to))
         {
             *claim = Claim::new("unused_link_cut", claim.arguments.clone());
         }
@@ -311,7 +319,16 @@ impl Situation<'_> {
                 _ => claim!(cut_off, node, others),
             })
         };
+        let is_isolated = |node: &NodeId| {
+            let mut others = self.scene.nodes.iter().filter(|it| it.id != *node);
+            self.scene.nodes.len() > 2
+                && others
+                    .all(|it| self.scene.is_cut(*node, it.id) && self.scene.is_cut(it.id, *node))
+        };
         Some(match cuts.len() {
+            1 if let Some(node) = [from, to].into_iter().find(is_isolated) => {
+                claim!(cut_off_from_all, node)
+            }
             1 => claim!(link_cut, from, to),
             _ => cut_off(from).or_else(|| cut_off(to)).unwrap_or_else(|| claim!(links_cut)),
         })

@@ -14,9 +14,16 @@ use crate::headline::has_goal_window;
 impl Review<'_> {
     /// Returns whether a fault has ended another. Its replay then proves nothing, because the other remains in it.
     fn replaces_another(&self, suspect: &Suspect, all: &[Suspect]) -> bool {
-        let start = self.faults[suspect.index].record.introduced().time;
-        all.iter()
-            .any(|it| it.index < suspect.index && self.faults[it.index].record.ended == Some(start))
+        let ShownFault { record, relevance, .. } = &self.faults[suspect.index];
+        let start = record.introduced().time;
+        // A partition that is left out still ends the earlier one.
+        let is_proof = FaultAction::of(record).is_cut()
+            && relevance.is_tolerated_alone
+            && !relevance.has_window;
+        !is_proof
+            && all.iter().any(|it| {
+                it.index < suspect.index && self.faults[it.index].record.ended == Some(start)
+            })
     }
 
     /// Takes the failure from a fault that has harmed no further request, if that failure is over or is not its own.
@@ -25,15 +32,20 @@ impl Review<'_> {
         for suspect in suspects.iter().filter(|it| self.faults[it.index].record.has(Failure)) {
             let relevance = self.faults[suspect.index].relevance;
             let is_exempt = self.replaces_another(suspect, suspects) || self.scene.damage.is_some();
+            let is_heir = self.is_successor(suspect) && !relevance.has_held_up;
             let (trial, _) = self.replays.trial(self.session, suspect);
             let is_past = !self.scene.service.failed && trial.changes_nothing(suspect.end);
             let is_early = (relevance.has_window || !self.scene.service.failed)
                 && relevance.is_tolerated_alone
                 && !relevance.stalls
                 && !(relevance.role.is_involved && self.scene.service.failed);
+            let has_no_users =
+                self.faults[..suspect.index].iter().any(|it| it.relevance.stops_all_requests)
+                    && has_goal_window(&self.scene.service);
+            has_cause |= has_no_users;
             if !trial.adds_no_harm(suspect.end) {
                 has_cause = true;
-            } else if !is_exempt && (is_past || is_early) {
+            } else if !is_exempt && (is_past || is_early || is_heir || has_no_users) {
                 harmless.push(suspect.index);
             }
         }

@@ -97,9 +97,9 @@ impl Review<'_> {
     pub(super) fn remove_foreign_stages(&mut self, suspect: &Suspect) {
         let alone = suspect.alone.unwrap_or_default();
         let own = &self.faults[suspect.index].record;
-        // A present error must remain with some fault, unless a single link or a slowdown cannot explain it.
+        // A present error must remain with some fault, unless a single link, a slowdown or a defect cannot explain it.
         let is_dispensable = !own.harms()
-            || matches!(FaultAction::of(own).keyword, "cut" | "slow")
+            || matches!(FaultAction::of(own).keyword, "cut" | "slow" | "fault")
                 && self.faults.iter().any(|it| it.record.id != own.id && it.record.has(Activated))
             || self.faults.iter().any(|it| it.record.id != own.id && it.record.has(Error));
         let has_rival = FaultAction::of(own).keyword == "cut"
