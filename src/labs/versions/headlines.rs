@@ -110,11 +110,11 @@ fn request_claim(
         Decision::NoAnswer => None,
     };
     let is_right = answer.is_some_and(|answer| is_correct(&guard.checkpoint, answer, config));
-    // A success says nothing about the present once a version that took part in it is gone.
+    // A result says nothing about the present once a version that took part in it is gone.
     let is_gone = |node| !world.reaches(GUARD, node) || !world.reaches(node, GUARD);
     let mut attempts = VERSIONS.into_iter().zip(&guard.attempts);
-    if is_right && attempts.any(|(node, it)| it.answer().is_some() && is_gone(node)) {
-        return None;
+    if attempts.any(|(node, it)| it.answer().is_some() && is_gone(node)) {
+        return (is_failing && !is_right).then(|| claim!(last_request_failed));
     }
     if guard.method != config.method()
         || absences.request_id != guard.request_id
