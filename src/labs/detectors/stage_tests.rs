@@ -396,3 +396,11 @@ fn the_first_detected_of_two_silent_nodes_is_shown() {
         Drawn::after("lab detectors seed=3319; 1239ms crash n4; 3271ms crash n3; 4847ms stop");
     assert!(drawn.texts().any(|it| it.contains("Node 4 has crashed")));
 }
+
+#[test]
+fn an_isolation_is_not_described_as_one_cut_link() {
+    let drawn = Drawn::after(
+        "lab detectors seed=4359; 3692ms cut n2 m1; 3807ms crash n4; 5973ms partition n2 | n1 n3 n4 m1; 8796ms restart n4; 9063ms stop",
+    );
+    assert!(drawn.texts().any(|it| it == "Node 2 is cut off"));
+}

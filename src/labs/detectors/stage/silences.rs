@@ -223,11 +223,17 @@ impl<'a> Window<'a> {
                 }
             };
         };
+        let is_unreached = match self.silence.end {
+            None if self.facts.monitor == NodeState::Works => !self.node.has_helper,
+            _ => self.silence.alarm(DetectorKind::Probe, self.facts.setting).is_some(),
+        };
         let title = match (fault, self.silence.end.is_none() && fault == self.node.state) {
             (NodeState::Crashed, true) => tr!("{name} has crashed"),
             (NodeState::Crashed, false) => tr!("{name} was down"),
             (NodeState::Paused, true) => tr!("{name} is paused"),
             (NodeState::Paused, false) => tr!("{name} was paused"),
+            (NodeState::CutOff, true) if is_unreached => tr!("{name} is cut off"),
+            (NodeState::CutOff, false) if is_unreached => tr!("{name} was cut off"),
             (NodeState::CutOff, true) => tr!("{name}'s link is cut"),
             (NodeState::CutOff, false) => tr!("{name}'s link was cut"),
             (_, true) => tr!("{name} is slow"),
