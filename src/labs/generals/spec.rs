@@ -139,8 +139,8 @@ impl Spec<General> for GeneralsSpec {
             (condition == Condition::Down && !stage::liars(world).is_empty()).then_some(it)
         });
         let deceived = live_generals(world).find(heard_lie).map(|it| {
-            let is_over = stage::liars(world).is_empty()
-                && stage::battle_id(it) > Some(self.last_lie_received[general_index(it.me)].0);
+            let is_over = live_generals(world).filter_map(stage::battle_id).max()
+                > Some(self.last_lie_received[general_index(it.me)].0);
             match it.order_timed_out || it.battle.is_none() || is_over {
                 true => tr!("{general} was lied to in an earlier battle", general = it.me),
                 false => tr!("{general} was lied to", general = it.me),

@@ -383,3 +383,11 @@ fn a_general_who_gave_up_waiting_retreats() {
     );
     assert!(drawn.texts().any(|it| it == "retreats"));
 }
+
+#[test]
+fn the_error_dates_a_lie_once_another_battle_has_begun() {
+    let drawn = Drawn::after(
+        "lab generals seed=6418; 2364ms fault n3 tell n2 retreat; 4014ms partition n1 | n2 n3 n4; 6008ms pause n2; 6766ms heal all; 8157ms stop",
+    );
+    assert!(drawn.scene.error.unwrap().contains("earlier"));
+}
