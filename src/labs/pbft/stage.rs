@@ -28,7 +28,7 @@ pub struct Facts {
     can_decide: bool,
     /// The primary of the latest view, even if it has stopped.
     primary: NodeId,
-    /// Whether the votes and the phase belong to a finished request, while a client waits for a newer one.
+    /// Whether a client waits for a request that is in no phase yet. Any votes belong to a finished one.
     pub is_outdated: bool,
 }
 
@@ -228,6 +228,9 @@ impl<'a> StageBuilder<'a> {
         };
         let phase = if has(VotePhase::Commit) { VotePhase::Commit } else { VotePhase::Prepare };
         let phase_index = self.phase_index(phase);
+        let is_unheard = live_replicas(self.world).all(|(_, it)| {
+            it.state.pending_requests.is_empty() && !it.state.slots.contains_key(&self.sequence)
+        });
         Facts {
             replicas: self.replica_ids.iter().map(|id| self.replica_facts(*id, phase)).collect(),
             clients: self
@@ -241,7 +244,7 @@ impl<'a> StageBuilder<'a> {
             can_decide: has_connected_quorum(self.world, |it| !it.lies.forges_all_votes()),
             primary: self.world.config().primary(self.spec.latest_view),
             quorum: self.world.config().quorum(),
-            is_outdated: phase_index + 1 == PHASES.len()
+            is_outdated: (phase_index + 1 == PHASES.len() || is_unheard)
                 && self.has_unexecuted_request()
                 && !is_replying(self.world),
         }

@@ -263,3 +263,11 @@ fn the_error_and_the_card_agree_on_an_isolated_replica() {
     );
     assert_eq!(drawn.subject::<Facts>().replicas[3].role, Role::Behind);
 }
+
+#[test]
+fn no_phase_is_current_while_no_replica_has_the_request() {
+    let drawn = Drawn::after(
+        "lab pbft seed=3807; 1381ms crash c1; 4348ms fault n4 wrong-digest; 6526ms partition c2 | n1 n2 n3 n4 c1; 8988ms heal all; 9491ms stop",
+    );
+    assert!(drawn.subject::<Facts>().is_outdated);
+}
