@@ -50,6 +50,7 @@ struct Screen {
     /// The ids of the posts that were shown last, with their times.
     shown: Vec<(u64, Time)>,
     shift: Shift,
+    shifted_at: Option<Time>,
     is_failing: bool,
     is_waiting: bool,
     is_disordered: bool,
@@ -131,6 +132,10 @@ impl Screen {
             held,
             shown: shown.take(3 * DIAGRAM_POSTS).map(|(post, at)| (post.id, *at)).collect(),
             shift: world.node(phone_id(phone)).map(|it| it.shift).unwrap_or_default(),
+            shifted_at: (world.ledger().faults())
+                .filter(|it| it.what.starts_with(&format!("fault {} clock", phone_id(phone))))
+                .map(|it| it.introduced().time)
+                .max(),
             is_failing: spec.expectations[phone].is_failing(world.now(), log),
             is_waiting: spec.is_waiting(phone, world),
             is_disordered: spec.is_disordered[phone],

@@ -206,3 +206,13 @@ fn a_restarted_phone_that_lacks_posts_is_an_error() {
     };
     assert_eq!(["9775ms", "30s"].map(has_error), [true, false]);
 }
+
+#[test]
+fn a_clock_change_is_not_noted_beside_an_earlier_post() {
+    let drawn = Drawn::after(
+        "lab clocks seed=25; 2866ms cut n1 n2; 4738ms cut n2 n1; 7310ms fault n2 clock -2s; 10956ms stop",
+    );
+    let place =
+        |text| drawn.marks().iter().find(|it| format!("{it:?}").contains(text)).unwrap().area();
+    assert!(place("set back").left > place("Answer first").right);
+}

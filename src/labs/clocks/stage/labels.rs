@@ -197,7 +197,8 @@ impl Diagram<'_> {
             } else {
                 tr!("{name}'s clock: set ahead {span}")
             };
-            let at = self.place(sheet.pick(self.start, self.start, self.end), phone as f64);
+            let time = if screen.shifted_at > Some(self.start) { self.end } else { self.start };
+            let at = self.place(sheet.pick(time, time, self.end), phone as f64);
             room.note(sheet, (at, &[1.0, -1.0, -2.2]), &text, Tone::Bad);
         }
     }
