@@ -68,7 +68,7 @@ pub struct ReadAttempt {
     retries: u64,
 }
 
-impl NodeRole<Node> for Client {
+impl NodeRole<Node> for Box<Client> {
     fn on_message(&mut self, from: NodeId, msg: Msg, cx: &mut Cx<'_, Node>) {
         match msg {
             Msg::Has(version) => self.on_put_ack(from, version, cx),

@@ -14,7 +14,7 @@ use super::rules::Rule;
 pub enum Node {
     Replica(Replica),
     Manager(Manager),
-    Client(Client),
+    Client(Box<Client>),
 }
 
 /// State that survives a crash.
@@ -44,8 +44,8 @@ impl Protocol for Node {
             ('n', _) => Node::Replica(Replica::start(ReplicaDurable::default(), cx)),
             ('m', Durable::Manager(decision)) => Node::Manager(Manager::start(Some(decision), cx)),
             ('m', _) => Node::Manager(Manager::start(None, cx)),
-            (_, Durable::Client(memory)) => Node::Client(Client::start(memory, cx)),
-            (_, _) => Node::Client(Client::start(ClientDurable::default(), cx)),
+            (_, Durable::Client(memory)) => Node::Client(Box::new(Client::start(memory, cx))),
+            (_, _) => Node::Client(Box::new(Client::start(ClientDurable::default(), cx))),
         }
     }
 

@@ -188,3 +188,11 @@ fn a_write_that_was_sent_only_to_its_quorum_says_so() {
     let is_unsent = |end| after(end).texts().any(|it| it.contains("not sent"));
     assert_eq!(["; 3s stop", "; 1s crash n1; 3900ms stop"].map(is_unsent), [true, false]);
 }
+
+#[test]
+fn a_replica_that_has_acknowledged_is_not_called_unconfirmed() {
+    let drawn = Drawn::after(
+        "lab replication seed=9958; 3564ms crash n1; 4390ms slow n3 200ms; 4795ms command c2 read n2 n3; 8060ms stop",
+    );
+    assert_eq!(drawn.texts().filter(|it| *it == "stored #4").count(), 3);
+}

@@ -166,7 +166,7 @@ fn draw_replica(
         _ if conflict == Some(number) => {
             (Tone::Bad, tr!("by client {client}", client = replica.newest.client))
         }
-        _ if number > confirmed => (Tone::Doubt, tr!("unconfirmed").into()),
+        _ if number > confirmed => (Tone::Doubt, tr!("stored #{number}")),
         _ if number < confirmed => (Tone::Quiet, tr!("lacks #{confirmed}")),
         _ if has_newer(&facts.replicas, number) => (Tone::Special, String::new()),
         _ => (Tone::Special, tr!("up to date").into()),
