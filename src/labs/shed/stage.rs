@@ -81,10 +81,7 @@ impl Facts {
         let are_all_rejected = door.rejections > 0
             && last.bad == last.refused
             && config.throttle_multiplier().is_none();
-        if world.is_sound()
-            && users.failed > 0
-            && (are_all_rejected || door.rejections > users.failed)
-        {
+        if world.is_sound() && users.failed > 0 && are_all_rejected {
             door.rejections = users.failed;
         }
         // The log keeps its last outcomes while nothing happens.

@@ -312,3 +312,19 @@ fn paused_client_does_not_wait_for_the_service() {
         Drawn::after("lab shed seed=4223; 1312ms pause c1; 1851ms cut s1 c1; 5327ms stop");
     assert!(picture.texts().all(|it| !it.contains("some wait")));
 }
+
+#[test]
+fn the_timeout_mark_is_not_labelled_as_a_pause() {
+    let drawn = Drawn::after(
+        "lab shed seed=3155; 3887ms slow c1 200ms; 4842ms pause c1; 5842ms partition s1 | c1; 8334ms heal all; 8889ms stop",
+    );
+    assert!(drawn.texts().all(|it| it != "Client paused"));
+}
+
+#[test]
+fn timeouts_are_not_counted_as_rejections() {
+    let drawn = Drawn::after(
+        "lab shed seed=3992; 2630ms set rate 200; 2931ms pause s1; 5614ms resume s1; 6571ms stop",
+    );
+    assert!(drawn.texts().all(|it| !it.ends_with(" rejected")));
+}

@@ -9,7 +9,7 @@ use faultline_picture::{
     xy, xywh,
 };
 use faultline_sim::language::grouped;
-use faultline_sim::{Condition, trn};
+use faultline_sim::{Condition, tr, trn};
 
 use super::{Areas, Facts, PEOPLE_MAX};
 use crate::config::{LOWEST_IMPORTANT_CLASS, SheddingPolicy};
@@ -256,12 +256,17 @@ impl Facts {
                 .returning
                 .filter(|(look, _)| *look != Look::Served)
                 .map_or(0, |_| self.door.rejections);
-            let label = trn!(
-                self.door.rejections,
-                "1 rejected",
-                "{count} rejected",
-                count = grouped(self.door.rejections)
-            );
+            // Rejections of users who left long ago would not add up with the goodput.
+            let label = if (1..self.door.rejections).contains(&self.users.failed) {
+                tr!("Rejections").into()
+            } else {
+                trn!(
+                    self.door.rejections,
+                    "1 rejected",
+                    "{count} rejected",
+                    count = grouped(self.door.rejections)
+                )
+            };
             if bend.x > start.x || !sheet.is_upright() {
                 sheet.path(&back, lane.brush(Paint::PaleBad));
                 lane.draw_walkers(sheet, &back[back.len() / 2..], rate, Paint::Bad);

@@ -161,12 +161,15 @@ impl Facts {
                 sheet.text_in(part, label, bold(16.0, Paint::OnBlue));
             }
         }
+        // A paused client has no running timeout to mark.
+        if self.users.condition == Condition::Paused {
+            return;
+        }
         sheet.path(
             &[bar.at(limit, -0.25), bar.at(limit, 1.25)],
             stroke(Paint::Ink, sheet.pick(4.0, 3.0, 3.0)),
         );
         let label = match self.users.is_client_slow {
-            _ if self.users.condition == Condition::Paused => self.users.label().0,
             // Its timer waits behind the answers that it has not read yet.
             true => tr!("A slow client gives up late").into(),
             false => tr!("Users give up after {patience}", patience = self.patience),
