@@ -1,15 +1,20 @@
 //! Chooses the lab's headlines. Their words and conditions are in `headlines.txt`.
 
-use faultline_sim::{Claim, RequestLog, World, claim};
+use faultline_sim::{Claim, RequestLog, Span, World, claim};
 
 use super::node::{Node, ORDER_SERVICE, PEOPLE, SPARE_SERVICE, WEBSITE};
-use super::spec::{blocked_thread_count, service};
+use super::spec::{blocked_thread_count, people, service};
 use super::stage::slow_entrance;
 use super::website::THREAD_COUNT;
 
 /// Returns the claim about the order service. `has_failed_order` is whether it has refused, ignored or oversold an
 /// order since it started.
-pub fn claim(world: &World<Node>, requests: &RequestLog, has_failed_order: bool) -> Option<Claim> {
+pub fn claim(
+    world: &World<Node>,
+    requests: &RequestLog,
+    has_failed_order: bool,
+    served_in_a_row: u64,
+) -> Option<Claim> {
     let is_connected = |node| world.reaches(WEBSITE, node) && world.reaches(node, WEBSITE);
     if !is_connected(PEOPLE) || !is_connected(ORDER_SERVICE) {
         return None;
@@ -22,6 +27,13 @@ pub fn claim(world: &World<Node>, requests: &RequestLog, has_failed_order: bool)
         (service.hang_cause.is_some(), service.most_damaging_defect().is_some());
     if requests.service().failed {
         let is_masked = has_spare && requests.damage().is_none();
+        let mut pending = people(world)?.persons.iter().filter_map(|it| it.pending_visit);
+        // Browsing and ordering alternate, so two visits cover both.
+        let works_again = served_in_a_row >= 2
+            && !is_wrong
+            && requests.damage().is_none()
+            && world.is_prompt(ORDER_SERVICE)
+            && pending.all(|(_, at)| world.now().since(at) < Span::from_ms(250));
         return match hangs && blocked_thread_count(world) == THREAD_COUNT {
             true if is_out_of_memory(world)
                 && requests.service().failing == requests.service().total =>
@@ -30,6 +42,7 @@ pub fn claim(world: &World<Node>, requests: &RequestLog, has_failed_order: bool)
             }
             true => Some(claim!(failure_spreads)),
             false if slow_entrance(world).is_some() => None,
+            false if works_again => Some(claim!(visits_succeed_again)),
             false => (is_wrong && has_failed_order && !is_masked).then(|| claim!(failure)),
         };
     }

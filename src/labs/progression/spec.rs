@@ -55,6 +55,8 @@ pub struct ProgressionSpec {
     /// Number of visits that got a page.
     served_visits: u64,
     failed_visits: u64,
+    /// Number of visits that got a page since the last failed one.
+    served_in_a_row: u64,
     /// For each person, the last visit whose article was already sold.
     last_oversold_visits: [Option<u64>; PERSON_COUNT],
     /// Number of confirmed orders whose article was already sold.
@@ -69,6 +71,7 @@ impl Spec<Node> for ProgressionSpec {
             history: ServiceHistory::default(),
             served_visits: 0,
             failed_visits: 0,
+            served_in_a_row: 0,
             last_oversold_visits: [None; PERSON_COUNT],
             oversold_count: 0,
         }
@@ -87,8 +90,14 @@ impl Spec<Node> for ProgressionSpec {
                     self.has_activated_fault[service_index(node)] = true;
                 }
                 Rule::RefuseOrder | Rule::NoAnswer | Rule::StandStill => refused = true,
-                Rule::GetPage => self.served_visits += 1,
-                Rule::GetNothing | Rule::GiveUp => self.failed_visits += 1,
+                Rule::GetPage => {
+                    self.served_visits += 1;
+                    self.served_in_a_row += 1;
+                }
+                Rule::GetNothing | Rule::GiveUp => {
+                    self.failed_visits += 1;
+                    self.served_in_a_row = 0;
+                }
                 _ => {}
             }
         }
@@ -214,13 +223,16 @@ impl Spec<Node> for ProgressionSpec {
     }
 
     fn claims(&self, world: &World<Node>, requests: &RequestLog) -> Vec<Claim> {
-        headlines::claim(world, requests, self.history.has_failed_order).into_iter().collect()
+        headlines::claim(world, requests, self.history.has_failed_order, self.served_in_a_row)
+            .into_iter()
+            .collect()
     }
 
     fn fact(&self, name: &str, _: &[Fact], world: &World<Node>) -> Option<Fact> {
         match name {
             "has-failed-order" => Some(self.history.has_failed_order.into()),
             "reachable-users" => Some(served_max(world, self.is_visit_held_up).into()),
+            "served-in-a-row" => Some(self.served_in_a_row.into()),
             "out-of-memory" => Some(crate::headlines::is_out_of_memory(world).into()),
             "optional-nodes" if !world.config().spare => Some(Fact::Nodes(vec![SPARE_SERVICE])),
             "uses-second-server" => Some(world.config().spare.into()),
