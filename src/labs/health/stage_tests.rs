@@ -234,3 +234,11 @@ fn a_server_that_hears_the_database_is_not_deaf() {
     );
     assert!(picture.texts().all(|it| !it.contains("Hears nothing")));
 }
+
+#[test]
+fn a_slow_balancer_does_not_make_servers_look_faulty() {
+    let drawn = Drawn::after(
+        "lab health seed=1805; 1122ms slow b1 200ms; 3359ms crash s1; 6268ms slow x1 200ms; 9357ms stop",
+    );
+    assert!(drawn.texts().all(|it| it != "Too many pages failed"));
+}

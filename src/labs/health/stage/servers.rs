@@ -120,8 +120,13 @@ fn draw_card(sheet: &mut Sheet, facts: &Facts, server: &ServerView, card: Rect) 
     let (state, tone) = server.state();
     let (is_well, is_tall) = (tone == Tone::Good, card.height() > sheet.pick(60.0, 42.0, 42.0));
     sheet.card(card, if is_well { Tone::Plain } else { tone });
-    let is_only_ejected =
-        is_well && server.is_taken_out && server.is_ejected && server.verdicts == [true; 2];
+    // A balancer that has fallen behind makes the pages fail by itself.
+    let is_only_ejected = is_well
+        && !facts.is_balancer_behind
+        && !is_balancer_behind(sheet)
+        && server.is_taken_out
+        && server.is_ejected
+        && server.verdicts == [true; 2];
     let note = match (server.in_rotation, server.verdicts == [true; 2]) {
         _ if !is_tall => "",
         _ if server.problem == Some(ServerProblem::CutOff) => tr!("Cut off from the balancer"),
