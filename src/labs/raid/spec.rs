@@ -20,7 +20,7 @@ use super::headlines;
 use super::health::ArrayHealth;
 use super::message::{ARRAY, Msg, Stripe, format_chunk};
 use super::node::{Durable, Node};
-use super::stage::{Facts, actions, is_backlogged};
+use super::stage::{Block, Facts, StripeFacts, actions, is_backlogged};
 
 pub static INVARIANTS: &[Definition] = &[
     Definition {
@@ -64,6 +64,8 @@ pub struct RaidSpec {
     /// For each record, whether no read of it has been answered since all records were failing.
     pub is_unconfirmed: Vec<bool>,
     last_served_at: Option<Time>,
+    /// For each record, whether it was served last time and no request for it is delayed.
+    is_served: Vec<bool>,
 }
 
 impl Spec<Node> for RaidSpec {
@@ -76,6 +78,7 @@ impl Spec<Node> for RaidSpec {
             request_started_at: None,
             last_latency: None,
             last_served_at: None,
+            is_served: vec![false; world.config().record_count().into()],
             is_unconfirmed: vec![false; world.config().record_count().into()],
         }
     }
@@ -148,6 +151,11 @@ impl Spec<Node> for RaidSpec {
             && log.service().failing as usize == self.is_unconfirmed.len()
         {
             self.is_unconfirmed.fill(true);
+        }
+        for (index, is_served) in self.is_served.iter_mut().enumerate() {
+            *is_served = log.serves_client(index)
+                && !log.is_client_delayed(index, world.now())
+                && !self.is_unconfirmed[index];
         }
         if let Some(array) = running_array(world) {
             let lost = array.durable.lost_records.iter().zip(&mut self.was_lost);
@@ -235,6 +243,9 @@ impl Spec<Node> for RaidSpec {
         match name {
             "outdated-answers" => Some(self.is_unconfirmed.contains(&true).into()),
             "reachable-users" if is_backlogged(world, self.last_served_at) => Some(0_u64.into()),
+            "reachable-users" if let Some(count) = self.served_beside_missing(world) => {
+                Some(count.into())
+            }
             _ => headlines::fact(name, arguments, world),
         }
     }
@@ -282,6 +293,19 @@ impl Spec<Node> for RaidSpec {
 }
 
 impl RaidSpec {
+    /// Counts the records that are both readable and served, if any record is unreadable.
+    fn served_beside_missing(&self, world: &World<Node>) -> Option<usize> {
+        let health = stored_health(world)?;
+        let blocks: Vec<Block> = (0..world.config().stripes)
+            .flat_map(|it| StripeFacts::new(&health, it).blocks)
+            .collect();
+        let served = blocks
+            .iter()
+            .zip(&self.is_served)
+            .filter(|(block, is_served)| **is_served && **block != Block::Missing);
+        blocks.contains(&Block::Missing).then(|| served.count())
+    }
+
     fn observe_array(&mut self, world: &World<Node>) -> Result<(), Broken> {
         let happening = world.last().happening;
         if matches!(happening, StepKind::Disturbed | StepKind::Undelivered | StepKind::Held) {

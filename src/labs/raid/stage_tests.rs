@@ -242,3 +242,12 @@ fn an_isolated_array_does_not_seem_to_read_some_data() {
     let drawn = after("; 1s partition a1 | d1 d2 d3 d4 c1; 3s stop");
     assert!(drawn.texts().any(|it| it == "Too few usable chunks"));
 }
+
+#[test]
+fn beside_an_unreadable_record_only_green_ones_count_as_served() {
+    faultline_testkit::moments::assert_always(&crate::LAB, |drawn, count| {
+        let records = &drawn.subject::<Facts>().records;
+        let green = records.iter().filter(|it| **it == Some(Sign::Right)).count();
+        !records.contains(&Some(Sign::Alert)) || green == 0 || count.served as usize <= green
+    });
+}

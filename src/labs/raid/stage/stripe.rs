@@ -59,7 +59,7 @@ impl Chunk {
 }
 
 impl StripeFacts {
-    pub(super) fn new(health: &ArrayHealth, stripe: Stripe) -> StripeFacts {
+    pub fn new(health: &ArrayHealth, stripe: Stripe) -> StripeFacts {
         let (config, code) = (health.world.config(), health.world.config().code());
         let disks = health.world.roster().all('d');
         let chunks: Vec<Chunk> = disks.iter().map(|it| Chunk::new(health, *it, stripe)).collect();
