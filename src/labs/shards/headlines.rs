@@ -44,6 +44,8 @@ pub fn claims(spec: &ShardsSpec, world: &World<Node>, requests: &RequestLog) -> 
         poisoned == 0 && (overloaded | exhausted) & !hot_servers(router.hot, world) == 0;
     let was_hot = router.hot.is_empty() && exhausted & !hot_servers(spec.ever_hot, world) == 0;
     let is_too_slow = spec.requests.harmed.iter().any(|it| routes.current[it] & slow != 0);
+    let stranded = spec.requests.harmed - routes.moved;
+    let awaited = || stranded.iter().map(|it| routes.current[it] & loading).filter(|it| *it != 0);
     let claim = match routes.scheme {
         _ if poisoned | exhausted | loading | overloaded != 0
             && (is_too_slow || harmed == 0)
@@ -53,6 +55,10 @@ pub fn claims(spec: &ShardsSpec, world: &World<Node>, requests: &RequestLog) -> 
                 true => claim!(too_slow, servers = ids(slow)),
                 false => claim!(slow_survivors, servers = ids(slow)),
             }
+        }
+        // Most failing customers wait for their own server, which has come back.
+        _ if overloaded | exhausted != 0 && 2 * awaited().count() > harmed as usize => {
+            claim!(loading, servers = ids(awaited().fold(0, |all, it| all | it)))
         }
         _ if has_poison && moved > 0 && poisoned.count_ones() > 1 => {
             claim!(poison_spreads)
