@@ -134,7 +134,8 @@ pub fn silent_outages(scene: &Scene) -> Vec<(Time, Time)> {
         }
         let harm = counts[index + 1..].iter().position(|it| it.harmed() > 0);
         let limit = harm.map_or(scene.time, |gap| start_of(index + 1 + gap));
-        let failure = scene.failures.iter().find(|it| it.0 <= from && from + WINDOW < it.1.min(limit));
+        let failure =
+            scene.failures.iter().find(|it| it.0 <= from && from + WINDOW < it.1.min(limit));
         if let Some((_, end)) = failure.filter(|_| !has_goal_window(&scene.service)) {
             return Some((from, limit.min(*end)));
         }

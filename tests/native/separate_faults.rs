@@ -596,3 +596,12 @@ fn the_gaps_of_a_slow_client_are_no_total_outage() {
         "some_not_served"
     );
 }
+
+#[test]
+fn a_record_that_has_become_unreadable_is_not_counted_as_served() {
+    assert_eq!(
+        count("raid seed=1040; 1363ms slow d4 200ms; 1706ms crash d1; 1706ms crash d2", 2_554)
+            .served,
+        2
+    );
+}
