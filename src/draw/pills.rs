@@ -52,7 +52,7 @@ pub fn place_pills(flows: &[Flow], ring: &Ring) -> Vec<Pill> {
     place_pills_with_backlogs(flows, &[], ring)
 }
 
-/// Like [`place_pills`], and also labels each backlog: a sender, a receiver and the number of messages waiting there.
+/// Like [`place_pills`], and also labels each receiver's backlog once. An entry is a sender, the receiver and its total.
 pub(crate) fn place_pills_with_backlogs(
     flows: &[Flow],
     backlogs: &[(NodeId, NodeId, usize)],
@@ -74,10 +74,11 @@ pub(crate) fn place_pills_with_backlogs(
                     ring.seats.iter().any(|it| at.distance(it.at) < at.distance(ring.at(owner)))
                 });
                 if ring.is_free(&rect) && !taken && !is_astray {
-                    return pills.push(pill);
+                    pills.push(pill); return true;
                 }
             }
         }
+false
     };
     for flow in flows {
         if let Amount::Rate { lost: lost @ 1.., .. } = flow.amount {
@@ -91,9 +92,10 @@ pub(crate) fn place_pills_with_backlogs(
         };
         place(message_path(ring, flow.from, flow.to), words, false, None);
     }
+    let mut labelled = Vec::new();
     for &(from, to, count) in backlogs {
         let (sender, receiver) = message_path(ring, from, to);
-        place((receiver, sender), tr!("{count} unread"), false, Some(to));
+        if !labelled.contains(&to) && place((receiver, sender), tr!("{count} unread"), false, Some(to)) { labelled.push(to); }
     }
     pills
 }

@@ -175,7 +175,8 @@ pub fn traffic(
         let travelling = flights.iter().filter(|it| !is_queued(scene, it));
         let count = travelling.clone().count();
         if count < flights.len() {
-            backlogs.push((from, to, flights.len() - count));
+            let unread = scene.messages.iter().filter(|it| it.message.to == to && is_queued(scene, it));
+backlogs.push((from, to, unread.count()));
         }
         if count > 0 && streams.is_none() {
             let kind = most_common_kind(travelling.map(|it| it.message.kind));
@@ -586,7 +587,7 @@ mod tests {
         let receiver = NodeId::server(3);
         let backlogs = [1, 2, 4, 5].map(|it| (NodeId::server(it), receiver, 9)).repeat(2);
         let pills = place_pills_with_backlogs(&[], &backlogs, &ring);
-        assert!(pills.len() >= 2, "{pills:?}");
+        assert_eq!(pills.len(), 1, "{pills:?}");
         for pill in pills {
             let distance = pill.at.distance(ring.at(receiver));
             assert!(ring.seats.iter().all(|it| pill.at.distance(it.at) >= distance), "{pill:?}");

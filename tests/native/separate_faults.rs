@@ -605,3 +605,42 @@ fn a_record_that_has_become_unreadable_is_not_counted_as_served() {
         2
     );
 }
+
+#[test]
+fn no_recovery_is_announced_while_users_wait_after_a_repair() {
+    for (run, ms, fault) in [
+        (
+            "shards seed=2579; 1457ms crash n4; 3895ms partition n2 | n1 n3 n4 n5 n6 n7 n8 r1; 5026ms restart n4",
+            6_127,
+            0,
+        ),
+        ("pbft seed=9631; 3944ms pause n3; 4422ms crash n4; 6551ms restart n4", 7_333, 1),
+    ] {
+        let step = step(run, ms, fault, Recovered);
+        assert_eq!((step.reached, &*step.detail), (None, ""), "{run}");
+    }
+}
+
+#[test]
+fn a_failure_has_no_caption_that_another_input_could_make_untrue() {
+    for (run, ms, fault) in [
+        (
+            "retry seed=2367; 3413ms crash s1; 4940ms crash c1; 5931ms restart s1; 5931ms restart c1",
+            7_572,
+            0,
+        ),
+        (
+            "progression seed=1881; 1155ms pause c1; 2252ms fault s1 memory-leak; 2252ms fault s1 race-condition; 2252ms fault s1 deadlock; 2252ms fault s1 buffer-overflow; 2252ms fault s1 overheating; 2252ms fault s1 bad-sector; 2252ms fault s1 bit-flip; 2252ms fault s1 packet-corruption; 2252ms fault s1 bad-config; 2252ms fault s1 bad-deployment; 2252ms fault s1 wrong-command; 2252ms fault s1 design-flaw; 3120ms set rate 40; 6041ms resume c1",
+            6_283,
+            1,
+        ),
+    ] {
+        assert_eq!(step(run, ms, fault, Failure).detail, "", "{run}");
+    }
+}
+
+#[test]
+fn good_answers_end_the_outage_of_a_single_client() {
+    let outages = faultline_draw::timeline::silent_outages(&session_at("ecc seed=8773; 2792ms fault s1 flip 1 1; 2792ms fault s1 flip 1 3; 2792ms fault s1 flip 1 5; 2792ms command c1 read 1; 3485ms crash s1; 5745ms restart s1", 8_640).scene());
+    assert!(!outages.iter().any(|it| (it.0.0..it.1.0).contains(&7_500_000)), "{outages:?}");
+}

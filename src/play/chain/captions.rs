@@ -34,7 +34,13 @@ pub(super) fn captions(
             {
                 tr!("also without it")
             }
-            FaultStage::Recovered if fault.is_bystander || fault.relevance.is_superseded => "",
+            FaultStage::Recovered
+                if fault.is_bystander
+                    || fault.relevance.is_superseded
+                    || fault.relevance.leaves_users_waiting =>
+            {
+                ""
+            }
             FaultStage::Recovered
                 if fault.relevance.is_congested && fault.record.present && fault.record.harms() =>
             {
@@ -54,6 +60,12 @@ pub(super) fn captions(
                 if fault.relevance.may_delay
                     || fault.record.has(FaultStage::Masked)
                         && fault.timing.alone_at(FaultStage::Error).is_some() =>
+            {
+                ""
+            }
+            FaultStage::Failure
+                if !fault.record.harms()
+                    && fault.timing.alone_at(FaultStage::Failure).is_some() =>
             {
                 ""
             }
@@ -107,7 +119,11 @@ pub(super) fn captions(
             {
                 tr!("goal missed already")
             }
-            FaultStage::Failure if fault.relevance.role.harms_alone => tr!("enough on its own"),
+            FaultStage::Failure
+                if fault.relevance.role.harms_alone && !has_waited_for_trigger(&fault.record) =>
+            {
+                tr!("enough on its own")
+            }
             FaultStage::Failure
                 if needs_partner(fault)
                     && scene.is_some_and(|it| has_partner(it, fault, entry)) =>
@@ -221,6 +237,13 @@ fn is_joint(scene: &Scene, fault: &ShownFault, failure: &HistoryEntry) -> bool {
             && (fault.relevance.is_overcome_alone || since > start)
     };
     needs_partner(fault) && scene.faults.iter().any(is_partner)
+}
+
+/// Returns whether a defect needed something else, such as more load, to take effect.
+fn has_waited_for_trigger(fault: &FaultRecord) -> bool {
+    let first_effect = fault.reached(FaultStage::Activated).map(|it| it.time);
+    FaultAction::of(fault).keyword == "fault"
+        && first_effect > Some(fault.introduced().time + Span::from_secs(1))
 }
 
 /// Returns whether a fault alone harms nobody, and not merely because no deadline has passed yet.

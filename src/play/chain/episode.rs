@@ -15,6 +15,7 @@ use crate::fault_action::FaultAction;
 pub(super) fn main_episode(shown: &ShownFault, scene: Option<&Scene>) -> FaultRecord {
     let (fault, history) = (&shown.record, &shown.record.history);
     let is_doubtful = (shown.relevance.are_users_waiting
+        || shown.relevance.leaves_users_waiting
         || shown.relevance.keeps_node_down
         || fault.present && FaultAction::of(fault).keyword == "slow")
         && !shown.relevance.role.is_unrelated

@@ -87,6 +87,7 @@ pub(super) fn is_unclear(scene: &Scene, shown: &ShownFault, stage: FaultStage) -
             FaultStage::Failure => {
                 has_effect
                     && (scene.failures.iter().any(|it| it.1 > start)
+                        || shown.timing.alone_at(stage).is_some()
                         || (fault.present || fault.harms()) && !shown.relevance.are_all_served)
             }
             FaultStage::Detected => has_effect && scene.faults.iter().any(is_noticed),

@@ -58,6 +58,8 @@ pub(crate) struct Relevance {
     pub stalls: bool,
     /// Whether users may be waiting because of the fault, even if the ledger calls it masked.
     pub may_delay: bool,
+    /// Whether the fault has just ended, and users are waiting.
+    pub leaves_users_waiting: bool,
     /// Whether the served count is complete and has no reservation.
     pub are_all_served: bool,
     /// Whether the served count shows waiting users, and none has failed.

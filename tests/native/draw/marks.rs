@@ -55,7 +55,10 @@ fn the_backlog_of_a_slow_node_is_not_drawn_as_traffic() {
     let ring = Ring::from_scene(&scene, 1_376.0, 536.0, 1.0);
     let shown = traffic(&scene, &ring, None, false, None, &[]);
     assert!(shown.flows.iter().all(|it| it.from != NodeId::server(2)), "{:?}", shown.flows);
-    assert!(shown.pills.iter().any(|it| it.words == "12 unread"), "{:?}", shown.pills);
+    let unread =
+        scene.messages.iter().filter(|it| faultline_picture::is_queued(&scene, it)).count();
+    let labels = shown.pills.iter().map(|it| &it.words).filter(|it| it.ends_with("unread"));
+    assert!(labels.eq([&format!("{unread} unread")]), "{:?}", shown.pills);
 }
 
 #[test]
