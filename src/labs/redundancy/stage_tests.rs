@@ -418,3 +418,11 @@ fn a_slow_client_is_not_blamed_while_no_server_answers() {
     );
     assert!(!drawn.texts().any(|it| it.contains("client is slow")));
 }
+
+#[test]
+fn the_queue_length_is_not_shown_as_a_rate_of_answers() {
+    let drawn = Drawn::after(
+        "lab redundancy seed=1347; 2025ms pause s3; 2341ms pause s1; 4494ms crash c1; 4677ms resume s1; 5200ms stop",
+    );
+    assert!(!drawn.texts().any(|it| it == "12/s"));
+}

@@ -261,7 +261,10 @@ impl Card<'_> {
         let label = if omits_number { tr!("Limit").into() } else { tr!("Limit {limit}") };
         let baseline = (y + 5.0).min(beyond.centre().y - 5.0);
         sheet.text(xy(x + 5.0, baseline), &label, bold(sheet.pick(14.0, 12.0, 12.0), Paint::Ink));
-        if self.is_large {
+        // A number that is capped by the length of the queue is not a rate.
+        let is_capped =
+            server.is_answered_a_rate && (server.load + 1..limit).contains(&server.answered);
+        if self.is_large && !is_capped {
             let bracket = [
                 xy(x, within.top),
                 xy(x + 8.0, within.top),
