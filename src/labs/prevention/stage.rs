@@ -258,14 +258,16 @@ fn user_groups(
         let share = (sizes[group] * failed + total / 2) / total.max(1);
         // The share omits open requests, so the first timeouts would mark the whole group.
         let users_max = (failed * 100).div_ceil(world.config().rate.clamp(1, 100));
+        let is_connected =
+            [USERS, SERVERS[used[group]]].into_iter().all(|it| is_connected_to_router(world, it));
+        let is_outage =
+            !is_connected && failed > 0 && recent.iter().all(|it| it.failed == it.total);
         Group {
             size: sizes[group],
-            failing: share.max(1).min(users_max),
+            failing: if is_outage { share } else { share.max(1).min(users_max) },
             recent: recent[group],
             has_timeouts: failed > 0 && has_timeouts[group],
-            is_connected: [USERS, SERVERS[used[group]]]
-                .into_iter()
-                .all(|it| is_connected_to_router(world, it)),
+            is_connected,
             version: server(world, SERVERS[used[group]])
                 .map_or(plan.builds[used[group]], |it| it.build)
                 .version,

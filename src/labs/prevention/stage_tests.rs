@@ -270,3 +270,11 @@ fn a_load_bug_is_dormant_below_its_load() {
         assert_eq!(drawn.texts().any(|it| it.contains("dormant")), expected, "{rate}");
     }
 }
+
+#[test]
+fn nobody_looks_spared_while_a_break_fails_every_request() {
+    let drawn = Drawn::after(
+        "lab prevention seed=6982; 3741ms partition s1 | c1 g1 s2 r1; 5791ms crash c1; 8599ms restart c1; 9643ms stop",
+    );
+    assert_eq!(drawn.subject::<Release>().groups.each_ref().map(|it| it.failing), [10, 90]);
+}
