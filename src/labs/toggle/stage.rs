@@ -51,6 +51,7 @@ pub struct Row {
     is_allowed: bool,
     pub status: String,
     service: Server,
+    is_deliverable: bool,
     /// `None` while no pages reach the users.
     pub block: Option<Block>,
 }
@@ -86,6 +87,7 @@ impl Facts {
                 Some(shop) => capitalized(&shop.status_text(feature)),
             },
             service: Server::of(world, &LAB, feature.service()),
+            is_deliverable: shop.is_some_and(|shop| delivers(world, shop, feature)),
             block: shop
                 .filter(|_| users.get_answers)
                 .map(|shop| view::page_block(shop, feature, delivers(world, shop, feature))),

@@ -205,3 +205,11 @@ fn cut_off_gateway_has_an_error_by_its_first_timeout() {
     let script = "lab toggle seed=1524; 1045ms partition g1 | c1 s1 s2 s3 s4 d1; 1135ms stop";
     assert!(Drawn::after(script).scene.error.is_some());
 }
+
+#[test]
+fn normal_work_time_is_not_called_the_saving_of_a_slow_service() {
+    let drawn = Drawn::after(
+        "lab toggle seed=7256; 3621ms partition s2 | c1 g1 s1 s3 s4 d1; 4733ms slow s4 200ms; 4874ms heal all; 9078ms stop",
+    );
+    assert!(!drawn.texts().any(|it| it.starts_with('5') && it.ends_with("saved")));
+}

@@ -158,9 +158,12 @@ impl Row {
         let time = self.feature.work_time();
         let is_full = self.block.as_ref().is_some_and(|it| it.form == Form::Full);
         let label = match sheet.is_wide() && is_up {
+            true if self.service.trouble.is_some() || !self.is_deliverable => {
+                tr!("Normally {time}")
+            }
             // Translators: Thread time that is not spent.
             true if !self.is_on => tr!("{time} saved"),
-            true if self.service.trouble.is_some() || !is_full => tr!("Normally {time}"),
+            true if !is_full => tr!("Normally {time}"),
             true => tr!("{time} of thread time"),
             false => time.to_string(),
         };
