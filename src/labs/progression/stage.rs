@@ -129,9 +129,9 @@ impl Shop {
                 first_outage(world).or(delay).filter(|_| requests.service().failing > 1)
             }
             // A defect that spoils some orders does not explain why nobody gets a page.
-            FaultProgress::Failure => {
-                first_outage(world).or_else(|| slow_entrance(world).map(Outage::Slow))
-            }
+            FaultProgress::Failure => first_outage(world)
+                .or_else(|| slow_entrance(world).map(Outage::Slow))
+                .or_else(|| delay_or_past_fault(world).filter(|it| *it == Outage::Over)),
             _ if requests.service().failed => first_outage(world)
                 .or(history.lasting_loss(world).map(Outage::Earlier))
                 .or_else(|| delay_or_past_fault(world)),
@@ -139,8 +139,10 @@ impl Shop {
             _ => first_outage(world),
         };
         let shares_blame = first.progress == FaultProgress::Failure
-            && !is_total
-            && matches!(outage, Some(Outage::Slow(_)));
+            && matches!(
+                (outage, is_total),
+                (Some(Outage::Slow(_)), false) | (Some(Outage::Over), _)
+            );
         let is_website_free = blocked_thread_count(world) < THREAD_COUNT;
         Shop {
             is_passable: [1, 0].map(|person| {

@@ -331,3 +331,12 @@ fn a_break_does_not_hide_a_harmful_slowdown() {
         assert!(drawn.subject::<Shop>().has_several_suspects, "{fault}");
     }
 }
+
+#[test]
+fn refused_orders_are_not_blamed_for_failed_browsing() {
+    let drawn = Drawn::after(
+        "lab progression seed=6537; 1574ms partition w1 | c1 s1 s2; 2136ms fault s1 memory-leak; 2136ms fault s1 race-condition; 2136ms fault s1 deadlock; 2136ms fault s1 buffer-overflow; 2136ms fault s1 overheating; 2136ms fault s1 bad-sector; 2136ms fault s1 bit-flip; 2136ms fault s1 packet-corruption; 2136ms fault s1 bad-config; 2136ms fault s1 bad-deployment; 2136ms fault s1 wrong-command; 2136ms fault s1 design-flaw; 4438ms crash s1; 6425ms heal all; 6425ms restart s1; 6625ms stop",
+    );
+    assert!(drawn.subject::<Shop>().has_several_suspects);
+    assert!(!drawn.texts().any(|it| it == "Nobody gets a page" || it == "get no page either"));
+}
