@@ -159,7 +159,8 @@ fn battle_claim(world: &World<General>, spec: &GeneralsSpec, liars: Vec<NodeId>)
 }
 
 fn search_claim(world: &World<General>, spec: &GeneralsSpec, liars: &[NodeId]) -> Option<Claim> {
-    let search = spec.lie_search.as_ref().filter(|it| !it.battles_lost.is_empty())?;
+    let search =
+        spec.lie_search.as_ref().filter(|it| !it.battles_lost.is_empty() && it.can_split())?;
     if search.liars.is_empty() || liars.iter().any(|it| !search.liars.contains(it)) {
         return None;
     }

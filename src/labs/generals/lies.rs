@@ -32,6 +32,13 @@ pub struct LieSearchResult {
     pub first_successful_lie: Option<(Order, LiesByGeneral)>,
 }
 
+impl LieSearchResult {
+    /// Returns whether at least two generals were loyal. Otherwise no battle can be lost.
+    pub fn can_split(&self) -> bool {
+        self.settings.participants().filter(|it| !self.liars.contains(it)).count() > 1
+    }
+}
+
 /// Returns the loyal generals who decided wrongly. If the commander is loyal, the right decision is the commander's
 /// order. Otherwise it is the decision of the majority of the loyal generals.
 pub fn misled_generals(loyal: &[(NodeId, Order)]) -> Vec<NodeId> {

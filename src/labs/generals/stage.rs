@@ -190,6 +190,9 @@ impl Facts {
             .map(|ends| report(world, spec, ends, focus))
             .collect();
         let search = spec.lie_search.as_ref().map(|it| {
+            if !it.can_split() {
+                return (tr!("Too few loyal generals for a lie to split them").into(), Vec::new());
+            }
             let is_small = it.battles_lost.len() <= MAX_BATTLE_CELLS;
             let mut summary = LAB.with_node_names(&results::describe_search(it));
             if !it.battles_lost.is_empty() && Faults::of(world).block_messages() {

@@ -391,3 +391,11 @@ fn the_error_dates_a_lie_once_another_battle_has_begun() {
     );
     assert!(drawn.scene.error.unwrap().contains("earlier"));
 }
+
+#[test]
+fn a_search_with_one_loyal_general_shows_no_won_battles() {
+    let drawn = Drawn::after(
+        "lab generals seed=9260; 2170ms fault n1 tell n2 retreat; 4547ms fault n1 tell n2 retreat; 4547ms fault n3 tell n2 retreat; 5326ms command n3 try-every-lie; 8433ms stop",
+    );
+    assert!(drawn.subject::<Facts>().search.as_ref().is_some_and(|it| it.1.is_empty()));
+}
