@@ -74,11 +74,12 @@ pub(crate) fn place_pills_with_backlogs(
                     ring.seats.iter().any(|it| at.distance(it.at) < at.distance(ring.at(owner)))
                 });
                 if ring.is_free(&rect) && !taken && !is_astray {
-                    pills.push(pill); return true;
+                    pills.push(pill);
+                    return true;
                 }
             }
         }
-false
+        false
     };
     for flow in flows {
         if let Amount::Rate { lost: lost @ 1.., .. } = flow.amount {
@@ -95,7 +96,11 @@ false
     let mut labelled = Vec::new();
     for &(from, to, count) in backlogs {
         let (sender, receiver) = message_path(ring, from, to);
-        if !labelled.contains(&to) && place((receiver, sender), tr!("{count} unread"), false, Some(to)) { labelled.push(to); }
+        if !labelled.contains(&to)
+            && place((receiver, sender), tr!("{count} unread"), false, Some(to))
+        {
+            labelled.push(to);
+        }
     }
     pills
 }

@@ -121,7 +121,8 @@ pub fn group_overlapping(positions: &[f64], width: f64) -> Vec<std::ops::Range<u
 pub fn silent_outages(scene: &Scene) -> Vec<(Time, Time)> {
     let (interval, counts) = scene.requests.intervals();
     let start_of = |index: usize| Time(interval.us() * index as u64);
-    let has_several_clients = !has_goal_window(&scene.service) && scene.nodes.iter().filter(|it| it.id.letter() == 'c').count() > 1;
+    let has_several_clients = !has_goal_window(&scene.service)
+        && scene.nodes.iter().filter(|it| it.id.letter() == 'c').count() > 1;
     let outage = |index: usize| {
         let from = start_of(index + 1);
         // A window of anonymous users would have forgotten this request, so a particular user is still not served.

@@ -175,8 +175,9 @@ pub fn traffic(
         let travelling = flights.iter().filter(|it| !is_queued(scene, it));
         let count = travelling.clone().count();
         if count < flights.len() {
-            let unread = scene.messages.iter().filter(|it| it.message.to == to && is_queued(scene, it));
-backlogs.push((from, to, unread.count()));
+            let unread =
+                scene.messages.iter().filter(|it| it.message.to == to && is_queued(scene, it));
+            backlogs.push((from, to, unread.count()));
         }
         if count > 0 && streams.is_none() {
             let kind = most_common_kind(travelling.map(|it| it.message.kind));
