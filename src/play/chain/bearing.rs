@@ -9,7 +9,7 @@ use super::pending::stops_client;
 use super::suspects::Suspect;
 use super::symptoms::Symptoms;
 
-/// What a fault has to do with a claim.
+/// The causal relation between a fault and a claim.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub(crate) enum Bearing {
     /// Without the fault, the claim would be false or about other nodes.
