@@ -88,8 +88,13 @@ pub fn chain_in_order(lab: &Lab, scene: &Scene, fault: Option<&ShownFault>) -> [
     };
     let failure_at =
         fault.filter(is_untimed).and_then(|it| it.timing.alone_at(FaultStage::Failure));
-    let time = |it: &TimedStep| match (it.step.stage, failure_at) {
-        (FaultStage::Failure, Some(_)) => it.time.min(failure_at.max(error_at)),
+    let detected_at = fault
+        .filter(|it| it.untimed.contains(&FaultStage::Detected) && it.relevance.has_window)
+        .and_then(|it| it.timing.alone_at(FaultStage::Detected));
+    let time = |it: &TimedStep| match (it.step.stage, failure_at, detected_at) {
+        (FaultStage::Failure, Some(alone), _) | (FaultStage::Detected, _, Some(alone)) => {
+            it.time.min(Some(alone).max(error_at))
+        }
         _ => it.time,
     };
     reached.sort_by_key(|it| (!is_first(it), time(it), it.step.reached.map(|(event, _)| event)));

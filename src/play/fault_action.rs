@@ -72,6 +72,11 @@ impl FaultAction<'_> {
         self.arguments.split(' ').take(1).any(|word| refers_to(word, node))
     }
 
+    /// Returns whether the action targets this node, or cuts a single link to it.
+    pub fn touches(self, node: NodeId) -> bool {
+        self.targets(node) || self.keyword == "cut" && self.mentions(node)
+    }
+
     /// Returns whether the action names this node anywhere.
     pub fn mentions(self, node: NodeId) -> bool {
         self.arguments.split(' ').any(|word| refers_to(word, node))

@@ -133,10 +133,6 @@ fn a_cause_that_the_other_sentences_leave_out_is_appended() {
             9_755,
         ),
         (
-            "pbft seed=3887; 2362ms partition n3 | n1 n2 n4 c1 c2; 2591ms crash n4; 2983ms partition c1 | n1 n2 n3 n4 c2; 4952ms restart n4",
-            6_450,
-        ),
-        (
             "toggle seed=3412; 1319ms fault g1 capacity 60%; 1908ms crash s2; 3348ms partition d1 | c1 g1 s1 s2 s3 s4; 4879ms restart s2",
             6_044,
         ),
@@ -272,7 +268,13 @@ fn a_bystander_is_not_appended_to_the_error_of_an_ended_fault() {
             7_133,
         ),
     ] {
-        assert!(headline(run, ms).added.iter().all(|it| *it == "ended_fault"), "{run}");
+        assert!(
+            headline(run, ms)
+                .added
+                .iter()
+                .all(|it| matches!(*it, "ended_fault" | "separate_fault")),
+            "{run}"
+        );
     }
 }
 

@@ -131,6 +131,12 @@ pub(super) fn captions(
                 tr!("with another fault")
             }
             FaultStage::Failure
+                if scene.is_some_and(|it| joins_failure(it, &fault.record, entry)) =>
+            {
+                // Translators: follows "Failure", if users were failing before this fault was injected.
+                tr!("had begun already")
+            }
+            FaultStage::Failure
                 if FaultAction::of(&fault.record).is_stop()
                     && fault
                         .record
@@ -153,12 +159,14 @@ pub(super) fn captions(
     let last_harm = scene.and_then(|scene| episode::last_harm_before(entry, fault, scene));
     let gap = last_harm.map(|it| it.since(fault.record.introduced().time)).or(cell.gap);
     let delay = gap.filter(|gap| *gap > Span::ZERO).map(format_span);
+    let is_rounded = gap >= Some(Span::from_secs(1));
     let is_repeated =
         fault.record.history.iter().any(|it| it.stage == cell.stage && it.time < entry.time);
     let when = match &delay {
         None => tr!("at once").to_string(),
         Some(delay) if is_error && is_repeated => tr!("again after {delay}"),
         // The state can be wrong before the lab's checks or a failure reveal it.
+        Some(delay) if is_error && is_rounded => tr!("within about {delay}"),
         Some(delay) if is_error => tr!("within {delay}"),
         Some(delay) => tr!("after {delay}"),
     };
@@ -193,10 +201,17 @@ pub(super) fn captions(
         (FaultStage::Failure, _, Some(delay))
             if scene.is_some_and(|it| has_goal_window(&it.service)) =>
         {
-            Some(tr!("goal missed after {delay}"))
+            return (tr!("goal missed after {delay}"), tr!("goal missed").into(), false);
         }
         (FaultStage::Failure, _, Some(delay)) => Some(tr!("users affected after {delay}")),
         (FaultStage::Failure, _, None) => Some(tr!("users affected at once").into()),
+        // What an isolated node has noticed, no other node knows.
+        (FaultStage::Detected, Some(by), Some(delay))
+            if scene.and_then(|it| FaultAction::of(&fault.record).isolated_node(it))
+                == entry.by =>
+        {
+            return (tr!("by {by}, after {delay}"), tr!("by {by}"), false);
+        }
         (FaultStage::Detected, Some(by), Some(delay)) => Some(tr!("by {by}, after {delay}")),
         (FaultStage::Detected, Some(by), None) => Some(tr!("by {by}, at once")),
         (
@@ -237,6 +252,18 @@ fn is_joint(scene: &Scene, fault: &ShownFault, failure: &HistoryEntry) -> bool {
             && (fault.relevance.is_overcome_alone || since > start)
     };
     needs_partner(fault) && scene.faults.iter().any(is_partner)
+}
+
+/// Returns whether another fault was present and made users fail when this one came, and they have failed since.
+fn joins_failure(scene: &Scene, fault: &FaultRecord, failure: &HistoryEntry) -> bool {
+    let start = fault.introduced().time;
+    let is_elder = |it: &FaultRecord| {
+        it.ended.is_none_or(|end| end >= start)
+            && it.reached(FaultStage::Failure).is_some_and(|it| it.time < start)
+            && it.introduced().step > 0
+    };
+    scene.failures.iter().any(|it| it.0 < start && failure.time <= it.1)
+        && scene.faults.iter().any(is_elder)
 }
 
 /// Returns whether a defect needed something else, such as more load, to take effect.

@@ -36,9 +36,13 @@ pub(super) fn main_episode(shown: &ShownFault, scene: Option<&Scene>) -> FaultRe
             FaultStage::Error => {
                 is_in_time && (entry.note != NOT_SERVED || Some(*index) == first(entry.stage))
             }
-            // A cut loses messages, so the silence that it causes is real.
+            // The silence of a cut link or a stopped node is real.
             FaultStage::FalseAlarm => {
-                !FaultAction::of(fault).is_cut() && is_in_time && Some(*index) == first(entry.stage)
+                let action = FaultAction::of(fault);
+                !action.is_cut()
+                    && !(action.is_stop() && !shown.is_timed(entry))
+                    && is_in_time
+                    && Some(*index) == first(entry.stage)
             }
             FaultStage::Failure | FaultStage::Detected => Some(*index) == first(entry.stage),
             FaultStage::Recovered => {

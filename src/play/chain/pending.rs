@@ -90,7 +90,12 @@ pub(super) fn is_unclear(scene: &Scene, shown: &ShownFault, stage: FaultStage) -
                         || shown.timing.alone_at(stage).is_some()
                         || (fault.present || fault.harms()) && !shown.relevance.are_all_served)
             }
-            FaultStage::Detected => has_effect && scene.faults.iter().any(is_noticed),
+            FaultStage::Detected => {
+                has_effect
+                    && (scene.faults.iter().any(is_noticed)
+                        || shown.timing.alone_at(stage).is_some())
+            }
+            _ if shown.relevance.keeps_node_down && !shown.relevance.are_all_served => false,
             _ if fault.present && shown.is_blamed_now() && scene.service.failed => false,
             _ => fault.has(FaultStage::Error) || fault.has(FaultStage::Detected),
         }
@@ -141,10 +146,7 @@ pub(super) fn is_harm_unknown(scene: &Scene, fault: &FaultRecord) -> bool {
     // A slow client sends fewer requests, and those that it does not send cannot fail.
     let action = FaultAction::of(fault);
     let is_throttled = |it: &SceneNode| action.targets(it.id) && it.slow >= THROTTLING_DELAY;
-    let is_stopped_end = |it: &SceneNode| {
-        it.condition != Condition::Up
-            && (action.targets(it.id) || action.keyword == "cut" && action.mentions(it.id))
-    };
+    let is_stopped_end = |it: &SceneNode| it.condition != Condition::Up && action.touches(it.id);
     stops_client(scene, fault)
         || fault.present && !action.is_stop() && scene.nodes.iter().any(is_stopped_end)
         || action.keyword == "slow" && senders(scene).any(is_throttled)
@@ -190,8 +192,7 @@ fn may_relapse(scene: &Scene, fault: &FaultRecord) -> bool {
             && start.time != fault.introduced().time
             && it.has(FaultStage::Activated)
     };
-    let is_harmful_defect =
-        FaultAction::of(fault).keyword == "fault" && fault.has(FaultStage::Failure);
+    let is_harmful_defect = !blocks(fault) && fault.has(FaultStage::Failure);
     !fault.has(FaultStage::Detected)
         || are_clients_stopped(scene)
         || is_harmful_defect && scene.faults.len() > 1

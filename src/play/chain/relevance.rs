@@ -24,6 +24,8 @@ pub(crate) struct Relevance {
     pub is_partly_undone: bool,
     /// Whether users have fared no worse with the fault, because another one harmed them first.
     pub is_preempted: bool,
+    /// Whether users fail or wait because of another fault, and this one has changed no outcome.
+    pub is_ineffective: bool,
     /// Whether the fault slows a node so much that its messages have been waiting for a second.
     pub is_far_behind: bool,
     /// Whether a replay has shown that users would be clearly better off now without the fault.
@@ -36,7 +38,7 @@ pub(crate) struct Relevance {
     pub is_sufficient: bool,
     /// Whether the fault alone makes far more users fail than any other does.
     pub is_dominant: bool,
-    /// Whether another fault is also enough to make users fail.
+    /// Whether another fault also makes users fail.
     pub shares_failure: bool,
     /// Whether the fault would not have reached its worst stage without the others.
     pub is_tolerated_alone: bool,

@@ -97,9 +97,10 @@ impl BlameReview {
         if !is_harmless {
             review.acquit_preempted(&suspects);
             review.acquit_harmless(&suspects);
+            review.compare_effects(&suspects);
         }
         if let Some(log) = session.run().requests() {
-            preemption::acquit_bygones(&mut review.faults, log);
+            preemption::acquit_bygones(&mut review.faults, log, scene);
         }
         review.faults
     }

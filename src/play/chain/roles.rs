@@ -46,7 +46,7 @@ pub(crate) struct Role {
 }
 
 /// A fault's share in one symptom.
-#[derive(Clone, Copy)]
+#[derive(Clone, Copy, Default)]
 struct Share {
     /// The percentage that disappears without the fault.
     needed: u64,
@@ -62,6 +62,7 @@ impl Share {
 }
 
 /// The replay results for one fault.
+#[derive(Default)]
 struct Evidence {
     index: usize,
     failing: Share,
@@ -202,6 +203,7 @@ pub(super) fn assign_roles(
     for it in all.iter_mut().filter(|it| it.damage.weight() == 100) {
         it.is_blamed |= blame_for_damage(&mut faults[it.index], session, scene);
     }
+    retire_old_failures(&mut all, faults, scene);
     let leaders = leaders(&all, scene);
     let is_harmful = scene.service.failed || actual.amount(Symptom::Unserved, &actual) > 0;
     let is_explained =
@@ -244,6 +246,23 @@ pub(super) fn assign_roles(
         acquit_setup(faults, &actual, &baseline);
     }
     Some(())
+}
+
+/// An individual user counts as failing until the next answer. If a present fault alone withholds that answer, one that
+/// ended long ago explains nothing.
+fn retire_old_failures(all: &mut [Evidence], faults: &[ShownFault], scene: &Scene) {
+    let is_obstacle = |it: &Evidence| {
+        let ShownFault { record, relevance, .. } = &faults[it.index];
+        record.present && record.harms() && !relevance.has_window && it.failing.needed == 100
+    };
+    if scene.damage.is_none() && scene.service.total == 1 && all.iter().any(is_obstacle) {
+        for it in all {
+            let relevance = faults[it.index].relevance;
+            if relevance.is_long_over && !relevance.keeps_node_down && !relevance.has_held_up {
+                *it = Evidence { index: it.index, ..Evidence::default() };
+            }
+        }
+    }
 }
 
 /// Gives the latest failure to the sole cause of lasting damage. Returns whether the fault lacked one.

@@ -13,8 +13,8 @@ const WINDOW: Span = Span::from_secs(1);
 /// Harm that occurs this much earlier or later in the other replay counts as the same harm.
 const TOLERANCE: Span = Span::from_ms(100);
 
-/// A difference of this many served requests in a window can be chance, however few there are.
-const SERVED_MARGIN: u64 = 4;
+/// A difference of this many requests in a window can be chance, however few there are.
+const CHANCE_MARGIN: u64 = 4;
 
 impl Replay {
     /// Counts the harmed requests in the window that ends at `time`, extended by `margin` at both ends.
@@ -84,6 +84,7 @@ impl Trial {
         let is_sampled =
             self.with.run.requests().is_some_and(|log| log.audience() == Audience::Dependents);
         time < self.end
+            && harmed(&self.with) <= 2 * harmed(&self.without) + CHANCE_MARGIN
             && (fails(Span(1)) || fails(TOLERANCE))
             && (is_sampled || served(&self.without) <= served(&self.with) * 11 / 10)
             && (self.excesses().next().is_none() || !is_destructive && is_chance())
@@ -117,7 +118,7 @@ impl Trial {
             [&self.with, &self.without].map(|it| it.before(now).served - it.before(start).served);
         let is_spared = !self.without.before(now).is_failing
             && self.without.before(now).harmed == self.without.before(start).harmed;
-        let serves_more = without > 3 * with + SERVED_MARGIN;
+        let serves_more = without > 3 * with + CHANCE_MARGIN;
         if self.end < now || !self.with.before(now).is_failing || !(is_spared || serves_more) {
             return None;
         }

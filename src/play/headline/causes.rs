@@ -106,13 +106,23 @@ impl Situation<'_> {
                     && self.has_ended_within(it, Span::from_secs(2))
                     && !it.is_unrelated()
             };
-            if let Some(other) = all.iter().find(is_partner).filter(|_| causes.is_empty()) {
+            let is_past_cause = |it: &&Suspect| {
+                it.label != origin.label
+                    && !(origin.record.present
+                        || it.record.present
+                        || is_named(it)
+                        || is_continued(it, &all))
+                    && (it.record.harms() || it.is_active() && !it.shown.relevance.is_long_over)
+                    && it.shown.relevance.role.keeps_users_unserved
+            };
+            let partner = all.iter().find(is_partner).filter(|_| causes.is_empty());
+            if let Some(other) = partner.or(all.iter().find(is_past_cause)) {
                 claim = origin.claim_past(Some(other));
             }
             // An individual user's failed request is history once a present fault holds up the next one.
             let is_overtaken = causes.first().is_some_and(|it| {
                 it.reach > Reach::Behaviour
-                    && it.shown.relevance.has_held_up
+                    && (it.shown.relevance.has_held_up || origin.shown.relevance.is_long_over)
                     && !it.shown.relevance.has_window
                     && self.has_client(&it.nodes)
             });

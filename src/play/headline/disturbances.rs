@@ -76,6 +76,7 @@ impl Situation<'_> {
         }
         // A stopped client alone would be taken for the cause of what another fault has done.
         let is_client = |it: &&Suspect| it.action.is_stop() && self.has_client(&it.nodes);
+        let mut absent = None;
         if present.iter().any(is_client)
             && present.iter().all(|it| is_client(it) || mentioned.covers(it, &all))
         {
@@ -92,7 +93,7 @@ impl Situation<'_> {
                 None if ended.is_none()
                     && all.iter().any(|it| it.is_lead && !it.is_present && it.harms()) =>
                 {
-                    present.clear()
+                    absent = present.drain(..).find(|it| it.reach == Reach::AllClients)
                 }
                 None => {}
             }
@@ -139,7 +140,10 @@ impl Situation<'_> {
             );
         }
         claims.extend(
-            separate.filter(|it| !mentioned.covers(it, &all)).map(|it| it.claim("separate_fault")),
+            separate
+                .or(absent)
+                .filter(|it| !mentioned.covers(it, &all))
+                .map(|it| it.claim("separate_fault")),
         );
         claims
     }

@@ -124,6 +124,11 @@ impl Situation<'_> {
                         && self.shows_waiting()
                         && self.suspects().iter().all(spares_servers))
         };
+        // The whole silence would be attributed to that fault.
+        let is_lead_new = || {
+            let is_new = |it: &Suspect| time.since(it.record.introduced().time) < SILENCE;
+            faults.len() > 1 && self.suspects().iter().any(|it| it.is_lead && is_new(it))
+        };
         match () {
             () if service.failed && has_no_client(self.scene) && !self.needs_no_requests => {
                 claim!(no_requests)
@@ -132,7 +137,10 @@ impl Situation<'_> {
             () if service.failed && service.failing == service.total => {
                 claim!(none_served, audience)
             }
-            () if service.failed && count.is_some_and(|it| it.silence >= Some(SILENCE)) => {
+            () if service.failed
+                && count.is_some_and(|it| it.silence >= Some(SILENCE))
+                && !is_lead_new() =>
+            {
                 claim!(none_served_lately)
             }
             () if service.failed

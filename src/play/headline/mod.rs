@@ -215,15 +215,12 @@ impl<'a> Composer<'a> {
     }
 
     /// Returns whether a headline with its added sentences is short enough in English.
-    fn fits(&self, headline: &CheckedHeadline) -> bool {
+    fn fits(&self, headline: &CheckedHeadline, limit: usize) -> bool {
         match &self.english {
             Some(english) => english
                 .iter()
                 .any(|it| it.id == headline.id && it.added.starts_with(&headline.added)),
-            None if headline.added.last() == Some(&"contributing_fault") => {
-                headline.sentence.text.chars().count() <= EXTENDED_LENGTH_MAX
-            }
-            None => headline.sentence.text.chars().count() <= COMPLETED_LENGTH_MAX,
+            None => headline.sentence.text.chars().count() <= limit,
         }
     }
 
@@ -258,7 +255,9 @@ impl<'a> Composer<'a> {
             let fewest = if entry.is_lasting { added.len().min(2) } else { added.len() };
             let headlines = (fewest..=added.len())
                 .map(|it| self.compose(entry, claim, &added[..it], claims.comes_first));
-            let headline = headlines.rev().find(|it| it.added.is_empty() || self.fits(it))?;
+            let headline = headlines
+                .rev()
+                .find(|it| it.added.is_empty() || self.fits(it, COMPLETED_LENGTH_MAX))?;
             Some(self.finished(headline, entry, claim, &claims))
         };
         run.claims().iter().filter_map(candidate).collect()
@@ -316,7 +315,7 @@ impl<'a> Composer<'a> {
         let bare =
             (!self.situation.scene.service.failed && causes.count() > 1).then(|| headline.clone());
         for claim in optional.iter().filter(|_| is_complete) {
-            let Some(longer) = self.extended(&headline, claim) else {
+            let Some(longer) = self.extended(&headline, claim, COMPLETED_LENGTH_MAX) else {
                 headline = bare.filter(|_| claim.id != "separate_fault").unwrap_or(headline);
                 break;
             };
@@ -333,18 +332,25 @@ impl<'a> Composer<'a> {
                 required.iter().chain(optional).take(headline.added.len()).collect();
             let omitted =
                 self.situation.omitted_cause(&named, &added).filter(|_| entry.id != "no_requests");
-            headline = omitted.and_then(|it| self.extended(&headline, &it)).unwrap_or(headline);
+            headline = omitted
+                .and_then(|it| self.extended(&headline, &it, EXTENDED_LENGTH_MAX))
+                .unwrap_or(headline);
         }
         headline.other_faults = self.situation.other_faults(entry, first);
         headline
     }
 
     /// Returns a headline with one more sentence, if that fits.
-    fn extended(&self, headline: &CheckedHeadline, claim: &Claim) -> Option<CheckedHeadline> {
+    fn extended(
+        &self,
+        headline: &CheckedHeadline,
+        claim: &Claim,
+        limit: usize,
+    ) -> Option<CheckedHeadline> {
         let mut longer = headline.clone();
         longer.sentence.text = join_sentences(&[&headline.sentence.text, &self.words(claim)]);
         longer.added.push(claim.id);
-        self.fits(&longer).then_some(longer)
+        self.fits(&longer, limit).then_some(longer)
     }
 
     /// Returns the sentence of a general claim.

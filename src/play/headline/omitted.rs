@@ -13,9 +13,23 @@ impl Situation<'_> {
     pub fn omitted_cause(&self, named: &Named, added: &[&Claim]) -> Option<Claim> {
         let all = self.suspects();
         let is_blocked = all.iter().any(|it| self.blocks_everybody(it));
+        // The outage would go on after the return of the node.
+        let outlasts_stop = |it: &Suspect| {
+            it.action.keyword == "slow"
+                && all.iter().any(|stop| {
+                    stop.is_lead
+                        && stop.action.keyword == "pause"
+                        && stop.is_present
+                        && stop.nodes == it.nodes
+                })
+                && it.record.present
+                && it.is_blamed
+                && it.shown.relevance.is_sufficient
+        };
         let is_cause = |it: &&Suspect| {
             let relevance = it.shown.relevance;
-            it.is_lead && it.is_blamed && self.scene.service.failed
+            outlasts_stop(it)
+                || it.is_lead && it.is_blamed && self.scene.service.failed
                 || !self.scene.service.failed
                     && !it.record.present
                     && relevance.has_held_up
@@ -36,7 +50,9 @@ impl Situation<'_> {
         let mut unnamed = all
             .iter()
             .filter(|it| {
-                all.len() > 1 && !it.is_setup() && (it.is_lead || !it.shown.relevance.is_moot)
+                all.len() > 1
+                    && !it.is_setup()
+                    && (it.is_lead || outlasts_stop(it) || !it.shown.relevance.is_moot)
             })
             .filter(|it| !is_named(it));
         let describe = |it: &Suspect| self.describe(&[it], named, &all).into_iter().next();
@@ -46,6 +62,7 @@ impl Situation<'_> {
                 // Without requests, an old fault may merely have shifted later random events.
                 false
                     if is_first
+                        || cause.is_lead && added.is_empty()
                         || !self.scene.service.failed
                         || !cause.is_lead
                             && clients(self.scene).next().is_none()
@@ -68,6 +85,11 @@ impl Situation<'_> {
                 && !self.is_off_path(it)
                 && (it.reach == Reach::SinglePoint
                     || !has_bottleneck && !relevance.has_window && self.scene.error.is_some())
+                || self.scene.service.total == 1
+                    && !relevance.has_window
+                    && self.scene.damage.is_none()
+                    && it.reach == Reach::SinglePoint
+                    && it.removes_node()
                 || relevance.is_far_behind && relevance.is_sufficient
         };
         unnamed

@@ -24,7 +24,6 @@ impl Situation<'_> {
             return String::new();
         }
         let mut all = self.suspects();
-        all.retain(|it| !it.shown.relevance.is_cure);
         all.sort_by_key(|it| it.record.introduced().step);
         let mut labels = Vec::new();
         let mut list = |is_listed: &dyn Fn(&Suspect) -> bool| {
@@ -32,7 +31,10 @@ impl Situation<'_> {
             for fault in all.iter().filter(|it| is_listed(it)) {
                 if !labels.contains(&fault.label) {
                     labels.push(fault.label);
-                    let label = match fault.is_present && self.is_partly_healed(fault) {
+                    let label = match fault.is_present
+                        && !fault.shown.relevance.is_partly_undone
+                        && self.is_partly_healed(fault)
+                    {
                         true => tr!("{label} (partly ended)", label = fault.label),
                         false => fault.label.into(),
                     };
@@ -45,7 +47,7 @@ impl Situation<'_> {
             }
             (!quoted.is_empty()).then(|| format_list(&quoted))
         };
-        let setup = list(&|it| it.is_setup() && it.is_present && is_quotable(it.label));
+        let setup = list(&|it| it.is_setup() && is_quotable(it.label));
         let mut list =
             |is_listed: &dyn Fn(&Suspect) -> bool| list(&|it| !it.is_setup() && is_listed(it));
         let present = list(&|it| {

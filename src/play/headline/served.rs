@@ -3,7 +3,7 @@
 use faultline_kit::Run;
 use faultline_kit::headline::Facts;
 use faultline_kit::scene::SceneExt;
-use faultline_sim::faults::FaultRecord;
+use faultline_sim::faults::{FaultRecord, HOLD_MAX};
 use faultline_sim::requests::WINDOW;
 use faultline_sim::view::{Look, SceneNode};
 use faultline_sim::{Audience, Condition, NodeId, Outcome, RequestLog, Scene, Service, Span, tr};
@@ -19,6 +19,9 @@ pub(super) const SILENCE: Span = Span::from_secs(2);
 
 /// The same for anonymous users who send requests all the time.
 const CROWD_SILENCE: Span = Span::from_ms(500);
+
+/// An answer that arrives this soon after a fault may not have met it.
+const ANSWER_TRANSIT: Span = Span::from_ms(100);
 
 /// Returns the nodes that send the users' requests.
 pub(crate) fn clients(scene: &Scene) -> impl Iterator<Item = &SceneNode> {
@@ -81,13 +84,22 @@ impl ServedCount {
             })
             .and_then(|it| silence(it, scene));
         let (served, caveat) = if silence.is_some() { (0, None) } else { (served, caveat) };
+        let failing = service.failing;
+        let has_untested_users =
+            !is_crowd && clients(scene).count() == 1 && failing > 0 && failing + waiting < total;
         let count = |template| user_noun(service).count(template, [served, waiting, total]);
         let text = match (served, waiting) {
             _ if let Some(time) = silence.map(format_span) => match waiting {
                 0 => tr!("None served for {time}"),
                 _ => tr!("None served for {time}, {waiting} waiting"),
             },
-            (0, 1..) if waiting == total => count(WAITING),
+            (0, 1..) if waiting == total || service.failing == 0 => {
+                user_noun(service).count(WAITING, [0, waiting, waiting])
+            }
+            (0, 0) if has_untested_users => tr!("{failing} of {total} not served"),
+            (0, _) if has_untested_users => {
+                tr!("{failing} of {total} not served, {waiting} waiting")
+            }
             _ if has_no_client && run.fact("unsolicited-answers", &[]).is_some() => {
                 tr!("Not served").into()
             }
@@ -107,13 +119,17 @@ impl ServedCount {
         let covers_last_second = is_crowd && waiting == 0 && served > 0;
         let predates_fault = caveat.is_some();
         let is_forecast = has_outcome
+            && (served > 0 || waiting == 0 || failing > 0)
             && !is_stalled
             && silence.is_none()
             && !is_crowd
             && clients(scene).count() == total as usize
             && clients(scene).filter(|it| it.condition == Condition::Up).count()
                 > (served + waiting + service.failing) as usize;
-        let is_reach_known = run.fact("reachable-users", &[]).is_some();
+        let is_reach_known = run
+            .fact("reachable-users", &[])
+            .and_then(|it| it.number())
+            .is_some_and(|it| it as u32 <= served + waiting);
         let period = match service.users {
             _ if is_forecast && served > 0 && predates_fault && !is_reach_known => caveat,
             _ if is_forecast
@@ -151,8 +167,7 @@ impl ServedCount {
 fn silence(log: &RequestLog, scene: &Scene) -> Option<Span> {
     let is_at_client = |fault: &FaultRecord| {
         let action = FaultAction::of(fault);
-        clients(scene)
-            .any(|it| action.targets(it.id) || action.keyword == "cut" && action.mentions(it.id))
+        clients(scene).any(|it| action.touches(it.id))
     };
     let limit = match (scene.service.users, log.audience()) {
         // The log's answers go to users, not to jobs.
@@ -321,6 +336,18 @@ fn caveat(log: &RequestLog, scene: &Scene, are_all_served: bool) -> Option<&'sta
     if log.is_stalled(scene.time) || scene.service.failed && is_old {
         return Some(tr!("(unconfirmed)"));
     }
-    let served_at = log.served_as_of().filter(|_| !scene.service.failed)?;
-    since(served_at).any(FaultRecord::harms).then_some(tr!("(unconfirmed)"))
+    let served_at = log.served_as_of()?;
+    // Faults that are harmless alone can add up, and an answer may have been on its way already.
+    let is_untested = |it: &FaultRecord| {
+        let start = it.introduced().time;
+        it.present
+            && (blocks(it) || !FaultAction::of(it).is_cut())
+            && served_at < start + ANSWER_TRANSIT
+            && scene.time < start + HOLD_MAX
+    };
+    let may_add_up = matches!(log.audience(), Audience::Clients(..))
+        && scene.faults.len() > 1
+        && scene.faults.iter().any(is_untested);
+    (may_add_up || !scene.service.failed && since(served_at).any(FaultRecord::harms))
+        .then_some(tr!("(unconfirmed)"))
 }

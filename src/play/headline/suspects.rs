@@ -62,7 +62,13 @@ impl Suspect<'_> {
 
     /// Returns whether replays have shown that only other faults keep users from being served.
     pub fn is_unrelated(&self) -> bool {
-        self.shown.relevance.role.is_unrelated && !self.shown.relevance.stops_client
+        let replays = self.shown.relevance;
+        let may_block = self.is_lead
+            || self.reach >= Reach::SinglePoint && self.removes_node()
+            || replays.stalls
+            || replays.has_held_up
+            || self.reach > Reach::Behaviour && replays.fails_alone;
+        (replays.role.is_unrelated || replays.is_ineffective && !may_block) && !replays.stops_client
     }
 
     pub fn is_active(&self) -> bool {

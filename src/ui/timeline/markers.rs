@@ -108,14 +108,16 @@ impl Markers {
         let offsets: Vec<f64> = all.iter().map(left).collect();
         let held = self.drag.map(|it| it.0).or(self.is_focus_chosen.then_some(self.focused_index));
         let marker = |range: std::ops::Range<usize>| {
-            let room = offsets.get(range.end).unwrap_or(&width) - offsets[range.start];
-            let (group, x) = (&all[range.clone()], offsets[range.start]);
+            let (group, end) = (&all[range.clone()], offsets.get(range.end).unwrap_or(&width));
             // Reversed, so that the earliest of equally important actions wins.
             let shown = group.iter().rev().max_by_key(|it| {
                 let is_held = held.is_some() && it.chip_index == held;
                 (is_held, it.chip_index.is_some(), it.press.is_some(), self.effect_of(it))
             });
             let shown = shown.unwrap_or(&group[0]);
+            // A label must not stand above what happened before its action.
+            let x = left(shown).min(end - ICON_MARKER_WIDTH * unit).max(offsets[range.start]);
+            let room = end - x;
             let is_tab_stop = group.iter().any(|it| it.chip_index == Some(self.focused_index));
             let presses =
                 group.chunk_by(|one, next| one.press.is_some() && one.press == next.press).count();

@@ -1,7 +1,7 @@
 //! Acquits a fault that would have harmed users, but came after another one had done so.
 
 use faultline_sim::faults::FaultStage::{Activated, Error, Failure};
-use faultline_sim::{Audience, RequestLog};
+use faultline_sim::{Audience, RequestLog, Scene};
 
 use super::Review;
 use crate::chain::ShownFault;
@@ -16,10 +16,9 @@ impl Review<'_> {
     fn replaces_another(&self, suspect: &Suspect, all: &[Suspect]) -> bool {
         let ShownFault { record, relevance, .. } = &self.faults[suspect.index];
         let start = record.introduced().time;
-        // A partition that is left out still ends the earlier one.
+        // A partition that is left out still ends the earlier one, but a crowd's overload can hide the difference.
         let is_proof = FaultAction::of(record).is_cut()
-            && relevance.is_tolerated_alone
-            && !relevance.has_window;
+            && (!relevance.has_window || are_clients_stopped(self.scene));
         !is_proof
             && all.iter().any(|it| {
                 it.index < suspect.index && self.faults[it.index].record.ended == Some(start)
@@ -41,7 +40,7 @@ impl Review<'_> {
                 && !(relevance.role.is_involved && self.scene.service.failed);
             let has_no_users =
                 self.faults[..suspect.index].iter().any(|it| it.relevance.stops_all_requests)
-                    && has_goal_window(&self.scene.service);
+                    && (relevance.has_window || has_goal_window(&self.scene.service));
             has_cause |= has_no_users;
             if !trial.adds_no_harm(suspect.end) {
                 has_cause = true;
@@ -52,6 +51,43 @@ impl Review<'_> {
         harmless.into_iter().filter(|_| has_cause).for_each(|it| clear(&mut self.faults[it]));
     }
 
+    /// Notes which faults have changed no outcome, and which share their failure, if another fault has done harm.
+    pub(super) fn compare_effects(&mut self, suspects: &[Suspect]) {
+        let mut effective = vec![true; self.faults.len()];
+        let mut harmful = Vec::new();
+        for suspect in suspects {
+            let is_unknown = self.replaces_another(suspect, suspects);
+            let (trial, _) = self.replays.trial(self.session, suspect);
+            effective[suspect.index] = is_unknown || !trial.changes_nothing(suspect.end);
+            let is_blamed = self.faults[suspect.index].is_blamed_now();
+            harmful
+                .extend((is_blamed && !trial.adds_no_harm(suspect.end)).then_some(suspect.index));
+        }
+        let explains = |it: &ShownFault| match self.scene.service.failed {
+            true => it.is_blamed_now(),
+            false => it.relevance.holds_up_users,
+        };
+        let mut leaders = self.faults.iter().filter(|it| !it.relevance.role.is_outweighed);
+        if self.scene.service.failed && leaders.all(|it| it.is_bystander) {
+            harmful.iter().for_each(|it| self.faults[*it].relevance.role.is_outweighed = false);
+        }
+        let is_explained = self.faults.iter().zip(&effective).any(|it| *it.1 && explains(it.0));
+        for (index, ShownFault { record, relevance, .. }) in self.faults.iter_mut().enumerate() {
+            let is_idle = !effective[index];
+            relevance.is_ineffective = is_explained
+                && is_idle
+                && !record.has(Failure)
+                && !relevance.role.keeps_users_unserved;
+            relevance.shares_failure |= record.harms()
+                && harmful.iter().any(|it| *it != index)
+                && if is_idle {
+                    relevance.fails_alone
+                } else {
+                    !relevance.is_sufficient && !relevance.role.harms_alone && !relevance.stalls
+                };
+        }
+    }
+
     /// Returns whether users have fared no worse with a fault than without it.
     fn is_idle(&mut self, suspect: &Suspect, all: &[Suspect]) -> bool {
         let (scene, fault) = (self.scene, &self.faults[suspect.index]);
@@ -59,6 +95,7 @@ impl Review<'_> {
         if self.replaces_another(suspect, all) && !is_client {
             return false;
         }
+        let is_heir = self.is_successor(suspect) && !fault.relevance.has_window;
         let has_dependents = !has_goal_window(&scene.service)
             && self
                 .session
@@ -74,7 +111,7 @@ impl Review<'_> {
         if is_client || has_dependents && FaultAction::of(&fault.record).keyword == "fault" {
             return trial.adds_no_harm(suspect.end);
         }
-        !(role.keeps_users_unserved || role.is_involved && scene.service.failed)
+        (is_heir || !(role.keeps_users_unserved || role.is_involved && scene.service.failed))
             && trial.changes_nothing(suspect.end)
     }
 
@@ -138,21 +175,24 @@ impl Review<'_> {
     }
 }
 
-/// Leaves the present failure to a weakness of the setup, if its requests have met none of the faults that have ended.
-pub(super) fn acquit_bygones(faults: &mut [ShownFault], log: &RequestLog) {
+/// Acquits an ended fault that no failing request has met, if the setup has a weakness, or the failure is a new one.
+pub(super) fn acquit_bygones(faults: &mut [ShownFault], log: &RequestLog, scene: &Scene) {
     let is_weakness = |it: &ShownFault| it.record.introduced().step == 0 && it.record.known > 0;
-    if faults.iter().any(|it| is_weakness(it) && it.is_blamed_now() && it.relevance.has_window) {
-        for ShownFault { record, relevance, .. } in faults {
-            let action = FaultAction::of(record);
-            let leaves_no_backlog = action.is_cut() || action.keyword == "crash";
-            if leaves_no_backlog
-                && !record.present
-                && relevance.is_harm_visible
-                && log.percent_harmed_by(record.id) == 0
-                && !relevance.has_held_up
-            {
-                relevance.is_superseded = true;
-            }
-        }
+    let has_weakness = faults.iter().any(|it| is_weakness(it) && it.is_blamed_now());
+    let onset = scene.failures.last().filter(|_| scene.damage.is_none()).map(|it| it.0);
+    for ShownFault { record, relevance, .. } in faults {
+        let action = FaultAction::of(record);
+        let leaves_no_backlog = action.is_cut() || action.keyword == "crash";
+        let is_new_failure = relevance.is_long_over
+            && record.ended < onset
+            && record.history.iter().any(|it| it.stage == Failure && Some(it.time) < onset);
+        let is_bygone = (has_weakness && leaves_no_backlog || is_new_failure && action.is_cut())
+            && relevance.has_window
+            && !record.present
+            && relevance.is_harm_visible
+            && log.percent_harmed_by(record.id) == 0
+            && !relevance.has_held_up;
+        relevance.is_superseded |= is_bygone;
+        relevance.role.keeps_users_unserved &= !is_bygone;
     }
 }

@@ -102,7 +102,7 @@ impl Review<'_> {
             || matches!(FaultAction::of(own).keyword, "cut" | "slow" | "fault")
                 && self.faults.iter().any(|it| it.record.id != own.id && it.record.has(Activated))
             || self.faults.iter().any(|it| it.record.id != own.id && it.record.has(Error));
-        let has_rival = FaultAction::of(own).keyword == "cut"
+        let has_rival = matches!(FaultAction::of(own).keyword, "cut" | "slow")
             && self.faults.iter().any(|it| it.record.what != own.what && it.record.has(Detected));
         let has_elder = self.faults[..suspect.index].iter().any(|it| it.record.has(Detected));
         // The calls that a defect has left hanging still time out after a crash has ended it.
@@ -217,11 +217,18 @@ impl Review<'_> {
         let is_inside = |entry: &HistoryEntry| {
             failures.iter().any(|it| it.0 < entry.time && entry.time <= it.1)
         };
+        // Even a dormant fault can tip the balance.
+        let needs_later_fault = |entry: &HistoryEntry| {
+            let mut injections = self.scene.faults.iter().map(|it| it.introduced().time);
+            suspect.alone.is_some_and(|it| it.failure_at.is_none())
+                && injections.any(|it| start < it && it < entry.time)
+        };
         if first(Error).is_some_and(is_inside) {
             timing.alone.retain(|it| it.0 != Error);
         }
         if let Some(failure) = first(Failure)
             && (is_inside(failure)
+                || needs_later_fault(failure)
                 || self.replays.trial(self.session, suspect).0.happens_anyway(failure))
         {
             let together = record.history.iter().filter(|it| it.time == failure.time);

@@ -1,0 +1,158 @@
+//! Counts and captions claim no more than the run has shown.
+
+use faultline::sim::faults::FaultStage::{self, Detected, Error, Failure, Recovered};
+use faultline_play::chain::{TimedStep, chain_in_order};
+
+use crate::overlapping_faults::session_at;
+use crate::sampled_moments::{count, faults, headline, step};
+use crate::separate_stages::reached_stages;
+
+fn timed_step(run: &str, ms: u64, fault: usize, stage: FaultStage) -> TimedStep {
+    let session = session_at(run, ms);
+    let steps = chain_in_order(session.lab(), &session.scene(), Some(&faults(&session)[fault]));
+    steps.into_iter().find(|it| it.step.stage == stage).unwrap()
+}
+
+fn numbers(text: &str) -> Vec<u32> {
+    text.split([' ', ',']).filter_map(|it| it.parse().ok()).collect()
+}
+
+#[test]
+fn a_request_from_before_the_latest_fault_confirms_nothing() {
+    for (run, ms) in [
+        ("pbft seed=855; 1876ms cut n2 c2; 2898ms crash n4; 5732ms cut n1 c2", 8_015),
+        ("raft seed=2846; 3061ms slow n5 200ms; 5950ms crash n1; 8917ms crash n3", 9_719),
+        ("versions seed=4583; 1039ms slow v3 200ms; 3725ms crash v1; 4012ms restart v1", 4_269),
+    ] {
+        assert!(count(run, ms).predates_fault, "{run}");
+    }
+}
+
+#[test]
+fn users_who_have_not_asked_are_not_counted_as_failing() {
+    assert_eq!(
+        numbers(&count("progression seed=4280; 1210ms slow c1 200ms; 1774ms pause w1", 2_569).text),
+        [2]
+    );
+    assert_eq!(
+        numbers(
+            &count(
+                "progression seed=6675; 1206ms slow w1 200ms; 2388ms pause c1; 5161ms resume c1",
+                6_845
+            )
+            .text
+        ),
+        [4, 10, 2]
+    );
+}
+
+#[test]
+fn a_client_that_would_be_served_is_not_forecast_to_fail() {
+    let unconfirmed = count(
+        "pbft seed=4481; 2654ms crash n2; 5198ms partition n3 | n1 n2 n4 c1 c2; 6109ms heal all",
+        7_370,
+    )
+    .period;
+    assert_eq!(count("conflicts seed=4472; 1556ms partition c2 | n1 n2 c1; 2606ms crash c2; 4932ms partition c1 | n1 n2 c2; 7206ms restart c2; 7206ms heal all", 8_331).period, unconfirmed);
+}
+
+#[test]
+fn a_detection_that_occurs_alone_is_not_denied() {
+    let detection = timed_step(
+        "retry seed=3389; 2077ms slow c1 200ms; 4800ms fault d1 failing 100%; 6683ms crash d1; 6683ms restart d1",
+        10_317,
+        1,
+        Detected,
+    );
+    assert!(detection.is_unclear || detection.time.is_some());
+}
+
+#[test]
+fn a_detection_that_the_ledger_noticed_late_keeps_its_place() {
+    assert_eq!(
+        reached_stages(
+            "retry seed=1028; 1244ms partition c1 | s1 d1; 4334ms heal all; 6777ms fault d1 failing 100%",
+            10_235
+        )[1..],
+        [Error, Detected, Failure]
+    );
+}
+
+#[test]
+fn a_lull_beside_a_present_fault_announces_no_recovery() {
+    assert_eq!(
+        step(
+            "swim seed=2372; 2411ms crash n3; 2654ms slow n3 200ms; 3795ms restart n3",
+            4_670,
+            1,
+            Recovered
+        )
+        .detail,
+        ""
+    );
+}
+
+#[test]
+fn a_step_that_a_time_alone_would_misrepresent_is_qualified() {
+    for (run, ms, fault, stage) in [
+        (
+            "system seed=2476; 2138ms partition web2 | people lb web1 web3 items db; 3543ms pause web2",
+            6_184,
+            0,
+            Detected,
+        ),
+        (
+            "system seed=2476; 2138ms partition web2 | people lb web1 web3 items db; 3543ms pause web2",
+            6_184,
+            0,
+            Failure,
+        ),
+        (
+            "toggle seed=9569; 3022ms pause d1; 4017ms fault g1 capacity 60%; 6580ms resume d1",
+            8_392,
+            1,
+            Failure,
+        ),
+    ] {
+        assert!(timed_step(run, ms, fault, stage).is_qualified, "{run}: {stage:?}");
+    }
+}
+
+#[test]
+fn a_failure_that_needed_a_later_fault_has_no_time() {
+    assert!(!step("progression seed=3852; 3579ms slow s1 200ms; 6606ms fault s1 memory-leak; 6606ms fault s1 race-condition; 6606ms fault s1 deadlock; 6606ms fault s1 buffer-overflow; 6606ms fault s1 overheating; 6606ms fault s1 bad-sector; 6606ms fault s1 bit-flip; 6606ms fault s1 packet-corruption; 6606ms fault s1 bad-config; 6606ms fault s1 bad-deployment; 6606ms fault s1 wrong-command; 6606ms fault s1 design-flaw", 8_863, 0, Failure).detail.contains(char::is_numeric));
+}
+
+#[test]
+fn a_new_fault_is_not_put_beside_an_older_silence() {
+    assert!(!headline("ecc seed=9086; 2181ms cut c1 s1; 3086ms partition c1 | s1; 3400ms fault s1 flip 1 1; 3400ms fault s1 flip 1 3; 3400ms fault s1 flip 1 5; 3400ms command c1 read 1; 3510ms heal all", 4_013).added.contains(&"none_served_lately"));
+}
+
+#[test]
+fn the_list_has_each_fault_that_the_chain_counts() {
+    for (run, ms) in [
+        (
+            "breaker seed=886; 2814ms fault s1 failing 80%; 3165ms pause c1; 4445ms crash s1; 4445ms restart s1",
+            7_025,
+        ),
+        (
+            "replication seed=3792; 2049ms crash n3; 4110ms set read_quorum 3; 5141ms partition n3 | n1 n2 n4 n5 c1 c2; 6096ms heal all",
+            6_742,
+        ),
+        (
+            "heartbeat seed=8046; 1988ms crash n2; 3870ms cut n1 m1; 3870ms cut n1 m2; 4420ms partition m2 | n1 n2 n3 m1 s1 r1",
+            7_689,
+        ),
+    ] {
+        let list = headline(run, ms).other_faults;
+        for fault in faults(&session_at(run, ms)) {
+            assert!(list.contains(&format!("“{}”", fault.label)), "{list}");
+        }
+    }
+}
+
+#[test]
+fn a_failure_that_another_fault_shares_says_so() {
+    let captions = [("system seed=8469; 3406ms fault db slow 200ms; 3979ms partition web1 | people lb web2 web3 items db; 4323ms pause people", 7_351, 0), ("versions seed=7687; 2583ms cut v3 g1; 5326ms fault v1 program set; 5326ms fault v2 program text; 5326ms fault v3 program swaps; 5326ms command c1 sort 4 2 7 4; 6614ms partition v2 | c1 g1 v1 v3", 9_382, 1), ("retry seed=6708; 1826ms slow d1 200ms; 3495ms cut c1 s1", 6_993, 1)].map(|(run, ms, fault)| step(run, ms, fault, Failure).detail);
+    assert!(captions.iter().all(|it| !it.is_empty() && *it == captions[0]), "{captions:?}");
+}
