@@ -39,6 +39,7 @@ pub fn claim(world: &World<Node>, requests: &RequestLog) -> Option<Claim> {
             return Some(claim!(too_many_failed, disks));
         }
         if let Some(disk) = rebuilding
+            && all().filter(is_behind).count() == 1
             && requests.service().failing < requests.service().total
             && safety == StripeSafety::Unreadable
             && !survives(&[&disks[..], &[disk]].concat())

@@ -20,7 +20,7 @@ use super::headlines;
 use super::health::ArrayHealth;
 use super::message::{ARRAY, Msg, Stripe, format_chunk};
 use super::node::{Durable, Node};
-use super::stage::{Block, Facts, StripeFacts, actions, is_backlogged};
+use super::stage::{Block, Facts, StripeFacts, actions, is_starved};
 
 pub static INVARIANTS: &[Definition] = &[
     Definition {
@@ -242,7 +242,7 @@ impl Spec<Node> for RaidSpec {
     fn fact(&self, name: &str, arguments: &[Fact], world: &World<Node>) -> Option<Fact> {
         match name {
             "outdated-answers" => Some(self.is_unconfirmed.contains(&true).into()),
-            "reachable-users" if is_backlogged(world, self.last_served_at) => Some(0_u64.into()),
+            "reachable-users" if is_starved(world, self.last_served_at) => Some(0_u64.into()),
             "reachable-users" if let Some(count) = self.served_beside_missing(world) => {
                 Some(count.into())
             }

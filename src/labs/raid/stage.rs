@@ -91,9 +91,13 @@ fn is_connected(world: &World<Node>, node: NodeId) -> bool {
 
 /// Returns whether a slow array or client keeps every answer from arriving in time, whatever the disks hold.
 pub fn is_backlogged(world: &World<Node>, last_served_at: Option<Time>) -> bool {
+    is_connected(world, CLIENT) && is_starved(world, last_served_at)
+}
+
+/// Returns whether timely answers have stopped while the array, the client or their link is impaired.
+pub fn is_starved(world: &World<Node>, last_served_at: Option<Time>) -> bool {
     let limit = BACKLOG_SILENCE + world.config().client_settings().read;
-    is_connected(world, CLIENT)
-        && !(world.is_prompt(ARRAY) && world.is_prompt(CLIENT))
+    !(is_connected(world, CLIENT) && world.is_prompt(ARRAY) && world.is_prompt(CLIENT))
         && last_served_at.is_none_or(|it| world.now().since(it) > limit)
 }
 

@@ -251,3 +251,24 @@ fn beside_an_unreadable_record_only_green_ones_count_as_served() {
         !records.contains(&Some(Sign::Alert)) || green == 0 || count.served as usize <= green
     });
 }
+
+#[test]
+fn no_computation_is_promised_while_a_slow_disk_fails_requests() {
+    let drawn = Drawn::after(
+        "lab raid seed=3042; 2927ms crash d1; 2927ms crash d2; 3725ms slow d4 200ms; 8141ms stop",
+    );
+    assert!(drawn.texts().all(|it| !it.contains("Can compute")));
+}
+
+#[test]
+fn old_answers_do_not_count_for_a_disconnected_client() {
+    faultline_testkit::moments::assert_always(&crate::LAB, |drawn, count| {
+        let recent = drawn
+            .scene
+            .requests
+            .recent_intervals(drawn.scene.time, faultline_sim::Span::from_ms(700));
+        drawn.subject::<Facts>().is_client_connected
+            || count.served == 0
+            || recent.iter().any(|it| it.served() > 0)
+    });
+}

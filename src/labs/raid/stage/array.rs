@@ -19,6 +19,8 @@ fn status(sheet: &Sheet, facts: &Facts) -> (String, Tone) {
             (tr!("The data was lost earlier"), Tone::Bad)
         }
         _ if !facts.is_client_connected => (tr!("Could supply the data"), Tone::Quiet),
+        // A slow disk holds its chunks, but may not deliver them in time.
+        _ if sheet.scene().service.failed && !facts.is_backlogged => ("", Tone::Quiet),
         _ if stripe.blocks.contains(&Block::Computable) => {
             (tr!("Can compute from parity"), Tone::Special)
         }
