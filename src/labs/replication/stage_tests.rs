@@ -196,3 +196,19 @@ fn a_replica_that_has_acknowledged_is_not_called_unconfirmed() {
     );
     assert_eq!(drawn.texts().filter(|it| *it == "stored #4").count(), 3);
 }
+
+#[test]
+fn the_caption_does_not_deny_a_fourth_confirmation() {
+    let drawn = Drawn::after(
+        "lab replication seed=2489; 1213ms partition n1 | n2 n3 n4 n5 c1 c2; 1403ms crash n1; 4702ms stop",
+    );
+    assert!(drawn.texts().all(|it| !it.contains("3 of 5")));
+}
+
+#[test]
+fn a_write_of_a_crashed_client_is_not_promised_to_the_rest() {
+    let drawn = Drawn::after(
+        "lab replication seed=795; 3301ms crash c1; 4749ms crash n1; 6458ms command c2 read n5 n2; 9273ms stop",
+    );
+    assert!(drawn.texts().all(|it| !it.contains("have it yet")));
+}

@@ -207,8 +207,7 @@ fn write_caption(facts: &Facts, quorums: &Quorums) -> (String, String, Tone) {
         };
         return (title, String::new(), Tone::Quiet);
     };
-    let (number, count, needed, all) =
-        (write.number, write.answers.len(), facts.write_quorum, facts.replicas.len());
+    let (number, count, needed) = (write.number, write.answers.len(), facts.write_quorum);
     if write.has_failed {
         let title = trn!(
             needed,
@@ -231,22 +230,10 @@ fn write_caption(facts: &Facts, quorums: &Quorums) -> (String, String, Tone) {
         _ if quorums.is_propagation_pending => {
             tr!("The client has not sent it to the rest yet").into()
         }
-        lagging => trn!(
-            lagging,
-            "One replica does not have it yet",
-            "{lagging} replicas do not have it yet"
-        ),
+        _ => String::new(),
     };
     let tone = if write.is_current { Tone::Special } else { Tone::Quiet };
-    (
-        trn!(
-            count,
-            "{count} of {all} replicas confirmed write #{number}",
-            "{count} of {all} replicas confirmed write #{number}"
-        ),
-        note,
-        tone,
-    )
+    (tr!("A quorum of {count} confirmed write #{number}"), note, tone)
 }
 
 fn read_caption(quorums: &Quorums) -> (String, String, Tone) {
