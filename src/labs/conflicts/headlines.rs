@@ -49,12 +49,11 @@ fn two_outages_claim(spec: &ConflictsSpec, world: &World<Node>) -> Option<Claim>
 
 /// Replaces "Users are not served" if the only evidence is timeouts from before a repair.
 fn past_outage_claim(spec: &ConflictsSpec, world: &World<Node>) -> Option<Claim> {
-    let names = Vec::from_iter(
-        CLIENTS.into_iter().filter(|it| world.condition(*it) == Some(Condition::Up)),
-    );
-    let is_past = names.iter().map(|it| side_of(*it)).all(|side| {
-        can_use_replica(world, side) && spec.history.outcomes[side] == Some(Outcome::Unanswered)
-    });
+    let running = CLIENTS.into_iter().filter(|it| world.condition(*it) == Some(Condition::Up));
+    let got = |client, outcome| spec.history.outcomes[side_of(client)] == Some(outcome);
+    let is_past =
+        running.clone().all(|it| can_use_replica(world, side_of(it)) && !got(it, Outcome::Refused));
+    let names = Vec::from_iter(running.filter(|it| got(*it, Outcome::Unanswered)));
     (is_past && !names.is_empty()).then(|| claim!(past_outage, names))
 }
 
@@ -104,6 +103,8 @@ fn split_claim(spec: &ConflictsSpec, world: &World<Node>) -> Option<Claim> {
         return (spec.history.outcomes[1] == Some(Outcome::Refused)).then(|| claim!(refused));
     }
     match spec.history.finished.last().filter(|it| it.outcome == Outcome::Degraded) {
+        // These policies answer during a split, so a timeout has another cause.
+        _ if spec.history.outcomes.contains(&Some(Outcome::Unanswered)) => None,
         Some(read) => Some(claim!(stale_read, client = read.operation.op.client)),
         None => (!spec.replicas.have_same_value()).then(|| claim!(diverged)),
     }

@@ -353,3 +353,11 @@ fn an_old_timeout_is_not_blamed_on_a_new_cut() {
     assert!(drawn.texts().any(|it| it.contains("no reply earlier")));
     assert!(drawn.texts().all(|it| it != "Request: read"));
 }
+
+#[test]
+fn the_picture_does_not_call_the_older_value_the_winner() {
+    let drawn = Drawn::after(
+        "lab conflicts seed=8647; 3295ms slow n1 200ms; 5098ms slow c1 200ms; 8660ms stop",
+    );
+    assert!(drawn.texts().all(|it| !it.contains("wins")));
+}

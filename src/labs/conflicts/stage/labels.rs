@@ -115,7 +115,9 @@ impl Facts {
             .is_some_and(|(_, merged)| Some(merged) != self.common.as_ref());
         let title = match self.data {
             _ if has_moved_on => tr!("Merged, with later changes"),
-            _ if self.fork.merged.is_none() && self.common.is_some() => tr!("Last shared value"),
+            _ if self.fork.merged.is_none() && self.common.is_some() => {
+                return (tr!("Last shared value"), "");
+            }
             _ if self.common.is_some() && !self.are_connected => tr!("Merged earlier"),
             Data::Cart => tr!("Merged cart"),
             Data::Tickets => tr!("Merged count"),
