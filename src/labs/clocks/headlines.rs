@@ -83,6 +83,7 @@ fn slow_link_claim(spec: &ClocksSpec, world: &World<Phone>) -> Option<Claim> {
         let link = format!("link {from} {to} latency");
         let fault = present().find(|it| it.what.starts_with(&link))?.what.as_str();
         (world.reaches(from, to)
+            && spec.is_waiting(trip.to, world)
             && world.now().since(trip.sent_at) > world.config().latency
             && spec.expectations[trip.to].awaits(trip.post))
         .then(|| claim!(post_in_transit, from, to, fault))

@@ -216,6 +216,7 @@ impl Subject for Chat {
 
 #[cfg(test)]
 mod tests {
+    use faultline_picture::MarkShape;
     use faultline_play::Session;
     use faultline_play::headline::ServedCount;
     use faultline_testkit::drawn::Drawn;
@@ -378,5 +379,22 @@ mod tests {
         );
         let count = |text| picture.texts().filter(|it| *it == text).count();
         assert_eq!(["Shall I order pizza?", "Shall I order pizza? #4"].map(count), [1, 2]);
+    }
+
+    #[test]
+    fn a_clock_is_not_set_back_in_the_future() {
+        let drawn = Drawn::after(
+            "lab clocks seed=6727; 1421ms crash n1; 3556ms fault n2 clock -2s; 3779ms restart n1; 4161ms stop",
+        );
+        let left = |words| {
+            drawn
+                .marks()
+                .iter()
+                .find(|it| matches!(&it.ink, MarkShape::Text { text, .. } if text == words))
+                .unwrap()
+                .area()
+                .left
+        };
+        assert!(left("Ben's clock: set back 2 s") < left("time") * 0.6);
     }
 }

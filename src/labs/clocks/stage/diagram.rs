@@ -223,7 +223,10 @@ impl<'a> Diagram<'a> {
         match trip.fate {
             Fate::Travelling => {
                 sheet.path(&path, brush);
-                sheet.circle(tip, sheet.pick(7.0, 4.5, 4.5), fill(paint));
+                // On the middle phone's line, a passing post would seem delivered.
+                if trip.from + trip.to != 2 || tip.distance(self.place(self.now, 1.0)) > 10.0 {
+                    sheet.circle(tip, sheet.pick(7.0, 4.5, 4.5), fill(paint));
+                }
             }
             Fate::Lost => {
                 sheet.path(&path, brush.dashed());

@@ -68,7 +68,7 @@ impl Diagram<'_> {
         let origins = self.posts().map(|it| self.place(it.at, it.post.author as f64));
         let arrivals = self
             .trips()
-            .filter(|it| it.fate != Fate::Travelling)
+            .filter(|it| it.fate != Fate::Travelling || it.ends_at <= self.now)
             .map(|it| self.place_on(it, self.progress(it)));
         let taken = origins.chain(arrivals).map(|at| Rect::around(at, 7.0)).collect();
         let paths = self.trips().map(|trip| self.path_of(trip)).collect();
@@ -197,7 +197,7 @@ impl Diagram<'_> {
             } else {
                 tr!("{name}'s clock: set ahead {span}")
             };
-            let time = if screen.shifted_at > Some(self.start) { self.end } else { self.start };
+            let time = if screen.shifted_at > Some(self.start) { self.now } else { self.start };
             let at = self.place(sheet.pick(time, time, self.end), phone as f64);
             room.note(sheet, (at, &[1.0, -1.0, -2.2]), &text, Tone::Bad);
         }
