@@ -185,3 +185,11 @@ fn a_result_that_a_cut_has_just_lost_is_not_awaited() {
     );
     assert!(!drawn.texts().any(|it| it.contains("result 8")));
 }
+
+#[test]
+fn an_interrupted_save_is_not_labelled_as_done() {
+    let drawn = Drawn::after(
+        "lab checkpoint seed=4522; 1959ms slow c1 200ms; 2815ms command w1 save; 3333ms crash w1; 5952ms stop",
+    );
+    assert!(drawn.texts().all(|it| it != "Save"));
+}

@@ -75,12 +75,7 @@ pub fn draw(sheet: &mut Sheet, facts: &Facts, bar: Rect) {
 fn appearance(facts: &Facts, phase: &Phase, duration: Span) -> (Brush, Paint, [String; 2]) {
     let (time, is_saved) = (brief(duration), phase.last_piece <= facts.saved);
     let (paint, ink, long, short) = match phase.activity {
-        Activity::Saving => (
-            Paint::Ink,
-            Paint::Ground,
-            tr!("{time} of saving"),
-            tr!("noun on a timeline" => "Save"),
-        ),
+        Activity::Saving => (Paint::Ink, Paint::Ground, tr!("{time} of saving"), tr!("Saving")),
         Activity::Paused => (Paint::Wire, Paint::Ink, tr!("Paused for {time}"), tr!("Paused")),
         Activity::Restarting | Activity::Unpowered => {
             (Paint::Wire, Paint::Ink, tr!("Down for {time}"), tr!("noun on a timeline" => "Down"))
