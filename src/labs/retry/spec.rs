@@ -164,19 +164,16 @@ impl Spec<PathNode<Retrier>> for RetrySpec {
     }
 
     fn error(&self, world: &RetryWorld) -> Option<Cow<'static, str>> {
-        let timeouts =
-            is_recent(self.timed_out_at, world).then(|| msg!("recent calls timed out").into());
+        let timeouts = is_recent(self.timed_out_at, world).then(|| msg!("calls timed out").into());
         let Some(database) = world.node(DATABASE) else { return timeouts };
         let pool = &database.pools[0];
         if pool.busy >= pool.room.threads && !pool.queue.is_empty() {
             return Some(msg!("all database threads are busy").into());
         }
         if is_recent(self.call_failed_at, world) {
-            return Some(msg!("recent database calls failed").into());
+            return Some(msg!("database calls failed").into());
         }
-        (!self.has_few_retries(world.now()))
-            .then(|| msg!("recent calls were retried").into())
-            .or(timeouts)
+        (!self.has_few_retries(world.now())).then(|| msg!("calls were retried").into()).or(timeouts)
     }
 
     fn audience(&self, _: &RetryWorld) -> Audience {

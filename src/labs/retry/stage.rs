@@ -39,7 +39,7 @@ pub struct Hop {
 #[derive(PartialEq)]
 pub struct Facts {
     users: Users,
-    /// Number of users who wait before a retry, or `None` if the settings have no such wait.
+    /// Number of users who wait before a retry, or `None` if the settings have no such wait or the client is slow.
     pub backing_off: Option<u64>,
     /// The services in call order, and then the database.
     pub hops: Vec<Hop>,
@@ -84,9 +84,11 @@ impl Facts {
         let backing_off = jobs.filter(|job| job.calls > 0 && job.open == 0).count() as u64;
         let may_back_off = config.attempts > 1
             && (config.backoff_policy().backoff != Backoff::None || config.pushback > Span::ZERO);
+        let users = Users::of(world, requests, get_answers);
         Facts {
-            users: Users::of(world, requests, get_answers),
-            backing_off: may_back_off.then_some(backing_off),
+            users,
+            // A slow client keeps retries of requests that already count as failed.
+            backing_off: (may_back_off && !users.is_client_slow).then_some(backing_off),
             hops: (1..path.len()).map(|end| hop(&path[..=end])).collect(),
             replica: detour.as_deref().map(hop),
             pool: database_pool(world, path[path.len() - 2]),

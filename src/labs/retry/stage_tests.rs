@@ -237,3 +237,17 @@ fn calls_that_only_a_paused_service_keeps_open_are_abandoned() {
     );
     assert_eq!(picture.subject::<Facts>().pool.abandoned(), 21);
 }
+
+#[test]
+fn overdue_retries_of_a_slow_client_are_not_counted_as_waiting() {
+    let picture = Drawn::after(
+        "lab retry seed=5967; 3298ms pause d1; 4682ms slow c1 200ms; 7069ms crash s1; 10404ms stop",
+    );
+    assert_eq!(picture.subject::<Facts>().backing_off, None);
+}
+
+#[test]
+fn error_stays_true_when_the_chain_shows_it_later() {
+    let picture = Drawn::after("lab retry seed=1; 1s crash d1; 4s stop");
+    assert!(picture.scene.error.is_some_and(|it| !it.contains("recent")));
+}
