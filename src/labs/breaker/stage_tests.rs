@@ -230,3 +230,19 @@ fn failure_rate_is_rounded_to_the_nearest_percent() {
     );
     assert!(picture.texts().any(|it| it.starts_with("17") && it.ends_with('%')));
 }
+
+#[test]
+fn a_later_pause_does_not_explain_an_open_breaker() {
+    let picture = Drawn::after(
+        "lab breaker seed=2813; 1796ms fault s1 slow 30s; 4700ms pause g1; 4710ms stop",
+    );
+    assert_eq!(picture.subject::<Facts>().lever_caption(), ("Breaker is open", ""));
+}
+
+#[test]
+fn empty_lane_does_not_deny_the_counted_answers() {
+    let picture = Drawn::after(
+        "lab breaker seed=2715; 1674ms crash g1; 3680ms restart g1; 4249ms slow g1 200ms; 4654ms stop",
+    );
+    assert!(picture.texts().all(|it| it != "No answers"));
+}

@@ -27,12 +27,12 @@ impl Facts {
             }
             None => return (tr!("No breaker"), ""),
         };
+        // Under an open breaker, a pause or a cut would read as the reason why it opened.
+        let is_open = self.state == Some(StateKind::Open);
         match () {
+            () if self.gateway_pool.is_paused && is_open => (title, ""),
             () if self.gateway_pool.is_paused => (title, tr!("The gateway is paused")),
-            // Under an open breaker, the cut would read as the reason why it opened.
-            () if self.is_link_cut && self.state != Some(StateKind::Open) => {
-                (title, tr!("The link behind it is cut"))
-            }
+            () if self.is_link_cut && !is_open => (title, tr!("The link behind it is cut")),
             () => (title, effect),
         }
     }
