@@ -14,7 +14,7 @@ use super::node::PathNode;
 pub const USERS: Audience = Audience::Crowd("requests of the last second");
 
 /// The users' deadline. A slower answer is late, even if the client's timeout is longer or absent.
-const USER_DEADLINE: Span = Span::from_secs(5);
+pub const USER_DEADLINE: Span = Span::from_secs(5);
 
 /// Reports the requests that began or ended in the last step, and those that wait in queues.
 pub fn record_requests<M: Mechanism>(world: &World<PathNode<M>>, log: &mut RequestLog) {

@@ -57,6 +57,9 @@ pub fn claims(world: &PathWorld, requests: &RequestLog, recent: &RecentOutcomes)
     // These failures are no evidence that a service's trouble has crossed a wall.
     if was_gateway_unreachable(world) && outcomes.iter().all(|(_, unserved)| *unserved > 0) {
         let is_only_cause = !world.ledger().faults().any(|it| it.present && it.harms())
+            && world
+                .node(GATEWAY)
+                .is_some_and(|it| it.jobs.values().all(|job| job.began.is_some()))
             && (0..DEPENDENCIES).all(|index| is_chain_working(world, index));
         return is_only_cause.then(|| claim!(lost_earlier)).into_iter().collect();
     }

@@ -3,13 +3,10 @@
 use std::collections::VecDeque;
 
 use faultline_kit::path::shares::ClassCounts;
+use faultline_sim::Time;
 use faultline_sim::requests::WINDOW;
-use faultline_sim::{Span, Time};
 
 use crate::config::DEPENDENCIES;
-
-/// The request log does not count a later answer as served, even if the client accepts it.
-pub const USER_DEADLINE: Span = Span::from_secs(5);
 
 /// The time, the dependency, and the numbers of served and unserved requests, oldest first.
 #[derive(Clone, Default)]

@@ -17,7 +17,7 @@ use faultline_sim::{
 
 use super::config::{DEPENDENCIES, Isolation};
 use super::gate::{Bulkheads, DEPENDENCY_NAMES, GATEWAY, dependency_index};
-use super::outcomes::{RecentOutcomes, USER_DEADLINE};
+use super::outcomes::RecentOutcomes;
 use super::rules::Rule;
 use super::{headlines, stage};
 
@@ -100,7 +100,7 @@ impl Spec<PathNode<Bulkheads>> for BulkheadSpec {
             let mut before = self.shares.total;
             self.shares.observe(world.now(), &node.mech.outcomes);
             for &(class, latency) in &node.waits.just_served {
-                let is_late = latency > USER_DEADLINE && !world.is_network_manual();
+                let is_late = latency > path::USER_DEADLINE && !world.is_network_manual();
                 before.good[dependency_index(class)] += u64::from(is_late);
             }
             self.recent.observe(world.now(), &before, &self.shares.total);

@@ -70,8 +70,11 @@ impl Facts {
     ) -> Facts {
         let (pools, waiting, everybody) =
             (pools(world), waiting_requests(world), Users::of(world, requests, false));
-        let travelling =
-            world.flights().filter(|(it, _)| it.from == CLIENT || it.to == CLIENT).count() as u64;
+        let travelling = world
+            .flights()
+            .filter(|(it, _)| it.from == CLIENT || it.to == CLIENT)
+            .filter(|(it, _)| !world.is_cut(it.from, it.to) && world.node(it.to).is_some())
+            .count() as u64;
         let is_gateway_behind = everybody.waiting > 0 && !world.is_prompt(GATEWAY);
         let door = traffic.passage(world, &[CLIENT, GATEWAY]);
         let dependency = |index: usize| {

@@ -276,3 +276,10 @@ fn timeout_is_named_before_the_late_answer_is_sent() {
     assert_eq!(picture.subject::<Facts>().dependencies[1].outcome().0, "1 timed out");
     assert!(picture.texts().all(|it| !it.contains("took too long")));
 }
+
+#[test]
+fn message_that_cannot_arrive_does_not_hide_lost_requests() {
+    let picture =
+        Drawn::after("lab bulkhead seed=3018; 3295ms slow c1 200ms; 5881ms crash g1; 8476ms stop");
+    assert!(picture.subject::<Facts>().dependencies.iter().all(|it| it.has_lost_requests));
+}

@@ -20,9 +20,10 @@ impl Facts {
         draw_call_lane(sheet, (CLIENT, GATEWAY), &calls, stroke(Paint::Sunken, size * 1.4));
         let dependency = &self.dependencies[index];
         // The few calls of a slow client do not come from all groups.
-        let least = if dependency.users.is_client_slow { dependency.calls.first_tries } else { 1 };
-        let rate = (self.door.flow() / DEPENDENCIES as u64).max(least).min(self.door.flow());
-        sheet.stream(&calls, rate, size, Look::Waits);
+        let share = (self.door.flow() / DEPENDENCIES as u64).max(1);
+        let rate =
+            if dependency.users.is_client_slow { dependency.calls.first_tries } else { share };
+        sheet.stream(&calls, rate.min(self.door.flow()), size, Look::Waits);
         let (pool, failed) =
             (&self.pools[index.min(self.pools.len() - 1)], dependency.users.failed);
         if dependency.was_rejected
