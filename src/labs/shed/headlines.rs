@@ -53,6 +53,7 @@ pub fn claims(
         }
         () if last.bad > last.refused && was_interrupted(world) => None,
         () if last.refused == 0 && failing == total => Some(claim!(collapsed, load, capacity)),
+        () if last.refused == 0 && requests.is_service_fading(world.now()) => None,
         () if last.refused == 0 => Some(claim!(collapsing, load, capacity)),
         () if accepts_every_call(world) => {
             (last.bad == last.refused && is_prompt && !was_interrupted(world))

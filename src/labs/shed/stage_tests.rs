@@ -328,3 +328,9 @@ fn timeouts_are_not_counted_as_rejections() {
     );
     assert!(drawn.texts().all(|it| !it.ends_with(" rejected")));
 }
+
+#[test]
+fn timeout_of_a_slow_client_is_not_marked() {
+    let picture = Drawn::after("lab shed seed=1; 1s slow c1 200ms; 3s stop");
+    assert!(picture.texts().all(|it| !it.contains("give")));
+}

@@ -161,19 +161,15 @@ impl Facts {
                 sheet.text_in(part, label, bold(16.0, Paint::OnBlue));
             }
         }
-        // A paused client has no running timeout to mark.
-        if self.users.condition == Condition::Paused {
+        // A paused or slow client does not keep to its timeout.
+        if self.users.condition == Condition::Paused || self.users.is_client_slow {
             return;
         }
         sheet.path(
             &[bar.at(limit, -0.25), bar.at(limit, 1.25)],
             stroke(Paint::Ink, sheet.pick(4.0, 3.0, 3.0)),
         );
-        let label = match self.users.is_client_slow {
-            // Its timer waits behind the answers that it has not read yet.
-            true => tr!("A slow client gives up late").into(),
-            false => tr!("Users give up after {patience}", patience = self.patience),
-        };
+        let label = tr!("Users give up after {patience}", patience = self.patience);
         sheet.text(
             area.at(limit, 0.94),
             &label,
