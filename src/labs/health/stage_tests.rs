@@ -242,3 +242,23 @@ fn a_slow_balancer_does_not_make_servers_look_faulty() {
     );
     assert!(drawn.texts().all(|it| it != "Too many pages failed"));
 }
+
+#[test]
+fn server_without_a_database_does_not_simply_work() {
+    let picture = Drawn::after("lab health seed=1 readiness=shallow; 1s fault d1 refuse; 3s stop");
+    assert!(picture.texts().all(|it| it != "Works"));
+}
+
+#[test]
+fn failures_of_the_last_second_do_not_read_as_a_total() {
+    let picture = Drawn::after(
+        "lab health seed=8795; 2488ms cut s3 s5; 4220ms crash s1; 4796ms restart s1; 5894ms stop",
+    );
+    assert!(picture.texts().any(|it| it == "1 failed"));
+}
+
+#[test]
+fn error_of_a_second_fault_is_about_its_own_server() {
+    let picture = Drawn::after("lab health seed=1; 1s crash s1; 3s pause s4; 4s stop");
+    assert_eq!(picture.scene.error, after("3s pause s4; 4s stop").scene.error);
+}

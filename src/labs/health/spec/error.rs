@@ -51,12 +51,17 @@ impl HealthSpec {
             is_database_available(world)
                 || latest_fault_at(world, node) > latest_fault_at(world, DATABASE)
         };
-        self.servers
+        let mut servers: Vec<_> = self
+            .servers
             .iter()
             .filter(|it| is_news(it.node))
             .filter_map(|it| Some((it.node, server_problem(world, it.node)?)))
             .filter(|(_, problem)| counts_starts || *problem != ServerProblem::Starting)
-            .collect()
+            .collect();
+        // The chain shows the error as the effect of the latest fault alone.
+        let latest = servers.iter().filter_map(|it| latest_fault_at(world, it.0)).max();
+        servers.retain(|it| latest_fault_at(world, it.0) == latest);
+        servers
     }
 }
 

@@ -89,7 +89,7 @@ fn draw_lanes(sheet: &mut Sheet, facts: &Facts, areas: &Areas) {
 
 fn draw_users(sheet: &mut Sheet, facts: &Facts, area: Rect) {
     let sign = match facts.traffic.service.failed {
-        true => Some(Sign::Wrong),
+        true => (!facts.traffic.is_failure_fading).then_some(Sign::Wrong),
         false => (facts.flows()[1] > 0 && facts.traffic.waiting == 0).then_some(Sign::Right),
     };
     let side = area.width() * 0.5;
@@ -105,7 +105,7 @@ fn draw_users(sheet: &mut Sheet, facts: &Facts, area: Rect) {
 }
 
 fn draw_counts(sheet: &mut Sheet, facts: &Facts) {
-    let Traffic { offered, waiting, ref service, is_failure_fading, .. } = facts.traffic;
+    let Traffic { offered, waiting, ref service, .. } = facts.traffic;
     let (served, failing) = (facts.traffic.served(), service.failing);
     let (demand, tone) = match stopped_note(sheet, CLIENT) {
         Some(_) => (tr!("No requests").into(), Tone::Bad),
@@ -132,9 +132,6 @@ fn draw_counts(sheet: &mut Sheet, facts: &Facts) {
         0 => String::new(),
         _ if is_steady && facts.failure_look() == Look::Rejected => {
             trn!(failing, "{failing} turned away", "{failing} turned away")
-        }
-        _ if is_failure_fading => {
-            trn!(failing, "{failing} failed earlier", "{failing} failed earlier")
         }
         _ => trn!(failing, "{failing} failed", "{failing} failed"),
     };
