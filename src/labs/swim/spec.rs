@@ -4,6 +4,7 @@ use std::borrow::Cow;
 use std::collections::BTreeMap;
 
 use faultline_kit::detection::pairs::{self, Pairs};
+use faultline_kit::detection::stage::has_backlog;
 use faultline_kit::{Definition, goals};
 use faultline_sim::stage::{Drawing, Stage};
 use faultline_sim::world::StepKind;
@@ -157,7 +158,11 @@ impl Spec<Node> for SwimSpec {
     fn error(&self, world: &World<Node>) -> Option<Cow<'static, str>> {
         // In SWIM, a suspicion is only the step before the verdict.
         let Some(opinion) = self.pairs.first_wrong_opinion(world) else {
-            let (member, other) = first_excluded_slow_member(world)?;
+            let Some((member, other)) = first_excluded_slow_member(world) else {
+                let mut members = world.roster().ids().iter();
+                let node = members.find(|it| has_backlog(world, **it, world.config().period))?;
+                return Some(tr!("{node} has fallen behind").into());
+            };
             return Some(tr!("{member} considers {other} failed, but it is only slow").into());
         };
         let has_declared = |(_, node): (NodeId, &Node)| {

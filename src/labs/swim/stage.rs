@@ -6,6 +6,7 @@ mod ring;
 mod ripples;
 mod summary;
 
+use faultline_kit::scene::SceneExt;
 use faultline_picture::{Paint, Point, Sheet, Subject, stroke};
 use faultline_sim::{Condition, NodeId, Service, Span, World, tr};
 
@@ -178,10 +179,13 @@ fn step_towards(from: Point, to: Point, distance: f64) -> Point {
 
 /// Draws the messages in flight, each along the path between its two members.
 fn draw_messages(sheet: &mut Sheet, path: &dyn Fn(NodeId, NodeId) -> Vec<Point>) {
-    let ends = sheet.scene().messages.iter().map(|it| (it.message.from, it.message.to));
+    let scene = sheet.scene();
+    let ends = scene.messages.iter().map(|it| (it.message.from, it.message.to));
     let mut drawn = Vec::new();
     for (from, to) in ends.take(BUSY_LINKS_MAX) {
-        if !drawn.contains(&(from, to)) {
+        // A cut mark would seem to belong to an arrow that crosses it, and a dead link to be a probe.
+        let is_cut = scene.is_cut(from, to) || scene.is_cut(to, from);
+        if !is_cut && sheet.condition(from) != Condition::Down && !drawn.contains(&(from, to)) {
             sheet.link((from, to), &path(from, to), stroke(Paint::Special, 1.0));
             drawn.extend([(from, to), (to, from)]);
         }

@@ -243,3 +243,27 @@ fn the_later_of_two_restarts_is_shown() {
     );
     assert!(!drawn.texts().any(|it| it.contains("unaware")));
 }
+
+#[test]
+fn a_member_that_has_fallen_behind_is_an_error() {
+    let run =
+        "lab swim seed=2372; 2411ms crash n3; 2654ms slow n3 200ms; 3795ms restart n3; 4670ms stop";
+    assert!(Drawn::after(run).scene.error.is_some());
+}
+
+#[test]
+fn an_old_message_puts_no_cut_mark_among_the_gossip() {
+    let drawn = after("1s pause n4; 4s cut n4 n1; 4s cut n4 n2; 4s cut n4 n3; 4100ms stop");
+    let dots = |it: &Drawn| it.marks().iter().filter(|it| it.key.0.0 == "message").count();
+    assert!(dots(&drawn) < dots(&after("1s pause n4; 4100ms stop")));
+}
+
+#[test]
+fn a_slow_member_is_not_blamed_for_the_user_of_a_crashed_one() {
+    let lines = "lab swim seed=6954; 3838ms crash n5; 4819ms slow n3 200ms; 10149ms stop";
+    let mut session = Session::play_script(&lines.replace("; ", "\n").parse().unwrap()).unwrap();
+    session.follow_script(faultline_play::STEPS_PER_MOVE_MAX);
+    let headline =
+        faultline_play::headline::CheckedHeadline::of(&crate::LAB, session.run(), &session.scene());
+    assert_eq!(headline.added, ["some_not_served"]);
+}

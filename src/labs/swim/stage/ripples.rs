@@ -1,5 +1,6 @@
 //! Draws how the news about a member spreads: one band for each hop of the gossip.
 
+use faultline_kit::scene::SceneExt;
 use faultline_picture::heartbeats::draw_numbered_node;
 use faultline_picture::{
     Brush, Paint, Point, Rect, Sheet, Sign, Tone, bezier_points, bold, fill, palette, stroke, xy,
@@ -57,10 +58,10 @@ pub fn draw(sheet: &mut Sheet, facts: &Facts, subject: &Member, area: Rect) {
     };
     for informed in facts.members.iter().filter_map(|it| it.informed) {
         if let Some(source) = informed.source {
-            sheet.arrow(
-                &path(source, informed.node),
-                stroke(palette(tone).line, radius / 14.0).opacity(sheet.pick(1.0, 1.0, 0.4)),
-            );
+            let brush =
+                stroke(palette(tone).line, radius / 14.0).opacity(sheet.pick(1.0, 1.0, 0.4));
+            let is_cut = sheet.scene().is_cut(source, informed.node);
+            sheet.arrow(&path(source, informed.node), if is_cut { brush.dashed() } else { brush });
         } else {
             let line = path(subject.node, informed.node);
             sheet.path(&line, Brush::RESERVED);
