@@ -402,5 +402,18 @@ fn an_isolation_is_not_described_as_one_cut_link() {
     let drawn = Drawn::after(
         "lab detectors seed=4359; 3692ms cut n2 m1; 3807ms crash n4; 5973ms partition n2 | n1 n3 n4 m1; 8796ms restart n4; 9063ms stop",
     );
-    assert!(drawn.texts().any(|it| it == "Node 2 is cut off"));
+    assert!(drawn.texts().any(|it| it == "Node 2 is unreachable"));
+}
+
+#[test]
+fn trust_in_a_running_node_is_not_named_as_the_error() {
+    let names_trust =
+        |fault| after(&format!("2s {fault}; +1ms stop")).scene.error.unwrap().contains("trust");
+    assert_eq!(["crash n1", "cut n1 m1"].map(names_trust), [true, false]);
+}
+
+#[test]
+fn the_isolation_of_the_monitor_is_not_that_of_a_node() {
+    let drawn = after("1s partition m1 | n1 n2 n3 n4; 3s stop");
+    assert!(!drawn.texts().any(|it| it.ends_with("cut off")));
 }

@@ -174,6 +174,9 @@ impl Spec<Node> for DetectorsSpec {
         };
         Some(match opinion {
             (_, node, true) => tr!("{node} is wrongly suspected ({detector})").into(),
+            (monitor, node, false) if world.is_cut(node, monitor) => {
+                tr!("{monitor} cannot hear {node}").into()
+            }
             (_, node, false) => tr!("{node} is still trusted ({detector})").into(),
         })
     }
