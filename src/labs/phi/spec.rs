@@ -151,6 +151,12 @@ impl Spec<Node> for PhiSpec {
     }
 
     fn error(&self, world: &World<Node>) -> Option<Cow<'static, str>> {
+        // Trust in a node behind a cut link does no harm. Its users fail once it is suspected.
+        if let Some((monitor, node, false)) = self.phi_opinions.first_wrong_opinion(world)
+            && world.is_cut(node, monitor)
+        {
+            return Some(tr!("{monitor} cannot hear {node}").into());
+        }
         self.phi_opinions.first_error(world).map(Cow::Owned).or_else(|| {
             has_backlog(world, MONITOR, world.config().interval)
                 .then(|| tr!("{node} has fallen behind", node = MONITOR).into())

@@ -147,3 +147,10 @@ fn a_slow_monitor_gives_a_crashed_node_no_low_phi() {
     );
     assert!(!drawn.texts().any(|it| it.contains("phi 0.0")));
 }
+
+#[test]
+fn trust_in_a_running_node_is_not_named_as_the_error() {
+    let names_trust =
+        |fault| after(&format!("2s {fault}; +1ms stop")).scene.error.unwrap().contains("trust");
+    assert_eq!(["crash n1", "cut n1 m1"].map(names_trust), [true, false]);
+}
