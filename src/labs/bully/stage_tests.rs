@@ -148,3 +148,10 @@ fn an_unrelated_stop_is_not_blamed_for_a_disagreement() {
         assert!(!text.ends_with("has crashed.") && !text.contains("paused"), "{text}");
     }
 }
+
+#[test]
+fn a_later_cut_does_not_cross_out_an_earlier_election() {
+    let drawn = after("; 1s pause n5; 3s partition n5 | n1 n2 n3 n4; 4s stop");
+    assert!(drawn.subject::<Facts>().asked.is_empty());
+    assert!(!drawn.texts().any(|it| it.contains("Anyone higher")));
+}

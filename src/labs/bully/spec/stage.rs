@@ -98,9 +98,9 @@ impl Facts {
                     && world.reaches(*from, *to) == *was_reachable
             })
         });
-        // An election from before all faults would be taken for their effect.
-        let first_fault = world.ledger().faults().map(|it| it.introduced().time).min();
-        let shown = unchanged.filter(|it| Some(it.settled_at) >= first_fault);
+        // An election from before the last fault would be taken for its effect.
+        let last_fault = world.ledger().faults().map(|it| it.introduced().time).max();
+        let shown = unchanged.filter(|it| Some(it.settled_at) >= last_fault);
         Facts {
             asked: shown.map(|it| it.election_pairs.clone()).unwrap_or_default(),
             is_electing: members

@@ -5,6 +5,7 @@ use faultline_picture::{
     Brush, Emblem, Glyph, Key, Paint, Rect, Sheet, Sign, Tone, bold, palette, point_along, stroke,
     xy, zigzag,
 };
+use faultline_sim::view::DeliveryOutcome;
 use faultline_sim::{Condition, NodeId, tr, trn};
 
 use super::{Facts, Layout, MemberFacts, State};
@@ -103,13 +104,14 @@ fn draw_camps(sheet: &mut Sheet, layout: &Layout, facts: &Facts) {
     }
 }
 
-/// Gives each message between members a path, except for one that a partition stops. ELECTION always has one.
+/// Gives each message between members a path. Across a partition, only an ELECTION that is being lost has one.
 fn draw_message_paths(sheet: &mut Sheet, layout: &Layout) {
     let (scene, mut drawn) = (sheet.scene(), Vec::new());
-    for message in scene.messages.iter().map(|it| &it.message) {
+    for (message, fate) in scene.messages.iter().map(|it| (&it.message, it.fate)) {
         let ends @ (from, to) = (message.from, message.to);
         let is_election = message.kind == "ELECTION";
-        let is_stopped = !is_election && scene.is_cut(from, to) && scene.is_cut(to, from);
+        let is_lost_election = is_election && fate == DeliveryOutcome::Cut;
+        let is_stopped = !is_lost_election && scene.is_cut(from, to) && scene.is_cut(to, from);
         if from.letter() == 'n' && to.letter() == 'n' && !is_stopped && !drawn.contains(&ends) {
             drawn.push(ends);
             let path = if is_election {
