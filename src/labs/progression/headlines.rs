@@ -2,17 +2,18 @@
 
 use faultline_sim::{Claim, RequestLog, Span, World, claim};
 
+use super::history::ServiceHistory;
+use super::message::PERSON_COUNT;
 use super::node::{Node, ORDER_SERVICE, PEOPLE, SPARE_SERVICE, WEBSITE};
 use super::spec::{blocked_thread_count, people, service};
 use super::stage::slow_entrance;
 use super::website::THREAD_COUNT;
 
-/// Returns the claim about the order service. `has_failed_order` is whether it has refused, ignored or oversold an
-/// order since it started.
+/// Returns the claim about the order service.
 pub fn claim(
     world: &World<Node>,
     requests: &RequestLog,
-    has_failed_order: bool,
+    history: &ServiceHistory,
     served_in_a_row: u64,
 ) -> Option<Claim> {
     let is_connected = |node| world.reaches(WEBSITE, node) && world.reaches(node, WEBSITE);
@@ -27,13 +28,18 @@ pub fn claim(
         (service.hang_cause.is_some(), service.most_damaging_defect().is_some());
     if requests.service().failed {
         let is_masked = has_spare && requests.damage().is_none();
-        let mut pending = people(world)?.persons.iter().filter_map(|it| it.pending_visit);
+        let people = people(world)?;
+        let newest = people.last_visit_number as usize % PERSON_COUNT;
+        let latest =
+            people.persons.iter().rev().cycle().skip(PERSON_COUNT - 1 - newest).take(PERSON_COUNT);
+        let is_new = |(_, at)| world.now().since(at) < Span::from_ms(250);
+        let due = latest.skip_while(|it| it.pending_visit.is_some_and(is_new));
         // Browsing and ordering alternate, so two visits cover both.
         let works_again = served_in_a_row >= 2
             && !is_wrong
             && requests.damage().is_none()
             && world.is_prompt(ORDER_SERVICE)
-            && pending.all(|(_, at)| world.now().since(at) < Span::from_ms(250));
+            && due.take(2).all(|it| it.was_served && it.pending_visit.is_none());
         return match hangs && blocked_thread_count(world) == THREAD_COUNT {
             true if is_out_of_memory(world)
                 && requests.service().failing == requests.service().total =>
@@ -42,8 +48,11 @@ pub fn claim(
             }
             true => Some(claim!(failure_spreads)),
             false if slow_entrance(world).is_some() => None,
+            false if history.is_stalled(world) => {
+                Some(claim!(stalled_by_injections, service = ORDER_SERVICE))
+            }
             false if works_again => Some(claim!(visits_succeed_again)),
-            false => (is_wrong && has_failed_order && !is_masked).then(|| claim!(failure)),
+            false => (is_wrong && history.has_failed_order && !is_masked).then(|| claim!(failure)),
         };
     }
     // A hang holds up orders even while the second server answers them in time.

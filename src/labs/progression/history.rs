@@ -32,6 +32,8 @@ pub struct ServiceHistory {
     pub failure_delay: Option<Span>,
     /// Orders per second, as measured when the service last took one.
     pub order_rate: f64,
+    /// Number of faults added to the slow service since it last kept up. Each takes it as long as a message.
+    slow_injections: u32,
     /// The times of recent orders, since the load last changed or the path was broken.
     orders: VecDeque<Time>,
     measured_since: Time,
@@ -62,6 +64,10 @@ impl ServiceHistory {
             (self.measured_since, self.conditions) = (now, conditions);
             self.last_order_at.take_if(|_| is_interrupted);
         }
+        let blocked = blocked_thread_count(world);
+        if is_interrupted || world.is_prompt(ORDER_SERVICE) {
+            self.slow_injections = 0;
+        }
         let Some(service) = service.filter(|_| world.last().node == Some(ORDER_SERVICE)) else {
             return;
         };
@@ -73,7 +79,13 @@ impl ServiceHistory {
                 Rule::RefuseOrder | Rule::StandStill | Rule::SellTwice => {
                     self.has_failed_order = true
                 }
-                Rule::TakeOrder => self.count_order(now),
+                Rule::AddFault if blocked < THREAD_COUNT / 2 => self.slow_injections += 1,
+                Rule::TakeOrder => {
+                    if blocked <= 1 {
+                        self.slow_injections = 0;
+                    }
+                    self.count_order(now)
+                }
                 _ => {}
             }
         }
@@ -98,6 +110,11 @@ impl ServiceHistory {
             || has_backlog(world, ORDER_SERVICE, Span::from_ms(250));
         let patience = if is_held_up { SECOND } else { GAP_MAX };
         self.last_order_at.is_some_and(|at| world.now().since(at) < patience)
+    }
+
+    /// Returns whether the service has yet to catch up after a series of injections.
+    pub fn is_stalled(&self, world: &World<Node>) -> bool {
+        self.slow_injections > 3 && blocked_thread_count(world) > 1
     }
 
     /// Returns whether the damage has grown within the last second.

@@ -13,7 +13,7 @@ pub const PAGE_TIMEOUT: Span = Span::from_secs(1);
 #[derive(Clone, Debug)]
 pub struct People {
     /// Sequence number of the latest visit.
-    last_visit_number: u64,
+    pub last_visit_number: u64,
     pub persons: [Person; PERSON_COUNT],
     /// The visit that most recently began or ended.
     pub latest_visit: Option<Visit>,

@@ -55,7 +55,7 @@ pub struct ProgressionSpec {
     /// Number of visits that got a page.
     served_visits: u64,
     failed_visits: u64,
-    /// Number of visits that got a page since the last failed one.
+    /// Number of visits that got a page since the last refusal or break in the path.
     served_in_a_row: u64,
     /// For each person, the last visit whose article was already sold.
     last_oversold_visits: [Option<u64>; PERSON_COUNT],
@@ -79,6 +79,9 @@ impl Spec<Node> for ProgressionSpec {
 
     fn observe(&mut self, world: &World<Node>) -> Result<(), Broken> {
         self.history.observe(world);
+        if !crate::stage::can_get_page(world, 1) {
+            self.served_in_a_row = 0;
+        }
         let Some(node) = world.last().node else { return Ok(()) };
         let (mut injected, mut activated, mut refused) = (false, false, false);
         for rule in world.fired() {
@@ -94,7 +97,8 @@ impl Spec<Node> for ProgressionSpec {
                     self.served_visits += 1;
                     self.served_in_a_row += 1;
                 }
-                Rule::GetNothing | Rule::GiveUp => {
+                Rule::GiveUp => self.failed_visits += 1,
+                Rule::GetNothing => {
                     self.failed_visits += 1;
                     self.served_in_a_row = 0;
                 }
@@ -165,8 +169,8 @@ impl Spec<Node> for ProgressionSpec {
         log.set_damage(self.oversold_count, || {
             trn!(
                 self.oversold_count,
-                "an article was sold twice",
-                "{count} articles were sold twice",
+                "a double sale reached a user",
+                "{count} double sales reached users",
                 count = self.oversold_count
             )
         });
@@ -223,15 +227,14 @@ impl Spec<Node> for ProgressionSpec {
     }
 
     fn claims(&self, world: &World<Node>, requests: &RequestLog) -> Vec<Claim> {
-        headlines::claim(world, requests, self.history.has_failed_order, self.served_in_a_row)
-            .into_iter()
-            .collect()
+        headlines::claim(world, requests, &self.history, self.served_in_a_row).into_iter().collect()
     }
 
     fn fact(&self, name: &str, _: &[Fact], world: &World<Node>) -> Option<Fact> {
         match name {
             "has-failed-order" => Some(self.history.has_failed_order.into()),
             "reachable-users" => Some(served_max(world, self.is_visit_held_up).into()),
+            "stalled" => Some(self.history.is_stalled(world).into()),
             "served-in-a-row" => Some(self.served_in_a_row.into()),
             "out-of-memory" => Some(crate::headlines::is_out_of_memory(world).into()),
             "optional-nodes" if !world.config().spare => Some(Fact::Nodes(vec![SPARE_SERVICE])),

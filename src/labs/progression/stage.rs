@@ -144,6 +144,12 @@ impl Shop {
                 (Some(Outage::Slow(_)), false) | (Some(Outage::Over), _)
             );
         let is_website_free = blocked_thread_count(world) < THREAD_COUNT;
+        // A break behind the website does not explain why browsing has failed.
+        let has_other_cause = history.is_stalled(world)
+            || first_outage(world).is_some()
+                && can_get_page(world, 0)
+                && requests.service().failing as usize > PERSON_COUNT / 2
+                && world.ledger().faults().count() > 1;
         Shop {
             is_passable: [1, 0].map(|person| {
                 outage.is_some_and(|it| {
@@ -154,7 +160,7 @@ impl Shop {
             outage,
             has_several_suspects: outage.is_some()
                 && requests.service().failed
-                && (shares_blame || suspect_count(world, requests) > 1),
+                && (shares_blame || has_other_cause || suspect_count(world, requests) > 1),
             spare: match second.and_then(|it| it.hang_cause) {
                 Some(_) => Spare::Hangs,
                 None if !world.config().spare => Spare::Off,
@@ -289,7 +295,15 @@ impl ServiceView {
         ServiceView {
             defect: defect.copied(),
             progress: defect.map_or(FaultProgress::NoFault, progress),
-            stuck_threads: if is_working && is_asked && is_heard { 0 } else { blocked },
+            stuck_threads: if is_working
+                && is_asked
+                && is_heard
+                && history.lasting_loss(world).is_none()
+            {
+                0
+            } else {
+                blocked
+            },
             order_rate: if takes_orders || hang_cause.is_some() { history.order_rate } else { 0.0 },
             hangs: hang_cause.is_some(),
             is_down: world.condition(ORDER_SERVICE) == Some(Condition::Down),

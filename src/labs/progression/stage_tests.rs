@@ -340,3 +340,26 @@ fn refused_orders_are_not_blamed_for_failed_browsing() {
     assert!(drawn.subject::<Shop>().has_several_suspects);
     assert!(!drawn.texts().any(|it| it == "Nobody gets a page" || it == "get no page either"));
 }
+
+#[test]
+fn a_stall_is_not_blamed_on_the_slowdown_alone() {
+    let drawn = Drawn::after(
+        "lab progression seed=3852; 3579ms slow s1 200ms; 6606ms fault s1 memory-leak; 6606ms fault s1 race-condition; 6606ms fault s1 deadlock; 6606ms fault s1 buffer-overflow; 6606ms fault s1 overheating; 6606ms fault s1 bad-sector; 6606ms fault s1 bit-flip; 6606ms fault s1 packet-corruption; 6606ms fault s1 bad-config; 6606ms fault s1 bad-deployment; 6606ms fault s1 wrong-command; 6606ms fault s1 design-flaw; 8863ms stop",
+    );
+    assert!(drawn.subject::<Shop>().has_several_suspects);
+}
+
+#[test]
+fn a_crashed_service_does_not_explain_failed_browsing() {
+    let drawn = Drawn::after(
+        "lab progression seed=6500; 1130ms partition c1 | w1 s1 s2; 2193ms crash s1; 3921ms pause w1; 4977ms heal all; 4977ms resume w1; 5561ms stop",
+    );
+    assert!(drawn.subject::<Shop>().has_several_suspects);
+}
+
+#[test]
+fn two_one_way_cuts_are_two_links() {
+    let drawn =
+        Drawn::after("lab progression seed=9423; 1127ms cut c1 s2; 2928ms cut c1 s1; 5140ms stop");
+    assert!(!drawn.texts().any(|it| it.contains("A link is cut")));
+}

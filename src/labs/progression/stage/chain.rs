@@ -122,11 +122,14 @@ fn fault(sheet: &Sheet, shop: &Shop) -> Caption {
             Condition::Up => (node.slow > Span::ZERO).then(|| tr!("{name} is slow")),
         }
     });
-    let cut_directions = scene.links.iter().filter(|link| link.cut).count();
+    let mut cuts = scene.links.iter().filter(|it| it.cut).map(|it| (it.from, it.to));
+    let first_cut = cuts.next();
     match of_node {
         Some(note) => (true, note),
-        None if cut_directions > 2 => (true, tr!("Links are cut").into()),
-        None if cut_directions > 0 => (true, tr!("A link is cut").into()),
+        None if cuts.any(|(from, to)| Some((to, from)) != first_cut) => {
+            (true, tr!("Links are cut").into())
+        }
+        None if first_cut.is_some() => (true, tr!("A link is cut").into()),
         None if shop.spare_defect.is_some() => (true, tr!("In the second server").into()),
         None => {
             (false, if scene.faults.is_empty() { tr!("None") } else { tr!("No defect") }.into())
