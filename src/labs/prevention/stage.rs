@@ -23,7 +23,7 @@ pub struct Release {
     phase: RolloutPhase,
     build: Build,
     old_version: u64,
-    /// Whether the new version has users, but causes no failures at their load.
+    /// Whether the new version causes no failures at its load, and was not stopped for any.
     is_harmless: bool,
     /// Whether a faulty change has been committed, but not released.
     pub has_unreleased_fault: bool,
@@ -149,7 +149,8 @@ impl Release {
             gets_counts: is_connected_to_router(world, RELEASE_SERVICE)
                 && (world.reaches(USERS, ROUTER) || !world.is_prompt(ROUTER)),
             new_users,
-            is_harmless: load > 0 && plan.new_build().failure_percent(config, load) == 0,
+            is_harmless: (load > 0 || failed_requests == 0)
+                && plan.new_build().failure_percent(config, load) == 0,
             groups,
             old_counts,
             new_counts,
@@ -256,12 +257,11 @@ fn user_groups(
         // The log keeps its last failure until the next request.
         let failed = if world.condition(USERS) == Some(Condition::Up) { failed } else { 0 };
         let share = (sizes[group] * failed + total / 2) / total.max(1);
-        // The share omits open requests, so the first timeouts would mark the whole group.
+        // The share omits open requests, so the first timeouts would mark the whole canary.
         let users_max = (failed * 100).div_ceil(world.config().rate.clamp(1, 100));
         let is_connected =
             [USERS, SERVERS[used[group]]].into_iter().all(|it| is_connected_to_router(world, it));
-        let is_outage =
-            !is_connected && failed > 0 && recent.iter().all(|it| it.failed == it.total);
+        let is_outage = failed > 0 && recent[group..].iter().all(|it| it.failed == it.total);
         Group {
             size: sizes[group],
             failing: if is_outage { share } else { share.max(1).min(users_max) },

@@ -278,3 +278,43 @@ fn nobody_looks_spared_while_a_break_fails_every_request() {
     );
     assert_eq!(drawn.subject::<Release>().groups.each_ref().map(|it| it.failing), [10, 90]);
 }
+
+#[test]
+fn a_version_that_never_had_users_does_not_fail() {
+    let drawn = Drawn::after(
+        "lab prevention seed=1711; 3542ms set step_percent 25; 3542ms fault r1 load-bug; 3542ms command r1 release; 4719ms partition r1 | c1 g1 s1 s2; 6698ms stop",
+    );
+    assert!(!drawn.texts().any(|it| it.contains("fails under load")));
+}
+
+#[test]
+fn a_halted_gate_promises_nothing() {
+    let drawn = Drawn::after(
+        "lab prevention seed=1053; 1897ms partition r1 | c1 g1 s1 s2; 3284ms pause r1; 3806ms slow g1 200ms; 5207ms stop",
+    );
+    assert!(!drawn.texts().any(|it| it.contains("Stops a version")));
+}
+
+#[test]
+fn the_counts_do_not_hide_an_earlier_outage() {
+    let drawn = Drawn::after(
+        "lab prevention seed=3751; 1227ms slow s2 200ms; 4182ms crash s1; 7099ms restart s1; 10507ms stop",
+    );
+    assert!(drawn.texts().any(|it| it.contains("timeouts")));
+}
+
+#[test]
+fn nobody_looks_spared_by_a_cut_off_old_version() {
+    let drawn = Drawn::after(
+        "lab prevention seed=3718; 3551ms fault r1 bug; 3551ms command r1 release; 5337ms cut s1 g1; 5647ms slow c1 200ms; 8131ms stop",
+    );
+    assert!(drawn.subject::<Release>().groups[1].failing == 90);
+}
+
+#[test]
+fn nobody_looks_spared_while_every_answer_is_late() {
+    let drawn = Drawn::after(
+        "lab prevention seed=1144; 1712ms fault r1 typo; 1712ms command r1 release; 2780ms slow g1 200ms; 4436ms stop",
+    );
+    assert!(drawn.subject::<Release>().groups[1].failing == 90);
+}

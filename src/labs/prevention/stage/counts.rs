@@ -66,7 +66,7 @@ pub fn draw(sheet: &mut Sheet, areas: &Areas, release: &Release) {
             style,
         );
     }
-    let (verdict, tone) = verdict(release, is_worse, sheet.is_wide());
+    let (verdict, tone) = verdict(sheet, release, is_worse);
     let at = xy(rows.left, card.bottom - title.x * 0.7);
     sheet.text(at, &verdict, bold(sheet.pick(17.0, 13.0, 13.0), palette(tone).text));
     draw_arrows(sheet, areas, release, rows, new_tone);
@@ -103,8 +103,8 @@ fn draw_arrows(sheet: &mut Sheet, areas: &Areas, release: &Release, rows: Rect, 
     }
 }
 
-fn verdict(release: &Release, is_worse: bool, is_wide: bool) -> (String, Tone) {
-    let [canary, others] = &release.groups;
+fn verdict(sheet: &Sheet, release: &Release, is_worse: bool) -> (String, Tone) {
+    let ([canary, others], is_wide) = (&release.groups, sheet.is_wide());
     let lags = canary.failing > 0 && !canary.has_timeouts && release.new_counts.failed == 0;
     match (release.awaited_sample(), release.failed_requests) {
         _ if is_worse && is_wide => {
@@ -124,6 +124,9 @@ fn verdict(release: &Release, is_worse: bool, is_wide: bool) -> (String, Tone) {
         ),
         _ if release.phase == RolloutPhase::Canary => {
             (tr!("No clear difference so far").into(), Tone::Quiet)
+        }
+        (_, 0) if release.new_counts.total == 0 && !sheet.scene().failures.is_empty() => {
+            (tr!("It omits earlier timeouts").into(), Tone::Quiet)
         }
         (_, 0) if release.old_counts.failed == 0 => (String::new(), Tone::Quiet),
         (_, 0) if is_wide => {

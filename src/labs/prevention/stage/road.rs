@@ -257,8 +257,8 @@ fn draw_gate(sheet: &mut Sheet, areas: &Areas, release: &Release) {
         }
         _ if is_open => tr!("It saw no clear difference in the canary").into(),
         _ if is_at_gate && release.new_users == 0 => tr!("The canary has not started yet").into(),
-        _ if !sheet.is_revealed() => String::new(),
-        _ => tr!("Stops a version as soon as it is clearly worse").into(),
+        _ if !sheet.is_revealed() || tone == Tone::Bad => String::new(),
+        _ => tr!("Stops a version once bad luck is ruled out").into(),
     };
     sheet.circle(xy(x, 66.0), 28.0, fill(paint));
     sheet.glyph(xy(x, 66.0), 40.0, Glyph::Eye, Paint::OnBlue);
