@@ -45,7 +45,11 @@ pub fn claim(world: &World<Node>, requests: &RequestLog, spec: &VersionsSpec) ->
         true if is_sporadic && !can_compare => Some(claim!(some_requests_fail)),
         true => statistics_claim(world, &spec.tally)
             .filter(|_| is_complete && world.roster().ids().iter().all(|it| world.is_prompt(*it))),
-        false => request_claim(world, guard, spec.absences, requests.service().failed),
+        false if requests.service().failed => request_claim(world, guard, spec.absences, true)
+            .or_else(|| can_answer(world).then(|| claim!(last_request_failed))),
+        false => {
+            request_claim(world, guard, spec.absences, false).or_else(|| wait_claim(world, guard))
+        }
     };
     let is_calm = is_complete
         && requests.serves_everybody(world.now())
@@ -90,6 +94,16 @@ fn statistics_claim(world: &World<Node>, tally: &Tally) -> Option<Claim> {
     })
 }
 
+/// Replaces the general headline about a wrong answer, which would seem to be why the user waits.
+fn wait_claim(world: &World<Node>, guard: &Guard) -> Option<Claim> {
+    first_wrong_version(world)?;
+    let is_awaited = |it: &NodeId| guard.attempts[version_index(*it)] == VersionAttempt::Working;
+    let versions: Vec<NodeId> = VERSIONS.into_iter().filter(is_awaited).collect();
+    let is_delayed =
+        |it: &NodeId| !(is_connected(world, *it) && world.is_prompt(*it) && world.is_prompt(GUARD));
+    versions.iter().any(is_delayed).then(|| claim!(checker_waits, versions))
+}
+
 /// Counts the versions that have a bug and are not down.
 fn count_buggy(world: &World<Node>) -> usize {
     VERSIONS.into_iter().filter_map(|it| version_state(world, it)?.bugs_injected_at).count()
@@ -113,7 +127,8 @@ fn request_claim(
     // A result says nothing about the present once a version that took part in it is gone.
     let is_gone = |node| !world.reaches(GUARD, node) || !world.reaches(node, GUARD);
     let mut attempts = VERSIONS.into_iter().zip(&guard.attempts);
-    if attempts.any(|(node, it)| it.answer().is_some() && is_gone(node)) {
+    let lacked_a_vote = answer.is_none() && guard.attempts.contains(&VersionAttempt::TimedOut);
+    if !lacked_a_vote && attempts.any(|(node, it)| it.answer().is_some() && is_gone(node)) {
         return (is_failing && !is_right).then(|| claim!(last_request_failed));
     }
     if guard.method != config.method()
@@ -231,7 +246,7 @@ pub fn fact(name: &str, world: &World<Node>, spec: &VersionsSpec) -> Option<Fact
     match name {
         "reachable-users" => Some(u64::from(can_answer(world)).into()),
         "buggy-versions" => Some(count_buggy(world).into()),
-        "user-is-idle" => Some(users_state(world)?.pending.is_none().into()),
+        "awaited" => versions(&|it| *it == VersionAttempt::Working),
         "lost-in-cut" => Some((spec.absences.request_loss == Some(Absence::CutOff)).into()),
         "lost-in-crash" => Some((spec.absences.request_loss == Some(Absence::Down)).into()),
         "was-down" => absent(Absence::Down),

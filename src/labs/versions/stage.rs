@@ -266,7 +266,7 @@ fn verdict(guard: &Guard, config: &Config, index: usize) -> (String, Tone) {
             }
         }
         VersionAttempt::Answered(answer) => match guard.decision {
-            Decision::Pending => (tr!("Waits for the others"), Tone::Quiet),
+            Decision::Pending => (tr!("Has voted"), Tone::Quiet),
             Decision::NoAnswer => (tr!("No majority"), Tone::Bad),
             _ if guard.is_rejected(index, config)
                 && is_correct(&guard.checkpoint, answer, config) =>

@@ -202,3 +202,11 @@ fn a_button_that_adds_bugs_says_so() {
     let drawn = after("; 1s fault v1 program set; 2s");
     assert!(drawn.scene.stage.acts[1].label.contains("mistakes"));
 }
+
+#[test]
+fn only_the_checker_waits_for_votes() {
+    let drawn = Drawn::after(
+        "lab versions seed=6101; 2802ms partition v3 | c1 g1 v1 v2; 4026ms partition v2 | c1 g1 v1 v3; 5539ms stop",
+    );
+    assert!(!drawn.texts().any(|it| it.contains("Waits for")));
+}

@@ -192,7 +192,11 @@ fn draw_version(sheet: &mut Sheet, card: Rect, ballot: &Ballot, version: &Versio
 }
 
 fn draw_checker(sheet: &mut Sheet, disc: Rect, ballot: &Ballot) {
-    let counted = ballot.versions.each_ref().map(|it| it.verdict.1 == Tone::Good);
+    let is_voting = ballot.decision == Decision::Pending;
+    let counted = ballot.versions.each_ref().map(|it| {
+        it.verdict.1 == Tone::Good
+            || is_voting && it.verdict.1 == Tone::Quiet && it.answer.is_some()
+    });
     let (text, tone) = match ballot.decision {
         _ if stopped_note(sheet, GUARD).is_some() => ("?".into(), Tone::Plain),
         Decision::Pending => ("?".into(), Tone::Plain),
