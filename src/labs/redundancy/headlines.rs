@@ -89,6 +89,7 @@ fn active_active_claim(world: &World<Node>, is_served: bool) -> Option<Claim> {
         let used = world.roster().all('s').iter().filter(|id| balancer.is_in_rotation(**id));
         let is_overloaded = is_load_arriving
             && world.is_prompt(server)
+            && states().all(|(_, it)| !it.is_restarting)
             && 2 * config.rate > used.count() as u64 * config.capacity;
         return (is_overloaded && worker.is_falling_behind && balancer.is_in_rotation(server))
             .then(|| claim!(slow_server, server));

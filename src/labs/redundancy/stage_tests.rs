@@ -426,3 +426,27 @@ fn the_queue_length_is_not_shown_as_a_rate_of_answers() {
     );
     assert!(!drawn.texts().any(|it| it == "12/s"));
 }
+
+#[test]
+fn a_slow_server_with_unread_requests_does_not_look_empty() {
+    let drawn = Drawn::after(
+        "lab redundancy seed=3754; 2132ms partition s1 | s2 s3 b1 c1; 3654ms cut s2 c1; 6115ms slow s1 200ms; 6653ms heal all; 7118ms stop",
+    );
+    assert!(!drawn.texts().any(|it| it == "0 wait in memory"));
+}
+
+#[test]
+fn lines_that_are_not_drawn_have_no_scale() {
+    let drawn = Drawn::after(
+        "lab redundancy seed=4573; 3495ms cut s3 b1; 5220ms cut s2 s3; 5383ms partition c1 | s1 s2 s3 b1; 7963ms stop",
+    );
+    assert!(!drawn.texts().any(|it| it.contains("Each line")));
+}
+
+#[test]
+fn the_rare_groups_of_a_slow_client_are_no_rate() {
+    let drawn = Drawn::after(
+        "lab redundancy seed=5766; 1760ms cut s1 s2; 4471ms slow c1 200ms; 4928ms pause s1; 6040ms stop",
+    );
+    assert!(!drawn.texts().any(|it| it.contains("gets 8")));
+}

@@ -181,7 +181,8 @@ pub fn draw_totals(sheet: &mut Sheet, cluster: &Cluster) {
             && it.load <= it.limit + each
             && (it.arriving == 0 || it.arriving.abs_diff(it.received) < each)
     };
-    if cluster.sent.is_multiple_of(each)
+    if !cluster.is_entrance_cut
+        && cluster.sent.is_multiple_of(each)
         && (1..=each * LINES_MAX).contains(&cluster.sent)
         && cluster.servers.iter().all(is_to_scale)
     {

@@ -179,7 +179,9 @@ impl Card<'_> {
         let name =
             sheet.text(xy(body.left, y), &LAB.node_name(server.id), sheet.title_style(Tone::Plain));
         // Beside the answers of the last second, a newer rate would suggest that requests vanish.
-        let is_new_rate = self.is_large && rate > 0 && rate.abs_diff(server.received) > 1;
+        let is_new_rate = self.is_large
+            && rate > 0
+            && (rate.abs_diff(server.received) > 1 || self.cluster.entrance_trouble.is_some());
         let note = match (is_healthy, sheet.is_wide()) {
             (true, _)
                 if is_new_rate && (rate > server.limit) != (server.received > server.limit) =>
@@ -316,7 +318,14 @@ impl Card<'_> {
         let (corner, style) =
             (xy(self.body.right, title.y), bold(sheet.pick(18.0, 13.0, 13.0), palette(tone).text));
         if sheet.is_wide() {
-            sheet.text(title, &trn!(queued, "1 waits in memory", "{queued} wait in memory"), style);
+            // A slow server may not have read the requests that wait for it.
+            if queued > 0 || self.server.health != Health::Slow {
+                sheet.text(
+                    title,
+                    &trn!(queued, "1 waits in memory", "{queued} wait in memory"),
+                    style,
+                );
+            }
             sheet.text(
                 corner,
                 &self.memory_note(),
