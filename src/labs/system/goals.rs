@@ -62,6 +62,8 @@ pub struct GoalTracker {
     pub goal: Goal,
     /// Tally of the requests in the [`GOAL_WINDOW`].
     pub window_tally: Tally,
+    /// When the users last came back from a crash or pause, or `None` while they are stopped.
+    pub(crate) sending_since: Option<Time>,
     /// The requests in the window, followed by the requests whose time limit has not expired yet.
     entries: VecDeque<TrackedRequest>,
     /// Tallies of the evaluated requests, indexed by the second in which they began.
@@ -74,6 +76,7 @@ impl GoalTracker {
         GoalTracker {
             goal,
             window_tally: Tally::default(),
+            sending_since: Some(Time::ZERO),
             entries: VecDeque::new(),
             tallies_by_second: Rc::default(),
         }
@@ -111,9 +114,16 @@ impl GoalTracker {
             seconds.resize(seconds.len().max(second + 1), Tally::default());
             seconds[second].add(entry.is_in_time);
         }
-        while let Some(entry) =
-            self.entries.pop_front_if(|entry| entry.started_at + within + GOAL_WINDOW < now)
-        {
+        let was_met = self.is_met();
+        self.drop_requests_before(now - within - GOAL_WINDOW);
+        // A stop of the users shrinks the window, which must not turn tolerated losses into a missed goal.
+        if was_met && !self.is_met() {
+            self.drop_requests_before(self.sending_since.unwrap_or(now).min(now - within));
+        }
+    }
+
+    fn drop_requests_before(&mut self, start: Time) {
+        while let Some(entry) = self.entries.pop_front_if(|entry| entry.started_at < start) {
             self.window_tally.total -= 1;
             self.window_tally.served_in_time -= u64::from(entry.is_in_time);
         }

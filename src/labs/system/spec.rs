@@ -9,8 +9,8 @@ use faultline_sim::stage::{Drawing, Stage};
 use faultline_sim::tracing::SpanEvent;
 use faultline_sim::world::StepKind;
 use faultline_sim::{
-    Belief, Broken, Claim, Fact, Metric, NodeId, Outcome as Verdict, Panel, Request, RequestLog,
-    Service, Span, Spec, Time, World, msg, tr, trn,
+    Belief, Broken, Claim, Condition, Fact, Metric, NodeId, Outcome as Verdict, Panel, Request,
+    RequestLog, Service, Span, Spec, Time, World, msg, tr, trn,
 };
 
 use crate::engine::{Msg, Node, Outcome, RequestEvent, Role};
@@ -197,6 +197,12 @@ impl SystemSpec {
 
     /// Refreshes the observed state of all nodes, because an action may have affected several replicas at once.
     fn refresh_all_nodes(&mut self, world: &World<Node>) {
+        for tracker in &mut self.trackers {
+            let part = &self.design.parts[tracker.goal.part];
+            let sends = part.kind != DesignPartKind::Users
+                || world.condition(part.id) == Some(Condition::Up);
+            tracker.sending_since = sends.then(|| tracker.sending_since.unwrap_or(world.now()));
+        }
         for (observed, &id) in self.nodes.iter_mut().zip(world.roster().ids()) {
             let node = world.node(id).zip(world.clock(id));
             *observed = NodeObservation { stored_jobs: observed.stored_jobs, ..Default::default() };
@@ -412,9 +418,12 @@ impl Spec<Node> for SystemSpec {
         }
     }
 
-    /// Steps move the goals' windows, so deadlines are needed only once no step is left.
+    /// Steps move the goals' windows, so deadlines are needed only while the users are stopped or no step is left.
     fn next_client_deadline(&self, world: &World<Node>) -> Option<Time> {
-        let idle = self.trackers.iter().filter(|_| world.next_at().is_none());
+        let idle = self
+            .trackers
+            .iter()
+            .filter(|it| it.sending_since.is_none() || world.next_at().is_none());
         idle.filter_map(GoalTracker::next_change).min()
     }
 

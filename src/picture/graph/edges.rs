@@ -73,7 +73,7 @@ impl Canvas<'_> {
                             &path_to(to.card_area(index)),
                             (edge.from, card.node),
                             card.requests_per_second,
-                            branch_tone(graph, edge, &group.cards, card),
+                            branch_tone(edge, &group.cards, card),
                         );
                     }
                 } else {

@@ -26,7 +26,7 @@ use cards::GroupSize;
 pub type Icon = &'static [&'static [(u8, u8)]];
 
 /// Returns the tone of an edge's branch, given all of the called replicas and the one that it leads to.
-pub type BranchTone = fn(&Graph, &Edge, &[NodeCard], &NodeCard) -> Tone;
+pub type BranchTone = fn(&Edge, &[NodeCard], &NodeCard) -> Tone;
 
 /// A slot of the graph with its area.
 struct PositionedSlot<'a> {

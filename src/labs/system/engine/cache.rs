@@ -2,7 +2,7 @@
 
 use faultline_kit::fire;
 use faultline_sim::tracing::{SpanKind, SpanOutcome};
-use faultline_sim::{Span, Time};
+use faultline_sim::{Span, StepIndex, Time, tr};
 
 use super::caller::FinishedCall;
 use super::{BaseState, CONNECTIONS_MAX, Context, Outcome, Request};
@@ -21,6 +21,8 @@ pub struct Cache {
     /// Age of the entry that was served by the latest hit.
     pub last_hit_age: Span,
     merges_misses: bool,
+    /// The step of the latest flush, until a call times out.
+    flushed_in: Option<StepIndex>,
     /// The misses that wait for the call of an earlier miss.
     pub merged: MergedMisses,
 }
@@ -48,6 +50,7 @@ impl Cache {
             stored_at,
             last_hit_age: Span::ZERO,
             merges_misses,
+            flushed_in: None,
             merged: MergedMisses::default(),
         }
     }
@@ -99,6 +102,15 @@ impl Cache {
         if call.outcome == Outcome::Good {
             let key = self.key(call.request.item);
             self.stored_at[key] = Some(cx.now().0 as i64);
+        } else if call.outcome == Outcome::TimedOut
+            && let Some(flush) = self.flushed_in.take()
+        {
+            // The misses explain the timeout only if the callee has answered some, and the cache is still cold.
+            let (fresh, keys) = self.occupancy(cx.now());
+            if (1..keys / 2).contains(&fresh) {
+                let (by, suspect_id) = (cx.me(), base.caller.routes[0].callee);
+                cx.detect_fault(Some(flush), tr!("{by} times out waiting for {suspect_id}"));
+            }
         }
         base.relay(call.request, call.outcome, cx);
         let Some((key, waiting)) = self.merged.by_call.remove(&call.call_id) else { return };
@@ -123,7 +135,8 @@ impl Cache {
     }
 
     /// Removes all entries.
-    pub fn flush(&mut self) {
+    pub fn flush(&mut self, step: StepIndex) {
+        self.flushed_in = Some(step);
         self.stored_at.fill(None);
     }
 

@@ -34,6 +34,8 @@ pub struct Meter {
     current_second: u64,
     current: RequestCounts,
     previous: RequestCounts,
+    /// When the latest error occurred, and how many requests had been served by then.
+    last_error: (Time, u64),
     /// The counts since the node started.
     pub total: RequestCounts,
 }
@@ -46,7 +48,17 @@ impl Meter {
             (self.current_second, self.current) = (now.0 / 1_000_000, RequestCounts::default());
         }
         change(&mut self.current);
+        let errors = self.total.errors;
         change(&mut self.total);
+        if self.total.errors > errors {
+            self.last_error = (now, self.total.served);
+        }
+    }
+
+    /// Returns whether requests are served again, and none has failed for 300 ms.
+    pub fn has_recovered(&self, now: Time) -> bool {
+        let (at, served) = self.last_error;
+        now.since(at) > Span::from_ms(300) && self.total.served > served + 2
     }
 
     /// Counts the end of a request that began at `began`.

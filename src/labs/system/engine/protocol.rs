@@ -169,7 +169,7 @@ impl Protocol for Node {
                 server.start_waiting_requests(&mut node.base, cx);
             }
             (Fault::Refusing, Role::Server(server)) => server.is_refusing = true,
-            (Fault::Flush, Role::Cache(cache)) => cache.flush(),
+            (Fault::Flush, Role::Cache(cache)) => cache.flush(cx.unique()),
             (Fault::Surge(percent), Role::Users(users)) => {
                 users.surge_percent = percent;
                 cx.activate_fault("surge");

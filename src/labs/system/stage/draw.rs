@@ -1,7 +1,7 @@
 //! Draws the diagram of a design.
 
 use faultline_picture::graph::{GraphSheet, Icon};
-use faultline_sim::stage::{Edge, Graph, NodeCard, NodeGroup, Tone};
+use faultline_sim::stage::{Edge, NodeCard, NodeGroup, Tone};
 
 /// Draws the lanes above the frames, so that they reach each replica, and beneath the cards.
 pub fn draw(sheet: &mut GraphSheet<'_, '_>) {
@@ -46,7 +46,7 @@ fn icon(group: &NodeGroup) -> Icon {
 }
 
 /// Returns the tone of the branch of `edge` that leads to `card`, which is one of `replicas`.
-fn branch_tone(_: &Graph, edge: &Edge, replicas: &[NodeCard], card: &NodeCard) -> Tone {
+fn branch_tone(edge: &Edge, replicas: &[NodeCard], card: &NodeCard) -> Tone {
     // The failures are those of the troubled replicas.
     let is_troubled = card.sign.is_some() || card.tone != Tone::Special;
     let is_local = edge.tone == Tone::Bad
@@ -66,7 +66,7 @@ mod tests {
         let PartKind::Graph(graph) = &drawn.scene.stage.parts[0].what else { panic!("no graph") };
         let edge = &graph.edges[1];
         let cards = &graph.groups().find(|it| it.id == edge.to).unwrap().cards;
-        cards.iter().map(|it| branch_tone(graph, edge, cards, it) == Tone::Bad).collect()
+        cards.iter().map(|it| branch_tone(edge, cards, it) == Tone::Bad).collect()
     }
 
     #[test]

@@ -77,7 +77,8 @@ fn mark_troubled_replicas(world: &World<Node>, part: &Part, cards: &mut [NodeCar
     for card in cards.iter_mut().filter(|it| has_mark && it.tone == Tone::Special) {
         let now = world.clock(card.node).unwrap_or_default();
         let routes = world.node(card.node).into_iter().flat_map(|it| &it.base.caller.routes);
-        if routes.flat_map(|it| it.meter.recent(now)).any(|it| 4 * it.errors > it.served) {
+        let failing = routes.filter(|it| !it.meter.has_recovered(now));
+        if failing.flat_map(|it| it.meter.recent(now)).any(|it| 4 * it.errors > it.served) {
             card.tone = Tone::Doubt;
         }
     }
@@ -95,7 +96,8 @@ fn node_card(world: &World<Node>, traffic: &Traffic, part: &Part, id: NodeId) ->
     };
     let Some(node) = world.node(id) else { return card };
     if world.condition(id) == Some(Condition::Paused) {
-        return NodeCard { notes: vec![tr!("paused").into()], ..card };
+        show_status(&mut card, world, node, part);
+        return NodeCard { notes: vec![tr!("paused").into()], tone: Tone::Bad, ..card };
     }
     let now = world.clock(id).unwrap_or_default();
     let [counts, current] = node.base.meter.recent(now);
@@ -195,7 +197,7 @@ fn call_edge(world: &World<Node>, traffic: &Traffic, call: &Call) -> Edge {
             let is_outdated = last.calls == 0 || caller.is_breaker_open(route);
             let counts = if is_outdated { current } else { last };
             calls += counts.calls;
-            errors += last.errors + current.errors;
+            errors += if route.meter.has_recovered(now) { 0 } else { last.errors + current.errors };
             served += last.served + current.served;
             attempts += last.calls + current.calls;
         }
@@ -299,7 +301,10 @@ fn show_cache(card: &mut NodeCard, (fresh, keys): (usize, usize), hits: Option<(
     card.details =
         vec![trn!(keys, "{fresh} of {keys} keys", "{fresh} of {keys} keys"), ratio(fresh, keys)];
     card.gauge = Some((fresh as u64, keys as u64));
-    if hits.is_none_or(|(hits, calls)| 2 * hits < calls) {
+    if hits.is_some_and(|(_, calls)| (1..10).contains(&calls)) {
+        // So few calls say nothing about the hit rate.
+        card.notes = std::mem::take(&mut card.details);
+    } else if hits.is_none_or(|(hits, calls)| 2 * hits < calls) {
         card.tone = Tone::Doubt;
     }
 }

@@ -273,3 +273,37 @@ fn goal_window_moves_on_while_no_node_takes_a_step() {
     };
     assert_eq!(total("4394ms crash lb;"), total(""));
 }
+
+#[test]
+fn goal_is_not_missed_merely_because_the_window_shrinks() {
+    for end in ["8s", "8500ms", "8900ms", "8s restart people; 8900ms"] {
+        let script = format!("lab system seed=6044; 3520ms crash people; {end} stop");
+        assert!(!Drawn::after(&script).scene.service.failed, "{end}");
+    }
+}
+
+#[test]
+fn requests_of_stopped_users_are_judged_at_their_time_limit() {
+    let picture = Drawn::after("lab system seed=1740; 2083ms crash people; 2600ms stop");
+    assert!(picture.scene.service.failed);
+}
+
+#[test]
+fn lane_is_not_red_once_its_calls_succeed_again() {
+    let picture = Drawn::after(
+        "lab system seed=8486; 1917ms crash db; 3380ms crash web1; 5582ms restart db; 6913ms stop",
+    );
+    assert_eq!([graph(&picture).edges[3].tone, card(&picture, "web2").tone], [Tone::Special; 2]);
+}
+
+#[test]
+fn paused_replica_shows_that_it_has_been_taken_out() {
+    let picture = Drawn::after("lab system seed=1; 1s pause web1; 4s stop");
+    assert_eq!(card(&picture, "web1").sign, Some(Sign::Seen));
+}
+
+#[test]
+fn few_calls_give_no_hit_rate() {
+    let picture = Drawn::after("lab system seed=1; 1s slow people 200ms; 9s stop");
+    assert!(!card(&picture, "items").notes[0].contains('%'));
+}

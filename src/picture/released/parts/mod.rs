@@ -38,7 +38,7 @@ impl<'a> Style<'a> {
     fn graph_frame(self, graph: &'a Graph) -> Frame<'a> {
         let (measured, slack) = self.measure_graph(graph, |sheet| {
             sheet.frames(|_| &[]);
-            sheet.lanes(|_, edge, _, _| edge.tone);
+            sheet.lanes(|edge, _, _| edge.tone);
             sheet.cards(|_| &[]);
             sheet.labels();
         });
