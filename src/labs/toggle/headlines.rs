@@ -25,6 +25,15 @@ pub fn faults_of(world: &ToggleWorld, service: NodeId) -> [bool; 4] {
     ]
 }
 
+/// Returns the services with a fault that began after their feature was turned off.
+pub fn off_before_fault(world: &ToggleWorld, causes: &Causes) -> Fact {
+    let services = ALL_FEATURES.map(Feature::service).into_iter().zip(causes);
+    let is_new = |id, then: [bool; 4]| {
+        faults_of(world, id).into_iter().zip(then).any(|it| it == (true, false))
+    };
+    Fact::Nodes(services.filter_map(|(id, then)| is_new(id, (*then)?).then_some(id)).collect())
+}
+
 pub fn claims(
     world: &ToggleWorld,
     requests: &RequestLog,
@@ -102,14 +111,7 @@ pub fn claims(
                 _ => claim!(omitted, features),
             }
         }
-        _ if !dimmed.is_empty() && !others.is_empty() => {
-            claim!(
-                partly_brownout,
-                dimmed = list(dimmed.into_iter()),
-                others = list(others.into_iter())
-            )
-        }
-        _ if others.len() > 1 => claim!(omitted_several, features),
+        [_, _, ..] if !others.is_empty() => claim!(omitted_several, features),
         _ => claim!(omitted, features),
     };
     vec![claim]
@@ -182,6 +184,11 @@ pub fn fact(name: &str, arguments: &[Fact], world: &ToggleWorld) -> Option<Fact>
         "rate" => world.config().rate.into(),
         "rate-text" => stage::format_with_separators(world.config().rate).into(),
         "bare-page-capacity" => bare_page_capacity(world).into(),
+        "since-threads-lost" => {
+            let loss =
+                world.ledger().faults().filter(|it| it.what.contains("g1 capacity")).last()?;
+            world.now().since(loss.introduced().time).into()
+        }
         "lost-threads" => {
             let threads = world.config().gateway_threads;
             (threads - gateway.health.threads(threads)).into()

@@ -12,7 +12,7 @@ use faultline_sim::panel::Scale;
 use faultline_sim::stage::{Drawing, Stage};
 use faultline_sim::{
     Audience, Belief, Broken, Claim, Condition, Fact, Metric, NodeId, Panel, RequestLog, Span,
-    Spec, Value, World, msg, tr, trn,
+    Spec, Time, Value, World, msg, tr, trn,
 };
 
 use super::feature::{ALL_FEATURES, Feature};
@@ -88,6 +88,8 @@ pub struct ToggleSpec {
     causes: headlines::Causes,
     /// Whether no feature has been turned off since the gateway last had all its threads.
     is_brownout_older: bool,
+    /// When a feature was last turned off.
+    turned_off_at: Time,
 }
 
 type ToggleWorld = World<PathNode<Shop>>;
@@ -103,6 +105,7 @@ impl Spec<PathNode<Shop>> for ToggleSpec {
             duplicate_charges: LifetimeCount::default(),
             causes: Default::default(),
             is_brownout_older: true,
+            turned_off_at: Time::ZERO,
         }
     }
 
@@ -117,7 +120,9 @@ impl Spec<PathNode<Shop>> for ToggleSpec {
         if id == GATEWAY {
             self.page_counts.observe(world.now(), &node.mech.counts);
             for (feature, cause) in ALL_FEATURES.into_iter().zip(&mut self.causes) {
-                self.is_brownout_older &= cause.is_some() || node.mech.gateway.is_on(feature);
+                if cause.is_none() && !node.mech.gateway.is_on(feature) {
+                    (self.is_brownout_older, self.turned_off_at) = (false, world.now());
+                }
                 *cause = (!node.mech.gateway.is_on(feature)).then(|| {
                     cause.unwrap_or_else(|| headlines::faults_of(world, feature.service()))
                 });
@@ -298,7 +303,8 @@ impl Spec<PathNode<Shop>> for ToggleSpec {
 
     fn fact(&self, name: &str, arguments: &[Fact], world: &ToggleWorld) -> Option<Fact> {
         match name {
-            "is-brownout-older" => Some(self.is_brownout_older.into()),
+            "off-before-fault" => Some(headlines::off_before_fault(world, &self.causes)),
+            "since-turned-off" => Some(world.now().since(self.turned_off_at).into()),
             _ => headlines::fact(name, arguments, world),
         }
     }

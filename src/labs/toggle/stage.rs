@@ -166,8 +166,9 @@ impl Facts {
             self.door.flow(),
         );
         sheet.stream(&path, self.door.flow(), size, Look::Waits);
-        // The served count includes old requests that time out now, and would seem to contradict the rate.
-        if 2 * (self.users.served + self.users.failed) > 3 * self.door.first_tries + 10 {
+        // The served count includes old requests that time out now and omits open ones, so it may seem to contradict the rate.
+        let judged = self.users.served + self.users.failed;
+        if judged > 0 && judged.abs_diff(self.door.first_tries) > self.door.first_tries / 4 + 8 {
             return;
         }
         let (x, width) = (areas.services.centre().x, areas.services.width());

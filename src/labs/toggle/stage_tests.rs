@@ -213,3 +213,14 @@ fn normal_work_time_is_not_called_the_saving_of_a_slow_service() {
     );
     assert!(!drawn.texts().any(|it| it.starts_with('5') && it.ends_with("saved")));
 }
+
+#[test]
+fn rate_is_omitted_while_it_is_far_from_the_total_of_the_served_count() {
+    for run in [
+        "seed=2573; 3988ms cut s1 g1; 4328ms crash g1; 5580ms heal all; 7928ms restart g1; 8552ms",
+        "seed=9183; 2004ms crash d1; 2496ms crash g1; 3597ms",
+    ] {
+        let drawn = Drawn::after(&format!("lab toggle {run} stop"));
+        assert!(!drawn.texts().any(|it| it.contains("in 1 s")), "{run}");
+    }
+}
