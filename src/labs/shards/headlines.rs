@@ -74,7 +74,14 @@ pub fn claims(spec: &ShardsSpec, world: &World<Node>, requests: &RequestLog) -> 
             _ => claim!(hot_spreads, crashed = ids(exhausted), servers = ids(overloaded)),
         },
         _ if overloaded != 0 && exhausted != 0 && has_several_faults => {
-            claim!(overloaded_after_crash, crashed = ids(exhausted), servers = ids(overloaded))
+            match exhausted & hot_servers(router.hot, world) {
+                0 => claim!(
+                    overloaded_after_crash,
+                    crashed = ids(exhausted),
+                    servers = ids(overloaded)
+                ),
+                _ => claim!(hot_exhausted, servers = ids(exhausted)),
+            }
         }
         _ if overloaded != 0 => claim!(overloaded, servers = ids(overloaded)),
         Scheme::Pairs | Scheme::Shuffle { .. } if is_contained && harmed > 1 => {

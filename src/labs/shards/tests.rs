@@ -362,3 +362,13 @@ fn the_picture_gives_no_unloaded_total_that_omits_a_slow_server() {
         Drawn::after("lab shards; 1s pause r1; 2s slow n3 200ms; 4s resume r1; 4700ms stop");
     assert!(drawn.texts().all(|it| !it.contains("not loaded")));
 }
+
+#[test]
+fn the_picture_gives_no_moved_total_that_its_bars_contradict() {
+    let counts = |end| {
+        Drawn::after(&format!("lab shards; 1s crash n4; 3s crash n6; {end} stop"))
+            .texts()
+            .any(|it| it.ends_with(" moved"))
+    };
+    assert_eq!(["3150ms", "5s"].map(counts), [false, true]);
+}

@@ -7,7 +7,7 @@ use faultline_sim::{tr, trn};
 
 use super::{Cluster, selected_server};
 use crate::customers::CUSTOMERS;
-use crate::placement::{SERVERS, Scheme, includes, ring_points};
+use crate::placement::{SERVERS, Scheme, includes, members, ring_points};
 
 /// Number of customers that stand side by side on the ring.
 const ROWS: usize = 5;
@@ -138,7 +138,10 @@ impl Cluster {
         };
         sheet.text(area.offset(0.0, 18.0), tr!("Customers"), sheet.note_style(Tone::Quiet));
         sheet.text(area.offset(0.0, 45.0), &rule, sheet.title_style(Tone::Plain).wrap(150.0));
-        if !self.routes.moved.is_empty() {
+        // The bars lack the customers whose batches reach no running server.
+        let loads = members(!self.down).map(|it| self.loads[it]);
+        let inherited: u32 = loads.map(|it| it.total - it.own - it.hot).sum();
+        if inherited > 0 && inherited == self.routes.moved.len() {
             let moved = trn!(
                 self.routes.moved.len(),
                 "{count} moved",
