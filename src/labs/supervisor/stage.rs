@@ -200,7 +200,7 @@ impl Subject for Facts {
                     sheet,
                     process.node,
                     [xy(x, head.bottom + 5.0), xy(x, row.top - sheet.pick(8.0, 4.0, 4.0))],
-                    is_stopped,
+                    is_stopped && !process.is_cut_off,
                 );
             }
         });

@@ -216,3 +216,17 @@ fn a_repaired_process_is_not_said_to_be_unable_to_start() {
     ));
     assert!(drawn.texts().any(|it| it == "Not running"));
 }
+
+#[test]
+fn no_order_is_drawn_across_a_cut() {
+    let drawn = after(&format!("{BAD_CONFIG}; 3s cut s1 w3; 4s stop"));
+    assert_eq!(drawn.texts().filter(|it| *it == "Stop").count(), 1);
+}
+
+#[test]
+fn a_later_cut_does_not_explain_the_restarts_of_a_slow_process() {
+    let drawn = Drawn::after(
+        "lab supervisor seed=5975; 1091ms slow w1 200ms; 2748ms cut w1 w3; 4899ms partition w1 | w2 w3 s1 o1 c1; 6645ms stop",
+    );
+    assert!(drawn.texts().any(|it| it == "It was too slow"));
+}

@@ -246,7 +246,9 @@ impl<'a> Sequence<'a> {
         let pick = |long, short| if is_roomy { long } else { short };
         let last = self.outage.attempts.last().map_or(self.outage.cause, |it| it.result);
         let (text, tone) = match (self.process.status, self.process.leak) {
-            (Status::Running, _) if self.process.is_cut_off => {
+            (Status::Running, _)
+                if self.process.is_cut_off && self.obstacle != Some(Obstacle::Slowness) =>
+            {
                 (pick(tr!("Still runs, but its link is cut"), tr!("Runs, but cut off")), Tone::Bad)
             }
             (Status::Paused | Status::MachineDown, _) => self.process.label(),
