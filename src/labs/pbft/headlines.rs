@@ -33,8 +33,7 @@ pub fn claims(spec: &PbftSpec, world: &World<Node>, requests: &RequestLog) -> Ve
     );
     // Without proposals, there is nothing to vote on.
     let primary = config.primary(spec.latest_view);
-    let can_propose =
-        live_replicas(world).any(|(id, _)| id != primary && world.reaches(primary, id));
+    let can_propose = can_propose(spec, world);
     match changing[..] {
         [] => {}
         _ if !running_replicas(world, |it| spec.is_joining_view(it)).is_empty() => {}
@@ -52,7 +51,9 @@ pub fn claims(spec: &PbftSpec, world: &World<Node>, requests: &RequestLog) -> Ve
     let can_lie = liars.iter().any(|it| *it == primary || world.reaches(primary, *it));
     let have_lied = liars.iter().all(|it| spec.active_liars.contains(it));
     if running < quorum {
-        claims.push(claim!(too_few_running, quorum));
+        let mut stopped = world.roster().all('n').to_vec();
+        stopped.retain(|it| world.condition(*it) != Some(Condition::Up));
+        claims.push(claim!(too_few_running, stopped));
     } else if !liars.is_empty() && !has_connected_quorum(world, |_| true) {
         claims.push(claim!(too_few_connected, quorum));
     } else if can_lie && can_propose {
@@ -81,6 +82,12 @@ pub fn claims(spec: &PbftSpec, world: &World<Node>, requests: &RequestLog) -> Ve
     claims
 }
 
+/// Returns whether the latest primary reaches a backup.
+pub fn can_propose(spec: &PbftSpec, world: &World<Node>) -> bool {
+    let primary = world.config().primary(spec.latest_view);
+    live_replicas(world).any(|(id, _)| id != primary && world.reaches(primary, id))
+}
+
 /// Returns whether a quorum of the running replicas that pass `test` can each hear a quorum of them.
 pub fn has_connected_quorum(world: &World<Node>, test: fn(&Replica) -> bool) -> bool {
     let (voters, quorum) = (running_replicas(world, test), world.config().quorum());
@@ -101,7 +108,12 @@ pub fn fact(spec: &PbftSpec, name: &str, world: &World<Node>) -> Option<Fact> {
     let replicas = || world.roster().all('n').iter().copied();
     let lies = |id: &NodeId| world.node(*id).is_some_and(Node::has_active_fault);
     let (clients, primary) = (world.roster().all('c'), world.config().primary(spec.latest_view));
-    let connected = || clients.iter().filter(|it| crate::stage::is_connected(world, **it)).count();
+    let gets_replies = |id: &&NodeId| {
+        crate::stage::is_connected(world, **id)
+            && replicas().filter(|it| world.reaches(*it, **id)).count()
+                > world.config().max_faulty()
+    };
+    let connected = || clients.iter().filter(gets_replies).count();
     let is_neglected = |(id, node): (NodeId, &Node)| {
         matches!(node, Node::Client(it) if it.is_waiting && it.attempts > 1)
             && crate::stage::is_connected(world, id)
@@ -109,10 +121,11 @@ pub fn fact(spec: &PbftSpec, name: &str, world: &World<Node>) -> Option<Fact> {
     };
     Some(match name {
         "liars" => Fact::Nodes(replicas().filter(lies).collect()),
-        // Until a deadline passes, the count would rest on answers from before the quorum was lost.
+        // Until a deadline passes, the count would rest on answers from before the quorum or primary was lost.
         "reachable-users"
             if !spec.has_overdue_client(world)
-                && !has_connected_quorum(world, |it| !it.lies.forges_all_votes()) =>
+                && (!has_connected_quorum(world, |it| !it.lies.forges_all_votes())
+                    || spec.waiting_since != [None; 2] && !can_propose(spec, world)) =>
         {
             0_usize.into()
         }
@@ -120,8 +133,7 @@ pub fn fact(spec: &PbftSpec, name: &str, world: &World<Node>) -> Option<Fact> {
         // A gap between requests is no outage, while only clients that cannot ask the primary lack an answer.
         "rare-requests"
             if has_connected_quorum(world, |it| !it.lies.is_liar())
-                && (!spec.has_overdue_client(world)
-                    || replicas().any(|it| it != primary && world.reaches(primary, it)))
+                && (!spec.has_overdue_client(world) || can_propose(spec, world))
                 && !world.living().any(is_neglected) =>
         {
             true.into()

@@ -9,7 +9,7 @@ use faultline_sim::language::translate;
 use faultline_sim::{Condition, NodeId, World, msg, tr};
 
 use super::LAB;
-use super::headlines::has_connected_quorum;
+use super::headlines::{can_propose, has_connected_quorum};
 use super::lies::Lie;
 use super::message::{Digest, Msg};
 use super::node::Node;
@@ -38,6 +38,7 @@ pub struct ReplicaFacts {
     pub role: Role,
     pub balance: u64,
     pub has_diverged: bool,
+    is_behind: bool,
     /// Whether it has altered a message, even if none of the votes in the picture shows that.
     has_lied: bool,
     /// The vote that it has received from each replica.
@@ -228,8 +229,10 @@ impl<'a> StageBuilder<'a> {
         };
         let phase = if has(VotePhase::Commit) { VotePhase::Commit } else { VotePhase::Prepare };
         let phase_index = self.phase_index(phase);
+        let can_propose = can_propose(self.spec, self.world);
         let is_unheard = live_replicas(self.world).all(|(_, it)| {
-            it.state.pending_requests.is_empty() && !it.state.slots.contains_key(&self.sequence)
+            (it.state.pending_requests.is_empty() || !can_propose)
+                && !it.state.slots.contains_key(&self.sequence)
         });
         Facts {
             replicas: self.replica_ids.iter().map(|id| self.replica_facts(*id, phase)).collect(),
@@ -241,7 +244,8 @@ impl<'a> StageBuilder<'a> {
                 .map(|id| (*id, self.client_state(*id)))
                 .collect(),
             phase: phase_index,
-            can_decide: has_connected_quorum(self.world, |it| !it.lies.forges_all_votes()),
+            can_decide: can_propose
+                && has_connected_quorum(self.world, |it| !it.lies.forges_all_votes()),
             primary: self.world.config().primary(self.spec.latest_view),
             quorum: self.world.config().quorum(),
             is_outdated: (phase_index + 1 == PHASES.len() || is_unheard)
@@ -311,6 +315,7 @@ impl<'a> StageBuilder<'a> {
                 .spec
                 .divergence
                 .is_some_and(|(_, one, other)| id == one || id == other),
+            is_behind: self.replica(id).is_some_and(|it| self.spec.is_behind(it, self.world)),
             has_lied: self.spec.active_liars.contains(&id),
             votes: self.replica_ids.iter().map(vote).collect(),
             equal_votes,

@@ -271,3 +271,26 @@ fn no_phase_is_current_while_no_replica_has_the_request() {
     );
     assert!(drawn.subject::<Facts>().is_outdated);
 }
+
+#[test]
+fn a_primary_that_is_behind_says_so() {
+    let drawn = Drawn::after(
+        "lab pbft seed=9231; 3947ms fault n4 wrong-digest; 6112ms crash n1; 8776ms restart n1; 10378ms stop",
+    );
+    assert!(drawn.texts().any(|it| it == "has fallen behind"));
+}
+
+#[test]
+fn no_phase_is_current_without_a_primary() {
+    let drawn = Drawn::after(
+        "lab pbft seed=9407; 2697ms crash n1; 3554ms cut c1 n1; 3873ms fault n4 wrong-digest; 5482ms stop",
+    );
+    assert!(drawn.subject::<Facts>().is_outdated);
+}
+
+#[test]
+fn no_client_looks_served_without_a_primary() {
+    let drawn =
+        Drawn::after("lab pbft seed=7981; 3094ms crash n1; 5602ms slow n4 200ms; 7045ms stop");
+    assert!(!drawn.texts().any(|it| it.contains("got balance")));
+}

@@ -22,6 +22,7 @@ impl ReplicaFacts {
             Role::ChangingView => (tr!("wants new primary"), Tone::Doubt),
             Role::JoiningView => (tr!("awaits new primary"), Tone::Doubt),
             Role::Behind => (tr!("has fallen behind"), Tone::Doubt),
+            Role::Primary if self.is_behind => (tr!("has fallen behind"), Tone::Doubt),
             Role::Primary => (tr!("Primary"), Tone::Special),
             Role::OldPrimary => (tr!("Old primary"), Tone::Doubt),
             Role::Backup => (tr!("role of a replica" => "Backup"), Tone::Quiet),
