@@ -20,10 +20,17 @@ pub fn claims(world: &World<General>, spec: &GeneralsSpec) -> Vec<Claim> {
                 false => claim!(split_earlier),
             }];
         }
-        let liars: Vec<NodeId> = liars
-            .into_iter()
-            .filter(|it| spec.last_battle_liars.contains(it) && can_deceive(world, *it))
-            .collect();
+        // A traitor without an order has no truth to alter, but still reports what it had planned.
+        let has_lied = |id: &NodeId| {
+            spec.last_battle_liars.contains(id)
+                || spec.untested_lie.is_none()
+                    && !spec.absentees.contains(id)
+                    && world
+                        .node(*id)
+                        .is_some_and(|it| it.missed_direct_order && !it.order_timed_out)
+        };
+        let liars: Vec<NodeId> =
+            liars.into_iter().filter(|it| has_lied(it) && can_deceive(world, *it)).collect();
         if let Some(claim) = mixed_causes_claim(world, liars.clone()) {
             return vec![claim];
         }
@@ -37,11 +44,11 @@ pub fn claims(world: &World<General>, spec: &GeneralsSpec) -> Vec<Claim> {
             spec.conflicted_general.filter(|it| is_up(world, *it) && !liars.contains(it));
         return vec![match conflicted.filter(|_| !liars.is_empty()) {
             Some(general) => claim!(cannot_tell, attackers, retreaters, general),
-            None if let Some(general) =
-                left_out(world, spec).filter(|it| attackers.contains(it)) =>
+            None if let Some(general) = left_out(world, spec) => match attackers.contains(&general)
             {
-                claim!(split_by_old_order, retreaters, general)
-            }
+                true => claim!(split_by_old_order, retreaters, general),
+                false => claim!(split_by_old_retreat, general),
+            },
             None => claim!(split, attackers, retreaters),
         }];
     }

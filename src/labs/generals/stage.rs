@@ -11,6 +11,7 @@ use faultline_sim::{Condition, Input, NodeId, World, tr};
 use super::LAB;
 use super::battle::{COMMANDER, Lie, Order, RelayPath};
 use super::faults::Faults;
+use super::lies::misled_generals;
 use super::node::General;
 use super::spec::{GeneralsSpec, live_generals};
 use super::variants::Flaw;
@@ -25,6 +26,7 @@ pub struct Facts {
     /// What each general did in the last battle, whatever has happened to it since.
     pub last_battle: Vec<(NodeId, State)>,
     pub misled: Vec<NodeId>,
+    was_lie_heard: bool,
     pub reports: Vec<Report>,
     pub heard: Heard,
     pub outcome: Outcome,
@@ -219,6 +221,7 @@ impl Facts {
                 .collect(),
             last_battle: armies.chain(masks).collect(),
             misled,
+            was_lie_heard: spec.was_lie_heard,
             heard: heard(world, spec, focus, &reports),
             reports,
             outcome: outcome(world, spec),
@@ -282,9 +285,11 @@ fn heard(
         }
         Some(it) if it.is_waiting_for_reports() => tr!("In the current battle"),
         Some(_) if is_revised => tr!("After cross-checking"),
-        Some(_) if count(None) > 0 => tr!("Silence means retreat"),
+        Some(it) if count(None) > 0 && it.decision != Some(Order::Attack) => {
+            tr!("Silence means retreat")
+        }
         // No arrow is drawn for such an order, so it would be mistaken for silence.
-        Some(_) if orders.iter().any(|it| !world.reaches(it.0, general)) => {
+        Some(_) if orders.iter().any(|it| it.1.is_some() && !world.reaches(it.0, general)) => {
             tr!("Sent before the outage")
         }
         Some(_) if count(Some(Order::Attack)) != count(Some(Order::Retreat)) => {
@@ -443,6 +448,7 @@ fn outcome(world: &World<General>, spec: &GeneralsSpec) -> Outcome {
     let shows_last_battle =
         is_outdated && !live_generals(world).any(|it| is_deciding(world, it.me));
     match spec.loyal_decisions.first() {
+        _ if shows_last_battle && !misled_generals(&spec.last_battle).is_empty() => Outcome::Lost,
         None if shows_last_battle && !spec.last_battle.is_empty() => Outcome::Outdated,
         None => Outcome::Undecided,
         Some(_) if !spec.misled().is_empty() => Outcome::Lost,

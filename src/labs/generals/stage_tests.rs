@@ -399,3 +399,27 @@ fn a_search_with_one_loyal_general_shows_no_won_battles() {
     );
     assert!(drawn.subject::<Facts>().search.as_ref().is_some_and(|it| it.1.is_empty()));
 }
+
+#[test]
+fn a_lost_battle_stays_lost_after_a_crash() {
+    let drawn = Drawn::after(
+        "lab generals seed=9743; 2484ms crash n3; 5039ms crash n2; 6085ms crash n1; 8623ms stop",
+    );
+    assert_eq!(drawn.subject::<Facts>().outcome, Outcome::Lost);
+}
+
+#[test]
+fn the_bound_does_not_explain_a_battle_without_a_lie() {
+    let drawn = Drawn::after(
+        "lab generals seed=1057; 3855ms partition n2 | n1 n3 n4; 5958ms set generals 4; 8238ms fault n4 tell n2 retreat; 11301ms heal all; 12555ms stop",
+    );
+    assert!(!drawn.texts().any(|it| it.contains("outvote")));
+}
+
+#[test]
+fn outvoted_silence_does_not_explain_an_attack() {
+    let drawn = Drawn::after(
+        "lab generals seed=7503; 3518ms pause n3; 4599ms set generals 4; 6053ms slow n4 200ms; 9124ms stop",
+    );
+    assert_eq!(drawn.subject::<Facts>().heard.rule, "The majority decides");
+}

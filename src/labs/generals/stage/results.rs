@@ -54,6 +54,7 @@ pub fn draw_traitor_count(sheet: &mut Sheet, area: Rect, facts: &Facts) {
         _ if facts.premise == Premise::SignedLater => tr!("New orders will be signed").into(),
         // The bound is for liars, and a lying commander alone splits nobody.
         _ if faulty == 0 || silent > 0 || !sheet.is_revealed() => String::new(),
+        _ if facts.outcome == Outcome::Lost && !facts.was_lie_heard => String::new(),
         1 if facts.generals[0].1 == State::Traitor => String::new(),
         1 => tr!("Without signatures, it takes {needed} generals to outvote one"),
         _ => tr!("Without signatures, it takes {needed} generals to outvote {faulty}"),
