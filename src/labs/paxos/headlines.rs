@@ -104,6 +104,11 @@ pub fn fact(fact: &str, arguments: &[Fact], spec: &PaxosSpec, world: &World<Node
     Some(match fact {
         "waiting-users" if !world.is_network_manual() => spec.delayed_count(world).into(),
         "rare-requests" => true.into(),
+        // An impaired agent delays nobody until its client asks again.
+        "outdated-answers" if spec.clients.iter().all(|it| it.setback.is_none()) => {
+            let is_slow = |it: &Name| is_running(world, *it) && !world.is_prompt(it.agent());
+            (Name::BOTH.iter().any(is_slow) || !agents_without_quorum(world).is_empty()).into()
+        }
         "promise-quorum" => config.promise_quorum().into(),
         "accept-quorum" => config.accept_quorum().into(),
         "reachable-users" => {

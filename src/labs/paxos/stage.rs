@@ -18,7 +18,7 @@ use crate::history::Round;
 use crate::message::{Msg, Name, Vote};
 use crate::node::Node;
 use crate::proposer::{Proposer, acceptor_ids};
-use crate::spec::{PaxosSpec, agent_of, disk};
+use crate::spec::{PaxosSpec, agent_of, disk, is_running};
 
 /// The most rounds that any layout shows.
 const COLUMNS_MAX: usize = 4;
@@ -78,6 +78,8 @@ pub struct Sale {
     has_majority_quorums: bool,
     told: [Option<Name>; 2],
     failing_clients: u32,
+    /// Whether a client has asked again, and its agent has stopped.
+    has_unheard_repeat: bool,
 }
 
 impl Sale {
@@ -116,6 +118,9 @@ impl Sale {
                 >= config.majority(),
             told: spec.clients.map(|client| client.told),
             failing_clients: requests.service().failing,
+            has_unheard_repeat: spec.clients.iter().zip(Name::BOTH).any(|(it, name)| {
+                it.told.is_some() && it.waiting_since.is_some() && !is_running(world, name)
+            }),
         }
     }
 

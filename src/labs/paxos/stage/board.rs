@@ -151,6 +151,15 @@ impl<'a> Board<'a> {
                 (tr!("in both majorities").into(), Tone::Good)
             }
             Some(_) if is_link => (tr!("in both quorums").into(), Tone::Good),
+            Some(Vote { name, round })
+                if self.rounds.iter().all(|it| it.number != round)
+                    && self
+                        .rounds
+                        .iter()
+                        .any(|it| it.erased.contains(id) && it.vote_of(id) == Some(name)) =>
+            {
+                (tr!("holds {name} again"), Tone::Quiet)
+            }
             Some(Vote { name, .. }) => (tr!("accepted {name}"), Tone::Quiet),
         }
     }

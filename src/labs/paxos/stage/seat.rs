@@ -63,6 +63,7 @@ fn note(sheet: &Sheet, sale: &Sale) -> (&'static str, Tone) {
         (_, 1) => (tr!("One answer is overdue"), Tone::Bad),
         (_, 2..) => (tr!("Both answers are overdue"), Tone::Bad),
         (1, _) if sale.told == [None; 2] => (tr!("No agent knows that yet"), Tone::Quiet),
+        _ if sale.has_unheard_repeat => (tr!("A new request waits"), Tone::Quiet),
         _ => ("", Tone::Quiet),
     }
 }
