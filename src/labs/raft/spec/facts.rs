@@ -28,6 +28,15 @@ impl RaftSpec {
             ("voters", [id, ..]) => {
                 Fact::Nodes(self.servers.get(node_index(*id))?.members.voters.iter().collect())
             }
+            // Earlier answers prove nothing once the majority depends on a slow server that is behind.
+            ("outdated-answers", []) if world.ledger().faults().count() > 1 => {
+                let leader = &self.servers[node_index(self.leadership.leader?)];
+                let voters = running().filter(|it| {
+                    world.reaches(it.id, leader.id)
+                        && (world.is_prompt(it.id) || it.log.last_index() >= leader.commit_index)
+                });
+                (!leader.members.is_quorum(voters.map(|it| it.id).collect())).into()
+            }
             ("detected", [id]) => is_detected(world, *id).into(),
             ("with-majority-among", _) => those(&|it| has_open_links_to_majority(world, it)),
             ("possible-winners-among", _) => those(&|it| self.is_possible_winner(world, it)),

@@ -21,3 +21,12 @@ fn a_client_is_shown_in_trouble_exactly_while_it_counts_as_failing() {
     }
     assert!(has_failed);
 }
+
+#[test]
+fn the_count_is_unconfirmed_without_a_prompt_majority() {
+    let script =
+        "lab raft seed=2846; 3061ms slow n5 200ms; 5950ms crash n1; 8917ms crash n3; 9719ms stop";
+    let script = script.replace("; ", "\n").parse().unwrap();
+    let end = faultline_play::run_script(&script, Default::default()).unwrap();
+    assert_eq!(end.run.fact("outdated-answers", &[]), Some(true.into()));
+}
