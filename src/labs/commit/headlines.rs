@@ -68,7 +68,11 @@ fn ending(transfer: &Transfer, world: &World<Node>) -> Option<Claim> {
             && transfer.bank_with(Source::Timeout).is_none()
             && !is_stopped(world, COORDINATOR) =>
         {
-            claim!(aborted)
+            if transfer.is_abandoned {
+                claim!(aborted_after_crash)
+            } else {
+                claim!(aborted)
+            }
         }
         _ => return None,
     })
@@ -102,10 +106,12 @@ fn doubt(spec: &CommitSpec, world: &World<Node>) -> Option<Claim> {
         true if is_stopped(world, COORDINATOR) && BANKS.iter().all(can_be_told) => {
             claim!(blocked, total = total_money(world))
         }
-        true if BANKS.iter().all(|it| world.is_cut(COORDINATOR, *it)) => claim!(blocked_by_cut),
         _ if (must_wait || banks.len() == 1) && is_stopped(world, COORDINATOR) && !was_sent => {
             claim!(left_in_doubt, banks)
         }
+        true if BANKS.iter().all(|it| world.is_cut(COORDINATOR, *it)) => claim!(blocked_by_cut),
+        // The crash explains these locks, and no present fault does.
+        _ if spec.history.latest().is_abandoned && banks.iter().any(can_be_told) => return None,
         _ => claim!(in_doubt, banks),
     })
 }
@@ -155,6 +161,7 @@ pub fn fact(name: &str, spec: &CommitSpec, world: &World<Node>) -> Option<Fact> 
         "patient" => never_decides_alone(world).into(),
         "decision-travels" => is_decision_travelling(world).into(),
         "aborted" => (transfer.has(Decision::Abort) && !transfer.has(Decision::Commit)).into(),
+        "abandoned" => transfer.is_abandoned.into(),
         "poor" => banks(&|it| transfer.lacks_funds && it == payer(transfer.number)),
         "locked" => banks(&|it| accounts[it].is_locked()),
         "committed" => banks(&|it| accounts[it].state.outcome() == Some(Decision::Commit)),

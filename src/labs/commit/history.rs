@@ -42,6 +42,8 @@ pub struct Transfer {
     pub lacks_funds: bool,
     /// Whether the coordinator aborted because a no vote reached it.
     pub is_vetoed: bool,
+    /// Whether the coordinator restarted without having decided, which means an abort.
+    pub is_abandoned: bool,
 }
 
 impl Transfer {
@@ -114,6 +116,7 @@ impl Transfer {
                 if !self.parts.iter().any(|it| it.is_told)
                     && !self.outcomes().contains(&Some(Decision::Commit)) =>
             {
+                self.is_abandoned |= self.decision.is_none();
                 self.decision = Some(Decision::Abort);
             }
             Some(Phase::Idle) => self.decision = self.decision.or(Some(Decision::Abort)),

@@ -91,6 +91,7 @@ impl CommitSpec {
         (2 - usize::from(is_held_up)..=WAITING_MAX)
             .contains(&self.customers.waiting[customer].len())
             && !self.cannot_pay[customer]
+            && !self.is_wronged(customer)
             && !self.customers.was_refused[customer]
     }
 
@@ -103,13 +104,18 @@ impl CommitSpec {
         }
     }
 
+    /// Returns whether a customer is the payee of the transfer that has made the total wrong.
+    fn is_wronged(&self, customer: usize) -> bool {
+        self.history.surplus != 0
+            && customer != payer(self.history.last_split.unwrap_or(self.history.latest()).number)
+    }
+
     fn report_wronged(&self, log: &mut RequestLog) {
-        let is_harmed =
-            |it: &usize| self.cannot_pay[*it] || self.customers.waiting[*it].len() > WAITING_MAX;
-        log.set_wronged(match self.cannot_pay {
-            [false, false] => (self.history.surplus != 0).into(),
-            _ => (0..2).filter(is_harmed).count() as u32,
-        });
+        let Customers { waiting, was_refused, .. } = &self.customers;
+        let is_owed = |it: usize| self.cannot_pay[it] || self.is_wronged(it);
+        let harmed =
+            (0..2).filter(|&it| is_owed(it) || was_refused[it] || waiting[it].len() > WAITING_MAX);
+        log.set_wronged(if (0..2).any(is_owed) { harmed.count() as u32 } else { 0 });
     }
 
     fn record_transfer(&mut self, world: &World<Node>, log: &mut RequestLog) {
@@ -184,11 +190,10 @@ impl Spec<Node> for CommitSpec {
             1 => tr!("a bank is in doubt"),
             _ if BANKS.iter().any(|it| is_stopped(world, *it)) => tr!("an account is unavailable"),
             _ if is_stopped(world, COORDINATOR) => tr!("no transfer can start"),
-            _ if is_voting_cut(world) => tr!("not all votes can arrive"),
-            _ if self.refused_at.is_some() && !self.is_abort_outdated(world) => {
-                tr!("a transfer was aborted")
-            }
-            _ => return None,
+            _ if is_voting_cut(world) => tr!("not all messages can arrive"),
+            _ if self.refused_at.is_none() || self.is_abort_outdated(world) => return None,
+            _ if self.is_transfer_open => tr!("an earlier transfer failed"),
+            _ => tr!("a transfer was aborted"),
         }))
     }
 

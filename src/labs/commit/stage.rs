@@ -67,9 +67,13 @@ impl Facts {
     pub fn new(spec: &CommitSpec, world: &World<Node>, requests: &RequestLog) -> Facts {
         let (transfer, service) = (spec.history.latest(), coordinator(world));
         let mut branches = [0, 1].map(|index| Branch::new(index, spec, world, requests));
-        if requests.service().failed && branches.iter().all(|it| it.tone() != Tone::Bad) {
-            let spoiled = spec.history.last_split.unwrap_or(transfer);
-            let payee = 1 - payer(spoiled.number);
+        let spoiled = spec.history.last_split.unwrap_or(transfer);
+        let payee = 1 - payer(spoiled.number);
+        let is_fine = |index: usize| branches[index].tone() != Tone::Bad;
+        if requests.service().failed
+            && is_fine(payee)
+            && (is_fine(1 - payee) || spec.history.surplus != 0)
+        {
             let is_unpaid = spoiled.parts[payee].outcome == Some(Decision::Abort);
             branches[payee].experience =
                 if is_unpaid { Experience::Unpaid } else { Experience::Wronged };
@@ -114,7 +118,7 @@ impl Branch {
             && !transfer.is_contradictory()
             && !transfer.is_vetoed
             && accounts(world).iter().all(|it| !it.is_locked())
-            && world.ledger().faults().any(|it| it.ended > Some(spec.decided_at));
+            && spec.is_abort_outdated(world);
         Branch {
             index,
             account,

@@ -94,3 +94,35 @@ fn the_error_of_a_cut_says_only_what_its_repair_ends() {
     );
     assert!(!drawn.scene.error.unwrap().contains("commit"));
 }
+
+#[test]
+fn an_unpaid_customer_is_harmed_even_if_the_other_one_fails_too() {
+    let drawn = Drawn::after(
+        "lab commit seed=2075; 3795ms partition o1 s2 | s3; 4204ms pause s2; 7158ms fault s3 guess-abort; 11631ms stop",
+    );
+    assert_eq!((count(&drawn, &["Was not paid"]), drawn.scene.service.failing), (1, 2));
+}
+
+#[test]
+fn a_lost_confirmation_is_not_called_a_vote() {
+    let drawn = Drawn::after(
+        "lab commit seed=7214; 3845ms cut s2 o1; 5970ms cut s2 s3; 8347ms fault s3 refuse; 10135ms stop",
+    );
+    assert!(!drawn.scene.error.unwrap().contains("vote"));
+}
+
+#[test]
+fn an_open_transfer_is_not_called_aborted() {
+    let drawn = Drawn::after(
+        "lab commit seed=4803; 3115ms crash s2; 3549ms restart s2; 4019ms slow s2 200ms; 7669ms stop",
+    );
+    assert!(drawn.scene.error.unwrap().contains("earlier"));
+}
+
+#[test]
+fn a_vote_after_the_abort_is_not_shown_as_its_reason() {
+    let drawn = Drawn::after(
+        "lab commit seed=1299; 2222ms pause s2; 3488ms fault s3 refuse; 5251ms resume s2; 6389ms stop",
+    );
+    assert_eq!(count(&drawn, &["Voted yes"]), 0);
+}
