@@ -55,6 +55,10 @@ pub fn claims(spec: &QueueSpec, world: &World<Node>, requests: &RequestLog) -> V
             }
         }
     }
+    if has_failed && !is_overdue && can_take_over(world) {
+        let late = orders.latest(&|it| it.status == Status::Late && it.is_recent(now));
+        claims.extend(late.map(|it| claim!(late, order = it.number)));
+    }
     // A rescue is news only until the next fault, and not beside a poison order.
     let last_fault = world.ledger().faults().map(|it| it.introduced().time).max();
     // If the first worker is fine, another fault would be taken for the cause of its missing acknowledgement.
@@ -69,6 +73,10 @@ pub fn claims(spec: &QueueSpec, world: &World<Node>, requests: &RequestLog) -> V
             && !queue.entries.iter().any(|it| it.letter.is_poison)
             && it.is_recent(now)
             && Some(it.changed_at) > last_fault
+            && (it.is_deduplicated
+                || it
+                    .delivery
+                    .is_some_and(|(it, _, at)| it.deliveries == 2 && Some(at) > last_fault))
             && !(has_other_fault && it.redelivery.is_some_and(|again| is_fine(again.from)))
     };
     claims.extend(orders.latest(&|it| is_news(it) && rescue(it).is_some()).and_then(rescue));
@@ -138,6 +146,7 @@ pub fn fact(name: &str, arguments: &[Fact], orders: &Orders, world: &World<Node>
         "dead" => queue.dead.iter().any(|it| it.order == number).into(),
         "poison" => queue.poison_fault(number).is_some().into(),
         "confirmed" => order.confirmed_at.is_some().into(),
+        "late" => (order.status == Status::Late).into(),
         "parcels" => order.parcels.into(),
         "packers" => order.packers.into_iter().flatten().collect::<Vec<_>>().into(),
         "deduplicated" => order.is_deduplicated.into(),

@@ -44,7 +44,7 @@ pub struct Order {
     /// A node that crashed while only its memory held the order.
     pub forgotten_by: Option<NodeId>,
     pub redelivery: Option<Redelivery>,
-    delivery: Option<(Letter, NodeId, Time)>,
+    pub delivery: Option<(Letter, NodeId, Time)>,
     pub is_stored: bool,
 }
 

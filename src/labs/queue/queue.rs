@@ -149,9 +149,12 @@ impl Queue {
             // The timeout of a silent worker says nothing about the order.
             let asked_at = self.asked_at[usize::from(lease.worker.number()) - 1];
             let has_moved_on = asked_at + lease.duration > lease.until + cx.config().work;
-            if let Some(step) = self.store.poison_fault(letter.order).filter(|_| has_moved_on) {
-                let note = tr!("order {order} is not acknowledged in time", order = letter.order);
-                cx.detect_fault(Some(step), note);
+            let note = tr!("order {order} is not acknowledged in time", order = letter.order);
+            match self.store.poison_fault(letter.order) {
+                Some(step) if has_moved_on => cx.detect_fault(Some(step), note),
+                // The order was poison when it was delivered, and has been fixed since.
+                None if has_moved_on && letter.deliveries == 0 => cx.report_detection(note),
+                _ => {}
             }
         }
         self.save(cx);

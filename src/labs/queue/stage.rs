@@ -13,7 +13,7 @@ pub use actions::suggested_actions;
 use crate::LAB;
 use crate::config::{Ordering, WriteMode};
 use crate::message::{Letter, QUEUE, SHOP, WAREHOUSE, WORKERS};
-use crate::node::{Node, disk, unpublished};
+use crate::node::{Node, disk, job, unpublished};
 use crate::orders::{DEADLINE, ORDERS_SHOWN, Order, Orders, Status};
 use crate::queue::Lease;
 use crate::spec::{QueueSpec, is_ack_in_flight, shared_order};
@@ -73,7 +73,7 @@ pub struct Pipeline {
 #[derive(PartialEq)]
 struct WorkerFacts {
     id: NodeId,
-    /// The current job, or the one that a crash ended, until that order is long settled.
+    /// The current job, or the one that a crash ended, until that order is taken over or long settled.
     job: Option<Job>,
     froze_for: Option<Span>,
     /// The order in hand, or else the latest, that awaits this worker's acknowledgement, and its lease in world time.
@@ -89,8 +89,10 @@ impl WorkerFacts {
     fn new(index: usize, rows: &[Order], spec: &QueueSpec, world: &World<Node>) -> WorkerFacts {
         let id = WORKERS[index];
         let job = world.nodes().find(|(node, ..)| *node == id).and_then(|(.., node)| node.job());
-        let is_relevant =
-            |it: &Order| it.parcels == 0 || it.is_recent(world.now()) && rows.contains(it);
+        let is_relevant = |it: &Order| {
+            it.delivery.is_some_and(|(_, to, _)| to == id)
+                && (it.parcels == 0 || it.is_recent(world.now()) && rows.contains(it))
+        };
         let job = job.filter(|it| {
             world.node(id).is_some() || spec.orders.get(it.letter.order).is_some_and(is_relevant)
         });
@@ -151,7 +153,12 @@ impl Pipeline {
         let (now, config, shop, queue) =
             (world.now(), world.config(), disk(world, SHOP), &disk(world, QUEUE).queue);
         let victim = victim(&spec.orders, now, log.service().failed).copied();
-        let (unpublished, rows) = (unpublished(world), rows(&spec.orders.all, victim));
+        let (unpublished, mut rows) = (unpublished(world), rows(&spec.orders.all, victim));
+        // Without its row, an old order in a worker's hands would seem not to have been shipped.
+        let held = WORKERS.iter().filter_map(|it| Some(job(world, *it)?.letter.order)).min();
+        if let Some(first) = rows.first_mut().filter(|it| it.status == Status::Shipped) {
+            *first = *held.and_then(|it| spec.orders.get(it.min(first.number))).unwrap_or(first);
+        }
         Pipeline {
             now,
             publish: config.publish,
@@ -337,5 +344,21 @@ mod tests {
             "lab queue seed=6384; 1637ms crash d1; 3523ms partition w1 | s1 q1 w2 d1; 4724ms heal all; 5788ms stop",
         );
         assert!(drawn.texts().any(|it| it == "+2"));
+    }
+
+    #[test]
+    fn a_crashed_worker_does_not_keep_a_redelivered_order() {
+        let drawn = Drawn::after(
+            "lab queue seed=153; 3039ms partition d1 | s1 q1 w1 w2; 4447ms crash w2; 8619ms stop",
+        );
+        assert!(drawn.subject::<Pipeline>().workers[1].job.is_none());
+    }
+
+    #[test]
+    fn the_parcel_of_an_order_in_a_frozen_worker_stays_in_view() {
+        let drawn = Drawn::after(
+            "lab queue seed=9591; 2488ms pause w2; 3017ms slow s1 200ms; 4391ms slow w1 200ms; 8593ms stop",
+        );
+        assert_eq!(drawn.subject::<Pipeline>().rows[0].number, 2);
     }
 }
