@@ -174,6 +174,9 @@ impl Transfer<'_> {
             (Some(Condition::Paused), _) => (tr!("Is paused"), Tone::Bad),
             (_, TransferPhase::AwaitingOutcome) => (tr!("Waits for the outcome"), Tone::Quiet),
             (_, TransferPhase::Undone | TransferPhase::Committed) => (tr!("Is idle"), Tone::Quiet),
+            (_, TransferPhase::Undoing) if is_blocked(self.world) => {
+                (tr!("Tries to undo"), Tone::Bad)
+            }
             _ if is_blocked(self.world) => (tr!("Is blocked"), Tone::Bad),
             (_, TransferPhase::Executing) => (tr!("Runs the steps in order"), Tone::Special),
             (_, TransferPhase::Confirming) => (tr!("Confirms the steps"), Tone::Special),

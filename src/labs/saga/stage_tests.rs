@@ -103,7 +103,7 @@ fn a_stopped_transfer_service_is_an_error_between_transfers() {
 fn a_service_that_has_answered_does_not_block_the_transfer() {
     let drawn = after("; 3700ms pause s2; 3750ms stop");
     assert_eq!(drawn.scene.error, None);
-    assert!(drawn.texts().all(|it| it != "Is blocked"));
+    assert!(drawn.texts().all(|it| it != "Is blocked" && it != "Tries to undo"));
 }
 
 #[test]
@@ -133,4 +133,12 @@ fn a_step_that_will_be_refused_has_not_started() {
 fn a_completed_transfer_is_not_called_blocked() {
     let error = |at| after(&format!("; {at}s crash o1; 7s stop")).scene.error;
     assert_eq!(error(5), error(1));
+}
+
+#[test]
+fn a_blocked_undo_of_the_first_step_is_shown() {
+    let drawn = Drawn::after(
+        "lab saga seed=1571; 1293ms crash s1; 3070ms crash s4; 4953ms slow s4 200ms; 6333ms restart s4; 7443ms stop",
+    );
+    assert!(drawn.texts().any(|it| it.contains("undo")));
 }
