@@ -453,7 +453,7 @@ impl<P: Protocol> Cx<'_, P> {
     }
 
     /// Reports that a check has found one of this node's faults. `injected_in` selects a
-    /// [dormant](Protocol::is_dormant) fault, and `description` describes the check.
+    /// fault by the step that injected it, and `description` describes the check.
     pub fn detect_fault(&mut self, injected_in: Option<StepIndex>, description: String) {
         self.effects.reports().detections.push((injected_in, description));
     }

@@ -131,7 +131,7 @@ impl Core {
         }
     }
 
-    /// Records that a node's self-check has detected the dormant fault injected in step `injected_in`. If `injected_in`
+    /// Records that a node's self-check has detected the fault injected in step `injected_in`. If `injected_in`
     /// is `None`, the self-check has detected all of the node's active faults.
     pub fn record_self_detection(
         &mut self,
@@ -139,10 +139,13 @@ impl Core {
         injected_in: Option<StepIndex>,
         note: &str,
     ) {
-        let dormant =
-            self.slots[slot].dormant_faults.iter().filter(|(step, _)| Some(*step) == injected_in);
         let found: Vec<FaultId> = match injected_in {
-            Some(_) => dormant.map(|(_, fault)| *fault).collect(),
+            Some(step) => self
+                .ledger
+                .faults()
+                .filter(|it| it.introduced().step == step)
+                .map(|it| it.id)
+                .collect(),
             None => self.active_lab_faults(slot).collect(),
         };
         for fault in found {
