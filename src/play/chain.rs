@@ -89,7 +89,10 @@ pub fn chain_in_order(lab: &Lab, scene: &Scene, fault: Option<&ShownFault>) -> [
     let failure_at =
         fault.filter(is_untimed).and_then(|it| it.timing.alone_at(FaultStage::Failure));
     let detected_at = fault
-        .filter(|it| it.untimed.contains(&FaultStage::Detected) && it.relevance.has_window)
+        .filter(|it| {
+            it.untimed.contains(&FaultStage::Detected) && it.relevance.has_window
+                || failure_at.is_some() && steps[3].time <= steps[2].time
+        })
         .and_then(|it| it.timing.alone_at(FaultStage::Detected));
     let time = |it: &TimedStep| match (it.step.stage, failure_at, detected_at) {
         (FaultStage::Failure, Some(alone), _) | (FaultStage::Detected, _, Some(alone)) => {
@@ -150,6 +153,7 @@ fn timed_steps(lab: &Lab, scene: Option<&Scene>, fault: Option<&ShownFault>) -> 
         or_exit(FaultStage::Detected, FaultStage::FalseAlarm),
         or_exit(FaultStage::Recovered, FaultStage::Masked),
     ];
+    let is_masked = cells[4].stage == FaultStage::Masked;
     cells.map(|cell| {
         let (detail, brief, is_time) =
             fault.map(|it| captions(lab, scene, it, cell)).unwrap_or_default();
@@ -169,6 +173,7 @@ fn timed_steps(lab: &Lab, scene: Option<&Scene>, fault: Option<&ShownFault>) -> 
         };
         let is_unclear = cell.reached.is_none()
             && step.detail.is_empty()
+            && !(is_masked && cell.stage == FaultStage::Error)
             && scene
                 .zip(fault)
                 .is_some_and(|(scene, it)| pending::is_unclear(scene, it, cell.stage));

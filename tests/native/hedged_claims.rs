@@ -1,6 +1,6 @@
 //! Counts and captions claim no more than the run has shown.
 
-use faultline::sim::faults::FaultStage::{self, Detected, Error, Failure, Recovered};
+use faultline::sim::faults::FaultStage::{self, Detected, Error, Failure, FalseAlarm, Recovered};
 use faultline_play::chain::{TimedStep, chain_in_order};
 
 use crate::overlapping_faults::session_at;
@@ -34,16 +34,12 @@ fn users_who_have_not_asked_are_not_counted_as_failing() {
         numbers(&count("progression seed=4280; 1210ms slow c1 200ms; 1774ms pause w1", 2_569).text),
         [2]
     );
-    assert_eq!(
-        numbers(
-            &count(
-                "progression seed=6675; 1206ms slow w1 200ms; 2388ms pause c1; 5161ms resume c1",
-                6_845
-            )
-            .text
-        ),
-        [4, 10, 2]
-    );
+    for (run, ms) in [
+        ("progression seed=6675; 1206ms slow w1 200ms; 2388ms pause c1; 5161ms resume c1", 6_845),
+        ("raid seed=7612; 3362ms slow c1 200ms; 6078ms cut d1 d4", 10_131),
+    ] {
+        assert!(count(run, ms).silence.is_some(), "{run}");
+    }
 }
 
 #[test]
@@ -132,6 +128,10 @@ fn a_new_fault_is_not_put_beside_an_older_silence() {
 fn the_list_has_each_fault_that_the_chain_counts() {
     for (run, ms) in [
         (
+            "paxos seed=9878; 3712ms slow a1 200ms; 3968ms crash a2; 3968ms wipe a2; 3968ms restart a2; 4172ms crash a2",
+            7_087,
+        ),
+        (
             "breaker seed=886; 2814ms fault s1 failing 80%; 3165ms pause c1; 4445ms crash s1; 4445ms restart s1",
             7_025,
         ),
@@ -155,4 +155,41 @@ fn the_list_has_each_fault_that_the_chain_counts() {
 fn a_failure_that_another_fault_shares_says_so() {
     let captions = [("system seed=8469; 3406ms fault db slow 200ms; 3979ms partition web1 | people lb web2 web3 items db; 4323ms pause people", 7_351, 0), ("versions seed=7687; 2583ms cut v3 g1; 5326ms fault v1 program set; 5326ms fault v2 program text; 5326ms fault v3 program swaps; 5326ms command c1 sort 4 2 7 4; 6614ms partition v2 | c1 g1 v1 v3", 9_382, 1), ("retry seed=6708; 1826ms slow d1 200ms; 3495ms cut c1 s1", 6_993, 1)].map(|(run, ms, fault)| step(run, ms, fault, Failure).detail);
     assert!(captions.iter().all(|it| !it.is_empty() && *it == captions[0]), "{captions:?}");
+}
+
+#[test]
+fn an_untimed_failure_does_not_overtake_its_detection() {
+    assert_eq!(
+        reached_stages(
+            "request seed=5493; 3222ms crash c1; 4143ms cut s1 c1; 4628ms partition c1 | s1; 4862ms restart c1",
+            5_783
+        )[1..],
+        [Error, Detected, Failure]
+    );
+}
+
+#[test]
+fn a_recovery_that_occurs_alone_is_not_denied_while_all_are_served() {
+    assert!(
+        timed_step(
+            "heartbeat seed=3552; 1453ms slow m2 200ms; 2647ms cut n1 m1; 2647ms cut n1 m2",
+            5_090,
+            1,
+            Recovered
+        )
+        .is_unclear
+    );
+}
+
+#[test]
+fn a_false_alarm_that_may_not_be_the_first_is_left_out() {
+    assert!(!reached_stages("phi seed=7576; 3567ms partition n2 | n1 n3 m1; 6483ms heal n2 m1; 7283ms slow m1 200ms", 9_550).contains(&FalseAlarm));
+}
+
+#[test]
+fn a_masked_fault_has_no_unclear_error() {
+    assert!(
+        !timed_step("bully seed=3981; 1817ms cut n1 n2; 4367ms pause n4", 8_151, 1, Error)
+            .is_unclear
+    );
 }

@@ -1,6 +1,6 @@
 //! The chain and the headline prefer a fault that made a difference to one that made none.
 
-use faultline::sim::faults::FaultStage::{Detected, Failure, FalseAlarm};
+use faultline::sim::faults::FaultStage::{Detected, Error, Failure, FalseAlarm};
 
 use crate::neighbouring_faults::shown_fault;
 use crate::sampled_moments::{headline, step};
@@ -151,4 +151,70 @@ fn the_only_cause_is_not_called_another_fault() {
 #[test]
 fn the_silence_of_a_stopped_node_is_no_false_alarm() {
     assert!(!reached_stages("raft seed=4884; 3617ms partition n1 | n2 n3 n4 n5 c1 c2; 6050ms pause n2; 7403ms heal all; 7403ms resume n2", 8_915).contains(&FalseAlarm));
+}
+
+#[test]
+fn a_failure_that_a_fault_would_only_have_alone_is_not_reached() {
+    for (run, ms, fault) in [
+        ("commit seed=3615; 2734ms cut o1 s3; 5206ms partition s2 | o1 s3", 8_159, 1),
+        (
+            "shards seed=1430; 1345ms slow n8 200ms; 3619ms crash n1; 5827ms fault r1 poison 400",
+            9_331,
+            2,
+        ),
+    ] {
+        assert_eq!(step(run, ms, fault, Failure).reached, None, "{run}");
+    }
+}
+
+#[test]
+fn a_random_burst_does_not_detect_a_cut() {
+    for (run, ms) in [
+        ("shed seed=6577; 1997ms cut c1 s1; 4301ms heal all; 5223ms cut s1 c1", 8_548),
+        ("shed seed=6960; 2452ms partition s1 | c1; 2658ms heal all; 4865ms pause c1", 6_383),
+    ] {
+        assert!(!reached_stages(run, ms).contains(&Detected), "{run}");
+    }
+}
+
+#[test]
+fn a_past_error_stays_with_the_fault_that_has_it_alone() {
+    assert_eq!(step("raft seed=9912; 3625ms partition n2 | n1 n3 n4 n5 c1 c2; 4822ms pause n5; 6836ms heal all", 8_303, 1, Error).reached, None);
+}
+
+#[test]
+fn a_fault_that_only_shifts_a_failure_is_not_named() {
+    for (run, ms) in [
+        ("raid seed=9637; 2961ms slow c1 200ms; 4106ms crash d1; 7077ms slow d2 200ms", 8_489),
+        (
+            "swim seed=1521; 2243ms cut n8 n1; 2979ms slow n4 200ms; 3200ms fault n1 slander n2",
+            5_360,
+        ),
+        (
+            "shards seed=1430; 1345ms slow n8 200ms; 3619ms crash n1; 5827ms fault r1 poison 400",
+            9_331,
+        ),
+    ] {
+        assert_eq!(headline(run, ms).added.last(), Some(&"slow"), "{run}");
+    }
+}
+
+#[test]
+fn a_harmless_restart_gives_way_to_the_defect_that_it_cured() {
+    assert_eq!(
+        shown_fault(
+            "retry seed=9169; 3116ms fault d1 failing 100%; 4680ms crash d1; 4680ms restart d1",
+            7_240
+        ),
+        Some(0)
+    );
+}
+
+#[test]
+fn an_unused_cut_is_not_put_above_recent_failures() {
+    assert_ne!(
+        headline("shards seed=1681; 3294ms crash n4; 3789ms restart n4; 4741ms cut n1 n4", 6_294)
+            .id,
+        "link_cut"
+    );
 }

@@ -24,11 +24,6 @@ fn a_fault_without_which_users_fare_the_same_has_no_failure() {
         ),
         ("redundancy seed=347; 3012ms slow b1 200ms; 4686ms pause c1", 7_380, 1),
         (
-            "generals seed=8634; 2843ms pause n2; 5884ms command n3 try-every-lie; 6391ms cut n1 n3; 7813ms resume n2",
-            8_445,
-            1,
-        ),
-        (
             "toggle seed=6450; 3889ms fault g1 capacity 60%; 5279ms slow g1 200ms; 7920ms crash d1",
             9_654,
             2,

@@ -1,8 +1,6 @@
 //! A fault is not put beside words or counts that belong to another one.
 
-use crate::neighbouring_faults::shown_fault;
-use crate::overlapping_faults::session_at;
-use crate::sampled_moments::{count, faults, headline, step};
+use crate::sampled_moments::{count, headline};
 
 #[test]
 fn a_fault_that_has_no_part_in_the_words_is_called_separate() {

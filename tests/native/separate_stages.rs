@@ -6,7 +6,7 @@ use faultline_play::chain::chain_in_order;
 
 use crate::neighbouring_faults::shown_fault;
 use crate::overlapping_faults::session_at;
-use crate::sampled_moments::{count, faults, headline, step};
+use crate::sampled_moments::{faults, headline, step};
 
 #[test]
 fn the_chain_shows_the_fault_that_users_feel() {

@@ -54,6 +54,14 @@ pub(super) fn captions(
             {
                 ""
             }
+            FaultStage::Recovered
+                if fault.timing.alone_at(FaultStage::Recovered).is_some()
+                    && fault.relevance.are_all_served
+                    && !fault.record.has(FaultStage::Failure)
+                    && scene.is_some_and(|it| it.error.is_some()) =>
+            {
+                ""
+            }
             FaultStage::Detected if fault.timing.alone_at(FaultStage::Detected).is_some() => "",
             FaultStage::Error if fault.relevance.is_far_behind => "",
             FaultStage::Error | FaultStage::Failure
@@ -125,16 +133,10 @@ pub(super) fn captions(
                 tr!("enough on its own")
             }
             FaultStage::Failure
-                if needs_partner(fault)
+                if (needs_partner(fault) || scene.is_some_and(|it| only_worsened(it, fault)))
                     && scene.is_some_and(|it| has_partner(it, fault, entry)) =>
             {
                 tr!("with another fault")
-            }
-            FaultStage::Failure
-                if scene.is_some_and(|it| joins_failure(it, &fault.record, entry)) =>
-            {
-                // Translators: follows "Failure", if users were failing before this fault was injected.
-                tr!("had begun already")
             }
             FaultStage::Failure
                 if FaultAction::of(&fault.record).is_stop()
@@ -254,16 +256,11 @@ fn is_joint(scene: &Scene, fault: &ShownFault, failure: &HistoryEntry) -> bool {
     needs_partner(fault) && scene.faults.iter().any(is_partner)
 }
 
-/// Returns whether another fault was present and made users fail when this one came, and they have failed since.
-fn joins_failure(scene: &Scene, fault: &FaultRecord, failure: &HistoryEntry) -> bool {
-    let start = fault.introduced().time;
-    let is_elder = |it: &FaultRecord| {
-        it.ended.is_none_or(|end| end >= start)
-            && it.reached(FaultStage::Failure).is_some_and(|it| it.time < start)
-            && it.introduced().step > 0
-    };
-    scene.failures.iter().any(|it| it.0 < start && failure.time <= it.1)
-        && scene.faults.iter().any(is_elder)
+/// Returns whether a fault that harms nobody alone came during a failure that is over now.
+fn only_worsened(scene: &Scene, fault: &ShownFault) -> bool {
+    fault.relevance.is_tolerated_alone
+        && !scene.service.failed
+        && began_during_failure(&fault.record, scene)
 }
 
 /// Returns whether a defect needed something else, such as more load, to take effect.

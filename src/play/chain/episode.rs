@@ -39,7 +39,11 @@ pub(super) fn main_episode(shown: &ShownFault, scene: Option<&Scene>) -> FaultRe
             // The silence of a cut link or a stopped node is real.
             FaultStage::FalseAlarm => {
                 let action = FaultAction::of(fault);
+                // Another fault may have hidden the alarm that began the failure.
+                let is_late = scene.is_some_and(|it| it.faults.len() > 1)
+                    && first(FaultStage::Failure).is_some_and(|it| history[it].time < entry.time);
                 !action.is_cut()
+                    && !is_late
                     && !(action.is_stop() && !shown.is_timed(entry))
                     && is_in_time
                     && Some(*index) == first(entry.stage)

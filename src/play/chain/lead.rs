@@ -102,10 +102,10 @@ fn only_weakens(faults: &[ShownFault], index: usize) -> bool {
         })
 }
 
-/// Returns whether a fault has replaced a crashed node with an empty one, and harmed nobody. That is a repair.
+/// Returns whether a fault has cured a defect, or replaced a crashed node with an empty one, and harmed nobody.
 fn is_replacement(faults: &[ShownFault], index: usize) -> bool {
     let record = &faults[index].record;
-    FaultAction::of(record).keyword == "wipe"
+    (FaultAction::of(record).keyword == "wipe" || faults[index].relevance.is_cure)
         && !record.has(FaultStage::Failure)
         && faults[..index].iter().any(|it| {
             it.record.ended == Some(record.introduced().time) && it.record.has(FaultStage::Error)

@@ -110,6 +110,17 @@ impl Trial {
             && with.is_failing == without.is_failing
     }
 
+    /// Returns whether the press has cost at most a twentieth of the answers, and added at most a sixth to the harm.
+    pub fn changes_little(&self, end: Time) -> bool {
+        let [with, without] = [&self.with, &self.without].map(|it| it.before(end));
+        let start = self.with.tallies[0];
+        self.end >= end
+            && with.correct.saturating_sub(start.correct) * 20
+                >= without.correct.saturating_sub(start.correct) * 19
+            && with.harmed.saturating_sub(without.harmed) * 6
+                <= without.harmed.saturating_sub(start.harmed)
+    }
+
     /// Returns the first harm after the press, if users are failing `now` and would be clearly better off without it:
     /// nobody would have been harmed in the last window, or far more requests would have been served in it.
     pub fn decisive_harm(&self, now: Time) -> Option<Tally> {
@@ -145,7 +156,7 @@ impl Trial {
         })
     }
 
-    fn first_harm(&self, now: Time) -> Option<Tally> {
+    pub fn first_harm(&self, now: Time) -> Option<Tally> {
         let tallies = self.with.tallies.iter().take_while(|it| it.time < now);
         tallies.copied().find(|it| it.is_failing && it.harmed > self.with.tallies[0].harmed)
     }

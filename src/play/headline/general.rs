@@ -218,6 +218,13 @@ impl Situation<'_> {
         if faults.iter().any(|it| it.shown.relevance.stops_all_requests) {
             faults.retain(|it| it.action.is_stop() || it.is_active());
         }
+        let has_just_failed =
+            self.scene.failures.last().is_some_and(|it| self.scene.time.since(it.1) < UNUSED_AFTER);
+        if has_just_failed
+            && present.iter().all(|it| it.action.keyword == "cut" && !it.is_active() && !it.is_lead)
+        {
+            return None;
+        }
         if !faults.iter().all(is_idle_cut) {
             faults.retain(|it| !is_idle_cut(it));
         } else if !faults.is_empty() && self.service().id == "unconfirmed" {

@@ -57,7 +57,8 @@ impl Situation<'_> {
         });
         let earlier = list(&|it| {
             let is_recent = |end| it.harms() || self.scene.time.since(end) <= ENDED_DISPLAY_TIME;
-            !all.iter().any(|other| other.is_present && other.record.what == it.record.what)
+            (it.record.ended == Some(it.record.introduced().time)
+                || !all.iter().any(|other| other.is_present && other.record.what == it.record.what))
                 && it.record.ended.is_none_or(is_recent)
         });
         let sentences = [

@@ -83,10 +83,15 @@ impl ServedCount {
                     && !are_rare
             })
             .and_then(|it| silence(it, scene));
+        // Users who have not asked since the service stalled are neither served nor failing.
+        let has_untested_users = served == 0
+            && !is_crowd
+            && clients(scene).count() == 1
+            && service.failed
+            && service.failing + waiting < total;
+        let gap = log.and_then(RequestLog::last_served_at).map(|it| scene.time.since(it));
+        let silence = silence.or(gap.filter(|it| has_untested_users && *it >= CROWD_SILENCE));
         let (served, caveat) = if silence.is_some() { (0, None) } else { (served, caveat) };
-        let failing = service.failing;
-        let has_untested_users =
-            !is_crowd && clients(scene).count() == 1 && failing > 0 && failing + waiting < total;
         let count = |template| user_noun(service).count(template, [served, waiting, total]);
         let text = match (served, waiting) {
             _ if let Some(time) = silence.map(format_span) => match waiting {
@@ -95,10 +100,6 @@ impl ServedCount {
             },
             (0, 1..) if waiting == total || service.failing == 0 => {
                 user_noun(service).count(WAITING, [0, waiting, waiting])
-            }
-            (0, 0) if has_untested_users => tr!("{failing} of {total} not served"),
-            (0, _) if has_untested_users => {
-                tr!("{failing} of {total} not served, {waiting} waiting")
             }
             _ if has_no_client && run.fact("unsolicited-answers", &[]).is_some() => {
                 tr!("Not served").into()
@@ -119,7 +120,7 @@ impl ServedCount {
         let covers_last_second = is_crowd && waiting == 0 && served > 0;
         let predates_fault = caveat.is_some();
         let is_forecast = has_outcome
-            && (served > 0 || waiting == 0 || failing > 0)
+            && (served > 0 || waiting == 0 || service.failing > 0)
             && !is_stalled
             && silence.is_none()
             && !is_crowd

@@ -66,7 +66,7 @@ impl Suspect<'_> {
         let may_block = self.is_lead
             || self.reach >= Reach::SinglePoint && self.removes_node()
             || replays.stalls
-            || replays.has_held_up
+            || replays.has_held_up && self.action.keyword != "fault"
             || self.reach > Reach::Behaviour && replays.fails_alone;
         (replays.role.is_unrelated || replays.is_ineffective && !may_block) && !replays.stops_client
     }

@@ -377,9 +377,17 @@ impl Ledger {
     pub(super) fn detect_overload(&mut self, by: NodeId, at: RunPoint) {
         let noticed = self.harmful_fault_noticed_by(by);
         self.unclaimed_overload = noticed.is_none().then_some((by, at.time));
-        if let Some(index) =
-            noticed.filter(|&it| !self.faults[it].has_reached_since_recovery(FaultStage::Detected))
-        {
+        // A link that works again, or that only carries answers to a client, fills no queue.
+        let is_revealed = |fault: &FaultRecord| {
+            let words: Vec<&str> = fault.what.split(' ').collect();
+            let is_unrelated = match words[..] {
+                ["cut", _, "c1"] => true,
+                ["cut" | "partition", ..] => !fault.present,
+                _ => false,
+            };
+            !is_unrelated && !fault.has_reached_since_recovery(FaultStage::Detected)
+        };
+        if let Some(index) = noticed.filter(|&it| is_revealed(&self.faults[it])) {
             self.enter_stage(
                 index,
                 FaultStage::Detected,
@@ -393,9 +401,13 @@ impl Ledger {
     /// else the newest harmful fault.
     fn harmful_fault_noticed_by(&self, node: NodeId) -> Option<usize> {
         let is_known = |fault: &FaultRecord| {
+            // A flushed cache lives on only in its symptoms, whichever node notices them.
+            let is_one_off =
+                fault.what.starts_with("fault ") && fault.ended == Some(fault.introduced().time);
             fault.harms()
                 && fault.has_reached_since_recovery(FaultStage::Detected)
-                && fault.reached(FaultStage::Detected).is_some_and(|it| it.by == Some(node))
+                && (is_one_off
+                    || fault.reached(FaultStage::Detected).is_some_and(|it| it.by == Some(node)))
         };
         self.newest_fault_where(is_known).or_else(|| self.newest_fault_where(FaultRecord::harms))
     }

@@ -143,6 +143,15 @@ impl Review<'_> {
         }
         let time = onset.unwrap_or(time);
         if !record.has(Failure) {
+            // Neither the ledger nor a replay without the fault has found a user whom it harmed.
+            let (trial, _) = self.replays.trial(self.session, suspect);
+            let is_harmless = match suspect.is_destructive {
+                true => is_cut && is_successor && trial.first_harm(scene.time).is_none(),
+                false => !relevance.keeps_node_down && trial.changes_nothing(suspect.end),
+            };
+            if is_harmless && fails_now && !relevance.is_needed && !relevance.has_window {
+                return false;
+            }
             if record.reached(Error).is_none_or(|it| it.time > time) {
                 untimed.push(Error);
             }

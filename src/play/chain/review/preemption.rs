@@ -55,11 +55,25 @@ impl Review<'_> {
     pub(super) fn compare_effects(&mut self, suspects: &[Suspect]) {
         let mut effective = vec![true; self.faults.len()];
         let mut harmful = Vec::new();
+        let has_sole_cause = self.scene.service.failed
+            && self.faults.iter().any(|it| {
+                it.record.present && it.is_blamed_now() && !it.relevance.is_tolerated_alone
+            });
         for suspect in suspects {
             let is_unknown = self.replaces_another(suspect, suspects);
             let (trial, _) = self.replays.trial(self.session, suspect);
             effective[suspect.index] = is_unknown || !trial.changes_nothing(suspect.end);
-            let is_blamed = self.faults[suspect.index].is_blamed_now();
+            let fault = &mut self.faults[suspect.index];
+            let is_blamed = fault.is_blamed_now() && !fault.relevance.is_long_over;
+            if has_sole_cause
+                && !is_unknown
+                && !is_blamed
+                && fault.record.present
+                && !fault.relevance.fails_alone
+                && trial.changes_little(suspect.end)
+            {
+                fault.relevance.role.keeps_users_unserved = false;
+            }
             harmful
                 .extend((is_blamed && !trial.adds_no_harm(suspect.end)).then_some(suspect.index));
         }

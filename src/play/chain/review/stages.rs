@@ -3,7 +3,7 @@
 use faultline_sim::faults::FaultStage::{
     Activated, Detected, Error, Failure, Latent, Masked, Recovered,
 };
-use faultline_sim::faults::HistoryEntry;
+use faultline_sim::faults::{FaultRecord, HistoryEntry};
 use faultline_sim::requests::WINDOW;
 use faultline_sim::{Scene, Span, Time};
 
@@ -104,6 +104,13 @@ impl Review<'_> {
             || self.faults.iter().any(|it| it.record.id != own.id && it.record.has(Error));
         let has_rival = matches!(FaultAction::of(own).keyword, "cut" | "slow")
             && self.faults.iter().any(|it| it.record.what != own.what && it.record.has(Detected));
+        let has_own_rival = self.faults.iter().any(|ShownFault { record, relevance, .. }| {
+            let end = |it: &FaultRecord| it.reached(Recovered).map(|it| it.time);
+            record.id != own.id
+                && record.has(Error)
+                && !relevance.is_tolerated_alone
+                && end(record) == end(own)
+        });
         let has_elder = self.faults[..suspect.index].iter().any(|it| it.record.has(Detected));
         // The calls that a defect has left hanging still time out after a crash has ended it.
         let ends_defect =
@@ -143,7 +150,12 @@ impl Review<'_> {
                 && self.scene.error.is_none()
                 && entries.clone().all(|it| it.time == record.introduced().time)
                 && trial.changes_nothing(suspect.end);
-            let is_foreign = (is_slight || is_coincidence)
+            let is_borrowed = stage == Error
+                && has_own_rival
+                && FaultAction::of(record).is_stop()
+                && !record.harms()
+                && trial.changes_nothing(suspect.end);
+            let is_foreign = (is_slight || is_coincidence || is_borrowed)
                 && (stage == Error || is_too_early)
                 && is_dispensable
                 && suspect.alone.is_some()
