@@ -180,6 +180,7 @@ fn closed_breaker_says_that_it_has_too_few_calls() {
         "lab breaker seed=5505; 1067ms slow c1 200ms; 3011ms crash s1; 5771ms pause g1; 7519ms stop",
     );
     assert!(picture.texts().any(|it| it == "Needs 10 calls"));
+    assert_eq!(picture.subject::<Facts>().evidence.unwrap().marker(), 10);
 }
 
 #[test]

@@ -81,6 +81,15 @@ impl Evidence {
         })
     }
 
+    /// Returns the count that the [label](Self::limit_label) names.
+    pub fn marker(&self) -> u32 {
+        if self.calls < self.minimum && self.failed >= self.limit {
+            self.minimum
+        } else {
+            self.limit
+        }
+    }
+
     /// Says when the breaker opens.
     pub fn limit_label(&self, is_closed: bool) -> String {
         let Evidence { limit, minimum, .. } = *self;
@@ -137,7 +146,7 @@ impl Evidence {
                 }
             }
         }
-        draw_limit(sheet, bar, share(limit), &self.limit_label(is_closed));
+        draw_limit(sheet, bar, share(self.marker()), &self.limit_label(is_closed));
     }
 }
 
