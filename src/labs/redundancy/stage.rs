@@ -51,6 +51,8 @@ pub struct Cluster {
 pub struct Server {
     id: NodeId,
     pub health: Health,
+    /// Whether it is slowed down, even if `health` shows a greater fault.
+    is_slow: bool,
     /// Whether the balancer uses this server.
     is_used: bool,
     /// The measured rate at which the balancer sends to this server.
@@ -217,6 +219,11 @@ impl Server {
         let shown = answered_max.min(if is_saturated { limit } else { answered });
         Server {
             id,
+            is_slow: health == Health::Slow
+                || world
+                    .ledger()
+                    .faults()
+                    .any(|it| it.present && it.what.starts_with(&format!("slow {id} "))),
             health,
             is_used,
             load,

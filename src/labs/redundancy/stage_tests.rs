@@ -450,3 +450,11 @@ fn the_rare_groups_of_a_slow_client_are_no_rate() {
     );
     assert!(!drawn.texts().any(|it| it.contains("gets 8")));
 }
+
+#[test]
+fn a_cut_does_not_hide_a_delay() {
+    let drawn = Drawn::after(
+        "lab redundancy seed=6202; 1651ms fault s1 half-speed; 2223ms partition b1 | s1 s2 s3 c1; 3434ms slow s1 200ms; 5792ms stop",
+    );
+    assert!(!drawn.texts().any(|it| it.contains("could answer") || it == "Limit 50"));
+}

@@ -160,7 +160,7 @@ pub fn draw_totals(sheet: &mut Sheet, cluster: &Cluster) {
         return;
     }
     let (all, each) = (cluster.servers.len() as u64, cluster.capacity / SLOTS as u64);
-    if count < all && cluster.servers.iter().all(|it| it.health != Health::Slow) {
+    if count < all && cluster.servers.iter().all(|it| !it.is_slow) {
         let limit = cluster.servers.iter().map(|it| it.limit).sum::<u64>();
         sheet.text(
             xy(1.0, 478.0),

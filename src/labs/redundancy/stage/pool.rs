@@ -258,8 +258,7 @@ impl Card<'_> {
         let width = if self.is_large { 3.0 } else { 1.6 };
         sheet.path(&[xy(within.left - (x - within.right), y), xy(x, y)], stroke(Paint::Ink, width));
         let (limit, excess) = (server.limit, server.excess());
-        let omits_number =
-            server.health == Health::Slow || self.is_large && server.answered == limit;
+        let omits_number = server.is_slow || self.is_large && server.answered == limit;
         let label = if omits_number { tr!("Limit").into() } else { tr!("Limit {limit}") };
         let baseline = (y + 5.0).min(beyond.centre().y - 5.0);
         sheet.text(xy(x + 5.0, baseline), &label, bold(sheet.pick(14.0, 12.0, 12.0), Paint::Ink));
