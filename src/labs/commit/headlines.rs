@@ -71,7 +71,7 @@ fn ending(transfer: &Transfer, world: &World<Node>) -> Option<Claim> {
             if transfer.is_abandoned {
                 claim!(aborted_after_crash)
             } else {
-                claim!(aborted)
+                return transfer.is_vote_failed.then(|| claim!(aborted));
             }
         }
         _ => return None,
@@ -161,6 +161,7 @@ pub fn fact(name: &str, spec: &CommitSpec, world: &World<Node>) -> Option<Fact> 
         "patient" => never_decides_alone(world).into(),
         "decision-travels" => is_decision_travelling(world).into(),
         "aborted" => (transfer.has(Decision::Abort) && !transfer.has(Decision::Commit)).into(),
+        "vote-timed-out" => (transfer.is_vote_failed && !transfer.is_vetoed).into(),
         "abandoned" => transfer.is_abandoned.into(),
         "poor" => banks(&|it| transfer.lacks_funds && it == payer(transfer.number)),
         "locked" => banks(&|it| accounts[it].is_locked()),

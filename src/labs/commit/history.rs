@@ -42,6 +42,8 @@ pub struct Transfer {
     pub lacks_funds: bool,
     /// Whether the coordinator aborted because a no vote reached it.
     pub is_vetoed: bool,
+    /// Whether the coordinator aborted during the vote, after a no or a timeout.
+    pub is_vote_failed: bool,
     /// Whether the coordinator restarted without having decided, which means an abort.
     pub is_abandoned: bool,
 }
@@ -178,6 +180,8 @@ impl History {
                     _ => None,
                 });
             }
+            transfer.is_vote_failed |=
+                transfer.number == self.latest && world.fired().any(|it| it == Rule::DecideAbort);
             transfer.is_vetoed |= transfer.number == self.latest
                 && matches!(world.last().happening, StepKind::Deliver { .. })
                 && world.fired().any(|it| it == Rule::DecideAbort);
