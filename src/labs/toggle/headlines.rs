@@ -111,7 +111,7 @@ pub fn claims(
                 _ => claim!(omitted, features),
             }
         }
-        [_, _, ..] if !others.is_empty() => claim!(omitted_several, features),
+        [_, _, ..] => claim!(omitted_several, features),
         _ => claim!(omitted, features),
     };
     vec![claim]

@@ -164,6 +164,10 @@ impl Spec<PathNode<Shop>> for ToggleSpec {
         {
             return Some(msg!("pages cannot load").into());
         }
+        // Load alone turns features off, so they are not counted with those that have failed.
+        let has_failed = |it: &Feature| off(it) && !shop.is_off_for_threads(*it);
+        let only_failed = gateway.health.is_healthy() && ALL_FEATURES.iter().any(has_failed);
+        let off = |it: &Feature| if only_failed { has_failed(it) } else { off(it) };
         if ALL_FEATURES.into_iter().filter(off).count() > 1 {
             return Some(msg!("several features are off").into());
         }

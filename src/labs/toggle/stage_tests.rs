@@ -224,3 +224,11 @@ fn rate_is_omitted_while_it_is_far_from_the_total_of_the_served_count() {
         assert!(!drawn.texts().any(|it| it.contains("in 1 s")), "{run}");
     }
 }
+
+#[test]
+fn the_error_leaves_out_features_that_load_has_turned_off() {
+    let drawn = Drawn::after(
+        "lab toggle seed=5664; 2627ms pause s1; 2861ms partition d1 | c1 g1 s1 s2 s3 s4; 3301ms resume s1; 3697ms stop",
+    );
+    assert!(drawn.scene.error.unwrap().contains("one-click payment"));
+}
