@@ -40,7 +40,9 @@ pub fn claim(world: &World<Node>, requests: &RequestLog, spec: &VersionsSpec) ->
             && requests.service().failed
             && users_state(world)?.pending.is_none() =>
         {
-            Some(claim!(last_request_failed))
+            request_claim(world, guard, spec.absences, true)
+                .filter(|it| ["no_tiebreaker", "too_few_answers"].contains(&it.id))
+                .or_else(|| Some(claim!(last_request_failed)))
         }
         true if is_sporadic && !can_compare => Some(claim!(some_requests_fail)),
         true => statistics_claim(world, &spec.tally)

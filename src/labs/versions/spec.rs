@@ -225,8 +225,10 @@ impl Spec<Node> for VersionsSpec {
         for rule in world.fired() {
             match rule {
                 Rule::Ask => {
-                    // A manual request replaces the pending request, and gets a new deadline.
-                    log.withdraw(0);
+                    // A manual request replaces the pending request. It gets a new deadline, unless no answer can come.
+                    if stage::is_connected(world, USERS) {
+                        log.withdraw(0);
+                    }
                     log.send(Request::of(0, world.config().request_timeout()));
                 }
                 Rule::GetAnswer if is_wrong() => log.answer(0, Outcome::Wrong),

@@ -210,3 +210,11 @@ fn only_the_checker_waits_for_votes() {
     );
     assert!(!drawn.texts().any(|it| it.contains("Waits for")));
 }
+
+#[test]
+fn asking_again_across_a_cut_keeps_the_deadline() {
+    let drawn = Drawn::after(
+        "lab versions seed=7013; 1197ms cut g1 c1; 2509ms fault v1 program set; 2509ms fault v2 program text; 2509ms fault v3 program swaps; 2509ms command c1 sort 4 2 7 4; 4691ms set method 1; 4691ms command c1 sort 4 2 7 4; 7720ms stop",
+    );
+    assert!(drawn.scene.service.failed);
+}
