@@ -53,6 +53,12 @@ pub fn claims(
         }
         () if last.bad > last.refused && was_interrupted(world) => None,
         () if last.refused == 0 && failing == total => Some(claim!(collapsed, load, capacity)),
+        () if last.bad > last.refused
+            && accepts_every_call(world)
+            && (last.refused > 0 || requests.is_service_fading(world.now())) =>
+        {
+            Some(claim!(accepting_too_much))
+        }
         () if last.refused == 0 && requests.is_service_fading(world.now()) => None,
         () if last.refused == 0 => Some(claim!(collapsing, load, capacity)),
         () if accepts_every_call(world) => {
