@@ -270,7 +270,7 @@ fn heard(
     let count = |order| orders.iter().filter(|(_, it)| *it == order).count();
     let is_revised = orders.iter().any(|(it, order)| *order != received_order(world, *it, general));
     let rule = match world.node(general) {
-        None => tr!("Lost in the crash"),
+        None => tr!("Unknown"),
         Some(it) if it.battle.is_none() && !it.order_timed_out => tr!("Waits for an order"),
         Some(it) if it.order_timed_out => tr!("Silence means retreat"),
         Some(_) if has_missed_battle(world, spec, general) || is_late(world, general) => {
