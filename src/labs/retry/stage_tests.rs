@@ -251,3 +251,11 @@ fn error_stays_true_when_the_chain_shows_it_later() {
     let picture = Drawn::after("lab retry seed=1; 1s crash d1; 4s stop");
     assert!(picture.scene.error.is_some_and(|it| !it.contains("recent")));
 }
+
+#[test]
+fn abandoned_retries_behind_a_service_are_not_drawn_as_first_tries() {
+    let picture = Drawn::after("lab retry seed=6386; 2744ms pause d1; 9s stop");
+    let facts = picture.subject::<Facts>();
+    let call = facts.pool.queued[0];
+    assert!(call.is_abandoned && facts.abandoned_paint(call) == faultline_picture::Paint::Surface);
+}

@@ -9,9 +9,9 @@ use faultline_sim::{Condition, tr, trn};
 use super::callers::draw_try;
 use super::{DOTS_MAX, Facts, Hop};
 
-fn draw_call(sheet: &mut Sheet, place: Rect, call: Call) {
+fn draw_call(sheet: &mut Sheet, place: Rect, call: Call, facts: &Facts) {
     if call.is_abandoned {
-        let brush = fill(if call.is_retry { Paint::Lit } else { Paint::PaleBlue });
+        let brush = fill(facts.abandoned_paint(call));
         let (centre, radius) = (place.centre(), place.width() / 2.0);
         sheet.circle(centre, radius, brush.edge(Paint::Line, (radius * 0.09).clamp(0.9, 1.5)));
         sheet.icon(
@@ -26,6 +26,15 @@ fn draw_call(sheet: &mut Sheet, place: Rect, call: Call) {
 }
 
 impl Facts {
+    /// Once a service has given up a call, it no longer knows whether a retry had caused it.
+    pub fn abandoned_paint(&self, call: Call) -> Paint {
+        match call.is_retry {
+            _ if self.hops.len() > 1 => Paint::Surface,
+            true => Paint::Lit,
+            false => Paint::PaleBlue,
+        }
+    }
+
     pub(super) fn draw_database(&self, sheet: &mut Sheet, card: Rect) {
         let server = &self.database().server;
         let [left, top, right, bottom] = sheet.pick(
@@ -167,7 +176,9 @@ impl Facts {
         let free: Vec<_> =
             (calls.len()..count).map(|index| Rect::around(place(index).centre(), radius)).collect();
         sheet.rects(&free, radius, brush);
-        draw_calls(sheet, tray, &calls, &self.pool.queue_label().0, &draw_call);
+        draw_calls(sheet, tray, &calls, &self.pool.queue_label().0, &|sheet, at, it| {
+            draw_call(sheet, at, it, self)
+        });
         self.draw_queue_notes(sheet, tray, &calls);
     }
 
@@ -242,7 +253,8 @@ impl Facts {
             let row = xywh(tray.left, card.bottom - 57.0, 168.0, 52.0);
             let down = [tray.bottom + 3.0, row.top].map(|y| xy(row.centre().x, y));
             sheet.arrow(&down, stroke(Paint::Line, 1.6));
-            self.pool.draw_threads(sheet, row, 1.2, &draw_call);
+            self.pool
+                .draw_threads(sheet, row, 1.2, &|sheet, at, it| draw_call(sheet, at, it, self));
             let drop = if sheet.text_width(&label, style) > 120.0 { 22.0 } else { 31.0 };
             sheet.text(xy(row.right + 8.0, row.top + drop), &label, style.wrap(120.0));
             return;
@@ -268,7 +280,7 @@ impl Facts {
             );
         }
         let slots = Rect { top: drum.top + sheet.pick(84.0, 26.0, 0.0), ..drum.inset(gap * 0.55) };
-        self.pool.draw_threads(sheet, slots, 1.45, &draw_call);
+        self.pool.draw_threads(sheet, slots, 1.45, &|sheet, at, it| draw_call(sheet, at, it, self));
         let at = drum.at(0.5, 1.0).moved(0.0, sheet.pick(35.0, 16.0, 0.0));
         sheet.text(at, &label, style.centred().wrap(sheet.pick(150.0, 102.0, 0.0)));
     }
