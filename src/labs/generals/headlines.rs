@@ -4,14 +4,17 @@ use faultline_sim::{Claim, Condition, Fact, NodeId, World, claim};
 
 use super::battle::{COMMANDER, Order};
 use super::faults::Faults;
+use super::lies::misled_generals;
 use super::node::General;
 use super::spec::{GeneralsSpec, live_generals};
-use super::stage::{State, generals_who_chose, has_missed_battle, liars, state};
+use super::stage::{Outcome, State, generals_who_chose, has_missed_battle, liars, outcome, state};
 
 pub fn claims(world: &World<General>, spec: &GeneralsSpec) -> Vec<Claim> {
     let liars: Vec<NodeId> = liars(world).into_iter().filter(|it| is_up(world, *it)).collect();
-    if !spec.misled().is_empty() {
-        if spec.have_settings_changed(world) {
+    let is_split = !spec.misled().is_empty();
+    // A battle stays lost when the misled general stops.
+    if is_split || spec.has_later_fault(world) && outcome(world, spec) == Outcome::Lost {
+        if is_split && spec.have_settings_changed(world) {
             return vec![claim!(split_before_change)];
         }
         if spec.has_later_fault(world) {
@@ -216,6 +219,7 @@ pub fn fact(
         "deciding" => live_generals(world).any(General::is_waiting_for_reports).into(),
         "rare-requests" => true.into(),
         "outdated-answers" => spec.is_result_outdated(world).into(),
+        "battle-lost" => (!misled_generals(&spec.last_battle).is_empty()).into(),
         "later-fault" => spec.has_later_fault(world).into(),
         "new-settings" => spec.have_settings_changed(world).into(),
         "lie-heard" => spec.was_lie_heard.into(),

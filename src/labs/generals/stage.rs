@@ -205,6 +205,13 @@ impl Facts {
         let battle = world.node(focus).and_then(|it| it.battle.as_ref());
         // An old plan is drawn only if it may have lost the battle.
         let armies = spec.last_battle.iter().chain(&spec.truthful_traitors).map(|&(id, order)| {
+            // A traitor's army would be taken for one of the loyal armies that split.
+            if spec.untested_lie.is_none()
+                && outcome(world, spec) == Outcome::Lost
+                && spec.truthful_traitors.contains(&(id, order))
+            {
+                return (id, State::Traitor);
+            }
             let is_shared =
                 spec.last_battle.iter().any(|it| it.1 == order && !spec.absentees.contains(&it.0));
             let is_harmless = misled.is_empty() || is_shared && !misled.contains(&id);
@@ -441,7 +448,7 @@ fn lie_input(liar: NodeId, to: NodeId, order: Order) -> Input {
     Input::Fault(liar, format!("tell {to} {}", order.as_str()))
 }
 
-fn outcome(world: &World<General>, spec: &GeneralsSpec) -> Outcome {
+pub fn outcome(world: &World<General>, spec: &GeneralsSpec) -> Outcome {
     let loyal_count = usize::from(world.config().generals) - liars(world).len();
     // Until an order reaches a lieutenant, the picture still shows the last battle.
     let is_outdated = spec.is_result_outdated(world);

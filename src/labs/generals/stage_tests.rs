@@ -423,3 +423,12 @@ fn outvoted_silence_does_not_explain_an_attack() {
     );
     assert_eq!(drawn.subject::<Facts>().heard.rule, "The majority decides");
 }
+
+#[test]
+fn a_traitor_is_not_drawn_among_the_loyal_armies() {
+    let drawn = Drawn::after(
+        "lab generals seed=5985; 3581ms partition n3 | n1 n2 n4; 5480ms fault n3 tell n2 retreat; 7552ms crash n1; 11027ms stop",
+    );
+    let facts = drawn.subject::<Facts>();
+    assert_eq!(facts.army(facts.generals[2]), State::Traitor);
+}
