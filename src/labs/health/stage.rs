@@ -125,11 +125,16 @@ impl ServerView {
 impl Facts {
     pub fn new(
         world: &World<Node>,
-        servers: Vec<ServerView>,
+        mut servers: Vec<ServerView>,
         traffic: Traffic,
         has_database: bool,
         alerts: u64,
     ) -> Facts {
+        let is_balancer_behind = has_backlog(world, BALANCER, world.config().request);
+        // Such a balancer times out on answers that it has not read, which says nothing about the server.
+        for result in servers.iter_mut().flat_map(|it| &mut it.recent_checks) {
+            *result = result.filter(|is_good| *is_good || !is_balancer_behind);
+        }
         let floor = match world.node(BALANCER) {
             Some(Node::Balancer(_)) => (world.config().floor * servers.len() as u64).div_ceil(100),
             _ => 0,
@@ -139,7 +144,7 @@ impl Facts {
             traffic,
             has_database,
             is_database_slow: has_database && !world.is_prompt(DATABASE),
-            is_balancer_behind: has_backlog(world, BALANCER, world.config().request),
+            is_balancer_behind,
             has_deep_checks: has_deep_checks(world),
             floor,
             alerts,

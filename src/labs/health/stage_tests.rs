@@ -262,3 +262,13 @@ fn error_of_a_second_fault_is_about_its_own_server() {
     let picture = Drawn::after("lab health seed=1; 1s crash s1; 3s pause s4; 4s stop");
     assert_eq!(picture.scene.error, after("3s pause s4; 4s stop").scene.error);
 }
+
+#[test]
+fn unread_answers_are_not_drawn_as_failed_checks() {
+    let drawn = Drawn::after(
+        "lab health seed=63; 2869ms slow b1 200ms; 5186ms partition s5 | d1 x1 s1 s2 s3 s4 b1 o1 c1; 6451ms stop",
+    );
+    assert!(
+        drawn.subject::<Facts>().servers.iter().all(|it| !it.recent_checks.contains(&Some(false)))
+    );
+}
