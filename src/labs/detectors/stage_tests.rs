@@ -417,3 +417,11 @@ fn the_isolation_of_the_monitor_is_not_that_of_a_node() {
     let drawn = after("1s partition m1 | n1 n2 n3 n4; 3s stop");
     assert!(!drawn.texts().any(|it| it.ends_with("cut off")));
 }
+
+#[test]
+fn one_pause_is_not_drawn_as_two() {
+    let drawn = Drawn::after(
+        "lab detectors seed=739; 3389ms slow m1 200ms; 4665ms slow n4 200ms; 5214ms pause n4; 6483ms stop",
+    );
+    assert!(drawn.texts().all(|it| !it.contains("was paused")));
+}

@@ -204,6 +204,9 @@ impl Trace {
         let is_long = is_long(now.since(ended.start), config.interval);
         // A lag spans many silences, so a harmless one says nothing about whether it fooled a detector.
         let is_lag = ended.is_monitor_late || matches!(ended.fault, Some((NodeState::Slow, _)));
+        // An old heartbeat does not end a pause or a cut.
+        let is_ongoing = matches!(ended.fault, Some((it @ (NodeState::Paused | NodeState::CutOff), _))
+            if it == NodeState::of(world, self.node, MONITOR));
         if ended.is_crash() {
             // A heartbeat that was sent before the crash does not end it. A lagging or absent monitor could not judge it.
             let is_unjudged =
@@ -211,7 +214,9 @@ impl Trace {
             if world.node(self.node).is_some() && !is_unjudged {
                 self.crash = Some(Silence { end: Some(now), ..ended });
             }
-        } else if is_long && !is_lag || DetectorKind::ALL.into_iter().any(has_alarm) {
+        } else if !is_ongoing
+            && (is_long && !is_lag || DetectorKind::ALL.into_iter().any(has_alarm))
+        {
             self.earlier = Some(Silence { end: Some(now), ..ended });
         }
         self.add_beat(now, true);
