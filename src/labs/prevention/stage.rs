@@ -133,8 +133,19 @@ impl Release {
             _ => (release.old_counts, RequestCounts::default()),
         });
         let (old_counts, new_counts) = counts.unwrap_or_default();
-        let groups = user_groups(world, recent, has_timeouts, &plan);
+        let mut groups = user_groups(world, recent, has_timeouts, &plan);
         let new_users = new_version_percent(world, &plan);
+        let works = |it| is_connected_to_router(world, it) && world.is_prompt(it);
+        // Timeouts that the canary's users had with the old server would be taken for the new version's.
+        if (1..100).contains(&new_users)
+            && failed_requests == 0
+            && recent[0].failed < recent[0].total
+            && world.is_prompt(ROUTER)
+            && [USERS, SERVERS[plan.new_server_index()]].into_iter().all(works)
+            && !works(SERVERS[plan.traffic_split.old_server_index])
+        {
+            (groups[0].failing, groups[0].has_timeouts) = (0, false);
+        }
         let load = (config.rate * new_users).div_ceil(100);
         Release {
             phase: plan.phase,

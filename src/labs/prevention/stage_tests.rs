@@ -318,3 +318,11 @@ fn nobody_looks_spared_while_every_answer_is_late() {
     );
     assert!(drawn.subject::<Release>().groups[1].failing == 90);
 }
+
+#[test]
+fn timeouts_of_the_old_version_are_not_drawn_in_the_canary() {
+    let drawn = Drawn::after(
+        "lab prevention seed=9969; 2019ms set step_percent 25; 2019ms fault r1 load-bug; 2019ms command r1 release; 2765ms cut s1 g1; 5117ms stop",
+    );
+    assert_eq!(drawn.subject::<Release>().groups[0].failing, 0);
+}
