@@ -52,7 +52,11 @@ pub fn claim(world: &World<Node>, requests: &RequestLog) -> Option<Claim> {
     }
     if safety != StripeSafety::Unreadable && requests.service().failed && !disks.is_empty() {
         // A slow disk holds its chunks, but may not deliver them in time.
-        let are_prompt = all().all(|it| world.is_prompt(it) || !is_connected(it));
+        let are_prompt = all().all(|it| {
+            world.is_prompt(it)
+                || !is_connected(it)
+                || (0..config.stripes).all(|stripe| !holds_chunk(world, it, stripe))
+        });
         return are_prompt.then(|| claim!(enough_disks));
     }
     if safety == StripeSafety::Unreadable
