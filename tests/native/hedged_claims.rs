@@ -193,3 +193,35 @@ fn a_masked_fault_has_no_unclear_error() {
             .is_unclear
     );
 }
+
+#[test]
+fn a_count_that_rests_on_one_late_answer_says_so() {
+    let run = "pbft seed=1; 2167ms fault n1 equivocate; 4783ms fault n2 equivocate; 6640ms crash n1; 8866ms restart n1";
+    let late =
+        count("request seed=4596; 1268ms pause s1; 1667ms crash s1; 4426ms restart s1", 4_688)
+            .period;
+    assert!(late.is_some());
+    assert_eq!(count(run, 11_262).period, late);
+}
+
+#[test]
+fn a_stage_that_a_later_stop_has_hidden_is_left_open() {
+    assert!(
+        timed_step(
+            "redundancy seed=6540; 2346ms pause s1; 3248ms crash c1; 4962ms restart c1",
+            7_528,
+            0,
+            Failure
+        )
+        .is_unclear
+    );
+    assert_eq!(step("workbench seed=2707; 2043ms partition n2 | n1 n3 n4 n5; 4969ms crash n5; 6246ms pause n2", 8_915, 0, Recovered).reached, None);
+}
+
+#[test]
+fn a_node_that_is_still_down_with_its_error_has_no_unclear_recovery() {
+    assert!(
+        !timed_step("checkpoint seed=6465; 3711ms crash w1; 4019ms crash c1", 7_116, 0, Recovered)
+            .is_unclear
+    );
+}

@@ -3,7 +3,8 @@
 use faultline::sim::faults::FaultStage::{Detected, Error, Failure, FalseAlarm};
 
 use crate::neighbouring_faults::shown_fault;
-use crate::sampled_moments::{headline, step};
+use crate::overlapping_faults::session_at;
+use crate::sampled_moments::{faults, headline, step};
 use crate::separate_stages::reached_stages;
 
 #[test]
@@ -195,7 +196,8 @@ fn a_fault_that_only_shifts_a_failure_is_not_named() {
             9_331,
         ),
     ] {
-        assert_eq!(headline(run, ms).added.last(), Some(&"slow"), "{run}");
+        let added = headline(run, ms).added;
+        assert!(added.contains(&"slow") && added.iter().all(|it| !it.contains("fault")), "{run}");
     }
 }
 
@@ -217,4 +219,22 @@ fn an_unused_cut_is_not_put_above_recent_failures() {
             .id,
         "link_cut"
     );
+}
+
+#[test]
+fn a_second_fault_that_the_trouble_needs_is_named() {
+    assert!(
+        headline(
+            "conflicts seed=5982; 2897ms command c2 add tea; 4714ms crash n1; 5469ms cut c2 n2",
+            7_482
+        )
+        .added
+        .contains(&"crashed")
+    );
+    assert!(headline("pbft seed=7052; 3289ms cut c1 n2; 4508ms crash n3; 6014ms fault n1 equivocate; 6945ms heal all", 8_520).added.contains(&"crashed"));
+    let (run, ms) = (
+        "generals seed=7940; 3709ms cut n2 n3; 5100ms partition n2 | n1 n3 n4; 7569ms heal all",
+        9_206,
+    );
+    assert!(headline(run, ms).sentence.text.contains(&faults(&session_at(run, ms))[1].label));
 }

@@ -72,7 +72,7 @@ pub(super) fn captions(
                 ""
             }
             FaultStage::Failure
-                if !fault.record.harms()
+                if (!fault.record.harms() || scene.is_some_and(has_stopped_client))
                     && fault.timing.alone_at(FaultStage::Failure).is_some() =>
             {
                 ""
@@ -261,6 +261,11 @@ fn only_worsened(scene: &Scene, fault: &ShownFault) -> bool {
     fault.relevance.is_tolerated_alone
         && !scene.service.failed
         && began_during_failure(&fault.record, scene)
+}
+
+/// Returns whether a client has been stopped at some time, which can hide the deadlines of its requests.
+fn has_stopped_client(scene: &Scene) -> bool {
+    scene.faults.iter().any(|it| pending::stops_client(scene, it))
 }
 
 /// Returns whether a defect needed something else, such as more load, to take effect.

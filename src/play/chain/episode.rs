@@ -179,6 +179,16 @@ fn is_in_the_way(scene: &Scene, fault: &FaultRecord, recovery: &HistoryEntry) ->
     let is_untested = are_clients_stopped(scene)
         && fault.has(FaultStage::Failure)
         && scene.faults.iter().any(had_stopped);
+    // The stop of an isolated node may only have taken it out of the count.
+    let is_uncounted = FaultAction::of(fault).isolated_node(scene).is_some_and(|node| {
+        let mut later = scene
+            .faults
+            .iter()
+            .filter(|it| it.id > fault.id && it.introduced().time <= recovery.time);
+        later.any(|it| {
+            it.present && FaultAction::of(it).is_stop() && FaultAction::of(it).targets(node)
+        })
+    });
     // Some labs end the error of an unnoticed fault with its detection, which repairs nothing.
     let is_only_noticed = scene.faults.len() > 1
         && !fault.has(FaultStage::Failure)
@@ -191,5 +201,5 @@ fn is_in_the_way(scene: &Scene, fault: &FaultRecord, recovery: &HistoryEntry) ->
         && fault.has(FaultStage::Failure)
         && bars.iter().skip((recovery.time.0 / width.0) as usize).all(|it| it.served() == 0);
     fault.present && (has_relapsed(fault, recovery) && !has_adapted || is_only_late)
-        || blocks(fault) && (is_unhandled || is_untested || is_only_noticed)
+        || blocks(fault) && (is_unhandled || is_untested || is_uncounted || is_only_noticed)
 }

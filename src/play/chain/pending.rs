@@ -96,6 +96,13 @@ pub(super) fn is_unclear(scene: &Scene, shown: &ShownFault, stage: FaultStage) -
                         || shown.timing.alone_at(stage).is_some())
             }
             _ if shown.relevance.keeps_node_down && !shown.relevance.are_all_served => false,
+            _ if fault.present
+                && fault.harms()
+                && shown.relevance.has_present_error
+                && !shown.relevance.are_all_served =>
+            {
+                false
+            }
             _ if fault.present && shown.is_blamed_now() && scene.service.failed => false,
             _ => fault.has(FaultStage::Error) || fault.has(FaultStage::Detected),
         }

@@ -5,6 +5,7 @@
 //! because they must judge every step quickly.
 
 mod detection;
+mod effects;
 mod failure;
 mod preemption;
 mod stages;
@@ -97,6 +98,7 @@ impl BlameReview {
         if !is_harmless {
             review.acquit_preempted(&suspects);
             review.acquit_harmless(&suspects);
+            review.discount_chance(&suspects);
             review.compare_effects(&suspects);
         }
         if let Some(log) = session.run().requests() {

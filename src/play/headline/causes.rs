@@ -113,7 +113,10 @@ impl Situation<'_> {
                         || is_named(it)
                         || is_continued(it, &all))
                     && (it.record.harms() || it.is_active() && !it.shown.relevance.is_long_over)
-                    && it.shown.relevance.role.keeps_users_unserved
+                    && (it.shown.relevance.role.keeps_users_unserved
+                        || named.entry.is_some_and(|entry| {
+                            it.shown.bearing(entry.id) == Some(Bearing::Cause)
+                        }))
             };
             let partner = all.iter().find(is_partner).filter(|_| causes.is_empty());
             if let Some(other) = partner.or(all.iter().find(is_past_cause)) {

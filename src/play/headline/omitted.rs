@@ -7,6 +7,7 @@ use super::causes::Named;
 use super::general::Situation;
 use super::served::clients;
 use super::suspects::{Reach, Suspect};
+use crate::chain::Bearing;
 
 impl Situation<'_> {
     /// Names a fault that keeps users unserved, and is neither `named` by the lab's words nor in the `added` sentences.
@@ -56,7 +57,17 @@ impl Situation<'_> {
             })
             .filter(|it| !is_named(it));
         let describe = |it: &Suspect| self.describe(&[it], named, &all).into_iter().next();
-        if let Some(cause) = unnamed.clone().find(is_cause) {
+        if let Some(mut cause) = unnamed.clone().find(is_cause) {
+            // Of two past faults, the reader expects the one that the words are about.
+            let is_subject = |it: &&Suspect| {
+                !it.record.present
+                    && named
+                        .entry
+                        .is_some_and(|entry| it.shown.bearing(entry.id) == Some(Bearing::Cause))
+            };
+            if !cause.record.present && added.is_empty() {
+                cause = unnamed.clone().find(is_subject).unwrap_or(cause);
+            }
             let is_first = !all.iter().any(&is_named);
             return match cause.record.present {
                 // Without requests, an old fault may merely have shifted later random events.

@@ -310,7 +310,8 @@ fn caveat(log: &RequestLog, scene: &Scene, are_all_served: bool) -> Option<&'sta
             || fault.present && (action.is_stop() || action.is_cut() && !joins_clients)
     };
     let is_one_client = matches!(log.audience(), Audience::Clients(_, 1) | Audience::Items(..));
-    if is_one_client && log.is_latest_answer_late() {
+    let is_one_served = matches!(log.audience(), Audience::Clients(_, 2)) && !are_all_served;
+    if (is_one_client || is_one_served) && log.is_latest_answer_late() {
         return Some(tr!("(late)"));
     }
     if swamped_client(scene).is_some() {

@@ -142,16 +142,27 @@ impl Review<'_> {
             return false;
         }
         let time = onset.unwrap_or(time);
-        if !record.has(Failure) {
-            // Neither the ledger nor a replay without the fault has found a user whom it harmed.
+        if fails_now && !relevance.is_needed && !relevance.has_window {
+            // The failure that the fault has alone may not be the one that has occurred.
             let (trial, _) = self.replays.trial(self.session, suspect);
+            let has_elder = all.iter().any(|it| it.index < suspect.index && it.fails_alone());
             let is_harmless = match suspect.is_destructive {
-                true => is_cut && is_successor && trial.first_harm(scene.time).is_none(),
-                false => !relevance.keeps_node_down && trial.changes_nothing(suspect.end),
+                true => {
+                    is_cut
+                        && is_successor
+                        && !record.has(Failure)
+                        && trial.first_harm(scene.time).is_none()
+                }
+                false => {
+                    has_elder && !relevance.keeps_node_down && trial.changes_nothing(suspect.end)
+                }
             };
-            if is_harmless && fails_now && !relevance.is_needed && !relevance.has_window {
+            if is_harmless {
+                relevance.is_sufficient &= suspect.is_destructive;
                 return false;
             }
+        }
+        if !record.has(Failure) {
             if record.reached(Error).is_none_or(|it| it.time > time) {
                 untimed.push(Error);
             }

@@ -13,7 +13,7 @@ use crate::headline::has_goal_window;
 
 impl Review<'_> {
     /// Returns whether a fault has ended another. Its replay then proves nothing, because the other remains in it.
-    fn replaces_another(&self, suspect: &Suspect, all: &[Suspect]) -> bool {
+    pub(super) fn replaces_another(&self, suspect: &Suspect, all: &[Suspect]) -> bool {
         let ShownFault { record, relevance, .. } = &self.faults[suspect.index];
         let start = record.introduced().time;
         // A partition that is left out still ends the earlier one, but a crowd's overload can hide the difference.
@@ -49,57 +49,6 @@ impl Review<'_> {
             }
         }
         harmless.into_iter().filter(|_| has_cause).for_each(|it| clear(&mut self.faults[it]));
-    }
-
-    /// Notes which faults have changed no outcome, and which share their failure, if another fault has done harm.
-    pub(super) fn compare_effects(&mut self, suspects: &[Suspect]) {
-        let mut effective = vec![true; self.faults.len()];
-        let mut harmful = Vec::new();
-        let has_sole_cause = self.scene.service.failed
-            && self.faults.iter().any(|it| {
-                it.record.present && it.is_blamed_now() && !it.relevance.is_tolerated_alone
-            });
-        for suspect in suspects {
-            let is_unknown = self.replaces_another(suspect, suspects);
-            let (trial, _) = self.replays.trial(self.session, suspect);
-            effective[suspect.index] = is_unknown || !trial.changes_nothing(suspect.end);
-            let fault = &mut self.faults[suspect.index];
-            let is_blamed = fault.is_blamed_now() && !fault.relevance.is_long_over;
-            if has_sole_cause
-                && !is_unknown
-                && !is_blamed
-                && fault.record.present
-                && !fault.relevance.fails_alone
-                && trial.changes_little(suspect.end)
-            {
-                fault.relevance.role.keeps_users_unserved = false;
-            }
-            harmful
-                .extend((is_blamed && !trial.adds_no_harm(suspect.end)).then_some(suspect.index));
-        }
-        let explains = |it: &ShownFault| match self.scene.service.failed {
-            true => it.is_blamed_now(),
-            false => it.relevance.holds_up_users,
-        };
-        let mut leaders = self.faults.iter().filter(|it| !it.relevance.role.is_outweighed);
-        if self.scene.service.failed && leaders.all(|it| it.is_bystander) {
-            harmful.iter().for_each(|it| self.faults[*it].relevance.role.is_outweighed = false);
-        }
-        let is_explained = self.faults.iter().zip(&effective).any(|it| *it.1 && explains(it.0));
-        for (index, ShownFault { record, relevance, .. }) in self.faults.iter_mut().enumerate() {
-            let is_idle = !effective[index];
-            relevance.is_ineffective = is_explained
-                && is_idle
-                && !record.has(Failure)
-                && !relevance.role.keeps_users_unserved;
-            relevance.shares_failure |= record.harms()
-                && harmful.iter().any(|it| *it != index)
-                && if is_idle {
-                    relevance.fails_alone
-                } else {
-                    !relevance.is_sufficient && !relevance.role.harms_alone && !relevance.stalls
-                };
-        }
     }
 
     /// Returns whether users have fared no worse with a fault than without it.

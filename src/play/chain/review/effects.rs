@@ -1,0 +1,85 @@
+//! Checks the [roles](crate::chain::roles), which describe one moment, against each fault's effect on the whole run.
+
+use faultline_sim::faults::FaultStage::{Activated, Error, Failure};
+
+use super::Review;
+use crate::chain::ShownFault;
+use crate::chain::suspects::Suspect;
+use crate::headline::clients;
+
+impl Review<'_> {
+    /// Takes its share from a fault that has only shifted the moments at which another one makes users fail.
+    pub(super) fn discount_chance(&mut self, suspects: &[Suspect]) {
+        let is_enough = |it: &ShownFault| {
+            it.record.present && it.is_blamed_now() && !it.relevance.is_tolerated_alone
+        };
+        // Each of several clients may have its own obstacle.
+        if !self.scene.service.failed
+            || clients(self.scene).count() > 1
+            || !self.faults.iter().any(is_enough)
+        {
+            return;
+        }
+        for suspect in suspects {
+            let fault = &self.faults[suspect.index];
+            let is_chance = fault.record.present
+                && fault.record.has(Activated)
+                && !fault.is_blamed_now()
+                && !fault.relevance.fails_alone
+                && !self.replaces_another(suspect, suspects)
+                && self.replays.trial(self.session, suspect).0.changes_little(suspect.end);
+            self.faults[suspect.index].relevance.role.keeps_users_unserved &= !is_chance;
+        }
+    }
+
+    /// Notes which faults have changed no outcome, and which share their failure, if another fault has done harm.
+    pub(super) fn compare_effects(&mut self, suspects: &[Suspect]) {
+        let (mut idle, mut harmful) = (Vec::new(), Vec::new());
+        for suspect in suspects {
+            let is_unknown = self.replaces_another(suspect, suspects);
+            let (trial, _) = self.replays.trial(self.session, suspect);
+            let fault = &mut self.faults[suspect.index];
+            if !is_unknown && trial.changes_nothing(suspect.end) {
+                idle.push(suspect.index);
+            } else if is_missed(fault) {
+                fault.relevance.role.keeps_users_unserved = true;
+            } else if fault.is_blamed_now()
+                && !fault.relevance.is_long_over
+                && !trial.adds_no_harm(suspect.end)
+            {
+                harmful.push(suspect.index);
+            }
+        }
+        let has_failed = self.scene.service.failed;
+        let mut leaders = self.faults.iter().filter(|it| !it.relevance.role.is_outweighed);
+        if has_failed && leaders.all(|it| it.is_bystander) {
+            harmful.iter().for_each(|it| self.faults[*it].relevance.role.is_outweighed = false);
+        }
+        let is_explained = self.faults.iter().enumerate().any(|(index, it)| {
+            !idle.contains(&index)
+                && if has_failed { it.is_blamed_now() } else { it.relevance.holds_up_users }
+        });
+        for (index, ShownFault { record, relevance, .. }) in self.faults.iter_mut().enumerate() {
+            let is_idle = idle.contains(&index);
+            let is_enough =
+                relevance.is_sufficient || relevance.role.harms_alone || relevance.stalls;
+            relevance.is_ineffective = is_explained
+                && is_idle
+                && !record.has(Failure)
+                && !relevance.role.keeps_users_unserved;
+            relevance.shares_failure |= record.harms()
+                && harmful.iter().any(|it| *it != index)
+                && if is_idle { relevance.fails_alone } else { !is_enough };
+        }
+    }
+}
+
+/// Returns whether a stopped replica has no error of its own, but a waiting request lacks its vote.
+fn is_missed(ShownFault { record, relevance, .. }: &ShownFault) -> bool {
+    relevance.hits_one_of_many
+        && !record.has(Error)
+        && relevance.are_users_waiting
+        && relevance.has_held_up
+        && !relevance.has_window
+        && !relevance.role.is_unrelated
+}
