@@ -225,3 +225,48 @@ fn a_node_that_is_still_down_with_its_error_has_no_unclear_recovery() {
             .is_unclear
     );
 }
+
+#[test]
+fn a_weakness_that_has_ended_is_listed_like_an_ended_fault() {
+    let heading = |(run, ms)| {
+        let list = headline(run, ms).other_faults;
+        list.rsplit(". ").next().unwrap().split(':').next().unwrap().to_string()
+    };
+    assert_eq!(
+        heading(("replication seed=5796; 3750ms crash n5; 4146ms set read_quorum 3", 5_220)),
+        heading((
+            "system seed=4020; 2331ms crash web3; 5112ms cut web1 web2; 7215ms restart web3",
+            11_077
+        ))
+    );
+}
+
+#[test]
+fn a_step_that_depends_on_a_designs_goal_is_qualified() {
+    assert!(
+        timed_step(
+            "system seed=4020; 2331ms crash web3; 5112ms cut web1 web2; 7215ms restart web3",
+            11_077,
+            0,
+            Recovered
+        )
+        .is_qualified
+    );
+    assert!(
+        timed_step(
+            "system seed=472; 3294ms fault db slow 200ms; 3738ms crash people",
+            6_191,
+            1,
+            Failure
+        )
+        .is_qualified
+    );
+}
+
+#[test]
+fn a_recovery_that_a_present_crash_does_not_have_alone_is_left_open() {
+    assert_eq!(
+        step("generals seed=5249; 3152ms crash n2; 6634ms crash n1", 10_450, 0, Recovered).reached,
+        None
+    );
+}

@@ -238,3 +238,28 @@ fn a_second_fault_that_the_trouble_needs_is_named() {
     );
     assert!(headline(run, ms).sentence.text.contains(&faults(&session_at(run, ms))[1].label));
 }
+
+#[test]
+fn a_defect_that_never_acted_shares_no_failure() {
+    let shared = step("versions seed=7687; 2583ms cut v3 g1; 5326ms fault v1 program set; 5326ms fault v2 program text; 5326ms fault v3 program swaps; 5326ms command c1 sort 4 2 7 4; 6614ms partition v2 | c1 g1 v1 v3", 9_382, 1, Failure).detail;
+    assert_ne!(
+        step(
+            "generals seed=4236; 1527ms partition n3 | n1 n2 n4; 1704ms fault n3 tell n2 retreat",
+            5_902,
+            0,
+            Failure
+        )
+        .detail,
+        shared
+    );
+}
+
+#[test]
+fn a_second_liar_that_delays_users_is_named() {
+    assert_eq!(
+        headline("pbft seed=7276; 2471ms fault n1 equivocate; 5093ms fault n2 equivocate", 6_589)
+            .added
+            .len(),
+        2
+    );
+}

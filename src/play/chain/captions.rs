@@ -188,6 +188,12 @@ pub(super) fn captions(
         }
         (FaultStage::Recovered, _, Some(delay))
             if fault.record.has(FaultStage::Failure)
+                && scene.is_some_and(|it| has_goal_window(&it.service)) =>
+        {
+            return (tr!("goal met after {delay}"), tr!("goal met").into(), false);
+        }
+        (FaultStage::Recovered, _, Some(delay))
+            if fault.record.has(FaultStage::Failure)
                 && (last_harm.is_some() || scene.is_some_and(|it| it.error.is_some())) =>
         {
             return (tr!("for users, after {delay}"), tr!("for users").into(), false);
@@ -277,7 +283,8 @@ fn has_waited_for_trigger(fault: &FaultRecord) -> bool {
 
 /// Returns whether a fault alone harms nobody, and not merely because no deadline has passed yet.
 fn needs_partner(fault: &ShownFault) -> bool {
-    fault.relevance.is_tolerated_alone && fault.relevance.is_handled_alone
+    fault.relevance.is_tolerated_alone
+        && (fault.relevance.is_handled_alone || fault.relevance.stops_client)
 }
 
 /// Returns whether another fault that has had an effect was injected before a failure.

@@ -21,6 +21,15 @@ pub(super) fn main_episode(shown: &ShownFault, scene: Option<&Scene>) -> FaultRe
         && !shown.relevance.role.is_unrelated
         && scene.is_some_and(|it| it.error.is_some())
         || shown.relevance.is_far_behind && !fault.has(FaultStage::Detected);
+    // A later fault can end a failure by taking away those who would notice it.
+    let is_borrowed = blocks(fault)
+        && shown.timing.alone_at(FaultStage::Failure).is_some()
+        && shown.timing.alone_at(FaultStage::Recovered).is_none()
+        && scene.is_some_and(|it| {
+            it.faults
+                .iter()
+                .any(|it| it.id > fault.id && it.present && FaultAction::of(it).is_stop())
+        });
     let is_back = !fault.present
         && FaultAction::of(fault).is_stop()
         && scene.is_some_and(|it| !it.service.failed && it.error.is_none());
@@ -42,17 +51,15 @@ pub(super) fn main_episode(shown: &ShownFault, scene: Option<&Scene>) -> FaultRe
                 // Another fault may have hidden the alarm that began the failure.
                 let is_late = scene.is_some_and(|it| it.faults.len() > 1)
                     && first(FaultStage::Failure).is_some_and(|it| history[it].time < entry.time);
-                !action.is_cut()
-                    && !is_late
-                    && !(action.is_stop() && !shown.is_timed(entry))
-                    && is_in_time
-                    && Some(*index) == first(entry.stage)
+                let is_real = action.is_cut() || action.is_stop() && !shown.is_timed(entry);
+                !is_real && !is_late && is_in_time && Some(*index) == first(entry.stage)
             }
             FaultStage::Failure | FaultStage::Detected => Some(*index) == first(entry.stage),
             FaultStage::Recovered => {
                 Some(*index) == end
                     && (!fault.harms() || is_back && has_relapsed(fault, entry))
                     && !is_doubtful
+                    && !is_borrowed
                     && !scene.is_some_and(|it| is_catching_up(it, fault, entry))
                     && !scene.is_some_and(|it| is_in_the_way(it, fault, entry))
             }

@@ -137,8 +137,10 @@ impl Review<'_> {
                     && failing(it).is_some_and(|share| Some(2 * share) >= failing(suspect))
                     && self.has_effect(it)
             };
-            let has_rival =
-                suspects.iter().any(is_rival) || fails_anyway && !self.is_successor(suspect);
+            let has_active_other =
+                suspects.iter().any(|it| it.index != suspect.index && self.has_effect(it));
+            let has_rival = suspects.iter().any(is_rival)
+                || fails_anyway && has_active_other && !self.is_successor(suspect);
             let is_enough =
                 suspect.is_destructive && self.faults[suspect.index].relevance.is_sufficient;
             self.faults[suspect.index].relevance.shares_failure =

@@ -47,9 +47,10 @@ impl Situation<'_> {
             }
             (!quoted.is_empty()).then(|| format_list(&quoted))
         };
-        let setup = list(&|it| it.is_setup() && is_quotable(it.label));
-        let mut list =
-            |is_listed: &dyn Fn(&Suspect) -> bool| list(&|it| !it.is_setup() && is_listed(it));
+        let setup = list(&|it| it.is_setup() && it.is_present && is_quotable(it.label));
+        let mut list = |is_listed: &dyn Fn(&Suspect) -> bool| {
+            list(&|it| (!it.is_setup() || is_quotable(it.label)) && is_listed(it))
+        };
         let present = list(&|it| {
             it.is_present
                 || it.record.present && !it.action.is_stop()

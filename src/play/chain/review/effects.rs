@@ -5,6 +5,7 @@ use faultline_sim::faults::FaultStage::{Activated, Error, Failure};
 use super::Review;
 use crate::chain::ShownFault;
 use crate::chain::suspects::Suspect;
+use crate::fault_action::FaultAction;
 use crate::headline::clients;
 
 impl Review<'_> {
@@ -74,12 +75,12 @@ impl Review<'_> {
     }
 }
 
-/// Returns whether a stopped replica has no error of its own, but a waiting request lacks its vote.
+/// Returns whether a stopped or lying replica has no error of its own, but a waiting request may lack its vote.
 fn is_missed(ShownFault { record, relevance, .. }: &ShownFault) -> bool {
-    relevance.hits_one_of_many
+    let is_active_defect = FaultAction::of(record).keyword == "fault" && record.has(Activated);
+    (relevance.hits_one_of_many && relevance.has_held_up || is_active_defect)
         && !record.has(Error)
         && relevance.are_users_waiting
-        && relevance.has_held_up
         && !relevance.has_window
         && !relevance.role.is_unrelated
 }
