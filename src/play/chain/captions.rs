@@ -213,7 +213,7 @@ pub(super) fn captions(
         }
         (FaultStage::Failure, _, Some(delay)) => Some(tr!("users affected after {delay}")),
         (FaultStage::Failure, _, None) => Some(tr!("users affected at once").into()),
-        // What an isolated node has noticed, no other node knows.
+        // An isolated node cannot report its detection, so its name matters more than the time.
         (FaultStage::Detected, Some(by), Some(delay))
             if scene.and_then(|it| FaultAction::of(&fault.record).isolated_node(it))
                 == entry.by =>

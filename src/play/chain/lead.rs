@@ -103,7 +103,7 @@ fn only_weakens(faults: &[ShownFault], index: usize) -> bool {
 }
 
 /// Returns whether a fault has cured a defect, or replaced a crashed node with an empty one, and harmed nobody.
-fn is_replacement(faults: &[ShownFault], index: usize) -> bool {
+fn is_repair(faults: &[ShownFault], index: usize) -> bool {
     let record = &faults[index].record;
     (FaultAction::of(record).keyword == "wipe" || faults[index].relevance.is_cure)
         && !record.has(FaultStage::Failure)
@@ -215,7 +215,7 @@ fn rank_by_interest(faults: &[ShownFault], index: usize) -> InterestRank {
 pub fn most_relevant_fault(faults: &[ShownFault]) -> Option<usize> {
     let rank = |index: &usize| (rank_as_cause(faults, *index), rank_by_interest(faults, *index));
     let candidates = || (0..faults.len()).filter(|it| !faults[*it].relevance.role.is_outweighed);
-    let chosen = candidates().max_by_key(|it| (!is_replacement(faults, *it), rank(it)))?;
+    let chosen = candidates().max_by_key(|it| (!is_repair(faults, *it), rank(it)))?;
     // Of the actions whose failures ended together, a present and detected one still shapes the scene. Otherwise
     // the first one began the trouble.
     let recovery = |ShownFault { record, .. }: &ShownFault| {

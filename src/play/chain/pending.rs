@@ -79,6 +79,8 @@ pub(super) fn is_unclear(scene: &Scene, shown: &ShownFault, stage: FaultStage) -
     let has_effect = fault.has(FaultStage::Activated)
         || FaultAction::of(fault).is_stop()
         || fault.has(FaultStage::Error);
+    let is_still_wrong = shown.relevance.keeps_node_down
+        || fault.present && fault.harms() && shown.relevance.has_present_error;
     let is_noticed =
         |it: &FaultRecord| it.has(FaultStage::Detected) || it.has(FaultStage::FalseAlarm);
     scene.faults.iter().any(|it| it.introduced().time != start)
@@ -95,14 +97,7 @@ pub(super) fn is_unclear(scene: &Scene, shown: &ShownFault, stage: FaultStage) -
                     && (scene.faults.iter().any(is_noticed)
                         || shown.timing.alone_at(stage).is_some())
             }
-            _ if shown.relevance.keeps_node_down && !shown.relevance.are_all_served => false,
-            _ if fault.present
-                && fault.harms()
-                && shown.relevance.has_present_error
-                && !shown.relevance.are_all_served =>
-            {
-                false
-            }
+            _ if is_still_wrong && !shown.relevance.are_all_served => false,
             _ if fault.present && shown.is_blamed_now() && scene.service.failed => false,
             _ => fault.has(FaultStage::Error) || fault.has(FaultStage::Detected),
         }

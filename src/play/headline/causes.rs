@@ -48,6 +48,11 @@ impl Named<'_> {
         self.entry.is_some_and(|entry| words.iter().any(|it| entry.checks(it)))
     }
 
+    /// Returns whether replays have shown that a fault causes what the words describe.
+    pub fn is_caused_by(&self, fault: &Suspect) -> bool {
+        self.entry.is_some_and(|entry| fault.shown.bearing(entry.id) == Some(Bearing::Cause))
+    }
+
     /// Returns whether the words name a fault. If its node has faults of several kinds, the condition tells which.
     pub fn covers(&self, fault: &Suspect, all: &[Suspect]) -> bool {
         let is_kind_named = fault.action.is_stop() || self.names_kind(fault);
@@ -113,10 +118,7 @@ impl Situation<'_> {
                         || is_named(it)
                         || is_continued(it, &all))
                     && (it.record.harms() || it.is_active() && !it.shown.relevance.is_long_over)
-                    && (it.shown.relevance.role.keeps_users_unserved
-                        || named.entry.is_some_and(|entry| {
-                            it.shown.bearing(entry.id) == Some(Bearing::Cause)
-                        }))
+                    && (it.shown.relevance.role.keeps_users_unserved || named.is_caused_by(it))
             };
             let partner = all.iter().find(is_partner).filter(|_| causes.is_empty());
             if let Some(other) = partner.or(all.iter().find(is_past_cause)) {

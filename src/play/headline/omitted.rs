@@ -7,14 +7,13 @@ use super::causes::Named;
 use super::general::Situation;
 use super::served::clients;
 use super::suspects::{Reach, Suspect};
-use crate::chain::Bearing;
 
 impl Situation<'_> {
     /// Names a fault that keeps users unserved, and is neither `named` by the lab's words nor in the `added` sentences.
     pub fn omitted_cause(&self, named: &Named, added: &[&Claim]) -> Option<Claim> {
         let all = self.suspects();
         let is_blocked = all.iter().any(|it| self.blocks_everybody(it));
-        // The outage would go on after the return of the node.
+        // The outage would continue after the node resumes.
         let outlasts_stop = |it: &Suspect| {
             it.action.keyword == "slow"
                 && all.iter().any(|stop| {
@@ -59,12 +58,7 @@ impl Situation<'_> {
         let describe = |it: &Suspect| self.describe(&[it], named, &all).into_iter().next();
         if let Some(mut cause) = unnamed.clone().find(is_cause) {
             // Of two past faults, the reader expects the one that the words are about.
-            let is_subject = |it: &&Suspect| {
-                !it.record.present
-                    && named
-                        .entry
-                        .is_some_and(|entry| it.shown.bearing(entry.id) == Some(Bearing::Cause))
-            };
+            let is_subject = |it: &&Suspect| !it.record.present && named.is_caused_by(it);
             if !cause.record.present && added.is_empty() {
                 cause = unnamed.clone().find(is_subject).unwrap_or(cause);
             }

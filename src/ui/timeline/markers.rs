@@ -115,7 +115,7 @@ impl Markers {
                 (is_held, it.chip_index.is_some(), it.press.is_some(), self.effect_of(it))
             });
             let shown = shown.unwrap_or(&group[0]);
-            // A label must not stand above what happened before its action.
+            // Place the label at its own action, so that earlier events do not look like its effects.
             let x = left(shown).min(end - ICON_MARKER_WIDTH * unit).max(offsets[range.start]);
             let room = end - x;
             let is_tab_stop = group.iter().any(|it| it.chip_index == Some(self.focused_index));
