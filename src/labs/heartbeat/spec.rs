@@ -168,6 +168,7 @@ impl Spec<Node> for HeartbeatSpec {
                     .then(|| tr!("{node} has fallen behind", node = stage::MONITOR).into())
             })
             .or_else(|| is_takeover_pending(world).then(|| tr!("a takeover is incomplete").into()))
+            .or_else(|| unresolved_suspicion(world).map(Cow::Owned))
     }
 
     fn service(&self, _world: &World<Node>) -> Service {
@@ -407,6 +408,25 @@ fn is_takeover_pending(world: &World<Node>) -> bool {
         }
         RecoveryState::Fencing { .. } | RecoveryState::HandingOver { .. } => true,
         RecoveryState::Idle | RecoveryState::Done { .. } => false,
+    })
+}
+
+/// Describes a second monitor's suspicion of a running node behind a cut, until the spare replaces that node.
+fn unresolved_suspicion(world: &World<Node>) -> Option<String> {
+    let running = |kind| {
+        world
+            .roster()
+            .all(kind)
+            .iter()
+            .copied()
+            .filter(|it| world.condition(*it) == Some(Condition::Up))
+    };
+    running('m').filter(|it| *it != stage::MONITOR).find_map(|watcher| {
+        let of = running('n')
+            .find(|it| world.is_cut(*it, watcher) && !stage::owns(world, SPARE, *it))?;
+        opinion_of(world.node(watcher)?, of)?
+            .suspected
+            .then(|| tr!("{watcher} suspects {of}, which is up"))
     })
 }
 

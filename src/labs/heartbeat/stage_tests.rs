@@ -210,3 +210,14 @@ fn queued_writes_of_a_crashed_owner_lag() {
         Drawn::after("lab heartbeat seed=115; 1389ms slow s1 200ms; 3617ms crash n1; 6989ms stop");
     assert_eq!(picture.texts().filter(|it| *it == "Writes lag").count(), 3);
 }
+
+#[test]
+fn suspecting_a_running_owner_remains_an_error() {
+    for (lines, has_error) in [
+        ("1s pause m1; 2s cut n1 m1; 2s cut n1 m2", true),
+        ("1s partition m2 | n1 n2 n3 m1 s1 r1; 2s heal n2 m2", true),
+        ("2s cut n1 m1; 2s cut n1 m2", false),
+    ] {
+        assert_eq!(after(&format!("{lines}; 4s stop")).scene.error.is_some(), has_error, "{lines}");
+    }
+}
