@@ -106,7 +106,7 @@ impl Spec<Node> for CheckpointSpec {
         if done < self.max_pieces_done {
             return Some(tr!("lost work must be repeated").into());
         }
-        ((world.is_cut(WORKER, CUSTOMER) || world.node(CUSTOMER).is_none())
+        (!world.reaches(WORKER, CUSTOMER)
             && self.history.is_losing_results
             && done > self.newest_delivered_piece)
             .then(|| tr!("results have been lost").into())

@@ -193,3 +193,9 @@ fn an_interrupted_save_is_not_labelled_as_done() {
     );
     assert!(drawn.texts().all(|it| it != "Save"));
 }
+
+#[test]
+fn a_paused_customer_does_not_hide_lost_results() {
+    assert!(after("; 3s pause c1; 7s stop").scene.error.is_none());
+    assert!(after("; 2s cut w1 c1; 3s pause c1; 6s heal all; 7s stop").scene.error.is_some());
+}
