@@ -50,7 +50,7 @@ pub fn claim(world: &World<Node>, requests: &RequestLog) -> Option<Claim> {
     if lost > 0 {
         return Some(claim!(records_lost, lost));
     }
-    if safety != StripeSafety::Unreadable && requests.service().failed && !disks.is_empty() {
+    if safety != StripeSafety::Unreadable && requests.service().failed && !all().all(is_connected) {
         // A slow disk holds its chunks, but may not deliver them in time.
         let are_prompt = all().all(|it| {
             world.is_prompt(it)

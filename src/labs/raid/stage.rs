@@ -7,7 +7,7 @@ mod disks;
 mod stripe;
 
 use faultline_picture::{Rect, Sheet, Sign, Subject, Tone, xywh};
-use faultline_sim::{Condition, NodeId, RequestLog, Span, Time, World, tr};
+use faultline_sim::{Condition, NodeId, Outcome, RequestLog, Span, Time, World, tr};
 
 use crate::LAB;
 use crate::code::Code;
@@ -133,9 +133,14 @@ impl Facts {
         let are_others_failing =
             served.clone().filter(|it| !it).count() <= requests.service().failing as usize;
         let are_all_failing = requests.service().failing == requests.service().total;
+        let is_prompt = is_client_connected && world.is_prompt(ARRAY) && world.is_prompt(CLIENT);
+        let can_serve =
+            is_prompt && is_readable && requests.history().totals()[Outcome::Wrong] == 0;
         let sign = |(index, (is_served, block)): (usize, (bool, &Block))| match is_served {
             _ if are_all_failing => Some(Sign::Wrong),
             _ if is_backlogged => None,
+            // Red would suggest that the record is still unreadable.
+            false if can_serve && *block != Block::Missing => None,
             false if are_others_failing || has_failed && *block == Block::Missing => {
                 Some(Sign::Wrong)
             }
@@ -146,7 +151,7 @@ impl Facts {
         let records: Vec<_> =
             served.zip(stripes.iter().flat_map(|it| &it.blocks)).enumerate().map(sign).collect();
         let read_only = (0..records.len())
-            .filter(|_| is_client_connected && world.is_prompt(ARRAY) && world.is_prompt(CLIENT))
+            .filter(|_| is_prompt)
             .filter(|it| records[*it] == Some(Sign::Wrong) && health.is_read_only(*it as u8 + 1))
             .collect();
         let disks = world.roster().all('d');

@@ -272,3 +272,19 @@ fn old_answers_do_not_count_for_a_disconnected_client() {
             || recent.iter().any(|it| it.served() > 0)
     });
 }
+
+#[test]
+fn a_record_that_is_readable_again_is_not_red() {
+    let drawn = Drawn::after(
+        "lab raid seed=1103; 2726ms slow d3 200ms; 3793ms crash d1; 3793ms crash d2; 6506ms restart d2; 7215ms stop",
+    );
+    assert_eq!(drawn.subject::<Facts>().records[2..4], [None; 2]);
+}
+
+#[test]
+fn a_backlog_is_shown_between_two_missed_deadlines() {
+    let drawn = Drawn::after(
+        "lab raid seed=6667; 2054ms partition d1 | d2 d3 d4 a1 c1; 2668ms slow c1 200ms; 6631ms stop",
+    );
+    assert!(drawn.texts().any(|it| it == "No timely answers"));
+}

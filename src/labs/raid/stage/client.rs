@@ -22,7 +22,9 @@ pub fn draw(sheet: &mut Sheet, facts: &Facts, areas: &Areas) {
             tr!("{record} is read-only", record = facts.block_name(index / width, index % width)),
             Tone::Doubt,
         ),
-        _ if *failed && facts.is_backlogged => (tr!("No timely answers").into(), Tone::Bad),
+        _ if facts.is_backlogged && !sheet.scene().failures.is_empty() => {
+            (tr!("No timely answers").into(), Tone::Bad)
+        }
         _ if *failed && total == 1 => (tr!("Her request failed").into(), Tone::Bad),
         _ if *failed => {
             (tr!("{failing} of {total} not served", failing = failing.min(total)), Tone::Bad)
