@@ -363,3 +363,11 @@ fn two_one_way_cuts_are_two_links() {
         Drawn::after("lab progression seed=9423; 1127ms cut c1 s2; 2928ms cut c1 s1; 5140ms stop");
     assert!(!drawn.texts().any(|it| it.contains("A link is cut")));
 }
+
+#[test]
+fn no_failure_is_denied_beside_a_second_fault() {
+    let drawn = Drawn::after(
+        "lab progression seed=7610; 2482ms crash s2; 3543ms pause c1; 4704ms resume c1; 5211ms stop",
+    );
+    assert_eq!(drawn.texts().filter(|it| it.starts_with("None")).count(), 1);
+}

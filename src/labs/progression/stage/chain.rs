@@ -175,6 +175,8 @@ fn error(sheet: &Sheet, shop: &Shop) -> Caption {
 }
 
 fn failure(sheet: &Sheet, shop: &Shop) -> Caption {
+    let faults = &sheet.scene().faults;
+    let has_outside_fault = faults.iter().any(|it| it.present && !it.what.starts_with("fault "));
     let sells_twice = shop.service.measured_kind().effect == FailureEffect::SellsTwice;
     match (shop.count(Visitor::Unserved), shop.service.progress) {
         (1.., _) if shop.count(Visitor::Served) == 0 && shop.is_passable == [false; 2] => {
@@ -193,6 +195,8 @@ fn failure(sheet: &Sheet, shop: &Shop) -> Caption {
         (0, _) if sheet.condition(PEOPLE) != Condition::Up => {
             (has_abandoned_visits(sheet), tr!("No requests").into())
         }
+        // With overlapping faults, only the fault chain's replays can rule out a failure.
+        (0, _) if faults.len() > 1 && has_outside_fault => (false, String::new()),
         (0, _) if !sheet.scene().failures.is_empty() => (false, tr!("None now").into()),
         (0, _) if shop.outage.is_some() => (false, tr!("Not yet").into()),
         (0, _) => (false, tr!("None").into()),
