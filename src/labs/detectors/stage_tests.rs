@@ -425,3 +425,9 @@ fn one_pause_is_not_drawn_as_two() {
     );
     assert!(drawn.texts().all(|it| !it.contains("was paused")));
 }
+
+#[test]
+fn a_slow_node_does_not_hide_that_outages_are_excluded() {
+    let drawn = after("1s cut n2 m1; 2s slow n3 200ms; 4s heal all; 6s stop");
+    assert!(drawn.texts().any(|it| it.contains("lag and outages")));
+}

@@ -129,7 +129,7 @@ pub fn draw_detectors(sheet: &mut Sheet, facts: &Facts, areas: &Areas) {
                     && facts.results.iter().any(|it| it.false_alarms > 0);
                 let (note, tone) =
                     match (result.has_suspected_slow_node, result.has_suspected_live_node) {
-                        (true, _) => (tr!("Slow nodes do not count"), Tone::Quiet),
+                        (true, _) => (tr!("Excludes lag and outages"), Tone::Quiet),
                         (_, true) => (tr!("Outages do not count"), Tone::Quiet),
                         _ if stands_out => (tr!("Never fooled"), tone),
                         _ => (tr!("false alarms" => "None"), tone),
