@@ -23,6 +23,7 @@ pub struct Facts {
     pub focus: Option<(usize, Outage)>,
     /// Whether the operator has been paged, and the supervisor still waits for a reset.
     pub is_page_open: bool,
+    can_page: bool,
     backoff_end: Option<Time>,
     condition: Condition,
     has_given_up: bool,
@@ -128,6 +129,7 @@ impl Facts {
             processes: (0..spec.outages.len()).map(process).collect(),
             focus,
             is_page_open: spec.is_page_open,
+            can_page: world.reaches(SUPERVISOR, OPERATOR),
             backoff_end,
             condition,
             has_given_up: spec.has_given_up,

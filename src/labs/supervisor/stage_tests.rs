@@ -230,3 +230,9 @@ fn a_later_cut_does_not_explain_the_restarts_of_a_slow_process() {
     );
     assert!(drawn.texts().any(|it| it == "It was too slow"));
 }
+
+#[test]
+fn no_page_seems_to_cross_a_cut() {
+    let drawn = after(&format!("{BAD_CONFIG}; 3s cut s1 o1; 4s stop"));
+    assert!(drawn.texts().any(|it| it == "Olga was paged"));
+}

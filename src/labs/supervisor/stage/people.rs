@@ -33,8 +33,7 @@ pub fn draw_operator(sheet: &mut Sheet, facts: &Facts) {
     );
     sheet.node(OPERATOR, area, |sheet| {
         let (title, tone) = if facts.is_page_open {
-            let is_up = sheet.condition(OPERATOR) == Condition::Up;
-            (if is_up { tr!("Olga is paged") } else { tr!("Olga was paged") }, Tone::Bad)
+            (if facts.can_page { tr!("Olga is paged") } else { tr!("Olga was paged") }, Tone::Bad)
         } else {
             ("Olga", Tone::Plain)
         };
@@ -51,13 +50,13 @@ pub fn draw_operator(sheet: &mut Sheet, facts: &Facts) {
         vec![xy(544.0, 40.0), xy(563.0, 40.0)],
         vec![xy(44.0, 72.0), xy(44.0, 36.0), xy(88.0, 36.0)],
     );
-    let brush = if facts.is_page_open {
+    let brush = if facts.is_page_open && facts.can_page {
         stroke(Paint::Bad, sheet.pick(4.0, 2.4, 2.4))
     } else {
         Brush::RESERVED
     };
     sheet.link((SUPERVISOR, OPERATOR), path, brush);
-    if facts.is_page_open {
+    if facts.is_page_open && facts.can_page {
         sheet.chevron(point_along(path, 1.0).0, xy(1.0, 0.0), brush);
     }
 }
