@@ -1,5 +1,6 @@
 //! The facts that the conditions in `headlines.txt` ask for.
 
+use faultline_kit::detection::stage::has_backlog;
 use faultline_sim::view::DeliveryOutcome;
 use faultline_sim::{Condition, Fact, NodeId, World};
 
@@ -33,6 +34,7 @@ impl RaftSpec {
                 let leader = &self.servers[node_index(self.leadership.leader?)];
                 let voters = running().filter(|it| {
                     world.reaches(it.id, leader.id)
+                        && !has_backlog(world, it.id, world.config().client_timeout)
                         && (world.is_prompt(it.id) || it.log.last_index() >= leader.commit_index)
                 });
                 (!leader.members.is_quorum(voters.map(|it| it.id).collect())).into()
