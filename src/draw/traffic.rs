@@ -177,7 +177,10 @@ pub fn traffic(
         if count < flights.len() {
             let unread =
                 scene.messages.iter().filter(|it| it.message.to == to && is_queued(scene, it));
-            backlogs.push((from, to, unread.count()));
+            // Prefer the link that still adds to the backlog.
+            let latest = unread.clone().max_by_key(|it| it.message.id).map(|it| it.message.from);
+            let index = if latest == Some(from) { 0 } else { backlogs.len() };
+            backlogs.insert(index, (from, to, unread.count()));
         }
         if count > 0 && streams.is_none() {
             let kind = most_common_kind(travelling.map(|it| it.message.kind));
@@ -593,5 +596,15 @@ mod tests {
             let distance = pill.at.distance(ring.at(receiver));
             assert!(ring.seats.iter().all(|it| pill.at.distance(it.at) >= distance), "{pill:?}");
         }
+    }
+
+    #[test]
+    fn a_backlog_is_labelled_on_the_link_of_its_latest_sender() {
+        let (mut scene, ring) = scene_with_messages(&[(1, 3, 6), (5, 3, 6)]);
+        scene.messages.iter_mut().for_each(|it| it.fate = DeliveryOutcome::Waiting);
+        let latest = [(NodeId::server(5), NodeId::server(3), 12)];
+        let pills = traffic(&scene, &ring, None, false, None, &[]).pills;
+        assert_eq!(pills.len(), 1);
+        assert_eq!(pills, place_pills_with_backlogs(&[], &latest, &ring));
     }
 }
