@@ -25,6 +25,8 @@ pub struct Customers {
     pub waiting: [VecDeque<u64>; 2],
     /// Whether a customer's latest answer was an aborted transfer.
     pub was_refused: [bool; 2],
+    /// Whether a customer counts as failing despite answered reads, which the timeline then leaves out.
+    pub is_owed: [bool; 2],
     last_id: u64,
     last_read: Time,
 }
@@ -43,7 +45,8 @@ impl Customers {
 
     fn read(&mut self, customer: usize, log: &mut RequestLog) {
         self.last_id += 1;
-        log.send(Request::new(self.last_id, READ_DEADLINE).client(customer).gives_up());
+        let read = Request::new(self.last_id, READ_DEADLINE).client(customer).gives_up();
+        log.send(if self.is_owed[customer] { read.in_background() } else { read });
         let waiting = &mut self.waiting[customer];
         // A read may still be answered at the very instant of its deadline.
         if waiting.len() > WAITING_MAX {

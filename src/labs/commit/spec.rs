@@ -110,12 +110,12 @@ impl CommitSpec {
             && customer != payer(self.history.last_split.unwrap_or(self.history.latest()).number)
     }
 
-    fn report_wronged(&self, log: &mut RequestLog) {
-        let Customers { waiting, was_refused, .. } = &self.customers;
-        let is_owed = |it: usize| self.cannot_pay[it] || self.is_wronged(it);
+    fn report_wronged(&mut self, log: &mut RequestLog) {
+        self.customers.is_owed = [0, 1].map(|it| self.cannot_pay[it] || self.is_wronged(it));
+        let Customers { waiting, was_refused, is_owed, .. } = &self.customers;
         let harmed =
-            (0..2).filter(|&it| is_owed(it) || was_refused[it] || waiting[it].len() > WAITING_MAX);
-        log.set_wronged(if (0..2).any(is_owed) { harmed.count() as u32 } else { 0 });
+            (0..2).filter(|&it| is_owed[it] || was_refused[it] || waiting[it].len() > WAITING_MAX);
+        log.set_wronged(if is_owed.contains(&true) { harmed.count() as u32 } else { 0 });
     }
 
     fn record_transfer(&mut self, world: &World<Node>, log: &mut RequestLog) {

@@ -126,3 +126,12 @@ fn a_vote_after_the_abort_is_not_shown_as_its_reason() {
     );
     assert_eq!(count(&drawn, &["Voted yes"]), 0);
 }
+
+#[test]
+fn the_timeline_does_not_serve_customers_who_cannot_pay() {
+    let drawn = Drawn::after(
+        "lab commit seed=8701; 2979ms partition o1 s2 | s3; 5466ms fault o1 crash-after-votes; 9156ms stop",
+    );
+    let mut bars = drawn.scene.requests.intervals().1.iter();
+    assert_eq!(bars.rfind(|it| it.served() + it.harmed() > 0).unwrap().served(), 0);
+}
