@@ -50,11 +50,12 @@ pub fn claims(spec: &PbftSpec, world: &World<Node>, requests: &RequestLog) -> Ve
     }
     let can_lie = liars.iter().any(|it| *it == primary || world.reaches(primary, *it));
     let have_lied = liars.iter().all(|it| spec.active_liars.contains(it));
+    let is_complete = running == world.roster().all('n').len();
     if running < quorum {
         let mut stopped = world.roster().all('n').to_vec();
         stopped.retain(|it| world.condition(*it) != Some(Condition::Up));
         claims.push(claim!(too_few_running, stopped));
-    } else if !liars.is_empty() && !has_connected_quorum(world, |_| true) {
+    } else if (!liars.is_empty() || is_complete) && !has_connected_quorum(world, |_| true) {
         claims.push(claim!(too_few_connected, quorum));
     } else if can_lie && can_propose {
         let can_agree = has_connected_quorum(world, |it| !it.lies.is_liar());

@@ -205,7 +205,7 @@ impl Spec<Node> for PbftSpec {
         for rule in world.fired() {
             match rule {
                 Rule::Ask => log.send(Request::of(client, world.config().timeout)),
-                Rule::Believe if self.has_false_result[client] => {
+                Rule::Believe if self.has_false_result[client] || self.divergence.is_some() => {
                     log.answer(client as u64, Outcome::Wrong)
                 }
                 Rule::Believe => log.answer(client as u64, Outcome::Correct),

@@ -294,3 +294,12 @@ fn no_client_looks_served_without_a_primary() {
         Drawn::after("lab pbft seed=7981; 3094ms crash n1; 5602ms slow n4 200ms; 7045ms stop");
     assert!(!drawn.texts().any(|it| it.contains("got balance")));
 }
+
+#[test]
+fn the_timeline_does_not_serve_clients_after_a_split() {
+    let drawn = Drawn::after(
+        "lab pbft seed=3556; 2748ms fault n1 equivocate; 4403ms fault n2 equivocate; 9209ms stop",
+    );
+    let mut bars = drawn.scene.requests.intervals().1.iter();
+    assert_eq!(bars.rfind(|it| it.served() + it.harmed() > 0).unwrap().served(), 0);
+}
