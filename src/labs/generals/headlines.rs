@@ -96,7 +96,9 @@ fn unused_general_claim(world: &World<General>, spec: &GeneralsSpec) -> Option<C
             claim!(not_running, stopped)
         }
         () if !cuts.is_empty() => claim!(messages_blocked),
-        () if spec.undecided_count(world) > 0 && spec.last_battle_liars.is_empty() => {
+        () if spec.undecided_count(world) + spec.left_out_count(world) > 0
+            && spec.last_battle_liars.is_empty() =>
+        {
             claim!(decision_missing)
         }
         () if !slowed.is_empty() => claim!(slow_participants, slowed),

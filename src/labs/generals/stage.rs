@@ -308,7 +308,8 @@ fn heard(
     let has_no_order =
         world.node(general).is_some_and(|it| it.battle.is_none() && !it.order_timed_out);
     let is_deciding = has_no_order || is_deciding(world, general);
-    let silent = if is_deciding { 0 } else { count(None) };
+    let lacks_order = world.node(general).is_some_and(|it| it.missed_direct_order);
+    let silent = if is_deciding { lacks_order.into() } else { count(None) };
     let tally = battle
         .filter(|it| !it.settings.uses_signatures)
         .map(|_| (count(Some(Order::Attack)), count(Some(Order::Retreat)) + silent));
@@ -387,11 +388,8 @@ fn report(
         _ if !world.reaches(speaker, receiver) => None,
         Some(Lie::Silence) => None,
         Some(Lie::Order(order)) => Some(order),
-        None if is_ahead(world, speaker, receiver)
-            && (speaker != COMMANDER || has_missed_battle(world, spec, receiver)) =>
-        {
-            None
-        }
+        None if has_missed_battle(world, spec, receiver) => None,
+        None if speaker != COMMANDER && is_ahead(world, speaker, receiver) => None,
         // The speaker has restarted since.
         None if is_ahead(world, receiver, speaker) => None,
         None => received_order(world, speaker, receiver),

@@ -432,3 +432,18 @@ fn a_traitor_is_not_drawn_among_the_loyal_armies() {
     let facts = drawn.subject::<Facts>();
     assert_eq!(facts.army(facts.generals[2]), State::Traitor);
 }
+
+#[test]
+fn reports_of_an_earlier_battle_have_no_arrows() {
+    let drawn = Drawn::after(
+        "lab generals seed=4577; 1177ms slow n4 200ms; 2853ms partition n1 | n2 n3 n4; 3393ms slow n3 200ms; 4695ms heal all; 4900ms stop",
+    );
+    assert!(drawn.subject::<Facts>().reports.iter().all(|it| it.order.is_none()));
+}
+
+#[test]
+fn a_missed_order_counts_as_retreat_at_once() {
+    let drawn = after("; 2118ms cut n1 n2; 3510ms fault n3 tell n2 retreat; 4021ms stop");
+    assert_eq!(drawn.subject::<Facts>().heard.tally, Some((0, 2)));
+    assert!(!drawn.texts().any(|it| it == "not yet"));
+}

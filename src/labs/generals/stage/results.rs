@@ -96,7 +96,7 @@ pub fn draw_heard(sheet: &mut Sheet, area: Rect, facts: &Facts) {
         let word = match order {
             Some(order) => translate(order.as_str()),
             None if heard.forger == Some(*speaker) => tr!("forged"),
-            None if heard.is_deciding => tr!("not yet"),
+            None if heard.is_deciding && (index > 0 || heard.tally.is_none()) => tr!("not yet"),
             None => tr!("nothing"),
         };
         sheet.text(
