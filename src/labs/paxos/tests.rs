@@ -279,3 +279,9 @@ fn the_count_is_unconfirmed_while_an_idle_agent_is_impaired() {
         assert_eq!(end.run.fact("outdated-answers", &[]), Some(true.into()), "{fault}");
     }
 }
+
+#[test]
+fn the_picture_does_not_call_a_replaced_name_an_answer() {
+    let drawn = Drawn::after("lab paxos seed=1; 3s stop");
+    assert!(!drawn.texts().any(|it| it == "Told Ben:"));
+}

@@ -27,6 +27,7 @@ pub fn status(sale: &Sale, client: Name) -> String {
             if name == client { tr!("Proposes:") } else { tr!("Must propose:") }.into()
         }
         Phase::BackingOff { .. } => tr!("Will try again").into(),
+        Phase::Answered { .. } if agent.proposal() != Some(client) => tr!("Had to use:").into(),
         Phase::Answered { .. } => tr!("Told {client}:"),
     }
 }
