@@ -57,9 +57,10 @@ pub fn claim(spec: &SagaSpec, world: &World<Node>, requests: &RequestLog) -> Opt
             }
         }),
         TransferPhase::Committed => is_calm.then(|| claim!(completed, payer, payee)),
-        TransferPhase::Confirming if is_blocked(world) => {
-            Some(claim!(confirmation_blocked, service = asked))
-        }
+        TransferPhase::Confirming if is_blocked(world) => Some(match world.condition(asked)? {
+            Condition::Up => claim!(confirmation_cut),
+            _ => claim!(confirmation_blocked, service = asked),
+        }),
         // The general headlines would name the fault that made the undo necessary.
         TransferPhase::Undoing
             if is_blocked(world) && (journal.step_index + 1..STEP_COUNT).any(is_started) =>
