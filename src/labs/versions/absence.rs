@@ -61,8 +61,8 @@ pub fn is_in_flight(world: &World<Node>, from: NodeId, to: NodeId) -> bool {
 
 fn obstacle(world: &World<Node>, version: NodeId) -> Option<Absence> {
     match world.condition(version)? {
-        _ if world.is_cut(GUARD, version) => Some(Absence::CutOff),
         Condition::Down => Some(Absence::Down),
+        _ if world.is_cut(GUARD, version) => Some(Absence::CutOff),
         Condition::Paused => Some(Absence::Paused),
         Condition::Up => world.is_cut(version, GUARD).then_some(Absence::CutOff),
     }
