@@ -24,6 +24,7 @@ pub fn claim(spec: &ReplicationSpec, world: &World<Node>, requests: &RequestLog)
             return Some(claim!(too_few_available, missing));
         }
         if !down.is_empty()
+            && are_clients_connected(world)
             && !has_other_cut(world, &missing)
             && !requests.service().failed
             && spec.conflict.is_none()
@@ -50,6 +51,10 @@ pub fn claim(spec: &ReplicationSpec, world: &World<Node>, requests: &RequestLog)
         }),
         false => Some(claim!(read_may_miss, w, r, n)),
     })
+}
+
+fn are_clients_connected(world: &World<Node>) -> bool {
+    world.roster().all('c').iter().all(|it| is_connected(world, *it))
 }
 
 /// Returns whether a link between a client and a replica that is not `missing` is cut.
@@ -81,10 +86,7 @@ fn stale_read_claim(
     let is_failing = |id: NodeId| {
         requests.service().failed && !requests.serves_client(usize::from(id.number()) - 1)
     };
-    let is_stuck = |id| {
-        !is_connected(world, id)
-            || client(world, id).is_some_and(|it| it.has_exceeded_retry_limit())
-    };
+    let is_stuck = |id| client(world, id).is_some_and(|it| it.has_exceeded_retry_limit());
     let stale = readers.filter(|(id, it)| it.was_last_read_stale && !is_stuck(*id));
     let explained = stale.clone().filter(|(id, _)| is_failing(*id)).count();
     let (client, reader) = stale.max_by_key(|(id, it)| (is_failing(*id), it.last_read_end.0))?;
@@ -95,8 +97,11 @@ fn stale_read_claim(
     let is_current = is_failing(client) || !service.failed && is_recent;
     // A failover can reuse the numbers of lost writes.
     let is_in_order = read < newest && newest <= spec.newest_confirmed().number;
-    (is_current && is_in_order && service.failing as usize <= explained)
-        .then(|| claim!(stale_read, client, read, newest))
+    (is_current
+        && is_in_order
+        && service.failing as usize <= explained
+        && are_clients_connected(world))
+    .then(|| claim!(stale_read, client, read, newest))
 }
 
 fn failover_claim(spec: &ReplicationSpec, world: &World<Node>) -> Option<Claim> {

@@ -212,3 +212,11 @@ fn a_write_of_a_crashed_client_is_not_promised_to_the_rest() {
     );
     assert!(drawn.texts().all(|it| !it.contains("have it yet")));
 }
+
+#[test]
+fn no_confirmation_is_awaited_from_a_stopped_writer() {
+    let drawn = Drawn::after(
+        "lab replication seed=360; 1936ms pause c1; 4545ms crash n1; 6985ms pause n5; 10969ms stop",
+    );
+    assert!(!drawn.texts().any(|it| it.contains("confirmed yet")));
+}

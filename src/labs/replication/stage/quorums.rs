@@ -4,7 +4,9 @@ use faultline_kit::scene::SceneExt;
 use faultline_picture::{Paint, Point, Rect, Sheet, Tone, bold, fill, palette, stroke, xy, xywh};
 use faultline_sim::{NodeId, tr, trn};
 
-use super::{Exchange, Facts, Quorums, ReplicaFacts, Role, clients, has_newer, message_between};
+use super::{
+    ClientState, Exchange, Facts, Quorums, ReplicaFacts, Role, clients, has_newer, message_between,
+};
 use crate::LAB;
 
 struct Areas {
@@ -202,6 +204,9 @@ fn write_caption(facts: &Facts, quorums: &Quorums) -> (String, String, Tone) {
     let Some(write) = &quorums.write else {
         // A client that begins its next write at once no longer knows who confirmed the last one.
         let title = match facts.confirmed {
+            0 if matches!(facts.clients[0].1, ClientState::Down | ClientState::Paused) => {
+                String::new()
+            }
             0 => tr!("No write is confirmed yet").into(),
             number => tr!("Write #{number} is confirmed"),
         };
