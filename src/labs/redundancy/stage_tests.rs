@@ -458,3 +458,27 @@ fn a_cut_does_not_hide_a_delay() {
     );
     assert!(!drawn.texts().any(|it| it.contains("could answer") || it == "Limit 50"));
 }
+
+#[test]
+fn the_last_server_gets_every_line() {
+    let drawn = Drawn::after(
+        "lab redundancy seed=6097; 1126ms partition s2 | s1 s3 b1 c1; 4128ms cut b1 c1; 6019ms heal all; 6989ms stop",
+    );
+    let lines = drawn.marks().iter().filter(|it| it.key.0.0 == "stream" && it.key.1 == 0);
+    assert_eq!(lines.count(), 12);
+}
+
+#[test]
+fn a_few_answers_after_an_outage_are_not_shown_as_service() {
+    let drawn = Drawn::after(
+        "lab redundancy seed=3867; 1601ms pause s3; 2884ms crash s1; 4120ms resume s3; 4120ms restart s1; 4362ms stop",
+    );
+    assert!(drawn.texts().all(|it| !it.contains("answered")));
+}
+
+#[test]
+fn a_doubled_load_hides_the_older_count() {
+    let drawn =
+        Drawn::after("lab redundancy seed=756; 2624ms pause s1; 2874ms slow s3 200ms; 4075ms stop");
+    assert!(drawn.texts().all(|it| !it.contains("got 124")));
+}

@@ -85,15 +85,17 @@ impl Card<'_> {
     }
 
     fn line_count(&self) -> usize {
+        let is_alone = self.cluster.used_count() == 1 && self.cluster.servers.len() <= 3;
         (self.server.arriving as usize * SLOTS)
             .div_ceil(self.cluster.capacity as usize)
-            .min(SLOTS + 1)
+            .min((SLOTS + 1) * if is_alone { 2 } else { 1 })
     }
 
     /// Returns the slot at which a line ends. At half speed, the same lines fill more slots.
     fn slot_of(&self, line: usize) -> usize {
+        let (line, count) = (line.min(SLOTS), self.line_count().min(SLOTS + 1));
         let filled = (self.slots_for(self.server.arriving).ceil() as usize).min(SLOTS + 1);
-        ((line + 1) * filled).checked_div(self.line_count()).map_or(line, |end| end - 1)
+        ((line + 1) * filled).checked_div(count).map_or(line, |end| end - 1)
     }
 
     /// Returns whether a line carries only requests that a dropped server would otherwise get.
@@ -182,12 +184,10 @@ impl Card<'_> {
         let is_new_rate = self.is_large
             && rate > 0
             && (rate.abs_diff(server.received) > 1 || self.cluster.entrance_trouble.is_some());
+        let contradicts_lines = (rate > server.limit) != (server.received > server.limit)
+            || rate > server.limit.max(server.received * 5 / 4);
         let note = match (is_healthy, sheet.is_wide()) {
-            (true, _)
-                if is_new_rate && (rate > server.limit) != (server.received > server.limit) =>
-            {
-                String::new()
-            }
+            (true, _) if is_new_rate && contradicts_lines => String::new(),
             // Translators: The number of requests that a server received in the last second.
             (true, _) if is_new_rate => tr!("got {count} in 1 s", count = server.received),
             (true, true) => tr!("gets {rate} per second"),
@@ -265,7 +265,9 @@ impl Card<'_> {
         // A number that is capped by the length of the queue is not a rate.
         let is_capped =
             server.is_answered_a_rate && (server.load + 1..limit).contains(&server.answered);
-        if self.is_large && !is_capped {
+        // The first answers after an outage are no rate either, and may come too late.
+        let is_resuming = is_new_rate && self.cluster.service.failed && 2 * server.answered < limit;
+        if self.is_large && !is_capped && !is_resuming {
             let bracket = [
                 xy(x, within.top),
                 xy(x + 8.0, within.top),
