@@ -164,7 +164,16 @@ impl Spec<PathNode<Retrier>> for RetrySpec {
     }
 
     fn error(&self, world: &RetryWorld) -> Option<Cow<'static, str>> {
-        let timeouts = is_recent(self.timed_out_at, world).then(|| msg!("calls timed out").into());
+        // After a repair, the error ends as soon as the retries are over.
+        let is_over = |at| {
+            world.config().attempts > 1
+                && !is_recent(self.budget_empty_at, world)
+                && world.ledger().faults().all(|it| !it.present)
+                && world.living().all(|(_, it)| it.jobs.values().all(|job| job.came >= at))
+        };
+        let timeouts = (is_recent(self.timed_out_at, world)
+            && !self.timed_out_at.is_some_and(is_over))
+        .then(|| msg!("calls timed out").into());
         let Some(database) = world.node(DATABASE) else { return timeouts };
         let pool = &database.pools[0];
         if pool.busy >= pool.room.threads && !pool.queue.is_empty() {

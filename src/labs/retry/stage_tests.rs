@@ -259,3 +259,11 @@ fn abandoned_retries_behind_a_service_are_not_drawn_as_first_tries() {
     let call = facts.pool.queued[0];
     assert!(call.is_abandoned && facts.abandoned_paint(call) == faultline_picture::Paint::Surface);
 }
+
+#[test]
+fn a_timeout_is_no_error_after_the_repair_and_its_retry() {
+    let drawn = Drawn::after(
+        "lab retry seed=7483; 3130ms fault d1 failing 100%; 4618ms crash d1; 4618ms restart d1; 5727ms stop",
+    );
+    assert_eq!(drawn.scene.error, None);
+}
