@@ -247,3 +247,17 @@ fn empty_lane_does_not_deny_the_counted_answers() {
     );
     assert!(picture.texts().all(|it| it != "No answers"));
 }
+
+#[test]
+fn marker_stands_at_its_percentage_of_the_bar() {
+    let drawn = Drawn::after(
+        "lab breaker seed=3133; 3616ms slow c1 200ms; 4572ms fault s1 failing 80%; 9754ms stop",
+    );
+    let x = |drawn: &Drawn| {
+        drawn.marks().iter().find_map(|it| match &it.ink {
+            MarkShape::Text { text, .. } if text.starts_with("Opens at") => Some(it.at.x),
+            _ => None,
+        })
+    };
+    assert_eq!(x(&drawn).unwrap(), x(&Drawn::after("lab breaker seed=1; 1ms stop")).unwrap());
+}

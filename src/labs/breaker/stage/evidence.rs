@@ -129,8 +129,12 @@ impl Evidence {
         };
         let bar = draw_figure(sheet, area, &title, &number, failed > 0);
         let share = |count: u32| f64::from(count) / f64::from(scale.max(1));
+        let mut marker = share(self.marker());
         if scale > DOTS_MAX || self.window == Some(WindowKind::Time) {
             sheet.meter(bar, share(failed), Paint::Bad, None);
+            if let Some(percent) = self.percent.filter(|_| calls >= self.minimum) {
+                marker = share(calls) * f64::from(percent) / 100.0;
+            }
         } else {
             // The failures come first, so that their row grows towards the limit.
             for index in 0..scale {
@@ -146,7 +150,7 @@ impl Evidence {
                 }
             }
         }
-        draw_limit(sheet, bar, share(self.marker()), &self.limit_label(is_closed));
+        draw_limit(sheet, bar, marker, &self.limit_label(is_closed));
     }
 }
 
