@@ -45,7 +45,7 @@ pub struct Dependency {
     was_served: bool,
     was_rejected: bool,
     is_reachable: bool,
-    /// Whether users wait for requests that are neither in the gateway nor on the network.
+    /// Whether users miss answers to requests that are neither in the gateway nor on the network.
     pub has_lost_requests: bool,
     /// Whether requests reach the gateway, but its answers cannot return.
     loses_answers: bool,
@@ -101,14 +101,18 @@ impl Facts {
             let was_rejected = rejected_at[index].is_some_and(|at| world.now().since(at) < WINDOW);
             let has_errors = was_rejected || calls.errors + calls.rejections > 0;
             let overdue = calls.late_answers + work.wasted() + work.abandoned();
+            let counts_losses = users.served.min(users.failed) > 0
+                && !has_errors
+                && overdue == 0
+                && was_gateway_unreachable(world);
             Dependency {
                 name: DEPENDENCY_NAMES[index],
                 users,
                 was_served: good > 0,
                 was_rejected,
                 is_reachable: carries_calls(world, &path[..3]),
-                has_lost_requests: waiting[index]
-                    > own(&pool.queued) + own(&pool.running) + travelling,
+                has_lost_requests: counts_losses
+                    || waiting[index] > own(&pool.queued) + own(&pool.running) + travelling,
                 services: path[2..].iter().map(|id| Server::of(world, &LAB, *id)).collect(),
                 calls,
                 has_only_timeouts: users.failed > 0

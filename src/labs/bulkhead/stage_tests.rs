@@ -283,3 +283,11 @@ fn message_that_cannot_arrive_does_not_hide_lost_requests() {
         Drawn::after("lab bulkhead seed=3018; 3295ms slow c1 200ms; 5881ms crash g1; 8476ms stop");
     assert!(picture.subject::<Facts>().dependencies.iter().all(|it| it.has_lost_requests));
 }
+
+#[test]
+fn losses_in_front_of_the_gateway_do_not_seem_to_cross_a_wall() {
+    let drawn = Drawn::after(
+        "lab bulkhead seed=5695; 1222ms fault s1 slow 30s; 2763ms cut g1 c1; 5290ms partition s1 | c1 g1 s2 s3; 8869ms stop",
+    );
+    assert!(drawn.subject::<Facts>().dependencies[1..].iter().all(|it| it.has_lost_requests));
+}
