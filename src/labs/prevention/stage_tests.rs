@@ -326,3 +326,11 @@ fn timeouts_of_the_old_version_are_not_drawn_in_the_canary() {
     );
     assert_eq!(drawn.subject::<Release>().groups[0].failing, 0);
 }
+
+#[test]
+fn the_next_step_does_not_depend_on_a_slow_router() {
+    let drawn = Drawn::after(
+        "lab prevention seed=1065; 1587ms slow g1 200ms; 1933ms fault r1 bug; 1933ms command r1 release; 4018ms stop",
+    );
+    assert!(drawn.scene.stage.acts[1].label.contains("20"));
+}

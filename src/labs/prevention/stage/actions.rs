@@ -7,7 +7,7 @@ use crate::LAB;
 use crate::change::{FeatureFlag, ReleaseBarrier};
 use crate::node::{Node, RELEASE_SERVICE, ROUTER, SERVERS, USERS};
 use crate::release::RolloutPhase;
-use crate::spec::{release_service, router};
+use crate::spec::release_service;
 
 pub fn release_command(text: &str) -> Input {
     Input::Command(RELEASE_SERVICE, text.into())
@@ -33,7 +33,8 @@ pub fn suggested_actions(world: &World<Node>) -> Vec<SuggestedAction> {
     };
     // With two steps of 25 %, the version reaches all users in half a minute.
     let load = with_steps(tr!("Release a bug that needs many users"), 25, "load-bug");
-    match super::rollout(world).phase {
+    let rollout = super::rollout(world);
+    match rollout.phase {
         RolloutPhase::Idle => vec![
             release_action(tr!("Release a version with a bug"), "bug"),
             release_action(tr!("Release a syntax error"), "typo"),
@@ -50,9 +51,7 @@ pub fn suggested_actions(world: &World<Node>) -> Vec<SuggestedAction> {
             vec![again, load, release_action(tr!("Release a wrong value"), "wrong-value")]
         }
         RolloutPhase::Canary => {
-            let next = match config.next_canary_percent(
-                router(world).map_or(0, |it| it.traffic_split.new_version_percent),
-            ) {
+            let next = match config.next_canary_percent(rollout.traffic_split.new_version_percent) {
                 Some(next) => tr!("Continue with {next} % now"),
                 None => tr!("Continue with all users now").into(),
             };
