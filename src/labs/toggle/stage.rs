@@ -52,6 +52,8 @@ pub struct Row {
     pub status: String,
     service: Server,
     is_deliverable: bool,
+    /// Pages do not need this link, but the arrow to the block would seem to be it.
+    is_cut_from_users: bool,
     /// `None` while no pages reach the users.
     pub block: Option<Block>,
 }
@@ -88,6 +90,7 @@ impl Facts {
             },
             service: Server::of(world, &LAB, feature.service()),
             is_deliverable: shop.is_some_and(|shop| delivers(world, shop, feature)),
+            is_cut_from_users: world.is_cut(feature.service(), CLIENT),
             block: shop
                 .filter(|_| users.get_answers)
                 .map(|shop| view::page_block(shop, feature, delivers(world, shop, feature))),
@@ -134,7 +137,7 @@ impl Facts {
             let brush =
                 |is_used| if is_used { stroke(Paint::Blue, width) } else { Brush::RESERVED };
             sheet.lane((GATEWAY, row.service.id), &from_gateway(chip), brush(row.is_on));
-            if !sheet.is_upright() {
+            if !sheet.is_upright() && !row.is_cut_from_users {
                 let is_full = row.block.as_ref().is_some_and(|block| block.form == Form::Full);
                 sheet.arrow(
                     &[chip.at(1.0, 0.5), xy(areas.page.left - 3.0, chip.centre().y)],
@@ -168,7 +171,8 @@ impl Facts {
         sheet.stream(&path, self.door.flow(), size, Look::Waits);
         // The served count includes old requests that time out now and omits open ones, so it may seem to contradict the rate.
         let judged = self.users.served + self.users.failed;
-        if judged > 0 && judged.abs_diff(self.door.first_tries) > self.door.first_tries / 4 + 8 {
+        let gap = if judged > 0 { judged.abs_diff(self.door.first_tries) } else { 0 };
+        if gap > self.door.first_tries / 4 + 8 {
             return;
         }
         let (x, width) = (areas.services.centre().x, areas.services.width());
@@ -178,11 +182,13 @@ impl Facts {
             "{count} requests in 1 s",
             count = grouped(self.door.first_tries)
         );
-        sheet.text(
-            xy(x, sheet.pick(54.0, 36.0, 30.0)),
-            &label,
-            sheet.note_style(Tone::Special).centred().wrap(width * sheet.pick(1.2, 1.2, 1.0)),
-        );
+        if self.users.failed == 0 || gap <= self.door.first_tries / 6 {
+            sheet.text(
+                xy(x, sheet.pick(54.0, 36.0, 30.0)),
+                &label,
+                sheet.note_style(Tone::Special).centred().wrap(width * sheet.pick(1.2, 1.2, 1.0)),
+            );
+        }
         if let count @ 1.. = self.door.rejections
             && count <= self.door.first_tries
         {
