@@ -149,6 +149,12 @@ impl Cluster {
     /// Writes the deciding number, centred on `at`, with its meaning below it.
     fn draw_count(&self, sheet: &mut Sheet, at: Point) {
         let (customers, paint, long, short) = match () {
+            () if !self.harmed.is_empty() && !self.waiting.is_empty() => (
+                self.harmed,
+                Paint::BadInk,
+                tr!("under a number of customers" => "of 840 overdue"),
+                tr!("under a number of customers" => "overdue"),
+            ),
             () if !self.harmed.is_empty() => (
                 self.harmed,
                 Paint::BadInk,

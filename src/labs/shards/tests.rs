@@ -372,3 +372,11 @@ fn the_picture_gives_no_moved_total_that_its_bars_contradict() {
     };
     assert_eq!(["3150ms", "5s"].map(counts), [false, true]);
 }
+
+#[test]
+fn the_picture_does_not_imply_that_waiting_customers_are_served() {
+    let drawn = Drawn::after(
+        "lab shards seed=3687; 2826ms crash n4; 4031ms partition n5 | n1 n2 n3 n4 n6 n7 n8 r1; 6530ms crash n7; 9200ms stop",
+    );
+    assert!(drawn.texts().all(|it| !it.contains("not served")));
+}
