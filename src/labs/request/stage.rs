@@ -21,6 +21,8 @@ pub struct Payment {
     attempt_count: u64,
     pub charges: u64,
     pub duplicate_detected: bool,
+    /// Whether the second attempt has been read, or is about to be.
+    is_repeat_read: bool,
     timeout: Span,
 }
 
@@ -94,6 +96,8 @@ impl Payment {
             attempt_count: all.last().map_or(0, |it| it.ordinal),
             charges: history.charges,
             duplicate_detected: history.duplicate_detected,
+            is_repeat_read: all.get(second).is_some_and(|it| it.reply.is_some())
+                || world.is_prompt(SERVER) && !world.is_cut(CLIENT, SERVER),
             timeout: world.config().timeout,
         }
     }

@@ -109,3 +109,10 @@ fn a_message_that_never_left_its_crashed_sender_is_not_lost_on_the_link() {
     );
     assert!(drawn.texts().all(|it| !it.contains("lost")));
 }
+
+#[test]
+fn a_lost_request_is_not_recognized_by_its_number() {
+    let drawn =
+        Drawn::after("lab request seed=7373; 2677ms cut s1 c1; 4366ms cut c1 s1; 6088ms stop");
+    assert!(drawn.texts().all(|it| !it.contains("Same payment")));
+}
