@@ -5,7 +5,7 @@ use faultline_sim::{Claim, Fact, NodeId, RequestLog, Spec, World, claim};
 use crate::config::Ordering;
 use crate::message::{Letter, QUEUE, SHOP, WAREHOUSE, WORKERS};
 use crate::node::{Node, disk};
-use crate::orders::{DEADLINE, Order, Orders, Status};
+use crate::orders::{DEADLINE, ORDERS_SHOWN, Order, Orders, Status};
 use crate::spec::{QueueSpec, is_path_blocked, is_up, stranded_order};
 
 pub fn claims(spec: &QueueSpec, world: &World<Node>, requests: &RequestLog) -> Vec<Claim> {
@@ -18,7 +18,7 @@ pub fn claims(spec: &QueueSpec, world: &World<Node>, requests: &RequestLog) -> V
         && queue.dead.is_empty()
         && queue.next_poison.is_none()
     {
-        claims.push(claim!(flowing));
+        claims.push(if skips_numbers(orders) { claim!(numbers_skipped) } else { claim!(flowing) });
     }
     if let Some(order) = orders.latest(&|it| it.status == Status::DeadLetter) {
         claims.push(match order.is_recent(now) {
@@ -84,6 +84,10 @@ pub fn claims(spec: &QueueSpec, world: &World<Node>, requests: &RequestLog) -> V
     claims
 }
 
+fn skips_numbers(orders: &Orders) -> bool {
+    orders.all.windows(2).rev().take(ORDERS_SHOWN - 1).any(|it| it[0].number + 1 < it[1].number)
+}
+
 /// Returns whether some worker can complete orders. Otherwise, the fate of a single order is not the news.
 fn can_take_over(world: &World<Node>) -> bool {
     !is_path_blocked(world) && WORKERS.iter().any(|it| is_connected(world, *it))
@@ -130,6 +134,7 @@ pub fn fact(name: &str, arguments: &[Fact], orders: &Orders, world: &World<Node>
     let entries = queue.entries.iter().filter(|it| it.letter.order == number);
     Some(match name {
         "rare-requests" => true.into(),
+        "skips-numbers" => skips_numbers(orders).into(),
         "optional-nodes" => {
             // A stopped shop does not delay the orders that the queue already has.
             let mut open = orders.all.iter().filter(|it| it.status == Status::Open).peekable();
