@@ -267,3 +267,11 @@ fn a_timeout_is_no_error_after_the_repair_and_its_retry() {
     );
     assert_eq!(drawn.scene.error, None);
 }
+
+#[test]
+fn threads_are_not_called_free_while_calls_wait() {
+    let drawn = Drawn::after(
+        "lab retry seed=5515; 3699ms fault d1 failing 100%; 6682ms slow d1 200ms; 7912ms stop",
+    );
+    assert!(drawn.texts().all(|it| !it.contains("All 10 threads")));
+}

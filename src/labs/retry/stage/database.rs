@@ -246,7 +246,10 @@ impl Facts {
             // Translators: This and the next message refer to threads.
             (2, 2) if sheet.is_wide() => (tr!("Both work for\u{a0}nobody").into(), Tone::Bad),
             (3, 3) if sheet.is_wide() => (tr!("All three work for\u{a0}nobody").into(), Tone::Bad),
-            _ => self.pool.threads_label(),
+            _ => match self.pool.threads_label() {
+                (_, Tone::Good) if self.pool.waiting() > 0 => (String::new(), Tone::Quiet),
+                label => label,
+            },
         };
         let style = bold(sheet.pick(18.0, 13.0, 14.0), palette(tone).text);
         if sheet.is_upright() {
