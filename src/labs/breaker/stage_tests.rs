@@ -261,3 +261,9 @@ fn marker_stands_at_its_percentage_of_the_bar() {
     };
     assert_eq!(x(&drawn).unwrap(), x(&Drawn::after("lab breaker seed=1; 1ms stop")).unwrap());
 }
+
+#[test]
+fn threads_are_not_called_free_while_calls_wait() {
+    let drawn = Drawn::after("lab breaker seed=1; 1s slow s1 200ms; 1400ms stop");
+    assert!(drawn.texts().all(|it| !it.contains("All 20 threads")));
+}

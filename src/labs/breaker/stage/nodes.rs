@@ -138,8 +138,13 @@ impl Facts {
             };
             if room.height() > 90.0 {
                 let upper = Rect { bottom: room.at(0.0, sheet.pick(0.52, 0.44, 0.44)).y, ..room };
-                let slots =
-                    if sheet.is_wide() { label(sheet, upper, pool.threads_label()) } else { upper };
+                let slots = match pool.threads_label() {
+                    _ if !sheet.is_wide() => upper,
+                    (_, Tone::Good) if pool.waiting() > 0 => {
+                        label(sheet, upper, (String::new(), Tone::Quiet))
+                    }
+                    text => label(sheet, upper, text),
+                };
                 pool.draw_threads(sheet, slots, 1.2, &draw_dot);
                 room.top = upper.bottom;
             }
