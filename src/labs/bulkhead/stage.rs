@@ -87,6 +87,7 @@ impl Facts {
             };
             let (good, bad) = recent.last_second(world.now(), index);
             let held_up = if pool.is_stuck() || is_gateway_behind { own(&pool.queued) } else { 0 };
+            let held_up = held_up + if held_up > 0 { own(&pool.running) } else { 0 };
             let mut users = everybody;
             users.get_answers = carries_calls(world, &path) && carries_answers(world, &path);
             users.served = if users.get_answers && everybody.served > 0 && !everybody.is_stale {

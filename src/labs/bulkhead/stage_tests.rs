@@ -291,3 +291,17 @@ fn losses_in_front_of_the_gateway_do_not_seem_to_cross_a_wall() {
     );
     assert!(drawn.subject::<Facts>().dependencies[1..].iter().all(|it| it.has_lost_requests));
 }
+
+#[test]
+fn threads_are_not_called_free_while_calls_wait() {
+    let drawn = Drawn::after("lab bulkhead seed=1; 1s slow g1 200ms; 2200ms stop");
+    assert!(drawn.texts().all(|it| !it.contains("free")));
+}
+
+#[test]
+fn users_in_stuck_threads_count_as_waiting() {
+    let drawn = Drawn::after(
+        "lab bulkhead seed=8036; 2687ms pause s2; 3979ms partition s3 | c1 g1 s1 s2; 6129ms slow s1 200ms; 7173ms stop",
+    );
+    assert!(drawn.subject::<Facts>().dependencies[0].users.waiting >= 12);
+}

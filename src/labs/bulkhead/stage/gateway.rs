@@ -135,7 +135,7 @@ impl Facts {
                 + size * 0.3;
         sheet.text(
             threads.offset(2.0, size),
-            &label,
+            if tone == Tone::Good && pool.waiting() > 0 { "" } else { &label },
             bold(size, palette(tone).text).wrap(threads.width()),
         );
         threads.top += size * if sheet.is_upright() && self.pools.len() > 1 { 2.8 } else { 1.5 };
