@@ -482,3 +482,11 @@ fn a_doubled_load_hides_the_older_count() {
         Drawn::after("lab redundancy seed=756; 2624ms pause s1; 2874ms slow s3 200ms; 4075ms stop");
     assert!(drawn.texts().all(|it| !it.contains("got 124")));
 }
+
+#[test]
+fn capacity_is_not_blamed_for_a_past_outage() {
+    let drawn = Drawn::after(
+        "lab redundancy seed=7085; 1242ms partition c1 | s1 s2 s3 b1; 2333ms pause s3; 3759ms heal all; 3996ms stop",
+    );
+    assert!(drawn.texts().all(|it| !it.contains("answer only")));
+}

@@ -124,7 +124,8 @@ pub fn draw_totals(sheet: &mut Sheet, cluster: &Cluster) {
         .iter()
         .filter(|it| matches!(it.health, Health::Working | Health::HalfSpeed));
     let (count, limit) = working.fold((0, 0), |(count, sum), it| (count + 1, sum + it.limit));
-    let is_short = limit < cluster.sent && cluster.entrance_trouble.is_none();
+    let is_short =
+        limit < cluster.sent && cluster.entrance_trouble.is_none() && !cluster.counts_past_outage;
     let text = match (count, is_short) {
         (0, _) if cluster.servers.iter().all(|it| it.health != Health::Slow) => {
             tr!("No server is available").into()
