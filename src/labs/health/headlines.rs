@@ -2,7 +2,7 @@
 
 use faultline_sim::{Claim, Condition, NodeId, RequestLog, Span, World, claim};
 
-use super::node::{BALANCER, CLIENT, Node};
+use super::node::{BALANCER, CLIENT, DATABASE, Node};
 use super::spec::ServerProblem;
 use super::stage::ServerView;
 use super::variants::Flaw;
@@ -44,6 +44,7 @@ pub fn claims(
         None if requests.service().failed && has_several_faults && out.len() < servers.len() => {
             None
         }
+        None if is_behind(DATABASE) && out.len() < servers.len() => None,
         Some(outage) => outage_claim(world, requests, &out, servers.len(), outage),
         // The pages of the last second do not vouch for a server that has failed since.
         None if !requests.service().failed && !failing.is_empty() => None,
