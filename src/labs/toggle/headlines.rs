@@ -61,6 +61,7 @@ pub fn claims(
         && matches!(config.arrivals, Arrivals::Constant | Arrivals::Poisson)
         && config.rate >= bare_page_capacity(world);
     let payer = if shop.is_on(Feature::Wallet) { Feature::Wallet.service() } else { GATEWAY };
+    let predates_loss = is_brownout_older && stage::pool_usage(world, GATEWAY, 0).lost > 0;
     let claim = match off[..] {
         _ if requests.service().failed && is_beyond_help => {
             claim!(load_too_high, rate = stage::format_with_separators(config.rate))
@@ -92,9 +93,7 @@ pub fn claims(
         }
         [] => claim!(all_on),
         _ if is_brownout && lost > 0 => claim!(threads_gone, lost, features),
-        _ if is_brownout && is_brownout_older && stage::pool_usage(world, GATEWAY, 0).lost > 0 => {
-            claim!(earlier_brownout, features)
-        }
+        _ if is_brownout && predates_loss => claim!(earlier_brownout, features),
         _ if is_brownout => claim!(brownout, features),
         _ if !off.iter().any(is_allowed) => claim!(turned_off, features),
         [feature] if has_failed(&feature) => {
@@ -108,6 +107,7 @@ pub fn claims(
                     claim!(service_cut_off, service, features)
                 }
                 [_, _, false, true] => claim!(service_failed, service, features),
+                _ if predates_loss && now == [false; 4] => claim!(earlier_brownout, features),
                 _ => claim!(omitted, features),
             }
         }
