@@ -33,6 +33,11 @@ fn of_run(name: &str, world: &World<Node>, spec: &SystemSpec) -> Option<Fact> {
         "time-limit" => tracker.goal.time_limit.into(),
         "latest-total" => tracker.latest_tally(world.now()).total.into(),
         "latest-served" => tracker.latest_tally(world.now()).served_in_time.into(),
+        "outdated-answers" => {
+            let is_new = |at| world.now().since(at).us() < 2 * tracker.goal.time_limit.us();
+            let has_new_fault = injected().any(|it| is_new(it.introduced().time));
+            (has_new_fault && tracker.has_delayed_request(world.now())).into()
+        }
         "injected-faults" => injected().count().into(),
         "present-injected-faults" => injected().filter(|fault| fault.present).count().into(),
         _ => return None,

@@ -307,3 +307,13 @@ fn few_calls_give_no_hit_rate() {
     let picture = Drawn::after("lab system seed=1; 1s slow people 200ms; 9s stop");
     assert!(!card(&picture, "items").notes[0].contains('%'));
 }
+
+#[test]
+fn count_is_unconfirmed_while_a_new_fault_holds_up_requests() {
+    for (fault, expected) in [("crash web3", true), ("cut web2 db", false)] {
+        let script = format!("lab system seed=3750\n3541ms {fault}\n3963ms stop");
+        let mut session = faultline_play::Session::play_script(&script.parse().unwrap()).unwrap();
+        session.follow_script(100_000);
+        assert_eq!(session.run().fact("outdated-answers", &[]), Some(expected.into()), "{fault}");
+    }
+}
