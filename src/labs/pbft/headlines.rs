@@ -123,12 +123,13 @@ pub fn fact(spec: &PbftSpec, name: &str, world: &World<Node>) -> Option<Fact> {
     Some(match name {
         "liars" => Fact::Nodes(replicas().filter(lies).collect()),
         // Until a deadline passes, the count would rest on answers from before the quorum or primary was lost.
-        "reachable-users"
+        "reachable-users" | "waiting-users"
             if !spec.has_overdue_client(world)
                 && (!has_connected_quorum(world, |it| !it.lies.forges_all_votes())
                     || spec.waiting_since != [None; 2] && !can_propose(spec, world)) =>
         {
-            0_usize.into()
+            let waiting = spec.waiting_since.iter().flatten().count();
+            (if name == "waiting-users" { waiting } else { 0 }).into()
         }
         "reachable-users" if connected() < clients.len() => connected().into(),
         // A gap between requests is no outage, while only clients that cannot ask the primary lack an answer.

@@ -303,3 +303,20 @@ fn the_timeline_does_not_serve_clients_after_a_split() {
     let mut bars = drawn.scene.requests.intervals().1.iter();
     assert_eq!(bars.rfind(|it| it.served() + it.harmed() > 0).unwrap().served(), 0);
 }
+
+#[test]
+fn a_timeout_detects_a_cut_between_other_replicas() {
+    let drawn = Drawn::after(
+        "lab pbft seed=6296; 2154ms cut n1 c1; 2738ms crash n4; 5723ms cut n1 n3; 8386ms stop",
+    );
+    assert!(drawn.scene.faults[2].has(faultline_sim::faults::FaultStage::Detected));
+}
+
+#[test]
+fn without_a_quorum_even_a_new_request_waits() {
+    assert_always(&crate::LAB, |drawn, count| {
+        let asking = drawn.texts().filter(|it| it.starts_with("asks to")).count() as u32;
+        let is_stalled = drawn.texts().filter(|it| *it == "Casts no more votes").count() > 1;
+        !is_stalled || drawn.scene.service.failed || count.waiting >= asking
+    });
+}

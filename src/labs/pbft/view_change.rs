@@ -4,7 +4,7 @@
 use std::rc::Rc;
 
 use faultline_kit::fire;
-use faultline_sim::{Cx, NodeId};
+use faultline_sim::{Cx, NodeId, tr};
 
 use super::certificate::{
     NewView, ViewChange, is_signed_by_quorum, newest_checkpoint, proposals_for_new_view,
@@ -43,6 +43,9 @@ impl Replica {
         // replicas.
         if primary != cx.me() {
             cx.doubt(primary);
+        }
+        if !self.lies.is_liar() {
+            cx.report_detection(tr!("a replica times out").into());
         }
         self.request_view_change(view + 1, cx);
     }
