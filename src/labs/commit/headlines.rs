@@ -1,7 +1,7 @@
 //! Chooses the lab's headlines. Their words and conditions are in `headlines.txt`.
 
 use faultline_sim::view::DeliveryOutcome;
-use faultline_sim::{Claim, Fact, NodeId, RequestLog, World, claim};
+use faultline_sim::{Claim, Fact, NodeId, RequestLog, Spec, World, claim};
 
 use crate::bank::{State, payer};
 use crate::config::Guess;
@@ -153,6 +153,10 @@ pub fn fact(name: &str, spec: &CommitSpec, world: &World<Node>) -> Option<Fact> 
     Some(match name {
         "waiting-users" if !world.is_network_manual() => {
             banks_where(|it| spec.is_waiting(it, world)).len().into()
+        }
+        // Answered reads do not show that a transfer would succeed.
+        "outdated-answers" if world.ledger().faults().count() > 1 => {
+            spec.error(world).is_some().into()
         }
         "money" => total_money(world).into(),
         "surplus" => spec.history.surplus.into(),

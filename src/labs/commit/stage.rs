@@ -125,7 +125,9 @@ impl Branch {
             part,
             is_behind: transfer.number < spec.history.latest().number,
             is_decided: transfer.decision.is_some(),
-            is_idle: is_outdated || transfer.number == 0 && is_stopped(world, COORDINATOR),
+            is_idle: is_outdated
+                || transfer.number == 0
+                    && (is_stopped(world, COORDINATOR) || world.ledger().faults().count() > 1),
             is_wrong: transfer.is_contradictory() && part.outcome != transfer.decision,
             refuses: bank(world, index).is_some_and(|it| it.refuses),
             is_closed,

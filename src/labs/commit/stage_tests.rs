@@ -135,3 +135,10 @@ fn the_timeline_does_not_serve_customers_who_cannot_pay() {
     let mut bars = drawn.scene.requests.intervals().1.iter();
     assert_eq!(bars.rfind(|it| it.served() + it.harmed() > 0).unwrap().served(), 0);
 }
+
+#[test]
+fn no_outcome_is_awaited_if_faults_have_put_off_the_first_transfer() {
+    let drawn =
+        Drawn::after("lab commit seed=1; 2s crash o1; 3s cut o1 s3; 5s restart o1; 7s stop");
+    assert_eq!(count(&drawn, &["No outcome yet"]), 0);
+}
