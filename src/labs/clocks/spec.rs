@@ -177,7 +177,11 @@ impl Spec<Phone> for ClocksSpec {
         let mut behind =
             (0..PHONES).filter(|it| self.lacks_lost_post(*it) || self.has_missed_posts(*it, world));
         let phone = phone_id(behind.next()?);
-        Some(match behind.next() {
+        // On a slow link, a post counts as lost only when it would have arrived.
+        let is_cut = |to| (0..PHONES).any(|from| world.is_cut(phone_id(from), phone_id(to)));
+        let is_also_waiting =
+            |it: &usize| phone_id(*it) != phone && is_cut(*it) && self.is_waiting(*it, world);
+        Some(match behind.next().or((0..PHONES).find(is_also_waiting)) {
             None => tr!("{phone} is out of date").into(),
             Some(_) => tr!("phones are out of date").into(),
         })

@@ -216,3 +216,11 @@ fn a_clock_change_is_not_noted_beside_an_earlier_post() {
         |text| drawn.marks().iter().find(|it| format!("{it:?}").contains(text)).unwrap().area();
     assert!(place("set back").left > place("Answer first").right);
 }
+
+#[test]
+fn the_error_does_not_single_out_one_of_two_waiting_phones() {
+    let drawn = Drawn::after(
+        "lab clocks seed=8508; 1185ms fault n2 clock -2s; 2344ms link n1 n3 latency=2s; 3460ms partition n1 | n2 n3; 4364ms stop",
+    );
+    assert!(drawn.scene.error.unwrap().contains("phones"));
+}
