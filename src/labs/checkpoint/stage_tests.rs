@@ -199,3 +199,10 @@ fn a_paused_customer_does_not_hide_lost_results() {
     assert!(after("; 3s pause c1; 7s stop").scene.error.is_none());
     assert!(after("; 2s cut w1 c1; 3s pause c1; 6s heal all; 7s stop").scene.error.is_some());
 }
+
+#[test]
+fn a_crash_before_the_first_piece_names_no_piece() {
+    let drawn =
+        Drawn::after("lab checkpoint seed=4434; 3891ms fault w1 die; 5019ms crash w1; 8821ms stop");
+    assert!(drawn.texts().all(|it| !it.contains("piece 0")));
+}

@@ -187,6 +187,7 @@ fn draw_crash(sheet: &mut Sheet, facts: &Facts, tiles: &Tiles, card: Rect) {
         sheet.pick((xy(268.0, 372.0), 264.0), (xy(118.0, 218.0), 100.0), (xy(344.0, 27.0), 200.0));
     let style = bold(sheet.pick(18.0, 14.0, 14.0), Paint::BadInk).right().wrap(width);
     let title = match facts.has_crashed_again && sheet.is_wide() {
+        _ if piece == 0 => return,
         true => tr!("Crashed again at piece {piece}"),
         false => tr!("Crashed at piece {piece}"),
     };
