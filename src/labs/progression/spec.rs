@@ -167,12 +167,7 @@ impl Spec<Node> for ProgressionSpec {
             }
         }
         log.set_damage(self.oversold_count, || {
-            trn!(
-                self.oversold_count,
-                "a double sale reached a user",
-                "{count} double sales reached users",
-                count = self.oversold_count
-            )
+            trn!(self.oversold_count, "a double sale reached a user", "double sales reached users")
         });
     }
 

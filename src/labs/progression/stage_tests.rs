@@ -371,3 +371,11 @@ fn no_failure_is_denied_beside_a_second_fault() {
     );
     assert_eq!(drawn.texts().filter(|it| it.starts_with("None")).count(), 1);
 }
+
+#[test]
+fn the_failure_is_not_total_until_browsing_has_failed() {
+    let drawn = Drawn::after(
+        "lab progression seed=3562; 3675ms partition s1 | c1 w1 s2; 6157ms slow s1 200ms; 9802ms stop",
+    );
+    assert!(drawn.texts().all(|it| it != "Nobody gets a page"));
+}

@@ -178,8 +178,10 @@ fn failure(sheet: &Sheet, shop: &Shop) -> Caption {
     let faults = &sheet.scene().faults;
     let has_outside_fault = faults.iter().any(|it| it.present && !it.what.starts_with("fault "));
     let sells_twice = shop.service.measured_kind().effect == FailureEffect::SellsTwice;
+    let has_browsing_failed = shop.visitors.iter().step_by(2).any(|it| *it == Visitor::Unserved);
+    let is_total = has_browsing_failed && shop.count(Visitor::Served) == 0;
     match (shop.count(Visitor::Unserved), shop.service.progress) {
-        (1.., _) if shop.count(Visitor::Served) == 0 && shop.is_passable == [false; 2] => {
+        (1.., _) if is_total && shop.is_passable == [false; 2] => {
             (true, tr!("Nobody gets a page").into())
         }
         (_, FaultProgress::Failure) if sells_twice && shop.outage.is_none() => {
