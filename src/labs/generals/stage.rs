@@ -452,9 +452,12 @@ pub fn outcome(world: &World<General>, spec: &GeneralsSpec) -> Outcome {
     let is_outdated = spec.is_result_outdated(world);
     let shows_last_battle =
         is_outdated && !live_generals(world).any(|it| is_deciding(world, it.me));
+    let was_left_out = spec.last_battle.iter().any(|it| spec.absentees.contains(&it.0));
+    // A fault during the battle may be why a general took no part in it.
+    let outdated = if was_left_out { Outcome::Incomplete } else { Outcome::Outdated };
     match spec.loyal_decisions.first() {
         _ if shows_last_battle && !misled_generals(&spec.last_battle).is_empty() => Outcome::Lost,
-        None if shows_last_battle && !spec.last_battle.is_empty() => Outcome::Outdated,
+        None if shows_last_battle && !spec.last_battle.is_empty() => outdated,
         None => Outcome::Undecided,
         Some(_) if !spec.misled().is_empty() => Outcome::Lost,
         Some(_) if spec.is_battle_under_way(world) && !shows_last_battle => {
@@ -464,7 +467,7 @@ pub fn outcome(world: &World<General>, spec: &GeneralsSpec) -> Outcome {
                 false => Outcome::Undecided,
             }
         }
-        Some(_) if is_outdated => Outcome::Outdated,
+        Some(_) if is_outdated => outdated,
         Some(_) if spec.left_out_count(world) > 0 => Outcome::Incomplete,
         Some(_) if loyal_count == 1 => Outcome::Alone,
         Some(_) if spec.loyal_decisions.len() < loyal_count => Outcome::Incomplete,

@@ -447,3 +447,11 @@ fn a_missed_order_counts_as_retreat_at_once() {
     assert_eq!(drawn.subject::<Facts>().heard.tally, Some((0, 2)));
     assert!(!drawn.texts().any(|it| it == "not yet"));
 }
+
+#[test]
+fn a_battle_whose_orders_were_lost_does_not_predate_the_cut() {
+    let drawn = Drawn::after(
+        "lab generals seed=3257; 1895ms crash n4; 3525ms partition n1 | n2 n3 n4; 6777ms stop",
+    );
+    assert_eq!(drawn.subject::<Facts>().outcome, Outcome::Incomplete);
+}
