@@ -163,7 +163,7 @@ impl Spec<Node> for RaidSpec {
         }
         let lost = self.was_lost.iter().filter(|was_lost| **was_lost).count() as u64;
         log.set_damage(lost, || {
-            trn!(lost, "the value of one record was lost", "the values of {lost} records were lost")
+            trn!(lost, "one record lost its old value", "{lost} records lost their old values")
         });
     }
 
@@ -268,7 +268,10 @@ impl Spec<Node> for RaidSpec {
     }
 
     fn drawing(&self, world: &World<Node>, requests: &RequestLog) -> Option<Drawing> {
-        Some(drawing(Facts::new(self, &stored_health(world)?, requests)))
+        // A crashed array cannot notice that a disk is back, so its suspicions are left out.
+        let mut durable = stored_health(world)?.durable.clone();
+        durable.disks.iter_mut().for_each(|it| it.is_up |= world.node(ARRAY).is_none());
+        Some(drawing(Facts::new(self, &ArrayHealth { world, durable: &durable }, requests)))
     }
 
     fn panels(&self, world: &World<Node>) -> Vec<Panel> {

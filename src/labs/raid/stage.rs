@@ -68,7 +68,7 @@ impl Disk {
             Condition::Paused => Some((tr!("is paused"), Tone::Bad)),
             Condition::Up if health.is_cut_off(node) => Some((tr!("is cut off"), Tone::Bad)),
             Condition::Up if !health.world.is_prompt(node) => Some((tr!("is slow"), Tone::Bad)),
-            Condition::Up if !known.is_up => Some((tr!("not in use"), Tone::Bad)),
+            Condition::Up if !known.is_up => Some((tr!("suspected"), Tone::Bad)),
             Condition::Up if !known.stale_stripes.contains(&true) => None,
             Condition::Up if is_readable && health.world.is_prompt(ARRAY) => {
                 Some((tr!("rebuilds"), Tone::Doubt))

@@ -288,3 +288,26 @@ fn a_backlog_is_shown_between_two_missed_deadlines() {
     );
     assert!(drawn.texts().any(|it| it == "No timely answers"));
 }
+
+#[test]
+fn an_empty_disk_does_not_seem_to_hold_chunks() {
+    let drawn = Drawn::after(
+        "lab raid seed=6882; 1956ms crash d1; 4386ms partition a1 | d1 d2 d3 d4 c1; 7177ms wipe d1; 7177ms restart d1; 9449ms stop",
+    );
+    assert_eq!(drawn.texts().filter(|it| *it == "missing").count(), 3);
+}
+
+#[test]
+fn a_dropped_disk_does_not_seem_idle() {
+    let drawn =
+        Drawn::after("lab raid seed=7407; 1102ms slow a1 200ms; 2772ms crash c1; 5911ms stop");
+    assert!(drawn.texts().any(|it| it == "suspected"));
+}
+
+#[test]
+fn a_disk_that_returned_to_a_crashed_array_does_not_seem_lost() {
+    let drawn = Drawn::after(
+        "lab raid seed=2338; 2451ms crash d1; 2451ms crash d2; 3133ms crash d3; 5767ms crash a1; 8457ms restart d3; 9125ms stop",
+    );
+    assert_eq!(drawn.subject::<Facts>().stripes[0].usable, 2);
+}

@@ -95,7 +95,7 @@ fn draw_chunk(sheet: &mut Sheet, facts: &Facts, (stripe, disk): (usize, usize), 
             tr!("unusable"),
         ),
         ChunkState::Damaged => (fill(Paint::Bad), Paint::OnBlue, tr!("damaged")),
-        ChunkState::OnFailedDisk => {
+        ChunkState::OnFailedDisk | ChunkState::Absent => {
             (fill(Paint::PaleBad).edge(Paint::Bad, 1.4).dashed(), Paint::BadInk, tr!("missing"))
         }
     };

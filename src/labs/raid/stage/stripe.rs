@@ -31,6 +31,8 @@ pub enum ChunkState {
     /// Outdated, or on a disk that the array cannot use.
     Unavailable,
     Damaged,
+    /// Not yet written to a replacement disk.
+    Absent,
     OnFailedDisk,
 }
 
@@ -49,7 +51,7 @@ impl Chunk {
             _ if health.has_usable_chunk(disk, stripe) => ChunkState::Usable,
             _ if health.has_corrupt_chunk(disk, stripe) => ChunkState::Damaged,
             _ if condition == Condition::Down => ChunkState::OnFailedDisk,
-            _ if health.has_stale_chunk(disk, stripe) => ChunkState::Unavailable,
+            None if health.has_stale_chunk(disk, stripe) => ChunkState::Absent,
             Some(_) => ChunkState::Unavailable,
             None => ChunkState::Damaged,
         };
