@@ -431,3 +431,27 @@ fn a_slow_node_does_not_hide_that_outages_are_excluded() {
     let drawn = after("1s cut n2 m1; 2s slow n3 200ms; 4s heal all; 6s stop");
     assert!(drawn.texts().any(|it| it.contains("lag and outages")));
 }
+
+#[test]
+fn a_detected_crash_behind_a_cut_does_not_seem_missed() {
+    let drawn = Drawn::after(
+        "lab detectors seed=4440; 1709ms cut n1 m1; 3999ms crash n1; 6202ms crash n3; 8558ms restart n1; 9553ms stop",
+    );
+    assert!(drawn.texts().all(|it| it != "Reaches it"));
+}
+
+#[test]
+fn a_backlog_does_not_seem_to_be_an_earlier_fault() {
+    let drawn = Drawn::after(
+        "lab detectors seed=767; 3115ms slow m1 200ms; 6042ms crash n1; 8540ms cut n2 n3; 11669ms stop",
+    );
+    assert!(drawn.texts().all(|it| !it.starts_with("Timed from")));
+}
+
+#[test]
+fn a_healed_isolation_does_not_seem_to_be_one_cut_link() {
+    let drawn = Drawn::after(
+        "lab detectors seed=2346; 3665ms slow n4 200ms; 3828ms cut n3 n2; 4507ms partition n4 | n1 n2 n3 m1; 4931ms heal all; 5275ms stop",
+    );
+    assert!(drawn.texts().any(|it| it == "Node 4 was unreachable"));
+}

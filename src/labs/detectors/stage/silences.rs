@@ -142,10 +142,10 @@ impl<'a> Window<'a> {
             _ if !sheet.is_wide() => String::new(),
             Paint::Doubt => tr!("{name} was healthy"),
             _ if self.silence.follows_restart => tr!("The monitor has restarted").into(),
+            Paint::Seen if self.silence.is_detection_late() => tr!("The monitor lagged").into(),
             _ if lead > self.facts.interval => {
                 tr!("Timed from a fault {lead} earlier", lead = brief(lead))
             }
-            Paint::Seen if self.silence.is_detection_late() => tr!("The monitor lagged").into(),
             _ if head_start.is_some() => {
                 tr!("Already silent {lead} earlier", lead = brief(head_start.unwrap_or(Span::ZERO)))
             }
@@ -224,7 +224,9 @@ impl<'a> Window<'a> {
             };
         };
         let is_unreached = match self.silence.end {
-            None if self.facts.monitor == NodeState::Works => !self.node.has_helper,
+            None if self.facts.monitor == NodeState::Works && fault == self.node.state => {
+                !self.node.has_helper
+            }
             _ => self.silence.alarm(DetectorKind::Probe, self.facts.setting).is_some(),
         };
         let title = match (fault, self.silence.end.is_none() && fault == self.node.state) {
@@ -311,6 +313,9 @@ impl<'a> Window<'a> {
                 tr!("a crash that was not detected" => "Missed").into(),
             ),
             Verdict::NoAlarm => (self.end, Sign::Right, Tone::Quiet, tr!("No alarm").into()),
+            Verdict::Reaches if self.silence.fault.is_some_and(|it| !it.0.is_running()) => {
+                (self.end, Sign::Right, Tone::Plain, tr!("Reaches it again").into())
+            }
             Verdict::Reaches => (self.end, Sign::Right, Tone::Plain, tr!("Reaches it").into()),
         };
         let bar = self.until(end, lane);
