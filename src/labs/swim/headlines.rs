@@ -49,7 +49,8 @@ pub fn claims(world: &World<Node>, requests: &RequestLog, trace: &GossipTrace) -
         let wronged =
             declared.iter().copied().filter(|it| declared.len() == 1 || Some(*it) != restarted);
         let most = wronged.clone().map(|it| support(&it)).max().unwrap_or_default();
-        let nodes: Vec<NodeId> = wronged.filter(|it| support(it) * 2 >= most).collect();
+        let threshold = if most * 2 > running.len() { running.len() + 1 } else { most };
+        let nodes: Vec<NodeId> = wronged.filter(|it| support(it) * 2 >= threshold).collect();
         // Another fault that is appended would read as the cause of every verdict.
         let has_other_fault = world.ledger().faults().any(|it| it.present);
         let victim = nodes

@@ -59,7 +59,11 @@ impl Facts {
             let is_current = |(to, result): &(NodeId, PingResult)| match result {
                 PingResult::Pending => world.reaches(node, *to),
                 PingResult::Answered => world.reaches(node, *to) && world.reaches(*to, node),
-                PingResult::Unanswered => true,
+                // A member that has declared all others failed has no newer probe to show.
+                PingResult::Unanswered => world
+                    .node(node)
+                    .and_then(|it| it.member(*to))
+                    .is_some_and(|it| it.status != MemberStatus::Failed),
             };
             let informed = trace.informed.iter().find(|it| it.node == node).copied();
             let known = world.node(node).filter(|_| is_running).zip(trace.subject);

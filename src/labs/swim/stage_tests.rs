@@ -267,3 +267,21 @@ fn a_slow_member_is_not_blamed_for_the_user_of_a_crashed_one() {
         faultline_play::headline::CheckedHeadline::of(&crate::LAB, session.run(), &session.scene());
     assert_eq!(headline.added, ["some_not_served"]);
 }
+
+#[test]
+fn a_member_that_has_given_up_on_all_others_does_not_seem_to_probe() {
+    let drawn = Drawn::after(
+        "lab swim seed=9055; 1377ms partition n8 | n1 n2 n3 n4 n5 n6 n7; 2920ms slow n7 200ms; 4612ms fault n1 slander n2; 7466ms heal all; 7827ms stop",
+    );
+    assert_eq!(drawn.subject::<Facts>().members[7].ping, None);
+}
+
+#[test]
+fn a_cut_does_not_seem_to_cause_a_minoritys_verdict_on_a_slow_member() {
+    let lines = "lab swim seed=607; 2255ms slow n8 200ms; 4008ms partition n1 | n2 n3 n4 n5 n6 n7 n8; 6428ms stop";
+    let mut session = Session::play_script(&lines.replace("; ", "\n").parse().unwrap()).unwrap();
+    session.follow_script(faultline_play::STEPS_PER_MOVE_MAX);
+    let headline =
+        faultline_play::headline::CheckedHeadline::of(&crate::LAB, session.run(), &session.scene());
+    assert!(format!("{headline:?}").contains("Member 1 has been declared failed"));
+}
