@@ -334,3 +334,11 @@ fn the_next_step_does_not_depend_on_a_slow_router() {
     );
     assert!(drawn.scene.stage.acts[1].label.contains("20"));
 }
+
+#[test]
+fn the_cut_of_a_server_does_not_seem_to_silence_the_users() {
+    let drawn = Drawn::after(
+        "lab prevention seed=3833; 3350ms crash c1; 4420ms partition s1 | c1 g1 s2 r1; 6294ms stop",
+    );
+    assert!(drawn.texts().any(|it| it.contains("has a cut link")));
+}

@@ -145,8 +145,8 @@ fn draw_server(sheet: &mut Sheet, area: Rect, margin: f64, group: &Group, was_us
         (Condition::Paused, false, true) if !was_used => tr!("{name} (not in use) is paused"),
         (Condition::Down, ..) => tr!("{name} has crashed"),
         (Condition::Paused, ..) => tr!("{name} is paused"),
-        (.., true) if sheet.condition(USERS) != Condition::Up => tr!("They send nothing").into(),
         (_, true, true) if group.is_server_cut_off => tr!("{name} has a cut link to the router"),
+        (.., true) if sheet.condition(USERS) != Condition::Up => tr!("They send nothing").into(),
         (_, true, true) if gets_nothing => tr!("{name} runs, but they are not served"),
         (_, false, true) if gets_nothing => tr!(
             "They use {used}, not {unused}",
