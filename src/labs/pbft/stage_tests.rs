@@ -320,3 +320,11 @@ fn without_a_quorum_even_a_new_request_waits() {
         !is_stalled || drawn.scene.service.failed || count.waiting >= asking
     });
 }
+
+#[test]
+fn a_replica_that_a_past_lie_left_behind_is_an_error() {
+    let drawn = Drawn::after(
+        "lab pbft seed=9041; 2987ms slow n1 200ms; 5957ms fault n1 equivocate; 8672ms command n1 mend; 9900ms stop",
+    );
+    assert!(drawn.scene.error.is_some());
+}
