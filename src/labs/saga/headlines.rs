@@ -73,6 +73,9 @@ pub fn claim(spec: &SagaSpec, world: &World<Node>, requests: &RequestLog) -> Opt
             let is_done = |step: &usize| step_state(world, journal, *step) == StepState::Done;
             undo_claim(spec, world, journal, (0..STEP_COUNT).rfind(is_done))
         }
+        TransferPhase::Executing if is_refused(journal.step_index) && !is_blocked(world) => {
+            Some(claim!(refused, service = asked))
+        }
         TransferPhase::Executing | TransferPhase::Confirming | TransferPhase::AwaitingOutcome => {
             match in_transit {
                 true => Some(claim!(in_transit, amount)),

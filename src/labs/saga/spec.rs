@@ -151,9 +151,12 @@ impl Spec<Node> for SagaSpec {
                 Some(tr!("$30 is in neither account").into())
             }
             _ => match self.lost_money {
-                0 if is_blocked && phase == TransferPhase::Executing => {
-                    Some(tr!("a transfer is blocked").into())
-                }
+                0 if is_blocked && phase == TransferPhase::Executing => Some(match is_stopped {
+                    true => tr!("a transfer is blocked").into(),
+                    false => {
+                        tr!("step {step} is blocked", step = journal(world).step_index + 1).into()
+                    }
+                }),
                 0 => (is_stopped || is_blocked).then(|| tr!("no transfer can start").into()),
                 1.. => Some(tr!("${amount} is lost", amount = self.lost_money).into()),
                 _ => Some(tr!("${amount} appeared from nowhere", amount = -self.lost_money).into()),

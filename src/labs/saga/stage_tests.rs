@@ -142,3 +142,11 @@ fn a_blocked_undo_of_the_first_step_is_shown() {
     );
     assert!(drawn.texts().any(|it| it.contains("undo")));
 }
+
+#[test]
+fn a_blocked_step_is_not_the_error_of_an_earlier_crash() {
+    let drawn = Drawn::after(
+        "lab saga seed=6717; 3483ms crash o1; 6031ms pause s4; 7946ms restart o1; 9217ms stop",
+    );
+    assert_ne!(drawn.scene.error, after("; 3483ms crash o1; 3500ms stop").scene.error);
+}
