@@ -50,7 +50,7 @@ pub fn claims(world: &World<General>, spec: &GeneralsSpec) -> Vec<Claim> {
             None if let Some(general) = left_out(world, spec) => match attackers.contains(&general)
             {
                 true => claim!(split_by_old_order, retreaters, general),
-                false => claim!(split_by_old_retreat, general),
+                false => claim!(split_by_old_retreat, attackers),
             },
             None => claim!(split, attackers, retreaters),
         }];
