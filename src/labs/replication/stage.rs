@@ -200,7 +200,7 @@ impl<'a> StageBuilder<'a> {
             let quorums = Quorums {
                 is_propagation_pending: writer.is_some_and(|it| it.has_yet_to_propagate(version)),
                 write: self.blocked_write().or_else(|| self.confirmed_write(&replicas)),
-                read: self.displayed_read(),
+                read: self.displayed_read(&replicas),
                 sizes: (
                     self.spec.write_quorum_size(self.world),
                     self.config.effective_read_quorum(),
@@ -249,7 +249,7 @@ impl<'a> StageBuilder<'a> {
     }
 
     /// Returns the latest read, or a recent one that missed a write if its client has not caught up since.
-    fn displayed_read(&self) -> Option<Exchange> {
+    fn displayed_read(&self, all: &[ReplicaFacts]) -> Option<Exchange> {
         let stale = self.spec.last_stale_read.as_ref().filter(|it| {
             self.world.now().since(it.at) < STALE_READ_NOTICE_DURATION
                 && self.read_history(it.read.client).was_last_read_stale
@@ -262,7 +262,8 @@ impl<'a> StageBuilder<'a> {
             number: read.result.number,
             answers: read.answers.clone(),
             is_current: self.is_repeatable(read)
-                && (has_failed || !self.is_reading(read.client))
+                && (has_failed
+                    || !self.is_reading(read.client) && !has_newer(all, read.result.number))
                 && newest.max(read.result) >= self.spec.newest_confirmed(),
             has_failed,
             missed: has_failed.then_some(newest.number),

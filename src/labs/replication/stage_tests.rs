@@ -220,3 +220,11 @@ fn no_confirmation_is_awaited_from_a_stopped_writer() {
     );
     assert!(!drawn.texts().any(|it| it.contains("confirmed yet")));
 }
+
+#[test]
+fn a_correct_read_does_not_seem_to_miss_a_later_write() {
+    let drawn = Drawn::after(
+        "lab replication seed=6060; 1449ms cut n1 n3; 4114ms crash n1; 6036ms cut n2 n4; 6833ms heal all; 8153ms stop",
+    );
+    assert!(!quorums(&drawn).read.as_ref().unwrap().is_current);
+}

@@ -219,7 +219,7 @@ fn write_caption(facts: &Facts, quorums: &Quorums) -> (String, String, Tone) {
             "Write #{number} is stuck at {count} of {needed} replies",
             "Write #{number} is stuck at {count} of {needed} replies"
         );
-        return (title, tr!("Too few replicas can answer its client").into(), Tone::Bad);
+        return (title, String::new(), Tone::Bad);
     }
     if let Some(number) = quorums.conflict {
         return (
