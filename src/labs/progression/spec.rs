@@ -287,7 +287,7 @@ fn all_threads_blocked(world: &World<Node>) -> bool {
 }
 
 /// Returns how many people can count as served. If pages cannot reach some, the others may still fail or wait.
-fn served_max(world: &World<Node>, is_visit_held_up: bool) -> usize {
+pub fn served_max(world: &World<Node>, is_visit_held_up: bool) -> usize {
     /// The wait after which the request log counts a person as delayed.
     const DELAY: Span = Span::from_ms(250);
     let counts_waits = is_visit_held_up || world.ledger().error().is_some();

@@ -22,7 +22,7 @@ use super::history::{Loss, ServiceHistory};
 use super::message::PERSON_COUNT;
 use super::node::{Node, ORDER_SERVICE, PEOPLE, SPARE_SERVICE, WEBSITE};
 use super::service::Defect;
-use super::spec::{blocked_thread_count, people, service};
+use super::spec::{blocked_thread_count, people, served_max, service};
 use super::website::THREAD_COUNT;
 
 /// How far the most advanced fault has progressed through the stages: present, activated, error, failure.
@@ -430,6 +430,9 @@ fn visitor_states(
     let now = world.now();
     let is_obstructed = has_error || requests.held_up(now, false) > 0;
     let waiting = if is_obstructed { requests.delayed_clients(now) } else { requests.waiting(now) };
+    // If nobody can be served, even the newest visit is in doubt.
+    let is_stuck = waiting > 0 && served_max(world, is_obstructed) == 0;
+    let waiting = if is_stuck { requests.waiting(faultline_sim::Time(u64::MAX)) } else { waiting };
     // An earlier page says nothing about the present if no page can arrive.
     let is_silent = (requests.service().failed || waiting > 0 && !world.is_prompt(PEOPLE))
         && requests.last_served_at().is_some_and(|at| now.since(at) >= SILENCE);

@@ -379,3 +379,11 @@ fn the_failure_is_not_total_until_browsing_has_failed() {
     );
     assert!(drawn.texts().all(|it| it != "Nobody gets a page"));
 }
+
+#[test]
+fn every_open_visit_has_a_clock_while_nobody_is_served() {
+    let drawn = Drawn::after(
+        "lab progression seed=8108; 1713ms crash s2; 3792ms partition w1 | c1 s1 s2; 4902ms restart s2; 5840ms stop",
+    );
+    assert_eq!(drawn.subject::<Shop>().count(Visitor::Waiting), 6);
+}
