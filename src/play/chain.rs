@@ -123,6 +123,7 @@ pub fn chain(lab: &Lab, fault: Option<&FaultRecord>) -> [ChainStep; 5] {
         is_bystander: false,
         relevance: relevance::Relevance::default(),
         untimed: Vec::new(),
+        doubtful: Vec::new(),
         bearings: Vec::new(),
         timing: times::Timing::default(),
     });
@@ -155,8 +156,14 @@ fn timed_steps(lab: &Lab, scene: Option<&Scene>, fault: Option<&ShownFault>) -> 
     ];
     let is_masked = cells[4].stage == FaultStage::Masked;
     cells.map(|cell| {
-        let (detail, brief, is_time) =
-            fault.map(|it| captions(lab, scene, it, cell)).unwrap_or_default();
+        let is_doubtful = cell.reached.is_none()
+            && scene
+                .zip(fault)
+                .is_some_and(|(scene, it)| pending::is_disputed(scene, it, cell.stage));
+        let (detail, brief, is_time) = fault
+            .filter(|_| !is_doubtful)
+            .map(|it| captions(lab, scene, it, cell))
+            .unwrap_or_default();
         let note = fault.zip(cell.reached.as_ref()).map(|(fault, entry)| match cell.stage {
             FaultStage::Introduced => fault.label.clone(),
             _ => labels::note_with_names(lab, &entry.note),
@@ -171,12 +178,13 @@ fn timed_steps(lab: &Lab, scene: Option<&Scene>, fault: Option<&ShownFault>) -> 
                 .as_ref()
                 .map(|it| (it.step, cell.shown_at.unwrap_or(it.step) + 1)),
         };
-        let is_unclear = cell.reached.is_none()
-            && step.detail.is_empty()
-            && !(is_masked && cell.stage == FaultStage::Error)
-            && scene
-                .zip(fault)
-                .is_some_and(|(scene, it)| pending::is_unclear(scene, it, cell.stage));
+        let is_unclear = is_doubtful
+            || cell.reached.is_none()
+                && step.detail.is_empty()
+                && !(is_masked && cell.stage == FaultStage::Error)
+                && scene
+                    .zip(fault)
+                    .is_some_and(|(scene, it)| pending::is_unclear(scene, it, cell.stage));
         let is_qualified = match (cell.stage, &cell.reached) {
             (FaultStage::Failure | FaultStage::Detected | FaultStage::Recovered, Some(_)) => {
                 !is_time

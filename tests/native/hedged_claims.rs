@@ -7,7 +7,7 @@ use crate::overlapping_faults::session_at;
 use crate::sampled_moments::{count, faults, headline, step};
 use crate::separate_stages::reached_stages;
 
-fn timed_step(run: &str, ms: u64, fault: usize, stage: FaultStage) -> TimedStep {
+pub fn timed_step(run: &str, ms: u64, fault: usize, stage: FaultStage) -> TimedStep {
     let session = session_at(run, ms);
     let steps = chain_in_order(session.lab(), &session.scene(), Some(&faults(&session)[fault]));
     steps.into_iter().find(|it| it.step.stage == stage).unwrap()
@@ -32,7 +32,7 @@ fn a_request_from_before_the_latest_fault_confirms_nothing() {
 fn users_who_have_not_asked_are_not_counted_as_failing() {
     assert_eq!(
         numbers(&count("progression seed=4280; 1210ms slow c1 200ms; 1774ms pause w1", 2_569).text),
-        [2]
+        [3]
     );
     for (run, ms) in [
         ("progression seed=6675; 1206ms slow w1 200ms; 2388ms pause c1; 5161ms resume c1", 6_845),
@@ -154,15 +154,17 @@ fn the_list_has_each_fault_that_the_chain_counts() {
 #[test]
 fn a_failure_that_another_fault_shares_says_so() {
     let captions = [("system seed=8469; 3406ms fault db slow 200ms; 3979ms partition web1 | people lb web2 web3 items db; 4323ms pause people", 7_351, 0), ("versions seed=7687; 2583ms cut v3 g1; 5326ms fault v1 program set; 5326ms fault v2 program text; 5326ms fault v3 program swaps; 5326ms command c1 sort 4 2 7 4; 6614ms partition v2 | c1 g1 v1 v3", 9_382, 1), ("retry seed=6708; 1826ms slow d1 200ms; 3495ms cut c1 s1", 6_993, 1)].map(|(run, ms, fault)| step(run, ms, fault, Failure).detail);
-    assert!(captions.iter().all(|it| !it.is_empty() && *it == captions[0]), "{captions:?}");
+    let [shared, also_shared, redundant] = &captions;
+    assert!(captions.iter().all(|it| !it.is_empty()), "{captions:?}");
+    assert!(shared == also_shared && shared != redundant, "{captions:?}");
 }
 
 #[test]
 fn an_untimed_failure_does_not_overtake_its_detection() {
     assert_eq!(
         reached_stages(
-            "request seed=5493; 3222ms crash c1; 4143ms cut s1 c1; 4628ms partition c1 | s1; 4862ms restart c1",
-            5_783
+            "request seed=5753; 3043ms crash c1; 4559ms cut s1 c1; 7005ms restart c1",
+            8_561
         )[1..],
         [Error, Detected, Failure]
     );

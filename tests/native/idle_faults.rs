@@ -197,7 +197,11 @@ fn a_fault_that_only_shifts_a_failure_is_not_named() {
         ),
     ] {
         let added = headline(run, ms).added;
-        assert!(added.contains(&"slow") && added.iter().all(|it| !it.contains("fault")), "{run}");
+        assert!(
+            added.contains(&"slow")
+                && added.iter().all(|it| *it == "possible_fault" || !it.contains("fault")),
+            "{run}"
+        );
     }
 }
 

@@ -2,6 +2,7 @@
 
 use faultline::sim::faults::FaultStage::{Detected, Error, Failure, Introduced, Recovered};
 
+use crate::hedged_claims::timed_step;
 use crate::neighbouring_faults::shown_fault;
 use crate::overlapping_faults::session_at;
 use crate::sampled_moments::{count, faults, headline, step};
@@ -267,7 +268,7 @@ fn a_later_fault_has_its_own_stages_before_the_first_recovery_is_confirmed() {
     assert!(step(&run, 7_040, 1, Failure).reached.is_some());
     let healed = "1592ms partition s3 | c1 g1 s1 s2; 2481ms heal all";
     let run = format!("bulkhead seed=4593; {healed}; 3998ms slow s2 200ms");
-    assert!(step(&run, 5_952, 1, Detected).reached.is_some());
+    assert!(timed_step(&run, 5_952, 1, Detected).is_unclear);
 }
 
 #[test]

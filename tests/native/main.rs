@@ -56,4 +56,5 @@ mod translated_lessons;
 mod translated_pictures;
 mod translated_runs;
 mod typed_scripts;
+mod unconfirmed_blame;
 mod verdicts;

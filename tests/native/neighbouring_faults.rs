@@ -3,6 +3,7 @@
 use faultline::sim::faults::FaultStage::{Detected, Error, Failure, Recovered};
 use faultline_play::chain::most_relevant_fault;
 
+use crate::hedged_claims::timed_step;
 use crate::overlapping_faults::session_at;
 use crate::sampled_moments::{faults, headline, step};
 
@@ -18,9 +19,9 @@ fn a_crash_has_no_share_in_a_past_failure_that_it_did_not_change() {
 }
 
 #[test]
-fn errors_are_detected_soon_after_a_recovery() {
+fn a_detection_soon_after_a_recovery_is_not_denied() {
     let run = "retry seed=9299; 2211ms crash s1; 3797ms restart s1; 5830ms fault d1 failing 100%";
-    assert!(step(run, 7_083, 1, Detected).reached.is_some());
+    assert!(timed_step(run, 7_083, 1, Detected).is_unclear);
 }
 
 #[test]

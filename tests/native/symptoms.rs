@@ -344,7 +344,7 @@ fn a_failure_without_a_time_keeps_the_place_that_it_has_alone() {
     let session = session_at(run, ms);
     let fault = faults(&session).remove(shown_fault(run, ms).unwrap());
     let steps = chain_in_order(session.lab(), &session.scene(), Some(&fault));
-    assert_eq!([steps[2].step.stage, steps[3].step.stage], [Failure, Detected]);
+    assert_eq!([steps[2].step.stage, steps[3].step.stage], [Detected, Failure]);
 }
 
 #[test]

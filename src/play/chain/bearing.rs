@@ -14,8 +14,10 @@ use super::symptoms::Symptoms;
 pub(crate) enum Bearing {
     /// Without the fault, the claim would be false or about other nodes.
     Cause,
-    /// Another fault is the cause, and this one is neither needed nor enough.
+    /// The claim holds without any fault, or another fault is the cause and this one is neither needed nor enough.
     Separate,
+    /// The claim depends on the fault, but perhaps only because that has shifted later events.
+    Possible,
 }
 
 impl ShownFault {
@@ -28,11 +30,12 @@ impl ShownFault {
 /// Gives the suspects their bearings. `replays` has the symptoms without each suspect, and with only that one.
 pub(super) fn assign_bearings(
     scene: &Scene,
-    actual: &Symptoms,
+    [actual, baseline]: [&Symptoms; 2],
     replays: &[(&Suspect, [Symptoms; 2])],
     faults: &mut [ShownFault],
 ) {
     for id in actual.claim_ids() {
+        let is_usual = baseline.agrees(actual, id);
         let judge = |(suspect, [without, alone]): &(&Suspect, [Symptoms; 2])| {
             let record = &faults[suspect.index].record;
             let (is_needed, is_enough) = (!without.agrees(actual, id), alone.resembles(actual, id));
@@ -40,19 +43,21 @@ pub(super) fn assign_bearings(
             let is_plausible = record.harms() || suspect.is_destructive && record.present;
             match (is_needed, is_enough) {
                 (true, true) => Some(Bearing::Cause),
+                (false, true) if is_usual => Some(Bearing::Separate),
                 (false, false) => Some(Bearing::Separate),
                 (true, false) if stops_client(scene, record) => Some(Bearing::Separate),
                 (true, false) if is_plausible && record.has(FaultStage::Activated) => {
                     Some(Bearing::Cause)
                 }
-                _ => None,
+                (true, false) => Some(Bearing::Possible),
+                (false, true) => None,
             }
         };
         let bearings: Vec<_> = replays.iter().map(judge).collect();
-        if bearings.contains(&Some(Bearing::Cause)) {
-            for ((suspect, _), bearing) in replays.iter().zip(bearings) {
-                faults[suspect.index].bearings.extend(bearing.map(|it| (id, it)));
-            }
+        let has_cause = is_usual || bearings.contains(&Some(Bearing::Cause));
+        for ((suspect, _), bearing) in replays.iter().zip(bearings) {
+            let bearing = bearing.filter(|it| has_cause || *it == Bearing::Possible);
+            faults[suspect.index].bearings.extend(bearing.map(|it| (id, it)));
         }
     }
 }

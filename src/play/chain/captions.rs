@@ -54,29 +54,8 @@ pub(super) fn captions(
             {
                 ""
             }
-            FaultStage::Recovered
-                if fault.timing.alone_at(FaultStage::Recovered).is_some()
-                    && fault.relevance.are_all_served
-                    && !fault.record.has(FaultStage::Failure)
-                    && scene.is_some_and(|it| it.error.is_some()) =>
-            {
-                ""
-            }
-            FaultStage::Detected if fault.timing.alone_at(FaultStage::Detected).is_some() => "",
             FaultStage::Error if fault.relevance.is_far_behind => "",
-            FaultStage::Error | FaultStage::Failure
-                if fault.relevance.may_delay
-                    || fault.record.has(FaultStage::Masked)
-                        && fault.timing.alone_at(FaultStage::Error).is_some() =>
-            {
-                ""
-            }
-            FaultStage::Failure
-                if (!fault.record.harms() || scene.is_some_and(has_stopped_client))
-                    && fault.timing.alone_at(FaultStage::Failure).is_some() =>
-            {
-                ""
-            }
+            FaultStage::Error | FaultStage::Failure if fault.relevance.may_delay => "",
             // A program need not report what it has noticed.
             FaultStage::Detected if lab.program.is_some() && lab.designer.is_none() => "",
             stage => match pending::caption(scene, &fault.record, stage) {
@@ -118,7 +97,18 @@ pub(super) fn captions(
     if is_unseen || !fault.is_timed(entry) || is_out_of_order(&fault.record, entry, scene) {
         return both(match cell.stage {
             _ if let Some(quotation) = quotation => return (quotation, String::new(), false),
-            FaultStage::Failure if is_joint => tr!("with another fault"),
+            FaultStage::Failure if fault.relevance.changes_nothing => tr!("also without it"),
+            FaultStage::Failure
+                if is_joint
+                    || (needs_partner(fault)
+                        || fault.relevance.is_tolerated_alone
+                            && scene.is_some_and(|it| {
+                                !it.service.failed && began_during_failure(&fault.record, it)
+                            }))
+                        && scene.is_some_and(|it| has_partner(it, fault, entry)) =>
+            {
+                tr!("with another fault")
+            }
             FaultStage::Failure if fault.relevance.shares_failure => tr!("one of several causes"),
             FaultStage::Failure
                 if scene.is_some_and(|it| {
@@ -126,17 +116,6 @@ pub(super) fn captions(
                 }) =>
             {
                 tr!("goal missed already")
-            }
-            FaultStage::Failure
-                if fault.relevance.role.harms_alone && !has_waited_for_trigger(&fault.record) =>
-            {
-                tr!("enough on its own")
-            }
-            FaultStage::Failure
-                if (needs_partner(fault) || scene.is_some_and(|it| only_worsened(it, fault)))
-                    && scene.is_some_and(|it| has_partner(it, fault, entry)) =>
-            {
-                tr!("with another fault")
             }
             FaultStage::Failure
                 if FaultAction::of(&fault.record).is_stop()
@@ -260,25 +239,6 @@ fn is_joint(scene: &Scene, fault: &ShownFault, failure: &HistoryEntry) -> bool {
             && (fault.relevance.is_overcome_alone || since > start)
     };
     needs_partner(fault) && scene.faults.iter().any(is_partner)
-}
-
-/// Returns whether a fault that harms nobody alone came during a failure that is over now.
-fn only_worsened(scene: &Scene, fault: &ShownFault) -> bool {
-    fault.relevance.is_tolerated_alone
-        && !scene.service.failed
-        && began_during_failure(&fault.record, scene)
-}
-
-/// Returns whether a client has been stopped at some time, which can hide the deadlines of its requests.
-fn has_stopped_client(scene: &Scene) -> bool {
-    scene.faults.iter().any(|it| pending::stops_client(scene, it))
-}
-
-/// Returns whether a defect needed something else, such as more load, to take effect.
-fn has_waited_for_trigger(fault: &FaultRecord) -> bool {
-    let first_effect = fault.reached(FaultStage::Activated).map(|it| it.time);
-    FaultAction::of(fault).keyword == "fault"
-        && first_effect > Some(fault.introduced().time + Span::from_secs(1))
 }
 
 /// Returns whether a fault alone harms nobody, and not merely because no deadline has passed yet.

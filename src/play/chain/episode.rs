@@ -21,15 +21,6 @@ pub(super) fn main_episode(shown: &ShownFault, scene: Option<&Scene>) -> FaultRe
         && !shown.relevance.role.is_unrelated
         && scene.is_some_and(|it| it.error.is_some())
         || shown.relevance.is_far_behind && !fault.has(FaultStage::Detected);
-    // A later fault can end a failure by taking away those who would notice it.
-    let is_borrowed = blocks(fault)
-        && shown.timing.alone_at(FaultStage::Failure).is_some()
-        && shown.timing.alone_at(FaultStage::Recovered).is_none()
-        && scene.is_some_and(|it| {
-            it.faults
-                .iter()
-                .any(|it| it.id > fault.id && it.present && FaultAction::of(it).is_stop())
-        });
     let is_back = !fault.present
         && FaultAction::of(fault).is_stop()
         && scene.is_some_and(|it| !it.service.failed && it.error.is_none());
@@ -41,6 +32,7 @@ pub(super) fn main_episode(shown: &ShownFault, scene: Option<&Scene>) -> FaultRe
     let is_kept = |(index, entry): &(usize, &HistoryEntry)| {
         let is_in_time = end.is_none_or(|end| *index < end);
         match entry.stage {
+            stage if shown.doubtful.contains(&stage) => false,
             // An error that is only inferred from the failure says less than an earlier one.
             FaultStage::Error => {
                 is_in_time && (entry.note != NOT_SERVED || Some(*index) == first(entry.stage))
@@ -59,7 +51,6 @@ pub(super) fn main_episode(shown: &ShownFault, scene: Option<&Scene>) -> FaultRe
                 Some(*index) == end
                     && (!fault.harms() || is_back && has_relapsed(fault, entry))
                     && !is_doubtful
-                    && !is_borrowed
                     && !scene.is_some_and(|it| is_catching_up(it, fault, entry))
                     && !scene.is_some_and(|it| is_in_the_way(it, fault, entry))
             }
@@ -186,16 +177,6 @@ fn is_in_the_way(scene: &Scene, fault: &FaultRecord, recovery: &HistoryEntry) ->
     let is_untested = are_clients_stopped(scene)
         && fault.has(FaultStage::Failure)
         && scene.faults.iter().any(had_stopped);
-    // The stop of an isolated node may only have taken it out of the count.
-    let is_uncounted = FaultAction::of(fault).isolated_node(scene).is_some_and(|node| {
-        let mut later = scene
-            .faults
-            .iter()
-            .filter(|it| it.id > fault.id && it.introduced().time <= recovery.time);
-        later.any(|it| {
-            it.present && FaultAction::of(it).is_stop() && FaultAction::of(it).targets(node)
-        })
-    });
     // Some labs end the error of an unnoticed fault with its detection, which repairs nothing.
     let is_only_noticed = scene.faults.len() > 1
         && !fault.has(FaultStage::Failure)
@@ -208,5 +189,5 @@ fn is_in_the_way(scene: &Scene, fault: &FaultRecord, recovery: &HistoryEntry) ->
         && fault.has(FaultStage::Failure)
         && bars.iter().skip((recovery.time.0 / width.0) as usize).all(|it| it.served() == 0);
     fault.present && (has_relapsed(fault, recovery) && !has_adapted || is_only_late)
-        || blocks(fault) && (is_unhandled || is_untested || is_uncounted || is_only_noticed)
+        || blocks(fault) && (is_unhandled || is_untested || is_only_noticed)
 }

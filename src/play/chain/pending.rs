@@ -73,6 +73,28 @@ pub(super) fn caption(
     }
 }
 
+/// Returns whether the run and the replays disagree about a stage that the chain does not show as reached.
+pub(super) fn is_disputed(scene: &Scene, fault: &ShownFault, stage: FaultStage) -> bool {
+    let is_evident = match stage {
+        FaultStage::Failure => fault.is_bystander && scene.service.failed,
+        FaultStage::Recovered => {
+            !fault.record.has(FaultStage::Error)
+                || fault.is_blamed_now() && scene.service.failed
+                || fault.record.has(FaultStage::Failure) && fault.relevance.are_all_served
+        }
+        // A fault that has had no effect here has no error, whatever it does alone.
+        FaultStage::Error => {
+            !fault.record.has(FaultStage::Activated)
+                && !blocks(&fault.record)
+                && fault.doubtful.is_empty()
+        }
+        _ => false,
+    };
+    scene.faults.len() > 1
+        && !is_evident
+        && (fault.doubtful.contains(&stage) || fault.timing.alone_at(stage).is_some())
+}
+
 /// Returns whether one of several faults may have reached a stage that its record lacks.
 pub(super) fn is_unclear(scene: &Scene, shown: &ShownFault, stage: FaultStage) -> bool {
     let (fault, start) = (&shown.record, shown.record.introduced().time);
@@ -85,18 +107,13 @@ pub(super) fn is_unclear(scene: &Scene, shown: &ShownFault, stage: FaultStage) -
         |it: &FaultRecord| it.has(FaultStage::Detected) || it.has(FaultStage::FalseAlarm);
     scene.faults.iter().any(|it| it.introduced().time != start)
         && match stage {
-            FaultStage::Error => has_effect || shown.timing.alone_at(stage).is_some(),
+            FaultStage::Error => has_effect,
             FaultStage::Failure => {
                 has_effect
                     && (scene.failures.iter().any(|it| it.1 > start)
-                        || shown.timing.alone_at(stage).is_some()
                         || (fault.present || fault.harms()) && !shown.relevance.are_all_served)
             }
-            FaultStage::Detected => {
-                has_effect
-                    && (scene.faults.iter().any(is_noticed)
-                        || shown.timing.alone_at(stage).is_some())
-            }
+            FaultStage::Detected => has_effect && scene.faults.iter().any(is_noticed),
             _ if is_still_wrong && !shown.relevance.are_all_served => false,
             _ if fault.present && shown.is_blamed_now() && scene.service.failed => false,
             _ => fault.has(FaultStage::Error) || fault.has(FaultStage::Detected),

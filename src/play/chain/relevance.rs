@@ -34,11 +34,17 @@ pub(crate) struct Relevance {
     pub is_needed: bool,
     /// Whether users are failing now, and would be if this were the only fault.
     pub fails_alone: bool,
-    /// Whether about as many of them would be failing then.
+    /// Whether requests would be held up now if this were the only fault.
+    pub delays_alone: bool,
+    /// Whether about as many users would be failing then.
     pub is_sufficient: bool,
     /// Whether the fault alone makes far more users fail than any other does.
     pub is_dominant: bool,
-    /// Whether another fault also makes users fail.
+    /// Whether users have fared at least as well with the fault as without it.
+    pub changes_nothing: bool,
+    /// Whether the requests that the page counts would have fared better without it, even if by chance.
+    pub has_recent_cost: bool,
+    /// Whether fewer requests would have been harmed without another fault that is blamed now.
     pub shares_failure: bool,
     /// Whether the fault would not have reached its worst stage without the others.
     pub is_tolerated_alone: bool,

@@ -8,6 +8,7 @@ mod detection;
 mod effects;
 mod failure;
 mod preemption;
+mod proof;
 mod stages;
 
 use faultline_sim::faults::FaultStage::{Detected, Error, Failure};
@@ -100,6 +101,10 @@ impl BlameReview {
             review.acquit_harmless(&suspects);
             review.discount_chance(&suspects);
             review.compare_effects(&suspects);
+            for suspect in &suspects {
+                review.doubt_stages(suspect, &suspects);
+                review.measure_cost(suspect);
+            }
         }
         if let Some(log) = session.run().requests() {
             preemption::acquit_bygones(&mut review.faults, log, scene);
@@ -131,20 +136,6 @@ impl Review<'_> {
         for suspect in suspects {
             let fails_anyway = self.judge_without(suspect);
             let is_cause = self.judge_alone(suspect, suspects);
-            let failing = |it: &Suspect| it.alone.and_then(|it| it.failing);
-            let is_rival = |it: &Suspect| {
-                it.index != suspect.index
-                    && failing(it).is_some_and(|share| Some(2 * share) >= failing(suspect))
-                    && self.has_effect(it)
-            };
-            let has_active_other =
-                suspects.iter().any(|it| it.index != suspect.index && self.has_effect(it));
-            let has_rival = suspects.iter().any(is_rival)
-                || fails_anyway && has_active_other && !self.is_successor(suspect);
-            let is_enough =
-                suspect.is_destructive && self.faults[suspect.index].relevance.is_sufficient;
-            self.faults[suspect.index].relevance.shares_failure =
-                is_cause && has_rival && !is_enough;
             let record = &self.faults[suspect.index].record;
             let continues_pause =
                 scene.faults.iter().any(|it| it.has(Failure) && continues(record, it, scene));

@@ -35,8 +35,8 @@ pub(crate) struct Role {
     pub keeps_users_unserved: bool,
     /// Whether most failed requests met the fault, or the lab's headline is true only with it and another one.
     pub is_involved: bool,
-    /// Whether most of the failing users would fail with only this fault too, and without any other one.
-    pub harms_alone: bool,
+    /// Whether fewer users would be unserved without the fault, even if by chance.
+    pub may_keep_users_unserved: bool,
     /// Whether the failed requests met another fault instead, and would fail without this one too.
     pub is_bypassed: bool,
     /// Whether another fault explains clearly more of the most pressing symptom in which they differ.
@@ -199,7 +199,7 @@ pub(super) fn assign_roles(
         ));
         symptoms.push((suspect, [without, alone]));
     }
-    assign_bearings(scene, &actual, &symptoms, faults);
+    assign_bearings(scene, [&actual, &baseline], &symptoms, faults);
     for it in all.iter_mut().filter(|it| it.damage.weight() == 100) {
         it.is_blamed |= blame_for_damage(&mut faults[it.index], session, scene);
     }
@@ -220,10 +220,12 @@ pub(super) fn assign_roles(
         let role = Role {
             keeps_users_unserved: is_cause(it.failing) || is_cause(it.unserved),
             is_involved: it.met >= 2 * CAUSE_MIN || it.headline.needed > it.headline.alone,
-            harms_alone: it.failing.alone >= 2 * CAUSE_MIN
-                && all
-                    .iter()
-                    .all(|other| other.index == it.index || other.failing.needed < WEIGHT_MARGIN),
+            may_keep_users_unserved: it
+                .failing
+                .needed
+                .max(it.unserved.needed)
+                .max(it.damage.needed)
+                >= 2 * WEIGHT_MIN,
             is_bypassed: is_outweighed
                 && it.met < WEIGHT_MIN
                 && it.failing.needed < WEIGHT_MARGIN

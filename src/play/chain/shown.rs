@@ -27,6 +27,8 @@ pub struct ShownFault {
     pub(crate) relevance: Relevance,
     /// The stages whose exact time is unknown, because only a replay has shown them.
     pub(super) untimed: Vec<FaultStage>,
+    /// The stages of the record that may belong to another fault.
+    pub(super) doubtful: Vec<FaultStage>,
     pub(super) timing: Timing,
     pub(super) bearings: Vec<(&'static str, Bearing)>,
 }
@@ -101,6 +103,7 @@ pub(super) fn show_records(
             is_bystander: false,
             relevance,
             untimed: Vec::new(),
+            doubtful: Vec::new(),
             bearings: Vec::new(),
         }
     };

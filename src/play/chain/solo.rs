@@ -52,7 +52,9 @@ impl Alone {
     fn of(run: &dyn Run, since: Time) -> Alone {
         let faults = run.faults();
         let own = || faults.iter().filter(|it| it.introduced().time >= since);
-        let first = |stage| own().flat_map(|it| &it.history).find(|it| it.stage == stage);
+        let first = |stage| {
+            own().flat_map(|it| &it.history).filter(|it| it.stage == stage).min_by_key(|it| it.time)
+        };
         let fails = own().any(|it| it.harms() && it.has(FaultStage::Failure));
         let is_recent = |it: &Service| !has_goal_window(it) || recent_failing_percent(run) > 0;
         let service = fails.then(|| run.service()).filter(|it| it.failed && is_recent(it));

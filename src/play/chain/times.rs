@@ -2,13 +2,16 @@
 //! time counts only if no other fault was at work yet, or if a replay with this fault alone has the same.
 
 use faultline_sim::faults::{FaultRecord, FaultStage, HistoryEntry};
-use faultline_sim::{Scene, Time};
+use faultline_sim::{Scene, Span, Time};
 
 use super::{ShownFault, is_one_off};
 use crate::fault_action::FaultAction;
 
 /// Two delays are the same if they differ by at most this percentage.
 const TOLERANCE_PERCENT: u64 = 5;
+
+/// For this long after a repair, the system may still be reacting to it.
+const TIME_TO_SETTLE: Span = Span::from_ms(500);
 
 /// The evidence for the times of a fault's stages.
 #[derive(Clone, Debug, Default, PartialEq)]
@@ -44,7 +47,10 @@ fn at_work_from(fault: &FaultRecord, start: Time) -> Option<Time> {
     let present = fault.history.iter().rposition(|it| it.time <= start).unwrap_or(0);
     let effect =
         fault.history[present..].iter().find(|it| !is_quiet(it)).map(|it| it.time.max(start));
-    let repair = fault.ended.filter(|it| *it >= start && fault.has(FaultStage::Activated));
+    let repair = fault
+        .ended
+        .filter(|it| *it + TIME_TO_SETTLE >= start && fault.has(FaultStage::Activated))
+        .map(|it| it.max(start));
     effect.into_iter().chain(repair).min()
 }
 

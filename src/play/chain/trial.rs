@@ -101,13 +101,16 @@ impl Trial {
         self.end >= end && with.harmed <= without.harmed + margin
     }
 
-    /// Returns whether users have fared at least as well with the press as without it, until `end`.
-    pub fn changes_nothing(&self, end: Time) -> bool {
+    /// Returns whether requests have ended at least as well with the press as without it, until `end`.
+    pub fn worsens_no_outcome(&self, end: Time) -> bool {
         let [with, without] = [&self.with, &self.without].map(|it| it.before(end));
-        self.adds_no_harm(end)
-            && with.served >= without.served
-            && with.correct >= without.correct
-            && with.is_failing == without.is_failing
+        self.adds_no_harm(end) && with.served >= without.served && with.correct >= without.correct
+    }
+
+    /// Returns whether that holds, and the service is in the same state.
+    pub fn changes_nothing(&self, end: Time) -> bool {
+        self.worsens_no_outcome(end)
+            && self.with.before(end).is_failing == self.without.before(end).is_failing
     }
 
     /// Returns whether the press has cost at most a twentieth of the answers, and added at most a sixth to the harm.
@@ -119,6 +122,19 @@ impl Trial {
                 >= without.correct.saturating_sub(start.correct) * 19
             && with.harmed.saturating_sub(without.harmed) * 6
                 <= without.harmed.saturating_sub(start.harmed)
+    }
+
+    /// Returns whether the press has added over a tenth to the harm of a period, or cost as many correct answers.
+    pub fn has_cost(&self, start: Time, end: Time) -> bool {
+        let added = |count: fn(Tally) -> u64| {
+            [&self.with, &self.without].map(|it| count(it.before(end)) - count(it.before(start)))
+        };
+        let (harmed, correct) = (added(|it| it.harmed), added(|it| it.correct));
+        // Any fault shifts the arrivals of a crowd, so the other number must not have moved in the same way.
+        let is_worse = harmed[0] * correct[1] >= harmed[1] * correct[0] && correct[1] > 0;
+        self.end >= end
+            && is_worse
+            && (harmed[0] * 10 > harmed[1] * 11 || correct[0] * 11 < correct[1] * 10)
     }
 
     /// Returns the first harm after the press, if users are failing `now` and would be clearly better off without it:

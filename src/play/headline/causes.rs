@@ -53,6 +53,13 @@ impl Named<'_> {
         self.entry.is_some_and(|entry| fault.shown.bearing(entry.id) == Some(Bearing::Cause))
     }
 
+    /// Returns whether the words would be untrue without a fault, even if only by chance.
+    fn depends_on(&self, fault: &Suspect) -> bool {
+        self.entry
+            .and_then(|entry| fault.shown.bearing(entry.id))
+            .is_some_and(|it| it != Bearing::Separate)
+    }
+
     /// Returns whether the words name a fault. If its node has faults of several kinds, the condition tells which.
     pub fn covers(&self, fault: &Suspect, all: &[Suspect]) -> bool {
         let is_kind_named = fault.action.is_stop() || self.names_kind(fault);
@@ -117,8 +124,11 @@ impl Situation<'_> {
                         || it.record.present
                         || is_named(it)
                         || is_continued(it, &all))
-                    && (it.record.harms() || it.is_active() && !it.shown.relevance.is_long_over)
-                    && (it.shown.relevance.role.keeps_users_unserved || named.is_caused_by(it))
+                    && ((it.record.harms() || it.is_active() && !it.shown.relevance.is_long_over)
+                        && (it.shown.relevance.role.keeps_users_unserved || named.is_caused_by(it))
+                        || it.record.has(FaultStage::Error)
+                            && named.depends_on(it)
+                            && !named.depends_on(origin))
             };
             let partner = all.iter().find(is_partner).filter(|_| causes.is_empty());
             if let Some(other) = partner.or(all.iter().find(is_past_cause)) {

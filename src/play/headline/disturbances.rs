@@ -87,7 +87,7 @@ impl Situation<'_> {
                 Some(lead)
                     if mentioned.covers(lead, &all) && present[0].reach < Reach::AllClients =>
                 {
-                    present.clear()
+                    absent = present.drain(..).find(is_client)
                 }
                 Some(lead) => present.insert(0, lead),
                 None if ended.is_none()
@@ -107,8 +107,10 @@ impl Situation<'_> {
         let separate = present.iter().copied().find(|it| is_separate(it) && self.is_felt(it));
         present.retain(|it| !is_separate(it));
         let mut ended = Vec::from_iter(ended.filter(|it| !is_separate(it)));
-        // If one cause of the words is named, all are.
+        // If one cause of the words is named, all are. So they are if the chain shows another fault.
         if separate.is_some()
+            || all.iter().any(|it| it.is_lead && it.harms() && is_separate(it))
+                && all.iter().any(|it| it.record.harms() && named.is_caused_by(it))
             || !ended.is_empty()
             || present.iter().any(|it| !mentioned.covers(it, &all))
         {

@@ -296,6 +296,8 @@ impl<'a> Composer<'a> {
         let mut added = named.map(|it| situation.causes(&it)).unwrap_or_default();
         if entry.harm == Some(Harm::Added) {
             added.required.insert(0, situation.service());
+        } else if !added.comes_first {
+            situation.set_apart(entry.id, &mut added);
         }
         added
     }
@@ -321,18 +323,30 @@ impl<'a> Composer<'a> {
             };
             headline = longer;
         }
-        if (self.situation.scene.service.failed || entry.id == "waiting")
-            && let Some(nodes) = entry.causes(first, &self.facts)
-        {
-            let named = Named {
-                entry: Some(entry).filter(|it| self.general.entry(it.id).is_none()),
-                nodes,
-            };
-            let added: Vec<&Claim> =
+        if entry.id != "no_requests" {
+            let causes = entry.causes(first, &self.facts);
+            let (is_open, nodes) = (causes.is_some(), causes.unwrap_or_default());
+            let is_general = self.general.entry(entry.id).is_some();
+            let mut named = Named { entry: (!is_general).then_some(entry), nodes };
+            let mut added: Vec<&Claim> =
                 required.iter().chain(optional).take(headline.added.len()).collect();
-            let omitted =
-                self.situation.omitted_cause(&named, &added).filter(|_| entry.id != "no_requests");
-            headline = omitted
+            let is_harmful = self.situation.scene.service.failed || entry.id == "waiting";
+            let omitted = (is_harmful && is_open)
+                .then(|| self.situation.omitted_cause(&named, &added))
+                .flatten();
+            if let Some(longer) =
+                omitted.as_ref().and_then(|it| self.extended(&headline, it, EXTENDED_LENGTH_MAX))
+            {
+                headline = longer;
+                added.extend(&omitted);
+            }
+            if is_general {
+                added.push(first);
+            } else if !is_harmful || !is_open {
+                named.nodes.extend(first.arguments.iter().flat_map(|it| it.1.nodes()));
+            }
+            let caveat = self.situation.caveat(entry.id, &named, &added);
+            headline = caveat
                 .and_then(|it| self.extended(&headline, &it, EXTENDED_LENGTH_MAX))
                 .unwrap_or(headline);
         }

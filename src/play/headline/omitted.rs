@@ -1,12 +1,14 @@
 //! Finds a cause that a headline leaves out, so that the faults that it names are not taken for the whole explanation.
 
-use faultline_sim::Claim;
+use faultline_sim::faults::FaultStage;
 use faultline_sim::requests::WINDOW;
+use faultline_sim::{Claim, claim};
 
-use super::causes::Named;
+use super::causes::{Named, Sentences};
 use super::general::Situation;
-use super::served::clients;
+use super::served::{clients, has_goal_window};
 use super::suspects::{Reach, Suspect};
+use crate::chain::Bearing;
 
 impl Situation<'_> {
     /// Names a fault that keeps users unserved, and is neither `named` by the lab's words nor in the `added` sentences.
@@ -39,14 +41,7 @@ impl Situation<'_> {
                     && it.is_active()
                     && (it.record.harms() || it.is_present || !relevance.is_long_over)
         };
-        let is_named = |fault: &Suspect| {
-            named.covers(fault, &all)
-                || named.entry.is_some()
-                    && fault.is_lead
-                    && (matches!(fault.action.keyword, "fault" | "set")
-                        || fault.shown.relevance.is_partly_undone)
-                || added.iter().any(|claim| names(claim, fault))
-        };
+        let is_named = |fault: &Suspect| is_named(fault, named, added, &all);
         let mut unnamed = all
             .iter()
             .filter(|it| {
@@ -101,6 +96,90 @@ impl Situation<'_> {
             .find(|it| is_outage && self.scene.service.failed && it.is_present && is_in_the_way(it))
             .and_then(describe)
     }
+
+    /// Rewords the first of these claims that would be taken for the cause of a lab's words, although it is not.
+    pub fn set_apart(&self, id: &str, claims: &mut Sentences) {
+        let all = self.suspects();
+        // Any fault can have a share in the failures of a crowd.
+        if has_goal_window(&self.scene.service)
+            || all.iter().any(|it| it.shown.relevance.has_window)
+        {
+            return;
+        }
+        for claim in claims.required.iter_mut().chain(&mut claims.optional) {
+            let faults: Vec<&Suspect> = all.iter().filter(|it| names(claim, it)).collect();
+            if let [fault] = faults[..]
+                && fault.is_present
+                && fault.shown.bearing(id) == Some(Bearing::Separate)
+            {
+                *claim = fault.claim("separate_fault");
+                return;
+            }
+        }
+    }
+
+    /// Admits that the faults that a headline names may not be the whole explanation. Any evidence suffices for this,
+    /// whereas naming a cause takes clear evidence.
+    pub fn caveat(&self, id: &str, named: &Named, added: &[&Claim]) -> Option<Claim> {
+        let all = self.suspects();
+        let is_stated = |it: &&Suspect| {
+            is_named(it, named, added, &all)
+                || named.is_caused_by(it)
+                    && (named.names_kind(it) || it.shown.relevance.is_far_behind)
+                || it.nodes.iter().any(|node| self.stopped_in_error.contains(node))
+        };
+        let (stated, others): (Vec<&Suspect>, Vec<&Suspect>) = all.iter().partition(is_stated);
+        let has_trouble = self.scene.service.failed || self.shows_waiting();
+        let is_unproven = stated.iter().all(|it| it.shown.relevance.changes_nothing);
+        let is_blocked = stated.iter().any(|it| {
+            self.blocks_everybody(it)
+                && (it.shown.relevance.is_sufficient || it.shown.relevance.stalls)
+        });
+        let is_enough = |it: &&Suspect| {
+            let relevance = it.shown.relevance;
+            it.is_present
+                && (!relevance.is_tolerated_alone
+                    || relevance.delays_alone
+                    || relevance.role.keeps_users_unserved)
+        };
+        let is_unexplained = !stated.iter().any(is_enough);
+        let may_matter = |fault: &&Suspect| {
+            let relevance = fault.shown.relevance;
+            let harms_users = !is_blocked
+                && (relevance.has_recent_cost || relevance.role.may_keep_users_unserved)
+                || is_unexplained
+                    && !relevance.role.is_unrelated
+                    && fault.is_present
+                    && fault.reach > Reach::Behaviour
+                    && !relevance.has_window
+                || is_unproven && fault.record.has(FaultStage::Failure);
+            let is_separate =
+                fault.shown.bearing(id) == Some(Bearing::Separate) && !fault.is_present;
+            let shapes_words = match fault.shown.bearing(id) {
+                Some(Bearing::Possible) => !relevance.is_long_over,
+                bearing => bearing == Some(Bearing::Cause),
+            };
+            (fault.is_active() && (fault.is_present || !relevance.is_long_over)
+                || fault.record.has(FaultStage::Error))
+                && stated.iter().all(|it| it.label != fault.label)
+                && (has_trouble && harms_users && !is_separate
+                    || shapes_words
+                        && added.iter().any(|it| !matches!(it.id, "error" | "separate_fault")))
+        };
+        let others = others.into_iter().filter(may_matter).count();
+        (others > 0 && !stated.is_empty() && added.iter().all(|it| it.id != "contributing_fault"))
+            .then(|| claim!(possible_fault, others))
+    }
+}
+
+/// Returns whether the lab's words or the `added` sentences name a fault.
+fn is_named(fault: &Suspect, named: &Named, added: &[&Claim], all: &[Suspect]) -> bool {
+    named.covers(fault, all)
+        || named.entry.is_some()
+            && fault.is_lead
+            && (matches!(fault.action.keyword, "fault" | "set")
+                || fault.shown.relevance.is_partly_undone)
+        || added.iter().any(|claim| names(claim, fault))
 }
 
 /// Returns whether a general claim quotes a fault, or describes the state in which it has left a node or a link.

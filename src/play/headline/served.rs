@@ -74,7 +74,11 @@ impl ServedCount {
         let is_outdated = run.fact("outdated-answers", &[]) == Some(true.into());
         let caveat = is_outdated.then_some(tr!("(unconfirmed)")).filter(|_| served > 0).or(caveat);
         let has_slow_client = clients(scene).any(|it| it.slow > Span::ZERO);
-        let is_in_doubt = service.failed || (is_crowd || has_slow_client) && waiting > 0;
+        let has_late_item = log.is_some_and(|it| {
+            matches!(it.audience(), Audience::Items(..)) && it.is_latest_answer_late()
+        });
+        let is_in_doubt =
+            service.failed || has_late_item || (is_crowd || has_slow_client) && waiting > 0;
         let are_rare = run.fact("rare-requests", &[]).is_some();
         let silence = log
             .filter(|it| {
@@ -272,7 +276,16 @@ fn count_users(run: &dyn Run, scene: &Scene) -> (u32, u32, u32) {
         }
         _ => (unharmed, service.total + waiting),
     };
-    (served.min(reported("reachable-users").unwrap_or(served)), waiting, total)
+    let served = served.min(reported("reachable-users").unwrap_or(served));
+    // If nobody is served, even the newest request is in doubt.
+    let is_stuck = |log: &&RequestLog| {
+        served == 0
+            && waiting > 0
+            && reported_waiting.is_none()
+            && matches!(log.audience(), Audience::Clients(..))
+    };
+    let open = log.filter(is_stuck).map_or(0, |log| log.waiting(faultline_sim::Time(u64::MAX)));
+    (served, waiting.max(open.min(unharmed)), total)
 }
 
 /// Returns whether a client can exchange no messages with any server.
@@ -309,9 +322,9 @@ fn caveat(log: &RequestLog, scene: &Scene, are_all_served: bool) -> Option<&'sta
         has_stopped_client
             || fault.present && (action.is_stop() || action.is_cut() && !joins_clients)
     };
-    let is_one_client = matches!(log.audience(), Audience::Clients(_, 1) | Audience::Items(..));
-    let is_one_served = matches!(log.audience(), Audience::Clients(_, 2)) && !are_all_served;
-    if (is_one_client || is_one_served) && log.is_latest_answer_late() {
+    if matches!(log.audience(), Audience::Clients(..) | Audience::Items(..))
+        && log.is_latest_answer_late()
+    {
         return Some(tr!("(late)"));
     }
     if swamped_client(scene).is_some() {

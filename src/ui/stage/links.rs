@@ -157,8 +157,8 @@ fn LinkPicture(props: &LinkPictureProps) -> Html {
             if *cut != (false, false) {
                 { cut_mark(*a, *b, props.cut_at) }
             }
-            if *cut == (true, false) && !props.is_dead { { render_working_direction(*b, *a) } }
-            if *cut == (false, true) && !props.is_dead { { render_working_direction(*a, *b) } }
+            if *cut == (true, false) { { render_cut_direction(*a, *b, props.cut_at) } }
+            if *cut == (false, true) { { render_cut_direction(*b, *a, 1.0 - props.cut_at) } }
             <>{ for notes.iter().map(|note| html! {
                 <text class="tie-words" x={px(note.at.x)} y={px(note.at.y)}>{ &note.text }</text>
             }) }</>
@@ -196,15 +196,15 @@ fn cut_mark(from: Point, to: Point, at: f64) -> Html {
     jagged_line(end(-13.0), end(13.0), 3.5)
 }
 
-/// Renders an arrowhead in the direction that still works.
-fn render_working_direction(from: Point, to: Point) -> Html {
+/// Renders an arrowhead that runs into a one-way cut.
+fn render_cut_direction(from: Point, to: Point, at: f64) -> Html {
     let length = from.distance(to).max(1.0);
-    let tip = from.towards(to, 0.72);
+    let tip = from.towards(to, at - 8.0 / length);
     let (ux, uy) = ((to.x - from.x) / length, (to.y - from.y) / length);
     let wing = |side: f64| {
         let (x, y) = (tip.x - ux * 11.0 - uy * 6.0 * side, tip.y - uy * 11.0 + ux * 6.0 * side);
         format!("{} {}", px(x), px(y))
     };
     let d = format!("M{} L{} {} L{}", wing(1.0), px(tip.x), px(tip.y), wing(-1.0));
-    html! { <path class="way-open" {d} /> }
+    html! { <path class="way-cut" {d} /> }
 }

@@ -97,6 +97,10 @@ const GENERAL_CASES: &[(&str, &str)] = &[
         "contributing_fault",
         "lab redundancy seed=262; 1303ms crash s3; 3607ms cut b1 c1; 4263ms cut s1 b1; 7732ms stop",
     ),
+    (
+        "possible_fault",
+        "lab system seed=472; 3294ms fault db slow 200ms; 3738ms crash people; 6191ms stop",
+    ),
     ("separate_fault", "lab replication seed=8549; 3899ms crash n3; 5706ms crash c1; 8906ms stop"),
     ("dormant", "lab supervisor seed=1; 1s fault w2 bad-config; 2s stop"),
     ("still_served", "lab breaker seed=1; 2s slow s1 1ms; 40s stop"),

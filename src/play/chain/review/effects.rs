@@ -40,6 +40,7 @@ impl Review<'_> {
             let is_unknown = self.replaces_another(suspect, suspects);
             let (trial, _) = self.replays.trial(self.session, suspect);
             let fault = &mut self.faults[suspect.index];
+            fault.relevance.changes_nothing = !is_unknown && trial.worsens_no_outcome(suspect.end);
             if !is_unknown && trial.changes_nothing(suspect.end) {
                 idle.push(suspect.index);
             } else if is_missed(fault) {
@@ -58,19 +59,22 @@ impl Review<'_> {
         }
         let is_explained = self.faults.iter().enumerate().any(|(index, it)| {
             !idle.contains(&index)
-                && if has_failed { it.is_blamed_now() } else { it.relevance.holds_up_users }
+                && if has_failed {
+                    it.is_blamed_now()
+                } else {
+                    it.relevance.holds_up_users || it.relevance.has_held_up
+                }
         });
         for (index, ShownFault { record, relevance, .. }) in self.faults.iter_mut().enumerate() {
             let is_idle = idle.contains(&index);
-            let is_enough =
-                relevance.is_sufficient || relevance.role.harms_alone || relevance.stalls;
             relevance.is_ineffective = is_explained
                 && is_idle
                 && !record.has(Failure)
                 && !relevance.role.keeps_users_unserved;
-            relevance.shares_failure |= record.harms()
-                && harmful.iter().any(|it| *it != index)
-                && if is_idle { relevance.fails_alone } else { !is_enough };
+            relevance.shares_failure = record.harms()
+                && !relevance.is_sufficient
+                && !relevance.stalls
+                && harmful.iter().any(|it| *it != index);
         }
     }
 }

@@ -198,7 +198,8 @@ impl Review<'_> {
     /// Notes when the fault reaches each stage alone, and hides the times that agree with those only by chance.
     pub(super) fn compare_times(&mut self, suspect: &Suspect) {
         let (alone, failures) = (suspect.alone.unwrap_or_default(), &self.scene.failures);
-        let ShownFault { record, untimed, timing, .. } = &mut self.faults[suspect.index];
+        let ShownFault { record, untimed, timing, relevance, .. } = &mut self.faults[suspect.index];
+        relevance.delays_alone = alone.delays;
         let times = [
             (Error, alone.error_at),
             (Failure, alone.failure_at),
