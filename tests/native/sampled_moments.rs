@@ -230,7 +230,7 @@ fn a_recovery_has_no_time_if_the_fault_alone_causes_a_later_failure_too() {
 #[test]
 fn a_failure_belongs_to_the_fault_that_alone_begins_it_at_that_time() {
     let run = "commit seed=1171; 3408ms slow s3 200ms; 4619ms fault s3 refuse; 6092ms pause s2";
-    let faults = faults(&session_at(run, 8_000));
+    let faults = faults(&session_at(run, 7_999));
     assert_eq!([1, 2].map(|it| faults[it].record.has(FaultStage::Failure)), [true, false]);
 }
 

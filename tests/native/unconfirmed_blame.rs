@@ -1,8 +1,9 @@
 //! What no replay confirms is left open, in the chain and in the headline.
 
-use faultline::sim::faults::FaultStage::{Detected, Failure};
+use faultline::sim::faults::FaultStage::{Detected, Error, Failure, Recovered};
 
 use crate::hedged_claims::timed_step;
+use crate::neighbouring_faults::shown_fault;
 use crate::sampled_moments::{count, headline};
 
 fn has_caveat(run: &str, ms: u64) -> bool {
@@ -101,14 +102,7 @@ fn a_crash_that_holds_up_nobody_does_not_explain_a_wait() {
 #[test]
 fn a_past_fault_follows_the_words_only_if_it_caused_them() {
     assert!(!headline("raid seed=572; 1601ms partition d3 | d1 d2 d4 a1 c1; 3424ms partition a1 | d1 d2 d3 d4 c1; 6072ms crash d1; 6072ms crash d2; 7499ms heal all", 8_120).added.contains(&"ended_fault"));
-    assert_eq!(
-        headline(
-            "toggle seed=5926; 2166ms crash s1; 5260ms fault g1 capacity 60%; 5894ms restart s1",
-            6_172
-        )
-        .added,
-        ["ended_fault"]
-    );
+    assert_eq!(headline("queue seed=4680; 1648ms partition d1 | s1 q1 w1 w2; 2969ms pause w2; 3194ms partition w2 | s1 q1 w1 d1", 6_801).added, ["ended_fault"]);
 }
 
 #[test]
@@ -119,4 +113,100 @@ fn one_late_answer_does_not_serve_all_records() {
 #[test]
 fn every_open_request_counts_as_waiting_while_nobody_is_served() {
     assert_eq!(count("pbft seed=4746; 2294ms crash c1; 5362ms fault n4 wrong-digest; 6053ms crash n2; 7892ms restart c1", 8_408).waiting, 2);
+}
+
+#[test]
+fn a_fault_that_has_added_to_the_failure_is_at_least_admitted() {
+    for (run, ms) in [
+        (
+            "ecc seed=1640; 1609ms fault s1 flip 1 3; 1609ms fault s1 flip 1 5; 1609ms command c1 read 1; 4440ms crash c1; 6948ms restart c1",
+            7_297,
+        ),
+        (
+            "versions seed=6978; 1298ms fault v1 program set; 1298ms fault v2 program set; 1298ms command c1 sort 4 2 7 4; 4284ms slow g1 200ms; 6623ms fault v2 program text; 6623ms fault v3 program swaps; 6623ms set pause_ms 20; 6623ms set work_ms 2",
+            9_457,
+        ),
+        (
+            "shards seed=8054; 1091ms crash n6; 3851ms fault r1 hot 400; 6575ms command r1 mend; 9595ms restart n6",
+            10_951,
+        ),
+        (
+            "clocks seed=6084; 2089ms link n1 n3 latency=2s; 4024ms slow n2 200ms; 5124ms crash n2; 7436ms restart n2",
+            8_388,
+        ),
+    ] {
+        assert!(has_caveat(run, ms), "{run}");
+    }
+}
+
+#[test]
+fn a_slowdown_or_cut_needs_evidence_for_its_error() {
+    for (run, ms, fault) in [
+        ("commit seed=4005; 3628ms fault s3 refuse; 5355ms slow s2 200ms", 7_200, 1),
+        (
+            "checkpoint seed=250; 2222ms command w1 save; 4807ms pause w1; 6260ms cut w1 c1; 7782ms resume w1",
+            8_155,
+            1,
+        ),
+    ] {
+        assert_eq!(timed_step(run, ms, fault, Error).time, None, "{run}");
+    }
+}
+
+#[test]
+fn a_slowdown_that_only_shifts_error_replies_is_not_shown() {
+    for (run, ms) in [
+        (
+            "prevention seed=2222; 2190ms fault r1 bug; 2190ms command r1 release; 4246ms slow c1 200ms; 5428ms crash r1",
+            6_702,
+        ),
+        ("commit seed=4005; 3628ms fault s3 refuse; 5355ms slow s2 200ms", 7_200),
+    ] {
+        assert_eq!(shown_fault(run, ms), Some(0), "{run}");
+        assert!(!headline(run, ms).added.contains(&"slow"), "{run}");
+    }
+}
+
+#[test]
+fn an_ended_fault_does_not_quote_the_error_of_a_present_one() {
+    for (run, ms) in [
+        ("saga seed=6717; 3483ms crash o1; 6031ms pause s4; 7946ms restart o1", 9_217),
+        (
+            "replication seed=4805; 3876ms crash n2; 4995ms partition n5 | n1 n2 n3 n4 c1 c2; 8088ms restart n2",
+            8_320,
+        ),
+    ] {
+        let error = timed_step(run, ms, 0, Error);
+        assert_eq!(error.step.detail, error.brief, "{run}");
+    }
+}
+
+#[test]
+fn no_recovery_is_announced_beside_an_active_fault() {
+    assert!(timed_step("pbft seed=9041; 2987ms slow n1 200ms; 5957ms fault n1 equivocate; 8672ms command n1 mend", 9_900, 1, Recovered).is_unclear);
+}
+
+#[test]
+fn a_harmless_crash_is_set_apart_from_a_past_cause() {
+    assert!(headline("clocks seed=6822; 3955ms crash n1; 4847ms partition n3 | n1 n2; 7815ms slow n3 200ms; 10073ms heal all", 11_742).added.contains(&"separate_fault"));
+}
+
+#[test]
+fn a_silence_without_requests_is_not_reported_as_an_outage() {
+    assert!(!headline("ecc seed=1640; 1609ms fault s1 flip 1 3; 1609ms fault s1 flip 1 5; 1609ms command c1 read 1; 4440ms crash c1; 6948ms restart c1", 7_297).added.contains(&"none_served_lately"));
+}
+
+#[test]
+fn a_cut_that_has_lost_no_message_says_so() {
+    assert!(!headline("checkpoint seed=250; 2222ms command w1 save; 4807ms pause w1; 6260ms cut w1 c1; 7782ms resume w1", 8_155).added.contains(&"link_cut"));
+}
+
+#[test]
+fn a_fault_that_has_added_harm_is_not_called_redundant() {
+    assert!(timed_step("versions seed=6978; 1298ms fault v1 program set; 1298ms fault v2 program set; 1298ms command c1 sort 4 2 7 4; 4284ms slow g1 200ms; 6623ms fault v2 program text; 6623ms fault v3 program swaps; 6623ms set pause_ms 20; 6623ms set work_ms 2", 9_457, 1, Failure).is_unclear);
+}
+
+#[test]
+fn a_slow_phone_does_not_explain_the_order_on_another() {
+    assert!(!headline("clocks seed=6084; 2089ms link n1 n3 latency=2s; 4024ms slow n2 200ms; 5124ms crash n2; 7436ms restart n2", 8_388).added.contains(&"slow"));
 }

@@ -28,6 +28,7 @@ pub(super) fn captions(
         return both(match cell.stage {
             FaultStage::Failure
                 if fault.is_bystander
+                    && !fault.relevance.has_recent_cost
                     && !fault.relevance.stops_client
                     && !fault.relevance.role.keeps_users_unserved
                     && scene.is_some_and(|it| it.service.failed) =>
@@ -287,6 +288,12 @@ fn error_caption(
     };
     let text = Some(labels::note_with_names(lab, &error.note)).filter(|it| is_quotable(it))?;
     match fault.harms() {
+        true if scene.is_some_and(|it| {
+            is_over_beside_another(it, shown) && it.faults.iter().any(|it| it.present)
+        }) =>
+        {
+            None
+        }
         true if is_unchanged => Some(text),
         true => scene.and_then(|it| sole_error(lab, it)),
         false

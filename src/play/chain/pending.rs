@@ -27,7 +27,11 @@ pub(super) fn caption(
     match stage {
         FaultStage::Recovered if !fault.harms() => "",
         FaultStage::Recovered if holds(has_just_worked_again) => {
-            if fault.present && holds(may_relapse) { "" } else { tr!("being confirmed") }
+            if holds(may_relapse) {
+                ""
+            } else {
+                tr!("being confirmed")
+            }
         }
         FaultStage::Recovered if holds(is_outlasted) => "",
         FaultStage::Recovered
@@ -202,7 +206,7 @@ fn has_just_worked_again(scene: &Scene, _: &FaultRecord) -> bool {
     !scene.service.failed && scene.error.is_none()
 }
 
-/// Returns whether a quiet moment is no evidence that the system has recovered from a present fault.
+/// Returns whether a quiet moment is no evidence that the system has recovered from a fault.
 fn may_relapse(scene: &Scene, fault: &FaultRecord) -> bool {
     let is_active_rival = |it: &FaultRecord| {
         let start = it.introduced();
@@ -212,9 +216,10 @@ fn may_relapse(scene: &Scene, fault: &FaultRecord) -> bool {
             && it.has(FaultStage::Activated)
     };
     let is_harmful_defect = !blocks(fault) && fault.has(FaultStage::Failure);
-    !fault.has(FaultStage::Detected)
-        || are_clients_stopped(scene)
-        || is_harmful_defect && scene.faults.len() > 1
+    fault.present
+        && (!fault.has(FaultStage::Detected)
+            || are_clients_stopped(scene)
+            || is_harmful_defect && scene.faults.len() > 1)
         || scene.faults.iter().any(is_active_rival)
 }
 

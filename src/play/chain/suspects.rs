@@ -1,7 +1,7 @@
 //! Chooses the faults that the [review](super::review) checks, and keeps their replays from frame to frame.
 
 use faultline_sim::faults::{FaultRecord, FaultStage, HOLD_MAX};
-use faultline_sim::{Input, Scene, StepIndex, Time};
+use faultline_sim::{Input, Scene, Span, StepIndex, Time};
 
 use super::replay::{Replay, step_limit};
 use super::shown::{ShownFault, press_of};
@@ -72,11 +72,16 @@ impl Replays {
                 original.steps.extend(steps);
                 continue;
             }
+            // The replays stop before their end, and would miss what has just happened.
+            let end = end_of_influence(&fault.record, scene);
+            let is_complete = end == scene.time
+                && session.run().next_at() != Some(end)
+                && session.inputs().all(|it| it.time != end);
             let suspect = Suspect {
                 index,
                 first_input: &press.inputs[0],
                 steps: steps.collect(),
-                end: end_of_influence(&fault.record, scene),
+                end: end + Span(is_complete.into()),
                 is_destructive: is_destructive(press),
                 alone: None,
                 own_error: None,

@@ -131,7 +131,8 @@ impl Trial {
         };
         let (harmed, correct) = (added(|it| it.harmed), added(|it| it.correct));
         // Any fault shifts the arrivals of a crowd, so the other number must not have moved in the same way.
-        let is_worse = harmed[0] * correct[1] >= harmed[1] * correct[0] && correct[1] > 0;
+        let is_worse = harmed[0] * correct[1] >= harmed[1] * correct[0]
+            && (correct[1] > 0 || harmed[0] > 2 * harmed[1] + CHANCE_MARGIN);
         self.end >= end
             && is_worse
             && (harmed[0] * 10 > harmed[1] * 11 || correct[0] * 11 < correct[1] * 10)

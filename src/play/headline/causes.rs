@@ -54,7 +54,7 @@ impl Named<'_> {
     }
 
     /// Returns whether the words would be untrue without a fault, even if only by chance.
-    fn depends_on(&self, fault: &Suspect) -> bool {
+    pub fn depends_on(&self, fault: &Suspect) -> bool {
         self.entry
             .and_then(|entry| fault.shown.bearing(entry.id))
             .is_some_and(|it| it != Bearing::Separate)
@@ -356,6 +356,10 @@ impl Situation<'_> {
                 .any(|it| it.has(FaultStage::Activated) || FaultAction::of(it).keyword != "cut");
             if alike.len() == 2 && is_felt && sentences.iter().any(|it| it.id == "links_cut") {
                 sentences = self.node_and_link_faults(&[fault.record]);
+            }
+            if !is_felt && all.len() > 1 && all.iter().filter(|it| it.action.is_cut()).count() == 1
+            {
+                sentences.iter_mut().for_each(|it| self.mark_unused(it));
             }
             let defects = claims.iter().filter(|it| it.argument("fault").is_some()).count();
             let first_twin = faults.iter().find(|it| it.record.what == fault.record.what);

@@ -60,6 +60,9 @@ impl Situation<'_> {
             has_trouble
                 && self.lingers(it)
                 && !it.shown.relevance.has_later_error
+                && (named.entry.is_none()
+                    || named.depends_on(it)
+                    || it.record.has(FaultStage::Error))
                 && (it.is_lead || !causes.iter().any(|it| it.harms()))
                 && !(is_explained && it.nodes.iter().any(|node| mentioned.nodes.contains(node)))
                 && !is_continued(it, &all)

@@ -124,10 +124,14 @@ impl Situation<'_> {
                         && self.shows_waiting()
                         && self.suspects().iter().all(spares_servers))
         };
-        // The whole silence would be attributed to that fault.
+        // The whole silence would be attributed to a fault that explains only its end.
         let is_lead_new = || {
             let is_new = |it: &Suspect| time.since(it.record.introduced().time) < SILENCE;
-            faults.len() > 1 && self.suspects().iter().any(|it| it.is_lead && is_new(it))
+            faults.len() > 1
+                && self.suspects().iter().any(|it| {
+                    it.is_lead && is_new(it)
+                        || self.has_client(&it.nodes) && self.has_ended_within(it, SILENCE)
+                })
         };
         match () {
             () if service.failed && has_no_client(self.scene) && !self.needs_no_requests => {
@@ -236,15 +240,9 @@ impl Situation<'_> {
             claims = vec![present.iter().find(|it| it.is_active())?.claim("fault_present")];
         }
         if let ([claim], [fault]) = (&mut claims[..], &faults[..])
-            && claim.id == "link_cut"
             && is_unused(fault)
-            && !self
-                .scene
-                .messages
-                .iter()
-                .any(|it| self.scene.is_cut(it.message.from, it.message.to))
         {
-            *claim = Claim::new("unused_link_cut", claim.arguments.clone());
+            self.mark_unused(claim);
         }
         // Right after a fault, users merely have not been affected yet.
         let is_masked = |it: &&Suspect| it.record.stage() == FaultStage::Masked || is_unused(it);
@@ -272,6 +270,14 @@ impl Situation<'_> {
         claims.extend(ended.map(|it| it.claim("ended_fault")));
         let optional = claims.split_off(1);
         Some(Sentences { optional, ..claims.into() })
+    }
+
+    /// Makes the claim about a dormant cut say that it is one, unless a message is about to reach it.
+    pub fn mark_unused(&self, claim: &mut Claim) {
+        let mut messages = self.scene.messages.iter().map(|it| &it.message);
+        if claim.id == "link_cut" && !messages.any(|it| self.scene.is_cut(it.from, it.to)) {
+            claim.id = "unused_link_cut";
+        }
     }
 
     /// Names the crashed, paused and slow nodes and the cut links among these faults.

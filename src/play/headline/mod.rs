@@ -296,7 +296,7 @@ impl<'a> Composer<'a> {
         let mut added = named.map(|it| situation.causes(&it)).unwrap_or_default();
         if entry.harm == Some(Harm::Added) {
             added.required.insert(0, situation.service());
-        } else if !added.comes_first {
+        } else {
             situation.set_apart(entry.id, &mut added);
         }
         added

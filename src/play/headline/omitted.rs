@@ -1,5 +1,6 @@
 //! Finds a cause that a headline leaves out, so that the faults that it names are not taken for the whole explanation.
 
+use faultline_kit::headline::Harm;
 use faultline_sim::faults::FaultStage;
 use faultline_sim::requests::WINDOW;
 use faultline_sim::{Claim, claim};
@@ -72,6 +73,13 @@ impl Situation<'_> {
                     Some(cause.claim("ended_fault"))
                 }
                 true if is_first && cause.is_present => describe(cause),
+                // The fault would be taken for a cause of what the words describe.
+                _ if named.entry.is_some_and(|it| it.harm == Some(Harm::Stated))
+                    && !named.depends_on(cause)
+                    && !self.has_crowd() =>
+                {
+                    None
+                }
                 _ => Some(cause.claim("contributing_fault")),
             };
         }
@@ -97,20 +105,30 @@ impl Situation<'_> {
             .and_then(describe)
     }
 
+    /// Returns whether users are anonymous. Any fault can then have a small share in their failures.
+    fn has_crowd(&self) -> bool {
+        has_goal_window(&self.scene.service) || self.faults.iter().any(|it| it.relevance.has_window)
+    }
+
     /// Rewords the first of these claims that would be taken for the cause of a lab's words, although it is not.
     pub fn set_apart(&self, id: &str, claims: &mut Sentences) {
         let all = self.suspects();
-        // Any fault can have a share in the failures of a crowd.
-        if has_goal_window(&self.scene.service)
-            || all.iter().any(|it| it.shown.relevance.has_window)
+        let is_explained =
+            all.iter().any(|it| it.is_lead && !it.record.present && it.shown.relevance.fails_alone);
+        let is_separate = |it: &Suspect| {
+            it.shown.bearing(id) == Some(Bearing::Separate)
+                || is_explained
+                    && it.shown.relevance.is_tolerated_alone
+                    && !it.record.has(FaultStage::Failure)
+        };
+        for claim in
+            claims.required.iter_mut().skip(claims.comes_first.into()).chain(&mut claims.optional)
         {
-            return;
-        }
-        for claim in claims.required.iter_mut().chain(&mut claims.optional) {
             let faults: Vec<&Suspect> = all.iter().filter(|it| names(claim, it)).collect();
             if let [fault] = faults[..]
                 && fault.is_present
-                && fault.shown.bearing(id) == Some(Bearing::Separate)
+                && is_separate(fault)
+                && !self.has_crowd()
             {
                 *claim = fault.claim("separate_fault");
                 return;
@@ -124,15 +142,18 @@ impl Situation<'_> {
         let all = self.suspects();
         let is_stated = |it: &&Suspect| {
             is_named(it, named, added, &all)
+                || it.is_lead && added.is_empty() && self.scene.service.failed
                 || named.is_caused_by(it)
+                    && (it.is_present || it.is_lead)
                     && (named.names_kind(it) || it.shown.relevance.is_far_behind)
                 || it.nodes.iter().any(|node| self.stopped_in_error.contains(node))
         };
         let (stated, others): (Vec<&Suspect>, Vec<&Suspect>) = all.iter().partition(is_stated);
         let has_trouble = self.scene.service.failed || self.shows_waiting();
         let is_unproven = stated.iter().all(|it| it.shown.relevance.changes_nothing);
+        let is_outage = self.has_crowd() && self.count.as_ref().is_some_and(|it| it.served == 0);
         let is_blocked = stated.iter().any(|it| {
-            self.blocks_everybody(it)
+            (self.blocks_everybody(it) || is_outage && it.is_present)
                 && (it.shown.relevance.is_sufficient || it.shown.relevance.stalls)
         });
         let is_enough = |it: &&Suspect| {
@@ -152,9 +173,9 @@ impl Situation<'_> {
                     && fault.is_present
                     && fault.reach > Reach::Behaviour
                     && !relevance.has_window
-                || is_unproven && fault.record.has(FaultStage::Failure);
-            let is_separate =
-                fault.shown.bearing(id) == Some(Bearing::Separate) && !fault.is_present;
+                || is_unproven
+                    && (fault.record.has(FaultStage::Failure) || fault.shown.is_bystander);
+
             let shapes_words = match fault.shown.bearing(id) {
                 Some(Bearing::Possible) => !relevance.is_long_over,
                 bearing => bearing == Some(Bearing::Cause),
@@ -162,7 +183,7 @@ impl Situation<'_> {
             (fault.is_active() && (fault.is_present || !relevance.is_long_over)
                 || fault.record.has(FaultStage::Error))
                 && stated.iter().all(|it| it.label != fault.label)
-                && (has_trouble && harms_users && !is_separate
+                && (has_trouble && harms_users
                     || shapes_words
                         && added.iter().any(|it| !matches!(it.id, "error" | "separate_fault")))
         };
@@ -192,7 +213,7 @@ fn names(claim: &Claim, fault: &Suspect) -> bool {
                 && (fault.action.is_stop() || fault.shown.relevance.keeps_node_down)
         }
         "slow" | "slow_disk" => has_node && fault.action.keyword.starts_with("slow"),
-        "link_cut" | "cut_off" | "cut_off_from_all" => {
+        "link_cut" | "unused_link_cut" | "cut_off" | "cut_off_from_all" => {
             fault.action.is_cut() && fault.is_present && (has_node || fault.nodes.is_empty())
         }
         "links_cut" => fault.action.is_cut() && fault.is_present,

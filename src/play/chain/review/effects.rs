@@ -46,7 +46,7 @@ impl Review<'_> {
             } else if is_missed(fault) {
                 fault.relevance.role.keeps_users_unserved = true;
             } else if fault.is_blamed_now()
-                && !fault.relevance.is_long_over
+                && (!fault.relevance.is_long_over || fault.relevance.is_needed)
                 && !trial.adds_no_harm(suspect.end)
             {
                 harmful.push(suspect.index);
@@ -55,7 +55,10 @@ impl Review<'_> {
         let has_failed = self.scene.service.failed;
         let mut leaders = self.faults.iter().filter(|it| !it.relevance.role.is_outweighed);
         if has_failed && leaders.all(|it| it.is_bystander) {
-            harmful.iter().for_each(|it| self.faults[*it].relevance.role.is_outweighed = false);
+            for index in &harmful {
+                let relevance = &mut self.faults[*index].relevance;
+                relevance.role.is_outweighed &= relevance.is_long_over;
+            }
         }
         let is_explained = self.faults.iter().enumerate().any(|(index, it)| {
             !idle.contains(&index)

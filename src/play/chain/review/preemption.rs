@@ -1,7 +1,7 @@
 //! Acquits a fault that would have harmed users, but came after another one had done so.
 
 use faultline_sim::faults::FaultStage::{Activated, Error, Failure};
-use faultline_sim::{Audience, RequestLog, Scene};
+use faultline_sim::{Audience, Outcome, RequestLog, Scene};
 
 use super::Review;
 use crate::chain::ShownFault;
@@ -34,10 +34,14 @@ impl Review<'_> {
             let is_heir = self.is_successor(suspect) && !relevance.has_held_up;
             let (trial, _) = self.replays.trial(self.session, suspect);
             let is_past = !self.scene.service.failed && trial.changes_nothing(suspect.end);
+            // Every request meets a slow client, which harms none unless a deadline passes.
+            let totals = self.scene.requests.totals();
+            let only_delays = FaultAction::of(&self.faults[suspect.index].record).keyword == "slow"
+                && totals[Outcome::Late] + totals[Outcome::Unanswered] == 0;
             let is_early = (relevance.has_window || !self.scene.service.failed)
                 && relevance.is_tolerated_alone
                 && !relevance.stalls
-                && !(relevance.role.is_involved && self.scene.service.failed);
+                && !(relevance.role.is_involved && self.scene.service.failed && !only_delays);
             let has_no_users =
                 self.faults[..suspect.index].iter().any(|it| it.relevance.stops_all_requests)
                     && (relevance.has_window || has_goal_window(&self.scene.service));
@@ -45,10 +49,14 @@ impl Review<'_> {
             if !trial.adds_no_harm(suspect.end) {
                 has_cause = true;
             } else if !is_exempt && (is_past || is_early || is_heir || has_no_users) {
-                harmless.push(suspect.index);
+                harmless.push((suspect.index, only_delays));
             }
         }
-        harmless.into_iter().filter(|_| has_cause).for_each(|it| clear(&mut self.faults[it]));
+        for (index, only_delays) in harmless.into_iter().filter(|_| has_cause) {
+            clear(&mut self.faults[index]);
+            self.faults[index].relevance.role.is_unrelated |= only_delays;
+            self.faults[index].relevance.role.keeps_users_unserved &= !only_delays;
+        }
     }
 
     /// Returns whether users have fared no worse with a fault than without it.

@@ -11,6 +11,7 @@ use faultline_sim::{Audience, RequestLog, Time};
 use super::Review;
 use super::stages::TIME_MARGIN;
 use crate::chain::ShownFault;
+use crate::chain::amend::remove;
 use crate::chain::suspects::Suspect;
 use crate::fault_action::FaultAction;
 use crate::headline::has_goal_window;
@@ -26,8 +27,15 @@ impl Review<'_> {
         let first = |stage| record.history.iter().find(|it| it.stage == stage);
         let is_confirmed = |entry: &&HistoryEntry| match entry.stage {
             _ if timing.overlap.is_none_or(|it| entry.time < it) => true,
+            Error if FaultAction::of(record).is_cut() && !record.has(Activated) && !is_heir => {
+                fault.is_timed(entry)
+            }
+            Error if alone.error_at.is_some() || record.has(Failure) => true,
             Error => {
-                alone.error_at.is_some() || record.has(Failure) || !trial.happens_anyway(entry)
+                !trial.happens_anyway(entry)
+                    && (suspect.is_destructive
+                        || !relevance.changes_nothing
+                        || trial.errors(scene.time).is_some_and(|it| it.added_error().is_some()))
             }
             Failure => {
                 fault.is_timed(entry)
@@ -60,6 +68,10 @@ impl Review<'_> {
         fault.doubtful = reached.filter(|it| !is_confirmed(it)).map(|it| it.stage).collect();
         if fault.doubtful.iter().any(|it| [Error, Failure].contains(it)) {
             fault.doubtful.push(Recovered);
+        }
+        if fault.doubtful.contains(&Error) && !fault.record.has(Failure) && !suspect.is_destructive
+        {
+            remove(&mut fault.record, &[Error, Recovered]);
         }
     }
 
