@@ -96,7 +96,10 @@ impl ClassChecker for ElectionChecker {
         {
             return None;
         }
-        Some(tr!("no agreed leader").into())
+        Some(match awake_leaders(world).next() {
+            Some(_) => tr!("no agreed leader").into(),
+            None => tr!("no running leader").into(),
+        })
     }
 
     fn service(&self, world: &World<Node>) -> Service {

@@ -52,3 +52,10 @@ fn the_story_elects_no_new_leader_without_the_timeout() {
     session.play_for(Span::from_secs(5), u64::MAX);
     assert_eq!(session.run().find("leader"), None);
 }
+
+#[test]
+fn following_a_crashed_leader_does_not_seem_to_be_a_disagreement() {
+    let mut run = run_with("bully", &Input::Crash(node(1)));
+    run.apply(&Input::Crash(node(3))).unwrap();
+    assert_eq!(run.scene().error.as_deref(), Some("no running leader"));
+}
