@@ -183,7 +183,7 @@ fn an_ended_fault_does_not_quote_the_error_of_a_present_one() {
 
 #[test]
 fn no_recovery_is_announced_beside_an_active_fault() {
-    assert!(timed_step("pbft seed=9041; 2987ms slow n1 200ms; 5957ms fault n1 equivocate; 8672ms command n1 mend", 9_900, 1, Recovered).is_unclear);
+    assert!(timed_step("bully seed=5040; 1245ms crash n1; 1390ms partition n2 | n1 n3 n4 n5; 2580ms crash n3; 3114ms heal all", 3_448, 1, Recovered).is_unclear);
 }
 
 #[test]
