@@ -72,7 +72,10 @@ pub fn claim(world: &World<Node>, requests: &RequestLog) -> Option<Claim> {
     if requests.service().failed && world.is_prompt(ARRAY) && has_stuck_write {
         return Some(claim!(read_only));
     }
-    if safety == StripeSafety::Unreadable || !requests.serves_everybody(world.now()) {
+    let late: Vec<NodeId> =
+        all().filter(|it| !is_connected(*it) || !world.is_prompt(*it)).collect();
+    let is_readable = safety != StripeSafety::Unreadable && survives(&late);
+    if !is_readable || !requests.serves_everybody(world.now()) {
         return None;
     }
     let is_complete =
@@ -123,6 +126,7 @@ pub fn fact(name: &str, arguments: &[Fact], world: &World<Node>) -> Option<Fact>
     let health = || Some(ArrayHealth { world, durable: &running_array(world)?.durable });
     match name {
         "optional-nodes" => return blameless_disks(world),
+        "stopped-in-error" if health().is_none() => return Some(Fact::Nodes(vec![ARRAY])),
         "has-read-only-record" => return Some(has_read_only_record(&health()?).into()),
         "reachable-users" => return Some(health()?.readable_records().into()),
         _ => {}

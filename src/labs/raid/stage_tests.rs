@@ -197,7 +197,8 @@ fn read_only_records_are_not_counted_by_their_failed_writes() {
     let drawn = Drawn::after(
         "lab raid seed=813; 1619ms crash d4; 3473ms crash d3; 5081ms fault d2 flip 1 3; 8510ms stop",
     );
-    assert!(drawn.texts().any(|it| it == "A is read-only"));
+    assert!(drawn.texts().any(|it| it == "Writes fail too"));
+    assert_eq!(drawn.subject::<Facts>().read_only[0], 0);
 }
 
 #[test]
@@ -310,4 +311,22 @@ fn a_disk_that_returned_to_a_crashed_array_does_not_seem_lost() {
         "lab raid seed=2338; 2451ms crash d1; 2451ms crash d2; 3133ms crash d3; 5767ms crash a1; 8457ms restart d3; 9125ms stop",
     );
     assert_eq!(drawn.subject::<Facts>().stripes[0].usable, 2);
+}
+
+#[test]
+fn a_disk_that_answers_after_the_timeout_supplies_no_chunks() {
+    for (delay, blocks) in [("200ms", [Missing; 2]), ("2ms", [Computable; 2])] {
+        let drawn = Drawn::after(&format!(
+            "lab raid seed=8511; 2550ms crash d1; 2550ms crash d2; 3950ms slow d4 {delay}; 5745ms stop"
+        ));
+        assert_eq!(drawn.subject::<Facts>().stripes[0].blocks, blocks, "{delay}");
+    }
+}
+
+#[test]
+fn one_of_two_read_only_records_is_not_singled_out_as_such() {
+    let drawn = Drawn::after(
+        "lab raid seed=8818; 1422ms pause d3; 3600ms pause d4; 5267ms crash d1; 7888ms stop",
+    );
+    assert!(!drawn.texts().any(|it| it.contains("read-only")));
 }

@@ -10,18 +10,14 @@ use crate::spec::CLIENT;
 
 pub fn draw(sheet: &mut Sheet, facts: &Facts, areas: &Areas) {
     let (card, Service { failed, failing, total, .. }) = (areas.client, &sheet.scene().service);
-    let width = facts.code.data_block_count();
     let unnoticed = facts.records.iter().filter(|it| **it == Some(Sign::Alert)).count();
     let failing = *failing as usize + unnoticed;
     let total = *total as usize;
     let (note, tone) = match (sheet.condition(CLIENT), facts.latency) {
         (Condition::Down, _) => (tr!("Is down").into(), Tone::Bad),
         (Condition::Paused, _) => (tr!("Is paused").into(), Tone::Bad),
-        // A count would leave out the records that she has not tried to write.
-        _ if let Some(index) = facts.read_only.first() => (
-            tr!("{record} is read-only", record = facts.block_name(index / width, index % width)),
-            Tone::Doubt,
-        ),
+        // A count or a name would leave out the records that she has not tried to write.
+        _ if !facts.read_only.is_empty() => (tr!("Writes fail too").into(), Tone::Doubt),
         _ if facts.is_backlogged && !sheet.scene().failures.is_empty() => {
             (tr!("No timely answers").into(), Tone::Bad)
         }
