@@ -55,10 +55,11 @@ impl Meter {
         }
     }
 
-    /// Returns whether requests are served again, and none has failed for 300 ms.
+    /// Returns whether requests are served again: three in 300 ms without an error, or more in a shorter time.
     pub fn has_recovered(&self, now: Time) -> bool {
         let (at, served) = self.last_error;
-        now.since(at) > Span::from_ms(300) && self.total.served > served + 2
+        let streak = self.total.served - served;
+        streak > 2 && now.since(at).us() > 900_000 / streak
     }
 
     /// Counts the end of a request that began at `began`.

@@ -61,7 +61,7 @@ fn node_group(world: &World<Node>, traffic: &Traffic, part: &Part) -> NodeGroup 
 }
 
 /// Marks the replicas that a cut sets apart. Beside a marked replica, an unmarked one counts as working, so those
-/// whose own calls fail are then marked too.
+/// whose own calls mostly fail are then marked too.
 fn mark_troubled_replicas(world: &World<Node>, part: &Part, cards: &mut [NodeCard]) {
     let design = &world.config().design;
     let is_cut = |id| {
@@ -78,7 +78,7 @@ fn mark_troubled_replicas(world: &World<Node>, part: &Part, cards: &mut [NodeCar
         let now = world.clock(card.node).unwrap_or_default();
         let routes = world.node(card.node).into_iter().flat_map(|it| &it.base.caller.routes);
         let failing = routes.filter(|it| !it.meter.has_recovered(now));
-        if failing.flat_map(|it| it.meter.recent(now)).any(|it| 4 * it.errors > it.served) {
+        if failing.flat_map(|it| it.meter.recent(now)).any(|it| it.errors > it.served) {
             card.tone = Tone::Doubt;
         }
     }

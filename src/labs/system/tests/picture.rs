@@ -317,3 +317,19 @@ fn count_is_unconfirmed_while_a_new_fault_holds_up_requests() {
         assert_eq!(session.run().fact("outdated-answers", &[]), Some(expected.into()), "{fault}");
     }
 }
+
+#[test]
+fn replica_is_not_marked_for_errors_that_have_ended() {
+    let picture = Drawn::after(
+        "lab system seed=440; 2147ms pause web2; 2783ms partition db | people lb web1 web2 web3 items; 5632ms pause web1; 7563ms heal all; 8153ms stop",
+    );
+    assert_eq!([graph(&picture).edges[3].tone, card(&picture, "web3").tone], [Tone::Special; 2]);
+}
+
+#[test]
+fn replica_is_not_singled_out_for_a_few_failed_calls() {
+    let picture = Drawn::after(
+        "lab system seed=7446; 3982ms fault db slow 200ms; 5162ms partition web1 | people lb web2 web3 items db; 6828ms stop",
+    );
+    assert_eq!(["web2", "web3"].map(|it| card(&picture, it).tone), [Tone::Special; 2]);
+}
