@@ -39,6 +39,7 @@ pub fn claims(
     requests: &RequestLog,
     causes: &Causes,
     is_brownout_older: bool,
+    follows_outage: bool,
 ) -> Vec<Claim> {
     let client = NodeId::client(1);
     let is_connected = world.reaches(client, GATEWAY) && world.reaches(GATEWAY, client);
@@ -111,6 +112,7 @@ pub fn claims(
                 _ => claim!(omitted, features),
             }
         }
+        [_, _, ..] if follows_outage => claim!(off_since_outage),
         [_, _, ..] => claim!(omitted_several, features),
         _ => claim!(omitted, features),
     };

@@ -86,6 +86,8 @@ pub struct ToggleSpec {
     /// Number of duplicate charges, across restarts of the bank.
     duplicate_charges: LifetimeCount,
     causes: headlines::Causes,
+    /// For each feature, whether it has been off to save threads since an outage of the bank.
+    off_since_outage: [bool; ALL_FEATURES.len()],
     /// Whether no feature has been turned off since the gateway last had all its threads.
     is_brownout_older: bool,
     /// When a feature was last turned off.
@@ -104,6 +106,7 @@ impl Spec<PathNode<Shop>> for ToggleSpec {
             user_counts: Shares::default(),
             duplicate_charges: LifetimeCount::default(),
             causes: Default::default(),
+            off_since_outage: Default::default(),
             is_brownout_older: true,
             turned_off_at: Time::ZERO,
         }
@@ -122,7 +125,11 @@ impl Spec<PathNode<Shop>> for ToggleSpec {
             for (feature, cause) in ALL_FEATURES.into_iter().zip(&mut self.causes) {
                 if cause.is_none() && !node.mech.gateway.is_on(feature) {
                     (self.is_brownout_older, self.turned_off_at) = (false, world.now());
+                    self.off_since_outage[feature.index()] =
+                        !path::carries_calls(world, &[GATEWAY, BANK, GATEWAY]);
                 }
+                self.off_since_outage[feature.index()] &=
+                    node.mech.gateway.is_off_for_threads(feature);
                 *cause = (!node.mech.gateway.is_on(feature)).then(|| {
                     cause.unwrap_or_else(|| headlines::faults_of(world, feature.service()))
                 });
@@ -302,12 +309,14 @@ impl Spec<PathNode<Shop>> for ToggleSpec {
     }
 
     fn claims(&self, world: &ToggleWorld, requests: &RequestLog) -> Vec<Claim> {
-        headlines::claims(world, requests, &self.causes, self.is_brownout_older)
+        let follows_outage = self.off_since_outage.contains(&true);
+        headlines::claims(world, requests, &self.causes, self.is_brownout_older, follows_outage)
     }
 
     fn fact(&self, name: &str, arguments: &[Fact], world: &ToggleWorld) -> Option<Fact> {
         match name {
             "off-before-fault" => Some(headlines::off_before_fault(world, &self.causes)),
+            "off-since-outage" => Some(self.off_since_outage.contains(&true).into()),
             "since-turned-off" => Some(world.now().since(self.turned_off_at).into()),
             _ => headlines::fact(name, arguments, world),
         }
