@@ -59,7 +59,7 @@ pub fn claims(world: &World<General>, spec: &GeneralsSpec) -> Vec<Claim> {
         let liar = it.proven_traitor.filter(|_| it.lies.is_empty() && is_up(world, it.me))?;
         Some(claim!(proof, general = it.me, liar))
     });
-    let search = search_claim(world, spec, &liars);
+    let search = search_claim(world, spec, &liars).filter(|_| spec.left_out_count(world) == 0);
     let claims =
         [battle_claim(world, spec, liars), unused_general_claim(world, spec), search, proof];
     claims.into_iter().flatten().collect()
@@ -149,14 +149,22 @@ fn battle_claim(world: &World<General>, spec: &GeneralsSpec, liars: Vec<NodeId>)
     let all = || world.config().battle_settings(0).participants();
     let generals: Vec<NodeId> =
         all().filter(|id| decisions.iter().all(|(it, _)| it != id)).collect();
+    let Faults { stopped, cuts, .. } = Faults::of(world);
+    let (is_blocked, is_left_out) =
+        (stopped.len() + cuts.len() > 0, spec.left_out_count(world) > 0);
     match decisions[..] {
+        // Without orders, a cut has nothing to lose.
+        _ if stopped.contains(&COMMANDER) && !cuts.is_empty() && !is_left_out => {
+            Some(claim!(not_running, stopped))
+        }
         // A cut or a stopped general may decide the battle before any lie is told.
-        _ if !liars.is_empty() && is_untested => (!Faults::of(world).block_messages()
-            && all().count() > liars.len() + 1)
-            .then(|| claim!(lying, liars)),
-        _ if !liars.is_empty() && spec.left_out_count(world) > 0 => None,
-        _ if !spec.was_lie_heard && !liars.is_empty() && Faults::of(world).block_messages() => None,
-        _ if !liars.is_empty() && !Faults::of(world).cuts.is_empty() => None,
+        _ if !liars.is_empty() && is_untested => {
+            (!is_blocked && all().count() > liars.len() + 1).then(|| claim!(lying, liars))
+        }
+        _ if !liars.is_empty() && is_left_out => None,
+        _ if is_left_out && !is_blocked => Some(claim!(decision_missing)),
+        _ if !spec.was_lie_heard && !liars.is_empty() && is_blocked => None,
+        _ if !liars.is_empty() && !cuts.is_empty() => None,
         [_, _, ..] if !liars.is_empty() => Some(claim!(outvoted, liars)),
         [(_, order), ..] if generals.is_empty() => Some(claim!(together, order = order.as_str())),
         _ if !spec.last_battle_liars.is_empty() => None,

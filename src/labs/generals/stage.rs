@@ -384,7 +384,14 @@ fn report(
 ) -> Report {
     let (speaker, receiver) = ends;
     let lie = world.node(speaker).and_then(|it| it.lies.for_receiver(receiver));
+    let is_lost = (is_late(world, receiver) || has_missed_battle(world, spec, receiver))
+        && world.flights().all(|(it, _)| (it.from, it.to) != ends);
     let order = match lie {
+        // What the receiver remembers belongs to an earlier battle.
+        None if is_lost => None,
+        Some(Lie::Order(it)) if is_lost && received_order(world, speaker, receiver) == Some(it) => {
+            None
+        }
         _ if !world.reaches(speaker, receiver) => None,
         Some(Lie::Silence) => None,
         Some(Lie::Order(order)) => Some(order),

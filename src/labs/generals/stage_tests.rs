@@ -455,3 +455,12 @@ fn a_battle_whose_orders_were_lost_does_not_predate_the_cut() {
     );
     assert_eq!(drawn.subject::<Facts>().outcome, Outcome::Incomplete);
 }
+
+#[test]
+fn a_lost_lie_is_not_drawn_as_delivered() {
+    let drawn = Drawn::after(
+        "lab generals seed=9474; 1654ms fault n1 tell n2 retreat; 4020ms partition n2 | n1 n3 n4; 5050ms cut n3 n4; 6941ms heal all; 7162ms stop",
+    );
+    let report = &drawn.subject::<Facts>().reports[0];
+    assert!(report.is_lie && report.order.is_none());
+}
