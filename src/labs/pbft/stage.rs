@@ -133,7 +133,10 @@ fn displayed_sequence(spec: &PbftSpec, world: &World<Node>) -> u64 {
     };
     let latest = replica.state.last_executed;
     if honest().any(|(_, it)| {
-        it.state.view >= spec.latest_view && it.state.slots.contains_key(&(latest + 1))
+        let next = it.state.slots.get(&(latest + 1));
+        it.state.view >= spec.latest_view
+            && next
+                .is_some_and(|slot| slot.proposal.is_none_or(|(view, _)| view >= spec.latest_view))
     }) {
         return latest + 1;
     }
@@ -210,7 +213,10 @@ impl<'a> StageBuilder<'a> {
         };
         // During a view change, the replica's votes for this number belong to the previous view.
         let view = slot.proposal.map_or(self.spec.latest_view, |(view, _)| view);
+        let is_abandoned = view < self.spec.latest_view.min(replica.state.view)
+            && replica.state.last_executed < self.sequence;
         match phase {
+            _ if is_abandoned => Vec::new(),
             VotePhase::Commit => slot.commits.in_view(view).collect(),
             VotePhase::Prepare => {
                 let primary = self.world.config().primary(view);

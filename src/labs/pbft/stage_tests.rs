@@ -328,3 +328,11 @@ fn a_replica_that_a_past_lie_left_behind_is_an_error() {
     );
     assert!(drawn.scene.error.is_some());
 }
+
+#[test]
+fn an_abandoned_proposal_does_not_hide_the_replies() {
+    let drawn = Drawn::after(
+        "lab pbft seed=7549; 3266ms crash n4; 3647ms fault n3 wrong-digest; 6689ms command n3 mend; 9092ms stop",
+    );
+    assert_eq!(drawn.subject::<Facts>().phase, 3);
+}
