@@ -52,7 +52,8 @@ pub struct CommitSpec {
     pub customers: Customers,
     is_transfer_open: bool,
     /// When the last transfer that ended was aborted, if the payer had the money.
-    refused_at: Option<Time>,
+    pub refused_at: Option<Time>,
+    was_vetoed: bool,
     /// Whether each customer's transfer was aborted during a cut that still lasts. A read does not make up for that.
     pub cannot_pay: [bool; 2],
     /// When a node last decided the latest transfer, or learned its outcome.
@@ -75,10 +76,8 @@ impl CommitSpec {
 
     /// Returns whether a fault has ended since the last abort, so that the remaining ones may not explain it.
     pub fn is_abort_outdated(&self, world: &World<Node>) -> bool {
-        let still_refuses = self.history.latest().is_vetoed
-            && (0..2).any(|index| bank(world, index).is_some_and(|it| it.refuses));
         self.refused_at.is_some()
-            && !still_refuses
+            && !(self.was_vetoed && has_refusing_bank(world))
             && world.ledger().faults().any(|it| it.ended > self.refused_at)
     }
 
@@ -120,6 +119,7 @@ impl CommitSpec {
 
     fn record_transfer(&mut self, world: &World<Node>, log: &mut RequestLog) {
         let transfer = self.history.latest();
+        self.was_vetoed = transfer.decision.map_or(self.was_vetoed, |_| transfer.is_vetoed);
         if world.fired().any(|it| it == Rule::Begin) {
             log.withdraw(TRANSFER_REQUEST);
             let request = Request::new(TRANSFER_REQUEST, TRANSFER_DEADLINE);
@@ -146,6 +146,10 @@ impl CommitSpec {
         self.cannot_pay[payer(transfer.number)] = is_harmed;
         self.customers.was_refused[payer(transfer.number)] = is_harmed;
     }
+}
+
+pub fn has_refusing_bank(world: &World<Node>) -> bool {
+    (0..2).any(|index| bank(world, index).is_some_and(|it| it.refuses))
 }
 
 pub fn is_stopped(world: &World<Node>, node: NodeId) -> bool {

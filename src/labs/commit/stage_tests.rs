@@ -142,3 +142,21 @@ fn no_outcome_is_awaited_if_faults_have_put_off_the_first_transfer() {
         Drawn::after("lab commit seed=1; 2s crash o1; 3s cut o1 s3; 5s restart o1; 7s stop");
     assert_eq!(count(&drawn, &["No outcome yet"]), 0);
 }
+
+#[test]
+fn a_new_transfer_does_not_end_the_error_of_a_refusal() {
+    let drawn = Drawn::after(
+        "lab commit seed=5798; 2328ms fault s3 refuse; 2579ms cut o1 s2; 5632ms heal all; 6609ms stop",
+    );
+    assert!(drawn.scene.error.is_some());
+}
+
+#[test]
+fn reads_do_not_confirm_the_service_while_transfers_fail() {
+    for faults in ["5s fault s3 refuse", "2s fault s3 refuse\n5s command s3 mend"] {
+        let script = format!("lab commit seed=1\n1s cut s2 s3\n{faults}\n6s stop");
+        let mut session = faultline_play::Session::play_script(&script.parse().unwrap()).unwrap();
+        session.follow_script(10_000);
+        assert_eq!(session.run().fact("outdated-answers", &[]), Some(true.into()), "{faults}");
+    }
+}
