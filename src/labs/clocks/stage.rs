@@ -36,6 +36,8 @@ pub struct Chat {
     latency: Span,
     /// The latest posts, and older ones that still cause trouble, oldest first.
     posts: Vec<Written>,
+    /// The oldest of these posts that somebody is waiting for.
+    missing: Option<Written>,
     trips: Vec<Trip>,
     screens: [Screen; PHONES],
 }
@@ -166,7 +168,9 @@ impl Chat {
         }
         posts.sort_by_key(|it| it.post.id);
         posts.dedup();
+        let awaits = |it: usize, post| screens[it].is_waiting && spec.expectations[it].awaits(post);
         Chat {
+            missing: posts.iter().copied().find(|it| (0..PHONES).any(|to| awaits(to, it.post.id))),
             is_causal: world.config().causal,
             order: world.config().order,
             latency: world.config().latency,
@@ -378,7 +382,7 @@ mod tests {
             "lab clocks seed=3091; 1345ms pause n2; 3944ms command n1 ask; 6722ms pause n3; 9811ms stop",
         );
         let count = |text| picture.texts().filter(|it| *it == text).count();
-        assert_eq!(["Shall I order pizza?", "Shall I order pizza? #4"].map(count), [1, 2]);
+        assert_eq!(["Shall I order pizza?", "Shall I order pizza? #4"].map(count), [2, 2]);
     }
 
     #[test]
@@ -396,5 +400,21 @@ mod tests {
                 .left
         };
         assert!(left("Ben's clock: set back 2 s") < left("time") * 0.6);
+    }
+
+    #[test]
+    fn the_diagram_shows_the_overdue_post() {
+        let drawn = Drawn::after(
+            "lab clocks seed=3077; 1597ms pause n2; 4496ms crash n3; 6072ms partition n1 | n2 n3; 8528ms stop",
+        );
+        assert!(drawn.texts().any(|it| it == "The receiver is paused"));
+    }
+
+    #[test]
+    fn omitted_posts_do_not_look_awaited() {
+        let drawn = Drawn::after(
+            "lab clocks seed=2799; 1469ms fault n2 clock -2s; 4568ms partition n3 | n1 n2; 5314ms command n1 ask; 8601ms stop",
+        );
+        assert!(drawn.texts().all(|it| it != "4 more posts"));
     }
 }

@@ -33,7 +33,10 @@ impl<'a> Diagram<'a> {
         let selected = chat.posts.iter().rfind(|it| Some(it.post.author) == selected_phone(sheet));
         let troubled =
             chat.screens.iter().filter_map(Screen::troubled_post).map(|post| post.id).max();
-        let focus = selected.or(troubled.and_then(|id| chat.written(id))).or(chat.posts.last());
+        let last = chat.posts.last();
+        let missing =
+            chat.missing.as_ref().filter(|it| Some(it.at + CONTEXT) < last.map(|it| it.at));
+        let focus = selected.or(troubled.and_then(|id| chat.written(id))).or(missing).or(last);
         let first = focus.and_then(|focus| {
             chat.posts.iter().find(|it| focus.post.answers(&it.post) || it.at + CONTEXT >= focus.at)
         });

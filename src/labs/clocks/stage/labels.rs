@@ -163,7 +163,9 @@ impl Diagram<'_> {
             let is_settled = !screen.is_disordered && screen.shown_at(it.post).is_some();
             let [is_down, is_paused] =
                 [Condition::Down, Condition::Paused].map(|it| it == condition);
-            (is_down, is_settled, is_paused, !is_question(it.post), it.sent_at)
+            let is_other =
+                !screen.is_failing || self.chat.missing.map(|it| it.post.id) != Some(it.post);
+            (is_down, is_settled, is_paused, is_other, !is_question(it.post), it.sent_at)
         };
         if let Some(trip) = troubled.min_by_key(rank) {
             let text = match (trip.fate, is_question(trip.post)) {

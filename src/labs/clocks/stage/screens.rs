@@ -95,7 +95,12 @@ impl Screen {
         }
         if self.omitted > 0 && sheet.is_wide() && condition != Condition::Down {
             let style = sheet.note_style(Tone::Quiet).right();
-            sheet.text_if_free(corner.moved(-size, 6.0), &more_posts(self.omitted), style);
+            let count = self.omitted;
+            let text = match self.is_waiting && self.mistake.is_none() {
+                true => trn!(count, "{count} post above", "{count} posts above"),
+                false => more_posts(count),
+            };
+            sheet.text_if_free(corner.moved(-size, 6.0), &text, style);
         }
         let body = Rect { top: card.top + header, ..card.inset(padding) };
         match condition {
