@@ -88,13 +88,17 @@ fn blocked_takeover(world: &World<Node>) -> Option<Claim> {
     if !is_stopped(SPARE) && !world.is_cut(SPARE, STORE) {
         nodes.retain(|it| !owns(world, SPARE, *it));
     }
+    let needs_order = !nodes.iter().any(|it| owns(world, SPARE, *it));
+    let can_order =
+        world.is_prompt(MONITOR) && world.reaches(MONITOR, STORE) && world.reaches(STORE, MONITOR);
     match () {
         () if nodes.is_empty() => cut_off_without_takeover(world),
+        // The state of the spare matters only once a takeover is ordered.
+        () if needs_order && !can_order && !(is_stopped(MONITOR) && is_stopped(SPARE)) => {
+            is_stopped(MONITOR).then(|| claim!(coordinator_stopped, nodes))
+        }
         () if is_stopped(SPARE) => Some(claim!(spare_stopped, nodes)),
-        () if world.is_cut(SPARE, STORE) => Some(claim!(spare_cut_off, nodes)),
-        () if is_stopped(MONITOR) => Some(claim!(coordinator_stopped, nodes)),
-        // A monitor that is cut off from more than the spare is the greater problem.
-        () => (world.is_cut(MONITOR, SPARE) && !world.is_cut(MONITOR, STORE))
+        () => (world.is_cut(SPARE, STORE) || world.is_cut(MONITOR, SPARE))
             .then(|| claim!(spare_cut_off, nodes)),
     }
 }
