@@ -455,3 +455,35 @@ fn a_healed_isolation_does_not_seem_to_be_one_cut_link() {
     );
     assert!(drawn.texts().any(|it| it == "Node 4 was unreachable"));
 }
+
+#[test]
+fn a_pause_behind_an_isolation_is_not_what_detectors_notice() {
+    let drawn = Drawn::after(
+        "lab detectors seed=9433; 1605ms pause m1; 3190ms partition n1 | n2 n3 n4 m1; 4171ms pause n1; 5026ms resume m1; 5026ms resume n1; 5282ms stop",
+    );
+    assert!(drawn.texts().all(|it| !it.contains("paused")));
+}
+
+#[test]
+fn a_pause_of_the_monitor_does_not_seem_to_be_an_earlier_fault() {
+    let drawn = Drawn::after(
+        "lab detectors seed=8412; 1034ms link n1 m1 latency=1ms..10ms loss=20%; \
+         1034ms link n2 m1 latency=1ms..10ms loss=20%; \
+         1034ms link n3 m1 latency=1ms..10ms loss=20%; \
+         1034ms link n4 m1 latency=1ms..10ms loss=20%; \
+         3805ms pause m1; 5614ms crash n1; 6009ms resume m1; 6712ms stop",
+    );
+    assert!(drawn.texts().all(|it| !it.contains("Timed from")));
+}
+
+#[test]
+fn a_sound_setup_is_not_blamed_for_a_slow_monitor() {
+    let drawn = Drawn::after(
+        "lab detectors seed=5575; 3092ms slow m1 200ms; 4132ms link n1 m1 latency=1ms..10ms loss=20%; \
+         4132ms link n2 m1 latency=1ms..10ms loss=20%; \
+         4132ms link n3 m1 latency=1ms..10ms loss=20%; \
+         4132ms link n4 m1 latency=1ms..10ms loss=20%; \
+         6603ms partition m1 | n1 n2 n3 n4; 9230ms stop",
+    );
+    assert!(drawn.scene.faults.iter().all(|it| it.introduced().step > 0));
+}

@@ -38,6 +38,7 @@ pub struct Silence {
     pub start: Time,
     pub end: Option<Time>,
     /// The node's fault during the silence, and its start. A stop replaces any fault, and a cut a slowdown.
+    /// A pause that a cut hides from every detector does not replace the cut.
     pub fault: Option<(NodeState, Time)>,
     /// Number of heartbeats that were lost during the silence.
     pub lost: u64,
@@ -163,8 +164,12 @@ impl Trace {
         }
         if may_have_new_fault {
             let state = NodeState::of(world, node, MONITOR);
-            let replaces =
-                |(old, _)| old != state && (old == NodeState::Slow || !state.is_running());
+            let is_hidden = state == NodeState::Paused
+                && world.is_cut(node, MONITOR)
+                && trace.current.relayed_at.is_none();
+            let replaces = |(old, _)| {
+                old != state && (old == NodeState::Slow || !state.is_running() && !is_hidden)
+            };
             if state != NodeState::Works && trace.current.fault.is_none_or(replaces) {
                 Rc::make_mut(trace).current.fault = Some((state, now));
             }
@@ -197,6 +202,8 @@ impl Trace {
             &mut self.current,
             Silence { start: now, beats, ..Silence::default() },
         );
+        // A heartbeat from the backlog postpones the detection of a node that has failed meanwhile.
+        self.current.is_monitor_late = ended.is_monitor_late && !world.reaches(self.node, MONITOR);
         // The probe detector ignores heartbeats, so no gap between them can fool it.
         let has_alarm = |kind| {
             kind != DetectorKind::Probe && ended.alarm(kind, config.setting_index()).is_some()

@@ -198,8 +198,13 @@ impl Spec<Node> for DetectorsSpec {
         self.detection_bound.1
     }
 
-    fn weakness(&self, _: &World<Node>) -> Option<&'static str> {
-        Some(msg!("irregular or lost heartbeats"))
+    fn weakness(&self, world: &World<Node>) -> Option<&'static str> {
+        // The default patience tolerates the default jitter and latency.
+        let config = world.config();
+        let spread = config.jitter + config.network.latency.1;
+        let is_regular = config.network.link().weakness().is_none()
+            && spread.us() * 10 <= config.interval.us() * 3;
+        (!is_regular || config.nth_setting < 5).then_some(msg!("irregular or lost heartbeats"))
     }
 
     fn holds(&self, goal: &str, world: &World<Node>) -> Option<bool> {

@@ -229,7 +229,9 @@ impl<'a> Window<'a> {
             }
             _ => self.silence.alarm(DetectorKind::Probe, self.facts.setting).is_some(),
         };
-        let title = match (fault, self.silence.end.is_none() && fault == self.node.state) {
+        let is_present = fault == self.node.state
+            || (fault, self.node.state) == (NodeState::CutOff, NodeState::Paused);
+        let title = match (fault, self.silence.end.is_none() && is_present) {
             (NodeState::Crashed, true) => tr!("{name} has crashed"),
             (NodeState::Crashed, false) => tr!("{name} was down"),
             (NodeState::Paused, true) => tr!("{name} is paused"),
