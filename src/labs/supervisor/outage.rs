@@ -85,6 +85,8 @@ pub struct Outage {
     /// Time of the latest failure, or the start of the latest backoff.
     pub waiting_since: Time,
     pub is_backing_off: bool,
+    /// Whether the first restart was scheduled before the crash.
+    pub was_scheduled: bool,
     pub ended_at: Option<Time>,
 }
 
@@ -116,6 +118,7 @@ pub fn track(
             attempt_count: 0,
             waiting_since: world.now(),
             is_backing_off,
+            was_scheduled: false,
             ended_at: None,
         });
     }
@@ -124,6 +127,7 @@ pub fn track(
     let has_crashed = matches!(status, Status::Crashed | Status::MachineDown);
     if outage.cause == Status::Unheard && outage.attempts.is_empty() && has_crashed {
         (outage.cause, outage.waiting_since) = (status, world.now());
+        outage.was_scheduled = is_backing_off;
     }
     // Giving up marks every process as down, even one that was confirmed in the same step.
     let is_confirmed = fired(Rule::ChildIsReady)

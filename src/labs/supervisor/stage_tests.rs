@@ -236,3 +236,27 @@ fn no_page_seems_to_cross_a_cut() {
     let drawn = after(&format!("{BAD_CONFIG}; 3s cut s1 o1; 4s stop"));
     assert!(drawn.texts().any(|it| it == "Olga was paged"));
 }
+
+#[test]
+fn a_machine_that_has_restarted_is_not_called_down() {
+    let drawn = Drawn::after(
+        "lab supervisor seed=9489; 1590ms crash w3; 1708ms crash s1; 4743ms restart w3; 7967ms stop",
+    );
+    assert!(drawn.texts().all(|it| !it.contains("Machine down")));
+}
+
+#[test]
+fn a_restart_that_was_already_due_has_no_wait_after_the_crash() {
+    let drawn = Drawn::after(
+        "lab supervisor seed=6784; 1301ms slow s1 200ms; 3809ms fault w2 bad-config; 3809ms fault w2 exit; 6149ms cut s1 w2; 10256ms stop",
+    );
+    assert!(drawn.texts().all(|it| !it.contains("0.93")));
+}
+
+#[test]
+fn a_later_pause_does_not_explain_lost_orders() {
+    let drawn = Drawn::after(
+        "lab supervisor seed=2338; 1057ms partition s1 | w1 w2 w3 o1 c1; 3822ms command s1 reset; 6430ms pause w1; 8229ms stop",
+    );
+    assert!(drawn.texts().any(|it| it == "Its link was cut"));
+}

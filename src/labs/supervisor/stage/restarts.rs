@@ -124,8 +124,11 @@ impl<'a> Sequence<'a> {
 
     fn draw_incarnation(&self, sheet: &mut Sheet, centre: Point, status: Status) {
         draw_disc(sheet, centre, self.radius, status, self.process.leak);
-        let (text, tone) =
-            if status == self.process.status { self.process.label() } else { label(status) };
+        let (text, tone) = match status {
+            _ if status == self.process.status => self.process.label(),
+            Status::MachineDown => (tr!("Was down"), Tone::Bad),
+            _ => label(status),
+        };
         let size = sheet.pick(16.0, 12.5, 12.5);
         // Once there are restarts, their results matter more than the first failure.
         let is_past = centre.x == self.first_disc.x && !self.outage.attempts.is_empty();
@@ -146,7 +149,12 @@ impl<'a> Sequence<'a> {
             slot.centre.x - clearance - left,
             height,
         );
-        let Some((wait, share)) = slot.wait.filter(|_| index > 0 || !self.is_shortened) else {
+        let is_timed = index > 0 || !self.is_shortened && !self.outage.was_scheduled;
+        let Some((wait, share)) = slot.wait.filter(|_| is_timed) else {
+            if slot.result.is_some() && !self.is_shortened && sheet.is_wide() {
+                let at = xy(slot.centre.x + 12.0, self.card.top + 30.0);
+                sheet.text_if_free(at, tr!("Planned before the crash"), regular(15.0, Paint::Soft));
+            }
             return sheet.path(&[bar.at(0.0, 0.5), bar.at(1.0, 0.5)], Brush::RESERVED);
         };
         let length = slot.bar_length.max(height);
@@ -251,7 +259,10 @@ impl<'a> Sequence<'a> {
             {
                 (pick(tr!("Still runs, but its link is cut"), tr!("Runs, but cut off")), Tone::Bad)
             }
-            (Status::Paused | Status::MachineDown, _) => self.process.label(),
+            (Status::MachineDown, _) => self.process.label(),
+            (Status::Paused, _) if matches!(self.obstacle, None | Some(Obstacle::Pause)) => {
+                self.process.label()
+            }
             (Status::Crashed, _) if self.obstacle == Some(Obstacle::Cut) => {
                 (tr!("Not running"), Tone::Bad)
             }
