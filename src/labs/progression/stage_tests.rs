@@ -387,3 +387,19 @@ fn every_open_visit_has_a_clock_while_nobody_is_served() {
     );
     assert_eq!(drawn.subject::<Shop>().count(Visitor::Waiting), 6);
 }
+
+#[test]
+fn a_first_order_is_not_confirmed_on_arrival() {
+    let drawn = Drawn::after(
+        "lab progression seed=552; 2406ms fault s1 memory-leak; 2813ms crash c1; 5374ms restart c1; 5699ms stop",
+    );
+    assert!(drawn.texts().all(|it| !it.contains("Confirms")));
+}
+
+#[test]
+fn an_open_path_is_not_said_to_deliver_no_pages() {
+    let drawn = Drawn::after(
+        "lab progression seed=552; 2406ms fault s1 memory-leak; 2813ms crash c1; 5374ms restart c1; 5699ms stop",
+    );
+    assert!(drawn.texts().all(|it| !it.contains("No pages arrive")));
+}

@@ -73,7 +73,7 @@ fn status(sheet: &Sheet, service: &ServiceView) -> (String, Tone) {
         (_, Some(FailureEffect::RefusesDamaged | FailureEffect::RefusesWhenFull)) => {
             tr!("Refuses orders")
         }
-        _ if rate == 1.0 => return (tr!("Confirms 1 order/s").into(), Tone::Good),
+        _ if rate == 1.0 => return (tr!("Takes 1 order/s").into(), Tone::Good),
         _ if sheet.is_wide() => {
             return (
                 trn!(

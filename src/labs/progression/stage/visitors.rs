@@ -127,7 +127,7 @@ fn group_note(sheet: &Sheet, states: &[Visitor], is_passable: bool) -> (String, 
         (1.., _) if count(Visitor::Served) == 0 && !is_passable => {
             (tr!("get no page").into(), Tone::Bad)
         }
-        (0, 0) if count(Visitor::Idle) > 0 => (tr!("No pages arrive").into(), Tone::Quiet),
+        (0, 0) if count(Visitor::Idle) > 0 => (String::new(), Tone::Quiet),
         // Translators: follows "People who order" or "People who only browse".
         (0, 0) => (tr!("get their page").into(), Tone::Good),
         (0, waiting) => (
