@@ -41,8 +41,8 @@ pub fn claims(world: &PathWorld, requests: &RequestLog, last: Counts) -> Vec<Cla
             .is_some_and(|it| world.config().call_timeout.us() > 10 * it.health.slow.us())
     };
     let claim = match (gateway.mech.state_kind(), hanging) {
-        // A slow client may still be reading replies from before the breaker opened.
-        (Some(StateKind::Open), _) if last.refused == 0 && !world.is_prompt(client) => None,
+        // A slow client may still be reading older replies, or not call until the wait is over.
+        (Some(StateKind::Open), _) if !world.is_prompt(client) => None,
         (Some(StateKind::Open), Some(service)) if !has_failed || last.refused == 0 => {
             Some(claim!(open_hanging, service))
         }

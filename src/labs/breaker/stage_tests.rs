@@ -267,3 +267,18 @@ fn threads_are_not_called_free_while_calls_wait() {
     let drawn = Drawn::after("lab breaker seed=1; 1s slow s1 200ms; 1400ms stop");
     assert!(drawn.texts().all(|it| !it.contains("All 20 threads")));
 }
+
+#[test]
+fn a_rounded_wait_is_not_given_as_exact() {
+    let drawn =
+        Drawn::after("lab breaker seed=1957; 3864ms cut s1 g1; 4706ms slow s1 200ms; 8667ms stop");
+    assert!(drawn.texts().all(|it| !it.contains("In 100")));
+}
+
+#[test]
+fn empty_lane_does_not_deny_the_errors_that_a_slow_client_reads() {
+    let drawn = Drawn::after(
+        "lab breaker seed=7936; 1125ms slow c1 200ms; 2806ms fault s1 failing 80%; 5011ms pause s1; 7820ms stop",
+    );
+    assert!(drawn.texts().all(|it| !it.contains("No answers")));
+}

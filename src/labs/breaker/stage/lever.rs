@@ -123,7 +123,7 @@ impl Facts {
             _ if self.gateway_pool.is_paused => tr!("Nothing, until the gateway resumes").into(),
             (Some(StateKind::Closed), ..) => tr!("It opens when too many calls fail").into(),
             (_, Some(Span::ZERO), _) => tr!("The next call tests the service").into(),
-            (_, Some(time), _) => tr!("In {time}, it allows trial calls"),
+            (_, Some(time), _) => tr!("Within {time}, it allows trial calls"),
             (Some(StateKind::Open), ..) => tr!("After a wait, it tests the service again").into(),
             (.., Some(trials)) => trn!(
                 trials,

@@ -67,7 +67,7 @@ impl Facts {
             None if self.door.flow() > 0 && self.door.loses_replies => {
                 (tr!("Answers lost"), Tone::Bad)
             }
-            None if self.users.served > 0 => ("", Tone::Quiet),
+            None if self.users.served > 0 || self.users.is_client_slow => ("", Tone::Quiet),
             None => (tr!("No answers"), Tone::Quiet),
         };
         if let Some((Look::Rejected, _)) = self.door.returning {
