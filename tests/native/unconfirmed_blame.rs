@@ -210,3 +210,73 @@ fn a_fault_that_has_added_harm_is_not_called_redundant() {
 fn a_slow_phone_does_not_explain_the_order_on_another() {
     assert!(!headline("clocks seed=6084; 2089ms link n1 n3 latency=2s; 4024ms slow n2 200ms; 5124ms crash n2; 7436ms restart n2", 8_388).added.contains(&"slow"));
 }
+
+#[test]
+fn a_fault_that_is_tolerated_alone_is_not_named_alone() {
+    assert!(headline("raid seed=6082; 2487ms crash d1; 2487ms crash d2; 3788ms partition d3 | d1 d2 d4 a1 c1; 4369ms slow d3 200ms", 5_713).added.contains(&"contributing_fault"));
+}
+
+#[test]
+fn the_failure_of_a_tolerated_fault_mentions_its_partner() {
+    let joint = timed_step("raid seed=6082; 2487ms crash d1; 2487ms crash d2; 3788ms partition d3 | d1 d2 d4 a1 c1; 4369ms slow d3 200ms", 5_713, 0, Failure).brief;
+    assert_eq!(timed_step("toggle seed=4801; 3304ms partition d1 | c1 g1 s1 s2 s3 s4; 4080ms fault g1 capacity 60%; 5541ms heal all", 7_368, 1, Failure).brief, joint);
+    let redundant =
+        timed_step("retry seed=6708; 1826ms slow d1 200ms; 3495ms cut c1 s1", 6_993, 1, Failure)
+            .brief;
+    assert_ne!(
+        timed_step(
+            "pbft seed=6672; 2306ms crash n1; 4062ms crash n4; 7521ms restart n1",
+            9_160,
+            1,
+            Failure
+        )
+        .brief,
+        redundant
+    );
+}
+
+#[test]
+fn a_client_may_have_noticed_its_cut_link() {
+    assert!(
+        timed_step("raft seed=6232; 1425ms cut n4 c1; 1912ms cut c1 n3", 5_696, 1, Detected)
+            .is_unclear
+    );
+}
+
+#[test]
+fn a_slowdown_has_not_recovered_while_users_wait() {
+    assert_eq!(timed_step("commit seed=8094; 1689ms slow s3 200ms; 4722ms fault s3 refuse; 7372ms command s3 mend", 9_032, 0, Recovered).time, None);
+}
+
+#[test]
+fn the_rest_of_a_healed_partition_does_not_explain_a_silence() {
+    assert!(headline("bulkhead seed=2805; 2925ms partition s1 | c1 g1 s2 s3; 5114ms heal g1 s1; 5114ms heal s1 g1; 7453ms pause c1", 8_711).added.is_empty());
+}
+
+#[test]
+fn a_swamped_client_comes_before_a_tolerated_error() {
+    assert_ne!(
+        headline("raid seed=7512; 1315ms slow c1 200ms; 3650ms crash d1; 3650ms crash d2", 6_995)
+            .id,
+        "error"
+    );
+}
+
+#[test]
+fn symptoms_that_have_just_ended_do_not_choose_the_chain() {
+    assert_eq!(
+        shown_fault(
+            "bully seed=3921; 2169ms partition n4 | n1 n2 n3 n5; 4483ms slow n5 200ms",
+            7_317
+        ),
+        Some(0)
+    );
+}
+
+#[test]
+fn a_present_cut_is_admitted_beside_a_past_cause() {
+    assert!(has_caveat(
+        "commit seed=3127; 2033ms partition o1 s2 | s3; 4555ms partition o1 | s2 s3; 5739ms fault s3 refuse",
+        7_529
+    ));
+}

@@ -98,13 +98,19 @@ pub(super) fn captions(
     if is_unseen || !fault.is_timed(entry) || is_out_of_order(&fault.record, entry, scene) {
         return both(match cell.stage {
             _ if let Some(quotation) = quotation => return (quotation, String::new(), false),
-            FaultStage::Failure if fault.relevance.changes_nothing => tr!("also without it"),
+            FaultStage::Failure
+                if fault.relevance.changes_nothing && !fault.relevance.is_tolerated_alone =>
+            {
+                tr!("also without it")
+            }
             FaultStage::Failure
                 if is_joint
                     || (needs_partner(fault)
                         || fault.relevance.is_tolerated_alone
                             && scene.is_some_and(|it| {
-                                !it.service.failed && began_during_failure(&fault.record, it)
+                                !it.service.failed
+                                    && (fault.relevance.are_all_served
+                                        || began_during_failure(&fault.record, it))
                             }))
                         && scene.is_some_and(|it| has_partner(it, fault, entry)) =>
             {

@@ -20,6 +20,10 @@ pub(super) fn main_episode(shown: &ShownFault, scene: Option<&Scene>) -> FaultRe
         || fault.present && FaultAction::of(fault).keyword == "slow")
         && !shown.relevance.role.is_unrelated
         && scene.is_some_and(|it| it.error.is_some())
+        || fault.present
+            && FaultAction::of(fault).keyword == "slow"
+            && shown.relevance.are_users_waiting
+            && !shown.relevance.role.is_unrelated
         || shown.relevance.is_far_behind && !fault.has(FaultStage::Detected);
     let is_back = !fault.present
         && FaultAction::of(fault).is_stop()

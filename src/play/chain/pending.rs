@@ -84,7 +84,9 @@ pub(super) fn is_disputed(scene: &Scene, fault: &ShownFault, stage: FaultStage) 
         FaultStage::Recovered => {
             !fault.record.has(FaultStage::Error)
                 || fault.is_blamed_now() && scene.service.failed
-                || fault.record.has(FaultStage::Failure) && fault.relevance.are_all_served
+                || fault.record.has(FaultStage::Failure)
+                    && fault.relevance.are_all_served
+                    && !fault.doubtful.contains(&FaultStage::Failure)
         }
         // A fault that has had no effect here has no error, whatever it does alone.
         FaultStage::Error => {
@@ -117,7 +119,15 @@ pub(super) fn is_unclear(scene: &Scene, shown: &ShownFault, stage: FaultStage) -
                     && (scene.failures.iter().any(|it| it.1 > start)
                         || (fault.present || fault.harms()) && !shown.relevance.are_all_served)
             }
-            FaultStage::Detected => has_effect && scene.faults.iter().any(is_noticed),
+            FaultStage::Detected => {
+                // A client that retries does not always report its timeouts.
+                let action = FaultAction::of(fault);
+                let may_retry = action.is_cut()
+                    && fault.has(FaultStage::Failure)
+                    && !shown.relevance.has_window
+                    && senders(scene).any(|it| action.touches(it.id));
+                has_effect && (may_retry || scene.faults.iter().any(is_noticed))
+            }
             _ if is_still_wrong && !shown.relevance.are_all_served => false,
             _ if fault.present && shown.is_blamed_now() && scene.service.failed => false,
             _ => fault.has(FaultStage::Error) || fault.has(FaultStage::Detected),

@@ -185,6 +185,12 @@ pub(super) fn assign_roles(
     }
     let actual =
         replays.actual_symptoms(session, &suspects[0], time).filter(|it| !it.is_healthy())?;
+    // Most of those failures may have ended since then.
+    if scene.service.failed
+        && actual.amount(Symptom::Failing, &actual) > 2 * u64::from(scene.service.failing)
+    {
+        return None;
+    }
     let baseline = replays.baseline_symptoms(session, suspects, time)?;
     let (mut all, mut symptoms) = (Vec::new(), Vec::new());
     for suspect in suspects {

@@ -88,6 +88,11 @@ impl Situation<'_> {
                 && suspects.iter().any(|it| {
                     it.shown.relevance.stops_all_requests && it.shown.relevance.has_window
                         || it.is_lead
+                            && it.is_present
+                            && it.record.has(FaultStage::Failure)
+                            && it.shown.bearing("error") == Some(Bearing::Separate)
+                            && self.count.as_ref().is_some_and(|it| it.served == 0)
+                        || it.is_lead
                             && self.blocks_everybody(it)
                             && !it.record.has(FaultStage::Error)
                 });
@@ -220,7 +225,7 @@ impl Situation<'_> {
         };
         // Beside the last client's stop, any other fault would be taken for a further reason.
         if faults.iter().any(|it| it.shown.relevance.stops_all_requests) {
-            faults.retain(|it| it.action.is_stop() || it.is_active());
+            faults.retain(|it| it.action.is_stop() || it.is_active() && !self.is_partly_healed(it));
         }
         let has_just_failed =
             self.scene.failures.last().is_some_and(|it| self.scene.time.since(it.1) < UNUSED_AFTER);

@@ -29,10 +29,19 @@ impl Situation<'_> {
                 && it.is_blamed
                 && it.shown.relevance.is_sufficient
         };
+        let needs_partner = all
+            .iter()
+            .any(|it| it.is_lead && it.is_blamed && it.shown.relevance.is_tolerated_alone);
         let is_cause = |it: &&Suspect| {
             let relevance = it.shown.relevance;
             outlasts_stop(it)
-                || it.is_lead && it.is_blamed && self.scene.service.failed
+                || (it.is_lead
+                    || needs_partner
+                        && it.is_present
+                        && it.removes_node()
+                        && !relevance.changes_nothing)
+                    && it.is_blamed
+                    && self.scene.service.failed
                 || !self.scene.service.failed
                     && !it.record.present
                     && relevance.has_held_up
@@ -169,7 +178,8 @@ impl Situation<'_> {
             let harms_users = !is_blocked
                 && (relevance.has_recent_cost || relevance.role.may_keep_users_unserved)
                 || is_unexplained
-                    && !relevance.role.is_unrelated
+                    && (!relevance.role.is_unrelated
+                        || fault.record.harms() && stated.iter().all(|it| !it.is_present))
                     && fault.is_present
                     && fault.reach > Reach::Behaviour
                     && !relevance.has_window
