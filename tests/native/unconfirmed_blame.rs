@@ -280,3 +280,45 @@ fn a_present_cut_is_admitted_beside_a_past_cause() {
         7_529
     ));
 }
+
+#[test]
+fn a_victim_who_leaves_the_count_is_no_recovery() {
+    assert_eq!(timed_step("generals seed=1149; 2783ms pause n2; 4661ms fault n3 tell n2 retreat; 4967ms slow n2 200ms", 6_679, 0, Recovered).time, None);
+}
+
+#[test]
+fn a_crash_does_not_inherit_a_failure_that_is_over() {
+    assert_eq!(
+        timed_step(
+            "health seed=9119; 3973ms pause s5; 5056ms slow o1 200ms; 5428ms crash s5",
+            8_892,
+            2,
+            Failure
+        )
+        .time,
+        None
+    );
+}
+
+#[test]
+fn a_past_fault_does_not_share_a_new_failure() {
+    assert_eq!(timed_step("breaker seed=1910; 2547ms fault s1 slow 30s; 4514ms crash s1; 4514ms restart s1; 6110ms slow g1 200ms", 7_135, 2, Failure).brief, "");
+}
+
+#[test]
+fn the_service_of_a_disabled_feature_fails_no_request() {
+    for (run, ms) in [
+        ("toggle seed=2404; 2670ms crash s2; 4372ms crash s3; 5933ms pause d1", 9_803),
+        ("toggle seed=4821; 1445ms crash s2; 3380ms crash d1; 4256ms restart d1", 4_542),
+    ] {
+        assert!(!headline(run, ms).added.contains(&"crashed"), "{run}");
+    }
+}
+
+#[test]
+fn a_later_fault_does_not_take_the_blame_for_poison() {
+    assert!(has_caveat(
+        "queue seed=7240; 1040ms fault q1 poison; 2785ms fault q1 poison; 3209ms crash d1",
+        4_051
+    ));
+}

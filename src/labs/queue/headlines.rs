@@ -22,6 +22,11 @@ pub fn claims(spec: &QueueSpec, world: &World<Node>, requests: &RequestLog) -> V
     }
     if let Some(order) = orders.latest(&|it| it.status == Status::DeadLetter) {
         claims.push(match order.is_recent(now) {
+            true if queue.poison_fault(order.number).is_some()
+                && world.ledger().faults().filter(|it| it.present).count() > 1 =>
+            {
+                claim!(poison_set_aside, order = order.number)
+            }
             true => claim!(set_aside, order = order.number),
             false => claim!(dead_letter_waits, order = order.number),
         });

@@ -166,7 +166,7 @@ pub fn fact(name: &str, arguments: &[Fact], world: &ToggleWorld) -> Option<Fact>
     };
     Some(match name {
         "optional-nodes" if !world.config().is_printed() => {
-            services(&|_| !world.is_prompt(GATEWAY))
+            services(&|it| !world.is_prompt(GATEWAY) || it != Feature::Wallet && !shop.is_on(it))
         }
         "off" => services(&|it| !shop.is_on(it)),
         "off-by-operator" => services(&|it| !shop.enabled_by_operator[it.index()]),

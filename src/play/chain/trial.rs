@@ -127,7 +127,8 @@ impl Trial {
     /// Returns whether the press has added over a tenth to the harm of a period, or cost as many correct answers.
     pub fn has_cost(&self, start: Time, end: Time) -> bool {
         let added = |count: fn(Tally) -> u64| {
-            [&self.with, &self.without].map(|it| count(it.before(end)) - count(it.before(start)))
+            [&self.with, &self.without]
+                .map(|it| count(it.before(end)).saturating_sub(count(it.before(start))))
         };
         let (harmed, correct) = (added(|it| it.harmed), added(|it| it.correct));
         // Any fault shifts the arrivals of a crowd, so the other number must not have moved in the same way.

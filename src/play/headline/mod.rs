@@ -11,6 +11,7 @@
 mod actions;
 mod audience;
 mod causes;
+mod caveat;
 mod disturbances;
 mod general;
 mod leader;

@@ -1,9 +1,9 @@
 //! Finds a cause that a headline leaves out, so that the faults that it names are not taken for the whole explanation.
 
 use faultline_kit::headline::Harm;
+use faultline_sim::Claim;
 use faultline_sim::faults::FaultStage;
 use faultline_sim::requests::WINDOW;
-use faultline_sim::{Claim, claim};
 
 use super::causes::{Named, Sentences};
 use super::general::Situation;
@@ -115,7 +115,7 @@ impl Situation<'_> {
     }
 
     /// Returns whether users are anonymous. Any fault can then have a small share in their failures.
-    fn has_crowd(&self) -> bool {
+    pub fn has_crowd(&self) -> bool {
         has_goal_window(&self.scene.service) || self.faults.iter().any(|it| it.relevance.has_window)
     }
 
@@ -144,67 +144,10 @@ impl Situation<'_> {
             }
         }
     }
-
-    /// Admits that the faults that a headline names may not be the whole explanation. Any evidence suffices for this,
-    /// whereas naming a cause takes clear evidence.
-    pub fn caveat(&self, id: &str, named: &Named, added: &[&Claim]) -> Option<Claim> {
-        let all = self.suspects();
-        let is_stated = |it: &&Suspect| {
-            is_named(it, named, added, &all)
-                || it.is_lead && added.is_empty() && self.scene.service.failed
-                || named.is_caused_by(it)
-                    && (it.is_present || it.is_lead)
-                    && (named.names_kind(it) || it.shown.relevance.is_far_behind)
-                || it.nodes.iter().any(|node| self.stopped_in_error.contains(node))
-        };
-        let (stated, others): (Vec<&Suspect>, Vec<&Suspect>) = all.iter().partition(is_stated);
-        let has_trouble = self.scene.service.failed || self.shows_waiting();
-        let is_unproven = stated.iter().all(|it| it.shown.relevance.changes_nothing);
-        let is_outage = self.has_crowd() && self.count.as_ref().is_some_and(|it| it.served == 0);
-        let is_blocked = stated.iter().any(|it| {
-            (self.blocks_everybody(it) || is_outage && it.is_present)
-                && (it.shown.relevance.is_sufficient || it.shown.relevance.stalls)
-        });
-        let is_enough = |it: &&Suspect| {
-            let relevance = it.shown.relevance;
-            it.is_present
-                && (!relevance.is_tolerated_alone
-                    || relevance.delays_alone
-                    || relevance.role.keeps_users_unserved)
-        };
-        let is_unexplained = !stated.iter().any(is_enough);
-        let may_matter = |fault: &&Suspect| {
-            let relevance = fault.shown.relevance;
-            let harms_users = !is_blocked
-                && (relevance.has_recent_cost || relevance.role.may_keep_users_unserved)
-                || is_unexplained
-                    && (!relevance.role.is_unrelated
-                        || fault.record.harms() && stated.iter().all(|it| !it.is_present))
-                    && fault.is_present
-                    && fault.reach > Reach::Behaviour
-                    && !relevance.has_window
-                || is_unproven
-                    && (fault.record.has(FaultStage::Failure) || fault.shown.is_bystander);
-
-            let shapes_words = match fault.shown.bearing(id) {
-                Some(Bearing::Possible) => !relevance.is_long_over,
-                bearing => bearing == Some(Bearing::Cause),
-            };
-            (fault.is_active() && (fault.is_present || !relevance.is_long_over)
-                || fault.record.has(FaultStage::Error))
-                && stated.iter().all(|it| it.label != fault.label)
-                && (has_trouble && harms_users
-                    || shapes_words
-                        && added.iter().any(|it| !matches!(it.id, "error" | "separate_fault")))
-        };
-        let others = others.into_iter().filter(may_matter).count();
-        (others > 0 && !stated.is_empty() && added.iter().all(|it| it.id != "contributing_fault"))
-            .then(|| claim!(possible_fault, others))
-    }
 }
 
 /// Returns whether the lab's words or the `added` sentences name a fault.
-fn is_named(fault: &Suspect, named: &Named, added: &[&Claim], all: &[Suspect]) -> bool {
+pub(super) fn is_named(fault: &Suspect, named: &Named, added: &[&Claim], all: &[Suspect]) -> bool {
     named.covers(fault, all)
         || named.entry.is_some()
             && fault.is_lead

@@ -60,6 +60,9 @@ impl Review<'_> {
                 relevance.role.is_outweighed &= relevance.is_long_over;
             }
         }
+        let is_current =
+            |it: &&usize| self.faults[**it].record.present || self.faults[**it].relevance.is_needed;
+        let current: Vec<usize> = harmful.iter().filter(is_current).copied().collect();
         let is_explained = self.faults.iter().enumerate().any(|(index, it)| {
             !idle.contains(&index)
                 && if has_failed {
@@ -74,10 +77,11 @@ impl Review<'_> {
                 && is_idle
                 && !record.has(Failure)
                 && !relevance.role.keeps_users_unserved;
+            let partners = if relevance.fails_alone { &current } else { &harmful };
             relevance.shares_failure = record.harms()
                 && !relevance.is_sufficient
                 && !relevance.stalls
-                && harmful.iter().any(|it| *it != index);
+                && partners.iter().any(|it| *it != index);
         }
     }
 }

@@ -16,6 +16,9 @@ use crate::chain::suspects::Suspect;
 use crate::fault_action::FaultAction;
 use crate::headline::has_goal_window;
 
+/// Dependent nodes are counted only around events. If there are fewer than this, any fault changes their numbers.
+const MANY_DEPENDENTS: u32 = 100;
+
 impl Review<'_> {
     /// Marks the stages that were reached while another fault was at work, and that may belong to that one.
     pub(super) fn doubt_stages(&mut self, suspect: &Suspect, all: &[Suspect]) {
@@ -26,6 +29,8 @@ impl Review<'_> {
         let ShownFault { record, relevance, timing, .. } = &*fault;
         let first = |stage| record.history.iter().find(|it| it.stage == stage);
         let is_confirmed = |entry: &&HistoryEntry| match entry.stage {
+            // A later fault can end the trouble by taking away those who would notice it.
+            Recovered if record.present => alone.recovered_at.is_some() || !alone.harms,
             _ if timing.overlap.is_none_or(|it| entry.time < it) => true,
             Error if FaultAction::of(record).is_cut() && !record.has(Activated) && !is_heir => {
                 fault.is_timed(entry)
@@ -42,7 +47,7 @@ impl Review<'_> {
                     || !trial.adds_no_harm(suspect.end)
                     || relevance.has_done_damage
                     || (relevance.is_needed || relevance.fails_alone) && record.has(Activated)
-                    || is_heir
+                    || is_heir && (scene.service.failed || trial.first_harm(scene.time).is_some())
             }
             Detected => {
                 let is_like_alone = |(time, _): (Time, _)| {
@@ -58,8 +63,6 @@ impl Review<'_> {
                     alone.detection.map_or(FaultAction::of(record).is_stop(), is_like_alone);
                 (is_own || fault.is_timed(entry)) && !trial.happens_anyway(entry)
             }
-            // A later fault can end the trouble by taking away those who would notice it.
-            Recovered if record.present => alone.recovered_at.is_some() || !alone.harms,
             Recovered => fault.is_timed(entry) || !scene.service.failed,
             _ => !trial.happens_anyway(entry),
         };
@@ -80,10 +83,9 @@ impl Review<'_> {
         let (scene, relevance) = (self.scene, &mut self.faults[suspect.index].relevance);
         let audience = self.session.run().requests().map(RequestLog::audience);
         let is_design = has_goal_window(&scene.service);
-        // A few dependent nodes are counted only around events, so every fault changes their numbers.
         if !is_design
             && (relevance.is_long_over
-                || audience == Some(Audience::Dependents) && scene.service.total < 100)
+                || audience == Some(Audience::Dependents) && scene.service.total < MANY_DEPENDENTS)
         {
             return;
         }
