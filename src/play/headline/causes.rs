@@ -161,6 +161,10 @@ impl Situation<'_> {
                 optional.insert(0, claim);
             }
         }
+        // A dormant cut must not displace the lab's own words.
+        if named.entry.is_some() {
+            optional.extend(required.extract_if(.., |it| it.id == "unused_link_cut"));
+        }
         optional.extend(self.crashed_by_defect(named, &all));
         optional.extend(self.other_fault(&causes, named, &all));
         let own = all.iter().find(|it| it.is_present && is_named(it));
