@@ -1,4 +1,4 @@
-//! What no replay confirms is left open, in the chain and in the headline.
+//! The chain and the headline state a cause or a stage only if a replay confirms it.
 
 use faultline::sim::faults::FaultStage::{Detected, Error, Failure, Recovered};
 

@@ -36,7 +36,7 @@ pub struct Chat {
     latency: Span,
     /// The latest posts, and older ones that still cause trouble, oldest first.
     posts: Vec<Written>,
-    /// The oldest of these posts that somebody is waiting for.
+    /// The oldest of these posts that a phone has not shown yet.
     missing: Option<Written>,
     trips: Vec<Trip>,
     screens: [Screen; PHONES],

@@ -99,20 +99,16 @@ pub(super) fn captions(
         return both(match cell.stage {
             _ if let Some(quotation) = quotation => return (quotation, String::new(), false),
             FaultStage::Failure
-                if fault.relevance.changes_nothing && !fault.relevance.is_tolerated_alone =>
+                if fault.relevance.worsens_no_outcome && !fault.relevance.is_tolerated_alone =>
             {
                 tr!("also without it")
             }
             FaultStage::Failure
                 if is_joint
-                    || (needs_partner(fault)
-                        || fault.relevance.is_tolerated_alone
-                            && scene.is_some_and(|it| {
-                                !it.service.failed
-                                    && (fault.relevance.are_all_served
-                                        || began_during_failure(&fault.record, it))
-                            }))
-                        && scene.is_some_and(|it| has_partner(it, fault, entry)) =>
+                    || scene.is_some_and(|it| {
+                        (needs_partner(fault) || only_worsened(it, fault))
+                            && has_partner(it, fault, entry)
+                    }) =>
             {
                 tr!("with another fault")
             }
@@ -246,6 +242,13 @@ fn is_joint(scene: &Scene, fault: &ShownFault, failure: &HistoryEntry) -> bool {
             && (fault.relevance.is_overcome_alone || since > start)
     };
     needs_partner(fault) && scene.faults.iter().any(is_partner)
+}
+
+/// Returns whether a fault that is harmless alone has only added to a failure that is over now.
+fn only_worsened(scene: &Scene, fault: &ShownFault) -> bool {
+    fault.relevance.is_tolerated_alone
+        && !scene.service.failed
+        && (fault.relevance.are_all_served || began_during_failure(&fault.record, scene))
 }
 
 /// Returns whether a fault alone harms nobody, and not merely because no deadline has passed yet.

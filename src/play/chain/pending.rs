@@ -26,13 +26,8 @@ pub(super) fn caption(
         fault.harms() || !has_settled && (fault.present || !fault.has(FaultStage::Latent));
     match stage {
         FaultStage::Recovered if !fault.harms() => "",
-        FaultStage::Recovered if holds(has_just_worked_again) => {
-            if holds(may_relapse) {
-                ""
-            } else {
-                tr!("being confirmed")
-            }
-        }
+        FaultStage::Recovered if holds(has_just_worked_again) && holds(may_relapse) => "",
+        FaultStage::Recovered if holds(has_just_worked_again) => tr!("being confirmed"),
         FaultStage::Recovered if holds(is_outlasted) => "",
         FaultStage::Recovered
             if holds(|scene, it| {

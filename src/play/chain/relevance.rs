@@ -36,12 +36,12 @@ pub(crate) struct Relevance {
     pub fails_alone: bool,
     /// Whether requests would be held up now if this were the only fault.
     pub delays_alone: bool,
-    /// Whether about as many users would be failing then.
+    /// Whether about as many users would be failing with only this fault.
     pub is_sufficient: bool,
     /// Whether the fault alone makes far more users fail than any other does.
     pub is_dominant: bool,
     /// Whether users have fared at least as well with the fault as without it.
-    pub changes_nothing: bool,
+    pub worsens_no_outcome: bool,
     /// Whether the requests that the page counts would have fared better without it, even if by chance.
     pub has_recent_cost: bool,
     /// Whether fewer requests would have been harmed without another fault that is blamed now.

@@ -124,11 +124,8 @@ impl Situation<'_> {
                         || it.record.present
                         || is_named(it)
                         || is_continued(it, &all))
-                    && ((it.record.harms() || it.is_active() && !it.shown.relevance.is_long_over)
-                        && (it.shown.relevance.role.keeps_users_unserved || named.is_caused_by(it))
-                        || it.record.has(FaultStage::Error)
-                            && named.depends_on(it)
-                            && !named.depends_on(origin))
+                    && (it.record.harms() || it.is_active() && !it.shown.relevance.is_long_over)
+                    && (it.shown.relevance.role.keeps_users_unserved || named.is_caused_by(it))
             };
             let partner = all.iter().find(is_partner).filter(|_| causes.is_empty());
             if let Some(other) = partner.or(all.iter().find(is_past_cause)) {

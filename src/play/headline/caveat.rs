@@ -67,6 +67,6 @@ impl Situation<'_> {
                 && !self.scene.service.failed;
         has_cost && !stated.iter().any(explains_all)
             || may_block && !stated.iter().any(explains_some)
-            || was_blamed && stated.iter().all(|it| it.shown.relevance.changes_nothing)
+            || was_blamed && stated.iter().all(|it| it.shown.relevance.worsens_no_outcome)
     }
 }

@@ -110,7 +110,7 @@ impl Situation<'_> {
         let separate = present.iter().copied().find(|it| is_separate(it) && self.is_felt(it));
         present.retain(|it| !is_separate(it));
         let mut ended = Vec::from_iter(ended.filter(|it| !is_separate(it)));
-        // If one cause of the words is named, all are. So they are if the chain shows another fault.
+        // Name all causes of the words if one is named, or if the chain shows another fault.
         if separate.is_some()
             || all.iter().any(|it| it.is_lead && it.harms() && is_separate(it))
                 && all.iter().any(|it| it.record.harms() && named.is_caused_by(it))

@@ -130,7 +130,7 @@ impl Situation<'_> {
                         && self.suspects().iter().all(spares_servers))
         };
         // The whole silence would be attributed to a fault that explains only its end.
-        let is_lead_new = || {
+        let has_older_silence = || {
             let is_new = |it: &Suspect| time.since(it.record.introduced().time) < SILENCE;
             faults.len() > 1
                 && self.suspects().iter().any(|it| {
@@ -148,7 +148,7 @@ impl Situation<'_> {
             }
             () if service.failed
                 && count.is_some_and(|it| it.silence >= Some(SILENCE))
-                && !is_lead_new() =>
+                && !has_older_silence() =>
             {
                 claim!(none_served_lately)
             }

@@ -39,7 +39,7 @@ impl Situation<'_> {
                     || needs_partner
                         && it.is_present
                         && it.removes_node()
-                        && !relevance.changes_nothing)
+                        && !relevance.worsens_no_outcome)
                     && it.is_blamed
                     && self.scene.service.failed
                 || !self.scene.service.failed

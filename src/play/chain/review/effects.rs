@@ -40,7 +40,8 @@ impl Review<'_> {
             let is_unknown = self.replaces_another(suspect, suspects);
             let (trial, _) = self.replays.trial(self.session, suspect);
             let fault = &mut self.faults[suspect.index];
-            fault.relevance.changes_nothing = !is_unknown && trial.worsens_no_outcome(suspect.end);
+            fault.relevance.worsens_no_outcome =
+                !is_unknown && trial.worsens_no_outcome(suspect.end);
             if !is_unknown && trial.changes_nothing(suspect.end) {
                 idle.push(suspect.index);
             } else if is_missed(fault) {

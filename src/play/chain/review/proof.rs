@@ -1,5 +1,4 @@
-//! Asks for a second witness. The other passes choose the likeliest explanation, and this one marks the parts of it
-//! that no replay confirms, so that the page does not state them as facts.
+//! Marks the stages that no replay confirms, so that the page does not state them as facts.
 
 use faultline_sim::faults::FaultStage::{
     Activated, Detected, Error, Failure, FalseAlarm, Recovered,
@@ -39,7 +38,7 @@ impl Review<'_> {
             Error => {
                 !trial.happens_anyway(entry)
                     && (suspect.is_destructive
-                        || !relevance.changes_nothing
+                        || !relevance.worsens_no_outcome
                         || trial.errors(scene.time).is_some_and(|it| it.added_error().is_some()))
             }
             Failure => {
