@@ -288,7 +288,9 @@ impl GeneralsSpec {
     /// forgotten its decision in a crash since.
     pub fn has_later_fault(&self, world: &World<General>) -> bool {
         let has_forgotten = |general: &General| {
-            general.decision.is_none() && self.last_battle.iter().any(|(id, _)| *id == general.me)
+            general.decision.is_none()
+                && !self.absentees.contains(&general.me)
+                && self.last_battle.iter().any(|(id, _)| *id == general.me)
         };
         !Faults::of(world).is_within(&self.last_battle_faults)
             || live_generals(world).any(has_forgotten)

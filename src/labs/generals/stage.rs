@@ -197,7 +197,9 @@ impl Facts {
             }
             let is_small = it.battles_lost.len() <= MAX_BATTLE_CELLS;
             let mut summary = LAB.with_node_names(&results::describe_search(it));
-            if !it.battles_lost.is_empty() && Faults::of(world).block_messages() {
+            let has_other_fault = Faults::of(world).block_messages()
+                || liars(world).iter().any(|id| !it.liars.contains(id));
+            if !it.battles_lost.is_empty() && has_other_fault {
                 summary = tr!("{summary} (without other faults)");
             }
             (summary, if is_small { it.battles_lost.clone() } else { Vec::new() })

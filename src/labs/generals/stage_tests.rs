@@ -464,3 +464,18 @@ fn a_lost_lie_is_not_drawn_as_delivered() {
     let report = &drawn.subject::<Facts>().reports[0];
     assert!(report.is_lie && report.order.is_none());
 }
+
+#[test]
+fn a_search_says_that_it_ignores_a_later_traitor() {
+    let search = |liar| {
+        let lines =
+            format!("; 2s command n3 try-every-lie; 3s fault {liar} tell n2 retreat; 5s stop");
+        after(&lines).subject::<Facts>().search.clone()
+    };
+    assert_ne!(search("n1"), search("n3"));
+}
+
+#[test]
+fn a_cut_is_not_said_to_lose_messages_before_any_is_sent() {
+    assert!(after("; 5s cut n1 n2; 6s stop").texts().all(|it| !it.contains("lost")));
+}

@@ -35,7 +35,7 @@ impl Outcome {
 /// Mentions the cut links, without offering them as the reason why a stopped general is silent.
 fn cut_links_note(silent: usize) -> String {
     match silent {
-        0 => tr!("Messages are lost on cut links").into(),
+        0 => tr!("At least one link is cut").into(),
         _ => tr!("Also, at least one link is cut").into(),
     }
 }
