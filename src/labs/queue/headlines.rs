@@ -1,6 +1,6 @@
 //! Chooses the lab's headlines. Their words and conditions are in `headlines.txt`.
 
-use faultline_sim::{Claim, Fact, NodeId, RequestLog, Spec, World, claim};
+use faultline_sim::{Claim, Fact, NodeId, RequestLog, Span, Spec, World, claim};
 
 use crate::config::Ordering;
 use crate::message::{Letter, QUEUE, SHOP, WAREHOUSE, WORKERS};
@@ -39,17 +39,22 @@ pub fn claims(spec: &QueueSpec, world: &World<Node>, requests: &RequestLog) -> V
     if is_overdue {
         claims.push(claim!(overdue, count = overdue().count()));
     }
-    if can_take_over(world) && !is_overdue {
-        claims.extend(stranded_order(world).map(|(order, worker)| claim!(stranded, order, worker)));
+    let stranded = stranded_order(orders, world).filter(|_| !is_overdue);
+    if can_take_over(world) {
+        claims.extend(stranded.map(|(order, worker)| claim!(stranded, order, worker)));
     }
     let has_backlog = world.ledger().faults().count() > 1
         && orders
             .all
             .iter()
             .any(|it| !it.is_poison && it.has_waited(world.config().visibility, now));
-    if can_take_over(world) || is_overdue && overdue().all(|it| it.is_poison) {
-        // A poison order does no harm until it is delivered.
-        let is_tried_poison = |it: Letter| it.is_poison && it.deliveries > 0;
+    let patience = if is_overdue { DEADLINE } else { Span::from_secs(1) };
+    let mut delayed = orders.all.iter().filter(|it| it.has_waited(patience, now)).peekable();
+    if can_take_over(world) || delayed.peek().is_some() && delayed.all(|it| it.is_poison) {
+        // A poison order does no harm until it is delivered to a running worker.
+        let is_stranded = |order| stranded.is_some_and(|it| it.0 == order);
+        let is_tried_poison =
+            |it: Letter| it.is_poison && it.deliveries > u64::from(is_stranded(it.order));
         if let Some(index) = queue.entries.iter().position(|it| is_tried_poison(it.letter)) {
             let order = queue.entries[index].letter.order;
             let blocks = index == 0 && world.config().ordering == Ordering::Strict;

@@ -46,6 +46,8 @@ pub struct Order {
     pub redelivery: Option<Redelivery>,
     pub delivery: Option<(Letter, NodeId, Time)>,
     pub is_stored: bool,
+    /// Whether the latest delivery was lost, given up or finished while its worker was running.
+    pub is_released: bool,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq)]
@@ -89,6 +91,7 @@ impl Order {
     }
 
     fn deliver(&mut self, letter: Letter, to: NodeId, world: &World<Node>) {
+        self.is_released = false;
         let previous = self.delivery.replace((letter, to, world.now()));
         self.redelivery = previous
             .filter(|(it, ..)| it.number == letter.number && letter.deliveries > 1)
@@ -184,15 +187,17 @@ impl Orders {
     fn update_statuses(&mut self, world: &World<Node>) {
         let (now, queue, unpublished) =
             (world.now(), &disk(world, QUEUE).queue, unpublished(world));
-        let mut moving = unpublished.clone();
+        let mut carried: Vec<_> = world.flights().filter_map(|it| it.1.carried_order()).collect();
+        carried.extend(WORKERS.iter().filter_map(|it| Some(job(world, *it)?.letter.order)));
+        let mut moving = [&unpublished[..], &carried].concat();
         moving.extend(queue.entries.iter().map(|it| it.letter.order));
-        moving.extend(WORKERS.iter().filter_map(|it| Some(job(world, *it)?.letter.order)));
-        moving.extend(world.flights().filter_map(|(_, msg)| msg.carried_order()));
         let first_shown = self.all.iter().rev().nth(ORDERS_SHOWN - 1).map_or(0, |it| it.number);
         let last_change = self.latest(&|_| true).map_or(now, |it| it.changed_at);
         let config = world.config();
         self.all.retain_mut(|order| {
             let is_moving = moving.contains(&order.number);
+            order.is_released |= !carried.contains(&order.number)
+                && order.delivery.is_some_and(|it| world.condition(it.1) == Some(Condition::Up));
             order.may_repeat = is_moving
                 && !config.dedupe
                 && (order.redelivery.is_some() || config.timeout_warning().is_some());

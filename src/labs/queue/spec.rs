@@ -58,10 +58,10 @@ pub fn is_up(world: &World<Node>, node: NodeId) -> bool {
     world.condition(node) == Some(Condition::Up)
 }
 
-/// Returns an order that is hidden on behalf of a stopped worker with no acknowledgement on its way, and that worker.
-pub fn stranded_order(world: &World<Node>) -> Option<(u64, NodeId)> {
-    let entries = disk(world, QUEUE).queue.entries.iter();
-    entries
+/// Returns an order that is hidden and unacknowledged because its worker has stopped, and that worker.
+pub fn stranded_order(orders: &Orders, world: &World<Node>) -> Option<(u64, NodeId)> {
+    (disk(world, QUEUE).queue.entries.iter())
+        .filter(|it| orders.get(it.letter.order).is_some_and(|it| !it.is_released))
         .filter_map(|it| Some((it.letter.order, it.lease?.worker)))
         .find(|(order, worker)| !is_up(world, *worker) && !is_ack_in_flight(world, *order))
 }
@@ -162,7 +162,7 @@ impl Spec<Node> for QueueSpec {
         let errors = [
             (is_path_blocked(world), msg!("no new order can be shipped")),
             (shared_order(world).is_some(), msg!("two workers hold one order")),
-            (stranded_order(world).is_some(), msg!("a message is stuck")),
+            (stranded_order(&self.orders, world).is_some(), msg!("a message is stuck")),
             (
                 disk(world, QUEUE).queue.entries.iter().any(|it| it.letter.is_poison),
                 msg!("an order cannot be packed"),

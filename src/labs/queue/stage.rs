@@ -96,8 +96,11 @@ impl WorkerFacts {
         let job = job.filter(|it| {
             world.node(id).is_some() || spec.orders.get(it.letter.order).is_some_and(is_relevant)
         });
+        let delivery = job.and_then(|it| spec.orders.get(it.letter.order)?.delivery);
         let froze_for = spec.pauses[index].and_then(|(start, end)| {
-            end.filter(|end| world.now().since(*end) < PAUSE_SHOWN).map(|end| end.since(start))
+            let end = end.filter(|end| world.now().since(*end) < PAUSE_SHOWN)?;
+            let has_moved_on = delivery.is_some_and(|(_, to, at)| to == id && at > end);
+            (!has_moved_on || rows.iter().any(|it| it.parcels > 1)).then(|| end.since(start))
         });
         let redelivery = job
             .filter(|it| it.letter.deliveries > 1)
@@ -202,6 +205,7 @@ impl Pipeline {
         letter.is_poison
             || self.shared_order == Some(letter.order)
             || self.victim.is_some_and(|it| it.number == letter.order)
+                && !self.waiting.iter().chain(&self.hidden).any(|it| it.is_poison)
     }
 }
 
@@ -360,5 +364,19 @@ mod tests {
             "lab queue seed=9591; 2488ms pause w2; 3017ms slow s1 200ms; 4391ms slow w1 200ms; 8593ms stop",
         );
         assert_eq!(drawn.subject::<Pipeline>().rows[0].number, 2);
+    }
+
+    #[test]
+    fn a_past_pause_does_not_label_a_later_order() {
+        let drawn = Drawn::after("lab queue; 3169ms pause w2; 3968ms resume w2; 4314ms stop");
+        let worker = &drawn.subject::<Pipeline>().workers[1];
+        assert!(worker.job.is_some() && worker.froze_for.is_none());
+    }
+
+    #[test]
+    fn an_overdue_order_does_not_look_like_the_poison_order() {
+        let drawn = Drawn::after("lab queue; 3045ms crash d1; 5835ms fault q1 poison; 8964ms stop");
+        let facts = drawn.subject::<Pipeline>();
+        assert!(facts.hidden.iter().all(|it| facts.is_troubled(*it) == it.is_poison));
     }
 }
