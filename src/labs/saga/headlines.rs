@@ -9,7 +9,7 @@ use super::message::{
 };
 use super::node::Node;
 use super::spec::{SagaSpec, journal, missing_money, record};
-use super::stage::{account_owner, has_refusal_fault, step_state};
+use super::stage::{DEBIT, account_owner, has_refusal_fault, step_state};
 use super::step::StepState;
 use super::variants::Flaw;
 
@@ -17,6 +17,8 @@ pub fn claim(spec: &SagaSpec, world: &World<Node>, requests: &RequestLog) -> Opt
     let (journal, amount) = (journal(world), missing_money(world));
     let in_transit = amount > 0 && spec.lost_money == 0 && !journal.phase.is_finished();
     match world.condition(COORDINATOR)? {
+        // Once the credit is requested, the crash is not what keeps the money from arriving.
+        Condition::Down if journal.step_index > DEBIT => return None,
         Condition::Down if journal.phase == TransferPhase::Undoing => return None,
         Condition::Down => return in_transit.then(|| claim!(crashed_in_the_middle, amount)),
         Condition::Paused => return None,
@@ -68,6 +70,7 @@ pub fn claim(spec: &SagaSpec, world: &World<Node>, requests: &RequestLog) -> Opt
             let reaches_others = world.roster().all('s').iter().any(|it| is_reachable(world, *it));
             reaches_others.then(|| claim!(undo_blocked, service = asked))
         }
+        TransferPhase::Undoing if journal.step_index == 0 && !has_executed(asked) => None,
         TransferPhase::Undoing => undo_claim(spec, world, journal, Some(journal.step_index)),
         TransferPhase::AwaitingOutcome if (0..STEP_COUNT).any(is_refused) => {
             let is_done = |step: &usize| step_state(world, journal, *step) == StepState::Done;

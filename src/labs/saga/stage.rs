@@ -34,7 +34,7 @@ pub struct Facts {
     lost: i64,
     is_choreography: bool,
     has_locks: bool,
-    service_status: (&'static str, Tone),
+    service_status: (String, Tone),
 }
 
 /// A step of the latest transfer, and the service that carries it out.
@@ -168,20 +168,23 @@ impl Transfer<'_> {
         }
     }
 
-    fn service_status(&self) -> (&'static str, Tone) {
-        match (self.world.condition(COORDINATOR), self.journal.phase) {
+    fn service_status(&self) -> (String, Tone) {
+        let step = self.journal.step_index;
+        let has_timed_out = self.progress(step) == Progress::Failed;
+        let (text, tone) = match (self.world.condition(COORDINATOR), self.journal.phase) {
             (Some(Condition::Down), _) => (tr!("Is down"), Tone::Bad),
             (Some(Condition::Paused), _) => (tr!("Is paused"), Tone::Bad),
             (_, TransferPhase::AwaitingOutcome) => (tr!("Waits for the outcome"), Tone::Quiet),
             (_, TransferPhase::Undone | TransferPhase::Committed) => (tr!("Is idle"), Tone::Quiet),
-            (_, TransferPhase::Undoing) if is_blocked(self.world) => {
-                (tr!("Tries to undo"), Tone::Bad)
+            (_, TransferPhase::Undoing) if is_blocked(self.world) || has_timed_out => {
+                return (tr!("Tries to undo step {step}", step = step + 1), Tone::Bad);
             }
             _ if is_blocked(self.world) => (tr!("Is blocked"), Tone::Bad),
             (_, TransferPhase::Executing) => (tr!("Runs the steps in order"), Tone::Special),
             (_, TransferPhase::Confirming) => (tr!("Confirms the steps"), Tone::Special),
             (_, TransferPhase::Undoing) => (tr!("Undoes the last step first"), Tone::Doubt),
-        }
+        };
+        (text.into(), tone)
     }
 }
 
@@ -265,7 +268,7 @@ impl Subject for Facts {
     fn table(&self) -> Vec<(String, String)> {
         let mut rows =
             self.banks().map(|it| (LAB.node_name(it.node), format!("${}", it.balance))).to_vec();
-        rows.push((LAB.node_name(COORDINATOR), self.service_status.0.into()));
+        rows.push((LAB.node_name(COORDINATOR), self.service_status.0.clone()));
         let steps = self.steps.iter().enumerate();
         rows.extend(steps.map(|(index, it)| (steps::title(index, it), steps::status(it).0.into())));
         rows

@@ -1,6 +1,6 @@
 //! Tests that the picture stays true while nodes are crashed, paused or cut off.
 
-use faultline_picture::Sign;
+use faultline_picture::{MarkShape, Sign};
 use faultline_sim::NodeId;
 use faultline_testkit::drawn::Drawn;
 
@@ -103,7 +103,7 @@ fn a_stopped_transfer_service_is_an_error_between_transfers() {
 fn a_service_that_has_answered_does_not_block_the_transfer() {
     let drawn = after("; 3700ms pause s2; 3750ms stop");
     assert_eq!(drawn.scene.error, None);
-    assert!(drawn.texts().all(|it| it != "Is blocked" && it != "Tries to undo"));
+    assert!(drawn.texts().all(|it| it != "Is blocked" && !it.starts_with("Tries to undo")));
 }
 
 #[test]
@@ -149,4 +149,20 @@ fn a_blocked_step_is_not_the_error_of_an_earlier_crash() {
         "lab saga seed=6717; 3483ms crash o1; 6031ms pause s4; 7946ms restart o1; 9217ms stop",
     );
     assert_ne!(drawn.scene.error, after("; 3483ms crash o1; 3500ms stop").scene.error);
+}
+
+#[test]
+fn a_blocked_undo_names_the_step_that_it_waits_for() {
+    let drawn = after("; 1s crash s3; 4s cut o1 s2; 7500ms stop");
+    assert!(drawn.texts().any(|it| it.ends_with("step 3")));
+}
+
+#[test]
+fn a_step_that_the_transfer_will_not_reach_has_no_fault_sign() {
+    let signs = |end| {
+        let drawn = after(&format!("; 1s fault s3 refuse; 2s crash s1; {end} stop"));
+        let marks = drawn.marks().iter();
+        marks.filter(|it| matches!(it.ink, MarkShape::Sign { sign: Sign::Fault, .. })).count()
+    };
+    assert_eq!(signs("6s"), signs("2500ms") - 1);
 }

@@ -51,9 +51,9 @@ pub fn draw(sheet: &mut Sheet, facts: &Facts, areas: &Areas) {
     sheet.node(COORDINATOR, service, |sheet| {
         sheet.card(service, Tone::Plain);
         let (at, (note, tone)) =
-            (service.at(sheet.pick(0.49, 0.46, 0.43), 0.63), facts.service_status);
+            (service.at(sheet.pick(0.49, 0.46, 0.43), 0.63), &facts.service_status);
         sheet.text(at, &LAB.node_name(COORDINATOR), sheet.title_style(Tone::Plain).right());
-        sheet.text(at.moved(14.0, 0.0), note, sheet.note_style(tone));
+        sheet.text(at.moved(14.0, 0.0), note, sheet.note_style(*tone));
     });
     sheet.part(&["steps"], Rect { bottom: service.top, ..areas.steps }, |sheet| {
         for (index, step) in facts.steps.iter().enumerate() {
@@ -120,7 +120,8 @@ fn draw_step(sheet: &mut Sheet, facts: &Facts, index: usize, card: Rect) {
     );
     sheet.caption(at, &title(index, step), style, note);
     let size = sheet.pick(32.0, 19.0, 22.0);
-    match sign {
+    let is_aborted = facts.steps.iter().any(|it| it.undo.is_some() || status(it).1 == Tone::Bad);
+    match sign.filter(|it| *it != Sign::Fault || !is_aborted) {
         Some(sign) => sheet.sign(icon, size, sign),
         None => sheet.circle(icon, size * 0.45, Brush::RESERVED),
     }
