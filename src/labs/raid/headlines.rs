@@ -6,10 +6,10 @@ use super::health::{ArrayHealth, StripeSafety};
 use super::message::{ARRAY, Stripe};
 use super::node::Node;
 use super::spec::running_array;
-use super::stage::is_backlogged;
+use super::stage::{is_backlogged, is_connected};
 
 pub fn claim(world: &World<Node>, requests: &RequestLog) -> Option<Claim> {
-    let is_connected = |node| world.reaches(ARRAY, node) && world.reaches(node, ARRAY);
+    let is_connected = |node| is_connected(world, node);
     let durable = &running_array(world).filter(|_| is_connected(NodeId::client(1)))?.durable;
     let (health, config) = (ArrayHealth { world, durable }, world.config());
     let all = || world.roster().all('d').iter().copied();
@@ -38,7 +38,7 @@ pub fn claim(world: &World<Node>, requests: &RequestLog) -> Option<Claim> {
         if !survives(&disks) {
             return Some(claim!(too_many_failed, disks));
         }
-        if let Some(disk) = rebuilding
+        if let Some(disk) = rebuilding.filter(|it| world.is_prompt(*it))
             && all().filter(is_behind).count() == 1
             && requests.service().failing < requests.service().total
             && safety == StripeSafety::Unreadable
@@ -59,13 +59,14 @@ pub fn claim(world: &World<Node>, requests: &RequestLog) -> Option<Claim> {
         });
         return are_prompt.then(|| claim!(enough_disks));
     }
+    let outdated: Vec<NodeId> =
+        all().filter(|it| is_behind(it) && is_connected(*it) && world.is_prompt(*it)).collect();
     if safety == StripeSafety::Unreadable
         && requests.service().failed
-        && rebuilding.is_some()
+        && !outdated.is_empty()
         && world.is_prompt(ARRAY)
     {
-        let disks: Vec<NodeId> = all().filter(|it| is_behind(it) && is_connected(*it)).collect();
-        return Some(claim!(not_rebuilt, disks));
+        return Some(claim!(not_rebuilt, disks = outdated));
     }
     let is_stuck = |it| health.is_read_only(it) && !requests.serves_client(usize::from(it) - 1);
     let has_stuck_write = (1..=config.record_count()).any(is_stuck);
@@ -146,6 +147,10 @@ pub fn fact(name: &str, arguments: &[Fact], world: &World<Node>) -> Option<Fact>
     Some(match name {
         "hold-every-record" => suffice(disks).into(),
         "one-is-needed" => disks.iter().any(|gone| !suffice(&without(gone))).into(),
+        // Unlike `reaches-among`, this does not keep a cut from being appended to the headline.
+        "connected-among" => {
+            Fact::Nodes(disks.iter().copied().filter(|it| is_connected(world, *it)).collect())
+        }
         "used-among" => {
             let health = health()?;
             Fact::Nodes(disks.iter().copied().filter(|it| health.disk_state(*it).is_up).collect())

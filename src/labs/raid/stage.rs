@@ -31,6 +31,8 @@ pub struct Facts {
     is_mirrored: bool,
     is_array_slow: bool,
     pub is_backlogged: bool,
+    /// Whether the array gets the client's requests and keeps up with them.
+    is_serving: bool,
     disks: Vec<Disk>,
     pub stripes: Vec<StripeFacts>,
     /// Index of the stripe that the array's card explains: the one that is closest to losing data.
@@ -85,7 +87,7 @@ impl Disk {
 }
 
 /// Returns whether the array and `node` are both running and can exchange messages.
-fn is_connected(world: &World<Node>, node: NodeId) -> bool {
+pub fn is_connected(world: &World<Node>, node: NodeId) -> bool {
     world.reaches(ARRAY, node) && world.reaches(node, ARRAY)
 }
 
@@ -165,6 +167,7 @@ impl Facts {
             code: config.code().clone(),
             is_array_slow: !world.is_prompt(ARRAY),
             is_backlogged,
+            is_serving: is_client_connected && (world.is_prompt(ARRAY) || !is_backlogged),
             is_mirrored: config.scheme == RedundancyScheme::Raid10,
             disks: disks.iter().map(|it| Disk::new(health, *it, is_readable)).collect(),
             focus,

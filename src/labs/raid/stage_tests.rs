@@ -1,6 +1,6 @@
 //! Tests that the picture stays true while nodes are crashed, paused or cut off.
 
-use faultline_picture::{ClickAction, Layout, MarkShape, Sign, fit_drawing_to_area};
+use faultline_picture::{ClickAction, Layout, MarkShape, Paint, Sign, fit_drawing_to_area};
 use faultline_testkit::drawn::Drawn;
 
 use crate::stage::Block::{Computable, Missing, Stored};
@@ -329,4 +329,23 @@ fn one_of_two_read_only_records_is_not_singled_out_as_such() {
         "lab raid seed=8818; 1422ms pause d3; 3600ms pause d4; 5267ms crash d1; 7888ms stop",
     );
     assert!(!drawn.texts().any(|it| it.contains("read-only")));
+}
+
+#[test]
+fn an_idle_or_backlogged_array_is_not_shown_as_computing() {
+    let has_green_block = |fault| {
+        after(&format!("; 1s crash d1; 2s {fault}; 2700ms stop")).marks().iter().any(
+            |it| matches!(&it.ink, MarkShape::Text { text, paint: Paint::GoodInk, .. } if text == "A"),
+        )
+    };
+    let faults = ["crash d2", "crash c1", "cut c1 a1", "slow a1 200ms"];
+    assert_eq!(faults.map(has_green_block), [true, false, false, false]);
+}
+
+#[test]
+fn the_client_has_no_count_while_a_record_is_neither_served_nor_failing() {
+    let drawn = Drawn::after(
+        "lab raid seed=8; 1768ms slow d1 200ms; 2916ms partition d4 | d1 d2 d3 a1 c1; 4447ms crash d2; 6562ms stop",
+    );
+    assert!(!drawn.texts().any(|it| it.contains("of 6")));
 }

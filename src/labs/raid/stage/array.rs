@@ -75,7 +75,7 @@ pub fn draw(sheet: &mut Sheet, facts: &Facts, card: Rect) {
                 Block::Missing => {
                     (fill(Paint::PaleBad).edge(Paint::Bad, 1.6).dashed(), Paint::BadInk)
                 }
-                _ if sheet.condition(ARRAY) != Condition::Up => (fill(Paint::Sunken), Paint::Soft),
+                _ if !facts.is_serving => (fill(Paint::Sunken), Paint::Soft),
                 Block::Computable => {
                     (fill(Paint::PaleGood).edge(Paint::GoodInk, 1.6), Paint::GoodInk)
                 }

@@ -10,7 +10,8 @@ use crate::spec::CLIENT;
 
 pub fn draw(sheet: &mut Sheet, facts: &Facts, areas: &Areas) {
     let (card, Service { failed, failing, total, .. }) = (areas.client, &sheet.scene().service);
-    let unnoticed = facts.records.iter().filter(|it| **it == Some(Sign::Alert)).count();
+    let count = |sign| facts.records.iter().filter(|it| **it == Some(sign)).count();
+    let unnoticed = count(Sign::Alert);
     let failing = *failing as usize + unnoticed;
     let total = *total as usize;
     let (note, tone) = match (sheet.condition(CLIENT), facts.latency) {
@@ -22,6 +23,7 @@ pub fn draw(sheet: &mut Sheet, facts: &Facts, areas: &Areas) {
             (tr!("No timely answers").into(), Tone::Bad)
         }
         _ if *failed && total == 1 => (tr!("Her request failed").into(), Tone::Bad),
+        _ if *failed && failing + count(Sign::Right) < total => (String::new(), Tone::Bad),
         _ if *failed => {
             (tr!("{failing} of {total} not served", failing = failing.min(total)), Tone::Bad)
         }
@@ -49,13 +51,13 @@ pub fn draw(sheet: &mut Sheet, facts: &Facts, areas: &Areas) {
     });
     let y = card.at(0.0, 0.66).y;
     let path = [xy(areas.array.right + 4.0, y), xy(card.left - 4.0, y)];
-    let brush = if facts.is_client_connected {
+    let brush = if facts.is_serving {
         stroke(Paint::Blue, sheet.pick(3.6, 2.2, 2.2))
     } else {
         Brush::RESERVED
     };
     sheet.link((ARRAY, CLIENT), &path, brush);
-    if facts.is_client_connected {
+    if facts.is_serving {
         sheet.chevron(path[1], xy(1.0, 0.0), brush);
     }
 }

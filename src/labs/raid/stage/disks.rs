@@ -3,7 +3,7 @@
 use faultline_picture::{
     ClickAction, Key, Paint, Rect, Sheet, Tone, bold, fill, palette, regular, stroke, xy,
 };
-use faultline_sim::{Condition, Input, NodeId, tr};
+use faultline_sim::{Input, NodeId, tr};
 
 use super::stripe::ChunkState;
 use super::{Areas, Block, Disk, Facts};
@@ -79,7 +79,7 @@ fn draw_chunk(sheet: &mut Sheet, facts: &Facts, (stripe, disk): (usize, usize), 
     let height = (cell.height() * 0.72).max(18.0);
     let width = (cell.width() * 0.86).min(height * if is_parity { 3.2 } else { 1.45 });
     let area = Rect::from_centre_size(cell.centre(), width, height);
-    let is_source = facts.is_client_connected
+    let is_source = facts.is_serving
         && stripe == facts.focus
         && facts.stripes[stripe].blocks.contains(&Block::Computable);
     let kind = if is_parity { tr!("parity") } else { tr!("data") };
@@ -136,7 +136,7 @@ fn draw_safety(sheet: &mut Sheet, facts: &Facts, stripe: usize, row: Rect, array
         let frame = Rect { left: row.left - margin, right: row.right + margin, ..row };
         sheet.rect(frame, row.height() / 4.0, brush);
         let y = row.top + row.height() * 0.2;
-        if sheet.condition(ARRAY) == Condition::Up
+        if facts.is_serving
             && !sheet.is_upright()
             && row.height() > sheet.pick(80.0, 50.0, 50.0)
             && y < array.bottom - 16.0
