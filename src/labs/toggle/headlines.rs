@@ -3,7 +3,7 @@
 use faultline_kit::path::{Arrivals, PathNode, carries_calls, stage};
 use faultline_kit::words::format_list;
 use faultline_sim::faults::FaultStage;
-use faultline_sim::{Claim, Condition, Fact, NodeId, RequestLog, Span, World, claim};
+use faultline_sim::{Claim, Condition, Fact, NodeId, RequestLog, Span, Time, World, claim};
 
 use super::feature::{ALL_FEATURES, Feature, PAGE_FEATURES};
 use super::shop::{BANK, GATEWAY, Shop};
@@ -50,11 +50,10 @@ pub fn claims(
     let is_allowed = |feature: &Feature| shop.enabled_by_operator[feature.index()];
     let is_dimmed = |feature: &Feature| shop.is_off_for_threads(*feature);
     // Saving threads is the whole reason only for a feature that could otherwise be served.
-    let is_available =
-        |feature: &Feature| carries_calls(world, &[GATEWAY, feature.service(), GATEWAY]);
-    let (dimmed, others): (Vec<Feature>, Vec<Feature>) =
-        off.iter().partition(|it| is_allowed(it) && is_dimmed(it));
-    let is_brownout = others.is_empty() && dimmed.iter().all(is_available);
+    let is_brownout =
+        off.iter().all(|it| is_allowed(it) && is_dimmed(it) && is_available(world, *it));
+    let is_list_complete =
+        ALL_FEATURES.iter().all(|it| off.contains(it) || is_available(world, *it));
     let has_failed =
         |it: &Feature| is_allowed(it) && !is_dimmed(it) && shop.failure_counts[it.index()] > 0;
     let config = world.config();
@@ -62,7 +61,8 @@ pub fn claims(
         && matches!(config.arrivals, Arrivals::Constant | Arrivals::Poisson)
         && config.rate >= bare_page_capacity(world);
     let payer = if shop.is_on(Feature::Wallet) { Feature::Wallet.service() } else { GATEWAY };
-    let predates_loss = is_brownout_older && stage::pool_usage(world, GATEWAY, 0).lost > 0;
+    let is_shrunk = stage::pool_usage(world, GATEWAY, 0).lost > 0;
+    let predates_loss = is_brownout_older && is_shrunk;
     let claim = match off[..] {
         _ if requests.service().failed && is_beyond_help => {
             claim!(load_too_high, rate = stage::format_with_separators(config.rate))
@@ -93,8 +93,10 @@ pub fn claims(
             return Vec::new();
         }
         [] => claim!(all_on),
+        _ if !is_list_complete => return Vec::new(),
         _ if is_brownout && lost > 0 => claim!(threads_gone, lost, features),
         _ if is_brownout && predates_loss => claim!(earlier_brownout, features),
+        [_, _, ..] if follows_outage && !(is_brownout && is_shrunk) => claim!(off_since_outage),
         _ if is_brownout => claim!(brownout, features),
         _ if !off.iter().any(is_allowed) => claim!(turned_off, features),
         [feature] if has_failed(&feature) => {
@@ -112,7 +114,6 @@ pub fn claims(
                 _ => claim!(omitted, features),
             }
         }
-        [_, _, ..] if follows_outage => claim!(off_since_outage),
         [_, _, ..] => claim!(omitted_several, features),
         _ => claim!(omitted, features),
     };
@@ -141,6 +142,17 @@ fn blamed_threads(world: &ToggleWorld, requests: &RequestLog) -> u64 {
     }
 }
 
+pub fn is_available(world: &ToggleWorld, feature: Feature) -> bool {
+    carries_calls(world, &[GATEWAY, feature.service(), GATEWAY])
+}
+
+/// Returns whether the bank is stopped or isolated.
+pub fn is_bank_out(world: &ToggleWorld) -> bool {
+    let mut others =
+        ALL_FEATURES.into_iter().map(Feature::service).chain([GATEWAY, NodeId::client(1)]);
+    world.condition(BANK) != Some(Condition::Up) || others.all(|it| world.is_cut(it, BANK))
+}
+
 pub fn is_healthy(world: &ToggleWorld, id: NodeId) -> bool {
     world.is_prompt(id) && world.node(id).is_some_and(|it| it.health.is_healthy())
 }
@@ -152,13 +164,13 @@ fn bare_page_capacity(world: &ToggleWorld) -> u64 {
 }
 
 /// Lists the names of features.
-fn list(features: impl Iterator<Item = Feature>) -> String {
+pub fn list(features: impl Iterator<Item = Feature>) -> String {
     format_list(&features.map(Feature::display_name).collect::<Vec<_>>())
 }
 
 /// Returns a fact that a condition in `headlines.txt` asks for.
 /// A set of features is given by their services.
-pub fn fact(name: &str, arguments: &[Fact], world: &ToggleWorld) -> Option<Fact> {
+pub fn fact(name: &str, arguments: &[Fact], world: &ToggleWorld, off_at: &[Time]) -> Option<Fact> {
     let gateway = world.node(GATEWAY)?;
     let shop = &gateway.mech.gateway;
     let services = |test: &dyn Fn(Feature) -> bool| {
@@ -166,8 +178,18 @@ pub fn fact(name: &str, arguments: &[Fact], world: &ToggleWorld) -> Option<Fact>
     };
     Some(match name {
         "optional-nodes" if !world.config().is_printed() => {
-            services(&|it| !world.is_prompt(GATEWAY) || it != Feature::Wallet && !shop.is_on(it))
+            let is_spare =
+                |it| it != Feature::Wallet || is_bank_out(world) || !world.is_prompt(BANK);
+            services(&|it| !world.is_prompt(GATEWAY) || is_spare(it) && !shop.is_on(it))
         }
+        // The ledger's crashes, pauses and isolations of the bank, independently of `is_bank_out`.
+        "off-since-outage" => Fact::Flag(world.ledger().faults().any(|fault| {
+            let period = fault.introduced().time..=fault.ended.unwrap_or(world.now());
+            let began =
+                |it: Feature| shop.is_off_for_threads(it) && period.contains(&off_at[it.index()]);
+            fault.what.split_once(' ').is_some_and(|it| it.1.split(" | ").any(|it| it == "d1"))
+                && ALL_FEATURES.into_iter().any(began)
+        })),
         "off" => services(&|it| !shop.is_on(it)),
         "off-by-operator" => services(&|it| !shop.enabled_by_operator[it.index()]),
         "off-for-threads" => services(&|it| shop.is_off_for_threads(it)),

@@ -16,13 +16,14 @@ use faultline_sim::{
 };
 
 use super::feature::{ALL_FEATURES, Feature};
+use super::headlines::{self, is_available};
 use super::mechanism::Health;
 use super::rules::Rule;
 use super::shop::{
     BANK, CallPurpose, GATEWAY, QUICKLY_SERVED_USERS_INDEX, REQUESTED_VALUE_INDEX,
     SERVED_VALUE_INDEX, Shop,
 };
-use super::{headlines, stage, view};
+use super::{stage, view};
 
 pub static INVARIANTS: &[Definition] = &[
     Definition {
@@ -90,8 +91,8 @@ pub struct ToggleSpec {
     off_since_outage: [bool; ALL_FEATURES.len()],
     /// Whether no feature has been turned off since the gateway last had all its threads.
     is_brownout_older: bool,
-    /// When a feature was last turned off.
-    turned_off_at: Time,
+    /// When each feature was last turned off.
+    turned_off_at: [Time; ALL_FEATURES.len()],
 }
 
 type ToggleWorld = World<PathNode<Shop>>;
@@ -108,7 +109,7 @@ impl Spec<PathNode<Shop>> for ToggleSpec {
             causes: Default::default(),
             off_since_outage: Default::default(),
             is_brownout_older: true,
-            turned_off_at: Time::ZERO,
+            turned_off_at: [Time::ZERO; ALL_FEATURES.len()],
         }
     }
 
@@ -124,9 +125,9 @@ impl Spec<PathNode<Shop>> for ToggleSpec {
             self.page_counts.observe(world.now(), &node.mech.counts);
             for (feature, cause) in ALL_FEATURES.into_iter().zip(&mut self.causes) {
                 if cause.is_none() && !node.mech.gateway.is_on(feature) {
-                    (self.is_brownout_older, self.turned_off_at) = (false, world.now());
-                    self.off_since_outage[feature.index()] =
-                        !path::carries_calls(world, &[GATEWAY, BANK, GATEWAY]);
+                    self.is_brownout_older = false;
+                    self.turned_off_at[feature.index()] = world.now();
+                    self.off_since_outage[feature.index()] = headlines::is_bank_out(world);
                 }
                 self.off_since_outage[feature.index()] &=
                     node.mech.gateway.is_off_for_threads(feature);
@@ -178,8 +179,9 @@ impl Spec<PathNode<Shop>> for ToggleSpec {
         if ALL_FEATURES.into_iter().filter(off).count() > 1 {
             return Some(msg!("several features are off").into());
         }
-        if let Some(feature) = ALL_FEATURES.into_iter().find(off) {
-            let feature = feature.display_name();
+        if ALL_FEATURES.iter().any(off) {
+            let is_missing = |it: &Feature| off(it) || shop.is_on(*it) && !is_available(world, *it);
+            let feature = headlines::list(ALL_FEATURES.into_iter().filter(is_missing));
             return Some(match world.reaches(GATEWAY, client) {
                 true => tr!("the page omits {feature}").into(),
                 false => tr!("the gateway omits {feature}").into(),
@@ -316,9 +318,8 @@ impl Spec<PathNode<Shop>> for ToggleSpec {
     fn fact(&self, name: &str, arguments: &[Fact], world: &ToggleWorld) -> Option<Fact> {
         match name {
             "off-before-fault" => Some(headlines::off_before_fault(world, &self.causes)),
-            "off-since-outage" => Some(self.off_since_outage.contains(&true).into()),
-            "since-turned-off" => Some(world.now().since(self.turned_off_at).into()),
-            _ => headlines::fact(name, arguments, world),
+            "since-turned-off" => Some(world.now().since(*self.turned_off_at.iter().max()?).into()),
+            _ => headlines::fact(name, arguments, world, &self.turned_off_at),
         }
     }
 

@@ -17,7 +17,7 @@ use faultline_sim::panel::{Block, Form};
 use faultline_sim::requests::WINDOW;
 use faultline_sim::{NodeId, RequestLog, Time, World, tr, trn};
 
-use crate::feature::{ALL_FEATURES, FEATURE_COUNT, Feature};
+use crate::feature::{ALL_FEATURES, FEATURE_COUNT, Feature, PAGE_FEATURES};
 use crate::shop::{BANK, GATEWAY, Gateway, Shop};
 use crate::{LAB, view};
 
@@ -54,7 +54,7 @@ pub struct Row {
     is_deliverable: bool,
     /// Pages do not need this link, but the arrow to the block would seem to be it.
     is_cut_from_users: bool,
-    /// `None` while no pages reach the users.
+    /// `None` while no pages reach the users, and for a card form with which nobody can pay.
     pub block: Option<Block>,
 }
 
@@ -72,6 +72,8 @@ impl Facts {
         let mut users = Users::of(world, requests, answers(world, CLIENT, GATEWAY));
         users.get_answers &= users.served > 0 || users.failed + users.waiting == 0;
         users.get_answers &= !users.is_stale;
+        let takes_cards =
+            answers(world, GATEWAY, BANK) && (world.is_prompt(BANK) || users.failed == 0);
         let rows = ALL_FEATURES.map(|feature| Row {
             feature,
             is_on: shop.is_some_and(|shop| shop.is_on(feature)),
@@ -93,21 +95,24 @@ impl Facts {
             is_cut_from_users: world.is_cut(feature.service(), CLIENT),
             block: shop
                 .filter(|_| users.get_answers)
-                .map(|shop| view::page_block(shop, feature, delivers(world, shop, feature))),
+                .map(|shop| view::page_block(shop, feature, delivers(world, shop, feature)))
+                .filter(|it| feature != Feature::Wallet || it.form != Form::Simple || takes_cards),
         });
         let (gateway, bank) = (Server::of(world, &LAB, GATEWAY), Server::of(world, &LAB, BANK));
         let door = traffic.passage(world, &[CLIENT, GATEWAY]);
+        let client_faults = world.ledger().faults().filter(|it| it.what.contains("c1"));
+        let sends_since = client_faults.filter_map(|it| it.ended).max().unwrap_or(Time::ZERO);
         let is_predictable = world.is_sound()
             && (door.flow() > 0 || users.get_answers)
-            && world.now() >= Time::ZERO + WINDOW
+            && world.now() >= sends_since + WINDOW
             && matches!(gateway.trouble, None | Some(Trouble::Shrunk))
             && bank.trouble.is_none()
             && rows.iter().all(|row| !row.is_on || row.service.trouble.is_none());
         let need = |is_on: &dyn Fn(&Feature) -> bool| {
             (door.flow() * config.mean_request_time(is_on).us()) as f64 / 1e6
         };
-        let is_reduced =
-            rows.iter().flat_map(|row| &row.block).any(|block| block.form != Form::Full);
+        let mut blocks = rows[..PAGE_FEATURES.len()].iter().flat_map(|row| &row.block);
+        let is_reduced = blocks.any(|block| block.form != Form::Full);
         let pool = Pool::of(world, GATEWAY, 0, DOTS_MAX);
         // The estimate knows nothing of bursts, or of threads that an earlier fault has blocked.
         let is_short =
@@ -172,7 +177,7 @@ impl Facts {
         // The served count includes old requests that time out now and omits open ones, so it may seem to contradict the rate.
         let judged = self.users.served + self.users.failed;
         let gap = if judged > 0 { judged.abs_diff(self.door.first_tries) } else { 0 };
-        if gap > self.door.first_tries / 4 + 8 {
+        if gap > self.door.first_tries / 4 + 8 || self.door.loses_calls {
             return;
         }
         let (x, width) = (areas.services.centre().x, areas.services.width());

@@ -247,3 +247,79 @@ fn no_arrow_follows_a_cut_link_to_the_users() {
     let drawn = Drawn::after("lab toggle seed=1; 2s cut s2 c1; 2020ms stop");
     assert!(drawn.marks().len() < drawn_after("cut s2 s1").marks().len());
 }
+
+fn shows(lines: &str, text: &str) -> bool {
+    Drawn::after(&format!("lab toggle seed=1; {lines} stop")).texts().any(|it| it.contains(text))
+}
+
+/// Crashes the wallet, injects `fault` 3 s later, and returns a fact after another 3 s.
+fn fact_after(fault: Input, name: &str) -> faultline_sim::Fact {
+    let mut run = faultline_kit::Setup::new(&crate::LAB, 1).start().unwrap();
+    for input in [Input::Crash(NodeId::new('s', 4)), fault] {
+        run.apply(&input).unwrap();
+        crate::tests::run_for(&mut *run, faultline_sim::Span::from_secs(3));
+    }
+    run.fact(name, &[]).unwrap()
+}
+
+#[test]
+fn demand_is_not_estimated_from_a_second_in_which_the_client_was_stopped() {
+    for stop in ["1s pause c1; 3s resume c1", "1s crash c1; 3s restart c1"] {
+        assert_eq!(
+            ["3300ms", "5s"].map(|end| shows(&format!("{stop}; {end}"), "Needs")),
+            [false, true]
+        );
+    }
+}
+
+#[test]
+fn missing_wallet_does_not_make_every_page_simpler() {
+    moments::assert_always(&crate::LAB, |drawn, _| {
+        forms(drawn)[..3] != [Some(Form::Full); 3]
+            || !drawn.texts().any(|it| it.contains("simpler"))
+    });
+}
+
+#[test]
+fn no_way_to_pay_is_shown_without_the_bank() {
+    for fault in ["crash d1", "pause d1", "partition d1 | g1 s4"] {
+        assert_eq!(forms(&drawn_after(fault))[3], None, "{fault}");
+    }
+    assert_eq!(forms(&drawn_after("cut g1 d1"))[3], Some(Form::Full));
+}
+
+#[test]
+fn no_time_is_saved_without_pages() {
+    assert!(!shows("1s command g1 off reviews; 2s pause c1; 3s", "saved"));
+}
+
+#[test]
+fn no_rate_is_shown_on_a_link_that_loses_every_request() {
+    moments::assert_always(&crate::LAB, |drawn, _| {
+        !drawn.texts().any(|it| it == "Not running")
+            || !drawn.texts().any(|it| it.contains("in 1 s"))
+    });
+    assert!(!shows("1s cut c1 g1; 1020ms", "in 1 s"));
+}
+
+#[test]
+fn error_names_a_missing_feature_that_is_still_on() {
+    let script = "lab toggle seed=5277; 1402ms slow c1 200ms; 3558ms crash s1; 6089ms crash s2; 7074ms restart s1; 8116ms stop";
+    assert!(Drawn::after(script).scene.error.unwrap().contains("reviews"));
+}
+
+#[test]
+fn wallet_is_optional_only_if_it_could_not_reach_the_bank_either() {
+    let is_optional =
+        |fault| fact_after(fault, "optional-nodes").nodes().contains(&NodeId::new('s', 4));
+    assert_eq!([Input::Pause(BANK), Input::Cut(BANK, GATEWAY)].map(is_optional), [true, false]);
+}
+
+#[test]
+fn one_cut_link_is_no_outage_of_the_bank() {
+    let holds = |fault| fact_after(fault, "off-since-outage");
+    assert_eq!(
+        [Input::Crash(BANK), Input::Cut(BANK, GATEWAY)].map(holds),
+        [true.into(), false.into()]
+    );
+}

@@ -23,7 +23,7 @@ fn setup(seed: u64, params: &[(&str, &str)]) -> Setup {
     setup
 }
 
-fn run_for(run: &mut dyn Run, span: Span) {
+pub fn run_for(run: &mut dyn Run, span: Span) {
     let end = run.now() + span;
     while run.next_at().is_some_and(|next| next <= end) {
         run.skip();

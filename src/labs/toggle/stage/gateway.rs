@@ -6,7 +6,6 @@ use faultline_picture::{
     ClickAction, Key, Paint, Rect, Sheet, Tone, bold, fill, palette, stroke, xy,
 };
 use faultline_sim::language::{grouped, translate};
-use faultline_sim::panel::Form;
 use faultline_sim::{Input, tr, trn};
 
 use super::{Areas, Facts, Row};
@@ -156,14 +155,12 @@ impl Row {
     /// Draws the thread time that the feature normally uses, or saves while it is off.
     fn draw_cost(&self, sheet: &mut Sheet, area: Rect, is_up: bool) {
         let time = self.feature.work_time();
-        let is_full = self.block.as_ref().is_some_and(|it| it.form == Form::Full);
+        let is_usual =
+            self.service.trouble.is_none() && self.is_deliverable && self.block.is_some();
         let label = match sheet.is_wide() && is_up {
-            true if self.service.trouble.is_some() || !self.is_deliverable => {
-                tr!("Normally {time}")
-            }
+            true if !is_usual => tr!("Normally {time}"),
             // Translators: Thread time that is not spent.
             true if !self.is_on => tr!("{time} saved"),
-            true if !is_full => tr!("Normally {time}"),
             true => tr!("{time} of thread time"),
             false => time.to_string(),
         };
