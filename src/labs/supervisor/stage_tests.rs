@@ -1,10 +1,11 @@
 //! Tests that the picture stays true when nodes are crashed, paused or cut off.
 
-use faultline_picture::{Sign, Subject};
-use faultline_sim::NodeId;
+use faultline_picture::{MarkShape, Sign, Subject};
 use faultline_sim::faults::FaultStage;
+use faultline_sim::{Input, NodeId};
 use faultline_testkit::drawn::Drawn;
 
+use crate::node::SUPERVISOR;
 use crate::outage::Status::{self, CannotStart, Crashed, Paused, Running, TimedOut, Unheard};
 use crate::stage::Facts;
 
@@ -259,4 +260,62 @@ fn a_later_pause_does_not_explain_lost_orders() {
         "lab supervisor seed=2338; 1057ms partition s1 | w1 w2 w3 o1 c1; 3822ms command s1 reset; 6430ms pause w1; 8229ms stop",
     );
     assert!(drawn.texts().any(|it| it == "Its link was cut"));
+}
+
+#[test]
+fn failed_starts_keep_their_reason_once_the_bad_file_is_not_drawn() {
+    for event in ["crash w2", "command w2 mend"] {
+        let drawn = after(&format!("{BAD_CONFIG}; 3s {event}; 4s stop"));
+        assert_eq!(drawn.texts().filter(|it| *it == "Bad file").count(), 3, "{event}");
+    }
+}
+
+#[test]
+fn a_machine_that_went_down_later_does_not_explain_the_restarts() {
+    let is_later = |fault| {
+        after(&format!("1s {fault}; 4s crash w2; 7s stop")).texts().any(|it| it.contains("later"))
+    };
+    assert_eq!(["cut w2 s1", "slow w2 200ms", "crash o1"].map(is_later), [true, true, false]);
+}
+
+#[test]
+fn a_resumed_process_is_not_called_paused() {
+    assert!(after("1s pause w2; 4s resume w2; 5s stop").texts().all(|it| it != "Paused"));
+}
+
+#[test]
+fn a_cut_does_not_seem_to_have_stopped_a_process() {
+    let drawn = after(&format!("{BAD_CONFIG}; 3s cut s1 w3; 4s stop"));
+    assert_eq!(drawn.texts().filter(|it| *it == "by order").count(), 1);
+}
+
+#[test]
+fn a_paused_client_has_no_failure_badge() {
+    let drawn = after(&format!("{BAD_CONFIG}; 3s pause c1; 4s stop"));
+    assert!(!drawn.has_badge(NodeId::client(1), Sign::Wrong));
+}
+
+#[test]
+fn an_absent_supervisor_is_optional_unless_a_restart_would_help() {
+    let is_optional = |fault| {
+        let mut run = faultline_kit::Setup::new(&crate::LAB, 1).start().unwrap();
+        while run.now().0 < 1_000_000 {
+            run.skip();
+        }
+        for input in [Input::Crash(SUPERVISOR), fault] {
+            run.apply(&input).unwrap();
+        }
+        run.fact("optional-nodes", &[]).unwrap().nodes().contains(&SUPERVISOR)
+    };
+    let process = NodeId::new('w', 2);
+    assert!(is_optional(Input::Pause(process)));
+    assert!(!is_optional(Input::Fault(process, "exit".into())));
+}
+
+#[test]
+fn a_process_that_serves_has_no_red_frame() {
+    let drawn = after("1s slow s1 200ms; 2s stop");
+    assert!(drawn.subject::<Facts>().focus.is_some());
+    let mut boxes = drawn.marks().iter().filter(|it| matches!(it.ink, MarkShape::Box(_)));
+    assert!(boxes.all(|it| !format!("{it:?}").contains("Bad")));
 }

@@ -136,6 +136,12 @@ struct EndedIncarnation {
     was_ready: bool,
 }
 
+/// Returns whether no order reaches the process, and none could help it.
+fn is_beyond_supervision(world: &World<Node>, node: NodeId) -> bool {
+    !world.reaches(SUPERVISOR, node)
+        && active_host(world, node).is_none_or(|it| it.has_bad_config || !is_not_ready(it))
+}
+
 impl Spec<Node> for SupervisorSpec {
     fn new(world: &World<Node>) -> SupervisorSpec {
         let worker = |&node: &NodeId| WorkerHistory {
@@ -357,6 +363,11 @@ impl Spec<Node> for SupervisorSpec {
             "obstructed" => Some(self.obstacles.decisive?.0.into()),
             "refused" => Some(self.obstacles.refused?.into()),
             "restarted" => Some(self.obstacles.restarted()),
+            "optional-nodes"
+                if self.workers.iter().all(|it| is_beyond_supervision(world, it.node)) =>
+            {
+                Some(Fact::Nodes(vec![OPERATOR, SUPERVISOR]))
+            }
             "optional-nodes" => Some(Fact::Nodes(vec![OPERATOR])),
             "attempts" => Some(self.total_attempts.into()),
             "restart-after-timeout" => Some(self.is_restart_after_timeout.into()),

@@ -30,7 +30,7 @@ pub fn suggested(world: &World<Node>) -> Vec<SuggestedAction> {
         let inputs = vec![fault(node, "bad-config"), fault(node, "exit")];
         actions
             .push(SuggestedAction::new(tr!("Break {node}'s configuration and crash it"), inputs));
-        actions.push(SuggestedAction::new(tr!("Crash {node} once"), vec![fault(node, "exit")]));
+        actions.push(SuggestedAction::new(tr!("Crash {node}"), vec![fault(node, "exit")]));
     }
     if let Some(down) = down {
         actions.push(SuggestedAction::new(

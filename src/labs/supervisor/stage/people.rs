@@ -115,18 +115,17 @@ pub fn draw_client(sheet: &mut Sheet, facts: &Facts, cards: &[Rect]) {
         }
     }
     let all = |sign| facts.processes.iter().all(|it| it.service == Some(sign));
+    let is_any_served = facts.processes.iter().any(|it| it.service == Some(Sign::Right));
     let has_failed = sheet.scene().service.failed;
     let note = stopped_note(sheet, CLIENT).unwrap_or(match has_failed {
-        true if facts.processes.iter().any(|it| it.service == Some(Sign::Right)) => {
-            (tr!("Partly served"), Tone::Bad)
-        }
+        true if is_any_served => (tr!("Partly served"), Tone::Bad),
         true if sheet.is_wide() => (tr!("His requests fail"), Tone::Quiet),
         true => (tr!("Requests fail"), Tone::Bad),
         false if all(Sign::Right) => (tr!("Is served"), Tone::Good),
         false => (tr!("Waits"), Tone::Quiet),
     });
     // The crosses on his line already show a total outage.
-    let sign = (has_failed && !all(Sign::Wrong)).then_some(Sign::Wrong);
+    let sign = (has_failed && is_any_served).then_some(Sign::Wrong);
     let name = if all(Sign::Wrong) { "Ben" } else { tr!("Ben, the client") };
     sheet.node(CLIENT, area, |sheet| {
         let style = sheet.title_style(Tone::Plain);

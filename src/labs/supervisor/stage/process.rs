@@ -79,11 +79,13 @@ pub fn draw(sheet: &mut Sheet, process: &Process, card: Rect) {
             (&note, Tone::Quiet),
         );
         let style = bold(17.0, palette(tone).text).centred();
-        sheet.text(
-            disc.moved(0.0, if is_label_inside { 6.0 } else { radius + 24.0 }),
-            state,
-            style,
-        );
+        let (y, reason) = match is_label_inside {
+            // Translators: follows "Stopped", where a cut link hides the supervisor's order.
+            true if process.is_cut_off => (-4.0, tr!("by order")),
+            true => (6.0, ""),
+            false => (radius + 24.0, ""),
+        };
+        sheet.caption(disc.moved(0.0, y), state, style, (reason, Tone::Quiet));
     } else if card.width() > 70.0 {
         let style = sheet.title_style(Tone::Plain).centred().fit(card.width() - 8.0);
         sheet.caption(card.at(0.5, 0.46), &name, style, (state, tone));

@@ -93,7 +93,8 @@ impl<'a> Sequence<'a> {
 
     pub fn draw(&self, sheet: &mut Sheet) {
         let card = self.card;
-        sheet.card(card, if self.outage.ended_at.is_some() { Tone::Plain } else { Tone::Bad });
+        let is_fine = self.outage.ended_at.is_some() || self.process.service == Some(Sign::Right);
+        sheet.card(card, if is_fine { Tone::Plain } else { Tone::Bad });
         let at = card.offset(sheet.pick(24.0, 20.0, 20.0), sheet.pick(37.0, 22.0, 22.0));
         sheet.text(at, &LAB.node_name(self.process.node), sheet.title_style(Tone::Plain));
         self.draw_incarnation(sheet, self.first_disc, self.outage.cause);
@@ -116,7 +117,9 @@ impl<'a> Sequence<'a> {
             // Nothing can be said about the files of a machine that is down.
             let (note, tone) = self.explanation(false, true);
             let style = sheet.title_style(tone).centred().fit(card.width() - 12.0);
-            sheet.text(card.at(0.5, 0.8), &note, style);
+            let is_later = self.obstacle.is_some_and(|it| it != Obstacle::MachineDown);
+            let when = if is_later { tr!("This happened later") } else { "" };
+            sheet.caption(card.at(0.5, 0.8), &note, style, (when, Tone::Quiet));
         } else {
             self.draw_configuration(sheet);
         }
@@ -125,8 +128,10 @@ impl<'a> Sequence<'a> {
     fn draw_incarnation(&self, sheet: &mut Sheet, centre: Point, status: Status) {
         draw_disc(sheet, centre, self.radius, status, self.process.leak);
         let (text, tone) = match status {
+            Status::CannotStart if !self.process.has_bad_config => (tr!("Bad file"), Tone::Bad),
             _ if status == self.process.status => self.process.label(),
             Status::MachineDown => (tr!("Was down"), Tone::Bad),
+            Status::Paused => (tr!("Was paused"), Tone::Bad),
             _ => label(status),
         };
         let size = sheet.pick(16.0, 12.5, 12.5);
