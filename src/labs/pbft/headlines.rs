@@ -45,6 +45,7 @@ pub fn claims(spec: &PbftSpec, world: &World<Node>, requests: &RequestLog) -> Ve
         {
             claims.push(claim!(left_behind, replica))
         }
+        [replica] if behind.contains(&replica) && world.ledger().faults().count() > 1 => {}
         [replica] => claims.push(claim!(lone_view_change, replica)),
         _ => claims.push(claim!(view_change)),
     }

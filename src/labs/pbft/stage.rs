@@ -28,7 +28,7 @@ pub struct Facts {
     can_decide: bool,
     /// The primary of the latest view, even if it has stopped.
     primary: NodeId,
-    /// Whether a client waits for a request that is in no phase yet. Any votes belong to a finished one.
+    /// Whether any votes belong to a finished request, which a newer request or a fault has followed.
     pub is_outdated: bool,
 }
 
@@ -39,6 +39,7 @@ pub struct ReplicaFacts {
     pub balance: u64,
     pub has_diverged: bool,
     is_behind: bool,
+    has_executed: bool,
     /// Whether it has altered a message, even if none of the votes in the picture shows that.
     has_lied: bool,
     /// The vote that it has received from each replica.
@@ -240,6 +241,9 @@ impl<'a> StageBuilder<'a> {
             (it.state.pending_requests.is_empty() || !can_propose)
                 && !it.state.slots.contains_key(&self.sequence)
         });
+        let mut later_faults = self.world.ledger().faults().skip(1);
+        let is_over = self.spec.waiting_since == [None; 2]
+            && later_faults.any(|it| it.introduced().time > self.spec.last_execution_at);
         Facts {
             replicas: self.replica_ids.iter().map(|id| self.replica_facts(*id, phase)).collect(),
             clients: self
@@ -255,7 +259,7 @@ impl<'a> StageBuilder<'a> {
             primary: self.world.config().primary(self.spec.latest_view),
             quorum: self.world.config().quorum(),
             is_outdated: (phase_index + 1 == PHASES.len() || is_unheard)
-                && self.has_unexecuted_request()
+                && (is_over || self.has_unexecuted_request())
                 && !is_replying(self.world),
         }
     }
@@ -313,15 +317,17 @@ impl<'a> StageBuilder<'a> {
                 lie: self.replica(voter).map(|it| it.lies.for_receiver(id)),
             }
         };
+        let state = self.replica(id).map(|it| &it.state);
         ReplicaFacts {
             id,
             role: self.role(id),
-            balance: self.replica(id).map_or(0, |it| it.state.account.balance),
+            balance: state.map_or(0, |it| it.account.balance),
             has_diverged: self
                 .spec
                 .divergence
                 .is_some_and(|(_, one, other)| id == one || id == other),
             is_behind: self.replica(id).is_some_and(|it| self.spec.is_behind(it, self.world)),
+            has_executed: state.is_some_and(|it| it.last_executed >= self.sequence),
             has_lied: self.spec.active_liars.contains(&id),
             votes: self.replica_ids.iter().map(vote).collect(),
             equal_votes,

@@ -336,3 +336,52 @@ fn an_abandoned_proposal_does_not_hide_the_replies() {
     );
     assert_eq!(drawn.subject::<Facts>().phase, 3);
 }
+
+#[test]
+fn a_quorum_that_a_replica_cannot_execute_says_so() {
+    let drawn = Drawn::after(
+        "lab pbft seed=1248; 3184ms fault n1 equivocate; 4596ms slow n4 200ms; 7092ms command n1 mend; 10185ms stop",
+    );
+    assert_eq!(drawn.texts().filter(|it| it.starts_with("Not executed")).count(), 1);
+}
+
+#[test]
+fn a_slow_replica_still_needs_its_votes() {
+    let drawn = Drawn::after(
+        "lab pbft seed=9666; 3086ms slow n1 200ms; 6113ms crash c1; 7763ms cut c2 n3; 8039ms restart c1; 8039ms heal all; 8520ms stop",
+    );
+    assert_eq!(drawn.texts().filter(|it| it.ends_with("were needed")).count(), 3);
+}
+
+#[test]
+fn a_lie_that_no_card_shows_is_not_a_mere_possibility() {
+    let drawn = Drawn::after(
+        "lab pbft seed=4393; 3823ms fault n1 equivocate; 4416ms pause n4; 6528ms stop",
+    );
+    assert!(!drawn.texts().any(|it| it.starts_with("May vote")));
+}
+
+#[test]
+fn a_request_that_ended_before_a_fault_is_outdated() {
+    let drawn = Drawn::after(
+        "lab pbft seed=9994; 3541ms crash c1; 4156ms fault n4 wrong-digest; 4367ms partition c2 | n1 n2 n3 n4 c1; 6920ms stop",
+    );
+    assert!(drawn.subject::<Facts>().is_outdated);
+}
+
+#[test]
+fn an_old_answer_does_not_seem_to_come_from_a_deceived_replica() {
+    let drawn = Drawn::after(
+        "lab pbft seed=6591; 2851ms fault n1 equivocate; 4462ms partition c2 | n1 n2 n3 n4 c1; 6355ms heal all; 6839ms stop",
+    );
+    assert_eq!(drawn.texts().filter(|it| it.starts_with("got balance")).count(), 1);
+}
+
+#[test]
+fn replicas_that_disagree_have_no_blue_link() {
+    let drawn = Drawn::after(
+        "lab pbft seed=5878; 1711ms crash n2; 4889ms fault n1 equivocate; 8445ms stop",
+    );
+    let mut inks = drawn.marks().iter().map(|it| &it.ink);
+    assert!(!inks.any(|it| matches!(it, MarkShape::Outline(it) if it.edge == Paint::Special)));
+}

@@ -41,7 +41,7 @@ pub fn draw(sheet: &mut Sheet, card: Rect, replica: &ReplicaFacts, facts: &Facts
         0 => Tone::Quiet,
         _ if equal < quorum => Tone::Doubt,
         _ if replica.has_diverged => Tone::Bad,
-        _ if facts.is_outdated => Tone::Quiet,
+        _ if facts.is_outdated || !replica.has_executed => Tone::Quiet,
         _ => Tone::Good,
     };
     match replica.counts_votes() {
@@ -116,8 +116,9 @@ fn conduct(replica: &ReplicaFacts, facts: &Facts) -> &'static str {
     let has_forged = votes.clone().any(|it| it.digest == Some(Digest::Forged));
     let mut digests = votes.clone().filter_map(|it| it.digest);
     let do_votes_differ = digests.next().is_some_and(|first| digests.any(|it| it != first));
+    let is_lie_hidden = replica.has_lied && votes.clone().any(|it| it.digest.is_none());
     match votes.filter_map(|it| it.lie).find(|it| *it != Lie::Truth) {
-        _ if !replica.is_liar() && replica.id == facts.primary => tr!("Primary: proposes nothing"),
+        _ if !replica.is_liar() && replica.id == facts.primary => tr!("Primary: proposes no more"),
         _ if !replica.is_liar() => tr!("Casts no more votes"),
         Some(Lie::Forgery) if !has_forged && replica.has_lied => tr!("Has already lied"),
         Some(Lie::Forgery) if !has_forged => tr!("Will forge its next votes"),
@@ -125,6 +126,7 @@ fn conduct(replica: &ReplicaFacts, facts: &Facts) -> &'static str {
         Some(Lie::ConflictingRequest | Lie::EchoVotes) if do_votes_differ => {
             tr!("Votes for both sides")
         }
+        Some(Lie::ConflictingRequest | Lie::EchoVotes) if is_lie_hidden => tr!("Has already lied"),
         Some(Lie::ConflictingRequest | Lie::EchoVotes) => tr!("May vote for both sides"),
         Some(Lie::HighSequenceNumber) => tr!("Misnumbers its proposals"),
         Some(Lie::Silence) => tr!("Withholds votes"),
@@ -142,10 +144,12 @@ fn draw_tally(sheet: &mut Sheet, area: Rect, replica: &ReplicaFacts, facts: &Fac
         );
     }
     sheet.text(area.offset(0.0, 77.0), &equal.to_string(), bold(52.0, paint));
+    let is_done = replica.has_executed;
     let note = match facts.phase + 1 == PHASES.len() {
+        true if !is_done && equal >= quorum => tr!("Not executed here").into(),
         true if facts.is_outdated => tr!("For an earlier request").into(),
-        true => trn!(quorum, "{quorum} vote was needed", "{quorum} votes were needed"),
-        false => trn!(quorum, "A decision needs {quorum} vote", "A decision needs {quorum} votes"),
+        true if is_done => trn!(quorum, "{quorum} vote was needed", "{quorum} votes were needed"),
+        _ => trn!(quorum, "A decision needs {quorum} vote", "A decision needs {quorum} votes"),
     };
     // Translators: follows a number.
     let title = trn!(equal, "matching vote", "equal votes");

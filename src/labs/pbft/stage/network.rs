@@ -97,7 +97,7 @@ pub fn draw(sheet: &mut Sheet, facts: &Facts) {
                 );
             }
         }
-        draw_client(sheet, &seat(*client), *state, facts.can_decide);
+        draw_client(sheet, &seat(*client), *state, facts);
     }
     for (index, one) in facts.replicas.iter().enumerate() {
         for other in &facts.replicas[index + 1..] {
@@ -153,7 +153,8 @@ fn draw_link(sheet: &mut Sheet, [one, other]: [&ReplicaFacts; 2], [from, to]: [&
     let [forward, backward] = [(one, other), (other, one)].map(|(voter, hearer)| {
         let vote = &hearer.votes[usize::from(voter.id.number()) - 1];
         let is_false = vote.lie != Some(Lie::Truth) && (vote.is_odd || hearer.has_diverged);
-        (vote.is_connected && vote.digest.is_some() && hearer.counts_votes()).then_some(is_false)
+        let is_shown = vote.digest.is_some() && (is_false || !vote.is_odd);
+        (vote.is_connected && is_shown && hearer.counts_votes()).then_some(is_false)
     });
     let width = sheet.pick(14.0, 9.0, 9.0) / one.votes.len() as f64;
     let brush = match (forward, backward) {
@@ -223,13 +224,14 @@ impl ClientState {
     }
 }
 
-fn draw_client(sheet: &mut Sheet, seat: &Seat, state: ClientState, can_decide: bool) {
+fn draw_client(sheet: &mut Sheet, seat: &Seat, state: ClientState, facts: &Facts) {
     let (_, bars) = sheet.scene().requests.intervals();
     let has_harm_followed =
         bars.iter().rfind(|it| it.served() + it.harmed() > 0).is_some_and(|it| it.served() == 0);
+    let is_old = |sum| facts.replicas.iter().any(|it| it.role == Role::Behind && it.balance == sum);
     let (note, tone, sign) = match state {
-        ClientState::Served(result) if has_harm_followed || !can_decide => {
-            (tr!("last got {result}"), Tone::Quiet, None)
+        ClientState::Served(result) if has_harm_followed || !facts.can_decide || is_old(result) => {
+            (tr!("got {result} earlier"), Tone::Quiet, None)
         }
         _ => state.note(),
     };
