@@ -160,3 +160,34 @@ fn reads_do_not_confirm_the_service_while_transfers_fail() {
         assert_eq!(session.run().fact("outdated-answers", &[]), Some(true.into()), "{faults}");
     }
 }
+
+#[test]
+fn a_stuck_service_is_not_said_to_expect_more_votes() {
+    let drawn = Drawn::after(
+        "lab commit seed=3602; 3681ms cut o1 s3; 5145ms fault o1 crash-after-votes; 6313ms stop",
+    );
+    assert_eq!(count(&drawn, &["Waits for confirmation"]), 1);
+}
+
+#[test]
+fn a_finished_commit_does_not_seem_to_have_survived_later_faults() {
+    let drawn =
+        Drawn::after("lab commit seed=4; 3487ms fault s3 refuse; 4487ms cut s3 o1; 5226ms stop");
+    assert_eq!(count(&drawn, &["Voted yes", "Committed"]), 0);
+}
+
+#[test]
+fn votes_on_two_transfers_do_not_look_like_agreement() {
+    let drawn = Drawn::after(
+        "lab commit seed=717; 2772ms cut o1 s2; 3482ms partition s3 | o1 s2; 5142ms pause s3; 7466ms stop",
+    );
+    assert_eq!(count(&drawn, &["Voted yes"]), 1);
+}
+
+#[test]
+fn a_read_behind_a_lock_waits_if_a_vote_cannot_arrive() {
+    let drawn = Drawn::after(
+        "lab commit seed=4508; 3818ms fault o1 crash-after-votes; 5415ms cut s2 o1; 7768ms stop",
+    );
+    assert_eq!(count(&drawn, &["Is waiting"]), 2);
+}

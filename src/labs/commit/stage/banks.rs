@@ -153,7 +153,7 @@ fn draw_footer(sheet: &mut Sheet, branch: &Branch, area: Rect) {
     };
     if branch.is_idle {
         draw_chip(sheet, area, (tr!("No open transfer"), Tone::Pending, None));
-    } else if sheet.is_wide() {
+    } else if sheet.is_wide() && !branch.is_behind {
         draw_chip(sheet, Rect { right: area.left + 124.0, ..area }, vote);
         draw_chip(sheet, Rect { left: area.left + 130.0, ..area }, outcome_chip(branch));
     } else {
@@ -188,7 +188,7 @@ pub fn draw_exchange(sheet: &mut Sheet, facts: &Facts, areas: &Areas) {
     let is_current = |it: &&Branch| it.account.is_locked() || it.part.source == Source::OtherBank;
     let exchange =
         facts.branches.iter().filter(is_current).find_map(|it| Some((it, it.part.answer?)));
-    let exchange = exchange.filter(|_| facts.can_banks_talk);
+    let exchange = exchange.filter(|(asker, _)| facts.can_banks_talk && !asker.is_idle);
     let brush = stroke(if exchange.is_some() { Paint::Blue } else { Paint::Wire }, 2.2);
     for (from, path) in paths.iter().enumerate() {
         sheet.one_way_link((BANKS[from], BANKS[1 - from]), path, brush);

@@ -56,7 +56,7 @@ fn activity(facts: &Facts, condition: Condition) -> &'static str {
             tr!("It chose to abort")
         }
         None => tr!("No transfer starts"),
-        Some(_) if facts.will_crash => tr!("Will crash after the next votes"),
+        Some(Phase::Idle) if facts.will_crash => tr!("Will crash after the next votes"),
         Some(Phase::Idle) => tr!("Waits for the next transfer"),
         Some(Phase::Voting) => tr!("Collects the votes"),
         Some(Phase::Recovering) => tr!("Asks the banks what happened"),
