@@ -63,13 +63,14 @@ pub fn claims(
     }
     let is_calm = is_served && world.living().all(|(_, node)| judged(node, true).is_empty());
     let calm = is_calm.then(|| claim!(nobody_suspected));
-    // A cut link alone would explain the suspicion of a paused node.
-    let is_cut = suspected.iter().any(|it| world.is_cut(*it, MONITOR));
-    let claim =
-        suspicion_claim(world, suspected.clone(), &judged(monitor, false)).map(|it| match it.id {
-            "pause_suspected" if is_cut => claim!(suspected_without_crash, nodes = suspected),
-            _ => it,
-        });
+    // The cut would seem to explain what a pause, an earlier crash or a stopped spare has done.
+    let has_second_cause = |node: &NodeId| match world.condition(*node) {
+        Some(Condition::Up) if !is_up(SPARE) => !has_failed && !owns(world, *node, *node),
+        Some(Condition::Up) => taken_over.contains(node) && !replaced_alive.contains(node),
+        condition => condition != Some(Condition::Down),
+    };
+    let is_clear = !suspected.iter().any(|it| world.is_cut(*it, MONITOR) && has_second_cause(it));
+    let claim = suspicion_claim(world, suspected, &judged(monitor, false)).filter(|_| is_clear);
     calm.into_iter().chain(claim).collect()
 }
 

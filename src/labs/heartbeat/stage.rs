@@ -60,7 +60,7 @@ pub struct Row {
     pub is_taken_over: bool,
     /// Whether valid writes are bound for a slow store, or the owner is too slow to serve the shard.
     has_late_writes: bool,
-    /// Whether the node owns its shard or is trusted, but its link to the store is cut.
+    /// Whether the node owns its shard or is trusted, but its link to a working store is cut.
     is_cut_from_store: bool,
     token: FencingToken,
 }
@@ -121,7 +121,8 @@ matches!(flight.fate, Travelling | Waiting)
             is_taken_over: is_owner(SPARE),
             has_late_writes: has_backlog || is_late(node) || is_late(SPARE),
             is_cut_from_store: (is_owner(node) || is_suspected == Some(false))
-                && world.is_cut(node, STORE),
+                && world.is_cut(node, STORE)
+                && world.is_prompt(STORE),
             token,
         }
     }

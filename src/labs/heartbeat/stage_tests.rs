@@ -221,3 +221,15 @@ fn suspecting_a_running_owner_remains_an_error() {
         assert_eq!(after(&format!("{lines}; 4s stop")).scene.error.is_some(), has_error, "{lines}");
     }
 }
+
+#[test]
+fn a_slowdown_does_not_explain_the_silence_of_a_cut() {
+    let drawn = after("1s slow n1 200ms; 2s cut n1 m1; 4s heal all; +1ms stop");
+    assert!(drawn.texts().any(|it| it == "But it runs"));
+}
+
+#[test]
+fn a_cut_link_does_not_explain_a_shard_of_a_stopped_store() {
+    let drawn = after("1s pause s1; 2s cut n2 s1; 4s stop");
+    assert!(drawn.texts().all(|it| it != "Link cut"));
+}

@@ -132,8 +132,7 @@ fn draw_verdict(sheet: &mut Sheet, facts: &Facts, row: &Row, cell: Rect) {
     }
     let note = match (row.is_suspected, row.state) {
         _ if cell.height() < TALL_ROW => "",
-        (Some(true), NodeState::Works | NodeState::CutOff) => tr!("But it runs"),
-        (Some(true), NodeState::Slow) => tr!("It is only slow"),
+        (Some(true), state) if state.is_running() => tr!("But it runs"),
         (Some(true), NodeState::Paused) => tr!("It is paused"),
         (Some(false), NodeState::Crashed) => tr!("But it is down"),
         (Some(false), NodeState::Paused) => tr!("But it is paused"),
