@@ -20,7 +20,8 @@ pub fn claims(
     requests: &RequestLog,
     results: &[DetectorResult],
 ) -> Vec<Claim> {
-    if world.condition(MONITOR) != Some(Condition::Up) {
+    let is_up = |node| world.condition(node) == Some(Condition::Up);
+    if !is_up(MONITOR) {
         return vec![claim!(monitor_stopped)];
     }
     if world.node(MONITOR).is_none() {
@@ -38,7 +39,7 @@ pub fn claims(
         .any(|at| world.now().since(at) <= FALSE_ALARM_DISPLAY_TIME);
     let alarms: u64 = results.iter().map(|it| it.false_alarms).sum();
     let is_reached_indirectly = |node: NodeId| {
-        world.condition(node) == Some(Condition::Up)
+        is_up(node)
             && results.iter().any(|it| it.hears_indirectly)
             && !detector_suspects(world, DetectorKind::Probe, world.config().setting_index(), node)
     };
@@ -46,6 +47,8 @@ pub fn claims(
     let are_notable =
         alarms >= NOTABLE_FALSE_ALARMS && silent.iter().all(|it| world.node(*it).is_none());
     match least_suspected {
+        // The slowdown would seem to be the reason why no heartbeats arrive.
+        Some((_, node)) if is_up(node) && !world.is_prompt(node) => Vec::new(),
         Some((0, node)) => vec![claim!(undetected, node)],
         Some((count, node)) if count + 1 == results.len() && is_reached_indirectly(node) => {
             vec![claim!(only_probe_trusts, node)]

@@ -487,3 +487,37 @@ fn a_sound_setup_is_not_blamed_for_a_slow_monitor() {
     );
     assert!(drawn.scene.faults.iter().all(|it| it.introduced().step > 0));
 }
+
+#[test]
+fn a_later_silence_does_not_tell_who_noticed_a_fault_first() {
+    let ranks =
+        |lines| after(&format!("{lines}; 5s stop")).texts().any(|it| it.ends_with("first?"));
+    let runs = [
+        "1s crash n1",
+        "1s slow n1 200ms",
+        "1s slow n1 200ms; 4s crash n1",
+        "1s pause n1; 3s crash n1",
+    ];
+    assert_eq!(runs.map(ranks), [true, false, false, false]);
+}
+
+#[test]
+fn a_cut_does_not_seem_to_be_a_lossy_network() {
+    let has_loss = |lines| after(&format!("{lines}; 4s stop")).texts().any(|it| it.contains('%'));
+    let runs = ["1s link n1 m1 loss=50%", "1s cut n1 m1; 2s heal all; 2s crash m1; 3s restart m1"];
+    assert_eq!(runs.map(has_loss), [true, false]);
+}
+
+#[test]
+fn a_slow_node_does_not_seem_to_keep_the_interval() {
+    for node in ["n1", "n2"] {
+        let drawn = after(&format!("1s slow n1 200ms; 4s crash {node}; 5s stop"));
+        assert!(drawn.texts().all(|it| !it.contains("every")), "{node}");
+    }
+}
+
+#[test]
+fn a_restarted_monitor_does_not_tell_who_noticed_a_crash_first() {
+    let drawn = after("1s crash n1; 2s crash m1; 3s restart m1; 5s stop");
+    assert!(drawn.texts().all(|it| !it.ends_with("first?")));
+}

@@ -28,6 +28,8 @@ pub struct Trace {
     /// Number of heartbeats that the network has lost. Like `sent`, it covers the whole run.
     pub lost: u64,
     pub sent: u64,
+    /// Whether a cut link has caused any of the losses.
+    pub was_cut: bool,
     newest: Option<Beat>,
     answered_period: Option<u64>,
 }
@@ -70,6 +72,14 @@ pub enum AlarmKind {
 impl Silence {
     pub fn is_crash(&self) -> bool {
         matches!(self.fault, Some((NodeState::Crashed, _)))
+    }
+
+    /// Returns whether the order of the alarms tells who noticed the fault first.
+    pub fn is_race(&self) -> bool {
+        let follows =
+            |onset| self.alarms.iter().all(|it| it.0 >= onset || it.2 == AlarmKind::False);
+        !self.follows_restart
+            && self.fault.is_some_and(|(state, onset)| state != NodeState::Slow && follows(onset))
     }
 
     /// Returns whether the monitor's lag has delayed every alarm, or may still do so.
@@ -123,6 +133,7 @@ impl Trace {
             crash: None,
             lost: 0,
             sent: 0,
+            was_cut: false,
             newest: None,
             answered_period: None,
         }
@@ -135,14 +146,15 @@ impl Trace {
         if last.node == Some(node) {
             for (flight, _) in world.last_sent().filter(|(_, it)| matches!(it, Msg::Heartbeat(_))) {
                 Rc::make_mut(trace).add_sent(now, flight.fate);
+                Rc::make_mut(trace).was_cut |= world.is_cut(node, MONITOR);
             }
         } else if last.node == Some(MONITOR)
             && let Some(Node::Monitor(monitor)) = world.node(MONITOR)
             && let Some(watched) = monitor.monitored_node(node)
         {
             if last.happening == StepKind::Start {
-                *trace =
-                    Rc::new(Trace { lost: trace.lost, sent: trace.sent, ..Trace::new(node, now) });
+                let Trace { lost, sent, was_cut, .. } = **trace;
+                *trace = Rc::new(Trace { lost, sent, was_cut, ..Trace::new(node, now) });
             } else if watched.newest_heartbeat != trace.newest {
                 Rc::make_mut(trace).add_received(watched.newest_heartbeat, world);
             }

@@ -60,17 +60,17 @@ fn draw_caption(sheet: &mut Sheet, facts: &Facts, shown: &Watched) {
         count => trn!(count, "One node", "{count} nodes"),
     };
     sheet.text(xy(1.0, 20.0), &title, sheet.title_style(Tone::Plain));
-    let (lost, sent) = facts
-        .nodes
-        .iter()
-        .fold((0, 0), |(lost, sent), it| (lost + it.trace.lost, sent + it.trace.sent));
-    let is_beating = shown.state != NodeState::Slow
+    let traces = || facts.nodes.iter().map(|it| &it.trace);
+    let (lost, sent) = traces().fold((0, 0), |(lost, sent), it| (lost + it.lost, sent + it.sent));
+    let is_lossy = lost > 0 && !traces().any(|it| it.was_cut);
+    let is_beating = facts.nodes.iter().all(|it| it.state != NodeState::Slow)
+        && !shown.trace.earlier.iter().any(|it| matches!(it.fault, Some((NodeState::Slow, _))))
         && facts.nodes.iter().any(|it| matches!(it.state, NodeState::Works | NodeState::CutOff));
     let percent = ((100 * lost + sent / 2) / sent.max(1)).max(1);
     let notes = [
         is_beating.then(|| tr!("A heartbeat every {interval}", interval = facts.interval)),
         // Translators: the share of all heartbeats.
-        (lost > 0).then(|| tr!("Network loss so far: {percent} %")),
+        is_lossy.then(|| tr!("Network loss so far: {percent} %")),
     ];
     for (note, y) in notes.iter().flatten().zip([44.0, 65.0]) {
         sheet.text(xy(1.0, y), note, sheet.note_style(Tone::Quiet));

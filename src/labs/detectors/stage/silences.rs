@@ -122,6 +122,8 @@ impl<'a> Window<'a> {
 
     fn draw(&self, sheet: &mut Sheet) {
         let (question, paint) = match (self.silence.fault, self.silence.end) {
+            (Some(_), None) if !self.silence.is_race() => (tr!("Who suspects it?"), Paint::Seen),
+            (Some(_), _) if !self.silence.is_race() => (tr!("Who suspected it?"), Paint::Seen),
             (Some(_), None) => (tr!("Who notices first?"), Paint::Seen),
             (Some(_), Some(_)) => (tr!("Who noticed first?"), Paint::Seen),
             (None, Some(_)) => (tr!("Who is fooled?"), Paint::Doubt),
