@@ -5,7 +5,9 @@ use faultline_sim::{Claim, Condition, Fact, World, claim};
 use crate::message::{Name, Vote};
 use crate::node::Node;
 use crate::proposer::{Phase, acceptor_ids};
-use crate::spec::{PaxosSpec, Setback, agent_of, agents_without_quorum, holders, is_running};
+use crate::spec::{
+    DEADLINE, PaxosSpec, Setback, agent_of, agents_without_quorum, holders, is_running,
+};
 
 pub fn claims(spec: &PaxosSpec, world: &World<Node>) -> Vec<Claim> {
     let config = world.config();
@@ -101,7 +103,12 @@ pub fn fact(fact: &str, arguments: &[Fact], spec: &PaxosSpec, world: &World<Node
     let (config, history) = (world.config(), &spec.history);
     let name =
         Name::BOTH.into_iter().find(|it| arguments.first().and_then(Fact::text) == Some(it.text()));
+    let mut waits = spec.clients.iter().filter_map(|it| Some(world.now().since(it.waiting_since?)));
     Some(match fact {
+        // Start-up postpones the first deadline by one step, so only the log knows whether it has passed.
+        "waiting-users" if waits.any(|it| it >= DEADLINE && it < DEADLINE + config.latency) => {
+            return None;
+        }
         "waiting-users" if !world.is_network_manual() => spec.delayed_count(world).into(),
         "rare-requests" => true.into(),
         // An impaired agent delays nobody until its client asks again.

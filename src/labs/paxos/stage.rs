@@ -78,7 +78,7 @@ pub struct Sale {
     has_majority_quorums: bool,
     told: [Option<Name>; 2],
     failing_clients: u32,
-    /// Whether a client has asked again, and its agent has stopped.
+    /// Whether a client has asked again, its agent has stopped, and the other client is not delayed.
     has_unheard_repeat: bool,
 }
 
@@ -120,7 +120,7 @@ impl Sale {
             failing_clients: requests.service().failing,
             has_unheard_repeat: spec.clients.iter().zip(Name::BOTH).any(|(it, name)| {
                 it.told.is_some() && it.waiting_since.is_some() && !is_running(world, name)
-            }),
+            }) && spec.delayed_count(world) < 2,
         }
     }
 

@@ -2,6 +2,7 @@
 
 use faultline_kit::Setup;
 use faultline_picture::{ClickAction, Layout, fit_drawing_to_area};
+use faultline_play::headline::ServedCount;
 use faultline_play::story::Story;
 use faultline_play::{Limits, Outcome, Script, run_script};
 use faultline_sim::{Input, Time};
@@ -209,7 +210,8 @@ fn the_board_keeps_the_last_round_of_a_crashed_agent() {
 fn the_picture_says_when_rounds_are_left_out() {
     for (end, is_partial) in [("5s", false), ("9s", true)] {
         let drawn = Drawn::after(&format!("lab paxos seed=1; {end} stop"));
-        assert_eq!(drawn.texts().any(|it| it.starts_with("Rounds shown: 4 of")), is_partial);
+        let note = drawn.texts().find(|it| it.starts_with("Rounds"));
+        assert_eq!(note, is_partial.then_some("Rounds not shown: 3"));
     }
 }
 
@@ -284,4 +286,24 @@ fn the_count_is_unconfirmed_while_an_idle_agent_is_impaired() {
 fn the_picture_does_not_call_a_replaced_name_an_answer() {
     let drawn = Drawn::after("lab paxos seed=1; 3s stop");
     assert!(!drawn.texts().any(|it| it == "Told Ben:"));
+}
+
+#[test]
+fn a_client_in_the_picture_is_not_counted_as_served_at_its_deadline() {
+    let end = play("lab paxos seed=8676; 1353ms crash p1; 5565ms restart p1; 6074ms stop");
+    assert_eq!(ServedCount::new(&*end.run, &end.scene()).served, 1);
+}
+
+#[test]
+fn the_picture_does_not_speak_of_one_request_while_two_wait() {
+    let drawn = Drawn::after("lab paxos seed=1; 3s crash p1; 4s crash p2; 6s stop");
+    assert!(!drawn.texts().any(|it| it == "A new request waits"));
+}
+
+#[test]
+fn the_picture_singles_out_an_acceptor_only_if_it_binds_the_rival() {
+    let has_link = |end| {
+        Drawn::after(&format!("lab paxos seed=1; {end}")).texts().any(|it| it.contains("in both"))
+    };
+    assert_eq!(["3s stop", "1220ms crash p2; 5s stop"].map(has_link), [true, false]);
 }

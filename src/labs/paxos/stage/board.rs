@@ -73,10 +73,10 @@ impl<'a> Board<'a> {
                 }
             });
         }
-        let (shown, total) = (self.rounds.len() as u64, self.sale.rounds_started);
-        if shown < total && sheet.is_wide() {
+        let count = self.sale.rounds_started - self.rounds.len() as u64;
+        if count > 0 && sheet.is_wide() {
             let at = xy(6.0, self.areas.board.top - 6.0);
-            sheet.text(at, &tr!("Rounds shown: {shown} of {total}"), sheet.note_style(Tone::Quiet));
+            sheet.text(at, &tr!("Rounds not shown: {count}"), sheet.note_style(Tone::Quiet));
         }
         for index in self.rounds.len()..2 {
             let cells: Vec<Rect> = self
@@ -143,7 +143,9 @@ impl<'a> Board<'a> {
 
     fn acceptor_note(&self, sheet: &Sheet, id: NodeId, acceptor: &Acceptor) -> (String, Tone) {
         let is_link = sheet.is_revealed()
-            && self.report.is_some_and(|(_, from, vote)| from == id && self.sale.choices == [vote]);
+            && self.report.is_some_and(|(round, from, vote)| {
+                from == id && self.sale.choices == [vote] && Name::of_round(round) != vote.name
+            });
         match acceptor.accepted {
             None if self.sale.erased.contains(&id) => (tr!("disk erased").into(), Tone::Bad),
             None => (tr!("accepted nothing").into(), Tone::Quiet),
