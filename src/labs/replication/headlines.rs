@@ -29,7 +29,7 @@ pub fn claim(spec: &ReplicationSpec, world: &World<Node>, requests: &RequestLog)
             && !requests.service().failed
             && spec.conflict.is_none()
         {
-            return Some(claim!(several_unavailable, missing, quorum, all));
+            return Some(claim!(several_unavailable, missing));
         }
     }
     if requests.waiting(world.now()) > 0 && !requests.service().failed {

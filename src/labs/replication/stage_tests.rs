@@ -228,3 +228,14 @@ fn a_correct_read_does_not_seem_to_miss_a_later_write() {
     );
     assert!(!quorums(&drawn).read.as_ref().unwrap().is_current);
 }
+
+#[test]
+fn an_unsent_write_does_not_explain_what_a_cut_has_lost() {
+    for run in [
+        "seed=3219; 2573ms cut c1 n1; 5458ms crash c2; 8241ms stop",
+        "seed=6576; 2911ms partition n1 | n2 n3 n4 n5 c1 c2; 5861ms pause c2; 7943ms heal all; 8478ms stop",
+    ] {
+        let drawn = Drawn::after(&format!("lab replication {run}"));
+        assert!(!drawn.texts().any(|it| it.contains("not sent")), "{run}");
+    }
+}

@@ -228,11 +228,13 @@ fn write_caption(facts: &Facts, quorums: &Quorums) -> (String, String, Tone) {
             Tone::Bad,
         );
     }
+    let lacks_more =
+        facts.replicas.iter().any(|it| it.role != Role::Down && it.newest.number + 1 < number);
     let note = match facts.replicas.iter().filter(|it| it.newest.number < number).count() {
         // A replica with a newer write may have skipped this one.
         _ if has_newer(&facts.replicas, number) => String::new(),
         0 => tr!("It has reached every replica").into(),
-        _ if quorums.is_propagation_pending => {
+        _ if quorums.is_propagation_pending && !lacks_more => {
             tr!("The client has not sent it to the rest yet").into()
         }
         _ => String::new(),
