@@ -6,7 +6,7 @@ mod curve;
 mod frame;
 
 use faultline_kit::detection::phi::{Phi, Settings};
-use faultline_kit::detection::stage::brief;
+use faultline_kit::detection::stage::{brief, has_backlog};
 use faultline_picture::heartbeats::{NodeState, draw_users};
 use faultline_picture::{Sheet, Subject, Tone};
 use faultline_sim::{NodeId, Service, Span, World, tr};
@@ -40,6 +40,7 @@ pub struct Sender {
     state: NodeState,
     pub is_stalled: bool,
     has_altered_link: bool,
+    has_unread_heartbeats: bool,
     is_suspected: bool,
     reading: Option<Reading>,
 }
@@ -122,6 +123,9 @@ impl Facts {
                     .ledger()
                     .faults()
                     .any(|it| it.present && it.what.starts_with(&link)),
+                has_unread_heartbeats: has_backlog(world, MONITOR, config.interval)
+                    && !world.is_cut(node, MONITOR)
+                    && world.flights().any(|(it, _)| it.from == node),
                 is_suspected,
                 reading,
             }
@@ -173,7 +177,7 @@ impl Subject for Facts {
         let areas = sheet.pick(&areas::WIDE, &areas::COMPACT, &areas::UPRIGHT);
         let shown = self.shown(sheet.selected_node());
         let node = shown.map(|(it, _)| it.node);
-        frame::draw_monitor(sheet, node, areas);
+        frame::draw_monitor(sheet, shown.map(|(it, _)| it), areas);
         frame::draw_nodes(sheet, self, node, areas);
         sheet.part(&["curve"], areas.plot.union(&areas.gaps), |sheet| match shown {
             Some((sender, reading)) => curve::draw(sheet, self, sender, reading, areas),

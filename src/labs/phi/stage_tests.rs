@@ -154,3 +154,11 @@ fn trust_in_a_running_node_is_not_named_as_the_error() {
         |fault| after(&format!("2s {fault}; +1ms stop")).scene.error.unwrap().contains("trust");
     assert_eq!(["crash n1", "cut n1 m1"].map(names_trust), [true, false]);
 }
+
+#[test]
+fn the_caption_asks_about_silence_only_if_no_heartbeat_waits() {
+    let asks = |lines| after(lines).texts().any(|it| it.contains("silence"));
+    assert!(!asks("1s slow m1 200ms; 4s stop"));
+    assert!(!asks("1s slow m1 200ms; 3s crash n3; 6s stop"));
+    assert!(asks("1s crash n3; 2s slow m1 200ms; 6s stop"));
+}

@@ -12,11 +12,13 @@ use crate::spec::{FalseAlarms, MONITOR};
 /// Maximum number of nodes that have room for their full captions.
 const CAPTIONED_NODES_MAX: usize = 5;
 
-pub fn draw_monitor(sheet: &mut Sheet, shown: Option<NodeId>, areas: &Areas) {
+pub fn draw_monitor(sheet: &mut Sheet, shown: Option<&Sender>, areas: &Areas) {
     sheet.node(MONITOR, areas.monitor, |sheet| {
         sheet.card(areas.monitor, Tone::Plain);
-        let note = shown
-            .map(|it| tr!("How unusual is {name}'s silence?", name = LAB.node_in_sentence(it)));
+        let note = shown.map(|it| match LAB.node_in_sentence(it.node) {
+            name if it.has_unread_heartbeats => tr!("Reads {name}'s heartbeats late"),
+            name => tr!("How unusual is {name}'s silence?"),
+        });
         let at = areas.monitor.offset(24.0, sheet.pick(34.0, 20.0, 20.0));
         sheet.caption(
             at,
