@@ -342,3 +342,26 @@ fn the_cut_of_a_server_does_not_seem_to_silence_the_users() {
     );
     assert!(drawn.texts().any(|it| it.contains("has a cut link")));
 }
+
+#[test]
+fn timeouts_that_go_on_are_not_called_earlier() {
+    let drawn = Drawn::after(
+        "lab prevention seed=2356; 3623ms crash c1; 4112ms slow g1 200ms; 6036ms restart c1; 7575ms stop",
+    );
+    assert!(!drawn.texts().any(|it| it.contains("Earlier")));
+}
+
+#[test]
+fn a_one_way_cut_is_not_given_the_wrong_direction() {
+    assert!(!shows("2s cut g1 s1; 5s", "to the router"));
+}
+
+#[test]
+fn a_gate_that_cannot_compare_promises_nothing() {
+    assert_eq!(["6s", "3s pause s1; 6s"].map(|it| shows(it, "Stops a version")), [true, false]);
+}
+
+#[test]
+fn a_crashed_review_does_not_seem_to_have_halted_the_version() {
+    assert!(!shows("1900ms crash r1; 4s", "Halted"));
+}

@@ -25,7 +25,7 @@ pub fn draw(sheet: &mut Sheet, areas: &Areas, release: &Release) {
 fn draw_router(sheet: &mut Sheet, areas: &Areas, release: &Release) {
     let (area, users) = (areas.router, release.new_users);
     let tone = if users > 0 { release.tone() } else { Tone::Quiet };
-    let brush = if users > 0 {
+    let brush = if users > 0 && release.groups[0].is_connected {
         stroke(palette(tone).line, sheet.pick(4.0, 2.5, 2.5))
     } else {
         Brush::RESERVED
@@ -145,7 +145,7 @@ fn draw_server(sheet: &mut Sheet, area: Rect, margin: f64, group: &Group, was_us
         (Condition::Paused, false, true) if !was_used => tr!("{name} (not in use) is paused"),
         (Condition::Down, ..) => tr!("{name} has crashed"),
         (Condition::Paused, ..) => tr!("{name} is paused"),
-        (_, true, true) if group.is_server_cut_off => tr!("{name} has a cut link to the router"),
+        (_, true, true) if group.is_server_cut_off => tr!("{name} has a cut link with the router"),
         (.., true) if sheet.condition(USERS) != Condition::Up => tr!("They send nothing").into(),
         (_, true, true) if gets_nothing => tr!("{name} runs, but they are not served"),
         (_, false, true) if gets_nothing => tr!(
@@ -153,7 +153,7 @@ fn draw_server(sheet: &mut Sheet, area: Rect, margin: f64, group: &Group, was_us
             used = LAB.node_in_sentence(SERVERS[1 - server_index(group.server)]),
             unused = LAB.node_in_sentence(group.server)
         ),
-        (.., true) if group.has_timeouts => tr!("Earlier requests got no answer in time").into(),
+        (.., true) if group.has_timeouts => tr!("Some requests got no answer in time").into(),
         (_, true, true) => tr!("{name} gives them version {version}"),
         (_, true, false) => tr!("Version {version} · {name}"),
         (_, false, true) => tr!("They have version {version}. {name} is idle."),

@@ -178,7 +178,7 @@ fn draw_check(sheet: &mut Sheet, areas: &Areas, release: &Release, index: usize)
             )
         }
         Some(passed) if passed > index => (tr!("Passed"), Tone::Special),
-        _ if sheet.condition(RELEASE_SERVICE) != Condition::Up => (tr!("Halted"), Tone::Bad),
+        _ if sheet.condition(RELEASE_SERVICE) != Condition::Up => (tr!("Inactive"), Tone::Bad),
         Some(passed) if passed == index => (tr!("Checking"), Tone::Doubt),
         _ => (tr!("Ready"), Tone::Quiet),
     };
@@ -227,7 +227,7 @@ fn draw_gate(sheet: &mut Sheet, areas: &Areas, release: &Release) {
         }
         _ if is_open => (tr!("The gate is open"), tr!("state of a gate" => "Open"), Tone::Plain),
         _ if sheet.condition(RELEASE_SERVICE) != Condition::Up => {
-            (tr!("The gate is halted"), tr!("Halted"), Tone::Bad)
+            (tr!("The gate is halted"), tr!("Inactive"), Tone::Bad)
         }
         _ if !release.gets_counts => (tr!("The gate gets no data"), tr!("Gets no data"), Tone::Bad),
         RolloutPhase::Canary if release.new_users > 0 && release.groups[1].is_connected => {
@@ -257,6 +257,7 @@ fn draw_gate(sheet: &mut Sheet, areas: &Areas, release: &Release) {
         }
         _ if is_open => tr!("It saw no clear difference in the canary").into(),
         _ if is_at_gate && release.new_users == 0 => tr!("The canary has not started yet").into(),
+        Tone::Plain if is_at_gate => String::new(),
         _ if !sheet.is_revealed() || tone == Tone::Bad => String::new(),
         _ => tr!("Stops a version once bad luck is ruled out").into(),
     };
