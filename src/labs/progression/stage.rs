@@ -101,6 +101,8 @@ pub struct ServiceView {
     is_leaking: bool,
     /// Whether answers of the order service reach the website.
     pub is_heard: bool,
+    /// Whether the website gets visits, or still waits for an answer.
+    is_needed: bool,
 }
 
 impl Shop {
@@ -310,6 +312,7 @@ impl ServiceView {
             is_slow: !world.is_prompt(ORDER_SERVICE),
             is_leaking: takes_orders && defect.is_some_and(|it| !it.is_fixed && is_triggered(it)),
             is_heard,
+            is_needed: blocked > 0 || world.reaches(PEOPLE, WEBSITE),
         }
     }
 

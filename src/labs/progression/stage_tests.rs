@@ -403,3 +403,21 @@ fn an_open_path_is_not_said_to_deliver_no_pages() {
     );
     assert!(drawn.texts().all(|it| !it.contains("No pages arrive")));
 }
+
+#[test]
+fn no_answer_is_missing_if_no_order_was_sent() {
+    for fault in ["cut c1 w1", "pause c1"] {
+        assert!(!shows(&format!("1s {fault}; 2s pause s1; 4s"), "No answers"), "{fault}");
+    }
+}
+
+#[test]
+fn past_double_sales_are_not_said_to_go_on() {
+    let lines = "1s fault s1 race-condition; 1s set rate 40; 3s set rate 4; 7s";
+    assert!(shows(lines, "Sold articles twice"));
+}
+
+#[test]
+fn people_who_wait_are_not_implied_to_be_served() {
+    assert!(!after("1s slow w1 200ms; 5s").texts().any(|it| it.contains("not served")));
+}

@@ -68,7 +68,7 @@ fn status(sheet: &Sheet, service: &ServiceView) -> (String, Tone) {
         _ if rate == 0.0 => return (tr!("No orders arrive").into(), Tone::Quiet),
         _ if !service.is_heard => tr!("Its answers are lost"),
         (_, Some(FailureEffect::SellsTwice)) if service.has_unfixed_defect() => {
-            tr!("Sells articles twice")
+            tr!("Sold articles twice")
         }
         (_, Some(FailureEffect::RefusesDamaged | FailureEffect::RefusesWhenFull)) => {
             tr!("Refuses orders")
@@ -110,11 +110,14 @@ fn draw_orders(sheet: &mut Sheet, areas: &Areas, service: &ServiceView, status: 
     let answer = match status {
         _ if refuses_all => Some((Tone::Bad, Glyph::Cross)),
         Tone::Good => Some((Tone::Good, Glyph::Check)),
+        // A race spoils only some of the orders.
+        _ if service.measured_kind().effect == FailureEffect::SellsTwice => None,
         _ => service.is_heard.then_some((Tone::Doubt, Glyph::Alert)),
     };
     // The belt moves at a constant speed, and a higher rate fills more of its places.
     let stride = match service.order_rate.ceil() as u64 {
         0 => return,
+        1 if sheet.is_wide() => 12,
         1..4 => 6,
         4..8 => 3,
         8..14 => 2,
@@ -173,7 +176,9 @@ fn draw_outlet(sheet: &mut Sheet, areas: &Areas, service: &ServiceView) {
         [end.moved(-28.0, 0.0), end.moved(-8.0, 0.0)],
         [areas.service.bottom + 8.0, areas.website.top - 6.0].map(|y| xy(areas.valve, y)),
     );
-    if service.hangs || !service.is_heard && stopped_note(sheet, WEBSITE).is_none() {
+    if service.hangs
+        || !service.is_heard && service.is_needed && stopped_note(sheet, WEBSITE).is_none()
+    {
         sheet.arrow(&path, stroke(Paint::Bad, 2.0 + areas.scale));
         if let Some((x, y)) = sheet.pick(Some((-8.0, 6.0)), None, Some((-16.0, 18.0))) {
             let style = bold(sheet.pick(16.0, 13.0, 13.0), Paint::BadInk).right();

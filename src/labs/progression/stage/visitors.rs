@@ -1,5 +1,6 @@
 //! The website with its threads, the second server, and the people.
 
+use faultline_kit::scene::SceneExt;
 use faultline_picture::{
     Brush, Paint, Rect, Sheet, Sign, Tone, bold, fill, palette, regular, stroke, xy, xywh,
 };
@@ -134,14 +135,7 @@ fn group_note(sheet: &Sheet, states: &[Visitor], is_passable: bool) -> (String, 
             trn!(waiting, "{waiting} of {GROUP_SIZE} waiting", "{waiting} of {GROUP_SIZE} waiting"),
             Tone::Doubt,
         ),
-        (unserved, _) => (
-            trn!(
-                unserved,
-                "{unserved} of {GROUP_SIZE} not served",
-                "{unserved} of {GROUP_SIZE} not served"
-            ),
-            Tone::Bad,
-        ),
+        (count, _) => (trn!(count, "A visit has failed", "Visits have failed"), Tone::Bad),
     }
 }
 
@@ -184,6 +178,9 @@ fn draw_group(sheet: &mut Sheet, areas: &Areas, shop: &Shop, group: usize) {
         (true, _) => [website.bottom + 8.0, area.top - 6.0].map(|y| xy(areas.valve, y)),
         (false, _) => [xy(website.right + margin, y), xy(area.left - margin, y)],
     };
-    sheet.arrow(&path, stroke(palette(panel_tone).line, 1.0 + 2.0 * areas.scale));
+    // The mark of a one-way cut has its own arrows.
+    if sheet.scene().is_cut(PEOPLE, WEBSITE) == sheet.scene().is_cut(WEBSITE, PEOPLE) {
+        sheet.arrow(&path, stroke(palette(panel_tone).line, 1.0 + 2.0 * areas.scale));
+    }
     sheet.stream_lane((WEBSITE, PEOPLE), &path, fill(Paint::None), shop.service.order_rate as u64);
 }
