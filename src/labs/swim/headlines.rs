@@ -40,9 +40,15 @@ pub fn claims(world: &World<Node>, requests: &RequestLog, trace: &GossipTrace) -
     claims.extend(restarted.filter(|node| doubts(*node) == 0).map(|node| claim!(back, node)));
     let others: Vec<NodeId> =
         suspected.iter().copied().filter(|it| !declared.contains(it)).collect();
-    if let (&[node], 1..=3) = (&declared[..], others.len()) {
+    // A slow member keeps verdicts long after they were refuted.
+    let prompt = running.iter().filter(|it| world.is_prompt(**it)).filter_map(|it| world.node(*it));
+    let has_verdict = !declared.is_empty()
+        && prompt
+            .flat_map(|it| &it.members)
+            .any(|it| it.status == MemberStatus::Failed && declared.contains(&it.node));
+    if let (true, &[node], 1..=3) = (has_verdict, &declared[..], others.len()) {
         claims.push(claim!(declared_and_suspected, node, nodes = others));
-    } else if !declared.is_empty() {
+    } else if has_verdict {
         // An isolated member declares all others failed, which matters less than their verdict on it.
         let support = |node: &NodeId| votes(*node, MemberStatus::Failed);
         // The verdict on a member that has just restarted was right at the time.
@@ -65,7 +71,9 @@ pub fn claims(world: &World<Node>, requests: &RequestLog, trace: &GossipTrace) -
         claims.push(claim!(running_but_suspected, nodes = suspected));
     }
     let absent = trace.stopped_member(world).or(stopped.first().copied());
-    if let Some(node) = absent.filter(|_| !running.is_empty()) {
+    // Doubts from before a crash or pause are not its detection.
+    let is_news = trace.informed.is_empty() || trace.informed.iter().any(|it| !it.is_early);
+    if let Some(node) = absent.filter(|_| is_news && !running.is_empty()) {
         let is_down = world.condition(node) == Some(Condition::Down);
         let is_declared = votes(node, MemberStatus::Failed) == running.len();
         claims.push(match (doubts(node), is_down) {

@@ -285,3 +285,9 @@ fn a_cut_does_not_seem_to_cause_a_minoritys_verdict_on_a_slow_member() {
         faultline_play::headline::CheckedHeadline::of(&crate::LAB, session.run(), &session.scene());
     assert!(format!("{headline:?}").contains("Member 1 has been declared failed"));
 }
+
+#[test]
+fn each_verdict_of_an_isolated_member_names_it() {
+    let drawn = after("1s partition n3 | n1 n2 n4 n5 n6 n7 n8; 8s stop");
+    assert_eq!(drawn.texts().filter(|it| it.contains("3 says")).count(), 7);
+}

@@ -20,8 +20,6 @@ const SMALL_CLUSTER: usize = 12;
 const ELLIPSE_MEMBERS_MAX: usize = 32;
 /// Maximum number of cut directions that are drawn as links. Beyond that, members with many cuts get badges.
 const CUTS_MAX: usize = 6;
-/// Maximum number of members declared failed for which each gets a label.
-const VERDICTS_MAX: usize = 3;
 
 struct Ring {
     centre: Point,
@@ -48,16 +46,11 @@ pub fn draw(sheet: &mut Sheet, facts: &Facts, area: Rect) {
     if let Some(detour) = &facts.detour {
         ring.draw_detour(sheet, detour);
     }
-    // An isolated member declares all others failed. Of many verdicts, only those with the most support get a label.
+    // An isolated member declares all others failed. Small layouts label only the verdicts with the most support.
     let most = facts.members.iter().map(|it| it.declared_by).max().unwrap_or_default();
-    let are_few = |test: fn(&&Member) -> bool| {
-        sheet.is_wide() && facts.members.iter().filter(test).count() <= VERDICTS_MAX
-    };
-    let has_room = are_few(|it| it.declared_by > 0);
-    let has_room_for_all = are_few(|it| it.declared_by + it.suspected_by > 0);
     for member in &facts.members {
-        let has_label = member.declared_by * 2 >= most || has_room && member.declared_by > 0;
-        ring.draw_member(sheet, member, has_label || has_room_for_all || !member.is_running);
+        let has_label = member.declared_by * 2 >= most || sheet.is_wide();
+        ring.draw_member(sheet, member, has_label || !member.is_running);
     }
     if facts.detour.is_none() && facts.members.len() <= SMALL_CLUSTER {
         for (from, (to, result)) in pings() {
