@@ -37,13 +37,12 @@ pub fn claims(
     let faults = world.ledger().faults().filter(|it| it.present || it.ended.is_some_and(is_recent));
     let has_several_faults = faults.count() > 1;
     let keeps_faulty = has_several_faults && !failing.is_empty();
+    let has_other_cause = has_several_faults || out.iter().any(|it| it.problem.is_none());
     let claim = match outage {
         // The faulty servers, which the headline goes on to name, would be mistaken for those that are out.
         Some(_) if keeps_faulty => Some(claim!(faulty_in_rotation, servers = failing)),
         // Taking a server out ends its harm, so the pages may fail for another reason.
-        None if requests.service().failed && has_several_faults && out.len() < servers.len() => {
-            None
-        }
+        None if requests.service().failed && has_other_cause && out.len() < servers.len() => None,
         None if is_behind(DATABASE) && out.len() < servers.len() => None,
         Some(outage) => outage_claim(world, requests, &out, servers.len(), outage),
         // The pages of the last second do not vouch for a server that has failed since.

@@ -272,3 +272,16 @@ fn unread_answers_are_not_drawn_as_failed_checks() {
         drawn.subject::<Facts>().servers.iter().all(|it| !it.recent_checks.contains(&Some(false)))
     );
 }
+
+#[test]
+fn an_unrelated_cut_does_not_revive_the_error_of_a_server() {
+    let error = |end: &str| after(&format!("1s pause s3; 2s pause s4; {end} 4s stop")).scene.error;
+    for cut in ["partition d1 | x1 s1 s2 s3 s4 s5 b1 o1 c1", "cut s3 o1"] {
+        assert_eq!(error(&format!("3s {cut};")), error(""), "{cut}");
+    }
+}
+
+#[test]
+fn a_server_that_is_out_for_a_slow_database_does_not_simply_work() {
+    assert!(after("1s slow d1 200ms; 4s stop").texts().all(|it| it != "Works"));
+}

@@ -65,9 +65,12 @@ impl HealthSpec {
     }
 }
 
-/// Returns when the latest present fault that names a node began.
+/// Returns when the latest present fault of a node began. A cut counts only if it parts the node from the balancer.
 fn latest_fault_at(world: &World<Node>, node: NodeId) -> Option<Time> {
-    let names_node = |what: &str| what.split(' ').any(|word| word.parse() == Ok(node));
-    let faults = world.ledger().faults().filter(|it| it.present && names_node(&it.what));
+    let names = |side: &str, id: NodeId| side.split(' ').any(|word| word.parse() == Ok(id));
+    let hits_node = |what: &str| {
+        what.split('|').any(|it| names(it, node) && names(it, BALANCER) == what.starts_with("cut "))
+    };
+    let faults = world.ledger().faults().filter(|it| it.present && hits_node(&it.what));
     faults.map(|it| it.introduced().time).max()
 }

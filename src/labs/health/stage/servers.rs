@@ -134,7 +134,9 @@ fn draw_card(sheet: &mut Sheet, facts: &Facts, server: &ServerView, card: Rect) 
         _ if is_cut_from_database(sheet, server) => tr!("Cut off from the database"),
         _ if is_only_ejected => tr!("Too many pages failed"),
         (true, false) if facts.floor > 0 => tr!("Kept by the panic threshold"),
-        _ if server.is_taken_out && !facts.has_database => tr!("Could serve cached pages"),
+        _ if server.is_taken_out && (!facts.has_database || facts.is_database_slow) => {
+            tr!("Could serve cached pages")
+        }
         _ if !facts.has_database => tr!("Has only cached pages"),
         _ => &state,
     };
