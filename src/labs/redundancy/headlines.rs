@@ -22,6 +22,7 @@ pub fn misrouting_claim(world: &World<Node>, (server, at): (NodeId, Time)) -> Op
         && is_connected(USERS)
         && world.is_prompt(USERS)
         && world.is_prompt(BALANCER)
+        && workers(world).all(|(id, _)| id == server || world.is_prompt(id))
         && world.roster().all('s').iter().all(|id| is_connected(*id) == (*id != server))
         && workers(world).any(|(id, _)| is_connected(id) && balancer.is_in_rotation(id))
         && workers(world)

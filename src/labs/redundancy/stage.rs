@@ -216,6 +216,8 @@ impl Server {
             _ if is_entrance_slow || load + queued == 0 => limit.min(load + queued),
             _ => limit,
         };
+        // On a crashed server, an overflow from which it had recovered would read as the cause.
+        let notice = if worker.is_some() { OVERFLOW_NOTICE_DURATION } else { Span::ZERO };
         let shown = answered_max.min(if is_saturated { limit } else { answered });
         Server {
             id,
@@ -231,9 +233,7 @@ impl Server {
             received,
             answered: shown,
             is_answered_a_rate: shown != answered || shown == limit,
-            seconds_since_overflow: traffic
-                .recent_overflow(id, now, OVERFLOW_NOTICE_DURATION)
-                .map(seconds_since),
+            seconds_since_overflow: traffic.recent_overflow(id, now, notice).map(seconds_since),
             limit,
             queued,
             epoch,

@@ -490,3 +490,46 @@ fn capacity_is_not_blamed_for_a_past_outage() {
     );
     assert!(drawn.texts().all(|it| !it.contains("answer only")));
 }
+
+#[test]
+fn a_delayed_server_is_not_drawn_below_a_limit() {
+    let drawn = after("; 1s slow s1 200ms; 3s");
+    assert_eq!(drawn.texts().filter(|it| it.starts_with("Limit")).count(), 2);
+}
+
+#[test]
+fn a_slow_client_is_not_blamed_for_the_losses_at_a_server() {
+    let drawn = Drawn::after(
+        "lab redundancy seed=9256; 1702ms crash s1; 2270ms slow c1 200ms; 3570ms stop",
+    );
+    assert!(drawn.texts().all(|it| !it.contains("client is slow")));
+}
+
+#[test]
+fn waiting_requests_do_not_pass_for_served_ones() {
+    let drawn = Drawn::after(
+        "lab redundancy seed=4049; 1006ms partition s1 | s2 s3 b1 c1; 5002ms pause s2; 8500ms stop",
+    );
+    assert!(drawn.texts().all(|it| !it.contains("240 of 504")));
+}
+
+#[test]
+fn an_uneven_share_has_no_scale() {
+    let drawn =
+        Drawn::after("lab redundancy seed=8978; 2s set rate 200; 4696ms crash s3; 9217ms stop");
+    assert!(drawn.texts().all(|it| !it.contains("Each line")));
+}
+
+#[test]
+fn capacity_is_not_blamed_while_the_working_servers_keep_up() {
+    let drawn = Drawn::after("lab redundancy seed=8448; 4083ms fault s1 half-speed; 7202ms stop");
+    assert!(drawn.texts().all(|it| !it.contains("answer only")));
+}
+
+#[test]
+fn an_overflow_that_was_over_does_not_explain_a_crash() {
+    let drawn = Drawn::after(
+        "lab redundancy seed=5253; 1033ms pause b1; 3733ms resume b1; 6793ms crash s1; 10566ms stop",
+    );
+    assert_eq!(drawn.texts().filter(|it| it.starts_with("Out of memory")).count(), 2);
+}

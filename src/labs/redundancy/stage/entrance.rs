@@ -83,7 +83,7 @@ pub fn draw(sheet: &mut Sheet, cluster: &Cluster) {
         sheet.person(at, side, Paint::Ink, failed.then_some(Sign::Wrong));
         sheet.text(users.at(0.5, sheet.pick(0.87, 0.89, 0.89)), &LAB.node_name(USERS), title);
     });
-    if failing > 0 {
+    if failing > 0 && cluster.waiting == 0 {
         sheet.text(
             harm,
             &tr!("{failing} of {total} failed"),
@@ -96,7 +96,7 @@ pub fn draw(sheet: &mut Sheet, cluster: &Cluster) {
             sheet.title_style(Tone::Doubt),
         );
     }
-    let explains_count = failing == 0 || !cluster.counts_past_outage;
+    let explains_count = failing == 0 || failing == total && !cluster.counts_past_outage;
     if let Some(trouble) = cluster.entrance_trouble.filter(|_| sheet.is_wide() && explains_count) {
         sheet.text(harm.moved(0.0, 25.0), trouble, sheet.note_style(Tone::Bad).wrap(190.0));
     }
@@ -123,9 +123,12 @@ pub fn draw_totals(sheet: &mut Sheet, cluster: &Cluster) {
         .servers
         .iter()
         .filter(|it| matches!(it.health, Health::Working | Health::HalfSpeed));
+    let has_excess = working.clone().any(|it| it.excess() > 0);
     let (count, limit) = working.fold((0, 0), |(count, sum), it| (count + 1, sum + it.limit));
-    let is_short =
-        limit < cluster.sent && cluster.entrance_trouble.is_none() && !cluster.counts_past_outage;
+    let is_short = limit < cluster.sent
+        && (count == 0 || has_excess)
+        && cluster.entrance_trouble.is_none()
+        && !cluster.counts_past_outage;
     let text = match (count, is_short) {
         (0, _) if cluster.servers.iter().all(|it| it.health != Health::Slow) => {
             tr!("No server is available").into()
@@ -183,7 +186,7 @@ pub fn draw_totals(sheet: &mut Sheet, cluster: &Cluster) {
             && (it.arriving == 0 || it.arriving.abs_diff(it.received) < each)
     };
     if !cluster.is_entrance_cut
-        && cluster.sent.is_multiple_of(each)
+        && cluster.sent.is_multiple_of(each * all)
         && (1..=each * LINES_MAX).contains(&cluster.sent)
         && cluster.servers.iter().all(is_to_scale)
     {

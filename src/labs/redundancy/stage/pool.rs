@@ -209,7 +209,10 @@ impl Card<'_> {
             ..body
         };
         self.draw_slots(sheet);
-        self.draw_limit(sheet, memory.left, is_new_rate);
+        // A delayed server falls behind far below its limit.
+        if !server.is_slow {
+            self.draw_limit(sheet, memory.left, is_new_rate);
+        }
         self.draw_memory(sheet, memory, xy((memory.left + 4.0).max(note.right + 12.0), y));
     }
 
@@ -258,7 +261,7 @@ impl Card<'_> {
         let width = if self.is_large { 3.0 } else { 1.6 };
         sheet.path(&[xy(within.left - (x - within.right), y), xy(x, y)], stroke(Paint::Ink, width));
         let (limit, excess) = (server.limit, server.excess());
-        let omits_number = server.is_slow || self.is_large && server.answered == limit;
+        let omits_number = self.is_large && server.answered == limit;
         let label = if omits_number { tr!("Limit").into() } else { tr!("Limit {limit}") };
         let baseline = (y + 5.0).min(beyond.centre().y - 5.0);
         sheet.text(xy(x + 5.0, baseline), &label, bold(sheet.pick(14.0, 12.0, 12.0), Paint::Ink));
