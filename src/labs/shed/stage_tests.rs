@@ -334,3 +334,11 @@ fn timeout_of_a_slow_client_is_not_marked() {
     let picture = Drawn::after("lab shed seed=1; 1s slow c1 200ms; 3s stop");
     assert!(picture.texts().all(|it| !it.contains("give")));
 }
+
+#[test]
+fn an_empty_queue_does_not_deny_that_users_wait() {
+    for fault in ["crash s1", "cut c1 s1", "slow c1 200ms"] {
+        assert!(!says(&format!("1s {fault}; 3s"), "No call waits"), "{fault}");
+    }
+    assert!(says("1s set rate 10; 3s", "No call waits"));
+}

@@ -36,12 +36,12 @@ impl Facts {
                 // Translators: A figure is a drawn person.
                 calls => trn!(calls, "1 figure = {calls} calls", "1 figure = {calls} calls"),
             };
-            sheet.caption(
-                at,
-                &self.pool.queue_label().0,
-                sheet.title_style(Tone::Plain).right(),
-                (&note, Tone::Quiet),
-            );
+            // Calls that are lost, or whose answers are unread, wait outside the queue.
+            let is_prompt = self.users.get_answers && !self.users.is_client_slow;
+            if self.pool.waiting() > 0 || is_prompt && self.users.waiting == 0 {
+                let style = sheet.title_style(Tone::Plain).right();
+                sheet.caption(at, &self.pool.queue_label().0, style, (&note, Tone::Quiet));
+            }
             self.draw_queue(sheet, areas);
             self.draw_threads(sheet, areas.threads);
             sheet.part(&["wait"], areas.wait, |sheet| self.draw_wait(sheet, areas.wait));
