@@ -155,3 +155,20 @@ fn a_later_cut_does_not_cross_out_an_earlier_election() {
     assert!(drawn.subject::<Facts>().asked.is_empty());
     assert!(!drawn.texts().any(|it| it.contains("Anyone higher")));
 }
+
+#[test]
+fn a_question_that_waits_at_a_paused_node_has_reached_it() {
+    let says_unreached = |fault| {
+        after(&format!("; 1s {fault} n5; 3s stop")).texts().any(|it| it.contains("reached no"))
+    };
+    assert_eq!(["crash", "pause"].map(says_unreached), [true, false]);
+}
+
+#[test]
+fn a_late_candidate_does_not_revive_the_questions_of_followers() {
+    let drawn = Drawn::after(
+        "lab bully seed=9036; 2081ms crash n1; 4500ms slow n4 200ms; 6504ms restart n1; 8986ms stop",
+    );
+    let senders = drawn.subject::<Facts>().asked.iter().map(|(from, ..)| from.to_string());
+    assert_eq!(senders.collect::<Vec<_>>(), ["n4"]);
+}

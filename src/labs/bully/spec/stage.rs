@@ -101,14 +101,12 @@ impl Facts {
         // An election from before the last fault would be taken for its effect.
         let last_fault = world.ledger().faults().map(|it| it.introduced().time).max();
         let shown = unchanged.filter(|it| Some(it.settled_at) >= last_fault);
-        Facts {
-            asked: shown.map(|it| it.election_pairs.clone()).unwrap_or_default(),
-            is_electing: members
-                .iter()
-                .any(|it| matches!(it.state, State::Candidate | State::Outranked(_))),
-            members,
-            job,
-        }
+        let mut asked = shown.map(|it| it.election_pairs.clone()).unwrap_or_default();
+        let asks = |it: &MemberFacts| matches!(it.state, State::Candidate | State::Outranked(_));
+        let is_electing = members.iter().any(asks);
+        // A slow node can join an election long after the others have left it.
+        asked.retain(|pair| !is_electing || members.iter().any(|it| it.id == pair.0 && asks(it)));
+        Facts { members, asked, is_electing, job }
     }
 
     fn leader_count(&self) -> usize {

@@ -153,7 +153,7 @@ fn draw_election(sheet: &mut Sheet, layout: &Layout, facts: &Facts) {
         let mut asked = facts.asked.iter().filter(|(from, ..)| *from == it.id).peekable();
         it.camp == Some(it.id)
             && asked.peek().is_some()
-            && asked.all(|(.., was_reachable)| !was_reachable)
+            && asked.all(|(_, to, reached)| !reached && sheet.condition(*to) != Condition::Paused)
     };
     let mut winners = facts.members.iter().filter(has_won_unheard);
     let text = match winners.next().filter(|_| winners.next().is_none()) {
