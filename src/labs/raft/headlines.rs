@@ -21,6 +21,14 @@ pub(super) fn claims(spec: &RaftSpec, world: &World<Node>, requests: &RequestLog
         _ if requests.service().failed && may_fail_for_another_reason(world, &leading) => {
             Vec::new()
         }
+        [(leader, new), (rival, old)] | [(rival, old), (leader, new)]
+            if new.term() > old.term()
+                && reaches_majority(world, leader, new)
+                && !reaches_majority(world, rival, old)
+                && may_fail_for_another_reason(world, &leading) =>
+        {
+            vec![claim!(rival_without_majority, leader, rival)]
+        }
         _ => vec![claim!(split_brain, leaders = ids(&leading))],
     }
 }
@@ -61,8 +69,15 @@ fn leader_claims(
     // A stopped client would be taken for the cause of the election, and a cut may have been the real one.
     let has_all_clients =
         world.nodes().all(|(id, it, _)| id.letter() != 'c' || it == Condition::Up);
+    // A later harmful fault would be taken for the cause of the election.
+    let is_news = |former: NodeId| {
+        let stops = [format!("crash {former}"), format!("pause {former}")];
+        let since =
+            world.ledger().faults().skip_while(|it| !it.present || !stops.contains(&it.what));
+        !since.skip(1).any(|it| it.has(FaultStage::Failure))
+    };
     let predecessor = stopped_leaders(world)
-        .find(|(_, other)| position(other) + 1 == position(server))
+        .find(|(id, other)| position(other) + 1 == position(server) && is_news(*id))
         .filter(|(former, _)| has_all_clients && !world.is_cut(*former, leader));
     let (settled, elected) = match predecessor {
         Some((former, _)) => (
