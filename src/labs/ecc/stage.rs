@@ -73,10 +73,10 @@ impl Facts {
             _ if world.is_cut(CLIENT, SERVER) || world.is_cut(SERVER, CLIENT) => {
                 Reading::Blocked(tr!("Link is cut"))
             }
+            _ if service.failed && !world.is_prompt(CLIENT) => Reading::Blocked(tr!("Is slow")),
             _ if service.failed && !world.is_prompt(SERVER) => {
                 Reading::Blocked(tr!("Server is slow"))
             }
-            _ if service.failed && !world.is_prompt(CLIENT) => Reading::Blocked(tr!("Is slow")),
             _ if service.failing == service.total && record.wrong_bit_count == 0 => {
                 Reading::Blocked(tr!("Requests have failed"))
             }

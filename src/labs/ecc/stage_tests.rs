@@ -133,3 +133,17 @@ fn flips_are_present_exactly_while_bits_are_wrong() {
         assert_eq!(drawn.scene.faults[0].present, is_present, "{next}");
     }
 }
+
+#[test]
+fn a_repair_behind_a_cut_is_not_credited_to_a_read() {
+    let drawn = after("; 1s cut c1 s1; 2s fault s1 flip 1 5; 6s stop");
+    assert_eq!(Verdict::of(drawn.subject()).tone, Tone::Seen);
+    assert!(drawn.texts().all(|it| !it.contains("was read")));
+}
+
+#[test]
+fn a_slow_client_does_not_blame_the_server() {
+    let reading =
+        |end| after(&format!("; 1s slow c1 200ms; {end} stop")).subject::<Facts>().reading;
+    assert_eq!(reading("2s slow s1 200ms; 4s"), reading("4s"));
+}

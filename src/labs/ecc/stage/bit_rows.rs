@@ -126,7 +126,7 @@ pub fn draw(sheet: &mut Sheet, facts: &Facts, areas: &Areas) {
             Row::Written => (tr!("Written").into(), tr!("lowest bit first")),
             Row::Record => (
                 facts.record_name(),
-                if facts.found == facts.current { tr!("in memory") } else { tr!("as it was read") },
+                if facts.found == facts.current { tr!("in memory") } else { tr!("before repair") },
             ),
             Row::StoredChecksum => (tr!("Checksum").into(), tr!("in memory")),
             Row::ComputedChecksum => (tr!("Computed").into(), tr!("from the data")),

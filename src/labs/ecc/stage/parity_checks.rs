@@ -29,7 +29,7 @@ pub fn draw(sheet: &mut Sheet, facts: &Facts, areas: &Areas) {
         sheet,
         record,
         &facts.record_name(),
-        if is_changed { tr!("as it was read") } else { tr!("press to flip") },
+        if is_changed { tr!("before repair") } else { tr!("press to flip") },
     );
     for bit in 0..facts.found.len() {
         sheet.keyed(Key("bit", bit as u64), |sheet| {
