@@ -1,5 +1,6 @@
 //! Remembers why an answer to the latest request is missing. The fault may end long before the next request.
 
+use faultline_sim::world::StepKind;
 use faultline_sim::{Condition, NodeId, World};
 
 use crate::guard::VersionAttempt;
@@ -17,6 +18,8 @@ pub enum Absence {
 pub struct Absences {
     /// For each version, the first obstacle that it met while the checker waited for its answer.
     versions: [Option<Absence>; 3],
+    /// For each version, whether it has received a call since the user's latest request.
+    pub was_called: [bool; 3],
     /// The sequence number of the user's latest request.
     pub request_id: u64,
     /// The cut, or the crash of the checker, that has lost the user's pending request, or its answer.
@@ -38,7 +41,14 @@ impl Absences {
         let pending = users_state(world).and_then(|users| users.pending.as_ref());
         self.request_id = pending.map_or(self.request_id, |it| it.0);
         self.request_loss = self.request_loss.or(crash).filter(|_| pending.is_some());
+        let is_new_request = world.last_sent().any(|(flight, _)| flight.from == USERS);
+        let receiver = world
+            .last()
+            .node
+            .filter(|_| matches!(world.last().happening, StepKind::Deliver { .. }));
         for (id, absence) in VERSIONS.into_iter().zip(&mut self.versions) {
+            let was_called = &mut self.was_called[version_index(id)];
+            *was_called = *was_called && !is_new_request || receiver == Some(id);
             *absence = match attempts.map(|it| &it[version_index(id)]) {
                 _ if world.last_sent().any(|(flight, _)| flight.to == id) => obstacle(world, id),
                 Some(VersionAttempt::Working) if is_in_flight(world, id, GUARD) => *absence,

@@ -75,6 +75,8 @@ pub struct VersionsSpec {
 
 /// Number of recent requests whose individual results are kept.
 pub const RECENT_RESULTS_MAX: usize = 100;
+/// Minimum number of requests for a rate, so that a few unlucky ones do not decide it.
+pub const SAMPLE_SIZE_MIN: u64 = 200;
 
 /// The result of a request.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -133,8 +135,7 @@ impl Tally {
         &self,
         config: &Config,
     ) -> Option<ComparisonWithSingleVersion> {
-        // Require a sample large enough that a few unlucky requests do not decide the result.
-        let is_significant = self.requests >= 200 && config.errs > 0;
+        let is_significant = self.requests >= SAMPLE_SIZE_MIN && config.errs > 0;
         let tenths = self.failures_per_thousand() / config.errs.max(1);
         is_significant.then_some(match tenths {
             0..5 => ComparisonWithSingleVersion::FarBetter,

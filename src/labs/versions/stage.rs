@@ -29,6 +29,9 @@ pub struct Ballot {
     wants_median: bool,
     /// Whether the request was decided before the latest fault or change of method.
     pub is_outdated: bool,
+    is_method_replaced: bool,
+    /// Whether the checker has called a version, and lost its record of that in a crash.
+    is_forgotten: bool,
     pub versions: [VersionView; 3],
     /// The acceptance test of a recovery block, or `None` for a vote.
     test: Option<AcceptanceTest>,
@@ -94,6 +97,8 @@ impl Ballot {
             input: guard.checkpoint.clone(),
             wants_median: is_vote && config.votes_on_median(),
             is_outdated: is_outdated(world, requests, guard),
+            is_method_replaced: guard.method != config.method(),
+            is_forgotten: !versions[0].is_asked && spec.absences.was_called.contains(&true),
             versions,
             test: (!is_vote).then_some(if config.is_printed() {
                 AcceptanceTest::Off
@@ -118,6 +123,7 @@ impl Ballot {
     /// Returns the caption of the checker.
     fn checker_note(&self, sheet: &Sheet) -> (&'static str, Tone) {
         let job = match self.test {
+            _ if self.is_method_replaced => "",
             None => tr!("Takes the majority"),
             Some(AcceptanceTest::Off) => tr!("Only catches exceptions"),
             Some(_) => tr!("Tests each answer in turn"),
@@ -191,7 +197,8 @@ impl VersionView {
                 .then(|| input.clone()),
             is_asked,
             open_ways: [
-                world.reaches(GUARD, id) && absences.of(id) != Some(Absence::Down),
+                world.reaches(GUARD, id)
+                    && (absences.of(id).is_none() || absences.was_called[index]),
                 world.reaches(id, GUARD),
             ],
             is_connected: is_connected(world, USERS) && is_connected(world, id),
@@ -250,9 +257,7 @@ fn verdict(guard: &Guard, config: &Config, index: usize) -> (String, Tone) {
     let is_vote = guard.method == ToleranceMethod::Vote;
     let (text, tone) = match &guard.attempts[index] {
         // A checker that has crashed no longer knows whom it called.
-        VersionAttempt::NotStarted if guard.attempts[0] == VersionAttempt::NotStarted => {
-            (tr!("No answer recorded"), Tone::Quiet)
-        }
+        _ if guard.attempts[0] == VersionAttempt::NotStarted => ("", Tone::Quiet),
         VersionAttempt::NotStarted => (tr!("Not called"), Tone::Quiet),
         VersionAttempt::Working => (tr!("No answer yet"), Tone::Quiet),
         VersionAttempt::TimedOut => (tr!("No answer in time"), Tone::Bad),

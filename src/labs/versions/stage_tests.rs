@@ -218,3 +218,33 @@ fn asking_again_across_a_cut_keeps_the_deadline() {
     );
     assert!(drawn.scene.service.failed);
 }
+
+#[test]
+fn healing_a_link_does_not_deliver_a_lost_call() {
+    let is_delivered = |link| {
+        let drawn = after(&format!("; 2s cut {link}; 7s heal all; 8s"));
+        drawn.subject::<Ballot>().versions[0].open_ways[0]
+    };
+    assert_eq!(["g1 v1", "v1 g1"].map(is_delivered), [false, true]);
+}
+
+#[test]
+fn votes_before_a_crash_of_the_checker_are_not_denied() {
+    let crash_at =
+        |time| after(&format!("; 1s crash v1; 2s command c1 sort 4 2; {time} crash g1; 4s"));
+    let (voted, never_called) = (crash_at("2800ms"), crash_at("2s"));
+    assert!(!voted.texts().any(|it| it.starts_with("No answer")));
+    assert!(voted.marks().len() < never_called.marks().len(), "no empty tiles are drawn");
+}
+
+#[test]
+fn the_checker_is_not_described_by_a_replaced_method() {
+    assert!(!after("; 2s set method 1; 3s").texts().any(|it| it.starts_with("Takes the")));
+}
+
+#[test]
+fn a_sample_too_small_to_compare_is_counted() {
+    let drawn = after("pause_ms=20 work_ms=2; 4s");
+    let requests = drawn.subject::<Ballot>().tally.expect("the requests are fast").requests;
+    assert!(requests > 100 && drawn.texts().any(|it| it == format!("0 of {requests}")));
+}

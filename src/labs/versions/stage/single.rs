@@ -75,7 +75,10 @@ pub fn draw(sheet: &mut Sheet, ballot: &Ballot) {
     let brush =
         if is_delivered { stroke(Paint::Blue, sheet.pick(4.0, 2.2, 2.2)) } else { Brush::RESERVED };
     sheet.lane((GUARD, USERS), &path, brush);
-    sheet.chevron(path[1], xy(direction, 0.0), brush);
+    // Until the checker has the request, a message on this lane travels towards it.
+    if is_delivered || ballot.versions[0].is_asked {
+        sheet.chevron(path[1], xy(direction, 0.0), brush);
+    }
     sheet.part(&["result"], areas.user, |sheet| {
         sheet.node(USERS, areas.user, |sheet| draw_user(sheet, areas, ballot))
     });
@@ -168,7 +171,7 @@ fn draw_version(sheet: &mut Sheet, card: Rect, ballot: &Ballot, version: &Versio
         sheet.badge(card, Sign::Fault);
     }
     // Empty tiles would deny the answers that a crashed checker has forgotten.
-    if !ballot.versions[0].is_asked && ballot.received.answer().is_some() {
+    if ballot.is_forgotten {
         return;
     }
     let counts = *verdict_tone == Tone::Good;

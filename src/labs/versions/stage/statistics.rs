@@ -8,7 +8,7 @@ use faultline_sim::tr;
 use super::Ballot;
 use crate::LAB;
 use crate::node::{GUARD, USERS};
-use crate::spec::{RECENT_RESULTS_MAX, RequestResult, Tally};
+use crate::spec::{RequestResult, SAMPLE_SIZE_MIN, Tally};
 
 /// The density of a stream that stands for many requests.
 const STREAM_RATE: u64 = 40;
@@ -172,7 +172,7 @@ fn draw_rates(sheet: &mut Sheet, area: Rect, tally: &Tally, alone: Option<u64>) 
         sheet.text(row.at(0.0, 0.48), label, sheet.title_style(tone));
         let text = match rate {
             None => "–".into(),
-            Some(_) if tally.requests <= RECENT_RESULTS_MAX as u64 => tr!(
+            Some(_) if tally.requests < SAMPLE_SIZE_MIN => tr!(
                 "{failed} of {total}",
                 failed = tally.wrong_answers + tally.unanswered,
                 total = tally.requests
