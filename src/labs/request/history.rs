@@ -20,6 +20,8 @@ pub struct PaymentHistory {
     pub is_confirmed: bool,
     /// Whether the service has recognized a repeated request.
     pub duplicate_detected: bool,
+    /// Whether the service has meanwhile answered a repeat of an earlier payment.
+    pub has_older_repeats: bool,
     /// Whether the service has restarted since it first charged the card.
     pub has_service_restarted: bool,
 }
@@ -81,7 +83,7 @@ impl PaymentHistory {
             self.in_flight.push((id, flight.key()));
             match *msg {
                 Msg::Request(number) => self.add_attempt(number, transit),
-                Msg::Reply(number) if number < self.number => {}
+                Msg::Reply(number) if number < self.number => self.has_older_repeats = true,
                 Msg::Reply(_) => self.add_reply(world, transit, fired(Rule::Charge)),
             }
         }

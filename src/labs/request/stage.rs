@@ -21,7 +21,8 @@ pub struct Payment {
     attempt_count: u64,
     pub charges: u64,
     pub duplicate_detected: bool,
-    /// Whether the second attempt has been read, or is about to be.
+    has_older_repeats: bool,
+    /// Whether the second attempt has been read as a repeat, or is about to be.
     is_repeat_read: bool,
     timeout: Span,
 }
@@ -96,8 +97,11 @@ impl Payment {
             attempt_count: all.last().map_or(0, |it| it.ordinal),
             charges: history.charges,
             duplicate_detected: history.duplicate_detected,
-            is_repeat_read: all.get(second).is_some_and(|it| it.reply.is_some())
-                || world.is_prompt(SERVER) && !world.is_cut(CLIENT, SERVER),
+            has_older_repeats: history.has_older_repeats,
+            is_repeat_read: all.get(second).is_none_or(|it| match it.request.fate {
+                Fate::Travelling => world.is_prompt(SERVER) && !world.is_cut(CLIENT, SERVER),
+                _ => it.reply.is_some() && it.charge.is_none(),
+            }),
             timeout: world.config().timeout,
         }
     }

@@ -26,6 +26,7 @@ pub fn draw(sheet: &mut Sheet, areas: &Areas, payment: &Payment) {
         sheet.arrow(&back, Brush::RESERVED);
         let timeout = payment.timeout;
         let (title, tone) = match attempt.map(|it| it.ordinal) {
+            None if payment.shop == ShopState::Stopped => continue,
             None if index > 0 => (tr!("Timeout before a retry: {timeout}"), Tone::Quiet),
             Some(1) if payment.shop == ShopState::Stopped => {
                 (tr!("Before the shop stopped").into(), Tone::Quiet)

@@ -30,7 +30,7 @@ pub fn shop_caption(payment: &Payment) -> (&'static str, &'static str, Tone) {
         }
         ShopState::Waiting { .. } => (tr!("Paid or not?"), tr!("Waits for the reply"), Tone::Quiet),
         ShopState::Confirmed => (tr!("Paid"), tr!("A reply confirms it"), Tone::Good),
-        ShopState::Stopped => (tr!("Stopped"), tr!("Reads no replies"), Tone::Bad),
+        ShopState::Stopped => (tr!("Stopped"), "", Tone::Bad),
     }
 }
 
@@ -99,6 +99,8 @@ pub fn draw_service(sheet: &mut Sheet, areas: &Areas, payment: &Payment) {
         (1, true) if !payment.is_repeat_read => (tr!("Not charged again"), "", Tone::Quiet),
         (1, true) => (tr!("Not charged again"), tr!("Same payment number"), Tone::Seen),
         (0, true) => (tr!("Taken for a repeat"), tr!("The number was used before"), Tone::Seen),
+        _ if payment.has_older_repeats => ("", "", Tone::Pending),
+        (0, _) if payment.attempt_count > 1 => (tr!("No repeat seen"), "", Tone::Pending),
         _ => (tr!("No repeat seen"), tr!("A repeat must not be charged"), Tone::Pending),
     };
     sheet.panel(repeat, tone);
