@@ -54,9 +54,8 @@ pub fn worker_claim(
     if world.is_cut(WORKER, CUSTOMER) && is_up(CUSTOMER) && !is_only_saving {
         return (spec.history.current.activity == Activity::Repeating).then(|| claim!(repeating));
     }
-    // The customer had stopped taking results before the worker failed.
-    let is_behind = spec.newest_delivered_piece + 1 < spec.max_pieces_done;
-    if !is_up(CUSTOMER) && is_behind && spec.history.current.activity.is_down() {
+    // A stopped customer would get no results from a running worker either.
+    if !is_up(CUSTOMER) && spec.history.current.activity.is_down() {
         return None;
     }
     if world.condition(WORKER) == Some(Condition::Down) {

@@ -206,3 +206,11 @@ fn a_crash_before_the_first_piece_names_no_piece() {
         Drawn::after("lab checkpoint seed=4434; 3891ms fault w1 die; 5019ms crash w1; 8821ms stop");
     assert!(drawn.texts().all(|it| !it.contains("piece 0")));
 }
+
+#[test]
+fn pieces_in_an_unfinished_file_are_not_only_in_memory() {
+    let has_note = |end| {
+        after(&format!("; 5s command w1 save; {end} stop")).texts().any(|it| it.contains("memory"))
+    };
+    assert_eq!(["5100ms", "9900ms", "7750ms crash w1; 9s"].map(has_note), [true, false, false]);
+}

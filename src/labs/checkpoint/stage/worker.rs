@@ -5,6 +5,7 @@ use faultline_picture::{
 };
 use faultline_sim::{tr, trn};
 
+use super::disk::File;
 use super::{Areas, Facts};
 use crate::LAB;
 use crate::history::Activity;
@@ -134,6 +135,8 @@ fn draw_totals(sheet: &mut Sheet, facts: &Facts, tiles: &Tiles, right: f64) {
             Tone::Bad,
         ),
     ];
+    let is_partly_written =
+        matches!(facts.files.last(), Some(File::Growing(1..) | File::Unsynced(_)));
     groups.retain(|(pieces, ..)| !pieces.is_empty());
     let (per_row, mut top) = (tiles.pieces_per_tile * tiles.columns, 0);
     let pitch = (tiles.area.height() + tiles.gap) / tiles.rows as f64;
@@ -151,6 +154,7 @@ fn draw_totals(sheet: &mut Sheet, facts: &Facts, tiles: &Tiles, right: f64) {
         }
         let has_note = sheet.is_wide()
             && sheet.is_revealed()
+            && (pieces.end <= saved || !is_partly_written)
             && bottom - top > 1
             && pieces.end - pieces.start > 1;
         let at = from.moved(2.3 * width, height / 2.0 + if has_note { -14.0 } else { 5.5 });
