@@ -87,7 +87,9 @@ impl Post {
     pub fn label(&self) -> String {
         let topics = if self.kind == Kind::Remark { REMARKS.len() } else { DIALOGUES.len() };
         let text = translate(self.text());
-        if self.topic < topics { text.into() } else { format!("{text} #{}", self.number) }
+        // An answer carries the number of its question.
+        let number = if self.is_answer() { self.topic / PHONES + 1 } else { self.number as usize };
+        if self.topic < topics { text.into() } else { format!("{text} #{number}") }
     }
 
     pub fn is_answer(&self) -> bool {

@@ -13,9 +13,9 @@ pub use actions::suggested_actions;
 
 use crate::LAB;
 use crate::config::Order;
-use crate::history::{Trip, Written};
+use crate::history::{Fate, Trip, Written};
 use crate::node::{Phone, Shift};
-use crate::post::{Kind, NAMES, PHONES, Post, Vector, phone_id};
+use crate::post::{Kind, NAMES, PHONES, Post, Vector, is_within, phone_id};
 use crate::reader::Mistake;
 use crate::spec::{ClocksSpec, store};
 
@@ -56,6 +56,8 @@ struct Screen {
     is_failing: bool,
     is_waiting: bool,
     is_disordered: bool,
+    /// Whether the phone lacks posts while nobody counts as failing.
+    is_excused: bool,
 }
 
 #[derive(Clone, Copy, PartialEq)]
@@ -141,6 +143,7 @@ impl Screen {
             is_failing: spec.expectations[phone].is_failing(world.now(), log),
             is_waiting: spec.is_waiting(phone, world),
             is_disordered: spec.is_disordered[phone],
+            is_excused: store.shown.len() < spec.history.posts.len() && !log.service().failed,
         }
     }
 
@@ -178,6 +181,19 @@ impl Chat {
             trips: spec.history.visible_trips(world).collect(),
             screens,
         }
+    }
+
+    /// Returns when a phone last wrote or forwarded a post in the past of `focus`.
+    fn last_cause(&self, focus: &Written, phone: usize) -> Time {
+        let own = self.posts.iter().filter(|it| it.post.author == phone);
+        let is_seen = |it: &&Written| is_within(it.past, focus.past);
+        let limit = own.clone().find(|it| !is_seen(it)).unwrap_or(focus).at;
+        let sent = self.trips.iter().filter(|it| (it.from, it.to) == (phone, focus.post.author));
+        let read = sent.filter(|it| it.fate == Fate::Delivered && it.ends_at < focus.at.min(limit));
+        own.filter(is_seen)
+            .map(|it| it.at)
+            .chain(read.map(|it| it.sent_at))
+            .fold(Time::ZERO, Time::max)
     }
 
     fn written(&self, id: u64) -> Option<&Written> {
@@ -227,6 +243,17 @@ mod tests {
 
     use super::{Chat, Row};
     use crate::history::Fate;
+
+    /// Returns where a text begins, as a share of the time axis.
+    fn position(drawn: &Drawn, words: &str) -> f64 {
+        let left = |words: &str| {
+            let mut marks = drawn.marks().iter();
+            let mark =
+                marks.find(|it| matches!(&it.ink, MarkShape::Text { text, .. } if text == words));
+            mark.unwrap().area().left
+        };
+        left(words) / left("time")
+    }
 
     #[test]
     fn a_screen_with_a_free_row_counts_the_posts_that_it_omits() {
@@ -390,16 +417,7 @@ mod tests {
         let drawn = Drawn::after(
             "lab clocks seed=6727; 1421ms crash n1; 3556ms fault n2 clock -2s; 3779ms restart n1; 4161ms stop",
         );
-        let left = |words| {
-            drawn
-                .marks()
-                .iter()
-                .find(|it| matches!(&it.ink, MarkShape::Text { text, .. } if text == words))
-                .unwrap()
-                .area()
-                .left
-        };
-        assert!(left("Ben's clock: set back 2 s") < left("time") * 0.6);
+        assert!(position(&drawn, "Ben's clock: set back 2 s") < 0.6);
     }
 
     #[test]
@@ -416,5 +434,62 @@ mod tests {
             "lab clocks seed=2799; 1469ms fault n2 clock -2s; 4568ms partition n3 | n1 n2; 5314ms command n1 ask; 8601ms stop",
         );
         assert!(drawn.texts().all(|it| it != "4 more posts"));
+    }
+
+    #[test]
+    fn a_gap_does_not_look_awaited() {
+        let drawn = Drawn::after("lab clocks seed=8680; 5151ms partition n2 | n1 n3; 7850ms stop");
+        assert!(drawn.texts().any(|it| it == "2 posts above"));
+    }
+
+    #[test]
+    fn only_a_phone_that_missed_posts_is_excused() {
+        let is_excused = |lines| {
+            let drawn = Drawn::after(&format!("lab clocks talk_ms=0; {lines}; 9s stop"));
+            drawn.texts().any(|it| it.contains("do not count"))
+        };
+        assert!(is_excused("1s crash n3; 2s command n1 say"));
+        assert!(!is_excused("1s command n1 say; 2s crash n3"));
+        // The others fail because they have missed this phone's post.
+        assert!(!is_excused(
+            "1s partition n3 | n1 n2; 1s command n3 say; 2s crash n3; 3s command n1 say"
+        ));
+    }
+
+    #[test]
+    fn the_note_marks_the_loss_that_a_phone_waits_for() {
+        let drawn =
+            Drawn::after("lab clocks seed=1295; 2532ms cut n1 n2; 4171ms cut n3 n2; 6786ms stop");
+        assert!(drawn.texts().any(|it| it == "Post lost"));
+    }
+
+    #[test]
+    fn the_note_marks_when_a_clock_was_set() {
+        let drawn = Drawn::after("lab clocks seed=1295; 3611ms fault n2 clock -2s; 6s stop");
+        assert!(position(&drawn, "Ben's clock: set back 2 s") < 0.5);
+    }
+
+    #[test]
+    fn the_note_marks_a_pause_at_the_end_of_a_slow_trip() {
+        let drawn = Drawn::after(
+            "lab clocks seed=9222; 2957ms link n1 n3 latency=2s; 4318ms pause n3; 8037ms stop",
+        );
+        assert!(position(&drawn, "The receiver is paused") > 0.7);
+    }
+
+    #[test]
+    fn an_answer_has_the_number_of_its_question() {
+        let drawn = Drawn::after(
+            "lab clocks seed=8096; 3622ms partition n3 | n1 n2; 7474ms heal all; 11383ms stop",
+        );
+        assert!(drawn.texts().any(|it| it == "Yes, please! #4"));
+    }
+
+    #[test]
+    fn a_forwarded_question_is_in_the_past_of_its_answer() {
+        let drawn = Drawn::after("lab clocks seed=3378; 1991ms cut n1 n2; 6s stop");
+        let chat = drawn.subject::<Chat>();
+        let answer = chat.posts.last().unwrap();
+        assert_eq!([0, 2].map(|it| chat.last_cause(answer, it).0), [3_500_000, 4_400_000]);
     }
 }

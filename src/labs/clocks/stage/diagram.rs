@@ -132,11 +132,9 @@ impl<'a> Diagram<'a> {
 
     /// Returns, for one phone, the last instant in the past of a post and the first in its future.
     fn horizon(&self, focus: &Written, phone: usize) -> (Time, Time) {
-        let cause =
-            self.posts().rfind(|it| it.post.author == phone && is_within(it.past, focus.past));
         let effects = self.posts().filter(|it| is_within(focus.past, it.past));
         let effect = effects.filter_map(|it| self.chat.screens[phone].shown_at(it.post.id)).min();
-        (cause.map_or(self.start, |it| it.at), effect.unwrap_or(self.now))
+        (self.chat.last_cause(focus, phone).max(self.start), effect.unwrap_or(self.now))
     }
 
     fn draw_past_and_future(&self, sheet: &mut Sheet, focus: &Written) {

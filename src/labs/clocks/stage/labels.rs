@@ -163,9 +163,9 @@ impl Diagram<'_> {
             let is_settled = !screen.is_disordered && screen.shown_at(it.post).is_some();
             let [is_down, is_paused] =
                 [Condition::Down, Condition::Paused].map(|it| it == condition);
-            let is_other =
-                !screen.is_failing || self.chat.missing.map(|it| it.post.id) != Some(it.post);
-            (is_down, is_settled, is_paused, is_other, !is_question(it.post), it.sent_at)
+            let is_other = self.chat.missing.map(|it| it.post.id) != Some(it.post);
+            let urgency = (!screen.is_failing, is_other);
+            (is_down, is_settled, is_paused, urgency, !is_question(it.post), it.sent_at)
         };
         if let Some(trip) = troubled.min_by_key(rank) {
             let text = match (trip.fate, is_question(trip.post)) {
@@ -186,8 +186,8 @@ impl Diagram<'_> {
                     sheet.pick(tr!("Post delayed on the way"), tr!("Delayed"), tr!("Delayed"))
                 }
             };
-            let at =
-                self.place_on(trip, if self.is_slow(trip) { 0.3 } else { self.progress(trip) });
+            let is_link_note = self.is_slow(trip) && !is_queued(trip);
+            let at = self.place_on(trip, if is_link_note { 0.3 } else { self.progress(trip) });
             room.note(sheet, (at, &[0.0, -1.0, 1.0]), text, Tone::Bad);
         }
         for (phone, screen) in
@@ -199,7 +199,7 @@ impl Diagram<'_> {
             } else {
                 tr!("{name}'s clock: set ahead {span}")
             };
-            let time = if screen.shifted_at > Some(self.start) { self.now } else { self.start };
+            let time = screen.shifted_at.unwrap_or(self.start).max(self.start);
             let at = self.place(sheet.pick(time, time, self.end), phone as f64);
             room.note(sheet, (at, &[1.0, -1.0, -2.2]), &text, Tone::Bad);
         }

@@ -95,18 +95,13 @@ impl Screen {
         }
         if self.omitted > 0 && sheet.is_wide() && condition != Condition::Down {
             let style = sheet.note_style(Tone::Quiet).right();
-            let count = self.omitted;
-            let text = match self.is_waiting && self.mistake.is_none() {
-                true => trn!(count, "{count} post above", "{count} posts above"),
-                false => more_posts(count),
-            };
-            sheet.text_if_free(corner.moved(-size, 6.0), &text, style);
+            sheet.text_if_free(corner.moved(-size, 6.0), &self.more_posts(self.omitted), style);
         }
         let body = Rect { top: card.top + header, ..card.inset(padding) };
         match condition {
             Condition::Down => {
                 sheet.text_in(body, tr!("The phone is off"), sheet.note_style(Tone::Bad));
-                if sheet.is_wide() && !self.is_failing {
+                if sheet.is_wide() && self.is_excused && !self.is_failing {
                     let note = tr!("Its missed posts do not count as failures");
                     sheet.text_in(body.cell(2, (1, 3), 0.0), note, sheet.note_style(Tone::Quiet));
                 }
@@ -124,7 +119,7 @@ impl Screen {
             let area = body.cell(index, (1, SCREEN_ROWS), sheet.pick(6.0, 2.5, 4.0));
             match *row {
                 Row::Gap(count) => {
-                    sheet.text_in(area, &more_posts(count), sheet.note_style(Tone::Quiet))
+                    sheet.text_in(area, &self.more_posts(count), sheet.note_style(Tone::Quiet))
                 }
                 Row::Due => sheet.text_in(area, translate(DUE_NOTE), sheet.note_style(Tone::Quiet)),
                 Row::Counts { needs, has } => draw_counts(sheet, area, needs, has),
@@ -189,10 +184,13 @@ impl Screen {
             [] => {}
         }
     }
-}
 
-fn more_posts(count: usize) -> String {
-    trn!(count, "{count} more post", "{count} more posts")
+    fn more_posts(&self, count: usize) -> String {
+        match self.is_waiting && self.mistake.is_none() {
+            true => trn!(count, "{count} post above", "{count} posts above"),
+            false => trn!(count, "{count} more post", "{count} more posts"),
+        }
+    }
 }
 
 /// Writes a note at the left of an area, if it fits.
