@@ -12,6 +12,7 @@ use faultline_picture::{Sheet, Subject};
 use faultline_sim::{Condition, Outcome, RequestLog, Time, World, tr};
 
 use crate::LAB;
+use crate::client::TIMEOUT;
 use crate::config::{Data, Policy};
 use crate::node::{CLIENTS, Node, REPLICAS, side_of};
 use crate::shop::Command;
@@ -43,7 +44,7 @@ pub struct Facts {
     has_converged: bool,
     has_diverged: bool,
     /// The last outcome of each client that is not served.
-    failures: [Option<Outcome>; 2],
+    pub failures: [Option<Outcome>; 2],
     is_change_refused: [bool; 2],
     /// Each client's last request, if it has ended.
     last_commands: [Option<Command>; 2],
@@ -64,6 +65,11 @@ impl Facts {
             latest.merged.as_ref().map(|(_, merged)| merged).or(is_copying.then_some(&latest.base));
         let [first, second] = REPLICAS.map(|id| world.clock(id).unwrap_or_default().0 as i64);
         let is_failing = |side| requests.service().failed && !requests.serves_client(side);
+        // A paused client does not end its overdue request.
+        let outcome = |side: usize| match &spec.history.pending[side] {
+            Some(it) if it.operation.begun + TIMEOUT <= world.now() => Some(Outcome::Unanswered),
+            _ => spec.history.outcomes[side],
+        };
         Facts {
             policy: config.policy,
             data: config.data,
@@ -83,7 +89,7 @@ impl Facts {
             clients: CLIENTS.map(|id| world.condition(id)),
             has_converged: latest.merged.is_some() || spec.replicas.have_converged(),
             has_diverged: spec.has_diverged,
-            failures: [0, 1].map(|side| spec.history.outcomes[side].filter(|_| is_failing(side))),
+            failures: [0, 1].map(|side| outcome(side).filter(|_| is_failing(side))),
             is_change_refused: spec.history.is_change_refused,
             last_commands: CLIENTS.map(|id| {
                 let last = spec.history.finished.iter().rfind(|it| it.operation.op.client == id);

@@ -361,3 +361,26 @@ fn the_picture_does_not_call_the_older_value_the_winner() {
     );
     assert!(drawn.texts().all(|it| !it.contains("wins")));
 }
+
+#[test]
+fn the_picture_marks_the_paused_client_whose_first_request_is_overdue() {
+    let drawn = Drawn::after("lab conflicts; 1856ms cut c2 n2; 2751ms pause c2; 7s stop");
+    assert_eq!(drawn.subject::<Facts>().failures.map(|it| it.is_some()), [false, true]);
+}
+
+#[test]
+fn the_picture_does_not_separate_clients_on_the_same_side() {
+    let has_line = |sides| {
+        let drawn = Drawn::after(&format!("lab conflicts; 1s partition {sides}; 2s stop"));
+        drawn.texts().any(|it| it == "Network split")
+    };
+    assert_eq!(["n1 c1 | n2 c2", "n1 | n2 c1 c2"].map(has_line), [true, false]);
+}
+
+#[test]
+fn the_picture_blames_the_merged_value_only_after_damage() {
+    faultline_testkit::moments::assert_always(&LAB, |drawn, _| {
+        let is_client_marked = drawn.subject::<Facts>().failures != [None; 2];
+        !drawn.scene.service.failed || is_client_marked || drawn.scene.damage.is_some()
+    });
+}

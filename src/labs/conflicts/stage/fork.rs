@@ -107,7 +107,12 @@ fn draw_network(facts: &Facts, sheet: &mut Sheet, areas: &Areas) {
         false => [first.at(0.5, 1.0), second.at(0.5, 0.0)],
     };
     sheet.link((one, other), &path, stroke(Paint::Wire, 3.0));
-    let is_healed = match (sheet.scene().is_cut(one, other), sheet.scene().is_cut(other, one)) {
+    let is_cut = |from, to| sheet.scene().is_cut(from, to);
+    let is_across = |client, own, far| is_cut(client, own) && !is_cut(client, far);
+    let is_healed = match (is_cut(one, other), is_cut(other, one)) {
+        (true, true) if is_across(CLIENTS[0], one, other) || is_across(CLIENTS[1], other, one) => {
+            return;
+        }
         (true, true) => false,
         (false, false) if facts.fork.was_split => true,
         _ => return draw_clock_gap(facts, sheet, from),
