@@ -191,6 +191,24 @@ impl Pool {
         }
     }
 
+    /// Returns the [label](Self::threads_label) for a picture. It is empty if it would call all threads free beside
+    /// calls that a slow server has not read yet.
+    pub fn threads_caption(&self) -> (String, Tone) {
+        match self.threads_label() {
+            (_, Tone::Good) if self.waiting() > 0 => (String::new(), Tone::Quiet),
+            label => label,
+        }
+    }
+
+    /// Returns the [label](Self::queue_label) for a picture in which calls also wait outside the queue.
+    pub fn queue_caption(&self) -> (String, Tone) {
+        match self.waiting() {
+            0 => (tr!("Empty queue").into(), Tone::Quiet),
+            count if self.abandoned() > 0 => (tr!("Queue: {count}"), Tone::Doubt),
+            _ => self.queue_label(),
+        }
+    }
+
     /// Says how many calls wait.
     pub fn queue_label(&self) -> (String, Tone) {
         match self.waiting() {
