@@ -76,6 +76,8 @@ pub struct BreakerSpec {
     traffic: Traffic,
     /// Number of good answers that the gateway has sent since its last other reply.
     answer_streak: u64,
+    /// The last time at which the breaker was closed. Its count dates from then.
+    closed_until: Time,
     /// The breaker's state when it was last observed.
     last_state: Option<StateKind>,
     /// Time at which the breaker opened, on the gateway's clock, and the length of its wait.
@@ -104,6 +106,7 @@ impl Spec<PathNode<BreakerGuard>> for BreakerSpec {
             flow: Flow::new(world),
             traffic: Traffic::default(),
             answer_streak: 0,
+            closed_until: Time::ZERO,
             last_state: None,
             open_period: (Time::ZERO, Span::ZERO),
             permits: 0,
@@ -126,6 +129,9 @@ impl Spec<PathNode<BreakerGuard>> for BreakerSpec {
             if let Msg::Reply(it) = message {
                 self.answer_streak = if it.outcome.is_good() { self.answer_streak + 1 } else { 0 };
             }
+        }
+        if self.last_state == Some(StateKind::Closed) {
+            self.closed_until = world.now();
         }
         let breaker = if is_gateway { self.check_breaker(world) } else { Ok(()) };
         breaker.and(self.flow.check_within_capacity(world))
@@ -231,7 +237,8 @@ impl Spec<PathNode<BreakerGuard>> for BreakerSpec {
     }
 
     fn drawing(&self, world: &PathWorld, requests: &RequestLog) -> Option<Drawing> {
-        let facts = stage::Facts::of(world, requests, &self.traffic, self.answer_streak);
+        let facts =
+            stage::Facts::of(world, requests, &self.traffic, self.answer_streak, self.closed_until);
         Some(faultline_picture::drawing(facts))
     }
 

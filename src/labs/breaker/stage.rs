@@ -12,7 +12,7 @@ use faultline_kit::breaker::{Breaker, State};
 use faultline_kit::path::{PathNode, carries_answers};
 use faultline_picture::requests::{CLIENT, Passage, Pool, Server, Traffic, Users};
 use faultline_picture::{Look, Rect, Request, Sheet, Subject, Tone, xywh};
-use faultline_sim::{RequestLog, Span, World, tr};
+use faultline_sim::{RequestLog, Span, Time, World, tr};
 
 use crate::LAB;
 use crate::guard::{BreakerGuard, BreakerImpl, GATEWAY, SERVICE};
@@ -33,6 +33,8 @@ pub struct Facts {
     /// The traffic between the gateway and the first service.
     onward: Passage,
     is_link_cut: bool,
+    is_way_back_cut: bool,
+    closed_until: Time,
     services: Vec<Server>,
     /// The pool of the last service.
     service_pool: Pool,
@@ -56,6 +58,7 @@ impl Facts {
         requests: &RequestLog,
         traffic: &Traffic,
         answer_streak: u64,
+        closed_until: Time,
     ) -> Facts {
         let (config, gateway) = (world.config(), world.node(GATEWAY));
         let path = [&[CLIENT, GATEWAY], world.roster().all('s')].concat();
@@ -103,6 +106,8 @@ impl Facts {
             gateway_pool,
             onward: traffic.passage(world, &path[..3]),
             is_link_cut: world.is_cut(GATEWAY, SERVICE) || world.is_cut(SERVICE, GATEWAY),
+            is_way_back_cut: world.is_cut(GATEWAY, CLIENT),
+            closed_until,
             services: path[2..].iter().map(|id| Server::of(world, &LAB, *id)).collect(),
             service_pool: Pool::of(world, path[path.len() - 1], 0, DOTS_MAX),
             has_breaker: config.on,
@@ -174,9 +179,7 @@ impl Subject for Facts {
                 .draw_wait(sheet, areas.evidence.union(&areas.outlook.unwrap_or(areas.evidence)));
         }
         sheet.part(&["evidence", "judged"], areas.evidence, |sheet| match &self.evidence {
-            Some(evidence) => {
-                evidence.draw(sheet, areas.evidence, self.state == Some(StateKind::Closed))
-            }
+            Some(evidence) => evidence.draw(sheet, areas.evidence, self),
             None => {
                 sheet.panel(areas.evidence, Tone::Pending);
                 sheet.text_in(

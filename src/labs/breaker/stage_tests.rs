@@ -1,6 +1,6 @@
 //! Tests that the picture shows only what is true while nodes are stopped, slow or cut off.
 
-use faultline_picture::{Mark, MarkShape};
+use faultline_picture::{Mark, MarkShape, Paint};
 use faultline_sim::stage::{Look, Sign};
 use faultline_testkit::drawn::Drawn;
 use faultline_testkit::moments;
@@ -281,4 +281,28 @@ fn empty_lane_does_not_deny_the_errors_that_a_slow_client_reads() {
         "lab breaker seed=7936; 1125ms slow c1 200ms; 2806ms fault s1 failing 80%; 5011ms pause s1; 7820ms stop",
     );
     assert!(drawn.texts().all(|it| !it.contains("No answers")));
+}
+
+#[test]
+fn count_of_a_reopened_breaker_is_dated() {
+    let drawn = Drawn::after(
+        "lab breaker seed=6998; 1303ms fault s1 failing 80%; 3060ms crash s1; 3060ms restart s1; 3483ms fault s1 slow 30s; 7040ms stop",
+    );
+    assert!(drawn.texts().any(|it| it.contains("2.9") && it.contains("72 of 144")));
+}
+
+#[test]
+fn empty_queue_does_not_deny_that_threads_wait() {
+    assert!(!says("2s crash s1; 3s", "No call waits"));
+}
+
+#[test]
+fn cut_reply_lane_is_not_drawn_intact() {
+    let tracks = |fault| {
+        let picture = drawn(&format!("rate=50; 1s {fault}; 3s stop"));
+        let is_track =
+            |it: &&Mark| matches!(&it.ink, MarkShape::Outline(it) if it.edge == Paint::Sunken);
+        picture.marks().iter().filter(is_track).count()
+    };
+    assert!(tracks("partition c1 | g1 s1") < tracks("crash g1"));
 }

@@ -7,6 +7,7 @@ use faultline_sim::{Time, tr, trn};
 
 use super::Facts;
 use crate::guard::BreakerImpl;
+use crate::printed::StateKind;
 
 /// A larger window is drawn as a bar.
 const DOTS_MAX: u32 = 20;
@@ -106,14 +107,16 @@ impl Evidence {
         }
     }
 
-    pub(super) fn draw(&self, sheet: &mut Sheet, area: Rect, is_closed: bool) {
+    pub(super) fn draw(&self, sheet: &mut Sheet, area: Rect, facts: &Facts) {
+        let is_closed = facts.state == Some(StateKind::Closed);
+        let time = brief(facts.closed_until.since(Time::ZERO));
         let Evidence { failed, calls, limit, scale, .. } = *self;
         let title = match self.window {
             None => tr!("Failures that the breaker has counted").into(),
             Some(WindowKind::InARow) => tr!("Failures in a row").into(),
-            _ if self.were_slow => tr!("Before it opened: {failed} of {calls} too slow"),
+            _ if self.were_slow => tr!("At {time}, it opened: {failed} of {calls} too slow"),
             _ if is_closed => tr!("Breaker's count: {failed} of {calls} failed"),
-            _ => tr!("Before it opened: {failed} of {calls} failed"),
+            _ => tr!("At {time}, it opened: {failed} of {calls} failed"),
         };
         let number = match self.percent {
             Some(percent) if calls >= self.minimum => {

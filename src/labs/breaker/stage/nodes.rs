@@ -3,7 +3,7 @@
 use std::f64::consts::FRAC_PI_2;
 
 use faultline_picture::requests::{CLIENT, draw_call_lane, draw_dot};
-use faultline_picture::{Look, Paint, Rect, Sheet, Tone, arc_points, palette, stroke, xy};
+use faultline_picture::{Brush, Look, Paint, Rect, Sheet, Tone, arc_points, palette, stroke, xy};
 use faultline_sim::tr;
 
 use super::{Areas, Facts};
@@ -81,7 +81,8 @@ impl Facts {
                 stroke(Paint::Soft, 2.0),
             );
         }
-        sheet.path(&[replies[0], area.at(0.0, 1.0)], track);
+        let back = if self.is_way_back_cut { Brush::RESERVED } else { track };
+        sheet.path(&[replies[0], area.at(0.0, 1.0)], back);
         sheet.chevron(area.at(-0.01, 1.0), xy(-1.0, 0.0), stroke(palette(tone).line, 2.0));
         draw_call_lane(sheet, (CLIENT, GATEWAY), &calls, track);
         sheet.stream(&calls, self.door.flow(), size, Look::Waits);
@@ -138,12 +139,9 @@ impl Facts {
             };
             if room.height() > 90.0 {
                 let upper = Rect { bottom: room.at(0.0, sheet.pick(0.52, 0.44, 0.44)).y, ..room };
-                let slots = match pool.threads_label() {
-                    _ if !sheet.is_wide() => upper,
-                    (_, Tone::Good) if pool.waiting() > 0 => {
-                        label(sheet, upper, (String::new(), Tone::Quiet))
-                    }
-                    text => label(sheet, upper, text),
+                let slots = match sheet.is_wide() {
+                    true => label(sheet, upper, pool.threads_caption()),
+                    false => upper,
                 };
                 pool.draw_threads(sheet, slots, 1.2, &draw_dot);
                 room.top = upper.bottom;
@@ -153,7 +151,7 @@ impl Facts {
                     tr!("Queue: {abandoned} of {count} abandoned", count = pool.waiting()),
                     Tone::Bad,
                 ),
-                _ => pool.queue_label(),
+                _ => pool.queue_caption(),
             };
             let tray = label(sheet, room, queue);
             pool.draw_queue(sheet, tray, &draw_dot);
