@@ -212,7 +212,7 @@ impl Subject for Facts {
         for (dependency, pool) in self.dependencies.iter().zip(self.pools.iter().cycle()) {
             let name = dependency.name;
             rows.push((tr!("Users of {name}"), dependency.outcome().0));
-            rows.push((tr!("Threads for {name}"), self.pool_label(pool).0));
+            rows.push((tr!("Threads for {name}"), self.pool_label(pool, pool.threads_label()).0));
             rows.extend(dependency.services.iter().map(Server::row));
         }
         rows

@@ -305,3 +305,22 @@ fn users_in_stuck_threads_count_as_waiting() {
     );
     assert!(drawn.subject::<Facts>().dependencies[0].users.waiting >= 12);
 }
+
+#[test]
+fn queues_do_not_contradict_the_waiting_users() {
+    assert!(!says("1s cut c1 g1; 3s", "No call waits"));
+    assert!(!says("1s pause g1; 6s", "calls wait"));
+}
+
+#[test]
+fn gateway_does_not_seem_to_spare_a_crashed_service() {
+    assert!(!says("1s crash s2; 4s", "Gets no calls"));
+}
+
+#[test]
+fn old_errors_at_a_slow_client_are_no_outage() {
+    let drawn = Drawn::after(
+        "lab bulkhead seed=3627; 2957ms cut g1 s3; 3464ms slow c1 200ms; 5174ms heal all; 8315ms stop",
+    );
+    assert!(drawn.texts().all(|it| it != "None served"));
+}

@@ -26,7 +26,9 @@ impl Dependency {
             }
             (0, 0, 0) => (tr!("No answers").into(), Tone::Quiet),
             (0, 0, _) => (tr!("They wait").into(), Tone::Doubt),
-            (0, ..) if self.was_served => (tr!("Some failed").into(), Tone::Bad),
+            (0, ..) if self.was_served || is_client_slow && self.users.get_answers => {
+                (tr!("Some failed").into(), Tone::Bad)
+            }
             (0, ..) => (tr!("None served").into(), Tone::Bad),
             (_, 0, 0) => (tr!("All served").into(), Tone::Good),
             (_, 0, _) => (tr!("Some wait").into(), Tone::Doubt),
@@ -123,9 +125,9 @@ impl Dependency {
             _ if self.unfinished > 0 => {
                 (self.unfinished, Look::Waits, tr!("Unfinished work").into())
             }
-            _ if self.is_reachable
-                || self.calls.answers + self.calls.flow() > 0 && service.is_running() =>
-            {
+            // The gateway goes on calling a stopped service.
+            _ if !service.is_running() => return,
+            _ if self.is_reachable || self.calls.answers + self.calls.flow() > 0 => {
                 // A slow service is still busy with an answer that has left its pool.
                 let label = if service.trouble.is_none() { tr!("Idle now") } else { "" };
                 (0, Look::Waits, label.into())

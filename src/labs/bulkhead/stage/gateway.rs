@@ -87,8 +87,8 @@ impl Facts {
         });
     }
 
-    /// Says what the threads do, and names the service for which most of a stuck pool waits.
-    pub(super) fn pool_label(&self, pool: &Pool) -> (String, Tone) {
+    /// Names the service for which most of a stuck pool waits, counts permits, or else returns the `usual` label.
+    pub(super) fn pool_label(&self, pool: &Pool, usual: (String, Tone)) -> (String, Tone) {
         let held =
             |class: u8| pool.running.iter().filter(|call| call.class == class).count() as u64;
         let (count, name) = (0..).map(held).zip(DEPENDENCY_NAMES).max().unwrap_or_default();
@@ -106,7 +106,7 @@ impl Facts {
                 ),
                 Tone::Quiet,
             ),
-            _ => pool.threads_label(),
+            _ => usual,
         }
     }
 
@@ -115,8 +115,8 @@ impl Facts {
             sheet.panel(room, Tone::Bad);
         }
         let inside = room.inset(sheet.pick(12.0, 5.0, 4.0));
-        let (split, (label, tone)) =
-            (inside.at(sheet.pick(0.27, 0.35, 0.0), 0.38), self.pool_label(pool));
+        let split = inside.at(sheet.pick(0.27, 0.35, 0.0), 0.38);
+        let (label, tone) = self.pool_label(pool, pool.threads_caption());
         let (mut queue, mut threads) = match sheet.is_upright() {
             true => (Rect { bottom: split.y, ..inside }, Rect { top: split.y + 4.0, ..inside }),
             false => (
@@ -128,14 +128,14 @@ impl Facts {
         let (waiting, waiting_tone) = if pool.bound == Some(0) && pool.queued.is_empty() {
             (tr!("No queue").into(), Tone::Quiet)
         } else {
-            pool.queue_label()
+            pool.queue_caption()
         };
         queue.top =
             sheet.text(queue.offset(4.0, size), &waiting, sheet.note_style(waiting_tone)).bottom
                 + size * 0.3;
         sheet.text(
             threads.offset(2.0, size),
-            if tone == Tone::Good && pool.waiting() > 0 { "" } else { &label },
+            &label,
             bold(size, palette(tone).text).wrap(threads.width()),
         );
         threads.top += size * if sheet.is_upright() && self.pools.len() > 1 { 2.8 } else { 1.5 };
