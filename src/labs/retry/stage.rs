@@ -11,7 +11,7 @@ mod tree;
 pub use actions::suggested_actions;
 
 use faultline_kit::backoff::Backoff;
-use faultline_kit::path::{Arrivals, PathNode, carries_answers, stage::is_awaited};
+use faultline_kit::path::{Arrivals, PathNode, carries_answers, carries_calls, stage::is_awaited};
 use faultline_picture::requests::{CLIENT, Passage, Pool, Server, Traffic, Users};
 use faultline_picture::{Look, Request, Sheet, Subject};
 use faultline_sim::requests::WINDOW;
@@ -60,6 +60,9 @@ pub struct Facts {
     serves_all_in_order: bool,
     /// Whether the counts of the last second are lasting rates.
     is_steady: bool,
+    has_new_fault: bool,
+    /// Whether calls get as far as the database's caller, and the loop cannot be taken for a cut link.
+    is_database_in_loop: bool,
     /// The calls of a single request in each layer, beginning with the request itself.
     pub tree: Option<Vec<Vec<Call>>>,
 }
@@ -85,6 +88,7 @@ impl Facts {
         let may_back_off = config.attempts > 1
             && (config.backoff_policy().backoff != Backoff::None || config.pushback > Span::ZERO);
         let users = Users::of(world, requests, get_answers);
+        let last_fault = world.ledger().faults().last().map(|it| it.introduced().time);
         Facts {
             users,
             // A slow client keeps retries of requests that already count as failed.
@@ -106,6 +110,9 @@ impl Facts {
                 && world.now() >= Time::ZERO + WINDOW
                 && get_answers
                 && world.is_sound(),
+            has_new_fault: last_fault.is_some_and(|it| world.now().since(it) < WINDOW),
+            is_database_in_loop: carries_calls(world, &path[..path.len() - 1])
+                && !world.is_cut(DATABASE, CLIENT),
             tree: tree.calls_by_layer(world),
         }
     }

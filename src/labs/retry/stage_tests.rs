@@ -1,5 +1,6 @@
 //! Tests that the picture shows only what is true while nodes are stopped, slow or cut off.
 
+use faultline_picture::MarkShape;
 use faultline_sim::{NodeId, Span};
 use faultline_testkit::drawn::Drawn;
 use faultline_testkit::moments;
@@ -274,4 +275,40 @@ fn threads_are_not_called_free_while_calls_wait() {
         "lab retry seed=5515; 3699ms fault d1 failing 100%; 6682ms slow d1 200ms; 7912ms stop",
     );
     assert!(drawn.texts().all(|it| !it.contains("All 10 threads")));
+}
+
+#[test]
+fn loop_does_not_start_at_an_uninvolved_database() {
+    let starts_there = |fault| {
+        let picture = drawn(&format!("layers=1; 1s {fault}; 4s stop"));
+        picture.marks().iter().any(|it| match &it.ink {
+            MarkShape::Outline(line) => {
+                line.points.iter().any(|it| line.points[0].x - it.x > 700.0)
+            }
+            _ => false,
+        })
+    };
+    assert!(starts_there("pause d1"));
+    for fault in ["crash s1", "pause s1", "cut c1 s1", "cut d1 c1"] {
+        assert!(!starts_there(fault), "{fault}");
+    }
+}
+
+#[test]
+fn queued_calls_are_neither_lost_nor_denied() {
+    assert!(!says("1s pause d1; 2s cut s1 d1; 4s", "Calls are lost"));
+    assert!(!says("1s pause d1; 2s crash c1; 4s", "Gets no calls"));
+}
+
+#[test]
+fn tries_that_arrived_before_a_cut_are_not_lost() {
+    let picture = drawn("layers=1; 1s pause s1; 3s cut c1 s1; 3200ms stop");
+    assert!(!picture.subject::<Facts>().are_tries_lost());
+}
+
+#[test]
+fn slow_caller_has_not_given_up() {
+    for node in ["c1", "s1"] {
+        assert!(!says(&format!("1s pause d1; 2s slow {node} 200ms; 4s"), "given up"), "{node}");
+    }
 }

@@ -120,11 +120,12 @@ impl Facts {
         }
     }
 
-    /// Returns whether the users' tries are being lost, and none of those counted has had a reply.
+    /// Returns whether all the users' tries of the last second were lost.
     pub fn are_tries_lost(&self) -> bool {
         let calls = self.hops[0].calls;
         calls.loses_calls
             && calls.is_calling
+            && !self.has_new_fault
             && calls.answers + calls.errors + calls.rejections <= calls.lost_replies
     }
 
@@ -143,7 +144,7 @@ impl Facts {
             ),
         };
         let note = match self.are_tries_lost() && count > 0 {
-            true => (tr!("Now lost"), Tone::Bad),
+            true => (tr!("lost in 1 s"), Tone::Bad),
             false => (if self.is_steady { tr!("per second") } else { tr!("in 1 s") }, Tone::Quiet),
         };
         if sheet.is_upright() && self.is_steady && !self.is_hedging && note.1 == Tone::Quiet {

@@ -117,9 +117,10 @@ impl Facts {
         let calls = self.database().calls;
         let (sent, ended, rejected) =
             (calls.first_tries + calls.retries, calls.answers + calls.errors, calls.rejections);
+        let is_empty = self.pool.queued.is_empty();
         match () {
-            () if calls.loses_calls && calls.is_calling => tr!("Calls are lost").into(),
-            () if sent + ended + rejected == 0 => tr!("Gets no calls").into(),
+            () if is_empty && calls.loses_calls && calls.is_calling => tr!("Calls are lost").into(),
+            () if is_empty && sent + ended + rejected == 0 => tr!("Gets no calls").into(),
             () if calls.loses_replies
                 || !self.users.get_answers && calls.lost_replies >= (ended + rejected).max(1) =>
             {
@@ -200,7 +201,9 @@ impl Facts {
             return;
         }
         let is_running = sheet.condition(self.database().caller) == Condition::Up;
-        let given_up = match sheet.is_wide() && is_running {
+        let wanted = self.awaited_label(self.pool.waiting() - abandoned);
+        let is_prompt = is_running && wanted.is_some() && !self.users.is_client_slow;
+        let given_up = match sheet.is_wide() && is_prompt {
             true => trn!(
                 abandoned,
                 "1 call whose caller has given up",
@@ -209,7 +212,6 @@ impl Facts {
             ),
             false => trn!(abandoned, "{abandoned} abandoned", "{abandoned} abandoned"),
         };
-        let wanted = self.awaited_label(self.pool.waiting() - abandoned);
         let mut limit = tray.right;
         for (is_abandoned, label, paint) in
             [(true, Some(given_up), Paint::Ink), (false, wanted, Paint::Blue)]
@@ -246,10 +248,7 @@ impl Facts {
             // Translators: This and the next message refer to threads.
             (2, 2) if sheet.is_wide() => (tr!("Both work for\u{a0}nobody").into(), Tone::Bad),
             (3, 3) if sheet.is_wide() => (tr!("All three work for\u{a0}nobody").into(), Tone::Bad),
-            _ => match self.pool.threads_label() {
-                (_, Tone::Good) if self.pool.waiting() > 0 => (String::new(), Tone::Quiet),
-                label => label,
-            },
+            _ => self.pool.threads_caption(),
         };
         let style = bold(sheet.pick(18.0, 13.0, 14.0), palette(tone).text);
         if sheet.is_upright() {

@@ -23,7 +23,9 @@ impl Facts {
             "M420 62V56q0-18-18-18H86q-20 0-20 20V90",
             "M42 300H36q-16 0-16-16V57q0-16 14-16H40",
         );
-        sheet.arrow(&svg_path(path), brush);
+        let from_stopwatch =
+            sheet.pick("M420 66H140q-44 0-44 44V187", "M130 38H86q-20 0-20 20V90", path);
+        sheet.arrow(&svg_path(if self.is_database_in_loop { path } else { from_stopwatch }), brush);
         let (timeout, radius) = (
             format!("{seconds} s", seconds = self.timeout.us() as f64 / 1e6),
             sheet.pick(40.0, 21.0, 20.0),
