@@ -38,7 +38,9 @@ pub fn claims(spec: &ShardsSpec, world: &World<Node>, requests: &RequestLog) -> 
     let is_contained = has_poison
         && poisoned == spec.down
         && poisoned == routes.original_servers(router.poisonous);
-    let slow = lagging_servers(world) & routes.live;
+    let (lagging, unloaded) = (lagging_servers(world) & routes.live, unloaded_customers(world));
+    // A server that has come back fails its own customers even at full speed.
+    let slow = lagging & !(loading & routes.original_servers(unloaded - routes.moved));
     let has_several_faults = world.ledger().faults().count() > 1;
     let is_hot_to_blame =
         poisoned == 0 && (overloaded | exhausted) & !hot_servers(router.hot, world) == 0;
@@ -60,7 +62,7 @@ pub fn claims(spec: &ShardsSpec, world: &World<Node>, requests: &RequestLog) -> 
         _ if overloaded | exhausted != 0 && 2 * awaited().count() > harmed as usize => {
             claim!(loading, servers = ids(awaited().fold(0, |all, it| all | it)))
         }
-        _ if has_poison && moved > 0 && poisoned.count_ones() > 1 => {
+        _ if has_poison && moved > 0 && poisoned.count_ones() > 1 && lagging != routes.live => {
             claim!(poison_spreads)
         }
         Scheme::Ring { points: 1 }
@@ -101,7 +103,7 @@ pub fn claims(spec: &ShardsSpec, world: &World<Node>, requests: &RequestLog) -> 
             claim!(hot_crashed, servers = ids(exhausted))
         }
         _ if exhausted != 0 && !is_served => claim!(exhausted, servers = ids(exhausted)),
-        _ if loading != 0 && moved > 1 && is_loading_for(routes.moved, world) => {
+        _ if loading != 0 && moved > 1 && 2 * (unloaded & routes.moved).len() > unloaded.len() => {
             claim!(moving, moved)
         }
         _ if loading != 0 => claim!(loading, servers = ids(loading)),
@@ -148,13 +150,12 @@ fn is_router_at_fault(spec: &ShardsSpec, world: &World<Node>, requests: &Request
             && (requests.service().failed || !spec.waiting(world).is_empty())
 }
 
-/// Returns whether most of the data that the servers lack belongs to `customers`.
-fn is_loading_for(customers: Customers, world: &World<Node>) -> bool {
-    let unloaded = world.living().fold(Customers::NONE, |all, (_, node)| match node {
+/// Returns the customers whose data their server lacks.
+fn unloaded_customers(world: &World<Node>) -> Customers {
+    world.living().fold(Customers::NONE, |all, (_, node)| match node {
         Node::Server(server) => all | server.unloaded(),
         Node::Router(_) => all,
-    });
-    2 * (unloaded & customers).len() > unloaded.len()
+    })
 }
 
 /// Explains why all servers are down, unless they were all killed.

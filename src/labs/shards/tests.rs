@@ -380,3 +380,11 @@ fn the_picture_does_not_imply_that_waiting_customers_are_served() {
     );
     assert!(drawn.texts().all(|it| !it.contains("not served")));
 }
+
+#[test]
+fn the_picture_does_not_blame_a_hot_customer_for_the_wait_at_a_restarted_server() {
+    let drawn = Drawn::after(
+        "lab shards; 1s crash n4; 3s fault r1 hot 400; 3200ms restart n4; 3750ms stop",
+    );
+    assert!(drawn.texts().any(|it| it.contains("not loaded")));
+}

@@ -141,8 +141,14 @@ impl Cluster {
                 )),
             }
         });
-        let notes =
+        let mut notes =
             [(culprit, Tone::Bad), (strain, Tone::Doubt), (self.loading_note(), Tone::Doubt)];
+        // Only two notes fit, and it is not the overload that keeps a returned server's customers waiting.
+        if notes[0].0.is_some()
+            && self.loads.iter().any(|it| it.unloaded > it.total - it.own - it.hot)
+        {
+            notes.swap(1, 2);
+        }
         let mut lines: Vec<_> =
             notes.into_iter().filter_map(|(text, tone)| Some((text?, tone))).collect();
         lines.insert(
