@@ -125,7 +125,7 @@ fn missed_goal(world: &World<Node>, tracker: &GoalTracker) -> Claim {
         Some(hop) if is_cold(world, hop.caller) && is_saturated(world, hop.callee) => {
             cache::cold_cache(world, hop.caller.id, hop.callee.id)
         }
-        Some(hop) if is_unmeasured || is_left_over(world, hop) => claim!(missed, limit),
+        _ if is_unmeasured => claim!(missed, limit),
         _ => failing_call(&path, recent.count() > 1).unwrap_or_else(|| claim!(missed, limit)),
     }
 }
@@ -140,22 +140,6 @@ fn uses_faulty_replica(world: &World<Node>) -> bool {
         let mut used = node.base.caller.routes.iter().flat_map(crate::stage::in_rotation);
         used.any(|to| !is_sound(world, to) || is_cut_either_way(world, from, to))
     })
-}
-
-/// Returns whether the failures may stem from a fault that has just ended, while one elsewhere is present. Naming
-/// the call beside the present fault would blame that fault.
-fn is_left_over(world: &World<Node>, hop: &Hop) -> bool {
-    let injected = || world.ledger().faults().filter(|fault| fault.what != SETUP);
-    let is_linked = |from| hop.callee.nodes().all(|to| !is_cut_either_way(world, from, to));
-    let works =
-        hop.callee.nodes().all(|id| is_sound(world, id)) && hop.caller.nodes().all(is_linked);
-    let is_recent = |end| world.now().since(end) < RECOVERY_GRACE_PERIOD;
-    injected().any(|fault| fault.present)
-        && injected().any(|it| {
-            it.ended.is_some_and(is_recent) && (works || it.harms() && hop.crashed.is_empty())
-        })
-        && !hop.rejects()
-        && !hop.holds_threads
 }
 
 /// Says what keeps the system down after all faults have ended. `hop` is the end of the failing path.
@@ -189,7 +173,7 @@ fn failing_call(path: &[Hop], has_several_faults: bool) -> Option<Claim> {
             claim!(crash_holds_threads, replicas, caller, callee, waiter = held.caller.id)
         }
         // The meters learn of a loss only at its timeout, so another fault may be losing more requests elsewhere.
-        _ if has_several_faults && !is_all_down && !hop.holds_threads => return None,
+        _ if has_several_faults && !hop.holds_threads => return None,
         _ if !replicas.is_empty() && hop.harmed > 0 => {
             claim!(crash_fails_calls, replicas, caller, callee)
         }

@@ -49,9 +49,15 @@ fn icon(group: &NodeGroup) -> Icon {
 fn branch_tone(edge: &Edge, replicas: &[NodeCard], card: &NodeCard) -> Tone {
     // The failures are those of the troubled replicas.
     let is_troubled = card.sign.is_some() || card.tone != Tone::Special;
-    let is_local = edge.tone == Tone::Bad
+    let is_local = matches!(edge.tone, Tone::Bad | Tone::Doubt)
         && replicas.iter().any(|card| card.sign.is_some() || card.tone == Tone::Bad);
-    if is_local && !is_troubled { Tone::Special } else { edge.tone }
+    match card.tone {
+        _ if is_local && (!is_troubled || card.requests_per_second == 0) => Tone::Special,
+        Tone::Bad if is_local => Tone::Bad,
+        // Its calls are held up, but have not timed out yet.
+        Tone::Bad if card.requests_per_second > 0 => Tone::Doubt,
+        _ => edge.tone,
+    }
 }
 
 #[cfg(test)]
@@ -62,16 +68,27 @@ mod tests {
     use super::*;
 
     fn red_branches(faults: &str) -> Vec<bool> {
+        branches(faults, Tone::Bad)
+    }
+
+    fn branches(faults: &str, tone: Tone) -> Vec<bool> {
         let drawn = Drawn::after(&format!("lab system seed=6793; {faults}; 7705ms stop"));
         let PartKind::Graph(graph) = &drawn.scene.stage.parts[0].what else { panic!("no graph") };
         let edge = &graph.edges[1];
         let cards = &graph.groups().find(|it| it.id == edge.to).unwrap().cards;
-        cards.iter().map(|it| branch_tone(edge, cards, it) == Tone::Bad).collect()
+        cards.iter().map(|it| branch_tone(edge, cards, it) == tone).collect()
     }
 
     #[test]
     fn cut_of_one_replica_does_not_colour_the_branches_of_the_others() {
         assert_eq!(red_branches("4697ms cut web2 items"), [false, true, false]);
         assert_eq!(red_branches("4697ms cut web2 items; 5s crash items"), [true; 3]);
+    }
+
+    #[test]
+    fn branch_to_a_stalled_replica_is_amber_before_its_calls_time_out() {
+        for fault in ["6700ms pause web2", "6700ms slow web2 200ms"] {
+            assert_eq!(branches(fault, Tone::Doubt), [false, true, false], "{fault}");
+        }
     }
 }

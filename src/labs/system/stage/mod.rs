@@ -61,7 +61,7 @@ fn node_group(world: &World<Node>, traffic: &Traffic, part: &Part) -> NodeGroup 
 }
 
 /// Marks the replicas that a cut sets apart. Beside a marked replica, an unmarked one counts as working, so those
-/// whose own calls mostly fail are then marked too.
+/// whose own calls mostly fail then lose their gauge. A warning colour would suggest that they lack threads.
 fn mark_troubled_replicas(world: &World<Node>, part: &Part, cards: &mut [NodeCard]) {
     let design = &world.config().design;
     let is_cut = |id| {
@@ -79,7 +79,7 @@ fn mark_troubled_replicas(world: &World<Node>, part: &Part, cards: &mut [NodeCar
         let routes = world.node(card.node).into_iter().flat_map(|it| &it.base.caller.routes);
         let failing = routes.filter(|it| !it.meter.has_recovered(now));
         if failing.flat_map(|it| it.meter.recent(now)).any(|it| it.errors > it.served) {
-            card.tone = Tone::Doubt;
+            (card.tone, card.gauge) = (Tone::Plain, None);
         }
     }
 }
@@ -218,7 +218,8 @@ fn call_edge(world: &World<Node>, traffic: &Traffic, call: &Call) -> Edge {
     }
     // The error rate lags by one timeout, so the colour also depends on how many calls succeed.
     let tone = match errors * 100 / attempts.max(1) {
-        25.. if 5 * served <= 4 * attempts => Tone::Bad,
+        25.. if 2 * served <= attempts => Tone::Bad,
+        25.. if 5 * served <= 4 * attempts => Tone::Doubt,
         1.. if served == 0 => Tone::Bad,
         _ if is_open => Tone::Seen,
         _ => Tone::Special,

@@ -333,3 +333,18 @@ fn replica_is_not_singled_out_for_a_few_failed_calls() {
     );
     assert_eq!(["web2", "web3"].map(|it| card(&picture, it).tone), [Tone::Special; 2]);
 }
+
+#[test]
+fn lane_is_amber_while_most_of_its_calls_succeed() {
+    let picture = Drawn::after(
+        "lab system seed=920; 3865ms fault db slow 200ms; 5800ms crash web3; 6258ms crash lb; 8181ms restart web3; 8181ms restart lb; 9167ms stop",
+    );
+    assert_eq!([0, 3].map(|it| graph(&picture).edges[it].tone), [Tone::Doubt, Tone::Bad]);
+}
+
+#[test]
+fn free_threads_get_no_warning_when_calls_fail() {
+    let picture = Drawn::after("lab system seed=1; 1s crash web1; 2s fault items flush; 7s stop");
+    let card = card(&picture, "web3");
+    assert_eq!((card.tone, card.gauge), (Tone::Plain, None));
+}
