@@ -1,5 +1,6 @@
 //! The action that injected a fault, as far as headlines and the fault chain need to know it.
 
+use faultline_kit::scene::SceneExt;
 use faultline_sim::faults::FaultRecord;
 use faultline_sim::{NodeId, Scene};
 
@@ -57,6 +58,11 @@ impl FaultAction<'_> {
             }
         }
         links
+    }
+
+    /// Returns whether some of the links that the action has cut work again.
+    pub fn is_partly_healed(self, scene: &Scene) -> bool {
+        self.links(scene).iter().any(|it| !scene.is_cut(it.0, it.1))
     }
 
     /// Returns the node that the action separates from all others, if there are several others.

@@ -199,7 +199,7 @@ fn a_fault_that_only_shifts_a_failure_is_not_named() {
         let added = headline(run, ms).added;
         assert!(
             added.contains(&"slow")
-                && added.iter().all(|it| *it == "possible_fault" || !it.contains("fault")),
+                && added.iter().all(|it| it.starts_with("possible_") || !it.contains("fault")),
             "{run}"
         );
     }

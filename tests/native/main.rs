@@ -19,6 +19,7 @@ mod golden;
 mod grade;
 mod gradebook;
 mod hedged_claims;
+mod idle_causes;
 mod idle_faults;
 mod intake;
 mod jobs;

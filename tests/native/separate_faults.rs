@@ -55,7 +55,7 @@ fn a_defect_that_no_request_reaches_is_not_named() {
         ),
     ] {
         assert_eq!(
-            headline(run, ms).added.iter().filter(|it| **it != "possible_fault").count(),
+            headline(run, ms).added.iter().filter(|it| !it.starts_with("possible_")).count(),
             1,
             "{run}"
         );

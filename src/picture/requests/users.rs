@@ -73,7 +73,7 @@ impl Users {
                 (tr!("Client is slow").into(), Tone::Doubt)
             }
             Condition::Up if served > 0 && !self.get_answers => {
-                (tr!("No answers now").into(), tone)
+                (tr!("None served now").into(), tone)
             }
             Condition::Up if self.is_stale => (tr!("None served").into(), tone),
             Condition::Up if failed == 0 && waiting > served => (tr!("Most wait").into(), tone),

@@ -129,6 +129,14 @@ pub(super) fn captions(
             {
                 tr!("after it came back")
             }
+            FaultStage::Failure
+                if fault.relevance.is_tolerated_alone
+                    && fault.relevance.is_needed
+                    && (!fault.record.present
+                        || FaultAction::of(&fault.record).keyword == "slow") =>
+            {
+                tr!("with another fault")
+            }
             // Translators: follows "Detected", if the fault had been repaired by then.
             _ if fault.is_found_too_late(entry) => tr!("only its effects"),
             FaultStage::Recovered

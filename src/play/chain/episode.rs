@@ -24,6 +24,7 @@ pub(super) fn main_episode(shown: &ShownFault, scene: Option<&Scene>) -> FaultRe
             && FaultAction::of(fault).keyword == "slow"
             && shown.relevance.are_users_waiting
             && !shown.relevance.role.is_unrelated
+        || shown.relevance.leaves_users_waiting && shown.relevance.role.keeps_users_unserved
         || shown.relevance.is_far_behind && !fault.has(FaultStage::Detected);
     let is_back = !fault.present
         && FaultAction::of(fault).is_stop()

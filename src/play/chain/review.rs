@@ -7,6 +7,7 @@
 mod detection;
 mod effects;
 mod failure;
+mod precedence;
 mod preemption;
 mod proof;
 mod stages;
@@ -104,7 +105,9 @@ impl BlameReview {
             for suspect in &suspects {
                 review.doubt_stages(suspect, &suspects);
                 review.measure_cost(suspect);
+                review.confirm_detection(suspect);
             }
+            review.challenge_lead(&suspects);
         }
         if let Some(log) = session.run().requests() {
             preemption::acquit_bygones(&mut review.faults, log, scene);
@@ -132,6 +135,7 @@ impl Review<'_> {
             fault.relevance.is_superseded = true;
         }
         let suspects = &suspects[..];
+        suspects.iter().for_each(|it| self.clear_unused_cut(it));
         let mut bystanders = Vec::new();
         for suspect in suspects {
             let fails_anyway = self.judge_without(suspect);

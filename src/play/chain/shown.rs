@@ -82,7 +82,9 @@ pub(super) fn show_records(
         };
         let is_partly_undone =
             press.is_some_and(|it| is_partly_undone(it, &records, presses, scene));
-        let describe = || match is_partly_undone {
+        let is_partly_healed =
+            records[0].present && FaultAction::of(records[0]).is_partly_healed(scene);
+        let describe = || match is_partly_undone || is_partly_healed {
             true => tr!("{label} (partly ended)", label = name()),
             false => name(),
         };

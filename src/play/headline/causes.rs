@@ -2,7 +2,6 @@
 //! [suspects](super::suspects), and none is skipped, so a lesser fault is never named without a greater one.
 
 use faultline_kit::headline::{Entry, Harm};
-use faultline_kit::scene::SceneExt;
 use faultline_sim::faults::FaultStage;
 use faultline_sim::{Claim, Look, NodeId, Span, Time};
 
@@ -195,7 +194,10 @@ impl Situation<'_> {
                 || own.is_some_and(is_lesser)
                 || own.is_none() && first.shown.relevance.is_decisive && all.iter().any(is_survived)
         });
-        Sentences { comes_first: comes_first && !required.is_empty(), required, optional }
+        let mut claims =
+            Sentences { comes_first: comes_first && !required.is_empty(), required, optional };
+        self.remove_idle(named, &mut claims);
+        claims
     }
 
     /// Names the nodes that a defect has crashed. The ledger counts such a defect as ended.
@@ -229,7 +231,7 @@ impl Situation<'_> {
                 && !self.is_off_path(other)
                 && !self.blocks_everybody(causes[0])
                 || causes.iter().any(|it| it.nodes.iter().any(|node| other.nodes.contains(node)))
-                || self.is_partly_healed(other);
+                || other.action.is_partly_healed(self.scene);
             return self.describe(&[other], named, all).pop().filter(|_| is_doubtful);
         }
         let may_matter = |it: &&Suspect| {
@@ -245,11 +247,6 @@ impl Situation<'_> {
             return None;
         }
         self.describe(&[other], named, all).pop()
-    }
-
-    /// Returns whether a fault's label no longer describes it, because some of its links work again.
-    pub fn is_partly_healed(&self, fault: &Suspect) -> bool {
-        fault.action.links(self.scene).iter().any(|it| !self.scene.is_cut(it.0, it.1))
     }
 
     /// Returns the fault that has ended, but still explains some of the failure.

@@ -11,8 +11,9 @@ use super::suspects::{Reach, Suspect};
 use crate::chain::Bearing;
 
 impl Situation<'_> {
-    /// Returns the caveat for the headline `id`, if a fault may matter that is neither `named` nor `added`.
-    pub fn caveat(&self, id: &str, named: &Named, added: &[&Claim]) -> Option<Claim> {
+    /// Returns the caveat for the headline `id`, if a fault may matter that is neither `named` nor `added`. The most
+    /// specific wording comes first.
+    pub fn caveats(&self, id: &str, named: &Named, added: &[&Claim]) -> Vec<Claim> {
         let (all, has_failed) = (self.suspects(), self.scene.service.failed);
         let (stated, mut others): (Vec<&Suspect>, Vec<&Suspect>) = all.iter().partition(|it| {
             let is_described = (it.is_present || it.is_lead)
@@ -23,11 +24,30 @@ impl Situation<'_> {
                 || it.nodes.iter().any(|node| self.stopped_in_error.contains(node))
         });
         if stated.is_empty() || added.iter().any(|it| it.id == "contributing_fault") {
-            return None;
+            return Vec::new();
         }
         let has_trouble = has_failed || self.shows_waiting();
         let suggests_cause = added.iter().any(|it| !matches!(it.id, "error" | "separate_fault"));
+        let is_explained = stated
+            .iter()
+            .any(|it| it.is_blamed && (it.is_present || it.shown.relevance.is_sufficient));
+        let is_sole = |it: &&Suspect| {
+            it.is_present
+                && it.shown.relevance.is_sufficient
+                && (it.shown.relevance.is_needed || self.blocks_everybody(it))
+        };
         others.retain(|fault| {
+            let is_subject = fault.shown.bearing(id) == Some(Bearing::Cause)
+                && (fault.record.harms() || fault.shown.relevance.fails_alone);
+            if !is_subject
+                && (is_explained
+                    && fault.is_unrelated()
+                    && !(fault.shown.relevance.is_far_behind
+                        && fault.shown.relevance.has_recent_cost)
+                    || !fault.is_present && stated.iter().any(is_sole))
+            {
+                return false;
+            }
             let is_recent = !fault.shown.relevance.is_long_over;
             let shapes_words = match fault.shown.bearing(id) {
                 Some(Bearing::Possible) => is_recent,
@@ -38,7 +58,20 @@ impl Situation<'_> {
                 && (has_trouble && self.may_harm_users(fault, &stated)
                     || suggests_cause && shapes_words)
         });
-        (!others.is_empty()).then(|| claim!(possible_fault, others = others.len()))
+        let general = claim!(possible_fault, others = others.len());
+        match others[..] {
+            [] => Vec::new(),
+            [fault]
+                if !fault.is_setup()
+                    && (fault.shown.relevance.has_recent_cost
+                        || fault.shown.relevance.role.may_keep_users_unserved
+                        || fault.shown.relevance.fails_alone)
+                    && !fault.shown.relevance.is_moot =>
+            {
+                vec![fault.claim("possible_cause"), general]
+            }
+            _ => vec![general],
+        }
     }
 
     /// Returns whether a fault may do harm that the `stated` ones do not explain.

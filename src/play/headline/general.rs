@@ -11,7 +11,7 @@ use faultline_sim::{Claim, Condition, FaultId, NodeId, Scene, Span, Time, claim}
 
 use super::causes::{Named, Sentences, is_continued, without_stopped};
 use super::served::{SILENCE, ServedCount, clients, has_no_client};
-use super::suspects::Suspect;
+use super::suspects::{Reach, Suspect};
 use super::user_noun;
 use crate::chain::{Bearing, ShownFault};
 use crate::fault_action::FaultAction;
@@ -113,8 +113,12 @@ impl Situation<'_> {
         let Scene { service, failures, faults, requests, time, .. } = self.scene;
         let audience = user_noun(service).singular;
         let count = self.count.as_ref();
-        let is_in_use = count.is_none_or(|it| it.total > 0);
-        let is_disturbed = faults.iter().any(|fault| fault.present || fault.harms());
+        let is_counted = count.is_none_or(|it| it.served < it.total);
+        let is_disturbed = faults.iter().any(|fault| {
+            fault.harms()
+                || fault.present
+                    && (fault.has(FaultStage::Activated) || !FaultAction::of(fault).is_cut())
+        });
         let has_just_recovered =
             failures.last().is_some_and(|(_, end)| time.since(*end) <= RECOVERY_DISPLAY_TIME);
         // If only clients are impaired, the users who are waiting may yet get their answers.
@@ -160,7 +164,7 @@ impl Situation<'_> {
             }
             () if service.failed => claim!(some_not_served, audience),
             () if *time == Time::ZERO => claim!(starting),
-            () if self.waiting > 0 && is_disturbed && is_in_use => claim!(waiting),
+            () if self.waiting > 0 && is_disturbed && is_counted => claim!(waiting),
             () if requests.totals().served() == 0 => claim!(no_answer_yet),
             () if self.waiting > 0 => claim!(answer_pending),
             () if service.total == 0 => claim!(idle),
@@ -206,6 +210,14 @@ impl Situation<'_> {
         // Beside waiting users, a fault that the system has overcome would be taken for a cause.
         let is_overcome = |it: &&Suspect| {
             it.is_unrelated()
+                || !it.is_lead
+                    && present.iter().any(|it| {
+                        it.is_lead
+                            && it.is_blamed
+                            && it.action.keyword == "slow"
+                            && self.has_client(&it.nodes)
+                    })
+                    && it.reach < Reach::SinglePoint
                 || it.record.stage() == FaultStage::Recovered
                     && !it.shown.relevance.role.keeps_users_unserved
         };
@@ -225,7 +237,9 @@ impl Situation<'_> {
         };
         // Beside the last client's stop, any other fault would be taken for a further reason.
         if faults.iter().any(|it| it.shown.relevance.stops_all_requests) {
-            faults.retain(|it| it.action.is_stop() || it.is_active() && !self.is_partly_healed(it));
+            faults.retain(|it| {
+                it.action.is_stop() || it.is_active() && !it.action.is_partly_healed(self.scene)
+            });
         }
         let has_just_failed =
             self.scene.failures.last().is_some_and(|it| self.scene.time.since(it.1) < UNUSED_AFTER);

@@ -10,6 +10,7 @@
 
 mod actions;
 mod audience;
+mod bystanders;
 mod causes;
 mod caveat;
 mod disturbances;
@@ -346,9 +347,10 @@ impl<'a> Composer<'a> {
             } else if !is_harmful || !is_open {
                 named.nodes.extend(first.arguments.iter().flat_map(|it| it.1.nodes()));
             }
-            let caveat = self.situation.caveat(entry.id, &named, &added);
-            headline = caveat
-                .and_then(|it| self.extended(&headline, &it, EXTENDED_LENGTH_MAX))
+            let caveats = self.situation.caveats(entry.id, &named, &added);
+            headline = caveats
+                .iter()
+                .find_map(|it| self.extended(&headline, it, EXTENDED_LENGTH_MAX))
                 .unwrap_or(headline);
         }
         headline.other_faults = self.situation.other_faults(entry, first);

@@ -2,14 +2,12 @@
 
 use faultline_kit::headline::Harm;
 use faultline_sim::Claim;
-use faultline_sim::faults::FaultStage;
 use faultline_sim::requests::WINDOW;
 
-use super::causes::{Named, Sentences};
+use super::causes::Named;
 use super::general::Situation;
 use super::served::{clients, has_goal_window};
 use super::suspects::{Reach, Suspect};
-use crate::chain::Bearing;
 
 impl Situation<'_> {
     /// Names a fault that keeps users unserved, and is neither `named` by the lab's words nor in the `added` sentences.
@@ -109,40 +107,30 @@ impl Situation<'_> {
                     && it.removes_node()
                 || relevance.is_far_behind && relevance.is_sufficient
         };
+        let prolongs_wait = |it: &&Suspect| {
+            it.action.is_stop()
+                && it.record.harms()
+                && !self.is_off_path(it)
+                && match it.reach {
+                    Reach::SinglePoint => self.scene.service.total == 1,
+                    _ => !is_blocked && !it.shown.relevance.worsens_no_outcome,
+                }
+        };
         unnamed
-            .find(|it| is_outage && self.scene.service.failed && it.is_present && is_in_the_way(it))
+            .find(|it| {
+                it.is_present
+                    && if self.scene.service.failed {
+                        is_outage && is_in_the_way(it)
+                    } else {
+                        prolongs_wait(it)
+                    }
+            })
             .and_then(describe)
     }
 
     /// Returns whether users are anonymous. Any fault can then have a small share in their failures.
     pub fn has_crowd(&self) -> bool {
         has_goal_window(&self.scene.service) || self.faults.iter().any(|it| it.relevance.has_window)
-    }
-
-    /// Rewords the first of these claims that would be taken for the cause of a lab's words, although it is not.
-    pub fn set_apart(&self, id: &str, claims: &mut Sentences) {
-        let all = self.suspects();
-        let is_explained =
-            all.iter().any(|it| it.is_lead && !it.record.present && it.shown.relevance.fails_alone);
-        let is_separate = |it: &Suspect| {
-            it.shown.bearing(id) == Some(Bearing::Separate)
-                || is_explained
-                    && it.shown.relevance.is_tolerated_alone
-                    && !it.record.has(FaultStage::Failure)
-        };
-        for claim in
-            claims.required.iter_mut().skip(claims.comes_first.into()).chain(&mut claims.optional)
-        {
-            let faults: Vec<&Suspect> = all.iter().filter(|it| names(claim, it)).collect();
-            if let [fault] = faults[..]
-                && fault.is_present
-                && is_separate(fault)
-                && !self.has_crowd()
-            {
-                *claim = fault.claim("separate_fault");
-                return;
-            }
-        }
     }
 }
 
@@ -157,7 +145,7 @@ pub(super) fn is_named(fault: &Suspect, named: &Named, added: &[&Claim], all: &[
 }
 
 /// Returns whether a general claim quotes a fault, or describes the state in which it has left a node or a link.
-fn names(claim: &Claim, fault: &Suspect) -> bool {
+pub(super) fn names(claim: &Claim, fault: &Suspect) -> bool {
     let values = || claim.arguments.iter().map(|it| &it.1);
     let has_node = values().flat_map(|it| it.nodes()).any(|it| fault.nodes.contains(it));
     match claim.id {

@@ -31,14 +31,7 @@ impl Situation<'_> {
             for fault in all.iter().filter(|it| is_listed(it)) {
                 if !labels.contains(&fault.label) {
                     labels.push(fault.label);
-                    let label = match fault.is_present
-                        && !fault.shown.relevance.is_partly_undone
-                        && self.is_partly_healed(fault)
-                    {
-                        true => tr!("{label} (partly ended)", label = fault.label),
-                        false => fault.label.into(),
-                    };
-                    quoted.push(tr!("“{label}”"));
+                    quoted.push(tr!("“{label}”", label = fault.label));
                 }
             }
             if quoted.len() > LISTED_MAX {

@@ -136,6 +136,12 @@ impl ServedCount {
             .and_then(|it| it.number())
             .is_some_and(|it| it as u32 <= served + waiting);
         let period = match service.users {
+            _ if silence.is_some()
+                && !is_crowd
+                && log.is_some_and(RequestLog::is_latest_answer_late) =>
+            {
+                Some(tr!("(only late answers)"))
+            }
             _ if is_forecast && served > 0 && predates_fault && !is_reach_known => caveat,
             _ if is_forecast
                 && (service.failed

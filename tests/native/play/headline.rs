@@ -98,8 +98,12 @@ const GENERAL_CASES: &[(&str, &str)] = &[
         "lab redundancy seed=262; 1303ms crash s3; 3607ms cut b1 c1; 4263ms cut s1 b1; 7732ms stop",
     ),
     (
-        "possible_fault",
+        "possible_cause",
         "lab system seed=472; 3294ms fault db slow 200ms; 3738ms crash people; 6191ms stop",
+    ),
+    (
+        "possible_fault",
+        "lab shards seed=5313; 1814ms crash n6; 4536ms cut n1 r1; 4983ms crash n2; 5736ms heal all; 6603ms stop",
     ),
     ("separate_fault", "lab replication seed=8549; 3899ms crash n3; 5706ms crash c1; 8906ms stop"),
     ("dormant", "lab supervisor seed=1; 1s fault w2 bad-config; 2s stop"),

@@ -52,6 +52,26 @@ impl Review<'_> {
         }
     }
 
+    /// Shows a crash as detected if it is detected alone and its node is suspected, unless an earlier fault hit that node.
+    pub(super) fn confirm_detection(&mut self, suspect: &Suspect) {
+        let (scene, fault) = (self.scene, &mut self.faults[suspect.index]);
+        let Some((time, _)) = suspect.alone.and_then(|it| it.detection) else { return };
+        let (id, action) = (fault.record.id, FaultAction::of(&fault.record));
+        let is_found = scene.nodes.iter().flat_map(|it| &it.suspects).any(|node| {
+            let mut earlier = scene.faults.iter().filter(|it| it.id < id).map(FaultAction::of);
+            action.targets(*node) && earlier.all(|it| it.keyword == "link" || !it.mentions(*node))
+        });
+        if is_found
+            && action.keyword == "crash"
+            && fault.record.present
+            && (!fault.record.has(Detected) || fault.doubtful.contains(&Detected))
+        {
+            remove(&mut fault.record, &[Detected]);
+            fault.doubtful.retain(|it| *it != Detected);
+            add_untimed(fault, Detected, moment(self.session, time), "");
+        }
+    }
+
     /// Shares the detection of a weakness of the setup with a changed setting, after which requests were refused as well.
     pub(super) fn share_setup_detection(&mut self, suspect: &Suspect) {
         let own = &self.faults[suspect.index].record;

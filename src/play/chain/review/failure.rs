@@ -80,14 +80,17 @@ impl Review<'_> {
             });
         // A fault behind a present crash, pause or cut may meet no request at all. So may a cut behind any fault.
         let is_cut = FaultAction::of(&self.faults[suspect.index].record).is_cut();
-        let is_hidden = !self.has_effect(suspect)
-            && all.iter().any(|it| {
-                let ShownFault { record, relevance, .. } = &self.faults[it.index];
-                it.index != suspect.index
-                    && (it.is_destructive || is_cut)
-                    && (it.fails_alone() || relevance.stops_all_requests || !suspect.is_destructive)
-                    && record.present
-            });
+        let is_hidden = self.is_unused_cut(suspect)
+            || !self.has_effect(suspect)
+                && all.iter().any(|it| {
+                    let ShownFault { record, relevance, .. } = &self.faults[it.index];
+                    it.index != suspect.index
+                        && (it.is_destructive || is_cut)
+                        && (it.fails_alone()
+                            || relevance.stops_all_requests
+                            || !suspect.is_destructive)
+                        && record.present
+                });
         let ShownFault { record, relevance, untimed, .. } = &mut self.faults[suspect.index];
         relevance.is_tolerated_alone = suspect.alone.is_some()
             && if record.has(Failure) { alone.failure_at } else { alone.error_at }.is_none();
@@ -188,6 +191,23 @@ impl Review<'_> {
     pub(super) fn has_effect(&self, suspect: &Suspect) -> bool {
         let record = &self.faults[suspect.index].record;
         [Activated, Error, Detected].iter().any(|it| record.has(*it)) || self.is_successor(suspect)
+    }
+
+    /// Returns whether the suspect cuts a link that no message has needed, and the ledger blames an active fault.
+    fn is_unused_cut(&self, suspect: &Suspect) -> bool {
+        let record = &self.faults[suspect.index].record;
+        FaultAction::of(record).keyword == "cut"
+            && !record.has(Activated)
+            && self.scene.faults.iter().any(|it| it.has(Activated) && it.has(Failure))
+    }
+
+    pub(super) fn clear_unused_cut(&mut self, suspect: &Suspect) {
+        if self.is_unused_cut(suspect)
+            && self.faults[suspect.index].record.has(Failure)
+            && self.replays.trial(self.session, suspect).0.adds_no_harm(suspect.end)
+        {
+            clear(&mut self.faults[suspect.index]);
+        }
     }
 
     /// Takes a past failure from a slowdown that has none alone, if another fault had one alone at that time.

@@ -1,0 +1,85 @@
+//! Checks the choice of the fault that the chain shows against each of its rivals.
+
+use faultline_sim::faults::FaultStage::{Activated, Failure, Recovered};
+
+use super::Review;
+use crate::chain::amend::remove;
+use crate::chain::suspects::Suspect;
+use crate::chain::{Bearing, most_relevant_fault};
+use crate::fault_action::FaultAction;
+
+impl Review<'_> {
+    /// Passes the lead to a fault that explains the present better.
+    pub(super) fn challenge_lead(&mut self, suspects: &[Suspect]) {
+        let index = most_relevant_fault(&self.faults);
+        let Some(lead) = suspects.iter().find(|it| Some(it.index) == index) else { return };
+        let is_harmless = self.replays.trial(self.session, lead).0.adds_no_harm(lead.end);
+        let rival = suspects
+            .iter()
+            .filter(|it| it.index != lead.index)
+            .find(|rival| self.outlasts(rival, lead) || is_harmless && self.is_origin(rival, lead));
+        let Some(rival) = rival else { return };
+        for (index, fault) in self.faults.iter_mut().enumerate() {
+            fault.relevance.role.is_outweighed = index != rival.index;
+        }
+        if self.outlasts(rival, lead) && self.scene.service.failed {
+            remove(&mut self.faults[rival.index].record, &[Recovered]);
+            self.faults[lead.index].relevance.role.is_unrelated = true;
+            self.faults[lead.index].relevance.role.keeps_users_unserved = false;
+        }
+        let relevance = &mut self.faults[rival.index].relevance;
+        (relevance.is_superseded, relevance.is_preempted, relevance.role.is_unrelated) =
+            (false, false, false);
+    }
+
+    /// Returns whether `lead` has ended, and `rival` keeps users from being served without its help.
+    fn outlasts(&self, rival: &Suspect, lead: &Suspect) -> bool {
+        let (own, other) = (&self.faults[rival.index], &self.faults[lead.index]);
+        if !own.record.present
+            || other.record.present
+            || other.relevance.keeps_node_down
+            || self.scene.damage.is_some()
+        {
+            return false;
+        }
+        if !self.scene.service.failed {
+            return self.scene.service.total == 1
+                && rival.is_destructive
+                && (own.relevance.holds_up_users
+                    || own.relevance.role.keeps_users_unserved && own.record.has(Activated))
+                && !own.relevance.worsens_no_outcome;
+        }
+        // A slowdown makes users fail now and then, at times that any other fault shifts.
+        let recurs = own.record.has(Failure)
+            && (own.is_blamed_now() || own.relevance.is_needed)
+            && !own.relevance.is_tolerated_alone
+            && FaultAction::of(&own.record).keyword == "slow";
+        other.relevance.is_long_over
+            && !other.relevance.fails_alone
+            && (recurs || own.relevance.is_sufficient && own.record.has(Activated))
+    }
+
+    /// Returns whether `rival` has done the harm to which `lead` has added nothing.
+    fn is_origin(&self, rival: &Suspect, lead: &Suspect) -> bool {
+        let (own, other) = (&self.faults[rival.index], &self.faults[lead.index]);
+        if !lead.is_destructive && !other.record.has(Activated) && other.relevance.is_incidental {
+            return own.record.present && own.record.harms();
+        }
+        let is_subject = FaultAction::of(&own.record).keyword == "fault"
+            && FaultAction::of(&other.record).is_stop()
+            && !other.relevance.has_window
+            && !other.relevance.stops_client
+            && own.record.harms()
+            && (!own.record.present || self.scene.damage.is_some())
+            && own.bearings.iter().any(|it| it.0 != "error" && it.1 == Bearing::Cause);
+        let has_failure = |it: &Suspect| it.alone.map(|it| it.failure_at.is_some());
+        let is_enough = !other.record.present
+            && !own.record.present
+            && !own.relevance.is_long_over
+            && !own.relevance.role.is_outweighed
+            && [rival, lead].map(has_failure) == [Some(true), Some(false)];
+        rival.index < lead.index
+            && own.record.has(Failure)
+            && (is_subject && other.record.has(Failure) || is_enough)
+    }
+}
