@@ -1,30 +1,22 @@
 //! A fault that has changed nothing gives way to one that has, in the headline and in the chain.
 
-use faultline::sim::faults::FaultStage::{Detected, Failure, Introduced, Recovered};
+use faultline::sim::faults::FaultStage::{Detected, Error, Failure, Introduced, Recovered};
 
 use crate::hedged_claims::timed_step;
 use crate::neighbouring_faults::shown_fault;
 use crate::sampled_moments::{count, headline};
 
 #[test]
-fn a_stop_or_cut_that_has_changed_no_outcome_is_called_separate_or_left_out() {
+fn a_stop_that_has_changed_no_outcome_is_called_separate_or_left_out() {
     assert_eq!(
         headline("breaker seed=4045; 1355ms fault s1 slow 30s; 3679ms pause s1", 4_075).added,
         ["fault_present"]
     );
-    for (run, ms) in [
-        (
-            "versions seed=7716; 3411ms cut v1 v3; 4043ms fault v1 program set; 4043ms fault v2 program set; 4043ms command c1 sort 4 2 7 4; 5718ms crash g1",
-            7_833,
-        ),
-        ("queue seed=2874; 1730ms cut w2 d1; 4178ms crash s1; 5007ms crash d1", 5_505),
-        (
-            "pbft seed=4910; 2438ms fault n4 wrong-digest; 2542ms partition n1 | n2 n3 n4 c1 c2; 4159ms pause n1",
-            4_599,
-        ),
-    ] {
-        assert_eq!(headline(run, ms).added.last(), Some(&"separate_fault"), "{run}");
-    }
+    assert_eq!(
+        headline("queue seed=2874; 1730ms cut w2 d1; 4178ms crash s1; 5007ms crash d1", 5_505)
+            .added,
+        ["link_cut", "separate_fault"]
+    );
 }
 
 #[test]
@@ -159,7 +151,6 @@ fn an_unrelated_fault_needs_no_caveat() {
             "raft seed=189; 3313ms cut n4 n1; 6140ms crash n5; 7541ms partition c1 | n1 n2 n3 n4 n5 c2",
             11_824,
         ),
-        ("bully seed=5906; 3864ms cut n5 n3; 4824ms slow n3 200ms", 8_838),
         ("raid seed=4306; 1155ms slow c1 200ms; 4872ms slow d3 200ms", 7_733),
         (
             "toggle seed=471; 3149ms crash s3; 4179ms partition c1 | g1 s1 s2 s3 s4 d1; 5947ms cut g1 s2; 8685ms heal all",
@@ -230,4 +221,144 @@ fn a_silence_admits_late_answers() {
         8_062,
     );
     assert!(count.silence.is_some() && count.period.is_some());
+}
+
+#[test]
+fn an_outage_names_each_fault_that_would_sustain_it() {
+    for (run, ms) in [
+        (
+            "breaker seed=3525; 2332ms fault s1 slow 30s; 4962ms crash s1; 5362ms slow g1 200ms",
+            8_817,
+        ),
+        ("retry seed=4615; 3746ms pause d1; 6495ms partition d1 | c1 s1", 7_914),
+        (
+            "paxos seed=3898; 1077ms partition p1 | p2 a1 a2 a3; 1841ms crash p1; 4913ms pause a3",
+            8_376,
+        ),
+        ("checkpoint seed=4697; 3659ms pause c1; 6434ms crash w1; 8520ms cut w1 c1", 11_698),
+    ] {
+        let added = headline(run, ms).added;
+        assert!(added.len() == 2 && !added.contains(&"separate_fault"), "{run}: {added:?}");
+    }
+    assert!(!headline("versions seed=7716; 3411ms cut v1 v3; 4043ms fault v1 program set; 4043ms fault v2 program set; 4043ms command c1 sort 4 2 7 4; 5718ms crash g1", 7_833).added.contains(&"caused_by"));
+}
+
+#[test]
+fn a_reaction_to_a_restart_or_to_the_detectors_slowness_is_no_detection() {
+    for (run, ms) in [
+        (
+            "breaker seed=8983; 2620ms fault s1 failing 80%; 4866ms crash s1; 4866ms restart s1",
+            7_908,
+        ),
+        (
+            "replication seed=3874; 3312ms slow n3 200ms; 4518ms set read_quorum 3; 6354ms slow c2 200ms",
+            9_907,
+        ),
+    ] {
+        assert_eq!(
+            timed_step(run, ms, shown_fault(run, ms).unwrap(), Detected).time,
+            None,
+            "{run}"
+        );
+    }
+}
+
+#[test]
+fn a_stopped_member_is_detected_despite_earlier_suspicions() {
+    for (run, ms) in [
+        ("swim seed=8203; 3645ms pause n3; 4208ms resume n3; 4683ms crash n3", 7_866),
+        ("swim seed=6815; 2473ms fault n1 slander n2; 3159ms pause n5", 5_380),
+    ] {
+        assert!(timed_step(run, ms, 1, Detected).time.is_some(), "{run}");
+    }
+}
+
+#[test]
+fn a_cut_at_a_crashed_node_has_no_error() {
+    assert_eq!(timed_step("raft seed=9285; 1158ms crash n1; 3107ms partition n2 | n1 n3 n4 n5 c1 c2; 4641ms cut n3 n1; 4925ms heal all", 6_496, 2, Error).time, None);
+}
+
+#[test]
+fn a_crash_after_the_last_request_has_no_failure() {
+    assert_eq!(timed_step("ecc seed=8793; 2730ms partition s1 | c1; 3984ms pause c1; 5861ms crash s1; 8336ms heal all", 9_352, 2, Failure).time, None);
+}
+
+#[test]
+fn a_fault_without_which_users_would_be_served_is_neither_redundant_nor_separate() {
+    let (run, ms) = (
+        "raft seed=3227; 3881ms pause c2; 4771ms partition c2 | n1 n2 n3 n4 n5 c1; 6711ms resume c2",
+        7_271,
+    );
+    assert!(!timed_step(run, ms, shown_fault(run, ms).unwrap(), Failure).is_qualified);
+    assert!(!headline("checkpoint seed=5564; 1176ms fault w1 die; 2800ms slow w1 200ms; 3452ms crash w1; 5988ms restart w1", 6_847).added.contains(&"separate_fault"));
+}
+
+#[test]
+fn a_claim_that_a_replay_only_hides_does_not_depend_on_the_omitted_fault() {
+    assert!(!headline("clocks seed=8620; 1290ms crash n2; 2725ms link n1 n3 latency=2s; 5548ms pause n3; 7810ms restart n2", 9_495).added.contains(&"paused"));
+}
+
+#[test]
+fn an_old_fault_that_has_only_shifted_a_recurring_failure_is_no_cause() {
+    for (run, ms) in [
+        (
+            "redundancy seed=1235; 1744ms fault s1 half-speed; 2054ms crash b1; 3335ms restart b1",
+            7_759,
+        ),
+        ("request seed=4725; 3662ms slow c1 200ms; 5639ms cut s1 c1; 7364ms heal all", 10_335),
+    ] {
+        assert!(
+            !headline(run, ms)
+                .added
+                .iter()
+                .any(|it| ["ended_fault", "contributing_fault"].contains(it)),
+            "{run}"
+        );
+    }
+}
+
+#[test]
+fn a_defect_without_which_there_is_no_damage_has_a_failure() {
+    assert!(timed_step("progression seed=922; 1211ms pause w1; 2233ms fault s1 memory-leak; 2233ms fault s1 race-condition; 2233ms fault s1 deadlock; 2233ms fault s1 buffer-overflow; 2233ms fault s1 overheating; 2233ms fault s1 bad-sector; 2233ms fault s1 bit-flip; 2233ms fault s1 packet-corruption; 2233ms fault s1 bad-config; 2233ms fault s1 bad-deployment; 2233ms fault s1 wrong-command; 2233ms fault s1 design-flaw; 3236ms resume w1", 4_463, 1, Failure).time.is_some());
+}
+
+#[test]
+fn a_harmful_setting_is_found_behind_a_harmless_one() {
+    assert!(headline("shed seed=5341; 3886ms set rate 200; 4347ms partition c1 | s1; 5325ms set policy 0; 8416ms heal all", 9_564).other_faults.contains("200"));
+}
+
+#[test]
+fn a_slow_node_or_a_sufficient_bystander_is_admitted() {
+    for (run, ms) in [
+        ("bully seed=5906; 3864ms cut n5 n3; 4824ms slow n3 200ms", 8_838),
+        (
+            "shed seed=6155; 2851ms pause c1; 5603ms cut s1 c1; 7845ms resume c1; 7845ms heal all",
+            8_516,
+        ),
+    ] {
+        assert!(headline(run, ms).added.contains(&"possible_fault"), "{run}");
+    }
+    assert!(headline("replication seed=3578; 1608ms slow c2 200ms; 4402ms command c2 read n1 n2; 6500ms crash n2", 9_681).added.contains(&"possible_cause"));
+}
+
+#[test]
+fn a_weakness_that_may_be_back_is_listed_as_it_was_before_it_ended() {
+    let (run, ms) = (
+        "replication seed=5322; 3558ms set read_quorum 3; 4118ms set read_quorum 2; 4961ms crash n1",
+        6_787,
+    );
+    assert!(headline(run, ms).other_faults.contains("In the setup"));
+}
+
+#[test]
+fn one_of_two_stopped_clients_is_not_singled_out() {
+    assert!(!headline("replication seed=2982; 2705ms partition n1 | n2 n3 n4 n5 c1 c2; 3846ms crash c2; 4176ms crash c1", 6_738).added.contains(&"separate_fault"));
+}
+
+#[test]
+fn a_slow_client_without_recent_answers_is_unconfirmed() {
+    assert!(
+        count("prevention seed=8060; 2018ms slow g1 200ms; 2498ms slow c1 200ms", 3_331)
+            .predates_fault
+    );
 }

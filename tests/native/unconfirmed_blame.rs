@@ -13,10 +13,7 @@ fn has_caveat(run: &str, ms: u64) -> bool {
 #[test]
 fn a_fault_that_has_harmed_no_further_request_shows_no_failure_of_its_own() {
     assert!(timed_step("versions seed=1902; 1596ms cut v3 g1; 2701ms fault v1 program set; 2701ms fault v2 program set; 2701ms command c1 sort 4 2 7 4; 5004ms slow v1 200ms", 9_230, 0, Failure).is_unclear);
-    let redundant =
-        timed_step("retry seed=6708; 1826ms slow d1 200ms; 3495ms cut c1 s1", 6_993, 1, Failure)
-            .brief;
-    assert_eq!(timed_step("commit seed=2899; 2541ms slow o1 200ms; 3031ms cut o1 s2; 3188ms crash o1; 4160ms restart o1", 5_518, 1, Failure).brief, redundant);
+    assert_eq!(timed_step("commit seed=2899; 2541ms slow o1 200ms; 3031ms cut o1 s2; 3188ms crash o1; 4160ms restart o1", 5_518, 1, Failure).time, None);
 }
 
 #[test]

@@ -7,7 +7,7 @@ use faultline_sim::faults::FaultStage;
 use super::ShownFault;
 use super::pending::stops_client;
 use super::suspects::Suspect;
-use super::symptoms::Symptoms;
+use super::symptoms::{Symptom, Symptoms};
 
 /// The causal relation between a fault and a claim.
 #[derive(Clone, Copy, Debug, PartialEq)]
@@ -41,7 +41,12 @@ pub(super) fn assign_bearings(
             let (is_needed, is_enough) = (!without.agrees(actual, id), alone.resembles(actual, id));
             // Any fault can shift the phases of a protocol.
             let is_plausible = record.harms() || suspect.is_destructive && record.present;
-            match (is_needed, is_enough) {
+            // A lab makes other claims during a failure, although this one may hold as well.
+            let hides = |it: &Symptoms| {
+                id != "error" && !scene.service.failed && it.amount(Symptom::Failing, actual) > 0
+            };
+            match (is_needed && !hides(without), is_enough) {
+                (true, false) if hides(alone) && suspect.is_destructive => Some(Bearing::Cause),
                 (true, true) => Some(Bearing::Cause),
                 (false, true) if is_usual => Some(Bearing::Separate),
                 (false, false) => Some(Bearing::Separate),

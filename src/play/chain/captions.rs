@@ -99,7 +99,9 @@ pub(super) fn captions(
         return both(match cell.stage {
             _ if let Some(quotation) = quotation => return (quotation, String::new(), false),
             FaultStage::Failure
-                if fault.relevance.worsens_no_outcome && !fault.relevance.is_tolerated_alone =>
+                if fault.relevance.worsens_no_outcome
+                    && !fault.relevance.is_tolerated_alone
+                    && !fault.relevance.role.keeps_users_unserved =>
             {
                 tr!("also without it")
             }

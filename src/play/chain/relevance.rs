@@ -22,6 +22,8 @@ pub(crate) struct Relevance {
     pub role: Role,
     /// Whether some of the press's inputs are still in force, and others are not.
     pub is_partly_undone: bool,
+    /// Whether a setting has changed since the fault ended, which can bring back a weakness of the setup.
+    pub may_be_back: bool,
     /// Whether users have fared no worse with the fault, because another one harmed them first.
     pub is_preempted: bool,
     /// Whether users fail or wait because of another fault, and this one has changed no outcome.
@@ -219,7 +221,7 @@ pub(super) fn is_void(fault: &FaultRecord, scene: &Scene) -> bool {
         scene.nodes.iter().filter(|it| it.condition == Condition::Down && action.mentions(it.id));
     let keeps_down = |crash: &FaultRecord, node| {
         crash.present
-            && (crash.has(FaultStage::Error) || !fault.has(FaultStage::Error))
+            && (crash.has(FaultStage::Error) || !fault.harms() && !fault.has(FaultStage::Failure))
             && crash.id < fault.id
             && FaultAction::of(crash).is_stop()
             && FaultAction::of(crash).targets(node)

@@ -19,7 +19,7 @@ use super::amend::clear;
 use super::continues;
 use super::relevance::is_void;
 use super::roles::assign_roles;
-use super::settings::unrecorded_setting;
+use super::settings::unrecorded_settings;
 use super::shown::{ShownFault, show_records, shown_faults};
 use super::solo::is_congested;
 use super::suspects::{Replays, Suspect};
@@ -41,7 +41,7 @@ impl BlameReview {
         scene: &Scene,
         presses: &Presses,
     ) -> Vec<ShownFault> {
-        if let Some(setting) = unrecorded_setting(scene, presses) {
+        for setting in unrecorded_settings(scene, presses) {
             let (mut records, start) = (scene.faults.clone(), setting.introduced().time);
             records.insert(
                 records.partition_point(|it| it.introduced().time <= start),
@@ -89,7 +89,9 @@ impl BlameReview {
         }
         let suspects = self.0.suspects(session, scene, presses, &faults);
         let mut review = Review { replays: &mut self.0, session, scene, faults };
-        if !is_harmless {
+        if is_harmless {
+            suspects.iter().for_each(|it| review.remove_doubtful_detection(it));
+        } else {
             review.correct_stages(&suspects);
         }
         suspects.iter().for_each(|it| review.compare_times(it));
@@ -135,9 +137,11 @@ impl Review<'_> {
             fault.relevance.is_superseded = true;
         }
         let suspects = &suspects[..];
-        suspects.iter().for_each(|it| self.clear_unused_cut(it));
         let mut bystanders = Vec::new();
         for suspect in suspects {
+            if self.clear_unused_cut(suspect) {
+                continue;
+            }
             let fails_anyway = self.judge_without(suspect);
             let is_cause = self.judge_alone(suspect, suspects);
             let record = &self.faults[suspect.index].record;

@@ -7,12 +7,18 @@ use faultline_sim::{FaultId, Input, Scene};
 use super::shown::press_of;
 use crate::press::{Press, Presses};
 
-/// Returns a record for the newest press of settings, if it has none and users have failed since.
-pub(super) fn unrecorded_setting(scene: &Scene, presses: &Presses) -> Option<FaultRecord> {
+/// Returns records for the two newest presses of settings, except for one whose setting was changed again.
+pub(super) fn unrecorded_settings(scene: &Scene, presses: &Presses) -> Vec<FaultRecord> {
     let is_setting = |press: &&Press| {
         press.inputs.iter().all(|it| it.time < scene.time && matches!(it.input, Input::Set(..)))
     };
-    let press = presses.all().iter().rfind(is_setting)?;
+    let mut newest: Vec<&Press> = presses.all().iter().rev().filter(is_setting).take(2).collect();
+    newest.dedup_by(|a, b| matches!((&a.inputs[0].input, &b.inputs[0].input), (Input::Set(a, _), Input::Set(b, _)) if a == b));
+    newest.into_iter().filter_map(|it| record_for(it, scene, presses)).collect()
+}
+
+/// Returns a record for a press, if it has none and users have failed since.
+fn record_for(press: &Press, scene: &Scene, presses: &Presses) -> Option<FaultRecord> {
     let first = &press.inputs[0];
     let is_recorded = scene.faults.iter().any(|it| press_of(it, presses) == Some(press));
     let has_rival = scene.faults.iter().any(|it| press_of(it, presses).is_some());

@@ -96,7 +96,12 @@ pub(super) fn show_records(
         let mut record = merge(&records);
         follow_repetitions(&mut record, scene);
         share_detection(&mut record, scene);
-        let relevance = Relevance { is_partly_undone, ..Relevance::of(&record, scene) };
+        let may_be_back = presses.all().iter().flat_map(|it| &it.inputs).any(|it| {
+            matches!(it.input, Input::Set(..))
+                && record.ended.is_some_and(|end| end < it.time && it.time <= scene.time)
+        });
+        let relevance =
+            Relevance { is_partly_undone, may_be_back, ..Relevance::of(&record, scene) };
         ShownFault {
             label,
             english_label,

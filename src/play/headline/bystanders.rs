@@ -31,6 +31,7 @@ impl Situation<'_> {
             if let [fault] = faults[..]
                 && fault.is_present
                 && is_separate(fault)
+                && !(fault.shown.relevance.is_needed && self.scene.service.total == 1)
                 && !self.has_crowd()
             {
                 *claim = fault.claim("separate_fault");
@@ -74,7 +75,11 @@ impl Situation<'_> {
 
     fn is_idle(&self, fault: &Suspect) -> bool {
         let relevance = fault.shown.relevance;
-        let may_block = relevance.stalls
+        let may_block = fault.reach == Reach::SinglePoint
+            && fault.is_present
+            && self.scene.service.total == 1
+            && !self.has_crowd()
+            || relevance.stalls
             || relevance.fails_alone
             || relevance.stops_client
             || relevance.role.keeps_users_unserved;

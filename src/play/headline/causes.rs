@@ -410,7 +410,8 @@ fn is_sole_cause(fault: &Suspect, all: &[Suspect]) -> bool {
         it.record.what != fault.record.what
             && it.record.introduced().time > Time::ZERO
             && (it.record.harms()
-                || it.is_present && it.is_active()
+                || it.is_present
+                    && (it.is_active() || it.action.is_stop() && it.reach >= Reach::SinglePoint)
                 || it.is_unsettled() && !it.record.has(FaultStage::Recovered)
                 || it.shown.relevance.is_decisive
                 || it.shown.relevance.fails_alone)

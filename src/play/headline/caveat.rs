@@ -1,6 +1,7 @@
 //! Admits that the faults that a headline names may not be the whole explanation. Naming a cause takes clear evidence,
 //! whereas this takes only evidence that could be chance.
 
+use faultline_kit::headline::Harm;
 use faultline_sim::faults::FaultStage;
 use faultline_sim::{Claim, claim};
 
@@ -28,50 +29,53 @@ impl Situation<'_> {
         }
         let has_trouble = has_failed || self.shows_waiting();
         let suggests_cause = added.iter().any(|it| !matches!(it.id, "error" | "separate_fault"));
-        let is_explained = stated
-            .iter()
-            .any(|it| it.is_blamed && (it.is_present || it.shown.relevance.is_sufficient));
-        let is_sole = |it: &&Suspect| {
-            it.is_present
-                && it.shown.relevance.is_sufficient
-                && (it.shown.relevance.is_needed || self.blocks_everybody(it))
-        };
         others.retain(|fault| {
-            let is_subject = fault.shown.bearing(id) == Some(Bearing::Cause)
-                && (fault.record.harms() || fault.shown.relevance.fails_alone);
-            if !is_subject
-                && (is_explained
-                    && fault.is_unrelated()
-                    && !(fault.shown.relevance.is_far_behind
-                        && fault.shown.relevance.has_recent_cost)
-                    || !fault.is_present && stated.iter().any(is_sole))
-            {
-                return false;
-            }
             let is_recent = !fault.shown.relevance.is_long_over;
-            let shapes_words = match fault.shown.bearing(id) {
-                Some(Bearing::Possible) => is_recent,
-                bearing => bearing == Some(Bearing::Cause),
-            };
+            let bearing = fault.shown.bearing(id);
+            let shapes_words =
+                bearing == Some(Bearing::Cause) || is_recent && bearing == Some(Bearing::Possible);
+            // The fault would be taken for a cause of the harm that the words describe.
+            let is_apart = named.entry.is_some_and(|it| it.harm == Some(Harm::Stated))
+                && self.scene.service.total <= 2
+                && !self.has_crowd()
+                && fault.is_present
+                && bearing == Some(Bearing::Separate);
             (fault.is_active() && is_recent || fault.record.has(FaultStage::Error))
                 && stated.iter().all(|it| it.label != fault.label)
-                && (has_trouble && self.may_harm_users(fault, &stated)
+                && !self.is_ruled_out(fault, bearing, &stated)
+                && (has_trouble && !is_apart && self.may_harm_users(fault, &stated)
                     || suggests_cause && shapes_words)
         });
         let general = claim!(possible_fault, others = others.len());
         match others[..] {
             [] => Vec::new(),
-            [fault]
-                if !fault.is_setup()
-                    && (fault.shown.relevance.has_recent_cost
-                        || fault.shown.relevance.role.may_keep_users_unserved
-                        || fault.shown.relevance.fails_alone)
-                    && !fault.shown.relevance.is_moot =>
-            {
-                vec![fault.claim("possible_cause"), general]
-            }
+            [fault] if has_measured_share(fault) => vec![fault.claim("possible_cause"), general],
             _ => vec![general],
         }
+    }
+
+    /// Returns whether the `stated` faults explain the failure, and this one has no part in it or in the lab's words.
+    fn is_ruled_out(&self, fault: &Suspect, bearing: Option<Bearing>, stated: &[&Suspect]) -> bool {
+        let relevance = fault.shown.relevance;
+        let is_subject = match bearing {
+            Some(Bearing::Cause) => fault.record.harms() || relevance.fails_alone,
+            Some(Bearing::Possible) => fault.action.keyword == "slow" && !self.has_crowd(),
+            Some(Bearing::Separate) | None => false,
+        };
+        let explains = |it: &&Suspect| {
+            let own = it.shown.relevance;
+            fault.is_unrelated() && it.is_blamed && (it.is_present || own.is_sufficient)
+                || !fault.is_present
+                    && !relevance.is_needed
+                    && it.is_present
+                    && own.is_sufficient
+                    && (own.is_needed || self.blocks_everybody(it))
+        };
+        !(is_subject
+            || relevance.is_far_behind
+                && relevance.has_recent_cost
+                && self.scene.service.total == 1)
+            && stated.iter().any(explains)
     }
 
     /// Returns whether a fault may do harm that the `stated` ones do not explain.
@@ -100,6 +104,20 @@ impl Situation<'_> {
                 && !self.scene.service.failed;
         has_cost && !stated.iter().any(explains_all)
             || may_block && !stated.iter().any(explains_some)
-            || was_blamed && stated.iter().all(|it| it.shown.relevance.worsens_no_outcome)
+            || fault.shown.is_bystander
+                && relevance.fails_alone
+                && stated.iter().all(|it| !it.is_present)
+            || was_blamed
+                && !fault.is_setup()
+                && stated.iter().all(|it| it.shown.relevance.worsens_no_outcome)
     }
+}
+
+/// Returns whether a replay has found a difference for users, so that the fault may be named.
+fn has_measured_share(fault: &Suspect) -> bool {
+    let relevance = fault.shown.relevance;
+    !relevance.is_moot
+        && (relevance.has_recent_cost
+            || relevance.role.may_keep_users_unserved
+            || relevance.fails_alone)
 }

@@ -148,6 +148,11 @@ impl Situation<'_> {
             separate
                 .or(absent)
                 .filter(|it| !mentioned.covers(it, &all))
+                // One of several stopped clients would be taken for the only one.
+                .filter(|it| {
+                    !is_client(it)
+                        || all.iter().filter(|it| it.is_present).filter(is_client).count() == 1
+                })
                 .map(|it| it.claim("separate_fault")),
         );
         claims

@@ -2,6 +2,7 @@
 
 use faultline_kit::headline::Harm;
 use faultline_sim::Claim;
+use faultline_sim::faults::FaultStage;
 use faultline_sim::requests::WINDOW;
 
 use super::causes::Named;
@@ -116,6 +117,26 @@ impl Situation<'_> {
                     _ => !is_blocked && !it.shown.relevance.worsens_no_outcome,
                 }
         };
+        // Such a fault would sustain the outage, even if another one stops the requests first.
+        let is_second_barrier = |it: &&Suspect| {
+            let relevance = it.shown.relevance;
+            let stops_isolated_node = it.action.keyword == "crash"
+                && it.record.harms()
+                && all
+                    .iter()
+                    .any(|cut| cut.is_lead && cut.action.is_cut() && cut.nodes == it.nodes)
+                && !self.has_crowd();
+            self.scene.service.failed
+                && it.is_present
+                && !is_named(it)
+                && !self.is_off_path(it)
+                && (stops_isolated_node
+                    || self.count.as_ref().is_some_and(|it| it.served == 0)
+                        && it.is_active()
+                        && (relevance.is_sufficient || relevance.stalls)
+                        && (it.reach == Reach::SinglePoint
+                            || relevance.is_far_behind && !it.record.has(FaultStage::Error)))
+        };
         unnamed
             .find(|it| {
                 it.is_present
@@ -125,6 +146,7 @@ impl Situation<'_> {
                         prolongs_wait(it)
                     }
             })
+            .or_else(|| all.iter().find(is_second_barrier))
             .and_then(describe)
     }
 

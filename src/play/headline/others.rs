@@ -40,7 +40,11 @@ impl Situation<'_> {
             }
             (!quoted.is_empty()).then(|| format_list(&quoted))
         };
-        let setup = list(&|it| it.is_setup() && it.is_present && is_quotable(it.label));
+        let setup = list(&|it| {
+            it.is_setup()
+                && (it.is_present || it.shown.relevance.may_be_back)
+                && is_quotable(it.label)
+        });
         let mut list = |is_listed: &dyn Fn(&Suspect) -> bool| {
             list(&|it| (!it.is_setup() || is_quotable(it.label)) && is_listed(it))
         };

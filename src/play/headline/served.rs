@@ -354,7 +354,10 @@ fn caveat(log: &RequestLog, scene: &Scene, are_all_served: bool) -> Option<&'sta
         });
     }
     let is_old = scene.time.since(last_served_at) >= Span::from_secs(1);
-    if log.is_stalled(scene.time) || scene.service.failed && is_old {
+    let is_lagging = matches!(log.audience(), Audience::Crowd(_))
+        && scene.time.since(last_served_at) >= CROWD_SILENCE
+        && clients(scene).any(|it| it.slow > Span::ZERO);
+    if log.is_stalled(scene.time) || is_lagging || scene.service.failed && is_old {
         return Some(tr!("(unconfirmed)"));
     }
     let served_at = log.served_as_of()?;

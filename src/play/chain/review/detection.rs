@@ -21,12 +21,14 @@ impl Review<'_> {
         let slows_detector = |it: &FaultRecord| {
             let action = FaultAction::of(it);
             action.keyword == "slow"
+                && it.id != fault.record.id
                 && it.present
                 && it.introduced().time < entry.time
                 && entry.by.is_some_and(|by| action.targets(by))
         };
-        let is_symptom =
-            fault.relevance.has_window && FaultAction::of(&fault.record).keyword == "fault";
+        let keyword = FaultAction::of(&fault.record).keyword;
+        let is_symptom = fault.relevance.has_window && keyword == "fault"
+            || keyword == "slow" && !fault.record.has(Error);
         if is_symptom && self.scene.faults.iter().any(slows_detector)
             || fault.is_found_too_late(entry)
                 && suspect.alone.is_some_and(|it| it.detection.is_none())
@@ -42,6 +44,7 @@ impl Review<'_> {
         let reaction = self.scene.faults.iter().flat_map(|it| &it.history).find(|it| {
             (it.stage, it.by) == (Detected, by)
                 && it.time.0.abs_diff(time.0) <= TIME_MARGIN.0
+                && (suspect.is_destructive || own.ended.is_none_or(|end| it.time <= end))
                 && own.reached(Activated).is_some_and(|first| first.time <= it.time)
         });
         if let Some(entry) = reaction.filter(|_| own.has(Error) && !own.has(Detected))
@@ -52,17 +55,24 @@ impl Review<'_> {
         }
     }
 
-    /// Shows a crash as detected if it is detected alone and its node is suspected, unless an earlier fault hit that node.
+    /// Shows a crash or pause as detected if it is detected alone and its node is suspected, unless that node had another
+    /// fault at the time.
     pub(super) fn confirm_detection(&mut self, suspect: &Suspect) {
         let (scene, fault) = (self.scene, &mut self.faults[suspect.index]);
         let Some((time, _)) = suspect.alone.and_then(|it| it.detection) else { return };
-        let (id, action) = (fault.record.id, FaultAction::of(&fault.record));
+        let (start, action) = (fault.record.introduced().time, FaultAction::of(&fault.record));
         let is_found = scene.nodes.iter().flat_map(|it| &it.suspects).any(|node| {
-            let mut earlier = scene.faults.iter().filter(|it| it.id < id).map(FaultAction::of);
-            action.targets(*node) && earlier.all(|it| it.keyword == "link" || !it.mentions(*node))
+            let earlier = scene
+                .faults
+                .iter()
+                .filter(|it| it.id < fault.record.id && it.ended.is_none_or(|end| end >= start));
+            action.targets(*node)
+                && earlier
+                    .map(FaultAction::of)
+                    .all(|it| it.keyword == "link" || !it.mentions(*node))
         });
         if is_found
-            && action.keyword == "crash"
+            && action.is_stop()
             && fault.record.present
             && (!fault.record.has(Detected) || fault.doubtful.contains(&Detected))
         {

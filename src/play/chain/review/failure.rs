@@ -196,18 +196,35 @@ impl Review<'_> {
     /// Returns whether the suspect cuts a link that no message has needed, and the ledger blames an active fault.
     fn is_unused_cut(&self, suspect: &Suspect) -> bool {
         let record = &self.faults[suspect.index].record;
+        // A lab can call a cut an error at once, so only the requests show whether it is used.
+        let is_bypassed = || {
+            self.session
+                .run()
+                .requests()
+                .is_some_and(|log| log.latest_obstacles().all(|it| it != record.id))
+                && self.scene.faults.iter().any(|it| {
+                    it.id > record.id
+                        && !it.present
+                        && it.has(Failure)
+                        && FaultAction::of(it).keyword == "crash"
+                })
+        };
         FaultAction::of(record).keyword == "cut"
-            && !record.has(Activated)
+            && record
+                .reached(Activated)
+                .is_none_or(|it| it.step == record.introduced().step && is_bypassed())
             && self.scene.faults.iter().any(|it| it.has(Activated) && it.has(Failure))
     }
 
-    pub(super) fn clear_unused_cut(&mut self, suspect: &Suspect) {
-        if self.is_unused_cut(suspect)
+    /// Takes the failure from such a cut, if it has harmed no further request. Returns whether it did so.
+    pub(super) fn clear_unused_cut(&mut self, suspect: &Suspect) -> bool {
+        let is_cleared = self.is_unused_cut(suspect)
             && self.faults[suspect.index].record.has(Failure)
-            && self.replays.trial(self.session, suspect).0.adds_no_harm(suspect.end)
-        {
+            && self.replays.trial(self.session, suspect).0.adds_no_harm(suspect.end);
+        if is_cleared {
             clear(&mut self.faults[suspect.index]);
         }
+        is_cleared
     }
 
     /// Takes a past failure from a slowdown that has none alone, if another fault had one alone at that time.
@@ -271,7 +288,13 @@ impl Review<'_> {
         let cause = self.faults.iter().find(|it| it.relevance.is_sufficient && it.is_blamed_now());
         let Some((since, alone)) = cause.and_then(failed_at).zip(suspect.alone) else { return };
         let fault = &mut self.faults[suspect.index];
-        if suspect.fails_alone() || fault.relevance.is_decisive || fault.relevance.has_done_damage {
+        let may_damage =
+            self.scene.damage.is_some() && FaultAction::of(&fault.record).keyword == "fault";
+        if suspect.fails_alone()
+            || fault.relevance.is_decisive
+            || fault.relevance.has_done_damage
+            || may_damage
+        {
             return;
         }
         fault.relevance.is_superseded = true;

@@ -18,18 +18,23 @@ impl Review<'_> {
             .iter()
             .filter(|it| it.index != lead.index)
             .find(|rival| self.outlasts(rival, lead) || is_harmless && self.is_origin(rival, lead));
-        let Some(rival) = rival else { return };
-        for (index, fault) in self.faults.iter_mut().enumerate() {
-            fault.relevance.role.is_outweighed = index != rival.index;
+        if let Some(rival) = rival {
+            for (index, fault) in self.faults.iter_mut().enumerate() {
+                fault.relevance.role.is_outweighed = index != rival.index;
+            }
+            let relevance = &mut self.faults[rival.index].relevance;
+            (relevance.is_superseded, relevance.is_preempted, relevance.role.is_unrelated) =
+                (false, false, false);
         }
-        if self.outlasts(rival, lead) && self.scene.service.failed {
-            remove(&mut self.faults[rival.index].record, &[Recovered]);
-            self.faults[lead.index].relevance.role.is_unrelated = true;
-            self.faults[lead.index].relevance.role.keeps_users_unserved = false;
+        let lead = rival.unwrap_or(lead);
+        for other in suspects.iter().filter(|_| self.scene.service.failed) {
+            if self.outlasts(lead, other) {
+                remove(&mut self.faults[lead.index].record, &[Recovered]);
+                self.faults[lead.index].relevance.shares_failure &= suspects.len() > 2;
+                let role = &mut self.faults[other.index].relevance.role;
+                (role.is_unrelated, role.keeps_users_unserved) = (true, false);
+            }
         }
-        let relevance = &mut self.faults[rival.index].relevance;
-        (relevance.is_superseded, relevance.is_preempted, relevance.role.is_unrelated) =
-            (false, false, false);
     }
 
     /// Returns whether `lead` has ended, and `rival` keeps users from being served without its help.
@@ -49,12 +54,12 @@ impl Review<'_> {
                     || own.relevance.role.keeps_users_unserved && own.record.has(Activated))
                 && !own.relevance.worsens_no_outcome;
         }
-        // A slowdown makes users fail now and then, at times that any other fault shifts.
+        // A slowdown or a defect makes users fail now and then, at times that any other fault shifts.
         let recurs = own.record.has(Failure)
             && (own.is_blamed_now() || own.relevance.is_needed)
             && !own.relevance.is_tolerated_alone
-            && FaultAction::of(&own.record).keyword == "slow";
-        other.relevance.is_long_over
+            && !rival.is_destructive;
+        (other.relevance.is_long_over || recurs && other.relevance.worsens_no_outcome)
             && !other.relevance.fails_alone
             && (recurs || own.relevance.is_sufficient && own.record.has(Activated))
     }
@@ -74,6 +79,7 @@ impl Review<'_> {
             && own.bearings.iter().any(|it| it.0 != "error" && it.1 == Bearing::Cause);
         let has_failure = |it: &Suspect| it.alone.map(|it| it.failure_at.is_some());
         let is_enough = !other.record.present
+            && !other.relevance.keeps_node_down
             && !own.record.present
             && !own.relevance.is_long_over
             && !own.relevance.role.is_outweighed

@@ -44,7 +44,9 @@ impl Review<'_> {
                 && !(relevance.role.is_involved && self.scene.service.failed && !only_delays);
             let has_no_users =
                 self.faults[..suspect.index].iter().any(|it| it.relevance.stops_all_requests)
-                    && (relevance.has_window || has_goal_window(&self.scene.service));
+                    && (relevance.has_window
+                        || has_goal_window(&self.scene.service)
+                        || !relevance.stops_client);
             has_cause |= has_no_users;
             if !trial.adds_no_harm(suspect.end) {
                 has_cause = true;
