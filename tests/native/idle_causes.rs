@@ -44,16 +44,16 @@ fn a_wait_names_each_stopped_node_that_is_in_the_way() {
 }
 
 #[test]
-fn a_usual_or_uncounted_wait_is_not_announced() {
-    for (run, ms) in [
-        ("saga seed=5050; 3505ms cut s2 s4; 6219ms crash s3; 8792ms restart s3", 10_789),
-        (
-            "paxos seed=8676; 1353ms crash p1; 2768ms cut p2 p1; 3933ms crash a2; 3933ms wipe a2; 3933ms restart a2; 5565ms restart p1",
-            6_074,
-        ),
-    ] {
-        assert_ne!(headline(run, ms).id, "waiting", "{run}");
-    }
+fn a_wait_is_announced_only_if_it_is_unusual_and_counted() {
+    assert_ne!(
+        headline("saga seed=5050; 3505ms cut s2 s4; 6219ms crash s3; 8792ms restart s3", 10_789).id,
+        "waiting"
+    );
+    let (run, ms) = (
+        "paxos seed=8676; 1353ms crash p1; 2768ms cut p2 p1; 3933ms crash a2; 3933ms wipe a2; 3933ms restart a2; 5565ms restart p1",
+        6_074,
+    );
+    assert_eq!((headline(run, ms).id, count(run, ms).waiting), ("waiting", 1));
 }
 
 #[test]

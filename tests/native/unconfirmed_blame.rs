@@ -316,8 +316,12 @@ fn the_service_of_a_disabled_feature_fails_no_request() {
 
 #[test]
 fn a_later_fault_does_not_take_the_blame_for_poison() {
-    assert!(has_caveat(
-        "queue seed=7240; 1040ms fault q1 poison; 2785ms fault q1 poison; 3209ms crash d1",
-        4_051
-    ));
+    assert_eq!(
+        headline(
+            "queue seed=7240; 1040ms fault q1 poison; 2785ms fault q1 poison; 3209ms crash d1",
+            4_051
+        )
+        .id,
+        "poison"
+    );
 }
