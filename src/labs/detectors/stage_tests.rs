@@ -521,3 +521,22 @@ fn a_restarted_monitor_does_not_tell_who_noticed_a_crash_first() {
     let drawn = after("1s crash n1; 2s crash m1; 3s restart m1; 5s stop");
     assert!(drawn.texts().all(|it| !it.ends_with("first?")));
 }
+
+#[test]
+fn an_alarm_for_an_outage_that_has_just_ended_is_not_false() {
+    let drawn = Drawn::after(
+        "lab detectors seed=51; 3880ms partition n1 | n2 n3 n4 m1; \
+         4334ms partition n3 | n1 n2 n4 m1; 4937ms stop",
+    );
+    assert!(drawn.subject::<Facts>().results.iter().all(|it| it.false_alarms == 0));
+}
+
+#[test]
+fn a_slow_node_is_not_blamed_for_the_lag_of_the_monitor() {
+    let blames =
+        |lines| after(&format!("{lines}; 7590ms stop")).texts().any(|it| it.ends_with("3 is slow"));
+    assert_eq!(
+        ["4s slow n3 200ms", "2s slow m1 200ms; 4s slow n3 200ms"].map(blames),
+        [true, false]
+    );
+}

@@ -64,7 +64,7 @@ pub struct Silence {
 pub enum AlarmKind {
     /// The node has been unreachable for this time.
     Detection(Span),
-    /// The node hangs, so this is neither a detected crash nor a false alarm.
+    /// The node hangs or its outage has just ended, so this is neither a detected crash nor a false alarm.
     Stall,
     False,
 }

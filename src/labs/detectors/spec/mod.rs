@@ -406,11 +406,14 @@ impl DetectorsSpec {
             let is_alive = truth.is_some_and(|truth| truth.down_since.is_none());
             let silence = &self.traces[usize::from(node.number()) - 1].current;
             let is_disturbed = silence.lost > 0 || silence.is_monitor_late;
+            let follows_outage = silence.fault.is_some_and(|(it, _)| {
+                !it.is_running() || it == NodeState::CutOff && silence.lost > 0
+            });
             let kind = match unreachable {
                 Some(since) => AlarmKind::Detection(now.since(since)),
                 None if silence.fault.is_none() && is_disturbed => AlarmKind::False,
                 None if has_backlog(world, *node, world.config().interval) => AlarmKind::Stall,
-                None if world.is_silent(*node, MONITOR) => AlarmKind::Stall,
+                None if follows_outage || world.is_silent(*node, MONITOR) => AlarmKind::Stall,
                 None => AlarmKind::False,
             };
             Rc::make_mut(&mut self.traces[usize::from(node.number()) - 1])

@@ -122,6 +122,7 @@ impl<'a> Window<'a> {
 
     fn draw(&self, sheet: &mut Sheet) {
         let (question, paint) = match (self.silence.fault, self.silence.end) {
+            _ if self.blames_monitor() => ("", Paint::Seen),
             (Some(_), None) if !self.silence.is_race() => (tr!("Who suspects it?"), Paint::Seen),
             (Some(_), _) if !self.silence.is_race() => (tr!("Who suspected it?"), Paint::Seen),
             (Some(_), None) => (tr!("Who notices first?"), Paint::Seen),
@@ -141,7 +142,7 @@ impl<'a> Window<'a> {
         let lead = onset.map_or(Span::ZERO, |((_, at), since)| at.max(since).since(since));
         let head_start = self.silence.head_start(self.facts.interval);
         let note = match paint {
-            _ if !sheet.is_wide() => String::new(),
+            _ if !sheet.is_wide() || self.blames_monitor() => String::new(),
             Paint::Doubt => tr!("{name} was healthy"),
             _ if self.silence.follows_restart => tr!("The monitor has restarted").into(),
             Paint::Seen if self.silence.is_detection_late() => tr!("The monitor lagged").into(),
@@ -196,6 +197,11 @@ impl<'a> Window<'a> {
             && !DetectorKind::ALL.into_iter().any(is_false)
     }
 
+    /// Returns whether the node is only slow, so that its heartbeats may be waiting at a lagging monitor.
+    fn blames_monitor(&self) -> bool {
+        self.silence.is_detection_late() && matches!(self.silence.fault, Some((NodeState::Slow, _)))
+    }
+
     fn title(&self, is_wide: bool) -> (String, Tone) {
         let name = LAB.node_name(self.node.trace.node);
         let Some((fault, _)) = self.silence.fault else {
@@ -242,6 +248,7 @@ impl<'a> Window<'a> {
             (NodeState::CutOff, false) if is_unreached => tr!("{name} was unreachable"),
             (NodeState::CutOff, true) => tr!("{name}'s link is cut"),
             (NodeState::CutOff, false) => tr!("{name}'s link was cut"),
+            _ if self.blames_monitor() => tr!("The monitor lagged").into(),
             (_, true) => tr!("{name} is slow"),
             (_, false) => tr!("{name} was slow"),
         };
