@@ -424,9 +424,13 @@ fn unresolved_suspicion(world: &World<Node>) -> Option<String> {
     running('m').filter(|it| *it != stage::MONITOR).find_map(|watcher| {
         let of = running('n')
             .find(|it| world.is_cut(*it, watcher) && !stage::owns(world, SPARE, *it))?;
-        opinion_of(world.node(watcher)?, of)?
-            .suspected
-            .then(|| tr!("{watcher} suspects {of}, which is up"))
+        let monitor = world.node(watcher)?;
+        let is_suspected =
+            |node: &NodeId| opinion_of(monitor, *node).is_some_and(|it| it.suspected);
+        is_suspected(&of).then(|| match running('n').filter(is_suspected).count() {
+            1 => tr!("{watcher} suspects {of}, which is up"),
+            _ => tr!("{watcher} suspects several live nodes"),
+        })
     })
 }
 

@@ -233,3 +233,10 @@ fn a_cut_link_does_not_explain_a_shard_of_a_stopped_store() {
     let drawn = after("1s pause s1; 2s cut n2 s1; 4s stop");
     assert!(drawn.texts().all(|it| it != "Link cut"));
 }
+
+#[test]
+fn the_error_does_not_single_out_one_of_several_suspects() {
+    let is_plural =
+        |lines| after(&format!("{lines}; 4s stop")).scene.error.unwrap().contains("several");
+    assert_eq!(["1s cut n2 m2", "1s cut n2 m2; 1s cut n3 m2"].map(is_plural), [false, true]);
+}
