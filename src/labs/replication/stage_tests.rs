@@ -239,3 +239,9 @@ fn an_unsent_write_does_not_explain_what_a_cut_has_lost() {
         assert!(!drawn.texts().any(|it| it.contains("not sent")), "{run}");
     }
 }
+
+#[test]
+fn the_error_does_not_count_a_replica_behind_a_cut_as_available() {
+    let error = after("read_quorum=3; 1s cut c1 n1; 2s crash n5; 4s stop").scene.error.unwrap();
+    assert!(error.contains("unavailable") && !error.contains("of 5"), "{error}");
+}

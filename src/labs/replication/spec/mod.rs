@@ -182,15 +182,10 @@ impl Spec<Node> for ReplicationSpec {
         if let Some((one, _)) = self.conflict {
             return Some(tr!("two writes have number {number}", number = one.number).into());
         }
-        self.is_degraded.then(|| {
-            let all = world.roster().all('n').len();
-            let count = unavailable_replicas(world).len();
-            trn!(
-                count,
-                "{count} of {all} replicas is unavailable",
-                "{count} of {all} replicas are unavailable"
-            )
-            .into()
+        // A count would imply that every client reaches all other replicas.
+        self.is_degraded.then(|| match unavailable_replicas(world)[..] {
+            [replica] => tr!("{replica} is unavailable").into(),
+            _ => tr!("several replicas are unavailable").into(),
         })
     }
 
