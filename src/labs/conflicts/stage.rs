@@ -46,7 +46,7 @@ pub struct Facts {
     /// The last outcome of each client that is not served.
     pub failures: [Option<Outcome>; 2],
     is_change_refused: [bool; 2],
-    /// Each client's last request, if it has ended.
+    /// Each client's last request, if it has ended and its effect cannot be part of the fork's base.
     last_commands: [Option<Command>; 2],
     consistency: Rc<Consistency>,
 }
@@ -70,6 +70,7 @@ impl Facts {
             Some(it) if it.operation.begun + TIMEOUT <= world.now() => Some(Outcome::Unanswered),
             _ => spec.history.outcomes[side],
         };
+        let fork = spec.forks.conflict.as_ref().unwrap_or(&latest);
         Facts {
             policy: config.policy,
             data: config.data,
@@ -80,7 +81,7 @@ impl Facts {
             } else {
                 0
             },
-            fork: spec.forks.conflict.as_ref().unwrap_or(&latest).clone(),
+            fork: fork.clone(),
             replicas: spec.replicas.now.clone(),
             common: common.cloned(),
             are_running: REPLICAS.map(|id| world.condition(id) == Some(Condition::Up)),
@@ -94,7 +95,12 @@ impl Facts {
             last_commands: CLIENTS.map(|id| {
                 let last = spec.history.finished.iter().rfind(|it| it.operation.op.client == id);
                 let is_idle = spec.history.pending[side_of(id)].is_none();
-                last.filter(|_| is_idle).map(|it| it.operation.act.command)
+                last.filter(|_| is_idle).map(|it| it.operation.act.command).filter(|it| match *it {
+                    _ if fork.commands[side_of(id)].contains(it) => true,
+                    Command::Add(item) => !fork.base.value.cart.has(item),
+                    Command::Remove(item) => fork.base.value.cart.has(item),
+                    other => other == Command::Read,
+                })
             }),
             consistency: spec.history.consistency().clone(),
         }

@@ -332,7 +332,7 @@ fn the_picture_names_the_request_that_got_no_reply() {
 #[test]
 fn the_picture_does_not_fail_the_request_of_a_crashed_client() {
     let drawn = Drawn::after("lab conflicts; 4210ms crash c1; 7s stop");
-    assert!(drawn.texts().all(|it| !it.contains("no reply")));
+    assert!(drawn.texts().all(|it| !it.contains("timeout") && !it.contains("timed out")));
 }
 
 #[test]
@@ -344,13 +344,13 @@ fn the_picture_ends_a_bar_when_its_client_gives_up() {
             marks.find(|it| matches!(&it.ink, MarkShape::Text { text, .. } if text == label));
         mark.unwrap().area()
     };
-    assert!(place("read: no reply").right < place("remove milk").left);
+    assert!(place("read: timeout").right < place("remove milk").left);
 }
 
 #[test]
 fn an_old_timeout_is_not_blamed_on_a_new_cut() {
     let drawn = Drawn::after("lab conflicts; 3s pause n1; 6s resume n1; 7s cut c1 n1; 9s stop");
-    assert!(drawn.texts().any(|it| it.contains("no reply earlier")));
+    assert!(drawn.texts().any(|it| it.contains("timed out earlier")));
     assert!(drawn.texts().all(|it| it != "Request: read"));
 }
 
@@ -383,4 +383,21 @@ fn the_picture_blames_the_merged_value_only_after_damage() {
         let is_client_marked = drawn.subject::<Facts>().failures != [None; 2];
         !drawn.scene.service.failed || is_client_marked || drawn.scene.damage.is_some()
     });
+}
+
+#[test]
+fn the_picture_omits_a_request_from_before_the_fork() {
+    let drawn = Drawn::after(
+        "lab conflicts seed=2055; 2609ms cut n1 c1; 2819ms cut n2 c2; 5399ms command c1 remove eggs; 7305ms stop",
+    );
+    let requests: Vec<_> = drawn.texts().filter(|it| it.starts_with("Request:")).collect();
+    assert_eq!(requests, ["Request: remove milk"]);
+}
+
+#[test]
+fn the_picture_does_not_deny_a_late_reply() {
+    let drawn = Drawn::after(
+        "lab conflicts shop_ms=0; 1s pause n2; 2s command c2 add tea; 4s resume n2; 4500ms stop",
+    );
+    assert!(drawn.texts().all(|it| !it.contains("no reply")));
 }

@@ -142,7 +142,7 @@ impl History {
                 (Some(Outcome::Unanswered), _)
                     if entry.is_some_and(|it| it.ended >= bar.begun + TIMEOUT) =>
                 {
-                    (tr!("{command}: no reply"), Tone::Bad)
+                    (tr!("{command}: timeout"), Tone::Bad)
                 }
                 (Some(Outcome::Wrong), _) => (label, Tone::Bad),
                 _ => (label, bar.tone),

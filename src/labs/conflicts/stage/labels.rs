@@ -28,7 +28,7 @@ impl Facts {
             _ if self.clients[side] == Some(Condition::Paused) => tr!("{name} is paused"),
             (Some(Outcome::Refused), ..) if self.are_connected => tr!("{name} was refused"),
             (Some(Outcome::Refused), ..) => tr!("{name} is refused"),
-            (Some(Outcome::Unanswered), ..) => tr!("{name} got no reply earlier"),
+            (Some(Outcome::Unanswered), ..) => tr!("{name} timed out earlier"),
             _ if self.is_change_refused[side] => tr!("{name} was refused"),
             (_, Some(Command::Add(item)), _) => tr!("{name} added {item}", item = item.label()),
             (_, Some(Command::Remove(item)), _) => {
