@@ -47,7 +47,7 @@ pub fn claims(spec: &ShardsSpec, world: &World<Node>, requests: &RequestLog) -> 
     let was_hot = router.hot.is_empty() && exhausted & !hot_servers(spec.ever_hot, world) == 0;
     let is_too_slow = spec.requests.harmed.iter().any(|it| routes.current[it] & slow != 0);
     let stranded = spec.requests.harmed - routes.moved;
-    let awaited = || stranded.iter().map(|it| routes.current[it] & loading).filter(|it| *it != 0);
+    let awaited = stranded.iter().map(|it| routes.current[it] & loading).filter(|it| *it != 0);
     let claim = match routes.scheme {
         _ if poisoned | exhausted | loading | overloaded != 0
             && (is_too_slow || harmed == 0)
@@ -59,8 +59,8 @@ pub fn claims(spec: &ShardsSpec, world: &World<Node>, requests: &RequestLog) -> 
             }
         }
         // Most failing customers wait for their own server, which has come back.
-        _ if overloaded | exhausted != 0 && 2 * awaited().count() > harmed as usize => {
-            claim!(loading, servers = ids(awaited().fold(0, |all, it| all | it)))
+        _ if overloaded | exhausted != 0 && 2 * awaited.count() > harmed as usize => {
+            claim!(loading, servers = ids(loading | overloaded & lacking_data(world)))
         }
         _ if has_poison && moved > 0 && poisoned.count_ones() > 1 && lagging != routes.live => {
             claim!(poison_spreads)
@@ -80,12 +80,12 @@ pub fn claims(spec: &ShardsSpec, world: &World<Node>, requests: &RequestLog) -> 
                 0 => claim!(
                     overloaded_after_crash,
                     crashed = ids(exhausted),
-                    servers = ids(overloaded)
+                    servers = ids(overloaded | swamped(world))
                 ),
                 _ => claim!(hot_exhausted, servers = ids(exhausted)),
             }
         }
-        _ if overloaded != 0 => claim!(overloaded, servers = ids(overloaded)),
+        _ if overloaded != 0 => claim!(overloaded, servers = ids(overloaded | swamped(world))),
         Scheme::Pairs | Scheme::Shuffle { .. } if is_contained && harmed > 1 => {
             claim!(contained, harmed)
         }
@@ -135,6 +135,18 @@ fn lagging_servers(world: &World<Node>) -> Servers {
     servers_where(|it| world.reaches(ROUTER, server_id(it)) && !world.is_prompt(server_id(it)))
 }
 
+/// Returns the slow servers that are sent more than their capacity, but may still work on smaller batches.
+fn swamped(world: &World<Node>) -> Servers {
+    let Some(router) = router(world).filter(|_| world.is_prompt(ROUTER)) else { return 0 };
+    let offered = |it| router.offered_workload(it, Default::default()).requests;
+    lagging_servers(world) & servers_where(|it| offered(it) > world.config().capacity)
+}
+
+fn lacking_data(world: &World<Node>) -> Servers {
+    let lacks = |node: &Node| matches!(node, Node::Server(it) if !it.unloaded().is_empty());
+    servers_where(|it| world.node(server_id(it)).is_some_and(lacks))
+}
+
 /// Returns whether `servers` have most of the harmed and waiting customers, not counting inherited ones.
 fn have_most_unserved(servers: Servers, spec: &ShardsSpec, world: &World<Node>) -> bool {
     let unserved = spec.requests.harmed | spec.waiting(world);
@@ -176,6 +188,8 @@ pub fn fact(name: &str, spec: &ShardsSpec, world: &World<Node>) -> Option<Fact> 
         "hot-servers" => ids(hot_servers(router.hot, world)).into(),
         "once-hot-servers" => ids(hot_servers(spec.ever_hot, world)).into(),
         "lagging" => ids(lagging_servers(world)).into(),
+        "swamped" => ids(swamped(world)).into(),
+        "lacking-data" => ids(lacking_data(world)).into(),
         "sharded" => router.routes.scheme.shard_size().is_some().into(),
         "poisoned-shard" => ids(router.routes.original_servers(router.poisonous)).into(),
         _ => return None,

@@ -388,3 +388,28 @@ fn the_picture_does_not_blame_a_hot_customer_for_the_wait_at_a_restarted_server(
     );
     assert!(drawn.texts().any(|it| it.contains("not loaded")));
 }
+
+fn assert_headline_contains(lines: &str, words: &str) {
+    let script = lines.replace("; ", "\n").parse().unwrap();
+    let mut session = faultline_play::Session::play_script(&script).unwrap();
+    session.follow_script(faultline_play::STEPS_PER_MOVE_MAX);
+    let headline =
+        faultline_play::headline::CheckedHeadline::of(&crate::LAB, session.run(), &session.scene());
+    assert!(format!("{headline:?}").contains(words), "{headline:?}");
+}
+
+#[test]
+fn the_headline_lists_a_slow_server_that_is_overloaded() {
+    assert_headline_contains(
+        "lab shards seed=8854; 1394ms pause n2; 1747ms pause n7; 3064ms slow n4 200ms; 4616ms resume n2; 4874ms stop",
+        "n1, n2, n4 and n6",
+    );
+}
+
+#[test]
+fn the_headline_lists_an_overloaded_server_that_is_loading() {
+    assert_headline_contains(
+        "lab shards seed=6152; 1723ms fault r1 hot 400; 3835ms partition r1 | n1 n2 n3 n4 n5 n6 n7 n8; 5782ms heal all; 6149ms stop",
+        "n3 and 4 others",
+    );
+}
