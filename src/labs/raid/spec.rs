@@ -162,9 +162,8 @@ impl Spec<Node> for RaidSpec {
             lost.for_each(|(is_lost, was_lost)| *was_lost |= *is_lost);
         }
         let lost = self.was_lost.iter().filter(|was_lost| **was_lost).count() as u64;
-        log.set_damage(lost, || {
-            trn!(lost, "one record lost its old value", "{lost} records lost their old values")
-        });
+        // The count omits records that were overwritten before the array noticed their loss.
+        log.set_damage(lost, || tr!("some stored data was lost").into());
     }
 
     fn settle(&self, _world: &World<Node>) -> Span {

@@ -136,9 +136,11 @@ impl Facts {
             served.clone().filter(|it| !it).count() <= requests.service().failing as usize;
         let are_all_failing = requests.service().failing == requests.service().total;
         let is_prompt = is_client_connected && world.is_prompt(ARRAY) && world.is_prompt(CLIENT);
+        let is_client_stopped = world.condition(CLIENT) != Some(Condition::Up);
         let can_serve =
             is_prompt && is_readable && requests.history().totals()[Outcome::Wrong] == 0;
         let sign = |(index, (is_served, block)): (usize, (bool, &Block))| match is_served {
+            _ if is_client_stopped && *block != Block::Missing => None,
             _ if are_all_failing => Some(Sign::Wrong),
             _ if is_backlogged => None,
             // Red would suggest that the record is still unreadable.

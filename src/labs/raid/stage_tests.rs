@@ -54,10 +54,11 @@ fn the_error_tells_a_cut_from_a_rebuild() {
 }
 
 #[test]
-fn every_record_fails_while_the_client_gets_no_answers() {
-    for fault in ["crash a1", "cut a1 c1", "pause c1"] {
+fn every_record_fails_while_a_running_client_gets_no_answers() {
+    let red = Some(Sign::Wrong);
+    for (fault, sign) in [("crash a1", red), ("cut a1 c1", red), ("pause c1", None)] {
         let drawn = after(&format!("; 2s crash d1; 3s {fault}; 5s stop"));
-        assert_eq!(drawn.subject::<Facts>().records, [Some(Sign::Wrong); 6], "{fault}");
+        assert_eq!(drawn.subject::<Facts>().records, [sign; 6], "{fault}");
     }
 }
 
@@ -348,4 +349,12 @@ fn the_client_has_no_count_while_a_record_is_neither_served_nor_failing() {
         "lab raid seed=8; 1768ms slow d1 200ms; 2916ms partition d4 | d1 d2 d3 a1 c1; 4447ms crash d2; 6562ms stop",
     );
     assert!(!drawn.texts().any(|it| it.contains("of 6")));
+}
+
+#[test]
+fn a_stopped_client_has_no_red_records_that_are_readable() {
+    let drawn = Drawn::after(
+        "lab raid seed=4830; 2615ms crash a1; 5182ms pause c1; 7295ms restart a1; 8322ms stop",
+    );
+    assert_eq!(drawn.subject::<Facts>().records, [None; 6]);
 }
