@@ -131,8 +131,10 @@ fn mixed_causes_claim(world: &World<General>, liars: Vec<NodeId>) -> Option<Clai
         *from == COMMANDER || world.config().reports > 1 || !liars.contains(to)
     });
     let has_traitor = live_generals(world).any(|it| !it.lies.is_empty());
+    let hides_lost_orders = !stopped.is_empty()
+        && (2..=world.config().generals).all(|it| world.is_cut(COMMANDER, NodeId::server(it)));
     match () {
-        () if liars.is_empty() && has_traitor && !cuts.is_empty() => {
+        () if liars.is_empty() && (has_traitor || hides_lost_orders) && !cuts.is_empty() => {
             Some(claim!(split_with_cut_only))
         }
         () if liars.is_empty() => None,

@@ -82,6 +82,8 @@ pub enum Outcome {
     Outdated,
     /// The commander has begun a new battle, of which no lieutenant has heard yet.
     Superseded,
+    /// Like `Superseded`, but the order is no longer on its way.
+    Unheard,
     /// Too few loyal generals have a decision to compare.
     Incomplete,
     Alone,
@@ -250,8 +252,10 @@ impl Facts {
 
     /// Returns the state of a general's army in the battle that the city shows.
     pub fn army(&self, (id, state): (NodeId, State)) -> State {
-        let is_past =
-            matches!(self.outcome, Outcome::Outdated | Outcome::Superseded | Outcome::Lost);
+        let is_past = matches!(
+            self.outcome,
+            Outcome::Outdated | Outcome::Superseded | Outcome::Unheard | Outcome::Lost
+        );
         let decision = self.last_battle.iter().find(|it| is_past && it.0 == id);
         let state = if matches!(state, State::LeftOut(_)) { State::Waits } else { state };
         decision.map_or(state, |it| it.1)
@@ -278,6 +282,8 @@ fn heard(
     let orders: Vec<_> = speakers.map(|it| (it, attributed_order(world, it, general))).collect();
     let count = |order| orders.iter().filter(|(_, it)| *it == order).count();
     let is_revised = orders.iter().any(|(it, order)| *order != received_order(world, *it, general));
+    let past = [Outcome::Outdated, Outcome::Superseded, Outcome::Unheard];
+    let had_outage = |id| !world.reaches(id, general) || is_ahead(world, general, id);
     let rule = match world.node(general) {
         None => tr!("Unknown"),
         Some(it) if it.battle.is_none() && !it.order_timed_out => tr!("Waits for an order"),
@@ -285,7 +291,7 @@ fn heard(
         Some(_) if has_missed_battle(world, spec, general) || is_late(world, general) => {
             tr!("In an earlier battle")
         }
-        Some(_) if matches!(outcome(world, spec), Outcome::Outdated | Outcome::Superseded) => {
+        Some(_) if past.contains(&outcome(world, spec)) => {
             tr!("In the last battle")
         }
         Some(it) if it.proven_traitor.is_some() => tr!("Signatures expose a lie"),
@@ -298,7 +304,7 @@ fn heard(
             tr!("Silence means retreat")
         }
         // No arrow is drawn for such an order, so it would be mistaken for silence.
-        Some(_) if orders.iter().any(|it| it.1.is_some() && !world.reaches(it.0, general)) => {
+        Some(_) if orders.iter().any(|it| it.1.is_some() && had_outage(it.0)) => {
             tr!("Sent before the outage")
         }
         Some(_) if count(Some(Order::Attack)) != count(Some(Order::Retreat)) => {
@@ -386,7 +392,8 @@ fn report(
 ) -> Report {
     let (speaker, receiver) = ends;
     let lie = world.node(speaker).and_then(|it| it.lies.for_receiver(receiver));
-    let is_lost = (is_late(world, receiver) || has_missed_battle(world, spec, receiver))
+    let is_behind = is_late(world, receiver) || is_ahead(world, speaker, receiver);
+    let is_lost = (is_behind || has_missed_battle(world, spec, receiver))
         && world.flights().all(|(it, _)| (it.from, it.to) != ends);
     let order = match lie {
         // What the receiver remembers belongs to an earlier battle.
@@ -472,6 +479,7 @@ pub fn outcome(world: &World<General>, spec: &GeneralsSpec) -> Outcome {
         Some(_) if spec.is_battle_under_way(world) && !shows_last_battle => {
             let is_unaware = |id| id == COMMANDER || is_ahead(world, COMMANDER, id);
             match live_generals(world).all(|it| is_unaware(it.me)) {
+                true if world.flights().all(|(it, _)| it.from != COMMANDER) => Outcome::Unheard,
                 true => Outcome::Superseded,
                 false => Outcome::Undecided,
             }

@@ -479,3 +479,21 @@ fn a_search_says_that_it_ignores_a_later_traitor() {
 fn a_cut_is_not_said_to_lose_messages_before_any_is_sent() {
     assert!(after("; 5s cut n1 n2; 6s stop").texts().all(|it| !it.contains("lost")));
 }
+
+#[test]
+fn a_lost_order_is_not_drawn_as_delivered() {
+    let drawn = Drawn::after(
+        "lab generals seed=8882; 3484ms partition n1 | n2 n3 n4; 3711ms cut n3 n2; 3994ms heal all; 4245ms stop",
+    );
+    let facts = drawn.subject::<Facts>();
+    assert!(facts.reports[..2].iter().all(|it| it.order.is_none()));
+    assert_ne!(facts.outcome, Outcome::Superseded);
+}
+
+#[test]
+fn the_tally_dates_an_order_whose_sender_has_restarted() {
+    let drawn = Drawn::after(
+        "lab generals seed=648; 2345ms slow n4 200ms; 2651ms crash n4; 3506ms crash n1; 4407ms restart n1; 4729ms stop",
+    );
+    assert!(drawn.subject::<Facts>().heard.rule.contains("before"));
+}

@@ -19,6 +19,7 @@ impl Outcome {
             Outcome::Undecided => (tr!("The city"), tr!("No decision yet"), Tone::Plain),
             Outcome::Outdated => (tr!("Last battle"), tr!("Began before a fault"), Tone::Quiet),
             Outcome::Superseded => (tr!("Last battle"), tr!("A new order was sent"), Tone::Plain),
+            Outcome::Unheard => (tr!("Last battle"), tr!("New order not heard"), Tone::Plain),
             Outcome::Incomplete => (tr!("The city"), tr!("Not all take part"), Tone::Plain),
             Outcome::Alone => (tr!("The city"), tr!("Only one is loyal"), Tone::Plain),
             Outcome::Together(Order::Attack) => {
