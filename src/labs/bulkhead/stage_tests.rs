@@ -324,3 +324,11 @@ fn old_errors_at_a_slow_client_are_no_outage() {
     );
     assert!(drawn.texts().all(|it| it != "None served"));
 }
+
+#[test]
+fn a_backlog_does_not_hide_lost_answers() {
+    let drawn = Drawn::after(
+        "lab bulkhead seed=1156; 2716ms pause s2; 5489ms cut g1 c1; 5827ms slow s3 200ms; 6788ms stop",
+    );
+    assert_eq!(drawn.subject::<Facts>().dependencies[2].outcome().1, Tone::Bad);
+}

@@ -14,9 +14,10 @@ impl Dependency {
         let Users { served, failed, waiting, condition, is_client_slow, .. } = self.users;
         let misses_answers =
             self.has_lost_requests || (self.users.is_stale || self.was_served) && !is_client_slow;
+        let has_answers = misses_answers || self.calls.answers > 0 && !is_client_slow;
         match (served, failed, waiting) {
             _ if condition != Condition::Up => self.users.label(),
-            _ if misses_answers && self.loses_answers => (tr!("Answers lost").into(), Tone::Bad),
+            _ if has_answers && self.loses_answers => (tr!("Answers lost").into(), Tone::Bad),
             _ if misses_answers && self.loses_requests => (tr!("Requests lost").into(), Tone::Bad),
             // The path works again, so it no longer tells in which direction they were lost.
             (1.., ..) if self.has_lost_requests => (tr!("Some lost").into(), Tone::Bad),
