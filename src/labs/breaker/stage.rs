@@ -41,7 +41,7 @@ pub struct Facts {
     pub has_breaker: bool,
     /// `None` without a breaker, and while the gateway is down.
     pub state: Option<StateKind>,
-    /// The time for which the breaker stays open, rounded up to tenths of a second.
+    /// The time for which the breaker stays open, rounded up to tenths of a second. A slow gateway may take longer.
     open_for: Option<Span>,
     /// Number of trial calls. The printed code has no limit.
     trials: Option<u32>,
@@ -112,7 +112,7 @@ impl Facts {
             service_pool: Pool::of(world, path[path.len() - 1], 0, DOTS_MAX),
             has_breaker: config.on,
             state,
-            open_for,
+            open_for: open_for.filter(|it| *it == Span::ZERO || world.is_prompt(GATEWAY)),
             trials: (!config.is_printed()).then_some(config.permits),
             evidence: breaker.and_then(|it| Evidence::of(it, &config.breaker_settings(), clock)),
             timeout: (!config.is_printed()).then_some(config.call_timeout),

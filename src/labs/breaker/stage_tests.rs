@@ -306,3 +306,11 @@ fn cut_reply_lane_is_not_drawn_intact() {
     };
     assert!(tracks("partition c1 | g1 s1") < tracks("crash g1"));
 }
+
+#[test]
+fn a_slow_gateway_promises_no_time_for_its_trials() {
+    let drawn = Drawn::after(
+        "lab breaker seed=8207; 1825ms fault s1 failing 80%; 2912ms slow g1 200ms; 3485ms crash s1; 3485ms restart s1; 7187ms stop",
+    );
+    assert!(!drawn.texts().any(|it| it.contains("Within")));
+}
