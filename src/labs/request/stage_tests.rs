@@ -147,3 +147,10 @@ fn a_shop_that_stops_after_a_payment_has_no_reply_or_retry_pending() {
     let drawn = after("1s crash c1; 2s stop");
     assert!(drawn.texts().all(|it| !it.contains("replies") && !it.contains("retry")));
 }
+
+#[test]
+fn a_lost_attempt_does_not_hide_a_recognized_repeat() {
+    let drawn =
+        Drawn::after("lab request seed=2726; 3236ms cut s1 c1; 6142ms cut c1 s1; 7942ms stop");
+    assert!(drawn.texts().any(|it| it.contains("another repeat")));
+}
