@@ -421,3 +421,8 @@ fn past_double_sales_are_not_said_to_go_on() {
 fn people_who_wait_are_not_implied_to_be_served() {
     assert!(!after("1s slow w1 200ms; 5s").texts().any(|it| it.contains("not served")));
 }
+
+#[test]
+fn a_restarted_second_server_is_not_called_off() {
+    assert!(shows("1s crash s2; 2s restart s2; 3s", "is unused"));
+}

@@ -87,7 +87,7 @@ fn draw_spare(sheet: &mut Sheet, area: Rect, shop: &Shop) {
     let (note, tone) = match (stopped_note(sheet, SPARE_SERVICE), shop.spare) {
         (Some(note), _) => (note, Tone::Bad),
         (_, Spare::Hangs) => (tr!("Hangs"), Tone::Bad),
-        (_, Spare::Off) => (tr!("follows “Second server”" => "is off"), Tone::Pending),
+        (_, Spare::Off) => (tr!("follows “Second server”" => "is unused"), Tone::Pending),
         (_, Spare::TakesOver) => (tr!("Takes over"), Tone::Good),
         (_, Spare::On) => (tr!("follows “Second server”" => "is on"), Tone::Quiet),
     };
