@@ -63,6 +63,11 @@ pub fn claims(
     let payer = if shop.is_on(Feature::Wallet) { Feature::Wallet.service() } else { GATEWAY };
     let is_shrunk = stage::pool_usage(world, GATEWAY, 0).lost > 0;
     let predates_loss = is_brownout_older && is_shrunk;
+    // Features return only one by one, so some are still off after a shortage of threads.
+    let may_be_short = is_shrunk
+        || world.ledger().faults().all(|it| it.ended.is_none())
+        || config.rate * config.mean_request_time(&|_: &Feature| true).us()
+            > u64::from(config.gateway_threads) * 1_000_000;
     let claim = match off[..] {
         _ if requests.service().failed && is_beyond_help => {
             claim!(load_too_high, rate = stage::format_with_separators(config.rate))
@@ -97,7 +102,7 @@ pub fn claims(
         _ if is_brownout && lost > 0 => claim!(threads_gone, lost, features),
         _ if is_brownout && predates_loss => claim!(earlier_brownout, features),
         [_, _, ..] if follows_outage && !(is_brownout && is_shrunk) => claim!(off_since_outage),
-        _ if is_brownout => claim!(brownout, features),
+        _ if is_brownout && may_be_short => claim!(brownout, features),
         _ if !off.iter().any(is_allowed) => claim!(turned_off, features),
         [feature] if has_failed(&feature) => {
             let service = feature.service();

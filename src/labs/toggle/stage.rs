@@ -196,6 +196,7 @@ impl Facts {
         }
         if let count @ 1.. = self.door.rejections
             && count <= self.door.first_tries
+            && self.door.returning.is_some_and(|it| it.0 == Look::Rejected)
         {
             sheet.text(
                 xy(x, sheet.pick(128.0, 86.0, 70.0)),

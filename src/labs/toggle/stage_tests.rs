@@ -323,3 +323,12 @@ fn one_cut_link_is_no_outage_of_the_bank() {
         [true.into(), false.into()]
     );
 }
+
+#[test]
+fn rejections_are_not_shown_once_they_have_stopped() {
+    let drawn = Drawn::after(
+        "lab toggle seed=4939; 3352ms partition s4 | c1 g1 s1 s2 s3 d1; 6356ms cut d1 g1; \
+         7097ms pause s2; 10123ms heal all; 10567ms stop",
+    );
+    assert!(drawn.texts().all(|it| !it.contains("turned away")));
+}
