@@ -52,6 +52,8 @@ pub struct Group {
     pub size: u64,
     /// Number of users who stand for the failing share of the group's requests.
     pub failing: u64,
+    /// Whether nobody is served, so that the users without a cross are still waiting.
+    pub is_outage: bool,
     /// The group's requests of the last second.
     pub recent: RequestCounts,
     /// Whether some of those timed out, which no version causes.
@@ -275,7 +277,12 @@ fn user_groups(
         let is_outage = failed > 0 && recent[group..].iter().all(|it| it.failed == it.total);
         Group {
             size: sizes[group],
-            failing: if is_outage { share } else { share.max(1).min(users_max) },
+            failing: if is_outage && !has_timeouts[group] {
+                share
+            } else {
+                share.max(1).min(users_max)
+            },
+            is_outage,
             recent: recent[group],
             has_timeouts: failed > 0 && has_timeouts[group],
             is_connected,

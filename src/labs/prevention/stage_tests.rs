@@ -221,7 +221,7 @@ fn lost_counts_are_not_said_to_have_never_existed() {
 
 #[test]
 fn a_server_that_failed_the_canary_is_not_called_unused() {
-    let runs = ["1s crash s2; 7s", "4s crash s2; 7s"];
+    let runs = ["1s crash s2; 1200ms command r1 roll-back; 7s", "4s crash s2; 7s"];
     assert_eq!(runs.map(|it| shows(it, "not in use")), [true, false]);
 }
 
@@ -276,7 +276,7 @@ fn nobody_looks_spared_while_a_break_fails_every_request() {
     let drawn = Drawn::after(
         "lab prevention seed=6982; 3741ms partition s1 | c1 g1 s2 r1; 5791ms crash c1; 8599ms restart c1; 9643ms stop",
     );
-    assert_eq!(drawn.subject::<Release>().groups.each_ref().map(|it| it.failing), [10, 90]);
+    assert_eq!(drawn.subject::<Release>().groups.each_ref().map(|it| it.is_outage), [true; 2]);
 }
 
 #[test]
@@ -308,7 +308,7 @@ fn nobody_looks_spared_by_a_cut_off_old_version() {
     let drawn = Drawn::after(
         "lab prevention seed=3718; 3551ms fault r1 bug; 3551ms command r1 release; 5337ms cut s1 g1; 5647ms slow c1 200ms; 8131ms stop",
     );
-    assert!(drawn.subject::<Release>().groups[1].failing == 90);
+    assert!(drawn.subject::<Release>().groups[1].is_outage);
 }
 
 #[test]
@@ -316,7 +316,7 @@ fn nobody_looks_spared_while_every_answer_is_late() {
     let drawn = Drawn::after(
         "lab prevention seed=1144; 1712ms fault r1 typo; 1712ms command r1 release; 2780ms slow g1 200ms; 4436ms stop",
     );
-    assert!(drawn.subject::<Release>().groups[1].failing == 90);
+    assert!(drawn.subject::<Release>().groups[1].is_outage);
 }
 
 #[test]
@@ -364,4 +364,18 @@ fn a_gate_that_cannot_compare_promises_nothing() {
 #[test]
 fn a_crashed_review_does_not_seem_to_have_halted_the_version() {
     assert!(!shows("1900ms crash r1; 4s", "Halted"));
+}
+
+#[test]
+fn an_outage_has_one_cross_per_timeout() {
+    let drawn = Drawn::after(
+        "lab prevention seed=663; 3758ms pause c1; 4822ms crash s1; 5191ms resume c1; 5901ms stop",
+    );
+    assert_eq!(drawn.subject::<Release>().groups.iter().map(|it| it.failing).sum::<u64>(), 25);
+}
+
+#[test]
+fn a_server_that_blocks_the_release_is_not_called_unused() {
+    let drawn = Drawn::after("lab prevention seed=1; 1s command r1 release; 1s pause s2; 5s stop");
+    assert!(!drawn.texts().any(|it| it.contains("not in use")));
 }

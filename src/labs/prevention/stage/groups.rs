@@ -106,8 +106,9 @@ fn draw_group(sheet: &mut Sheet, areas: &Areas, release: &Release, index: usize)
     sheet.text(area.offset(margin, areas.title.y), &title, sheet.title_style(Tone::Plain));
     let label =
         xywh(area.left, area.top + areas.title.y + 4.0, area.width(), sheet.pick(30.0, 24.0, 24.0));
-    let was_used = release.stopped_at() == Some(2);
-    sheet.node(group.server, label, |sheet| draw_server(sheet, label, margin, group, was_used));
+    let is_needed =
+        release.stopped_at().map_or(matches!(release.passed(), Some(..3)), |it| it == 2);
+    sheet.node(group.server, label, |sheet| draw_server(sheet, label, margin, group, is_needed));
     let mut crowd = Rect {
         top: label.bottom + sheet.pick(7.0, 2.0, 2.0),
         bottom: area.bottom - margin / 2.0,
@@ -135,14 +136,14 @@ fn draw_group(sheet: &mut Sheet, areas: &Areas, release: &Release, index: usize)
     }
 }
 
-fn draw_server(sheet: &mut Sheet, area: Rect, margin: f64, group: &Group, was_used: bool) {
+fn draw_server(sheet: &mut Sheet, area: Rect, margin: f64, group: &Group, is_needed: bool) {
     let (name, version, condition) =
         (LAB.node_name(group.server), group.version, sheet.condition(group.server));
     let gets_nothing =
         !group.is_connected || group.recent.failed > 0 && group.recent.failed == group.recent.total;
     let text = match (condition, group.is_server_used, sheet.is_wide()) {
-        (Condition::Down, false, true) if !was_used => tr!("{name} (not in use) has crashed"),
-        (Condition::Paused, false, true) if !was_used => tr!("{name} (not in use) is paused"),
+        (Condition::Down, false, true) if !is_needed => tr!("{name} (not in use) has crashed"),
+        (Condition::Paused, false, true) if !is_needed => tr!("{name} (not in use) is paused"),
         (Condition::Down, ..) => tr!("{name} has crashed"),
         (Condition::Paused, ..) => tr!("{name} is paused"),
         (_, true, true) if group.is_server_cut_off => tr!("{name} has a cut link with the router"),
@@ -187,10 +188,11 @@ fn draw_people(sheet: &mut Sheet, area: Rect, group: &Group, paint: Paint) {
         let side = (cell.width().min(cell.height()) * sheet.pick(0.98, 0.86, 0.86)).min(56.0);
         let at = cell.centre().moved(0.0, if has_names { -13.0 } else { 0.0 });
         let fails = (index * failing + count / 2) % count < failing;
-        if fails && side < 30.0 {
-            sheet.sign(at, side * 0.88, Sign::Wrong);
+        let sign = fails.then_some(Sign::Wrong).or(group.is_outage.then_some(Sign::Unknown));
+        if let Some(sign) = sign.filter(|_| side < 30.0) {
+            sheet.sign(at, side * 0.88, sign);
         } else {
-            sheet.person(at, side, paint, fails.then_some(Sign::Wrong));
+            sheet.person(at, side, paint, sign);
         }
         if let Some(name) = NAMES.get(index).filter(|_| has_names) {
             sheet.text(at.moved(0.0, 47.0), name, regular(15.0, Paint::Ink).centred());
