@@ -81,6 +81,14 @@ impl Facts {
             }
         };
         let mut members: Vec<Member> = ids.iter().zip(&trace.pings).map(member).collect();
+        // Hops cannot be counted once the news has returned to a member that spread it, such as a slanderer.
+        let source_hop = |it: &InformedMember| Some(members[index_of(it.source?)].informed?.hop);
+        if trace.informed.iter().any(|it| source_hop(it) >= Some(it.hop)) {
+            members
+                .iter_mut()
+                .flat_map(|it| &mut it.informed)
+                .for_each(|it| it.hop = it.hop.min(1));
+        }
         let running = world.nodes().filter(|(_, condition, _)| *condition == Condition::Up);
         for (id, opinion) in
             running.flat_map(|(id, _, node)| node.members.iter().map(move |it| (id, it)))

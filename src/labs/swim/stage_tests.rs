@@ -291,3 +291,12 @@ fn each_verdict_of_an_isolated_member_names_it() {
     let drawn = after("1s partition n3 | n1 n2 n4 n5 n6 n7 n8; 8s stop");
     assert_eq!(drawn.texts().filter(|it| it.contains("3 says")).count(), 7);
 }
+
+#[test]
+fn the_picture_counts_no_hops_once_a_rumour_has_returned_to_its_source() {
+    let drawn = Drawn::after(
+        "lab swim seed=7567; 2469ms fault n1 slander n2; 2991ms pause n2; 3267ms partition n6 | n1 n2 n3 n4 n5 n7 n8; 5159ms stop",
+    );
+    let members = &drawn.subject::<Facts>().members;
+    assert_eq!(members.iter().filter_map(|it| Some(it.informed?.hop)).max(), Some(1));
+}

@@ -154,6 +154,7 @@ fn draw_heading(sheet: &mut Sheet, facts: &Facts, band: &Band, tone: Tone) {
         0 if facts.is_all_to_all => (all, tr!("Missed its heartbeats"), tone),
         0 => (all, tr!("Suspected it first-hand"), tone),
         1 if early == all => (all, tr!("Earlier gossip"), tone),
+        1 if early > 0 => (all, tr!("Gossip before or since"), tone),
         1 => (all, tr!("Heard by gossip"), tone),
         2 => (all, tr!("Two or more hops"), tone),
         _ if unaware == 0 => (all, tr!("Not running"), Tone::Bad),
