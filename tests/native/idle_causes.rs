@@ -362,3 +362,59 @@ fn a_slow_client_without_recent_answers_is_unconfirmed() {
             .predates_fault
     );
 }
+
+#[test]
+fn a_client_detects_a_distant_defect_with_its_first_retry() {
+    assert_eq!(
+        timed_step(
+            "retry seed=1372; 3796ms fault d1 failing 100%; 4921ms crash d1; 4921ms restart d1",
+            8_929,
+            0,
+            Detected
+        )
+        .time
+        .map(|it| it.0),
+        Some(3_800_446)
+    );
+}
+
+#[test]
+fn the_end_of_the_first_election_is_no_failure_of_a_follower_that_stops_meanwhile() {
+    assert_eq!(timed_step("workbench seed=5839; 1001ms pause n3; 3057ms cut n4 n5; 5540ms resume n3; 7581ms heal all", 7_860, 0, Failure).time.map(|it| it.0), Some(5_540_000));
+}
+
+#[test]
+fn a_recovery_stays_after_a_brief_error_that_harmed_nobody() {
+    assert!(
+        timed_step(
+            "heartbeat seed=5255; 1469ms crash n1; 4043ms crash m2; 6077ms restart m2",
+            6_598,
+            0,
+            Recovered
+        )
+        .time
+        .is_some()
+    );
+}
+
+#[test]
+fn the_only_fault_that_splits_the_nodes_alone_is_named() {
+    assert!(headline("workbench seed=3201; 2593ms slow n4 200ms; 3174ms partition n1 | n2 n3 n4 n5; 4885ms crash n5", 7_408).added.contains(&"cut_off_from_all"));
+}
+
+#[test]
+fn a_slowdown_that_causes_timeouts_is_not_shown_as_unnoticed() {
+    assert!(timed_step("detectors seed=6505; 3629ms link n1 m1 latency=1ms..10ms loss=20%; 3629ms link n2 m1 latency=1ms..10ms loss=20%; 3629ms link n3 m1 latency=1ms..10ms loss=20%; 3629ms link n4 m1 latency=1ms..10ms loss=20%; 4895ms slow n2 200ms; 7792ms crash n3; 8042ms restart n3", 9_647, 1, Detected).time.is_some());
+    assert!(timed_step("request seed=8981; 1189ms slow c1 200ms; 3256ms pause c1; 5248ms crash c1; 7373ms restart c1", 8_297, 0, Detected).is_unclear);
+}
+
+#[test]
+fn of_redundant_faults_one_that_fails_alone_keeps_the_blame() {
+    assert_eq!(
+        shown_fault(
+            "commit seed=2899; 2541ms slow o1 200ms; 3031ms cut o1 s2; 3188ms crash o1; 4160ms restart o1",
+            5_518
+        ),
+        Some(2)
+    );
+}

@@ -70,12 +70,7 @@ fn leader_claims(
     let has_all_clients =
         world.nodes().all(|(id, it, _)| id.letter() != 'c' || it == Condition::Up);
     // A later harmful fault would be taken for the cause of the election.
-    let is_news = |former: NodeId| {
-        let stops = [format!("crash {former}"), format!("pause {former}")];
-        let since =
-            world.ledger().faults().skip_while(|it| !it.present || !stops.contains(&it.what));
-        !since.skip(1).any(|it| it.has(FaultStage::Failure))
-    };
+    let is_news = |former| !world.ledger().has_failing_fault_since_stop(former);
     let predecessor = stopped_leaders(world)
         .find(|(id, other)| position(other) + 1 == position(server) && is_news(*id))
         .filter(|(former, _)| has_all_clients && !world.is_cut(*former, leader));

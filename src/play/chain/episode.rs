@@ -26,8 +26,7 @@ pub(super) fn main_episode(shown: &ShownFault, scene: Option<&Scene>) -> FaultRe
             && !shown.relevance.role.is_unrelated
         || shown.relevance.leaves_users_waiting && shown.relevance.role.keeps_users_unserved
         || shown.relevance.is_far_behind && !fault.has(FaultStage::Detected);
-    let is_back = !fault.present
-        && FaultAction::of(fault).is_stop()
+    let is_calm = FaultAction::of(fault).is_stop()
         && scene.is_some_and(|it| !it.service.failed && it.error.is_none());
     let first = |stage| history.iter().position(|it| it.stage == stage);
     let harm = first(FaultStage::Failure).or(first(FaultStage::Error));
@@ -54,7 +53,13 @@ pub(super) fn main_episode(shown: &ShownFault, scene: Option<&Scene>) -> FaultRe
             FaultStage::Failure | FaultStage::Detected => Some(*index) == first(entry.stage),
             FaultStage::Recovered => {
                 Some(*index) == end
-                    && (!fault.harms() || is_back && has_relapsed(fault, entry))
+                    && (!fault.harms()
+                        || is_calm
+                            && if fault.present {
+                                fault.has(FaultStage::Failure) && !has_relapsed(fault, entry)
+                            } else {
+                                has_relapsed(fault, entry)
+                            })
                     && !is_doubtful
                     && !scene.is_some_and(|it| is_catching_up(it, fault, entry))
                     && !scene.is_some_and(|it| is_in_the_way(it, fault, entry))

@@ -117,7 +117,7 @@ pub(super) fn is_unclear(scene: &Scene, shown: &ShownFault, stage: FaultStage) -
             FaultStage::Detected => {
                 // A client that retries does not always report its timeouts.
                 let action = FaultAction::of(fault);
-                let may_retry = action.is_cut()
+                let may_retry = (action.is_cut() || action.keyword == "slow")
                     && fault.has(FaultStage::Failure)
                     && !shown.relevance.has_window
                     && senders(scene).any(|it| action.touches(it.id));

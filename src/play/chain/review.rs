@@ -150,7 +150,10 @@ impl Review<'_> {
             bystanders.extend((fails_anyway && !is_cause && !continues_pause).then_some(suspect));
         }
         // If either of two faults would have been enough, the older one keeps the blame.
-        for suspect in bystanders {
+        let (slight, sufficient): (Vec<&Suspect>, Vec<_>) = bystanders
+            .into_iter()
+            .partition(|it| self.faults[it.index].relevance.is_tolerated_alone);
+        for suspect in slight.into_iter().chain(sufficient) {
             let record = &self.faults[suspect.index].record;
             let is_obstacle =
                 suspect.is_destructive && record.present && record.harms() && scene.service.failed;

@@ -58,7 +58,11 @@ impl Situation<'_> {
     fn is_ruled_out(&self, fault: &Suspect, bearing: Option<Bearing>, stated: &[&Suspect]) -> bool {
         let relevance = fault.shown.relevance;
         let is_subject = match bearing {
-            Some(Bearing::Cause) => fault.record.harms() || relevance.fails_alone,
+            Some(Bearing::Cause) => {
+                fault.record.harms()
+                    || relevance.fails_alone
+                    || fault.is_present && !self.has_crowd() && !self.is_off_path(fault)
+            }
             Some(Bearing::Possible) => fault.action.keyword == "slow" && !self.has_crowd(),
             Some(Bearing::Separate) | None => false,
         };

@@ -202,6 +202,13 @@ impl Ledger {
         self.faults.iter().map(Rc::as_ref)
     }
 
+    /// Returns whether a fault that came after the present crash or pause of a node has a failure.
+    pub fn has_failing_fault_since_stop(&self, node: NodeId) -> bool {
+        let stops = [format!("crash {node}"), format!("pause {node}")];
+        let since = self.faults().skip_while(|it| !it.present || !stops.contains(&it.what));
+        since.skip(1).any(|it| it.has(FaultStage::Failure))
+    }
+
     /// Returns the false alarms, oldest first.
     pub fn alarms(&self) -> impl DoubleEndedIterator<Item = &Alarm> {
         self.alarms.iter()

@@ -307,6 +307,11 @@ impl<P: Protocol> World<P> {
         self.core.roster.slot(id).is_some_and(|slot| self.core.responds_without_delay(slot))
     }
 
+    /// Returns the time that a slowed node takes for each event, or zero.
+    pub fn processing_delay(&self, id: NodeId) -> Span {
+        self.core.roster.slot(id).map_or(Span::ZERO, |slot| self.core.slots[slot].processing_delay)
+    }
+
     /// Returns whether the world has no generic fault other than crashes: no link is cut or altered, no node is paused,
     /// slow or busy, no clock is skewed, and the network is not manual.
     pub fn is_sound(&self) -> bool {

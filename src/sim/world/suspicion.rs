@@ -134,6 +134,16 @@ impl Core {
             let (by, (fault, _)) = (self.slots[slot].id, self.silence_cause(slot, suspect));
             let fault = fault.or_else(|| self.newest_triggered_fault(suspect));
             self.record_detection(fault, slot, suspect, &|| tr!("{by} suspects {suspect_id}"));
+        } else if self.links[self.link_index(suspect, slot)].last_delivery == self.now
+            && is_client(nodes, slot)
+            && let Some(fault) = self.ledger.newest_harmful_fault()
+            && (0..self.slots.len()).any(|it| self.newest_active_lab_fault(it) == Some(fault))
+        {
+            // A healthy server has passed on the error of a defective one.
+            let by = self.slots[slot].id;
+            self.record_detection(Some(fault), slot, suspect, &|| {
+                tr!("{by} suspects {suspect_id}")
+            });
         }
     }
 

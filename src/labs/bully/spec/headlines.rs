@@ -42,12 +42,7 @@ fn leader_claim<P: ElectionParticipant>(world: &World<P>, leader: NodeId) -> Opt
         return Some(claim!(leader_not_followed, leader));
     }
     // A later harmful fault would be taken for the cause of the election.
-    let is_news = |former: NodeId| {
-        let stops = [format!("crash {former}"), format!("pause {former}")];
-        let since =
-            world.ledger().faults().skip_while(|it| !it.present || !stops.contains(&it.what));
-        !since.skip(1).any(|it| it.has(FaultStage::Failure))
-    };
+    let is_news = |former| !world.ledger().has_failing_fault_since_stop(former);
     // A lower node that stopped while it claimed to lead has not been replaced: it would have lost anyway.
     match stopped_leaders(world).find(|former| *former > leader && is_news(*former)) {
         Some(former) => Some(claim!(new_leader, leader, former)),

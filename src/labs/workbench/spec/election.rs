@@ -20,6 +20,8 @@ const STARTUP_DEADLINE: Time = Time(3_000_000);
 
 #[derive(Clone, Default)]
 pub struct ElectionChecker {
+    /// Whether an election from before the first fault goes on, and its leader can still reach every running node.
+    is_first_election_open: bool,
     /// With Raft, the leader of each term.
     leader_by_term: Rc<BTreeMap<u64, NodeId>>,
     /// For Raft only: the term that each node reports, and the nodes from which that node has received a message in
@@ -41,6 +43,14 @@ impl ClassChecker for ElectionChecker {
             self.leader_changes += 1;
             self.last_leader = leader;
         }
+        let is_undisturbed = leader.is_some_and(|leader| {
+            awake_computers(world)
+                .all(|(node, _)| world.is_prompt(node) && world.reaches(leader, node))
+        });
+        self.is_first_election_open = (self.is_first_election_open
+            || world.ledger().faults().next().is_none())
+            && is_undisturbed
+            && awake_computers(world).any(|(_, it)| it.reported_state.leader != leader);
         let Some((me, computer)) = last_step_computer(world) else { return Ok(()) };
         let (term, heard) = self.senders_in_term.entry(me).or_default();
         // A restart continues the term, so the votes that are on their way still count.
@@ -115,8 +125,8 @@ impl ClassChecker for ElectionChecker {
         let total = failing + count_followers(world, &leaders);
         // Ignore missing leaders during startup, because every node begins with an election of its own, even if it has
         // already heard of a leader.
-        let is_starting =
-            world.now() < STARTUP_DEADLINE && world.ledger().faults().next().is_none();
+        let is_starting = world.now() < STARTUP_DEADLINE
+            && (self.is_first_election_open || world.ledger().faults().next().is_none());
         Service {
             users: "nodes with a leader",
             failing,

@@ -2,7 +2,7 @@
 
 use faultline_sim::faults::FaultRecord;
 use faultline_sim::faults::FaultStage::{Activated, Detected, Error, Failure};
-use faultline_sim::{Outcome, Time};
+use faultline_sim::{Outcome, Span, Time};
 
 use super::Review;
 use super::stages::TIME_MARGIN;
@@ -55,24 +55,26 @@ impl Review<'_> {
         }
     }
 
-    /// Shows a crash or pause as detected if it is detected alone and its node is suspected, unless that node had another
-    /// fault at the time.
+    /// Shows a crash, pause or slowdown as detected if it is detected alone and its node is suspected, unless that node
+    /// had another fault at the time.
     pub(super) fn confirm_detection(&mut self, suspect: &Suspect) {
         let (scene, fault) = (self.scene, &mut self.faults[suspect.index]);
         let Some((time, _)) = suspect.alone.and_then(|it| it.detection) else { return };
         let (start, action) = (fault.record.introduced().time, FaultAction::of(&fault.record));
-        let is_found = scene.nodes.iter().flat_map(|it| &it.suspects).any(|node| {
-            let earlier = scene
-                .faults
-                .iter()
-                .filter(|it| it.id < fault.record.id && it.ended.is_none_or(|end| end >= start));
-            action.targets(*node)
-                && earlier
-                    .map(FaultAction::of)
-                    .all(|it| it.keyword == "link" || !it.mentions(*node))
-        });
+        let is_found =
+            scene.nodes.iter().filter(|it| it.slow == Span::ZERO).flat_map(|it| &it.suspects).any(
+                |node| {
+                    let earlier = scene.faults.iter().filter(|it| {
+                        it.id < fault.record.id && it.ended.is_none_or(|end| end >= start)
+                    });
+                    action.targets(*node)
+                        && earlier
+                            .map(FaultAction::of)
+                            .all(|it| it.keyword == "link" || !it.mentions(*node))
+                },
+            );
         if is_found
-            && action.is_stop()
+            && (action.is_stop() || fault.relevance.is_far_behind)
             && fault.record.present
             && (!fault.record.has(Detected) || fault.doubtful.contains(&Detected))
         {

@@ -80,6 +80,10 @@ impl Review<'_> {
         if is_client && has_goal_window(&scene.service) && fault.relevance.is_tolerated_alone {
             return true;
         }
+        // Dependent nodes that this fault cuts off stay unserved, however many others would be in their place.
+        if has_dependents && suspect.is_destructive && fault.relevance.is_dominant {
+            return false;
+        }
         // A stopped client, or a general who turns traitor, is neither served nor harmed.
         if is_client || has_dependents && FaultAction::of(&fault.record).keyword == "fault" {
             return trial.adds_no_harm(suspect.end);
