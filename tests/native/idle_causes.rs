@@ -418,3 +418,26 @@ fn of_redundant_faults_one_that_fails_alone_keeps_the_blame() {
         Some(2)
     );
 }
+
+#[test]
+fn one_stuck_write_does_not_fail_the_records_that_are_read_meanwhile() {
+    assert!(
+        count(
+            "raid seed=2391; 3988ms slow d1 200ms; 6221ms crash d2; 6372ms fault d4 flip 1 3",
+            8_211
+        )
+        .served
+            >= 3
+    );
+}
+
+#[test]
+fn a_healed_cut_that_lost_nothing_gives_way_to_one_that_did() {
+    assert_eq!(
+        shown_fault(
+            "generals seed=8882; 3484ms partition n1 | n2 n3 n4; 3711ms cut n3 n2; 3994ms heal all",
+            4_245
+        ),
+        Some(0)
+    );
+}

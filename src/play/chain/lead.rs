@@ -134,6 +134,7 @@ struct InterestRank {
     is_noteworthy: bool,
     has_something_to_show: bool,
     is_still_unsettled: bool,
+    is_present_or_had_effect: bool,
     latest_end: Option<Time>,
 }
 
@@ -205,6 +206,7 @@ fn rank_by_interest(faults: &[ShownFault], index: usize) -> InterestRank {
         is_noteworthy: !relevance.is_incidental || relevance.has_held_up,
         has_something_to_show: !relevance.is_incidental || record.has(FaultStage::Error),
         is_still_unsettled: is_newest_idle && is_unsettled(record),
+        is_present_or_had_effect: record.present || record.has(FaultStage::Activated),
         latest_end: record.ended.filter(|_| have_all_ended),
     }
 }

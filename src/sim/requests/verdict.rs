@@ -176,7 +176,9 @@ impl RequestLog {
             }
             Audience::Items(users, total) => {
                 // If one request is stuck while others are served, only the stuck request's item counts as failing.
-                let is_silent = self.latest_status.last_outcome == Some(Outcome::Unanswered);
+                let midway = self.last_harm.map(|(at, sent, _)| Time(sent.0.midpoint(at.0)));
+                let is_silent = self.latest_status.last_outcome == Some(Outcome::Unanswered)
+                    && midway.is_none_or(|it| self.last_served_at <= Some(it));
                 let items = self.client_statuses.iter().enumerate();
                 let failing =
                     items.filter(|(item, it)| is_silent || is_failing(it) || waits(*item));
