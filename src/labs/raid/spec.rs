@@ -271,10 +271,8 @@ impl Spec<Node> for RaidSpec {
         let mut durable = stored_health(world)?.durable.clone();
         durable.disks.iter_mut().for_each(|it| it.is_up |= world.node(ARRAY).is_none());
         // The array keeps readmitting a slow disk, even if its chunks always arrive after the timeout.
-        let nodes = world.outline(&[], requests.service().clone()).nodes;
         for (disk, known) in world.roster().all('d').iter().zip(&mut durable.disks) {
-            known.is_up &=
-                nodes.iter().any(|it| it.id == *disk && it.slow < world.config().disk_timeout);
+            known.is_up &= world.processing_delay(*disk) < world.config().disk_timeout;
         }
         Some(drawing(Facts::new(self, &ArrayHealth { world, durable: &durable }, requests)))
     }
