@@ -21,7 +21,7 @@ mod trial;
 
 use faultline_kit::Lab;
 use faultline_sim::faults::{FaultRecord, FaultStage};
-use faultline_sim::{Scene, Service, StepIndex, Time, language, tr};
+use faultline_sim::{Scene, Service, Span, StepIndex, Time, language, tr};
 
 use crate::headline::{SERVED, user_noun};
 use crate::labels;
@@ -95,6 +95,14 @@ pub fn chain_in_order(lab: &Lab, scene: &Scene, fault: Option<&ShownFault>) -> [
         })
         .and_then(|it| it.timing.alone_at(FaultStage::Detected));
     let time = |it: &TimedStep| match (it.step.stage, failure_at, detected_at) {
+        // Users were failing already, so the ledger's time is that of another fault.
+        (FaultStage::Failure, Some(alone), _)
+            if !steps[3].brief.is_empty()
+                && steps[3].time.is_some_and(|it| it < alone)
+                && fault.is_some_and(|it| it.relevance.shares_failure) =>
+        {
+            it.time.max(steps[3].time.map(|it| it + Span(1))).min(Some(alone))
+        }
         (FaultStage::Failure, Some(alone), _) | (FaultStage::Detected, _, Some(alone)) => {
             it.time.min(Some(alone).max(error_at))
         }

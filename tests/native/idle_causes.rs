@@ -441,3 +441,68 @@ fn a_healed_cut_that_lost_nothing_gives_way_to_one_that_did() {
         Some(0)
     );
 }
+
+#[test]
+fn a_cut_has_a_brief_name_that_leaves_room_for_a_qualifier() {
+    let fault = timed_step(
+        "generals seed=7571; 2602ms crash n2; 3100ms restart n2; 3339ms cut n2 n3; 6041ms heal all",
+        7_605,
+        1,
+        Introduced,
+    );
+    assert!(fault.brief.len() + 10 < fault.step.detail.len());
+}
+
+#[test]
+fn a_failure_that_began_with_another_fault_follows_the_detection_as_it_does_alone() {
+    let order = crate::separate_stages::reached_stages(
+        "redundancy seed=7621; 2174ms crash s2; 2766ms partition s1 | s2 s3 b1 c1; 5044ms cut s3 s2",
+        6_837,
+    );
+    assert_eq!(order[2..4], [Detected, Failure]);
+}
+
+#[test]
+fn a_crash_that_fails_or_holds_up_users_leads() {
+    assert_eq!(
+        shown_fault(
+            "phi seed=4248; 1269ms crash n1; 1269ms crash n2; 4122ms restart n1; 6165ms slow m1 200ms",
+            8_019
+        ),
+        Some(0)
+    );
+    assert_eq!(
+        shown_fault(
+            "versions seed=2245; 1009ms fault v1 program set; 1009ms fault v2 program set; 1009ms command c1 sort 4 2 7 4; 1160ms crash g1",
+            2_671
+        ),
+        Some(1)
+    );
+}
+
+#[test]
+fn a_fault_that_the_headline_or_the_chain_is_about_is_named() {
+    assert!(
+        headline("bully seed=63; 1955ms crash n4; 4680ms cut n5 n3", 8_733)
+            .added
+            .contains(&"crashed")
+    );
+    assert!(headline("system seed=3803; 1156ms fault items flush; 4159ms partition lb | people web1 web2 web3 items db; 6615ms slow lb 200ms", 7_630).added.contains(&"contributing_fault"));
+}
+
+#[test]
+fn concurrent_posts_are_not_presented_as_an_effect_of_faults() {
+    assert_ne!(headline("clocks seed=8875; 2715ms command n1 ask; 3316ms link n1 n3 latency=2s; 3441ms cut n1 n3", 5_057).id, "screens_differ");
+}
+
+#[test]
+fn a_store_that_has_fallen_behind_serves_no_shard() {
+    assert_eq!(
+        count(
+            "heartbeat seed=8584; 1245ms cut n1 m1; 1245ms cut n1 m2; 2746ms slow s1 200ms",
+            6_408
+        )
+        .served,
+        0
+    );
+}

@@ -61,7 +61,8 @@ pub fn claims(spec: &ClocksSpec, world: &World<Phone>, requests: &RequestLog) ->
         None if spec.history.posts.is_empty() => claim!(quiet),
         None if is_complete && spec.has_misled => claim!(in_order_again),
         None if is_complete
-            // A shifted clock would be taken for the cause.
+            // A shifted clock, or a list of faults, would be taken for the cause.
+            && world.ledger().faults().count() < 2
             && world.living().all(|(_, phone)| phone.shift.0 == 0)
             && !has_same_screens(world)
             && crate::stage::is_difference_visible(world) =>

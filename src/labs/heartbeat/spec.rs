@@ -458,10 +458,11 @@ fn check_monitor_loop_running(world: &World<Node>) -> Result<(), Broken> {
     }
 }
 
-/// Returns whether a shard's clients are served. They notice as soon as two consecutive writes are missing.
+/// Returns whether a shard's clients are served. They notice as soon as two consecutive writes are missing or late.
 fn is_served(shard: &ShardHistory, world: &World<Node>) -> bool {
     let window = Span(world.config().interval.0.saturating_mul(5) / 2);
     is_recently_written(shard, world)
+        && !has_backlog(world, STORE, window)
         && shard.last_write.is_some_and(|(_, at)| world.now().since(at) <= window)
 }
 

@@ -152,5 +152,5 @@ fn a_shop_that_stops_after_a_payment_has_no_reply_or_retry_pending() {
 fn a_lost_attempt_does_not_hide_a_recognized_repeat() {
     let drawn =
         Drawn::after("lab request seed=2726; 3236ms cut s1 c1; 6142ms cut c1 s1; 7942ms stop");
-    assert!(drawn.texts().any(|it| it.contains("another repeat")));
+    assert!(drawn.texts().any(|it| it.contains("earlier repeat")));
 }

@@ -167,13 +167,8 @@ pub(super) fn captions(
     let by = entry.by.map(|node| lab.node_in_sentence(node));
     let full = match (cell.stage, by, delay) {
         (FaultStage::Introduced | FaultStage::Activated | FaultStage::Latent, ..) => {
-            // A record that no input caused describes the setup, often in a long sentence.
-            let is_quotable =
-                is_quotable(&fault.english_label) || fault.english_label != fault.record.what;
-            if is_quotable && scene.is_some_and(|it| is_over_beside_another(it, fault)) {
-                return both(&tr!("{label} (ended)", label = fault.label));
-            }
-            return both(if is_quotable { &fault.label } else { tr!("in the setup") });
+            let [full, brief] = fault_captions(lab, scene, fault);
+            return (full, brief, false);
         }
         (FaultStage::Recovered, _, Some(delay)) if episode::has_relapsed(&fault.record, entry) => {
             return both(&tr!("first after {delay}"));
@@ -223,6 +218,24 @@ pub(super) fn captions(
         ) => None,
     };
     (full.unwrap_or_else(|| when.clone()), when, true)
+}
+
+/// Returns the full and the brief name of a fault.
+fn fault_captions(lab: &Lab, scene: Option<&Scene>, fault: &ShownFault) -> [String; 2] {
+    // A record that no input caused describes the setup, often in a long sentence.
+    if !is_quotable(&fault.english_label) && fault.english_label == fault.record.what {
+        return [tr!("in the setup"); 2].map(String::from);
+    }
+    let links = scene.map_or(Vec::new(), |it| FaultAction::of(&fault.record).links(it));
+    let brief = match links[..] {
+        [(from, to)] if fault.label == labels::fault_label(lab, &fault.record.what) => {
+            // Translators: the short form of "Cut the link from {node} to {to}".
+            labels::note_with_names(lab, &tr!("Cut: {from} to {to}"))
+        }
+        _ => fault.label.clone(),
+    };
+    let is_over = scene.is_some_and(|it| is_over_beside_another(it, fault));
+    [fault.label.clone(), brief].map(|label| if is_over { tr!("{label} (ended)") } else { label })
 }
 
 /// Returns whether a fault that had a duration has ended, and could be taken for the cause of another one's trouble.

@@ -121,6 +121,7 @@ impl Situation<'_> {
 fn has_measured_share(fault: &Suspect) -> bool {
     let relevance = fault.shown.relevance;
     !relevance.is_moot
+        && !relevance.is_ineffective
         && (relevance.has_recent_cost
             || relevance.role.may_keep_users_unserved
             || relevance.fails_alone)

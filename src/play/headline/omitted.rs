@@ -9,6 +9,7 @@ use super::causes::Named;
 use super::general::Situation;
 use super::served::{clients, has_goal_window};
 use super::suspects::{Reach, Suspect};
+use crate::chain::Bearing;
 
 impl Situation<'_> {
     /// Names a fault that keeps users unserved, and is neither `named` by the lab's words nor in the `added` sentences.
@@ -159,7 +160,7 @@ impl Situation<'_> {
 /// Returns whether the lab's words or the `added` sentences name a fault.
 pub(super) fn is_named(fault: &Suspect, named: &Named, added: &[&Claim], all: &[Suspect]) -> bool {
     named.covers(fault, all)
-        || named.entry.is_some()
+        || named.entry.is_some_and(|it| fault.shown.bearing(it.id) != Some(Bearing::Separate))
             && fault.is_lead
             && (matches!(fault.action.keyword, "fault" | "set")
                 || fault.shown.relevance.is_partly_undone)

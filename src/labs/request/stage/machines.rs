@@ -97,7 +97,7 @@ pub fn draw_service(sheet: &mut Sheet, areas: &Areas, payment: &Payment) {
     let (title, note, tone) = match (payment.charges, payment.duplicate_detected) {
         (2.., _) => (tr!("Charged again"), tr!("It took a repeat for a new payment"), Tone::Bad),
         (1, true) if !payment.is_repeat_read => {
-            (tr!("Not charged again"), tr!("It recognized another repeat"), Tone::Quiet)
+            (tr!("Not charged again"), tr!("It recognized an earlier repeat"), Tone::Quiet)
         }
         (1, true) => (tr!("Not charged again"), tr!("Same payment number"), Tone::Seen),
         (0, true) => (tr!("Taken for a repeat"), tr!("The number was used before"), Tone::Seen),

@@ -14,10 +14,11 @@ impl Review<'_> {
         let index = most_relevant_fault(&self.faults);
         let Some(lead) = suspects.iter().find(|it| Some(it.index) == index) else { return };
         let is_harmless = self.replays.trial(self.session, lead).0.adds_no_harm(lead.end);
-        let rival = suspects
-            .iter()
-            .filter(|it| it.index != lead.index)
-            .find(|rival| self.outlasts(rival, lead) || is_harmless && self.is_origin(rival, lead));
+        let rival = suspects.iter().filter(|it| it.index != lead.index).find(|rival| {
+            self.outlasts(rival, lead)
+                || self.preempts(rival, lead)
+                || is_harmless && self.is_origin(rival, lead)
+        });
         if let Some(rival) = rival {
             for (index, fault) in self.faults.iter_mut().enumerate() {
                 fault.relevance.role.is_outweighed = index != rival.index;
@@ -64,11 +65,27 @@ impl Review<'_> {
             && (recurs || own.relevance.is_sufficient && own.record.has(Activated))
     }
 
+    /// Returns whether `lead` is a slowdown, and as many users fail through an earlier crash, pause or cut alone.
+    fn preempts(&self, rival: &Suspect, lead: &Suspect) -> bool {
+        let (own, other) = (&self.faults[rival.index], &self.faults[lead.index]);
+        FaultAction::of(&other.record).keyword == "slow"
+            && !other.relevance.role.may_keep_users_unserved
+            && !other.relevance.has_window
+            && rival.index < lead.index
+            && rival.is_destructive
+            && own.record.present
+            && own.is_blamed_now()
+            && own.relevance.is_sufficient
+    }
+
     /// Returns whether `rival` has done the harm to which `lead` has added nothing.
     fn is_origin(&self, rival: &Suspect, lead: &Suspect) -> bool {
         let (own, other) = (&self.faults[rival.index], &self.faults[lead.index]);
         if !lead.is_destructive && !other.record.has(Activated) && other.relevance.is_incidental {
             return own.record.present && own.record.harms();
+        }
+        if !lead.is_destructive && other.relevance.is_ineffective && !self.scene.service.failed {
+            return rival.is_destructive && own.relevance.holds_up_users && own.record.harms();
         }
         let is_subject = FaultAction::of(&own.record).keyword == "fault"
             && FaultAction::of(&other.record).is_stop()
