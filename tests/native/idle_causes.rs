@@ -289,7 +289,9 @@ fn a_fault_without_which_users_would_be_served_is_neither_redundant_nor_separate
         "raft seed=3227; 3881ms pause c2; 4771ms partition c2 | n1 n2 n3 n4 n5 c1; 6711ms resume c2",
         7_271,
     );
-    assert!(!timed_step(run, ms, shown_fault(run, ms).unwrap(), Failure).is_qualified);
+    let redundant =
+        timed_step("retry seed=6708; 1826ms slow d1 200ms; 3495ms cut c1 s1", 6_993, 1, Failure);
+    assert_ne!(timed_step(run, ms, 1, Failure).brief, redundant.brief);
     assert!(!headline("checkpoint seed=5564; 1176ms fault w1 die; 2800ms slow w1 200ms; 3452ms crash w1; 5988ms restart w1", 6_847).added.contains(&"separate_fault"));
 }
 
@@ -505,4 +507,27 @@ fn a_store_that_has_fallen_behind_serves_no_shard() {
         .served,
         0
     );
+}
+
+#[test]
+fn failures_that_have_ceased_are_not_stated_in_the_present_tense() {
+    for (run, ms) in [
+        ("redundancy seed=8290; 1984ms crash s1; 3883ms pause s2; 4462ms set rate 100", 5_918),
+        (
+            "raid seed=7474; 3184ms partition d3 | d1 d2 d4 a1 c1; 4717ms cut a1 c1; 6850ms heal all",
+            7_079,
+        ),
+    ] {
+        assert_eq!(headline(run, ms).id, "failed_recently", "{run}");
+    }
+}
+
+#[test]
+fn a_fault_that_only_prolongs_a_failure_is_not_its_sole_cause() {
+    let (run, ms) = (
+        "commit seed=5666; 2937ms crash s2; 5138ms crash s3; 6274ms partition s3 | o1 s2; 9289ms restart s2; 9289ms restart s3",
+        10_766,
+    );
+    assert!(timed_step(run, ms, 2, Failure).is_qualified);
+    assert!(headline(run, ms).added.contains(&"possible_fault"));
 }

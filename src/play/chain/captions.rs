@@ -99,11 +99,13 @@ pub(super) fn captions(
         return both(match cell.stage {
             _ if let Some(quotation) = quotation => return (quotation, String::new(), false),
             FaultStage::Failure
-                if fault.relevance.worsens_no_outcome
-                    && !fault.relevance.is_tolerated_alone
-                    && !fault.relevance.role.keeps_users_unserved =>
+                if fault.relevance.worsens_no_outcome && !fault.relevance.is_tolerated_alone =>
             {
-                tr!("also without it")
+                match fault.relevance.role.keeps_users_unserved {
+                    // Translators: follows "Failure", if that would have begun without the fault, but would be over.
+                    true => tr!("prolonged by it"),
+                    false => tr!("also without it"),
+                }
             }
             FaultStage::Failure
                 if is_joint

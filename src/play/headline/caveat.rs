@@ -79,7 +79,13 @@ impl Situation<'_> {
             || relevance.is_far_behind
                 && relevance.has_recent_cost
                 && self.scene.service.total == 1)
-            && stated.iter().any(explains)
+            && stated
+                .iter()
+                .filter(|it| {
+                    !(it.shown.relevance.worsens_no_outcome
+                        && fault.record.has(FaultStage::Failure))
+                })
+                .any(explains)
     }
 
     /// Returns whether a fault may do harm that the `stated` ones do not explain.

@@ -26,6 +26,9 @@ const RECOVERY_DISPLAY_TIME: Span = Span::from_secs(10);
 /// A fault that has had no effect for this long is off the path of the requests.
 const UNUSED_AFTER: Span = Span::from_secs(2);
 
+/// If no request has failed for this long, the failure may be over.
+const LULL: Span = Span::from_ms(400);
+
 /// The state from which the general claims are chosen.
 pub(super) struct Situation<'a> {
     pub lab: &'a Lab,
@@ -162,6 +165,7 @@ impl Situation<'_> {
             {
                 claim!(failing)
             }
+            () if service.failed && self.may_have_ceased() => claim!(failed_recently),
             () if service.failed => claim!(some_not_served, audience),
             () if *time == Time::ZERO => claim!(starting),
             () if self.waiting > 0 && is_disturbed && is_counted => claim!(waiting),
@@ -174,6 +178,30 @@ impl Situation<'_> {
             () if has_just_recovered => claim!(served_again, audience),
             () => claim!(served, audience),
         }
+    }
+
+    /// Returns whether requests are served, and those that count as failing may all be old ones.
+    fn may_have_ceased(&self) -> bool {
+        let Scene { requests, time, damage, .. } = self.scene;
+        let bars = requests.recent_intervals(*time, LULL);
+        let are_repaired = self.faults.iter().all(|it| {
+            let action = FaultAction::of(&it.record);
+            !it.record.present
+                && !it.relevance.is_long_over
+                && (action.is_stop() || action.is_cut())
+        });
+        let is_latest_served = bars
+            .iter()
+            .rfind(|it| it.served() + it.harmed() > 0)
+            .is_some_and(|it| it.harmed() == 0);
+        let has_lull = self.faults.iter().any(|it| it.relevance.has_window)
+            && bars.iter().all(|it| it.harmed() == 0);
+        damage.is_none()
+            && !self.shows_waiting()
+            && clients(self.scene).count() == 1
+            && !self.faults.is_empty()
+            && is_latest_served
+            && (are_repaired || has_lull)
     }
 
     /// Returns whether the served count shows users who are waiting.

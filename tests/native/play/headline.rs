@@ -63,6 +63,10 @@ const GENERAL_CASES: &[(&str, &str)] = &[
         "lab breaker seed=1; 2s fault s1 failing 100%; 2300ms command s1 mend; 3s stop",
     ),
     (
+        "failed_recently",
+        "lab raid seed=7474; 3184ms partition d3 | d1 d2 d4 a1 c1; 4717ms cut a1 c1; 6850ms heal all; 7079ms stop",
+    ),
+    (
         "interrupted_repeatedly",
         "lab request seed=1; 1s crash s1; 6s restart s1; 9s crash s1; 15s stop",
     ),

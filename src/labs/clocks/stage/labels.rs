@@ -199,7 +199,13 @@ impl Diagram<'_> {
             } else {
                 tr!("{name}'s clock: set ahead {span}")
             };
-            let time = screen.shifted_at.unwrap_or(self.start).max(self.start);
+            // Beside an answer that came too early before the change, the note would look like its cause.
+            let mut answers =
+                self.chat.screens.iter().filter_map(|it| it.shown_at(it.mistake?.answer.id));
+            let time = match screen.shifted_at.filter(|it| *it > self.start) {
+                Some(time) if answers.any(|it| it < time) => self.now,
+                time => time.unwrap_or(self.start),
+            };
             let at = self.place(sheet.pick(time, time, self.end), phone as f64);
             room.note(sheet, (at, &[1.0, -1.0, -2.2]), &text, Tone::Bad);
         }
