@@ -385,3 +385,12 @@ fn replicas_that_disagree_have_no_blue_link() {
     let mut inks = drawn.marks().iter().map(|it| &it.ink);
     assert!(!inks.any(|it| matches!(it, MarkShape::Outline(it) if it.edge == Paint::Special)));
 }
+
+#[test]
+fn votes_are_dated_once_an_isolated_client_has_asked() {
+    for lie in ["", "; 1839ms fault n1 equivocate"] {
+        let cut = "1370ms partition c2 | n1 n2 n3 n4 c1";
+        let drawn = Drawn::after(&format!("lab pbft seed=412; {cut}{lie}; 4899ms stop"));
+        assert!(drawn.subject::<Facts>().is_outdated, "{lie}");
+    }
+}
