@@ -68,6 +68,8 @@ pub struct Report {
 pub struct Heard {
     pub general: NodeId,
     pub orders: Vec<(NodeId, Option<Order>)>,
+    /// The speakers whose order has arrived, but has lost its arrow to a later outage.
+    earlier: Vec<NodeId>,
     pub is_deciding: bool,
     pub forger: Option<NodeId>,
     /// The votes for an attack and for a retreat, unless signatures decide.
@@ -323,7 +325,10 @@ fn heard(
         .map(|_| (count(Some(Order::Attack)), count(Some(Order::Retreat)) + silent));
     let forger =
         battle.and_then(|_| world.node(general)?.proven_traitor.filter(|it| *it != COMMANDER));
-    Heard { general, orders, is_deciding, forger, tally, rule }
+    let has_arrived = |id, order| received_order(world, id, general) == Some(order);
+    let counted = orders.iter().filter(|it| it.1.is_some_and(|order| has_arrived(it.0, order)));
+    let earlier = counted.map(|it| it.0).filter(|id| had_outage(*id)).collect();
+    Heard { general, orders, earlier, is_deciding, forger, tally, rule }
 }
 
 /// Returns whether a lieutenant is in a battle that it has not decided yet.

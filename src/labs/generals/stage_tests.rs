@@ -497,3 +497,11 @@ fn the_tally_dates_an_order_whose_sender_has_restarted() {
     );
     assert!(drawn.subject::<Facts>().heard.rule.contains("before"));
 }
+
+#[test]
+fn counted_orders_are_dated_once_their_link_is_cut() {
+    for (fault, count) in [("partition n2 | n1 n3 n4", 1), ("cut n3 n2", 0)] {
+        let drawn = Drawn::after(&format!("lab generals seed=3767; 3826ms {fault}; 6350ms stop"));
+        assert_eq!(drawn.texts().filter(|it| *it == "arrived earlier").count(), count, "{fault}");
+    }
+}

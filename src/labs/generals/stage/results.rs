@@ -105,6 +105,10 @@ pub fn draw_heard(sheet: &mut Sheet, area: Rect, facts: &Facts) {
             &LAB.node_name(*speaker),
             sheet.note_style(Tone::Plain),
         );
+        if row.height() > 56.0 && heard.earlier.contains(speaker) {
+            let style = sheet.note_style(Tone::Quiet).fit(row.width() * 0.46);
+            sheet.text(row.at(0.0, 0.5).moved(0.0, 25.0), tr!("arrived earlier"), style);
+        }
         sheet.rect(
             ballot,
             ballot.height() * 0.25,
