@@ -55,11 +55,11 @@ impl Meter {
         }
     }
 
-    /// Returns whether requests are served again: three in 300 ms without an error, or more in a shorter time.
+    /// Returns whether requests are served again: one in 800 ms without an error, or more in a shorter time.
     pub fn has_recovered(&self, now: Time) -> bool {
         let (at, served) = self.last_error;
         let streak = self.total.served - served;
-        streak > 2 && now.since(at).us() > 900_000 / streak
+        streak > 0 && now.since(at).us() > 800_000 / streak
     }
 
     /// Counts the end of a request that began at `began`.

@@ -348,3 +348,11 @@ fn free_threads_get_no_warning_when_calls_fail() {
     let card = card(&picture, "web3");
     assert_eq!((card.tone, card.gauge), (Tone::Plain, None));
 }
+
+#[test]
+fn lane_with_few_calls_recovers() {
+    let picture = Drawn::after(
+        "lab system seed=1226; 2438ms partition items | people lb web1 web2 web3 db; 5496ms slow lb 200ms; 6132ms crash web2; 6399ms heal all; 7468ms stop",
+    );
+    assert_eq!([0, 2].map(|it| graph(&picture).edges[it].tone), [Tone::Bad, Tone::Special]);
+}
