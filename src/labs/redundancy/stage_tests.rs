@@ -533,3 +533,9 @@ fn an_overflow_that_was_over_does_not_explain_a_crash() {
     );
     assert_eq!(drawn.texts().filter(|it| it.starts_with("Out of memory")).count(), 2);
 }
+
+#[test]
+fn the_total_limit_allows_for_requests_counted_in_groups() {
+    let drawn = Drawn::after("lab redundancy seed=9372; 1946ms fault s1 half-speed; 7611ms stop");
+    assert!(drawn.texts().any(|it| it.ends_with("about 200")));
+}

@@ -140,7 +140,8 @@ pub fn draw_totals(sheet: &mut Sheet, cluster: &Cluster) {
         }
         (1, _) => tr!("One server can answer {limit}"),
         (2, true) if sheet.is_wide() && cluster.servers.len() == 3 => {
-            tr!("Two can answer only {limit}")
+            // Requests are counted in groups, so one second's count can exceed the limit.
+            tr!("Two can answer only about {limit}")
         }
         (2, false) if sheet.is_wide() && cluster.servers.len() == 3 => {
             tr!("Two can answer {limit}")
