@@ -24,7 +24,7 @@ pub struct Disk {
     /// A number that grows with every save.
     pub revision: u64,
     /// The number of each client's latest request.
-    latest_requests: [u64; 2],
+    pub latest_requests: [u64; 2],
 }
 
 #[derive(Clone, Debug)]

@@ -45,6 +45,7 @@ pub struct Facts {
     has_diverged: bool,
     /// The last outcome of each client that is not served.
     pub failures: [Option<Outcome>; 2],
+    is_request_lost: [bool; 2],
     is_change_refused: [bool; 2],
     /// Each client's last request, if it has ended and its effect cannot be part of the fork's base.
     last_commands: [Option<Command>; 2],
@@ -91,6 +92,11 @@ impl Facts {
             has_converged: latest.merged.is_some() || spec.replicas.have_converged(),
             has_diverged: spec.has_diverged,
             failures: [0, 1].map(|side| outcome(side).filter(|_| is_failing(side))),
+            is_request_lost: [0, 1].map(|side| {
+                let pending = spec.history.pending[side].as_ref();
+                pending.is_some_and(|it| it.operation.op.number > spec.history.received[side])
+                    && world.flights().all(|(it, _)| it.from != CLIENTS[side])
+            }),
             is_change_refused: spec.history.is_change_refused,
             last_commands: CLIENTS.map(|id| {
                 let last = spec.history.finished.iter().rfind(|it| it.operation.op.client == id);

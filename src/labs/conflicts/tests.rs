@@ -401,3 +401,18 @@ fn the_picture_does_not_deny_a_late_reply() {
     );
     assert!(drawn.texts().all(|it| !it.contains("no reply")));
 }
+
+#[test]
+fn the_picture_tells_a_lost_request_from_a_late_one() {
+    for (faults, is_lost) in [
+        ("3576ms crash n2; 5837ms slow n2 200ms; 6262ms restart n2", true),
+        ("6s cut c2 n2; 6400ms heal all", true),
+        ("6s cut n2 c2", false),
+        ("6s pause n2", false),
+        ("6s slow n2 900ms", false),
+        ("6s slow c2 900ms", false),
+    ] {
+        let drawn = Drawn::after(&format!("lab conflicts seed=1776; {faults}; 6611ms stop"));
+        assert_eq!(drawn.texts().any(|it| it == "Ben: request lost"), is_lost, "{faults}");
+    }
+}

@@ -47,6 +47,8 @@ pub struct History {
     pub outcomes: [Option<Outcome>; 2],
     /// Whether each client's last request for a change was refused.
     pub is_change_refused: [bool; 2],
+    /// The number of each client's latest request that has reached its replica.
+    pub received: [u64; 2],
     pub stale_reads: u64,
     checked: OnceCell<Rc<Consistency>>,
 }

@@ -93,6 +93,10 @@ impl ConflictsSpec {
 
     fn observe_replica(&mut self, id: NodeId, world: &World<Node>) -> Result<(), Broken> {
         self.replicas.observe(id, world);
+        if let Some(Node::Replica(replica)) = world.node(id) {
+            let received = &mut self.history.received[side_of(id)];
+            *received = replica.disk.latest_requests[side_of(id)].max(*received);
+        }
         let (replica, data) = (&self.replicas.now[side_of(id)], world.config().data);
         if let Some(execution) = executed(world) {
             self.history.judge(execution, replica, self.oversold(world) > 0);

@@ -159,6 +159,7 @@ fn draw_client(facts: &Facts, sheet: &mut Sheet, area: Rect, side: usize) {
     let tone = match facts.failures[side] {
         Some(Outcome::Refused | Outcome::Unanswered) => Tone::Bad,
         _ if sheet.condition(CLIENTS[side]) != Condition::Up => Tone::Bad,
+        _ if facts.is_request_lost[side] => Tone::Bad,
         _ if count > 0 => Tone::Special,
         _ => Tone::Plain,
     };

@@ -29,6 +29,7 @@ impl Facts {
             (Some(Outcome::Refused), ..) if self.are_connected => tr!("{name} was refused"),
             (Some(Outcome::Refused), ..) => tr!("{name} is refused"),
             (Some(Outcome::Unanswered), ..) => tr!("{name} timed out earlier"),
+            _ if self.is_request_lost[side] => tr!("{name}: request lost"),
             _ if self.is_change_refused[side] => tr!("{name} was refused"),
             (_, Some(Command::Add(item)), _) => tr!("{name} added {item}", item = item.label()),
             (_, Some(Command::Remove(item)), _) => {
