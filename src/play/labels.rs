@@ -121,6 +121,12 @@ pub(crate) fn inputs_label(lab: &Lab, inputs: &[&Input]) -> String {
                 nodes = format_list(&groups[0])
             )
         }
+        [Input::Fault(a, _), Input::Fault(b, _), ..] if a != b => {
+            let nodes = inputs
+                .iter()
+                .filter_map(|it| if let Input::Fault(node, _) = it { Some(*node) } else { None });
+            tr!("Faults in {nodes}", nodes = format_list(&nodes.collect::<Vec<_>>()))
+        }
         _ => return action_label(lab, &inputs[0].to_string()),
     };
     lab.with_node_names(&label)

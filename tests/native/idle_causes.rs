@@ -4,7 +4,8 @@ use faultline::sim::faults::FaultStage::{Detected, Error, Failure, Introduced, R
 
 use crate::hedged_claims::timed_step;
 use crate::neighbouring_faults::shown_fault;
-use crate::sampled_moments::{count, headline};
+use crate::overlapping_faults::session_at;
+use crate::sampled_moments::{count, faults, headline};
 
 #[test]
 fn a_stop_that_has_changed_no_outcome_is_called_separate_or_left_out() {
@@ -530,4 +531,49 @@ fn a_fault_that_only_prolongs_a_failure_is_not_its_sole_cause() {
     );
     assert!(timed_step(run, ms, 2, Failure).is_qualified);
     assert!(headline(run, ms).added.contains(&"possible_fault"));
+}
+
+#[test]
+fn records_that_were_not_read_since_an_outage_are_unconfirmed() {
+    assert_eq!(count("ecc seed=1268; 1919ms partition c1 | s1; 2023ms fault s1 flip 1 1; 2023ms fault s1 flip 1 3; 2023ms fault s1 flip 1 5; 2023ms command c1 read 1; 3621ms heal all", 3_999).period, count("raid seed=7474; 3184ms partition d3 | d1 d2 d4 a1 c1; 4717ms cut a1 c1; 6850ms heal all", 7_079).period);
+}
+
+#[test]
+fn a_setting_and_the_weakness_that_it_creates_are_one_fault() {
+    assert_eq!(faults(&session_at("replication seed=50; 1322ms set read_quorum 3; 3832ms set read_quorum 2; 6275ms crash c1", 9_457)).len(), 2);
+}
+
+#[test]
+fn a_fault_that_is_needed_and_enough_leads_before_a_repaired_one() {
+    assert_eq!(
+        shown_fault(
+            "system seed=1226; 2438ms partition items | people lb web1 web2 web3 db; 5496ms slow lb 200ms; 6132ms crash web2; 6399ms heal all",
+            7_468
+        ),
+        Some(1)
+    );
+}
+
+#[test]
+fn a_wait_that_a_past_fault_began_is_not_left_to_a_slowdown() {
+    assert_eq!(
+        headline(
+            "conflicts seed=1776; 3576ms crash n2; 5837ms slow n2 200ms; 6262ms restart n2",
+            6_611
+        )
+        .id,
+        "held_up_earlier"
+    );
+    assert_eq!(
+        headline("queue seed=248; 3182ms crash w2; 6225ms slow w1 200ms; 7240ms restart w2", 7_937)
+            .added
+            .len(),
+        2
+    );
+}
+
+#[test]
+fn a_press_without_its_button_names_each_node_that_it_has_hit() {
+    let label = &faults(&session_at("versions seed=1032; 2803ms pause v3; 3231ms fault v1 program set; 3231ms fault v2 program text; 3231ms command c1 sort 4 2 7 4", 5_129))[1].label;
+    assert!(label.contains('1') && label.contains('2'), "{label}");
 }

@@ -346,7 +346,7 @@ fn an_idle_or_backlogged_array_is_not_shown_as_computing() {
 #[test]
 fn the_client_has_no_count_while_a_record_is_neither_served_nor_failing() {
     let drawn = Drawn::after(
-        "lab raid seed=8; 1768ms slow d1 200ms; 2916ms partition d4 | d1 d2 d3 a1 c1; 4447ms crash d2; 6562ms stop",
+        "lab raid seed=7474; 3184ms partition d3 | d1 d2 d4 a1 c1; 4717ms cut a1 c1; 6850ms heal all; 7079ms stop",
     );
     assert!(!drawn.texts().any(|it| it.contains("of 6")));
 }

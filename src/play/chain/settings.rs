@@ -20,7 +20,7 @@ pub(super) fn unrecorded_settings(scene: &Scene, presses: &Presses) -> Vec<Fault
 /// Returns a record for a press, if it has none and users have failed since.
 fn record_for(press: &Press, scene: &Scene, presses: &Presses) -> Option<FaultRecord> {
     let first = &press.inputs[0];
-    let is_recorded = scene.faults.iter().any(|it| press_of(it, presses) == Some(press));
+    let is_recorded = scene.faults.iter().any(|it| press.contains(it.introduced().step));
     let has_rival = scene.faults.iter().any(|it| press_of(it, presses).is_some());
     if is_recorded || !has_rival || scene.failures.last()?.1 <= first.time {
         return None;

@@ -112,7 +112,14 @@ impl Situation<'_> {
             || fault.harms()
                 && fault.record.has(FaultStage::Detected)
                 && !self.scene.service.failed;
-        has_cost && !stated.iter().any(explains_all)
+        let has_delayed = !self.scene.service.failed
+            && fault.harms()
+            && !relevance.worsens_no_outcome
+            && !fault.is_unrelated()
+            && !fault.is_setup()
+            && stated.iter().all(|it| !it.harms() && it.reach == Reach::Behaviour);
+        has_delayed
+            || has_cost && !stated.iter().any(explains_all)
             || may_block && !stated.iter().any(explains_some)
             || fault.shown.is_bystander
                 && relevance.fails_alone

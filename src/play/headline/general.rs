@@ -314,7 +314,22 @@ impl Situation<'_> {
                     && !it.shown.relevance.has_window
                     && !is_continued(it, &suspects)
         });
-        claims.extend(ended.map(|it| it.claim("ended_fault")));
+        let delays = |it: &&Suspect| {
+            it.shown.relevance.has_held_up
+                || it.shown.relevance.role.keeps_users_unserved
+                || it.shown.relevance.stops_client
+        };
+        match ended {
+            Some(it)
+                if it.is_lead
+                    && it.shown.relevance.has_held_up
+                    && self.shows_waiting()
+                    && !present.iter().any(delays) =>
+            {
+                claims = vec![it.claim("held_up_earlier")]
+            }
+            _ => claims.extend(ended.map(|it| it.claim("ended_fault"))),
+        }
         let optional = claims.split_off(1);
         Some(Sentences { optional, ..claims.into() })
     }

@@ -336,6 +336,13 @@ fn caveat(log: &RequestLog, scene: &Scene, are_all_served: bool) -> Option<&'sta
     if swamped_client(scene).is_some() {
         return Some(tr!("(old answers)"));
     }
+    let outage_end = scene.failures.last().map(|it| it.1).filter(|_| !scene.service.failed);
+    if matches!(log.audience(), Audience::Items(..))
+        && log.served_as_of() < outage_end
+        && scene.faults.iter().any(|it| it.present)
+    {
+        return Some(tr!("(unconfirmed)"));
+    }
     let since = |time| scene.faults.iter().filter(move |it| it.introduced().time > time);
     let recent = scene.requests.recent_intervals(scene.time, CROWD_SILENCE);
     if are_all_served && recent.iter().any(|it| it.harmed() > 0) {

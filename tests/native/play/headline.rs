@@ -94,6 +94,10 @@ const GENERAL_CASES: &[(&str, &str)] = &[
         "lab health seed=7279; 2373ms pause b1; 4994ms crash s4; 5359ms resume b1; 5587ms stop",
     ),
     (
+        "held_up_earlier",
+        "lab conflicts seed=1776; 3576ms crash n2; 5837ms slow n2 200ms; 6262ms restart n2; 6611ms stop",
+    ),
+    (
         "ended_faults",
         "lab pbft seed=3757; 2845ms cut c1 n3; 4622ms cut c1 n1; 6869ms partition n1 | n2 n3 n4 c1 c2; 8680ms heal all; 9376ms stop",
     ),
@@ -133,10 +137,9 @@ fn every_general_headline_appears_in_a_run() {
             let script: Script = lines.replace("; ", "\n").parse().unwrap();
             let mut session = faultline_play::Session::play_script(&script).unwrap();
             session.follow_script(faultline_play::STEPS_PER_MOVE_MAX);
-            shown.extend(
-                CheckedHeadline::reviewed(&session, &session.scene(), &mut Default::default())
-                    .added,
-            );
+            let headline =
+                CheckedHeadline::reviewed(&session, &session.scene(), &mut Default::default());
+            shown.extend(headline.added.into_iter().chain([headline.id]));
         }
         (id, shown)
     });

@@ -17,6 +17,7 @@ impl Review<'_> {
         let rival = suspects.iter().filter(|it| it.index != lead.index).find(|rival| {
             self.outlasts(rival, lead)
                 || self.preempts(rival, lead)
+                || self.has_taken_over(rival, lead)
                 || is_harmless && self.is_origin(rival, lead)
         });
         if let Some(rival) = rival {
@@ -76,6 +77,14 @@ impl Review<'_> {
             && own.record.present
             && own.is_blamed_now()
             && own.relevance.is_sufficient
+    }
+
+    /// Returns whether `rival` is both needed and enough for the present failure, and the ended `lead` is neither.
+    fn has_taken_over(&self, rival: &Suspect, lead: &Suspect) -> bool {
+        let [own, other] = [rival, lead]
+            .map(|it| &self.faults[it.index])
+            .map(|it| [it.record.present, it.relevance.is_needed, it.relevance.is_sufficient]);
+        own == [true; 3] && other == [false; 3] && self.scene.damage.is_none()
     }
 
     /// Returns whether `rival` has done the harm to which `lead` has added nothing.
