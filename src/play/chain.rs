@@ -99,7 +99,9 @@ pub fn chain_in_order(lab: &Lab, scene: &Scene, fault: Option<&ShownFault>) -> [
         (FaultStage::Failure, Some(alone), _)
             if !steps[3].brief.is_empty()
                 && steps[3].time.is_some_and(|it| it < alone)
-                && fault.is_some_and(|it| it.relevance.shares_failure) =>
+                && fault.is_some_and(|it| {
+                    it.relevance.shares_failure || episode::began_during_failure(&it.record, scene)
+                }) =>
         {
             it.time.max(steps[3].time.map(|it| it + Span(1))).min(Some(alone))
         }

@@ -577,3 +577,47 @@ fn a_press_without_its_button_names_each_node_that_it_has_hit() {
     let label = &faults(&session_at("versions seed=1032; 2803ms pause v3; 3231ms fault v1 program set; 3231ms fault v2 program text; 3231ms command c1 sort 4 2 7 4", 5_129))[1].label;
     assert!(label.contains('1') && label.contains('2'), "{label}");
 }
+
+#[test]
+fn a_node_that_cannot_keep_up_leads_before_a_defect_that_rarely_fails() {
+    assert_eq!(
+        shown_fault(
+            "versions seed=9959; 3004ms fault v1 program set; 3004ms fault v2 program set; 3004ms command c1 sort 4 2 7 4; 6003ms fault v2 program text; 6003ms fault v3 program swaps; 6003ms set pause_ms 20; 6003ms set work_ms 2; 7789ms slow g1 200ms",
+            10_872
+        ),
+        Some(2)
+    );
+}
+
+#[test]
+fn a_readiness_check_detects_the_loss_of_the_optional_service() {
+    assert_eq!(
+        timed_step("health seed=6784; 2973ms crash x1; 6007ms slow x1 200ms", 9_552, 0, Detected)
+            .time
+            .map(|it| it.0),
+        Some(3_080_362)
+    );
+}
+
+#[test]
+fn a_recovery_that_wrong_verdicts_may_outlast_is_qualified() {
+    assert!(
+        timed_step(
+            "swim seed=9680; 1997ms cut n8 n3; 4537ms fault n1 slander n2",
+            8_398,
+            1,
+            Recovered
+        )
+        .is_qualified
+    );
+}
+
+#[test]
+fn a_restart_that_harms_nobody_does_not_undo_the_recovery() {
+    assert!(timed_step("heartbeat seed=5290; 1461ms cut n3 m2; 1803ms heal n3 m2; 4270ms crash n3; 6890ms restart n3", 7_305, 1, Recovered).time.is_some());
+}
+
+#[test]
+fn a_wait_names_the_defect_that_has_cost_an_answer_instead_of_a_past_pause() {
+    assert_eq!(headline("queue seed=7684; 2089ms fault q1 poison; 2491ms pause q1; 2896ms partition s1 | q1 w1 w2 d1; 4041ms resume q1", 4_704).added, ["cut_off_from_all", "fault_present"]);
+}

@@ -369,6 +369,7 @@ impl Server {
                         false
                     }
                     (true, true) => {
+                        cx.doubt(OPTIONAL_SERVICE);
                         fire!(cx, Degraded);
                         !cx.config().has(Flaw::OptionalIsNeeded)
                     }

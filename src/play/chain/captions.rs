@@ -183,7 +183,9 @@ pub(super) fn captions(
         }
         (FaultStage::Recovered, _, Some(delay))
             if fault.record.has(FaultStage::Failure)
-                && (last_harm.is_some() || scene.is_some_and(|it| it.error.is_some())) =>
+                && (last_harm.is_some()
+                    || fault.record.has(FaultStage::FalseAlarm)
+                    || scene.is_some_and(|it| it.error.is_some())) =>
         {
             return (tr!("for users, after {delay}"), tr!("for users").into(), false);
         }

@@ -55,11 +55,8 @@ pub(super) fn main_episode(shown: &ShownFault, scene: Option<&Scene>) -> FaultRe
                 Some(*index) == end
                     && (!fault.harms()
                         || is_calm
-                            && if fault.present {
-                                fault.has(FaultStage::Failure) && !has_relapsed(fault, entry)
-                            } else {
-                                has_relapsed(fault, entry)
-                            })
+                            && fault.has(FaultStage::Failure)
+                            && !(fault.present && has_relapsed(fault, entry)))
                     && !is_doubtful
                     && !scene.is_some_and(|it| is_catching_up(it, fault, entry))
                     && !scene.is_some_and(|it| is_in_the_way(it, fault, entry))

@@ -45,6 +45,7 @@ impl Situation<'_> {
                 || !self.scene.service.failed
                     && !it.record.present
                     && relevance.has_held_up
+                    && !relevance.is_ineffective
                     && !it.is_unrelated()
                 || relevance.role.keeps_users_unserved
                     && !(is_blocked && !it.is_present && relevance.has_window)
@@ -110,12 +111,18 @@ impl Situation<'_> {
                 || relevance.is_far_behind && relevance.is_sufficient
         };
         let prolongs_wait = |it: &&Suspect| {
-            it.action.is_stop()
-                && it.record.harms()
+            let has_cost = !it.shown.relevance.worsens_no_outcome;
+            it.record.harms()
                 && !self.is_off_path(it)
                 && match it.reach {
-                    Reach::SinglePoint => self.scene.service.total == 1,
-                    _ => !is_blocked && !it.shown.relevance.worsens_no_outcome,
+                    Reach::SinglePoint => it.action.is_stop() && self.scene.service.total == 1,
+                    Reach::Behaviour => {
+                        it.action.keyword == "fault"
+                            && has_cost
+                            && !it.is_unrelated()
+                            && !it.record.has(FaultStage::Failure)
+                    }
+                    _ => it.action.is_stop() && !is_blocked && has_cost,
                 }
         };
         // Such a fault would sustain the outage, even if another one stops the requests first.

@@ -17,6 +17,7 @@ impl Review<'_> {
         let rival = suspects.iter().filter(|it| it.index != lead.index).find(|rival| {
             self.outlasts(rival, lead)
                 || self.preempts(rival, lead)
+                || self.is_bottleneck(rival, lead)
                 || self.has_taken_over(rival, lead)
                 || is_harmless && self.is_origin(rival, lead)
         });
@@ -85,6 +86,16 @@ impl Review<'_> {
             .map(|it| &self.faults[it.index])
             .map(|it| [it.record.present, it.relevance.is_needed, it.relevance.is_sufficient]);
         own == [true; 3] && other == [false; 3] && self.scene.damage.is_none()
+    }
+
+    /// Returns whether `lead` is a defect, and the only user fails mostly because `rival` keeps a node from keeping up.
+    fn is_bottleneck(&self, rival: &Suspect, lead: &Suspect) -> bool {
+        let own = &self.faults[rival.index];
+        FaultAction::of(&self.faults[lead.index].record).keyword == "fault"
+            && self.scene.service.total == 1
+            && own.is_blamed_now()
+            && own.relevance.is_far_behind
+            && own.relevance.is_needed
     }
 
     /// Returns whether `rival` has done the harm to which `lead` has added nothing.
