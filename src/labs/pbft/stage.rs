@@ -69,6 +69,8 @@ pub struct Vote {
     pub digest: Option<Digest>,
     /// Whether it is forged, or differs from the most frequent vote.
     pub is_odd: bool,
+    /// Whether it is a prepare vote that the voter cast before it ever lied.
+    was_honest: bool,
     pub is_in_quorum: bool,
     /// Whether the voter still reaches the receiver.
     pub is_connected: bool,
@@ -306,12 +308,18 @@ impl<'a> StageBuilder<'a> {
         let equal_votes = received.iter().map(|(_, it)| equal(*it).count()).max().unwrap_or(0);
         // Votes are stored in the order of arrival, but those of a later view may take the places of older ones.
         let marked = if self.spec.latest_view == 0 { quorum } else { received.len() };
+        let proposal = self.replica(id).and_then(|it| it.state.slots.get(&self.sequence)?.proposal);
+        let view = proposal.map_or(self.spec.latest_view, |(view, _)| view);
         let vote = |&voter: &NodeId| {
             let digest = received.iter().find(|(other, _)| *other == voter).map(|(_, it)| *it);
             Vote {
                 voter,
                 digest,
                 is_odd: digest.is_some_and(|it| equal(it).count() < equal_votes.max(1)),
+                was_honest: phase == VotePhase::Prepare
+                    && digest.is_some_and(|it| {
+                        self.spec.honest_votes.get(&(voter, view, self.sequence)) == Some(&it)
+                    }),
                 is_in_quorum: digest.is_some_and(|it| {
                     equal(it).count() >= quorum
                         && equal(it).take(marked).any(|(other, _)| *other == voter)

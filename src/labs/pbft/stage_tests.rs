@@ -394,3 +394,13 @@ fn votes_are_dated_once_an_isolated_client_has_asked() {
         assert!(drawn.subject::<Facts>().is_outdated, "{lie}");
     }
 }
+
+#[test]
+fn a_vote_from_before_a_replica_began_to_lie_is_not_shown_as_a_lie() {
+    for lie in ["equivocate", "wrong-digest"] {
+        let drawn = Drawn::after(&format!(
+            "lab pbft seed=4240; 1710ms crash n2; 4579ms fault n1 equivocate; 6541ms fault n3 {lie}; 9284ms stop"
+        ));
+        assert!(drawn.texts().any(|it| it == "This vote was honest"), "{lie}");
+    }
+}

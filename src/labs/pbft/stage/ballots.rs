@@ -117,9 +117,12 @@ fn conduct(replica: &ReplicaFacts, facts: &Facts) -> &'static str {
     let mut digests = votes.clone().filter_map(|it| it.digest);
     let do_votes_differ = digests.next().is_some_and(|first| digests.any(|it| it != first));
     let is_lie_hidden = replica.has_lied && votes.clone().any(|it| it.digest.is_none());
+    let was_honest = !do_votes_differ
+        && votes.clone().any(|it| it.was_honest && (it.is_odd || replica.has_lied));
     match votes.filter_map(|it| it.lie).find(|it| *it != Lie::Truth) {
         _ if !replica.is_liar() && replica.id == facts.primary => tr!("Primary: proposes no more"),
         _ if !replica.is_liar() => tr!("Casts no more votes"),
+        Some(lie) if was_honest && lie != Lie::Silence => tr!("This vote was honest"),
         Some(Lie::Forgery) if !has_forged && replica.has_lied => tr!("Has already lied"),
         Some(Lie::Forgery) if !has_forged => tr!("Will forge its next votes"),
         Some(Lie::Forgery) => tr!("Votes for made-up requests"),

@@ -152,7 +152,9 @@ fn draw_link(sheet: &mut Sheet, [one, other]: [&ReplicaFacts; 2], [from, to]: [&
     let mut path = path(from, to);
     let [forward, backward] = [(one, other), (other, one)].map(|(voter, hearer)| {
         let vote = &hearer.votes[usize::from(voter.id.number()) - 1];
-        let is_false = vote.lie != Some(Lie::Truth) && (vote.is_odd || hearer.has_diverged);
+        let is_false = !vote.was_honest
+            && vote.lie != Some(Lie::Truth)
+            && (vote.is_odd || hearer.has_diverged);
         let is_shown = vote.digest.is_some() && (is_false || !vote.is_odd);
         (vote.is_connected && is_shown && hearer.counts_votes()).then_some(is_false)
     });
