@@ -46,7 +46,7 @@ pub struct Obstacles {
     attempts: Vec<Option<(NodeId, Obstacle)>>,
     /// The processes for which those restarts were made.
     restarted: Vec<NodeId>,
-    /// The process that was refused a restart, if the supervisor had used them all to bring others back.
+    /// The process that a restart would have repaired, if the supervisor had used them all to bring others back.
     pub refused: Option<NodeId>,
     /// The obstacle that made the supervisor give up, with the node that had it.
     pub decisive: Option<(NodeId, Obstacle)>,
@@ -90,8 +90,9 @@ impl Obstacles {
                         !self.restarted.is_empty() && self.restarted.iter().all(is_back);
                     let mut workers = world.roster().all('w').iter().copied();
                     self.was_isolated = workers.clone().all(|it| world.is_cut(SUPERVISOR, it));
-                    self.refused =
-                        workers.find(|it| have_helped && Status::of(world, *it).is_fault());
+                    self.refused = workers
+                        .find(|it| have_helped && Status::of(world, *it).is_fault())
+                        .filter(|it| obstacle(world, (*it, true), false).is_none());
                 }
                 Rule::Reset => *self = Obstacles::default(),
                 _ => {}
