@@ -621,3 +621,35 @@ fn a_restart_that_harms_nobody_does_not_undo_the_recovery() {
 fn a_wait_names_the_defect_that_has_cost_an_answer_instead_of_a_past_pause() {
     assert_eq!(headline("queue seed=7684; 2089ms fault q1 poison; 2491ms pause q1; 2896ms partition s1 | q1 w1 w2 d1; 4041ms resume q1", 4_704).added, ["cut_off_from_all", "fault_present"]);
 }
+
+#[test]
+fn a_past_failure_and_a_new_cut_are_counted_apart() {
+    let text = count("conflicts seed=2211; 2393ms command c1 remove eggs; 3558ms partition n1 | n2 c1 c2; 6527ms partition c2 | n1 n2 c1", 7_866).text;
+    assert_eq!(text.matches(char::is_numeric).collect::<String>(), "11");
+}
+
+#[test]
+fn a_press_whose_setting_outlasts_its_repair_has_only_partly_ended() {
+    let (run, ms) = (
+        "health seed=4768; 3436ms set floor_percent 0; 3436ms fault d1 refuse; 3564ms command d1 mend; 4551ms partition d1 | x1 s1 s2 s3 s4 s5 b1 o1 c1",
+        5_265,
+    );
+    let label = |run, ms| faults(&session_at(run, ms)).remove(0).label;
+    assert_ne!(label(run, ms), label(run.split("; 3564").next().unwrap(), 3_500));
+}
+
+#[test]
+fn timeouts_and_rejections_that_no_node_reports_leave_the_detection_open() {
+    for (run, ms) in [
+        (
+            "bulkhead seed=4113; 1707ms partition s2 | c1 g1 s1 s3; 1829ms crash s2; 2418ms heal all; 2671ms restart s2",
+            3_339,
+        ),
+        (
+            "paxos seed=3966; 3154ms slow p1 200ms; 5763ms crash a2; 5763ms wipe a2; 5763ms restart a2",
+            8_862,
+        ),
+    ] {
+        assert!(timed_step(run, ms, 0, Detected).is_unclear, "{run}");
+    }
+}

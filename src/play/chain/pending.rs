@@ -115,12 +115,10 @@ pub(super) fn is_unclear(scene: &Scene, shown: &ShownFault, stage: FaultStage) -
                         || (fault.present || fault.harms()) && !shown.relevance.are_all_served)
             }
             FaultStage::Detected => {
-                // A client that retries does not always report its timeouts.
+                // Not every node reports its timeouts and rejections.
                 let action = FaultAction::of(fault);
-                let may_retry = (action.is_cut() || action.keyword == "slow")
-                    && fault.has(FaultStage::Failure)
-                    && !shown.relevance.has_window
-                    && senders(scene).any(|it| action.touches(it.id));
+                let may_retry = action.is_cut() && fault.has(FaultStage::Failure)
+                    || action.keyword == "slow" && fault.has(FaultStage::Error);
                 has_effect && (may_retry || scene.faults.iter().any(is_noticed))
             }
             _ if is_still_wrong && !shown.relevance.are_all_served => false,

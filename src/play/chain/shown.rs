@@ -135,12 +135,9 @@ fn is_partly_undone(
     let is_repeated = |record: &&FaultRecord| {
         scene.faults.iter().any(|it| it.id > record.id && it.what == record.what)
     };
-    // A setting stays in force when another fault replaces the rest of the press.
-    let is_replaced = |it: &&FaultRecord| {
-        scene.faults.iter().any(|other| it.ended == Some(other.introduced().time))
-    };
+    // A setting stays in force when the rest of the press ends, and can shape the effects of a later fault.
     let keeps_setting = press.inputs.iter().any(|it| matches!(it.input, Input::Set(..)))
-        && records.iter().any(is_replaced)
+        && scene.faults.iter().any(|it| it.introduced().time > press.inputs[0].time)
         && !later.clone().any(|it| matches!(it.input, Input::Set(..)) && undoes(it));
     press.inputs.len() > 1
         && (records.iter().any(|it| it.present) || keeps_setting)

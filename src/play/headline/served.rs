@@ -97,7 +97,18 @@ impl ServedCount {
         let silence = silence.or(gap.filter(|it| has_untested_users && *it >= CROWD_SILENCE));
         let (served, caveat) = if silence.is_some() { (0, None) } else { (served, caveat) };
         let count = |template| user_noun(service).count(template, [served, waiting, total]);
+        let (failing, isolated) =
+            (service.failing, clients(scene).filter(|it| is_isolated(it, scene)).count() as u32);
+        // The clients who failed may well be served by now.
+        let has_two_outages = failing > 0
+            && isolated > 0
+            && failing + isolated == total
+            && !is_crowd
+            && scene.faults.iter().all(|it| !it.present || !it.harms());
         let text = match (served, waiting) {
+            (0, 0) if has_two_outages && silence.is_none() => {
+                tr!("Failed earlier: {failing}, cut off: {isolated}")
+            }
             _ if let Some(time) = silence.map(format_span) => match waiting {
                 0 => tr!("None served for {time}"),
                 _ => tr!("None served for {time}, {waiting} waiting"),
