@@ -653,3 +653,23 @@ fn timeouts_and_rejections_that_no_node_reports_leave_the_detection_open() {
         assert!(timed_step(run, ms, 0, Detected).is_unclear, "{run}");
     }
 }
+
+#[test]
+fn a_fault_does_not_prolong_a_failure_that_began_after_it() {
+    let caption = |(run, ms)| timed_step(run, ms, shown_fault(run, ms).unwrap(), Failure).brief;
+    assert_ne!(
+        caption((
+            "commit seed=5460; 1373ms partition s2 | o1 s3; 1742ms slow o1 200ms; 3117ms partition o1 | s2 s3",
+            5_382
+        )),
+        caption((
+            "commit seed=5666; 2937ms crash s2; 5138ms crash s3; 6274ms partition s3 | o1 s2; 9289ms restart s2; 9289ms restart s3",
+            10_766
+        ))
+    );
+}
+
+#[test]
+fn the_isolation_of_a_crashed_node_is_no_cause() {
+    assert!(!headline("shards seed=2297; 2039ms crash n4; 2349ms pause n7; 5406ms partition n4 | n1 n2 n3 n5 n6 n7 n8 r1; 6340ms resume n7", 7_645).added.contains(&"cut_off_from_all"));
+}

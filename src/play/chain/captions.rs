@@ -103,7 +103,10 @@ pub(super) fn captions(
             {
                 match fault.relevance.role.keeps_users_unserved {
                     // Translators: follows "Failure", if that would have begun without the fault, but would be over.
-                    true => tr!("prolonged by it"),
+                    true if scene.is_some_and(|it| began_during_failure(&fault.record, it)) => {
+                        tr!("prolonged by it")
+                    }
+                    true => "",
                     false => tr!("also without it"),
                 }
             }

@@ -226,8 +226,10 @@ pub(super) fn is_void(fault: &FaultRecord, scene: &Scene) -> bool {
             && FaultAction::of(crash).is_stop()
             && FaultAction::of(crash).targets(node)
     };
-    matches!(action.keyword, "cut" | "slow")
-        && down.any(|node| scene.faults.iter().any(|it| keeps_down(it, node.id)))
+    down.any(|node| {
+        (matches!(action.keyword, "cut" | "slow") || action.isolated_node(scene) == Some(node.id))
+            && scene.faults.iter().any(|it| keeps_down(it, node.id))
+    })
 }
 
 /// Returns whether a defect has had its effect, and its node is down although nobody crashed it.

@@ -94,6 +94,20 @@ pub fn fact<P: ElectionParticipant>(
     arguments: &[Fact],
     world: &World<P>,
 ) -> Option<Fact> {
+    if name == "stopped-bystanders" {
+        // A stopped node that outranks a rival, and is linked to all of them, would have kept that rival from leading.
+        let rivals = arguments.first()?.nodes();
+        let mediates = |node: NodeId| {
+            rivals.iter().any(|it| *it < node)
+                && rivals.iter().all(|it| !world.is_cut(*it, node) && !world.is_cut(node, *it))
+        };
+        let members = world.roster().all('n').iter().copied();
+        return Some(Fact::Nodes(
+            members
+                .filter(|it| world.condition(*it) != Some(Condition::Up) && !mediates(*it))
+                .collect(),
+        ));
+    }
     let node = arguments.first()?.node()?;
     match name {
         "followers" => {

@@ -199,11 +199,10 @@ impl Diagram<'_> {
             } else {
                 tr!("{name}'s clock: set ahead {span}")
             };
-            // Beside an answer that came too early before the change, the note would look like its cause.
-            let mut answers =
-                self.chat.screens.iter().filter_map(|it| it.shown_at(it.mistake?.answer.id));
+            // Beside an answer that came too early, the note would look like its cause.
+            let has_mistake = self.chat.screens.iter().any(|it| it.mistake.is_some());
             let time = match screen.shifted_at.filter(|it| *it > self.start) {
-                Some(time) if answers.any(|it| it < time) => self.now,
+                Some(_) if has_mistake => self.now,
                 time => time.unwrap_or(self.start),
             };
             let at = self.place(sheet.pick(time, time, self.end), phone as f64);
