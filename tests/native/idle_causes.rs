@@ -1,4 +1,4 @@
-//! A fault that has changed nothing gives way to one that has, in the headline and in the chain.
+//! Moments with several faults: which fault the headline and the chain name, its stages, and the served count.
 
 use faultline::sim::faults::FaultStage::{Detected, Error, Failure, Introduced, Recovered};
 

@@ -214,7 +214,7 @@ impl Relevance {
     }
 }
 
-/// Returns whether a fault only cuts a link of a node, or slows a node, that has been down since before it.
+/// Returns whether a fault only isolates, slows or cuts a link of a node that has been down since before it.
 pub(super) fn is_void(fault: &FaultRecord, scene: &Scene) -> bool {
     let action = FaultAction::of(fault);
     let mut down =

@@ -149,7 +149,7 @@ impl Review<'_> {
                 scene.faults.iter().any(|it| it.has(Failure) && continues(record, it, scene));
             bystanders.extend((fails_anyway && !is_cause && !continues_pause).then_some(suspect));
         }
-        // If either of two faults would have been enough, the older one keeps the blame.
+        // If either of two faults would have been enough, the older one keeps the blame, unless it is harmless alone.
         let (slight, sufficient): (Vec<&Suspect>, Vec<_>) = bystanders
             .into_iter()
             .partition(|it| self.faults[it.index].relevance.is_tolerated_alone);

@@ -122,7 +122,8 @@ impl Core {
         }
     }
 
-    /// Records a tentative suspicion, which counts as a detection if the suspect really cannot answer.
+    /// Records a tentative suspicion, which counts as a detection if the suspect really cannot answer, or has just
+    /// passed the error of a defective node on to a client.
     pub fn record_tentative_suspicion(
         &mut self,
         nodes: &dyn Nodes,

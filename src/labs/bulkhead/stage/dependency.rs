@@ -126,7 +126,7 @@ impl Dependency {
             _ if self.unfinished > 0 => {
                 (self.unfinished, Look::Waits, tr!("Unfinished work").into())
             }
-            // The gateway goes on calling a stopped service.
+            // The gateway continues to call a stopped service.
             _ if !service.is_running() => return,
             _ if self.is_reachable || self.calls.answers + self.calls.flow() > 0 => {
                 // A slow service is still busy with an answer that has left its pool.

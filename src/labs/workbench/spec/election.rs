@@ -20,7 +20,7 @@ const STARTUP_DEADLINE: Time = Time(3_000_000);
 
 #[derive(Clone, Default)]
 pub struct ElectionChecker {
-    /// Whether an election from before the first fault goes on, and its leader can still reach every running node.
+    /// Whether an election from before the first fault continues, and its leader can still reach every running node.
     is_first_election_open: bool,
     /// With Raft, the leader of each term.
     leader_by_term: Rc<BTreeMap<u64, NodeId>>,
