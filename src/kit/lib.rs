@@ -74,6 +74,8 @@ mod scenario;
 pub mod scene;
 mod setup;
 #[doc(hidden)]
+pub mod sorted;
+#[doc(hidden)]
 pub mod syntax;
 mod variants;
 pub mod words;

@@ -55,7 +55,6 @@ mod language;
 mod metrics;
 mod rules;
 mod search;
-mod sorted;
 mod spec;
 mod stage;
 mod survey;

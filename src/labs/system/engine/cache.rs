@@ -1,6 +1,7 @@
 //! A read-through cache.
 
 use faultline_kit::fire;
+use faultline_kit::sorted::SortedMap;
 use faultline_sim::tracing::{SpanKind, SpanOutcome};
 use faultline_sim::{Span, StepIndex, Time, tr};
 
@@ -8,7 +9,6 @@ use super::caller::FinishedCall;
 use super::{BaseState, CONNECTIONS_MAX, Context, Outcome, Request};
 use crate::language::settings::SettingValues;
 use crate::rules::reasons;
-use crate::sorted::SortedMap;
 use crate::variants::Flaw;
 
 /// The entries of a cache.

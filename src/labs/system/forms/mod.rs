@@ -8,6 +8,7 @@ mod edit;
 mod structure;
 
 use faultline_kit::design::{Control, Form, FormSubject, Section, Slider};
+use faultline_kit::sorted::sort_by_key;
 use faultline_kit::words::comma_list;
 use faultline_sim::language::translate;
 use faultline_sim::stage::SuggestedAction;
@@ -15,7 +16,6 @@ use faultline_sim::{Input, tr, trn};
 
 use crate::language::settings::{self, NumericRange, Setting, Value};
 use crate::language::{Design, DesignPartKind, GOALS_MAX, NODES_MAX, Part};
-use crate::sorted::sort_by_key;
 use crate::stage::clause_labels;
 pub use edit::edit;
 

@@ -2,12 +2,12 @@
 
 use std::cmp::Reverse;
 
+use faultline_kit::sorted::sort_by_key;
 use faultline_sim::{Span, World};
 
 use super::cures::{Cure, CureKind};
 use crate::engine::{Mechanism, Node, Role};
 use crate::language::{Call, DesignPartKind, Policy};
-use crate::sorted::sort_by_key;
 
 /// Maximum number of changes that are tried.
 const CURES_MAX: usize = 8;

@@ -3,6 +3,7 @@
 use std::ops::Range;
 
 use faultline_kit::Run;
+use faultline_kit::sorted::SortedMap;
 use faultline_sim::{Input, NodeId, Time};
 
 use super::cures::Cure;
@@ -12,7 +13,6 @@ use crate::SystemRun;
 use crate::engine::{RequestEvent, Role};
 use crate::goals::Tally;
 use crate::language::Design;
-use crate::sorted::SortedMap;
 use crate::spec::{Symptom, active_node};
 
 /// The second at which every fault begins.

@@ -20,9 +20,9 @@ use std::rc::Rc;
 
 use faultline_kit::Setup;
 use faultline_kit::design::{Advice, DesignRun, DesignSearch, SearchReport};
+use faultline_kit::sorted::{SortedMap, sort_by_key};
 
 use crate::language::{Design, DesignPartKind};
-use crate::sorted::{SortedMap, sort_by_key};
 use crate::start_run;
 use faults::{CandidateFault, TimedFault};
 pub use judge::Verdict;

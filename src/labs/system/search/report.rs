@@ -1,6 +1,7 @@
 //! Turns the result of a search into a description and a script that reproduces it.
 
 use faultline_kit::design::{DesignSearch, SearchReport};
+use faultline_kit::sorted::sort_by_key;
 use faultline_kit::words::{capitalized, format_list, format_share};
 use faultline_sim::language::join_sentences;
 use faultline_sim::{tr, trn};
@@ -12,7 +13,6 @@ use super::runs::{BASELINE_SECONDS, LONG_TRIAL_SECONDS, Plan, TRIAL_SECONDS};
 use super::{SEEDS, Search, Verdict};
 use crate::goals::Tally;
 use crate::language::DesignPartKind;
-use crate::sorted::sort_by_key;
 
 fn format_served(tally: Tally) -> String {
     format_share(tally.served_in_time * 1_000_000 / tally.total.max(1))

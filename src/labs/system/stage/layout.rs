@@ -1,7 +1,7 @@
 //! Arranges the parts of a design in columns. The result depends only on the design's text.
 
 use crate::language::Design;
-use crate::sorted::sort_by_key;
+use faultline_kit::sorted::sort_by_key;
 
 /// A slot in a column.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

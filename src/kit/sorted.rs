@@ -1,5 +1,4 @@
-//! Sorting and maps for short lists. The standard ones add several kilobytes to the page for each type that uses them,
-//! and this lab is the largest download.
+//! Sorting and maps for short lists. The standard ones add several kilobytes to the page for each type that uses them.
 
 use std::ops::Index;
 
@@ -66,7 +65,11 @@ impl<K: Ord, V> Index<&K> for SortedMap<K, V> {
 
 #[cfg(test)]
 proptest::proptest! {
-    #![proptest_config(crate::tests::fixed_seed_config(200))]
+    #![proptest_config(proptest::test_runner::Config {
+        rng_seed: proptest::test_runner::RngSeed::Fixed(1),
+        failure_persistence: None,
+        ..Default::default()
+    })]
 
     #[test]
     fn both_agree_with_the_standard_library(pairs in proptest::collection::vec((0..8_u8, 0..50_u8), 0..30)) {
