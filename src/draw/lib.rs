@@ -77,6 +77,6 @@ pub use ring::{
 };
 pub use traffic::{
     ARRIVED_AT, Amount, FlightPath, Flow, LABEL_FONT_SIZE, Label, SingleMessage, Traffic,
-    flight_at, label_at, label_of_node, label_rect, loss_label_and_fraction, loss_position,
-    stage_label, streams, tag, traffic,
+    arrival_label, flight_at, label_at, label_of_node, label_rect, loss_label_and_fraction,
+    loss_position, stage_label, streams, tag, traffic,
 };

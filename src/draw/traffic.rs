@@ -6,7 +6,7 @@ use std::rc::Rc;
 
 use faultline_sim::trace::{Cause, Loss};
 use faultline_sim::view::{DeliveryOutcome, Envelope, Flight};
-use faultline_sim::{MessageLabel, MsgId, NodeId, Scene, Step, Time, Topic, tr};
+use faultline_sim::{MessageLabel, MsgId, NodeId, Scene, Span, Step, Time, Topic, tr};
 
 use super::link_labels::link_notes;
 use super::pills::{Pill, place_pills_with_backlogs};
@@ -14,7 +14,7 @@ use super::ring::{Point, Rect, Ring, Seat, message_path};
 use super::stage::text_metrics;
 use faultline_picture::is_queued;
 use faultline_play::labels;
-use faultline_play::words::{SceneExt, format_kind, initials};
+use faultline_play::words::{SceneExt, format_kind, format_span, initials};
 
 /// If at least this many messages travel in one direction of a link, they are drawn as a flow instead of individually.
 const MIN_MESSAGES_FOR_FLOW: usize = 5;
@@ -274,6 +274,16 @@ pub fn stage_label(message: &Envelope, ring: &Ring) -> MessageLabel {
         MessageLabel { text: format_kind(message).into(), ..label }
     } else {
         label
+    }
+}
+
+/// Returns the label of a message that is read `now`. It includes the age of a message that has waited for long.
+pub fn arrival_label(message: &Envelope, ring: &Ring, now: Time) -> String {
+    let (label, age) = (stage_label(message, ring).text, now.since(message.sent_at));
+    if age < Span::from_ms(500) {
+        label.into()
+    } else {
+        tr!("{label} (sent {age} ago)", age = format_span(age))
     }
 }
 

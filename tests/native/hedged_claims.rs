@@ -44,12 +44,7 @@ fn users_who_have_not_asked_are_not_counted_as_failing() {
 
 #[test]
 fn a_client_that_would_be_served_is_not_forecast_to_fail() {
-    let unconfirmed = count(
-        "pbft seed=4481; 2654ms crash n2; 5198ms partition n3 | n1 n2 n4 c1 c2; 6109ms heal all",
-        7_370,
-    )
-    .period;
-    assert_eq!(count("conflicts seed=4472; 1556ms partition c2 | n1 n2 c1; 2606ms crash c2; 4932ms partition c1 | n1 n2 c2; 7206ms restart c2; 7206ms heal all", 8_331).period, unconfirmed);
+    assert_eq!(count("conflicts seed=4472; 1556ms partition c2 | n1 n2 c1; 2606ms crash c2; 4932ms partition c1 | n1 n2 c2; 7206ms restart c2; 7206ms heal all", 8_331).period, None);
 }
 
 #[test]

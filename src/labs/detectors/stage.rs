@@ -49,6 +49,8 @@ pub struct Facts {
     monitor: NodeState,
     setting: usize,
     interval: Span,
+    /// The longest gap between two heartbeats that jitter and latency explain.
+    ordinary_gap: Span,
     service: Service,
 }
 
@@ -108,6 +110,7 @@ impl Facts {
             monitor,
             setting: config.setting_index(),
             interval: config.interval,
+            ordinary_gap: config.interval + config.jitter + config.network.latency.1,
             service,
         }
     }

@@ -125,16 +125,12 @@ impl ServerView {
 impl Facts {
     pub fn new(
         world: &World<Node>,
-        mut servers: Vec<ServerView>,
+        servers: Vec<ServerView>,
         traffic: Traffic,
         has_database: bool,
         alerts: u64,
     ) -> Facts {
         let is_balancer_behind = has_backlog(world, BALANCER, world.config().request);
-        // Such a balancer times out on answers that it has not read, which says nothing about the server.
-        for result in servers.iter_mut().flat_map(|it| &mut it.recent_checks) {
-            *result = result.filter(|is_good| *is_good || !is_balancer_behind);
-        }
         let floor = match world.node(BALANCER) {
             Some(Node::Balancer(_)) => (world.config().floor * servers.len() as u64).div_ceil(100),
             _ => 0,

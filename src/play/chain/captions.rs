@@ -140,6 +140,9 @@ pub(super) fn captions(
                 if fault.relevance.is_tolerated_alone
                     && fault.relevance.is_needed
                     && (!fault.record.present
+                        || !(fault.relevance.delays_alone
+                            || fault.relevance.has_window
+                            || FaultAction::of(&fault.record).is_stop())
                         || FaultAction::of(&fault.record).keyword == "slow") =>
             {
                 tr!("with another fault")
@@ -154,6 +157,10 @@ pub(super) fn captions(
             }
             _ => "",
         });
+    }
+    if let Some(end) = scene.and_then(|it| episode::recovery_before_return(entry, fault, it)) {
+        let delay = format_span(end.since(fault.record.introduced().time));
+        return both(&tr!("first after {delay}"));
     }
     let last_harm = scene.and_then(|scene| episode::last_harm_before(entry, fault, scene));
     let gap = last_harm.map(|it| it.since(fault.record.introduced().time)).or(cell.gap);

@@ -92,6 +92,28 @@ fn is_catching_up(scene: &Scene, fault: &FaultRecord, recovery: &HistoryEntry) -
     scene.error.is_some() && fault.ended.is_some_and(is_recent)
 }
 
+/// Returns when users were served again without a stopped node, if its return interrupted them before the ledger had
+/// confirmed that recovery.
+pub(super) fn recovery_before_return(
+    recovery: &HistoryEntry,
+    fault: &ShownFault,
+    scene: &Scene,
+) -> Option<Time> {
+    let (detected_at, back) =
+        (fault.record.reached(FaultStage::Detected)?.time, fault.record.ended?);
+    let lull = scene
+        .failures
+        .windows(2)
+        .map(|it| (it[0].1, it[1].0))
+        .find(|it| it.0 < back && back <= it.1)?;
+    let is_own = recovery.stage == FaultStage::Recovered
+        && fault.relevance.hits_one_of_many
+        && !fault.relevance.has_window
+        && detected_at <= lull.0
+        && lull.1 <= recovery.time;
+    is_own.then_some(lull.0)
+}
+
 /// Returns when the last request was harmed, if a recovery has only waited for that request to leave the window.
 pub(super) fn last_harm_before(
     recovery: &HistoryEntry,

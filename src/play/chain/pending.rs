@@ -63,6 +63,8 @@ pub(super) fn caption(
             }
         }
         FaultStage::Error | FaultStage::Failure if !is_open => tr!("no error or failure" => "none"),
+        // Another fault may have lost the messages that a stopped node would have missed.
+        FaultStage::Error if holds(is_stop_behind_cut) => "",
         // A lost or delayed request counts as an error only at its deadline.
         FaultStage::Error if fault.present && !fault.has(FaultStage::Activated) => {
             tr!("no error or failure" => "none so far")
@@ -125,6 +127,12 @@ pub(super) fn is_unclear(scene: &Scene, shown: &ShownFault, stage: FaultStage) -
             _ if fault.present && shown.is_blamed_now() && scene.service.failed => false,
             _ => fault.has(FaultStage::Error) || fault.has(FaultStage::Detected),
         }
+}
+
+fn is_stop_behind_cut(scene: &Scene, fault: &FaultRecord) -> bool {
+    let is_active_cut =
+        |it: &FaultRecord| FaultAction::of(it).is_cut() && it.has(FaultStage::Activated);
+    FaultAction::of(fault).is_stop() && scene.faults.iter().any(is_active_cut)
 }
 
 fn is_found_at_once(fault: &FaultRecord) -> bool {

@@ -113,11 +113,12 @@ impl Situation<'_> {
                 && fault.record.has(FaultStage::Detected)
                 && !self.scene.service.failed;
         let has_delayed = !self.scene.service.failed
-            && fault.harms()
+            && fault.record.harms()
             && !relevance.worsens_no_outcome
             && !fault.is_unrelated()
             && !fault.is_setup()
-            && stated.iter().all(|it| !it.harms() && it.reach == Reach::Behaviour);
+            && (stated.iter().all(|it| !it.harms() && it.reach == Reach::Behaviour)
+                || !fault.is_present && !relevance.is_long_over && fault.removes_node());
         has_delayed
             || has_cost && !stated.iter().any(explains_all)
             || may_block && !stated.iter().any(explains_some)

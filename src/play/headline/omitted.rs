@@ -98,11 +98,12 @@ impl Situation<'_> {
         let has_bottleneck = all.iter().any(|it| it.shown.relevance.is_far_behind);
         let is_in_the_way = |it: &&Suspect| {
             let relevance = it.shown.relevance;
-            it.action.is_stop()
-                && it.record.harms()
-                && !self.is_off_path(it)
-                && (it.reach == Reach::SinglePoint
-                    || !has_bottleneck && !relevance.has_window && self.scene.error.is_some())
+            needs_partner && it.action.is_stop() && named.is_caused_by(it)
+                || it.action.is_stop()
+                    && it.record.harms()
+                    && !self.is_off_path(it)
+                    && (it.reach == Reach::SinglePoint
+                        || !has_bottleneck && !relevance.has_window && self.scene.error.is_some())
                 || self.scene.service.total == 1
                     && !relevance.has_window
                     && self.scene.damage.is_none()

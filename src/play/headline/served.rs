@@ -103,9 +103,15 @@ impl ServedCount {
         let has_two_outages = failing > 0
             && isolated > 0
             && failing + isolated == total
+            && clients(scene).enumerate().all(|(index, it)| {
+                log.is_some_and(|log| log.serves_client(index)) == is_isolated(it, scene)
+            })
             && !is_crowd
             && scene.faults.iter().all(|it| !it.present || !it.harms());
+        let newcomers = log.map_or(0, |it| count_newcomers(it, scene));
+        let has_newcomers = newcomers > 0 && served > 0 && served + newcomers == total;
         let text = match (served, waiting) {
+            _ if has_newcomers => tr!("{served} served, {newcomers} yet to ask"),
             (0, 0) if has_two_outages && silence.is_none() => {
                 tr!("Failed earlier: {failing}, cut off: {isolated}")
             }
@@ -135,6 +141,7 @@ impl ServedCount {
         let covers_last_second = is_crowd && waiting == 0 && served > 0;
         let predates_fault = caveat.is_some();
         let is_forecast = has_outcome
+            && !has_newcomers
             && (served > 0 || waiting == 0 || service.failing > 0)
             && !is_stalled
             && silence.is_none()
@@ -303,6 +310,20 @@ fn count_users(run: &dyn Run, scene: &Scene) -> (u32, u32, u32) {
     };
     let open = log.filter(is_stuck).map_or(0, |log| log.waiting(faultline_sim::Time(u64::MAX)));
     (served, waiting.max(open.min(unharmed)), total)
+}
+
+/// Counts the running, connected clients that have never sent a request.
+fn count_newcomers(log: &RequestLog, scene: &Scene) -> u32 {
+    let is_quiet = matches!(log.audience(), Audience::Clients(_, count) if count == clients(scene).count())
+        && scene.service.failing == 0
+        && log.waiting(faultline_sim::Time(u64::MAX)) == 0;
+    let is_new = |(index, node): &(usize, &SceneNode)| {
+        is_quiet
+            && node.condition == Condition::Up
+            && !is_isolated(node, scene)
+            && !log.serves_client(*index)
+    };
+    clients(scene).enumerate().filter(is_new).count() as u32
 }
 
 /// Returns whether a client can exchange no messages with any server.

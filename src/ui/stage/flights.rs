@@ -5,8 +5,8 @@ use std::rc::Rc;
 use yew::prelude::{Html, Properties, classes, component, html};
 
 use faultline_draw::{
-    Amount, Flow, LABEL_FONT_SIZE, Label, Pill, Point, Ring, SingleMessage, Traffic, label_at,
-    label_rect, loss_label_and_fraction, loss_position, message_path, stage_label,
+    Amount, Flow, LABEL_FONT_SIZE, Label, Pill, Point, Ring, SingleMessage, Traffic, arrival_label,
+    label_at, label_rect, loss_label_and_fraction, loss_position, message_path, stage_label,
 };
 use faultline_sim::trace::Cause;
 use faultline_sim::view::Envelope;
@@ -189,7 +189,7 @@ impl TracesProps {
         };
         let Cause::Undelivered { why, .. } = step.cause else {
             let is_shown = !self.is_playing || label.topic != Topic::Routine;
-            return is_shown.then(|| html! { <g>{ self.render_arrow("arrival", message) }{ words(from.towards(to, 0.5), label.text.into()) }</g> });
+            return is_shown.then(|| html! { <g>{ self.render_arrow("arrival", message) }{ words(from.towards(to, 0.5), arrival_label(message, ring, step.time)) }</g> });
         };
         let end = loss_position(&step.cause, ring)?;
         Some(html! {

@@ -213,9 +213,7 @@ impl<'a> Window<'a> {
                 _ if self.silence.is_monitor_late => {
                     (tr!("The monitor lagged").into(), Tone::Doubt)
                 }
-                (Some(end), 0)
-                    if end.since(self.silence.start).us() * 10 <= self.facts.interval.us() * 11 =>
-                {
+                (Some(end), 0) if end.since(self.silence.start) <= self.facts.ordinary_gap => {
                     (tr!("An ordinary gap").into(), Tone::Doubt)
                 }
                 (_, 0) => (tr!("A late heartbeat").into(), Tone::Doubt),

@@ -166,6 +166,10 @@ fn draw_card(sheet: &mut Sheet, facts: &Facts, server: &ServerView, card: Rect) 
         for (index, result) in server.recent_checks.iter().enumerate() {
             let at = checks.cell(index, (server.recent_checks.len(), 1), 0.0).centre();
             match result {
+                // Such a balancer times out on answers that it has not read, which says nothing about the server.
+                Some(false) if facts.is_balancer_behind => {
+                    sheet.sign(at, pitch - 2.0, Sign::Unknown)
+                }
                 Some(is_good) => {
                     sheet.sign(at, pitch - 2.0, if *is_good { Sign::Right } else { Sign::Wrong })
                 }

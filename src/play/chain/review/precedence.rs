@@ -19,6 +19,7 @@ impl Review<'_> {
                 || self.preempts(rival, lead)
                 || self.is_bottleneck(rival, lead)
                 || self.has_taken_over(rival, lead)
+                || self.has_better_evidence(rival, lead)
                 || is_harmless && self.is_origin(rival, lead)
         });
         if let Some(rival) = rival {
@@ -57,6 +58,13 @@ impl Review<'_> {
                     || own.relevance.role.keeps_users_unserved && own.record.has(Activated))
                 && !own.relevance.worsens_no_outcome;
         }
+        let shares = [own, other].map(|it| it.relevance.role.may_keep_users_unserved);
+        if own.relevance.is_far_behind
+            && other.doubtful.contains(&Failure)
+            && shares == [true, false]
+        {
+            return true;
+        }
         // A slowdown or a defect makes users fail now and then, at times that any other fault shifts.
         let recurs = own.record.has(Failure)
             && (own.is_blamed_now() || own.relevance.is_needed)
@@ -88,14 +96,27 @@ impl Review<'_> {
         own == [true; 3] && other == [false; 3] && self.scene.damage.is_none()
     }
 
+    /// Returns whether both have ended, and only `rival` has a confirmed failure, or causes the present error.
+    fn has_better_evidence(&self, rival: &Suspect, lead: &Suspect) -> bool {
+        let (own, other) = (&self.faults[rival.index], &self.faults[lead.index]);
+        !own.record.present
+            && !other.record.present
+            && own.is_blamed_now()
+            && !own.doubtful.contains(&Failure)
+            && (other.doubtful.contains(&Failure)
+                || own.relevance.is_needed
+                    && [own, other].map(|it| it.bearing("error"))
+                        == [Bearing::Cause, Bearing::Separate].map(Some))
+    }
+
     /// Returns whether `lead` is a defect, and the only user fails mostly because `rival` keeps a node from keeping up.
     fn is_bottleneck(&self, rival: &Suspect, lead: &Suspect) -> bool {
         let own = &self.faults[rival.index];
         FaultAction::of(&self.faults[lead.index].record).keyword == "fault"
             && self.scene.service.total == 1
-            && own.is_blamed_now()
             && own.relevance.is_far_behind
-            && own.relevance.is_needed
+            && (own.is_blamed_now() && own.relevance.is_needed
+                || own.is_bystander && own.relevance.has_recent_cost)
     }
 
     /// Returns whether `rival` has done the harm to which `lead` has added nothing.

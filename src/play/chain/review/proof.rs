@@ -22,7 +22,8 @@ impl Review<'_> {
     /// Marks the stages that were reached while another fault was at work, and that may belong to that one.
     pub(super) fn doubt_stages(&mut self, suspect: &Suspect, all: &[Suspect]) {
         let Some(alone) = suspect.alone else { return };
-        let is_heir = self.is_successor(suspect) || self.replaces_another(suspect, all);
+        let is_unproven = self.replaces_another(suspect, all);
+        let is_heir = self.is_successor(suspect) || is_unproven;
         let (scene, fault) = (self.scene, &mut self.faults[suspect.index]);
         let (trial, _) = self.replays.trial(self.session, suspect);
         let ShownFault { record, relevance, timing, .. } = &*fault;
@@ -46,7 +47,8 @@ impl Review<'_> {
                     || !trial.adds_no_harm(suspect.end)
                     || relevance.has_done_damage
                     || (relevance.is_needed || relevance.fails_alone) && record.has(Activated)
-                    || is_heir && (scene.service.failed || trial.first_harm(scene.time).is_some())
+                    || is_heir && scene.service.failed
+                    || is_unproven && trial.first_harm(scene.time).is_some()
             }
             Detected => {
                 let is_like_alone = |(time, _): (Time, _)| {

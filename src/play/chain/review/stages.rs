@@ -285,8 +285,7 @@ pub(super) fn mark_delays(faults: &mut [ShownFault], session: &Session, scene: &
     }
     // A node that has just come back may have missed something.
     for ShownFault { record, relevance, .. } in faults.iter_mut() {
-        relevance.leaves_users_waiting =
-            !record.present && !relevance.is_long_over && scene.faults.len() > 1;
+        relevance.leaves_users_waiting = !record.present && !relevance.is_long_over;
         relevance.may_delay = !record.present
             && !relevance.is_long_over
             && record.has(Masked)

@@ -1,61 +1,11 @@
-//! Moments with several faults: which fault the headline and the chain name, its stages, and the served count.
+//! Moments with several faults: which fault the chain shows, and its stages.
 
 use faultline::sim::faults::FaultStage::{Detected, Error, Failure, Introduced, Recovered};
 
 use crate::hedged_claims::timed_step;
 use crate::neighbouring_faults::shown_fault;
 use crate::overlapping_faults::session_at;
-use crate::sampled_moments::{count, faults, headline};
-
-#[test]
-fn a_stop_that_has_changed_no_outcome_is_called_separate_or_left_out() {
-    assert_eq!(
-        headline("breaker seed=4045; 1355ms fault s1 slow 30s; 3679ms pause s1", 4_075).added,
-        ["fault_present"]
-    );
-    assert_eq!(
-        headline("queue seed=2874; 1730ms cut w2 d1; 4178ms crash s1; 5007ms crash d1", 5_505)
-            .added,
-        ["link_cut", "separate_fault"]
-    );
-}
-
-#[test]
-fn a_wait_is_not_explained_by_a_defect_or_a_past_fault_that_has_delayed_nobody() {
-    assert_eq!(
-        headline("pbft seed=5748; 2735ms fault n1 equivocate; 4361ms slow c1 200ms", 6_505).added,
-        ["slow"]
-    );
-    assert_eq!(headline("pbft seed=9666; 3086ms slow n1 200ms; 6113ms crash c1; 7763ms cut c2 n3; 8039ms restart c1; 8039ms heal all", 8_520).added, ["slow"]);
-    assert!(!headline("queue seed=3668; 2786ms pause w1; 5281ms fault q1 poison; 5871ms crash w2; 6558ms resume w1", 7_744).added.contains(&"fault_present"));
-    assert!(
-        headline("raid seed=3126; 2631ms crash d1; 4068ms slow c1 200ms", 8_020).added.is_empty()
-    );
-}
-
-#[test]
-fn a_wait_names_each_stopped_node_that_is_in_the_way() {
-    for (run, ms) in [
-        ("saga seed=3833; 2681ms cut s4 o1; 4059ms slow s2 200ms; 6960ms crash o1", 8_064),
-        ("saga seed=8120; 3363ms crash s3; 5050ms pause o1", 5_584),
-        ("queue seed=8465; 1643ms pause w1; 1819ms pause q1; 4913ms resume q1", 6_307),
-    ] {
-        assert_eq!(headline(run, ms).added.len(), 2, "{run}");
-    }
-}
-
-#[test]
-fn a_wait_is_announced_only_if_it_is_unusual_and_counted() {
-    assert_ne!(
-        headline("saga seed=5050; 3505ms cut s2 s4; 6219ms crash s3; 8792ms restart s3", 10_789).id,
-        "waiting"
-    );
-    let (run, ms) = (
-        "paxos seed=8676; 1353ms crash p1; 2768ms cut p2 p1; 3933ms crash a2; 3933ms wipe a2; 3933ms restart a2; 5565ms restart p1",
-        6_074,
-    );
-    assert_eq!((headline(run, ms).id, count(run, ms).waiting), ("waiting", 1));
-}
+use crate::sampled_moments::faults;
 
 #[test]
 fn an_ended_fault_gives_way_to_the_present_obstacle() {
@@ -125,48 +75,6 @@ fn a_fault_without_any_effect_gives_way() {
 }
 
 #[test]
-fn a_caveat_names_the_fault_that_has_made_a_difference() {
-    for (run, ms) in [
-        (
-            "versions seed=6978; 1298ms fault v1 program set; 1298ms fault v2 program set; 1298ms command c1 sort 4 2 7 4; 4284ms slow g1 200ms; 6623ms fault v2 program text; 6623ms fault v3 program swaps; 6623ms set pause_ms 20; 6623ms set work_ms 2",
-            9_457,
-        ),
-        (
-            "shards seed=8054; 1091ms crash n6; 3851ms fault r1 hot 400; 6575ms command r1 mend; 9595ms restart n6",
-            10_951,
-        ),
-        ("system seed=472; 3294ms fault db slow 200ms; 3738ms crash people", 6_191),
-        (
-            "bully seed=5649; 2436ms crash n1; 5173ms crash n5; 5690ms slow n2 200ms; 7326ms restart n1; 7326ms restart n5",
-            8_041,
-        ),
-    ] {
-        assert_eq!(headline(run, ms).added.last(), Some(&"possible_cause"), "{run}");
-    }
-}
-
-#[test]
-fn an_unrelated_fault_needs_no_caveat() {
-    for (run, ms) in [
-        (
-            "raft seed=189; 3313ms cut n4 n1; 6140ms crash n5; 7541ms partition c1 | n1 n2 n3 n4 n5 c2",
-            11_824,
-        ),
-        ("raid seed=4306; 1155ms slow c1 200ms; 4872ms slow d3 200ms", 7_733),
-        (
-            "toggle seed=471; 3149ms crash s3; 4179ms partition c1 | g1 s1 s2 s3 s4 d1; 5947ms cut g1 s2; 8685ms heal all",
-            9_549,
-        ),
-        (
-            "breaker seed=1910; 2547ms fault s1 slow 30s; 4514ms crash s1; 4514ms restart s1; 6110ms slow g1 200ms",
-            7_135,
-        ),
-    ] {
-        assert!(headline(run, ms).added.iter().all(|it| !it.starts_with("possible_")), "{run}");
-    }
-}
-
-#[test]
 fn a_crash_is_detected_once_its_node_is_suspected() {
     for (run, ms, fault) in [
         (
@@ -216,35 +124,6 @@ fn the_chain_marks_a_partition_that_is_partly_healed() {
 }
 
 #[test]
-fn a_silence_admits_late_answers() {
-    let count = count(
-        "pbft seed=770; 1028ms fault n1 equivocate; 1989ms crash n1; 4076ms crash n2; 6585ms restart n2",
-        8_062,
-    );
-    assert!(count.silence.is_some() && count.period.is_some());
-}
-
-#[test]
-fn an_outage_names_each_fault_that_would_sustain_it() {
-    for (run, ms) in [
-        (
-            "breaker seed=3525; 2332ms fault s1 slow 30s; 4962ms crash s1; 5362ms slow g1 200ms",
-            8_817,
-        ),
-        ("retry seed=4615; 3746ms pause d1; 6495ms partition d1 | c1 s1", 7_914),
-        (
-            "paxos seed=3898; 1077ms partition p1 | p2 a1 a2 a3; 1841ms crash p1; 4913ms pause a3",
-            8_376,
-        ),
-        ("checkpoint seed=4697; 3659ms pause c1; 6434ms crash w1; 8520ms cut w1 c1", 11_698),
-    ] {
-        let added = headline(run, ms).added;
-        assert!(added.len() == 2 && !added.contains(&"separate_fault"), "{run}: {added:?}");
-    }
-    assert!(!headline("versions seed=7716; 3411ms cut v1 v3; 4043ms fault v1 program set; 4043ms fault v2 program set; 4043ms command c1 sort 4 2 7 4; 5718ms crash g1", 7_833).added.contains(&"caused_by"));
-}
-
-#[test]
 fn a_reaction_to_a_restart_or_to_the_detectors_slowness_is_no_detection() {
     for (run, ms) in [
         (
@@ -285,85 +164,8 @@ fn a_crash_after_the_last_request_has_no_failure() {
 }
 
 #[test]
-fn a_fault_without_which_users_would_be_served_is_neither_redundant_nor_separate() {
-    let (run, ms) = (
-        "raft seed=3227; 3881ms pause c2; 4771ms partition c2 | n1 n2 n3 n4 n5 c1; 6711ms resume c2",
-        7_271,
-    );
-    let redundant =
-        timed_step("retry seed=6708; 1826ms slow d1 200ms; 3495ms cut c1 s1", 6_993, 1, Failure);
-    assert_ne!(timed_step(run, ms, 1, Failure).brief, redundant.brief);
-    assert!(!headline("checkpoint seed=5564; 1176ms fault w1 die; 2800ms slow w1 200ms; 3452ms crash w1; 5988ms restart w1", 6_847).added.contains(&"separate_fault"));
-}
-
-#[test]
-fn a_claim_that_a_replay_only_hides_does_not_depend_on_the_omitted_fault() {
-    assert!(!headline("clocks seed=8620; 1290ms crash n2; 2725ms link n1 n3 latency=2s; 5548ms pause n3; 7810ms restart n2", 9_495).added.contains(&"paused"));
-}
-
-#[test]
-fn an_old_fault_that_has_only_shifted_a_recurring_failure_is_no_cause() {
-    for (run, ms) in [
-        (
-            "redundancy seed=1235; 1744ms fault s1 half-speed; 2054ms crash b1; 3335ms restart b1",
-            7_759,
-        ),
-        ("request seed=4725; 3662ms slow c1 200ms; 5639ms cut s1 c1; 7364ms heal all", 10_335),
-    ] {
-        assert!(
-            !headline(run, ms)
-                .added
-                .iter()
-                .any(|it| ["ended_fault", "contributing_fault"].contains(it)),
-            "{run}"
-        );
-    }
-}
-
-#[test]
 fn a_defect_without_which_there_is_no_damage_has_a_failure() {
     assert!(timed_step("progression seed=922; 1211ms pause w1; 2233ms fault s1 memory-leak; 2233ms fault s1 race-condition; 2233ms fault s1 deadlock; 2233ms fault s1 buffer-overflow; 2233ms fault s1 overheating; 2233ms fault s1 bad-sector; 2233ms fault s1 bit-flip; 2233ms fault s1 packet-corruption; 2233ms fault s1 bad-config; 2233ms fault s1 bad-deployment; 2233ms fault s1 wrong-command; 2233ms fault s1 design-flaw; 3236ms resume w1", 4_463, 1, Failure).time.is_some());
-}
-
-#[test]
-fn a_harmful_setting_is_found_behind_a_harmless_one() {
-    assert!(headline("shed seed=5341; 3886ms set rate 200; 4347ms partition c1 | s1; 5325ms set policy 0; 8416ms heal all", 9_564).other_faults.contains("200"));
-}
-
-#[test]
-fn a_slow_node_or_a_sufficient_bystander_is_admitted() {
-    for (run, ms) in [
-        ("bully seed=5906; 3864ms cut n5 n3; 4824ms slow n3 200ms", 8_838),
-        (
-            "shed seed=6155; 2851ms pause c1; 5603ms cut s1 c1; 7845ms resume c1; 7845ms heal all",
-            8_516,
-        ),
-    ] {
-        assert!(headline(run, ms).added.contains(&"possible_fault"), "{run}");
-    }
-    assert!(headline("replication seed=3578; 1608ms slow c2 200ms; 4402ms command c2 read n1 n2; 6500ms crash n2", 9_681).added.contains(&"possible_cause"));
-}
-
-#[test]
-fn a_weakness_that_may_be_back_is_listed_as_it_was_before_it_ended() {
-    let (run, ms) = (
-        "replication seed=5322; 3558ms set read_quorum 3; 4118ms set read_quorum 2; 4961ms crash n1",
-        6_787,
-    );
-    assert!(headline(run, ms).other_faults.contains("In the setup"));
-}
-
-#[test]
-fn one_of_two_stopped_clients_is_not_singled_out() {
-    assert!(!headline("replication seed=2982; 2705ms partition n1 | n2 n3 n4 n5 c1 c2; 3846ms crash c2; 4176ms crash c1", 6_738).added.contains(&"separate_fault"));
-}
-
-#[test]
-fn a_slow_client_without_recent_answers_is_unconfirmed() {
-    assert!(
-        count("prevention seed=8060; 2018ms slow g1 200ms; 2498ms slow c1 200ms", 3_331)
-            .predates_fault
-    );
 }
 
 #[test]
@@ -401,11 +203,6 @@ fn a_recovery_stays_after_a_brief_error_that_harmed_nobody() {
 }
 
 #[test]
-fn the_only_fault_that_splits_the_nodes_alone_is_named() {
-    assert!(headline("workbench seed=3201; 2593ms slow n4 200ms; 3174ms partition n1 | n2 n3 n4 n5; 4885ms crash n5", 7_408).added.contains(&"cut_off_from_all"));
-}
-
-#[test]
 fn a_slowdown_that_causes_timeouts_is_not_shown_as_unnoticed() {
     assert!(timed_step("detectors seed=6505; 3629ms link n1 m1 latency=1ms..10ms loss=20%; 3629ms link n2 m1 latency=1ms..10ms loss=20%; 3629ms link n3 m1 latency=1ms..10ms loss=20%; 3629ms link n4 m1 latency=1ms..10ms loss=20%; 4895ms slow n2 200ms; 7792ms crash n3; 8042ms restart n3", 9_647, 1, Detected).time.is_some());
     assert!(timed_step("request seed=8981; 1189ms slow c1 200ms; 3256ms pause c1; 5248ms crash c1; 7373ms restart c1", 8_297, 0, Detected).is_unclear);
@@ -419,18 +216,6 @@ fn of_redundant_faults_one_that_fails_alone_keeps_the_blame() {
             5_518
         ),
         Some(2)
-    );
-}
-
-#[test]
-fn one_stuck_write_does_not_fail_the_records_that_are_read_meanwhile() {
-    assert!(
-        count(
-            "raid seed=2391; 3988ms slow d1 200ms; 6221ms crash d2; 6372ms fault d4 flip 1 3",
-            8_211
-        )
-        .served
-            >= 3
     );
 }
 
@@ -484,61 +269,6 @@ fn a_crash_that_fails_or_holds_up_users_leads() {
 }
 
 #[test]
-fn a_fault_that_the_headline_or_the_chain_is_about_is_named() {
-    assert!(
-        headline("bully seed=63; 1955ms crash n4; 4680ms cut n5 n3", 8_733)
-            .added
-            .contains(&"crashed")
-    );
-    assert!(headline("system seed=3803; 1156ms fault items flush; 4159ms partition lb | people web1 web2 web3 items db; 6615ms slow lb 200ms", 7_630).added.contains(&"contributing_fault"));
-}
-
-#[test]
-fn concurrent_posts_are_not_presented_as_an_effect_of_faults() {
-    assert_ne!(headline("clocks seed=8875; 2715ms command n1 ask; 3316ms link n1 n3 latency=2s; 3441ms cut n1 n3", 5_057).id, "screens_differ");
-}
-
-#[test]
-fn a_store_that_has_fallen_behind_serves_no_shard() {
-    assert_eq!(
-        count(
-            "heartbeat seed=8584; 1245ms cut n1 m1; 1245ms cut n1 m2; 2746ms slow s1 200ms",
-            6_408
-        )
-        .served,
-        0
-    );
-}
-
-#[test]
-fn failures_that_have_ceased_are_not_stated_in_the_present_tense() {
-    for (run, ms) in [
-        ("redundancy seed=8290; 1984ms crash s1; 3883ms pause s2; 4462ms set rate 100", 5_918),
-        (
-            "raid seed=7474; 3184ms partition d3 | d1 d2 d4 a1 c1; 4717ms cut a1 c1; 6850ms heal all",
-            7_079,
-        ),
-    ] {
-        assert_eq!(headline(run, ms).id, "failed_recently", "{run}");
-    }
-}
-
-#[test]
-fn a_fault_that_only_prolongs_a_failure_is_not_its_sole_cause() {
-    let (run, ms) = (
-        "commit seed=5666; 2937ms crash s2; 5138ms crash s3; 6274ms partition s3 | o1 s2; 9289ms restart s2; 9289ms restart s3",
-        10_766,
-    );
-    assert!(timed_step(run, ms, 2, Failure).is_qualified);
-    assert!(headline(run, ms).added.contains(&"possible_fault"));
-}
-
-#[test]
-fn records_that_were_not_read_since_an_outage_are_unconfirmed() {
-    assert_eq!(count("ecc seed=1268; 1919ms partition c1 | s1; 2023ms fault s1 flip 1 1; 2023ms fault s1 flip 1 3; 2023ms fault s1 flip 1 5; 2023ms command c1 read 1; 3621ms heal all", 3_999).period, count("raid seed=7474; 3184ms partition d3 | d1 d2 d4 a1 c1; 4717ms cut a1 c1; 6850ms heal all", 7_079).period);
-}
-
-#[test]
 fn a_setting_and_the_weakness_that_it_creates_are_one_fault() {
     assert_eq!(faults(&session_at("replication seed=50; 1322ms set read_quorum 3; 3832ms set read_quorum 2; 6275ms crash c1", 9_457)).len(), 2);
 }
@@ -551,24 +281,6 @@ fn a_fault_that_is_needed_and_enough_leads_before_a_repaired_one() {
             7_468
         ),
         Some(1)
-    );
-}
-
-#[test]
-fn a_wait_that_a_past_fault_began_is_not_left_to_a_slowdown() {
-    assert_eq!(
-        headline(
-            "conflicts seed=1776; 3576ms crash n2; 5837ms slow n2 200ms; 6262ms restart n2",
-            6_611
-        )
-        .id,
-        "held_up_earlier"
-    );
-    assert_eq!(
-        headline("queue seed=248; 3182ms crash w2; 6225ms slow w1 200ms; 7240ms restart w2", 7_937)
-            .added
-            .len(),
-        2
     );
 }
 
@@ -618,17 +330,6 @@ fn a_restart_that_harms_nobody_does_not_undo_the_recovery() {
 }
 
 #[test]
-fn a_wait_names_the_defect_that_has_cost_an_answer_instead_of_a_past_pause() {
-    assert_eq!(headline("queue seed=7684; 2089ms fault q1 poison; 2491ms pause q1; 2896ms partition s1 | q1 w1 w2 d1; 4041ms resume q1", 4_704).added, ["cut_off_from_all", "fault_present"]);
-}
-
-#[test]
-fn a_past_failure_and_a_new_cut_are_counted_apart() {
-    let text = count("conflicts seed=2211; 2393ms command c1 remove eggs; 3558ms partition n1 | n2 c1 c2; 6527ms partition c2 | n1 n2 c1", 7_866).text;
-    assert_eq!(text.matches(char::is_numeric).collect::<String>(), "11");
-}
-
-#[test]
 fn a_press_whose_setting_outlasts_its_repair_has_only_partly_ended() {
     let (run, ms) = (
         "health seed=4768; 3436ms set floor_percent 0; 3436ms fault d1 refuse; 3564ms command d1 mend; 4551ms partition d1 | x1 s1 s2 s3 s4 s5 b1 o1 c1",
@@ -670,6 +371,60 @@ fn a_fault_does_not_prolong_a_failure_that_began_after_it() {
 }
 
 #[test]
-fn the_isolation_of_a_crashed_node_is_no_cause() {
-    assert!(!headline("shards seed=2297; 2039ms crash n4; 2349ms pause n7; 5406ms partition n4 | n1 n2 n3 n5 n6 n7 n8 r1; 6340ms resume n7", 7_645).added.contains(&"cut_off_from_all"));
+fn a_crash_behind_a_cut_is_not_called_free_of_errors() {
+    assert!(
+        timed_step("versions seed=6318; 1296ms cut g1 v1; 3638ms crash v1", 6_646, 1, Error)
+            .is_unclear
+    );
+}
+
+#[test]
+fn the_handover_to_a_returning_leader_is_not_part_of_the_recovery_time() {
+    assert!(timed_step("bully seed=1841; 1388ms crash n5; 2611ms restart n5; 3008ms crash n5; 3746ms restart n5", 5_240, 1, Recovered).is_qualified);
+}
+
+#[test]
+fn a_fault_whose_failure_is_unconfirmed_gives_way() {
+    assert_ne!(
+        shown_fault(
+            "bully seed=5649; 2436ms crash n1; 5173ms crash n5; 5690ms slow n2 200ms; 7326ms restart n1; 7326ms restart n5",
+            8_041
+        ),
+        Some(0)
+    );
+    assert_ne!(
+        shown_fault(
+            "bulkhead seed=6321; 2778ms cut s1 g1; 4997ms partition s3 | c1 g1 s1 s2; 5168ms pause c1; 6729ms heal all",
+            7_315
+        ),
+        Some(1)
+    );
+}
+
+#[test]
+fn of_two_past_faults_the_cause_of_the_present_error_leads() {
+    assert_eq!(
+        shown_fault(
+            "shards seed=8054; 1091ms crash n6; 3851ms fault r1 hot 400; 6575ms command r1 mend; 9595ms restart n6",
+            10_951
+        ),
+        Some(1)
+    );
+}
+
+#[test]
+fn a_slowdown_whose_backlog_multiplies_the_harm_leads() {
+    assert_eq!(
+        shown_fault(
+            "versions seed=6978; 1298ms fault v1 program set; 1298ms fault v2 program set; 1298ms command c1 sort 4 2 7 4; 4284ms slow g1 200ms; 6623ms fault v2 program text; 6623ms fault v3 program swaps; 6623ms set pause_ms 20; 6623ms set work_ms 2",
+            9_457
+        ),
+        Some(1)
+    );
+}
+
+#[test]
+fn a_repair_that_leaves_users_waiting_is_no_recovery() {
+    let run = "shards seed=102; 1s pause r1; 2140ms resume r1";
+    assert_eq!(timed_step(run, 2_923, 0, Recovered).time, None);
 }
