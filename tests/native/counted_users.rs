@@ -72,3 +72,17 @@ fn a_client_that_has_never_asked_is_counted_apart() {
     let count = count("conflicts seed=1; 1s slow n1 200ms; 1200ms cut c1 c2", 1_900);
     assert_eq!(count.text.matches(char::is_numeric).collect::<String>(), "11");
 }
+
+#[test]
+fn the_first_request_after_an_error_counts_as_waiting() {
+    assert_eq!(
+        count("pbft seed=5902; 1096ms slow n4 200ms; 3885ms crash n1; 5897ms restart n1", 6_451)
+            .waiting,
+        1
+    );
+}
+
+#[test]
+fn records_count_as_served_only_once_they_are_read_again() {
+    assert_eq!(count("raid seed=7474; 3184ms partition d3 | d1 d2 d4 a1 c1; 4717ms cut a1 c1; 6850ms heal all", 7_079).served, 3);
+}

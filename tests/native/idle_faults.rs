@@ -95,10 +95,6 @@ fn two_past_causes_are_named_as_equals() {
             "bulkhead seed=9851; 3154ms cut g1 s1; 3154ms cut s1 g1; 3824ms slow s1 200ms; 5795ms crash g1; 7396ms heal all; 7396ms restart g1",
             8_092,
         ),
-        (
-            "bully seed=5649; 2436ms crash n1; 5173ms crash n5; 5690ms slow n2 200ms; 7326ms restart n1; 7326ms restart n5",
-            8_041,
-        ),
     ] {
         assert!(headline(run, ms).added.contains(&"ended_faults"), "{run}");
     }

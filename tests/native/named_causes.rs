@@ -54,10 +54,6 @@ fn a_caveat_names_the_fault_that_has_made_a_difference() {
             10_951,
         ),
         ("system seed=472; 3294ms fault db slow 200ms; 3738ms crash people", 6_191),
-        (
-            "bully seed=5649; 2436ms crash n1; 5173ms crash n5; 5690ms slow n2 200ms; 7326ms restart n1; 7326ms restart n5",
-            8_041,
-        ),
     ] {
         assert_eq!(headline(run, ms).added.last(), Some(&"possible_cause"), "{run}");
     }
@@ -257,4 +253,48 @@ fn a_liar_that_is_tolerated_alone_is_named_with_the_crash_that_it_needs() {
     );
     assert_eq!(headline(run, ms).added, ["crashed"]);
     assert!(timed_step(run, ms, 2, Failure).is_qualified);
+}
+
+#[test]
+fn a_lagging_node_is_named_instead_of_a_restart_that_changed_nothing() {
+    assert!(headline("bully seed=5649; 2436ms crash n1; 5173ms crash n5; 5690ms slow n2 200ms; 7326ms restart n1; 7326ms restart n5", 8_041).added.contains(&"slow"));
+}
+
+#[test]
+fn a_veto_is_named_even_if_it_is_lost() {
+    assert_eq!(
+        headline("commit seed=5379; 1301ms fault s3 refuse; 1828ms cut s3 o1", 4_461).id,
+        "veto_unheard"
+    );
+}
+
+#[test]
+fn the_isolation_of_the_node_that_a_headline_is_about_is_named() {
+    assert!(
+        headline("workbench seed=9156; 3878ms crash n5; 4236ms partition n3 | n1 n2 n4 n5", 5_574)
+            .added
+            .contains(&"cut_off_from_all")
+    );
+}
+
+#[test]
+fn a_failure_beside_the_one_that_the_lab_describes_is_named_as_separate() {
+    assert_eq!(
+        headline("commit seed=8131; 2460ms fault s3 refuse; 3401ms pause s3", 5_962).added,
+        ["separate_fault"]
+    );
+}
+
+#[test]
+fn crashes_that_were_overcome_are_not_named_beside_the_cause() {
+    assert_eq!(headline("workbench seed=9055; 3709ms crash n5; 5114ms partition n3 | n1 n2 n4 n5; 5689ms crash n2", 7_618).added, ["some_not_served", "cut_off_from_all"]);
+}
+
+#[test]
+fn lost_disks_are_not_named_if_a_slow_client_gets_nothing_in_time() {
+    assert!(
+        !headline("raid seed=5231; 1723ms crash d1; 4493ms crash d2; 6623ms slow c1 200ms", 9_889)
+            .added
+            .contains(&"crashed")
+    );
 }

@@ -12,12 +12,11 @@ fn a_check_that_a_lagging_balancer_timed_out_is_marked_as_unknown() {
     let drawn = Drawn::after(
         "lab health seed=8392; 2429ms cut s2 d1; 3289ms slow b1 200ms; 4386ms slow s4 200ms; 7139ms stop",
     );
-    assert!(
-        drawn
-            .marks()
-            .iter()
-            .any(|it| matches!(it.ink, MarkShape::Sign { sign: Sign::Unknown, .. }))
-    );
+    let signs = drawn
+        .marks()
+        .iter()
+        .filter(|it| matches!(it.ink, MarkShape::Sign { sign: Sign::Unknown, .. }));
+    assert_eq!(signs.count(), 1, "the failed checks of server 2 are real");
 }
 
 #[test]
@@ -35,4 +34,20 @@ fn the_arrow_of_a_message_that_has_waited_has_its_age() {
     let oldest = &scene.messages[0].message;
     let label = |time| faultline_draw::arrival_label(oldest, &ring, time);
     assert!(label(scene.time).len() > label(oldest.sent_at).len());
+}
+
+#[test]
+fn a_trace_with_a_broken_axis_has_its_age_at_a_slow_monitor() {
+    assert!(says(
+        "lab heartbeat seed=2865; 2723ms crash n2; 5171ms partition m1 | n1 n2 n3 m2 s1 r1; 6360ms slow m1 200ms; 7942ms stop",
+        "5.3 s"
+    ));
+}
+
+#[test]
+fn a_replica_is_not_behind_if_only_a_liar_is_ahead() {
+    assert!(!says(
+        "lab pbft seed=6015; 3849ms fault n4 wrong-digest; 6049ms crash n1; 7798ms slow n1 200ms; 10973ms stop",
+        "behind"
+    ));
 }

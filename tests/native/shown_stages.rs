@@ -428,3 +428,34 @@ fn a_repair_that_leaves_users_waiting_is_no_recovery() {
     let run = "shards seed=102; 1s pause r1; 2140ms resume r1";
     assert_eq!(timed_step(run, 2_923, 0, Recovered).time, None);
 }
+
+#[test]
+fn a_failure_that_another_fault_began_is_qualified() {
+    assert!(
+        timed_step("commit seed=5379; 1301ms fault s3 refuse; 1828ms cut s3 o1", 4_461, 1, Failure)
+            .is_qualified
+    );
+    assert!(
+        timed_step(
+            "breaker seed=8282; 2482ms fault s1 slow 30s; 5568ms crash s1; 6452ms pause c1",
+            10_001,
+            1,
+            Failure
+        )
+        .is_qualified
+    );
+}
+
+#[test]
+fn a_crash_that_ends_the_service_leads_before_an_overload() {
+    assert_eq!(shown_fault("shed seed=4068; 1765ms set rate 200; 2637ms crash s1", 3_645), Some(1));
+}
+
+#[test]
+fn the_timeout_of_a_poison_order_does_not_detect_a_later_pause() {
+    assert_eq!(
+        timed_step("queue seed=4968; 3099ms fault q1 poison; 5784ms pause w1", 7_924, 1, Detected)
+            .time,
+        None
+    );
+}

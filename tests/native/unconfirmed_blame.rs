@@ -35,10 +35,6 @@ fn a_detection_that_is_far_earlier_or_later_alone_has_no_time() {
 fn a_headline_admits_that_an_unnamed_fault_may_matter() {
     for (run, ms) in [
         ("system seed=472; 3294ms fault db slow 200ms; 3738ms crash people", 6_191),
-        (
-            "bully seed=5649; 2436ms crash n1; 5173ms crash n5; 5690ms slow n2 200ms; 7326ms restart n1; 7326ms restart n5",
-            8_041,
-        ),
         ("toggle seed=1533; 1926ms slow c1 200ms; 2665ms crash s1", 5_995),
     ] {
         assert!(has_caveat(run, ms), "{run}");

@@ -70,6 +70,8 @@ fn ending(transfer: &Transfer, world: &World<Node>) -> Option<Claim> {
         {
             if transfer.is_abandoned {
                 claim!(aborted_after_crash)
+            } else if let Some(bank) = objector.filter(|_| transfer.is_vote_failed) {
+                claim!(veto_unheard, bank = BANKS[bank])
             } else {
                 return transfer.is_vote_failed.then(|| claim!(aborted));
             }

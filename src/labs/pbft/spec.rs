@@ -456,10 +456,11 @@ impl PbftSpec {
     /// Returns whether a replica lacks a request whose proposal or votes cannot reach it, or are no longer coming.
     pub(super) fn is_stranded(&self, node: NodeId, replica: &Replica, world: &World<Node>) -> bool {
         let heard = world.roster().all('n').iter().filter(|it| !world.is_cut(**it, node));
-        live_replicas(world).any(|(_, it)| it.state.last_executed > replica.state.last_executed)
-            && (heard.count() < world.config().quorum()
-                || world.is_prompt(node) && world.flights().all(|(it, _)| it.to.letter() == 'c')
-                || world.is_cut(world.config().primary(self.latest_view), node))
+        live_replicas(world).any(|(_, it)| {
+            !it.lies.is_liar() && it.state.last_executed > replica.state.last_executed
+        }) && (heard.count() < world.config().quorum()
+            || world.is_prompt(node) && world.flights().all(|(it, _)| it.to.letter() == 'c')
+            || world.is_cut(world.config().primary(self.latest_view), node))
     }
 
     /// Returns whether a replica still asks for a view that has already begun.

@@ -133,7 +133,13 @@ impl Queue {
     fn expire(&mut self, index: usize, lease: Lease, cx: &mut Cx<'_, Node>) {
         let letter = self.store.entries[index].letter;
         self.resume_request(letter, cx);
-        cx.time_out(lease.worker, lease.duration);
+        // The timeout of a silent worker says nothing about the order, and that of a poison order that was given up
+        // says nothing about the worker.
+        let asked_at = self.asked_at[usize::from(lease.worker.number()) - 1];
+        let has_moved_on = asked_at + lease.duration > lease.until + cx.config().work;
+        if !has_moved_on || self.store.poison_fault(letter.order).is_none() {
+            cx.time_out(lease.worker, lease.duration);
+        }
         if (1..=letter.deliveries).contains(&cx.config().deliveries) {
             fire!(cx, SetAside, order = letter.order, limit = cx.config().deliveries);
             self.store.entries.remove(index);
@@ -146,9 +152,7 @@ impl Queue {
         } else {
             fire!(cx, Reveal, order = letter.order, worker = lease.worker);
             self.store.entries[index].lease = None;
-            // The timeout of a silent worker says nothing about the order.
-            let asked_at = self.asked_at[usize::from(lease.worker.number()) - 1];
-            let has_moved_on = asked_at + lease.duration > lease.until + cx.config().work;
+
             let note = tr!("order {order} is not acknowledged in time", order = letter.order);
             match self.store.poison_fault(letter.order) {
                 Some(step) if has_moved_on => cx.detect_fault(Some(step), note),

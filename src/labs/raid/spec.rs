@@ -66,6 +66,7 @@ pub struct RaidSpec {
     last_served_at: Option<Time>,
     /// For each record, whether it was served last time and no request for it is delayed.
     is_served: Vec<bool>,
+    is_failing: bool,
 }
 
 impl Spec<Node> for RaidSpec {
@@ -78,6 +79,7 @@ impl Spec<Node> for RaidSpec {
             request_started_at: None,
             last_latency: None,
             last_served_at: None,
+            is_failing: false,
             is_served: vec![false; world.config().record_count().into()],
             is_unconfirmed: vec![false; world.config().record_count().into()],
         }
@@ -147,6 +149,7 @@ impl Spec<Node> for RaidSpec {
     fn record(&mut self, world: &World<Node>, log: &mut RequestLog) {
         self.expected_values.record(world, client(world), log);
         self.last_served_at = log.last_served_at();
+        self.is_failing = log.service().failed;
         if world.last().node == Some(CLIENT)
             && log.service().failing as usize == self.is_unconfirmed.len()
         {
@@ -242,7 +245,7 @@ impl Spec<Node> for RaidSpec {
         match name {
             "outdated-answers" => Some(self.is_unconfirmed.contains(&true).into()),
             "reachable-users" if is_starved(world, self.last_served_at) => Some(0_u64.into()),
-            "reachable-users" if let Some(count) = self.served_beside_missing(world) => {
+            "reachable-users" if let Some(count) = self.confirmed_records(world) => {
                 Some(count.into())
             }
             _ => headlines::fact(name, arguments, world),
@@ -299,8 +302,8 @@ impl Spec<Node> for RaidSpec {
 }
 
 impl RaidSpec {
-    /// Counts the records that are both readable and served, if any record is unreadable.
-    fn served_beside_missing(&self, world: &World<Node>) -> Option<usize> {
+    /// Counts the served records, if some are missing or an outage has not ended for all of them.
+    fn confirmed_records(&self, world: &World<Node>) -> Option<usize> {
         let health = stored_health(world)?;
         let blocks: Vec<Block> = (0..world.config().stripes)
             .flat_map(|it| StripeFacts::new(&health, it).blocks)
@@ -309,7 +312,8 @@ impl RaidSpec {
             .iter()
             .zip(&self.is_served)
             .filter(|(block, is_served)| **is_served && **block != Block::Missing);
-        blocks.contains(&Block::Missing).then(|| served.count())
+        (blocks.contains(&Block::Missing) || self.is_failing && self.is_unconfirmed.contains(&true))
+            .then(|| served.count())
     }
 
     fn observe_array(&mut self, world: &World<Node>) -> Result<(), Broken> {

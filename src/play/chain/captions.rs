@@ -106,6 +106,9 @@ pub(super) fn captions(
                     true if scene.is_some_and(|it| began_during_failure(&fault.record, it)) => {
                         tr!("prolonged by it")
                     }
+                    true if fault.timing.alone_at(cell.stage) > Some(entry.time) => {
+                        tr!("one of several causes")
+                    }
                     true => "",
                     false => tr!("also without it"),
                 }
@@ -146,6 +149,13 @@ pub(super) fn captions(
                         || FaultAction::of(&fault.record).keyword == "slow") =>
             {
                 tr!("with another fault")
+            }
+            FaultStage::Failure
+                if !fault.relevance.is_needed
+                    && scene.is_some_and(|it| inherits_failure(it, &fault.record)) =>
+            {
+                // Translators: follows "Failure", if users were failing already when the fault was injected.
+                tr!("continued by it")
             }
             // Translators: follows "Detected", if the fault had been repaired by then.
             _ if fault.is_found_too_late(entry) => tr!("only its effects"),
@@ -279,6 +289,14 @@ fn is_joint(scene: &Scene, fault: &ShownFault, failure: &HistoryEntry) -> bool {
             && (fault.relevance.is_overcome_alone || since > start)
     };
     needs_partner(fault) && scene.faults.iter().any(is_partner)
+}
+
+/// Returns whether a fault has replaced one whose failure was still going on.
+fn inherits_failure(scene: &Scene, fault: &FaultRecord) -> bool {
+    let is_replaced =
+        |it: &FaultRecord| it.id < fault.id && it.ended == Some(fault.introduced().time);
+    began_during_failure(fault, scene)
+        && scene.faults.iter().any(|it| is_replaced(it) && it.has(FaultStage::Failure))
 }
 
 /// Returns whether a fault that is harmless alone has only added to a failure that is over now.

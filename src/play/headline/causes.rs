@@ -61,7 +61,9 @@ impl Named<'_> {
 
     /// Returns whether the words name a fault. If its node has faults of several kinds, the condition tells which.
     pub fn covers(&self, fault: &Suspect, all: &[Suspect]) -> bool {
-        let is_kind_named = fault.action.is_stop() || self.names_kind(fault);
+        let is_separate = fault.is_lead
+            && self.entry.is_some_and(|it| fault.shown.bearing(it.id) == Some(Bearing::Separate));
+        let is_kind_named = fault.action.is_stop() && !is_separate || self.names_kind(fault);
         let has_rival = |node: &NodeId| {
             let mut rivals = all
                 .iter()

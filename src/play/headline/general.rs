@@ -249,7 +249,8 @@ impl Situation<'_> {
                 || it.record.stage() == FaultStage::Recovered
                     && !it.shown.relevance.role.keeps_users_unserved
         };
-        if self.shows_waiting() && !faults.iter().all(is_overcome) {
+        let serves_none = self.count.as_ref().is_some_and(|it| it.served == 0 && it.total > 0);
+        if (self.shows_waiting() || serves_none) && !faults.iter().all(is_overcome) {
             faults.retain(|it| !is_overcome(it));
         }
         let is_unused = |fault: &Suspect| {

@@ -334,7 +334,7 @@ impl<'a> Composer<'a> {
                 required.iter().chain(optional).take(headline.added.len()).collect();
             let is_harmful = self.situation.scene.service.failed || entry.id == "waiting";
             let omitted = (is_harmful && is_open)
-                .then(|| self.situation.omitted_cause(&named, &added))
+                .then(|| self.situation.omitted_cause(first, &named, &added))
                 .flatten();
             if let Some(longer) =
                 omitted.as_ref().and_then(|it| self.extended(&headline, it, EXTENDED_LENGTH_MAX))

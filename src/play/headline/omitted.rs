@@ -13,7 +13,7 @@ use crate::chain::Bearing;
 
 impl Situation<'_> {
     /// Names a fault that keeps users unserved, and is neither `named` by the lab's words nor in the `added` sentences.
-    pub fn omitted_cause(&self, named: &Named, added: &[&Claim]) -> Option<Claim> {
+    pub fn omitted_cause(&self, first: &Claim, named: &Named, added: &[&Claim]) -> Option<Claim> {
         let all = self.suspects();
         let is_blocked = all.iter().any(|it| self.blocks_everybody(it));
         // The outage would continue after the node resumes.
@@ -88,7 +88,7 @@ impl Situation<'_> {
                     && !named.depends_on(cause)
                     && !self.has_crowd() =>
                 {
-                    None
+                    (cause.is_lead && cause.is_present).then(|| cause.claim("separate_fault"))
                 }
                 _ => Some(cause.claim("contributing_fault")),
             };
@@ -146,6 +146,16 @@ impl Situation<'_> {
                         && (it.reach == Reach::SinglePoint
                             || relevance.is_far_behind && !it.record.has(FaultStage::Error)))
         };
+        let isolates_subject = |it: &Suspect| {
+            let mut subjects = first.arguments.iter().flat_map(|it| it.1.nodes());
+            it.is_present
+                && it.is_active()
+                && !is_named(it)
+                && it.shown.bearing(first.id) != Some(Bearing::Separate)
+                && subjects.any(|node| {
+                    self.is_up(*node) && it.action.isolated_node(self.scene) == Some(*node)
+                })
+        };
         unnamed
             .find(|it| {
                 it.is_present
@@ -155,7 +165,7 @@ impl Situation<'_> {
                         prolongs_wait(it)
                     }
             })
-            .or_else(|| all.iter().find(is_second_barrier))
+            .or_else(|| all.iter().find(|it| is_second_barrier(it) || isolates_subject(it)))
             .and_then(describe)
     }
 

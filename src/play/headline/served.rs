@@ -335,6 +335,9 @@ fn is_isolated(client: &SceneNode, scene: &Scene) -> bool {
 /// Counts the users whom a fault delays. Only the requests that have ended are judged, so the service looks perfect
 /// until the first deadline passes.
 fn held_up(log: &RequestLog, scene: &Scene) -> u32 {
+    let is_untested = |it: &FaultRecord| {
+        !it.present && it.harms() && log.last_served_at() < Some(it.introduced().time)
+    };
     match log.audience() {
         // Hardly any time passes in a manual network, so every open request counts.
         _ if scene.is_network_manual() => log.waiting(faultline_sim::Time(u64::MAX)),
@@ -342,7 +345,9 @@ fn held_up(log: &RequestLog, scene: &Scene) -> u32 {
             log.crowd_waiting(scene.time, scene.service.failed, scene.error.is_some())
         }
         Audience::Clients(..) | Audience::Items(..)
-            if scene.error.is_some() || log.held_up(scene.time, false) > 0 =>
+            if scene.error.is_some()
+                || log.held_up(scene.time, false) > 0
+                || scene.faults.iter().any(is_untested) =>
         {
             log.delayed_clients(scene.time)
         }

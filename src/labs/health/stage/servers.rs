@@ -167,7 +167,9 @@ fn draw_card(sheet: &mut Sheet, facts: &Facts, server: &ServerView, card: Rect) 
             let at = checks.cell(index, (server.recent_checks.len(), 1), 0.0).centre();
             match result {
                 // Such a balancer times out on answers that it has not read, which says nothing about the server.
-                Some(false) if facts.is_balancer_behind => {
+                Some(false)
+                    if facts.is_balancer_behind && (tone == Tone::Good || !server.is_taken_out) =>
+                {
                     sheet.sign(at, pitch - 2.0, Sign::Unknown)
                 }
                 Some(is_good) => {

@@ -79,10 +79,15 @@ fn draw_trace(sheet: &mut Sheet, facts: &Facts, row: &Row, cell: Rect) {
             fill(colours.tint),
         );
         draw_silence(sheet, Rect { left: right, ..area });
-        // Heartbeats may be waiting unread at a slow monitor.
-        if is_tall && facts.monitor == NodeState::Works {
+        if is_tall && (facts.monitor == NodeState::Works || skipped > 0.0) {
             let size = sheet.pick(20.0, 13.0, 13.0);
-            let text = tr!("{time} of silence", time = brief(silence));
+            let time = brief(silence);
+            // Heartbeats may be waiting unread at a slow monitor.
+            let text = if facts.monitor == NodeState::Works {
+                tr!("{time} of silence")
+            } else {
+                tr!("Last read {time} ago")
+            };
             sheet.text(
                 area.at(1.0, 1.0).moved(-8.0, size + 6.0),
                 &text,

@@ -17,8 +17,6 @@ use faultline_play::Script;
 use faultline_play::script::{Action, Trigger, read_with};
 use faultline_sim::NodeId;
 
-pub use generated::fixed_seed_config;
-
 use crate::engine::Node;
 use crate::search::play_until;
 use crate::{LAB, SystemRun, start_run};

@@ -285,7 +285,20 @@ impl Review<'_> {
     /// Acquits a fault of the present failure if it would not cause one now, whereas another one alone explains it.
     pub(super) fn supersede(&mut self, suspect: &Suspect) {
         let failed_at = |it: &ShownFault| it.record.reached(Failure).map(|it| it.time);
-        let cause = self.faults.iter().find(|it| it.relevance.is_sufficient && it.is_blamed_now());
+        // Stopped nodes raise the fraction of users who fail, although the same ones would fail without them.
+        let own = self.faults[suspect.index].relevance;
+        let only_shrinks = own.hits_one_of_many
+            && !own.has_window
+            && !own.is_needed
+            && suspect.alone.is_some_and(|it| it.failure_at.is_none() || it.is_overcome);
+        let cause = self.faults.iter().find(|it| {
+            it.is_blamed_now()
+                && (it.relevance.is_sufficient
+                    || only_shrinks
+                        && it.relevance.is_dominant
+                        && it.relevance.is_needed
+                        && FaultAction::of(&it.record).isolated_node(self.scene).is_some())
+        });
         let Some((since, alone)) = cause.and_then(failed_at).zip(suspect.alone) else { return };
         let fault = &mut self.faults[suspect.index];
         let may_damage =

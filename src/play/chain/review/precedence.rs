@@ -88,12 +88,14 @@ impl Review<'_> {
             && own.relevance.is_sufficient
     }
 
-    /// Returns whether `rival` is both needed and enough for the present failure, and the ended `lead` is neither.
+    /// Returns whether `rival` is both needed and enough for the present failure, and `lead` is neither. A present `lead`
+    /// gives way only to a crash, pause or cut.
     fn has_taken_over(&self, rival: &Suspect, lead: &Suspect) -> bool {
         let [own, other] = [rival, lead]
             .map(|it| &self.faults[it.index])
             .map(|it| [it.record.present, it.relevance.is_needed, it.relevance.is_sufficient]);
-        own == [true; 3] && other == [false; 3] && self.scene.damage.is_none()
+        let is_stronger = !other[0] || rival.is_destructive && !lead.is_destructive;
+        own == [true; 3] && other[1..] == [false; 2] && is_stronger && self.scene.damage.is_none()
     }
 
     /// Returns whether both have ended, and only `rival` has a confirmed failure, or causes the present error.
