@@ -459,3 +459,23 @@ fn the_timeout_of_a_poison_order_does_not_detect_a_later_pause() {
         None
     );
 }
+
+#[test]
+fn a_fault_that_only_shifted_the_schedule_or_the_leadership_is_no_partner() {
+    let steps = [
+        timed_step(
+            "saga seed=8145; 2447ms crash o1; 2899ms restart o1; 5652ms fault s3 refuse",
+            10_218,
+            1,
+            Failure,
+        ),
+        timed_step("raft seed=2932; 2883ms slow n3 200ms; 5674ms crash n2", 8_148, 1, Failure),
+    ];
+    assert_eq!(steps.map(|it| it.is_qualified), [false; 2]);
+}
+
+#[test]
+fn a_lull_in_a_cascade_is_no_recovery() {
+    let run = "shards seed=8958; 2656ms fault r1 hot 400; 3725ms crash n4; 4854ms command r1 mend";
+    assert_eq!(timed_step(run, 5_837, 1, Recovered).time, None);
+}

@@ -113,6 +113,7 @@ pub(super) fn captions(
                     false => tr!("also without it"),
                 }
             }
+            FaultStage::Failure if scene.is_some_and(|it| has_other_role_alone(it, fault)) => "",
             FaultStage::Failure
                 if is_joint
                     || scene.is_some_and(|it| {
@@ -143,9 +144,7 @@ pub(super) fn captions(
                 if fault.relevance.is_tolerated_alone
                     && fault.relevance.is_needed
                     && (!fault.record.present
-                        || !(fault.relevance.delays_alone
-                            || fault.relevance.has_window
-                            || FaultAction::of(&fault.record).is_stop())
+                        || scene.is_some_and(|it| lacks_redundancy(it, fault))
                         || FaultAction::of(&fault.record).keyword == "slow") =>
             {
                 tr!("with another fault")
@@ -289,6 +288,29 @@ fn is_joint(scene: &Scene, fault: &ShownFault, failure: &HistoryEntry) -> bool {
             && (fault.relevance.is_overcome_alone || since > start)
     };
     needs_partner(fault) && scene.faults.iter().any(is_partner)
+}
+
+/// Returns whether a cut or defect delays nobody alone, but has met a system in which a server is stopped.
+fn lacks_redundancy(scene: &Scene, fault: &ShownFault) -> bool {
+    let stops_server = |it: &FaultRecord| {
+        it.present && FaultAction::of(it).is_stop() && !pending::stops_client(scene, it)
+    };
+    !(fault.relevance.delays_alone
+        || fault.relevance.has_window
+        || FaultAction::of(&fault.record).is_stop())
+        && scene.faults.iter().any(stops_server)
+}
+
+/// Returns whether a stop may be harmless alone only because its node is not the leader then. A false alarm that
+/// another fault has raised can change the leader.
+fn has_other_role_alone(scene: &Scene, fault: &ShownFault) -> bool {
+    let start = fault.record.introduced().time;
+    let mut entries = scene.faults.iter().flat_map(|it| &it.history);
+    fault.relevance.hits_one_of_many
+        && fault.relevance.is_tolerated_alone
+        && fault.relevance.are_all_served
+        && fault.timing.alone_at(FaultStage::Error).is_none()
+        && entries.any(|it| it.stage == FaultStage::FalseAlarm && it.time < start)
 }
 
 /// Returns whether a fault has replaced one whose failure was still going on.

@@ -3,7 +3,7 @@
 
 use faultline_sim::faults::{FaultRecord, FaultStage, HistoryEntry, NOT_SERVED};
 use faultline_sim::requests::WINDOW;
-use faultline_sim::{Scene, Span, Time};
+use faultline_sim::{Condition, Scene, Span, Time};
 
 use super::ShownFault;
 use super::pending::{are_clients_stopped, stops_client};
@@ -58,6 +58,7 @@ pub(super) fn main_episode(shown: &ShownFault, scene: Option<&Scene>) -> FaultRe
                             && fault.has(FaultStage::Failure)
                             && !(fault.present && has_relapsed(fault, entry)))
                     && !is_doubtful
+                    && !scene.is_some_and(|it| is_in_cascade(it, fault))
                     && !scene.is_some_and(|it| is_catching_up(it, fault, entry))
                     && !scene.is_some_and(|it| is_in_the_way(it, fault, entry))
             }
@@ -84,6 +85,15 @@ pub(super) fn main_episode(shown: &ShownFault, scene: Option<&Scene>) -> FaultRe
             history[..=end].iter().fold(history[end].time, |time, it| time.max(it.time));
     }
     FaultRecord { history, what: fault.what.clone(), ..*fault }
+}
+
+/// Returns whether a present fault has had a failure, and an error goes on while nodes are down that no fault has hit.
+fn is_in_cascade(scene: &Scene, fault: &FaultRecord) -> bool {
+    let is_hit = |node| scene.faults.iter().any(|it| FaultAction::of(it).targets(node));
+    fault.present
+        && fault.has(FaultStage::Failure)
+        && scene.error.is_some()
+        && scene.nodes.iter().any(|it| it.condition == Condition::Down && !is_hit(it.id))
 }
 
 /// Returns whether a fault was repaired after this recovery, and the error of the moment may follow from that repair.
