@@ -2,6 +2,7 @@
 
 use crate::{landing_pages, single_file, stills};
 use anyhow::{Context, Result};
+use brotli::enc::backward_references::{BrotliEncoderMode, BrotliEncoderParams};
 use faultline::labs;
 use faultline_build::output::{list_files_recursively, relative_files};
 use faultline_build::{editor, font, languages, page};
@@ -40,15 +41,14 @@ pub fn compress(dist: &Path) -> Result<()> {
 }
 
 fn write_brotli(file: &Path) -> Result<()> {
-    let (quality, window) = (11, 22);
-    let mut out = brotli::CompressorWriter::new(
-        fs::File::create(with_added_extension(file, "br"))?,
-        1 << 16,
-        quality,
-        window,
-    );
-    out.write_all(&fs::read(file)?)?;
-    out.flush()?;
+    let mut params = BrotliEncoderParams { quality: 11, lgwin: 22, ..Default::default() };
+    // WebAssembly gets smaller with short blocks, and with the low bits of the previous byte as its context.
+    if has_extension(file, &["wasm"]) {
+        params.mode = BrotliEncoderMode::BROTLI_FORCE_LSB_PRIOR;
+        params.lgblock = 16;
+    }
+    let mut out = fs::File::create(with_added_extension(file, "br"))?;
+    brotli::BrotliCompress(&mut fs::File::open(file)?, &mut out, &params)?;
     Ok(())
 }
 
