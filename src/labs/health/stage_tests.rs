@@ -268,10 +268,13 @@ fn unread_answers_are_not_drawn_as_failed_checks() {
     let drawn = Drawn::after(
         "lab health seed=63; 2869ms slow b1 200ms; 5186ms partition s5 | d1 x1 s1 s2 s3 s4 b1 o1 c1; 6451ms stop",
     );
-    assert!(drawn.marks().iter().any(|it| matches!(
-        it.ink,
-        faultline_picture::MarkShape::Sign { sign: Sign::Unknown, .. }
-    )));
+    let checks = drawn.subject::<Facts>().servers.iter().flat_map(|it| it.recent_checks);
+    let timeouts = checks.filter(|it| *it == Some(false)).count();
+    let unknown = drawn.marks().iter().filter(|it| {
+        matches!(it.ink, faultline_picture::MarkShape::Sign { sign: Sign::Unknown, .. })
+    });
+    assert!(timeouts > 0);
+    assert_eq!(unknown.count(), timeouts);
 }
 
 #[test]

@@ -87,7 +87,7 @@ pub(super) fn main_episode(shown: &ShownFault, scene: Option<&Scene>) -> FaultRe
     FaultRecord { history, what: fault.what.clone(), ..*fault }
 }
 
-/// Returns whether a present fault has had a failure, and an error goes on while nodes are down that no fault has hit.
+/// Returns whether a present fault has had a failure, and an error persists while nodes have crashed by themselves.
 fn is_in_cascade(scene: &Scene, fault: &FaultRecord) -> bool {
     let is_hit = |node| scene.faults.iter().any(|it| FaultAction::of(it).targets(node));
     fault.present
