@@ -1,6 +1,5 @@
 //! Chooses the captions of the fault chain so that it fits on one line.
 
-use faultline_kit::sorted::sort_by_key;
 use faultline_play::chain::TimedStep;
 use faultline_sim::faults::FaultStage;
 use faultline_sim::tr;
@@ -22,7 +21,7 @@ pub fn fit_captions(steps: &[TimedStep; 5], width: f64) -> [&str; 5] {
         .each_ref()
         .map(|it| if it.is_unclear { tr!("unclear") } else { it.step.detail.as_str() });
     let mut order = [0, 1, 2, 3, 4];
-    sort_by_key(&mut order, |&index| importance(&steps[index]));
+    order.sort_by_key(|&index| importance(&steps[index]));
     // The error's description says more than the times of all other steps, so it is shortened only after they are gone.
     let (minor, major): (Vec<usize>, Vec<usize>) =
         order.into_iter().partition(|&index| importance(&steps[index]) < ERROR_IMPORTANCE);

@@ -1,10 +1,8 @@
 //! A lab's picture: the data of [`faultline_sim::stage`], and its layout by [`faultline_picture`].
 
-pub use faultline_picture::released::HAS_ALL_PARTS;
 pub use faultline_picture::{
     Anchor, Box, Glyph, Mark, MarkShape, Outline, Paint, Picture, PictureScale, Target, ZOOM_MIN,
-    drawing_height_range, fit_drawing_to_area, fit_graph_to_area, fit_to_area,
-    fit_to_area_with_names, graph_height_range, height_range, next_picture, picture,
-    picture_with_names, svg, text_metrics,
+    fit_to_area, fit_to_area_with_names, height_range, next_picture, picture, picture_with_names,
+    svg, text_metrics,
 };
 pub use faultline_sim::stage::*;

@@ -51,6 +51,7 @@ pub mod backoff;
 pub mod breaker;
 pub mod budget;
 pub mod catalogue;
+mod compat;
 pub mod config;
 mod definition;
 pub mod design;
@@ -74,12 +75,12 @@ mod scenario;
 pub mod scene;
 mod setup;
 #[doc(hidden)]
-pub mod sorted;
-#[doc(hidden)]
 pub mod syntax;
 mod variants;
 pub mod words;
 
+#[allow(deprecated)]
+pub use compat::sorted;
 /// Like `std::concat!`, but also accepts constants such as [`path::RULES`].
 pub use constcat::concat as join;
 pub use definition::{DOWN, Definition};

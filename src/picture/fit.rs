@@ -57,17 +57,6 @@ pub fn fit_to_area_with_names(
     }
 }
 
-/// Like [`fit_to_area_with_names`], but draws only a [`graph`], and so links no other drawing code.
-#[doc(hidden)]
-pub fn fit_graph_to_area(
-    lab: &Lab,
-    scene: &Scene,
-    last: Option<&Picture>,
-    size: (f64, f64),
-) -> Picture {
-    fit(graph::content(lab, scene), last, size)
-}
-
 /// Returns the least height at which a picture of this width needs no zoom, and the height at which it looks best in a
 /// text column.
 pub fn height_range(lab: &Lab, scene: &Scene, width: f64) -> (f64, f64) {
@@ -75,10 +64,4 @@ pub fn height_range(lab: &Lab, scene: &Scene, width: f64) -> (f64, f64) {
         Some(_) => drawing_height_range(lab, scene, width),
         None => heights(content(lab, scene), width),
     }
-}
-
-/// Like [`height_range`], for [`fit_graph_to_area`].
-#[doc(hidden)]
-pub fn graph_height_range(lab: &Lab, scene: &Scene, width: f64) -> (f64, f64) {
-    heights(graph::content(lab, scene), width)
 }

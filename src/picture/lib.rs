@@ -37,6 +37,7 @@
 //! ```
 
 mod canvas;
+mod compat;
 mod conditions;
 mod cuts;
 pub mod excerpt;
@@ -64,12 +65,12 @@ pub mod svg;
 mod targets;
 pub mod text_metrics;
 
+pub use compat::*;
 pub use faultline_sim::stage::{ClickAction, Drawing, Emblem, Key, Look, Request, Sign, Tone};
 pub use fit::{
-    fit_graph_to_area, fit_to_area, fit_to_area_with_names, graph_height_range, height_range,
-    next_picture, picture, picture_with_names,
+    fit_to_area, fit_to_area_with_names, height_range, next_picture, picture, picture_with_names,
 };
-pub use fitting::{FittedLine, enable_text_fitting};
+pub use fitting::FittedLine;
 pub use geometry::{Point, Rect, offset_sideways, xy, xywh, zigzag};
 pub use glyphs::Glyph;
 pub use layout::Layout;

@@ -20,7 +20,6 @@ mod times;
 mod trial;
 
 use faultline_kit::Lab;
-use faultline_kit::sorted::sort_by_key;
 use faultline_sim::faults::{FaultRecord, FaultStage};
 use faultline_sim::{Scene, Service, Span, StepIndex, Time, language, tr};
 
@@ -111,9 +110,7 @@ pub fn chain_in_order(lab: &Lab, scene: &Scene, fault: Option<&ShownFault>) -> [
         }
         _ => it.time,
     };
-    sort_by_key(&mut reached, |it| {
-        (!is_first(it), time(it), it.step.reached.map(|(event, _)| event))
-    });
+    reached.sort_by_key(|it| (!is_first(it), time(it), it.step.reached.map(|(event, _)| event)));
     for (place, step) in steps.iter_mut().filter(|it| it.time.is_some()).zip(reached) {
         *place = step;
     }

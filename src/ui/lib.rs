@@ -138,13 +138,7 @@ macro_rules! page {
 
         fn main() {
             static LABS: [$crate::labs::LabChunk; [$(stringify!($id)),+].len()] = [$(
-                $crate::chunk::Chunk::new($crate::fetch!(
-                    &'static $crate::kit::Lab =
-                        if const { $lab.ring_only } { &$lab }
-                        else if const { matches!($lab.id.as_bytes(), b"system") } { $crate::labs::enable_graph_layout(&$lab) }
-                        else { $crate::labs::enable_picture_layout(&$lab) },
-                    in $id
-                ))
+                $crate::chunk::Chunk::new($crate::fetch!(&'static $crate::kit::Lab = &$lab, in $id))
             ),+];
             $crate::start(&LABS, $guide);
         }

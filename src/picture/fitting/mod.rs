@@ -7,8 +7,6 @@ mod label;
 mod line;
 mod room;
 
-use std::sync::OnceLock;
-
 use label::Label;
 pub use line::FittedLine;
 pub(crate) use line::Setting;
@@ -42,27 +40,9 @@ fn travels(mark: &Mark) -> bool {
     matches!(mark.key.0.0, "message" | "stream" | "side")
 }
 
-type Fit = fn(&mut Canvas<'_>, Rect, &[Mark]);
-
-static FIT: OnceLock<Fit> = OnceLock::new();
-
-/// Switches the fitting on. Only the built-in site must call this, so that an English visitor need not download it.
-pub fn enable_text_fitting() {
-    FIT.get_or_init(|| |canvas, sheet, badges| canvas.place_labels(sheet, badges));
-}
-
 impl Canvas<'_> {
     /// Fits every text into `sheet`, and keeps it clear of the `badges` that will be drawn later.
     pub fn fit_texts(&mut self, sheet: Rect, badges: &[Mark]) {
-        if !cfg!(all(feature = "site", target_arch = "wasm32")) {
-            enable_text_fitting();
-        }
-        if let Some(fit) = FIT.get() {
-            fit(self, sheet, badges);
-        }
-    }
-
-    fn place_labels(&mut self, sheet: Rect, badges: &[Mark]) {
         let mut labels: Vec<Label> = Vec::new();
         for index in 0..self.marks.len() {
             if labels.last().is_none_or(|last| last.marks.end <= index) {

@@ -1,7 +1,6 @@
 //! The faults as a learner counts them: one for each press, even if the ledger has a record for each of its inputs.
 
 use faultline_kit::Lab;
-use faultline_kit::sorted::sort_by_key;
 use faultline_sim::Scene;
 use faultline_sim::faults::{FaultRecord, FaultStage, HistoryEntry};
 use faultline_sim::{Input, language, tr};
@@ -195,7 +194,7 @@ fn merge(records: &[&FaultRecord]) -> FaultRecord {
     for (member, record) in records.iter().enumerate() {
         entries.extend(record.history[1..].iter().map(|entry| (member, entry)));
     }
-    sort_by_key(&mut entries, |(_, entry)| entry.step);
+    entries.sort_by_key(|(_, entry)| entry.step);
     let mut history = vec![first.introduced().clone()];
     let mut is_harming = vec![false; records.len()];
     for (member, entry) in entries {

@@ -1,7 +1,6 @@
 //! Lists all faults of a run, so that the ones that the headline and the chain name are not taken for the only ones.
 
 use faultline_kit::headline::Entry;
-use faultline_kit::sorted::sort_by_key;
 use faultline_kit::words::format_list;
 use faultline_sim::language::join_sentences;
 use faultline_sim::{Claim, Condition, NodeId, Span, tr, trn};
@@ -25,7 +24,7 @@ impl Situation<'_> {
             return String::new();
         }
         let mut all = self.suspects();
-        sort_by_key(&mut all, |it| it.record.introduced().step);
+        all.sort_by_key(|it| it.record.introduced().step);
         let mut labels = Vec::new();
         let mut list = |is_listed: &dyn Fn(&Suspect) -> bool| {
             let mut quoted = Vec::new();

@@ -3,7 +3,6 @@
 use std::iter::successors;
 use std::rc::Rc;
 
-use faultline_kit::sorted::sort_by_key;
 use faultline_sim::faults::FaultStage;
 use faultline_sim::language::join_sentences;
 use faultline_sim::{Cause, Step, StepIndex, trn};
@@ -116,7 +115,7 @@ impl Session {
         }
         let mut faults = self.history().run_at(step.index + 1, step.time).faults();
         faults.retain(|it| it.harms() && self.history().input_at(it.introduced().step).is_some());
-        sort_by_key(&mut faults, |fault| fault.has(FaultStage::Failure));
+        faults.sort_by_key(|fault| fault.has(FaultStage::Failure));
         faults.iter().map(|fault| fault.introduced().step).collect()
     }
 

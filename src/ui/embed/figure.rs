@@ -12,12 +12,12 @@ use yew::prelude::{Callback, Component, Context, Html, Properties};
 
 use faultline_course::block::Block;
 use faultline_course::figure::Figure;
+use faultline_draw::stage::height_range;
 use faultline_play::embed::Public;
 use faultline_sim::Span;
 
 use super::channel::{self, Channel};
 use crate::browser::{self, VisibilityObserver};
-use crate::labs;
 use crate::player::RunView;
 use crate::settings::{Settings, Theme};
 use crate::shared::Shared;
@@ -223,8 +223,9 @@ impl FigurePage {
             return true;
         }
         let (lab, unit) = (self.figure.session.lab(), browser::drawing_scale());
-        if let Some((_, measure)) = labs::layout_of(&self.view.scene).filter(|_| has_new_width) {
-            let heights = self.figure.preview.iter().map(|scene| measure(lab, scene, width / unit));
+        if has_new_width {
+            let heights =
+                self.figure.preview.iter().map(|scene| height_range(lab, scene, width / unit));
             self.heights = heights.fold((0.0, 0.0), |most: (f64, f64), (least, ideal)| {
                 (most.0.max(least * unit), most.1.max(ideal * unit))
             });

@@ -13,7 +13,6 @@ use faultline_sim::language::{self, Catalogue};
 use faultline_translation::{SHIPPED, find_language, unpack};
 
 use crate::browser;
-use crate::chunk::{AnyChunk, chunk};
 use crate::link_language::{LINKED, keep_language, split_language, with_language};
 use crate::route::{Route, is_framed};
 pub use picker::{LanguagePicker, language_menu};
@@ -23,10 +22,6 @@ const ENGLISH: &str = "en";
 const STORAGE_KEY: &str = "language";
 const DOWNLOAD_ERROR: &str = "The translation could not be downloaded, so this page is in English. Check your \
     connection and reload the page.";
-
-chunk! {
-    ENABLE_FITTING: fn() = faultline_picture::enable_text_fitting, in fitting
-}
 
 /// A catalogue, and the text from which workers unpack it.
 #[derive(Clone, Copy)]
@@ -162,7 +157,6 @@ async fn download(tag: &'static str) -> Option<Loaded> {
     let url = browser::build_file_url(&format!("languages/{tag}.txt"));
     let response = browser::window().fetch_with_str(&url);
     let packed = browser::response_text(response).await?;
-    ENABLE_FITTING.fetch().await.then(|| ENABLE_FITTING.get()())?;
     let loaded = Loaded { catalogue: unpack(&packed)?.leak(), packed: packed.leak() };
     DOWNLOADED.with_borrow_mut(|all| all.push((tag, loaded)));
     Some(loaded)

@@ -99,7 +99,6 @@ async fn preview(files: Vec<File>) {
         if shipped.is_none() && tag != ENGLISH {
             problems.push("The rest of this language could not be downloaded.".into());
         }
-        faultline_picture::enable_text_fitting();
         let mut catalogue = shipped.map(|it| it.catalogue.clone()).unwrap_or_default();
         translations.iter().rev().for_each(|it| it.apply_to(&mut catalogue));
         CHOSEN.set(Some(Loaded { packed: pack(&catalogue).leak(), catalogue: catalogue.leak() }));

@@ -6,7 +6,7 @@ use std::rc::Rc;
 use web_sys::Element;
 use yew::prelude::{Callback, NodeRef};
 
-use faultline_draw::stage::{ClickAction, Picture};
+use faultline_draw::stage::{ClickAction, Picture, fit_to_area_with_names};
 use faultline_draw::{Diagram, DiagramReader, Flow, Ring, streams};
 use faultline_kit::Lab;
 use faultline_play::Session;
@@ -185,12 +185,12 @@ impl RunView {
     }
 
     fn update_picture(&mut self, lab: &Lab, playing: bool, permits: &dyn Fn(&Input) -> bool) {
-        let Some((lay_out, _)) = crate::labs::layout_of(&self.scene) else {
+        if self.scene.stage.parts.is_empty() {
             self.picture = None;
             return;
-        };
+        }
         let ((width, height), unit) = (self.stage_size, browser::drawing_scale());
-        let mut next = lay_out(
+        let mut next = fit_to_area_with_names(
             lab,
             &self.scene,
             self.picture.as_deref().filter(|_| playing),

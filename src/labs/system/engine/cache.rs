@@ -1,7 +1,8 @@
 //! A read-through cache.
 
+use std::collections::BTreeMap;
+
 use faultline_kit::fire;
-use faultline_kit::sorted::SortedMap;
 use faultline_sim::tracing::{SpanKind, SpanOutcome};
 use faultline_sim::{Span, StepIndex, Time, tr};
 
@@ -32,9 +33,9 @@ pub struct Cache {
 pub struct MergedMisses {
     /// The number of waiting requests.
     pub count: usize,
-    call_by_key: SortedMap<usize, u64>,
+    call_by_key: BTreeMap<usize, u64>,
     /// The key and the waiting requests of each call.
-    by_call: SortedMap<u64, (usize, Vec<Request>)>,
+    by_call: BTreeMap<u64, (usize, Vec<Request>)>,
 }
 
 impl Cache {
@@ -61,7 +62,7 @@ impl Cache {
             (values.span("ttl"), values.has_keyword("misses", "merged"));
         if values.count("keys") != self.stored_at.len() as u64 {
             self.stored_at = Cache::new(values, false).stored_at;
-            self.merged.call_by_key = SortedMap::default();
+            self.merged.call_by_key = BTreeMap::default();
         }
     }
 

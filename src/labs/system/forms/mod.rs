@@ -8,7 +8,6 @@ mod edit;
 mod structure;
 
 use faultline_kit::design::{Control, Form, FormSubject, Section, Slider};
-use faultline_kit::sorted::sort_by_key;
 use faultline_kit::words::comma_list;
 use faultline_sim::language::translate;
 use faultline_sim::stage::SuggestedAction;
@@ -98,7 +97,7 @@ fn setting_slider(key: String, setting: &'static Setting, value: Value) -> Slide
     numbers.extend([least, most]);
     numbers.extend(if let Value::Number(number) = value { Some(number) } else { None });
     numbers.retain(|number| (least..=most).contains(number));
-    sort_by_key(&mut numbers, |number| *number);
+    numbers.sort_unstable();
     numbers.dedup();
     let values: Vec<Value> = setting
         .keywords

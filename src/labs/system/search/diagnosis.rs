@@ -2,7 +2,6 @@
 
 use std::cmp::Reverse;
 
-use faultline_kit::sorted::sort_by_key;
 use faultline_sim::{Span, World};
 
 use super::cures::{Cure, CureKind};
@@ -121,7 +120,7 @@ pub fn diagnose(world: &World<Node>, is_during_fault: bool) -> Vec<Cure> {
         });
         cures.extend(fitting.map(|kind| Cure { kind, call: index as u8 }));
     }
-    sort_by_key(&mut cures, |it| {
+    cures.sort_by_key(|it| {
         let depth = design.depth(design.calls[usize::from(it.call)].to);
         (is_during_fault && !it.kind.contains_fault(), Reverse(depth), it.kind)
     });

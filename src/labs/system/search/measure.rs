@@ -1,9 +1,9 @@
 //! Plays one run of a search, and records what its judge needs.
 
+use std::collections::BTreeMap;
 use std::ops::Range;
 
 use faultline_kit::Run;
-use faultline_kit::sorted::SortedMap;
 use faultline_sim::{Input, NodeId, Time};
 
 use super::cures::Cure;
@@ -159,7 +159,7 @@ fn play_observed(
 
 /// The requests or jobs of one goal that began during the fault, by their number: the parts that each has needed, and
 /// whether it was served in time.
-type WatchedRequests = SortedMap<u64, (u64, bool)>;
+type WatchedRequests = BTreeMap<u64, (u64, bool)>;
 
 /// Updates the watched requests of each goal with the last step. New requests are added if `is_open`.
 fn watch_requests(watched: &mut [WatchedRequests], run: &SystemRun, is_open: bool) {
@@ -327,13 +327,11 @@ impl Measurer {
     fn finish(&mut self) -> Measurement {
         let (spec, seconds) = (self.run.spec(), self.evaluated_seconds());
         let group = |requests: &WatchedRequests| {
-            let mut groups = SortedMap::<u64, Tally>::default();
-            for (_, (needs, is_in_time)) in requests.iter() {
-                let mut tally = groups.get(needs).copied().unwrap_or_default();
-                tally.add(*is_in_time);
-                groups.insert(*needs, tally);
+            let mut groups = BTreeMap::<u64, Tally>::default();
+            for (needs, is_in_time) in requests.values() {
+                groups.entry(*needs).or_default().add(*is_in_time);
             }
-            groups.iter().map(|&(needs, tally)| NeedGroup { needs, tally }).collect()
+            groups.into_iter().map(|(needs, tally)| NeedGroup { needs, tally }).collect()
         };
         let tallies =
             spec.trackers.iter().map(|it| (0..seconds).map(|at| it.tally(at..at + 1)).collect());

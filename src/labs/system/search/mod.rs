@@ -16,11 +16,11 @@ mod report;
 mod runs;
 
 use std::cmp::Reverse;
+use std::collections::BTreeMap;
 use std::rc::Rc;
 
 use faultline_kit::Setup;
 use faultline_kit::design::{Advice, DesignRun, DesignSearch, SearchReport};
-use faultline_kit::sorted::{SortedMap, sort_by_key};
 
 use crate::language::{Design, DesignPartKind};
 use crate::start_run;
@@ -63,8 +63,8 @@ pub struct Search {
     needed: Needed,
     /// The first of the needed runs, if [`DesignSearch::advance`] has started it.
     current_run: Option<DesignRun>,
-    measurements: SortedMap<RunKey, Measurement>,
-    judgements: SortedMap<RunKey, Judgement>,
+    measurements: BTreeMap<RunKey, Measurement>,
+    judgements: BTreeMap<RunKey, Judgement>,
     /// The problem in the runs without a fault, if there is one.
     weakness: Option<Weakness>,
     /// The indexes of the parts whose crash ends the service, once all parts have been crashed.
@@ -97,8 +97,8 @@ impl Search {
             events_max: EVENTS_MAX,
             needed: Vec::new(),
             current_run: None,
-            measurements: SortedMap::default(),
-            judgements: SortedMap::default(),
+            measurements: BTreeMap::default(),
+            judgements: BTreeMap::default(),
             weakness: None,
             single_points_of_failure: None,
             finding: None,
@@ -176,9 +176,8 @@ impl Search {
     fn pairs(&self, singles: &[TimedFault]) -> Vec<TimedFault> {
         let mut ranked: Vec<(&TimedFault, &Judgement)> =
             singles.iter().map(|it| (it, &self.judgements[&it.trial(0)])).collect();
-        sort_by_key(&mut ranked, |(_, it)| {
-            Reverse((it.recovery_seconds.unwrap_or(u64::MAX), it.lost_ppm))
-        });
+        ranked
+            .sort_by_key(|(_, it)| Reverse((it.recovery_seconds.unwrap_or(u64::MAX), it.lost_ppm)));
         let part = |fault: &TimedFault| self.candidates[usize::from(fault.first)].part;
         let mut worst: Vec<TimedFault> = Vec::new();
         for (fault, _) in ranked {
@@ -200,15 +199,13 @@ impl Search {
             let is_suspect = |it: &TimedFault| self.judgements[&it.trial(0)].verdict <= verdict;
             let mut suspects: Vec<TimedFault> = faults.iter().copied().filter(is_suspect).collect();
             // Check the most severe faults first, because their verdicts are the most likely to repeat on other seeds.
-            sort_by_key(&mut suspects, |it| Reverse(it.severity(&self.candidates)));
+            suspects.sort_by_key(|it| Reverse(it.severity(&self.candidates)));
             let Some(severe) = self.first_confirmed(&suspects, verdict)? else { continue };
             self.finding = Some((verdict, severe));
             if self.audited_verdict.is_none() {
                 let mut shorter: Vec<TimedFault> =
                     suspects.iter().flat_map(|it| it.durations()).collect();
-                sort_by_key(&mut shorter, |it| {
-                    (it.severity(&self.candidates), Reverse(it.seconds), *it)
-                });
+                shorter.sort_by_key(|it| (it.severity(&self.candidates), Reverse(it.seconds), *it));
                 self.finding = self.first_confirmed(&shorter, verdict)?.map(|it| (verdict, it));
             }
             break;
@@ -321,7 +318,7 @@ impl DesignSearch for Search {
     }
 
     fn runs(&self) -> u64 {
-        self.measurements.iter().len() as u64
+        self.measurements.len() as u64
     }
 
     fn report(&self) -> SearchReport {

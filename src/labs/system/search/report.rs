@@ -1,7 +1,6 @@
 //! Turns the result of a search into a description and a script that reproduces it.
 
 use faultline_kit::design::{DesignSearch, SearchReport};
-use faultline_kit::sorted::sort_by_key;
 use faultline_kit::words::{capitalized, format_list, format_share};
 use faultline_sim::language::join_sentences;
 use faultline_sim::{tr, trn};
@@ -204,7 +203,7 @@ fn describe_finding(
             ),
         ),
         _ => {
-            let is_slow = |(key, it): &&(super::RunKey, super::Judgement)| {
+            let is_slow = |(key, it): &(&super::RunKey, &super::Judgement)| {
                 key.cure.is_none() && it.verdict <= Verdict::SlowToRecover
             };
             match search.judgements.iter().filter(is_slow).count() {
@@ -241,7 +240,7 @@ fn describe_scope(search: &Search) -> String {
             kinds.push(kind);
         }
     }
-    let pairs = search.measurements.iter().filter_map(|(key, _)| match key.plan {
+    let pairs = search.measurements.keys().filter_map(|key| match key.plan {
         Plan::Trial(TimedFault { first, second: Some(second), .. }) => Some((first, second)),
         _ => None,
     });
@@ -312,7 +311,7 @@ fn replay_script(search: &Search, fault: TimedFault) -> String {
         + limit;
     lines.extend(missed_at.map(|second| (second, "expect not goal-met".into())));
     lines.push((end.max(missed_at.unwrap_or(0)), "stop".into()));
-    sort_by_key(&mut lines, |(second, _)| *second);
+    lines.sort_by_key(|(second, _)| *second);
     lines.into_iter().fold(format!("{}\n", search.setup), |script, (second, action)| {
         format!("{script}{} {action}\n", start_of_second(second).to_script())
     })

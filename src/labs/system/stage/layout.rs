@@ -1,7 +1,6 @@
 //! Arranges the parts of a design in columns. The result depends only on the design's text.
 
 use crate::language::Design;
-use faultline_kit::sorted::sort_by_key;
 
 /// A slot in a column.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -43,7 +42,7 @@ pub fn layout_columns(design: &Design) -> Vec<Vec<Slot>> {
             calls().filter(|(_, call)| depths[call.from] < column && column < depths[call.to]);
         let mut slots: Vec<(f64, Slot)> =
             parts.chain(lanes.map(|(index, _)| (origin(index), Slot::Lane(index)))).collect();
-        sort_by_key(&mut slots, |(position, _)| *position);
+        slots.sort_by(|a, b| a.0.total_cmp(&b.0));
         columns.push(slots.into_iter().map(|(_, slot)| slot).collect());
     }
     columns
