@@ -7,7 +7,7 @@
 ///
 /// * `items A B;` re-exports these items. None may be a module, or all of its future items would be public too.
 /// * `aliases New as Old;` keeps the released names of renamed items, hidden from the documentation.
-/// * `module name { … }` does the same for a submodule, and `module name in other_crate { … }` for one that has moved.
+/// * `module name { … }` does the same for a submodule.
 macro_rules! export {
     ([$($path:ident)+]) => {};
     ([$($path:ident)+] items $($name:ident)+; $($rest:tt)*) => {
@@ -18,10 +18,6 @@ macro_rules! export {
         #[doc(hidden)]
         pub use $($path)::+::{$($name as $old),+};
         export! { [$($path)+] $($rest)* }
-    };
-    ($path:tt #[$doc:meta] module $name:ident in $source:ident $body:tt $($rest:tt)*) => {
-        export! { [$source] #[$doc] module $name $body }
-        export! { $path $($rest)* }
     };
     ([$($path:ident)+] #[$doc:meta] module $name:ident { $($body:tt)* } $($rest:tt)*) => {
         #[$doc]

@@ -30,7 +30,7 @@ export! { [faultline_play]
         module suggestions { items Suggestion suggestions; }
     }
     /// The structure of the course.
-    module course in faultline_course {
+    module course {
         items Chapter HEADINGS Heading Place Progress TEXT allowed_week_counts challenges_of lessons_of notes_of
             sections tasks tasks_of tracked_tasks weeks;
         use std::ops::RangeInclusive;
@@ -57,7 +57,7 @@ export! { [faultline_play]
             aliases ParsedOptions as Asked;
         }
         /// Packages a lab for a learning management system (LMS).
-        module package in faultline_course { items Item Lessons Package Task; }
+        module package { items Item Lessons Package Task; }
         /// Copy-and-paste snippets that embed a lab in other platforms.
         module snippets { items Frame SNIPPETS Snippet; }
     }
@@ -85,7 +85,7 @@ export! { [faultline_play]
         items action_label choice_label fault_label message_kind_label message_label metrics setting_label speed_label;
     }
     /// Lessons.
-    module lesson in faultline_course {
+    module lesson {
         items Assignment AssignmentChecks Button Card CardView CheckOutcome CheckReport ChecksView Choice Criterion
             DesignGoal Failure Goal GoalReport GoalView GuessingStrategy Guidance Hint Lesson LessonCheck LessonPlayer
             LessonSource LessonSummary Listed MissedGoal Move NameSeedCheck Offers Outcome Outline PANELS Prompt
@@ -128,7 +128,7 @@ export! { [faultline_play]
     /// Describes each step in one plain sentence, for the log, "Why?" and the screen-reader announcements.
     module narrate { items Narrator PRINT_RULE capital capitalized; }
     /// Outages.
-    module outage in faultline_course {
+    module outage {
         items Chart ChartSeries Counterfactual Dashboard Debrief ErrorBudget IncidentMessage IncidentReport
             IssueActionError IssuedAction IssuedActionView LogRule OnCallShift OperatorAction Outage OutageMetric Plan
             PlanError PlanStep RunSummary ShiftEnd ShiftError ShiftLink ShiftLinkError THINKING_TIME_SECONDS Traffic

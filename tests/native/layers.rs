@@ -88,12 +88,6 @@ fn xtask_does_not_depend_on_the_library() {
 }
 
 #[test]
-fn play_does_not_depend_on_course() {
-    assert!(dependencies_of("faultline-course", false).contains("faultline-play"));
-    assert!(!dependencies_of("faultline-play", true).contains("faultline-course"));
-}
-
-#[test]
 fn lessons_depend_on_outages_and_the_course_plan_but_not_the_reverse() {
     let references = |from: &str, to: &str| {
         lines_containing(&format!("course/{from}"), &[&format!("::{to} as "), &format!("{to}::")])

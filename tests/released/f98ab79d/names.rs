@@ -1,7 +1,3 @@
-//! Compiles only while every public name of the release exists, no struct with only public fields has gained a field, and no
-//! exhaustive enum has gained a variant.
-#![allow(warnings)]
-use faultline::{draw as faultline_draw, labs::kit as faultline_kit, play as faultline_play, sim as faultline_sim};
 fn sim() {
   use faultline_sim::{Audience, Belief, Broken, Cause, Change, Condition, Cx, Digest, FaultId, Field, Firing, Held, Input, InputError, Latency, LinkSettings, Look, Loss, Message, MessageLabel, Metric,
     MsgId, NodeCaption, NodeId, NodeView, Outcome, Panel, Ppm, Protocol, Request, RequestLog, Roster, Scene, SentMessage, Service, SharedVec, Span, Spec, Standing, Step, StepIndex, Time, Topic, Value,

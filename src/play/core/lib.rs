@@ -1,0 +1,102 @@
+//! Sessions, scripts, links and the fault search: everything that plays a lab.
+//!
+//! A [`Session`] plays one lab. It steps forwards and backwards, applies [`Input`](faultline_sim::Input)s, and keeps
+//! the old future when the learner acts in the past. All of its state is derived from the *setup and inputs*.
+//! Keyframes, [marks](Marks) and recorded steps are only caches.
+//!
+//! * **position**: the index of the next step. At position 54, steps 0 to 53 have run.
+//! * **clock**: the playback time. It is the time of the last step, or a time between that step and the next.
+//! * **run**: one history, from the start to the latest time reached. Acting in the past forks a new run.
+//!
+//! # Example
+//!
+//! Input is parsed leniently, in whatever form people type or paste it:
+//!
+//! ```
+//! use faultline_play_core::link;
+//! use faultline_play_core::script::values;
+//! use faultline_sim::{NodeId, Time};
+//!
+//! assert_eq!(values::node("Node 3"), Ok(NodeId::server(3)));
+//! assert_eq!(values::time("1,250 s", ""), Ok(Time(1_250_000)));
+//!
+//! let route = link::place("https://example.org/#/lab/raft?seed=42&f=k1@1000.");
+//! assert_eq!(route.as_deref(), Some("/lab/raft?seed=42&f=k1@1000"));
+//! ```
+//!
+//! Playing a run needs a lab, and this crate depends on none. The `faultline` crate has an example of [`run_script`].
+//!
+//! # Reading and sharing runs
+//!
+//! | input | functions |
+//! |---|---|
+//! | a file or pasted text | [`import::import`], then [`import::Import::review`] once its lab is loaded |
+//! | a URL | [`link::place`], [`link::pairs`], [`link::unpack`], [`link::Link::read`] |
+//! | a lab's name | [`script::lab_named`] |
+//! | a value in a form field | [`script::values`], which has a function for each type of value |
+//!
+//! [`Session::shared`] and [`link::Link::short_hash`] turn a run into a link with all its past and pending actions.
+//!
+//! The script parser and the script runner are public but hidden: `faultline-course` builds lessons on them.
+
+pub mod announce;
+pub mod batch;
+pub mod bench;
+pub mod chain;
+#[cfg(test)]
+mod chip_tests;
+pub mod compare;
+pub mod embed;
+pub mod export;
+mod fault_action;
+mod finder;
+pub mod glossary;
+pub mod headline;
+mod history;
+pub mod import;
+pub mod jobs;
+pub mod labels;
+pub mod link;
+mod marks;
+pub mod messages;
+pub mod narrate;
+pub mod orders;
+pub mod placeholders;
+pub mod press;
+pub mod program;
+#[doc(hidden)]
+pub mod runner;
+mod samples;
+pub mod script;
+mod script_progress;
+#[doc(hidden)]
+pub mod script_runner;
+#[cfg(test)]
+mod script_runner_tests;
+pub mod search;
+pub mod selftest;
+mod session;
+#[cfg(test)]
+mod session_tests;
+pub mod story;
+pub mod strip;
+#[cfg(test)]
+mod testing;
+pub mod tracing;
+pub mod words;
+
+pub use faultline_rulebook::{listing, sources};
+pub use finder::{Finder, LogFilter};
+pub use history::Recorded;
+pub use marks::{Mark, MarkKind, Marks};
+pub use runner::{Limits, Outcome, run_script, watch_script};
+pub use samples::{METRICS_MAX, Samples};
+pub use script::{Script, ScriptError};
+pub use script_runner::{FIRINGS_MAX, Problem, ProblemKind};
+#[doc(hidden)]
+pub use session::Segment;
+pub use session::{
+    ActionFilter, ActionResult, CHANGE_MAX, Chip, ChipEdit, EditResult, ExpectationResult, Halt,
+    MoveResult, Origin, REPLAY_MAX, RUNS_MAX, Rhythm, RunId, RunTab, STEPS_MAX, STEPS_PER_MOVE_MAX,
+    ScheduledAction, Session, UndoResult, WhyLink, WhySubject,
+};
