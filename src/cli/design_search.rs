@@ -30,16 +30,9 @@ pub(super) fn run_design_search(
             .advice()
             .map(|it| (it.explanation, format!("Advice: {}.", it.label)))
             .unwrap_or_default();
-        for line in [
-            &report.description,
-            report.advice,
-            &explanation,
-            &advice,
-            &points,
-            &report.search_scope,
-        ]
-        .into_iter()
-        .filter(|line| !line.is_empty())
+        for line in [&report.description, &explanation, &advice, &points, &report.search_scope]
+            .into_iter()
+            .filter(|line| !line.is_empty())
         {
             writeln!(out, "# {line}")?;
         }

@@ -169,7 +169,9 @@ fn watch_requests(watched: &mut [WatchedRequests], run: &SystemRun, is_open: boo
         let source = design.parts[goal.part].id;
         for event in node.base.events.iter().filter(|_| id == source) {
             match *event {
-                RequestEvent::Began(number) if is_open => requests.insert(number, (0, false)),
+                RequestEvent::Began(number) if is_open => {
+                    requests.insert(number, (0, false));
+                }
                 RequestEvent::Began(_) => {}
                 RequestEvent::Ended(number, outcome, took) => {
                     let is_in_time = outcome.is_served() && took <= goal.time_limit;

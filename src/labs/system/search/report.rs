@@ -65,7 +65,7 @@ pub fn build_report(search: &Search) -> SearchReport {
         is_broken: verdict <= Verdict::Spreads,
         title: title.into(),
         description,
-        advice: "",
+        advice: general_hint(verdict),
         search_scope: describe_scope(search),
         single_points_of_failure: search
             .single_points_of_failure
@@ -76,6 +76,25 @@ pub fn build_report(search: &Search) -> SearchReport {
         script,
         runs: search.runs(),
         events: search.events_processed,
+    }
+}
+
+/// Returns the hint for users of the library. The page and the command line show only advice that a rerun has tested.
+fn general_hint(verdict: Verdict) -> &'static str {
+    match verdict {
+        Verdict::MissesWithoutFault => {
+            "Look for a part whose threads are all busy, or for a call whose slowest answers exceed the goal."
+        }
+        Verdict::StaysDown | Verdict::SlowToRecover => {
+            "Look for what keeps the load high after the fault: a backlog, retries or cache misses."
+        }
+        Verdict::Spreads => {
+            "Contain the fault: shorten the timeout of the call, limit its calls in flight, or leave more spare capacity."
+        }
+        Verdict::MissesGoal => {
+            "To find its limit, raise the load or give a call retries, and search again."
+        }
+        Verdict::Withstands => "",
     }
 }
 

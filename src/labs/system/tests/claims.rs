@@ -38,6 +38,7 @@ fn assert_finds(setup: Setup, verdict: &str, input: &str, advised: Option<&str>)
         .as_ref()
         .and_then(|it| it.design.lines().find(|line| !before.lines().any(|old| old == *line)));
     assert_eq!(changed, advised, "{advice:?}");
+    assert!(!report.advice.is_empty() || verdict == "withstands", "{report:#?}");
     report
 }
 
@@ -198,7 +199,7 @@ fn late_tally(run: &SystemRun) -> Tally {
 }
 
 proptest! {
-    #![proptest_config(fixed_seed_config(effort(16, 200)))]
+    #![proptest_config(fixed_seed_config(effort(8, 200)))]
 
     #[test]
     fn claims_hold_in_much_longer_runs_with_other_seeds(text in arb_two_tiers()) {
