@@ -4,9 +4,10 @@
 //! The files in `tests/released/COMMIT` were written by that release. Never edit them.
 
 mod exports;
+mod names;
 mod release_4bf1cb8;
 mod release_523e26e;
-mod release_f98ab79d;
+mod saved_data;
 
 use faultline::play::{Limits, Script, run_script};
 

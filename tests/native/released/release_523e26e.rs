@@ -1,10 +1,4 @@
-//! Data and names of release `523e26e`.
-
-// `names.rs` is a program that uses every public item of the release, so it compiles only if they all still exist.
-#[rustfmt::skip]
-#[allow(clippy::all)]
-#[path = "../../released/523e26e/names.rs"]
-mod names;
+//! Data of release `523e26e`.
 
 use std::collections::BTreeSet;
 use std::fs;

@@ -1,15 +1,11 @@
-//! Data and names of release `f98ab79d`.
+//! Data of the releases since `f98ab79d`, whose folders have the same layout.
 //!
-//! `own` holds tasks that a teacher wrote. Five of the submissions have a wrong program that the release gave full marks.
-
-#[rustfmt::skip]
-#[allow(clippy::all)]
-#[path = "../../released/f98ab79d/names.rs"]
-mod names;
+//! `own` holds tasks that a teacher wrote or generated. Five submissions of `f98ab79d` have a wrong program that the
+//! release gave full marks.
 
 use std::collections::BTreeSet;
 use std::fs;
-use std::path::Path;
+use std::path::{Path, PathBuf};
 use std::process::Command;
 use std::rc::Rc;
 
@@ -26,10 +22,7 @@ use serde_json::Value;
 
 use super::{expected_digest, run_digest};
 
-const RELEASE_DATA_DIR: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/tests/released/f98ab79d");
-
-/// The number of lessons, challenges and outages in the release.
-const TASK_COUNT: usize = 101;
+const RELEASES: [&str; 2] = ["f98ab79d", "2a7ccc9b"];
 
 /// The submissions whose programs take seconds to replay. Only the full suite grades them.
 const SLOW_SUBMISSIONS: [&str; 10] = [
@@ -45,30 +38,43 @@ const SLOW_SUBMISSIONS: [&str; 10] = [
     "two-phase-commit",
 ];
 
-fn read_release_file(file: &str) -> String {
-    fs::read_to_string(Path::new(RELEASE_DATA_DIR).join(file)).unwrap()
+fn release_dir(release: &str) -> PathBuf {
+    Path::new(env!("CARGO_MANIFEST_DIR")).join("tests/released").join(release)
 }
 
-/// Returns the name without its extension and the text of each file in a subfolder, sorted by name.
-fn read_release_folder(folder: &str) -> Vec<(String, String)> {
+fn read_file(release: &str, file: &str) -> String {
+    fs::read_to_string(release_dir(release).join(file)).unwrap()
+}
+
+/// Returns the name without its extension and the text of each file in these subfolders, sorted by name.
+fn read_folders(release: &str, folders: &[&str]) -> Vec<(String, String)> {
     let read = |entry: std::io::Result<fs::DirEntry>| {
         let path = entry.unwrap().path();
         (path.file_stem().unwrap().display().to_string(), fs::read_to_string(path).unwrap())
     };
-    let mut files: Vec<_> =
-        fs::read_dir(Path::new(RELEASE_DATA_DIR).join(folder)).unwrap().map(read).collect();
+    let entries =
+        folders.iter().flat_map(|it| fs::read_dir(release_dir(release).join(it)).unwrap());
+    let mut files: Vec<_> = entries.map(read).collect();
     files.sort();
     files
 }
 
-/// Returns the path, the query and the second cell of each row of a table of links.
+/// Returns today's program, in the folder of a release.
+fn program_in(release: &str) -> Command {
+    let mut command = Command::new(env!("CARGO_BIN_EXE_faultline"));
+    command.current_dir(release_dir(release));
+    command
+}
+
+/// Returns the path, the query and the second cell of each row of a table of links, in all releases.
 fn read_links(file: &str) -> Vec<(String, String, String)> {
     let split = |row: &str| {
         let (link, value) = row.split_once('\t').unwrap();
         let (path, query) = link.split_once('?').unwrap();
         (path.into(), query.into(), value.into())
     };
-    read_release_file(file).lines().skip(1).map(split).collect()
+    let tables = RELEASES.map(|release| read_file(release, file));
+    tables.iter().flat_map(|table| table.lines().skip(1)).map(split).collect()
 }
 
 #[test]
@@ -85,13 +91,13 @@ fn released_links_replay_identically() {
         );
         labs.insert(path);
     }
-    assert_eq!(labs.len(), 27);
+    assert_eq!(labs.len(), 33);
 }
 
 #[test]
 fn released_homework_links_open_their_task() {
     let links = read_links("homework.tsv");
-    assert_eq!(links.len(), 8);
+    assert_eq!(links.len(), 8 + 4);
     for (path, query, sum) in links {
         let (name, value) = pairs(&query).remove(0);
         let (id, text) = match (path.strip_prefix("/learn/"), name.as_str()) {
@@ -108,7 +114,7 @@ fn released_homework_links_open_their_task() {
 #[test]
 fn released_shift_links_replay_identically() {
     let links = read_links("shifts.tsv");
-    assert_eq!(links.len(), 8);
+    assert_eq!(links.len(), 8 + 3);
     for (path, query, released) in links {
         let link = ShiftLink::read(&pairs(&query)).unwrap().unwrap();
         let text = lesson::text_of(path.strip_prefix("/learn/").unwrap()).unwrap();
@@ -121,8 +127,8 @@ fn released_shift_links_replay_identically() {
 
 #[test]
 fn released_scripts_and_designs_replay_identically() {
-    let files = [read_release_folder("scripts"), read_release_folder("designs")].concat();
-    assert_eq!(files.len(), 27 + 10);
+    let files = RELEASES.map(|release| read_folders(release, &["scripts", "designs"])).concat();
+    assert_eq!(files.len(), 37 + 41);
     for (name, text) in files {
         let script: Script = text.parse().unwrap_or_else(|error| panic!("{name}: {error}"));
         assert_eq!(script.to_string(), text);
@@ -146,28 +152,30 @@ fn add_field_paths(value: &Value, path: &str, paths: &mut BTreeSet<String>) {
 
 #[test]
 fn released_json_export_replays_identically_and_keeps_its_fields() {
-    let released = read_release_file("run.jsonl");
-    let script: Script = import(&released).unwrap().script.parse().unwrap();
-    let recorded: Script = read_release_file("scripts/request.txt").parse().unwrap();
-    assert_eq!(run_digest(&script), expected_digest(&recorded.digest.unwrap()));
+    for release in RELEASES {
+        let released = read_file(release, "run.jsonl");
+        let script: Script = import(&released).unwrap().script.parse().unwrap();
+        let recorded: Script = read_file(release, "scripts/request.txt").parse().unwrap();
+        assert_eq!(run_digest(&script), expected_digest(&recorded.digest.unwrap()));
 
-    let mut run = Command::new(env!("CARGO_BIN_EXE_faultline"));
-    run.args(["run", "scripts/request.txt", "--json"]).current_dir(RELEASE_DATA_DIR);
-    let today = String::from_utf8(run.output().unwrap().stdout).unwrap();
-    let [released, today] = [released, today].map(|lines| {
-        let mut paths = BTreeSet::new();
-        for line in lines.lines() {
-            add_field_paths(&serde_json::from_str(line).unwrap(), "", &mut paths);
-        }
-        paths
-    });
-    assert_eq!(released.difference(&today).collect::<Vec<_>>(), [""; 0]);
+        let mut run = program_in(release);
+        run.args(["run", "scripts/request.txt", "--json"]);
+        let today = String::from_utf8(run.output().unwrap().stdout).unwrap();
+        let [released, today] = [released, today].map(|lines| {
+            let mut paths = BTreeSet::new();
+            for line in lines.lines() {
+                add_field_paths(&serde_json::from_str(line).unwrap(), "", &mut paths);
+            }
+            paths
+        });
+        assert_eq!(released.difference(&today).collect::<Vec<_>>(), [""; 0]);
+    }
 }
 
 #[test]
 fn released_tasks_start_and_remain_known_to_the_grader() {
-    let files = [read_release_folder("lessons"), read_release_folder("outages")].concat();
-    assert_eq!(files.len(), TASK_COUNT);
+    let files = RELEASES.map(|release| read_folders(release, &["lessons", "outages"])).concat();
+    assert_eq!(files.len(), 101 + 27);
     for (id, text) in files {
         let [released, today] = [text.as_str(), lesson::text_of(&id).unwrap()]
             .map(|text| LessonRef::new(Some(&id), text));
@@ -183,36 +191,69 @@ fn released_tasks_start_and_remain_known_to_the_grader() {
     }
 }
 
-#[test]
-fn released_submissions_get_the_same_marks() {
-    let names = read_release_folder("submissions").into_iter().map(|(name, _)| name);
+/// Returns the file and the points of each submission that is graded differently today.
+fn changed_marks(release: &str) -> Vec<[String; 2]> {
+    let names = read_folders(release, &["submissions"]).into_iter().map(|(name, _)| name);
     let names = names.filter(|name| effort(!SLOW_SUBMISSIONS.contains(&name.as_str()), true));
     let files: Vec<String> = names.map(|name| format!("submissions/{name}.txt")).collect();
-    let mut grade = Command::new(env!("CARGO_BIN_EXE_faultline"));
-    let output = grade.args(["grade", "own"]).args(&files).current_dir(RELEASE_DATA_DIR).output();
+    let mut grade = program_in(release);
+    let output = grade.args(["grade", "own"]).args(&files).output();
     // Compares the released columns except for the note, whose wording may change.
     let cells = |table: &[u8]| -> BTreeSet<Vec<String>> {
         let rows = csv::Reader::from_reader(table).into_records().map(Result::unwrap);
         let rows = rows.filter(|row| files.iter().any(|file| *file == row[14]));
         rows.map(|row| (0..13).chain(14..19).map(|column| row[column].into()).collect()).collect()
     };
-    let released = cells(read_release_file("grades.csv").as_bytes());
+    let released = cells(read_file(release, "grades.csv").as_bytes());
     assert_eq!(released.len(), files.len());
-    // The release gave full marks to a program that had deleted the invariant of its teacher's own assignment.
     let today = cells(&output.unwrap().stdout);
-    let changed: Vec<[&str; 2]> =
-        today.difference(&released).map(|row| [&*row[13], &*row[15]]).collect();
-    assert_eq!(changed, [["submissions/token-without-invariant.txt", "0"]]);
     assert_eq!(today.len(), released.len());
+    today.difference(&released).map(|row| [row[13].clone(), row[15].clone()]).collect()
+}
+
+#[test]
+fn released_submissions_get_the_same_marks() {
+    // f98ab79d gave full marks to a program that had deleted the invariant of its teacher's own assignment.
+    assert_eq!(
+        RELEASES.map(changed_marks).concat(),
+        [["submissions/token-without-invariant.txt", "0"]]
+    );
+}
+
+#[test]
+fn the_grader_knows_the_checksum_of_every_released_task() {
+    for row in read_file("2a7ccc9b", "tasks.tsv").lines().skip(1) {
+        let (id, sum) = row.split_once('\t').unwrap();
+        let today = LessonRef::new(Some(id), lesson::text_of(id).unwrap());
+        assert!(
+            LessonRef { sum: sum.into(), ..today.clone() }.is_compatible_with(&today),
+            "{id} has changed: add its released text to the lab's `earlier!`"
+        );
+    }
+}
+
+#[test]
+fn a_released_incident_and_markdown_page_pass_their_checks() {
+    let output =
+        program_in("2a7ccc9b").args(["check", "own/incident.txt", "page.md"]).output().unwrap();
+    assert!(output.status.success(), "{output:?}");
+}
+
+#[test]
+fn a_released_translation_is_read_whole() {
+    let read = faultline_translation::read(read_file("2a7ccc9b", "es.po").as_bytes()).unwrap();
+    assert_eq!((read.translated, read.problems), (167, vec![]));
 }
 
 #[test]
 fn released_progress_file_parses_without_data_loss() {
-    let text = read_release_file("progress.txt");
-    let progress = Progress::read(&text).unwrap();
-    assert_eq!(progress.0.len(), TASK_COUNT);
-    for line in text.lines().filter(|line| !line.starts_with('#')) {
-        let (id, saved) = line.split_once("  #").unwrap().0.split_once(": ").unwrap();
-        assert_eq!(progress.0[id].to_string(), saved, "{id}");
+    for release in RELEASES {
+        let text = read_file(release, "progress.txt");
+        let progress = Progress::read(&text).unwrap();
+        assert_eq!(progress.0.len(), text.lines().count() - 1);
+        for line in text.lines().filter(|line| !line.starts_with('#')) {
+            let (id, saved) = line.split_once("  #").unwrap().0.split_once(": ").unwrap();
+            assert_eq!(progress.0[id].to_string(), saved, "{id}");
+        }
     }
 }
