@@ -1,6 +1,8 @@
 //! Checks that the corrected variant survives random faults and recovers from them, and that the mutations
 //! (deliberately buggy variants) do not.
 
+use std::cell::LazyCell;
+
 use faultline_kit::{Run, Setup, VariantKind};
 use faultline_play::search::{
     Attack, AttackResult, Failure, attack, healing, run_until, script, shrink,
@@ -8,33 +10,9 @@ use faultline_play::search::{
 use faultline_sim::rng::{Purpose, Rng};
 use faultline_sim::{Input, Look, Span, Time};
 
+#[allow(deprecated)]
+pub use crate::compat::the_corrected_variant_survives_an_adversary_and_recovers;
 use crate::{Suite, seed_count};
-
-/// Checks that random faults break no invariant of the corrected variant, and that the variant recovers once the faults
-/// end.
-pub fn the_corrected_variant_survives_an_adversary_and_recovers(suite: &Suite) {
-    let lab = suite.lab;
-    let (mut acts, mut unjudged) = (0, 0);
-    let played = suite.adversary_seeds();
-    for &seed in &played {
-        let setup = suite.setup(seed);
-        let pace = Span::from_ms([20, 60, 150, 400][(seed % 4) as usize]);
-        let plan = Attack { time: Span::from_secs(8), pace, wipe: false };
-        let attacked = attack(&setup, seed, plan).expect("the setup is valid");
-        acts += attacked.acts.len() as u64;
-        unjudged += u64::from(gave_up_on_linearizability(&attacked));
-        assert_no_violation(&attacked);
-        assert_recovers(suite, &setup, attacked);
-    }
-    // The test proves nothing if most of the adversary's actions are rejected.
-    assert!(acts > 10 * played.len() as u64, "{}: only {acts} actions", lab.id);
-    // The test also proves nothing if many runs had too many concurrent operations to check linearizability.
-    let (id, all) = (lab.id, played.len() as u64);
-    assert!(
-        unjudged <= 1 + all / 10,
-        "{id}: {unjudged} of {all} runs were not fully checked for linearizability"
-    );
-}
 
 /// Faults specific to servers on a request path.
 const SERVER_FAULTS: [&str; 6] =
@@ -75,7 +53,7 @@ pub fn the_corrected_variant_survives_server_faults(suite: &Suite) {
 }
 
 /// Returns whether the linearizability checker gave up on some key.
-fn gave_up_on_linearizability(attacked: &AttackResult) -> bool {
+pub(crate) fn gave_up_on_linearizability(attacked: &AttackResult) -> bool {
     let panels = attacked.run.scene().panels;
     panels.iter().any(|panel| panel.title() == "linearizability no longer checked")
 }
@@ -95,13 +73,18 @@ pub fn the_adversary_finds_mutations_and_shrinks_the_failures(suite: &Suite) {
     let lab = suite.lab;
     let mutations = lab.variants.iter().filter(|v| v.kind == VariantKind::Mutation);
     let count = mutations.clone().count();
-    let found: Vec<_> =
-        mutations.filter_map(|variant| find_and_shrink(suite, variant.name)).collect();
-    // Random faults cannot find every mutation: some break only liveness, and some need the specific sequence of
-    // actions in their witness script.
-    assert!(found.len() * 3 >= count, "{}: finds {} of {count}", lab.id, found.len());
-    assert!(found.iter().all(|(before, after)| after <= before), "{found:?}");
-    assert!(found.iter().any(|(before, after)| after < before), "{found:?}");
+    let (mut found, mut has_shrunk) = (0, false);
+    for (before, after) in mutations.filter_map(|variant| find_and_shrink(suite, variant.name)) {
+        assert!(after <= before, "{before} actions became {after}");
+        found += 1;
+        has_shrunk |= after < before;
+        // Random faults cannot find every mutation: some break only liveness, and some need the specific sequence of
+        // actions in their witness script.
+        if has_shrunk && found * 3 >= count {
+            return;
+        }
+    }
+    panic!("{}: finds {found} of {count}; shrinks any: {has_shrunk}", lab.id);
 }
 
 /// Attacks `variant` to find a failure, and returns the failure's number of actions before and after shrinking. Uses
@@ -150,9 +133,11 @@ fn count_goal_samples(run: &mut dyn Run, goal: &str) -> u64 {
 /// A goal may lapse without any fault, for example during a burst of requests. The check therefore samples the goal
 /// over a whole period, and compares how often it holds with how often it holds in a run without faults: see
 /// [`Suite::min_recovered_goal_percent`].
-fn assert_recovers(suite: &Suite, setup: &Setup, mut attacked: AttackResult) {
+pub(crate) fn assert_recovers(suite: &Suite, setup: &Setup, mut attacked: AttackResult) {
     let goal = suite.lab.recovers_to;
-    let undisturbed = count_goal_samples(&mut *setup.start().expect("the setup is valid"), goal);
+    let undisturbed = LazyCell::new(|| {
+        count_goal_samples(&mut *setup.start().expect("the setup is valid"), goal)
+    });
     for input in healing(&*attacked.run, setup) {
         attacked.act(input);
     }
@@ -166,13 +151,15 @@ fn assert_recovers(suite: &Suite, setup: &Setup, mut attacked: AttackResult) {
             violation,
         });
         assert_no_violation(&attacked);
-        if held > 0 && held * 100 >= undisturbed * suite.min_recovered_goal_percent {
+        let is_enough_for = |usual| held * 100 >= usual * suite.min_recovered_goal_percent;
+        if held > 0 && (is_enough_for(GOAL_SAMPLES_PER_PERIOD) || is_enough_for(*undisturbed)) {
             return;
         }
         assert!(
             started < deadline,
-            "`{goal}` holds in {held} of {GOAL_SAMPLES_PER_PERIOD} samples {} after the last fault, and in {undisturbed} without faults:\n{}",
+            "`{goal}` holds in {held} of {GOAL_SAMPLES_PER_PERIOD} samples {} after the last fault, and in {} without faults:\n{}",
             suite.recovers_within,
+            *undisturbed,
             script(setup, &attacked.acts, attacked.run.now())
         );
     }

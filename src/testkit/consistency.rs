@@ -5,34 +5,35 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use faultline_draw::Diagram;
 use faultline_kit::words::capitalized;
-use faultline_kit::{Lab, Run, Setup};
+use faultline_kit::{Lab, Run};
 use faultline_play::compare::{Comparison, Kind, SideSetup};
 use faultline_play::narrate::Narrator;
-use faultline_play::search::{self, Attack, attack};
 use faultline_play::words::format_span;
 use faultline_play::{Limits, Script, watch_script};
 use faultline_sim::faults::{FaultRecord, FaultStage};
 use faultline_sim::{FaultId, Scene, Service, Span, Step, Time};
 
-use crate::Suite;
+#[allow(deprecated)]
+pub use crate::compat::all_views_agree_under_random_faults;
 use crate::content::all_scripts;
 use crate::ranges::fault_strip_contradiction;
+use crate::{Suite, effort};
 
 /// Number of steps between two checks of the whole scene. The scene is also checked whenever a fault changes its stage.
 const CHECK_EVERY_STEPS: u64 = 100;
 
 /// Accumulates what a run's steps have reported, and records the first inconsistency.
-struct ConsistencyChecker {
+pub(crate) struct ConsistencyChecker {
     narrator: Narrator,
     /// The stages of each fault, as reported by the steps. The log and the exports are built from the same steps.
     stages: BTreeMap<FaultId, Vec<FaultStage>>,
     /// Whether the service had failed before this step.
     had_failed: bool,
-    inconsistency: Option<String>,
+    pub(crate) inconsistency: Option<String>,
 }
 
 impl ConsistencyChecker {
-    fn new(lab: &'static Lab) -> ConsistencyChecker {
+    pub(crate) fn new(lab: &'static Lab) -> ConsistencyChecker {
         let narrator = Narrator::new(lab);
         ConsistencyChecker {
             narrator,
@@ -42,7 +43,7 @@ impl ConsistencyChecker {
         }
     }
 
-    fn observe(&mut self, step: &Step, run: &dyn Run) {
+    pub(crate) fn observe(&mut self, step: &Step, run: &dyn Run) {
         for change in &step.faults {
             if let Some(fault) = change.fault {
                 self.stages.entry(fault).or_default().push(change.stage);
@@ -116,9 +117,9 @@ fn shading_error(scene: &Scene) -> Option<String> {
     (!drawn.eq(present)).then(|| format!("at {} {:?}", scene.time, diagram.faults))
 }
 
-fn find_inconsistency(script: &Script, steps: u64) -> Option<String> {
+fn find_inconsistency(script: &Script) -> Option<String> {
     let mut observed = ConsistencyChecker::new(script.setup.lab());
-    let limits = Limits { steps, ..Limits::default() };
+    let limits = Limits { steps: 20_000, ..Limits::default() };
     watch_script(script, limits, &mut |step, run| observed.observe(step, run))
         .expect("the script is valid");
     observed.inconsistency.map(|inconsistency| format!("{script}\n{inconsistency}"))
@@ -128,7 +129,7 @@ fn find_inconsistency(script: &Script, steps: u64) -> Option<String> {
 pub fn all_views_agree_in_every_script(suite: &Suite) {
     let scripts = all_scripts(suite.lab).into_iter();
     let inconsistency: Vec<String> =
-        scripts.filter_map(|script| find_inconsistency(&script, 20_000)).collect();
+        scripts.filter_map(|script| find_inconsistency(&script)).collect();
     assert!(
         inconsistency.is_empty(),
         "{} problems:\n{}",
@@ -137,28 +138,11 @@ pub fn all_views_agree_in_every_script(suite: &Suite) {
     );
 }
 
-/// Checks that all views agree under random faults.
-pub fn all_views_agree_under_random_faults(suite: &Suite) {
-    let mut found = Vec::new();
-    let lab = suite.lab;
-    for seed in 0..10 {
-        let setup = Setup::new(lab, seed);
-        let plan = Attack { time: Span::from_secs(4), pace: Span::from_ms(150), wipe: false };
-        let attacked = attack(&setup, seed, plan).expect("the setup is valid");
-        let script = search::script(&setup, &attacked.acts, attacked.run.now());
-        found.extend(find_inconsistency(
-            &script.parse().expect("the generated script parses"),
-            20_000,
-        ));
-    }
-    assert!(found.is_empty(), "{} problems:\n{}", found.len(), found.join("\n\n"));
-}
-
 /// Checks that the downtime in a comparison equals the time that the diagram shades.
 pub fn downtime_equals_the_shaded_time(suite: &Suite) {
     let mut inconsistency = Vec::new();
     let lab = suite.lab;
-    for story in lab.scenarios {
+    for story in lab.scenarios.iter().take(effort(3, usize::MAX)) {
         let script: Script = story.script.parse().expect("a lab's own script is valid");
         let part = SideSetup { name: lab.id.into(), what: String::new(), script };
         let mut runs =

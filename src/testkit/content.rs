@@ -257,5 +257,6 @@ pub(crate) fn all_scripts(lab: &'static Lab) -> Vec<Script> {
         script.setup.set_variant(variant).expect("the lab has this variant");
         scripts.push(script);
     }
+    scripts.dedup();
     scripts
 }

@@ -3,6 +3,7 @@
 use std::any::Any;
 
 use faultline_draw::stage::{Key, Mark, MarkShape, Picture, Sign, fit_to_area_with_names};
+use faultline_kit::Lab;
 use faultline_picture::{Subject, subject_of};
 use faultline_play::{STEPS_PER_MOVE_MAX, Script, Session};
 use faultline_sim::{NodeId, Scene};
@@ -26,8 +27,11 @@ impl Drawn {
     }
 
     pub(crate) fn of(session: &Session) -> Drawn {
-        let scene = session.scene();
-        let picture = fit_to_area_with_names(session.lab(), &scene, None, (1_376.0, 536.0));
+        Drawn::of_scene(session.lab(), session.scene())
+    }
+
+    pub(crate) fn of_scene(lab: &Lab, scene: Scene) -> Drawn {
+        let picture = fit_to_area_with_names(lab, &scene, None, (1_376.0, 536.0));
         Drawn { scene, picture }
     }
 

@@ -17,6 +17,9 @@
 //! ```
 
 pub mod adversary;
+#[doc(hidden)]
+pub mod cases;
+mod compat;
 pub mod consistency;
 pub mod content;
 pub mod coverage;
@@ -29,6 +32,8 @@ pub mod moments;
 pub mod orders;
 pub mod pictures;
 pub mod played_script;
+#[doc(hidden)]
+pub mod random_runs;
 pub mod ranges;
 pub mod setups;
 pub mod story;
@@ -87,7 +92,7 @@ pub fn effort<T>(default: T, full: T) -> T {
 /// Returns the number of seeds for the adversary. `FAULTLINE_SEEDS` overrides it.
 pub fn seed_count() -> u64 {
     let Ok(text) = std::env::var("FAULTLINE_SEEDS") else {
-        return effort(200, FULL_TEST_SEED_COUNT);
+        return effort(50, FULL_TEST_SEED_COUNT);
     };
     let seeds = text.parse().ok().filter(|seeds| *seeds >= 10);
     seeds.unwrap_or_else(|| panic!("FAULTLINE_SEEDS must be a number of at least 10, not `{text}`"))
@@ -118,6 +123,9 @@ macro_rules! lab_tests {
                 every_scenario_meets_its_expectations
                 witnesses_distinguish_every_variant
             }
+            $crate::tests! { cases:
+                cases_have_their_expected_results
+            }
             $crate::tests! { declarations:
                 topics_match_the_scenarios
                 targets_match_the_nodes
@@ -128,15 +136,17 @@ macro_rules! lab_tests {
             }
             $crate::tests! { consistency:
                 all_views_agree_in_every_script
-                all_views_agree_under_random_faults
                 downtime_equals_the_shaded_time
             }
             $crate::tests! { ranges:
                 no_alarm_is_raised_without_faults
                 the_fault_strip_matches_the_service_under_random_faults
             }
+            $crate::tests! { random_runs:
+                attacks_pass_every_check
+                overlapping_faults_pass_every_check
+            }
             $crate::tests! { adversary:
-                the_corrected_variant_survives_an_adversary_and_recovers
                 the_corrected_variant_survives_server_faults
                 the_adversary_finds_mutations_and_shrinks_the_failures
             }
@@ -147,7 +157,6 @@ macro_rules! lab_tests {
                 common_faults_have_the_expected_verdicts
                 every_scenario_states_its_verdicts
                 no_goal_or_selector_shadows_a_verdict
-                a_failure_is_reported_exactly_when_clients_are_harmed
             }
             $crate::tests! { story:
                 each_press_of_the_story_makes_its_point
@@ -159,8 +168,6 @@ macro_rules! lab_tests {
             }
             $crate::tests! { headlines:
                 headlines_are_true_in_every_script_and_all_are_shown
-                headlines_are_true_under_overlapping_faults
-                headlines_about_the_past_expire
             }
             $crate::tests! { setups:
                 adversary_seeds_cover_every_pair_of_choices

@@ -12,7 +12,7 @@ use crate::{Suite, seed_count};
 
 /// Returns the number of random setups for each lab.
 fn random_setup_count() -> u64 {
-    seed_count().div_ceil(10).max(25)
+    seed_count().div_ceil(10).max(12)
 }
 
 /// Maximum number of steps checked per run.

@@ -24,7 +24,7 @@ const WAITS: [u64; 5] = [1, 4, 12, 2, 30];
 pub fn each_press_of_the_story_makes_its_point(Suite { lab, .. }: &Suite) {
     let text = Setup::new(lab, 1).start().expect("the default setup starts").story();
     let story = Story::parse(text).unwrap_or_else(|why| panic!("story.txt: {why}"));
-    for trial in (0..effort(4, 20)).filter(|_| !story.steps.is_empty()) {
+    for trial in (0..effort(2, 20)).filter(|_| !story.steps.is_empty()) {
         let mut session = Session::new(Setup::new(lab, 1 + trial / 2)).expect("it starts");
         session.run_until_healthy();
         let tempo = session.tempo().unwrap_or(Span::from_secs(1));

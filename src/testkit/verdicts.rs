@@ -1,14 +1,15 @@
 //! Checks that the fault strip classifies faults (as error, failure, detected or recovered) as a textbook would, and
 //! that these verdicts agree with the responses that clients received.
 
-use faultline_kit::{Run, Setup};
+use faultline_kit::Run;
 use faultline_play::script::{Action, Condition};
-use faultline_play::search::{self, Attack, attack};
 use faultline_play::{Limits, Script, watch_script};
 use faultline_sim::faults::{FaultRecord, FaultStage};
 use faultline_sim::{Cause, Span, Step, Time};
 
-use crate::{Suite, effort, seed_count};
+#[allow(deprecated)]
+pub use crate::compat::a_failure_is_reported_exactly_when_clients_are_harmed;
+use crate::{Suite, effort};
 
 /// The faults that every lab's `verdicts.txt` must cover.
 const REQUIRED_FAULTS: [&str; 5] = [" crash ", " restart ", " pause ", " partition ", " loss="];
@@ -107,15 +108,18 @@ pub fn no_goal_or_selector_shadows_a_verdict(suite: &Suite) {
 }
 
 /// Checks after every step that the reported failures agree with the clients' request log.
-#[derive(Default)]
-struct ClientHarmChecker {
+pub(crate) struct ClientHarmChecker {
     has_error_budget: bool,
     harmed_requests: u64,
-    mismatch: Option<String>,
+    pub(crate) mismatch: Option<String>,
 }
 
 impl ClientHarmChecker {
-    fn observe(&mut self, step: &Step, run: &dyn Run) {
+    pub(crate) fn new(&Suite { has_error_budget, .. }: &Suite) -> ClientHarmChecker {
+        ClientHarmChecker { has_error_budget, harmed_requests: 0, mismatch: None }
+    }
+
+    pub(crate) fn observe(&mut self, step: &Step, run: &dyn Run) {
         let harmed = run.requests().expect("every lab has a log").history().totals().harmed();
         let is_harmed_now = std::mem::replace(&mut self.harmed_requests, harmed) < harmed;
         let says_failure = step.faults.iter().any(|change| change.stage == FaultStage::Failure);
@@ -134,27 +138,5 @@ impl ClientHarmChecker {
             self.mismatch =
                 Some(format!("a client was harmed at {}, and no fault is a failure", step.time));
         }
-    }
-}
-
-/// Checks that, under random faults, a failure is reported if and only if a client was harmed.
-pub fn a_failure_is_reported_exactly_when_clients_are_harmed(suite: &Suite) {
-    for seed in 0..seed_count() / 10 {
-        let setup: Setup = suite.setup(seed);
-        let pace = Span::from_ms([150, 1_000][seed as usize % 2]);
-        let attacked = attack(&setup, seed, Attack { time: Span::from_secs(6), pace, wipe: false });
-        let attacked = attacked.expect("the setup is valid");
-        let text = search::script(&setup, &attacked.acts, attacked.run.now());
-        let (script, mut audit) = (
-            text.parse().expect("the generated script parses"),
-            ClientHarmChecker {
-                has_error_budget: suite.has_error_budget,
-                ..ClientHarmChecker::default()
-            },
-        );
-        let limits = Limits { steps: 10_000, ..Limits::default() };
-        watch_script(&script, limits, &mut |step, run| audit.observe(step, run))
-            .expect("the setup is valid");
-        assert_eq!(audit.mismatch, None, "{text}");
     }
 }

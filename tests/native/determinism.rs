@@ -20,7 +20,7 @@ fn different_seeds_produce_different_digests() {
 #[test]
 fn replaying_the_inputs_reproduces_a_run() {
     for lab in ALL {
-        for seed in 0..20 {
+        for seed in 0..faultline_testkit::effort(6, 20) {
             let setup = Setup::new(lab, seed);
             let plan = Attack { time: Span::from_secs(3), pace: Span::from_ms(60), wipe: true };
             let attacked = attack(&setup, seed, plan).expect("the setup is valid");

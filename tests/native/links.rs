@@ -85,7 +85,7 @@ fn every_setup_round_trips_through_a_link() {
 #[test]
 fn a_link_reproduces_a_recorded_run() {
     for lab in ALL {
-        for seed in 0..12 {
+        for seed in 0..faultline_testkit::effort(4, 12) {
             let plan = Attack { time: Span::from_secs(3), pace: Span::from_ms(80), wipe: true };
             let attacked = attack(&Setup::new(lab, seed), seed, plan).expect("it starts");
             if attacked.failure.is_some() {

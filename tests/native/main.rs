@@ -16,7 +16,6 @@ mod determinism;
 mod draw;
 mod export;
 mod fault_search;
-mod golden;
 mod grade;
 mod gradebook;
 mod hedged_claims;

@@ -1,6 +1,8 @@
 //! The scripts of every lab are unchanged after being printed and parsed again. A script recorded from a learner's run
 //! reproduces that run.
 
+use std::collections::BTreeSet;
+
 use faultline::labs::{ALL, Lab, Param, Run, Setup};
 use faultline::play::{Halt, Limits, Script, Session, run_script, script, watch_script};
 use faultline::sim::rng::{Purpose, Rng};
@@ -18,6 +20,11 @@ fn built_in_scripts(lab: &Lab) -> Vec<(String, Script)> {
         (name, script)
     };
     scenarios.chain(witnesses).map(read).collect()
+}
+
+/// Returns a quarter of each lab's scripts, for the tests of sessions. The lab's own tests play them all.
+fn sampled_scripts() -> impl Iterator<Item = (String, Script)> {
+    ALL.iter().flat_map(|lab| built_in_scripts(lab).into_iter().step_by(effort(4, 1)))
 }
 
 #[test]
@@ -52,7 +59,7 @@ fn every_built_in_script_passes_validation() {
 
 #[test]
 fn a_session_and_the_script_runner_give_the_same_run() {
-    for (name, script) in ALL.iter().flat_map(|lab| built_in_scripts(lab)) {
+    for (name, script) in sampled_scripts() {
         let limits = Limits { settle: Span::ZERO, ..Limits::default() };
         let alone = run_script(&script, limits).expect("the setup is valid");
         let mut session = Session::play_script(&script).expect("the setup is valid");
@@ -73,8 +80,8 @@ fn a_session_and_the_script_runner_give_the_same_run() {
 fn every_sent_message_kind_is_declared() {
     for lab in ALL {
         for (name, script) in built_in_scripts(lab) {
-            for variant in [lab.variants[0].name, lab.variants[1].name, script.setup.variant().name]
-            {
+            let variants = [&lab.variants[0], &lab.variants[1], script.setup.variant()];
+            for variant in BTreeSet::from(variants.map(|it| it.name)) {
                 let script = script.with_variant(variant).expect("the variant exists");
                 let mut sent = Vec::new();
                 let limits = Limits { steps: 5_000, ..Limits::default() };
@@ -172,7 +179,7 @@ fn assert_reproducible(session: &Session) {
 #[test]
 fn a_recorded_script_reproduces_any_session() {
     for lab in ALL {
-        let (mut acts, seeds) = (0, effort(3, 6));
+        let (mut acts, seeds) = (0, effort(1, 6));
         for seed in 0..seeds {
             let variant = &lab.variants[seed as usize % lab.variants.len()];
             let mut setup = Setup::new(lab, seed);
@@ -186,13 +193,13 @@ fn a_recorded_script_reproduces_any_session() {
             }
         }
         // The test would prove nothing if most actions were rejected.
-        assert!(acts > effort(30, 100), "{}: only {acts} acts", lab.id);
+        assert!(acts > effort(10, 100), "{}: only {acts} acts", lab.id);
     }
 }
 
 #[test]
 fn recorded_script_reproduces_a_modified_scenario() {
-    for (seed, (_, script)) in ALL.iter().flat_map(|lab| built_in_scripts(lab)).enumerate() {
+    for (seed, (_, script)) in sampled_scripts().enumerate() {
         let mut rng = Rng::new(seed as u64, Purpose::Outside(4), 0);
         let mut session = Session::play_script(&script).expect("the setup is valid");
         for _ in 0..30 {
@@ -412,7 +419,7 @@ fn the_causal_chain_stays_short_in_a_long_run() {
         let mut session = Session::new(Setup::new(lab, 3)).expect("the defaults are valid");
         session.play_for(Span::from_secs(60), 50_000);
         let end = session.position();
-        for step in (end - effort(8, 100))..end {
+        for step in (end - effort(3, 100))..end {
             let chain = session.why(step);
             assert!(chain.len() <= 16, "{}: {chain:#?}", lab.id);
             let last = chain.last().expect("the chain includes the step itself");

@@ -1,17 +1,9 @@
-//! Regression tests of verdicts and narration. The scripts, with their expectations, are in `tests/cases`.
-
-use std::fs;
+//! Regression tests of verdicts and narration.
 
 use faultline::play::narrate::Narrator;
 use faultline::play::{Limits, Outcome, Script, watch_script};
 
 use crate::draw::picture_says;
-
-const CASES_DIR: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/tests/cases");
-
-fn read_case(name: &str) -> String {
-    fs::read_to_string(format!("{CASES_DIR}/{name}")).unwrap()
-}
 
 /// Plays a script, and returns its outcome and the narration of its notable steps.
 fn play_and_narrate(text: &str) -> (Outcome, Vec<String>) {
@@ -28,46 +20,13 @@ fn count_sentences_with(sentences: &[String], words: &str) -> usize {
 }
 
 #[test]
-fn every_fixture_script_runs_without_failed_expectations() {
-    let names: Vec<_> =
-        fs::read_dir(CASES_DIR).unwrap().map(|it| it.unwrap().file_name()).collect();
-    assert!(names.len() >= 20);
-    for name in names.iter().map(|name| name.to_str().unwrap()) {
-        let (outcome, _) = play_and_narrate(&read_case(name));
-        assert_eq!(outcome.problems, [], "{name}");
-        let breaks_on_purpose =
-            ["double-charge-is-a-failure.txt", "two-histories.txt"].contains(&name);
-        assert_eq!(!outcome.violations.is_empty(), breaks_on_purpose, "{name}");
-    }
-}
-
-#[test]
-fn narration_reports_each_failure_recovery_and_permanent_damage_once() {
-    let cases = [
-        ("double-charge-is-a-failure.txt", "Recovered", 0),
-        ("double-charge-is-a-failure.txt", "Failure", 1),
-        ("overwritten-records-are-a-failure.txt", "lasting damage: 1080 confirmed requests", 1),
-        ("stale-read-is-told.txt", "Failure", 1),
-        ("leader-crash-recovers-once.txt", "Failure", 1),
-        ("leader-crash-recovers-once.txt", "Recovered", 1),
-        ("validation-detects.txt", "Detected: validation finds a syntax error", 1),
-    ];
-    for (name, words, times) in cases {
-        assert_eq!(
-            count_sentences_with(&play_and_narrate(&read_case(name)).1, words),
-            times,
-            "{name}: {words}"
-        );
-    }
-}
-
-#[test]
 fn affected_user_count_grows_sublinearly_with_canary_size() {
     let median = |percent: u64| {
         let hurt = |seed: u64| {
-            let setup = format!("seed={seed} step_percent={percent}");
-            let text = read_case("small-canary-hurts-fewer.txt")
-                .replace("seed=100001 step_percent=1", &setup);
+            let text = format!(
+                "lab prevention seed={seed} step_percent={percent}; 1s fault r1 bug; +0ms command r1 release; \
+                 when stopped: say stopped; +2s stop"
+            );
             play_and_narrate(&text).0.scene().metrics[0].value
         };
         let mut all: Vec<u64> = (1..=15).map(hurt).collect();
@@ -99,12 +58,6 @@ fn the_narration_omits_false_or_redundant_sentences() {
             "{script}"
         );
     }
-}
-
-#[test]
-fn disk_wipe_resets_the_client_payment_count() {
-    let script = "lab request; 4s crash c1; +0ms wipe c1; +0ms restart c1; +300ms expect c1 payments 1; +0ms stop";
-    assert_eq!(play_and_narrate(script).0.problems, []);
 }
 
 #[test]

@@ -184,22 +184,6 @@ fn closed_breaker_says_that_it_has_too_few_calls() {
 }
 
 #[test]
-fn lane_has_no_ticks_once_nobody_is_served() {
-    let picture = Drawn::after(
-        "lab breaker seed=837; 2143ms slow c1 200ms; 4509ms slow s1 200ms; 7824ms stop",
-    );
-    assert!(picture.texts().all(|it| it != "Answers return"));
-}
-
-#[test]
-fn slow_service_is_not_said_to_return_errors() {
-    let picture = Drawn::after(
-        "lab breaker seed=9950; 1769ms slow s1 200ms; 4473ms fault s1 failing 80%; 6289ms stop",
-    );
-    assert!(picture.texts().all(|it| it != "Returns errors"));
-}
-
-#[test]
 fn crosses_do_not_outnumber_the_failures() {
     let picture = Drawn::after(
         "lab breaker seed=3129; 3607ms pause s1; 4031ms resume s1; 6247ms cut c1 g1; 7302ms stop",
@@ -241,14 +225,6 @@ fn a_later_pause_does_not_explain_an_open_breaker() {
 }
 
 #[test]
-fn empty_lane_does_not_deny_the_counted_answers() {
-    let picture = Drawn::after(
-        "lab breaker seed=2715; 1674ms crash g1; 3680ms restart g1; 4249ms slow g1 200ms; 4654ms stop",
-    );
-    assert!(picture.texts().all(|it| it != "No answers"));
-}
-
-#[test]
 fn marker_stands_at_its_percentage_of_the_bar() {
     let drawn = Drawn::after(
         "lab breaker seed=3133; 3616ms slow c1 200ms; 4572ms fault s1 failing 80%; 9754ms stop",
@@ -260,27 +236,6 @@ fn marker_stands_at_its_percentage_of_the_bar() {
         })
     };
     assert_eq!(x(&drawn).unwrap(), x(&Drawn::after("lab breaker seed=1; 1ms stop")).unwrap());
-}
-
-#[test]
-fn threads_are_not_called_free_while_calls_wait() {
-    let drawn = Drawn::after("lab breaker seed=1; 1s slow s1 200ms; 1400ms stop");
-    assert!(drawn.texts().all(|it| !it.contains("All 20 threads")));
-}
-
-#[test]
-fn a_rounded_wait_is_not_given_as_exact() {
-    let drawn =
-        Drawn::after("lab breaker seed=1957; 3864ms cut s1 g1; 4706ms slow s1 200ms; 8667ms stop");
-    assert!(drawn.texts().all(|it| !it.contains("In 100")));
-}
-
-#[test]
-fn empty_lane_does_not_deny_the_errors_that_a_slow_client_reads() {
-    let drawn = Drawn::after(
-        "lab breaker seed=7936; 1125ms slow c1 200ms; 2806ms fault s1 failing 80%; 5011ms pause s1; 7820ms stop",
-    );
-    assert!(drawn.texts().all(|it| !it.contains("No answers")));
 }
 
 #[test]
@@ -305,12 +260,4 @@ fn cut_reply_lane_is_not_drawn_intact() {
         picture.marks().iter().filter(is_track).count()
     };
     assert!(tracks("partition c1 | g1 s1") < tracks("crash g1"));
-}
-
-#[test]
-fn a_slow_gateway_promises_no_time_for_its_trials() {
-    let drawn = Drawn::after(
-        "lab breaker seed=8207; 1825ms fault s1 failing 80%; 2912ms slow g1 200ms; 3485ms crash s1; 3485ms restart s1; 7187ms stop",
-    );
-    assert!(!drawn.texts().any(|it| it.contains("Within")));
 }

@@ -203,35 +203,12 @@ fn timeout_of_a_healthy_service_is_not_left_to_the_fault_of_another() {
 }
 
 #[test]
-fn group_with_a_recent_answer_is_not_called_unserved() {
-    let picture =
-        Drawn::after("lab bulkhead seed=2556; 3321ms cut s3 s2; 5983ms slow g1 200ms; 8718ms stop");
-    assert!(picture.texts().all(|it| it != "None served"));
-}
-
-#[test]
 fn slow_client_does_not_hide_which_service_has_crashed() {
     let picture = Drawn::after(
         "lab bulkhead seed=1720; 3582ms crash s2; 5887ms slow c1 200ms; 8904ms crash s3; 13406ms stop",
     );
     let [first, second, _] = &picture.subject::<Facts>().dependencies;
     assert_ne!(first.outcome(), second.outcome());
-}
-
-#[test]
-fn reachable_service_is_only_idle_between_calls() {
-    let picture = Drawn::after(
-        "lab bulkhead seed=1638; 2701ms slow g1 200ms; 3223ms partition s2 | c1 g1 s1 s3; 5070ms heal all; 9096ms stop",
-    );
-    assert!(picture.texts().all(|it| it != "Gets no calls"));
-}
-
-#[test]
-fn crashed_gateway_loses_the_requests_of_all_groups() {
-    let picture = Drawn::after(
-        "lab bulkhead seed=6115; 1412ms slow s2 200ms; 4188ms cut s3 s2; 6387ms crash g1; 6971ms stop",
-    );
-    assert!(picture.texts().all(|it| it != "No answers"));
 }
 
 #[test]
@@ -242,30 +219,6 @@ fn rejections_of_one_group_are_not_drawn_for_another() {
         "lab bulkhead seed=1 call_timeout_ms=500 threads_a=1 rate=90; {faults}"
     ));
     assert_eq!(picture.texts().filter(|it| *it == "Got no thread").count(), 1);
-}
-
-#[test]
-fn slow_service_is_not_idle_while_it_sends_an_answer() {
-    let picture = Drawn::after(
-        "lab bulkhead seed=7439; 1422ms crash s2; 2115ms slow s2 200ms; 3846ms restart s2; 4386ms stop",
-    );
-    assert!(picture.texts().all(|it| !it.contains("Idle")));
-}
-
-#[test]
-fn all_groups_lose_requests_right_after_a_crash() {
-    let picture = Drawn::after(
-        "lab bulkhead seed=386; 1991ms cut g1 s1; 1991ms cut s1 g1; 2465ms crash g1; 2926ms stop",
-    );
-    assert!(picture.texts().all(|it| !it.contains("No answers")));
-}
-
-#[test]
-fn restart_is_not_called_a_reconnection() {
-    let picture = Drawn::after(
-        "lab bulkhead seed=6906; 3285ms crash s1; 3631ms crash g1; 3983ms restart g1; 4728ms stop",
-    );
-    assert!(picture.texts().all(|it| !it.contains("Reconnected")));
 }
 
 #[test]
@@ -293,12 +246,6 @@ fn losses_in_front_of_the_gateway_do_not_seem_to_cross_a_wall() {
 }
 
 #[test]
-fn threads_are_not_called_free_while_calls_wait() {
-    let drawn = Drawn::after("lab bulkhead seed=1; 1s slow g1 200ms; 2200ms stop");
-    assert!(drawn.texts().all(|it| !it.contains("free")));
-}
-
-#[test]
 fn users_in_stuck_threads_count_as_waiting() {
     let drawn = Drawn::after(
         "lab bulkhead seed=8036; 2687ms pause s2; 3979ms partition s3 | c1 g1 s1 s2; 6129ms slow s1 200ms; 7173ms stop",
@@ -315,14 +262,6 @@ fn queues_do_not_contradict_the_waiting_users() {
 #[test]
 fn gateway_does_not_seem_to_spare_a_crashed_service() {
     assert!(!says("1s crash s2; 4s", "Gets no calls"));
-}
-
-#[test]
-fn old_errors_at_a_slow_client_are_no_outage() {
-    let drawn = Drawn::after(
-        "lab bulkhead seed=3627; 2957ms cut g1 s3; 3464ms slow c1 200ms; 5174ms heal all; 8315ms stop",
-    );
-    assert!(drawn.texts().all(|it| it != "None served"));
 }
 
 #[test]

@@ -127,25 +127,9 @@ fn repeated_results_flow_if_they_are_new_to_the_customer() {
 }
 
 #[test]
-fn a_file_that_was_never_renamed_is_not_a_checkpoint() {
-    let drawn = after("; 4619ms command w1 save; 7175ms fault w1 die; 8680ms stop");
-    assert!(drawn.texts().all(|it| it != "Checkpoint"));
-}
-
-#[test]
 fn a_second_crash_is_not_shown_as_the_only_one() {
     let drawn = after("; 2841ms fault w1 die; 4378ms crash w1; 7s stop");
     assert!(drawn.texts().any(|it| it == "Crashed again at piece 2"));
-}
-
-#[test]
-fn a_dead_process_is_not_shown_as_starting() {
-    assert!(after("; 2s fault w1 die; 2537ms crash w1; 7s stop").texts().all(|it| it != "Start"));
-}
-
-#[test]
-fn an_unsynced_file_is_not_a_checkpoint() {
-    assert!(after("; 1s command w1 save; 5100ms stop").texts().all(|it| it != "Checkpoint"));
 }
 
 #[test]
@@ -171,40 +155,9 @@ fn the_customer_does_not_await_a_result_that_will_not_be_resent() {
 }
 
 #[test]
-fn a_file_is_not_called_a_checkpoint_while_its_pieces_count_as_unsaved() {
-    let drawn = Drawn::after(
-        "lab checkpoint seed=4833; 2894ms crash c1; 5030ms slow c1 200ms; 8118ms command w1 save; 12504ms stop",
-    );
-    assert!(!drawn.texts().any(|it| it == "Checkpoint"));
-}
-
-#[test]
-fn a_result_that_a_cut_has_just_lost_is_not_awaited() {
-    let drawn = Drawn::after(
-        "lab checkpoint seed=4334; 1470ms cut w1 c1; 2349ms crash w1; 4580ms restart w1; 6379ms stop",
-    );
-    assert!(!drawn.texts().any(|it| it.contains("result 8")));
-}
-
-#[test]
-fn an_interrupted_save_is_not_labelled_as_done() {
-    let drawn = Drawn::after(
-        "lab checkpoint seed=4522; 1959ms slow c1 200ms; 2815ms command w1 save; 3333ms crash w1; 5952ms stop",
-    );
-    assert!(drawn.texts().all(|it| it != "Save"));
-}
-
-#[test]
 fn a_paused_customer_does_not_hide_lost_results() {
     assert!(after("; 3s pause c1; 7s stop").scene.error.is_none());
     assert!(after("; 2s cut w1 c1; 3s pause c1; 6s heal all; 7s stop").scene.error.is_some());
-}
-
-#[test]
-fn a_crash_before_the_first_piece_names_no_piece() {
-    let drawn =
-        Drawn::after("lab checkpoint seed=4434; 3891ms fault w1 die; 5019ms crash w1; 8821ms stop");
-    assert!(drawn.texts().all(|it| !it.contains("piece 0")));
 }
 
 #[test]

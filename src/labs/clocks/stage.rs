@@ -341,14 +341,6 @@ mod tests {
     }
 
     #[test]
-    fn a_post_that_has_arrived_is_not_called_lost() {
-        let drawn = Drawn::after(
-            "lab clocks seed=2326; 1520ms cut n1 n3; 3074ms fault n2 clock -2s; 4554ms heal all; 6220ms stop",
-        );
-        assert!(drawn.texts().all(|it| it != "Question lost"));
-    }
-
-    #[test]
     fn the_note_prefers_a_running_receiver() {
         let drawn = Drawn::after(
             "lab clocks seed=2032; 3060ms link n1 n3 latency=2s; 3837ms crash n3; 6322ms partition n2 | n1 n3; 8328ms stop",
@@ -373,14 +365,6 @@ mod tests {
             drawn.subject::<Chat>().screens[1].rows[..],
             [Row::Gap(4), Row::Shown(_)]
         ));
-    }
-
-    #[test]
-    fn a_phone_that_failed_before_its_crash_is_not_excused() {
-        let drawn = Drawn::after(
-            "lab clocks talk_ms=0; 1s pause n3; 1s command n1 say; 7s crash n3; 8s stop",
-        );
-        assert!(drawn.texts().all(|it| !it.contains("do not count")));
     }
 
     #[test]
@@ -426,14 +410,6 @@ mod tests {
             "lab clocks seed=3077; 1597ms pause n2; 4496ms crash n3; 6072ms partition n1 | n2 n3; 8528ms stop",
         );
         assert!(drawn.texts().any(|it| it == "The receiver is paused"));
-    }
-
-    #[test]
-    fn omitted_posts_do_not_look_awaited() {
-        let drawn = Drawn::after(
-            "lab clocks seed=2799; 1469ms fault n2 clock -2s; 4568ms partition n3 | n1 n2; 5314ms command n1 ask; 8601ms stop",
-        );
-        assert!(drawn.texts().all(|it| it != "4 more posts"));
     }
 
     #[test]

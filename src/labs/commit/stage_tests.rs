@@ -60,12 +60,6 @@ fn an_abort_is_not_shown_once_its_cause_may_have_ended() {
 }
 
 #[test]
-fn no_outcome_is_awaited_if_the_service_stopped_before_any_transfer() {
-    let drawn = Drawn::after("lab commit seed=1; 2s crash o1; 5s stop");
-    assert!(!drawn.texts().any(|it| it.contains("No outcome yet")));
-}
-
-#[test]
 fn an_abort_that_the_locked_banks_never_heard_is_shown() {
     let drawn = Drawn::after(
         "lab commit seed=228; 1281ms cut s2 o1; 1878ms fault o1 crash-after-votes; 3586ms heal all; 6518ms stop",

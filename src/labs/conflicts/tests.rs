@@ -330,12 +330,6 @@ fn the_picture_names_the_request_that_got_no_reply() {
 }
 
 #[test]
-fn the_picture_does_not_fail_the_request_of_a_crashed_client() {
-    let drawn = Drawn::after("lab conflicts; 4210ms crash c1; 7s stop");
-    assert!(drawn.texts().all(|it| !it.contains("timeout") && !it.contains("timed out")));
-}
-
-#[test]
 fn the_picture_ends_a_bar_when_its_client_gives_up() {
     let drawn = Drawn::after("lab conflicts; 3s cut n1 c1; 7s stop");
     let place = |label: &str| {
@@ -352,14 +346,6 @@ fn an_old_timeout_is_not_blamed_on_a_new_cut() {
     let drawn = Drawn::after("lab conflicts; 3s pause n1; 6s resume n1; 7s cut c1 n1; 9s stop");
     assert!(drawn.texts().any(|it| it.contains("timed out earlier")));
     assert!(drawn.texts().all(|it| it != "Request: read"));
-}
-
-#[test]
-fn the_picture_does_not_call_the_older_value_the_winner() {
-    let drawn = Drawn::after(
-        "lab conflicts seed=8647; 3295ms slow n1 200ms; 5098ms slow c1 200ms; 8660ms stop",
-    );
-    assert!(drawn.texts().all(|it| !it.contains("wins")));
 }
 
 #[test]
@@ -392,14 +378,6 @@ fn the_picture_omits_a_request_from_before_the_fork() {
     );
     let requests: Vec<_> = drawn.texts().filter(|it| it.starts_with("Request:")).collect();
     assert_eq!(requests, ["Request: remove milk"]);
-}
-
-#[test]
-fn the_picture_does_not_deny_a_late_reply() {
-    let drawn = Drawn::after(
-        "lab conflicts shop_ms=0; 1s pause n2; 2s command c2 add tea; 4s resume n2; 4500ms stop",
-    );
-    assert!(drawn.texts().all(|it| !it.contains("no reply")));
 }
 
 #[test]

@@ -208,12 +208,6 @@ fn a_punctual_heartbeat_that_fooled_a_detector_is_not_called_late() {
 }
 
 #[test]
-fn a_stopped_monitor_does_not_deny_that_it_detected_a_slow_node() {
-    let drawn = after("1s slow n1 200ms; 4s pause m1; 5s stop");
-    assert!(!drawn.texts().any(|it| it.starts_with("No detection")));
-}
-
-#[test]
 fn the_downtime_of_the_monitor_is_not_shown_as_a_detection_time() {
     let drawn = after("1s crash n1; 2s crash m1; 4s restart m1; 6s stop");
     let facts: &Facts = drawn.subject();
@@ -292,60 +286,6 @@ fn a_detector_that_missed_a_crash_is_not_called_never_wrong() {
 }
 
 #[test]
-fn a_loss_is_not_blamed_for_the_lag_of_the_monitor() {
-    let drawn = after("1s slow m1 200ms; 1s link n1 m1 loss=50%; 5s stop");
-    assert!(!drawn.texts().any(|it| it.contains(" lost")));
-}
-
-#[test]
-fn unread_heartbeats_are_not_called_silence() {
-    let drawn = after("1s slow m1 200ms; 4s stop");
-    assert!(!drawn.texts().any(|it| it.contains("Silent")));
-}
-
-#[test]
-fn a_slow_monitor_promises_no_waiting_times() {
-    let drawn = Drawn::after(
-        "lab detectors seed=9940; 3979ms slow m1 200ms; 6343ms pause n2; 7772ms slow n4 200ms; 10172ms stop",
-    );
-    assert!(!drawn.texts().any(|it| it.contains("Up to")));
-}
-
-#[test]
-fn an_alarm_that_the_monitor_delayed_has_no_detection_time() {
-    let drawn = Drawn::after(
-        "lab detectors seed=6664; 3951ms crash n4; 4577ms slow m1 200ms; 6126ms cut n3 n1; 8447ms stop",
-    );
-    assert!(!drawn.texts().any(|it| it.contains("1040 ms")));
-}
-
-#[test]
-fn a_cut_that_outlasts_a_pause_is_not_a_new_fault() {
-    let drawn = after("1s cut n1 m1; 2s pause n1; 4s resume n1; 5s stop");
-    assert!(!drawn.texts().any(|it| it.contains("3 s earlier")));
-}
-
-#[test]
-fn a_silence_that_outlasts_a_crash_is_not_its_length() {
-    let drawn = after("1s crash n1; 2s cut n1 m1; 3s restart n1; 5s stop");
-    assert!(!drawn.texts().any(|it| it.contains("Silent for")));
-}
-
-#[test]
-fn a_silence_from_before_a_crash_is_not_its_length() {
-    let drawn = Drawn::after(
-        "lab detectors seed=7955; 1128ms slow n3 200ms; 3956ms crash n4; 5331ms crash n3; 8549ms stop",
-    );
-    assert!(!drawn.texts().any(|it| it.contains("Silent for")));
-}
-
-#[test]
-fn suspecting_a_running_node_behind_a_cut_is_explained() {
-    let drawn = after("1s partition n2 | n1 n3 n4 m1; 2s crash n1; 4s stop");
-    assert!(!drawn.texts().any(|it| it.contains("None")));
-}
-
-#[test]
 fn a_lost_heartbeat_raises_a_false_alarm_only_about_a_healthy_node() {
     let has_false_alarms = |fault| {
         let drawn = after(&format!("1s {fault}; 2s link n1 m1 loss=50%; 9s stop"));
@@ -376,21 +316,6 @@ fn an_alarm_just_before_a_pause_does_not_hide_the_lag() {
 }
 
 #[test]
-fn a_crash_that_is_still_in_the_backlog_is_not_missed() {
-    let drawn = Drawn::after(
-        "lab detectors seed=7481; 3934ms slow m1 200ms; 4828ms crash n3; 6438ms restart n3; 8042ms stop",
-    );
-    assert!(!drawn.texts().any(|it| it.contains("Missed")));
-}
-
-#[test]
-fn a_slowdown_before_a_crash_does_not_shorten_detection_times() {
-    let drawn =
-        Drawn::after("lab detectors seed=8311; 2811ms slow n3 200ms; 3011ms crash n3; 6175ms stop");
-    assert!(!drawn.texts().any(|it| it.contains("229 ms")));
-}
-
-#[test]
 fn the_first_detected_of_two_silent_nodes_is_shown() {
     let drawn =
         Drawn::after("lab detectors seed=3319; 1239ms crash n4; 3271ms crash n3; 4847ms stop");
@@ -413,39 +338,9 @@ fn trust_in_a_running_node_is_not_named_as_the_error() {
 }
 
 #[test]
-fn the_isolation_of_the_monitor_is_not_that_of_a_node() {
-    let drawn = after("1s partition m1 | n1 n2 n3 n4; 3s stop");
-    assert!(!drawn.texts().any(|it| it.ends_with("cut off")));
-}
-
-#[test]
-fn one_pause_is_not_drawn_as_two() {
-    let drawn = Drawn::after(
-        "lab detectors seed=739; 3389ms slow m1 200ms; 4665ms slow n4 200ms; 5214ms pause n4; 6483ms stop",
-    );
-    assert!(drawn.texts().all(|it| !it.contains("was paused")));
-}
-
-#[test]
 fn a_slow_node_does_not_hide_that_outages_are_excluded() {
     let drawn = after("1s cut n2 m1; 2s slow n3 200ms; 4s heal all; 6s stop");
     assert!(drawn.texts().any(|it| it.contains("lag and outages")));
-}
-
-#[test]
-fn a_detected_crash_behind_a_cut_does_not_seem_missed() {
-    let drawn = Drawn::after(
-        "lab detectors seed=4440; 1709ms cut n1 m1; 3999ms crash n1; 6202ms crash n3; 8558ms restart n1; 9553ms stop",
-    );
-    assert!(drawn.texts().all(|it| it != "Reaches it"));
-}
-
-#[test]
-fn a_backlog_does_not_seem_to_be_an_earlier_fault() {
-    let drawn = Drawn::after(
-        "lab detectors seed=767; 3115ms slow m1 200ms; 6042ms crash n1; 8540ms cut n2 n3; 11669ms stop",
-    );
-    assert!(drawn.texts().all(|it| !it.starts_with("Timed from")));
 }
 
 #[test]
@@ -454,14 +349,6 @@ fn a_healed_isolation_does_not_seem_to_be_one_cut_link() {
         "lab detectors seed=2346; 3665ms slow n4 200ms; 3828ms cut n3 n2; 4507ms partition n4 | n1 n2 n3 m1; 4931ms heal all; 5275ms stop",
     );
     assert!(drawn.texts().any(|it| it == "Node 4 was unreachable"));
-}
-
-#[test]
-fn a_pause_behind_an_isolation_is_not_what_detectors_notice() {
-    let drawn = Drawn::after(
-        "lab detectors seed=9433; 1605ms pause m1; 3190ms partition n1 | n2 n3 n4 m1; 4171ms pause n1; 5026ms resume m1; 5026ms resume n1; 5282ms stop",
-    );
-    assert!(drawn.texts().all(|it| !it.contains("paused")));
 }
 
 #[test]
@@ -514,12 +401,6 @@ fn a_slow_node_does_not_seem_to_keep_the_interval() {
         let drawn = after(&format!("1s slow n1 200ms; 4s crash {node}; 5s stop"));
         assert!(drawn.texts().all(|it| !it.contains("every")), "{node}");
     }
-}
-
-#[test]
-fn a_restarted_monitor_does_not_tell_who_noticed_a_crash_first() {
-    let drawn = after("1s crash n1; 2s crash m1; 3s restart m1; 5s stop");
-    assert!(drawn.texts().all(|it| !it.ends_with("first?")));
 }
 
 #[test]

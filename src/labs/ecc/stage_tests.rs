@@ -108,12 +108,6 @@ fn a_wrong_value_is_not_called_a_failed_request_after_a_write() {
 }
 
 #[test]
-fn an_earlier_read_is_not_denied() {
-    let drawn = after("read_ms=60000; 1s command c1 read 1; 2s crash c1; 3s restart c1; +1ms stop");
-    assert!(drawn.texts().all(|it| !it.starts_with("Has not read")));
-}
-
-#[test]
 fn a_late_write_does_not_hide_that_the_client_is_slow() {
     let drawn = Drawn::after(
         "lab ecc seed=9527; 2572ms slow c1 200ms; 4069ms crash s1; 5009ms restart s1; 6148ms stop",

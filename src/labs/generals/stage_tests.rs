@@ -309,20 +309,6 @@ fn a_lie_is_dated_once_its_hearer_has_timed_out() {
 }
 
 #[test]
-fn the_bound_for_liars_is_not_applied_to_a_silent_general() {
-    let drawn = Drawn::after("lab generals seed=1; 2s crash n1; 9s stop");
-    assert!(!drawn.texts().any(|it| it.contains("outvote")));
-}
-
-#[test]
-fn the_bound_is_not_shown_for_a_commander_who_cannot_split_three() {
-    let drawn = Drawn::after(
-        "lab generals seed=736; 2034ms fault n1 tell n2 retreat; 3229ms slow n3 200ms; 6301ms stop",
-    );
-    assert!(!drawn.texts().any(|it| it.contains("outvote")));
-}
-
-#[test]
 fn a_fault_of_the_unused_general_does_not_outdate_the_battle() {
     let drawn = Drawn::after(
         "lab generals seed=1936; 1923ms crash n3; 3060ms restart n3; 4464ms crash n4; 6354ms stop",
@@ -350,14 +336,6 @@ fn a_general_who_has_timed_out_does_not_wait() {
         "lab generals seed=3704; 1254ms partition n2 | n1 n3 n4; 3371ms crash n4; 6232ms crash n1; 8521ms stop",
     );
     assert_ne!(drawn.subject::<Facts>().generals[1].1, State::Waits);
-}
-
-#[test]
-fn a_forged_report_is_not_shown_as_missing() {
-    let drawn = Drawn::after(
-        "lab generals seed=8179; 1300ms fault n3 tell n2 retreat; 4093ms set signatures 1; 5331ms slow n1 200ms; 7650ms stop",
-    );
-    assert!(!drawn.texts().any(|it| it.contains("not yet")));
 }
 
 #[test]
@@ -406,14 +384,6 @@ fn a_lost_battle_stays_lost_after_a_crash() {
         "lab generals seed=9743; 2484ms crash n3; 5039ms crash n2; 6085ms crash n1; 8623ms stop",
     );
     assert_eq!(drawn.subject::<Facts>().outcome, Outcome::Lost);
-}
-
-#[test]
-fn the_bound_does_not_explain_a_battle_without_a_lie() {
-    let drawn = Drawn::after(
-        "lab generals seed=1057; 3855ms partition n2 | n1 n3 n4; 5958ms set generals 4; 8238ms fault n4 tell n2 retreat; 11301ms heal all; 12555ms stop",
-    );
-    assert!(!drawn.texts().any(|it| it.contains("outvote")));
 }
 
 #[test]
@@ -473,11 +443,6 @@ fn a_search_says_that_it_ignores_a_later_traitor() {
         after(&lines).subject::<Facts>().search.clone()
     };
     assert_ne!(search("n1"), search("n3"));
-}
-
-#[test]
-fn a_cut_is_not_said_to_lose_messages_before_any_is_sent() {
-    assert!(after("; 5s cut n1 n2; 6s stop").texts().all(|it| !it.contains("lost")));
 }
 
 #[test]

@@ -197,59 +197,6 @@ fn a_held_reply_is_not_drawn_as_a_request() {
 }
 
 #[test]
-fn a_slow_server_is_not_merely_starting() {
-    let picture =
-        Drawn::after("lab health seed=7207; 3313ms slow s3 200ms; 4453ms crash b1; 6982ms stop");
-    assert!(picture.texts().all(|it| !it.contains("Starting")));
-}
-
-#[test]
-fn missing_check_results_are_not_old() {
-    let picture = Drawn::after(
-        "lab health seed=6592; 3972ms crash o1; 5277ms pause b1; 5965ms cut b1 d1; 9078ms stop",
-    );
-    assert!(picture.texts().all(|it| !it.contains("Old")));
-}
-
-#[test]
-fn a_restarted_client_has_no_rate_yet() {
-    let picture = Drawn::after(
-        "lab health seed=3761; 1757ms crash c1; 4277ms crash s1; 7100ms restart s1; 7298ms restart c1; 7623ms stop",
-    );
-    assert!(picture.texts().all(|it| !it.contains("pages/s")));
-}
-
-#[test]
-fn a_failure_from_before_a_restart_is_not_counted() {
-    let picture = Drawn::after(
-        "lab health seed=6243; 2025ms partition b1 | d1 x1 s1 s2 s3 s4 s5 o1 c1; 4995ms crash c1; 5321ms cut d1 s5; 5764ms restart c1; 6113ms stop",
-    );
-    assert!(picture.texts().all(|it| !it.contains("1 failed")));
-}
-
-#[test]
-fn a_server_that_hears_the_database_is_not_deaf() {
-    let picture = Drawn::after(
-        "lab health seed=2025; 1104ms slow s2 200ms; 4061ms set floor_percent 0; 4061ms fault d1 refuse; 4745ms cut b1 s5; 8500ms stop",
-    );
-    assert!(picture.texts().all(|it| !it.contains("Hears nothing")));
-}
-
-#[test]
-fn a_slow_balancer_does_not_make_servers_look_faulty() {
-    let drawn = Drawn::after(
-        "lab health seed=1805; 1122ms slow b1 200ms; 3359ms crash s1; 6268ms slow x1 200ms; 9357ms stop",
-    );
-    assert!(drawn.texts().all(|it| it != "Too many pages failed"));
-}
-
-#[test]
-fn server_without_a_database_does_not_simply_work() {
-    let picture = Drawn::after("lab health seed=1 readiness=shallow; 1s fault d1 refuse; 3s stop");
-    assert!(picture.texts().all(|it| it != "Works"));
-}
-
-#[test]
 fn failures_of_the_last_second_do_not_read_as_a_total() {
     let picture = Drawn::after(
         "lab health seed=8795; 2488ms cut s3 s5; 4220ms crash s1; 4796ms restart s1; 5894ms stop",
@@ -283,9 +230,4 @@ fn an_unrelated_cut_does_not_revive_the_error_of_a_server() {
     for cut in ["partition d1 | x1 s1 s2 s3 s4 s5 b1 o1 c1", "cut s3 o1"] {
         assert_eq!(error(&format!("3s {cut};")), error(""), "{cut}");
     }
-}
-
-#[test]
-fn a_server_that_is_out_for_a_slow_database_does_not_simply_work() {
-    assert!(after("1s slow d1 200ms; 4s stop").texts().all(|it| it != "Works"));
 }

@@ -182,12 +182,6 @@ fn all_shards_lag_at_a_slow_store() {
 }
 
 #[test]
-fn unread_heartbeats_are_not_called_silence() {
-    let drawn = after("1s slow m1 200ms; 4s stop");
-    assert!(!drawn.texts().any(|it| it.contains("of silence")));
-}
-
-#[test]
 fn a_slow_owner_that_serves_its_shard_is_named() {
     let drawn = Drawn::after(
         "lab heartbeat seed=5302; 3296ms pause n2; 3666ms resume n2; 4240ms slow n1 200ms; 7307ms stop",
@@ -226,12 +220,6 @@ fn suspecting_a_running_owner_remains_an_error() {
 fn a_slowdown_does_not_explain_the_silence_of_a_cut() {
     let drawn = after("1s slow n1 200ms; 2s cut n1 m1; 4s heal all; +1ms stop");
     assert!(drawn.texts().any(|it| it == "But it runs"));
-}
-
-#[test]
-fn a_cut_link_does_not_explain_a_shard_of_a_stopped_store() {
-    let drawn = after("1s pause s1; 2s cut n2 s1; 4s stop");
-    assert!(drawn.texts().all(|it| it != "Link cut"));
 }
 
 #[test]

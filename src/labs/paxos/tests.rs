@@ -237,14 +237,6 @@ fn the_picture_says_that_a_round_has_timed_out() {
 }
 
 #[test]
-fn the_picture_draws_no_report_from_a_forgotten_vote() {
-    let drawn = Drawn::after(
-        "lab paxos seed=1; 1600ms crash a1; 2600ms crash a2; +0ms wipe a2; +0ms restart a2; 3s stop",
-    );
-    assert!(!drawn.texts().any(|it| it.contains("“I accepted")));
-}
-
-#[test]
 fn a_blocked_request_in_the_picture_counts_as_waiting_at_once() {
     for fault in ["crash p1", "partition p1 | p2 a1 a2 a3"] {
         let end = play(&format!("lab paxos seed=1; 3s {fault}; 3700ms stop"));
@@ -283,21 +275,9 @@ fn the_count_is_unconfirmed_while_an_idle_agent_is_impaired() {
 }
 
 #[test]
-fn the_picture_does_not_call_a_replaced_name_an_answer() {
-    let drawn = Drawn::after("lab paxos seed=1; 3s stop");
-    assert!(!drawn.texts().any(|it| it == "Told Ben:"));
-}
-
-#[test]
 fn a_client_in_the_picture_is_not_counted_as_served_at_its_deadline() {
     let end = play("lab paxos seed=8676; 1353ms crash p1; 5565ms restart p1; 6074ms stop");
     assert_eq!(ServedCount::new(&*end.run, &end.scene()).served, 1);
-}
-
-#[test]
-fn the_picture_does_not_speak_of_one_request_while_two_wait() {
-    let drawn = Drawn::after("lab paxos seed=1; 3s crash p1; 4s crash p2; 6s stop");
-    assert!(!drawn.texts().any(|it| it == "A new request waits"));
 }
 
 #[test]

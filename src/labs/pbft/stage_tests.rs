@@ -187,12 +187,6 @@ fn a_stopped_primary_is_named_as_the_primary() {
 }
 
 #[test]
-fn a_liar_without_a_vote_is_not_said_to_vote() {
-    let drawn = after("; 2s crash n1; 2s fault n4 wrong-digest; 4s stop");
-    assert!(!drawn.texts().any(|it| it.starts_with("Votes for")));
-}
-
-#[test]
 fn a_vote_that_came_after_the_decision_is_not_in_the_quorum() {
     let drawn =
         Drawn::after("lab pbft seed=5604; 2415ms slow n1 200ms; 3409ms slow c2 200ms; 5122ms stop");
@@ -243,12 +237,6 @@ fn the_error_names_the_replica_that_is_labelled_as_behind() {
 }
 
 #[test]
-fn no_client_looks_served_without_a_quorum() {
-    let drawn = Drawn::after("lab pbft seed=5981; 3278ms pause n4; 3761ms crash n1; 5247ms stop");
-    assert!(!drawn.texts().any(|it| it.contains("got balance")));
-}
-
-#[test]
 fn the_error_does_not_blame_one_crash_for_a_lost_quorum() {
     let drawn = Drawn::after(
         "lab pbft seed=9394; 3647ms cut c2 n1; 5651ms fault n4 wrong-digest; 6355ms crash n1; 7691ms stop",
@@ -286,13 +274,6 @@ fn no_phase_is_current_without_a_primary() {
         "lab pbft seed=9407; 2697ms crash n1; 3554ms cut c1 n1; 3873ms fault n4 wrong-digest; 5482ms stop",
     );
     assert!(drawn.subject::<Facts>().is_outdated);
-}
-
-#[test]
-fn no_client_looks_served_without_a_primary() {
-    let drawn =
-        Drawn::after("lab pbft seed=7981; 3094ms crash n1; 5602ms slow n4 200ms; 7045ms stop");
-    assert!(!drawn.texts().any(|it| it.contains("got balance")));
 }
 
 #[test]
@@ -351,14 +332,6 @@ fn a_slow_replica_still_needs_its_votes() {
         "lab pbft seed=9666; 3086ms slow n1 200ms; 6113ms crash c1; 7763ms cut c2 n3; 8039ms restart c1; 8039ms heal all; 8520ms stop",
     );
     assert_eq!(drawn.texts().filter(|it| it.ends_with("were needed")).count(), 3);
-}
-
-#[test]
-fn a_lie_that_no_card_shows_is_not_a_mere_possibility() {
-    let drawn = Drawn::after(
-        "lab pbft seed=4393; 3823ms fault n1 equivocate; 4416ms pause n4; 6528ms stop",
-    );
-    assert!(!drawn.texts().any(|it| it.starts_with("May vote")));
 }
 
 #[test]

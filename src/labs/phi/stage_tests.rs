@@ -96,21 +96,9 @@ fn a_monitor_that_has_fallen_behind_is_an_error() {
 }
 
 #[test]
-fn a_restarted_monitor_does_not_know_how_long_a_node_has_been_silent() {
-    let drawn = after("1s cut n1 m1; 2s crash m1; 4s restart m1; 5s stop");
-    assert!(!drawn.texts().any(|it| it.starts_with("Silen")));
-}
-
-#[test]
 fn no_tick_reads_as_the_value_of_the_fixed_timeout() {
     let drawn = Drawn::after("lab phi seed=4148; 1391ms slow n1 200ms; 7836ms stop");
     assert_eq!(["225 ms", "405 ms"].map(|tick| drawn.texts().any(|it| it == tick)), [false, true]);
-}
-
-#[test]
-fn unread_heartbeats_are_not_called_silence() {
-    let drawn = after("1s slow m1 200ms; 4s stop");
-    assert!(!drawn.texts().any(|it| it.contains("Silen")));
 }
 
 #[test]
@@ -130,22 +118,6 @@ fn a_silence_is_not_rounded_to_the_fixed_timeout() {
         after(&format!("1s crash n1; {end}ms stop")).texts().any(|it| it == "Silence: 160 ms")
     };
     assert!((1_040..1_180).step_by(2).filter(is_at_limit).count() <= 1);
-}
-
-#[test]
-fn a_heartbeat_that_was_read_late_does_not_date_the_silence() {
-    let drawn = Drawn::after(
-        "lab phi seed=4588; 1956ms slow n3 200ms; 2094ms pause m1; 3434ms crash n1; 4446ms resume m1; 5218ms stop",
-    );
-    assert!(!drawn.texts().any(|it| it.contains("Silent for")));
-}
-
-#[test]
-fn a_slow_monitor_gives_a_crashed_node_no_low_phi() {
-    let drawn = Drawn::after(
-        "lab phi seed=1431; 3285ms pause n1; 5815ms slow m1 200ms; 7963ms crash n3; 10468ms stop",
-    );
-    assert!(!drawn.texts().any(|it| it.contains("phi 0.0")));
 }
 
 #[test]

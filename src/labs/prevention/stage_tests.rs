@@ -238,22 +238,6 @@ fn the_backlog_of_a_slow_router_is_counted_after_the_users_have_stopped() {
 }
 
 #[test]
-fn an_unconfirmed_rollback_is_not_called_finished() {
-    let drawn = Drawn::after(
-        "lab prevention seed=9862; 3967ms set step_percent 25; 3967ms fault r1 load-bug; 3967ms command r1 release; 5413ms partition r1 | c1 g1 s1 s2; 7691ms command r1 roll-back; 10608ms stop",
-    );
-    assert!(!drawn.texts().any(|it| it.contains("was withdrawn")));
-}
-
-#[test]
-fn the_factor_does_not_contradict_the_rounded_percentages() {
-    let drawn = Drawn::after(
-        "lab prevention seed=4999; 3011ms slow s1 200ms; 4186ms fault r1 bug; 4186ms command r1 release; 10135ms stop",
-    );
-    assert!(!drawn.texts().any(|it| it.contains("times as often")));
-}
-
-#[test]
 fn a_cross_that_the_gate_has_not_counted_is_explained() {
     let drawn = Drawn::after(
         "lab prevention seed=2809; 3038ms fault r1 bug; 3038ms command r1 release; 4839ms partition s1 | c1 g1 s2 r1; 6016ms stop",
@@ -277,22 +261,6 @@ fn nobody_looks_spared_while_a_break_fails_every_request() {
         "lab prevention seed=6982; 3741ms partition s1 | c1 g1 s2 r1; 5791ms crash c1; 8599ms restart c1; 9643ms stop",
     );
     assert_eq!(drawn.subject::<Release>().groups.each_ref().map(|it| it.is_outage), [true; 2]);
-}
-
-#[test]
-fn a_version_that_never_had_users_does_not_fail() {
-    let drawn = Drawn::after(
-        "lab prevention seed=1711; 3542ms set step_percent 25; 3542ms fault r1 load-bug; 3542ms command r1 release; 4719ms partition r1 | c1 g1 s1 s2; 6698ms stop",
-    );
-    assert!(!drawn.texts().any(|it| it.contains("fails under load")));
-}
-
-#[test]
-fn a_halted_gate_promises_nothing() {
-    let drawn = Drawn::after(
-        "lab prevention seed=1053; 1897ms partition r1 | c1 g1 s1 s2; 3284ms pause r1; 3806ms slow g1 200ms; 5207ms stop",
-    );
-    assert!(!drawn.texts().any(|it| it.contains("Stops a version")));
 }
 
 #[test]
@@ -344,14 +312,6 @@ fn the_cut_of_a_server_does_not_seem_to_silence_the_users() {
 }
 
 #[test]
-fn timeouts_that_go_on_are_not_called_earlier() {
-    let drawn = Drawn::after(
-        "lab prevention seed=2356; 3623ms crash c1; 4112ms slow g1 200ms; 6036ms restart c1; 7575ms stop",
-    );
-    assert!(!drawn.texts().any(|it| it.contains("Earlier")));
-}
-
-#[test]
 fn a_one_way_cut_is_not_given_the_wrong_direction() {
     assert!(!shows("2s cut g1 s1; 5s", "to the router"));
 }
@@ -372,10 +332,4 @@ fn an_outage_has_one_cross_per_timeout() {
         "lab prevention seed=663; 3758ms pause c1; 4822ms crash s1; 5191ms resume c1; 5901ms stop",
     );
     assert_eq!(drawn.subject::<Release>().groups.iter().map(|it| it.failing).sum::<u64>(), 25);
-}
-
-#[test]
-fn a_server_that_blocks_the_release_is_not_called_unused() {
-    let drawn = Drawn::after("lab prevention seed=1; 1s command r1 release; 1s pause s2; 5s stop");
-    assert!(!drawn.texts().any(|it| it.contains("not in use")));
 }

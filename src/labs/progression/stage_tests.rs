@@ -236,14 +236,6 @@ fn browsing_is_not_called_down_once_its_path_is_repaired() {
 }
 
 #[test]
-fn earlier_failures_are_not_the_error_of_a_stopped_browser() {
-    let drawn = Drawn::after(
-        "lab progression seed=3730; 3506ms crash s1; 4259ms restart s1; 6016ms crash c1; 10421ms stop",
-    );
-    assert!(!drawn.texts().any(|it| it.contains("failed")));
-}
-
-#[test]
 fn a_stopped_browser_does_not_end_an_outage() {
     for lines in ["1s pause w1; 4s crash c1; 8s", "1s crash w1; 4s crash c1; 6s"] {
         assert_eq!(chain(lines), [true; 3], "{lines}");
@@ -294,15 +286,6 @@ fn no_cleanup_is_promised_while_the_tank_cannot_drain() {
 fn refused_orders_are_not_blamed_on_a_race() {
     let faults = "1s fault s1 race-condition; 1s fault s1 bad-config; 1s set rate 40";
     assert!(shows(&format!("{faults}; 3s command s1 restart; 7s"), "Refuses orders"));
-}
-
-#[test]
-fn a_slow_website_is_not_said_to_send_no_page() {
-    assert!(
-        !after("1s slow w1 200ms; 7s")
-            .texts()
-            .any(|it| it.ends_with("no page") || it.starts_with("Nobody"))
-    );
 }
 
 #[test]
@@ -358,13 +341,6 @@ fn a_crashed_service_does_not_explain_failed_browsing() {
 }
 
 #[test]
-fn two_one_way_cuts_are_two_links() {
-    let drawn =
-        Drawn::after("lab progression seed=9423; 1127ms cut c1 s2; 2928ms cut c1 s1; 5140ms stop");
-    assert!(!drawn.texts().any(|it| it.contains("A link is cut")));
-}
-
-#[test]
 fn no_failure_is_denied_beside_a_second_fault() {
     let drawn = Drawn::after(
         "lab progression seed=7610; 2482ms crash s2; 3543ms pause c1; 4704ms resume c1; 5211ms stop",
@@ -373,35 +349,11 @@ fn no_failure_is_denied_beside_a_second_fault() {
 }
 
 #[test]
-fn the_failure_is_not_total_until_browsing_has_failed() {
-    let drawn = Drawn::after(
-        "lab progression seed=3562; 3675ms partition s1 | c1 w1 s2; 6157ms slow s1 200ms; 9802ms stop",
-    );
-    assert!(drawn.texts().all(|it| it != "Nobody gets a page"));
-}
-
-#[test]
 fn every_open_visit_has_a_clock_while_nobody_is_served() {
     let drawn = Drawn::after(
         "lab progression seed=8108; 1713ms crash s2; 3792ms partition w1 | c1 s1 s2; 4902ms restart s2; 5840ms stop",
     );
     assert_eq!(drawn.subject::<Shop>().count(Visitor::Waiting), 6);
-}
-
-#[test]
-fn a_first_order_is_not_confirmed_on_arrival() {
-    let drawn = Drawn::after(
-        "lab progression seed=552; 2406ms fault s1 memory-leak; 2813ms crash c1; 5374ms restart c1; 5699ms stop",
-    );
-    assert!(drawn.texts().all(|it| !it.contains("Confirms")));
-}
-
-#[test]
-fn an_open_path_is_not_said_to_deliver_no_pages() {
-    let drawn = Drawn::after(
-        "lab progression seed=552; 2406ms fault s1 memory-leak; 2813ms crash c1; 5374ms restart c1; 5699ms stop",
-    );
-    assert!(drawn.texts().all(|it| !it.contains("No pages arrive")));
 }
 
 #[test]
@@ -415,11 +367,6 @@ fn no_answer_is_missing_if_no_order_was_sent() {
 fn past_double_sales_are_not_said_to_go_on() {
     let lines = "1s fault s1 race-condition; 1s set rate 40; 3s set rate 4; 7s";
     assert!(shows(lines, "Sold articles twice"));
-}
-
-#[test]
-fn people_who_wait_are_not_implied_to_be_served() {
-    assert!(!after("1s slow w1 200ms; 5s").texts().any(|it| it.contains("not served")));
 }
 
 #[test]

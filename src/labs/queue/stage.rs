@@ -296,17 +296,6 @@ mod tests {
     }
 
     #[test]
-    fn an_acknowledged_order_is_not_about_to_time_out() {
-        assert!(Drawn::after("lab queue; 1950ms stop").texts().all(|it| !it.contains("times out")));
-    }
-
-    #[test]
-    fn no_worker_is_shipping_to_a_crashed_warehouse() {
-        let drawn = Drawn::after("lab queue; 5169ms crash d1; 5996ms stop");
-        assert!(drawn.texts().all(|it| it != "Shipping"));
-    }
-
-    #[test]
     fn a_crashed_worker_gets_no_delivery() {
         let drawn = Drawn::after("lab queue; 3274ms crash d1; 5492ms crash w1; 7867ms stop");
         assert!(drawn.texts().filter(|it| it.starts_with("Delivery")).all(|it| it != "Delivery 2"));
@@ -325,21 +314,6 @@ mod tests {
             "lab queue seed=7214; 3925ms pause q1; 5342ms crash s1; 7101ms slow d1 200ms; 10043ms resume q1; 10469ms stop",
         );
         assert_eq!(drawn.subject::<Pipeline>().workers[1].redelivered_after, None);
-    }
-
-    #[test]
-    fn shipped_orders_are_not_pending_at_the_shop() {
-        let drawn =
-            Drawn::after("lab queue seed=5786; 1007ms cut q1 s1; 1135ms pause w2; 4690ms stop");
-        assert!(drawn.texts().all(|it| it != "4 pending"));
-    }
-
-    #[test]
-    fn a_restarted_worker_does_not_seem_to_have_resumed() {
-        let drawn = Drawn::after(
-            "lab queue seed=9625; 3745ms pause w1; 5295ms crash w1; 6697ms restart w1; 7849ms stop",
-        );
-        assert!(drawn.texts().all(|it| !it.contains("Froze")));
     }
 
     #[test]

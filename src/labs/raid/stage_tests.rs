@@ -233,13 +233,6 @@ fn no_record_counts_as_served_behind_a_backlog() {
 }
 
 #[test]
-fn a_slow_array_is_not_shown_as_rebuilding() {
-    let drawn =
-        after("; 1s crash d1; 2s wipe d1; 2s restart d1; 2050ms slow a1 200ms; 2100ms stop");
-    assert!(drawn.texts().all(|it| it != "rebuilds"));
-}
-
-#[test]
 fn an_isolated_array_does_not_seem_to_read_some_data() {
     let drawn = after("; 1s partition a1 | d1 d2 d3 d4 c1; 3s stop");
     assert!(drawn.texts().any(|it| it == "Too few usable chunks"));
@@ -252,14 +245,6 @@ fn beside_an_unreadable_record_only_green_ones_count_as_served() {
         let green = records.iter().filter(|it| **it == Some(Sign::Right)).count();
         !records.contains(&Some(Sign::Alert)) || green == 0 || count.served as usize <= green
     });
-}
-
-#[test]
-fn no_computation_is_promised_while_a_slow_disk_fails_requests() {
-    let drawn = Drawn::after(
-        "lab raid seed=3042; 2927ms crash d1; 2927ms crash d2; 3725ms slow d4 200ms; 8141ms stop",
-    );
-    assert!(drawn.texts().all(|it| !it.contains("Can compute")));
 }
 
 #[test]
@@ -325,14 +310,6 @@ fn a_disk_that_answers_after_the_timeout_supplies_no_chunks() {
 }
 
 #[test]
-fn one_of_two_read_only_records_is_not_singled_out_as_such() {
-    let drawn = Drawn::after(
-        "lab raid seed=8818; 1422ms pause d3; 3600ms pause d4; 5267ms crash d1; 7888ms stop",
-    );
-    assert!(!drawn.texts().any(|it| it.contains("read-only")));
-}
-
-#[test]
 fn an_idle_or_backlogged_array_is_not_shown_as_computing() {
     let has_green_block = |fault| {
         after(&format!("; 1s crash d1; 2s {fault}; 2700ms stop")).marks().iter().any(
@@ -341,14 +318,6 @@ fn an_idle_or_backlogged_array_is_not_shown_as_computing() {
     };
     let faults = ["crash d2", "crash c1", "cut c1 a1", "slow a1 200ms"];
     assert_eq!(faults.map(has_green_block), [true, false, false, false]);
-}
-
-#[test]
-fn the_client_has_no_count_while_a_record_is_neither_served_nor_failing() {
-    let drawn = Drawn::after(
-        "lab raid seed=7474; 3184ms partition d3 | d1 d2 d4 a1 c1; 4717ms cut a1 c1; 6850ms heal all; 7079ms stop",
-    );
-    assert!(!drawn.texts().any(|it| it.contains("of 6")));
 }
 
 #[test]

@@ -398,65 +398,8 @@ fn the_requests_around_a_short_gap_are_counted() {
 }
 
 #[test]
-fn an_older_count_does_not_contradict_the_lines() {
-    let drawn = Drawn::after(
-        "lab redundancy seed=3777; 1868ms crash s1; 2432ms restart s1; 3244ms slow s3 200ms; 4010ms stop",
-    );
-    assert!(!drawn.texts().any(|it| it.contains("got 84")));
-    assert!(!drawn.texts().any(|it| it.contains("Each line")));
-}
-
-#[test]
 fn a_delayed_server_adds_no_capacity() {
     assert!(!shows("; 1s slow s1 200ms; 2s", "could answer"));
-}
-
-#[test]
-fn a_slow_client_is_not_blamed_while_no_server_answers() {
-    let drawn = Drawn::after(
-        "lab redundancy seed=203; 3434ms cut s2 b1; 3785ms crash s3; 6270ms slow c1 200ms; 7405ms stop",
-    );
-    assert!(!drawn.texts().any(|it| it.contains("client is slow")));
-}
-
-#[test]
-fn the_queue_length_is_not_shown_as_a_rate_of_answers() {
-    let drawn = Drawn::after(
-        "lab redundancy seed=1347; 2025ms pause s3; 2341ms pause s1; 4494ms crash c1; 4677ms resume s1; 5200ms stop",
-    );
-    assert!(!drawn.texts().any(|it| it == "12/s"));
-}
-
-#[test]
-fn a_slow_server_with_unread_requests_does_not_look_empty() {
-    let drawn = Drawn::after(
-        "lab redundancy seed=3754; 2132ms partition s1 | s2 s3 b1 c1; 3654ms cut s2 c1; 6115ms slow s1 200ms; 6653ms heal all; 7118ms stop",
-    );
-    assert!(!drawn.texts().any(|it| it == "0 wait in memory"));
-}
-
-#[test]
-fn lines_that_are_not_drawn_have_no_scale() {
-    let drawn = Drawn::after(
-        "lab redundancy seed=4573; 3495ms cut s3 b1; 5220ms cut s2 s3; 5383ms partition c1 | s1 s2 s3 b1; 7963ms stop",
-    );
-    assert!(!drawn.texts().any(|it| it.contains("Each line")));
-}
-
-#[test]
-fn the_rare_groups_of_a_slow_client_are_no_rate() {
-    let drawn = Drawn::after(
-        "lab redundancy seed=5766; 1760ms cut s1 s2; 4471ms slow c1 200ms; 4928ms pause s1; 6040ms stop",
-    );
-    assert!(!drawn.texts().any(|it| it.contains("gets 8")));
-}
-
-#[test]
-fn a_cut_does_not_hide_a_delay() {
-    let drawn = Drawn::after(
-        "lab redundancy seed=6202; 1651ms fault s1 half-speed; 2223ms partition b1 | s1 s2 s3 c1; 3434ms slow s1 200ms; 5792ms stop",
-    );
-    assert!(!drawn.texts().any(|it| it.contains("could answer") || it == "Limit 50"));
 }
 
 #[test]
@@ -469,61 +412,9 @@ fn the_last_server_gets_every_line() {
 }
 
 #[test]
-fn a_few_answers_after_an_outage_are_not_shown_as_service() {
-    let drawn = Drawn::after(
-        "lab redundancy seed=3867; 1601ms pause s3; 2884ms crash s1; 4120ms resume s3; 4120ms restart s1; 4362ms stop",
-    );
-    assert!(drawn.texts().all(|it| !it.contains("answered")));
-}
-
-#[test]
-fn a_doubled_load_hides_the_older_count() {
-    let drawn =
-        Drawn::after("lab redundancy seed=756; 2624ms pause s1; 2874ms slow s3 200ms; 4075ms stop");
-    assert!(drawn.texts().all(|it| !it.contains("got 124")));
-}
-
-#[test]
-fn capacity_is_not_blamed_for_a_past_outage() {
-    let drawn = Drawn::after(
-        "lab redundancy seed=7085; 1242ms partition c1 | s1 s2 s3 b1; 2333ms pause s3; 3759ms heal all; 3996ms stop",
-    );
-    assert!(drawn.texts().all(|it| !it.contains("answer only")));
-}
-
-#[test]
 fn a_delayed_server_is_not_drawn_below_a_limit() {
     let drawn = after("; 1s slow s1 200ms; 3s");
     assert_eq!(drawn.texts().filter(|it| it.starts_with("Limit")).count(), 2);
-}
-
-#[test]
-fn a_slow_client_is_not_blamed_for_the_losses_at_a_server() {
-    let drawn = Drawn::after(
-        "lab redundancy seed=9256; 1702ms crash s1; 2270ms slow c1 200ms; 3570ms stop",
-    );
-    assert!(drawn.texts().all(|it| !it.contains("client is slow")));
-}
-
-#[test]
-fn waiting_requests_do_not_pass_for_served_ones() {
-    let drawn = Drawn::after(
-        "lab redundancy seed=4049; 1006ms partition s1 | s2 s3 b1 c1; 5002ms pause s2; 8500ms stop",
-    );
-    assert!(drawn.texts().all(|it| !it.contains("240 of 504")));
-}
-
-#[test]
-fn an_uneven_share_has_no_scale() {
-    let drawn =
-        Drawn::after("lab redundancy seed=8978; 2s set rate 200; 4696ms crash s3; 9217ms stop");
-    assert!(drawn.texts().all(|it| !it.contains("Each line")));
-}
-
-#[test]
-fn capacity_is_not_blamed_while_the_working_servers_keep_up() {
-    let drawn = Drawn::after("lab redundancy seed=8448; 4083ms fault s1 half-speed; 7202ms stop");
-    assert!(drawn.texts().all(|it| !it.contains("answer only")));
 }
 
 #[test]

@@ -149,11 +149,6 @@ fn a_write_loses_its_band_once_a_newer_one_is_stored() {
 }
 
 #[test]
-fn no_replica_is_up_to_date_beside_a_newer_one() {
-    assert!(!after("; 2003ms crash c1; 3s stop").texts().any(|it| it == "up to date"));
-}
-
-#[test]
 fn an_old_stale_read_does_not_hide_that_a_client_waits() {
     let drawn =
         Drawn::after("lab replication seed=4004; 2679ms crash n5; 4255ms crash n2; 5055ms stop");
@@ -195,30 +190,6 @@ fn a_replica_that_has_acknowledged_is_not_called_unconfirmed() {
         "lab replication seed=9958; 3564ms crash n1; 4390ms slow n3 200ms; 4795ms command c2 read n2 n3; 8060ms stop",
     );
     assert_eq!(drawn.texts().filter(|it| *it == "stored #4").count(), 3);
-}
-
-#[test]
-fn the_caption_does_not_deny_a_fourth_confirmation() {
-    let drawn = Drawn::after(
-        "lab replication seed=2489; 1213ms partition n1 | n2 n3 n4 n5 c1 c2; 1403ms crash n1; 4702ms stop",
-    );
-    assert!(drawn.texts().all(|it| !it.contains("3 of 5")));
-}
-
-#[test]
-fn a_write_of_a_crashed_client_is_not_promised_to_the_rest() {
-    let drawn = Drawn::after(
-        "lab replication seed=795; 3301ms crash c1; 4749ms crash n1; 6458ms command c2 read n5 n2; 9273ms stop",
-    );
-    assert!(drawn.texts().all(|it| !it.contains("have it yet")));
-}
-
-#[test]
-fn no_confirmation_is_awaited_from_a_stopped_writer() {
-    let drawn = Drawn::after(
-        "lab replication seed=360; 1936ms pause c1; 4545ms crash n1; 6985ms pause n5; 10969ms stop",
-    );
-    assert!(!drawn.texts().any(|it| it.contains("confirmed yet")));
 }
 
 #[test]

@@ -111,13 +111,6 @@ fn a_message_that_never_left_its_crashed_sender_is_not_lost_on_the_link() {
 }
 
 #[test]
-fn a_lost_request_is_not_recognized_by_its_number() {
-    let drawn =
-        Drawn::after("lab request seed=7373; 2677ms cut s1 c1; 4366ms cut c1 s1; 6088ms stop");
-    assert!(drawn.texts().all(|it| !it.contains("Same payment")));
-}
-
-#[test]
 fn a_lost_or_charged_attempt_is_never_called_a_repeat() {
     for lines in [
         "1066ms cut s1 c1; 1373ms cut c1 s1; 2906ms crash c1; 3814ms heal all; 4164ms stop",
@@ -130,22 +123,6 @@ fn a_lost_or_charged_attempt_is_never_called_a_repeat() {
         attempt.is_none_or(|it| it.charge.is_none() && it.request.fate != Fate::Lost)
             || drawn.texts().all(|it| !it.contains("Same payment"))
     });
-}
-
-#[test]
-fn repeats_of_an_earlier_payment_are_not_denied() {
-    assert!(after("1s slow s1 200ms; 4s stop").texts().all(|it| it != "No repeat seen"));
-}
-
-#[test]
-fn the_retry_of_an_uncharged_payment_may_be_charged() {
-    assert!(after("1s cut c1 s1; 2s stop").texts().all(|it| !it.contains("must not")));
-}
-
-#[test]
-fn a_shop_that_stops_after_a_payment_has_no_reply_or_retry_pending() {
-    let drawn = after("1s crash c1; 2s stop");
-    assert!(drawn.texts().all(|it| !it.contains("replies") && !it.contains("retry")));
 }
 
 #[test]

@@ -186,13 +186,6 @@ fn a_timeout_of_a_call_lost_before_the_repair_is_an_error() {
 }
 
 #[test]
-fn calls_past_the_timeout_of_a_paused_service_are_not_counted_as_open() {
-    let picture =
-        Drawn::after("lab retry seed=2422; 1753ms pause d1; 4299ms pause s1; 5737ms stop");
-    assert!(picture.texts().all(|it| !it.contains("still")));
-}
-
-#[test]
 fn answers_to_a_crashed_service_are_lost() {
     let picture = Drawn::after(
         "lab retry seed=4163; 3687ms pause d1; 4051ms crash s1; 6028ms crash c1; 8329ms resume d1; 8545ms stop",
@@ -201,27 +194,11 @@ fn answers_to_a_crashed_service_are_lost() {
 }
 
 #[test]
-fn failure_from_before_a_restart_is_not_counted() {
-    let picture = Drawn::after(
-        "lab retry seed=4868; 3095ms pause d1; 6180ms crash c1; 8818ms restart c1; 9593ms stop",
-    );
-    assert!(picture.texts().all(|it| !it.contains("0 of 1 served")));
-}
-
-#[test]
 fn lost_replies_do_not_hide_lost_tries() {
     let picture = Drawn::after(
         "lab retry seed=3168; 1549ms pause d1; 3489ms partition s1 | c1 d1; 4941ms resume d1; 5288ms stop",
     );
     assert!(picture.subject::<Facts>().are_tries_lost());
-}
-
-#[test]
-fn healed_link_loses_no_answers() {
-    let picture = Drawn::after(
-        "lab retry seed=4606; 3420ms slow d1 200ms; 3561ms partition s1 | c1 d1; 3751ms heal all; 4732ms stop",
-    );
-    assert!(picture.texts().all(|it| !it.contains("Answers lost")));
 }
 
 #[test]
@@ -267,14 +244,6 @@ fn a_timeout_is_no_error_after_the_repair_and_its_retry() {
         "lab retry seed=7483; 3130ms fault d1 failing 100%; 4618ms crash d1; 4618ms restart d1; 5727ms stop",
     );
     assert_eq!(drawn.scene.error, None);
-}
-
-#[test]
-fn threads_are_not_called_free_while_calls_wait() {
-    let drawn = Drawn::after(
-        "lab retry seed=5515; 3699ms fault d1 failing 100%; 6682ms slow d1 200ms; 7912ms stop",
-    );
-    assert!(drawn.texts().all(|it| !it.contains("All 10 threads")));
 }
 
 #[test]

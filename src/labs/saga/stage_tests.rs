@@ -113,11 +113,6 @@ fn money_does_not_move_between_a_repair_and_the_next_attempt() {
 }
 
 #[test]
-fn a_bank_that_answered_the_undo_is_not_shown_as_silent() {
-    assert!(after("; 1s crash s3; 8s restart s3; 10s stop").texts().all(|it| it != "No answer"));
-}
-
-#[test]
 fn a_stopped_service_shows_that_its_step_must_be_undone() {
     let drawn = Drawn::after("lab saga; 1s cut s1 o1; 3500ms crash s1; 7s stop");
     assert!(drawn.texts().any(|it| it == "To undo"));

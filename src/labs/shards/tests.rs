@@ -327,18 +327,6 @@ fn a_restart_ends_the_crash_of_the_router_but_not_a_hot_customer() {
 }
 
 #[test]
-fn the_picture_states_no_load_between_the_rounds_of_a_slow_router() {
-    let drawn = Drawn::after("lab shards seed=5481; 3789ms slow r1 200ms; 10199ms stop");
-    assert!(drawn.texts().all(|it| it != "0%"));
-}
-
-#[test]
-fn the_picture_does_not_single_out_one_of_several_overloaded_servers() {
-    let drawn = Drawn::after("lab shards; 1089ms fault r1 hot 400; 6330ms stop");
-    assert!(drawn.texts().all(|it| !it.contains("is overloaded")));
-}
-
-#[test]
 fn the_picture_counts_no_heirs_while_a_dead_server_has_a_share() {
     let counts = |end| {
         Drawn::after(&format!("lab shards; 1s crash n4; 3s crash n6; {end} stop"))
@@ -357,13 +345,6 @@ fn the_picture_shows_no_unloaded_customer_as_served() {
 }
 
 #[test]
-fn the_picture_gives_no_unloaded_total_that_omits_a_slow_server() {
-    let drawn =
-        Drawn::after("lab shards; 1s pause r1; 2s slow n3 200ms; 4s resume r1; 4700ms stop");
-    assert!(drawn.texts().all(|it| !it.contains("not loaded")));
-}
-
-#[test]
 fn the_picture_gives_no_moved_total_that_its_bars_contradict() {
     let counts = |end| {
         Drawn::after(&format!("lab shards; 1s crash n4; 3s crash n6; {end} stop"))
@@ -371,14 +352,6 @@ fn the_picture_gives_no_moved_total_that_its_bars_contradict() {
             .any(|it| it.ends_with(" moved"))
     };
     assert_eq!(["3150ms", "5s"].map(counts), [false, true]);
-}
-
-#[test]
-fn the_picture_does_not_imply_that_waiting_customers_are_served() {
-    let drawn = Drawn::after(
-        "lab shards seed=3687; 2826ms crash n4; 4031ms partition n5 | n1 n2 n3 n4 n6 n7 n8 r1; 6530ms crash n7; 9200ms stop",
-    );
-    assert!(drawn.texts().all(|it| !it.contains("not served")));
 }
 
 #[test]

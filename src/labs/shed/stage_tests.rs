@@ -230,13 +230,6 @@ fn calls_lost_in_a_cut_do_not_wait_at_a_slow_service() {
 }
 
 #[test]
-fn queued_work_is_not_called_in_time() {
-    let picture =
-        Drawn::after("lab shed seed=1720; 2539ms set rate 200; 5223ms set policy 0; 6972ms stop");
-    assert!(picture.texts().all(|it| it != "In time"));
-}
-
-#[test]
 fn unread_calls_are_not_behind_a_gate() {
     let picture = Drawn::after(
         "lab shed seed=4116; 3925ms crash s1; 6142ms restart s1; 7758ms slow s1 200ms; 10174ms stop",
@@ -251,20 +244,6 @@ fn rejections_account_for_all_failures_of_plain_shedding() {
     );
     let facts: &Facts = picture.subject();
     assert_eq!(facts.door.rejections, facts.users.failed);
-}
-
-#[test]
-fn a_few_old_answers_do_not_make_all_delayed() {
-    let picture = Drawn::after(
-        "lab shed seed=475; 2979ms pause c1; 3325ms crash s1; 6159ms resume c1; 6502ms restart s1; 7098ms stop",
-    );
-    assert!(picture.texts().all(|it| it != "after a delay"));
-}
-
-#[test]
-fn paused_client_has_no_stopwatch() {
-    let picture = Drawn::after("lab shed seed=8440; 1553ms pause s1; 3752ms pause c1; 7755ms stop");
-    assert!(picture.texts().all(|it| it != "1 s"));
 }
 
 #[test]
@@ -292,47 +271,10 @@ fn unread_answers_have_no_ticks() {
 }
 
 #[test]
-fn answers_that_served_users_are_not_lost() {
-    let picture = Drawn::after(
-        "lab shed seed=6726; 1541ms crash c1; 4412ms restart c1; 4572ms partition s1 | c1; 5400ms stop",
-    );
-    assert!(picture.texts().all(|it| !it.contains("Lost on the way")));
-}
-
-#[test]
 fn slow_service_with_a_backlog_is_not_in_time() {
     let picture =
         Drawn::after("lab shed seed=7225; 1022ms set rate 200; 2574ms slow s1 200ms; 3108ms stop");
     assert!(picture.subject::<Facts>().answers_label().1 == Tone::Pending);
-}
-
-#[test]
-fn paused_client_does_not_wait_for_the_service() {
-    let picture =
-        Drawn::after("lab shed seed=4223; 1312ms pause c1; 1851ms cut s1 c1; 5327ms stop");
-    assert!(picture.texts().all(|it| !it.contains("some wait")));
-}
-
-#[test]
-fn the_timeout_mark_is_not_labelled_as_a_pause() {
-    let drawn = Drawn::after(
-        "lab shed seed=3155; 3887ms slow c1 200ms; 4842ms pause c1; 5842ms partition s1 | c1; 8334ms heal all; 8889ms stop",
-    );
-    assert!(drawn.texts().all(|it| it != "Client paused"));
-}
-
-#[test]
-fn timeouts_are_not_counted_as_rejections() {
-    let drawn = Drawn::after(
-        "lab shed seed=3992; 2630ms set rate 200; 2931ms pause s1; 5614ms resume s1; 6571ms stop",
-    );
-    assert!(drawn.texts().all(|it| !it.ends_with(" rejected")));
-}
-
-#[test]
-fn timeout_of_a_slow_client_is_not_marked() {
-    let picture = Drawn::after("lab shed seed=1; 1s slow c1 200ms; 3s stop");
-    assert!(picture.texts().all(|it| !it.contains("give")));
 }
 
 #[test]

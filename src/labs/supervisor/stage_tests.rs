@@ -133,12 +133,6 @@ fn only_orders_that_were_lost_are_crossed_out() {
 }
 
 #[test]
-fn an_overdue_wait_is_shown_with_its_real_length() {
-    let drawn = Drawn::after("lab supervisor seed=7771; 3098ms slow s1 200ms; 5536ms stop");
-    assert!(drawn.texts().all(|it| it != "0.1 s"));
-}
-
-#[test]
 fn a_good_configuration_is_not_shown_as_the_one_that_failed() {
     let drawn = after(&format!("{BAD_CONFIG}; 3s command w2 mend; 4s stop"));
     assert_eq!(drawn.texts().filter(|it| *it == "Good configuration").count(), 2);
@@ -239,22 +233,6 @@ fn no_page_seems_to_cross_a_cut() {
 }
 
 #[test]
-fn a_machine_that_has_restarted_is_not_called_down() {
-    let drawn = Drawn::after(
-        "lab supervisor seed=9489; 1590ms crash w3; 1708ms crash s1; 4743ms restart w3; 7967ms stop",
-    );
-    assert!(drawn.texts().all(|it| !it.contains("Machine down")));
-}
-
-#[test]
-fn a_restart_that_was_already_due_has_no_wait_after_the_crash() {
-    let drawn = Drawn::after(
-        "lab supervisor seed=6784; 1301ms slow s1 200ms; 3809ms fault w2 bad-config; 3809ms fault w2 exit; 6149ms cut s1 w2; 10256ms stop",
-    );
-    assert!(drawn.texts().all(|it| !it.contains("0.93")));
-}
-
-#[test]
 fn a_later_pause_does_not_explain_lost_orders() {
     let drawn = Drawn::after(
         "lab supervisor seed=2338; 1057ms partition s1 | w1 w2 w3 o1 c1; 3822ms command s1 reset; 6430ms pause w1; 8229ms stop",
@@ -276,11 +254,6 @@ fn a_machine_that_went_down_later_does_not_explain_the_restarts() {
         after(&format!("1s {fault}; 4s crash w2; 7s stop")).texts().any(|it| it.contains("later"))
     };
     assert_eq!(["cut w2 s1", "slow w2 200ms", "crash o1"].map(is_later), [true, true, false]);
-}
-
-#[test]
-fn a_resumed_process_is_not_called_paused() {
-    assert!(after("1s pause w2; 4s resume w2; 5s stop").texts().all(|it| it != "Paused"));
 }
 
 #[test]

@@ -195,27 +195,6 @@ fn an_early_suspicion_among_later_ones_is_not_shown_as_a_detection() {
 }
 
 #[test]
-fn the_detection_of_a_pause_is_not_that_of_a_later_crash() {
-    let drawn = after("1s pause n3; 4s crash n3; 5s stop");
-    assert!(!drawn.texts().any(|it| it.contains("first-hand")));
-}
-
-#[test]
-fn an_earlier_false_claim_is_not_news_of_a_pause() {
-    let drawn = Drawn::after(
-        "lab swim seed=8974; 1220ms crash n3; 2810ms fault n1 slander n2; 3100ms pause n2; 6742ms stop",
-    );
-    assert!(!drawn.texts().any(|it| it.contains("Heard by gossip")));
-}
-
-#[test]
-fn a_member_that_has_withdrawn_its_verdict_is_not_called_late() {
-    let drawn =
-        Drawn::after("lab swim seed=9729; 1757ms slow n8 200ms; 4082ms crash n3; 7586ms stop");
-    assert!(!drawn.texts().any(|it| it.contains("yet")));
-}
-
-#[test]
 fn a_verdict_from_before_a_restart_is_not_listed_as_wrong() {
     for lines in [
         "lab swim seed=6406; 2327ms crash n2; 5309ms fault n1 slander n3; 7800ms slow n3 200ms; 8638ms restart n2; \
@@ -234,14 +213,6 @@ fn a_verdict_from_before_a_restart_is_not_listed_as_wrong() {
         let text = headline.sentence.text;
         assert!(!text.contains("have been declared"), "{text}");
     }
-}
-
-#[test]
-fn the_later_of_two_restarts_is_shown() {
-    let drawn = Drawn::after(
-        "lab swim seed=5305; 2563ms crash n3; 2687ms crash n2; 4290ms restart n2; 6413ms restart n3; 7455ms stop",
-    );
-    assert!(!drawn.texts().any(|it| it.contains("unaware")));
 }
 
 #[test]

@@ -161,13 +161,6 @@ fn no_page_is_drawn_after_the_answers_have_stopped() {
 }
 
 #[test]
-fn slow_client_is_not_the_reason_for_simpler_pages() {
-    let picture =
-        Drawn::after("lab toggle seed=271; 3616ms crash s1; 4066ms slow c1 200ms; 6522ms stop");
-    assert!(!picture.texts().any(|it| it.contains("simpler")));
-}
-
-#[test]
 fn feature_whose_calls_time_out_does_not_claim_its_usual_cost() {
     assert!(drawn_after("cut g1 s2").texts().any(|it| it.starts_with("Normally")));
 }

@@ -101,12 +101,6 @@ fn a_lost_request_is_an_error_while_the_user_waits_for_it() {
 }
 
 #[test]
-fn a_repeated_input_does_not_show_the_answers_to_the_earlier_request() {
-    let drawn = after("; 2s command c1 sort 4 2; 3s cut c1 g1; 3s command c1 sort 4 2; 4s");
-    assert!(!drawn.texts().any(|it| it == "3 of 3"));
-}
-
-#[test]
 fn a_fault_after_an_answer_does_not_make_it_missing() {
     let verdict = |fault| {
         let drawn = after(&format!("; 2s command c1 sort 4 2; 2100ms pause g1{fault}; 4s"));
@@ -178,11 +172,6 @@ fn an_open_request_has_not_failed_with_its_predecessor() {
 }
 
 #[test]
-fn the_request_before_a_lost_one_is_not_called_the_last() {
-    assert!(!after("; 2s cut c1 g1; 6s crash c1; 7s").texts().any(|it| it == "Last request"));
-}
-
-#[test]
 fn nobody_counts_as_served_by_a_vote_without_a_majority() {
     faultline_testkit::moments::assert_always(&crate::LAB, |drawn, count| {
         let connected =
@@ -201,14 +190,6 @@ fn a_request_that_the_user_waits_for_is_not_past() {
 fn a_button_that_adds_bugs_says_so() {
     let drawn = after("; 1s fault v1 program set; 2s");
     assert!(drawn.scene.stage.acts[1].label.contains("mistakes"));
-}
-
-#[test]
-fn only_the_checker_waits_for_votes() {
-    let drawn = Drawn::after(
-        "lab versions seed=6101; 2802ms partition v3 | c1 g1 v1 v2; 4026ms partition v2 | c1 g1 v1 v3; 5539ms stop",
-    );
-    assert!(!drawn.texts().any(|it| it.contains("Waits for")));
 }
 
 #[test]
@@ -235,11 +216,6 @@ fn votes_before_a_crash_of_the_checker_are_not_denied() {
     let (voted, never_called) = (crash_at("2800ms"), crash_at("2s"));
     assert!(!voted.texts().any(|it| it.starts_with("No answer")));
     assert!(voted.marks().len() < never_called.marks().len(), "no empty tiles are drawn");
-}
-
-#[test]
-fn the_checker_is_not_described_by_a_replaced_method() {
-    assert!(!after("; 2s set method 1; 3s").texts().any(|it| it.starts_with("Takes the")));
 }
 
 #[test]

@@ -178,10 +178,13 @@ faultline_testkit::lab_tests!(
         ("a-participant-decides-alone", &["atomic"]),
         ("an-invariant-of-your-own", &["own-invariant"]),
     ],
-    // Interpreting Python is slow, so by default the random fault tests use small clusters.
+    // Interpreting Python is slow, so random runs use small clusters, except for 200 seeds of a full test run.
     vary: |setup| {
-        for (name, most) in faultline_testkit::effort(&[("nodes", 3), ("users", 1)][..], &[]) {
-            setup.set_param(name, setup.param(name).min(*most)).expect("it is within the range");
+        if setup.seed < faultline_testkit::effort(0, 200) {
+            return;
+        }
+        for (name, most) in [("nodes", 3), ("users", 1)] {
+            setup.set_param(name, setup.param(name).min(most)).expect("it is within the range");
         }
     },
 );

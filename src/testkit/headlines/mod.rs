@@ -13,10 +13,15 @@ use faultline_play::{Limits, Script, watch_script};
 use faultline_sim::faults::FaultRecord;
 use faultline_sim::{Cause, Span, Step, Time};
 
+#[allow(deprecated)]
+pub use crate::compat::{
+    headlines_about_the_past_expire, headlines_are_true_under_overlapping_faults,
+};
 use crate::content::all_scripts;
 use crate::{Suite, effort};
 
-use runs::{Case, FaultRun};
+use runs::Case;
+pub(crate) use runs::FaultRun;
 
 /// Maximum length of a lab's own headline, in characters: two lines above the stage.
 const LENGTH_MAX: usize = 130;
@@ -24,16 +29,18 @@ const LENGTH_MAX: usize = 130;
 /// How long after the last repair a headline may still describe the past.
 const EXPIRY: Span = Span::from_secs(40);
 
-/// By default, this many steps are checked after the start, after each input and after each change of a fault's stage.
-/// Later steps are sampled. A full test run checks every step.
-const DENSE_STEPS: u64 = 150;
-
 /// The interval at which steps are sampled. It is a prime, so that samples do not synchronize with periodic events.
-const SAMPLE_INTERVAL: u64 = 23;
+const SAMPLE_INTERVAL: u64 = 199;
+
+/// The first problem of each headline in one run, with its time.
+type Found = BTreeMap<&'static str, (Time, String)>;
+
+type Observer<'a> = &'a mut dyn FnMut(&Step, &dyn Run);
 
 /// The findings from all runs of one test.
-struct Checker {
+pub(crate) struct Checker {
     lab: &'static Lab,
+    file: HeadlineFile,
     checks_every_step: bool,
     /// The ids of the headlines that were shown.
     shown: BTreeSet<&'static str>,
@@ -42,37 +49,46 @@ struct Checker {
 }
 
 impl Checker {
-    fn new(lab: &'static Lab) -> Checker {
+    pub(crate) fn new(lab: &'static Lab) -> Checker {
         let (shown, problems) = Default::default();
-        Checker { lab, checks_every_step: effort(false, true), shown, problems }
+        Checker {
+            lab,
+            file: headline_file(lab),
+            checks_every_step: effort(false, true),
+            shown,
+            problems,
+        }
     }
 
-    /// Plays a script. Returns the first problem of each headline with its time, and the headline at the end.
-    fn watch(
-        &mut self,
-        script: &Script,
-    ) -> (BTreeMap<&'static str, (Time, String)>, CheckedHeadline) {
-        let (mut found, mut dense_until) = (BTreeMap::new(), DENSE_STEPS);
+    /// Plays a script, and returns its problems and its final state. Headlines change most often just after an input or
+    /// a fault's next stage, so from there the sample has steps and turning points 1, 2, 4, 8 and so on.
+    fn watch(&mut self, script: &Script, observer: Observer) -> (Found, Box<dyn Run>) {
+        let (mut found, mut steps, mut turning_points) = (Found::new(), 0_u64, 0_u64);
         let mut observe = |step: &Step, run: &dyn Run| {
+            observer(step, run);
             if matches!(step.cause, Cause::Input { .. }) || !step.faults.is_empty() {
-                dense_until = step.index + DENSE_STEPS;
+                (steps, turning_points) = (0, 0);
             }
-            let is_sampled = step.index.is_multiple_of(SAMPLE_INTERVAL) || step.is_turning_point();
-            if self.checks_every_step || step.index < dense_until || is_sampled {
+            steps += 1;
+            turning_points += u64::from(step.is_turning_point());
+            if self.checks_every_step
+                || steps.is_power_of_two()
+                || steps.is_multiple_of(SAMPLE_INTERVAL)
+                || step.is_turning_point() && turning_points.is_power_of_two()
+            {
                 self.check(run, &mut found);
             }
         };
         let outcome = watch_script(script, Limits::default(), &mut observe);
         let run = outcome.unwrap_or_else(|error| panic!("{error}\n{script}")).run;
-        let last = self.check(&*run, &mut found);
-        (found, last)
+        self.check(&*run, &mut found);
+        (found, run)
     }
 
-    fn check(
-        &mut self,
-        run: &dyn Run,
-        found: &mut BTreeMap<&'static str, (Time, String)>,
-    ) -> CheckedHeadline {
+    fn check(&mut self, run: &dyn Run, found: &mut Found) {
+        if self.file.entries.is_empty() {
+            return;
+        }
         let scene = run.outline();
         let shown = CheckedHeadline::of(self.lab, run, &scene);
         self.shown.insert(shown.id);
@@ -80,22 +96,22 @@ impl Checker {
         for (id, problem) in false_claims(self.lab, run, &scene).into_iter().chain(form) {
             found.entry(id).or_insert((run.now(), problem));
         }
-        shown
     }
 
     fn check_script(&mut self, script: &Script) -> CheckedHeadline {
-        let (found, last) = self.watch(script);
+        let (found, run) = self.watch(script, &mut |_, _| {});
         for (id, (time, problem)) in found {
             self.problems
                 .entry(id)
                 .or_insert(format!("at {time}: {problem}\n{}", one_line(script)));
         }
-        last
+        CheckedHeadline::of(self.lab, &*run, &run.outline())
     }
 
     /// Like `check_script`, but reports a problem with only the inputs that it needs.
-    fn check_fault_run(&mut self, run: &FaultRun) {
-        for (id, (end, problem)) in self.watch(&run.script()).0 {
+    pub(crate) fn check_fault_run(&mut self, run: &FaultRun, observer: Observer) -> Box<dyn Run> {
+        let (found, last) = self.watch(&run.script(), observer);
+        for (id, (end, problem)) in found {
             if self.problems.contains_key(id) {
                 continue;
             }
@@ -104,17 +120,57 @@ impl Checker {
             for index in (0..smallest.0.inputs.len()).rev() {
                 let mut smaller = smallest.0.clone();
                 smaller.inputs.remove(index);
-                if let Some((_, problem)) = self.watch(&smaller.script()).0.remove(id) {
+                if let Some((_, problem)) =
+                    self.watch(&smaller.script(), &mut |_, _| {}).0.remove(id)
+                {
                     smallest = (smaller, problem);
                 }
             }
             self.problems.insert(id, format!("{}\n{}", smallest.1, one_line(&smallest.0.script())));
         }
+        last
     }
 
-    fn assert_no_problems(&self) {
-        let problems = self.problems.iter().map(|(id, problem)| format!("[{id}] {problem}"));
-        assert!(self.problems.is_empty(), "{}", problems.collect::<Vec<_>>().join("\n\n"));
+    /// Checks that, long after all faults have been repaired and the system has recovered, the headline is calm or
+    /// marked as lasting.
+    pub(crate) fn check_expiry(&mut self, mut faults: FaultRun) {
+        let mut run =
+            search::replay(&faults.setup, &faults.inputs, faults.end).expect("it started before");
+        for input in healing(&*run, &faults.setup) {
+            if run.apply(&input).is_ok() {
+                faults.inputs.push(TimedInput { at: run.now(), input });
+            }
+        }
+        // A headline that is shown at the start and at the end of this time has probably been there throughout.
+        let mut headline_after = |span: Span| {
+            faults.end = run.now() + span;
+            run_until(&mut *run, faults.end);
+            let scene = run.outline();
+            let is_open = |fault: &FaultRecord| fault.present || fault.harms();
+            let has_recovered = !scene.faults.iter().any(is_open)
+                && scene.damage.is_none()
+                && scene.violations.is_empty();
+            Some(CheckedHeadline::of(self.lab, &*run, &scene)).filter(|_| has_recovered)
+        };
+        let (first, last) = (headline_after(EXPIRY), headline_after(Span::from_ms(3_700)));
+        let Some((first, last)) = first.zip(last) else { return };
+        let must_expire = self.file.entry(last.id).is_some_and(|entry| !entry.is_lasting);
+        if first.id == last.id
+            && must_expire
+            && last.priority > faultline_sim::stage::Priority::Calm
+        {
+            let problem =
+                format!("“{}” does not expire\n{}", last.sentence.text, one_line(&faults.script()));
+            self.problems.entry(last.id).or_insert(problem);
+        }
+    }
+
+    fn unshown(&self) -> Vec<&'static str> {
+        self.file.entries.iter().map(|it| it.id).filter(|id| !self.shown.contains(id)).collect()
+    }
+
+    pub(crate) fn problems(&self) -> impl Iterator<Item = String> {
+        self.problems.iter().map(|(id, problem)| format!("[{id}] {problem}"))
     }
 }
 
@@ -153,12 +209,12 @@ fn headline_file(lab: &'static Lab) -> HeadlineFile {
 /// these runs show each of the lab's headlines.
 pub fn headlines_are_true_in_every_script_and_all_are_shown(suite: &Suite) {
     let lab = suite.lab;
-    let file = headline_file(lab);
-    if file.entries.is_empty() {
+    let mut checker = Checker::new(lab);
+    if checker.file.entries.is_empty() {
         return;
     }
-    let mut checker = Checker::new(lab);
-    for script in all_scripts(lab).iter().chain(&runs::exercise_scripts(lab)) {
+    let mut scripts = [all_scripts(lab), runs::exercise_scripts(lab)].concat();
+    for script in &scripts {
         checker.check_script(script);
     }
     let mut wrong = Vec::new();
@@ -168,63 +224,17 @@ pub fn headlines_are_true_in_every_script_and_all_are_shown(suite: &Suite) {
             let CheckedHeadline { id, added, sentence, .. } = shown;
             wrong.push(format!("{line}\n  shows {id} {added:?}: {}", sentence.text));
         }
+        scripts.push(script);
     }
-    let unshown = file.entries.iter().map(|it| it.id).filter(|id| !checker.shown.contains(id));
+    // The sample can miss a brief headline. A line in `headline_cases.txt` that ends with it saves this search.
+    checker.checks_every_step = true;
+    for script in &scripts {
+        if !checker.unshown().is_empty() {
+            checker.check_script(script);
+        }
+    }
+    let unshown = checker.unshown().into_iter();
     wrong.extend(unshown.map(|id| format!("[{id}] is never shown: add it to headline_cases.txt")));
-    if !wrong.is_empty() {
-        checker.problems.insert("headline_cases.txt", wrong.join("\n"));
-    }
-    checker.assert_no_problems();
-}
-
-/// Checks every candidate in runs with up to three overlapping faults of any kind on any node.
-pub fn headlines_are_true_under_overlapping_faults(suite: &Suite) {
-    if headline_file(suite.lab).entries.is_empty() {
-        return;
-    }
-    let mut checker = Checker::new(suite.lab);
-    for seed in 0..effort(40, 80) {
-        checker.check_fault_run(&FaultRun::random(suite, seed));
-    }
-    checker.assert_no_problems();
-}
-
-/// Checks that, long after all faults have been repaired and the system has recovered, the headline is calm or marked
-/// as lasting.
-pub fn headlines_about_the_past_expire(suite: &Suite) {
-    let (lab, file) = (suite.lab, headline_file(suite.lab));
-    let mut checker = Checker::new(lab);
-    for seed in (0..effort(8, 80)).map(|half| 2 * half) {
-        let mut faults = FaultRun::random(suite, seed);
-        let mut run =
-            search::replay(&faults.setup, &faults.inputs, faults.end).expect("it started before");
-        for input in healing(&*run, &faults.setup) {
-            if run.apply(&input).is_ok() {
-                faults.inputs.push(TimedInput { at: run.now(), input });
-            }
-        }
-        // A headline that is shown at the start and at the end of this time has probably been there throughout.
-        let mut headline_after = |span: Span| {
-            faults.end = run.now() + span;
-            run_until(&mut *run, faults.end);
-            let scene = run.outline();
-            let is_open = |fault: &FaultRecord| fault.present || fault.harms();
-            let has_recovered = !scene.faults.iter().any(is_open)
-                && scene.damage.is_none()
-                && scene.violations.is_empty();
-            Some(CheckedHeadline::of(lab, &*run, &scene)).filter(|_| has_recovered)
-        };
-        let (first, last) = (headline_after(EXPIRY), headline_after(Span::from_ms(3_700)));
-        let Some((first, last)) = first.zip(last) else { continue };
-        let must_expire = file.entry(last.id).is_some_and(|entry| !entry.is_lasting);
-        if first.id == last.id
-            && must_expire
-            && last.priority > faultline_sim::stage::Priority::Calm
-        {
-            let problem =
-                format!("“{}” does not expire\n{}", last.sentence.text, one_line(&faults.script()));
-            checker.problems.entry(last.id).or_insert(problem);
-        }
-    }
-    checker.assert_no_problems();
+    wrong.extend(checker.problems());
+    assert!(wrong.is_empty(), "{}", wrong.join("\n\n"));
 }

@@ -117,7 +117,20 @@ const GENERAL_CASES: &[(&str, &str)] = &[
     ("dormant", "lab supervisor seed=1; 1s fault w2 bad-config; 2s stop"),
     ("still_served", "lab breaker seed=1; 2s slow s1 1ms; 40s stop"),
     ("error", "lab request seed=1; 1s crash s1; when in-doubt: stop"),
-    ("damage", include_str!("../../cases/dropped-jobs-are-damage.txt")),
+    (
+        "damage",
+        "lab system seed=1\n\
+         | users people rate=50\n\
+         | queue jobs\n\
+         | service worker replicas=2 threads=8 work=20ms\n\
+         | people -> jobs\n\
+         | jobs -> worker\n\
+         | goal 99% within 500ms\n\
+         5s fault worker failing 100%\n\
+         13s command worker mend\n\
+         40s expect damage\n\
+         40s stop",
+    ),
     (
         "damage_done",
         "lab request seed=1 variant=forgets-numbers; 1s cut s1 c1; 1200ms heal all; 9s stop",
