@@ -4,6 +4,7 @@ use anyhow::{Context, Result};
 use std::fs;
 use std::path::PathBuf;
 use std::process::Command;
+use std::sync::Mutex;
 
 use crate::browsers::{TOOLS_DIR, find_program};
 use crate::shell::{cargo_command, repo_root, run, target_dir};
@@ -22,6 +23,9 @@ pub fn python() -> Result<PathBuf> {
     if let Some(own) = std::env::var_os("GENERATORS_PYTHON") {
         return Ok(own.into());
     }
+    // Two tests may ask at the same time.
+    static INSTALLING: Mutex<()> = Mutex::new(());
+    let _guard = INSTALLING.lock();
     let requirements = repo_root().join("tests/browser/courses/requirements.txt");
     let folder = target_dir().join(TOOLS_DIR).join("generators");
     let python = folder.join(if cfg!(windows) { "Scripts/python.exe" } else { "bin/python" });

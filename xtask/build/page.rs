@@ -9,7 +9,6 @@ use serde_json::Value;
 use std::fs;
 use std::hash::{DefaultHasher, Hash, Hasher};
 use std::path::{Path, PathBuf};
-pub use wasm_bindgen_cli_support::Bindgen;
 
 /// The folder that holds one subfolder per build. Each subfolder is named after a hash of its content. Caches therefore
 /// cannot mix the script of one build with the wasm of another, and may keep these files forever.
@@ -77,19 +76,6 @@ pub fn compile(profile: BuildProfile) -> Result<PathBuf> {
     build.args(["rustc", "--package", "faultline", "--bin", BINARY_NAME, "--target", WASM_TARGET]);
     run(build.args(["--profile", cargo_profile]).args(flags))?;
     Ok(target_dir().join(WASM_TARGET).join(cargo_profile).join(BINARY_NAME).with_extension("wasm"))
-}
-
-/// Writes `page.js` and `page_bg.wasm` into `out`. The caller may have set further options on `bindgen`.
-pub fn generate_bindings(bindgen: &mut Bindgen, wasm: &Path, out: &Path) -> Result<()> {
-    bindgen
-        .input_path(wasm)
-        .out_name(BINARY_NAME)
-        .web(true)?
-        .typescript(false)
-        // `boot.js` passes the wasm's URL itself, so that it can download the wasm in parallel with the script.
-        .omit_default_module_path(true)
-        .generate(out)
-        .with_context(|| format!("wasm-bindgen could not read {}", wasm.display()))
 }
 
 /// Writes a page into `folder`, replacing the folder's content. Returns the path of the program's subfolder, relative

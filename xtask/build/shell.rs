@@ -2,9 +2,14 @@
 
 use anyhow::{Context, Result, bail};
 use serde_json::Value;
+use std::cell::Cell;
+use std::io::{BufRead, BufReader};
 use std::path::{Path, PathBuf};
-use std::process::{Command, ExitCode};
+use std::process::{Command, ExitCode, Stdio};
 use std::sync::LazyLock;
+use std::time::Duration;
+use std::{panic, thread};
+use wait4::{ResUse, Wait4};
 
 /// Returns the root of the repository.
 pub fn repo_root() -> &'static Path {
@@ -37,15 +42,53 @@ pub fn cargo_command() -> Command {
     cargo
 }
 
+thread_local! {
+    static PROCESSOR_TIME: Cell<Duration> = const { Cell::new(Duration::ZERO) };
+}
+
+/// Returns the processor time of the commands that this thread has run. On Unix, it includes the processes that they
+/// started and waited for.
+pub fn processor_time() -> Duration {
+    PROCESSOR_TIME.get()
+}
+
 /// Prints a command and runs it with inherited output. Returns an error if it fails.
 pub fn run(command: &mut Command) -> Result<()> {
+    eprintln!("$ {}", format_command(command));
+    run_to_end(command, |_| {})
+}
+
+/// Runs a command, and passes each line of its standard output to `read`. Returns an error if it fails.
+pub fn read_lines(command: &mut Command, read: impl FnMut(&str)) -> Result<()> {
+    run_to_end(command.stdout(Stdio::piped()), read)
+}
+
+fn run_to_end(command: &mut Command, mut read: impl FnMut(&str)) -> Result<()> {
     let shown = format_command(command);
-    eprintln!("$ {shown}");
-    let status = command.status().with_context(|| format!("could not start `{shown}`"))?;
+    let mut child = command.spawn().with_context(|| format!("could not start `{shown}`"))?;
+    for line in child.stdout.take().into_iter().flat_map(|out| BufReader::new(out).split(b'\n')) {
+        read(String::from_utf8_lossy(&line?).trim_end());
+    }
+    let ResUse { status, rusage } = child.wait4()?;
+    PROCESSOR_TIME.set(processor_time() + rusage.utime + rusage.stime);
     if !status.success() {
         bail!("`{shown}` failed ({status})");
     }
     Ok(())
+}
+
+/// Runs two tasks side by side. The [processor time](processor_time) of both counts for this thread.
+pub fn in_parallel<A, B: Send>(
+    first: impl FnOnce() -> Result<A>,
+    second: impl FnOnce() -> Result<B> + Send,
+) -> Result<(A, B)> {
+    thread::scope(|threads| {
+        let second = threads.spawn(|| (second(), processor_time()));
+        let first = first();
+        let (second, time) = second.join().unwrap_or_else(|panic| panic::resume_unwind(panic));
+        PROCESSOR_TIME.set(processor_time() + time);
+        Ok((first?, second?))
+    })
 }
 
 /// Runs a command silently, and returns its standard output. Returns `None` if the program is not installed or the

@@ -2,8 +2,6 @@
 
 use anyhow::{Context, Result};
 use faultline_build::{output, page, shell};
-use flate2::Compression;
-use flate2::write::GzEncoder;
 use std::fs;
 use std::process::Command;
 
@@ -24,13 +22,12 @@ pub fn write_archive() -> Result<()> {
     let folder = shell::target_dir().join("package");
     fs::create_dir_all(&folder)?;
     let path = folder.join(format!("{name}.crate"));
-    let mut archive =
-        tar::Builder::new(GzEncoder::new(fs::File::create(&path)?, Compression::best()));
+    let mut archive = tar::Builder::new(Vec::new());
     for file in sources.map(|file| root.join(file)).filter(|file| file.exists()).chain(site) {
         let entry = std::path::Path::new(name).join(file.strip_prefix(root)?);
         archive.append_path_with_name(&file, entry).with_context(|| file.display().to_string())?;
     }
-    archive.into_inner()?.finish()?;
+    fs::write(&path, compress::gzip(&archive.into_inner()?)?)?;
     println!("wrote {}", path.display());
     println!("Install it with: tar xf {name}.crate && cargo install --locked --path {name}");
     Ok(())

@@ -283,9 +283,7 @@ mod tests {
         let fonts = render_options();
         for lab in labs::ALL {
             let poster = poster_svg(lab).unwrap();
-            let mut packed = Vec::new();
-            let params = brotli::enc::BrotliEncoderParams::default();
-            brotli::BrotliCompress(&mut poster.as_bytes(), &mut packed, &params).unwrap();
+            let packed = compress::brotli(poster.as_bytes(), compress::BEST, false).unwrap();
             assert!(packed.len() < 4_000, "{}: {} bytes", lab.id, packed.len());
             let preview = usvg::Tree::from_str(&preview_svg(lab).unwrap(), &fonts).unwrap();
             let [_background, title, sentence, stage] = preview.root().children() else {

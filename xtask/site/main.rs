@@ -13,8 +13,9 @@ mod translations;
 mod unsplit;
 
 use anyhow::{Context, Result};
+use bindings::Bindgen;
 use clap::Parser;
-use faultline_build::page::{self, BOOT_SCRIPT, Bindgen, BuildProfile, SERVICE_WORKER_SCRIPT};
+use faultline_build::page::{self, BOOT_SCRIPT, BuildProfile, SERVICE_WORKER_SCRIPT};
 use faultline_build::site_url::SiteUrl;
 use faultline_build::{chapters, esbuild, languages, output, shell, sources};
 use faultline_translation::{PSEUDO_TAG, pack};
@@ -32,6 +33,8 @@ enum Task {
         #[arg(long)]
         whole: bool,
         #[arg(long)]
+        for_tests: bool,
+        #[arg(long)]
         site: Option<SiteUrl>,
         #[arg(long)]
         out: Option<PathBuf>,
@@ -46,9 +49,9 @@ enum Task {
 
 fn main() -> ExitCode {
     shell::exit_code(match Task::parse() {
-        Task::Build { dev, whole, site, out } => {
+        Task::Build { dev, whole, for_tests, site, out } => {
             let profile = if dev { BuildProfile::Quick } else { BuildProfile::Split };
-            build(profile, whole, site.as_ref(), &out.unwrap_or_else(page::dist_dir))
+            build(profile, whole, for_tests, site.as_ref(), &out.unwrap_or_else(page::dist_dir))
         }
         Task::Translations(task) => translations::run(&task),
         Task::Single => build_single_file(),
@@ -73,7 +76,13 @@ fn build_single_file() -> Result<()> {
 
 /// Builds the site into `dist`, with the program in one file if `whole` is true. A build that fails leaves the previous
 /// site as it was.
-fn build(profile: BuildProfile, whole: bool, site: Option<&SiteUrl>, dist: &Path) -> Result<()> {
+fn build(
+    profile: BuildProfile,
+    whole: bool,
+    for_tests: bool,
+    site: Option<&SiteUrl>,
+    dist: &Path,
+) -> Result<()> {
     let started = Instant::now();
     output::ensure_replaceable(dist)?;
 
@@ -88,7 +97,7 @@ fn build(profile: BuildProfile, whole: bool, site: Option<&SiteUrl>, dist: &Path
     let program = page::assemble(&new, &sources::lab_ids()?, &manifest, |out| {
         match profile {
             BuildProfile::Split if !whole => parts = split::write_split_program(&wasm, out)?,
-            _ => page::generate_bindings(&mut Bindgen::new(), &unsplit, out)?,
+            _ => bindings::generate(&mut Bindgen::new(), &unsplit, out)?,
         }
         let modules = page::JS_MODULE_FILES.map(|file| out.join(file));
         modules.iter().filter(|file| file.exists()).try_for_each(|file| esbuild::minify(file))?;
@@ -107,8 +116,10 @@ fn build(profile: BuildProfile, whole: bool, site: Option<&SiteUrl>, dist: &Path
     if profile != BuildProfile::Quick {
         single_file::write_single_file(&unsplit, &new)?;
         eprintln!("compressing");
-        sizes::compress(&new)?;
-        sizes::print_size_report(&new, &program, &parts)?;
+        sizes::compress(&new, for_tests)?;
+        if !for_tests {
+            sizes::print_size_report(&new, &program, &parts)?;
+        }
     }
     output::replace_site(&new, dist)?;
     eprintln!("built {} in {:.1} s", dist.display(), started.elapsed().as_secs_f64());

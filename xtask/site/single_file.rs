@@ -8,20 +8,16 @@
 use anyhow::{Context, Result};
 use base64::Engine;
 use base64::engine::general_purpose::STANDARD;
+use bindings::Bindgen;
 use faultline_build::index::{self, TrunkLink};
-use faultline_build::page::{self, BINARY_NAME, Bindgen};
+use faultline_build::page::{self, BINARY_NAME};
 use faultline_build::{editor, esbuild, font, languages, notices, npm, shell, sources};
-use lzma_rust2::{CheckType, XzOptions, XzWriter};
 use std::collections::BTreeMap;
 use std::fs;
-use std::io::Write;
 use std::path::Path;
 
 /// The file's name in `dist/`.
 pub const HTML_FILE_NAME: &str = "faultline.html";
-
-/// The compressor's dictionary size, in bytes.
-const XZ_DICTIONARY_BYTES: u32 = 1 << 22;
 
 /// The character of the digit 0 in base 85. The digits follow in ASCII order, without `<`, which could end the element.
 const FIRST_DIGIT: u8 = b'#';
@@ -142,13 +138,7 @@ fn embedded_files() -> Result<BTreeMap<String, String>> {
 
 /// Returns an element that holds these bytes, compressed and in base 85.
 fn compressed_element(id: &str, bytes: &[u8]) -> Result<String> {
-    let mut options = XzOptions::with_preset(9);
-    options.lzma_options.dict_size = XZ_DICTIONARY_BYTES;
-    // The decompressor supports no other kind of checksum.
-    options.set_check_sum_type(CheckType::Crc32);
-    let mut packed = XzWriter::new(Vec::new(), options)?;
-    packed.write_all(bytes)?;
-    let packed = encode_base85(&packed.finish()?);
+    let packed = encode_base85(&compress::xz(bytes)?);
     Ok(format!("<script type=\"application/x-xz\" id=\"{id}\">{packed}</script>"))
 }
 

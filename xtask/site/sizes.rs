@@ -2,64 +2,40 @@
 
 use crate::{landing_pages, single_file, stills};
 use anyhow::{Context, Result};
-use brotli::enc::backward_references::{BrotliEncoderMode, BrotliEncoderParams};
 use faultline::labs;
 use faultline_build::output::{list_files_recursively, relative_files};
 use faultline_build::{editor, font, languages, page};
 use faultline_translation::PSEUDO_TAG;
+use rayon::prelude::*;
 use std::fs;
-use std::io::Write;
-use std::path::{Path, PathBuf};
-use std::thread;
-
-/// The budget for a first visit to a lab, in bytes after brotli. A browser test fails above 960 kB.
-const LAB_BUDGET_BYTES: u64 = 800_000;
-
-/// Additional budget for the Python interpreter and its editor, in bytes.
-const INTERPRETER_BUDGET_BYTES: u64 = 1_600_000;
-
-/// The budget for an embedded lab before it scrolls into view, in bytes.
-const FRAME_BUDGET_BYTES: u64 = 25_000;
+use std::path::Path;
 
 /// Extensions of files that are already compressed.
 const COMPRESSED_EXTENSIONS: &[&str] = &["br", "gz", "png", "jpg", "webp", "woff2", "zip"];
 
-/// Writes a `.br` and a `.gz` beside each file.
-pub fn compress(dist: &Path) -> Result<()> {
+/// The large files of the largest first visit, whose size a browser test limits.
+const MEASURED_FILES: [&str; 4] = ["page_bg.wasm", "system.wasm", "design.wasm", "embed.wasm"];
+
+/// Writes a `.br` and a `.gz` beside each file. If `is_for_tests`, the other programs and texts are compressed quickly.
+pub fn compress(dist: &Path, is_for_tests: bool) -> Result<()> {
     let files: Vec<_> = list_files_recursively(dist)?
         .into_iter()
         .filter(|file| !has_extension(file, COMPRESSED_EXTENSIONS))
         .filter(|file| !file.ends_with(languages::file_name(PSEUDO_TAG)))
         .collect();
-    thread::scope(|scope| {
-        let work: Vec<_> = files
-            .iter()
-            .flat_map(|file| [scope.spawn(|| write_brotli(file)), scope.spawn(|| write_gzip(file))])
-            .collect();
-        work.into_iter().try_for_each(|work| work.join().expect("compressing does not panic"))
+    files.par_iter().with_max_len(1).try_for_each(|file| {
+        let bytes = fs::read(file)?;
+        // The single file is compressed data in base 85, on which Brotli gains almost nothing over gzip.
+        if !file.ends_with(single_file::HTML_FILE_NAME) {
+            let is_quick = is_for_tests
+                && has_extension(file, &["wasm", "txt"])
+                && !MEASURED_FILES.iter().any(|name| file.ends_with(name));
+            let quality = if is_quick { compress::QUICK } else { compress::BEST };
+            let packed = compress::brotli(&bytes, quality, has_extension(file, &["wasm"]))?;
+            fs::write(file.with_added_extension("br"), packed)?;
+        }
+        Ok(fs::write(file.with_added_extension("gz"), compress::gzip(&bytes)?)?)
     })
-}
-
-fn write_brotli(file: &Path) -> Result<()> {
-    let mut params = BrotliEncoderParams { quality: 11, lgwin: 22, ..Default::default() };
-    // WebAssembly gets smaller with short blocks, and with the low bits of the previous byte as its context.
-    if has_extension(file, &["wasm"]) {
-        params.mode = BrotliEncoderMode::BROTLI_FORCE_LSB_PRIOR;
-        params.lgblock = 16;
-    }
-    let mut out = fs::File::create(with_added_extension(file, "br"))?;
-    brotli::BrotliCompress(&mut fs::File::open(file)?, &mut out, &params)?;
-    Ok(())
-}
-
-fn write_gzip(file: &Path) -> Result<()> {
-    let mut out = flate2::write::GzEncoder::new(
-        fs::File::create(with_added_extension(file, "gz"))?,
-        flate2::Compression::best(),
-    );
-    out.write_all(&fs::read(file)?)?;
-    out.finish()?;
-    Ok(())
 }
 
 /// Prints the size of each program file, and the total download for each kind of first visit.
@@ -91,16 +67,15 @@ pub fn print_size_report(dist: &Path, program: &str, parts: &[String]) -> Result
     let front = add_sizes(still(stills::FRONT_PAGE_NAME)?, part("front").unwrap_or_default());
     print_row("first visit to the catalogue", add_sizes(start, front));
     for lab in parts.iter().filter_map(|part| labs::find(part)) {
-        let (panel, budget) = match (lab.designer, lab.program) {
-            (Some(_), _) => (part("design")?, LAB_BUDGET_BYTES),
-            (None, Some(_)) => (
-                add_sizes(part("program")?, in_program(&editor::SCRIPT_FILE_NAME.into())?),
-                LAB_BUDGET_BYTES + INTERPRETER_BUDGET_BYTES,
-            ),
-            (None, None) => ([0; 3], LAB_BUDGET_BYTES),
+        let panel = match (lab.designer, lab.program) {
+            (Some(_), _) => part("design")?,
+            (None, Some(_)) => {
+                add_sizes(part("program")?, in_program(&editor::SCRIPT_FILE_NAME.into())?)
+            }
+            (None, None) => [0; 3],
         };
         let visit = [still(lab.id)?, part(lab.id)?, panel].into_iter().fold(start, add_sizes);
-        print_row_with_budget(&format!("first visit to {}", lab.id), visit, budget);
+        print_row(&format!("first visit to {}", lab.id), visit);
     }
     let posters = labs::ALL.iter().map(|lab| {
         sizes_of(&format!("{}/{}/poster.svg", landing_pages::LANDING_PAGES_DIR, lab.id))
@@ -114,22 +89,14 @@ pub fn print_size_report(dist: &Path, program: &str, parts: &[String]) -> Result
         .collect::<Result<Vec<_>>>()?
         .into_iter()
         .fold(add_sizes(page, largest), add_sizes);
-    print_row_with_budget("a frame until it comes into view", frame, FRAME_BUDGET_BYTES);
+    print_row("a frame until it comes into view", frame);
     Ok(())
-}
-
-/// Prints a row, with a warning if it exceeds its budget by more than a fifth, which makes 960 kB for a lab.
-fn print_row_with_budget(name: &str, sizes: [u64; 3], budget: u64) {
-    print_row(name, sizes);
-    if sizes[2] > budget + budget / 5 {
-        println!("warning: this is far over its budget of {budget} bytes (brotli)");
-    }
 }
 
 /// Returns a file's raw, gzip and brotli sizes.
 fn raw_and_compressed_sizes(file: &Path) -> Result<[u64; 3]> {
     let raw = file_size(file)?;
-    let compressed = |extension| file_size(&with_added_extension(file, extension)).unwrap_or(raw);
+    let compressed = |extension| file_size(&file.with_added_extension(extension)).unwrap_or(raw);
     Ok([raw, compressed("gz"), compressed("br")])
 }
 
@@ -150,12 +117,4 @@ pub fn has_extension(file: impl AsRef<Path>, extensions: &[&str]) -> bool {
     file.as_ref()
         .extension()
         .is_some_and(|own| extensions.iter().any(|extension| own == *extension))
-}
-
-/// Appends an extension to a path: `page.js` → `page.js.br`.
-fn with_added_extension(file: &Path, extension: &str) -> PathBuf {
-    let mut name = file.as_os_str().to_owned();
-    name.push(".");
-    name.push(extension);
-    name.into()
 }

@@ -6,8 +6,9 @@
 //! `assets/chunks.js` loads these files. The splitter's own loader would add a list of all modules to every visit.
 
 use anyhow::{Context, Result, anyhow, ensure};
+use bindings::Bindgen;
 use faultline::labs;
-use faultline_build::page::{self, BINARY_NAME, Bindgen};
+use faultline_build::page::{self, BINARY_NAME};
 use faultline_build::shell;
 use serde_json::json;
 use std::collections::{BTreeMap, BTreeSet};
@@ -52,7 +53,7 @@ pub fn write_split_program(wasm: &Path, out: &Path) -> Result<Vec<String>> {
     let mut bindgen = Bindgen::new();
     // The parts call each other through the exported function table.
     bindgen.keep_lld_exports(true).remove_producers_section(true).remove_name_section(true);
-    page::generate_bindings(&mut bindgen, &main, out)?;
+    bindings::generate(&mut bindgen, &main, out)?;
     Ok(names)
 }
 

@@ -74,8 +74,7 @@ mod tests {
     }
 
     fn compressed_size(text: &str) -> usize {
-        let (mut packed, params) = (Vec::new(), brotli::enc::BrotliEncoderParams::default());
-        brotli::BrotliCompress(&mut text.as_bytes(), &mut packed, &params).unwrap()
+        compress::brotli(text.as_bytes(), compress::BEST, false).unwrap().len()
     }
 
     /// Selects everything that the Content Security Policy would block.

@@ -4,9 +4,15 @@
 //! in `xtask/build`, and those that need the library are in `xtask/site`.
 
 mod bench;
+mod check;
+mod full;
 mod lab_page;
+mod lints;
 mod semver;
 mod serve;
+mod stages;
+mod test_build;
+mod test_run;
 mod tests;
 
 use anyhow::Result;
@@ -15,10 +21,10 @@ use faultline_build::page::{self, BuildProfile};
 use faultline_build::site_url::SiteUrl;
 use faultline_build::{npm, output, shell};
 use serve::ServeArgs;
+use stages::Stages;
+use std::io;
 use std::path::PathBuf;
 use std::process::{Command, ExitCode};
-use std::{io, panic, thread};
-use tests::TestScope;
 
 /// Cargo's arguments that select `xtask/site`.
 const SITE_PACKAGE: [&str; 4] = ["--package", "site", "--profile", "site"];
@@ -80,18 +86,32 @@ enum Task {
     /// Add the files that Trunk does not build. `Trunk.toml` calls this.
     #[command(hide = true)]
     CompleteTrunk,
-    /// Run all checks: format, lints, tests, docs, the build and the browser tests.
+    /// Run the format check, lints and tests that your changes need.
+    ///
+    /// Checks the uncommitted files, or the last commit if there are none.
+    Check(check::CheckArgs),
+    /// Run the text files in the labs' `tests/cases`.
+    Cases {
+        /// Run only the cases of this lab: `raft`
+        lab: Option<String>,
+        /// Write today's results into the files, for you to review with `git diff`.
+        #[arg(long)]
+        update: bool,
+    },
+    /// Run what CI runs: format, lints, native tests, the build and the browser tests.
     ///
     /// Installs missing tools: the wasm target, rustfmt and clippy with rustup; Chromium, its driver and Firefox with
     /// apt-get if possible, and otherwise explains how; and Firefox's driver with cargo.
     Test {
-        /// Only format, lints and native tests: leaves out the documentation, the build and the browser.
+        /// Run only the tests whose names contain one of these texts.
+        #[arg(conflicts_with_all = ["quick", "full"])]
+        filters: Vec<String>,
+        /// Only format, lints and native tests: leaves out the build and the browser.
         #[arg(long)]
         quick: bool,
-        /// Add the exhaustive tests: thousands of seeds, every lab and lesson at every size, site generators, and both
-        /// installs.
-        #[arg(long, conflicts_with = "quick")]
-        full: bool,
+        /// Run the exhaustive tests, which take hours, or only the named parts. `docs/testing.md` lists them.
+        #[arg(long, conflicts_with = "quick", value_name = "PART", num_args = 0..)]
+        full: Option<Vec<String>>,
     },
     /// Run the benchmarks natively (criterion) and in headless Chromium, and print both.
     ///
@@ -135,12 +155,11 @@ fn site_command(task: &str) -> Command {
 /// Runs a task of `xtask/site` that needs the optimized page. The page and the tool compile side by side, because the
 /// page's link-time optimization uses only one core.
 fn run_with_page(mut task: Command) -> Result<()> {
-    thread::scope(|threads| {
-        let page = threads.spawn(|| page::compile(BuildProfile::Split));
+    let build_tools = || {
         npm::esbuild_path()?;
-        shell::run(shell::cargo_command().arg("build").args(SITE_PACKAGE))?;
-        page.join().unwrap_or_else(|panic| panic::resume_unwind(panic))
-    })?;
+        shell::run(shell::cargo_command().arg("build").args(SITE_PACKAGE))
+    };
+    shell::in_parallel(|| page::compile(BuildProfile::Split), build_tools)?;
     shell::run(&mut task)
 }
 
@@ -171,9 +190,16 @@ fn run(task: Task) -> Result<()> {
         Task::CompleteTrunk => shell::run(&mut site_command("complete-trunk")),
         Task::Translations { args } => shell::run(site_command("translations").args(args)),
         Task::Notices => faultline_build::notices::update(),
-        Task::Test { quick: true, .. } => tests::run_all_checks(TestScope::Quick),
-        Task::Test { full: true, .. } => tests::run_all_checks(TestScope::Full),
-        Task::Test { .. } => tests::run_all_checks(TestScope::Default),
+        Task::Check(args) => Stages::report(|stages| check::check(&args, stages)),
+        Task::Cases { lab, update } => {
+            Stages::report(|stages| tests::cases(lab.as_deref(), update, stages))
+        }
+        Task::Test { filters, quick, full } => Stages::report(|stages| match full {
+            Some(parts) => full::run_parts(&parts, stages),
+            None if quick => tests::quick(stages),
+            None if filters.is_empty() => tests::default(stages),
+            None => tests::matching(&filters, stages),
+        }),
         Task::Bench => {
             run_with_page(site_command("build"))?;
             bench::run_benchmarks(&page::dist_dir())
@@ -182,7 +208,7 @@ fn run(task: Task) -> Result<()> {
             let folder = if no_build || args.iter().any(|arg| arg == "--help") {
                 page::dist_dir()
             } else if dev {
-                serve::build_once()?
+                serve::build_once(None)?
             } else {
                 run_with_page(site_command("build"))?;
                 page::dist_dir()

@@ -1,6 +1,7 @@
-//! Compares the API of the crates that labs depend on with the latest release, using cargo-semver-checks.
+//! Compares the API of the crates that labs depend on with their releases, using cargo-semver-checks.
 //!
-//! The tool does not follow re-exports from other crates, so `tests/released/*/names.rs` covers the root crate instead.
+//! The tool does not follow re-exports from other crates, so `tests/released/*/names.rs` covers `faultline`,
+//! `faultline-play` and `faultline-draw` instead.
 
 use anyhow::{Context, Result};
 use faultline_build::browsers::TOOLS_DIR;
@@ -8,31 +9,38 @@ use faultline_build::shell::{capture_stdout, cargo_command, repo_root, run, targ
 use std::path::PathBuf;
 use std::process::Command;
 
-/// The commit of the latest release.
-const RELEASE: &str = "f98ab79d";
-
-/// The tool cannot check `faultline-macros`, because it skips procedural macros.
-const PACKAGES: [&str; 4] =
-    ["faultline-sim", "faultline-rulebook", "faultline-kit", "faultline-testkit"];
+/// Each release, and the crates that it added. The tool skips procedural macros, so the released labs cover
+/// `faultline-macros`.
+const RELEASES: [(&str, &[&str]); 2] =
+    [("f98ab79d", &["sim", "rulebook", "kit", "testkit"]), ("2a7ccc9b", &["picture", "language"])];
 
 const TOOL: &str = "cargo-semver-checks";
 const TOOL_VERSION: &str = "0.51.0";
 
-/// Fails if a change would break code that was written against the release.
+/// Fails if a change would break code that was written against a release.
 pub fn check() -> Result<()> {
-    run(Command::new(find_or_install_tool()?)
-        .args(["semver-checks", "--baseline-rev", RELEASE])
-        // Allow only additions, whatever the version numbers would permit.
-        .args(["--release-type", "minor"])
-        .args(PACKAGES.iter().flat_map(|package| ["--package", package]))
-        .current_dir(repo_root()))
+    ensure_release_commits()?;
+    let (tool, mut packages) = (find_or_install_tool()?, Vec::new());
+    RELEASES.into_iter().try_for_each(|(release, added)| {
+        packages.extend(added.iter().map(|name| format!("--package=faultline-{name}")));
+        run(Command::new(&tool)
+            .args(["semver-checks", "--baseline-rev", release])
+            // Allow only additions, whatever the version numbers would permit.
+            .args(["--release-type", "minor"])
+            .args(&packages)
+            .current_dir(repo_root()))
+    })
 }
 
-/// Ensures that the repository's history includes the release.
-pub fn ensure_release_commit() -> Result<()> {
-    capture_stdout(Command::new("git").args(["cat-file", "-e", RELEASE]).current_dir(repo_root()))
-.map(drop)
-.with_context(|| format!("`--full` needs a git clone with commit {RELEASE}. In a shallow clone, run `git fetch --unshallow`."))
+/// Ensures that the repository's history includes the releases.
+pub fn ensure_release_commits() -> Result<()> {
+    for (release, _) in RELEASES {
+        let found = capture_stdout(Command::new("git").args(["cat-file", "-e", release]));
+        found.with_context(|| {
+            format!("commit {release} is missing. In a shallow clone, run `git fetch --unshallow`.")
+        })?;
+    }
+    Ok(())
 }
 
 /// Returns the tool on `PATH`, or else builds its pinned version, which takes minutes.

@@ -2,15 +2,16 @@
 
 use anyhow::{Context, Result};
 use clap::Args;
-use faultline_build::page::{self, Bindgen, BuildProfile};
-use faultline_build::shell::{repo_root, target_dir};
-use faultline_build::{chapters, sources};
+use faultline_build::page::{self, BuildProfile};
+use faultline_build::shell::{cargo_command, in_parallel, repo_root, run, target_dir};
+use faultline_build::{chapters, npm, sources};
 use faultline_server::{Server, Site};
 use notify::{Event, RecursiveMode, Watcher};
 use serde_json::json;
 use std::fs;
 use std::net::TcpListener;
 use std::path::{Path, PathBuf};
+use std::process::Command;
 use std::sync::mpsc::{self, Receiver};
 use std::time::{Duration, Instant, SystemTime};
 
@@ -90,9 +91,9 @@ pub fn serve(args: &ServeArgs) -> Result<()> {
     }
 }
 
-/// Builds the quick page with all labs, and returns its folder.
-pub fn build_once() -> Result<PathBuf> {
-    let mut page = DevBuild::new(None);
+/// Builds the quick page with one lab or all of them, and returns its folder.
+pub fn build_once(lab: Option<&str>) -> Result<PathBuf> {
+    let mut page = DevBuild::new(lab.map(String::from));
     page.build()?;
     Ok(page.site_dir())
 }
@@ -144,14 +145,16 @@ impl DevBuild {
     /// Builds the page. If that fails, the previous page stays as it was.
     fn build(&mut self) -> Result<()> {
         let started = Instant::now();
-        let (wasm, labs) = match &self.lab {
-            Some(lab) => (lab_page::compile(lab)?, vec![lab.clone()]),
-            None => (page::compile(BuildProfile::Quick)?, sources::lab_ids()?),
+        let compile = || match &self.lab {
+            Some(lab) => Ok((lab_page::compile(lab)?, vec![lab.clone()])),
+            None => Ok((page::compile(BuildProfile::Quick)?, sources::lab_ids()?)),
         };
+        let build_tools = || run(&mut bindings_tool("build")).and_then(|()| npm::esbuild_path());
+        let ((wasm, labs), _) = in_parallel(compile, build_tools)?;
         let (bindings, modified) = (self.folder.join("bindings"), fs::metadata(&wasm)?.modified()?);
         if self.last_wasm_mtime != Some(modified) {
             eprintln!("generating the JavaScript bindings");
-            page::generate_bindings(&mut Bindgen::new(), &wasm, &bindings)?;
+            run(bindings_tool("run").arg(&wasm).arg(&bindings))?;
             self.last_wasm_mtime = Some(modified);
         }
 
@@ -173,6 +176,12 @@ impl DevBuild {
     fn write_status(&self, state: &str) -> Result<()> {
         Ok(fs::write(self.site_dir().join(STATUS_FILE), status_json(self.build_id, state))?)
     }
+}
+
+fn bindings_tool(subcommand: &str) -> Command {
+    let mut command = cargo_command();
+    command.args([subcommand, "--package", "bindings"]);
+    command
 }
 
 /// Returns the content of [`STATUS_FILE`], as `assets/reload.js` reads it.

@@ -1,7 +1,7 @@
 //! The documented ways to get a running page: `serve`, both installation methods, and the published crates.
 //!
-//! These tests take half an hour, so only `cargo xtask test --full` runs them. They use the last commit, not the work
-//! tree.
+//! Each test builds from scratch, so it belongs to one of the parts in `xtask/src/full.rs`. They use the last commit,
+//! not the work tree.
 
 use std::fs;
 use std::io::{BufRead, BufReader};
@@ -29,7 +29,10 @@ fn command_in_folder(folder: &Path, line: &str) -> Command {
     let mut words = line.split(' ');
     let mut command = Command::new(words.next().unwrap());
     command.args(words).current_dir(folder);
-    command.env_remove("FAULTLINE_PAGE").env_remove("CARGO_TARGET_DIR");
+    command
+        .env_remove("FAULTLINE_PAGE")
+        .env_remove("CARGO_TARGET_DIR")
+        .env_remove("RUSTC_BOOTSTRAP");
     // The native programs only have to start. The page has its own profile, and is built as for a user.
     command.envs([
         ("CARGO_PROFILE_DEV_OPT_LEVEL", "0"),
@@ -173,7 +176,7 @@ fn cargo_install_from_the_crate_archive_includes_the_web_app() {
 #[test]
 fn every_crate_can_be_packaged() {
     let clone = fresh_clone("package");
-    let unpublished = ["browser", "released-*", "site", "xtask"];
+    let unpublished = ["bindings", "browser", "compress", "released-*", "site", "xtask"];
     run_command(
         command_in_folder(&clone, "cargo package --workspace --locked")
             .args(unpublished.iter().flat_map(|package| ["--exclude", package])),

@@ -17,9 +17,14 @@ fn follower_number(page: &Page) -> String {
 }
 
 #[test]
-fn raft_cluster_recovers_after_the_user_kills_the_leader() {
+fn raft_is_stepped_broken_and_repaired() {
     let page = Page::open(crate::RAFT_AFTER_ELECTION);
-    let killed = leader_number(&page);
+    step_buttons_move_playback_forward_and_backward(&page);
+    raft_cluster_recovers_after_the_user_kills_the_leader(&page);
+}
+
+fn raft_cluster_recovers_after_the_user_kills_the_leader(page: &Page) {
+    let killed = leader_number(page);
     page.kill(&killed);
     page.wait_for_control(&format!("Fault n{killed} crashed…"));
     let name = page.wait_for_control(&format!("Node {killed},…")).name;
@@ -30,14 +35,12 @@ fn raft_cluster_recovers_after_the_user_kills_the_leader() {
     page.click("Play");
     page.wait_for_control("Recovered…");
     page.click("Pause");
-    assert_ne!(leader_number(&page), killed);
+    assert_ne!(leader_number(page), killed);
     page.restart(&killed);
     assert!(page.wait_for_control(&format!("Node {killed},…")).name.contains(", up"));
 }
 
-#[test]
-fn step_buttons_move_playback_forward_and_backward() {
-    let page = Page::open(crate::RAFT_AFTER_ELECTION);
+fn step_buttons_move_playback_forward_and_backward(page: &Page) {
     let start = page.position();
     page.click("Step");
     assert_eq!(page.position(), start + 1);
@@ -51,8 +54,14 @@ fn step_buttons_move_playback_forward_and_backward() {
 }
 
 #[test]
-fn network_link_supports_one_way_cuts_two_way_cuts_and_healing() {
+fn faults_are_injected_by_pointer() {
     let page = Page::open("#/lab/raft");
+    the_last_fault_can_be_undone(&page);
+    a_partition_is_built_by_clicking_nodes(&page);
+    network_link_supports_one_way_cuts_two_way_cuts_and_healing(&page);
+}
+
+fn network_link_supports_one_way_cuts_two_way_cuts_and_healing(page: &Page) {
     page.click("Link 1 to 2, open");
     page.click("Cut link 1 to 2");
     page.wait_for_control("Link 1 to 2, cut both ways");
@@ -89,9 +98,7 @@ fn link_settings_are_labelled_for_each_direction() {
     assert_eq!(words, serde_json::json!(["n1→n2 40ms", "n2→n1 loss 30%"]));
 }
 
-#[test]
-fn a_partition_is_built_by_clicking_nodes() {
-    let page = Page::open("#/lab/raft");
+fn a_partition_is_built_by_clicking_nodes(page: &Page) {
     page.click("Split the network");
     assert!(page.wait_for_control("Apply partition").disabled);
     page.click("Node 1…");
@@ -137,10 +144,8 @@ fn an_action_after_a_rewind_saves_the_earlier_run() {
     page.wait_for_action(&format!("crash n{second}"));
 }
 
-#[test]
-fn the_last_fault_can_be_undone() {
-    let page = Page::open("#/lab/raft");
-    let node = follower_number(&page);
+fn the_last_fault_can_be_undone(page: &Page) {
+    let node = follower_number(page);
     page.kill(&node);
     page.click("Undo");
     page.wait_for_text("The earlier run still has it");

@@ -275,9 +275,14 @@ fn every_shortcut_in_the_help_works_in_a_comparison() {
 }
 
 #[test]
-fn menu_opens_the_table_state_and_causal_chain_dialogs() {
+fn two_labs_are_inspected_and_broken_together() {
     let page = Page::open("#/compare/bully-raft?story=leader-crash&at=1500");
-    wait_until_ready(&page);
+    menu_opens_the_table_state_and_causal_chain_dialogs(&page);
+    action_applies_to_both_runs_and_rejections_are_reported_per_run(&page);
+}
+
+fn menu_opens_the_table_state_and_causal_chain_dialogs(page: &Page) {
+    wait_until_ready(page);
     for (button, title) in [
         ("Everything as tables", "Everything as tables"),
         ("State of each run", "State"),
@@ -337,14 +342,12 @@ fn partition_causes_split_brain_in_bully_but_not_in_raft() {
     page.wait_for_text("Raft keeps the leader it has");
 }
 
-#[test]
-fn action_applies_to_both_runs_and_rejections_are_reported_per_run() {
-    let page = Page::open("#/compare/bully-raft?story=leader-crash&at=1500");
-    wait_until_ready(&page);
+fn action_applies_to_both_runs_and_rejections_are_reported_per_run(page: &Page) {
+    wait_until_ready(page);
     page.click("Raft, node 2,…");
     page.click("Kill node 2");
     for run in ["Bully", "Raft"] {
-        wait_for_crash(&page, &format!("{run}, node"), 2);
+        wait_for_crash(page, &format!("{run}, node"), 2);
     }
     page.click("Raft, client 1,…");
     page.click("Kill client 1");

@@ -13,9 +13,17 @@ fn focus_stage(page: &Page) {
 }
 
 #[test]
-fn leader_can_be_killed_and_restarted_with_three_keystrokes() {
+fn faults_are_injected_by_keyboard() {
     let page = Page::open("#/lab/raft");
     focus_stage(&page);
+    every_link_of_a_node_is_reachable_by_keyboard(&page);
+    links_are_cut_and_healed_by_keyboard(&page);
+    leader_can_be_killed_and_restarted_with_three_keystrokes(&page);
+    a_partition_can_be_created_by_keyboard(&page);
+    enter_focuses_the_action_buttons_and_escape_refocuses_the_node(&page);
+}
+
+fn leader_can_be_killed_and_restarted_with_three_keystrokes(page: &Page) {
     let leader = page.controls().into_iter().find(|c| c.name.contains(", leader,")).unwrap();
     let number = leader.name.trim_start_matches("Node ").split(',').next().unwrap().to_string();
     page.press_key(&number);
@@ -31,9 +39,14 @@ fn leader_can_be_killed_and_restarted_with_three_keystrokes() {
 }
 
 #[test]
-fn keyboard_shortcuts_control_playback() {
+fn time_is_controlled_by_keyboard() {
     let page = Page::open(crate::RAFT_AFTER_ELECTION);
-    focus_stage(&page);
+    arrow_keys_move_the_scrubber_by_one_event(&page);
+    keyboard_shortcuts_control_playback(&page);
+}
+
+fn keyboard_shortcuts_control_playback(page: &Page) {
+    focus_stage(page);
     let start = page.position();
     page.press_key(".");
     assert_eq!(page.position(), start + 1);
@@ -49,10 +62,8 @@ fn keyboard_shortcuts_control_playback() {
     page.wait_for_text("nodes up");
 }
 
-#[test]
-fn links_are_cut_and_healed_by_keyboard() {
-    let page = Page::open("#/lab/raft");
-    focus_stage(&page);
+fn links_are_cut_and_healed_by_keyboard(page: &Page) {
+    page.press_key("1");
     page.press_key("l");
     assert_eq!(page.focused_control().unwrap().name, "Link 1 to 2, open");
     page.press_key("c");
@@ -65,15 +76,12 @@ fn links_are_cut_and_healed_by_keyboard() {
     page.wait_for_control("Link 1 to 3, open");
 }
 
-#[test]
-fn a_partition_can_be_created_by_keyboard() {
-    let page = Page::open("#/lab/raft");
-    focus_stage(&page);
+fn a_partition_can_be_created_by_keyboard(page: &Page) {
     for node in ["1", "2"] {
         page.press_key(node);
         page.press_key("p");
     }
-    assert!(last_announcement(&page).contains("group B"), "{}", last_announcement(&page));
+    assert!(last_announcement(page).contains("group B"), "{}", last_announcement(page));
     page.press_key("Shift+P");
     page.wait_for_control("Link 1 to 3, cut both ways");
     page.wait_for_control("Link 1 to 2, open");
@@ -95,10 +103,7 @@ fn messages_can_be_selected_and_dropped_by_keyboard() {
     assert!(page.focused_control().unwrap().name.starts_with("Node "));
 }
 
-#[test]
-fn every_link_of_a_node_is_reachable_by_keyboard() {
-    let page = Page::open("#/lab/raft");
-    focus_stage(&page);
+fn every_link_of_a_node_is_reachable_by_keyboard(page: &Page) {
     page.press_key("3");
     let mut links = Vec::new();
     for _ in 0..4 {
@@ -111,10 +116,7 @@ fn every_link_of_a_node_is_reachable_by_keyboard() {
     assert_eq!(links, expected);
 }
 
-#[test]
-fn enter_focuses_the_action_buttons_and_escape_refocuses_the_node() {
-    let page = Page::open("#/lab/raft");
-    focus_stage(&page);
+fn enter_focuses_the_action_buttons_and_escape_refocuses_the_node(page: &Page) {
     page.press_key("2");
     page.press_key("Enter");
     assert_eq!(page.focused_control().unwrap().name, "Kill node 2");
@@ -191,9 +193,7 @@ fn single_key_shortcuts_can_be_disabled() {
     assert_eq!(page.focused_control().unwrap().name, "Kill node 1", "nothing was killed");
 }
 
-#[test]
-fn arrow_keys_move_the_scrubber_by_one_event() {
-    let page = Page::open(crate::RAFT_AFTER_ELECTION);
+fn arrow_keys_move_the_scrubber_by_one_event(page: &Page) {
     page.tab_to("slider:Position in the run");
     let start = page.position();
     page.press_key("ArrowLeft");
@@ -244,8 +244,13 @@ fn open_on_phone() -> Page {
 }
 
 #[test]
-fn phone_layout_has_large_buttons_and_no_horizontal_scrolling() {
+fn a_lab_is_operated_on_a_phone() {
     let page = open_on_phone();
+    phone_layout_has_large_buttons_and_no_horizontal_scrolling(&page);
+    node_can_be_killed_and_restarted_by_touch(&page);
+}
+
+fn phone_layout_has_large_buttons_and_no_horizontal_scrolling(page: &Page) {
     assert_eq!(page.eval("document.documentElement.scrollWidth <= innerWidth"), true);
     let small = page.eval(
         "[...document.querySelectorAll('.transport button, .dock button, header.bar button')] \
@@ -255,9 +260,7 @@ fn phone_layout_has_large_buttons_and_no_horizontal_scrolling() {
     assert_eq!(small.as_array().unwrap().len(), 0, "{small}");
 }
 
-#[test]
-fn node_can_be_killed_and_restarted_by_touch() {
-    let page = open_on_phone();
+fn node_can_be_killed_and_restarted_by_touch(page: &Page) {
     page.touch_tap("Node 2…");
     page.touch_tap("Kill node 2");
     page.touch_tap("Restart node 2");

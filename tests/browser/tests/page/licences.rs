@@ -30,7 +30,7 @@ fn the_single_file_contains_the_licences() {
 
 #[test]
 fn the_editor_script_begins_with_the_copyright_lines_of_its_libraries() {
-    let files = output::list_files_recursively(&browser::dist_dir()).unwrap();
+    let files = output::list_files_recursively(browser::dist_dir()).unwrap();
     let script = files.iter().find(|file| file.ends_with(editor::SCRIPT_FILE_NAME)).unwrap();
     let script = fs::read_to_string(script).unwrap();
     let (banner, _) = script.strip_prefix("/*!").unwrap().split_once("*/").unwrap();

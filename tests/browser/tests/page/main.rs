@@ -1,7 +1,7 @@
 //! End-to-end tests of the page in a real browser.
 //!
 //! The tests share one binary, so that the pooled browsers are kept busy. To run one file's tests, use
-//! `cargo test --workspace --test page FILE`.
+//! `cargo xtask test FILE::`. CI runs those that `journeys.txt` lists.
 
 mod actions;
 mod axe;

@@ -31,10 +31,10 @@ fn every_sample_lab_id_exists() {
 }
 
 #[test]
-fn every_test_that_is_reserved_for_the_full_run_exists() {
+fn every_journey_exists() {
     let output = Command::new(std::env::current_exe().unwrap()).arg("--list").output().unwrap();
     let tests = String::from_utf8(output.stdout).unwrap();
-    for name in include_str!("../../full_only.txt").lines().filter(|line| line.contains("::")) {
-        assert!(tests.lines().any(|line| line == format!("{name}: test")), "{name} is not a test");
+    for name in include_str!("../../journeys.txt").lines().filter(|line| line.contains("::")) {
+        assert!(tests.lines().any(|line| line.starts_with(name)), "{name} is not a test");
     }
 }

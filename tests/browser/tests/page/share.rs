@@ -51,8 +51,16 @@ fn shared_exercise_link_includes_the_expect_statements() {
 }
 
 #[test]
-fn share_dialog_offers_a_setup_only_link() {
+fn a_run_is_shared_as_a_link_a_frame_and_a_file() {
     let page = open_share_dialog();
+    share_dialog_offers_a_setup_only_link(&page);
+    page.click("This moment…");
+    embed_tab_shows_a_configurable_iframe_snippet_and_a_live_preview(&page);
+    importing_an_invalid_file_shows_an_error_message(&page);
+    file_tab_exports_every_format_and_imports_a_script(&page);
+}
+
+fn share_dialog_offers_a_setup_only_link(page: &Page) {
     page.click("Empty: the same settings, without any actions");
     page.wait_until(
         "the bare link",
@@ -123,16 +131,14 @@ fn the_link_length_notice_is_coloured_by_severity() {
     }
 }
 
-#[test]
-fn embed_tab_shows_a_configurable_iframe_snippet_and_a_live_preview() {
-    let page = open_share_dialog();
+fn embed_tab_shows_a_configurable_iframe_snippet_and_a_live_preview(page: &Page) {
     page.click("Embed");
     page.click("View only");
     page.wait_until(
         "the lock",
         "document.querySelector('.share textarea').value.includes('lock=1')",
     );
-    let code = share_text(&page);
+    let code = share_text(page);
     assert!(code.starts_with("<iframe src=\"http") && code.lines().count() == 1, "{code}");
     let preview = page.eval("document.querySelector('.share-preview').src");
     let preview = preview.as_str().unwrap_or_default();
@@ -180,9 +186,7 @@ fn embed_checkboxes_toggle_ui_components_in_the_snippet_and_preview() {
     }
 }
 
-#[test]
-fn file_tab_exports_every_format_and_imports_a_script() {
-    let page = open_share_dialog();
+fn file_tab_exports_every_format_and_imports_a_script(page: &Page) {
     page.click("File");
     page.eval(
         "(() => { window.saved = []; let last; \
@@ -204,7 +208,7 @@ fn file_tab_exports_every_format_and_imports_a_script() {
         page.wait_until(what, &found);
     }
     page.wait_until("a picture in pixels", "saved.some((text) => text.slice(1, 4) === 'PNG')");
-    upload_file(&page, "lab bully seed=3\n1s crash n5\n2s stop\n");
+    upload_file(page, "lab bully seed=3\n1s crash n5\n2s stop\n");
     page.wait_until("the other lab", "location.hash.startsWith('#/lab/bully?script=')");
     page.click("Step");
 }
@@ -243,17 +247,15 @@ fn share_dialog_and_lab_page_accept_a_dropped_script_file() {
     page.click("Step");
 }
 
-#[test]
-fn importing_an_invalid_file_shows_an_error_message() {
-    let page = open_share_dialog();
+fn importing_an_invalid_file_shows_an_error_message(page: &Page) {
     page.click("File");
-    upload_file(&page, "hello");
+    upload_file(page, "hello");
     page.wait_for_text("his is not a script");
-    assert!(!drop_file(&page, ".share", "{\"end\":{\"script\":\"<img src=x onerror=alert(1)>\"}}"));
-    drop_file(&page, ".share", "lab <b>none</b> seed=1");
+    assert!(!drop_file(page, ".share", "{\"end\":{\"script\":\"<img src=x onerror=alert(1)>\"}}"));
+    drop_file(page, ".share", "lab <b>none</b> seed=1");
     page.wait_for_text("here is no lab");
     page.wait_for_text("<b>none</b>");
-    upload_file(&page, "lab bully seed=3\n1s crash n5\n2s fly\n");
+    upload_file(page, "lab bully seed=3\n1s crash n5\n2s fly\n");
     page.wait_for_text("he script: line 3");
     assert!(page.route().starts_with("#/lab/raft"), "it stays where it is");
 }

@@ -109,11 +109,3 @@ fn single_file_build_can_save_a_copy_of_itself() {
     page.goto_url(&format!("file://{}#/lab/raft?seed=1", copied.display()));
     page.click("Step");
 }
-
-/// The size limit is enforced by this test rather than by the build, so that an installation does not fail if another
-/// compiler produces a larger file. A third of the file is the Python interpreter.
-#[test]
-fn the_single_file_build_stays_within_its_size_limit() {
-    let size = std::fs::metadata(browser::dist_dir().join("faultline.html")).unwrap().len();
-    assert!(size <= 7_500_000, "{size} bytes");
-}

@@ -1,0 +1,62 @@
+//! Measures the stages of a test run, and reports where its time went.
+
+use anyhow::Result;
+use faultline_build::shell::processor_time;
+use std::sync::Mutex;
+use std::time::{Duration, Instant};
+
+const SLOWEST_TEST_COUNT: usize = 20;
+const NOT_POISONED: &str = "the lock is not poisoned";
+
+pub struct Stages {
+    started: Instant,
+    /// The start, the duration and the processor time of each finished stage.
+    finished: Mutex<Vec<([Duration; 3], &'static str)>>,
+    tests: Mutex<Vec<(Duration, String)>>,
+}
+
+impl Stages {
+    /// Runs the stages of `work`, and prints their times even if one fails.
+    pub fn report(work: impl FnOnce(&Stages) -> Result<()>) -> Result<()> {
+        let (started, (finished, tests)) = (Instant::now(), Default::default());
+        let stages = Stages { started, finished, tests };
+        let result = work(&stages);
+        stages.print_summary();
+        result?;
+        eprintln!("\nall stages passed in {} s", started.elapsed().as_secs());
+        Ok(())
+    }
+
+    pub fn run<T>(&self, name: &'static str, stage: impl FnOnce() -> Result<T>) -> Result<T> {
+        let (start, used) = (self.started.elapsed(), processor_time());
+        eprintln!("\n── {name} ── (at {} s)", start.as_secs());
+        let result = stage();
+        let times = [start, self.started.elapsed() - start, processor_time() - used];
+        self.finished.lock().expect(NOT_POISONED).push((times, name));
+        result
+    }
+
+    pub fn record_test(&self, name: String, took: Duration) {
+        self.tests.lock().expect(NOT_POISONED).push((took, name));
+    }
+
+    fn print_summary(self) {
+        let mut tests = self.tests.into_inner().expect(NOT_POISONED);
+        tests.sort();
+        if !tests.is_empty() {
+            eprintln!("\nthe slowest of {} tests, including their waits for a core", tests.len());
+        }
+        for (took, name) in tests.iter().rev().take(SLOWEST_TEST_COUNT) {
+            eprintln!("{:>7.1} s  {name}", took.as_secs_f64());
+        }
+        let mut stages = self.finished.into_inner().expect(NOT_POISONED);
+        stages.sort();
+        if !stages.is_empty() {
+            eprintln!("\n{:<24}{:>10}{:>10}{:>14}", "stage", "start, s", "took, s", "processor, s");
+        }
+        for (times, name) in stages {
+            let [start, took, processor] = times.map(|time| time.as_secs());
+            eprintln!("{name:<24}{start:>10}{took:>10}{processor:>14}");
+        }
+    }
+}

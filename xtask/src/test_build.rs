@@ -1,0 +1,134 @@
+//! Compiles the tests, and lints them in the same pass: Clippy is the compiler of the workspace's crates.
+
+use anyhow::{Context, Result, ensure};
+use faultline_build::shell::{cargo_command, read_lines, repo_root, run, target_dir};
+use serde_json::Value;
+use std::collections::{BTreeMap, BTreeSet};
+use std::path::{Path, PathBuf};
+use std::process::Command;
+
+use crate::test_run::TestProgram;
+
+/// The packages that depend on all others. Every build includes them, because Cargo would otherwise choose other
+/// features and compile the shared crates again.
+const TOP_PACKAGES: [&str; 4] = ["faultline", "browser", "site", "xtask"];
+
+/// The products of one or more Cargo commands.
+#[derive(Default)]
+pub struct TestBuild {
+    pub tests: BTreeSet<TestProgram>,
+    /// The libraries, by the name of their crate.
+    libraries: BTreeMap<String, String>,
+    warnings: BTreeSet<String>,
+}
+
+impl TestBuild {
+    /// Compiles every target of the workspace.
+    pub fn everything() -> Result<TestBuild> {
+        let mut build = TestBuild::default();
+        // Not `--bins`: that would replace this running program, which Windows does not allow.
+        build.add(linting_cargo("build").args(["--workspace", "--tests", "--bin=site"]))?;
+        build.add(linting_cargo("build").args([
+            "--workspace",
+            "--test=*",
+            "--bench=*",
+            "--examples",
+        ]))?;
+        build.lint_page_binary()?;
+        Ok(build)
+    }
+
+    /// Compiles some tests of some packages. `targets` are Cargo's flags, such as `--lib`.
+    pub fn of(packages: &[String], targets: &[&str]) -> Result<TestBuild> {
+        let packages = packages.iter().map(String::as_str).chain(TOP_PACKAGES);
+        let mut build = TestBuild::default();
+        build.add(
+            linting_cargo("test")
+                .arg("--no-run")
+                .args(packages.flat_map(|it| ["-p", it]))
+                .args(targets),
+        )?;
+        Ok(build)
+    }
+
+    fn add(&mut self, cargo: &mut Command) -> Result<()> {
+        read_lines(cargo.arg("--message-format=json"), |line| {
+            self.read_message(&line.parse().unwrap_or_default())
+        })
+    }
+
+    fn read_message(&mut self, message: &Value) {
+        let text = |path| message.pointer(path).and_then(Value::as_str).unwrap_or_default();
+        let name = text("/target/name").to_owned();
+        match text("/reason") {
+            // A library and its unit tests give the same warnings.
+            "compiler-message" if self.warnings.insert(text("/message/rendered").into()) => {
+                eprint!("{}", text("/message/rendered"));
+            }
+            "compiler-artifact"
+                if message["profile"]["test"] == true && text("/target/kind/0") != "bench" =>
+            {
+                self.tests.insert(TestProgram {
+                    folder: Path::new(text("/manifest_path")).with_file_name(""),
+                    name,
+                    file: text("/executable").into(),
+                    is_native: message["target"]["test"] == true,
+                });
+            }
+            "compiler-artifact" if text("/target/kind/0") == "lib" => {
+                self.libraries.insert(name, text("/filenames/0").into());
+            }
+            _ => {}
+        }
+    }
+
+    /// The page's binary cannot be linked natively, and `cargo clippy` would check all its dependencies again.
+    fn lint_page_binary(&self) -> Result<()> {
+        let mut clippy = Command::new("clippy-driver");
+        clippy.args(["src/main.rs", "--edition=2024", "--emit=metadata", "-Dwarnings"]);
+        clippy.args(
+            ["faultline", "faultline_ui"].map(|it| format!("--extern={it}={}", self.libraries[it])),
+        );
+        clippy.arg("-L").arg(output_dir().join("deps")).arg("--out-dir").arg(output_dir());
+        run(clippy.current_dir(repo_root()))
+    }
+
+    /// Fails if the compiler or Clippy has warned. Cargo repeats the warnings of crates that it has not compiled again.
+    pub fn deny_warnings(&self) -> Result<()> {
+        ensure!(self.warnings.is_empty(), "fix the {} warnings above", self.warnings.len());
+        Ok(())
+    }
+
+    /// Returns the test program with this name.
+    pub fn program(&self, name: &str) -> Result<&TestProgram> {
+        self.tests
+            .iter()
+            .find(|it| it.name == name)
+            .with_context(|| format!("{name} was not built"))
+    }
+
+    pub fn native_tests(&self) -> impl Iterator<Item = &TestProgram> {
+        self.tests.iter().filter(|it| it.is_native)
+    }
+}
+
+/// Returns the folder of the compiled programs.
+pub fn output_dir() -> PathBuf {
+    target_dir().join("debug")
+}
+
+/// Returns a Cargo command that shares its artifacts with the test build.
+pub fn linting_cargo(subcommand: &str) -> Command {
+    let mut command = cargo_command();
+    command.args([subcommand, "--locked"]).env("RUSTC_WORKSPACE_WRAPPER", "clippy-driver");
+    command
+}
+
+/// Lints and tests `xtask/npm`, which is outside the workspace.
+pub fn check_npm_installer() -> Result<()> {
+    let mut cargo = faultline_build::npm::installer_command("test");
+    let mut build = TestBuild::default();
+    build.add(cargo.arg("--no-run").env("RUSTC_WORKSPACE_WRAPPER", "clippy-driver"))?;
+    build.deny_warnings()?;
+    run(&mut Command::new(&build.program("npm-install")?.file))
+}
