@@ -28,10 +28,25 @@ impl Stages {
     }
 
     pub fn run<T>(&self, name: &'static str, stage: impl FnOnce() -> Result<T>) -> Result<T> {
-        let (start, used) = (self.started.elapsed(), processor_time());
+        self.run_with_clock(name, processor_time, stage)
+    }
+
+    /// Runs a stage that no other overlaps, and counts all of the machine's work for it. That includes a browser's
+    /// processes, for which no parent waits.
+    pub fn run_alone(&self, name: &'static str, stage: impl FnOnce() -> Result<()>) -> Result<()> {
+        self.run_with_clock(name, || machine_time().unwrap_or_else(processor_time), stage)
+    }
+
+    fn run_with_clock<T>(
+        &self,
+        name: &'static str,
+        clock: fn() -> Duration,
+        stage: impl FnOnce() -> Result<T>,
+    ) -> Result<T> {
+        let (start, used) = (self.started.elapsed(), clock());
         eprintln!("\n── {name} ── (at {} s)", start.as_secs());
         let result = stage();
-        let times = [start, self.started.elapsed() - start, processor_time() - used];
+        let times = [start, self.started.elapsed() - start, clock().saturating_sub(used)];
         self.finished.lock().expect(NOT_POISONED).push((times, name));
         result
     }
@@ -59,4 +74,11 @@ impl Stages {
             eprintln!("{name:<24}{start:>10}{took:>10}{processor:>14}");
         }
     }
+}
+
+/// Returns the processor time of all programs since the machine started. Works only on Linux.
+fn machine_time() -> Option<Duration> {
+    let stat = std::fs::read_to_string("/proc/stat").ok()?;
+    let hundredths = stat.split_whitespace().skip(1).take(3).map(|it| it.parse::<u64>().ok());
+    Some(Duration::from_millis(10 * hundredths.sum::<Option<u64>>()?))
 }

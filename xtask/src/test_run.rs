@@ -64,7 +64,7 @@ impl TestRun {
         // A test spends part of its time waiting for its browser.
         let threads = 2 * thread::available_parallelism()?.get();
         self.command.env("FAULTLINE_DIST", site).arg(format!("--test-threads={threads}"));
-        stages.run("browser tests", || run_all([self], stages))
+        stages.run_alone("browser tests", || run_all([self], stages))
     }
 
     /// Prints failures and the result, and returns whether all tests passed.
