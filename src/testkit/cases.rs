@@ -68,7 +68,7 @@ fn differences(expected: &str, actual: &str) -> String {
 }
 
 /// Runs a case, and returns its text with today's results.
-fn with_actual_results(case: &str) -> Result<String, String> {
+pub fn with_actual_results(case: &str) -> Result<String, String> {
     if case.len() > FILE_BYTES_MAX {
         return Err(format!("A case may have at most {FILE_BYTES_MAX} bytes. Shorten its run."));
     }

@@ -3,6 +3,7 @@
 mod attribution;
 mod batch;
 mod blame;
+mod cases;
 mod catalogue;
 mod causes;
 mod chain_steps;
