@@ -416,7 +416,7 @@ fn fault_intervals(from: Time, to: Time, scene: &Scene) -> Vec<Stretch> {
         let end = if fault.present { scene.time } else { fault.ended.unwrap_or(start) };
         let here = end >= from && start <= to;
         let text = fault.what.clone();
-        let apart = text.starts_with("partition") || text.starts_with("cut");
+        let apart = matches!(scene.fault_input(fault.id), Some(Input::Partition(_) | Input::Cut(..)));
         let (from, to, lasts) = (start.max(from), end.min(to), fault.present);
         here.then_some(Stretch { from, to, text, apart, lasts })
     };

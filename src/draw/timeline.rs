@@ -1,5 +1,7 @@
 //! The timeline's scale, and the requests, outages and actions along it.
 
+use std::mem::discriminant;
+
 use faultline_play::headline::has_goal_window;
 use faultline_sim::faults::{FaultRecord, FaultStage};
 use faultline_sim::requests::RequestHistory;
@@ -182,9 +184,8 @@ pub enum ActionEffect {
 impl ActionEffect {
     /// Classifies an input at `time`, using what the scene's fault ledger knows about it.
     pub fn of(input: &Input, time: Time, scene: &Scene) -> ActionEffect {
-        let has_record =
-            |it: &FaultRecord| it.introduced().time == time && it.what == input.to_string();
-        let is_ended = |it: &FaultRecord| it.ended == Some(time) && can_end(input, it);
+        let has_record = scene.faults_from(|it| it == input).any(|it| it.introduced().time == time);
+        let ends_fault = scene.faults_from(|it| can_end(input, it)).any(|it| it.ended == Some(time));
         match input {
             Input::Crash(_)
             | Input::Wipe(_)
@@ -193,23 +194,22 @@ impl ActionEffect {
             | Input::Fault(..) => ActionEffect::Fault,
             Input::Restart(_) | Input::Resume(_) | Input::Heal(..) => ActionEffect::Repair,
             Input::HealAll if time > scene.time => ActionEffect::Repair,
-            _ if input.is_fault() || scene.faults.iter().any(has_record) => {
+            _ if input.is_fault() || has_record => {
                 ActionEffect::Disturbance
             }
-            _ if scene.faults.iter().any(is_ended) => ActionEffect::Repair,
+            _ if ends_fault => ActionEffect::Repair,
             _ => ActionEffect::Neutral,
         }
     }
 }
 
-/// Returns whether an input concerns the same thing as a fault, whose record has its input in script syntax.
-fn can_end(input: &Input, fault: &FaultRecord) -> bool {
-    let text = input.to_string();
-    let (mut own, mut other) = (text.split(' '), fault.what.split(' '));
-    match (own.next(), other.next()) {
-        (Some("heal"), verb) => matches!(verb, Some("cut" | "partition" | "link")),
-        (Some("command"), Some("fault")) => own.next() == other.next(),
-        (verb, other_verb) => verb == other_verb && own.next() == other.next(),
+/// Returns whether an input concerns the same thing as a fault.
+fn can_end(input: &Input, fault: &Input) -> bool {
+    match (input, fault) {
+        (Input::HealAll, Input::Cut(..) | Input::Partition(_) | Input::Link(..)) => true,
+        (Input::Command(own, _), Input::Fault(other, _)) => own == other,
+        (Input::Set(own, _), Input::Set(other, _)) => own == other,
+        _ => discriminant(input) == discriminant(fault) && input.node() == fault.node(),
     }
 }
 

@@ -126,13 +126,8 @@ impl Canvas<'_> {
     /// Returns whether a link was cut by itself, and no message has met the cut. A badge would then suggest a false cause
     /// for a node's silence.
     fn is_cut_latent(&self, from: NodeId, to: NodeId) -> bool {
-        let actions = [
-            Input::Cut(from, to).to_string(),
-            format!("partition {from} | {to}"),
-            format!("partition {to} | {from}"),
-        ];
-        let faults = self.style.scene.faults.iter();
-        let own = faults.filter(|fault| fault.present && actions.contains(&fault.what));
+        let cuts = self.style.scene.faults_from(|it| it.cuts(from, to) && it.nodes().len() == 2);
+        let own = cuts.filter(|fault| fault.present);
         own.map(|fault| fault.has(FaultStage::Activated)).max() == Some(false)
     }
 }

@@ -122,6 +122,37 @@ impl Input {
 }
 
 impl Input {
+    /// Returns every node that the input names.
+    pub fn nodes(&self) -> Vec<NodeId> {
+        match self {
+            Input::Cut(from, to) | Input::Heal(from, to) | Input::Link(from, to, _) => vec![*from, *to],
+            Input::Partition(groups) => groups.concat(),
+            _ => Vec::from_iter(self.node()),
+        }
+    }
+
+    /// Returns whether the input crashes or pauses this node.
+    pub fn stops(&self, node: NodeId) -> bool {
+        matches!(self, Input::Crash(it) | Input::Pause(it) if it.covers(node))
+    }
+
+    /// Returns whether the input cuts the link from `from` to `to`.
+    pub fn cuts(&self, from: NodeId, to: NodeId) -> bool {
+        match self {
+            Input::Cut(sender, receiver) => sender.covers(from) && receiver.covers(to),
+            Input::Partition(groups) => {
+                let side = |node| groups.iter().position(|it| it.iter().any(|it| it.covers(node)));
+                side(from).zip(side(to)).is_some_and(|(one, other)| one != other)
+            }
+            _ => false,
+        }
+    }
+
+    /// Returns whether the input injects the lab-specific fault with this keyword into this node.
+    pub fn injects(&self, node: NodeId, keyword: &str) -> bool {
+        matches!(self, Input::Fault(it, words) if it.covers(node) && words.split(' ').next() == Some(keyword))
+    }
+
     /// Returns the message that the input targets, if any.
     pub fn message(&self) -> Option<MsgId> {
         match self {

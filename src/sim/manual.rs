@@ -73,8 +73,7 @@ impl Scene {
 
     /// Sets the outcomes of the clients' requests.
     pub fn set_requests(&mut self, history: &crate::requests::RequestHistory) {
-        let waiting = self.requests.waiting.take();
-        self.requests = history.clone();
-        self.requests.waiting = waiting;
+        let old = std::mem::replace(&mut self.requests, history.clone());
+        (self.requests.waiting, self.requests.fault_inputs) = (old.waiting, old.fault_inputs);
     }
 }

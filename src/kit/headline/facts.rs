@@ -159,8 +159,7 @@ impl<'a> Facts<'a> {
             }
             ("has-fault", [_, ..]) => {
                 let has_fault = |node: &NodeId| {
-                    let mut present = self.scene.faults.iter().filter(|fault| fault.present);
-                    present.any(|fault| is_lab_fault(&fault.what, *node, text))
+self.scene.faults_from(|it| it.injects(*node, text)).any(|it| it.present)
                 };
                 Some(nodes.iter().all(has_fault).into())
             }
@@ -210,10 +209,3 @@ fn is_slow(node: &SceneNode) -> bool {
     node.slow > Span::ZERO || node.slow_disk > Span::ZERO
 }
 
-/// Returns whether `action`, in script syntax, injects the lab-specific fault `keyword` into `node`.
-fn is_lab_fault(action: &str, node: NodeId, keyword: &str) -> bool {
-    let words: Vec<&str> = action.split(' ').take(3).collect();
-    let ["fault", target, fault] = words[..] else { return false };
-    let target = target.parse().ok().filter(|_| !node.is_named()).or_else(|| NodeId::named(target));
-    fault == keyword && target.is_some_and(|target| target.covers(node))
-}

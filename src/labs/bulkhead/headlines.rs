@@ -69,18 +69,10 @@ pub fn claims(world: &PathWorld, requests: &RequestLog, recent: &RecentOutcomes)
 /// Returns whether a crash or a cut between the users and the gateway has ended so recently that the requests that it lost
 /// still count.
 pub fn was_gateway_unreachable(world: &PathWorld) -> bool {
-    let separates = |what: &str| match parse_partition(what) {
-        Some(groups) => {
-            let side = |node| groups.iter().position(|group| group.contains(&node));
-            side(CLIENT).zip(side(GATEWAY)).is_some_and(|(one, other)| one != other)
-        }
-        None => [Input::Crash(GATEWAY), Input::Cut(CLIENT, GATEWAY), Input::Cut(GATEWAY, CLIENT)]
-            .iter()
-            .any(|input| input.to_string() == what),
-    };
+    let separates = |it: &Input| *it == Input::Crash(GATEWAY) || it.cuts(CLIENT, GATEWAY) || it.cuts(GATEWAY, CLIENT);
     let is_recent = |end| world.now().since(end) < world.config().user_timeout + WINDOW;
     is_working(world, CLIENT, GATEWAY)
-        && world.ledger().faults().any(|it| it.ended.is_some_and(is_recent) && separates(&it.what))
+        && world.ledger().faults_from(separates).any(|it| it.ended.is_some_and(is_recent))
 }
 
 /// Says whether the trouble of one dependency has spread to the others. `outcomes` holds each dependency's numbers of

@@ -75,14 +75,12 @@ pub fn claims(spec: &ClocksSpec, world: &World<Phone>, requests: &RequestLog) ->
     vec![claim]
 }
 
-/// Names a slow link that delays an awaited post, if another fault could be mistaken for the cause.
+/// Names a slow link that delays an awaited post.
 fn slow_link_claim(spec: &ClocksSpec, world: &World<Phone>) -> Option<Claim> {
-    let present = || world.ledger().faults().filter(|it| it.present);
-    present().nth(1)?;
     spec.history.visible_trips(world).filter(|it| it.fate == Fate::Travelling).find_map(|trip| {
         let (from, to) = (phone_id(trip.from), phone_id(trip.to));
-        let link = format!("link {from} {to} latency");
-        let fault = present().find(|it| it.what.starts_with(&link))?.what.as_str();
+        let changes = |it: &Input| matches!(it, Input::Link(a, b, _) if (*a, *b) == (from, to));
+        let fault = world.ledger().faults_from(changes).find(|it| it.present)?.what.as_str();
         (world.reaches(from, to)
             && spec.is_waiting(trip.to, world)
             && world.now().since(trip.sent_at) > world.config().latency

@@ -66,30 +66,25 @@ pub fn claims(world: &World<General>, spec: &GeneralsSpec) -> Vec<Claim> {
 }
 
 /// Returns whether a fault concerns a general who is not in use.
-pub fn is_in_reserve(world: &World<General>, action: &str) -> bool {
+pub fn is_in_reserve(world: &World<General>, fault: &Input) -> bool {
     let Faults { stopped, cuts, .. } = Faults::of(world);
     let has_cut = !cuts.is_empty();
     let unused = unused_generals(world);
-    match action.split_once(' ') {
-        Some(("partition", _)) if has_cut => false,
-        Some(("fault", words)) if !has_cut && stopped.is_empty() => {
-            unused.iter().any(|it| words.starts_with(&format!("{it} ")))
-        }
-        Some(("crash" | "pause" | "slow" | "cut" | "partition", words)) => {
-            words.split(' ').any(|word| unused.iter().any(|it| it.to_string() == word))
-        }
+    let may_be_unused = match fault {
+        Input::Partition(_) => !has_cut,
+        Input::Fault(..) => !has_cut && stopped.is_empty(),
+        Input::Crash(_) | Input::Pause(_) | Input::Slow(..) | Input::Cut(..) => true,
         _ => false,
-    }
+    };
+    may_be_unused && fault.nodes().iter().any(|it| unused.contains(it))
 }
 
 /// Replaces the general headlines about faults, if they would name a general who is not in use.
 fn unused_general_claim(world: &World<General>, spec: &GeneralsSpec) -> Option<Claim> {
     let Faults { stopped, cuts, .. } = Faults::of(world);
-    let present = world.ledger().faults().filter(|it| it.present);
-    let fault = present.map(|it| it.what.as_str()).find(|it| is_in_reserve(world, it))?;
-    let is_slow = |id: &NodeId| {
-        world.ledger().faults().any(|it| it.present && it.what.starts_with(&format!("slow {id} ")))
-    };
+    let mut in_reserve = world.ledger().faults_from(|it| is_in_reserve(world, it));
+    let fault = in_reserve.find(|it| it.present)?.what.as_str();
+    let is_slow = |id: &NodeId| world.processing_delay(*id).us() > 0;
     let slowed: Vec<NodeId> = live_generals(world).map(|it| it.me).filter(is_slow).collect();
     Some(match () {
         () if !stopped.is_empty() && (cuts.is_empty() || spec.left_out_count(world) == 0) => {

@@ -20,7 +20,7 @@ pub fn claims(spec: &PbftSpec, world: &World<Node>, requests: &RequestLog) -> Ve
     let changing = running_replicas(world, |it| it.state.is_changing_view);
     let is_served = requests.serves_everybody(world.now()) && spec.serves_all_clients(world);
     let lacks_honest_votes = running - liars.len() < quorum;
-    let first_lie = world.ledger().faults().find(|it| it.present && it.what.starts_with("fault "));
+    let first_lie = world.ledger().faults_from(|it| matches!(it, Input::Fault(..))).find(|it| it.present);
     let lied_at = first_lie.map_or(Time::ZERO, |it| it.introduced().time);
     let is_stalled = world.now().since(spec.last_execution_at) > config.timeout
         && spec.waiting_since.iter().flatten().all(|it| *it + config.timeout > lied_at)

@@ -101,7 +101,7 @@ impl Facts {
             _ => Vec::new(),
         };
         let has_lagged =
-            monitor != NodeState::Works || world.ledger().faults().any(|it| it.what == "pause m1");
+            monitor != NodeState::Works || world.ledger().faults_from(|it| *it == Input::Pause(MONITOR)).next().is_some();
         let sender = |&node: &NodeId| {
             let state = NodeState::of(world, node, MONITOR);
             let reading = readings.iter().find(|it| it.watched.node == node).map(|it| Reading {
@@ -114,15 +114,13 @@ impl Facts {
             });
             let is_suspected =
                 running.and_then(|it| phi_opinion(it, node)).is_some_and(|it| it.suspected);
-            let link = format!("link {node} {MONITOR} ");
             Sender {
                 node,
                 state,
                 is_stalled: state.is_running() && stalled.contains(&node),
                 has_altered_link: world
                     .ledger()
-                    .faults()
-                    .any(|it| it.present && it.what.starts_with(&link)),
+                    .faults_from(|it| matches!(it, Input::Link(from, MONITOR, _) if *from == node)).any(|it| it.present),
                 has_unread_heartbeats: has_backlog(world, MONITOR, config.interval)
                     && !world.is_cut(node, MONITOR)
                     && world.flights().any(|(it, _)| it.from == node),

@@ -375,8 +375,7 @@ fn suspect_count(world: &World<Node>, requests: &RequestLog) -> usize {
         has_visits(world) && !is_overcome || blocked_thread_count(world) == THREAD_COUNT;
     let has_harmful_slowdown = world
         .ledger()
-        .faults()
-        .any(|it| it.present && it.what.starts_with("slow ") && it.has(FaultStage::Failure));
+        .faults_from(|it| matches!(it, Input::Slow(..))).any(|it| it.present && it.has(FaultStage::Failure));
     let suspects = [
         // A break does not explain the visits that a slowdown has already spoiled.
         has_harmful_slowdown && first_outage(world).is_some(),

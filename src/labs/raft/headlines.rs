@@ -105,7 +105,7 @@ fn leaderless_claim(spec: &RaftSpec, world: &World<Node>) -> Claim {
 fn stopped_leader_claim(world: &World<Node>, former: NodeId, server: &Server) -> Claim {
     let is_unnoticed = all_servers(world).all(|(_, _, other)| other.term() <= server.term())
         && live_servers(world).all(|(_, other)| other.role == Role::Follower)
-        && !is_detected(world, former);
+        && !world.ledger().is_stop_detected(former);
     match (world.condition(former) == Some(Condition::Down), is_unnoticed) {
         (true, true) => claim!(leader_down_unnoticed, former),
         (false, true) => claim!(leader_paused_unnoticed, former),
@@ -123,13 +123,6 @@ fn stopped_leader_claim(world: &World<Node>, former: NodeId, server: &Server) ->
             None => claim!(leader_down, former),
         },
     }
-}
-
-/// Returns whether the fault chain shows that the crash or pause of `server` was detected, even if only by a client.
-pub(super) fn is_detected(world: &World<Node>, server: NodeId) -> bool {
-    let actions = [format!("crash {server}"), format!("pause {server}")];
-    let mut faults = world.ledger().faults();
-    faults.any(|it| it.present && it.has(FaultStage::Detected) && actions.contains(&it.what))
 }
 
 /// Returns the reason why no server can collect a majority, if none can.

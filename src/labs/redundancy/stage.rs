@@ -222,10 +222,7 @@ impl Server {
         Server {
             id,
             is_slow: health == Health::Slow
-                || world
-                    .ledger()
-                    .faults()
-                    .any(|it| it.present && it.what.starts_with(&format!("slow {id} "))),
+                || world.processing_delay(id).us() > 0,
             health,
             is_used,
             load,

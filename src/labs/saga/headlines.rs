@@ -88,12 +88,11 @@ pub fn claim(spec: &SagaSpec, world: &World<Node>, requests: &RequestLog) -> Opt
     }
 }
 
-/// Announces a refusal that other faults would hide, although they hold nothing up.
+/// Announces a refusal, if nothing holds the transfer up.
 pub fn coming_refusal(world: &World<Node>, requests: &RequestLog) -> Option<Claim> {
     let services = world.roster().all('s');
     let service = *services.iter().find(|it| has_refusal_fault(world, **it, false))?;
-    (world.ledger().faults().any(|it| !it.what.contains("refuse"))
-        && services.iter().all(|it| is_reachable(world, *it))
+    (services.iter().all(|it| is_reachable(world, *it))
         && !requests.service().failed
         && requests.waiting(world.now()) == 0)
         .then(|| claim!(will_refuse, service))

@@ -168,11 +168,12 @@ impl ShardsSpec {
 
     fn observe_injection(&mut self, world: &World<Node>) {
         // A partition also names the servers on the router's side.
-        let fault = world.ledger().faults().last().filter(|it| !it.what.starts_with("partition"));
+        let fault = world.ledger().faults().last().and_then(|it| world.ledger().input(it.id));
+let fault = fault.filter(|it| !matches!(it, Input::Partition(_)));
         self.touched |= servers_where(|server| {
             let id = server_id(server);
             let is_named =
-                fault.is_some_and(|it| it.what.split(' ').any(|word| word.parse() == Ok(id)));
+                fault.is_some_and(|it| it.nodes().contains(&id));
             is_named || world.is_cut(ROUTER, id) || world.is_cut(id, ROUTER)
         });
     }

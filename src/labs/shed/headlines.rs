@@ -91,9 +91,8 @@ pub fn accepts_every_call(world: &ShedWorld) -> bool {
 fn was_interrupted(world: &ShedWorld) -> bool {
     // The counts cover up to 1.1 s.
     let aftermath = world.config().user_timeout + Span::from_ms(1_100);
-    world.ledger().faults().any(|fault| {
+    world.ledger().faults_from(|it| !it.nodes().is_empty()).any(|fault| {
         fault.ended.is_some_and(|end| world.now().since(end) < aftermath)
-            && fault.what.split(' ').any(|word| word.parse::<NodeId>().is_ok())
     })
 }
 

@@ -96,9 +96,8 @@ impl Facts {
                 && users.get_answers
                 && world.is_sound(),
             reads_old_answers: users.is_client_slow
-                || world.ledger().faults().any(|it| {
+                || world.ledger().faults_from(|it| *it == Input::Pause(CLIENT)).any(|it| {
                     it.ended.is_some_and(|end| world.now().since(end) < WINDOW)
-                        && it.what == Input::Pause(CLIENT).to_string()
                 }),
             admits: pool.bound.map(|_| config.bound).into_iter().chain(limit).min(),
             capacity: config.capacity(),

@@ -115,8 +115,7 @@ fn was_slandered(world: &World<Node>, node: NodeId) -> bool {
         && !world.roster().ids().iter().any(|it| world.is_cut(node, *it))
         && world
             .ledger()
-            .faults()
-            .any(|it| it.what.ends_with(&fault) && world.now().since(it.introduced().time) < recent)
+            .faults_from(|it| matches!(it, Input::Fault(_, own) if *own == fault)).any(|it| world.now().since(it.introduced().time) < recent)
 }
 
 /// The facts that the conditions ask for, taken from the rules that the members fire and the fields that they show.

@@ -135,9 +135,8 @@ fn blamed_threads(world: &ToggleWorld, requests: &RequestLog) -> u64 {
     let is_aftermath = requests.service().failed
         && world.ledger().faults().any(|it| it.harms() && it.ended.is_some_and(is_recent));
     // Features that another fault has turned off return only one by one.
-    let has_other_cause = world.ledger().faults().any(|it| {
+    let has_other_cause = world.ledger().faults_from(|it| !it.injects(GATEWAY, "capacity")).any(|it| {
         it.reached(FaultStage::Error).is_some()
-            && !it.what.contains("capacity")
             && it.ended.is_some_and(|end| world.now().since(end) < Span::from_secs(10))
     });
     if is_bank_working && !is_aftermath && !has_other_cause {
@@ -188,12 +187,11 @@ pub fn fact(name: &str, arguments: &[Fact], world: &ToggleWorld, off_at: &[Time]
             services(&|it| !world.is_prompt(GATEWAY) || is_spare(it) && !shop.is_on(it))
         }
         // The ledger's crashes, pauses and isolations of the bank, independently of `is_bank_out`.
-        "off-since-outage" => Fact::Flag(world.ledger().faults().any(|fault| {
+        "off-since-outage" => Fact::Flag(world.ledger().faults_from(|it| it.stops(BANK) || it.cuts(GATEWAY, BANK) && it.cuts(BANK, GATEWAY)).any(|fault| {
             let period = fault.introduced().time..=fault.ended.unwrap_or(world.now());
             let began =
                 |it: Feature| shop.is_off_for_threads(it) && period.contains(&off_at[it.index()]);
-            fault.what.split_once(' ').is_some_and(|it| it.1.split(" | ").any(|it| it == "d1"))
-                && ALL_FEATURES.into_iter().any(began)
+            ALL_FEATURES.into_iter().any(began)
         })),
         "off" => services(&|it| !shop.is_on(it)),
         "off-by-operator" => services(&|it| !shop.enabled_by_operator[it.index()]),
@@ -215,7 +213,7 @@ pub fn fact(name: &str, arguments: &[Fact], world: &ToggleWorld, off_at: &[Time]
         "bare-page-capacity" => bare_page_capacity(world).into(),
         "since-threads-lost" => {
             let loss =
-                world.ledger().faults().filter(|it| it.what.contains("g1 capacity")).last()?;
+                world.ledger().faults_from(|it| it.injects(GATEWAY, "capacity")).last()?;
             world.now().since(loss.introduced().time).into()
         }
         "lost-threads" => {

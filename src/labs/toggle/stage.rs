@@ -100,7 +100,7 @@ impl Facts {
         });
         let (gateway, bank) = (Server::of(world, &LAB, GATEWAY), Server::of(world, &LAB, BANK));
         let door = traffic.passage(world, &[CLIENT, GATEWAY]);
-        let client_faults = world.ledger().faults().filter(|it| it.what.contains("c1"));
+        let client_faults = world.ledger().faults_from(|it| it.nodes().contains(&CLIENT));
         let sends_since = client_faults.filter_map(|it| it.ended).max().unwrap_or(Time::ZERO);
         let is_predictable = world.is_sound()
             && (door.flow() > 0 || users.get_answers)

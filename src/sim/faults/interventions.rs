@@ -3,6 +3,7 @@
 use std::rc::Rc;
 
 use crate::id::FaultId;
+use crate::input::Input;
 use crate::requests::RequestLog;
 use crate::time::Span;
 
@@ -15,7 +16,7 @@ const INTERVENTIONS_MAX: usize = 32;
 /// An input that is not a fault in itself.
 #[derive(Clone, Debug)]
 pub(super) struct Intervention {
-    description: String,
+    input: Input,
     pub at: RunPoint,
     /// The parameter that the intervention changed, if any. A changed setting can be blamed until it is changed again.
     /// Other interventions can be blamed only for one settling time.
@@ -43,7 +44,7 @@ impl Ledger {
     /// any.
     pub(crate) fn record_intervention(
         &mut self,
-        description: String,
+        input: Input,
         param: Option<String>,
         at: RunPoint,
     ) {
@@ -53,7 +54,7 @@ impl Ledger {
             follows_widespread_failure: self.is_failure_widespread(),
             changes_network: false,
             fault: None,
-            description,
+            input,
             at,
             param,
         };
@@ -127,10 +128,11 @@ impl Ledger {
     }
 
     pub(super) fn introduce_intervention(&mut self, intervention: usize, at: RunPoint) -> usize {
-        let Intervention { description, at: made, param, .. } =
+        let Intervention { input, at: made, param, .. } =
             self.interventions[intervention].clone();
-        let index = self.introduce_backdated(description, made, at);
+        let index = self.introduce_backdated(input.to_string(), made, at);
         let id = self.faults[index].id;
+        self.set_input(id, input);
         if param.is_none() {
             self.end_fault(id, made);
         }

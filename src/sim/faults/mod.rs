@@ -56,6 +56,7 @@
 mod assess;
 mod blame;
 mod evidence;
+mod inputs;
 mod interventions;
 mod pending;
 mod record;
@@ -63,6 +64,7 @@ mod stage;
 
 pub use assess::{Findings, HOLD_MAX};
 pub(crate) use evidence::{FOREVER, FaultKind, SIGNIFICANT_DELAY};
+pub(crate) use inputs::FaultInputs;
 pub use record::{FaultRecord, HistoryEntry};
 pub use stage::{FaultStage, StageChange};
 
@@ -71,7 +73,7 @@ use std::rc::Rc;
 
 use serde::Serialize;
 
-use crate::{msg, tr};
+use crate::{Input, msg, tr};
 
 use super::id::{FaultId, NodeId, StepIndex};
 use super::spec::Service;
@@ -114,6 +116,7 @@ pub const FAILURES_MAX: usize = 256;
 #[derive(Clone, Debug, Default)]
 pub struct Ledger {
     faults: Rc<Vec<Rc<FaultRecord>>>,
+    pub(crate) inputs: FaultInputs,
     /// The evidence for and against each fault, at the same index as its record.
     evidence: Rc<Vec<evidence::Evidence>>,
     /// When a request was last harmed without an obstacle that accounts for it.
@@ -204,8 +207,8 @@ impl Ledger {
 
     /// Returns whether a fault that came after the present crash or pause of a node has a failure.
     pub fn has_failing_fault_since_stop(&self, node: NodeId) -> bool {
-        let stops = [format!("crash {node}"), format!("pause {node}")];
-        let since = self.faults().skip_while(|it| !it.present || !stops.contains(&it.what));
+        let stop = self.faults_from(|it| it.stops(node)).find(|it| it.present).map(|it| it.id);
+        let since = self.faults().skip_while(|it| Some(it.id) != stop);
         since.skip(1).any(|it| it.has(FaultStage::Failure))
     }
 
@@ -252,6 +255,7 @@ impl Ledger {
             let evicted_index = evicted_index.unwrap_or(0);
             let forgotten = Rc::make_mut(&mut self.faults).remove(evicted_index).id;
             Rc::make_mut(&mut self.evidence).remove(evicted_index);
+            Rc::make_mut(&mut self.inputs.0).remove(&forgotten);
             self.intermittent_faults.retain(|(id, _)| *id != forgotten);
             self.non_dormant_indices.retain(|index| *index != evicted_index);
             self.non_dormant_indices
@@ -386,10 +390,9 @@ impl Ledger {
         self.unclaimed_overload = noticed.is_none().then_some((by, at.time));
         // A link that works again, or that only carries answers to a client, fills no queue.
         let is_revealed = |fault: &FaultRecord| {
-            let words: Vec<&str> = fault.what.split(' ').collect();
-            let is_unrelated = match words[..] {
-                ["cut", _, "c1"] => true,
-                ["cut" | "partition", ..] => !fault.present,
+            let is_unrelated = match self.input(fault.id) {
+                Some(Input::Cut(_, to)) if *to == NodeId::new('c', 1) => true,
+                Some(Input::Cut(..) | Input::Partition(_)) => !fault.present,
                 _ => false,
             };
             !is_unrelated && !fault.has_reached_since_recovery(FaultStage::Detected)
@@ -410,7 +413,7 @@ impl Ledger {
         let is_known = |fault: &FaultRecord| {
             // A flushed cache lives on only in its symptoms, whichever node notices them.
             let is_one_off =
-                fault.what.starts_with("fault ") && fault.ended == Some(fault.introduced().time);
+                matches!(self.input(fault.id), Some(Input::Fault(..))) && fault.ended == Some(fault.introduced().time);
             fault.harms()
                 && fault.has_reached_since_recovery(FaultStage::Detected)
                 && (is_one_off

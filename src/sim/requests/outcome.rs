@@ -116,6 +116,7 @@ pub struct RequestHistory {
     pub(crate) drawing: Option<crate::stage::Drawing>,
     /// What waits in the [manual network](crate::manual). It is stored here for the same reason.
     pub(crate) waiting: Option<Rc<crate::manual::Waiting>>,
+    pub(crate) fault_inputs: crate::faults::FaultInputs,
 }
 
 impl Default for RequestHistory {
@@ -127,6 +128,7 @@ impl Default for RequestHistory {
             intervals,
             drawing: None,
             waiting: None,
+fault_inputs: Default::default(),
         }
     }
 }

@@ -89,6 +89,7 @@ impl Core {
         if is_harmful {
             let moment = self.last_step_position();
             let id = self.ledger.introduce_fault(input.to_string(), moment);
+self.ledger.set_input(id, input.clone());
             let kind = self.fault_kind(nodes, input, slot);
             self.ledger.set_kind(id, kind, self.now);
             match input {
@@ -101,12 +102,12 @@ impl Core {
         } else if let Input::Set(param, value) = input {
             if self.ledger.change_setting(param, *value) {
                 let moment = self.last_step_position();
-                self.ledger.record_intervention(input.to_string(), Some(param.clone()), moment);
+                self.ledger.record_intervention(input.clone(), Some(param.clone()), moment);
             }
         } else if matches!(input, Input::FireTimer(_, timer) if !is_client_move && !nodes.is_request_timer(timer))
             || matches!(input, Input::Command(..)) && nodes.parsed_command_can_harm()
         {
-            self.ledger.record_intervention(input.to_string(), None, self.last_step_position());
+            self.ledger.record_intervention(input.clone(), None, self.last_step_position());
         }
     }
 

@@ -20,6 +20,7 @@ impl Core {
         let shown = |slot| Some(self.scene_node(nodes, slot, nodes.view(slot)?));
         let mut requests = crate::requests::RequestHistory::default();
         requests.waiting = self.waiting(nodes);
+requests.fault_inputs = self.ledger.inputs.clone();
         Scene {
             time: self.now,
             next_step: self.next_step,

@@ -63,7 +63,7 @@ fn leaderless_claim<P: ElectionParticipant>(world: &World<P>) -> Claim {
     }
     let is_unnoticed = |former: &NodeId| {
         live_members(world).all(|(_, node)| node.known_leader() == Some(*former))
-            && !is_detected(world, *former)
+            && !world.ledger().is_stop_detected(*former)
     };
     match stopped_leaders(world).find(is_unnoticed) {
         Some(former) if world.node(former).is_none() => claim!(leader_down_unnoticed, former),
@@ -79,13 +79,6 @@ fn stopped_leaders<P: ElectionParticipant>(world: &World<P>) -> impl Iterator<It
         *condition != Condition::Up && node.is_acting_leader() && !node.is_electing()
     };
     world.nodes().filter(led).map(|(id, ..)| id)
-}
-
-/// Returns whether the fault chain shows that the crash or pause of `node` was detected.
-fn is_detected<P: ElectionParticipant>(world: &World<P>, node: NodeId) -> bool {
-    let actions = [format!("crash {node}"), format!("pause {node}")];
-    let mut faults = world.ledger().faults();
-    faults.any(|it| it.present && it.has(FaultStage::Detected) && actions.contains(&it.what))
 }
 
 /// Returns a fact that the conditions ask for.
@@ -114,7 +107,7 @@ pub fn fact<P: ElectionParticipant>(
             let followers = world.living().filter(|(_, it)| it.known_leader() == Some(node));
             Some(Fact::Nodes(followers.map(|(id, _)| id).collect()))
         }
-        "detected" => Some(is_detected(world, node).into()),
+        "detected" => Some(world.ledger().is_stop_detected(node).into()),
         _ => None,
     }
 }

@@ -67,10 +67,11 @@ impl HealthSpec {
 
 /// Returns when the latest present fault of a node began. A cut counts only if it parts the node from the balancer.
 fn latest_fault_at(world: &World<Node>, node: NodeId) -> Option<Time> {
-    let names = |side: &str, id: NodeId| side.split(' ').any(|word| word.parse() == Ok(id));
-    let hits_node = |what: &str| {
-        what.split('|').any(|it| names(it, node) && names(it, BALANCER) == what.starts_with("cut "))
+    let hits_node = |fault: &Input| match fault {
+        Input::Cut(..) => fault.cuts(node, BALANCER) || fault.cuts(BALANCER, node),
+        Input::Partition(groups) => groups.iter().any(|it| it.contains(&node) && !it.contains(&BALANCER)),
+        _ => fault.nodes().contains(&node) && !fault.nodes().contains(&BALANCER),
     };
-    let faults = world.ledger().faults().filter(|it| it.present && hits_node(&it.what));
+    let faults = world.ledger().faults_from(hits_node).filter(|it| it.present);
     faults.map(|it| it.introduced().time).max()
 }

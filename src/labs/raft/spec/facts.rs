@@ -39,7 +39,7 @@ impl RaftSpec {
                 });
                 (!leader.members.is_quorum(voters.map(|it| it.id).collect())).into()
             }
-            ("detected", [id]) => is_detected(world, *id).into(),
+            ("detected", [id]) => world.ledger().is_stop_detected(*id).into(),
             ("with-majority-among", _) => those(&|it| has_open_links_to_majority(world, it)),
             ("possible-winners-among", _) => those(&|it| self.is_possible_winner(world, it)),
             _ => return None,

@@ -38,15 +38,12 @@ pub fn bulkhead_effect(world: &World<Node>, part: &Part, is_goal_met: bool) -> O
 /// Says that a cold cache overloads its callee. Beside another fault, it names a recent flush, because that fault
 /// would otherwise seem to have emptied the cache.
 pub fn cold_cache(world: &World<Node>, caller: NodeId, callee: NodeId) -> Claim {
-    let (flush, faults) = (format!("fault {caller} flush"), || world.ledger().faults());
-    let crash = format!("crash {caller}");
-    let emptied_by = faults()
-        .filter(|it| it.what == flush || it.what == crash)
-        .max_by_key(|it| it.introduced().time);
+    let (ledger, flushes) = (world.ledger(), |it: &Input| it.injects(caller, "flush"));
+    let emptied_by = ledger.faults_from(|it| flushes(it) || *it == Input::Crash(caller)).last();
     let is_flushed = emptied_by.is_some_and(|it| {
-        it.what == flush && world.now().since(it.introduced().time) < FLUSH_AGE_MAX
+        ledger.input(it.id).is_some_and(flushes) && world.now().since(it.introduced().time) < FLUSH_AGE_MAX
     });
-    match is_flushed && faults().any(|it| it.present || it.what != flush && it.what != SETUP) {
+    match is_flushed && ledger.faults_from(|it| !flushes(it)).next().is_some() {
         true => claim!(flushed_cache, caller, callee),
         false => claim!(cold_cache, caller, callee),
     }

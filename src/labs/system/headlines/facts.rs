@@ -24,7 +24,7 @@ pub fn fact(
 
 fn of_run(name: &str, world: &World<Node>, spec: &SystemSpec) -> Option<Fact> {
     let (tracker, design) = (spec.displayed_tracker(), &world.config().design);
-    let injected = || world.ledger().faults().filter(|fault| fault.what != SETUP);
+    let injected = || world.ledger().faults_from(|_| true);
     Some(match name {
         "goals" => design.goals.len().into(),
         "first-goal" => design.goals[0].describe().into(),
@@ -69,8 +69,7 @@ fn of_part(name: &str, part: NodeId, world: &World<Node>) -> Option<Fact> {
             .collect::<Vec<_>>()
             .into(),
         ("was-flushed", _) => {
-            let flush = format!("fault {part} flush");
-            world.ledger().faults().any(|it| it.what == flush).into()
+world.ledger().faults_from(|it| it.injects(part, "flush")).next().is_some().into()
         }
         ("threads", _) => servers().map(|(it, _)| it.usable_threads()).sum::<usize>().into(),
         ("wasted-threads", _) => {

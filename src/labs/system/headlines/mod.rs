@@ -49,7 +49,7 @@ pub fn claim(world: &World<Node>, spec: &SystemSpec, requests: &RequestLog) -> O
 /// Returns whether a further fault is so new that the goal has judged no request since. The measurements then describe
 /// only the earlier faults.
 fn has_unmeasured_fault(world: &World<Node>, limit: Span) -> bool {
-    let mut later = world.ledger().faults().filter(|fault| fault.what != SETUP).skip(1);
+    let mut later = world.ledger().faults_from(|_| true).skip(1);
     later.any(|fault| world.now().since(fault.introduced().time) < limit)
 }
 
@@ -92,7 +92,7 @@ fn missed_goal(world: &World<Node>, tracker: &GoalTracker) -> Claim {
     {
         return claim!(turned_away, users = part.id, share = users.admitted_share.to_string());
     }
-    let injected = || world.ledger().faults().filter(|fault| fault.what != SETUP);
+    let injected = || world.ledger().faults_from(|_| true);
     let path = failing_path(world, goal);
     if injected().next().is_none() {
         return match path.last().filter(|hop| is_saturated(world, hop.callee)) {
