@@ -14,6 +14,7 @@
 //! ```
 
 mod assignment;
+mod causes;
 mod check;
 mod compare;
 mod design_search;
@@ -69,6 +70,8 @@ enum Command {
     /// Compare runs and show where they diverge
     #[command(after_help = COMPARE_HELP)]
     Compare(CompareArgs),
+    /// Replay a script with every subset of its faults, and say which are enough for its failure or damage
+    Causes(causes::CausesArgs),
     /// Search for a failing run and print it as a script
     #[command(after_help = BREAK_HELP)]
     Break(BreakArgs),
@@ -419,6 +422,7 @@ pub fn run(page: server::Files) -> ExitCode {
     let done = match &cli.command {
         Command::Run(args) => run::run(args, &mut out),
         Command::Compare(args) => compare::compare(args, &mut out),
+        Command::Causes(args) => causes::causes(args, &mut out),
         Command::Break(args) => search::search(args, &mut out),
         Command::Explore(args) => explore::explore(args, &mut out),
         Command::Check(args) => check::check(args, &mut out),

@@ -12,9 +12,7 @@ use faultline_play::headline::CheckedHeadline;
 use faultline_play::narrate::{Narrator, PRINT_RULE};
 use faultline_play::script::{self, Finding};
 use faultline_play::tracing::{TraceLog, write_otlp};
-use faultline_play::{
-    Limits, Outcome, Problem, ProblemKind, REPLAY_MAX, Script, ScriptError, Session, watch_script,
-};
+use faultline_play::{Limits, Outcome, Problem, ProblemKind, Script, ScriptError, watch_script};
 use faultline_sim::{Firing, Scene, Step, StepIndex, Time, Violation};
 
 use super::{ExitStatus, RunArgs, display_name, format_located_error, read_text};
@@ -249,24 +247,10 @@ struct JsonSummary<'a> {
 #[derive(Serialize)]
 struct JsonHeadline {
     id: &'static str,
-    /// The ids of the general sentences that follow the first one.
+    /// The id of the service sentence, if it follows the claim.
     added: Vec<&'static str>,
     text: String,
     more: String,
-}
-
-/// Returns the headline that the page shows at the end of the run. A run that the page cannot hold is not reviewed.
-fn final_headline(outcome: &Outcome, script: &Script, scene: &Scene) -> CheckedHeadline {
-    let reviewed = || {
-        let mut session = Session::play_script(script).ok()?;
-        session.seek_time_fully(outcome.time).ok()?;
-        session.back_to((outcome.steps, outcome.time));
-        (session.position() == outcome.steps)
-            .then(|| CheckedHeadline::reviewed(&session, scene, &mut Default::default()))
-    };
-    let headline =
-        (!scene.faults.is_empty() && outcome.steps <= REPLAY_MAX).then(reviewed).flatten();
-    headline.unwrap_or_else(|| CheckedHeadline::of(script.setup.lab(), &*outcome.run, scene))
 }
 
 fn print_summary(
@@ -279,7 +263,7 @@ fn print_summary(
     if args.json {
         let scene = outcome.scene();
         let CheckedHeadline { id, added, sentence, more, .. } =
-            final_headline(outcome, script, &scene);
+            CheckedHeadline::of(script.setup.lab(), &*outcome.run, &scene);
         let end = JsonSummary {
             time: *time,
             steps: *steps,
@@ -310,6 +294,12 @@ fn print_verdicts(scene: &Scene, out: &mut impl Write) -> io::Result<()> {
     for fault in &scene.faults {
         writeln!(out, "Fault {}, {}.", fault.id.0, faultline_play::strip::describe(fault))?;
     }
+    if scene.faults.len() > 1 && !scene.failures.is_empty() {
+        writeln!(
+            out,
+            "With several faults, these stages are a rule of thumb. `faultline causes` tests which faults matter."
+        )?;
+    }
     let totals = scene.requests.totals();
     let occurred = faultline_sim::Outcome::ALL.into_iter().filter(|outcome| totals[*outcome] > 0);
     let counts: Vec<String> = occurred.map(|it| format!("{} {}", totals[it], it.word())).collect();
@@ -319,7 +309,7 @@ fn print_verdicts(scene: &Scene, out: &mut impl Write) -> io::Result<()> {
     scene.damage.iter().try_for_each(|damage| writeln!(out, "Lasting damage: {damage}."))
 }
 
-fn format_problem(Problem { line, time, message, .. }: &Problem) -> String {
+pub(super) fn format_problem(Problem { line, time, message, .. }: &Problem) -> String {
     match line {
         0 => format!("At {time}: {message}."),
         _ => format!("Line {line}, at {time}: {message}."),

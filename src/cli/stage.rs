@@ -41,10 +41,8 @@ fn render(args: &StageArgs) -> Result<String, String> {
         return Ok(measure_frame_cost(&session, width, height));
     }
     let (lab, scene) = (script.setup.lab(), session.scene());
-    let (heading, acts) = (
-        CheckedHeadline::reviewed(&session, &scene, &mut Default::default()),
-        suggested_actions(lab, &scene),
-    );
+    let (heading, acts) =
+        (CheckedHeadline::of(lab, session.run(), &scene), suggested_actions(lab, &scene));
     let acts: Vec<&str> = acts.iter().map(|act| act.label.as_str()).collect();
     let sentence = (heading.sentence.text.as_str(), heading.more.as_str());
     Ok(match scene.stage.parts.is_empty() {

@@ -7,7 +7,7 @@ use faultline_sim::faults::FaultRecord;
 use faultline_sim::language::translate;
 use faultline_sim::trace::{Cause, Held, Loss, Step};
 use faultline_sim::view::{DeliveryOutcome, Envelope, SceneNode, Value};
-use faultline_sim::{Condition, Look, MsgId, NodeId, Scene, StepIndex, Time, tr};
+use faultline_sim::{Condition, Input, Look, MsgId, NodeId, Scene, StepIndex, Time, tr};
 
 use super::density::Density;
 use faultline_play::words::initials;
@@ -416,7 +416,8 @@ fn fault_intervals(from: Time, to: Time, scene: &Scene) -> Vec<Stretch> {
         let end = if fault.present { scene.time } else { fault.ended.unwrap_or(start) };
         let here = end >= from && start <= to;
         let text = fault.what.clone();
-        let apart = matches!(scene.fault_input(fault.id), Some(Input::Partition(_) | Input::Cut(..)));
+        let apart =
+            matches!(scene.fault_input(fault.id), Some(Input::Partition(_) | Input::Cut(..)));
         let (from, to, lasts) = (start.max(from), end.min(to), fault.present);
         here.then_some(Stretch { from, to, text, apart, lasts })
     };

@@ -3,7 +3,7 @@
 use std::mem::discriminant;
 
 use faultline_play::headline::has_goal_window;
-use faultline_sim::faults::{FaultRecord, FaultStage};
+use faultline_sim::faults::FaultStage;
 use faultline_sim::requests::RequestHistory;
 use faultline_sim::requests::WINDOW;
 use faultline_sim::{Input, Scene, Span, Time};
@@ -185,7 +185,8 @@ impl ActionEffect {
     /// Classifies an input at `time`, using what the scene's fault ledger knows about it.
     pub fn of(input: &Input, time: Time, scene: &Scene) -> ActionEffect {
         let has_record = scene.faults_from(|it| it == input).any(|it| it.introduced().time == time);
-        let ends_fault = scene.faults_from(|it| can_end(input, it)).any(|it| it.ended == Some(time));
+        let ends_fault =
+            scene.faults_from(|it| can_end(input, it)).any(|it| it.ended == Some(time));
         match input {
             Input::Crash(_)
             | Input::Wipe(_)
@@ -194,9 +195,7 @@ impl ActionEffect {
             | Input::Fault(..) => ActionEffect::Fault,
             Input::Restart(_) | Input::Resume(_) | Input::Heal(..) => ActionEffect::Repair,
             Input::HealAll if time > scene.time => ActionEffect::Repair,
-            _ if input.is_fault() || has_record => {
-                ActionEffect::Disturbance
-            }
+            _ if input.is_fault() || has_record => ActionEffect::Disturbance,
             _ if ends_fault => ActionEffect::Repair,
             _ => ActionEffect::Neutral,
         }

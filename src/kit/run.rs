@@ -4,7 +4,7 @@ use faultline_sim::faults::FaultRecord;
 use faultline_sim::tracing::SpanEvent;
 use faultline_sim::{
     Claim, Fact, Input, InputError, NodeId, RequestLog, Scene, Service, Step, StepIndex, Time,
-    Violation,
+    UserCount, Violation,
 };
 
 /// A running lab with its types erased. It takes and returns only plain data.
@@ -68,6 +68,11 @@ pub trait Run {
     /// Returns the log of the clients' requests, if the run keeps one.
     fn requests(&self) -> Option<&RequestLog> {
         None
+    }
+
+    /// Counts the users by the fate of their latest requests.
+    fn user_count(&self) -> UserCount {
+        UserCount::from(&self.service())
     }
 
     /// Returns the text of the lab's `headlines.txt`.

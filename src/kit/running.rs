@@ -228,6 +228,22 @@ impl<P: Protocol, S: Spec<P>> Run for Running<P, S> {
         Some(&self.requests)
     }
 
+    fn user_count(&self) -> faultline_sim::UserCount {
+        let mut count = self.world.user_count(&self.requests);
+        // The log does not see the users that a lab follows by itself.
+        for (name, number) in
+            [("stopped-users", &mut count.idle), ("waiting-users", &mut count.waiting)]
+        {
+            if self.requests.audience() == Audience::Dependents
+                && let Some(reported) = self.fact(name, &[]).and_then(|it| it.number())
+            {
+                *number = count.served.min(reported as u32);
+                count.served -= *number;
+            }
+        }
+        count
+    }
+
     fn headlines(&self) -> &'static str {
         self.spec.headlines()
     }

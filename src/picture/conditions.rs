@@ -3,7 +3,7 @@
 use faultline_kit::scene::partition_groups;
 use faultline_sim::faults::FaultStage;
 use faultline_sim::stage::{Key, Sign};
-use faultline_sim::{Condition, Input, NodeId, Span, tr};
+use faultline_sim::{Condition, NodeId, Span, tr};
 
 use crate::canvas::{Canvas, PartBounds, Pen};
 use crate::{Anchor, MarkShape, Paint, Rect, xywh};

@@ -125,7 +125,9 @@ impl Input {
     /// Returns every node that the input names.
     pub fn nodes(&self) -> Vec<NodeId> {
         match self {
-            Input::Cut(from, to) | Input::Heal(from, to) | Input::Link(from, to, _) => vec![*from, *to],
+            Input::Cut(from, to) | Input::Heal(from, to) | Input::Link(from, to, _) => {
+                vec![*from, *to]
+            }
             Input::Partition(groups) => groups.concat(),
             _ => Vec::from_iter(self.node()),
         }

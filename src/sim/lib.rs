@@ -121,7 +121,7 @@ pub use labels::{MessageLabel, NodeCaption, Topic};
 pub use network::{Latency, LinkSettings};
 pub use panel::Panel;
 pub use protocol::{Cx, Message, Protocol, RequestTrace, Roster, exactly};
-pub use requests::{Audience, Outcome, Request, RequestLog};
+pub use requests::{Audience, Outcome, Request, RequestLog, UserCount, UserState};
 pub use shared_vec::SharedVec;
 pub use spec::{Broken, Service, Spec, Violation};
 pub use time::{Span, Time};

@@ -25,6 +25,8 @@ pub mod content;
 pub mod coverage;
 pub mod declarations;
 pub mod drawn;
+#[doc(hidden)]
+pub mod explanation;
 pub mod headlines;
 pub mod languages;
 pub mod manual;

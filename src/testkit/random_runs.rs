@@ -9,7 +9,7 @@ use crate::adversary::{assert_no_violation, assert_recovers, gave_up_on_lineariz
 use crate::consistency::ConsistencyChecker;
 use crate::headlines::{self, FaultRun};
 use crate::verdicts::ClientHarmChecker;
-use crate::{Suite, pictures, seed_count};
+use crate::{Suite, explanation, pictures, seed_count};
 
 /// Checks that the corrected variant survives the adversary, and recovers once the faults end. In a fifth of the
 /// runs, it also checks the verdicts of each step.
@@ -51,6 +51,10 @@ pub fn overlapping_faults_pass_every_check(suite: &Suite) {
         let run =
             check_verdicts(suite, &faults, |observer| headlines.check_fault_run(&faults, observer));
         assert_eq!(pictures::picture_problems(&run.scene(), false), [""; 0], "{}", faults.script());
+        // An experiment costs up to sixteen runs.
+        if seed.is_multiple_of(9) {
+            explanation::check_run(&faults.script());
+        }
         // Even seeds have the default settings, for which the time of expiry is chosen.
         if seed.is_multiple_of(2) {
             headlines.check_expiry(faults);

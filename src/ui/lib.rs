@@ -63,6 +63,7 @@ mod allowed;
 mod app;
 mod bar;
 mod browser;
+mod causes;
 #[doc(hidden)]
 pub mod chunk;
 mod collapsible;

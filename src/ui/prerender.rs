@@ -81,7 +81,7 @@ pub fn lab_page(lab: &'static Lab) -> Result<String, String> {
             <main class="work">
                 <h1 class="unseen">{ lab.title }</h1>
                 <section class="stage-region" data-shown="default">
-                    <div class="headline">{ headline_view(&CheckedHeadline::of(lab, session.run(), &scene)) }</div>
+                    <div class="headline">{ headline_view(&CheckedHeadline::of(lab, session.run(), &scene)) }{ crate::widgets::render_count(&session.run().user_count(), &scene.service) }</div>
                     <div class="subtitle" />
                     { render_static_stage(&scene, sizes) }
                     <div class="dock" data-room="phone" />
@@ -101,7 +101,7 @@ pub fn lab_page(lab: &'static Lab) -> Result<String, String> {
 }
 
 fn headline_view(headline: &CheckedHeadline) -> Html {
-    let (text, mut phrase) = (&headline.sentence.text, headline.sentence.emphasis.clone());
+    let (text, mut phrase) = (headline.claim(), headline.sentence.emphasis.clone());
     phrase.end += usize::from(text[phrase.end..].starts_with(['.', ',', ':']));
     let tone = if headline.priority == Priority::Calm { "is-work" } else { "is-doubt" };
     html! {

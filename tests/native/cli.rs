@@ -6,7 +6,7 @@ use std::process::{Command, Output, Stdio};
 use serde_json::Value;
 
 /// Runs `faultline` with these arguments and this standard input.
-fn run_faultline(args: &[&str], input: &str) -> Output {
+pub fn run_faultline(args: &[&str], input: &str) -> Output {
     let mut child = Command::new(env!("CARGO_BIN_EXE_faultline"))
         .args(args)
         .stdin(Stdio::piped())
@@ -21,7 +21,7 @@ fn run_faultline(args: &[&str], input: &str) -> Output {
     child.wait_with_output().expect("the program ends")
 }
 
-fn stdout_of(output: &Output) -> String {
+pub fn stdout_of(output: &Output) -> String {
     String::from_utf8(output.stdout.clone()).expect("it writes UTF-8")
 }
 
@@ -29,7 +29,7 @@ fn stderr_of(output: &Output) -> String {
     String::from_utf8(output.stderr.clone()).expect("it writes UTF-8")
 }
 
-fn exit_code(output: &Output) -> i32 {
+pub fn exit_code(output: &Output) -> i32 {
     output.status.code().expect("it is not killed")
 }
 

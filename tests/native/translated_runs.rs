@@ -4,17 +4,15 @@ use std::collections::BTreeSet;
 
 use faultline::labs::{ALL, Lab, Setup};
 use faultline_kit::Run;
-use faultline_play::chain::{chain_in_order, shown_faults};
+use faultline_play::chain::incident_chain;
 use faultline_play::export::{Exporter, Format};
+use faultline_play::faults::Fault;
 use faultline_play::headline::{CheckedHeadline, ServedCount, suggested_actions};
 use faultline_play::press::Presses;
 use faultline_play::story::Story;
 use faultline_play::{Limits, Script, Session, run_script};
 use faultline_sim::{Span, language};
 use faultline_testkit::{effort, languages};
-
-/// General headlines that quote the ledger. It keeps only the translation, so other sentences may fit after them.
-const QUOTING_HEADLINES: [&str; 3] = ["error", "damage_done", "violation"];
 
 /// For each lab, the words of the data that its sentences quote: log entries, and Python's names and error messages.
 const QUOTED_DATA: [(&str, &str); 2] = [
@@ -95,29 +93,21 @@ impl Observations {
                     .map(String::from),
             );
         }
-        let faults = shown_faults(lab, &scene, presses);
+        let faults = Fault::all(&Setup::new(lab, 1), &scene, presses);
         self.facts.push(run.digest());
-        for mut headline in CheckedHeadline::candidates_with(lab, run, &scene, &faults) {
-            if QUOTING_HEADLINES.iter().any(|id| headline.id == *id || headline.added.contains(id))
-            {
-                headline.added.clear();
-            }
+        for headline in CheckedHeadline::candidates(lab, run, &scene) {
             assert!(headline.sentence.text.get(headline.sentence.emphasis).is_some());
             self.facts.push(format!("{}: {} {:?}", scene.time, headline.id, headline.added));
             self.texts.extend([headline.sentence.text, headline.more]);
         }
-        for timed in faults.iter().flat_map(|it| chain_in_order(lab, &scene, Some(it))) {
-            self.facts.push(format!("{:?} at {:?}", timed.step.stage, timed.time));
-            self.texts.extend([
-                timed.step.title.into(),
-                timed.step.detail,
-                timed.step.note,
-                timed.brief,
-            ]);
+        for step in incident_chain(lab, &scene, &faults) {
+            self.facts.push(format!("{:?} at {:?}", step.stage, step.time));
+            self.texts.insert(step.title().into());
+            self.texts.extend(step.occurrences.into_iter().map(|it| it.text).chain(step.captions));
         }
         let count = ServedCount::new(run, &scene);
         self.facts.push(format!("served: {:?}", (count.served, count.waiting, count.total)));
-        self.texts.extend([count.text, count.period.unwrap_or_default().into()]);
+        self.texts.insert(count.text);
         for action in suggested_actions(lab, &scene) {
             self.facts.push(format!("{:?}", action.inputs));
             self.texts.insert(action.label);

@@ -14,7 +14,6 @@ use super::stage::{Anchor, picture_with_names, text_metrics};
 use super::svg::escape_xml;
 use super::{Detail, Point, Ring};
 use faultline_kit::Lab;
-use faultline_play::chain::BlameReview;
 use faultline_play::headline::CheckedHeadline;
 use faultline_play::narrate::Narrator;
 use faultline_play::script::Action;
@@ -103,7 +102,7 @@ impl Slide {
         let event = last.as_ref().map_or_else(String::new, |step| session.sentence(step));
         Slide {
             labels: session.lab().labels,
-            headline: CheckedHeadline::reviewed(session, &scene, &mut Default::default()).into(),
+            headline: CheckedHeadline::of(session.lab(), session.run(), &scene).into(),
             scene,
             position: session.position(),
             step: last,
@@ -152,24 +151,11 @@ pub fn series(script: &Script, moments: Moments) -> Result<(Vec<Slide>, usize), 
             });
         }
     })?;
-    review_headlines(script, &mut slides[1..])?;
     let (captioned, caption_count) = caption_series(script)?;
     slides.extend(captioned);
     slides.sort_by_key(|slide| (slide.scene.time, slide.position));
     slides.truncate(PICTURES_MAX);
     Ok((slides, count + caption_count))
-}
-
-/// Gives the slides that have a fault the headline that the page shows at their instant.
-fn review_headlines(script: &Script, slides: &mut [Slide]) -> Result<(), ScriptError> {
-    let (mut session, mut review) = (Session::play_script(script)?, BlameReview::default());
-    for slide in slides.iter_mut().filter(|it| !it.scene.faults.is_empty()) {
-        if session.seek_time_fully(slide.scene.time).is_ok() {
-            session.back_to((slide.position, slide.scene.time));
-            slide.headline = CheckedHeadline::reviewed(&session, &slide.scene, &mut review).into();
-        }
-    }
-    Ok(())
 }
 
 /// Runs a script and captures a slide at each `say` line. Returns the first [`PICTURES_MAX`] slides, and the total

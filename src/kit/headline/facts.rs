@@ -58,6 +58,7 @@ impl<'a> Facts<'a> {
             "users" => service.users.into(),
             "waiting" => self.waiting().into(),
             "served" => (self.is_in_use() && service.failing == 0 && self.waiting() == 0).into(),
+            "counted-waiting" => self.run.map_or(0, |run| run.user_count().waiting).into(),
             "answered" => requests.totals().served().into(),
             "failures" => failures.len().into(),
             "since-served" => {
@@ -159,7 +160,7 @@ impl<'a> Facts<'a> {
             }
             ("has-fault", [_, ..]) => {
                 let has_fault = |node: &NodeId| {
-self.scene.faults_from(|it| it.injects(*node, text)).any(|it| it.present)
+                    self.scene.faults_from(|it| it.injects(*node, text)).any(|it| it.present)
                 };
                 Some(nodes.iter().all(has_fault).into())
             }
@@ -208,4 +209,3 @@ const FOREVER: Span = Span(u64::MAX);
 fn is_slow(node: &SceneNode) -> bool {
     node.slow > Span::ZERO || node.slow_disk > Span::ZERO
 }
-

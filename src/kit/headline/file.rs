@@ -51,7 +51,7 @@ pub struct Entry {
 pub enum Harm {
     /// Its own words say so.
     Stated,
-    /// A general sentence is added to its words.
+    /// The count says so, or else a sentence that follows its words.
     Added,
 }
 
@@ -232,7 +232,7 @@ impl Entry {
     }
 
     /// Returns the nodes whose faults the words name as the cause, or `None` if the words give the whole cause, whatever
-    /// the faults are.
+    /// the faults are. No headline depends on this.
     pub fn causes(&self, claim: &Claim, facts: &Facts) -> Option<Vec<NodeId>> {
         let mut nodes = Vec::new();
         for cause in self.causes.iter().filter_map(|cause| cause.evaluate(claim, facts).ok()) {

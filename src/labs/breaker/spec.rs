@@ -140,8 +140,10 @@ impl Spec<PathNode<BreakerGuard>> for BreakerSpec {
     fn error(&self, world: &PathWorld) -> Option<Cow<'static, str>> {
         let gateway = world.node(GATEWAY)?;
         match gateway.mech.state_kind() {
-            Some(StateKind::Open) => return Some(msg!("the breaker is open").into()),
-            Some(StateKind::HalfOpen) => return Some(msg!("the breaker is half-open").into()),
+            Some(StateKind::Open) => return Some(msg!("calls do not reach the service").into()),
+            Some(StateKind::HalfOpen) => {
+                return Some(msg!("the service may still be failing").into());
+            }
             Some(StateKind::Closed) | None => {}
         }
         (!has_half_of_threads_free(gateway)).then(|| msg!("most gateway threads are busy").into())

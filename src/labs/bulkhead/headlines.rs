@@ -2,7 +2,6 @@
 
 use faultline_kit::path::stage::HANGS;
 use faultline_kit::path::{Arrivals, PathNode, carries_answers, carries_calls};
-use faultline_kit::scene::parse_partition;
 use faultline_sim::requests::WINDOW;
 use faultline_sim::{Claim, Condition, Fact, Input, NodeId, RequestLog, World, claim};
 
@@ -69,7 +68,9 @@ pub fn claims(world: &PathWorld, requests: &RequestLog, recent: &RecentOutcomes)
 /// Returns whether a crash or a cut between the users and the gateway has ended so recently that the requests that it lost
 /// still count.
 pub fn was_gateway_unreachable(world: &PathWorld) -> bool {
-    let separates = |it: &Input| *it == Input::Crash(GATEWAY) || it.cuts(CLIENT, GATEWAY) || it.cuts(GATEWAY, CLIENT);
+    let separates = |it: &Input| {
+        *it == Input::Crash(GATEWAY) || it.cuts(CLIENT, GATEWAY) || it.cuts(GATEWAY, CLIENT)
+    };
     let is_recent = |end| world.now().since(end) < world.config().user_timeout + WINDOW;
     is_working(world, CLIENT, GATEWAY)
         && world.ledger().faults_from(separates).any(|it| it.ended.is_some_and(is_recent))

@@ -139,7 +139,7 @@ impl Spec<PathNode<Bulkheads>> for BulkheadSpec {
             return Some(msg!("a thread pool is full").into());
         }
         if spent {
-            return Some(msg!("a call limit is reached").into());
+            return Some(msg!("too many calls are unanswered").into());
         }
         has_backlog(world, GATEWAY, BACKLOG_AGE).then(|| msg!("the gateway has a backlog").into())
     }

@@ -90,11 +90,7 @@ impl Facts {
             let held_up = held_up + if held_up > 0 { own(&pool.running) } else { 0 };
             let mut users = everybody;
             users.get_answers = carries_calls(world, &path) && carries_answers(world, &path);
-            users.served = if users.get_answers && everybody.served > 0 && !everybody.is_stale {
-                good
-            } else {
-                0
-            };
+            users.served = good.min(everybody.served);
             users.failed = if everybody.failed > 0 { bad } else { 0 };
             users.waiting = waiting[index].max(held_up);
             let calls = traffic.passage(world, &path[..3]);

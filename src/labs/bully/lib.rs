@@ -174,6 +174,7 @@ pub static LAB: Lab = Lab {
         ("election", "{0} holds an election"),
         ("ask-all", "{0} treats all nodes as higher"),
         ("claim", "Make {0} claim to lead"),
+        ("done=claim", "{0} claims to lead"),
         ("send-error", "A send by {0} fails"),
     ],
     notes: include_str!("notes.md"),

@@ -392,9 +392,6 @@ impl<P: ElectionParticipant> Spec<P> for BullySpec {
     }
 
     fn fact(&self, name: &str, arguments: &[Fact], world: &World<P>) -> Option<Fact> {
-        if name == "waiting-users" {
-            return JobMonitor::clients_without_storage(world).map(Fact::from);
-        }
         headlines::fact(name, arguments, world)
     }
 }

@@ -177,7 +177,6 @@ pub fn fact(spec: &CheckpointSpec, name: &str, world: &World<Node>) -> Option<Fa
     };
     Some(match name {
         "as-printed" => world.config().is_printed().into(),
-        "unsolicited-answers" => true.into(),
         "save-time" => world.config().save.into(),
         "interval" => world.config().interval.into(),
         "lost-power-while-down" => spec.history.has_lost_power_while_down().into(),

@@ -146,6 +146,7 @@ pub static LAB: Lab = Lab {
         ("metric=cuts that are complete", "complete snapshots"),
         ("metric=pieces done again", "repeated pieces"),
         ("die", "Kill the process of {0}"),
+        ("done=die", "process of {0} killed"),
         ("save", "Save now"),
         ("use-set", "Add a set to the state"),
         ("upgrade", "Upgrade the program"),

@@ -1,6 +1,6 @@
 //! Chooses the lab's headlines. Their words and conditions are in `headlines.txt`.
 
-use faultline_sim::{Claim, Condition, Fact, NodeId, RequestLog, World, claim};
+use faultline_sim::{Claim, Condition, Fact, Input, NodeId, RequestLog, World, claim};
 
 use crate::config::Order;
 use crate::history::Fate;
@@ -61,8 +61,7 @@ pub fn claims(spec: &ClocksSpec, world: &World<Phone>, requests: &RequestLog) ->
         None if spec.history.posts.is_empty() => claim!(quiet),
         None if is_complete && spec.has_misled => claim!(in_order_again),
         None if is_complete
-            // A shifted clock, or a list of faults, would be taken for the cause.
-            && world.ledger().faults().count() < 2
+            // A shifted clock would be taken for the cause.
             && world.living().all(|(_, phone)| phone.shift.0 == 0)
             && !has_same_screens(world)
             && crate::stage::is_difference_visible(world) =>
@@ -109,18 +108,7 @@ fn with_misplaced_answer(world: &World<Phone>, is_below: bool) -> Vec<NodeId> {
 }
 
 pub fn fact(name: &str, spec: &ClocksSpec, world: &World<Phone>) -> Option<Fact> {
-    let is_up = |phone| world.condition(phone_id(phone)) == Some(Condition::Up);
-    // A deadline may have passed since the last step.
-    let unharmed = (0..PHONES)
-        .filter(|it| !spec.is_failing[*it] && !spec.expectations[*it].is_overdue(world.now()));
     Some(match name {
-        "reachable-users" => {
-            unharmed.filter(|it| is_up(*it) && !spec.is_waiting(*it, world)).count().into()
-        }
-        "rare-requests" => true.into(),
-        "waiting-users" => {
-            unharmed.filter(|it| is_up(*it) && spec.is_waiting(*it, world)).count().into()
-        }
         "disordered" => phones_where(|it| spec.is_disordered[it]).into(),
         "by-arrival" => (world.config().order == Order::Arrival).into(),
         "causal" => world.config().causal.into(),

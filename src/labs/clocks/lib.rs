@@ -87,6 +87,7 @@ pub static LAB: Lab = Lab {
         ("say", "Post a remark on {0}"),
         ("mend", "Correct the clock of {0}"),
         ("clock", "Set the clock offset of {0} to {1}"),
+        ("done=clock", "clock of {0} off by {1}"),
         ("order=wall", "Wall clock"),
         ("order=lamport", "Lamport clock"),
         ("node=n1", "Anna's phone"),

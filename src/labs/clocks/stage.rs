@@ -136,7 +136,9 @@ impl Screen {
             held,
             shown: shown.take(3 * DIAGRAM_POSTS).map(|(post, at)| (post.id, *at)).collect(),
             shift: world.node(phone_id(phone)).map(|it| it.shift).unwrap_or_default(),
-            shifted_at: world.ledger().faults_from(|it| it.injects(phone_id(phone), "clock"))
+            shifted_at: world
+                .ledger()
+                .faults_from(|it| it.injects(phone_id(phone), "clock"))
                 .map(|it| it.introduced().time)
                 .max(),
             is_failing: spec.expectations[phone].is_failing(world.now(), log),

@@ -9,7 +9,7 @@ use crate::coordinator::Phase;
 use crate::history::{Source, Transfer};
 use crate::message::{BANKS, COORDINATOR, Decision, Kind};
 use crate::node::{Node, accounts, coordinator, total_money};
-use crate::spec::{CommitSpec, has_refusing_bank, is_stopped};
+use crate::spec::{CommitSpec, is_stopped};
 
 pub fn claims(spec: &CommitSpec, world: &World<Node>, requests: &RequestLog) -> Vec<Claim> {
     let transfer = spec.history.latest();
@@ -153,14 +153,6 @@ pub fn fact(name: &str, spec: &CommitSpec, world: &World<Node>) -> Option<Fact> 
     let split = spec.history.last_split.unwrap_or_default().outcomes();
     let banks = |test: &dyn Fn(usize) -> bool| Fact::from(banks_where(test));
     Some(match name {
-        "waiting-users" if !world.is_network_manual() => {
-            banks_where(|it| spec.is_waiting(it, world)).len().into()
-        }
-        // Answered reads do not show that a transfer would succeed.
-        "outdated-answers" if world.ledger().faults().count() > 1 => {
-            (spec.error(world).is_some() || spec.refused_at.is_some() || has_refusing_bank(world))
-                .into()
-        }
         "money" => total_money(world).into(),
         "surplus" => spec.history.surplus.into(),
         "three-phases" => world.config().has_three_phases.into(),

@@ -146,16 +146,6 @@ fn a_new_transfer_does_not_end_the_error_of_a_refusal() {
 }
 
 #[test]
-fn reads_do_not_confirm_the_service_while_transfers_fail() {
-    for faults in ["5s fault s3 refuse", "2s fault s3 refuse\n5s command s3 mend"] {
-        let script = format!("lab commit seed=1\n1s cut s2 s3\n{faults}\n6s stop");
-        let mut session = faultline_play::Session::play_script(&script.parse().unwrap()).unwrap();
-        session.follow_script(10_000);
-        assert_eq!(session.run().fact("outdated-answers", &[]), Some(true.into()), "{faults}");
-    }
-}
-
-#[test]
 fn a_stuck_service_is_not_said_to_expect_more_votes() {
     let drawn = Drawn::after(
         "lab commit seed=3602; 3681ms cut o1 s3; 5145ms fault o1 crash-after-votes; 6313ms stop",

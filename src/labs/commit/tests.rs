@@ -156,9 +156,3 @@ fn atomicity_falls_only_to_a_lost_disk_and_availability_to_one_crash() {
     assert!(atomicity.iter().any(|it| matches!(it, Input::Wipe(_))), "{atomicity:?}");
     assert_eq!(availability, [Input::Crash(COORDINATOR)]);
 }
-
-#[test]
-fn reads_do_not_confirm_the_count_while_no_transfer_can_start() {
-    let end = play("seed=100; 1017ms fault s3 refuse; 4365ms crash o1; 8052ms stop");
-    assert_eq!(end.run.fact("outdated-answers", &[]), Some(true.into()));
-}

@@ -135,8 +135,6 @@ pub fn fact(
     Some(match name {
         "policy" => Policy::WORDS[config.policy as usize].into(),
         "data" => Data::WORDS[config.data as usize].into(),
-        "rare-requests" => true.into(),
-        "reachable-users" => (0..2).filter(|it| can_use_replica(world, *it)).count().into(),
         "stock" => config.stock.into(),
         "sales" => spec.replicas.sales.into(),
         "stored" => value()?.read(config.data).to_string().into(),

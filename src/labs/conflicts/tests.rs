@@ -316,14 +316,6 @@ fn the_picture_shows_no_merge_across_a_fault() {
 }
 
 #[test]
-fn an_earlier_timeout_does_not_make_a_client_unreachable() {
-    let script = "lab conflicts\n1s pause n1\n2s cut c2 n2\n3500ms heal all\n4s stop";
-    let mut session = Session::play_script(&script.parse().unwrap()).unwrap();
-    session.follow_script(faultline_play::STEPS_PER_MOVE_MAX);
-    assert_eq!(session.run().fact("reachable-users", &[]), Some(1_usize.into()));
-}
-
-#[test]
 fn the_picture_names_the_request_that_got_no_reply() {
     let drawn = Drawn::after("lab conflicts; 3s cut n1 c1; 7s stop");
     assert!(drawn.texts().any(|it| it == "Request: read"));

@@ -1,6 +1,6 @@
 //! Chooses the lab's headlines. Their words and conditions are in `headlines.txt`.
 
-use faultline_sim::{Claim, Condition, Fact, NodeId, World, claim};
+use faultline_sim::{Claim, Condition, Fact, Input, NodeId, World, claim};
 
 use super::battle::{COMMANDER, Order};
 use super::faults::Faults;
@@ -224,8 +224,6 @@ pub fn fact(
                 .collect(),
         ),
         "deciding" => live_generals(world).any(General::is_waiting_for_reports).into(),
-        "rare-requests" => true.into(),
-        "outdated-answers" => spec.is_result_outdated(world).into(),
         "battle-lost" => (!misled_generals(&spec.last_battle).is_empty()).into(),
         "later-fault" => spec.has_later_fault(world).into(),
         "new-settings" => spec.have_settings_changed(world).into(),

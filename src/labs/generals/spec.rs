@@ -277,7 +277,9 @@ impl GeneralsSpec {
             .ledger()
             .faults()
             .filter(|it| it.present && Some(it.introduced().time) > self.decided_battle_start);
-        faults.any(|it| world.ledger().input(it.id).is_none_or(|it| !headlines::is_in_reserve(world, it)))
+        faults.any(|it| {
+            world.ledger().input(it.id).is_none_or(|it| !headlines::is_in_reserve(world, it))
+        })
     }
 
     pub(super) fn have_settings_changed(&self, world: &World<General>) -> bool {

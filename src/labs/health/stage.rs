@@ -79,13 +79,7 @@ impl Traffic {
     pub fn new(world: &World<Node>, requests: &RequestLog, offered: u64, errors: u64) -> Traffic {
         // The window includes both of its ends, so it can count one request too many.
         let offered = offered.min(1_000_000_u64.div_ceil(world.config().request.us()));
-        let (mut service, users) = (requests.service(), Users::of(world, requests, true));
-        service.total = (users.served + users.failed) as u32;
-        // The log keeps its last failure until the next request.
-        if requests.is_crowd_silent(world.now()) {
-            (service.failing, service.total) = (0, 0);
-            service.failed &= users.condition == Condition::Up;
-        }
+        let (service, users) = (requests.service(), Users::of(world, requests, true));
         let silence = Span(4 * world.config().request.us()).max(Span::from_ms(250));
         let is_serving =
             requests.last_served_at().is_some_and(|it| world.now().since(it) < silence);

@@ -271,9 +271,6 @@ impl Spec<Node> for HeartbeatSpec {
             "monitor-backlog" => {
                 Some(has_backlog(world, stage::MONITOR, world.config().interval).into())
             }
-            "optional-nodes" if headlines::is_store_unusable(world) => {
-                Some(Fact::Nodes([world.roster().all('m'), &[SPARE]].concat()))
-            }
             "replaced-alive" => Some(Fact::Nodes(self.replaced_alive())),
             "unwritten-shards" => {
                 Some(self.shards.iter().filter(|it| it.last_write.is_none()).count().into())

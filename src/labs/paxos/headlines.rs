@@ -5,9 +5,7 @@ use faultline_sim::{Claim, Condition, Fact, World, claim};
 use crate::message::{Name, Vote};
 use crate::node::Node;
 use crate::proposer::{Phase, acceptor_ids};
-use crate::spec::{
-    DEADLINE, PaxosSpec, Setback, agent_of, agents_without_quorum, holders, is_running,
-};
+use crate::spec::{PaxosSpec, Setback, agent_of, agents_without_quorum, holders, is_running};
 
 pub fn claims(spec: &PaxosSpec, world: &World<Node>) -> Vec<Claim> {
     let config = world.config();
@@ -39,8 +37,7 @@ fn competition(spec: &PaxosSpec, world: &World<Node>) -> Option<Claim> {
     };
     let mut latest = spec.history.rounds.iter().rev().take(2).take_while(|it| it.chosen.is_none());
     let round = latest.find(|it| it.rejected.count() > 0)?.number;
-    (world.ledger().faults().count() > 1 && Name::BOTH.into_iter().all(is_competing))
-        .then(|| claim!(competing, round))
+    Name::BOTH.into_iter().all(is_competing).then(|| claim!(competing, round))
 }
 
 fn after_choice(choice: Vote, spec: &PaxosSpec, world: &World<Node>) -> Claim {
@@ -103,26 +100,9 @@ pub fn fact(fact: &str, arguments: &[Fact], spec: &PaxosSpec, world: &World<Node
     let (config, history) = (world.config(), &spec.history);
     let name =
         Name::BOTH.into_iter().find(|it| arguments.first().and_then(Fact::text) == Some(it.text()));
-    let mut waits = spec.clients.iter().filter_map(|it| Some(world.now().since(it.waiting_since?)));
     Some(match fact {
-        // Start-up postpones the first deadline by one step, so only the log knows whether it has passed.
-        "waiting-users" if waits.any(|it| it >= DEADLINE && it < DEADLINE + config.latency) => {
-            return None;
-        }
-        "waiting-users" if !world.is_network_manual() => spec.delayed_count(world).into(),
-        "rare-requests" => true.into(),
-        // An impaired agent delays nobody until its client asks again.
-        "outdated-answers" if spec.clients.iter().all(|it| it.setback.is_none()) => {
-            let is_slow = |it: &Name| is_running(world, *it) && !world.is_prompt(it.agent());
-            (Name::BOTH.iter().any(is_slow) || !agents_without_quorum(world).is_empty()).into()
-        }
         "promise-quorum" => config.promise_quorum().into(),
         "accept-quorum" => config.accept_quorum().into(),
-        "reachable-users" => {
-            let running = Name::BOTH.iter().filter(|it| is_running(world, **it)).count();
-            let is_stalled = !spec.stranded_agents(world).is_empty();
-            (running - if is_stalled { agents_without_quorum(world).len() } else { 0 }).into()
-        }
         "stranded" => agents_without_quorum(world).into(),
         "rejections" => history.round(arguments.first()?.number()? as u64)?.rejected.count().into(),
         "rounds" => history.rounds_started.into(),

@@ -237,20 +237,6 @@ fn the_picture_says_that_a_round_has_timed_out() {
 }
 
 #[test]
-fn a_blocked_request_in_the_picture_counts_as_waiting_at_once() {
-    for fault in ["crash p1", "partition p1 | p2 a1 a2 a3"] {
-        let end = play(&format!("lab paxos seed=1; 3s {fault}; 3700ms stop"));
-        assert_eq!(end.run.fact("waiting-users", &[]), Some(1_usize.into()), "{fault}");
-    }
-}
-
-#[test]
-fn the_picture_counts_no_idle_client_as_served_during_a_stall() {
-    let end = play("lab paxos seed=3442; 3818ms crash a3; 3958ms pause a1; 5528ms stop");
-    assert_eq!(end.run.fact("reachable-users", &[]), Some(0_usize.into()));
-}
-
-#[test]
 fn the_picture_mentions_a_hidden_vote_after_an_erasure() {
     let drawn = Drawn::after(
         "lab paxos seed=8479; 2482ms crash a2; 2482ms wipe a2; 2482ms restart a2; 5556ms partition a2 | p1 p2 a1 a3; 9482ms stop",
@@ -264,14 +250,6 @@ fn the_picture_mentions_a_repeated_request_to_a_stopped_agent() {
         "lab paxos seed=434; 1579ms crash a2; 1579ms wipe a2; 1579ms restart a2; 2223ms crash p1; 5546ms stop",
     );
     assert!(drawn.texts().any(|it| it == "A new request waits"));
-}
-
-#[test]
-fn the_count_is_unconfirmed_while_an_idle_agent_is_impaired() {
-    for fault in ["cut p2 a1", "slow p2 200ms"] {
-        let end = play(&format!("lab paxos seed=1; 2600ms crash a3; 3s {fault}; 4400ms stop"));
-        assert_eq!(end.run.fact("outdated-answers", &[]), Some(true.into()), "{fault}");
-    }
 }
 
 #[test]

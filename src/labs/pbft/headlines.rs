@@ -1,6 +1,8 @@
 //! Chooses the lab's headlines. Their words and conditions are in `headlines.txt`.
 
-use faultline_sim::{Claim, Condition, Fact, NodeId, Protocol, RequestLog, Time, World, claim};
+use faultline_sim::{
+    Claim, Condition, Fact, Input, NodeId, Protocol, RequestLog, Time, World, claim,
+};
 
 use super::node::Node;
 use super::replica::Replica;
@@ -20,7 +22,8 @@ pub fn claims(spec: &PbftSpec, world: &World<Node>, requests: &RequestLog) -> Ve
     let changing = running_replicas(world, |it| it.state.is_changing_view);
     let is_served = requests.serves_everybody(world.now()) && spec.serves_all_clients(world);
     let lacks_honest_votes = running - liars.len() < quorum;
-    let first_lie = world.ledger().faults_from(|it| matches!(it, Input::Fault(..))).find(|it| it.present);
+    let first_lie =
+        world.ledger().faults_from(|it| matches!(it, Input::Fault(..))).find(|it| it.present);
     let lied_at = first_lie.map_or(Time::ZERO, |it| it.introduced().time);
     let is_stalled = world.now().since(spec.last_execution_at) > config.timeout
         && spec.waiting_since.iter().flatten().all(|it| *it + config.timeout > lied_at)
@@ -45,7 +48,6 @@ pub fn claims(spec: &PbftSpec, world: &World<Node>, requests: &RequestLog) -> Ve
         {
             claims.push(claim!(left_behind, replica))
         }
-        [replica] if behind.contains(&replica) && world.ledger().faults().count() > 1 => {}
         [replica] => claims.push(claim!(lone_view_change, replica)),
         _ => claims.push(claim!(view_change)),
     }
@@ -109,38 +111,8 @@ fn running_replicas(world: &World<Node>, test: impl Fn(&Replica) -> bool) -> Vec
 pub fn fact(spec: &PbftSpec, name: &str, world: &World<Node>) -> Option<Fact> {
     let replicas = || world.roster().all('n').iter().copied();
     let lies = |id: &NodeId| world.node(*id).is_some_and(Node::has_active_fault);
-    let (clients, primary) = (world.roster().all('c'), world.config().primary(spec.latest_view));
-    let gets_replies = |id: &&NodeId| {
-        crate::stage::is_connected(world, **id)
-            && replicas().filter(|it| world.reaches(*it, **id)).count()
-                > world.config().max_faulty()
-    };
-    let connected = || clients.iter().filter(gets_replies).count();
-    let is_neglected = |(id, node): (NodeId, &Node)| {
-        matches!(node, Node::Client(it) if it.is_waiting && it.attempts > 1)
-            && crate::stage::is_connected(world, id)
-            && !world.is_cut(id, primary)
-    };
     Some(match name {
         "liars" => Fact::Nodes(replicas().filter(lies).collect()),
-        // Until a deadline passes, the count would rest on answers from before the quorum or primary was lost.
-        "reachable-users" | "waiting-users"
-            if !spec.has_overdue_client(world)
-                && (!has_connected_quorum(world, |it| !it.lies.forges_all_votes())
-                    || spec.waiting_since != [None; 2] && !can_propose(spec, world)) =>
-        {
-            let waiting = spec.waiting_since.iter().flatten().count();
-            (if name == "waiting-users" { waiting } else { 0 }).into()
-        }
-        "reachable-users" if connected() < clients.len() => connected().into(),
-        // A gap between requests is no outage, while only clients that cannot ask the primary lack an answer.
-        "rare-requests"
-            if has_connected_quorum(world, |it| !it.lies.is_liar())
-                && (!spec.has_overdue_client(world) || can_propose(spec, world))
-                && !world.living().any(is_neglected) =>
-        {
-            true.into()
-        }
         "behind" => running_replicas(world, |it| spec.is_behind(it, world)).into(),
         "quorum" => world.config().quorum().into(),
         "timeout" => world.config().timeout.into(),

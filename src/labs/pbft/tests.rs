@@ -116,24 +116,3 @@ fn timeout_doubles_after_each_failed_view_change() {
     assert!(waits.len() >= 3, "{waits:?}");
     assert!(waits.windows(2).all(|pair| pair[1].0 > 3 * pair[0].0 / 2), "{waits:?}");
 }
-
-fn reachable_users_after(faults: Vec<Input>) -> Option<faultline_sim::Fact> {
-    let mut run = start_run(&[]);
-    advance_to(&mut *run, 2_000);
-    for fault in faults {
-        run.apply(&fault).expect("the fault applies");
-    }
-    advance_to(&mut *run, 2_600);
-    run.fact("reachable-users", &[])
-}
-
-#[test]
-fn no_client_is_reachable_without_a_primary() {
-    assert_eq!(reachable_users_after(vec![Input::Crash(NodeId::server(1))]), Some(0_usize.into()));
-}
-
-#[test]
-fn a_client_that_hears_one_replica_is_not_reachable() {
-    let cuts = (1..=3).map(|it| Input::Cut(NodeId::server(it), "c2".parse().unwrap()));
-    assert_eq!(reachable_users_after(cuts.collect()), Some(1_usize.into()));
-}

@@ -9,7 +9,7 @@ use faultline_kit::detection::phi::{Phi, Settings};
 use faultline_kit::detection::stage::{brief, has_backlog};
 use faultline_picture::heartbeats::{NodeState, draw_users};
 use faultline_picture::{Sheet, Subject, Tone};
-use faultline_sim::{NodeId, Service, Span, World, tr};
+use faultline_sim::{Input, NodeId, Service, Span, World, tr};
 
 use crate::LAB;
 use crate::monitor::{Monitor, MonitoredNode};
@@ -100,8 +100,8 @@ impl Facts {
             Some(Node::Monitor(monitor)) => phi_readings(world, monitor),
             _ => Vec::new(),
         };
-        let has_lagged =
-            monitor != NodeState::Works || world.ledger().faults_from(|it| *it == Input::Pause(MONITOR)).next().is_some();
+        let has_lagged = monitor != NodeState::Works
+            || world.ledger().faults_from(|it| *it == Input::Pause(MONITOR)).next().is_some();
         let sender = |&node: &NodeId| {
             let state = NodeState::of(world, node, MONITOR);
             let reading = readings.iter().find(|it| it.watched.node == node).map(|it| Reading {
@@ -120,7 +120,8 @@ impl Facts {
                 is_stalled: state.is_running() && stalled.contains(&node),
                 has_altered_link: world
                     .ledger()
-                    .faults_from(|it| matches!(it, Input::Link(from, MONITOR, _) if *from == node)).any(|it| it.present),
+                    .faults_from(|it| matches!(it, Input::Link(from, MONITOR, _) if *from == node))
+                    .any(|it| it.present),
                 has_unread_heartbeats: has_backlog(world, MONITOR, config.interval)
                     && !world.is_cut(node, MONITOR)
                     && world.flights().any(|(it, _)| it.from == node),

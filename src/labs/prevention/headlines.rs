@@ -6,7 +6,6 @@ use super::change::{Change, FeatureFlag, ReleaseBarrier};
 use super::node::{Node, RELEASE_SERVICE, ROUTER, SERVERS, USERS, server_index};
 use super::release::RolloutPhase;
 use super::spec::{release_service, router, server};
-use super::stage::traffic_split;
 
 /// How long the headline reports that a change was stopped.
 const STOP_NOTICE_DURATION: Span = Span::from_secs(30);
@@ -99,11 +98,6 @@ pub fn fact(name: &str, arguments: &[Fact], world: &World<Node>) -> Option<Fact>
     };
     let build = || release_service(world).map(|release| release.rollout.new_build());
     Some(match name {
-        "usual-failures" => (world.config().noise > 0).into(),
-        // During a canary, the release service is needed to move users off a failing server.
-        "optional-nodes" if traffic_split(world).new_version_percent == 0 => {
-            Fact::Nodes(vec![RELEASE_SERVICE])
-        }
         "running" => Fact::Nodes(running()?.collect()),
         "share" => {
             let shares = router(world)?.traffic_split.percent_per_server();

@@ -132,7 +132,7 @@ impl Spec<Node> for PreventionSpec {
     }
 
     fn audience(&self, _: &World<Node>) -> Audience {
-        Audience::Crowd("requests of the last second")
+        Audience::Crowd("requests, usual failures aside")
     }
 
     /// Background failures, which occur with any version, are within the service's specification and are not recorded.

@@ -50,8 +50,6 @@ pub struct ProgressionSpec {
     /// For each order service, whether a fault has been activated since the service started.
     has_activated_fault: [bool; 2],
     history: ServiceHistory,
-    /// Whether a fault was holding up a visit at the last step.
-    is_visit_held_up: bool,
     /// Number of visits that got a page.
     served_visits: u64,
     failed_visits: u64,
@@ -67,7 +65,6 @@ impl Spec<Node> for ProgressionSpec {
     fn new(_: &World<Node>) -> ProgressionSpec {
         ProgressionSpec {
             has_activated_fault: [false; 2],
-            is_visit_held_up: false,
             history: ServiceHistory::default(),
             served_visits: 0,
             failed_visits: 0,
@@ -140,7 +137,6 @@ impl Spec<Node> for ProgressionSpec {
 
     fn record(&mut self, world: &World<Node>, log: &mut RequestLog) {
         self.history.observe_users(world.now(), log);
-        self.is_visit_held_up = log.held_up(world.now(), false) > 0;
         let Some(node) = world.last().node else { return };
         if node == PEOPLE && people(world).is_none() {
             (0..PERSON_COUNT).for_each(|person| log.withdraw_all(person));
@@ -228,11 +224,9 @@ impl Spec<Node> for ProgressionSpec {
     fn fact(&self, name: &str, _: &[Fact], world: &World<Node>) -> Option<Fact> {
         match name {
             "has-failed-order" => Some(self.history.has_failed_order.into()),
-            "reachable-users" => Some(served_max(world, self.is_visit_held_up).into()),
             "stalled" => Some(self.history.is_stalled(world).into()),
             "served-in-a-row" => Some(self.served_in_a_row.into()),
             "out-of-memory" => Some(crate::headlines::is_out_of_memory(world).into()),
-            "optional-nodes" if !world.config().spare => Some(Fact::Nodes(vec![SPARE_SERVICE])),
             "uses-second-server" => Some(world.config().spare.into()),
             _ => None,
         }
@@ -251,8 +245,7 @@ impl Spec<Node> for ProgressionSpec {
     }
 
     fn drawing(&self, world: &World<Node>, requests: &RequestLog) -> Option<Drawing> {
-        let has_error = world.ledger().error().is_some();
-        Some(faultline_picture::drawing(Shop::new(world, requests, &self.history, has_error)))
+        Some(faultline_picture::drawing(Shop::new(world, requests, &self.history)))
     }
 }
 
@@ -284,20 +277,4 @@ pub fn blocked_thread_count(world: &World<Node>) -> usize {
 
 fn all_threads_blocked(world: &World<Node>) -> bool {
     blocked_thread_count(world) == THREAD_COUNT
-}
-
-/// Returns how many people can count as served. If pages cannot reach some, the others may still fail or wait.
-pub fn served_max(world: &World<Node>, is_visit_held_up: bool) -> usize {
-    /// The wait after which the request log counts a person as delayed.
-    const DELAY: Span = Span::from_ms(250);
-    let counts_waits = is_visit_held_up || world.ledger().error().is_some();
-    let is_delayed = |at| counts_waits && world.now().since(at) >= DELAY;
-    let reachable = (0..PERSON_COUNT).filter(|it| crate::stage::can_get_page(world, *it));
-    if reachable.clone().count() == PERSON_COUNT {
-        return PERSON_COUNT;
-    }
-    reachable
-        .filter_map(|index| Some(people(world)?.persons[index]))
-        .filter(|it| it.was_served && !it.pending_visit.is_some_and(|(_, at)| is_delayed(at)))
-        .count()
 }

@@ -8,13 +8,11 @@ mod pipe;
 mod tank;
 mod visitors;
 
-use std::iter::repeat_n;
-
 use faultline_kit::detection::stage::has_backlog;
 use faultline_picture::{Sheet, Sign, Subject, Tone};
 use faultline_sim::faults::FaultStage;
 use faultline_sim::language::translate;
-use faultline_sim::{Condition, NodeId, RequestLog, Span, World, tr, trn};
+use faultline_sim::{Condition, Input, NodeId, RequestLog, Span, UserState, World, tr, trn};
 
 use super::LAB;
 use super::faults::{ActivationCondition, FAULT_KINDS, FailureEffect, FaultKind};
@@ -22,7 +20,7 @@ use super::history::{Loss, ServiceHistory};
 use super::message::PERSON_COUNT;
 use super::node::{Node, ORDER_SERVICE, PEOPLE, SPARE_SERVICE, WEBSITE};
 use super::service::Defect;
-use super::spec::{blocked_thread_count, people, served_max, service};
+use super::spec::{blocked_thread_count, service};
 use super::website::THREAD_COUNT;
 
 /// How far the most advanced fault has progressed through the stages: present, activated, error, failure.
@@ -106,12 +104,7 @@ pub struct ServiceView {
 }
 
 impl Shop {
-    pub fn new(
-        world: &World<Node>,
-        requests: &RequestLog,
-        history: &ServiceHistory,
-        has_error: bool,
-    ) -> Shop {
+    pub fn new(world: &World<Node>, requests: &RequestLog, history: &ServiceHistory) -> Shop {
         let second = service(world, SPARE_SERVICE);
         let first = ServiceView::new(world, requests, history);
         let refuses = first.progress == FaultProgress::Failure
@@ -121,7 +114,7 @@ impl Shop {
             && is_connected(SPARE_SERVICE)
             && is_connected(PEOPLE)
             && !requests.service().failed;
-        let visitors = visitor_states(world, requests, has_error);
+        let visitors = visitor_states(world, requests);
         let is_total = requests.service().failed && !visitors.contains(&Visitor::Served);
         let outage = match first.progress {
             FaultProgress::Failure if first.hangs => None,
@@ -375,7 +368,8 @@ fn suspect_count(world: &World<Node>, requests: &RequestLog) -> usize {
         has_visits(world) && !is_overcome || blocked_thread_count(world) == THREAD_COUNT;
     let has_harmful_slowdown = world
         .ledger()
-        .faults_from(|it| matches!(it, Input::Slow(..))).any(|it| it.present && it.has(FaultStage::Failure));
+        .faults_from(|it| matches!(it, Input::Slow(..)))
+        .any(|it| it.present && it.has(FaultStage::Failure));
     let suspects = [
         // A break does not explain the visits that a slowdown has already spoiled.
         has_harmful_slowdown && first_outage(world).is_some(),
@@ -420,47 +414,15 @@ fn is_jammed(world: &World<Node>) -> bool {
         && newest.is_some_and(|(it, now)| now.since(it.blocked_since) > Span::from_ms(250))
 }
 
-/// After this time without a page, the page's count shows nobody as served during a failure.
-const SILENCE: Span = Span::from_secs(2);
-
-/// Returns each person's state. The numbers come from the request log, so that they agree with the page's count.
-fn visitor_states(
-    world: &World<Node>,
-    requests: &RequestLog,
-    has_error: bool,
-) -> [Visitor; PERSON_COUNT] {
-    let now = world.now();
-    let is_obstructed = has_error || requests.held_up(now, false) > 0;
-    let waiting = if is_obstructed { requests.delayed_clients(now) } else { requests.waiting(now) };
-    // If nobody can be served, even the newest visit is in doubt.
-    let is_stuck = waiting > 0 && served_max(world, is_obstructed) == 0;
-    let waiting = if is_stuck { requests.waiting(faultline_sim::Time(u64::MAX)) } else { waiting };
-    // An earlier page says nothing about the present if no page can arrive.
-    let is_silent = (requests.service().failed || waiting > 0 && !world.is_prompt(PEOPLE))
-        && requests.last_served_at().is_some_and(|at| now.since(at) >= SILENCE);
-    let is_serving = !is_silent
-        && !requests.is_stalled(now)
-        && !requests.are_outcomes_outdated()
-        && requests.served_as_of().is_some();
-    let mut states = std::array::from_fn(|person| {
-        if is_serving && can_get_page(world, person) { Visitor::Served } else { Visitor::Idle }
-    });
-    // The crosses go to the people who got no page, then to those who have waited longest, then to those who order.
-    let mut order: [usize; PERSON_COUNT] = std::array::from_fn(|index| index);
-    order.sort_by_key(|index| {
-        let person = people(world).map(|it| it.persons[*index]);
-        let since = person.and_then(|it| it.pending_visit).map_or(now, |(_, since)| since);
-        (person.map_or(requests.serves_client(*index), |it| it.was_served), since, index % 2 == 0)
-    });
-    // The log keeps its last failure until the next visit.
-    let failing = if has_visits(world) { requests.service().failing } else { 0 };
-    let unserved = repeat_n(Visitor::Unserved, failing as usize);
-    for (index, state) in
-        order.into_iter().zip(unserved.chain(repeat_n(Visitor::Waiting, waiting as usize)))
-    {
-        states[index] = state;
-    }
-    states
+/// Returns each person's state in the page's count.
+fn visitor_states(world: &World<Node>, requests: &RequestLog) -> [Visitor; PERSON_COUNT] {
+    let states = world.user_states(requests);
+    std::array::from_fn(|person| match states[person] {
+        UserState::Served => Visitor::Served,
+        UserState::Waiting => Visitor::Waiting,
+        UserState::Failed => Visitor::Unserved,
+        _ => Visitor::Idle,
+    })
 }
 
 /// Returns the caption of a node that has crashed or is paused.

@@ -43,11 +43,8 @@ pub fn claims(spec: &QueueSpec, world: &World<Node>, requests: &RequestLog) -> V
     if can_take_over(world) {
         claims.extend(stranded.map(|(order, worker)| claim!(stranded, order, worker)));
     }
-    let has_backlog = world.ledger().faults().count() > 1
-        && orders
-            .all
-            .iter()
-            .any(|it| !it.is_poison && it.has_waited(world.config().visibility, now));
+    let has_backlog =
+        orders.all.iter().any(|it| !it.is_poison && it.has_waited(world.config().visibility, now));
     let patience = if is_overdue { DEADLINE } else { Span::from_secs(1) };
     let mut delayed = orders.all.iter().filter(|it| it.has_waited(patience, now)).peekable();
     if can_take_over(world) || delayed.peek().is_some() && delayed.all(|it| it.is_poison) {
@@ -71,10 +68,6 @@ pub fn claims(spec: &QueueSpec, world: &World<Node>, requests: &RequestLog) -> V
     }
     // A rescue is news only until the next fault, and not beside a poison order.
     let last_fault = world.ledger().faults().map(|it| it.introduced().time).max();
-    // If the first worker is fine, another fault would be taken for the cause of its missing acknowledgement.
-    let has_other_fault =
-        world.ledger().faults().count() > 1 && world.ledger().faults().any(|it| !it.present);
-    let is_fine = |worker| world.is_prompt(worker) && is_connected(world, worker);
     let is_news = |it: &Order| {
         !has_failed
             && !has_backlog
@@ -87,7 +80,6 @@ pub fn claims(spec: &QueueSpec, world: &World<Node>, requests: &RequestLog) -> V
                 || it
                     .delivery
                     .is_some_and(|(it, _, at)| it.deliveries == 2 && Some(at) > last_fault))
-            && !(has_other_fault && it.redelivery.is_some_and(|again| is_fine(again.from)))
     };
     claims.extend(orders.latest(&|it| is_news(it) && rescue(it).is_some()).and_then(rescue));
     claims.extend(orders.latest(&|it| it.is_recent(now) && it.status.is_damage()).map(damage));
@@ -143,14 +135,7 @@ pub fn fact(name: &str, arguments: &[Fact], orders: &Orders, world: &World<Node>
         (orders.get(number).copied().unwrap_or_default(), &disk(world, QUEUE).queue);
     let entries = queue.entries.iter().filter(|it| it.letter.order == number);
     Some(match name {
-        "rare-requests" => true.into(),
         "skips-numbers" => skips_numbers(orders).into(),
-        "optional-nodes" => {
-            // A stopped shop does not delay the orders that the queue already has.
-            let mut open = orders.all.iter().filter(|it| it.status == Status::Open).peekable();
-            let is_done = open.peek().is_some() && open.all(|it| it.is_stored);
-            (is_done && !is_up(world, SHOP)).then_some(SHOP).into()
-        }
         "overdue-orders" => {
             orders.all.iter().filter(|it| it.has_waited(DEADLINE, world.now())).count().into()
         }

@@ -91,7 +91,9 @@ pub static LAB: Lab = Lab {
     },
     labels: &[
         ("poison", "Send a poison order"),
+        ("done=poison", "poison order sent"),
         ("crash-after-write", "Kill the shop after its next write"),
+        ("done=crash-after-write", "the shop crashes after a write"),
         ("publish=outbox", "Outbox"),
         ("publish=save-first", "Save first"),
         ("publish=publish-first", "Publish first"),

@@ -165,13 +165,6 @@ fn the_search_finds_every_bug_and_breaks_the_promises_only_with_a_lost_disk() {
 }
 
 #[test]
-fn the_headline_blames_a_stopped_shop_only_for_orders_that_it_holds() {
-    let optional = |lines| play(lines).run.fact("optional-nodes", &[]).map(|it| it.nodes().len());
-    assert_eq!(optional("; 2s crash d1; 3444ms pause s1; 5s stop"), Some(1));
-    assert_eq!(optional("; 2s crash d1; 3050ms pause s1; 5s stop"), Some(0));
-}
-
-#[test]
 fn the_headline_counts_the_overdue_orders() {
     let run = play("; 3369ms crash d1; 10100ms stop").run;
     // Orders 4 and 5 are overdue, and order 3 is a dead letter.

@@ -2,15 +2,14 @@
 
 use std::cmp::Reverse;
 
-use faultline_sim::faults::FaultStage;
-use faultline_sim::{Claim, Condition, NodeId, RequestLog, Time, World, claim};
+use faultline_sim::{Claim, Condition, NodeId, Time, World, claim};
 
 use super::goals::live_servers;
 use super::node::{Node, Role, Server, ServerSet};
 use super::spec::RaftSpec;
 use super::variants::Flaw;
 
-pub(super) fn claims(spec: &RaftSpec, world: &World<Node>, requests: &RequestLog) -> Vec<Claim> {
+pub(super) fn claims(spec: &RaftSpec, world: &World<Node>) -> Vec<Claim> {
     if world.now() == Time::ZERO && world.nodes().count() < world.roster().ids().len() {
         return vec![claim!(no_leader_yet)];
     }
@@ -18,14 +17,11 @@ pub(super) fn claims(spec: &RaftSpec, world: &World<Node>, requests: &RequestLog
     match leading[..] {
         [] => vec![leaderless_claim(spec, world)],
         [(leader, server)] => leader_claims(spec, world, leader, server),
-        _ if requests.service().failed && may_fail_for_another_reason(world, &leading) => {
-            Vec::new()
-        }
         [(leader, new), (rival, old)] | [(rival, old), (leader, new)]
             if new.term() > old.term()
                 && reaches_majority(world, leader, new)
                 && !reaches_majority(world, rival, old)
-                && may_fail_for_another_reason(world, &leading) =>
+                && are_old_leaders_unreachable(world, &leading) =>
         {
             vec![claim!(rival_without_majority, leader, rival)]
         }
@@ -33,14 +29,13 @@ pub(super) fn claims(spec: &RaftSpec, world: &World<Node>, requests: &RequestLog
     }
 }
 
-/// Returns whether there are several faults, and no client can reach an outdated leader.
-fn may_fail_for_another_reason(world: &World<Node>, leading: &[(NodeId, &Server)]) -> bool {
+/// Returns whether no client can reach an outdated leader.
+fn are_old_leaders_unreachable(world: &World<Node>, leading: &[(NodeId, &Server)]) -> bool {
     let latest = leading.iter().map(|(_, server)| server.term()).max();
     let has_client = |leader| {
         world.living().any(|(id, node)| node.server().is_none() && world.reaches(id, leader))
     };
-    world.ledger().faults().count() > 1
-        && leading.iter().all(|(id, server)| Some(server.term()) == latest || !has_client(*id))
+    leading.iter().all(|(id, server)| Some(server.term()) == latest || !has_client(*id))
 }
 
 fn leader_claims(

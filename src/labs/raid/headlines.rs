@@ -125,12 +125,8 @@ fn has_impaired_disk(health: &ArrayHealth) -> bool {
 /// Returns the facts that the conditions ask for. Those with an argument are about a set of disks.
 pub fn fact(name: &str, arguments: &[Fact], world: &World<Node>) -> Option<Fact> {
     let health = || Some(ArrayHealth { world, durable: &running_array(world)?.durable });
-    match name {
-        "optional-nodes" => return blameless_disks(world),
-        "stopped-in-error" if health().is_none() => return Some(Fact::Nodes(vec![ARRAY])),
-        "has-read-only-record" => return Some(has_read_only_record(&health()?).into()),
-        "reachable-users" => return Some(health()?.readable_records().into()),
-        _ => {}
+    if name == "has-read-only-record" {
+        return Some(has_read_only_record(&health()?).into());
     }
     let [Fact::Nodes(disks)] = arguments else { return None };
     let config = world.config();
@@ -163,16 +159,6 @@ pub fn fact(name: &str, arguments: &[Fact], world: &World<Node>) -> Option<Fact>
         "code-tolerates" => config.survives_loss_of(config.code(), disks).into(),
         _ => return None,
     })
-}
-
-/// Returns all disks if they can supply every record, while the array or the client is slow.
-fn blameless_disks(world: &World<Node>) -> Option<Fact> {
-    let health = ArrayHealth { world, durable: &running_array(world)?.durable };
-    let is_hindered = [ARRAY, NodeId::client(1)]
-        .into_iter()
-        .any(|it| world.condition(it) == Some(Condition::Up) && !world.is_prompt(it));
-    (is_hindered && health.worst_stripe_safety() != StripeSafety::Unreadable)
-        .then(|| Fact::Nodes(world.roster().all('d').to_vec()))
 }
 
 /// Returns whether a disk that the array uses has an intact and current chunk of `stripe`.

@@ -137,6 +137,7 @@ pub static LAB: Lab = Lab {
         ("node=c1", "Client | the client"),
         ("lose-sector", "Bad sector on {0}"),
         ("flip", "Flip a bit on {0}"),
+        ("done=flip", "bit flipped on {0}"),
         ("lie", "{0} returns wrong data"),
         ("read", "Read record {1}"),
         ("write", "Write {2} to record {1}"),

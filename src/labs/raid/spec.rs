@@ -20,7 +20,7 @@ use super::headlines;
 use super::health::ArrayHealth;
 use super::message::{ARRAY, Msg, Stripe, format_chunk};
 use super::node::{Durable, Node};
-use super::stage::{Block, Facts, StripeFacts, actions, is_starved};
+use super::stage::{Facts, actions};
 
 pub static INVARIANTS: &[Definition] = &[
     Definition {
@@ -61,12 +61,6 @@ pub struct RaidSpec {
     /// Start time of the client's pending request, if there is one.
     request_started_at: Option<Time>,
     pub last_latency: Option<Span>,
-    /// For each record, whether no read of it has been answered since all records were failing.
-    pub is_unconfirmed: Vec<bool>,
-    last_served_at: Option<Time>,
-    /// For each record, whether it was served last time and no request for it is delayed.
-    is_served: Vec<bool>,
-    is_failing: bool,
 }
 
 impl Spec<Node> for RaidSpec {
@@ -78,10 +72,6 @@ impl Spec<Node> for RaidSpec {
             reconstruction_count_and_latest: (0, Time::ZERO, None),
             request_started_at: None,
             last_latency: None,
-            last_served_at: None,
-            is_failing: false,
-            is_served: vec![false; world.config().record_count().into()],
-            is_unconfirmed: vec![false; world.config().record_count().into()],
         }
     }
 
@@ -96,9 +86,6 @@ impl Spec<Node> for RaidSpec {
                     self.request_started_at = Some(world.now());
                 } else if let Some(asked) = self.request_started_at.take_if(|_| !waits) {
                     self.last_latency = client(world).map(|_| world.now().since(asked));
-                    if let Some((record, _)) = client(world).and_then(Client::last_read_result) {
-                        self.is_unconfirmed[usize::from(record) - 1] = false;
-                    }
                 }
                 Ok(())
             }
@@ -148,18 +135,6 @@ impl Spec<Node> for RaidSpec {
 
     fn record(&mut self, world: &World<Node>, log: &mut RequestLog) {
         self.expected_values.record(world, client(world), log);
-        self.last_served_at = log.last_served_at();
-        self.is_failing = log.service().failed;
-        if world.last().node == Some(CLIENT)
-            && log.service().failing as usize == self.is_unconfirmed.len()
-        {
-            self.is_unconfirmed.fill(true);
-        }
-        for (index, is_served) in self.is_served.iter_mut().enumerate() {
-            *is_served = log.serves_client(index)
-                && !log.is_client_delayed(index, world.now())
-                && !self.is_unconfirmed[index];
-        }
         if let Some(array) = running_array(world) {
             let lost = array.durable.lost_records.iter().zip(&mut self.was_lost);
             lost.for_each(|(is_lost, was_lost)| *was_lost |= *is_lost);
@@ -242,14 +217,7 @@ impl Spec<Node> for RaidSpec {
     }
 
     fn fact(&self, name: &str, arguments: &[Fact], world: &World<Node>) -> Option<Fact> {
-        match name {
-            "outdated-answers" => Some(self.is_unconfirmed.contains(&true).into()),
-            "reachable-users" if is_starved(world, self.last_served_at) => Some(0_u64.into()),
-            "reachable-users" if let Some(count) = self.confirmed_records(world) => {
-                Some(count.into())
-            }
-            _ => headlines::fact(name, arguments, world),
-        }
+        headlines::fact(name, arguments, world)
     }
 
     fn metrics(&self, world: &World<Node>) -> Vec<Metric> {
@@ -302,20 +270,6 @@ impl Spec<Node> for RaidSpec {
 }
 
 impl RaidSpec {
-    /// Counts the served records, if some are missing or an outage has not ended for all of them.
-    fn confirmed_records(&self, world: &World<Node>) -> Option<usize> {
-        let health = stored_health(world)?;
-        let blocks: Vec<Block> = (0..world.config().stripes)
-            .flat_map(|it| StripeFacts::new(&health, it).blocks)
-            .collect();
-        let served = blocks
-            .iter()
-            .zip(&self.is_served)
-            .filter(|(block, is_served)| **is_served && **block != Block::Missing);
-        (blocks.contains(&Block::Missing) || self.is_failing && self.is_unconfirmed.contains(&true))
-            .then(|| served.count())
-    }
-
     fn observe_array(&mut self, world: &World<Node>) -> Result<(), Broken> {
         let happening = world.last().happening;
         if matches!(happening, StepKind::Disturbed | StepKind::Undelivered | StepKind::Held) {

@@ -7,7 +7,7 @@ mod disks;
 mod stripe;
 
 use faultline_picture::{Rect, Sheet, Sign, Subject, Tone, xywh};
-use faultline_sim::{Condition, NodeId, Outcome, RequestLog, Span, Time, World, tr};
+use faultline_sim::{Condition, NodeId, RequestLog, Span, Time, UserState, World, tr};
 
 use crate::LAB;
 use crate::code::Code;
@@ -130,30 +130,16 @@ impl Facts {
             (is_connected(world, CLIENT), requests.service().failed);
         let is_answered = is_client_connected && requests.waiting(world.now()) == 0;
         let is_backlogged = is_backlogged(world, requests.last_served_at());
-        let served = (0..config.record_count().into()).map(|it| requests.serves_client(it));
-        // A record that was never requested is neither served nor failing, and the log does not tell them apart.
-        let are_others_failing =
-            served.clone().filter(|it| !it).count() <= requests.service().failing as usize;
-        let are_all_failing = requests.service().failing == requests.service().total;
         let is_prompt = is_client_connected && world.is_prompt(ARRAY) && world.is_prompt(CLIENT);
-        let is_client_stopped = world.condition(CLIENT) != Some(Condition::Up);
-        let can_serve =
-            is_prompt && is_readable && requests.history().totals()[Outcome::Wrong] == 0;
-        let sign = |(index, (is_served, block)): (usize, (bool, &Block))| match is_served {
-            _ if is_client_stopped && *block != Block::Missing => None,
-            _ if are_all_failing => Some(Sign::Wrong),
-            _ if is_backlogged => None,
-            // Red would suggest that the record is still unreadable.
-            false if can_serve && *block != Block::Missing => None,
-            false if are_others_failing || has_failed && *block == Block::Missing => {
-                Some(Sign::Wrong)
-            }
+        let sign = |(state, block): (UserState, &Block)| match state {
+            UserState::Failed => Some(Sign::Wrong),
             _ if *block == Block::Missing => Some(Sign::Alert),
-            _ if requests.is_client_delayed(index, world.now()) => None,
-            _ => (is_served && is_answered && !spec.is_unconfirmed[index]).then_some(Sign::Right),
+            UserState::Served => Some(Sign::Right),
+            _ => None,
         };
+        let blocks = stripes.iter().flat_map(|it| &it.blocks);
         let records: Vec<_> =
-            served.zip(stripes.iter().flat_map(|it| &it.blocks)).enumerate().map(sign).collect();
+            world.user_states(requests).into_iter().zip(blocks).map(sign).collect();
         let read_only = (0..records.len())
             .filter(|_| is_prompt)
             .filter(|it| records[*it] == Some(Sign::Wrong) && health.is_read_only(*it as u8 + 1))

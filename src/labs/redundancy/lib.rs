@@ -138,6 +138,7 @@ pub static LAB: Lab = Lab {
         ("node=d1", "Storage | the storage"),
         ("node=s", "Server {0} | server {0}"),
         ("half-speed", "Halve the speed of {0}"),
+        ("done=half-speed", "{0} at half speed"),
     ],
     notes: include_str!("notes.md"),
     start,

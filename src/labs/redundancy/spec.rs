@@ -285,9 +285,6 @@ impl Spec<Node> for RedundancySpec {
 
     fn fact(&self, name: &str, _: &[Fact], world: &World<Node>) -> Option<Fact> {
         match name {
-            // Once every request fails at the balancer, the state of the servers makes no difference.
-            "optional-nodes" => (world.now().since(self.last_connected_at) > REQUEST_TIMEOUT)
-                .then(|| Fact::Nodes(world.roster().all('s').to_vec())),
             "just-restarted" => {
                 Some(Fact::Nodes(headlines::restarted_servers(world, &self.traffic)))
             }

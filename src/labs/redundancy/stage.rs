@@ -221,8 +221,7 @@ impl Server {
         let shown = answered_max.min(if is_saturated { limit } else { answered });
         Server {
             id,
-            is_slow: health == Health::Slow
-                || world.processing_delay(id).us() > 0,
+            is_slow: health == Health::Slow || world.processing_delay(id).us() > 0,
             health,
             is_used,
             load,

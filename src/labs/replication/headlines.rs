@@ -141,9 +141,6 @@ pub fn fact(
     world: &World<Node>,
 ) -> Option<Fact> {
     Some(match name {
-        "reachable-users" => {
-            world.roster().all('c').iter().filter(|it| is_connected(world, **it)).count().into()
-        }
         "unavailable" => unavailable_replicas(world).into(),
         "has-primary" => world.config().primary.into(),
         "write-quorum" => world.config().effective_write_quorum().into(),

@@ -182,7 +182,9 @@ impl Spec<PathNode<Retrier>> for RetrySpec {
         if is_recent(self.call_failed_at, world) {
             return Some(msg!("database calls failed").into());
         }
-        (!self.has_few_retries(world.now())).then(|| msg!("calls were retried").into()).or(timeouts)
+        (!self.has_few_retries(world.now()))
+            .then(|| msg!("first attempts have failed").into())
+            .or(timeouts)
     }
 
     fn audience(&self, _: &RetryWorld) -> Audience {

@@ -143,16 +143,6 @@ fn is_reachable(world: &World<Node>, service: NodeId) -> bool {
     world.reaches(COORDINATOR, service) && world.reaches(service, COORDINATOR)
 }
 
-/// Returns whether a service is unreachable without holding up the transfer. The orchestrator waits for one step at a time,
-/// and never gets past such a step.
-fn is_bystander(world: &World<Node>, service: NodeId) -> bool {
-    let (Journal { transfer_number, phase, step_index }, config) = (journal(world), world.config());
-    let is_asked = !phase.is_finished() && service == node_for_step(step_index, transfer_number);
-    let may_skip =
-        [Flaw::GivesUpUndoing, Flaw::SkipsUnknown].into_iter().any(|it| config.exhibits_flaw(it));
-    !(is_asked || may_skip || config.is_choreography() || is_reachable(world, service))
-}
-
 /// Returns the facts that the conditions ask for, read from the steps' disks.
 pub fn fact(spec: &SagaSpec, name: &str, arguments: &[Fact], world: &World<Node>) -> Option<Fact> {
     let node = || arguments.first()?.node();
@@ -173,7 +163,6 @@ pub fn fact(spec: &SagaSpec, name: &str, arguments: &[Fact], world: &World<Node>
             .iter()
             .sum::<u64>()
             .into(),
-        "optional-nodes" => steps(&|node| is_bystander(world, node)),
         "done-steps" => in_state(StepState::Done),
         "undone-steps" => in_state(StepState::Undone),
         "refused-steps" => in_state(StepState::Refused),

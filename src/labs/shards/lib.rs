@@ -90,7 +90,9 @@ pub static LAB: Lab = Lab {
     },
     labels: &[
         ("hot", "Make customer {1} hot"),
+        ("done=hot", "customer {1} is hot"),
         ("poison", "Poison customer {1}"),
+        ("done=poison", "customer {1} sends poison"),
         ("block", "Block the harmful requests of customer {1}"),
         ("mend", "Block all harmful requests"),
         ("placement=pairs", "Fixed pairs"),

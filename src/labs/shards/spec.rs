@@ -8,8 +8,8 @@ use faultline_sim::language::translate;
 use faultline_sim::stage::{Drawing, Stage};
 use faultline_sim::world::StepKind;
 use faultline_sim::{
-    Belief, Broken, Claim, Condition, Fact, Metric, NodeId, RequestLog, Service, Span, Spec, Time,
-    World, msg, tr,
+    Belief, Broken, Claim, Condition, Fact, Input, Metric, NodeId, RequestLog, Service, Span, Spec,
+    Time, World, msg, tr,
 };
 
 use crate::customers::{CUSTOMERS, Customers};
@@ -169,11 +169,10 @@ impl ShardsSpec {
     fn observe_injection(&mut self, world: &World<Node>) {
         // A partition also names the servers on the router's side.
         let fault = world.ledger().faults().last().and_then(|it| world.ledger().input(it.id));
-let fault = fault.filter(|it| !matches!(it, Input::Partition(_)));
+        let fault = fault.filter(|it| !matches!(it, Input::Partition(_)));
         self.touched |= servers_where(|server| {
             let id = server_id(server);
-            let is_named =
-                fault.is_some_and(|it| it.nodes().contains(&id));
+            let is_named = fault.is_some_and(|it| it.nodes().contains(&id));
             is_named || world.is_cut(ROUTER, id) || world.is_cut(id, ROUTER)
         });
     }

@@ -91,9 +91,10 @@ pub fn accepts_every_call(world: &ShedWorld) -> bool {
 fn was_interrupted(world: &ShedWorld) -> bool {
     // The counts cover up to 1.1 s.
     let aftermath = world.config().user_timeout + Span::from_ms(1_100);
-    world.ledger().faults_from(|it| !it.nodes().is_empty()).any(|fault| {
-        fault.ended.is_some_and(|end| world.now().since(end) < aftermath)
-    })
+    world
+        .ledger()
+        .faults_from(|it| !it.nodes().is_empty())
+        .any(|fault| fault.ended.is_some_and(|end| world.now().since(end) < aftermath))
 }
 
 fn is_all_work_wasted(world: &ShedWorld) -> bool {

@@ -12,7 +12,7 @@ use faultline_kit::path::{Arrivals, PathNode, Work, carries_answers, carries_cal
 use faultline_picture::requests::{CLIENT, Passage, Pool, Server, Traffic, Users};
 use faultline_picture::{Look, Rect, Request, Sheet, Subject, xywh};
 use faultline_sim::requests::WINDOW;
-use faultline_sim::{Condition, Input, RequestLog, Span, Time, World, tr};
+use faultline_sim::{Input, RequestLog, Span, Time, World, tr};
 
 use crate::LAB;
 use crate::config::SheddingPolicy;
@@ -71,7 +71,7 @@ impl Facts {
         let per_call = nodes.fold(config.work_time, |sum, node| sum + node.health.slow);
         let is_working = services.iter().all(Server::is_running) && carries_calls(world, ids);
         let is_idle = ids.len() == 1 && waiting == 0 && pool.busy() == 0;
-        let mut users = Users::of(world, requests, carries_answers(world, &path));
+        let users = Users::of(world, requests, carries_answers(world, &path));
         let mut door = traffic.passage(world, &path[..2]);
         // A slow service rejects calls after their wait, and not at the entrance.
         if accepts_every_call(world) || !world.is_prompt(SERVICE) {
@@ -84,10 +84,6 @@ impl Facts {
         if world.is_sound() && users.failed > 0 && are_all_rejected {
             door.rejections = users.failed;
         }
-        // The log keeps its last outcomes while nothing happens.
-        if door.answers == 0 && users.condition != Condition::Up {
-            users.served = 0;
-        }
         Facts {
             load: traffic.requests(world.now()),
             door,
@@ -96,9 +92,10 @@ impl Facts {
                 && users.get_answers
                 && world.is_sound(),
             reads_old_answers: users.is_client_slow
-                || world.ledger().faults_from(|it| *it == Input::Pause(CLIENT)).any(|it| {
-                    it.ended.is_some_and(|end| world.now().since(end) < WINDOW)
-                }),
+                || world
+                    .ledger()
+                    .faults_from(|it| *it == Input::Pause(CLIENT))
+                    .any(|it| it.ended.is_some_and(|end| world.now().since(end) < WINDOW)),
             admits: pool.bound.map(|_| config.bound).into_iter().chain(limit).min(),
             capacity: config.capacity(),
             is_working,

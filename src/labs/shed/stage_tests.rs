@@ -119,11 +119,7 @@ fn old_answers_that_a_slow_client_reads_are_no_throughput() {
 fn the_users_agree_with_the_served_count() {
     moments::assert_always(&crate::LAB, |drawn, count| {
         let users = drawn.subject::<Facts>().users;
-        let served = if users.is_stale { 0 } else { users.served };
-        let admits_silence = drawn.texts().any(|it| it == "but none now");
-        count.total == 0
-            || [served, users.waiting] == [count.served, count.waiting].map(u64::from)
-                && (served == users.served || admits_silence)
+        [users.served, users.waiting] == [count.served, count.waiting].map(u64::from)
     });
 }
 

@@ -155,6 +155,7 @@ pub static LAB: Lab = Lab {
         ("hang", "{0} hangs"),
         ("leak", "{0} leaks memory"),
         ("bad-config", "Break the configuration of {0}"),
+        ("done=bad-config", "configuration of {0} broken"),
         ("kill", "Terminate {0}"),
         ("reset", "Reset the supervisor"),
         ("race", "Race condition in {0}"),

@@ -1,11 +1,10 @@
 //! Tests that the picture stays true when nodes are crashed, paused or cut off.
 
 use faultline_picture::{MarkShape, Sign, Subject};
+use faultline_sim::NodeId;
 use faultline_sim::faults::FaultStage;
-use faultline_sim::{Input, NodeId};
 use faultline_testkit::drawn::Drawn;
 
-use crate::node::SUPERVISOR;
 use crate::outage::Status::{self, CannotStart, Crashed, Paused, Running, TimedOut, Unheard};
 use crate::stage::Facts;
 
@@ -266,23 +265,6 @@ fn a_cut_does_not_seem_to_have_stopped_a_process() {
 fn a_paused_client_has_no_failure_badge() {
     let drawn = after(&format!("{BAD_CONFIG}; 3s pause c1; 4s stop"));
     assert!(!drawn.has_badge(NodeId::client(1), Sign::Wrong));
-}
-
-#[test]
-fn an_absent_supervisor_is_optional_unless_a_restart_would_help() {
-    let is_optional = |fault| {
-        let mut run = faultline_kit::Setup::new(&crate::LAB, 1).start().unwrap();
-        while run.now().0 < 1_000_000 {
-            run.skip();
-        }
-        for input in [Input::Crash(SUPERVISOR), fault] {
-            run.apply(&input).unwrap();
-        }
-        run.fact("optional-nodes", &[]).unwrap().nodes().contains(&SUPERVISOR)
-    };
-    let process = NodeId::new('w', 2);
-    assert!(is_optional(Input::Pause(process)));
-    assert!(!is_optional(Input::Fault(process, "exit".into())));
 }
 
 #[test]

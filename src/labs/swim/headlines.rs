@@ -1,7 +1,7 @@
 //! Chooses the lab's headlines. Their words and conditions are in `headlines.txt`.
 
 use faultline_sim::{
-    Claim, Condition, Fact, NodeId, Protocol, RequestLog, Span, Time, World, claim,
+    Claim, Condition, Fact, Input, NodeId, Protocol, RequestLog, Span, Time, World, claim,
 };
 
 use super::message::MemberStatus;
@@ -115,7 +115,8 @@ fn was_slandered(world: &World<Node>, node: NodeId) -> bool {
         && !world.roster().ids().iter().any(|it| world.is_cut(node, *it))
         && world
             .ledger()
-            .faults_from(|it| matches!(it, Input::Fault(_, own) if *own == fault)).any(|it| world.now().since(it.introduced().time) < recent)
+            .faults_from(|it| matches!(it, Input::Fault(_, own) if *own == fault))
+            .any(|it| world.now().since(it.introduced().time) < recent)
 }
 
 /// The facts that the conditions ask for, taken from the rules that the members fire and the fields that they show.

@@ -162,13 +162,6 @@ impl GoalTracker {
         tally
     }
 
-    /// Returns whether a request that is not in the window yet is unserved after a quarter of its time limit.
-    pub(crate) fn has_delayed_request(&self, now: Time) -> bool {
-        let oldest =
-            self.entries.range(self.window_tally.total as usize..).find(|it| !it.is_in_time);
-        oldest.is_some_and(|it| now.since(it.started_at).us() > self.goal.time_limit.us() / 4)
-    }
-
     /// Returns the number of whole seconds whose requests have all been evaluated.
     pub fn evaluated_seconds(&self, now: Time) -> u64 {
         (now - self.goal.time_limit).0 / 1_000_000

@@ -119,6 +119,7 @@ pub static LAB: Lab = Lab {
     labels: &[
         ("refusing", "{0} refuses all calls"),
         ("flush", "Flush {0}"),
+        ("done=flush", "{0} flushed"),
         ("surge", "Load of {0} at {1}"),
     ],
     scenarios: SCENARIOS,

@@ -83,10 +83,6 @@ pub fn claims(
         [_, ..] if requests.service().failed && is_brownout && lost > 0 => {
             claim!(threads_gone_failing, lost, features)
         }
-        // The fault that fails requests would read as the reason for a feature that another fault has turned off.
-        _ if requests.service().failed && world.ledger().faults().count() > 1 => {
-            return Vec::new();
-        }
         [_, ..] if requests.service().failed => claim!(omitted_failing, features),
         _ if !requests.serves_everybody(world.now()) || requests.damage().is_some() => {
             return Vec::new();
@@ -135,10 +131,11 @@ fn blamed_threads(world: &ToggleWorld, requests: &RequestLog) -> u64 {
     let is_aftermath = requests.service().failed
         && world.ledger().faults().any(|it| it.harms() && it.ended.is_some_and(is_recent));
     // Features that another fault has turned off return only one by one.
-    let has_other_cause = world.ledger().faults_from(|it| !it.injects(GATEWAY, "capacity")).any(|it| {
-        it.reached(FaultStage::Error).is_some()
-            && it.ended.is_some_and(|end| world.now().since(end) < Span::from_secs(10))
-    });
+    let has_other_cause =
+        world.ledger().faults_from(|it| !it.injects(GATEWAY, "capacity")).any(|it| {
+            it.reached(FaultStage::Error).is_some()
+                && it.ended.is_some_and(|end| world.now().since(end) < Span::from_secs(10))
+        });
     if is_bank_working && !is_aftermath && !has_other_cause {
         stage::pool_usage(world, GATEWAY, 0).lost
     } else {
@@ -181,18 +178,21 @@ pub fn fact(name: &str, arguments: &[Fact], world: &ToggleWorld, off_at: &[Time]
         Fact::Nodes(ALL_FEATURES.into_iter().filter(|it| test(*it)).map(Feature::service).collect())
     };
     Some(match name {
-        "optional-nodes" if !world.config().is_printed() => {
-            let is_spare =
-                |it| it != Feature::Wallet || is_bank_out(world) || !world.is_prompt(BANK);
-            services(&|it| !world.is_prompt(GATEWAY) || is_spare(it) && !shop.is_on(it))
-        }
         // The ledger's crashes, pauses and isolations of the bank, independently of `is_bank_out`.
-        "off-since-outage" => Fact::Flag(world.ledger().faults_from(|it| it.stops(BANK) || it.cuts(GATEWAY, BANK) && it.cuts(BANK, GATEWAY)).any(|fault| {
-            let period = fault.introduced().time..=fault.ended.unwrap_or(world.now());
-            let began =
-                |it: Feature| shop.is_off_for_threads(it) && period.contains(&off_at[it.index()]);
-            ALL_FEATURES.into_iter().any(began)
-        })),
+        "off-since-outage" => Fact::Flag(
+            world
+                .ledger()
+                .faults_from(|it| {
+                    it.stops(BANK) || it.cuts(GATEWAY, BANK) && it.cuts(BANK, GATEWAY)
+                })
+                .any(|fault| {
+                    let period = fault.introduced().time..=fault.ended.unwrap_or(world.now());
+                    let began = |it: Feature| {
+                        shop.is_off_for_threads(it) && period.contains(&off_at[it.index()])
+                    };
+                    ALL_FEATURES.into_iter().any(began)
+                }),
+        ),
         "off" => services(&|it| !shop.is_on(it)),
         "off-by-operator" => services(&|it| !shop.enabled_by_operator[it.index()]),
         "off-for-threads" => services(&|it| shop.is_off_for_threads(it)),
@@ -212,8 +212,7 @@ pub fn fact(name: &str, arguments: &[Fact], world: &ToggleWorld, off_at: &[Time]
         "rate-text" => stage::format_with_separators(world.config().rate).into(),
         "bare-page-capacity" => bare_page_capacity(world).into(),
         "since-threads-lost" => {
-            let loss =
-                world.ledger().faults_from(|it| it.injects(GATEWAY, "capacity")).last()?;
+            let loss = world.ledger().faults_from(|it| it.injects(GATEWAY, "capacity")).last()?;
             world.now().since(loss.introduced().time).into()
         }
         "lost-threads" => {

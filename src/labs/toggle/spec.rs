@@ -177,7 +177,7 @@ impl Spec<PathNode<Shop>> for ToggleSpec {
         let only_failed = gateway.health.is_healthy() && ALL_FEATURES.iter().any(has_failed);
         let off = |it: &Feature| if only_failed { has_failed(it) } else { off(it) };
         if ALL_FEATURES.into_iter().filter(off).count() > 1 {
-            return Some(msg!("several features are off").into());
+            return Some(msg!("the page lacks several features").into());
         }
         if ALL_FEATURES.iter().any(off) {
             let is_missing = |it: &Feature| off(it) || shop.is_on(*it) && !is_available(world, *it);

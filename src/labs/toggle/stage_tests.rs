@@ -302,13 +302,6 @@ fn error_names_a_missing_feature_that_is_still_on() {
 }
 
 #[test]
-fn wallet_is_optional_only_if_it_could_not_reach_the_bank_either() {
-    let is_optional =
-        |fault| fact_after(fault, "optional-nodes").nodes().contains(&NodeId::new('s', 4));
-    assert_eq!([Input::Pause(BANK), Input::Cut(BANK, GATEWAY)].map(is_optional), [true, false]);
-}
-
-#[test]
 fn one_cut_link_is_no_outage_of_the_bank() {
     let holds = |fault| fact_after(fault, "off-since-outage");
     assert_eq!(

@@ -246,7 +246,6 @@ pub fn fact(name: &str, world: &World<Node>, spec: &VersionsSpec) -> Option<Fact
         ))
     };
     match name {
-        "reachable-users" => Some(u64::from(can_answer(world)).into()),
         "buggy-versions" => Some(count_buggy(world).into()),
         "awaited" => versions(&|it| *it == VersionAttempt::Working),
         "lost-in-cut" => Some((spec.absences.request_loss == Some(Absence::CutOff)).into()),

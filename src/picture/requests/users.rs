@@ -1,13 +1,10 @@
 //! The crowd of users, and how it is served.
 
 use faultline_kit::path::stage::format_with_separators;
-use faultline_sim::{Condition, Protocol, RequestLog, Span, World, tr, trn};
+use faultline_sim::{Condition, Protocol, RequestLog, World, tr, trn};
 
 use super::{CLIENT, squares};
 use crate::{Paint, Rect, Sheet, Sign, Tone};
-
-/// After this time without a good answer, the earlier ones say nothing about the present.
-const SILENCE: Span = Span::from_ms(500);
 
 /// The outcomes of the users' requests in the last second.
 #[derive(Clone, Copy, Debug, PartialEq)]
@@ -17,11 +14,11 @@ pub struct Users {
     pub served: u64,
     /// Number of requests that were not.
     pub failed: u64,
-    /// Number of open requests, or 0 if none of them has waited noticeably.
+    /// Number of requests that count as waiting.
     pub waiting: u64,
-    /// Whether the counted requests are too old to describe the present. Then nobody gets a tick.
+    /// Whether nobody has been served for a second.
     pub is_stale: bool,
-    /// Whether good answers can reach the users now. Otherwise nobody gets a tick.
+    /// Whether good answers can reach the users now.
     pub get_answers: bool,
     /// The condition of their client.
     pub condition: Condition,
@@ -32,18 +29,12 @@ pub struct Users {
 impl Users {
     /// Takes the counts from the request log, so that they agree with the rest of the page.
     pub fn of<P: Protocol>(world: &World<P>, requests: &RequestLog, get_answers: bool) -> Users {
-        let (service, now) = (requests.service(), world.now());
-        let waiting = requests.crowd_waiting(now, service.failed, world.ledger().error().is_some());
-        // The log keeps its last outcomes while nothing happens.
-        let has_expired = waiting > 0 && !service.failed && requests.is_crowd_silent(now);
-        let served = if has_expired { 0 } else { service.total.saturating_sub(service.failing) };
+        let count = world.user_count(requests);
         Users {
-            served: served.into(),
-            failed: service.failing.into(),
-            waiting: waiting.into(),
-            is_stale: (served > 0 || service.failed && requests.is_crowd_silent(now))
-                && (service.failed || waiting > 0)
-                && requests.last_served_at().is_some_and(|at| now.since(at) >= SILENCE),
+            served: count.served.into(),
+            failed: count.failed.into(),
+            waiting: count.waiting.into(),
+            is_stale: count.silence.is_some(),
             get_answers,
             is_client_slow: world.condition(CLIENT) == Some(Condition::Up)
                 && !world.is_prompt(CLIENT),
@@ -67,17 +58,6 @@ impl Users {
                 trn!(waiting, "1 waits", "{count} wait", count = format_with_separators(waiting)),
                 tone,
             ),
-            Condition::Up
-                if self.is_client_slow && (total == served || served > 0 && !self.get_answers) =>
-            {
-                (tr!("Client is slow").into(), Tone::Doubt)
-            }
-            Condition::Up if served > 0 && !self.get_answers => {
-                (tr!("None served now").into(), tone)
-            }
-            Condition::Up if self.is_stale => (tr!("None served").into(), tone),
-            Condition::Up if failed == 0 && waiting > served => (tr!("Most wait").into(), tone),
-            Condition::Up if failed == 0 && waiting > 0 => (tr!("Some wait").into(), tone),
             Condition::Up => (tr!("{served} of {total} served"), tone),
         }
     }
@@ -93,7 +73,7 @@ impl Users {
             rank if rank <= share(self.failed).min(self.failed) => Some(Sign::Wrong),
             rank if rank <= share(self.failed + self.waiting) => None,
             _ if (self.failed > 0 || self.is_client_slow) && index >= self.served => None,
-            _ => (self.served > 0 && self.get_answers && !self.is_stale).then_some(Sign::Right),
+            _ => (self.served > 0).then_some(Sign::Right),
         }
     }
 

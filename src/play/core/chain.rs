@@ -1,220 +1,209 @@
-//! The five-step chain from fault to recovery, with a short caption for each step.
-
-mod amend;
-mod bearing;
-mod captions;
-mod episode;
-mod errors;
-mod lead;
-mod pending;
-mod relevance;
-mod replay;
-mod review;
-mod roles;
-mod settings;
-mod shown;
-mod solo;
-mod suspects;
-mod symptoms;
-mod times;
-mod trial;
+//! The five steps from fault to recovery. They say what was observed in the current incident, and name no cause.
 
 use faultline_kit::Lab;
-use faultline_sim::faults::{FaultRecord, FaultStage};
-use faultline_sim::{Scene, Service, Span, StepIndex, Time, language, tr};
+use faultline_kit::words::comma_list;
+use faultline_sim::faults::{FaultRecord, FaultStage, NOT_SERVED};
+use faultline_sim::{Scene, StepIndex, Time, tr, trn};
 
-use crate::headline::{SERVED, user_noun};
-use crate::labels;
-use crate::strip::strip_row;
-use captions::captions;
-use episode::is_one_off;
+use crate::faults::{Fault, Incident};
+use crate::labels::{keyword_in_words, note_with_names};
+use crate::words::{format_span, violated_invariant};
 
-pub(crate) use bearing::Bearing;
-pub(crate) use captions::is_quotable;
-pub(crate) use episode::continues;
-pub use lead::most_relevant_fault;
-pub(crate) use relevance::AFTERMATH;
-pub use review::BlameReview;
-pub use shown::{ShownFault, shown_faults};
+pub use crate::compat::{BlameReview, ChainStep, ShownFault, chain, service_status};
 
-/// One step of the chain.
-#[derive(Clone, Debug, PartialEq)]
-pub struct ChainStep {
-    /// The fault stage that this step represents.
-    pub stage: FaultStage,
-    /// The step's title, such as "Fault" or "Error".
-    pub title: &'static str,
-    /// Short caption, such as "by n2, after 163 ms". Empty if there is no fault.
-    pub detail: String,
-    /// Full description, for a tooltip.
-    pub note: String,
-    /// The index of the event at which the fault reached this stage, and the first playback position at which the stage
-    /// is shown.
-    pub reached: Option<(StepIndex, StepIndex)>,
-}
-
-/// A step of the chain, with what is needed to order it and to fit it into a line.
+/// One step of an incident's chain.
 #[derive(Clone, Debug, PartialEq)]
 #[non_exhaustive]
-pub struct TimedStep {
-    /// The step and its full caption.
-    pub step: ChainStep,
-    /// The caption for a line that has no room for the full one: "after 163 ms".
-    pub brief: String,
-    /// When the stage was reached.
+pub struct IncidentStep {
+    /// The stage that this step represents.
+    pub stage: FaultStage,
+    /// Whether the incident has reached the stage.
+    pub is_reached: bool,
+    /// When the stage was reached, if the ledger has recorded that.
     pub time: Option<Time>,
-    /// Whether the stage may have been reached, although another fault hides the evidence.
-    pub is_unclear: bool,
-    /// Whether the title alone would say too much, as "Recovered" does without "for users".
-    pub is_qualified: bool,
+    /// The caption, and shorter ones for a line that has no room for it.
+    pub captions: Vec<String>,
+    /// Each time that the stage was reached, in order.
+    pub occurrences: Vec<Occurrence>,
 }
 
-/// Returns the five steps for a fault of a scene, or an empty chain if there is no fault. The steps that were reached
-/// are in the order in which they happened. The others keep their places in [`chain`].
-pub fn chain_in_order(lab: &Lab, scene: &Scene, fault: Option<&ShownFault>) -> [TimedStep; 5] {
-    let mut steps = timed_steps(lab, Some(scene), fault);
-    let mut reached: Vec<TimedStep> =
-        steps.iter().filter(|it| it.time.is_some()).cloned().collect();
-    // An error whose time is unknown has preceded its consequences.
-    let is_first = |it: &TimedStep| match it.step.stage {
-        FaultStage::Error => it.brief.is_empty(),
-        stage => stage == FaultStage::Introduced,
-    };
-    // The ledger notices a fault's share in another failure late.
-    let error_at = steps[1].time.filter(|_| !is_first(&steps[1]));
-    let is_untimed = |fault: &&ShownFault| {
-        let first = fault.record.history.iter().find(|it| it.stage == FaultStage::Failure);
-        first.is_some_and(|it| !fault.is_timed(it))
-    };
-    let failure_at =
-        fault.filter(is_untimed).and_then(|it| it.timing.alone_at(FaultStage::Failure));
-    let detected_at = fault
-        .filter(|it| {
-            it.untimed.contains(&FaultStage::Detected) && it.relevance.has_window
-                || failure_at.is_some() && steps[3].time <= steps[2].time
-        })
-        .and_then(|it| it.timing.alone_at(FaultStage::Detected));
-    let time = |it: &TimedStep| match (it.step.stage, failure_at, detected_at) {
-        // Users were failing already, so the ledger's time is that of another fault.
-        (FaultStage::Failure, Some(alone), _)
-            if !steps[3].brief.is_empty()
-                && steps[3].time.is_some_and(|it| it < alone)
-                && fault.is_some_and(|it| {
-                    it.relevance.shares_failure || episode::began_during_failure(&it.record, scene)
-                }) =>
-        {
-            it.time.max(steps[3].time.map(|it| it + Span(1))).min(Some(alone))
-        }
-        (FaultStage::Failure, Some(alone), _) | (FaultStage::Detected, _, Some(alone)) => {
-            it.time.min(Some(alone).max(error_at))
-        }
-        _ => it.time,
-    };
-    reached.sort_by_key(|it| (!is_first(it), time(it), it.step.reached.map(|(event, _)| event)));
-    for (place, step) in steps.iter_mut().filter(|it| it.time.is_some()).zip(reached) {
-        *place = step;
-    }
-    // A failure that has not happened must not stand before its error.
-    if steps[3].step.stage == FaultStage::Error && steps[2].time.is_none() {
-        steps.swap(2, 3);
-    }
-    steps
+/// A press, a ledger entry or the start of a failure.
+#[derive(Clone, Debug, PartialEq)]
+#[non_exhaustive]
+pub struct Occurrence {
+    /// When it happened.
+    pub time: Time,
+    /// The step after which the chain shows it, if that is known.
+    pub step: Option<StepIndex>,
+    /// What happened. May be empty.
+    pub text: String,
 }
 
-/// Returns the five steps for a single record of the ledger, or an empty chain if there is none. The order is always
-/// *Fault*, *Error*, *Failure*, *Detected*, *Recovered*.
-///
-/// *Masked* replaces *Recovered* if the fault was masked, and *False alarm* replaces *Detected* after a false alarm.
-pub fn chain(lab: &Lab, fault: Option<&FaultRecord>) -> [ChainStep; 5] {
-    let shown = fault.map(|record| ShownFault {
-        label: labels::fault_label(lab, &record.what),
-        english_label: language::in_english(|| labels::fault_label(lab, &record.what)),
-        record: record.clone(),
-        is_bystander: false,
-        relevance: relevance::Relevance::default(),
-        untimed: Vec::new(),
-        doubtful: Vec::new(),
-        bearings: Vec::new(),
-        timing: times::Timing::default(),
-    });
-    timed_steps(lab, None, shown.as_ref()).map(|timed| timed.step)
+impl IncidentStep {
+    /// Returns the step's title, such as "Error".
+    pub fn title(&self) -> &'static str {
+        stage_title(self.stage)
+    }
+
+    /// Returns the longest caption, which may be empty.
+    pub fn caption(&self) -> &str {
+        self.captions.first().map_or("", String::as_str)
+    }
+
+    /// Returns a step that is reached with its first occurrence.
+    fn new(stage: FaultStage, occurrences: Vec<Occurrence>) -> IncidentStep {
+        let time = occurrences.first().map(|it| it.time);
+        IncidentStep { stage, is_reached: time.is_some(), time, captions: Vec::new(), occurrences }
+    }
 }
 
-fn timed_steps(lab: &Lab, scene: Option<&Scene>, fault: Option<&ShownFault>) -> [TimedStep; 5] {
-    let mut row = strip_row(fault.map(|fault| episode::main_episode(fault, scene)).as_ref());
-    let may_do_harm = |(scene, it): (&Scene, &ShownFault)| {
-        pending::is_harm_unknown(scene, &it.record)
-            || it.relevance.may_delay
-            || it.relevance.is_far_behind
-            || it.timing.alone_at(FaultStage::Error).is_some()
-            || it.record.present && scene.error.is_some()
-    };
-    if scene.zip(fault).is_some_and(may_do_harm) {
-        row.exit.take_if(|exit| exit.stage == FaultStage::Masked);
-    }
-    let cell = |stage| row.cells.iter().find(|cell| cell.stage == stage).expect("the row has it");
-    let or_exit = |stage, exit| {
-        let exit = row.exit.as_ref().filter(|it| it.stage == exit && cell(stage).reached.is_none());
-        exit.unwrap_or(cell(stage))
-    };
-    let cells = [
-        cell(FaultStage::Introduced),
-        cell(FaultStage::Error),
-        cell(FaultStage::Failure),
-        or_exit(FaultStage::Detected, FaultStage::FalseAlarm),
-        or_exit(FaultStage::Recovered, FaultStage::Masked),
-    ];
-    let is_masked = cells[4].stage == FaultStage::Masked;
-    cells.map(|cell| {
-        let is_doubtful = cell.reached.is_none()
-            && scene
-                .zip(fault)
-                .is_some_and(|(scene, it)| pending::is_disputed(scene, it, cell.stage));
-        let (detail, brief, is_time) = fault
-            .filter(|_| !is_doubtful)
-            .map(|it| captions(lab, scene, it, cell))
-            .unwrap_or_default();
-        let note = fault.zip(cell.reached.as_ref()).map(|(fault, entry)| match cell.stage {
-            FaultStage::Introduced => fault.label.clone(),
-            _ => labels::note_with_names(lab, &entry.note),
+/// Returns the chain of the current incident, in order of time. A step without a time follows the steps that usually
+/// precede it.
+pub fn incident_chain(lab: &Lab, scene: &Scene, faults: &[Fault]) -> [IncidentStep; 5] {
+    let chain = Chain { lab, scene, incident: Incident::latest(scene, faults) };
+    let error = chain.error();
+    let ending = chain.ending(error.is_reached);
+    let mut latest = None;
+    let mut steps =
+        [chain.fault(), error, chain.failure(), chain.detection(), ending].map(|step| {
+            latest = latest.max(step.time);
+            (step.time.or(latest), step)
         });
-        let step = ChainStep {
-            stage: cell.stage,
-            title: stage_title(cell.stage),
-            detail,
-            note: note.unwrap_or_default(),
-            reached: cell
-                .reached
-                .as_ref()
-                .map(|it| (it.step, cell.shown_at.unwrap_or(it.step) + 1)),
-        };
-        let is_unclear = is_doubtful
-            || cell.reached.is_none()
-                && step.detail.is_empty()
-                && !(is_masked && cell.stage == FaultStage::Error)
-                && scene
-                    .zip(fault)
-                    .is_some_and(|(scene, it)| pending::is_unclear(scene, it, cell.stage));
-        let is_qualified = match (cell.stage, &cell.reached) {
-            (FaultStage::Failure | FaultStage::Detected | FaultStage::Recovered, Some(_)) => {
-                !is_time
-            }
-            (FaultStage::Recovered, None) => fault.is_some_and(|it| {
-                it.record.has(FaultStage::Failure) && !it.relevance.is_harm_visible
-            }),
-            _ => false,
-        };
-        TimedStep {
-            is_qualified: is_qualified && !brief.is_empty(),
-            step,
-            brief,
-            time: cell.reached.as_ref().map(|entry| entry.time),
-            is_unclear,
-        }
-    })
+    steps.sort_by_key(|(time, _)| *time);
+    steps.map(|(_, step)| step)
 }
 
-fn stage_title(stage: FaultStage) -> &'static str {
+struct Chain<'a> {
+    lab: &'a Lab,
+    scene: &'a Scene,
+    incident: Incident<'a>,
+}
+
+impl Chain<'_> {
+    fn fault(&self) -> IncidentStep {
+        let faults = &self.incident.faults;
+        let occurrence = |it: &&Fault| Occurrence {
+            time: it.time,
+            step: it.steps.clone().next_back(),
+            text: it.label(self.lab),
+        };
+        let mut step =
+            IncidentStep::new(FaultStage::Introduced, faults.iter().map(occurrence).collect());
+        if let [only] = faults[..] {
+            step.captions.push(only.description(self.lab));
+        }
+        let changes = faults.iter().filter(|it| it.is_change()).count();
+        let count = faults.len() - changes;
+        let numbers = [
+            (count > 0).then(|| trn!(count, "{count} fault", "{count} faults")),
+            (changes > 0).then(|| trn!(changes, "{changes} change", "{changes} changes")),
+        ];
+        step.captions.push(comma_list(&Vec::from_iter(numbers.into_iter().flatten())));
+        step
+    }
+
+    fn error(&self) -> IncidentStep {
+        let mut step = self.observed(FaultStage::Error);
+        if let Some(error) = &self.scene.error
+            && !step.is_reached
+            && !self.incident.faults.is_empty()
+        {
+            (step.is_reached, step.captions) = (true, vec![self.words(error)]);
+        }
+        step
+    }
+
+    fn failure(&self) -> IncidentStep {
+        let entries = Vec::from_iter(self.incident.entries(self.scene, FaultStage::Failure));
+        let starts =
+            self.scene.failures.iter().map(|it| it.0).filter(|it| *it >= self.incident.start.0);
+        let occurrences = starts.map(|time| {
+            let step = entries.iter().find(|(_, it)| it.time == time).map(|(_, it)| it.step);
+            Occurrence { time, step, text: String::new() }
+        });
+        let mut step = IncidentStep::new(FaultStage::Failure, occurrences.collect());
+        if let Some(when) = step.time.map(|it| self.when(it)) {
+            let count = step.occurrences.len();
+            step.captions.extend(
+                (count > 1).then(|| trn!(count, "{when}, {count} time", "{when}, {count} times")),
+            );
+            step.captions.push(when);
+        }
+        step
+    }
+
+    fn detection(&self) -> IncidentStep {
+        let [detected, alarm] =
+            [FaultStage::Detected, FaultStage::FalseAlarm].map(|it| self.observed(it));
+        if alarm.is_reached && !detected.is_reached { alarm } else { detected }
+    }
+
+    fn ending(&self, has_error: bool) -> IncidentStep {
+        let is_well =
+            !self.scene.service.failed && !self.scene.faults.iter().any(FaultRecord::harms);
+        let is_harmless = |it: &FaultRecord| {
+            (it.introduced().time, it.introduced().step) < self.incident.start
+                || it.has(FaultStage::Masked)
+                || it.stage() == FaultStage::Latent
+        };
+        let is_masked = !has_error && self.incident.records(self.scene).all(is_harmless);
+        let step =
+            self.observed(if is_masked { FaultStage::Masked } else { FaultStage::Recovered });
+        let Some(time) = step.occurrences.last().map(|it| it.time).filter(|_| is_well) else {
+            return IncidentStep::new(FaultStage::Recovered, Vec::new());
+        };
+        let when = self.when(time);
+        let captions = match self.scene.error {
+            Some(_) => vec![tr!("for users, {when}"), tr!("for users").into()],
+            None => vec![when],
+        };
+        IncidentStep { time: Some(time), captions, ..step }
+    }
+
+    /// Returns the step for the ledger's entries of a stage. Its captions are the first entry's words and its time.
+    fn observed(&self, stage: FaultStage) -> IncidentStep {
+        let mut entries = Vec::from_iter(self.incident.entries(self.scene, stage));
+        entries.sort_by_key(|(_, it)| (it.time, it.step, it.note == NOT_SERVED, &it.note));
+        entries.dedup_by_key(|(_, it)| (it.time, it.step));
+        let occurrences = entries.iter().map(|(record, it)| Occurrence {
+            time: it.time,
+            step: Some(it.step.max(record.known)),
+            text: self.words(&it.note),
+        });
+        let mut step = IncidentStep::new(stage, occurrences.collect());
+        if let Some(first) = step.occurrences.first() {
+            step.captions = vec![first.text.clone(), self.when(first.time)];
+            step.captions.retain(|it| !it.is_empty());
+        }
+        step
+    }
+
+    fn words(&self, note: &str) -> String {
+        match violated_invariant(self.scene, note).map(keyword_in_words) {
+            Some(invariant) => tr!("“{invariant}” was violated"),
+            None if note == NOT_SERVED => String::new(),
+            None => note_with_names(self.lab, note),
+        }
+    }
+
+    /// Gives a time from the incident's only press, or else on the clock.
+    fn when(&self, time: Time) -> String {
+        let mut pressed = self
+            .incident
+            .faults
+            .iter()
+            .filter(|it| it.number.is_some() && it.start() >= self.incident.start);
+        match (pressed.next(), pressed.next()) {
+            (Some(only), None) if only.time == time => tr!("at once").into(),
+            (Some(only), None) if only.time < time => {
+                tr!("after {delay}", delay = format_span(time.since(only.time)))
+            }
+            _ => tr!("at {time}", time = format_span(time.since(Time::ZERO))),
+        }
+    }
+}
+
+pub(crate) fn stage_title(stage: FaultStage) -> &'static str {
     match stage {
         FaultStage::Introduced | FaultStage::Activated | FaultStage::Latent => tr!("Fault"),
         FaultStage::Error => tr!("Error"),
@@ -223,18 +212,5 @@ fn stage_title(stage: FaultStage) -> &'static str {
         FaultStage::FalseAlarm => tr!("False alarm"),
         FaultStage::Recovered => tr!("Recovered"),
         FaultStage::Masked => tr!("Masked"),
-    }
-}
-
-/// Summarizes the service that users receive: "0 of 2 clients served". Prefer
-/// [`ServedCount`](crate::headline::ServedCount), which also counts the users who are waiting.
-pub fn service_status(service: &Service) -> String {
-    match service.total {
-        0 if service.failed => tr!("Not served").into(),
-        0 => tr!("No requests").into(),
-        1 if language::current().is_none() => {
-            format!("{} of 1 {} served", 1 - service.failing, user_noun(service).plural)
-        }
-        total => user_noun(service).count(SERVED, [total - service.failing, 0, total]),
     }
 }

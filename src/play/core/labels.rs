@@ -247,11 +247,21 @@ const COMMON_LABELS: &[(&str, &str)] = &[
     ("metric=latency p99", msg!("p99 of served requests")),
     ("mend", msg!("Repair {0}")),
     ("slow", msg!("Slow {0} by {1}")),
+    ("done=slow", msg!("{0} slowed by {1}")),
+    ("done=clock-back", msg!("clock of {0} set back")),
     ("failing", msg!("{0} fails {1} of calls")),
     ("capacity", msg!("{0} at {1} capacity")),
     ("batch", msg!("{1} requests at once")),
     ("clock-back", msg!("Set the clock of {0} back")),
 ];
+
+/// Describes a lab-specific fault that has been injected. If its label is a command, the lab has a second one for this.
+pub(crate) fn lab_fault_description(lab: &Lab, node: NodeId, words: &str) -> String {
+    let done = format!("done={words}");
+    let is_known =
+        lab.labels.iter().chain(COMMON_LABELS).any(|(key, _)| done.split(' ').next() == Some(key));
+    lab_action_label(lab, &node.to_string(), if is_known { &done } else { words })
+}
 
 /// Returns the label of a lab-specific command or fault. `words` are its keyword and its arguments.
 fn lab_action_label(lab: &Lab, node: &str, words: &str) -> String {

@@ -42,13 +42,17 @@
 pub mod announce;
 pub mod batch;
 pub mod bench;
+#[doc(hidden)]
+pub mod causes;
 pub mod chain;
 #[cfg(test)]
 mod chip_tests;
 pub mod compare;
+mod compat;
 pub mod embed;
 pub mod export;
-mod fault_action;
+#[doc(hidden)]
+pub mod faults;
 mod finder;
 pub mod glossary;
 pub mod headline;

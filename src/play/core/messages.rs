@@ -61,7 +61,7 @@ pub fn of_rules(lab: &Lab) -> Vec<Message> {
     list.finish()
 }
 
-/// Returns the texts that belong to no lab: the general headlines, the served counts, the timers and the glossary.
+/// Returns the texts that belong to no lab: the general headlines, the nouns for users, the timers and the glossary.
 pub fn shared() -> Vec<Message> {
     let (about_users, others): (Vec<_>, Vec<_>) =
         headlines(GENERAL_HEADLINES).into_iter().partition(|it| it.english.contains("{audience}"));
@@ -106,6 +106,9 @@ impl List {
             let note = match key.split_once('=') {
                 Some(("node", _)) => {
                     "name of a node, as `Label | form within a sentence`; {0} is its number".into()
+                }
+                Some(("done", _)) => {
+                    "description of a fault; {0} is the node, and {1} and {2} are values".into()
                 }
                 Some(("metric", _)) => "name of a metric".into(),
                 Some((setting, _)) => format!("choice of the setting {setting}"),

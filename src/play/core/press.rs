@@ -5,7 +5,7 @@
 //! lab suggested just before, or if they change several links in the same way.
 
 use faultline_kit::{Lab, Run};
-use faultline_sim::language::{self, translate};
+use faultline_sim::language::translate;
 use faultline_sim::stage::SuggestedAction;
 use faultline_sim::{Condition, Input, NodeId, StepIndex};
 
@@ -25,19 +25,13 @@ pub struct Press {
     pub inputs: Vec<Recorded>,
     /// The text of the lab's button, if the inputs equal a suggested action.
     pub button: Option<String>,
-    /// The button's label in English, if the press was made in another language.
-    english_button: Option<String>,
 }
 
 impl Press {
     /// Returns the button's text, or else a description of the inputs: "Cut 3 links".
     pub fn label(&self, lab: &Lab) -> String {
         let inputs: Vec<&Input> = self.inputs.iter().map(|recorded| &recorded.input).collect();
-        let english = self.english_button.as_ref().filter(|_| language::current().is_none());
-        english
-            .or(self.button.as_ref())
-            .cloned()
-            .unwrap_or_else(|| labels::inputs_label(lab, &inputs))
+        self.button.clone().unwrap_or_else(|| labels::inputs_label(lab, &inputs))
     }
 
     /// Returns whether this step applied one of the inputs.
@@ -92,12 +86,9 @@ impl Presses {
                         matches.chain(story_press).max_by_key(|(count, _)| *count)?;
                     Some((count, label.map(|it| session.lab().with_node_names(&it))))
                 };
-                let english_button = language::current()
-                    .and_then(|_| language::in_english(suggested))
-                    .and_then(|it| it.1);
                 let (count, button) = suggested().unwrap_or_else(|| (count_alike(instant), None));
                 let inputs = instant[..count].iter().copied().cloned().collect();
-                presses.push(Press { inputs, button, english_button });
+                presses.push(Press { inputs, button });
                 instant = &instant[count..];
             }
         }

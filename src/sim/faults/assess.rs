@@ -238,7 +238,8 @@ impl Ledger {
             Vec::new()
         };
         // Lost data explains new damage better than a node that is merely down.
-        let is_wipe = |it: &usize| matches!(self.input(self.faults[*it].id), Some(crate::Input::Wipe(_)));
+        let is_wipe =
+            |it: &usize| matches!(self.input(self.faults[*it].id), Some(crate::Input::Wipe(_)));
         if requests.is_damaged_now() && blamed.iter().any(is_wipe) {
             blamed.retain(is_wipe);
         }

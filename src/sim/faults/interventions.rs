@@ -128,8 +128,7 @@ impl Ledger {
     }
 
     pub(super) fn introduce_intervention(&mut self, intervention: usize, at: RunPoint) -> usize {
-        let Intervention { input, at: made, param, .. } =
-            self.interventions[intervention].clone();
+        let Intervention { input, at: made, param, .. } = self.interventions[intervention].clone();
         let index = self.introduce_backdated(input.to_string(), made, at);
         let id = self.faults[index].id;
         self.set_input(id, input);

@@ -412,8 +412,8 @@ impl Ledger {
     fn harmful_fault_noticed_by(&self, node: NodeId) -> Option<usize> {
         let is_known = |fault: &FaultRecord| {
             // A flushed cache lives on only in its symptoms, whichever node notices them.
-            let is_one_off =
-                matches!(self.input(fault.id), Some(Input::Fault(..))) && fault.ended == Some(fault.introduced().time);
+            let is_one_off = matches!(self.input(fault.id), Some(Input::Fault(..)))
+                && fault.ended == Some(fault.introduced().time);
             fault.harms()
                 && fault.has_reached_since_recovery(FaultStage::Detected)
                 && (is_one_off

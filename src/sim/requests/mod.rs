@@ -6,6 +6,7 @@
 //! counts as a failure.
 
 mod backlog;
+mod count;
 mod obstacles;
 mod outcome;
 #[cfg(test)]
@@ -13,6 +14,7 @@ mod tests;
 mod verdict;
 mod window;
 
+pub use count::{UserCount, UserState};
 pub use outcome::{INTERVALS_MAX, Outcome, OutcomeCounts, RequestHistory};
 
 use std::collections::VecDeque;

@@ -128,7 +128,7 @@ impl Default for RequestHistory {
             intervals,
             drawing: None,
             waiting: None,
-fault_inputs: Default::default(),
+            fault_inputs: Default::default(),
         }
     }
 }

@@ -14,7 +14,7 @@ const RARE_OUTCOMES_MAX: usize = 4;
 impl ClientStatus {
     /// Returns whether the client is currently failing. A late answer counts as harm, but the client is no longer
     /// waiting after it, and so is not failing.
-    fn is_failing(&self) -> bool {
+    pub(super) fn is_failing(&self) -> bool {
         self.last_outcome.is_some_and(|last| last.is_harmful() && last != Outcome::Late)
     }
 }

@@ -89,7 +89,7 @@ impl Core {
         if is_harmful {
             let moment = self.last_step_position();
             let id = self.ledger.introduce_fault(input.to_string(), moment);
-self.ledger.set_input(id, input.clone());
+            self.ledger.set_input(id, input.clone());
             let kind = self.fault_kind(nodes, input, slot);
             self.ledger.set_kind(id, kind, self.now);
             match input {

@@ -416,6 +416,16 @@ impl<P: Protocol> World<P> {
         self.core.ledger.assess_between_steps(findings, time, self.core.next_step);
     }
 
+    /// Counts the users as the page does.
+    pub fn user_count(&self, requests: &RequestLog) -> crate::UserCount {
+        requests.count(self.now(), &self.core.stopped_clients(&self.nodes))
+    }
+
+    /// Returns the state in which [`user_count`](World::user_count) counts each client or item.
+    pub fn user_states(&self, requests: &RequestLog) -> Vec<crate::UserState> {
+        requests.states(self.now(), &self.core.stopped_clients(&self.nodes))
+    }
+
     /// Returns the visible state of the world, without the parts that only the lab's spec can supply.
     pub fn scene(&self, violations: &[Violation], service: Service) -> Scene {
         let mut scene = self.outline(violations, service);

@@ -20,7 +20,7 @@ impl Core {
         let shown = |slot| Some(self.scene_node(nodes, slot, nodes.view(slot)?));
         let mut requests = crate::requests::RequestHistory::default();
         requests.waiting = self.waiting(nodes);
-requests.fault_inputs = self.ledger.inputs.clone();
+        requests.fault_inputs = self.ledger.inputs.clone();
         Scene {
             time: self.now,
             next_step: self.next_step,
@@ -40,6 +40,17 @@ requests.fault_inputs = self.ledger.inputs.clone();
             panels: Vec::new(),
             stage: Stage::default(),
         }
+    }
+
+    /// Returns whether each node that sends the users' requests is down or paused.
+    pub fn stopped_clients(&self, nodes: &dyn Nodes) -> Vec<bool> {
+        let clients =
+            self.slots.iter().enumerate().filter(|(index, slot)| match slot.id.letter() {
+                _ if slot.id.is_named() => false,
+                'w' => super::suspicion::is_client(nodes, *index),
+                letter => letter == 'c',
+            });
+        clients.map(|(_, slot)| slot.condition != crate::Condition::Up).collect()
     }
 
     /// Returns every message in flight, in the order in which they were sent.

@@ -181,7 +181,7 @@ fn one_line(script: &Script) -> String {
 
 /// Returns what is wrong with the form of a headline, if anything.
 fn form_problem(headline: &CheckedHeadline) -> Option<String> {
-    let text = &headline.sentence.text;
+    let text = headline.claim();
     let lowercase = text.to_lowercase();
     let has_debris =
         ["  ", "..", " .", "`", "{", "the the ", "flag("].iter().any(|it| lowercase.contains(it));
@@ -189,12 +189,7 @@ fn form_problem(headline: &CheckedHeadline) -> Option<String> {
         () if !text.trim_end_matches('"').ends_with(['.', '!', '?']) => "does not end a sentence",
         () if has_debris => "is malformed",
         () if headline.sentence.emphasis.is_empty() => "emphasizes nothing",
-        () if headline.added.is_empty()
-            && headline.id != "violation"
-            && text.chars().count() > LENGTH_MAX =>
-        {
-            "is too long"
-        }
+        () if headline.id != "violation" && text.chars().count() > LENGTH_MAX => "is too long",
         () => return None,
     };
     Some(format!("“{text}” {problem}"))

@@ -138,7 +138,7 @@ pub struct Case {
     pub expected: Expected,
 }
 
-/// The ids of a headline's claims, such as `none_served + crashed`. Alternatives are separated by `|`.
+/// The ids of a headline's claims, such as `crashed + none_served`. Alternatives are separated by `|`.
 pub struct Expected(String);
 
 impl Expected {

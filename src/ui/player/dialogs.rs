@@ -20,7 +20,7 @@ use crate::share::{SHARE, ShareData};
 use crate::stage::Legend;
 use crate::state::{Dialog, SPEEDS, Tab};
 use crate::widgets::{
-    ChipForm, CommandDialog, CompareDialog, FaultList, Help, MoreActions, SetupDialog, TableDialog,
+    ChipForm, CommandDialog, CompareDialog, Help, MoreActions, SetupDialog, TableDialog,
     render_stage_definitions,
 };
 
@@ -53,7 +53,7 @@ impl Player {
             Dialog::Seeds => tr!("Many seeds"),
             Dialog::FaultSearch => tr!("Break it for me"),
             Dialog::OrderSearch => tr!("Try every order"),
-            Dialog::Faults => tr!("Faults of this run"),
+            Dialog::Causes(_) => tr!("What caused this?"),
             Dialog::Legend => tr!("What the symbols mean"),
             Dialog::MoreActions if alone => tr!("More actions"),
             Dialog::MoreActions => tr!("More actions, in all runs"),
@@ -123,8 +123,10 @@ impl Player {
                     { render_stage_definitions() }
                 </>
             },
-            Dialog::Faults => {
-                html! { <FaultList {lab} faults={self.views[side].panel_data.faults.clone()} {dispatch} /> }
+            Dialog::Causes(question) => {
+                let may_open = self.runs.has_single_side()
+                    && self.host.as_ref().is_none_or(|host| host.0.offers_setup());
+                crate::causes::render(session, question, may_open.then_some(dispatch))
             }
             Dialog::MoreActions => {
                 html! { <MoreActions allowed={self.allowed_actions()} {scene} selection={self.selection_state.selection} {lab} {dispatch} /> }

@@ -194,7 +194,6 @@ impl Player {
     /// Resets view state after an edit: clears the highlight and the causal chain, and makes the timeline follow the
     /// newest fault.
     pub fn reset_view_after_edit(&mut self) {
-        self.selection_state.selected_fault = None;
         self.selection_state.hovered_step = None;
         self.panels.explained_step = None;
         for view in &mut self.views {

@@ -30,6 +30,12 @@ impl Player {
                 session.seek_far(position);
                 self.announce_current_events();
             }
+            StartPosition::PausedAtMoment(moment) => {
+                session.seek_far(moment.0);
+                session.seek_time(moment.1);
+                session.back_to(moment);
+                self.announce_current_events();
+            }
             StartPosition::PlayingFrom(time) => {
                 session.seek_time(time);
                 self.toggle_play();

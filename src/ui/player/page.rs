@@ -19,7 +19,7 @@ use crate::pictures::CustomStage;
 use crate::shared::Shared;
 use crate::stage::RingStage;
 use crate::state::{Layout, Msg, PanelMsg, SPEEDS, Selection};
-use crate::widgets::{Toasts, render_prose};
+use crate::widgets::{Toasts, render_count, render_prose};
 use crate::{browser, highlight, program};
 
 use super::Player;
@@ -117,8 +117,7 @@ impl Player {
 
     fn render_headline(&self) -> Html {
         let view = &self.views[0];
-        let (text, mut phrase) =
-            (&view.headline.sentence.text, view.headline.sentence.emphasis.clone());
+        let (text, mut phrase) = (view.headline.claim(), view.headline.sentence.emphasis.clone());
         phrase.end += text[phrase.end..]
             .chars()
             .next()
@@ -130,21 +129,19 @@ impl Player {
         };
         let tone = match view.headline.priority {
             Priority::Point if !view.scene.service.failed && is_good_news() => "is-good",
+            priority if priority < Priority::Point && view.scene.service.failed => "is-fault",
             Priority::Calm => "is-work",
-            Priority::Failing if view.scene.service.failed => "is-fault",
             Priority::Notable | Priority::Wrong | Priority::Failing | Priority::Point => "is-doubt",
         };
         html! {
             <div class="headline">
-                <p class="say" title={text.clone()}>
+                <p class="say" title={text.to_string()}>
                     { render_unbroken(&text[..phrase.start]) }
                     <span class={tone}>{ render_unbroken(&text[phrase.clone()]) }</span>
                     { render_unbroken(&text[phrase.end..]) }
                 </p>
+                { render_count(&view.count, &view.scene.service) }
                 { self.render_nodes_button() }
-                if !view.headline.other_faults.is_empty() {
-                    <p class="other-faults">{ &view.headline.other_faults }</p>
-                }
             </div>
         }
     }

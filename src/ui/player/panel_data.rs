@@ -3,8 +3,7 @@
 use std::collections::BTreeMap;
 
 use faultline_draw::sequence::{Sequence, SequenceOptions};
-use faultline_play::chain::{BlameReview, ShownFault};
-use faultline_play::headline::ServedCount;
+use faultline_play::faults::Fault;
 use faultline_play::press::Presses;
 use faultline_play::words::summary_with_count;
 use faultline_play::{Chip, Finder, LogFilter, RunId, RunTab, Samples, Session, WhyLink, labels};
@@ -53,8 +52,7 @@ pub struct PanelData {
     /// The run's inputs, grouped by the press of a button that applied them.
     pub presses: Shared<Presses>,
     /// The faults of the current frame, one for each press.
-    pub faults: Shared<Vec<ShownFault>>,
-    blame_review: BlameReview,
+    pub faults: Shared<Vec<Fault>>,
     /// The session's saved runs.
     pub runs: Shared<Vec<RunTab>>,
 }
@@ -98,7 +96,6 @@ impl PanelData {
             markers: Shared::new(Vec::new()),
             presses: Shared::new(Presses::default()),
             faults: Shared::new(Vec::new()),
-            blame_review: BlameReview::default(),
             runs: Shared::new(Vec::new()),
         }
     }
@@ -115,7 +112,7 @@ impl PanelData {
     /// Updates the data for the bars and the overview. `scene` is the current scene.
     pub fn update(&mut self, session: &mut Session, scene: &Shared<Scene>) {
         self.scene = scene.clone();
-        let summary = summary_with_count(scene, &ServedCount::new(session.run(), scene));
+        let summary = summary_with_count(scene, &session.run().user_count());
         self.summary.update(session.lab().with_node_names(&summary));
         self.metrics.update(labels::metrics(session.lab(), &scene.metrics));
         self.metric_series.update(self.metric_samples.panels(&self.metrics));
@@ -128,7 +125,7 @@ impl PanelData {
         if let Some(presses) = self.presses.updated(session) {
             self.presses = Shared::new(presses);
         }
-        self.faults.update(self.blame_review.faults(session, scene, &self.presses));
+        self.faults.update(Fault::all(session.setup(), scene, &self.presses));
     }
 
     /// Updates the data for the open panel and the tables dialog.

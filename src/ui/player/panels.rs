@@ -89,8 +89,8 @@ impl Player {
                 self.go_to_step(side, step + 1);
             }
             PanelMsg::SetDialog(Some(dialog)) => {
-                // Share the run whose panel sent the message.
-                if dialog == Dialog::Share {
+                // These are about the run whose panel sent the message.
+                if matches!(dialog, Dialog::Share | Dialog::Causes(_)) {
                     self.selection_state.selected_run = side;
                 }
                 self.open_dialog(dialog);

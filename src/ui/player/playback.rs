@@ -205,8 +205,7 @@ impl Player {
         }
         let (session, tempo) = (self.runs.session(0), SPEEDS[self.playback.speed]);
         if browser::prefers_reduced_motion() && session.skip_to_result(tempo) {
-            let headline =
-                CheckedHeadline::reviewed(session, &session.scene(), &mut Default::default());
+            let headline = CheckedHeadline::of(session.lab(), session.run(), &session.scene());
             self.notifier.announce(&headline.sentence.text);
         } else if !self.playback.is_playing() {
             self.toggle_play();

@@ -29,8 +29,6 @@ pub struct SelectionState {
     pub hovered_run: usize,
     /// The diagram's keyboard cursor, preceded by the index of the run that it is in.
     pub cursor: Option<(usize, Cursor)>,
-    /// Index of the fault that the timeline's fault chain shows. `None` means the newest fault.
-    pub selected_fault: Option<usize>,
 }
 
 impl SelectionState {
@@ -74,7 +72,6 @@ impl Player {
                 let sent = sent.and_then(|arrow| arrow.sent_in);
                 return self.set_hovered_step(side, sent);
             }
-            SelectionMsg::SelectFault(fault) => self.selection_state.selected_fault = fault,
         }
         Redraw::All
     }
@@ -155,7 +152,7 @@ impl Player {
         self.notifier.announce_in_full(join_sentences(&[
             run,
             selected,
-            lab.with_node_names(&summary_with_count(scene, &self.views[side].served)),
+            lab.with_node_names(&summary_with_count(scene, &self.views[side].count)),
         ]));
     }
 

@@ -16,18 +16,13 @@ impl Player {
     pub fn render_timeline(&self) -> Html {
         let runs = || self.runs.sides().iter().zip(&self.views).enumerate();
         let chains = runs().map(|(side, (run, view))| {
-            let chosen = self
-                .selection_state
-                .selected_fault
-                .filter(|_| side == self.selection_state.selected_run);
             let (lab, scene) = (run.session().lab(), &view.scene);
             let props = ChainProps::new(
                 &run.name,
                 lab,
                 scene,
                 &view.panel_data.faults,
-                &view.served,
-                chosen,
+                &view.count,
                 self.dispatch(side),
             );
             html! { <Chain ..props /> }
@@ -102,6 +97,7 @@ impl Player {
             scene: self.views[0].panel_data.scene.clone(),
             chips: self.views[0].panel_data.markers.clone(),
             presses: self.views[0].panel_data.presses.clone(),
+            faults: self.views[0].panel_data.faults.clone(),
             upcoming: upcoming.collect(),
             focused_index: self.editing.focused_marker,
             is_focus_chosen: self.editing.is_marker_chosen,

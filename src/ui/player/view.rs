@@ -10,7 +10,7 @@ use faultline_draw::stage::{ClickAction, Picture, fit_to_area_with_names};
 use faultline_draw::{Diagram, DiagramReader, Flow, Ring, streams};
 use faultline_kit::Lab;
 use faultline_play::Session;
-use faultline_play::headline::{CheckedHeadline, HeadlinePacer, ServedCount, leader};
+use faultline_play::headline::{CheckedHeadline, HeadlinePacer, leader};
 use faultline_sim::{Cause, Input, NodeId, Scene, Span, Step, StepIndex, Time, tr};
 
 use crate::browser::{self, SizeObserver};
@@ -42,7 +42,7 @@ pub struct RunView {
     /// The sentence above the stage.
     pub headline: Shared<CheckedHeadline>,
     headline_pacer: HeadlinePacer,
-    pub served: ServedCount,
+    pub count: faultline_sim::UserCount,
     /// The steps whose traces are still visible.
     pub traced_steps: Shared<Vec<Rc<Step>>>,
     /// Aggregated traffic per link, if it is shown instead of individual messages.
@@ -93,7 +93,7 @@ impl RunView {
             ring: Shared::new(Ring::new(&scene.nodes, stage_size.0, stage_size.1, unit)),
             panel_data: PanelData::new(&scene),
             picture: None,
-            served: ServedCount::new(session.run(), &scene),
+            count: session.run().user_count(),
             headline: Shared::new(CheckedHeadline::of(session.lab(), session.run(), &scene)),
             scene,
             traced_steps: Shared::new(Vec::new()),
@@ -124,7 +124,7 @@ impl RunView {
         }
         self.scene.update(scene);
         // The fault chain and the served count follow every frame, so that they never contradict the stage.
-        self.served = ServedCount::new(session.run(), &self.scene);
+        self.count = session.run().user_count();
         self.panel_data.update_faults(session, &self.scene);
         self.update_ring(options.shows_protocol_names);
         match options.hides_answer {
@@ -163,8 +163,7 @@ impl RunView {
         if !is_playing {
             self.headline_pacer.reset();
         }
-        let (lab, run, faults) = (session.lab(), session.run(), &self.panel_data.faults);
-        let candidates = CheckedHeadline::candidates_with(lab, run, &self.scene, faults);
+        let candidates = CheckedHeadline::candidates(session.lab(), session.run(), &self.scene);
         self.headline.update(self.headline_pacer.choose(&candidates, browser::now_ms()).clone());
     }
 

@@ -70,8 +70,6 @@ pub enum SelectionMsg {
     HoverStep(Option<StepIndex>),
     /// Highlights the step that sent a hovered message.
     HoverMessage(MsgId),
-    /// Selects a fault by index. The timeline's fault chain shows the stages of that fault.
-    SelectFault(Option<usize>),
 }
 
 /// Changes to the runs.
@@ -137,6 +135,8 @@ pub struct Finding {
 pub enum StartPosition {
     /// Paused at this position: step `n` has just happened at position `n + 1`.
     PausedAt(StepIndex),
+    /// Paused at this position, with the clock at a time before the next step.
+    PausedAtMoment((StepIndex, Time)),
     /// Playing from this time.
     PlayingFrom(Time),
 }

@@ -104,7 +104,7 @@ pub enum Dialog {
     Setup,
     Table,
     SendCommand(NodeId),
-    Faults,
+    Causes(faultline_play::causes::Question),
     /// The legend for the stage and the fault chain.
     Legend,
     /// Further actions on the selected node, link or message.

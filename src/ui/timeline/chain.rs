@@ -1,4 +1,4 @@
-//! One run's fault chain: the stages that a fault has reached, and the state of the service.
+//! One run's fault chain: the stages that its current incident has reached.
 
 use web_sys::Element;
 use yew::prelude::{
@@ -7,83 +7,77 @@ use yew::prelude::{
 };
 
 use faultline_draw::chain::{FONT_SIZE, fit_captions};
+use faultline_draw::stage::text_metrics;
 use faultline_kit::Lab;
-use faultline_play::chain::{ShownFault, TimedStep, chain_in_order, most_relevant_fault};
-use faultline_play::headline::ServedCount;
+use faultline_play::causes::Question;
+use faultline_play::chain::{IncidentStep, Occurrence, incident_chain};
+use faultline_play::faults::Fault;
 use faultline_play::labels::note_with_names;
-use faultline_play::narrate::capitalized;
-use faultline_play::strip::{concern, stage_meaning};
+use faultline_play::strip::stage_meaning;
 use faultline_play::words::format_clock;
 use faultline_sim::faults::FaultStage;
 use faultline_sim::language::translate;
-use faultline_sim::{Scene, tr};
+use faultline_sim::{Scene, UserCount, tr};
 
 use crate::browser::{self, SizeObserver};
 use crate::state::{Dialog, Msg, PanelMsg, PlaybackMsg, with_run_name};
 use crate::widgets::menu::MenuItem;
-use crate::widgets::{Icon, Menu};
+use crate::widgets::{Icon, Menu, render_count};
+
+/// The width of the button "What caused this?" without its text, in pixels.
+const BUTTON_PADDING: f64 = 26.0;
 
 /// Properties of [`Chain`].
 #[derive(PartialEq, Properties)]
 pub struct ChainProps {
     /// The name of the run, if there are several runs.
     run_name: AttrValue,
-    steps: [TimedStep; 5],
-    /// The 1-based number of the fault shown, and the total number of faults.
-    fault: (usize, usize),
-    served: ServedCount,
-    is_failing: bool,
-    /// The reason why the system is not healthy, if any.
-    concern: Option<String>,
+    steps: [IncidentStep; 5],
+    /// The count of a compared run, which has no headline.
+    count: Option<Html>,
     damage: Option<String>,
-    /// Whether the fault that is shown has no failure, whereas another one has.
-    is_damage_foreign: bool,
     dispatch: Callback<Msg>,
 }
 
 impl ChainProps {
-    /// Returns the chain of the chosen fault, or else of the most relevant one.
     pub fn new(
         run_name: &str,
         lab: &Lab,
         scene: &Scene,
-        faults: &[ShownFault],
-        served: &ServedCount,
-        chosen: Option<usize>,
+        faults: &[Fault],
+        count: &UserCount,
         dispatch: Callback<Msg>,
     ) -> ChainProps {
-        let chosen = chosen.filter(|&index| index < faults.len());
-        let index = chosen.or_else(|| most_relevant_fault(faults)).unwrap_or_default();
-        let has_failed = |it: &ShownFault| it.record.has(FaultStage::Failure);
         ChainProps {
-            is_damage_foreign: faults.iter().any(has_failed) && !has_failed(&faults[index]),
             run_name: run_name.to_string().into(),
-            steps: chain_in_order(lab, scene, faults.get(index)),
-            fault: (index + 1, faults.len()),
-            served: served.clone(),
-            is_failing: scene.service.failed,
-            concern: concern(scene).map(|concern| note_with_names(lab, &concern)),
+            steps: incident_chain(lab, scene, faults),
+            count: (!run_name.is_empty()).then(|| render_count(count, &scene.service)),
             damage: scene.damage.as_ref().map(|damage| note_with_names(lab, damage)),
             dispatch,
         }
     }
 
-    fn status_tone(&self) -> &'static str {
-        let ServedCount { served, total, predates_fault, .. } = self.served;
-        match () {
-            () if self.is_failing => "is-fault",
-            () if served < total || total == 0 || predates_fault => "is-doubt",
-            () => "is-good",
-        }
+    fn ask(&self, question: Question) -> Callback<MouseEvent> {
+        self.dispatch
+            .reform(move |_| Msg::Panel(PanelMsg::SetDialog(Some(Dialog::Causes(question)))))
     }
 
-    fn render_step(
+    fn render_occurrence(
         &self,
-        TimedStep { step, time, is_unclear, .. }: &TimedStep,
-        caption: &str,
+        stage: FaultStage,
+        &Occurrence { time, step, ref text, .. }: &Occurrence,
     ) -> Html {
+        let seek = self.dispatch.reform(move |_: MouseEvent| {
+            Msg::Playback(step.map_or(PlaybackMsg::ToTime(time), |it| PlaybackMsg::ToStep(it + 1)))
+        });
+        let event = if text.is_empty() { translate(stage.word()) } else { text };
+        MenuItem::new(Icon::Arrow, tr!("At {time}: {event}", time = format_clock(time)))
+            .into_button(seek)
+    }
+
+    fn render_step(&self, step: &IncidentStep, caption: &str) -> Html {
         let tone = match step.stage {
-            _ if step.reached.is_none() => "pending",
+            _ if !step.is_reached => "pending",
             FaultStage::Introduced
             | FaultStage::Activated
             | FaultStage::Latent
@@ -92,53 +86,44 @@ impl ChainProps {
             FaultStage::Detected | FaultStage::FalseAlarm => "is-seen",
             FaultStage::Recovered | FaultStage::Masked => "is-good",
         };
-        let icon = if *is_unclear { Icon::Question } else { Icon::for_fault_stage(step.stage) };
+        let icon = Icon::for_fault_stage(step.stage);
         let content = html! {
             <>
                 <span class={classes!("sign", tone)}>{ icon.html() }</span>
-                <b>{ step.title }</b>{ " " }<small>{ caption.to_string() }</small>
+                <b>{ step.title() }</b>{ " " }<small>{ caption.to_string() }</small>
             </>
         };
         let (stage, meaning) = (step.stage.word().replace(' ', "-"), stage_meaning(step.stage));
-        let Some(((event, position), time)) = step.reached.zip(*time) else {
-            let (meaning, state) = match is_unclear {
-                true => (
-                    tr!(
-                        "With several faults, the run does not show whether this fault has reached this stage."
-                    ),
-                    tr!("unclear"),
-                ),
-                false => (meaning, tr!("not reached")),
-            };
-            return html! { <li key={step.title} data-stage-name={stage}><span title={meaning}>{ content }<span class="unseen">{ ": " }{ state }</span></span></li> };
-        };
-        let seek =
-            self.dispatch.reform(move |_: MouseEvent| Msg::Playback(PlaybackMsg::ToStep(position)));
+        if !step.is_reached {
+            return html! { <li key={step.title()} data-stage-name={stage}><span title={meaning}>{ content }<span class="unseen">{ ": " }{ tr!("not reached") }</span></span></li> };
+        }
         // Voice control needs the visible words in the name, also when the caption is shortened.
-        let spoken = if caption.is_empty() { step.detail.as_str() } else { caption };
-        let name = with_run_name(&self.run_name, &format!("{} {spoken}", step.title));
-        let is_quoted = step.stage == FaultStage::Introduced || step.detail == step.note;
+        let spoken = if caption.is_empty() { step.caption() } else { caption };
+        let name = with_run_name(&self.run_name, &format!("{} {spoken}", step.title()));
+        let event = step
+            .occurrences
+            .iter()
+            .find(|it| Some(it.time) == step.time && self.run_name.is_empty());
+        let ask = (step.stage == FaultStage::Failure).then(|| self.ask(Question::Failure));
         html! {
-            <li key={step.title} class="reached" data-stage-name={stage} data-step={self.run_name.is_empty().then(|| event.to_string())}>
+            <li key={step.title()} class="reached" data-stage-name={stage} data-step={event.and_then(|it| it.step).map(|it| it.to_string())}>
                 <Menu class="up" button={Classes::new()} name={AttrValue::from(name)} label={content}>
-                    <p><strong>{ step.title }</strong>if !is_quoted { { " " }{ &step.detail } }</p>
-                    <p>{ tr!("At {time}: {event}", time = format_clock(time), event = if step.note.is_empty() { translate(step.stage.word()) } else { &step.note }) }</p>
+                    <p><strong>{ step.title() }</strong>{ " " }{ step.caption() }</p>
                     <p class="soft">{ tr!("Definition: {meaning}") }</p>
-                    { MenuItem::new(Icon::Arrow, tr!("Go to this moment")).into_button(seek) }
+                    { ask.clone().map(|it| MenuItem::new(Icon::Question, tr!("What caused this?")).into_button(it)) }
+                    <>{ for step.occurrences.iter().map(|it| self.render_occurrence(step.stage, it)) }</>
                 </Menu>
+                if let Some(onclick) = ask.filter(|_| self.run_name.is_empty()) {
+                    <button type="button" class="ask-causes" {onclick}>{ tr!("What caused this?") }</button>
+                }
             </li>
         }
     }
 }
 
-/// Shows the stages that a fault has reached, from its introduction to recovery, and the status of the service.
+/// Shows the stages that the current incident has reached, and any lasting damage.
 #[component]
 pub fn Chain(props: &ChainProps) -> Html {
-    let (number, count) = props.fault;
-    let open = props
-        .dispatch
-        .reform(|_: MouseEvent| Msg::Panel(PanelMsg::SetDialog(Some(Dialog::Faults))));
-    let which = tr!("Fault {number} of {count}");
     // The list's width does not depend on its content. It is stored in pixels at the font size that `fit_captions` assumes.
     let (list, width) = (use_node_ref(), use_state_eq(|| 0.0));
     use_effect_with((), {
@@ -154,11 +139,10 @@ pub fn Chain(props: &ChainProps) -> Html {
             move || drop(observer)
         }
     });
-    let damage_label = match props.is_damage_foreign {
-        true => tr!("Damage from another fault"),
-        false => tr!("Lasting damage"),
-    };
-    let captions = fit_captions(&props.steps, *width);
+    let has_button = props.run_name.is_empty()
+        && props.steps.iter().any(|it| it.stage == FaultStage::Failure && it.is_reached);
+    let button = text_metrics::width(tr!("What caused this?"), FONT_SIZE, true) + BUTTON_PADDING;
+    let captions = fit_captions(&props.steps, *width - if has_button { button } else { 0.0 });
     html! {
         <div class="story">
             if !props.run_name.is_empty() {
@@ -167,22 +151,14 @@ pub fn Chain(props: &ChainProps) -> Html {
             <ol class="chain" ref={list} aria-label={with_run_name(&props.run_name, tr!("From fault to recovery"))}>
                 { for props.steps.iter().zip(captions).map(|(step, caption)| props.render_step(step, caption)) }
             </ol>
-            if count > 1 {
-                <button type="button" class="button quiet small which" onclick={open} aria-label={with_run_name(&props.run_name, &which)}>
-                    <span class="roomy">{ which.clone() }</span><span class="compact">{ format!("{number}/{count}") }</span>
-                </button>
-            }
             if let Some(damage) = &props.damage {
                 <Menu class="damage up end" button={classes!("tag", "is-fault")} name={AttrValue::from(with_run_name(&props.run_name, &tr!("Lasting damage: {damage}")))}
-                    label={html! { <><span class="roomy">{ damage_label }</span><span class="compact">{ tr!("Damage") }</span></> }}>
+                    label={html! { <><span class="roomy">{ tr!("Lasting damage") }</span><span class="compact">{ tr!("Damage") }</span></> }}>
                     <p>{ tr!("Lasting damage: {damage}") }</p>
+                    { MenuItem::new(Icon::Question, tr!("What caused this?")).into_button(props.ask(Question::Damage)) }
                 </Menu>
             }
-            <p class={classes!("status", props.status_tone())} title={props.concern.clone()}
-                data-period={props.served.period}>
-                { Icon::Person.html() }{ &props.served.text }
-                <span class="unseen">{ props.concern.as_ref().map(|concern| format!(". {}", capitalized(concern))) }</span>
-            </p>
+            { props.count.clone() }
         </div>
     }
 }

@@ -6,6 +6,7 @@ use yew::prelude::{Callback, FocusEvent, Html, MouseEvent, PointerEvent, classes
 use faultline_draw::stage::text_metrics;
 use faultline_draw::timeline::{ActionEffect, TimeScale, group_overlapping};
 use faultline_kit::Lab;
+use faultline_play::faults::Fault;
 use faultline_play::press::{Press, Presses};
 use faultline_play::script::any_input;
 use faultline_play::words::format_clock;
@@ -22,8 +23,8 @@ use crate::widgets::filter_map_callback;
 
 /// Width of an icon-only marker, in pixels at the default text size. `LABEL_PADDING` is the width that a labelled
 /// marker needs in addition to its text.
-const ICON_MARKER_WIDTH: f64 = 40.0;
-const LABEL_PADDING: f64 = 42.0;
+const ICON_MARKER_WIDTH: f64 = 48.0;
+const LABEL_PADDING: f64 = 48.0;
 
 #[derive(Clone, PartialEq)]
 pub struct Markers {
@@ -31,6 +32,7 @@ pub struct Markers {
     pub scene: Shared<Scene>,
     pub chips: Shared<Vec<Chip>>,
     pub presses: Shared<Presses>,
+    pub faults: Shared<Vec<Fault>>,
     /// Time and text of each action that the scenario has yet to perform.
     pub upcoming: Vec<(Time, String)>,
     /// Index of the marker that is the tab stop.
@@ -65,6 +67,15 @@ fn accessible_name(label: &str, chip: &Chip, time: Time) -> String {
     let ahead = if chip.ahead { tr!("upcoming") } else { "" };
     let refused = chip.refused.as_ref().map_or_else(String::new, |why| tr!("not done: {why}"));
     join_phrases(&[&tr!("{label} at {time}", time = format_clock(time)), scripted, ahead, &refused])
+}
+
+/// Renders a fault's number, which identifies it on the timeline and in "What caused this?".
+pub fn render_fault_number(fault: &Fault) -> Html {
+    html! {
+        if let Some(number) = fault.number {
+            <span class={classes!("fault-number", fault.is_change().then_some("neutral"))}>{ number }</span>
+        }
+    }
 }
 
 impl Markers {
@@ -121,10 +132,11 @@ impl Markers {
             let is_tab_stop = group.iter().any(|it| it.chip_index == Some(self.focused_index));
             let presses =
                 group.chunk_by(|one, next| one.press.is_some() && one.press == next.press).count();
-            let label = shown.label(self.lab);
+            let label =
+                self.fault_of(shown).map_or_else(|| shown.label(self.lab), |it| it.label(self.lab));
             let label = if presses > 1 { format!("{label} +{}", presses - 1) } else { label };
             let fits = (text_metrics::width(&label, 12.0, true) + LABEL_PADDING) * unit <= room;
-            let count = (presses > 1).then(|| presses.min(99).to_string());
+            let count = (presses > 1).then(|| format!("+{}", (presses - 1).min(99)));
             let text = if fits { Some(label) } else { count };
             let key = shown
                 .chip_index
@@ -138,6 +150,11 @@ impl Markers {
                 { for group_overlapping(&offsets, ICON_MARKER_WIDTH * unit).into_iter().map(marker) }
             </ul>
         }
+    }
+
+    fn fault_of(&self, action: &TrackAction<'_>) -> Option<&Fault> {
+        let step = action.press?.inputs[0].step;
+        self.faults.iter().find(|it| it.steps.contains(&step))
     }
 
     /// Returns the greatest effect of an action's press.
@@ -164,7 +181,9 @@ impl Markers {
         scale: TimeScale,
         width: f64,
     ) -> Html {
+        let fault = self.fault_of(placed);
         let (icon, tone) = match self.effect_of(placed) {
+            _ if fault.is_some_and(Fault::is_change) => (Icon::Sliders, Some("neutral")),
             ActionEffect::Neutral => (Icon::Sliders, Some("neutral")),
             ActionEffect::Repair => (Icon::Restart, Some("repair")),
             _ => (Icon::Bolt, None),
@@ -195,11 +214,11 @@ impl Markers {
         html! {
             <button type="button" class={classes!(class, chip.ahead.then_some("ahead"), chip.refused.as_ref().map(|_| "refused"))}
                 data-chip={index.to_string()} data-step={chip.step.map(|step| step.to_string())}
-                aria-label={name.clone()} title={name} tabindex={if is_tab_stop { "0" } else { "-1" }}
+                aria-label={name.clone()} title={fault.map_or(name, |it| it.label(self.lab))} tabindex={if is_tab_stop { "0" } else { "-1" }}
                 onclick={edit.reform(move |_: MouseEvent| ChipMsg::Click(index))}
                 onfocus={edit.reform(move |_: FocusEvent| ChipMsg::Focus(index))}
                 {onpointerdown} {onpointermove} onpointerup={drop.clone()} onpointercancel={drop}>
-                { icon.html() }{ text }
+                { fault.map_or_else(|| icon.html(), render_fault_number) }{ text }
                 if is_wide && self.can_drag {
                     { Icon::Grip.html() }
                 }

@@ -17,10 +17,10 @@ use crate::state::{Edit, Msg, PlaybackMsg, StepUnit};
 use crate::widgets::Icon;
 
 pub use chain::{Chain, ChainProps};
-pub use markers::Markers;
+pub use markers::{Markers, render_fault_number};
 pub use moves::MoveTrack;
 pub use speed::SpeedMenu;
-pub use track::{RunBand, Track};
+pub use track::{RunBand, Track, render_requests};
 
 /// The runs' current time and position, and which edits are available.
 #[derive(Clone, Default, PartialEq)]

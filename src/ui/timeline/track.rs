@@ -136,21 +136,7 @@ fn render_track_svg(props: &TrackProps, width: f64, height: f64) -> Html {
     let now = x(props.clock.time);
     let band = |(index, band): (usize, &RunBand)| {
         let y = FIRST_LINE_Y + LINE_SPACING * index as f64;
-        let bars = props.scale.request_bars(&band.scene.requests, width);
-        let mut outages = String::new();
-        for (from, to) in silent_outages(&band.scene) {
-            let (from, to) = (px(x(from)), px(x(to)));
-            let _ = write!(outages, "M{from} {}H{to}v{BAR_HEIGHT_BELOW}H{from}z", y + 2.0);
-        }
-        html! {
-            <g>
-                <path class="still-unserved" d={outages} />
-                <path class="past" d={format!("M0 {y}H{}", px(now))} />
-                <path class="future" d={format!("M{} {y}H{}", px(width), px(now))} />
-                <path class="served" d={bars_svg_path(&bars, width, y - 2.0, |bar| -bar.served * BAR_HEIGHT_ABOVE)} />
-                <path class="unserved" d={bars_svg_path(&bars, width, y + 2.0, |bar| bar.failed * BAR_HEIGHT_BELOW)} />
-            </g>
-        }
+        render_requests(&band.scene, props.scale, props.clock.time, width, y)
     };
     // Each fault has a pin at its start, and a line for its duration.
     let faults = props.bands[0]
@@ -185,6 +171,27 @@ fn render_track_svg(props: &TrackProps, width: f64, height: f64) -> Html {
             <path class="pins" d={pins} /><path class="spans" d={spans} />
             <>{ for props.scale.ticks(width).into_iter().map(tick) }</>
         </svg>
+    }
+}
+
+/// Renders a run's requests along a line at the height `y`, which is solid up to `now`.
+pub fn render_requests(scene: &Scene, scale: TimeScale, now: Time, width: f64, y: f64) -> Html {
+    let x = |time: Time| scale.fraction_at(time).clamp(0.0, 1.0) * width;
+    let now = x(now);
+    let bars = scale.request_bars(&scene.requests, width);
+    let mut outages = String::new();
+    for (from, to) in silent_outages(scene) {
+        let (from, to) = (px(x(from)), px(x(to)));
+        let _ = write!(outages, "M{from} {}H{to}v{BAR_HEIGHT_BELOW}H{from}z", y + 2.0);
+    }
+    html! {
+        <g>
+            <path class="still-unserved" d={outages} />
+            <path class="past" d={format!("M0 {y}H{}", px(now))} />
+            <path class="future" d={format!("M{} {y}H{}", px(width), px(now))} />
+            <path class="served" d={bars_svg_path(&bars, width, y - 2.0, |bar| -bar.served * BAR_HEIGHT_ABOVE)} />
+            <path class="unserved" d={bars_svg_path(&bars, width, y + 2.0, |bar| bar.failed * BAR_HEIGHT_BELOW)} />
+        </g>
     }
 }
 

@@ -1,14 +1,11 @@
-//! The dialog frame, and three dialogs: keyboard help, the fault list, and sending a command to a node.
+//! The dialog frame, and two dialogs: keyboard help, and sending a command to a node.
 
 use yew::prelude::{Callback, Event, Html, MouseEvent, Properties, SubmitEvent, component, html};
 
 use faultline_kit::Lab;
 use faultline_play::announce::Level;
-use faultline_play::chain::ShownFault;
 use faultline_play::embed::options::Motion;
-use faultline_play::labels::note_with_names;
-use faultline_play::narrate::capitalized;
-use faultline_play::strip::{STAGES, stage_meaning, strip_row};
+use faultline_play::strip::{STAGES, stage_meaning};
 use faultline_sim::language::translate;
 use faultline_sim::{NodeId, tr};
 
@@ -16,8 +13,7 @@ use crate::allowed::AllowedActions;
 use crate::browser;
 use crate::keys::{BINDINGS, Binding, Chord, Scope};
 use crate::settings::{Settings, Theme, parse_motion};
-use crate::shared::Shared;
-use crate::state::{Edit, Msg, PanelMsg, PlaybackMsg, SelectionMsg};
+use crate::state::{Edit, Msg, PanelMsg};
 
 use super::{Icon, icon_button, render_prose, spoken_name_in};
 
@@ -126,28 +122,6 @@ fn render_shortcuts(scope: Scope, is_comparison: bool) -> Html {
     }
 }
 
-/// Properties of [`FaultList`].
-#[derive(Clone, PartialEq, Properties)]
-pub struct FaultListProps {
-    pub lab: &'static Lab,
-    pub faults: Shared<Vec<ShownFault>>,
-    pub dispatch: Callback<Msg>,
-}
-
-/// The list of the run's faults.
-#[component]
-pub fn FaultList(props: &FaultListProps) -> Html {
-    html! {
-        <>
-            if props.faults.is_empty() { <p>{ tr!("No faults yet.") }</p> }
-            if !props.faults.is_empty() { { render_fault_table(props.lab, &props.faults, &props.dispatch) } }
-            <h3>{ tr!("Definitions") }</h3>
-            { render_stage_definitions() }
-            <p><a href="#/glossary" target="_blank" rel="noopener">{ tr!("Open the full glossary") }</a></p>
-        </>
-    }
-}
-
 /// Renders the definitions of the fault stages.
 pub fn render_stage_definitions() -> Html {
     html! {
@@ -158,63 +132,7 @@ pub fn render_stage_definitions() -> Html {
                     <dd>{ stage_meaning(stage) }</dd>
                 </div>
             }) }
-            <div>
-                <dt>{ Icon::Question.html() }{ tr!("unclear") }</dt>
-                <dd>{ tr!("With several faults, the run does not show whether this fault has reached this stage.") }</dd>
-            </div>
         </dl>
-    }
-}
-
-/// Renders a table of the faults, with the time at which each fault reached each stage.
-pub fn render_fault_table(lab: &Lab, faults: &[ShownFault], dispatch: &Callback<Msg>) -> Html {
-    html! {
-        <div class="scroll" tabindex="0">
-            <table class="table">
-                <thead><tr>
-                    <th>{ tr!("Fault") }</th><th>{ tr!("Reached") }</th>
-                    <th><span class="unseen">{ tr!("Show") }</span></th>
-                </tr></thead>
-                <tbody>
-                    { for faults.iter().enumerate().map(|(index, fault)| render_fault_row(lab, dispatch, index, fault)) }
-                </tbody>
-            </table>
-        </div>
-    }
-}
-
-fn render_fault_row(lab: &Lab, dispatch: &Callback<Msg>, index: usize, shown: &ShownFault) -> Html {
-    let fault = &shown.record;
-    let show = dispatch
-        .reform(move |_: MouseEvent| Msg::Selection(SelectionMsg::SelectFault(Some(index))));
-    let row = strip_row(Some(fault));
-    let mut cells: Vec<_> = row.cells.iter().chain(&row.exit).collect();
-    cells.sort_by_key(|cell| cell.gap);
-    let reached = cells.into_iter().filter_map(|cell| {
-        let reached = cell.reached.as_ref()?;
-        let position = cell.shown_at.unwrap_or(reached.step) + 1;
-        let seek =
-            dispatch.reform(move |_: MouseEvent| Msg::Playback(PlaybackMsg::ToStep(position)));
-        Some(html! {
-            <li><button type="button" class="chip" onclick={seek} title={note_with_names(lab, &reached.note)}>
-                { Icon::for_fault_stage(cell.stage).html() }{ translate(cell.stage.word()) }
-                if shown.is_timed(reached) { <span class="soft number">{ note_with_names(lab, &cell.when()) }</span> }
-                <span class="unseen">{ ": " }{ tr!("go there") }</span>
-            </button></li>
-        })
-    });
-    html! {
-        <tr>
-            <td>{ capitalized(&shown.label) }</td>
-            <td>
-                <ul class="row">{ for reached }</ul>
-            </td>
-            <td>
-                <button type="button" class="button small" onclick={show} aria-label={tr!("Show fault {number} on the timeline", number = index + 1)}>
-                    { tr!("Show") }
-                </button>
-            </td>
-        </tr>
     }
 }
 

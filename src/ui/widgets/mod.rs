@@ -4,6 +4,7 @@ use faultline_sim::tr;
 
 mod chip_form;
 mod compare;
+mod count;
 mod dialog;
 mod forms;
 mod icon;
@@ -18,7 +19,8 @@ use yew::prelude::{Callback, Html, MouseEvent, html};
 
 pub use chip_form::ChipForm;
 pub use compare::CompareDialog;
-pub use dialog::{CommandDialog, FaultList, Help, render_dialog, render_stage_definitions};
+pub use count::render_count;
+pub use dialog::{CommandDialog, Help, render_dialog, render_stage_definitions};
 pub use faultline_play::words::{short_in, spoken_name_in};
 pub use forms::{LinkForm, NodeForm};
 pub use icon::Icon;

@@ -3,7 +3,7 @@
 use yew::prelude::{Callback, Html, MouseEvent, Properties, component, html};
 
 use faultline_kit::Lab;
-use faultline_play::chain::ShownFault;
+use faultline_play::faults::Fault;
 use faultline_play::words::{
     SceneExt, format_clock, format_metric, format_span, link_differences, node_states,
 };
@@ -17,7 +17,7 @@ use crate::shared::Shared;
 use crate::state::{Edit, LogRow, Msg, PlaybackMsg};
 use crate::text::{language_of, with_markup};
 
-use super::dialog::render_fault_table;
+use crate::timeline::render_fault_number;
 
 /// Properties of [`TableDialog`].
 #[derive(Clone, PartialEq, Properties)]
@@ -25,7 +25,7 @@ pub struct TableDialogProps {
     pub lab: &'static Lab,
     pub scene: Shared<Scene>,
     pub summary: Shared<String>,
-    pub faults: Shared<Vec<ShownFault>>,
+    pub faults: Shared<Vec<Fault>>,
     /// The metrics, with their labels.
     pub metrics: Shared<Vec<Metric>>,
     /// The most recent events.
@@ -46,7 +46,11 @@ pub fn TableDialog(props: &TableDialogProps) -> Html {
             if !props.faults.is_empty() {
                 <section class="stack">
                     <h3>{ tr!("Faults") }</h3>
-                    { render_fault_table(props.lab, &props.faults, &props.dispatch) }
+                    <ul>
+                        for fault in props.faults.iter() {
+                            <li>{ render_fault_number(fault) }{ " " }{ tr!("{label} at {time}", label = fault.label(props.lab), time = format_clock(fault.time)) }</li>
+                        }
+                    </ul>
                 </section>
             }
             { render_metrics_table(props) }

@@ -11,7 +11,6 @@ mod link_labels;
 mod marks;
 mod preview;
 mod reader;
-mod review;
 mod stage;
 mod streams;
 mod worksheet;

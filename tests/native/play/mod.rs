@@ -8,7 +8,6 @@ mod embedding;
 mod goals;
 mod guidance;
 mod headline;
-mod headline_causes;
 mod homework;
 mod jumps;
 mod lessons;

@@ -1,6 +1,5 @@
 //! Chooses the lab's headlines. Their words and conditions are in `headlines.txt`.
 
-use faultline_sim::faults::FaultStage;
 use faultline_sim::{Claim, Condition, Fact, NodeId, Time, World, claim};
 
 use super::elections::has_no_election_activity;

@@ -2,7 +2,7 @@
 
 use std::borrow::Cow;
 
-use faultline_sim::{Condition, NodeId, Time, World, tr};
+use faultline_sim::{Condition, Input, NodeId, Time, World, tr};
 
 use super::HealthSpec;
 use super::ground_truth::{ServerProblem, is_database_available, server_problem};
@@ -28,17 +28,6 @@ impl HealthSpec {
                 Some(Condition::Down) | None => tr!("the database has crashed").into(),
             })
         })
-    }
-
-    /// Returns the nodes whose crash or pause the error's words state.
-    pub(super) fn stopped_in_error(&self, world: &World<Node>) -> Vec<NodeId> {
-        let mut named = match self.erroneous_servers(world)[..] {
-            [] => vec![DATABASE],
-            [(server, _)] => vec![server],
-            _ => Vec::new(),
-        };
-        named.retain(|it| world.condition(*it) != Some(Condition::Up));
-        named
     }
 
     /// Returns the servers that the lab's error is about.
@@ -69,7 +58,9 @@ impl HealthSpec {
 fn latest_fault_at(world: &World<Node>, node: NodeId) -> Option<Time> {
     let hits_node = |fault: &Input| match fault {
         Input::Cut(..) => fault.cuts(node, BALANCER) || fault.cuts(BALANCER, node),
-        Input::Partition(groups) => groups.iter().any(|it| it.contains(&node) && !it.contains(&BALANCER)),
+        Input::Partition(groups) => {
+            groups.iter().any(|it| it.contains(&node) && !it.contains(&BALANCER))
+        }
         _ => fault.nodes().contains(&node) && !fault.nodes().contains(&BALANCER),
     };
     let faults = world.ledger().faults_from(hits_node).filter(|it| it.present);

@@ -18,7 +18,7 @@ use faultline_sim::{
 
 use super::headlines::{self, DatabaseOutage};
 use super::message::{PageOutcome, Probe};
-use super::node::{BALANCER, CLIENT, Node, OPERATOR, OPTIONAL_SERVICE};
+use super::node::{BALANCER, CLIENT, Node};
 use super::restarts::RestartBackoff;
 use super::rules::Rule;
 use super::stage;
@@ -387,10 +387,6 @@ impl Spec<Node> for HealthSpec {
         let config = world.config();
         Some(match name {
             "deep-liveness" => (config.deep_live || config.has(Flaw::LivenessIsDeep)).into(),
-            "optional-nodes" if !config.is_printed() && !config.has(Flaw::OptionalIsNeeded) => {
-                Fact::Nodes(vec![OPTIONAL_SERVICE, OPERATOR])
-            }
-            "stopped-in-error" => Fact::Nodes(self.stopped_in_error(world)),
             "deep-readiness" => config.deep.into(),
             "as-printed" => matches!(world.node(BALANCER), Some(Node::AsPrintedChecker(_))).into(),
             "failing-in-rotation" => {

@@ -139,7 +139,10 @@ fn fault(sheet: &Sheet, shop: &Shop) -> Caption {
 
 /// Returns whether the browser has stopped, and visits have failed for that reason.
 fn has_abandoned_visits(sheet: &Sheet) -> bool {
-    sheet.scene().faults_from(|it| it.stops(PEOPLE)).any(|it| it.present && it.has(FaultStage::Failure))
+    sheet
+        .scene()
+        .faults_from(|it| it.stops(PEOPLE))
+        .any(|it| it.present && it.has(FaultStage::Failure))
 }
 
 fn error(sheet: &Sheet, shop: &Shop) -> Caption {
@@ -174,7 +177,8 @@ fn error(sheet: &Sheet, shop: &Shop) -> Caption {
 
 fn failure(sheet: &Sheet, shop: &Shop) -> Caption {
     let faults = &sheet.scene().faults;
-    let has_outside_fault = sheet.scene().faults_from(|it| !matches!(it, Input::Fault(..))).any(|it| it.present);
+    let has_outside_fault =
+        sheet.scene().faults_from(|it| !matches!(it, Input::Fault(..))).any(|it| it.present);
     let sells_twice = shop.service.measured_kind().effect == FailureEffect::SellsTwice;
     let has_browsing_failed = shop.visitors.iter().step_by(2).any(|it| *it == Visitor::Unserved);
     let is_total = has_browsing_failed && shop.count(Visitor::Served) == 0;

@@ -1,11 +1,9 @@
 //! The facts that the conditions in `headlines.txt` ask for.
 
-use faultline_kit::detection::stage::has_backlog;
 use faultline_sim::view::DeliveryOutcome;
 use faultline_sim::{Condition, Fact, NodeId, World};
 
 use super::{ObservedServer, RaftSpec, node_index};
-use crate::headlines::is_detected;
 use crate::message::Msg;
 use crate::node::{Node, Role, ServerSet};
 
@@ -28,16 +26,6 @@ impl RaftSpec {
             ("highest-running-term", []) => running().map(|it| it.term.0).max()?.into(),
             ("voters", [id, ..]) => {
                 Fact::Nodes(self.servers.get(node_index(*id))?.members.voters.iter().collect())
-            }
-            // Earlier answers prove nothing once the majority depends on a slow server that is behind.
-            ("outdated-answers", []) if world.ledger().faults().count() > 1 => {
-                let leader = &self.servers[node_index(self.leadership.leader?)];
-                let voters = running().filter(|it| {
-                    world.reaches(it.id, leader.id)
-                        && !has_backlog(world, it.id, world.config().client_timeout)
-                        && (world.is_prompt(it.id) || it.log.last_index() >= leader.commit_index)
-                });
-                (!leader.members.is_quorum(voters.map(|it| it.id).collect())).into()
             }
             ("detected", [id]) => world.ledger().is_stop_detected(*id).into(),
             ("with-majority-among", _) => those(&|it| has_open_links_to_majority(world, it)),

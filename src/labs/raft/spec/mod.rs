@@ -289,14 +289,11 @@ impl Spec<Node> for RaftSpec {
         include_str!("../story.txt")
     }
 
-    fn claims(&self, world: &World<Node>, requests: &RequestLog) -> Vec<Claim> {
-        headlines::claims(self, world, requests)
+    fn claims(&self, world: &World<Node>, _: &RequestLog) -> Vec<Claim> {
+        headlines::claims(self, world)
     }
 
     fn fact(&self, name: &str, arguments: &[Fact], world: &World<Node>) -> Option<Fact> {
-        if name == "waiting-users" {
-            return JobMonitor::clients_without_storage(world).map(Fact::from);
-        }
         self.headline_fact(name, arguments, world)
     }
 }

@@ -21,15 +21,3 @@ fn a_client_is_shown_in_trouble_exactly_while_it_counts_as_failing() {
     }
     assert!(has_failed);
 }
-
-#[test]
-fn the_count_is_unconfirmed_without_a_prompt_majority() {
-    for script in [
-        "lab raft seed=2846; 3061ms slow n5 200ms; 5950ms crash n1; 8917ms crash n3; 9719ms stop",
-        "lab raft seed=6726; 3008ms crash n2; 5603ms slow n5 200ms; 6922ms slow n4 200ms; 9006ms stop",
-    ] {
-        let script = script.replace("; ", "\n").parse().unwrap();
-        let end = faultline_play::run_script(&script, Default::default()).unwrap();
-        assert_eq!(end.run.fact("outdated-answers", &[]), Some(true.into()));
-    }
-}

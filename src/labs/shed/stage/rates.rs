@@ -57,14 +57,12 @@ impl Facts {
         let (answers, served) = (self.throughput(), self.users.served);
         let period = if self.is_steady { tr!("per second") } else { tr!("in the last 1 s") };
         let tone = match self.users.label().1 {
-            tone if self.users.is_stale => tone,
             Tone::Bad if served > 0 && self.users.get_answers && 10 * served >= 9 * answers => {
                 Tone::Good
             }
             tone => tone,
         };
         let (verdict, verdict_tone) = match (self.users.failed, self.users.waiting) {
-            _ if served > 0 && self.users.is_stale => (tr!("but none now").into(), Tone::Doubt),
             _ if served > answers && self.users.is_client_slow => {
                 (tr!("after a delay").into(), Tone::Doubt)
             }
@@ -73,7 +71,6 @@ impl Facts {
                 // Translators: This and the next four messages stand under "80 users served".
                 (trn!(failed, "1 was not", "{count} were not", count = grouped(failed)), Tone::Bad)
             }
-            _ if served > 0 && !self.users.get_answers => (tr!("but none now").into(), Tone::Doubt),
             (0, _) if self.users.is_client_slow && served > 0 => {
                 (tr!("after a delay").into(), Tone::Doubt)
             }

@@ -21,7 +21,7 @@ use crate::config::SessionTopology;
 use crate::headlines::{self, Restart};
 use crate::host::{Host, ProcessState};
 use crate::message::Incarnation;
-use crate::node::{CLIENT, Node, OPERATOR, ProcessReply, SUPERVISOR};
+use crate::node::{CLIENT, Node, ProcessReply, SUPERVISOR};
 use crate::obstacle::Obstacles;
 use crate::outage::{self, Outage};
 use crate::rules::Rule;
@@ -134,12 +134,6 @@ struct EndedIncarnation {
     started_at: Time,
     ended_at: Time,
     was_ready: bool,
-}
-
-/// Returns whether no order reaches the process, and none could help it.
-fn is_beyond_supervision(world: &World<Node>, node: NodeId) -> bool {
-    !world.reaches(SUPERVISOR, node)
-        && active_host(world, node).is_none_or(|it| it.has_bad_config || !is_not_ready(it))
 }
 
 impl Spec<Node> for SupervisorSpec {
@@ -355,7 +349,6 @@ impl Spec<Node> for SupervisorSpec {
 
     fn fact(&self, name: &str, _: &[Fact], world: &World<Node>) -> Option<Fact> {
         match name {
-            "reachable-users" if self.has_given_up => Some(headlines::ready_count(world).into()),
             "gave-up" => Some(self.has_given_up.into()),
             "was-isolated" => Some(self.obstacles.was_isolated.into()),
             "obstacle" => Some(self.obstacles.decisive?.1.keyword().into()),
@@ -363,12 +356,6 @@ impl Spec<Node> for SupervisorSpec {
             "obstructed" => Some(self.obstacles.decisive?.0.into()),
             "refused" => Some(self.obstacles.refused?.into()),
             "restarted" => Some(self.obstacles.restarted()),
-            "optional-nodes"
-                if self.workers.iter().all(|it| is_beyond_supervision(world, it.node)) =>
-            {
-                Some(Fact::Nodes(vec![OPERATOR, SUPERVISOR]))
-            }
-            "optional-nodes" => Some(Fact::Nodes(vec![OPERATOR])),
             "attempts" => Some(self.total_attempts.into()),
             "restart-after-timeout" => Some(self.is_restart_after_timeout.into()),
             "has-sessions" => Some((!matches!(world.config().ties, SessionTopology::None)).into()),

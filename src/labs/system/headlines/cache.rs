@@ -1,7 +1,6 @@
 //! Headlines about a cache and the part behind it.
 
-use faultline_sim::faults::SETUP;
-use faultline_sim::{Claim, NodeId, Span, World, claim};
+use faultline_sim::{Claim, Input, NodeId, Span, World, claim};
 
 use super::path::running;
 use crate::engine::{Node, Role};
@@ -41,7 +40,8 @@ pub fn cold_cache(world: &World<Node>, caller: NodeId, callee: NodeId) -> Claim 
     let (ledger, flushes) = (world.ledger(), |it: &Input| it.injects(caller, "flush"));
     let emptied_by = ledger.faults_from(|it| flushes(it) || *it == Input::Crash(caller)).last();
     let is_flushed = emptied_by.is_some_and(|it| {
-        ledger.input(it.id).is_some_and(flushes) && world.now().since(it.introduced().time) < FLUSH_AGE_MAX
+        ledger.input(it.id).is_some_and(flushes)
+            && world.now().since(it.introduced().time) < FLUSH_AGE_MAX
     });
     match is_flushed && ledger.faults_from(|it| !flushes(it)).next().is_some() {
         true => claim!(flushed_cache, caller, callee),

@@ -1,6 +1,5 @@
 //! The facts that the conditions in `headlines.txt` ask for. A node argument may stand for all replicas of a part.
 
-use faultline_sim::faults::SETUP;
 use faultline_sim::{Condition, Fact, NodeId, Time, World};
 
 use crate::engine::{Node, Role, Route};
@@ -33,11 +32,6 @@ fn of_run(name: &str, world: &World<Node>, spec: &SystemSpec) -> Option<Fact> {
         "time-limit" => tracker.goal.time_limit.into(),
         "latest-total" => tracker.latest_tally(world.now()).total.into(),
         "latest-served" => tracker.latest_tally(world.now()).served_in_time.into(),
-        "outdated-answers" => {
-            let is_new = |at| world.now().since(at).us() < 2 * tracker.goal.time_limit.us();
-            let has_new_fault = injected().any(|it| is_new(it.introduced().time));
-            (has_new_fault && tracker.has_delayed_request(world.now())).into()
-        }
         "injected-faults" => injected().count().into(),
         "present-injected-faults" => injected().filter(|fault| fault.present).count().into(),
         _ => return None,
@@ -69,7 +63,7 @@ fn of_part(name: &str, part: NodeId, world: &World<Node>) -> Option<Fact> {
             .collect::<Vec<_>>()
             .into(),
         ("was-flushed", _) => {
-world.ledger().faults_from(|it| it.injects(part, "flush")).next().is_some().into()
+            world.ledger().faults_from(|it| it.injects(part, "flush")).next().is_some().into()
         }
         ("threads", _) => servers().map(|(it, _)| it.usable_threads()).sum::<usize>().into(),
         ("wasted-threads", _) => {

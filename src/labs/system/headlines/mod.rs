@@ -4,7 +4,6 @@ mod cache;
 mod facts;
 mod path;
 
-use faultline_sim::faults::SETUP;
 use faultline_sim::{Claim, Condition, NodeId, Protocol, RequestLog, Span, World, claim};
 
 use crate::engine::{Node, Role};

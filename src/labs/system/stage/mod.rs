@@ -8,7 +8,7 @@ mod traffic;
 use faultline_kit::path::stage::format_with_separators;
 use faultline_sim::faults::FaultRecord;
 use faultline_sim::stage::{Drawing, Edge, Graph, GraphSlot, NodeCard, NodeGroup, Sign, Tone};
-use faultline_sim::{Condition, NodeId, Ppm, Time, World, tr, trn};
+use faultline_sim::{Condition, Input, NodeId, Ppm, Time, World, tr, trn};
 
 use crate::engine::{Mechanism, Node, RequestCounts, Role, Server};
 use crate::language::{Call, Clauses, DesignPartKind, Part, Policy};
@@ -167,7 +167,7 @@ fn node_card(world: &World<Node>, traffic: &Traffic, part: &Part, id: NodeId) ->
         }
     }
     // A slowed node measures only what it gets round to, and slowed users do not reach their configured rate.
-    if faults_named(world, id, "slow", "").any(|fault| fault.present) {
+    if world.processing_delay(id).us() > 0 {
         (card.notes, card.details, card.gauge) = (vec![tr!("slowed").into()], Vec::new(), None);
         (card.requests_per_second, card.tone) = (traffic.rate_sent_to(world, id), Tone::Bad);
     }
@@ -262,21 +262,6 @@ fn labelled_clauses(clauses: &Clauses) -> impl Iterator<Item = (Option<Mechanism
     policies.chain(flags.into_iter().flatten())
 }
 
-/// Iterates over the faults of a node whose script lines start and end with these words.
-fn faults_named<'a>(
-    world: &'a World<Node>,
-    id: NodeId,
-    first: &'a str,
-    last: &'a str,
-) -> impl Iterator<Item = &'a FaultRecord> {
-    world.ledger().faults().filter(move |fault| {
-        let mut words = fault.what.split(' ');
-        words.next() == Some(first)
-            && words.next().and_then(NodeId::named).is_some_and(|it| it.covers(id))
-            && fault.what.ends_with(last)
-    })
-}
-
 /// Returns a cache's recent hits and calls, or `None` while its meter mixes them with those from before a flush.
 fn hits_since_flush(
     world: &World<Node>,
@@ -285,7 +270,7 @@ fn hits_since_flush(
 ) -> Option<(u64, u64)> {
     let age =
         |fault: &FaultRecord| world.now().0 / 1_000_000 - fault.introduced().time.0 / 1_000_000;
-    match faults_named(world, id, "fault", "flush").map(age).min() {
+    match world.ledger().faults_from(|it| it.injects(id, "flush")).map(age).min() {
         Some(0) => None,
         Some(1) => (current.calls >= 10).then_some((current.hits, current.calls)),
         _ => Some((last.hits + current.hits, last.calls + current.calls)),
@@ -312,12 +297,16 @@ fn show_cache(card: &mut NodeCard, (fresh, keys): (usize, usize), hits: Option<(
 
 /// Says when a cache was flushed, while it is less than half full and has not crashed since.
 fn show_flush(card: &mut NodeCard, world: &World<Node>, id: NodeId) {
-    let latest =
-        |first, last| faults_named(world, id, first, last).map(|it| it.introduced().time).max();
-    let Some(flush) = latest("fault", "flush") else { return };
+    let latest = |test: &dyn Fn(&Input) -> bool| {
+        world.ledger().faults_from(test).map(|it| it.introduced().time).max()
+    };
+    let Some(flush) = latest(&|it| it.injects(id, "flush")) else { return };
     let seconds = (world.now().since(flush).us() + 500_000) / 1_000_000;
     let is_cold = card.gauge.is_some_and(|(fresh, keys)| 2 * fresh < keys);
-    if is_cold && seconds > 0 && latest("crash", "") < Some(flush) {
+    if is_cold
+        && seconds > 0
+        && latest(&|it| matches!(it, Input::Crash(node) if node.covers(id))) < Some(flush)
+    {
         card.details = vec![tr!("flushed {seconds} s ago"), tr!("flushed").into()];
     }
 }

@@ -309,16 +309,6 @@ fn few_calls_give_no_hit_rate() {
 }
 
 #[test]
-fn count_is_unconfirmed_while_a_new_fault_holds_up_requests() {
-    for (fault, expected) in [("crash web3", true), ("cut web2 db", false)] {
-        let script = format!("lab system seed=3750\n3541ms {fault}\n3963ms stop");
-        let mut session = faultline_play::Session::play_script(&script.parse().unwrap()).unwrap();
-        session.follow_script(100_000);
-        assert_eq!(session.run().fact("outdated-answers", &[]), Some(expected.into()), "{fault}");
-    }
-}
-
-#[test]
 fn replica_is_not_marked_for_errors_that_have_ended() {
     let picture = Drawn::after(
         "lab system seed=440; 2147ms pause web2; 2783ms partition db | people lb web1 web2 web3 items; 5632ms pause web1; 7563ms heal all; 8153ms stop",

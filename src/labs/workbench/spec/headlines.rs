@@ -89,14 +89,6 @@ impl WorkbenchSpec {
                     live_computers(world).filter(|(_, it)| it.reported_state.leader == node);
                 Fact::Nodes(followers.map(|(id, _)| id).collect())
             }
-            "reachable-users" if matches!(self.class_checker, AnyClassChecker::Election(_)) => {
-                let hears_leader = |(id, it): &(NodeId, &Computer)| {
-                    it.reported_state
-                        .leader
-                        .is_some_and(|leader| leader == *id || world.reaches(leader, *id))
-                };
-                running(world).filter(hears_leader).count().into()
-            }
             "line-has-timeout" => live_computers(world)
                 .next()?
                 .1

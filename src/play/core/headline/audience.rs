@@ -1,12 +1,7 @@
 //! The nouns for a service's users. Other words agree with a noun, so each text is translated once for each noun.
 
 use faultline_sim::Service;
-use faultline_sim::language::{Message, fill, translate_plural};
-
-pub(crate) const SERVED: &str = "{served} of {total} {audience} served";
-pub(crate) const WAITING: &str = "{waiting} {audience} waiting";
-pub(crate) const SERVED_AND_WAITING: &str =
-    "{served} of {total} {audience} served, {waiting} waiting";
+use faultline_sim::language::Message;
 
 /// The noun for a lab's users.
 #[derive(Clone, Copy)]
@@ -31,6 +26,7 @@ const USER_NOUNS: &[(&str, &str, &str)] = &[
     ("records", "record", "records"),
     (GOAL_WINDOW_USERS, "request", "requests"),
     (GOAL_WINDOW_JOBS, "job", "jobs"),
+    ("requests, usual failures aside", "request", "requests"),
     ("requests of the last second", "request", "requests"),
     ("servers", "server", "servers"),
     ("shards that need an owner", "shard", "shards"),
@@ -38,11 +34,23 @@ const USER_NOUNS: &[(&str, &str, &str)] = &[
     ("users of the nodes", "user", "users"),
 ];
 
+/// The keys in [`USER_NOUNS`] whose count is simply that of the latest requests.
+pub(super) const REQUESTERS: [&str; 8] = [
+    "clients",
+    "customers",
+    "people",
+    "users",
+    "records",
+    "processes that serve",
+    "pages of the last second",
+    "requests of the last second",
+];
+
 /// The key in [`USER_NOUNS`] of a design's service, which is measured over the window of its goal.
-pub(super) const GOAL_WINDOW_USERS: &str = "requests of the last 5 s";
+const GOAL_WINDOW_USERS: &str = "requests of the last 5 s";
 
 /// The same for the goal of a queue.
-pub(super) const GOAL_WINDOW_JOBS: &str = "jobs of the last 5 s";
+const GOAL_WINDOW_JOBS: &str = "jobs of the last 5 s";
 
 /// Returns what the service's users are called.
 pub(crate) fn user_noun(service: &Service) -> UserNoun {
@@ -52,31 +60,16 @@ pub(crate) fn user_noun(service: &Service) -> UserNoun {
     }
 }
 
-impl UserNoun {
-    /// Fills in one of the counts, such as [`SERVED`].
-    pub fn count(self, template: &str, [served, waiting, total]: [u32; 3]) -> String {
-        let [one, other] =
-            [self.singular, self.plural].map(|it| template.replace("{audience}", it));
-        let value = |name: &str| match name {
-            "served" => served,
-            "waiting" => waiting,
-            _ => total,
-        };
-        fill(translate_plural(&one, &other, total.into()), &|name| Some(value(name).to_string()))
-    }
+/// Returns whether the count covers the 5 s window of a design's goal.
+pub fn has_goal_window(service: &Service) -> bool {
+    [GOAL_WINDOW_USERS, GOAL_WINDOW_JOBS].contains(&service.users)
 }
 
-/// Returns the counts and the `headlines` for each noun, and the names of the audiences.
+/// Returns the `headlines` for each noun, and the names of the audiences.
 pub(crate) fn audience_messages(headlines: &[Message]) -> Vec<Message> {
     let mut messages = Vec::new();
-    for (users, singular, plural) in USER_NOUNS {
+    for (users, singular, _) in USER_NOUNS {
         messages.push(Message::new(users, "those whom a system serves, as a label before a count"));
-        for template in [SERVED, WAITING, SERVED_AND_WAITING] {
-            let [one, other] = [singular, plural].map(|it| template.replace("{audience}", it));
-            messages.push(
-                Message::new(&one, "short count; the total selects the form").with_plural(&other),
-            );
-        }
         messages.extend(
             headlines
                 .iter()

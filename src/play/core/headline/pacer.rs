@@ -5,7 +5,7 @@ use faultline_kit::Lab;
 use faultline_sim::Scene;
 use faultline_sim::stage::Headline;
 
-use super::{CheckedHeadline, Composer, ledger_faults, most_important};
+use super::{CheckedHeadline, candidates, most_important};
 
 /// Minimum time that a headline stays while it is true, in milliseconds.
 const MIN_DURATION_MS: f64 = 1_500.0;
@@ -29,12 +29,7 @@ pub struct HeadlinePacer {
 impl HeadlinePacer {
     /// Like [`choose`](HeadlinePacer::choose), for a caller that has only the scene.
     pub fn next(&mut self, lab: &Lab, scene: &Scene, now_ms: f64) -> Headline {
-        self.choose(
-            &Composer::new(lab, None, scene, &ledger_faults(lab, scene)).candidates(),
-            now_ms,
-        )
-        .clone()
-        .into()
+        self.choose(&candidates(lab, None, scene), now_ms).clone().into()
     }
 
     /// Lets the next headline appear immediately, for example in response to an action.
@@ -82,7 +77,7 @@ impl HeadlinePacer {
     ) -> Option<&'a CheckedHeadline> {
         let is_steady =
             |it: &&CheckedHeadline| now_ms - self.since(it.id, now_ms) >= UNREADABLE_DURATION_MS;
-        candidates.iter().filter(is_steady).max_by_key(|it| it.priority)
+        candidates.iter().filter(is_steady).max_by_key(|it| it.rank())
     }
 }
 

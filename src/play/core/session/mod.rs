@@ -42,6 +42,7 @@ pub use outcome::{
     RunTab, UndoResult, WhyLink,
 };
 pub use pacing::{Rhythm, Segment};
+pub(crate) use runs::recording_line;
 pub use seek::{CHANGE_MAX, REPLAY_MAX, STEPS_MAX, STEPS_PER_MOVE_MAX};
 pub(crate) use undo::LearnerAction;
 

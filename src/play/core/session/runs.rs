@@ -128,7 +128,7 @@ impl Session {
 
 /// Builds a line of a recording. The line's trigger is `time`. If other events share that time (`crowded`), the trigger
 /// is the position `step` instead.
-fn recording_line(step: StepIndex, time: Time, crowded: bool, act: Action) -> Line {
+pub(crate) fn recording_line(step: StepIndex, time: Time, crowded: bool, act: Action) -> Line {
     let trigger = if crowded { Trigger::Before(step) } else { Trigger::At(time) };
     Line { number: 0, trigger, act }
 }

@@ -2,11 +2,11 @@
 
 pub use faultline_kit::scene::{SceneExt, partition_groups};
 use faultline_sim::language::{join_sentences, translate};
-use faultline_sim::{Broken, Condition, Scene, tr, trn};
+use faultline_sim::{Broken, Condition, Scene, UserCount, tr, trn};
 
 use super::format::format_clock;
 use crate::chain::service_status;
-use crate::headline::ServedCount;
+use crate::headline::CountText;
 
 /// Returns the invariant whose violation `error` reports, if it reports one of the scene's violations.
 pub(crate) fn violated_invariant(scene: &Scene, error: &str) -> Option<&'static str> {
@@ -25,9 +25,10 @@ pub fn summary(scene: &Scene) -> String {
     summarize(scene, &service_status(&scene.service))
 }
 
-/// Summarizes the scene for the screen reader's "Where am I", with the count that is shown beside the fault chain.
-pub fn summary_with_count(scene: &Scene, count: &ServedCount) -> String {
-    summarize(scene, format!("{} {}", count.text, count.period.unwrap_or_default()).trim_end())
+/// Summarizes the scene for the screen reader's "Where am I", with the count that is shown beside the headline.
+pub fn summary_with_count(scene: &Scene, count: &UserCount) -> String {
+    CountText::new(count, &scene.service)
+        .map_or_else(|| summary(scene), |it| summarize(scene, &it.to_string()))
 }
 
 fn summarize(scene: &Scene, served: &str) -> String {

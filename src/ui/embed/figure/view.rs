@@ -5,7 +5,7 @@ use yew::prelude::{AttrValue, Context, Html, InputEvent, MouseEvent, classes, ht
 use faultline_course::figure::{Chart, Slider};
 use faultline_course::lesson::Button;
 use faultline_draw::{LOG_COLUMNS, LogRow, log_rows};
-use faultline_play::chain::{chain_in_order, most_relevant_fault};
+use faultline_play::chain::incident_chain;
 use faultline_play::labels;
 use faultline_play::narrate::capital;
 use faultline_play::words::{format_metric, format_span, summary_with_count};
@@ -98,24 +98,17 @@ impl FigurePage {
         html! { <div {class} role="img" aria-label={self.describe_picture()} ~style={style}>{ stage }</div> }
     }
 
-    /// Renders the stages that the most relevant fault has reached.
+    /// Renders the stages that the incident has reached.
     fn render_chain(&self) -> Html {
         let (lab, scene) = (self.figure.session.lab(), &*self.view.scene);
-        let faults = &self.view.panel_data.faults;
-        let fault = faults.get(most_relevant_fault(faults).unwrap_or_default());
-        let steps = chain_in_order(lab, scene, fault).into_iter().map(|timed| {
-            let step = timed.step;
-            let is_reached = step.reached.is_some();
-            let (icon, state) = match timed.is_unclear {
-                true => (Icon::Question, tr!("unclear")),
-                false => (Icon::for_fault_stage(step.stage), tr!("not reached")),
-            };
+        let steps = incident_chain(lab, scene, &self.view.panel_data.faults).into_iter().map(|step| {
+            let (is_reached, icon) = (step.is_reached, Icon::for_fault_stage(step.stage));
             html! {
                 <li class={is_reached.then_some("reached")} data-stage-name={step.stage.word().replace(' ', "-")}>
                     <span class="sign">{ icon.html() }</span>
-                    <b>{ step.title }</b>
-                    <small>{ step.detail.clone() }</small>
-                    if !is_reached { <span class="unseen">{ state }</span> }
+                    <b>{ step.title() }</b>
+                    <small>{ step.caption() }</small>
+                    if !is_reached { <span class="unseen">{ tr!("not reached") }</span> }
                 </li>
             }
         });
@@ -129,10 +122,11 @@ impl FigurePage {
         }
         let rows = self.view.scene.stage.table().into_iter();
         let parts = rows.map(|(part, state)| tr!("{part} {state}."));
-        let sentences: Vec<String> = [summary_with_count(&self.view.scene, &self.view.served)]
-            .into_iter()
-            .chain(parts)
-            .collect();
+        let sentences: Vec<String> =
+            [summary_with_count(&self.view.scene, &self.figure.session.run().user_count())]
+                .into_iter()
+                .chain(parts)
+                .collect();
         self.figure.session.lab().with_node_names(&sentences.join(" "))
     }
 

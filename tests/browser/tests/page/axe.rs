@@ -155,7 +155,6 @@ const OVERLAYS: &[(&str, &[&str])] = &[
     ("the form of a node", &["Node 1…", "More…"]),
     ("the form of a link", &["Link 1 to 2, open", "More…"]),
     ("a request", &["Node 1…", "Request of node 1…"]),
-    ("all faults", &["Node 4…", "Kill node 4", "Node 1…", "Kill node 1", "Fault 1 of 2"]),
     ("a new action", &["Playhead…", "Add an action at…"]),
     ("an action", &["Kill n4, the leader", "Kill n4 at…"]),
     ("messages", &["Kill n4, the leader", "Step", "Look inside"]),

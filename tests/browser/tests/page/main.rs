@@ -5,6 +5,7 @@
 
 mod actions;
 mod axe;
+mod causes;
 mod chapters;
 mod compare;
 mod course;

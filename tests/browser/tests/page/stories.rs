@@ -95,7 +95,10 @@ fn a_small_projector_gives_most_of_its_height_to_the_picture() {
     page.goto("#/lab/breaker?seed=1&theme=projector");
     let edges = |css: &str| format!("document.querySelector('{css}').getBoundingClientRect()");
     page.wait_until("a large picture", &format!("{}.height > 0.55 * innerHeight", edges(".stage")));
-    assert_eq!(page.eval(&format!("{}.right <= {}.left", edges(".status"), edges(".undo"))), true);
+    assert_eq!(
+        page.eval(&format!("{}.right <= {}.left", edges(".chain li:last-child"), edges(".undo"))),
+        true
+    );
 }
 
 #[test]

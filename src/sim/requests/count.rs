@@ -1,0 +1,110 @@
+//! The one count of users, which the page, the pictures and the headline all read.
+
+use crate::spec::Service;
+use crate::time::{Span, Time};
+
+use super::{Audience, Outcome, RequestLog, WINDOW};
+
+/// How the latest request of a client or item has fared.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+#[non_exhaustive]
+pub enum UserState {
+    /// [`Service::failing`] counts it.
+    Failed,
+    /// It has had a request open for a whole [`WINDOW`].
+    Waiting,
+    /// Its latest answer missed the deadline.
+    Late,
+    /// Its latest answer was good.
+    Served,
+    /// Its node is down or paused, or it has had no answer yet.
+    Idle,
+}
+
+/// The number of an [`Audience`]'s units in each [`UserState`]. It reports the past, and predicts nothing.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+#[non_exhaustive]
+pub struct UserCount {
+    /// See [`UserState::Served`].
+    pub served: u32,
+    /// See [`UserState::Late`].
+    pub late: u32,
+    /// See [`UserState::Waiting`].
+    pub waiting: u32,
+    /// See [`UserState::Failed`].
+    pub failed: u32,
+    /// See [`UserState::Idle`].
+    pub idle: u32,
+    /// The time since anybody was served, if that is a whole [`WINDOW`] or more.
+    pub silence: Option<Span>,
+    /// Whether the lab has client nodes, and all of them are down or paused.
+    pub are_clients_stopped: bool,
+}
+
+impl UserCount {
+    /// Returns the number of all units.
+    pub fn total(&self) -> u32 {
+        self.served + self.late + self.waiting + self.failed + self.idle
+    }
+}
+
+impl From<&Service> for UserCount {
+    fn from(service: &Service) -> UserCount {
+        let served = service.total.saturating_sub(service.failing);
+        UserCount { served, failed: service.failing, ..UserCount::default() }
+    }
+}
+
+impl RequestLog {
+    /// Returns the state of each client or item. `is_stopped` has an entry for each client node. Unless every unit has
+    /// its own node, the units stop with the last node.
+    pub(crate) fn states(&self, now: Time, is_stopped: &[bool]) -> Vec<UserState> {
+        let has_own_node = is_stopped.len() == self.client_statuses.len();
+        let state = |unit: usize| {
+            let status = &self.client_statuses[unit];
+            let mut open =
+                self.open_requests.iter().filter(|it| it.client == unit && !it.is_unattended);
+            if status.is_failing() || self.overdue_requests.iter().any(|it| it.client == unit) {
+                UserState::Failed
+            } else if has_own_node && is_stopped[unit] || are_all_stopped(is_stopped) {
+                UserState::Idle
+            } else if open.any(|it| now.since(it.sent_at) >= WINDOW) {
+                UserState::Waiting
+            } else {
+                match status.last_outcome {
+                    Some(Outcome::Late) => UserState::Late,
+                    Some(_) => UserState::Served,
+                    None => UserState::Idle,
+                }
+            }
+        };
+        let mut states = Vec::from_iter((0..self.client_statuses.len()).map(state));
+        // Damage counts as a failure without naming a unit. It goes to those that are worst off.
+        let mut worst_first = Vec::from_iter(&mut states);
+        worst_first.sort();
+        for state in worst_first.into_iter().take(self.service().failing as usize) {
+            *state = UserState::Failed;
+        }
+        states
+    }
+
+    pub(crate) fn count(&self, now: Time, is_stopped: &[bool]) -> UserCount {
+        let mut count = UserCount::from(&self.service());
+        count.silence = self.last_served_at.map(|it| now.since(it)).filter(|it| *it >= WINDOW);
+        count.are_clients_stopped = are_all_stopped(is_stopped);
+        match self.audience {
+            Audience::Crowd(_) | Audience::Dependents => count.waiting = self.waiting(now),
+            Audience::Clients(..) | Audience::Items(..) => {
+                let states = self.states(now, is_stopped);
+                [count.served, count.late, count.waiting, count.idle] =
+                    [UserState::Served, UserState::Late, UserState::Waiting, UserState::Idle]
+                        .map(|state| states.iter().filter(|it| **it == state).count() as u32);
+            }
+        }
+        count
+    }
+}
+
+fn are_all_stopped(is_stopped: &[bool]) -> bool {
+    !is_stopped.is_empty() && !is_stopped.contains(&false)
+}

@@ -1,0 +1,119 @@
+//! The properties of the chain, the count, the headline and "What caused this?", which hold in any run of any lab.
+
+use std::rc::Rc;
+
+use faultline_play::causes::{Experiment, Harm, Question};
+use faultline_play::chain::incident_chain;
+use faultline_play::faults::Fault;
+use faultline_play::headline::{CheckedHeadline, false_claims};
+use faultline_play::jobs::RunningTask;
+use faultline_play::press::Presses;
+use faultline_play::{Limits, REPLAY_MAX, Script, Session, watch_script};
+use faultline_sim::faults::FaultStage;
+use faultline_sim::{Scene, Span};
+
+/// Returns a session at the end of a script.
+pub fn session_after(script: &Script) -> Session {
+    let mut session = Session::play_script(script).expect("the script starts");
+    session.follow_script(REPLAY_MAX);
+    session
+}
+
+/// Checks the experiments at the end of a script, and the observations at several moments before.
+pub fn check_run(script: &Script) {
+    let mut session = session_after(script);
+    check_experiment(&session, Question::Failure);
+    check_experiment(&session, Question::Damage);
+    let mut times = Vec::from_iter(session.inputs().map(|it| it.time));
+    times.dedup();
+    for time in times.into_iter().flat_map(|it| [it, it + Span::from_ms(1_300)]) {
+        session.seek_time(time);
+        check_observations(&session);
+    }
+}
+
+/// Checks the chain, the count and the headline at the playhead.
+pub fn check_observations(session: &Session) {
+    let (lab, run, scene, script) =
+        (session.lab(), session.run(), session.run().outline(), session.script_to_here());
+    let count = run.user_count();
+    assert_eq!(count.failed, scene.service.failing, "{script}");
+    // Waiting requests have no outcome yet, so a crowd's total leaves them out.
+    assert!(
+        [count.total(), count.total() - count.waiting].contains(&scene.service.total),
+        "{count:?}\n{script}"
+    );
+    assert!(CheckedHeadline::of(lab, run, &scene).added.len() <= 1, "{script}");
+    assert_eq!(false_claims(lab, run, &scene), [], "{script}");
+
+    let faults = Fault::all(session.setup(), &scene, &Presses::of(session));
+    let chain = |scene: &Scene| {
+        incident_chain(lab, scene, &faults).map(|it| (it.stage, it.time, it.captions))
+    };
+    let steps = chain(&scene);
+    let entries = scene.faults.iter().flat_map(|it| &it.history).map(|it| it.time);
+    let observed = Vec::from_iter(
+        entries
+            .chain(session.inputs().map(|it| it.time))
+            .chain(scene.failures.iter().map(|it| it.0)),
+    );
+    let times = Vec::from_iter(steps.iter().filter_map(|it| it.1));
+    assert!(
+        times.is_sorted() && times.iter().all(|it| observed.contains(it)),
+        "{steps:?}\n{script}"
+    );
+    let has = |stage| steps.iter().any(|it| it.0 == stage && it.1.is_some());
+    assert!(
+        !scene.service.failed || has(FaultStage::Failure) && !has(FaultStage::Recovered),
+        "{steps:?}\n{script}"
+    );
+    for stage in [FaultStage::Error, FaultStage::Detected, FaultStage::FalseAlarm] {
+        let moved = chain(&with_entries_moved(&scene, stage, &faults));
+        assert_eq!(
+            moved.iter().find(|it| it.0 == stage),
+            steps.iter().find(|it| it.0 == stage),
+            "{script}"
+        );
+    }
+}
+
+/// Gives the first record all entries of a stage since the last fault. Earlier ones decide where incidents begin.
+fn with_entries_moved(scene: &Scene, stage: FaultStage, faults: &[Fault]) -> Scene {
+    let (mut scene, since) = (scene.clone(), faults.last().map(|it| it.time));
+    if let [first, others @ ..] = &mut scene.faults[..] {
+        for other in others.iter_mut().rev() {
+            first.history.extend(
+                other.history.extract_if(.., |it| it.stage == stage && Some(it.time) > since),
+            );
+        }
+    }
+    scene
+}
+
+/// Checks that each row's script has the harm that the row shows, and that the full set repeats the run.
+pub fn check_experiment(session: &Session, question: Question) {
+    let Ok(experiment) = Experiment::new(session, question).map(Rc::new) else { return };
+    let answer =
+        RunningTask::new(experiment.clone().run(|_| {})).finish().expect("the replays end");
+    let own = session.script_to_here();
+    for row in &answer.rows {
+        let script: Script = row.script.to_string().parse().expect("the script is valid");
+        let mut worst = script.setup.start().expect("it started before");
+        let end = watch_script(&script, Limits::default(), &mut |_, run| {
+            assert!(
+                run.now() < experiment.period.0 || Harm::of(run, question).ppm() <= row.harm.ppm(),
+                "{script}"
+            );
+            if run.next_step() == row.worst_at.0 {
+                worst = run.snapshot();
+            }
+        });
+        assert_eq!(end.expect("it started before").problems, [], "{script}");
+        worst.wait_until(row.worst_at.1);
+        assert_eq!(Harm::of(&*worst, question), row.harm, "{script}");
+        if row.faults.len() == experiment.varied.len() {
+            let inputs = &row.script.lines[..row.script.lines.len() - 1];
+            assert!(own.lines.starts_with(inputs) && row.harm.failing > 0, "{script}\n{own}");
+        }
+    }
+}
