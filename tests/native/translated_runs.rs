@@ -84,7 +84,7 @@ impl Observations {
         }
     }
 
-    fn look(&mut self, lab: &Lab, run: &dyn Run, presses: &Presses) {
+    fn look(&mut self, lab: &'static Lab, run: &dyn Run, presses: &Presses) {
         let scene = run.scene();
         for node in &scene.nodes {
             self.data.extend(

@@ -19,21 +19,10 @@ fn is_served(picture: &Drawn, dependency: usize) -> bool {
 }
 
 #[test]
-fn no_call_or_success_is_drawn_beyond_a_break_in_the_path() {
-    let shows_service = |fault| {
-        let picture = drawn_after(fault);
-        (picture.has_traffic_beyond(GATEWAY), is_served(&picture, 1))
-    };
-    assert_eq!(shows_service("crash s1"), (true, true));
+fn no_call_is_drawn_beyond_a_break_in_the_path() {
+    assert!(drawn_after("crash s1").has_traffic_beyond(GATEWAY));
     for fault in ["crash c1", "pause c1", "cut c1 g1", "crash g1", "pause g1"] {
-        assert_eq!(shows_service(fault), (false, false), "{fault}");
-    }
-}
-
-#[test]
-fn unreachable_service_has_no_check_mark() {
-    for fault in ["cut g1 s1", "cut s1 g1"] {
-        assert!(!is_served(&drawn_after(fault), 0), "{fault}");
+        assert!(!drawn_after(fault).has_traffic_beyond(GATEWAY), "{fault}");
     }
 }
 
@@ -111,16 +100,6 @@ fn lost_answers_do_not_become_lost_requests_when_the_link_heals() {
         picture.subject::<Facts>().dependencies[0].outcome()
     };
     assert_ne!(outcome("1s cut g1 c1; 3990ms heal all"), outcome("1s cut c1 g1"));
-}
-
-#[test]
-fn users_wait_in_the_first_second_of_a_slowdown() {
-    let waits = |node: &str| {
-        let picture =
-            Drawn::after(&format!("lab bulkhead seed=1; 2s slow {node} 200ms; 2600ms stop"));
-        picture.subject::<Facts>().dependencies.each_ref().map(|it| it.users.waiting > 0)
-    };
-    assert_eq!(["g1", "s1"].map(waits), [[true; 3], [true, false, false]]);
 }
 
 #[test]

@@ -1,7 +1,7 @@
 //! Chooses the lab's headlines. Their words and conditions are in `headlines.txt`.
 
 use faultline_sim::view::DeliveryOutcome;
-use faultline_sim::{Claim, Fact, NodeId, RequestLog, Spec, World, claim};
+use faultline_sim::{Claim, Fact, NodeId, RequestLog, World, claim};
 
 use crate::bank::{State, payer};
 use crate::config::Guess;

@@ -7,7 +7,7 @@ mod service;
 
 use faultline_picture::{Point, Rect, Sheet, Subject, Tone, xy, xywh};
 use faultline_sim::language::translate;
-use faultline_sim::{RequestLog, Spec, World, tr};
+use faultline_sim::{RequestLog, Spec, UserState, World, tr};
 
 pub use actions::suggested_actions;
 
@@ -18,7 +18,7 @@ use crate::customers::WAITING_MAX;
 use crate::history::{Part, Transfer};
 use crate::message::{BANKS, COORDINATOR, Decision, Kind};
 use crate::node::{Node, accounts, bank, coordinator, disk};
-use crate::spec::{CommitSpec, is_stopped};
+use crate::spec::{CommitSpec, has_refusing_bank, is_stopped};
 
 #[derive(PartialEq)]
 pub struct Facts {
@@ -109,7 +109,7 @@ impl Branch {
             true if is_overdue => Experience::Unanswered,
             true if customers.was_refused[index] => Experience::Refused,
             _ if spec.cannot_pay[index] => Experience::Refused,
-            _ if spec.is_waiting(index, world) => Experience::Waiting,
+            _ if world.user_states(requests)[index] == UserState::Waiting => Experience::Waiting,
             _ if requests.serves_client(index) && !is_closed => Experience::Served,
             _ => Experience::New,
         };
@@ -119,13 +119,20 @@ impl Branch {
             && !transfer.is_vetoed
             && accounts(world).iter().all(|it| !it.is_locked())
             && spec.is_abort_outdated(world);
+        let has_several_faults = world.ledger().faults().count() > 1;
+        let is_old_commit = transfer.outcomes() == [Some(Decision::Commit); 2]
+            && !transfer.is_contradictory()
+            && disk(world, COORDINATOR).journal().record.is_none()
+            && (has_refusing_bank(world) || spec.error(world).is_some());
         Branch {
             index,
             account,
             part,
             is_behind: transfer.number < spec.history.latest().number,
             is_decided: transfer.decision.is_some(),
-            is_idle: is_outdated || transfer.number == 0 && is_stopped(world, COORDINATOR),
+            is_idle: is_outdated
+                || transfer.number == 0 && (is_stopped(world, COORDINATOR) || has_several_faults)
+                || is_old_commit && has_several_faults,
             is_wrong: transfer.is_contradictory() && part.outcome != transfer.decision,
             refuses: bank(world, index).is_some_and(|it| it.refuses),
             is_closed,

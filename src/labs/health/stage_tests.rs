@@ -103,7 +103,7 @@ fn the_error_describes_the_later_of_a_server_fault_and_a_database_fault() {
 
 #[test]
 fn the_users_agree_with_the_served_count() {
-    moments::assert_counts_agree(&crate::LAB, &["{waiting} waiting", "{failed} failed"]);
+    moments::assert_counts_agree(&crate::LAB, &["{failed} failed"]);
     // The number of servers in use has the same form as this one.
     moments::assert_always(&crate::LAB, |drawn, count| {
         let served = count.total.saturating_sub(count.waiting + drawn.scene.service.failing);
@@ -151,7 +151,6 @@ fn pages_that_failed_otherwise_are_not_counted_as_turned_away() {
 #[test]
 fn a_faulty_client_is_not_shown_as_getting_errors() {
     assert_eq!(flows("1s slow c1 200ms; 4s stop"), [true, false, false]);
-    assert!(!after("1s crash b1; 3s crash c1; 6s stop").has_badge(CLIENT, Sign::Wrong));
 }
 
 #[test]

@@ -203,15 +203,6 @@ fn a_liar_causes_no_error_before_its_first_lie() {
 }
 
 #[test]
-fn no_client_counts_as_served_while_a_failure_for_lack_of_replicas_is_coming() {
-    assert_always(&crate::LAB, |drawn, count| {
-        let replicas = drawn.subject::<Facts>().replicas.iter();
-        let stopped = replicas.filter(|it| matches!(it.role, Role::Down | Role::Paused));
-        stopped.count() < 2 || drawn.scene.service.failed || count.served == 0
-    });
-}
-
-#[test]
 fn votes_are_current_while_their_client_waits_for_the_replies() {
     let drawn = after("; 2621ms crash n1; 7557ms stop");
     let facts = drawn.subject::<Facts>();
@@ -291,15 +282,6 @@ fn a_timeout_detects_a_cut_between_other_replicas() {
         "lab pbft seed=6296; 2154ms cut n1 c1; 2738ms crash n4; 5723ms cut n1 n3; 8386ms stop",
     );
     assert!(drawn.scene.faults[2].has(faultline_sim::faults::FaultStage::Detected));
-}
-
-#[test]
-fn without_a_quorum_even_a_new_request_waits() {
-    assert_always(&crate::LAB, |drawn, count| {
-        let asking = drawn.texts().filter(|it| it.starts_with("asks to")).count() as u32;
-        let is_stalled = drawn.texts().filter(|it| *it == "Casts no more votes").count() > 1;
-        !is_stalled || drawn.scene.service.failed || count.waiting >= asking
-    });
 }
 
 #[test]

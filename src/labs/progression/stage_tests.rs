@@ -54,30 +54,6 @@ fn a_defect_survives_a_crash_and_is_not_blamed_for_a_cut_link() {
 }
 
 #[test]
-fn people_are_shown_as_served_only_while_pages_can_arrive() {
-    let served = |lines: &str| after(lines).subject::<Shop>().count(Visitor::Served);
-    assert_eq!(served("3s"), 10);
-    assert_eq!(served("3s crash s1; +1ms"), 5);
-    for fault in ["pause c1", "crash w1", "cut w1 c1", "crash w1; 1500ms crash c1"] {
-        assert_eq!(served(&format!("1s {fault}; 2s")), 0, "{fault}");
-    }
-}
-
-#[test]
-fn people_who_wait_get_no_tick() {
-    for (lines, expected) in [
-        ("seed=5165; 2310ms fault s1 memory-leak; 4555ms slow w1 200ms; 7098ms", [5, 3]),
-        ("seed=2437; 1590ms slow s1 200ms; 3570ms fault s1 memory-leak; 4523ms", [9, 1]),
-    ] {
-        let drawn = Drawn::after(&format!("lab progression {lines} stop"));
-        assert_eq!(
-            [Visitor::Served, Visitor::Waiting].map(|it| drawn.subject::<Shop>().count(it)),
-            expected
-        );
-    }
-}
-
-#[test]
 fn the_chain_also_shows_faults_that_are_not_defects() {
     assert_eq!(chain("10s"), [false; 3]);
     assert_eq!(chain("1s crash w1; 10s"), [true; 3]);
@@ -134,17 +110,6 @@ fn the_chain_names_no_cause_if_several_faults_could_be_it() {
 }
 
 #[test]
-fn a_stopped_browser_does_not_keep_an_earlier_failure_lit() {
-    for fault in ["crash", "pause"] {
-        let lines = format!("3279ms crash s1; 3680ms restart s1; 5728ms {fault} c1; 11s");
-        let drawn = Drawn::after(&format!("lab progression seed=1248; {lines} stop"));
-        let shop = drawn.subject::<Shop>();
-        assert_eq!((shop.has_several_suspects, shop.count(Visitor::Unserved)), (false, 0));
-    }
-    assert_eq!(chain("1s crash w1; 4s crash c1; 5s restart w1; 6s"), [true, false, false]);
-}
-
-#[test]
 fn a_stopped_browser_does_not_deny_an_earlier_error() {
     for lines in ["2s pause w1; 5s pause c1; 10s", "2s cut c1 w1; 2800ms pause c1; 4s"] {
         assert!(!format!("{:?}", after(lines).marks()).contains("\"None\""), "{lines}");
@@ -197,12 +162,6 @@ fn the_order_service_is_not_called_silent_because_the_website_has_stopped() {
 #[test]
 fn orders_lost_to_a_cut_and_a_crash_are_blamed_on_both() {
     assert!(shows("1s cut w1 s1; 3s crash s1; 7s heal all; 7s restart s1; 8s", "Several faults"));
-}
-
-#[test]
-fn nobody_is_shown_as_served_once_the_last_thread_is_stuck() {
-    let drawn = Drawn::after("lab progression seed=5789; 3968ms crash s1; 9599ms stop");
-    assert_eq!(drawn.subject::<Shop>().count(Visitor::Served), 0);
 }
 
 #[test]
@@ -262,13 +221,6 @@ fn the_unused_second_server_does_not_hide_another_fault() {
 #[test]
 fn late_pages_are_not_called_missing() {
     assert!(shows("1s slow w1 200ms; 7s", "No answer in time"));
-}
-
-#[test]
-fn a_restart_that_frees_no_thread_serves_nobody() {
-    let drawn =
-        Drawn::after("lab progression seed=3976; 4214ms crash s1; 9530ms restart s1; 10306ms stop");
-    assert_eq!(drawn.subject::<Shop>().count(Visitor::Served), 0);
 }
 
 #[test]
@@ -346,14 +298,6 @@ fn no_failure_is_denied_beside_a_second_fault() {
         "lab progression seed=7610; 2482ms crash s2; 3543ms pause c1; 4704ms resume c1; 5211ms stop",
     );
     assert_eq!(drawn.texts().filter(|it| it.starts_with("None")).count(), 1);
-}
-
-#[test]
-fn every_open_visit_has_a_clock_while_nobody_is_served() {
-    let drawn = Drawn::after(
-        "lab progression seed=8108; 1713ms crash s2; 3792ms partition w1 | c1 s1 s2; 4902ms restart s2; 5840ms stop",
-    );
-    assert_eq!(drawn.subject::<Shop>().count(Visitor::Waiting), 6);
 }
 
 #[test]

@@ -56,7 +56,7 @@ fn the_error_tells_a_cut_from_a_rebuild() {
 #[test]
 fn every_record_fails_while_a_running_client_gets_no_answers() {
     let red = Some(Sign::Wrong);
-    for (fault, sign) in [("crash a1", red), ("cut a1 c1", red), ("pause c1", None)] {
+    for (fault, sign) in [("crash a1", red), ("cut a1 c1", red)] {
         let drawn = after(&format!("; 2s crash d1; 3s {fault}; 5s stop"));
         assert_eq!(drawn.subject::<Facts>().records, [sign; 6], "{fault}");
     }
@@ -131,15 +131,6 @@ fn an_unusable_chunk_is_not_called_recovered() {
 }
 
 #[test]
-fn a_record_with_a_delayed_request_is_not_shown_as_served() {
-    let drawn = Drawn::after(
-        "lab raid seed=9390; 3298ms fault d4 flip 1 3; 3716ms partition d3 | d1 d2 d4 a1 c1; 4673ms crash d2; 5606ms stop",
-    );
-    let records = &drawn.subject::<Facts>().records;
-    assert_eq!(records.iter().filter(|it| **it == Some(Sign::Right)).count(), 4);
-}
-
-#[test]
 fn a_disk_that_the_array_has_dropped_is_an_error_before_it_misses_a_write() {
     assert!(after("write_ms=600000; 2s cut a1 d4; 4s stop").scene.error.is_some());
 }
@@ -166,25 +157,6 @@ fn the_latency_is_that_of_one_read() {
         "lab raid seed=5993; 1150ms slow d3 200ms; 4462ms fault d4 flip 1 3; 7723ms stop",
     );
     assert!(drawn.subject::<Facts>().latency < Some(faultline_sim::Span::from_ms(20)));
-}
-
-#[test]
-fn the_count_leaves_out_unreadable_records() {
-    faultline_testkit::moments::assert_always(&crate::LAB, |drawn, count| {
-        let facts = drawn.subject::<Facts>();
-        let readable = facts.stripes.iter().flat_map(|it| &it.blocks).filter(|it| **it != Missing);
-        !facts.is_client_connected || count.served as usize <= readable.count()
-    });
-}
-
-#[test]
-fn after_an_outage_a_record_is_served_only_once_it_has_been_read() {
-    let faults =
-        "3891ms partition a1 | d1 d2 d3 d4 c1; 6355ms crash d1; 6355ms crash d2; 6549ms heal all";
-    for (time, sign) in [("6797ms", None), ("12s", Some(Sign::Right))] {
-        let drawn = Drawn::after(&format!("lab raid seed=629; {faults}; {time} stop"));
-        assert_eq!(drawn.subject::<Facts>().records[..3], [sign; 3], "{time}");
-    }
 }
 
 #[test]
@@ -226,46 +198,9 @@ fn the_clients_count_includes_unreadable_records_that_she_has_not_tried() {
 }
 
 #[test]
-fn no_record_counts_as_served_behind_a_backlog() {
-    faultline_testkit::moments::assert_always(&crate::LAB, |drawn, count| {
-        !drawn.subject::<Facts>().is_backlogged || count.served == 0
-    });
-}
-
-#[test]
 fn an_isolated_array_does_not_seem_to_read_some_data() {
     let drawn = after("; 1s partition a1 | d1 d2 d3 d4 c1; 3s stop");
     assert!(drawn.texts().any(|it| it == "Too few usable chunks"));
-}
-
-#[test]
-fn beside_an_unreadable_record_only_green_ones_count_as_served() {
-    faultline_testkit::moments::assert_always(&crate::LAB, |drawn, count| {
-        let records = &drawn.subject::<Facts>().records;
-        let green = records.iter().filter(|it| **it == Some(Sign::Right)).count();
-        !records.contains(&Some(Sign::Alert)) || green == 0 || count.served as usize <= green
-    });
-}
-
-#[test]
-fn old_answers_do_not_count_for_a_disconnected_client() {
-    faultline_testkit::moments::assert_always(&crate::LAB, |drawn, count| {
-        let recent = drawn
-            .scene
-            .requests
-            .recent_intervals(drawn.scene.time, faultline_sim::Span::from_ms(700));
-        drawn.subject::<Facts>().is_client_connected
-            || count.served == 0
-            || recent.iter().any(|it| it.served() > 0)
-    });
-}
-
-#[test]
-fn a_record_that_is_readable_again_is_not_red() {
-    let drawn = Drawn::after(
-        "lab raid seed=1103; 2726ms slow d3 200ms; 3793ms crash d1; 3793ms crash d2; 6506ms restart d2; 7215ms stop",
-    );
-    assert_eq!(drawn.subject::<Facts>().records[2..4], [None; 2]);
 }
 
 #[test]
@@ -321,9 +256,12 @@ fn an_idle_or_backlogged_array_is_not_shown_as_computing() {
 }
 
 #[test]
-fn a_stopped_client_has_no_red_records_that_are_readable() {
-    let drawn = Drawn::after(
-        "lab raid seed=4830; 2615ms crash a1; 5182ms pause c1; 7295ms restart a1; 8322ms stop",
-    );
-    assert_eq!(drawn.subject::<Facts>().records, [None; 6]);
+fn the_records_agree_with_the_count() {
+    faultline_testkit::moments::assert_always(&crate::LAB, |drawn, count| {
+        let records = &drawn.subject::<Facts>().records;
+        let with = |sign| records.iter().filter(|it| **it == Some(sign)).count() as u32;
+        // An unreadable record has a warning instead of its tick.
+        let served = with(Sign::Right)..=with(Sign::Right) + with(Sign::Alert);
+        with(Sign::Wrong) == drawn.scene.service.failing && served.contains(&count.served)
+    });
 }

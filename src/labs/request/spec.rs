@@ -160,8 +160,13 @@ impl Spec<Node> for RequestSpec {
         Stage { acts: actions::suggested_actions(world), ..Stage::default() }
     }
 
-    fn drawing(&self, world: &World<Node>, _: &RequestLog) -> Option<Drawing> {
-        Some(faultline_picture::drawing(Payment::new(world, &self.latest_payment, client(world))))
+    fn drawing(&self, world: &World<Node>, requests: &RequestLog) -> Option<Drawing> {
+        Some(faultline_picture::drawing(Payment::new(
+            world,
+            &self.latest_payment,
+            client(world),
+            requests,
+        )))
     }
 
     fn headlines(&self) -> &'static str {
@@ -173,7 +178,7 @@ impl Spec<Node> for RequestSpec {
     }
 
     fn claims(&self, world: &World<Node>, requests: &RequestLog) -> Vec<Claim> {
-        headlines::claims(world, requests, &self.latest_payment, client(world))
+        headlines::claims(world, requests, &self.latest_payment, client(world), requests)
     }
 
     fn fact(&self, name: &str, _: &[Fact], _: &World<Node>) -> Option<Fact> {

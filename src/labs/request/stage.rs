@@ -7,7 +7,7 @@ mod exchange;
 mod machines;
 
 use faultline_picture::{Rect, Sheet, Subject, xywh};
-use faultline_sim::{Condition, Span, Time, World, tr};
+use faultline_sim::{Condition, RequestLog, Span, Time, World, tr};
 
 use super::history::{Attempt, Fate, PaymentHistory};
 use super::node::{CLIENT, Client, Node, SERVER};
@@ -15,6 +15,8 @@ use super::node::{CLIENT, Client, Node, SERVER};
 /// Everything that the picture shows.
 #[derive(PartialEq)]
 pub struct Payment {
+    /// Whether the count has the customer as served.
+    pub is_served: bool,
     pub shop: ShopState,
     /// The two attempts that best explain the payment.
     pub attempts: [Option<Attempt>; 2],
@@ -73,7 +75,12 @@ const UPRIGHT: Areas = Areas {
 };
 
 impl Payment {
-    pub fn new(world: &World<Node>, history: &PaymentHistory, client: Option<&Client>) -> Payment {
+    pub fn new(
+        world: &World<Node>,
+        history: &PaymentHistory,
+        client: Option<&Client>,
+        requests: &RequestLog,
+    ) -> Payment {
         let all = &history.attempts;
         let shop = match all.last() {
             _ if matches!(world.condition(CLIENT), Some(Condition::Down | Condition::Paused)) => {
@@ -92,6 +99,7 @@ impl Payment {
         let second = repeated.or(confirmed).unwrap_or(all.len().saturating_sub(1)).max(1);
         let first = all.iter().take(second).position(|it| it.charge.is_some()).unwrap_or(0);
         Payment {
+            is_served: world.user_count(requests).served > 0,
             shop,
             attempts: [first, second].map(|index| all.get(index).copied()),
             attempt_count: all.last().map_or(0, |it| it.ordinal),

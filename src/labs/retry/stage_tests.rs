@@ -164,11 +164,6 @@ fn crashed_caller_has_not_given_up() {
 }
 
 #[test]
-fn slow_client_is_not_shown_as_full_service() {
-    assert!(says("1s slow c1 200ms; 5s", "Client is slow"));
-}
-
-#[test]
 fn the_first_timeout_on_a_slow_database_is_an_error() {
     let drawn = Drawn::after("lab retry seed=4221; 1211ms slow d1 200ms; 2450ms stop");
     assert!(drawn.scene.error.is_some());

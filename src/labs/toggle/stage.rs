@@ -69,7 +69,8 @@ impl Facts {
     ) -> Facts {
         let (config, node) = (world.config(), world.node(GATEWAY));
         let shop = node.map(|gateway| &gateway.mech.gateway);
-        let users = Users::of(world, requests, answers(world, CLIENT, GATEWAY));
+        let mut users = Users::of(world, requests, answers(world, CLIENT, GATEWAY));
+        users.get_answers &= users.served > 0 || users.failed + users.waiting == 0;
         let takes_cards =
             answers(world, GATEWAY, BANK) && (world.is_prompt(BANK) || users.failed == 0);
         let rows = ALL_FEATURES.map(|feature| Row {

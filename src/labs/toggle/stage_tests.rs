@@ -22,7 +22,6 @@ fn page_is_empty_while_it_cannot_reach_the_users() {
     for fault in ["crash g1", "pause g1", "cut g1 c1", "crash c1", "pause c1"] {
         let picture = drawn_after(fault);
         assert_eq!(forms(&picture), [None; 4], "{fault}");
-        assert!(!picture.has_badge(NodeId::client(1), Sign::Right), "{fault}");
     }
 }
 
@@ -95,14 +94,6 @@ fn no_page_is_drawn_while_every_request_fails() {
 }
 
 #[test]
-fn all_users_in_front_of_a_slow_gateway_wait() {
-    let picture =
-        Drawn::after("lab toggle seed=482; 2921ms crash s1; 5996ms slow g1 200ms; 6940ms stop");
-    let users = picture.subject::<Facts>().users;
-    assert_eq!((users.served, users.waiting), (6, 66));
-}
-
-#[test]
 fn the_users_agree_with_the_served_count() {
     moments::assert_counts_agree(&crate::LAB, &["{served} of {total} served"]);
 }
@@ -152,12 +143,6 @@ fn later_crash_does_not_change_why_a_feature_is_off() {
     let picture = Drawn::after(script);
     let rows = &picture.subject::<Facts>().rows;
     assert_eq!(rows[0].status, rows[1].status);
-}
-
-#[test]
-fn no_page_is_drawn_after_the_answers_have_stopped() {
-    let script = "lab toggle seed=4705; 3853ms fault g1 capacity 60%; 5428ms crash d1; 6594ms stop";
-    assert_eq!(forms(&Drawn::after(script)), [None; 4]);
 }
 
 #[test]

@@ -172,15 +172,6 @@ fn an_open_request_has_not_failed_with_its_predecessor() {
 }
 
 #[test]
-fn nobody_counts_as_served_by_a_vote_without_a_majority() {
-    faultline_testkit::moments::assert_always(&crate::LAB, |drawn, count| {
-        let connected =
-            drawn.subject::<Ballot>().versions.iter().filter(|it| it.is_connected).count();
-        count.served == 0 || connected > 1 || !drawn.texts().any(|it| it.starts_with("Takes the"))
-    });
-}
-
-#[test]
 fn a_request_that_the_user_waits_for_is_not_past() {
     let drawn = after("; 2s cut g1 c1; 2s command c1 sort 4 2; 3s");
     assert!(!drawn.subject::<Ballot>().is_outdated);

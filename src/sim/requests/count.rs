@@ -60,6 +60,7 @@ impl RequestLog {
     /// its own node, the units stop with the last node.
     pub(crate) fn states(&self, now: Time, is_stopped: &[bool]) -> Vec<UserState> {
         let has_own_node = is_stopped.len() == self.client_statuses.len();
+        let are_items = matches!(self.audience, Audience::Items(..));
         let state = |unit: usize| {
             let status = &self.client_statuses[unit];
             let mut open =
@@ -73,6 +74,8 @@ impl RequestLog {
             } else {
                 match status.last_outcome {
                     Some(Outcome::Late) => UserState::Late,
+                    // Items share one client, whose delays the log does not assign to an item.
+                    Some(_) if are_items && self.is_latest_answer_late() => UserState::Late,
                     Some(_) => UserState::Served,
                     None => UserState::Idle,
                 }

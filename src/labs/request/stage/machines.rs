@@ -57,16 +57,14 @@ pub fn draw_shop(sheet: &mut Sheet, areas: &Areas, payment: &Payment) {
         bold(sheet.pick(28.0, 17.0, 16.0), Paint::Ink).centred(),
         (note, tone),
     );
-    draw_customer(sheet, areas.customer, payment.shop);
+    draw_customer(sheet, areas.customer, payment);
 }
 
-fn draw_customer(sheet: &mut Sheet, area: Rect, shop: ShopState) {
-    let (note, tone, sign) = match shop {
+fn draw_customer(sheet: &mut Sheet, area: Rect, payment: &Payment) {
+    let (note, tone, sign) = match payment.shop {
         _ if sheet.scene().damage.is_some() => (tr!("Wrong bill"), Tone::Bad, Some(Sign::Wrong)),
         _ if sheet.scene().service.failed => (tr!("Kept waiting"), Tone::Bad, Some(Sign::Wrong)),
-        ShopState::Confirmed if sheet.scene().links.iter().any(|it| it.cut) => {
-            (tr!("Has paid"), Tone::Quiet, None)
-        }
+        ShopState::Confirmed if !payment.is_served => (tr!("Has paid"), Tone::Quiet, None),
         ShopState::Confirmed => (tr!("Is served"), Tone::Good, Some(Sign::Right)),
         ShopState::Stopped => (tr!("Cannot pay"), Tone::Quiet, None),
         _ => (tr!("Waits"), Tone::Quiet, None),
