@@ -8,10 +8,10 @@ use yew::prelude::{Callback, Component, Context, Html, MouseEvent, Properties, h
 
 use faultline_draw::timeline::TimeScale;
 use faultline_kit::words::format_list;
-use faultline_play::Session;
 use faultline_play::causes::{Answer, Experiment, Question, Row};
 use faultline_play::jobs::RunningTask;
 use faultline_play::words::format_span;
+use faultline_play::{Script, Session};
 use faultline_sim::{Time, tr};
 
 use crate::browser;
@@ -32,7 +32,7 @@ pub fn render(session: &Session, question: Question, open: Option<Callback<Msg>>
     html! {
         <div class="causes">
             { match Experiment::new(session, question) {
-                Ok(it) => html! { <Replays {key} experiment={Shared::new(Rc::new(it))} {question} {open} /> },
+                Ok(it) => html! { <Replays {key} experiment={Shared::new(Rc::new(it))} {question} now={session.clock()} {open} /> },
                 Err(why) => html! { <p>{ why }</p> },
             } }
         </div>
@@ -43,6 +43,7 @@ pub fn render(session: &Session, question: Question, open: Option<Callback<Msg>>
 struct ReplaysProps {
     experiment: Shared<Rc<Experiment>>,
     question: Question,
+    now: Time,
     open: Option<Callback<Msg>>,
 }
 
@@ -144,12 +145,12 @@ impl ReplaysProps {
         };
         let harm = row.harm.describe(self.question);
         let label = tr!("{label}: {value}", label = name, value = harm);
-        let run = NewRun {
-            script: row.script.clone(),
-            name,
-            start: StartPosition::PausedAtMoment(row.worst_at),
-            finding: None,
-        };
+        // Without its `stop`, the run can go on. Undo keeps the clock, so the clock moves only if the period is over.
+        let mut script = Script { digest: None, ..row.script.clone() };
+        script.lines.pop();
+        let start =
+            StartPosition::PausedAtTime(if self.now <= to { self.now } else { row.worst_at.1 });
+        let run = NewRun { script, name, start, finding: None };
         let onclick = self
             .open
             .as_ref()

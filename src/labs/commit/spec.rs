@@ -81,21 +81,6 @@ impl CommitSpec {
             && world.ledger().faults().any(|it| it.ended > self.refused_at)
     }
 
-    /// Returns whether a customer who has not failed waits for more than the one read that a normal transfer delays.
-    pub fn is_waiting(&self, customer: usize, world: &World<Node>) -> bool {
-        let bank = BANKS[customer];
-        let lacks_vote = is_voting_cut(world) || is_stopped(world, BANKS[1 - customer]);
-        let is_held_up = world.is_network_manual()
-            || is_stopped(world, bank)
-            || lacks_vote && accounts(world)[customer].is_locked()
-            || self.banks_in_doubt(world).contains(&bank);
-        (2 - usize::from(is_held_up)..=WAITING_MAX)
-            .contains(&self.customers.waiting[customer].len())
-            && !self.cannot_pay[customer]
-            && !self.is_wronged(customer)
-            && !self.customers.was_refused[customer]
-    }
-
     fn damage(&self) -> Option<String> {
         match self.history.surplus {
             0 => (self.history.contradictions > 0)

@@ -4,7 +4,6 @@ use faultline_picture::{Look, Sign};
 use faultline_testkit::drawn::Drawn;
 use faultline_testkit::moments;
 
-use crate::node::CLIENT;
 use crate::stage::Facts;
 
 fn after(lines: &str) -> Drawn {

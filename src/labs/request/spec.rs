@@ -178,7 +178,7 @@ impl Spec<Node> for RequestSpec {
     }
 
     fn claims(&self, world: &World<Node>, requests: &RequestLog) -> Vec<Claim> {
-        headlines::claims(world, requests, &self.latest_payment, client(world), requests)
+        headlines::claims(world, requests, &self.latest_payment, client(world))
     }
 
     fn fact(&self, name: &str, _: &[Fact], _: &World<Node>) -> Option<Fact> {

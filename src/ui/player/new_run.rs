@@ -30,10 +30,10 @@ impl Player {
                 session.seek_far(position);
                 self.announce_current_events();
             }
-            StartPosition::PausedAtMoment(moment) => {
-                session.seek_far(moment.0);
-                session.seek_time(moment.1);
-                session.back_to(moment);
+            StartPosition::PausedAtTime(time) => {
+                if let Err(why) = session.seek_time_fully(time) {
+                    self.notifier.show_error(&why);
+                }
                 self.announce_current_events();
             }
             StartPosition::PlayingFrom(time) => {

@@ -135,8 +135,8 @@ pub struct Finding {
 pub enum StartPosition {
     /// Paused at this position: step `n` has just happened at position `n + 1`.
     PausedAt(StepIndex),
-    /// Paused at this position, with the clock at a time before the next step.
-    PausedAtMoment((StepIndex, Time)),
+    /// Paused at this time.
+    PausedAtTime(Time),
     /// Playing from this time.
     PlayingFrom(Time),
 }

@@ -75,10 +75,10 @@ impl Verdict {
             }
             (Kind::Alone, _) => tr!("Fault {faults} alone is enough."),
             (Kind::Together, Question::Failure) => {
-                tr!("At this moment, users fail only with {faults} together.")
+                tr!("In these replays, users fail only with {faults} together.")
             }
             (Kind::Together, Question::Damage) => {
-                tr!("At this moment, there is damage only with {faults} together.")
+                tr!("In these replays, there is damage only with {faults} together.")
             }
             (Kind::AddsUp, _) => tr!("Faults {faults} do more harm together."),
             (Kind::Either, _) => tr!("Each of these is enough: {faults}."),

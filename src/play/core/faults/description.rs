@@ -22,6 +22,9 @@ pub(crate) fn describe(lab: &Lab, inputs: &[&Input]) -> String {
         ([Input::Cut(a, b), Input::Cut(c, d)], _) if (a, b) == (d, c) => {
             describe_partition(&[vec![*a], vec![*b]])
         }
+        ([Input::Link(a, b, _), Input::Link(c, d, _)], _) if (a, b) == (d, c) => {
+            tr!("link between {a} and {b} changed")
+        }
         ([Input::Link(..), ..], count) => {
             trn!(count, "{count} link changed", "{count} links changed")
         }
