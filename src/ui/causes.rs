@@ -19,8 +19,8 @@ use crate::jobs::SLICE_MS;
 use crate::number::px;
 use crate::shared::Shared;
 use crate::state::{Edit, Msg, NewRun, StartPosition};
-use crate::timeline::{render_fault_number, render_requests};
-use crate::widgets::Icon;
+use crate::timeline::render_requests;
+use crate::widgets::{Icon, render_fault_number};
 
 /// The width of a row's strip of requests, in the units of the timeline.
 const STRIP_WIDTH: f64 = 260.0;

@@ -64,7 +64,7 @@ fn reached(run: &str, ms: u64) -> Vec<(FaultStage, usize)> {
 
 #[test]
 fn a_new_incident_keeps_only_the_faults_that_are_still_present() {
-    let first = [(Introduced, 1), (Error, 1), (Detected, 1), (Failure, 1), (Recovered, 1)];
+    let first = [(Introduced, 1), (Error, 1), (Detected, 1), (Failure, 2), (Recovered, 1)];
     assert_eq!(reached("raft; 1s crash n4", 4_000), first);
     assert_eq!(reached("raft; 1s crash n4; 5s crash follower", 5_001), [(Introduced, 2)]);
     assert_eq!(

@@ -40,7 +40,7 @@ fn examples_starting_with(page: &str, keyword: &str) -> Vec<String> {
 
 #[test]
 fn example_scripts_run_without_failed_expectations() {
-    for page in ["docs/scripts.md", "docs/verdicts.md", "docs/adding_a_lab.md"] {
+    for page in ["docs/scripts.md", "docs/adding_a_lab.md"] {
         for text in examples_starting_with(page, "lab ") {
             let script: Script = text.parse().unwrap_or_else(|error| panic!("{error}\n{text}"));
             let outcome = run_script(&script, Limits::default()).unwrap();

@@ -152,6 +152,11 @@ impl Chain<'_> {
         let Some(time) = step.occurrences.last().map(|it| it.time).filter(|_| is_well) else {
             return IncidentStep::new(FaultStage::Recovered, Vec::new());
         };
+        // The ledger dates a recovery to the last harm, which can precede the detection that led to it.
+        let earlier = self.incident.records(self.scene).flat_map(|it| {
+            it.history.iter().rev().skip_while(|it| it.stage != FaultStage::Recovered)
+        });
+        let time = earlier.map(|it| it.time).fold(time, Time::max);
         let when = self.when(time);
         let captions = match self.scene.error {
             Some(_) => vec![tr!("for users, {when}"), tr!("for users").into()],

@@ -19,7 +19,7 @@ use crate::shared::Shared;
 use crate::state::{ChipMsg, Edit, Msg};
 use crate::text::join_phrases;
 use crate::widgets::Icon;
-use crate::widgets::filter_map_callback;
+use crate::widgets::{filter_map_callback, render_fault_number};
 
 /// Width of an icon-only marker, in pixels at the default text size. `LABEL_PADDING` is the width that a labelled
 /// marker needs in addition to its text.
@@ -67,15 +67,6 @@ fn accessible_name(label: &str, chip: &Chip, time: Time) -> String {
     let ahead = if chip.ahead { tr!("upcoming") } else { "" };
     let refused = chip.refused.as_ref().map_or_else(String::new, |why| tr!("not done: {why}"));
     join_phrases(&[&tr!("{label} at {time}", time = format_clock(time)), scripted, ahead, &refused])
-}
-
-/// Renders a fault's number, which identifies it on the timeline and in "What caused this?".
-pub fn render_fault_number(fault: &Fault) -> Html {
-    html! {
-        if let Some(number) = fault.number {
-            <span class={classes!("fault-number", fault.is_change().then_some("neutral"))}>{ number }</span>
-        }
-    }
 }
 
 impl Markers {

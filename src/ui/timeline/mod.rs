@@ -17,7 +17,7 @@ use crate::state::{Edit, Msg, PlaybackMsg, StepUnit};
 use crate::widgets::Icon;
 
 pub use chain::{Chain, ChainProps};
-pub use markers::{Markers, render_fault_number};
+pub use markers::Markers;
 pub use moves::MoveTrack;
 pub use speed::SpeedMenu;
 pub use track::{RunBand, Track, render_requests};

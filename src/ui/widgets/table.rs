@@ -17,7 +17,7 @@ use crate::shared::Shared;
 use crate::state::{Edit, LogRow, Msg, PlaybackMsg};
 use crate::text::{language_of, with_markup};
 
-use crate::timeline::render_fault_number;
+use super::render_fault_number;
 
 /// Properties of [`TableDialog`].
 #[derive(Clone, PartialEq, Properties)]
