@@ -6,7 +6,7 @@ use std::rc::Rc;
 use faultline_kit::breaker::{Breaker, State};
 use faultline_kit::path::flow::{Flow, LifetimeCount};
 use faultline_kit::path::health::HEALTHY;
-use faultline_kit::path::{self, Msg, PathNode, Rule as PathRule};
+use faultline_kit::path::{self, PathNode, Rule as PathRule};
 use faultline_kit::{Definition, goals};
 use faultline_picture::requests::Traffic;
 use faultline_sim::panel::format_time;
@@ -74,8 +74,6 @@ const TRANSITIONS_SHOWN: usize = 12;
 pub struct BreakerSpec {
     flow: Flow,
     traffic: Traffic,
-    /// Number of good answers that the gateway has sent since its last other reply.
-    answer_streak: u64,
     /// The last time at which the breaker was closed. Its count dates from then.
     closed_until: Time,
     /// The breaker's state when it was last observed.
@@ -105,7 +103,6 @@ impl Spec<PathNode<BreakerGuard>> for BreakerSpec {
         BreakerSpec {
             flow: Flow::new(world),
             traffic: Traffic::default(),
-            answer_streak: 0,
             closed_until: Time::ZERO,
             last_state: None,
             open_period: (Time::ZERO, Span::ZERO),
@@ -124,15 +121,10 @@ impl Spec<PathNode<BreakerGuard>> for BreakerSpec {
     fn observe(&mut self, world: &PathWorld) -> Result<(), Broken> {
         self.flow.observe(world);
         self.traffic.observe(world);
-        let is_gateway = world.last().node == Some(GATEWAY);
-        for (_, message) in world.last_sent().filter(|_| is_gateway) {
-            if let Msg::Reply(it) = message {
-                self.answer_streak = if it.outcome.is_good() { self.answer_streak + 1 } else { 0 };
-            }
-        }
         if self.last_state == Some(StateKind::Closed) {
             self.closed_until = world.now();
         }
+        let is_gateway = world.last().node == Some(GATEWAY);
         let breaker = if is_gateway { self.check_breaker(world) } else { Ok(()) };
         breaker.and(self.flow.check_within_capacity(world))
     }
@@ -239,8 +231,7 @@ impl Spec<PathNode<BreakerGuard>> for BreakerSpec {
     }
 
     fn drawing(&self, world: &PathWorld, requests: &RequestLog) -> Option<Drawing> {
-        let facts =
-            stage::Facts::of(world, requests, &self.traffic, self.answer_streak, self.closed_until);
+        let facts = stage::Facts::of(world, requests, &self.traffic, self.closed_until);
         Some(faultline_picture::drawing(facts))
     }
 

@@ -57,7 +57,6 @@ impl Facts {
         world: &PathWorld,
         requests: &RequestLog,
         traffic: &Traffic,
-        answer_streak: u64,
         closed_until: Time,
     ) -> Facts {
         let (config, gateway) = (world.config(), world.node(GATEWAY));
@@ -68,27 +67,15 @@ impl Facts {
         let mut door = traffic.passage(world, &path[..2]);
         let state = gateway.and_then(|it| it.mech.state_kind());
         let gateway_pool = Pool::of(world, GATEWAY, 0, DOTS_MAX);
-        let admits_all =
-            state == Some(StateKind::Closed) && 2 * gateway_pool.busy() < gateway_pool.threads;
-        if admits_all && matches!(door.returning, Some((Look::Rejected, _))) {
-            let replies = [(Look::Failed, door.errors), (Look::Served, door.answers)];
-            door.returning = replies.into_iter().find(|it| it.1 > 0).or(door.returning);
-        }
-        // Failures have ended once answers have filled three of the average gaps between them.
-        let failures = door.errors + door.rejections;
-        if answer_streak * failures > 3 * (door.answers + failures) {
-            door.returning = door.returning.map(|_| (Look::Served, door.answers));
-        }
         door.returning =
             door.returning.filter(|(look, _)| *look != Look::Served || users.get_answers);
         // An answer that no user has got in time gets no tick.
         if let Some((look @ Look::Served, _)) = &mut door.returning
-            && (users.served == 0 || users.is_stale)
+            && users.served == 0
         {
             *look = Look::Waits;
         }
-
-        // Just after the breaker opens, the last second still has more errors than rejections.
+        // Just after the breaker opens, earlier calls still end with errors.
         if state == Some(StateKind::Open) && door.rejections > 0 && door.flow() > 0 {
             door.returning = door.returning.map(|_| (Look::Rejected, door.rejections));
         }

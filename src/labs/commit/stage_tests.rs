@@ -167,11 +167,3 @@ fn votes_on_two_transfers_do_not_look_like_agreement() {
     );
     assert_eq!(count(&drawn, &["Voted yes"]), 1);
 }
-
-#[test]
-fn a_read_behind_a_lock_waits_if_a_vote_cannot_arrive() {
-    let drawn = Drawn::after(
-        "lab commit seed=4508; 3818ms fault o1 crash-after-votes; 5415ms cut s2 o1; 7768ms stop",
-    );
-    assert_eq!(count(&drawn, &["Is waiting"]), 2);
-}

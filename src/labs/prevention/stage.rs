@@ -8,7 +8,7 @@ mod road;
 
 use faultline_picture::{Point, Rect, Sheet, Subject, Tone, xy, xywh};
 use faultline_sim::language::translate;
-use faultline_sim::{Condition, NodeId, World, tr};
+use faultline_sim::{NodeId, World, tr};
 
 use super::change::{Build, Change, ReleaseBarrier};
 use super::gate::RequestCounts;
@@ -267,8 +267,6 @@ fn user_groups(
     let used = [own[usize::from(percent == 0)], own[usize::from(percent < 100)]];
     [0, 1].map(|group| {
         let RequestCounts { total, failed } = recent[group];
-        // The log keeps its last failure until the next request.
-        let failed = if world.condition(USERS) == Some(Condition::Up) { failed } else { 0 };
         let share = (sizes[group] * failed + total / 2) / total.max(1);
         // The share omits open requests, so the first timeouts would mark the whole canary.
         let users_max = (failed * 100).div_ceil(world.config().rate.clamp(1, 100));

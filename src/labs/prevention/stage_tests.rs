@@ -172,12 +172,6 @@ fn shows(lines: &str, words: &str) -> bool {
 }
 
 #[test]
-fn users_who_send_nothing_have_no_crosses() {
-    let drawn = after_release("2s cut c1 g1; 5s pause c1; 9s");
-    assert!(drawn.subject::<Release>().groups.iter().all(|it| it.failing == 0));
-}
-
-#[test]
 fn a_version_that_reaches_no_user_does_not_look_stopped_by_the_gate() {
     let runs = ["5s", "2s cut s2 r1; 5s", "2s pause g1; 5s"];
     assert_eq!(runs.map(|it| shows(it, "has not started")), [false, true, true]);

@@ -109,10 +109,6 @@ impl Cluster {
         let mut service = requests.service();
         let waiting = Users::of(world, requests, true).waiting as u32;
         service.total += waiting;
-        // The log keeps its last failure until the next request.
-        if world.condition(USERS) != Some(Condition::Up) {
-            (service.failing, service.total, service.failed) = (0, 0, false);
-        }
         Cluster {
             sent: if world.condition(USERS) == Some(Condition::Up) {
                 traffic.sending_rate(world)

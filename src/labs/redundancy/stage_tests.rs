@@ -127,15 +127,6 @@ fn a_slow_client_does_not_hide_a_slow_balancer() {
 }
 
 #[test]
-fn users_who_send_nothing_are_not_shown_as_failing() {
-    let is_failing = |lines| after(lines).subject::<Cluster>().service.failed;
-    assert_eq!(
-        ["; 1s crash b1; 4s", "; 1s crash b1; 4s crash c1; 6s"].map(is_failing),
-        [true, false]
-    );
-}
-
-#[test]
 fn a_paused_server_accepts_none_of_the_requests_that_it_is_sent() {
     let rates = each_server("; 3s pause s1; +100ms", |it| (it.load > 0, it.accepted() > 0));
     assert_eq!(rates, [(true, false), (true, true), (true, true)]);

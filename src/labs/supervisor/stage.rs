@@ -7,10 +7,10 @@ mod restarts;
 mod supervisor;
 
 use faultline_picture::{Paint, Rect, Sheet, Sign, Subject, fill, xy, xywh};
-use faultline_sim::{Condition, NodeId, RequestLog, Span, Time, World, tr};
+use faultline_sim::{Condition, NodeId, RequestLog, Span, Time, UserState, World, tr};
 
 use crate::LAB;
-use crate::node::{CLIENT, Node, OPERATOR, SUPERVISOR};
+use crate::node::{Node, OPERATOR, SUPERVISOR};
 use crate::obstacle::Obstacle;
 use crate::outage::{Outage, Status};
 use crate::spec::{self, SupervisorSpec, active_host, host_unless_crashed};
@@ -61,12 +61,10 @@ impl Process {
         let partner =
             world.config().ties.session_partner_of(index, workers.len()).map(|it| workers[it]);
         let current = partner.and_then(|it| active_host(world, it)?.ready_incarnation());
-        let can_answer =
-            status == Status::Running && world.reaches(CLIENT, node) && world.reaches(node, CLIENT);
-        let service = match requests.serves_client(index) {
-            true => (can_answer && !requests.are_outcomes_outdated()).then_some(Sign::Right),
-            false if world.condition(CLIENT) != Some(Condition::Up) => None,
-            false => requests.service().failed.then_some(Sign::Wrong),
+        let service = match world.user_states(requests)[index] {
+            UserState::Served => Some(Sign::Right),
+            UserState::Failed => Some(Sign::Wrong),
+            _ => None,
         };
         Process {
             node,

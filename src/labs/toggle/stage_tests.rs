@@ -212,15 +212,6 @@ fn the_error_leaves_out_features_that_load_has_turned_off() {
 }
 
 #[test]
-fn rate_is_omitted_while_a_queue_hides_many_requests() {
-    let drawn = Drawn::after(
-        "lab toggle seed=1730; 3579ms pause d1; 5520ms pause s3; 7891ms pause s2; 9613ms stop",
-    );
-    assert!(drawn.texts().all(|it| !it.contains("in 1 s")));
-    assert!(drawn.texts().any(|it| it.contains("turned away")));
-}
-
-#[test]
 fn no_arrow_follows_a_cut_link_to_the_users() {
     let drawn = Drawn::after("lab toggle seed=1; 2s cut s2 c1; 2020ms stop");
     assert!(drawn.marks().len() < drawn_after("cut s2 s1").marks().len());

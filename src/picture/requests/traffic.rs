@@ -13,6 +13,9 @@ use crate::Look;
 /// A stream has ended after a silence of this length, or of three average gaps if that is longer.
 const SILENCE_MIN: Span = Span::from_ms(250);
 
+/// Number of the latest replies that decide what a returning stream shows.
+const LATEST_REPLIES: usize = 8;
+
 /// The times of recent requests and messages, oldest first. A lab's spec updates it after each step.
 #[derive(Clone, Debug, Default)]
 pub struct Traffic(Vec<(Event, VecDeque<Time>)>);
@@ -51,7 +54,7 @@ pub struct Passage {
     pub loses_calls: bool,
     /// Whether replies have been lost, and the way back is cut.
     pub loses_replies: bool,
-    /// The kind of reply that still reaches the caller, and its rate. Failures take precedence.
+    /// The most common kind among the latest replies that reach the caller, and its rate. Failures take precedence.
     pub returning: Option<(Look, u64)>,
 }
 
@@ -112,12 +115,15 @@ impl Traffic {
         let replies = [Look::Served, Look::Rejected, Look::Failed]
             .map(|look| (look, measure(Event::Reply(callee, caller, look))));
         let [answers, rejections, errors] = replies.map(|(_, (count, _))| count);
+        let latest = self.latest_replies(callee, caller, world.now());
         let returning = replies
             .into_iter()
             .filter(|(_, (_, continues))| *continues && world.reaches(callee, caller))
-            .filter(|(look, _)| !self.has_given_way(callee, caller, *look, world.now()))
+            .filter(|(look, _)| latest.contains(look))
             .map(|(look, (count, _))| (look, count))
-            .max_by_key(|(look, count)| (*look != Look::Served, *count));
+            .max_by_key(|(look, _)| {
+                (*look != Look::Served, latest.iter().filter(|it| *it == look).count())
+            });
         let lost_replies = measure(Event::LostReply(callee, caller)).0;
         Passage {
             first_tries: first_tries.0,
@@ -138,11 +144,17 @@ impl Traffic {
         }
     }
 
-    /// Returns whether a kind of reply has stopped, and good answers have taken its place.
-    fn has_given_way(&self, from: NodeId, to: NodeId, look: Look, now: Time) -> bool {
-        let last =
-            |look| self.0.iter().find(|it| it.0 == Event::Reply(from, to, look))?.1.back().copied();
-        last(look) < last(Look::Served) && last(look).is_some_and(|it| now.since(it) >= SILENCE_MIN)
+    fn latest_replies(&self, from: NodeId, to: NodeId, now: Time) -> Vec<Look> {
+        let mut replies = Vec::new();
+        for (event, times) in &self.0 {
+            if let Event::Reply(sender, receiver, look) = *event
+                && (sender, receiver) == (from, to)
+            {
+                replies.extend(times.iter().filter(|it| **it <= now).map(|time| (*time, look)));
+            }
+        }
+        replies.sort_by_key(|(time, _)| *time);
+        replies.iter().rev().take(LATEST_REPLIES).map(|(_, look)| *look).collect()
     }
 
     /// Records an event at a time that may lie ahead, because the messages of a slow node leave late.

@@ -40,9 +40,7 @@ impl Delivery {
             (Some(Condition::Paused), _) => Delivery::Paused,
             (_, true) if is_sent && spec.skipped_results > 0 => Delivery::Missed,
             (_, true) => Delivery::Overdue,
-            _ if is_sent && requests.serves_client(0) && requests.waiting(world.now()) == 0 => {
-                Delivery::Flowing
-            }
+            _ if is_sent && world.user_count(requests).served > 0 => Delivery::Flowing,
             _ => Delivery::Waiting,
         }
     }
