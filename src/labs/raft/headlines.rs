@@ -17,25 +17,8 @@ pub(super) fn claims(spec: &RaftSpec, world: &World<Node>) -> Vec<Claim> {
     match leading[..] {
         [] => vec![leaderless_claim(spec, world)],
         [(leader, server)] => leader_claims(spec, world, leader, server),
-        [(leader, new), (rival, old)] | [(rival, old), (leader, new)]
-            if new.term() > old.term()
-                && reaches_majority(world, leader, new)
-                && !reaches_majority(world, rival, old)
-                && are_old_leaders_unreachable(world, &leading) =>
-        {
-            vec![claim!(rival_without_majority, leader, rival)]
-        }
         _ => vec![claim!(split_brain, leaders = ids(&leading))],
     }
-}
-
-/// Returns whether no client can reach an outdated leader.
-fn are_old_leaders_unreachable(world: &World<Node>, leading: &[(NodeId, &Server)]) -> bool {
-    let latest = leading.iter().map(|(_, server)| server.term()).max();
-    let has_client = |leader| {
-        world.living().any(|(id, node)| node.server().is_none() && world.reaches(id, leader))
-    };
-    leading.iter().all(|(id, server)| Some(server.term()) == latest || !has_client(*id))
 }
 
 fn leader_claims(

@@ -184,7 +184,7 @@ impl Student {
         self.wait_for_text("is the new leader (term 2)");
         self.pause();
         let detected = self.page.wait_for_control("Detected…").name;
-        assert!(detected.contains(" by n"), "{detected}");
+        assert!(detected.contains(&format!("n{killed}")), "{detected}");
         assert_ne!(self.leader_number(), killed);
     }
 

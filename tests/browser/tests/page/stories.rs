@@ -18,7 +18,7 @@ fn a_press_speeds_up_playback_and_the_live_region_reads_the_headline() {
     page.wait_until("the next press", &format!("{MAIN_BUTTON}.textContent !== {first:?}"));
     page.wait_until(&format!("a pace other than {pace}"), "paces.size > 1");
     let text = |css: &str| format!("document.querySelector('{css}').textContent");
-    page.wait_until("the headline", &format!("{} === {}", text(".caption"), text(".say")));
+    page.wait_until("the headline", &format!("{}.startsWith({})", text(".caption"), text(".say")));
     page.set_speed("3");
     page.wait_for_control("Speed: 100× slower");
 }
