@@ -144,7 +144,6 @@ impl ReplaysProps {
             faults => tr!("Replay with {faults}"),
         };
         let harm = row.harm.describe(self.question);
-        let label = tr!("{label}: {value}", label = name, value = harm);
         // Without its `stop`, the run can go on. Undo keeps the clock, so the clock moves only if the period is over.
         let mut script = Script { digest: None, ..row.script.clone() };
         script.lines.pop();
@@ -156,8 +155,9 @@ impl ReplaysProps {
             .as_ref()
             .map(|it| it.reform(move |_: MouseEvent| Msg::Edit(Edit::Open(Box::new(run.clone())))));
         html! {
-            <button type="button" class={(row.harm.failing > 0).then_some("harmful")} aria-label={label} disabled={onclick.is_none()} {onclick}>
+            <button type="button" class={(row.harm.failing > 0).then_some("harmful")} disabled={onclick.is_none()} {onclick}>
                 <span>
+                    <span class="unseen">{ tr!("Replay with") }</span>
                     if row.faults.is_empty() { { tr!("None of these") } } else {
                         for fault in &self.experiment.varied {
                             if fault.number.is_some_and(|it| row.faults.contains(&it)) { { render_fault_number(fault) } } else { <span class="fault-number absent" /> }
@@ -168,7 +168,7 @@ impl ReplaysProps {
                     <path class="period" d={format!("M{} 0H{STRIP_WIDTH}v38H{0}z", px(scale.fraction_at(from) * STRIP_WIDTH))} />
                     { render_requests(&row.end, scale, to, STRIP_WIDTH, 22.0) }
                 </svg>
-                <span>{ harm }if self.open.is_some() { { Icon::Arrow.html() } }</span>
+                <span><span class="unseen">{ ": " }</span>{ harm }if self.open.is_some() { { Icon::Arrow.html() } }</span>
             </button>
         }
     }

@@ -189,7 +189,11 @@ impl Markers {
             return html! { <span class={classes!(class, "ahead")} role="img" aria-label={name.clone()} title={name}>{ icon.html() }{ text }</span> };
         };
         let chip = &self.chips[index];
+        // Voice control needs the visible words in the name.
+        let number = fault.and_then(|it| it.number);
+        let visible = number.zip(text.as_ref()).map(|(number, text)| format!("{number} {text}"));
         let name = accessible_name(&placed.label(self.lab), chip, placed.time);
+        let name = join_phrases(&[&name, &visible.unwrap_or_default()]);
         let edit = self.dispatch.reform(|msg| Msg::Edit(Edit::Chip(msg)));
         let onpointerdown = edit.reform(move |event: PointerEvent| {
             browser::capture_pointer(&event);
@@ -209,7 +213,7 @@ impl Markers {
                 onclick={edit.reform(move |_: MouseEvent| ChipMsg::Click(index))}
                 onfocus={edit.reform(move |_: FocusEvent| ChipMsg::Focus(index))}
                 {onpointerdown} {onpointermove} onpointerup={drop.clone()} onpointercancel={drop}>
-                { fault.map_or_else(|| icon.html(), render_fault_number) }{ text }
+                { fault.map_or_else(|| icon.html(), render_fault_number) }{ " " }{ text }
                 if is_wide && self.can_drag {
                     { Icon::Grip.html() }
                 }

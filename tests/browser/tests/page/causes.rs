@@ -15,7 +15,7 @@ fn three_crashes_are_explained_and_a_replay_opens_as_a_run() {
         assert_eq!(texts(&format!("{place} .fault-number")), json!(["1", "2", "3"]), "{place}");
     }
     assert_eq!(page.accessibility_violations(), [""; 0]);
-    page.click("Replay with 1 and 3…");
+    page.click("Replay with 1 3…");
     page.wait_until("served users", "document.querySelector('.status .is-good')");
     assert_eq!(texts(".marker .fault-number"), json!(["1", "2"]));
     page.click("Undo");

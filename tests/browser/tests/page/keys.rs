@@ -29,7 +29,7 @@ fn leader_can_be_killed_and_restarted_with_three_keystrokes(page: &Page) {
     page.press_key(&number);
     assert!(page.focused_control().unwrap().name.starts_with(&format!("Node {number}, leader")));
     page.press_key("k");
-    page.wait_for_control(&format!("Fault n{number} crashed…"));
+    page.wait_for_action(&format!("crash n{number}"));
     assert!(
         page.focused_control().unwrap().name.contains("crashed"),
         "the focus stays on the node"
