@@ -35,7 +35,7 @@ pub struct Occurrence {
     pub time: Time,
     /// The step after which the chain shows it, if that is known.
     pub step: Option<StepIndex>,
-    /// What happened. May be empty.
+    /// A description of the event. May be empty.
     pub text: String,
 }
 

@@ -35,7 +35,7 @@ pub struct UserCount {
     pub failed: u32,
     /// See [`UserState::Idle`].
     pub idle: u32,
-    /// The time since anybody was served, if that is a whole [`WINDOW`] or more.
+    /// The time since the last success, if that is a whole [`WINDOW`] or more.
     pub silence: Option<Span>,
     /// Whether the lab has client nodes, and all of them are down or paused.
     pub are_clients_stopped: bool,

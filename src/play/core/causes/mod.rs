@@ -19,7 +19,7 @@ pub use verdict::{Kind, Verdict};
 /// Maximum number of varied faults. Each one doubles the replays.
 const VARIED_MAX: usize = 4;
 
-/// What an experiment explains.
+/// The subject of an experiment.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 #[non_exhaustive]
 pub enum Question {
@@ -49,7 +49,7 @@ pub struct Experiment {
 /// The result of an experiment.
 #[non_exhaustive]
 pub struct Answer {
-    /// What follows from the rows.
+    /// The conclusion from the rows.
     pub verdict: Verdict,
     /// One replay for each subset, the most harmful first.
     pub rows: Vec<Row>,

@@ -1,4 +1,4 @@
-//! The words of the count that stands beside the headline.
+//! The text of the count beside the headline.
 
 use std::fmt;
 
@@ -13,9 +13,9 @@ use crate::words::format_span;
 #[derive(Clone, Debug, PartialEq)]
 #[non_exhaustive]
 pub struct CountText {
-    /// What is counted.
+    /// The name of the counted units.
     pub label: String,
-    /// A phrase for each state that has users, and then one without a state for the time since anybody was served.
+    /// A phrase for each state that has users, and then one without a state for the time since the last success.
     pub parts: Vec<(Option<UserState>, String)>,
 }
 
