@@ -188,8 +188,7 @@ fn detail_alternatives(scene: &Scene, node: &SceneNode, card: &NodeCard) -> (Vec
     match node.condition {
         Condition::Down if node.view.look == Look::Leader => {
             // Another leader may have been in office at the same time, or since.
-            let has_rival = scene.faults.len() > 1
-                || scene.nodes.iter().any(|it| {
+            let has_rival = scene.nodes.iter().any(|it| {
                     it.id != node.id
                         && (it.view.look == Look::Leader || it.condition == Condition::Down)
                 });

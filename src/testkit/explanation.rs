@@ -43,7 +43,8 @@ pub fn check_observations(session: &Session) {
         [count.total(), count.total() - count.waiting].contains(&scene.service.total),
         "{count:?}\n{script}"
     );
-    assert!(CheckedHeadline::of(lab, run, &scene).added.len() <= 1, "{script}");
+    let headline = CheckedHeadline::of(lab, run, &scene);
+    assert_eq!(headline.added.is_empty(), headline.claim() == headline.sentence.text, "{script}");
     assert_eq!(false_claims(lab, run, &scene), [], "{script}");
 
     let faults = Fault::all(session.setup(), &scene, &Presses::of(session));

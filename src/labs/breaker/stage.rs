@@ -64,21 +64,9 @@ impl Facts {
         let (clock, breaker) =
             (world.clock(GATEWAY).unwrap_or_default(), gateway.map(|it| &it.mech.breaker));
         let users = Users::of(world, requests, carries_answers(world, &path));
-        let mut door = traffic.passage(world, &path[..2]);
+        let door = traffic.passage(world, &path[..2]);
         let state = gateway.and_then(|it| it.mech.state_kind());
         let gateway_pool = Pool::of(world, GATEWAY, 0, DOTS_MAX);
-        door.returning =
-            door.returning.filter(|(look, _)| *look != Look::Served || users.get_answers);
-        // An answer that no user has got in time gets no tick.
-        if let Some((look @ Look::Served, _)) = &mut door.returning
-            && users.served == 0
-        {
-            *look = Look::Waits;
-        }
-        // Just after the breaker opens, earlier calls still end with errors.
-        if state == Some(StateKind::Open) && door.rejections > 0 && door.flow() > 0 {
-            door.returning = door.returning.map(|_| (Look::Rejected, door.rejections));
-        }
         let open_for = match breaker {
             Some(BreakerImpl::Corrected(Breaker {
                 state: State::Open { since, wait }, ..

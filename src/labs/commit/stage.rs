@@ -119,11 +119,6 @@ impl Branch {
             && !transfer.is_vetoed
             && accounts(world).iter().all(|it| !it.is_locked())
             && spec.is_abort_outdated(world);
-        let has_several_faults = world.ledger().faults().count() > 1;
-        let is_old_commit = transfer.outcomes() == [Some(Decision::Commit); 2]
-            && !transfer.is_contradictory()
-            && disk(world, COORDINATOR).journal().record.is_none()
-            && (has_refusing_bank(world) || spec.error(world).is_some());
         Branch {
             index,
             account,
@@ -131,8 +126,7 @@ impl Branch {
             is_behind: transfer.number < spec.history.latest().number,
             is_decided: transfer.decision.is_some(),
             is_idle: is_outdated
-                || transfer.number == 0 && (is_stopped(world, COORDINATOR) || has_several_faults)
-                || is_old_commit && has_several_faults,
+                || transfer.number == 0 && is_stopped(world, COORDINATOR),
             is_wrong: transfer.is_contradictory() && part.outcome != transfer.decision,
             refuses: bank(world, index).is_some_and(|it| it.refuses),
             is_closed,

@@ -154,13 +154,6 @@ fn a_stuck_service_is_not_said_to_expect_more_votes() {
 }
 
 #[test]
-fn a_finished_commit_does_not_seem_to_have_survived_later_faults() {
-    let drawn =
-        Drawn::after("lab commit seed=4; 3487ms fault s3 refuse; 4487ms cut s3 o1; 5226ms stop");
-    assert_eq!(count(&drawn, &["Voted yes", "Committed"]), 0);
-}
-
-#[test]
 fn votes_on_two_transfers_do_not_look_like_agreement() {
     let drawn = Drawn::after(
         "lab commit seed=717; 2772ms cut o1 s2; 3482ms partition s3 | o1 s2; 5142ms pause s3; 7466ms stop",

@@ -9,7 +9,7 @@ mod labels;
 use std::rc::Rc;
 
 use faultline_picture::{Sheet, Subject};
-use faultline_sim::{Condition, Outcome, RequestLog, Time, World, tr};
+use faultline_sim::{UserState, Condition, Outcome, RequestLog, Time, World, tr};
 
 use crate::LAB;
 use crate::client::TIMEOUT;
@@ -65,7 +65,7 @@ impl Facts {
         let common =
             latest.merged.as_ref().map(|(_, merged)| merged).or(is_copying.then_some(&latest.base));
         let [first, second] = REPLICAS.map(|id| world.clock(id).unwrap_or_default().0 as i64);
-        let is_failing = |side| requests.service().failed && !requests.serves_client(side);
+        let is_failing = |side: usize| world.user_states(requests)[side] == UserState::Failed;
         // A paused client does not end its overdue request.
         let outcome = |side: usize| match &spec.history.pending[side] {
             Some(it) if it.operation.begun + TIMEOUT <= world.now() => Some(Outcome::Unanswered),

@@ -45,8 +45,6 @@ pub struct Shop {
     failure_delay: Option<Span>,
     /// What keeps pages from people, if the order service's defect does not.
     pub outage: Option<Outage>,
-    /// Whether more than one fault could explain the failure, so that none may be named as its cause.
-    pub has_several_suspects: bool,
     /// Whether the outage would let a new visit through, for those who order and those who browse.
     is_passable: [bool; 2],
 }
@@ -133,18 +131,7 @@ impl Shop {
             FaultProgress::Error => None,
             _ => first_outage(world),
         };
-        let shares_blame = first.progress == FaultProgress::Failure
-            && matches!(
-                (outage, is_total),
-                (Some(Outage::Slow(_)), false) | (Some(Outage::Over), _)
-            );
         let is_website_free = blocked_thread_count(world) < THREAD_COUNT;
-        // A break behind the website does not explain why browsing has failed.
-        let has_other_cause = history.is_stalled(world)
-            || first_outage(world).is_some()
-                && can_get_page(world, 0)
-                && requests.service().failing as usize > PERSON_COUNT / 2
-                && world.ledger().faults().count() > 1;
         Shop {
             is_passable: [1, 0].map(|person| {
                 outage.is_some_and(|it| {
@@ -153,9 +140,6 @@ impl Shop {
             }),
             service: first,
             outage,
-            has_several_suspects: outage.is_some()
-                && requests.service().failed
-                && (shares_blame || has_other_cause || suspect_count(world, requests) > 1),
             spare: match second.and_then(|it| it.hang_cause) {
                 Some(_) => Spare::Hangs,
                 None if !world.config().spare => Spare::Off,
@@ -347,42 +331,6 @@ fn first_outage(world: &World<Node>) -> Option<Outage> {
         .or(cut(PEOPLE))
         .or(stopped(ORDER_SERVICE))
         .or(cut(ORDER_SERVICE))
-}
-
-fn has_visits(world: &World<Node>) -> bool {
-    world.condition(PEOPLE) == Some(Condition::Up)
-}
-
-/// Counts what may have kept pages from people: stopped or slow nodes, a cut, and earlier faults.
-fn suspect_count(world: &World<Node>, requests: &RequestLog) -> usize {
-    let is_fed = |node| world.reaches(PEOPLE, WEBSITE) && !world.is_cut(WEBSITE, node);
-    let delays = |node| !world.is_prompt(node) && (is_fed(node) || !has_visits(world));
-    let is_faulty = |node| world.condition(node) != Some(Condition::Up) || delays(node);
-    let is_cut = |node| world.is_cut(node, WEBSITE) || world.is_cut(WEBSITE, node);
-    // The backlog of a fault can outlast its recorded recovery.
-    let is_recent = |end| world.now().since(end) < Span::from_secs(5);
-    // Without visits, or after a good page and another break, an earlier fault matters only if it has left no thread free.
-    let is_overcome = first_outage(world).is_some()
-        && world.ledger().faults().all(|it| it.ended < requests.last_served_at());
-    let can_linger =
-        has_visits(world) && !is_overcome || blocked_thread_count(world) == THREAD_COUNT;
-    let has_harmful_slowdown = world
-        .ledger()
-        .faults_from(|it| matches!(it, Input::Slow(..)))
-        .any(|it| it.present && it.has(FaultStage::Failure));
-    let suspects = [
-        // A break does not explain the visits that a slowdown has already spoiled.
-        has_harmful_slowdown && first_outage(world).is_some(),
-        is_faulty(PEOPLE),
-        is_faulty(WEBSITE),
-        is_faulty(ORDER_SERVICE),
-        is_cut(PEOPLE) || is_cut(ORDER_SERVICE),
-    ];
-    let earlier = world.ledger().faults().filter(|it| {
-        !it.present && it.harms() || it.has(FaultStage::Failure) && it.ended.is_some_and(is_recent)
-    });
-    let lingering = if can_linger { earlier.count() } else { 0 };
-    (suspects.into_iter().filter(|it| *it).count() + lingering).min(world.ledger().faults().count())
 }
 
 /// Returns the node that every page has to pass, if it is so slow that it has fallen behind.

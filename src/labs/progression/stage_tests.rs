@@ -99,17 +99,6 @@ fn a_hung_service_still_shows_the_rate_of_orders_that_filled_it() {
 }
 
 #[test]
-fn the_chain_names_no_cause_if_several_faults_could_be_it() {
-    for (lines, expected) in [
-        ("1s cut c1 w1; 4s crash c1; 5s", true),
-        ("1s crash w1; 3s slow s1 200ms; 5s restart w1; +100ms", true),
-        ("1s crash w1; 2s crash s2; 3s fault s1 memory-leak; 5s", false),
-    ] {
-        assert_eq!(after(lines).subject::<Shop>().has_several_suspects, expected, "{lines}");
-    }
-}
-
-#[test]
 fn a_stopped_browser_does_not_deny_an_earlier_error() {
     for lines in ["2s pause w1; 5s pause c1; 10s", "2s cut c1 w1; 2800ms pause c1; 4s"] {
         assert!(!format!("{:?}", after(lines).marks()).contains("\"None\""), "{lines}");
@@ -178,14 +167,6 @@ fn an_isolated_node_has_more_than_one_cut_link() {
 }
 
 #[test]
-fn each_fault_that_has_just_ended_is_a_suspect() {
-    let drawn = Drawn::after(
-        "lab progression seed=2708; 2408ms cut w1 s1; 3784ms crash w1; 6703ms restart w1; 7254ms heal all; 7980ms stop",
-    );
-    assert!(drawn.subject::<Shop>().has_several_suspects);
-}
-
-#[test]
 fn browsing_is_not_called_down_once_its_path_is_repaired() {
     let drawn = Drawn::after(
         "lab progression seed=4958; 1109ms crash s2; 4038ms pause s1; 6674ms partition w1 | c1 s1 s2; 7867ms restart s2; 7867ms heal all; 8301ms stop",
@@ -241,55 +222,8 @@ fn refused_orders_are_not_blamed_on_a_race() {
 }
 
 #[test]
-fn a_slow_node_that_gets_nothing_is_no_suspect() {
-    for lines in ["1s cut c1 w1; 3s slow w1 200ms; 5s", "1s cut w1 s1; 3s slow s1 200ms; 5s"] {
-        assert!(!after(lines).subject::<Shop>().has_several_suspects, "{lines}");
-    }
-}
-
-#[test]
-fn late_pages_are_not_blamed_on_a_race_alone() {
-    let faults = crate::faults::FAULT_KEYWORDS.map(|it| format!("4079ms fault s1 {it}")).join("; ");
-    let script = format!("lab progression seed=2552; 3492ms slow s1 200ms; {faults}; 7325ms stop");
-    assert!(Drawn::after(&script).subject::<Shop>().has_several_suspects);
-}
-
-#[test]
 fn a_crashed_service_promises_no_cleanup() {
     assert!(!shows("1s crash s1; 3s", "A clean-up can free"));
-}
-
-#[test]
-fn a_break_does_not_hide_a_harmful_slowdown() {
-    for fault in ["pause w1", "crash w1", "cut c1 w1"] {
-        let drawn = after(&format!("3s slow w1 200ms; 7s {fault}; +400ms"));
-        assert!(drawn.subject::<Shop>().has_several_suspects, "{fault}");
-    }
-}
-
-#[test]
-fn refused_orders_are_not_blamed_for_failed_browsing() {
-    let drawn = Drawn::after(
-        "lab progression seed=6537; 1574ms partition w1 | c1 s1 s2; 2136ms fault s1 memory-leak; 2136ms fault s1 race-condition; 2136ms fault s1 deadlock; 2136ms fault s1 buffer-overflow; 2136ms fault s1 overheating; 2136ms fault s1 bad-sector; 2136ms fault s1 bit-flip; 2136ms fault s1 packet-corruption; 2136ms fault s1 bad-config; 2136ms fault s1 bad-deployment; 2136ms fault s1 wrong-command; 2136ms fault s1 design-flaw; 4438ms crash s1; 6425ms heal all; 6425ms restart s1; 6625ms stop",
-    );
-    assert!(drawn.subject::<Shop>().has_several_suspects);
-    assert!(!drawn.texts().any(|it| it == "Nobody gets a page" || it == "get no page either"));
-}
-
-#[test]
-fn a_stall_is_not_blamed_on_the_slowdown_alone() {
-    let drawn = Drawn::after(
-        "lab progression seed=3852; 3579ms slow s1 200ms; 6606ms fault s1 memory-leak; 6606ms fault s1 race-condition; 6606ms fault s1 deadlock; 6606ms fault s1 buffer-overflow; 6606ms fault s1 overheating; 6606ms fault s1 bad-sector; 6606ms fault s1 bit-flip; 6606ms fault s1 packet-corruption; 6606ms fault s1 bad-config; 6606ms fault s1 bad-deployment; 6606ms fault s1 wrong-command; 6606ms fault s1 design-flaw; 8863ms stop",
-    );
-    assert!(drawn.subject::<Shop>().has_several_suspects);
-}
-
-#[test]
-fn a_crashed_service_does_not_explain_failed_browsing() {
-    let drawn = Drawn::after(
-        "lab progression seed=6500; 1130ms partition c1 | w1 s1 s2; 2193ms crash s1; 3921ms pause w1; 4977ms heal all; 4977ms resume w1; 5561ms stop",
-    );
-    assert!(drawn.subject::<Shop>().has_several_suspects);
 }
 
 #[test]

@@ -6,7 +6,7 @@ mod logs;
 mod quorums;
 
 use faultline_picture::{Sheet, Subject};
-use faultline_sim::{Condition, NodeId, RequestLog, Span, World, tr};
+use faultline_sim::{UserState, Condition, NodeId, RequestLog, Span, World, tr};
 
 use super::LAB;
 use super::client::Client;
@@ -335,10 +335,8 @@ impl<'a> StageBuilder<'a> {
             && client.is_some_and(|it| {
                 self.spec.epochs.is_missing_from_primary(it.durable.last_written)
             });
-        let is_served = requests.serves_client(usize::from(id.number()) - 1);
-        // The log briefly counts a new loss as a failing client, unless a client fails anyway.
-        let is_loss_counted =
-            requests.service().failed && (0..2).all(|it| requests.serves_client(it));
+        let state = self.world.user_states(requests)[usize::from(id.number()) - 1];
+        let is_served = state != UserState::Failed;
         let open_write =
             client.and_then(|it| it.latest_write.as_ref()).filter(|it| !it.is_confirmed);
         let is_waiting = open_write.is_some() || self.is_reading(id);
@@ -352,13 +350,13 @@ impl<'a> StageBuilder<'a> {
                 ClientState::Stale { read, newest, is_served }
             }
             _ if has_lost_write => {
-                ClientState::LostWrite { is_served: is_served && !is_loss_counted }
+                ClientState::LostWrite { is_served }
             }
-            _ if is_waiting && !is_served && requests.service().failed => ClientState::Unanswered,
+            _ if is_waiting && !is_served => ClientState::Unanswered,
             _ if let Some(write) = open_write => ClientState::Writing(write.version.number),
             _ if is_waiting => ClientState::Reading,
             _ if !is_connected(self.world, id) => ClientState::CutOff,
-            _ if !is_served => ClientState::Idle,
+            _ if state != UserState::Served => ClientState::Idle,
             _ if written > 0 && written >= read => ClientState::Wrote(written),
             _ if !self.config.primary && read < self.spec.newest_confirmed().number => {
                 ClientState::ReadEarlier(read)

@@ -41,7 +41,6 @@ pub fn claims(spec: &ShardsSpec, world: &World<Node>, requests: &RequestLog) -> 
     let (lagging, unloaded) = (lagging_servers(world) & routes.live, unloaded_customers(world));
     // A server that has come back fails its own customers even at full speed.
     let slow = lagging & !(loading & routes.original_servers(unloaded - routes.moved));
-    let has_several_faults = world.ledger().faults().count() > 1;
     let is_hot_to_blame =
         poisoned == 0 && (overloaded | exhausted) & !hot_servers(router.hot, world) == 0;
     let was_hot = router.hot.is_empty() && exhausted & !hot_servers(spec.ever_hot, world) == 0;
@@ -70,12 +69,11 @@ pub fn claims(spec: &ShardsSpec, world: &World<Node>, requests: &RequestLog) -> 
         {
             claim!(cascade)
         }
-        // Otherwise, another fault would seem to explain the whole overload.
-        _ if overloaded != 0 && has_several_faults && is_hot_to_blame => match exhausted {
+        _ if overloaded != 0 && is_hot_to_blame => match exhausted {
             0 => claim!(hot_overloads, servers = ids(overloaded)),
             _ => claim!(hot_spreads, crashed = ids(exhausted), servers = ids(overloaded)),
         },
-        _ if overloaded != 0 && exhausted != 0 && has_several_faults => {
+        _ if overloaded != 0 && exhausted != 0 => {
             match exhausted & hot_servers(router.hot, world) {
                 0 => claim!(
                     overloaded_after_crash,
@@ -94,7 +92,6 @@ pub fn claims(spec: &ShardsSpec, world: &World<Node>, requests: &RequestLog) -> 
         }
         _ if poisoned != 0 && !is_served => claim!(poisoned, servers = ids(poisoned)),
         _ if exhausted & hot_servers(router.hot, world) != 0
-            && has_several_faults
             && !is_served =>
         {
             claim!(hot_exhausted, servers = ids(exhausted))

@@ -165,7 +165,7 @@ impl Chain<'_> {
         IncidentStep { time: Some(time), captions, ..step }
     }
 
-    /// Returns the step for the ledger's entries of a stage. Its captions are the first entry's words and its time.
+    /// Returns the step for the ledger's entries of a stage. Its captions are the earliest words and the earliest time.
     fn observed(&self, stage: FaultStage) -> IncidentStep {
         let mut entries = Vec::from_iter(self.incident.entries(self.scene, stage));
         entries.sort_by_key(|(_, it)| (it.time, it.step, it.note == NOT_SERVED, &it.note));
@@ -177,8 +177,8 @@ impl Chain<'_> {
         });
         let mut step = IncidentStep::new(stage, occurrences.collect());
         if let Some(first) = step.occurrences.first() {
-            step.captions = vec![first.text.clone(), self.when(first.time)];
-            step.captions.retain(|it| !it.is_empty());
+            let words = step.occurrences.iter().map(|it| &it.text).find(|it| !it.is_empty());
+            step.captions = words.cloned().into_iter().chain([self.when(first.time)]).collect();
         }
         step
     }

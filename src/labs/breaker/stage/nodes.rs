@@ -62,7 +62,6 @@ impl Facts {
         let (label, tone) = match self.door.returning {
             Some((Look::Rejected, _)) => (tr!("Turned away"), Tone::Bad),
             Some((Look::Served, _)) => (tr!("Answers return"), Tone::Good),
-            Some((Look::Waits, _)) => (tr!("Answers are sent"), Tone::Quiet),
             Some(_) => (tr!("Errors return"), Tone::Bad),
             None if self.door.flow() > 0 && self.door.loses_replies => {
                 (tr!("Answers lost"), Tone::Bad)

@@ -92,8 +92,9 @@ pub fn draw_sign(sheet: &mut Sheet, at: Point, radius: f64, sign: Sign, is_lit: 
 }
 
 fn fault(sheet: &Sheet, shop: &Shop) -> Caption {
+    let faults = sheet.scene().faults.iter().filter(|it| it.present || it.harms());
     match shop.outage {
-        _ if shop.has_several_suspects => return (true, tr!("Several faults").into()),
+        Some(_) if faults.count() > 1 => return (true, tr!("Several faults").into()),
         Some(Outage::Earlier(Loss::Both)) => return (true, tr!("Several faults").into()),
         Some(Outage::Earlier(Loss::Crash)) => return (true, tr!("An earlier crash").into()),
         Some(Outage::Earlier(Loss::Cut)) => return (true, tr!("A link was cut").into()),
@@ -157,7 +158,7 @@ fn error(sheet: &Sheet, shop: &Shop) -> Caption {
         _ if shop.busy_threads == THREAD_COUNT => (true, tr!("No thread is free")),
         _ if is_noticed && shop.outage.is_some() => (true, tr!("No answer in time")),
         // Nobody visits while the browser is stopped, so nothing shows that the failure is over.
-        _ if shop.has_several_suspects || has_abandoned_visits(sheet) => {
+        _ if has_abandoned_visits(sheet) => {
             (true, tr!("No answer in time"))
         }
         FaultProgress::Error => (false, tr!("Defect is not the cause")),
@@ -176,9 +177,6 @@ fn error(sheet: &Sheet, shop: &Shop) -> Caption {
 }
 
 fn failure(sheet: &Sheet, shop: &Shop) -> Caption {
-    let faults = &sheet.scene().faults;
-    let has_outside_fault =
-        sheet.scene().faults_from(|it| !matches!(it, Input::Fault(..))).any(|it| it.present);
     let sells_twice = shop.service.measured_kind().effect == FailureEffect::SellsTwice;
     let has_browsing_failed = shop.visitors.iter().step_by(2).any(|it| *it == Visitor::Unserved);
     let is_total = has_browsing_failed && shop.count(Visitor::Served) == 0;
@@ -189,7 +187,6 @@ fn failure(sheet: &Sheet, shop: &Shop) -> Caption {
         (_, FaultProgress::Failure) if sells_twice && shop.outage.is_none() => {
             (true, tr!("Articles sold twice").into())
         }
-        (0, _) if shop.has_several_suspects => (true, tr!("Nobody gets a page").into()),
         (0, _) if shop.spare == Spare::TakesOver => {
             (false, tr!("state of a failure" => "Masked").into())
         }
@@ -199,8 +196,6 @@ fn failure(sheet: &Sheet, shop: &Shop) -> Caption {
         (0, _) if sheet.condition(PEOPLE) != Condition::Up => {
             (has_abandoned_visits(sheet), tr!("No requests").into())
         }
-        // With overlapping faults, only the fault chain's replays can rule out a failure.
-        (0, _) if faults.len() > 1 && has_outside_fault => (false, String::new()),
         (0, _) if !sheet.scene().failures.is_empty() => (false, tr!("None now").into()),
         (0, _) if shop.outage.is_some() => (false, tr!("Not yet").into()),
         (0, _) => (false, tr!("None").into()),

@@ -4,7 +4,7 @@ use faultline_kit::jobs::{Job, JobClient, JobMonitor, Storage};
 use faultline_picture::{
     Paint, Rect, Sheet, Sign, Tone, bezier_points, bold, s_curve, stroke, xy, xywh,
 };
-use faultline_sim::{Condition, NodeId, RequestLog, Value, World, tr, trn};
+use faultline_sim::{Condition, NodeId, RequestLog, UserState, Value, World, tr, trn};
 
 use super::Layout;
 use crate::spec::ElectionParticipant;
@@ -38,9 +38,7 @@ impl JobFacts {
         let job = world.config().jobs.job?;
         let leader = world.living().filter_map(|(_, it)| it.in_charge()).last();
         let damage = monitor.metrics(world).get(usize::from(job != Job::Lock))?.value;
-        // The log briefly counts a new loss as one failing client, unless a client fails anyway.
-        let mut is_loss_unassigned = requests.service().failed
-            && (0..monitor.client_count()).all(|it| requests.serves_client(it));
+        let states = world.user_states(requests);
         let user = |&id: &NodeId| {
             let node = world.node(id).filter(|_| world.condition(id) == Some(Condition::Up));
             let client = node.and_then(P::outsider);
@@ -62,10 +60,7 @@ impl JobFacts {
             });
             let (note, sign) = match (client, node.and_then(P::storage)) {
                 (Some(client), _) => {
-                    let (note, mut sign) = describe_client(job, id, client, requests);
-                    if is_loss_unassigned && has_lost_writes(client) {
-                        (sign, is_loss_unassigned) = (Some(Sign::Wrong), false);
-                    }
+                    let (note, sign) = describe_client(job, client, states[usize::from(id.number()) - 1]);
                     (
                         setback.map_or(note, String::from),
                         sign.filter(|it| setback.is_none() || *it == Sign::Wrong),
@@ -153,9 +148,8 @@ impl JobFacts {
 
 fn describe_client(
     job: Job,
-    id: NodeId,
     client: &JobClient,
-    requests: &RequestLog,
+    state: UserState,
 ) -> (String, Option<Sign>) {
     let (view, newest) = (client.view(), client.newest);
     let is_waiting = view.role == "asks";
@@ -169,9 +163,10 @@ fn describe_client(
         (Job::Config, _) => tr!("version {newest}"),
         _ => tr!("is idle").into(),
     };
-    let sign = match requests.serves_client(usize::from(id.number()) - 1) {
-        true => (!is_waiting).then_some(Sign::Right),
-        false => requests.service().failed.then_some(Sign::Wrong),
+    let sign = match state {
+        UserState::Served => Some(Sign::Right),
+        UserState::Failed => Some(Sign::Wrong),
+        _ => None,
     };
     (note, sign)
 }
