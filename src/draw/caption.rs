@@ -189,9 +189,9 @@ fn detail_alternatives(scene: &Scene, node: &SceneNode, card: &NodeCard) -> (Vec
         Condition::Down if node.view.look == Look::Leader => {
             // Another leader may have been in office at the same time, or since.
             let has_rival = scene.nodes.iter().any(|it| {
-                    it.id != node.id
-                        && (it.view.look == Look::Leader || it.condition == Condition::Down)
-                });
+                it.id != node.id
+                    && (it.view.look == Look::Leader || it.condition == Condition::Down)
+            });
             let text = if has_rival { tr!("was a leader") } else { tr!("was the leader") };
             return soft(text.into());
         }

@@ -124,7 +124,23 @@ impl Ring {
         height: f64,
         unit: f64,
     ) -> Option<Ring> {
-        self.update_layout(&LayoutStructure::from_scene(scene), (width, height), unit)
+        self.relayout(scene, (width, height), unit, false)
+    }
+
+    /// Like [`Ring::relayout_for_scene`]. With `keeps_logs`, a narrow stage also has room for the logs.
+    #[doc(hidden)]
+    pub fn relayout(
+        &self,
+        scene: &Scene,
+        size: (f64, f64),
+        unit: f64,
+        keeps_logs: bool,
+    ) -> Option<Ring> {
+        self.update_layout(
+            &LayoutStructure { keeps_logs, ..LayoutStructure::from_scene(scene) },
+            size,
+            unit,
+        )
     }
 
     fn update_layout(

@@ -14,6 +14,8 @@ const MIN_SHOWN_DURATION: Span = Span::from_secs(2);
 /// The approximate width of a bar including its gap, in pixels.
 const BAR_PITCH: f64 = 7.0;
 const MIN_TICK_SPACING: f64 = 90.0;
+/// Two moments are at least this fraction of the scale apart.
+const MOMENT_GAPS_PER_SCALE: u64 = 30;
 
 /// The period that the timeline shows.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -57,6 +59,21 @@ impl TimeScale {
         let to =
             length.filter(|length| *length >= known && *length > Time::ZERO).unwrap_or_else(round);
         TimeScale { from: Time::ZERO, to }
+    }
+
+    /// Zooms in on a moment if this scale does not separate it from the nearest other one.
+    #[doc(hidden)]
+    pub fn separating(self, moment: Time, others: &[Time]) -> TimeScale {
+        let gap = others.iter().map(|it| it.0.abs_diff(moment.0)).filter(|gap| *gap > 0).min();
+        match gap
+            .map(|gap| gap * MOMENT_GAPS_PER_SCALE)
+            .filter(|span| *span < self.to.since(self.from).us())
+        {
+            Some(span) => {
+                TimeScale { from: moment - Span(span * 2 / 3), to: moment + Span(span / 3) }
+            }
+            None => self,
+        }
     }
 
     /// Returns a time's position as a fraction of the scale. The result is below 0 or above 1 if the time is outside

@@ -7,7 +7,7 @@ use faultline_sim::{NodeId, language};
 
 use crate::fitting::Paragraph;
 use crate::glyphs::Glyph;
-use crate::mark::{Anchor, Box, Mark, MarkShape, Outline, Target};
+use crate::mark::{Anchor, Box, DrawnLink, Mark, MarkShape, Outline, Target};
 use crate::palette::Paint;
 use crate::style::{Font, Style};
 use crate::{Point, Rect};
@@ -21,6 +21,7 @@ pub(crate) struct Canvas<'a> {
     pub current_key: Key,
     pub marks: Vec<Mark>,
     pub click_targets: Vec<Target>,
+    pub links: Vec<DrawnLink>,
     pub part_bounds: Vec<PartBounds>,
     /// The wires to draw once all parts are positioned, each with the action that a click on its label triggers.
     pub wires: Vec<(Wire, Option<ClickAction>)>,
@@ -83,6 +84,7 @@ impl<'a> Canvas<'a> {
             current_key: Key::NONE,
             marks: Vec::new(),
             click_targets: Vec::new(),
+            links: Vec::new(),
             part_bounds: Vec::new(),
             wires: Vec::new(),
             shown_cuts: Vec::new(),

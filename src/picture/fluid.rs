@@ -206,6 +206,7 @@ impl<'a> Layout<'a> {
                 .collect(),
             marks: canvas.marks,
             touches: canvas.click_targets,
+            links: canvas.links,
             room,
             grain: PictureScale { dot: style.scaled(SLOT_SIZE), flat: room.0 / room.1, folds: 1 },
             needed_height: size.1,

@@ -74,7 +74,9 @@ pub use fitting::FittedLine;
 pub use geometry::{Point, Rect, offset_sideways, xy, xywh, zigzag};
 pub use glyphs::Glyph;
 pub use layout::Layout;
-pub use mark::{Anchor, Box, Mark, MarkShape, Outline, Picture, PictureScale, Target, ZOOM_MIN};
+pub use mark::{
+    Anchor, Box, DrawnLink, Mark, MarkShape, Outline, Picture, PictureScale, Target, ZOOM_MIN,
+};
 pub use messages::is_queued;
 pub use outlines::{ENVELOPE, STANDING_PERSON, svg_path};
 pub use palette::{Paint, Palette, palette};

@@ -1,6 +1,7 @@
 //! The positioned shapes that make up a finished picture.
 
 use crate::{FittedLine, Point, Rect};
+use faultline_sim::NodeId;
 use faultline_sim::stage::{ClickAction, Key, Look, Sign};
 
 use crate::glyphs::Glyph;
@@ -28,6 +29,17 @@ pub struct Picture {
     /// The area of each part that has a key.
     pub areas: Vec<(Key, Rect)>,
     pub(crate) is_upright: bool,
+    pub(crate) links: Vec<DrawnLink>,
+}
+
+/// The nodes at the ends of a link, and a path along which it is drawn.
+pub type DrawnLink = ((NodeId, NodeId), Vec<Point>);
+
+impl Picture {
+    /// Returns the connections that a click selects. A link can have several paths.
+    pub fn links(&self) -> &[DrawnLink] {
+        &self.links
+    }
 }
 
 /// One positioned shape.

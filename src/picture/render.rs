@@ -77,6 +77,9 @@ pub(crate) fn render(lab: &Lab, scene: &Scene, room: (f64, f64), is_playing: boo
         mark.at = origin.moved(mark.at.x * scale, mark.at.y * scale);
         scale_shape(&mut mark.ink, scale);
     }
+    for point in canvas.links.iter_mut().flat_map(|(_, path)| path) {
+        *point = origin.moved(point.x * scale, point.y * scale);
+    }
     for target in &mut canvas.click_targets {
         target.area = place(target.area);
         target.within.iter_mut().for_each(|(area, _)| *area = scaled_rect(*area, scale));
@@ -87,6 +90,7 @@ pub(crate) fn render(lab: &Lab, scene: &Scene, room: (f64, f64), is_playing: boo
         areas: canvas.part_bounds.iter().map(|it| (it.key, place(it.area_with_caption))).collect(),
         marks: canvas.marks,
         touches: canvas.click_targets,
+        links: canvas.links,
         room,
         grain: PictureScale { dot: SLOT_SIZE * scale, flat: room.0 / room.1, folds: 1 },
         needed_height: views.height_range(room.0).0,

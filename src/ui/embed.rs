@@ -33,7 +33,7 @@ use super::settings::{Settings, Theme};
 use super::share::SHARE;
 use super::state::{
     BrowserEvent, Export, HostMessage, Msg, NotifyMsg, POSITION_AHEAD_MESSAGE, PanelMsg,
-    PlaybackMsg, SPEEDS, StepUnit, Tab,
+    PlaybackMsg, SPEEDS, Tab,
 };
 use super::widgets::Icon;
 
@@ -391,7 +391,7 @@ impl Frame {
         if !self.options.controls.contains(&Control::Step)
             && self.options.controls.contains(&Control::Message)
         {
-            msgs.push(Msg::Playback(PlaybackMsg::SetStride(StepUnit::Message)));
+            msgs.push(Msg::Playback(PlaybackMsg::StepByMessage));
         }
         let is_there = match self.options.open {
             Open::Beginning => {

@@ -159,7 +159,9 @@ pub fn node_by_number(scene: &Scene, number: u8) -> Option<Selection> {
 pub fn selection_selector(selection: Selection) -> Option<String> {
     match selection {
         Selection::Node(node) => Some(format!("[data-node=\"{node}\"]")),
-        Selection::Link(a, b) => Some(format!("[data-link=\"{a}-{b}\"]")),
+        Selection::Link(a, b) => {
+            Some(format!(":is([data-link=\"{a}-{b}\"], [data-link=\"{b}-{a}\"])"))
+        }
         Selection::Message(id) => Some(format!("[data-hit=\"{id}\"]")),
         Selection::Request(_) => Some("[data-request]".to_string()),
         Selection::Nothing => None,

@@ -9,9 +9,9 @@ use yew::prelude::{Callback, Html, Properties, component, html};
 
 use faultline_draw::slides;
 use faultline_draw::stage::{Paint, Priority, fit_to_area, svg};
-use faultline_kit::{Lab, Setup, catalogue};
-use faultline_play::Session;
+use faultline_kit::{Lab, catalogue};
 use faultline_play::headline::CheckedHeadline;
+use faultline_play::story::Story;
 use faultline_sim::Scene;
 
 use crate::home::{self, HomeProps};
@@ -53,7 +53,7 @@ pub fn demo_picture() -> Option<String> {
     Some(render_to_string(render_static_stage(&session.scene(), DEMO_STAGE_SIZES)))
 }
 
-/// Returns the title, headline and stage that a lab shows when it opens with its default settings.
+/// Returns the title, headline and stage that a lab shows when its story opens.
 ///
 /// Elements with `data-shown="default"` describe the default run. For a link to any other run, the page shows the
 /// elements with `data-shown="custom"` instead.
@@ -62,8 +62,7 @@ pub fn demo_picture() -> Option<String> {
 ///
 /// Fails if the lab does not start with its default settings.
 pub fn lab_page(lab: &'static Lab) -> Result<String, String> {
-    let mut session = Session::new(Setup::new(lab, 1))?;
-    session.run_until_healthy();
+    let session = Story::opening(lab, 1)?;
     let scene = session.scene();
     let (sizes, panel) = match (lab.designer, lab.program) {
         (Some(_), _) => (STAGE_SIZES_WITH_DESIGN_PANEL, Some("side still-designer")),
@@ -75,14 +74,13 @@ pub fn lab_page(lab: &'static Lab) -> Result<String, String> {
             <header class="bar">
                 { render_logo_link(format!("#{}", course_hash(lab.id))) }
                 <div class="menu-anchor picker">
-                    <span class="button"><b>{ lab.title }</b><span data-shown="default">{ "Free play" }</span>{ Icon::Down.html() }</span>
+                    <span class="button"><b>{ lab.title }</b>{ Icon::Down.html() }</span>
                 </div>
             </header>
             <main class="work">
                 <h1 class="unseen">{ lab.title }</h1>
                 <section class="stage-region" data-shown="default">
                     <div class="headline">{ headline_view(&CheckedHeadline::of(lab, session.run(), &scene)) }{ crate::widgets::render_count(&session.run().user_count(), &scene.service) }</div>
-                    <div class="subtitle" />
                     { render_static_stage(&scene, sizes) }
                     <div class="dock" data-room="phone" />
                 </section>

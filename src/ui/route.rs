@@ -151,10 +151,25 @@ impl Route {
     }
 }
 
+/// The part that a lab's story has in an address.
+#[derive(Clone, PartialEq)]
+pub enum StoryRequest {
+    /// The address describes a run of its own.
+    None,
+    /// The address names only the lab, and perhaps display options.
+    Begin,
+    /// The address has a run, and the story's progress.
+    Resume(String),
+}
+
+/// The query parameter with the story's progress.
+pub const STORY_PARAM: &str = "presses";
+
 /// The valid parts of a lab's URL, and a notice for each invalid part.
 #[derive(Clone, PartialEq)]
 pub struct LabRequest {
     pub setup: Setup,
+    pub story: StoryRequest,
     pub scenario: Option<&'static str>,
     /// The script to follow: the actions in the URL, or the scenario's script if the URL has no actions.
     pub script: Option<Shared<Script>>,
@@ -175,13 +190,20 @@ impl LabRequest {
     pub fn read(lab: &'static Lab, query: &Query) -> LabRequest {
         let (own, run): (Vec<_>, Vec<_>) = query.iter().cloned().partition(|(name, _)| {
             // These parameters do not describe the run, so they are handled separately.
-            ["fail", "theme", "v", "fuzz", "fuzzboard"].contains(&name.as_str())
+            ["fail", "theme", "v", "fuzz", "fuzzboard", STORY_PARAM].contains(&name.as_str())
         });
         let reader = Reader { acts: read_actions, script: read_with };
         let Reading { link, notices } = Link::read_by(reader, lab, &run).startable();
         let script = link.script().or_else(|| link.story(reader, &run));
         let fail = own.iter().find(|(name, _)| name == "fail");
+        let is_bare =
+            run.iter().all(|(name, _)| ["lang", "speed", "view"].contains(&name.as_str()));
         LabRequest {
+            story: match own.iter().find(|(name, _)| name == STORY_PARAM) {
+                Some((_, address)) => StoryRequest::Resume(address.clone()),
+                None if is_bare => StoryRequest::Begin,
+                None => StoryRequest::None,
+            },
             script: script.map(Shared::new),
             setup: link.setup,
             scenario: link.scenario,

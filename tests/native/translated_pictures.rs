@@ -7,7 +7,7 @@ use faultline_draw::stage::{Mark, fit_to_area_with_names};
 use faultline_draw::{Ring, caption_with_names};
 use faultline_kit::{Lab, Setup};
 use faultline_picture::subject_of;
-use faultline_play::story::Story;
+use faultline_play::story::{Story, StoryProgress};
 use faultline_play::{STEPS_PER_MOVE_MAX, Session};
 use faultline_sim::language::{self, Catalogue};
 use faultline_sim::{Input, Scene, Span, Time};
@@ -37,14 +37,17 @@ fn scenes_after(session: &mut Session, inputs: Vec<Input>) -> [Scene; 2] {
 }
 
 fn scenes(lab: &'static Lab) -> Vec<Scene> {
-    let mut session = at_rest(lab);
+    let session = at_rest(lab);
     let mut scenes = vec![session.scene()];
     for action in session.scene().stage.acts.into_iter().take(effort(2, usize::MAX)) {
         scenes.extend(scenes_after(&mut at_rest(lab), action.inputs));
     }
-    for step in &Story::of(&session).steps {
-        let Ok(inputs) = step.prepare(&mut session) else { break };
-        scenes.extend(scenes_after(&mut session, inputs));
+    let mut session = Story::opening(lab, 1).unwrap();
+    let mut progress = StoryProgress::begin(Story::of(&session), &session).unwrap();
+    for _ in Story::of(&session).steps {
+        let point = progress.advance(&mut session).unwrap();
+        session.play_through(point);
+        scenes.push(session.scene());
     }
     for scenario in effort(&[][..], lab.scenarios) {
         let mut session = Session::play_script(&scenario.script.parse().unwrap()).unwrap();

@@ -7,9 +7,9 @@ use faultline_kit::Run;
 use faultline_play::chain::incident_chain;
 use faultline_play::export::{Exporter, Format};
 use faultline_play::faults::Fault;
-use faultline_play::headline::{CheckedHeadline, ServedCount, suggested_actions};
+use faultline_play::headline::suggested_actions;
+use faultline_play::headline::{CheckedHeadline, ServedCount};
 use faultline_play::press::Presses;
-use faultline_play::story::Story;
 use faultline_play::{Limits, Script, Session, run_script};
 use faultline_sim::{Span, language};
 use faultline_testkit::{effort, languages};
@@ -53,7 +53,7 @@ impl Observations {
     fn press(&mut self, lab: &'static Lab, index: usize) {
         let mut session = Session::new(Setup::new(lab, 1)).expect("it starts");
         session.play_for(Span::from_secs(1), 5_000);
-        let (actions, _) = Story::of(&session).offered_actions(&session, &session.scene());
+        let actions = suggested_actions(lab, &session.scene());
         let Some(action) = actions.into_iter().nth(index) else { return };
         self.texts.insert(action.label);
         for input in action.inputs {

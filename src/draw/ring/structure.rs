@@ -17,6 +17,8 @@ pub struct LayoutStructure {
     pub partition_sides: Vec<Vec<NodeId>>,
     /// Whether the members have logs.
     pub has_logs: bool,
+    /// Whether a narrow stage shows the logs too, in a smaller table.
+    pub keeps_logs: bool,
 }
 
 impl LayoutStructure {
@@ -49,6 +51,7 @@ impl LayoutStructure {
             declared_callees: calls,
             partition_sides: Vec::new(),
             has_logs,
+            keeps_logs: false,
         }
     }
 

@@ -2,8 +2,9 @@
 
 use faultline_sim::faults::{FaultRecord, FaultStage};
 use faultline_sim::view::SceneNode;
-use faultline_sim::{Condition, Fact, Look, NodeId, Outcome, Scene, Span};
+use faultline_sim::{Claim, Condition, Fact, Look, NodeId, Outcome, Scene, Span};
 
+use super::condition::Expression;
 use crate::Run;
 
 /// The state against which claims are checked: the nodes, the network, the ledger, the request log and the lab's goals.
@@ -29,6 +30,16 @@ impl<'a> Facts<'a> {
     pub fn is_fading(&self) -> bool {
         self.is_failing()
             && self.run.and_then(Run::requests).is_some_and(|log| log.is_failure_fading())
+    }
+
+    /// Evaluates an expression, given the values of its placeholders.
+    #[doc(hidden)]
+    pub fn evaluate(
+        &self,
+        text: &'static str,
+        arguments: Vec<(&'static str, Fact)>,
+    ) -> Result<Fact, String> {
+        Expression::parse(text)?.evaluate(&Claim::new("", arguments), self)
     }
 
     pub(super) fn is_failing(&self) -> bool {
@@ -59,6 +70,8 @@ impl<'a> Facts<'a> {
             "waiting" => self.waiting().into(),
             "served" => (self.is_in_use() && service.failing == 0 && self.waiting() == 0).into(),
             "counted-waiting" => self.run.map_or(0, |run| run.user_count().waiting).into(),
+            "counted-served" => self.run?.user_count().served.into(),
+            "counted" => self.run?.user_count().total().into(),
             "answered" => requests.totals().served().into(),
             "failures" => failures.len().into(),
             "since-served" => {
@@ -138,6 +151,10 @@ impl<'a> Facts<'a> {
             "role" => self.nodes_where(|node| node.view.role == text),
             "goal" => self.run?.holds(text)?.into(),
             "find" => self.run?.find(text).into(),
+            "metric" => match self.scene.metrics.iter().find(|it| it.name == text)? {
+                metric if metric.unit == "µs" => Span(metric.value).into(),
+                metric => metric.value.into(),
+            },
             "violated" => violation.is_some().into(),
             "since-violation" => {
                 violation.map_or(FOREVER, |it| self.scene.time.since(it.time)).into()

@@ -28,7 +28,8 @@ impl Sentence {
     }
 
     /// Fills in a template such as `*{leader} leads* in term {term}.` Arguments are never read as markup.
-    pub(super) fn fill(template: &str, claim: &Claim) -> Sentence {
+    #[doc(hidden)]
+    pub fn fill(template: &str, claim: &Claim) -> Sentence {
         let mut parts = template.splitn(3, '*').map(|part| fill_placeholders(part, claim));
         let mut text = parts.next().unwrap_or_default();
         let start = text.len();

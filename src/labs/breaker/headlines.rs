@@ -57,12 +57,19 @@ pub fn claims(world: &PathWorld, requests: &RequestLog, last: Counts) -> Vec<Cla
         (None, Some(service)) if is_blocked => Some(claim!(unprotected, service)),
         (_, Some(service)) if is_blocked => Some(claim!(blocked_by_hanging, service)),
         (_, Some(service)) if calling > 0 => Some(claim!(hanging, service)),
+        _ if is_healthy && has_failed && is_busy_in_vain(world) => Some(claim!(abandoned_calls)),
         _ if is_blocked && has_failed && world.is_prompt(GATEWAY) => Some(claim!(blocked)),
         _ if !requests.serves_everybody(world.now()) => None,
         (Some(StateKind::Closed), _) => Some(claim!(closed)),
         (None, _) => Some(claim!(no_breaker)),
     };
     claim.into_iter().collect()
+}
+
+/// Returns whether the gateway no longer waits for most of the calls that the service has accepted.
+fn is_busy_in_vain(world: &PathWorld) -> bool {
+    let nodes = world.node(SERVICE).zip(world.node(GATEWAY));
+    nodes.is_some_and(|(service, gateway)| service.jobs.len() > 2 * gateway.calls.len())
 }
 
 /// Returns a fact that a condition in `headlines.txt` asks for.
@@ -73,6 +80,7 @@ pub fn fact(name: &str, arguments: &[Fact], world: &PathWorld, last: Counts) -> 
         "has-breaker" => world.config().on.into(),
         "gateway-threads" => world.config().gateway_threads.into(),
         "gateway-calls" => world.node(GATEWAY)?.calls.len().into(),
+        "service-calls" => world.node(SERVICE)?.jobs.len().into(),
         "delay" => world.node(arguments.first()?.node()?)?.health.slow.into(),
         _ => return None,
     })

@@ -107,6 +107,7 @@ mod stage_tests;
 mod tests;
 mod variants;
 mod view;
+mod waits;
 
 use faultline_kit::path::{self, PathNode};
 use faultline_kit::{

@@ -21,6 +21,7 @@ use super::guard::{BreakerGuard, BreakerImpl, ChangeReason, GATEWAY, SERVICE};
 use super::printed::StateKind;
 use super::retries::Outermost;
 use super::rules::Rule;
+use super::waits::Waits;
 use super::{headlines, stage, view};
 
 pub static INVARIANTS: &[Definition] = &[
@@ -74,6 +75,7 @@ const TRANSITIONS_SHOWN: usize = 12;
 pub struct BreakerSpec {
     flow: Flow,
     traffic: Traffic,
+    waits: Waits,
     /// The last time at which the breaker was closed. Its count dates from then.
     closed_until: Time,
     /// The breaker's state when it was last observed.
@@ -103,6 +105,7 @@ impl Spec<PathNode<BreakerGuard>> for BreakerSpec {
         BreakerSpec {
             flow: Flow::new(world),
             traffic: Traffic::default(),
+            waits: Waits::default(),
             closed_until: Time::ZERO,
             last_state: None,
             open_period: (Time::ZERO, Span::ZERO),
@@ -121,6 +124,7 @@ impl Spec<PathNode<BreakerGuard>> for BreakerSpec {
     fn observe(&mut self, world: &PathWorld) -> Result<(), Broken> {
         self.flow.observe(world);
         self.traffic.observe(world);
+        self.waits.observe(world);
         if self.last_state == Some(StateKind::Closed) {
             self.closed_until = world.now();
         }
@@ -248,7 +252,13 @@ impl Spec<PathNode<BreakerGuard>> for BreakerSpec {
     }
 
     fn fact(&self, name: &str, arguments: &[Fact], world: &PathWorld) -> Option<Fact> {
-        headlines::fact(name, arguments, world, self.flow.last_second(world.now()))
+        match name {
+            "median-wait" => Some(self.waits.median()?.0.into()),
+            // Translators: follows a duration, as in "A user waits 88 ms for an answer".
+            "median-reply" if self.waits.median()?.1 => Some(msg!("for an answer").into()),
+            "median-reply" => Some(msg!("for an error").into()),
+            _ => headlines::fact(name, arguments, world, self.flow.last_second(world.now())),
+        }
     }
 
     fn panels(&self, world: &PathWorld) -> Vec<Panel> {

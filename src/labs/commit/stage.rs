@@ -7,7 +7,7 @@ mod service;
 
 use faultline_picture::{Point, Rect, Sheet, Subject, Tone, xy, xywh};
 use faultline_sim::language::translate;
-use faultline_sim::{RequestLog, Spec, UserState, World, tr};
+use faultline_sim::{RequestLog, UserState, World, tr};
 
 pub use actions::suggested_actions;
 
@@ -18,7 +18,7 @@ use crate::customers::WAITING_MAX;
 use crate::history::{Part, Transfer};
 use crate::message::{BANKS, COORDINATOR, Decision, Kind};
 use crate::node::{Node, accounts, bank, coordinator, disk};
-use crate::spec::{CommitSpec, has_refusing_bank, is_stopped};
+use crate::spec::{CommitSpec, is_stopped};
 
 #[derive(PartialEq)]
 pub struct Facts {
@@ -125,8 +125,7 @@ impl Branch {
             part,
             is_behind: transfer.number < spec.history.latest().number,
             is_decided: transfer.decision.is_some(),
-            is_idle: is_outdated
-                || transfer.number == 0 && is_stopped(world, COORDINATOR),
+            is_idle: is_outdated || transfer.number == 0 && is_stopped(world, COORDINATOR),
             is_wrong: transfer.is_contradictory() && part.outcome != transfer.decision,
             refuses: bank(world, index).is_some_and(|it| it.refuses),
             is_closed,

@@ -9,7 +9,7 @@ mod labels;
 use std::rc::Rc;
 
 use faultline_picture::{Sheet, Subject};
-use faultline_sim::{UserState, Condition, Outcome, RequestLog, Time, World, tr};
+use faultline_sim::{Condition, Outcome, RequestLog, Time, UserState, World, tr};
 
 use crate::LAB;
 use crate::client::TIMEOUT;

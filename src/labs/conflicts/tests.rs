@@ -111,12 +111,12 @@ fn the_picture_names_the_winner_of_equal_timestamps() {
 }
 
 #[test]
-fn the_story_can_be_compared_and_continued_under_every_policy() {
+fn the_story_can_be_replayed_under_every_policy() {
     let mut session = Session::new(Setup::new(&LAB, 1)).unwrap();
-    for time in [2_500_000, 9_000_000] {
+    for (step, time) in Story::of(&session).steps.iter().zip([2_500_000, 9_000_000]) {
         session.seek_time(Time(time));
-        for input in Story::of(&session).next_press(&session).unwrap().inputs {
-            session.act(input).unwrap();
+        for action in &step.actions {
+            session.act_from_text(action).unwrap();
         }
     }
     let results = [
@@ -126,17 +126,12 @@ fn the_story_can_be_compared_and_continued_under_every_policy() {
         ("merged_intact", vec![Milk, Tea, Jam]),
     ];
     for (policy, (headline, items)) in (0..).zip(results) {
-        let script = session.script_with_setting("policy", policy).unwrap();
-        let actions = session.learner_actions();
-        session.open_run(&script, String::new()).unwrap();
-        session.repeat_actions(actions);
+        session.replay_with("policy", policy).unwrap();
         session.seek_time(Time(30_000_000));
         assert_eq!(CheckedHeadline::of(&LAB, session.run(), &session.scene()).id, headline);
         let cart = Shop { cart: Cart::of(items), sold: 0 }.read(Data::Cart).to_string();
         assert_eq!(session.run().fact("stored", &[REPLICAS[0].into()]), Some(cart.into()));
         assert!(session.inputs().all(|it| !it.is_scripted()));
-        let story = Story::of(&session);
-        assert_eq!(story.next_step(&session), Some(&story.steps[2]));
     }
 }
 

@@ -10,9 +10,8 @@ mod visitors;
 
 use faultline_kit::detection::stage::has_backlog;
 use faultline_picture::{Sheet, Sign, Subject, Tone};
-use faultline_sim::faults::FaultStage;
 use faultline_sim::language::translate;
-use faultline_sim::{Condition, Input, NodeId, RequestLog, Span, UserState, World, tr, trn};
+use faultline_sim::{Condition, NodeId, RequestLog, Span, UserState, World, tr, trn};
 
 use super::LAB;
 use super::faults::{ActivationCondition, FAULT_KINDS, FailureEffect, FaultKind};

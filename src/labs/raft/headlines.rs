@@ -17,7 +17,15 @@ pub(super) fn claims(spec: &RaftSpec, world: &World<Node>) -> Vec<Claim> {
     match leading[..] {
         [] => vec![leaderless_claim(spec, world)],
         [(leader, server)] => leader_claims(spec, world, leader, server),
-        _ => vec![claim!(split_brain, leaders = ids(&leading))],
+        _ => {
+            match leading.iter().partition::<Vec<_>, _>(|(id, it)| reaches_majority(world, *id, it))
+            {
+                (strong, weak) if strong.len() == 1 && weak.len() == 1 => {
+                    vec![claim!(rival_without_majority, leader = ids(&strong), rival = ids(&weak))]
+                }
+                _ => vec![claim!(split_brain, leaders = ids(&leading))],
+            }
+        }
     }
 }
 

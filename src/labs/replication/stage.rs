@@ -6,7 +6,7 @@ mod logs;
 mod quorums;
 
 use faultline_picture::{Sheet, Subject};
-use faultline_sim::{UserState, Condition, NodeId, RequestLog, Span, World, tr};
+use faultline_sim::{Condition, NodeId, RequestLog, Span, UserState, World, tr};
 
 use super::LAB;
 use super::client::Client;
@@ -349,9 +349,7 @@ impl<'a> StageBuilder<'a> {
             _ if history.was_last_read_stale && !(is_served && is_waiting) => {
                 ClientState::Stale { read, newest, is_served }
             }
-            _ if has_lost_write => {
-                ClientState::LostWrite { is_served }
-            }
+            _ if has_lost_write => ClientState::LostWrite { is_served },
             _ if is_waiting && !is_served => ClientState::Unanswered,
             _ if let Some(write) = open_write => ClientState::Writing(write.version.number),
             _ if is_waiting => ClientState::Reading,

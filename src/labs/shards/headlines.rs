@@ -91,9 +91,7 @@ pub fn claims(spec: &ShardsSpec, world: &World<Node>, requests: &RequestLog) -> 
             claim!(poisoned_and_exhausted, count = (poisoned | exhausted).count_ones())
         }
         _ if poisoned != 0 && !is_served => claim!(poisoned, servers = ids(poisoned)),
-        _ if exhausted & hot_servers(router.hot, world) != 0
-            && !is_served =>
-        {
+        _ if exhausted & hot_servers(router.hot, world) != 0 && !is_served => {
             claim!(hot_exhausted, servers = ids(exhausted))
         }
         _ if exhausted != 0 && was_hot && !is_served => {

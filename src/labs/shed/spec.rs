@@ -220,8 +220,7 @@ impl Spec<PathNode<Shedder>> for ShedSpec {
     }
 
     fn drawing(&self, world: &ShedWorld, requests: &RequestLog) -> Option<Drawing> {
-        let facts =
-            stage::Facts::of(world, requests, &self.traffic);
+        let facts = stage::Facts::of(world, requests, &self.traffic);
         Some(faultline_picture::drawing(facts))
     }
 

@@ -7,7 +7,6 @@ mod service;
 
 pub use actions::suggested_actions;
 
-use faultline_kit::path::flow::Counts;
 use faultline_kit::path::{Arrivals, PathNode, Work, carries_answers, carries_calls, stage};
 use faultline_picture::requests::{CLIENT, Passage, Pool, Server, Traffic, Users};
 use faultline_picture::{Look, Rect, Request, Sheet, Subject, xywh};

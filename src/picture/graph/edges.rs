@@ -151,6 +151,7 @@ impl Canvas<'_> {
             paths.iter().map(|path| (!path.is_empty()).then(|| handle_position(path))).collect();
         for (index, (edge, middle)) in graph.edges.iter().zip(handles).enumerate() {
             let Some(middle) = middle else { continue };
+            self.links.push(((edge.from, edge.to), paths[index].clone()));
             let select = ClickAction::Link(edge.from, edge.to);
             let words = tr!("Call from {from} to {to}", from = edge.from, to = edge.to);
             let mut limits =

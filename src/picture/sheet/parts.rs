@@ -118,6 +118,7 @@ impl Sheet<'_> {
         canvas.click_targets.retain(|target| is_inside(target.area));
         canvas.part_bounds.retain(|part| is_inside(part.area_with_caption));
         let has_point = |point: &Point| is_inside(Rect::around(*point, 0.0));
+        canvas.links.retain(|(_, path)| path.iter().all(has_point));
         self.links.retain(|link| link.path.iter().all(has_point));
         canvas.shown_cuts.retain(|ends| self.links.iter().any(|link| link.ends == *ends));
     }

@@ -52,6 +52,12 @@ impl Sheet<'_> {
     pub fn cut_mark(&mut self, ends: (NodeId, NodeId), path: &[Point]) {
         let cut = self.canvas.record_shown_cut(Some(ends), true);
         self.canvas.draw_cut(path, cut, 22.0);
+        self.link_target(ends, path);
+    }
+
+    /// Lets a click near a path select a link. The methods that draw a link or its cut do this themselves.
+    pub fn link_target(&mut self, ends: (NodeId, NodeId), path: &[Point]) {
+        self.canvas.links.push((ends, path.to_vec()));
     }
 
     /// Records that the lab has drawn a line between two sets of nodes. If these are the sides of the current partition,
@@ -95,6 +101,7 @@ impl Sheet<'_> {
             sheet.path(&link.path, if is_idle { Brush::RESERVED } else { brush });
             sheet.canvas.draw_cut(&link.path, cut, (brush.pen.width * 0.7).clamp(18.0, 34.0));
         });
+        self.link_target(link.ends, &link.path);
         self.links.push(link);
     }
 }

@@ -63,6 +63,8 @@ pub mod labels;
 pub mod link;
 mod marks;
 pub mod messages;
+#[doc(hidden)]
+pub mod moments;
 pub mod narrate;
 pub mod orders;
 pub mod placeholders;
@@ -82,6 +84,7 @@ pub mod selftest;
 mod session;
 #[cfg(test)]
 mod session_tests;
+#[doc(hidden)]
 pub mod story;
 pub mod strip;
 #[cfg(test)]

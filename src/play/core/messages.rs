@@ -9,6 +9,7 @@ use faultline_sim::language::{Message, in_english};
 
 use crate::glossary::{TERM_CONTEXT, english_chapters};
 use crate::headline::{GENERAL_HEADLINES, audience_messages};
+use crate::narrate::moment_templates;
 use crate::script::{Action, comments, read_with};
 use crate::story::Story;
 use crate::words::TIMER_CONTEXT;
@@ -33,6 +34,9 @@ pub fn of_lab(lab: &'static Lab) -> Vec<Message> {
     list.add(lab.tagline, "tagline on the lab's tile");
     list.add(lab.summary, "summary of the lab");
     list.add_labels(lab);
+    for (rule, [one, several]) in moment_templates(lab) {
+        list.0.push(Message::new(one, &format!("headline for rule {rule}")).with_plural(several));
+    }
     in_english(|| {
         if let Ok(run) = Setup::new(lab, 1).start() {
             list.add_run(run.as_ref());
@@ -119,7 +123,10 @@ impl List {
     }
 
     fn add_run(&mut self, run: &dyn Run) {
-        for step in Story::parse(run.story()).unwrap_or_default().steps {
+        let story = Story::parse(run.story()).unwrap_or_default();
+        self.add(story.measure.title, "name of the story's figure");
+        for step in story.steps {
+            self.add(step.result.unwrap_or_default(), "short label of a press's result");
             self.add(step.label, "main button");
             self.add(&step.waiting_label().unwrap_or_default(), "main button");
         }

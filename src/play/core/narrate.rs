@@ -27,6 +27,9 @@ const REACTION_WORDS_MAX: usize = 10;
 /// The rule that fires for each line that a learner's program prints.
 pub const PRINT_RULE: &str = "print";
 
+/// The `moment:` line of a rule whose changes are routine.
+const ROUTINE: &str = "never";
+
 /// Describes the steps of one lab.
 #[derive(Clone)]
 pub struct Narrator {
@@ -48,18 +51,11 @@ impl fmt::Debug for Narrator {
 impl Narrator {
     /// Creates a narrator from the lab's rules.
     pub fn new(lab: &Lab) -> Narrator {
-        let mut narrator =
-            Narrator { rule_texts: BTreeMap::new(), params: lab.params, labels: lab.labels };
-        // Scan only the `say:` lines, so that opening a lab does not need the full rulebook parser.
-        let mut rule = "";
-        for line in lab.rules.lines() {
-            if let Some(name) = line.strip_prefix('[') {
-                rule = name.trim_end_matches(']');
-            } else if let Some(say) = line.strip_prefix("say: ") {
-                narrator.rule_texts.insert(rule, say);
-            }
+        Narrator {
+            rule_texts: rule_lines(lab, "say: ").collect(),
+            params: lab.params,
+            labels: lab.labels,
         }
-        narrator
     }
 
     /// Describes a step.
@@ -82,6 +78,20 @@ impl Narrator {
             sentences.push(describe_stage_change(change));
         }
         capitalized(&join_sentences(&sentences))
+    }
+
+    /// Describes only what the node did. Its changes stand in for rules that have no words.
+    pub(crate) fn brief(&self, step: &Step) -> String {
+        let (texts, event) = (self.narration_texts(step), describe_cause(step, self));
+        let clause = match (&step.cause, step.node) {
+            (Cause::Input { .. }, _) => event,
+            _ if texts.is_empty() => {
+                return self.sentence(&Step { faults: Vec::new(), ..step.clone() });
+            }
+            (Cause::Timer(_), Some(node)) => tr!("{node} {actions}", actions = format_list(&texts)),
+            _ => self.with_reaction(event, step),
+        };
+        capitalized(&tr!("{clause}."))
     }
 
     /// Describes a changed setting with the label and the unit that the page shows. The label is quoted because many
@@ -146,6 +156,33 @@ impl Narrator {
         }
         texts
     }
+}
+
+/// Returns each line of a lab's rules that has this key, with the name of its rule. Opening a lab thus needs no full
+/// parser of rules.
+fn rule_lines(
+    lab: &Lab,
+    key: &'static str,
+) -> impl Iterator<Item = (&'static str, &'static str)> + use<> {
+    let mut rule = "";
+    lab.rules.lines().filter_map(move |line| {
+        rule = line.strip_prefix('[').map_or(rule, |name| name.trim_end_matches(']'));
+        Some((rule, line.strip_prefix(key)?))
+    })
+}
+
+/// Returns the rules that have a `moment:` line, each with its sentence for one node and for several.
+pub(crate) fn moment_templates(lab: &Lab) -> Vec<(&'static str, [&'static str; 2])> {
+    let forms = |text: &'static str| text.split_once(" | ").unwrap_or((text, text)).into();
+    rule_lines(lab, "moment: ")
+        .filter(|(_, text)| *text != ROUTINE)
+        .map(|(rule, text)| (rule, forms(text)))
+        .collect()
+}
+
+/// Returns the rules whose changes are never a moment.
+pub(crate) fn routine_rules(lab: &Lab) -> Vec<&'static str> {
+    rule_lines(lab, "moment: ").filter(|(_, text)| *text == ROUTINE).map(|(rule, _)| rule).collect()
 }
 
 /// Describes the step's cause, without the node's reaction.

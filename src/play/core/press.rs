@@ -4,7 +4,7 @@
 //! derived from the run: inputs at one instant form a press if they equal a step of the lab's story or an action that the
 //! lab suggested just before, or if they change several links in the same way.
 
-use faultline_kit::{Lab, Run};
+use faultline_kit::{Lab, Run, Setup};
 use faultline_sim::language::translate;
 use faultline_sim::stage::SuggestedAction;
 use faultline_sim::{Condition, Input, NodeId, StepIndex};
@@ -62,24 +62,14 @@ impl Presses {
         let mut presses: Vec<Press> = kept.cloned().collect();
         let new = &inputs[inputs.partition_point(|recorded| recorded.time < changed_at)..];
         let story = Story::of(session);
-        let followed = story.followed_steps(session);
         for mut instant in new.chunk_by(|one, next| one.time == next.time) {
             while let Some(first) = instant.first() {
                 let is_looked_up = !first.is_scripted() || presses.len() < SCRIPTED_LOOKUPS_MAX;
                 let before = is_looked_up.then(|| session.run_before(first));
                 let suggested = || {
                     let before = before.as_ref()?;
-                    let step = followed.iter().find(|(_, it)| it.step == first.step);
-                    // A single crash reads the same whether the story or the learner chose the node. The button of a
-                    // new run names its settings, which are not the fault.
-                    let step = step.filter(|(step, _)| {
-                        step.actions.len() > 1
-                            || step.settings.is_none() && !matches!(first.input, Input::Crash(_))
-                    });
-                    let story_press = step.map(|(step, _)| {
-                        let label = expand_placeholders(translate(step.label), before.as_ref());
-                        (step.actions.len(), Some(label))
-                    });
+                    let story_press =
+                        match_story(&story, session.setup(), before.as_ref(), instant);
                     // The longer match wins, and the story's press wins a tie.
                     let matches = match_suggestion(before.as_ref(), instant).into_iter();
                     let (count, label) =
@@ -105,6 +95,25 @@ impl Presses {
         let later = self.0.partition_point(|press| press.inputs[0].step <= step);
         self.0[..later].last().filter(|press| press.contains(step))
     }
+}
+
+/// Finds the longest press of the story that has several inputs, and that `inputs` begin with. A single input reads the
+/// same whether the story or the learner has chosen it.
+fn match_story(
+    story: &Story,
+    setup: &Setup,
+    before: &dyn Run,
+    inputs: &[&Recorded],
+) -> Option<(usize, Option<String>)> {
+    let steps = story.steps.iter().filter(|step| {
+        (2..=inputs.len()).contains(&step.actions.len())
+            && step.applied_to(setup).as_ref() == Ok(setup)
+            && step
+                .inputs(setup, before)
+                .is_ok_and(|own| own.iter().zip(inputs).all(|(own, it)| *own == it.input))
+    });
+    let step = steps.max_by_key(|step| step.actions.len())?;
+    Some((step.actions.len(), Some(expand_placeholders(translate(step.label), before))))
 }
 
 /// Finds the longest action that `before` suggests and that `inputs` begin with. Returns its input count, and its

@@ -18,6 +18,7 @@ use crate::shared::Shared;
 use crate::state::{
     ComparisonMsg, Dialog, Edit, Layout, Msg, NotifyMsg, PanelMsg, PlaybackMsg, Tab,
 };
+use crate::text::join_phrases;
 use crate::widgets::menu::MenuItem;
 use crate::widgets::{Icon, Menu, render_logo_link};
 
@@ -121,16 +122,11 @@ impl BarProps {
         let (label, items) = match &self.subject {
             PlayerContent::Lab { setup, scenario, .. } => {
                 let chosen = scenario.and_then(|id| self.lab.scenario(id));
-                let mut detail =
-                    chosen.map_or(tr!("Free play"), |it| translate(it.title)).to_string();
-                if setup.variant().name != self.lab.variants[0].name {
-                    let variant = setup.variant().name.replace('-', " ");
-                    detail = tr!(
-                        "{scenario}, {variant}",
-                        scenario = detail,
-                        variant = translate(&variant)
-                    );
-                }
+                let variant = Some(setup.variant().name)
+                    .filter(|it| *it != self.lab.variants[0].name)
+                    .map(|it| it.replace('-', " "));
+                let parts = chosen.map(|it| it.title).into_iter().chain(variant.as_deref());
+                let detail = join_phrases(&Vec::from_iter(parts.map(translate)));
                 let restart = self.dispatch_on_click(|| Msg::Playback(PlaybackMsg::Reset));
                 let current_scenario = Some(scenario.unwrap_or_default());
                 (

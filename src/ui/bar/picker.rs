@@ -19,7 +19,7 @@ const SCENARIOS_SHOWN: usize = 4;
 #[derive(Properties, PartialEq)]
 pub struct PickerProps {
     pub lab: &'static Lab,
-    /// The id of the scenario that is being played, or `Some("")` in free play.
+    /// The id of the scenario that is being played, or `Some("")` if there is none.
     #[prop_or_default]
     pub current_scenario: Option<&'static str>,
     #[prop_or_default]
@@ -79,7 +79,7 @@ pub fn Picker(&PickerProps { lab, current_scenario, ref restart }: &PickerProps)
             </label>
             <hr />
             if wanted.is_empty() {
-                { MenuItem::new(Icon::Play, tr!("Free play")).with_current(current_scenario == Some("")).into_link(&lab_hash(lab.id)) }
+                { MenuItem::new(Icon::Play, tr!("Story")).with_current(current_scenario == Some("")).into_link(&lab_hash(lab.id)) }
                 <p class="eyebrow">{ tr!("Lesson and challenges") }</p>
                 <div>{ for exercises }</div>
                 <p class="eyebrow">{ tr!("Scenarios") }</p>

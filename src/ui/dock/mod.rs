@@ -2,6 +2,7 @@
 
 mod selection;
 mod settings;
+mod story;
 mod waiting;
 
 use yew::prelude::{
@@ -10,23 +11,22 @@ use yew::prelude::{
 
 use faultline_draw::stage::SuggestedAction;
 use faultline_play::RunId;
-use faultline_play::compare::Move;
 use faultline_play::embed::options::Action;
 use faultline_play::labels::action_label;
-use faultline_play::words::format_span;
 use faultline_sim::language::translate;
-use faultline_sim::{Input, Scene, Span, msg, tr};
+use faultline_sim::{Input, Scene, msg, tr};
 
 use crate::allowed::AllowedActions;
 use crate::browser;
 use crate::shared::Shared;
-use crate::state::{Edit, Layout, Msg, PartitionDraft, PartitionEdit, PlaybackMsg, Selection};
+use crate::state::{Edit, Layout, Msg, PartitionDraft, PartitionEdit, Selection, StoryMsg};
 use crate::widgets::menu::MenuItem;
 use crate::widgets::{Icon, Menu};
 
 pub use selection::{cut_both_directions, drop_request_input, isolation_inputs};
 pub use settings::DockSettings;
 use settings::{InlineSettings, MenuSettings};
+pub use story::StoryBar;
 pub use waiting::WaitingControls;
 
 /// The label of the button that opens the partition editor, unless a suggested action has the same one.
@@ -46,6 +46,8 @@ pub struct DockProps {
     pub suggested_actions: Vec<SuggestedAction>,
     /// Whether the first suggested action is the next press of the lab's story.
     pub is_story: bool,
+    /// Whether the dock stands in for the story's bar, and leads back to it.
+    pub has_story_bar: bool,
     /// Whether the actions belong to a lesson's task. If so, all actions are shown and none is emphasized.
     pub is_task: bool,
     pub allowed: AllowedActions,
@@ -53,8 +55,6 @@ pub struct DockProps {
     /// The run, and the number of its actions before the playhead.
     pub past_actions: (RunId, usize),
     pub settings: DockSettings,
-    /// Time until the next visible event, if the run is only waiting for a timer.
-    pub idle_time: Option<Span>,
     /// Size class of the space available to the dock.
     pub layout: Layout,
     pub dispatch: Callback<Msg>,
@@ -111,7 +111,7 @@ impl DockProps {
 
     fn on_action(&self, act: &SuggestedAction, is_main: bool) -> Callback<MouseEvent> {
         if self.is_story && self.suggested_actions.first() == Some(act) {
-            return self.on_click(|| Msg::Edit(Edit::ContinueStory));
+            return self.on_click(|| Msg::Story(StoryMsg::Advance));
         }
         let inputs = act.inputs.clone();
         let edit = if is_main { Edit::ApplyMainAction } else { Edit::ApplyInputs };
@@ -137,9 +137,9 @@ impl DockProps {
             _ if self.is_task => (self.suggested_actions.len(), true),
             _ if self.tools.is_some() => (usize::from(self.is_story), false),
             _ if self.moves.is_some() => (1 + usize::from(self.layout == Layout::Wide), false),
-            Layout::Wide => (if is_ring { 3 } else { 2 }, is_ring),
+            Layout::Wide => (if is_ring && !self.has_story_bar { 3 } else { 2 }, is_ring),
             Layout::Medium => (2, is_ring),
-            Layout::Phone if !self.two_labels_fit_phone() => (1, false),
+            Layout::Phone if self.has_story_bar || !self.two_labels_fit_phone() => (1, false),
             Layout::Phone => (2, is_ring && self.suggested_actions.len() < 2),
         }
     }
@@ -184,7 +184,7 @@ impl DockProps {
                 } else if let Some(moves) = &self.moves {
                     { moves.clone() }
                 } else if shown.is_empty() {
-                    { self.render_idle_hint() }
+                    <p class="hint">{ tr!("Select something in the picture.") }</p>
                 }
                 if shows_split {
                     <button type="button" class={classes!("button", Action::Partition.class())} onclick={split.clone()}>
@@ -202,6 +202,11 @@ impl DockProps {
                         { switch.filter(|_| !is_wide) }
                         <MenuSettings settings={self.settings.clone()} {in_dock} />
                     </Menu>
+                }
+                if self.has_story_bar {
+                    <button type="button" class="button quiet to-story" onclick={self.on_click(|| Msg::Story(StoryMsg::Explore(false)))}>
+                        { tr!("Back to the story") }
+                    </button>
                 }
             </>
         }
@@ -221,20 +226,6 @@ impl DockProps {
                 { action_icon(act).html() }
                 <span>{ label.to_string() }<span class="qualifier">{ qualifier.to_string() }</span></span>
             </button>
-        }
-    }
-
-    fn render_idle_hint(&self) -> Html {
-        match self.idle_time {
-            Some(idle_time) => html! {
-                <>
-                    <p class="hint">{ tr!("Nothing happens for {duration}.", duration = format_span(idle_time)) }</p>
-                    <button type="button" class="button" onclick={self.on_click(|| Msg::Playback(PlaybackMsg::Navigate(Move::Step)))}>
-                        { Icon::Step.html() }{ tr!("Skip ahead") }
-                    </button>
-                </>
-            },
-            None => html! { <p class="hint">{ tr!("Select something in the picture.") }</p> },
         }
     }
 }

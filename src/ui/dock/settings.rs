@@ -20,6 +20,8 @@ pub struct DockSettings {
     pub lab: &'static Lab,
     /// The dock's parameters, with their current values.
     pub live_params: Vec<(&'static Param, u64)>,
+    /// The setting that the learner has just changed, if there are earlier actions to replay with it.
+    pub replayable: Option<String>,
     /// Whether the network is manual, if the learner may switch it.
     pub is_network_manual: Option<bool>,
     /// The current setup, if the learner may restart with a different setup.
@@ -54,7 +56,20 @@ impl DockSettings {
                 edit.map_or_else(|why| Msg::Notify(NotifyMsg::ShowError(why)), Msg::Edit)
             });
         let key = params[0].0.name;
-        html! { <Setting {key} lab={self.lab} {params} {onchange} /> }
+        let changed =
+            params.iter().find(|(param, _)| self.replayable.as_deref() == Some(param.name));
+        let replay = changed.map(|&(param, value)| {
+            self.dispatch
+                .reform(move |_: MouseEvent| Msg::Edit(Edit::ReplayWith(param.name, value)))
+        });
+        html! {
+            <div {key} class="replayable">
+                <Setting lab={self.lab} {params} {onchange} />
+                if let Some(onclick) = replay {
+                    <button type="button" class="button small raised" {onclick}>{ Icon::Restart.html() }{ tr!("Replay with this value") }</button>
+                }
+            </div>
+        }
     }
 
     /// Renders a button for each choice, so that one click replays the run's actions under that choice.

@@ -13,7 +13,7 @@ use crate::widgets::Icon;
 const BUILD_LAB_CARDS: [[&str; 6]; 2] = [
     [
         "system",
-        "",
+        "?seed=1",
         "tint-1",
         msg!("Design a system"),
         msg!(

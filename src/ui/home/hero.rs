@@ -20,10 +20,6 @@ use crate::widgets::filter_map_callback;
 /// Id of the lab that the demo runs.
 pub const LAB: &str = "raft";
 
-/// Settings for the link to the lab: frequent requests and a short timeout, so that clients notice the loss of the
-/// leader.
-const LAB_QUERY: &str = "?think_ms=100&client_timeout_ms=120";
-
 /// Playback speed, as an index into [`SPEEDS`]: ten times slower than real time.
 const SPEED_INDEX: usize = 6;
 
@@ -126,6 +122,8 @@ impl Component for Hero {
             view.update(
                 session,
                 ViewOptions {
+                    is_in_step: false,
+                    keeps_logs: false,
                     selection: Selection::Nothing,
                     playing,
                     hovered_step: None,
@@ -153,7 +151,7 @@ impl Component for Hero {
                     if find_listing(LAB).is_some() {
                         <div class="row">
                             { self.main_button() }
-                            <a class="button quiet large" href={format!("#{}{LAB_QUERY}", lab_hash(LAB))}>{ tr!("Open the Raft lab") }{ Icon::Arrow.html() }</a>
+                            <a class="button quiet large" href={format!("#{}", lab_hash(LAB))}>{ tr!("Open the Raft lab") }{ Icon::Arrow.html() }</a>
                         </div>
                     }
                 </div>

@@ -71,9 +71,11 @@ pub fn render_card(
         <>
             if let Some(ending) = ending {
                 { ending::render_summary(ending, *steps == 1, lesson.shows_ending) }
+            } else if lesson.shows_ending {
+                { classroom::render_recap(&lesson.recap) }
             }
             { match class {
-                Some(class) => classroom::render_navigation(view, class, link),
+                Some(class) => classroom::render_navigation(view, class, lesson.shows_ending, link),
                 None => render_navigation(exercise, lesson, ending.is_some(), link),
             } }
         </>

@@ -23,6 +23,10 @@ use super::{Lesson, LessonMsg};
 /// Query parameters that turn on classroom mode.
 const CLASSROOM_PARAMS: &str = "class=on&theme=projector";
 
+/// The query parameter with the class's position: the number of a step, or [`ENDING`].
+const POSITION_PARAM: &str = "slide=";
+const ENDING: &str = "end";
+
 /// Classroom state for the current card.
 #[derive(Default)]
 pub struct Classroom {
@@ -66,9 +70,33 @@ pub fn display_params() -> Vec<(String, String)> {
     query_params().into_iter().filter(|(name, _)| name == "theme").collect()
 }
 
+/// Returns the address without the class's position, which is always its last parameter, and that position.
+pub fn split_address() -> (String, String) {
+    let hash = browser::hash();
+    let (route, position) = hash.rsplit_once(&format!("&{POSITION_PARAM}")).unwrap_or((&hash, ""));
+    (route.into(), position.into())
+}
+
+/// Returns the index of the step at which a class resumes, and whether it has reached the ending.
+pub fn stored_position(last_step: usize) -> (usize, bool) {
+    match split_address().1.as_str() {
+        ENDING => (last_step, true),
+        number => (number.parse().unwrap_or(1).clamp(1, last_step + 1) - 1, false),
+    }
+}
+
+/// Writes the class's position to the address, because the start button of many clickers reloads the page.
+pub fn store_position(lesson: &Lesson) {
+    let position = if lesson.shows_ending { ENDING.into() } else { lesson.card.step.to_string() };
+    let (route, stored) = split_address();
+    if is_enabled() && stored != position {
+        browser::replace_hash(&format!("{route}&{POSITION_PARAM}{position}"));
+    }
+}
+
 /// Returns this lesson's route, with or without classroom mode.
 fn lesson_route(for_class: bool) -> String {
-    let hash = browser::hash();
+    let (hash, _) = split_address();
     let (path, query) = hash.split_once('?').unwrap_or((&hash, ""));
     let is_own =
         |part: &&str| !part.is_empty() && !CLASSROOM_PARAMS.split('&').any(|own| own == *part);
@@ -231,8 +259,13 @@ impl PresenterAction {
 }
 
 /// Returns the forward button's current action, or `None` at the end of the lesson.
-pub fn next_action(view: &CardView, class: &Classroom) -> Option<PresenterAction> {
+pub fn next_action(
+    view: &CardView,
+    class: &Classroom,
+    shows_ending: bool,
+) -> Option<PresenterAction> {
     match &view.question {
+        _ if shows_ending => None,
         Some(question) if question.chosen.is_none() => {
             // The class discusses a question only once, and only after the first round of voting.
             let talks = !class.has_discussed && class.has_voted(0);
@@ -240,22 +273,37 @@ pub fn next_action(view: &CardView, class: &Classroom) -> Option<PresenterAction
         }
         Some(question) if question.outcome.is_none() => Some(PresenterAction::SkipToOutcome),
         _ if !view.is_done && !class.has_seen_solution => Some(PresenterAction::ShowSolution),
-        _ => (!view.is_last).then_some(PresenterAction::NextCard),
+        _ => Some(PresenterAction::NextCard),
+    }
+}
+
+/// Renders the lesson's recap. A class has no score.
+pub fn render_recap(recap: &[String]) -> Html {
+    html! {
+        <section class="ending">
+            <h2 id="lesson-heading" tabindex="-1">{ tr!("Summary") }</h2>
+            <ul>{ for recap.iter().map(|line| html! { <li>{ line }</li> }) }</ul>
+        </section>
     }
 }
 
 /// Renders the presenter's navigation buttons.
-pub fn render_navigation(view: &CardView, class: &Classroom, link: &Link) -> Html {
+pub fn render_navigation(
+    view: &CardView,
+    class: &Classroom,
+    shows_ending: bool,
+    link: &Link,
+) -> Html {
     let button = |class: &'static str, msg: fn(MouseEvent) -> ClassroomMsg, body: Html| {
         html! { <button type="button" class={classes!("button", class)} onclick={classroom_callback(link, msg)}>{ body }</button> }
     };
     let hide = if class.is_run_hidden { tr!("Show") } else { tr!("Hide") };
     html! {
         <nav class="lesson-ways" aria-label={tr!("Lesson navigation")}>
-            if !view.is_first { { button("quiet", |_| ClassroomMsg::Back, tr!("previous step" => "Back").into()) } }
+            if !view.is_first || shows_ending { { button("quiet", |_| ClassroomMsg::Back, tr!("previous step" => "Back").into()) } }
             { button("quiet", |_| ClassroomMsg::ToggleHidden, hide.into()) }
             <span class="spread" />
-            if let Some(next) = next_action(view, class) {
+            if let Some(next) = next_action(view, class, shows_ending) {
                 { button("main", |_| ClassroomMsg::Next, next.label().into()) }
             }
         </nav>

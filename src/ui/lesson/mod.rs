@@ -93,7 +93,7 @@ fn page(
     set_settings: Callback<Settings>,
 ) -> Html {
     // Keying on the URL restarts the lesson when an option such as classroom mode changes.
-    let key = browser::hash();
+    let (key, _) = classroom::split_address();
     match name_prompt::requires_learner_name(exercise) {
         true => html! { <NamePrompt {key} {exercise} {lab} {settings} {set_settings} /> },
         false => {
@@ -136,6 +136,8 @@ pub struct Lesson {
     card: CardView,
     /// Whether the summary is shown in place of the last card.
     shows_ending: bool,
+    /// The recap for a class, which need not solve the last task.
+    recap: Vec<String>,
     /// Whether the next card is the current one in another language.
     awaits_translation: bool,
     explanations: GoalExplanations,
@@ -204,12 +206,16 @@ impl Component for Lesson {
         if name_prompt::is_homework(exercise) {
             lesson = lesson.without_solutions();
         }
+        let recap = lesson.recap.clone();
         let explanations = GoalExplanations::new(&lesson, text);
         let source = LessonSource { text: text.into(), seed: about.seed };
         let work_store = WorkStore::new(exercise.id, about, lesson.clone(), learner.as_ref());
         let programs_id = program_storage_id(ctx.props());
         let programs = load_programs(ctx.props(), &programs_id, lesson.cards.len());
-        let step = stored_step(&step_storage_key(ctx.props()));
+        let in_class = classroom::is_enabled()
+            .then(|| classroom::stored_position(lesson.cards.last().map_or(0, |it| it.step)));
+        let step =
+            in_class.map(|(step, _)| step).or_else(|| stored_step(&step_storage_key(ctx.props())));
         let (mut playing, mut session) = LessonPlayer::resume(lesson, step.unwrap_or(0), programs)
             .unwrap_or_else(|why| panic!("{}: {why}", exercise.id));
         playing.restore(work_store.load());
@@ -236,9 +242,10 @@ impl Component for Lesson {
             work_store: Rc::new(work_store),
             is_submitting: false,
             card: view,
-            shows_ending: false,
+            shows_ending: in_class.is_some_and(|(_, is_at_end)| is_at_end),
             awaits_translation: false,
             explanations,
+            recap,
             failure_figure: None,
             selected_answer: None,
             pending_focus: None,
@@ -353,6 +360,7 @@ impl Component for Lesson {
         }
         if self.classroom.is_some() {
             classroom::fit_card_text();
+            classroom::store_position(self);
         }
         if let Some(focus) = self.pending_focus.take() {
             browser::focus(focus);
@@ -371,7 +379,7 @@ impl Lesson {
         if std::mem::take(&mut self.awaits_translation) {
             return;
         }
-        self.shows_ending &= self.card.ending.is_some();
+        self.shows_ending &= self.card.ending.is_some() || self.classroom.is_some();
         let focus = focus_target_after_change(&was, &self.card);
         match &mut self.classroom {
             Some(class) if focus == Some(HEADING_SELECTOR) => *class = Classroom::default(),
@@ -423,19 +431,27 @@ impl Lesson {
             ClassroomMsg::SetVotes(answer, hands) => {
                 open.into_iter().for_each(|it| class.record_votes(it, answer, Some(hands)));
             }
+            ClassroomMsg::Back if self.shows_ending => self.shows_ending = false,
             ClassroomMsg::Back => self.guide.go_to_card(Move::Back),
-            ClassroomMsg::Next => match classroom::next_action(&self.card, class) {
-                Some(PresenterAction::Discuss) => class.has_discussed = true,
-                Some(PresenterAction::Reveal) => self.guide.commit_prediction(class.most_voted()),
-                Some(PresenterAction::SkipToOutcome) => self.guide.skip_to_outcome(),
-                Some(PresenterAction::ShowSolution) => {
-                    class.has_seen_solution = true;
-                    self.guide.go_to_card(Move::ShowHow);
-                    self.guide.send(Msg::Playback(PlaybackMsg::SetPlaying(true)));
+            ClassroomMsg::Next => {
+                match classroom::next_action(&self.card, class, self.shows_ending) {
+                    Some(PresenterAction::Discuss) => class.has_discussed = true,
+                    Some(PresenterAction::Reveal) => {
+                        self.guide.commit_prediction(class.most_voted())
+                    }
+                    Some(PresenterAction::SkipToOutcome) => self.guide.skip_to_outcome(),
+                    Some(PresenterAction::ShowSolution) => {
+                        class.has_seen_solution = true;
+                        self.guide.go_to_card(Move::ShowHow);
+                        self.guide.send(Msg::Playback(PlaybackMsg::SetPlaying(true)));
+                    }
+                    Some(PresenterAction::NextCard) if self.card.is_last => {
+                        self.shows_ending = true
+                    }
+                    Some(PresenterAction::NextCard) => self.guide.go_to_card(Move::Next),
+                    None => {}
                 }
-                Some(PresenterAction::NextCard) => self.guide.go_to_card(Move::Next),
-                None => {}
-            },
+            }
         }
     }
 }

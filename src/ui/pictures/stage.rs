@@ -2,6 +2,8 @@
 //!
 //! As on the ring, the SVG is hidden from screen readers. Labelled buttons overlay everything clickable.
 
+use std::collections::BTreeMap;
+
 use yew::prelude::{
     AttrValue, Callback, Html, MouseEvent, NodeRef, Properties, classes, component, html, use_memo,
 };
@@ -10,7 +12,8 @@ use faultline_course::lesson::Spotlight;
 use faultline_draw::stage::{ClickAction, Mark, MarkShape, Picture, Target, svg};
 use faultline_draw::{Point, Rect};
 use faultline_kit::Lab;
-use faultline_play::words::{SceneExt, describe_node};
+use faultline_picture::{DrawnLink, point_along};
+use faultline_play::words::{SceneExt, describe_link, describe_node};
 use faultline_sim::language::translate;
 use faultline_sim::{Input, Scene, tr};
 
@@ -19,6 +22,7 @@ use crate::number::decimal;
 use crate::shared::Shared;
 use crate::state::{Edit, Msg, Selection, SelectionMsg, with_run_name};
 use crate::text::DELIVERY_TIP;
+use crate::widgets::render_link_targets;
 
 /// Properties of [`CustomStage`].
 #[derive(PartialEq, Properties)]
@@ -65,12 +69,14 @@ pub fn CustomStage(props: &CustomStageProps) -> Html {
                 viewBox={format!("0 0 {} {}", size.0, size.1)} aria-hidden="true">
 
                 <>{ for marks.iter().map(|mark| html! { <Shape key={mark_key(mark)} mark={mark.clone()} /> }) }</>
+                { render_link_targets(props.picture.links(), props.selection, &props.dispatch) }
             </svg>
             <div class="controls">
                     for (_, area) in props.picture.areas.iter().filter(|(key, _)| props.spotlight.is_highlighted(*key)) {
                         <i class="spotlight" ~style={position_style(&area.inset(-2.0))} />
                     }
                 <>{ for touches.iter().enumerate().map(|(number, target)| props.target_button(number, target)) }</>
+                <>{ for props.link_buttons() }</>
                 <>{ for touches.iter().filter_map(|target| props.request_marker(target)) }</>
             </div>
             </div>
@@ -113,6 +119,27 @@ impl CustomStageProps {
                 data-tip={waits.then_some(translate(DELIVERY_TIP))}
                 aria-label={with_run_name(&self.run_name, name.as_ref().unwrap_or(words))} aria-pressed={selected.to_string()} title={words.clone()}></button>
         }
+    }
+
+    /// Renders one button for each link that has no control yet, for keyboards and screen readers.
+    fn link_buttons(&self) -> Vec<Html> {
+        let links = self.picture.links().iter().filter(|((a, b), _)| {
+            self.picture.touches.iter().all(|it| it.touch != ClickAction::Link(*a, *b))
+        });
+        let paths =
+            BTreeMap::from_iter(links.map(|link @ ((a, b), _)| ((a.min(b), a.max(b)), link)));
+        let button = |(pair, &((a, b), ref path)): (_, &DrawnLink)| {
+            let (name, area) = (
+                describe_link(self.lab, &self.scene, a, b),
+                Rect::around(point_along(path, 0.5).0, 22.0),
+            );
+            html! {
+                <button type="button" class="part-spot part-link" key={format!("{pair:?}")} ~style={position_style(&area)} data-link={format!("{a}-{b}")}
+                    aria-label={with_run_name(&self.run_name, &name)} aria-pressed={self.selection.is_link(a, b).to_string()}
+                    onclick={self.dispatch.reform(move |_| click_message(&ClickAction::Link(a, b)))} />
+            }
+        };
+        paths.into_iter().map(button).collect()
     }
 
     /// Renders a focusable ring around the selected request, if `target` contains that request.

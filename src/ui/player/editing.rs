@@ -74,7 +74,6 @@ impl Player {
     pub fn handle_edit(&mut self, side: usize, msg: Edit) -> Redraw {
         match msg {
             Edit::ApplyInputs(inputs) => self.apply_inputs(side, &inputs),
-            Edit::ContinueStory => self.act_and_show_result(Player::continue_story),
             Edit::ApplyMainAction(inputs) => {
                 self.act_and_show_result(|player| player.apply_inputs(side, &inputs));
             }
@@ -105,17 +104,11 @@ impl Player {
 
     /// Replays the run's actions with another setting, up to the current time. The earlier run is kept.
     fn replay_with(&mut self, name: &str, value: u64) {
-        let script = match self.session(0).script_with_setting(name, value) {
-            Ok(script) => script,
-            Err(why) => return self.notifier.show_error(&why),
-        };
-        let choice = script.setup.text(name).unwrap_or_default();
-        let (time, actions) = (self.runs.clock(), self.runs.session(0).learner_actions());
-        if self.open_script(&script, tr!("with {name}={choice}")) {
-            self.runs.session(0).repeat_actions(actions);
-            self.runs.session(0).seek_time(time);
-            self.notifier.announce(tr!("The same actions were replayed with the new setting."));
+        if let Err(why) = self.runs.session(0).replay_with(name, value) {
+            return self.notifier.show_error(&why);
         }
+        self.reset_for_new_run();
+        self.notifier.announce(tr!("The same actions were replayed with the new setting."));
     }
 
     /// Restarts the run with a new program. Drops the script's expectations, which applied to the old program.
@@ -196,9 +189,14 @@ impl Player {
     pub fn reset_view_after_edit(&mut self) {
         self.selection_state.hovered_step = None;
         self.panels.explained_step = None;
+        // The destination of a move belongs to the run before the edit.
+        if self.playback.travel.is_some() {
+            self.playback.pause();
+        }
         for view in &mut self.views {
             view.panel_data.clear_causal_chain();
             view.allow_next_headline();
+            view.moments = Default::default();
         }
     }
 

@@ -8,7 +8,7 @@ use faultline_play::compare::Move;
 use faultline_sim::Input;
 
 use crate::keys::{self, Command, FocusRegion, KeyPress};
-use crate::state::{ChipMsg, ComparisonMsg, Dialog, PartitionEdit, Selection, Tab};
+use crate::state::{ChipMsg, ComparisonMsg, Dialog, Direction, PartitionEdit, Selection, Tab};
 use crate::{browser, keyboard_nav};
 
 use super::Player;
@@ -120,6 +120,8 @@ impl Player {
             Command::PreviousMessage => self.apply_move(Move::LastMessage),
             Command::NextChange => self.apply_move(Move::NextChange),
             Command::PreviousChange => self.apply_move(Move::LastChange),
+            Command::NextPage => self.turn_page(Direction::Forward),
+            Command::PreviousPage => self.turn_page(Direction::Back),
             Command::Slower => self.set_speed(self.playback.speed.saturating_sub(1)),
             Command::Faster => self.set_speed(self.playback.speed + 1),
             Command::Kill => self.act_on_selection(keyboard_nav::kill_or_restart),

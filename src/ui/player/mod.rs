@@ -8,7 +8,9 @@
 //!
 //! | file | state | message | concern |
 //! |---|---|---|---|
-//! | `playback.rs` | `Playback` | `PlaybackMsg` | playing, stepping and seeking |
+//! | `playback.rs` | `Playback` | `PlaybackMsg` | playing and seeking |
+//! | `travel.rs` | `Travel` | | moves to a moment |
+//! | `story.rs` | `StoryState` | `StoryMsg` | the lab's story |
 //! | `selection.rs` | `SelectionState` | `SelectionMsg` | selection and hover |
 //! | `editing.rs` | `EditState` | `Edit` | actions, undo, markers |
 //! | `panels.rs` | `Panels` | `PanelMsg` | panels and dialogs |
@@ -45,9 +47,11 @@ mod render;
 mod screen;
 mod selection;
 mod side;
+mod story;
 mod tables;
 mod tabs;
 mod timeline;
+mod travel;
 mod url_sync;
 mod view;
 
@@ -84,6 +88,7 @@ pub struct Player {
     playback: Playback,
     selection_state: SelectionState,
     editing: EditState,
+    story: story::StoryState,
     design_state: design::DesignState,
     panels: Panels,
     /// Comparison state; `None` for a lab.
@@ -138,12 +143,9 @@ impl Component for Player {
     fn update(&mut self, _ctx: &Context<Player>, (side, msg): (usize, Msg)) -> bool {
         let acts = matches!(
             msg,
-            Msg::Edit(
-                Edit::ApplyInputs(_)
-                    | Edit::ApplyMainAction(_)
-                    | Edit::ContinueStory
-                    | Edit::Partition(_)
-            ) | Msg::Selection(SelectionMsg::Select(_))
+            Msg::Edit(Edit::ApplyInputs(_) | Edit::ApplyMainAction(_) | Edit::Partition(_))
+                | Msg::Story(_)
+                | Msg::Selection(SelectionMsg::Select(_))
         );
         self.acted_from_dock |= acts && keyboard_nav::is_dock_focused();
         // A delivered message loses its button in the same way.
@@ -203,6 +205,10 @@ impl Player {
             Msg::Playback(msg) => self.handle_playback_msg(side, msg),
             Msg::Selection(msg) => self.handle_selection_msg(side, msg),
             Msg::Edit(msg) => self.handle_edit(side, msg),
+            Msg::Story(msg) => {
+                self.handle_story_msg(msg);
+                Redraw::All
+            }
             Msg::Panel(msg) => self.handle_panel_msg(side, msg),
             Msg::Comparison(msg) => self.handle_comparison(msg),
             Msg::Notify(msg) => self.handle_notify(msg),

@@ -1,6 +1,5 @@
-//! Opens another run in the lab's session: a script, or the next part of a story.
+//! Opens a script as another run in the lab's session.
 
-use faultline_play::story::Story;
 use faultline_play::{REPLAY_MAX, Script};
 use faultline_sim::{Time, tr};
 
@@ -60,32 +59,7 @@ impl Player {
         (*run == session.run_id() && session.inputs().all(|it| it.is_scripted())).then_some(finding)
     }
 
-    /// Returns the story that the main button follows. A comparison has none, and a host may forbid new runs.
-    pub fn offered_story(&self) -> Story {
-        let mut story = Story::of(self.session(0));
-        let may_restart = self.host.as_ref().is_none_or(|host| host.0.offers_setup());
-        let offered = story.steps.iter().take_while(|step| may_restart || step.settings.is_none());
-        let has_story = self.runs.has_single_side() && self.guidance().is_none();
-        story.steps.truncate(if has_story { offered.count() } else { 0 });
-        story
-    }
-
-    pub fn continue_story(&mut self) {
-        let Some(step) = self.offered_story().next_step(self.session(0)).cloned() else { return };
-        let inputs = match step.prepare(self.runs.session(0)) {
-            Ok(inputs) => inputs,
-            Err(why) => return self.notifier.show_error(&why),
-        };
-        if step.settings.is_some() {
-            self.reset_for_new_run();
-        }
-        self.apply_inputs(0, &inputs);
-        if step.settings.is_some() {
-            self.runs.session(0).merge_actions_into_opening();
-        }
-    }
-
-    fn reset_for_new_run(&mut self) {
+    pub fn reset_for_new_run(&mut self) {
         // The new run is not the scenario or the link that the page was opened with.
         (self.scenario_id, self.url_state.initial_hash, self.playback.scenario_rhythm) =
             (None, None, None);

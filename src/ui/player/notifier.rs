@@ -26,8 +26,6 @@ pub struct Notifier {
     /// The last announcement, with a counter. The counter changes with every announcement, so that a repeated text is
     /// announced again.
     pub last_announcement: (u64, AttrValue),
-    /// Whether the last announcement describes an event that the user has stepped to.
-    pub is_stepping: bool,
     /// The headline that was last queued for an announcement.
     headline: String,
     /// The current toast. It stays until it is dismissed or the user acts again.
@@ -40,7 +38,6 @@ impl Notifier {
             announcer: Announcer::default(),
             level,
             last_announcement: Default::default(),
-            is_stepping: false,
             headline: String::new(),
             toast: None,
         }
@@ -83,7 +80,6 @@ impl Notifier {
     }
 
     fn announce_text(&mut self, text: String) {
-        self.is_stepping = false;
         self.last_announcement = (self.last_announcement.0 + 1, text.into());
     }
 

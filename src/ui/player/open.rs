@@ -8,6 +8,7 @@ use faultline_play::labels::with_quotation_marks;
 use faultline_play::link::{CUT, other_version};
 use faultline_play::narrate::capital;
 use faultline_play::script::comments;
+use faultline_play::story::{NextMove, Story};
 use faultline_play::words::SceneExt;
 use faultline_play::{Script, Session};
 use faultline_sim::language::{join_sentences, translate};
@@ -17,7 +18,7 @@ use crate::browser;
 use crate::chunk::chunk;
 use crate::host::HostRef;
 use crate::program;
-use crate::route::{LabRequest, Query};
+use crate::route::{LabRequest, Query, StoryRequest};
 use crate::settings::{Settings, Theme};
 use crate::state::{ComparisonMsg, Msg, POSITION_AHEAD_MESSAGE, Tab, Toast};
 use crate::timeline::TimelineState;
@@ -30,6 +31,7 @@ use super::playback::{DIGEST_MISMATCH_MESSAGE, Playback};
 use super::render::{Redraw, RenderThrottle};
 use super::screen::WindowState;
 use super::selection::SelectionState;
+use super::story::StoryState;
 use super::url_sync::UrlState;
 use super::view::RunView;
 use super::{Player, PlayerProps};
@@ -110,6 +112,9 @@ pub fn render_lab(
     let query = at.query;
     let mut request = LabRequest::read(lab, &query);
     request.notices.extend(at.notices);
+    if host.is_some() {
+        request.story = StoryRequest::None;
+    }
     let (settings, request) = apply_display_options(settings, request, &query);
     let mut key = lab.id.to_string();
     let run = query.iter().filter(|(name, _)| name != "theme");
@@ -201,7 +206,11 @@ impl Player {
                 tr!("Kill the {role}, {node}, and see what happens.")
             }
             (None, None) => {
-                match self.offered_story().offered_actions(self.session(0), &view.scene).0.first() {
+                let first = match self.story_bar().map(|bar| bar.next) {
+                    Some(NextMove::Press(button)) => Some(button),
+                    _ => self.offered_actions(0).0.into_iter().next(),
+                };
+                match first {
                     Some(act) => {
                         tr!(
                             "Press Play. Then try this: \u{201c}{action}\u{201d}.",
@@ -226,7 +235,9 @@ fn open_lab(ctx: &Context<Player>, request: &LabRequest) -> Player {
         );
     }
     let is_mismatch = request.script.as_deref().is_some_and(has_digest_mismatch);
-    let session = start_session(request, is_mismatch);
+    let mut session = start_session(request, is_mismatch);
+    let may_restart = ctx.props().host.as_ref().is_none_or(|host| host.0.offers_setup());
+    let story = StoryState::new(&request.story, &mut session, may_restart);
     let mut notices_shown = Vec::new();
     if !request.notices.is_empty() {
         notices_shown.push(summarize_notices(&request.notices));
@@ -249,7 +260,7 @@ fn open_lab(ctx: &Context<Player>, request: &LabRequest) -> Player {
         (rhythm, request.display_options.speed.is_some());
     playback.has_warned_of_mismatch = is_mismatch;
     let mut player = new_player(ctx, Comparison::of_one(session), playback, notices_shown);
-    player.scenario_id = request.scenario;
+    (player.scenario_id, player.story) = (request.scenario, story);
     let scenario = request.scenario.and_then(|id| player.session(0).lab().scenario(id));
     player.captions = scenario.map_or_else(Vec::new, |scenario| comments(scenario.script));
     player.panic_at_step = request.panic_at;
@@ -298,6 +309,7 @@ fn new_player(
         playback,
         selection_state: SelectionState::default(),
         editing: EditState::new(),
+        story: StoryState::default(),
         comparison_state: None,
         suspended_lab: None,
         notifier,
@@ -340,6 +352,11 @@ fn summarize_notices(notices: &[String]) -> String {
 /// Creates the requested session and seeks to its initial position. If `is_mismatch` is true, the link's digest no
 /// longer matches the run. The digest is then dropped, so that new links describe the current run.
 fn start_session(request: &LabRequest, is_mismatch: bool) -> Session {
+    if request.story == StoryRequest::Begin
+        && let Ok(session) = Story::opening(request.setup.lab(), request.setup.seed)
+    {
+        return session;
+    }
     let session = match request.script.as_deref() {
         Some(script) if is_mismatch => {
             let today = Script { digest: None, ..script.clone() };

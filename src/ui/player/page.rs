@@ -10,7 +10,7 @@ use faultline_play::headline::leader;
 use faultline_play::story::Story;
 use faultline_play::words::format_clock;
 use faultline_sim::language::translate;
-use faultline_sim::{Input, Scene, Span, tr};
+use faultline_sim::{Input, Scene, tr};
 
 use crate::diagram::DiagramView;
 use crate::dock::{Dock, DockSettings};
@@ -18,11 +18,15 @@ use crate::fault_search::render_finding;
 use crate::pictures::CustomStage;
 use crate::shared::Shared;
 use crate::stage::RingStage;
-use crate::state::{Layout, Msg, PanelMsg, SPEEDS, Selection};
+use crate::state::{Layout, Msg, PanelMsg};
 use crate::widgets::{Toasts, render_count, render_prose};
 use crate::{browser, highlight, program};
 
 use super::Player;
+
+/// The headline's font size, and its share of the stage's width. A headline that does not fit gets two smaller lines.
+const HEADLINE_SIZE: f64 = 28.0;
+const HEADLINE_SHARE: f64 = 0.78;
 
 /// Renders a text so that no line ends inside "88 %" or "service A".
 fn render_unbroken(text: &str) -> Html {
@@ -123,31 +127,28 @@ impl Player {
             .next()
             .filter(|it| ".,:。，：".contains(*it))
             .map_or(0, char::len_utf8);
-        let is_good_news = || {
-            Story::parse(self.session(0).run().story())
-                .is_ok_and(|it| it.is_good_news(view.headline.id))
-        };
+        let is_good_news = || Story::of(self.session(0)).is_good_news(view.headline.id);
         let tone = match view.headline.priority {
             Priority::Point if !view.scene.service.failed && is_good_news() => "is-good",
             priority if priority < Priority::Point && view.scene.service.failed => "is-fault",
             Priority::Calm => "is-work",
             Priority::Notable | Priority::Wrong | Priority::Failing | Priority::Point => "is-doubt",
         };
+        let is_long = text_metrics::width(text, HEADLINE_SIZE * browser::drawing_scale(), true)
+            > view.stage_size.0 * HEADLINE_SHARE;
         html! {
             <div class="headline">
-                <p class="say" title={text.to_string()}>
+                <p class={classes!("say", is_long.then_some("long"), self.playback.is_in_step().then_some("passing"))} title={text.to_string()}>
                     { render_unbroken(&text[..phrase.start]) }
                     <span class={tone}>{ render_unbroken(&text[phrase.clone()]) }</span>
                     { render_unbroken(&text[phrase.end..]) }
                 </p>
                 { render_count(&view.count, &view.scene.service) }
-                { self.render_nodes_button() }
             </div>
         }
     }
 
-    /// Renders the line below the headline: the steps that a search has found, the scenario's caption or, while
-    /// stepping, the last event.
+    /// Renders the line below the headline: the steps that a search has found, or the scenario's caption.
     fn render_subtitle(&self) -> Html {
         if let Some(finding) = self.shown_finding() {
             return html! {
@@ -164,20 +165,15 @@ impl Player {
             .caption(&self.captions)
             .or(scenario.map(|it| translate(it.shows)))
             .filter(|_| !host_shows_captions);
-        // The last event could give away the answer to an open question.
-        let is_concealed = self.guidance().is_some_and(|guidance| guidance.conceals_outcome);
-        let shows_events = self.notifier.is_stepping || self.is_side_panel_visible();
         let network = self.manual_view(|views| views.network_line);
         let is_told = caption.is_some() || network.is_some();
-        let is_screen_reader_only =
-            !shows_events || is_told || is_concealed || self.playback.is_playing();
         html! {
             <div class={classes!("subtitle", is_told.then_some("told"))}>
-                if let Some(text) = caption {
+                if let Some(text) = caption.filter(|it| !self.views[0].headline.claim().ends_with(it)) {
                     <p role="status" title={text.to_string()}>{ text.to_string() }</p>
                 }
                 { network }
-                <div class={is_screen_reader_only.then_some("unseen")}>{ self.render_live_region() }</div>
+                <div class="unseen">{ self.render_live_region() }</div>
             </div>
         }
     }
@@ -192,12 +188,11 @@ impl Player {
     }
 
     /// Returns whether to show the ring of nodes instead of the lab-specific stage. The ring is always used while a
-    /// partition is being edited. It is also used while a link is selected, except in a lab with a design editor.
+    /// partition is being edited.
     pub fn shows_nodes(&self, side: usize) -> bool {
         self.views[side].picture.is_none()
             || self.panels.shows_ring
             || self.editing.draft_partition.is_some()
-            || !self.has_designer() && matches!(self.selection_state.selection, Selection::Link(..))
     }
 
     pub fn render_stage(&self, side: usize) -> Html {
@@ -246,7 +241,16 @@ impl Player {
     pub fn render_dock(&self) -> Html {
         let side = self.selection_state.selected_run;
         let (view, session) = (&self.views[side], self.session(side));
-        let (mut actions, is_story) = self.offered_story().offered_actions(session, &view.scene);
+        let layout = match view.stage_size.0 / browser::text_scale() {
+            _ if self.comparison_state.is_some() => self.window_state.layout.min(Layout::Medium),
+            ..600.0 => Layout::Phone,
+            ..1_130.0 => Layout::Medium,
+            _ => Layout::Wide,
+        };
+        if let Some(bar) = self.story_bar() {
+            return bar.render(layout, self.window_state.layout != Layout::Phone);
+        }
+        let (mut actions, is_story) = self.offered_actions(side);
         if let Some(node) =
             view.scene.nodes.first().filter(|_| actions.is_empty() && self.all_nodes_down())
         {
@@ -282,12 +286,6 @@ impl Player {
                 action.inputs.iter().all(|input| run.apply(input).is_ok())
             });
         }
-        let layout = match view.stage_size.0 / browser::text_scale() {
-            _ if self.comparison_state.is_some() => self.window_state.layout.min(Layout::Medium),
-            ..600.0 => Layout::Phone,
-            ..1_130.0 => Layout::Medium,
-            _ => Layout::Wide,
-        };
         html! {
             <Dock
                 scene={view.scene.clone()}
@@ -296,13 +294,13 @@ impl Player {
                 tools={self.design_tools()}
                 suggested_actions={actions}
                 {is_story}
+                has_story_bar={self.story.has_bar && self.runs.has_single_side()}
                 past_actions={self.past_actions()}
                 is_task={guidance.is_some()}
                 allowed={self.allowed_actions()}
                 is_playing={self.playback.is_playing()}
                 {moves}
                 settings={self.dock_settings(side)}
-                idle_time={self.idle_time()}
                 {layout}
                 dispatch={self.dispatch(side)}
             />
@@ -327,22 +325,20 @@ impl Player {
         DockSettings {
             lab: session.lab(),
             live_params: live.collect(),
+            replayable: match session
+                .inputs()
+                .skip(1)
+                .last()
+                .filter(|it| offers_setup && !it.joined)
+                .map(|it| &it.input)
+            {
+                Some(Input::Set(name, _)) => Some(name.clone()),
+                _ => None,
+            },
             is_network_manual: has_switch.then(|| session.is_network_manual()),
             setup: offers_setup.then(|| session.setup_now()),
             dispatch: self.dispatch(side),
         }
-    }
-
-    /// Returns the time until the next event, if the run is only waiting for a timer and the wait would be noticeable.
-    fn idle_time(&self) -> Option<Span> {
-        let still = self.runs.has_single_side()
-            && !self.playback.is_playing()
-            && self.views[0].scene.messages.is_empty()
-            && !self.all_nodes_down();
-        let session = self.session(0);
-        let next = session.next_at().filter(|_| still && session.is_at_end())?;
-        let noticed = Span(SPEEDS[self.playback.speed].us() / 2);
-        Some(next.since(session.clock())).filter(|span| *span >= noticed)
     }
 
     /// Renders a run's space–time diagram, which stays empty until `is_measured` is true. `node_ref` receives

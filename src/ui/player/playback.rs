@@ -7,6 +7,7 @@ use gloo_render::AnimationFrame;
 use faultline_play::announce::Level;
 use faultline_play::compare::Move;
 use faultline_play::headline::CheckedHeadline;
+use faultline_play::moments::Moment;
 use faultline_play::words::format_clock;
 use faultline_play::{Halt, Rhythm, RunId};
 use faultline_sim::language::{join_sentences, translate};
@@ -15,8 +16,9 @@ use faultline_sim::{Condition, Span, StepIndex, Time, msg, tr};
 use crate::browser;
 use crate::diagram::zoom_span;
 use crate::keyboard_nav::selected_node;
-use crate::state::{Finding, Msg, PlaybackMsg, SPEEDS, StepUnit, ZOOM_LEVELS};
+use crate::state::{Finding, Msg, PlaybackMsg, SPEEDS, StoryMsg, ZOOM_LEVELS};
 
+use super::travel::Travel;
 use super::{Player, Redraw};
 
 /// Maximum elapsed time per frame in milliseconds, so that a tab does not jump ahead after being in the background.
@@ -71,7 +73,11 @@ pub struct Playback {
     pub effective_speed: usize,
     /// The diagram's zoom level, as an index into [`ZOOM_LEVELS`].
     pub zoom: usize,
-    pub step_unit: StepUnit,
+    pub steps_by_message: bool,
+    /// The move that is being animated.
+    pub travel: Option<Travel>,
+    /// The destination of the latest step, and the times of the moments around it.
+    pub ticks: Option<(Time, Vec<Time>)>,
     /// Whether the timeline shows only the time around the playhead.
     pub zooms_to_playhead: bool,
     /// Start of the diagram's time window.
@@ -100,7 +106,9 @@ impl Playback {
             has_fixed_speed: false,
             effective_speed: speed,
             zoom: zoom_for_speed(speed),
-            step_unit: StepUnit::Event,
+            steps_by_message: false,
+            travel: None,
+            ticks: None,
             zooms_to_playhead: false,
             window_start: Time::ZERO,
             initial_position: begin,
@@ -113,7 +121,16 @@ impl Playback {
     }
 
     pub fn pause(&mut self) {
-        self.animation_frame = None;
+        (self.animation_frame, self.travel) = (None, None);
+    }
+
+    pub fn is_in_step(&self) -> bool {
+        self.travel.as_ref().is_some_and(|it| it.step.is_some())
+    }
+
+    /// Tells the stage how much simulated time passes per real second in this frame.
+    pub fn show_pace(&mut self, pace: Span) {
+        self.effective_speed = nearest_index(&SPEEDS, pace);
     }
 
     /// Discards the pacing of the latest action, so that it is computed again.
@@ -147,11 +164,18 @@ impl Player {
     pub fn handle_playback_msg(&mut self, side: usize, msg: PlaybackMsg) -> Redraw {
         match msg {
             PlaybackMsg::Frame(now) => return self.play_frame(now),
+            PlaybackMsg::SetPlaying(true) if self.playback.travel.is_some() => {
+                self.playback.travel = None
+            }
             PlaybackMsg::SetPlaying(on) if on == self.playback.is_playing() => {
                 return Redraw::Nothing;
             }
             PlaybackMsg::Toggle | PlaybackMsg::SetPlaying(_) => self.toggle_play(),
             PlaybackMsg::Navigate(to) => self.apply_move(to),
+            PlaybackMsg::Step(direction) => self.step(direction),
+            PlaybackMsg::Reset if self.story_bar().is_some() => {
+                self.handle_story_msg(StoryMsg::Restart)
+            }
             PlaybackMsg::Reset => self.reset(),
             PlaybackMsg::ToStep(position) => self.go_to_step(side, position),
             PlaybackMsg::ToFiring { file, line } => self.go_to_firing(side, file, line),
@@ -163,7 +187,7 @@ impl Player {
                     halt => halt,
                 })
             }
-            PlaybackMsg::SetStride(step_unit) => self.playback.step_unit = step_unit,
+            PlaybackMsg::StepByMessage => self.playback.steps_by_message = true,
             PlaybackMsg::ZoomToPlayhead(zooms) => self.playback.zooms_to_playhead = zooms,
             PlaybackMsg::SetSpeed(speed) => self.set_speed(speed),
             PlaybackMsg::UseAutomaticSpeed(speed) => {
@@ -179,21 +203,26 @@ impl Player {
         if self.is_preparing() {
             return;
         }
-        if self.playback.is_playing() {
+        if self.playback.is_playing() && !self.playback.is_in_step() {
             self.playback.pause();
             return self.notifier.announce(tr!("Paused."));
         }
+        self.start_frames();
+        self.notifier.announce(tr!("Playing."));
+    }
+
+    pub fn start_frames(&mut self) {
+        self.playback.travel = None;
         (self.playback.last_frame_at, self.playback.next_move_at) = (None, 0.0);
         self.playback.start_positions = self.positions();
         self.selection_state.hovered_step = None;
         self.request_frame();
-        self.notifier.announce(tr!("Playing."));
     }
 
     /// Performs the main button's action. A paused run then plays or, with reduced motion, jumps to the result. It stays
     /// paused for a user who is stepping through it.
     pub fn act_and_show_result(&mut self, act: impl FnOnce(&mut Player)) {
-        let is_idle = !self.playback.is_playing() && !self.notifier.is_stepping;
+        let is_idle = !self.playback.is_playing() && !self.views[0].is_at_moment();
         let before = self.past_actions();
         act(self);
         if !is_idle
@@ -224,6 +253,10 @@ impl Player {
         if !self.playback.is_playing() {
             return Redraw::Nothing;
         }
+        if let Some(travel) = self.playback.travel.take() {
+            let elapsed = self.playback.advance_frame_clock(now, f64::INFINITY);
+            return self.travel_frame(travel, elapsed, now);
+        }
         if self.plays_by_move() {
             return self.play_move_frame(now);
         }
@@ -235,7 +268,7 @@ impl Player {
         let (on_screen, pace) = (self.playback.advance_frame_clock(now, most), self.pace());
         let span = self.rhythm().and_then(|rhythm| rhythm.passes(self.runs.clock(), on_screen));
         let span = span.unwrap_or(Span(pace.us() * on_screen.us() / 1_000_000));
-        self.playback.effective_speed = nearest_index(&SPEEDS, pace);
+        self.playback.show_pace(pace);
         let mut halt = self.runs.play_for(span, steps);
         // Playback started at a `stop` line of the script, so continue past that line instead of stopping again.
         if halt == Halt::Stop && self.positions() == self.playback.start_positions {
@@ -270,7 +303,11 @@ impl Player {
     pub fn apply_move(&mut self, to: Move) {
         let node = selected_node(self.selection_state.selection);
         self.seek_with(|player| player.runs.go(to, node));
-        self.notifier.is_stepping = true;
+        self.playback.ticks = None;
+        if let Some(session) = self.runs.single_session().filter(|it| !it.is_network_manual()) {
+            let moment = Moment::last_event(session);
+            self.views[0].show_moment(session, moment);
+        }
     }
 
     pub fn go_to_time(&mut self, time: Time) {

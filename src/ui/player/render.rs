@@ -72,6 +72,11 @@ impl Player {
         if draw == Redraw::Nothing {
             return;
         }
+        if let (Some(progress), Some(session)) =
+            (&mut self.story.progress, self.runs.single_session())
+        {
+            progress.follow(session);
+        }
         self.update_views();
         if draw == Redraw::All {
             self.update_panels();
@@ -98,6 +103,7 @@ impl Player {
         let shows_nodes: Vec<bool> =
             (0..self.views.len()).map(|side| self.shows_nodes(side)).collect();
         let is_concealed = self.guidance().is_some_and(|guidance| guidance.conceals_outcome);
+        let keeps_logs = alone && self.host.as_ref().is_none_or(|host| host.0.lesson().is_some());
         let reached_from = anchor_node(self.selection_state.selection);
         for ((side, view), differs) in self.views.iter_mut().enumerate().zip(moments) {
             let from = self.playback.start_positions.get(side).copied().unwrap_or_default();
@@ -105,6 +111,8 @@ impl Player {
                 playing: playing.map(|speed| (speed, from)),
                 hovered_step: self.selection_state.hovered_step_in(side),
                 selection: self.selection_state.selection_in(side),
+                is_in_step: self.playback.is_in_step(),
+                keeps_logs,
                 is_only_run: alone,
                 shows_nodes: shows_nodes[side],
                 hides_answer: is_concealed,

@@ -81,6 +81,7 @@ impl Player {
         {
             return;
         }
+        self.story.dismiss_hint();
         self.selection_state.selection = selection;
         self.selection_state.selected_run = side;
         let node = selected_node(selection);

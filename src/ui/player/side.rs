@@ -1,15 +1,17 @@
 //! "Look inside": the tabbed panels next to the stage.
 
-use yew::prelude::{Html, html};
+use yew::prelude::{Html, classes, html};
 
 use faultline_kit::VariantKind;
+use faultline_play::compare::Move;
 use faultline_sim::{msg, tr};
 
 use crate::diagram::SequenceView;
 use crate::panels::{
     Charts, LastRule, Log, Overview, Rules, Script, SelectionDetails, SelectionDetailsProps, Why,
 };
-use crate::state::{Msg, PanelMsg, Tab};
+use crate::state::{Msg, PanelMsg, PlaybackMsg, Tab};
+use crate::widgets::Icon;
 use crate::widgets::menu::{render_switch, segmented_control};
 
 use super::Player;
@@ -19,6 +21,11 @@ impl Player {
     pub fn side_panel(&self) -> Html {
         let tab = self.panels.tab;
         let tabs: Vec<_> = Tab::ALL.into_iter().filter(|tab| self.has_tab(*tab)).collect();
+        let event_button = |to: Move, class: &'static str, icon: Icon, label: &str| {
+            let onclick =
+                self.dispatch(0).reform(move |_| Msg::Playback(PlaybackMsg::Navigate(to)));
+            html! { <button type="button" class={classes!("button", "small", "quiet", class)} {onclick}>{ icon.html() }{ label }</button> }
+        };
         html! {
             <aside class="side" id="region-side" tabindex="-1" aria-label={tr!("Look inside")}>
                 <Tabs {tabs} selected={tab} dispatch={self.dispatch(0)} />
@@ -26,6 +33,12 @@ impl Player {
                 <div key={tab.id()} class="panel" role="tabpanel" id="panel" tabindex="0" data-tab={tab.id()}
                     aria-labelledby={format!("tab-{}", tab.id())}>
                     { self.with_lazy_views(|inside| (inside.panel)(self, 0)) }
+                </div>
+                <div class="panel-tools events">
+                    { event_button(Move::Back, "step-back", Icon::Back, tr!("Previous event")) }
+                    { event_button(Move::Step, "next-event", Icon::Step, tr!("Next event")) }
+                    <span class="spread" />
+                    { self.render_nodes_button() }
                 </div>
             </aside>
         }

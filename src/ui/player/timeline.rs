@@ -4,7 +4,7 @@ use yew::prelude::{Html, html};
 
 use faultline_draw::timeline::TimeScale;
 use faultline_play::Rhythm;
-use faultline_sim::tr;
+use faultline_sim::{Time, tr};
 
 use crate::timeline::{
     Chain, ChainProps, Markers, RunBand, SpeedMenu, Track, Transport, undo_button,
@@ -35,34 +35,43 @@ impl Player {
             <footer class="timeline">
                 <section class="stories" id="region-strip" tabindex="-1" aria-label={tr!("From fault to recovery")}>
                     <div>{ for chains }</div>
-                    { undo_button(self.clock.can_undo, &self.dispatch(0)) }
+                    if self.story_bar().is_none() { { undo_button(self.clock.can_undo, &self.dispatch(0)) } }
                 </section>
                 <section class="playback" id="region-transport" tabindex="-1" aria-label={tr!("Timeline")}>
                     <Transport
-                        is_playing={self.playback.is_playing()}
+                        is_playing={self.playback.is_playing() && !self.playback.is_in_step()}
                         is_preparing={self.is_preparing()}
                         is_at_start={self.clock.position_and_step_count.is_some_and(|(position, _)| position == 0)}
-                        step_unit={self.playback.step_unit}
-                        steps_by_move={self.plays_by_move()}
                         dispatch={self.dispatch(0)}
                     />
                     if self.plays_by_move() {
                         { self.with_lazy_views(|views| (views.move_track)(self)) }
                     } else {
                         <Track scale={self.timeline_scale()} clock={self.clock.clone()} bands={bands.collect::<Vec<_>>()}
-                            markers={self.timeline_markers()} dispatch={self.dispatch(0)} />
-                        <SpeedMenu
-                            speed={self.playback.speed}
-                            pace={self.pace()}
-                            is_automatic={self.has_automatic_speed()}
-                            step_unit={self.playback.step_unit}
-                            zooms_to_playhead={self.playback.zooms_to_playhead}
-                            dispatch={self.dispatch(0)}
-                        />
+                            moments={self.ticks().map(|it| it.1.clone()).unwrap_or_default()} markers={self.timeline_markers()} dispatch={self.dispatch(0)} />
+                        if let Some(button) = self.render_story_button() {
+                            { button }
+                        } else {
+                            <SpeedMenu
+                                speed={self.playback.speed}
+                                pace={self.pace()}
+                                is_automatic={self.has_automatic_speed()}
+                                zooms_to_playhead={self.playback.zooms_to_playhead}
+                                dispatch={self.dispatch(0)}
+                            />
+                        }
                     }
                 </section>
             </footer>
         }
+    }
+
+    /// Returns the current moment and those around it, while the user is stepping.
+    fn ticks(&self) -> Option<&(Time, Vec<Time>)> {
+        self.playback
+            .ticks
+            .as_ref()
+            .filter(|_| self.playback.is_in_step() || self.views[0].is_at_moment())
     }
 
     /// Returns the time range that the timeline shows.
@@ -70,14 +79,15 @@ impl Player {
         let (now, span) = (self.clock.time, self.playback.diagram_span());
         if self.playback.zooms_to_playhead {
             // Advance a full page at a time: a continuously scrolling scale would be unreadable.
-            let from = faultline_sim::Time(now.0 / span.us() * span.us());
+            let from = Time(now.0 / span.us() * span.us());
             return TimeScale { from, to: from + span };
         }
         let compared = self.comparison_state.as_ref().map(|_| self.clock.simulated_until);
-        TimeScale::for_run(
+        let whole = TimeScale::for_run(
             self.clock.simulated_until,
             compared.or(self.playback.scenario_rhythm.as_ref().map(Rhythm::end)),
-        )
+        );
+        self.ticks().map_or(whole, |(moment, others)| whole.separating(*moment, others))
     }
 
     pub fn timeline_markers(&self) -> Markers {

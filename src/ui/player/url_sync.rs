@@ -12,6 +12,7 @@ use faultline_sim::StepIndex;
 
 use crate::browser;
 use crate::chunk::AnyChunk;
+use crate::route::STORY_PARAM;
 use crate::settings::Theme;
 use crate::share::SHARE;
 use crate::state::{BrowserEvent, Msg};
@@ -141,11 +142,13 @@ impl Player {
     fn current_url_hash(&self) -> Option<String> {
         let [side] = self.runs.sides() else { return Some((COMPARE.get().route)(self)) };
         let session = side.session();
+        let story = self.story.progress.as_ref().filter(|_| self.story.has_bar);
         if let (Some(opened), true) = (&self.url_state.initial_hash, session.is_untouched()) {
-            return Some(match session.position() == self.playback.initial_position.0 {
-                true => opened.clone(),
-                false => opened_at(opened, session.position()),
-            });
+            if session.position() == self.playback.initial_position.0 {
+                return Some(opened.clone());
+            } else if story.is_none() {
+                return Some(opened_at(opened, session.position()));
+            }
         }
         if !SHARE.is_loaded() {
             let dispatch = self.dispatch(0);
@@ -156,7 +159,9 @@ impl Player {
             });
             return None;
         }
-        Some((SHARE.get().route)(&self.current_link(session)))
+        let progress =
+            story.map(|it| format!("&{STORY_PARAM}={}", it.address())).unwrap_or_default();
+        Some((SHARE.get().route)(&self.current_link(session)) + &progress)
     }
 
     /// Returns a link to a run, with all its actions and its current position.

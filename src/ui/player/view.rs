@@ -9,8 +9,9 @@ use yew::prelude::{Callback, NodeRef};
 use faultline_draw::stage::{ClickAction, Picture, fit_to_area_with_names};
 use faultline_draw::{Diagram, DiagramReader, Flow, Ring, streams};
 use faultline_kit::Lab;
-use faultline_play::Session;
 use faultline_play::headline::{CheckedHeadline, HeadlinePacer, leader};
+use faultline_play::moments::{Moment, Moments};
+use faultline_play::{RunId, Session};
 use faultline_sim::{Cause, Input, NodeId, Scene, Span, Step, StepIndex, Time, tr};
 
 use crate::browser::{self, SizeObserver};
@@ -42,6 +43,9 @@ pub struct RunView {
     /// The sentence above the stage.
     pub headline: Shared<CheckedHeadline>,
     headline_pacer: HeadlinePacer,
+    pub moments: Moments,
+    /// The moment at which the latest move has stopped, with its run and position.
+    moment: Option<(RunId, StepIndex, Moment)>,
     pub count: faultline_sim::UserCount,
     /// The steps whose traces are still visible.
     pub traced_steps: Shared<Vec<Rc<Step>>>,
@@ -66,6 +70,10 @@ pub struct RunView {
 pub struct ViewOptions {
     /// The speed, as an index into [`SPEEDS`], and the position at which playback started. `None` while paused.
     pub playing: Option<(usize, StepIndex)>,
+    /// Whether a step is being animated. The headline then waits for its end.
+    pub is_in_step: bool,
+    /// Whether a narrow ring shows the logs too.
+    pub keeps_logs: bool,
     /// The step under the pointer.
     pub hovered_step: Option<StepIndex>,
     pub selection: Selection,
@@ -107,6 +115,8 @@ impl RunView {
             painter: Painter::default(),
             size_observers: [None, None],
             headline_pacer: HeadlinePacer::default(),
+            moments: Moments::default(),
+            moment: None,
         }
     }
 
@@ -126,12 +136,18 @@ impl RunView {
         // The fault chain and the served count follow every frame, so that they never contradict the stage.
         self.count = session.run().user_count();
         self.panel_data.update_faults(session, &self.scene);
-        self.update_ring(options.shows_protocol_names);
+        self.update_ring(options.shows_protocol_names, options.keeps_logs);
+        let here = (session.run_id(), session.position(), session.clock());
+        self.moment.take_if(|(run, position, it)| (*run, *position, it.time) != here);
         match options.hides_answer {
             true => self.headline.update(CheckedHeadline::notice(
                 "predict",
                 tr!("The run is paused, so make your prediction."),
             )),
+            false if options.is_in_step => {}
+            false if let Some((.., moment)) = &self.moment => {
+                self.headline.update(moment.headline.clone())
+            }
             false => self.update_headline(session, options.playing.is_some()),
         }
         self.update_picture(session.lab(), options.playing.is_some(), &|input| {
@@ -150,7 +166,7 @@ impl RunView {
         self.scene.update(scene);
         self.update_picture(lab, true, &|_| true);
         if self.picture.is_none() {
-            self.update_ring(false);
+            self.update_ring(false, false);
         }
     }
 
@@ -167,15 +183,23 @@ impl RunView {
         self.headline.update(self.headline_pacer.choose(&candidates, browser::now_ms()).clone());
     }
 
+    /// Makes a moment's sentence the headline for as long as the session stays where it is.
+    pub fn show_moment(&mut self, session: &Session, moment: Option<Moment>) {
+        self.moment = moment.map(|it| (session.run_id(), session.position(), it));
+    }
+
+    pub fn is_at_moment(&self) -> bool {
+        self.moment.is_some()
+    }
+
     /// Lets the next headline appear immediately, in response to an action.
     pub fn allow_next_headline(&mut self) {
         self.headline_pacer.reset();
     }
 
-    fn update_ring(&mut self, protocol_names: bool) {
-        let (width, height) = self.stage_size;
+    fn update_ring(&mut self, protocol_names: bool, keeps_logs: bool) {
         let renewed =
-            self.ring.relayout_for_scene(&self.scene, width, height, browser::drawing_scale());
+            self.ring.relayout(&self.scene, self.stage_size, browser::drawing_scale(), keeps_logs);
         if renewed.is_some() || self.ring.protocol_names != protocol_names {
             let mut ring = renewed.unwrap_or_else(|| (*self.ring).clone());
             ring.protocol_names = protocol_names;

@@ -1,7 +1,7 @@
 //! The links on the stage: faint while they work, with a jagged line where they are cut.
 
 use crate::number::{px, svg_polyline_path};
-use yew::prelude::{Callback, Html, MouseEvent, Properties, classes, component, html};
+use yew::prelude::{Callback, Html, Properties, classes, component, html};
 
 use faultline_draw::{LinkNote, Point, Ring, line as rim_to_rim, link_notes, zigzag};
 use faultline_play::words::SceneExt;
@@ -9,8 +9,8 @@ use faultline_sim::view::{SceneLink, SceneNode};
 use faultline_sim::{Condition, NodeId, Scene};
 
 use crate::shared::Shared;
-use crate::state::{Msg, PartitionDraft, Selection, SelectionMsg};
-use crate::widgets::Icon;
+use crate::state::{Msg, PartitionDraft, Selection};
+use crate::widgets::{Icon, render_link_targets};
 
 /// Properties of [`Links`].
 #[derive(PartialEq, Properties)]
@@ -33,6 +33,12 @@ pub fn Links(props: &LinksProps) -> Html {
     pairs.retain(|&(a, b)| {
         !props.ring.are_in_different_regions(a, b) || props.selection == Selection::Link(a, b)
     });
+    let clients =
+        Vec::from_iter(props.scene.nodes.iter().filter_map(|node| client_link(props, node)));
+    let line = |&(a, b): &(NodeId, NodeId)| rim_to_rim(&props.ring, a, b);
+    let targets = Vec::from_iter(
+        clients.iter().chain(&pairs).map(|it| (*it, <[Point; 2]>::from(line(it)).to_vec())),
+    );
     let notes = link_notes(&props.scene, &props.ring);
     html! {
         <g class="ties">
@@ -41,21 +47,21 @@ pub fn Links(props: &LinksProps) -> Html {
             <g>{ for props.ring.regions.iter().map(|region| html! {
                 <text class="region-words" x={px(region.label.x)} y={px(region.label.y)}>{ &region.text }</text>
             }) }</g>
-            <g>{ for props.scene.nodes.iter().filter_map(|node| client_wire(props, node)) }</g>
+            <g>{ for clients.iter().map(line).map(|(from, to)| svg_line("client-wire", from, to)) }</g>
             <g>{ for pairs.into_iter().map(|(a, b)| html! { <LinkPicture key={format!("{a}-{b}")} ..link_picture_props(props, a, b, &notes) /> }) }</g>
+            { render_link_targets(&targets, props.selection, &props.dispatch) }
         </g>
     }
 }
 
-/// Returns the line from a client to the node that the client is communicating with.
-fn client_wire(props: &LinksProps, node: &SceneNode) -> Option<Html> {
+/// Returns the link from a client to the node that the client is communicating with.
+fn client_link(props: &LinksProps, node: &SceneNode) -> Option<(NodeId, NodeId)> {
     let peer = node
         .caption
         .as_ref()?
         .peer
         .filter(|peer| !props.ring.are_in_different_regions(node.id, *peer))?;
-    let (from, to) = rim_to_rim(&props.ring, node.id, peer);
-    Some(svg_line("client-wire", from, to))
+    Some((node.id, peer))
 }
 
 fn jagged_line(from: Point, to: Point, swing: f64) -> Html {
@@ -84,7 +90,7 @@ fn link_picture_props(
     b: NodeId,
     notes: &[LinkNote],
 ) -> LinkPictureProps {
-    let LinksProps { scene, ring, selection, groups, dispatch, .. } = props;
+    let LinksProps { scene, ring, selection, groups, .. } = props;
     let is_cut_by_draft =
         groups.as_ref().is_some_and(|groups| groups.are_in_different_groups(a, b));
     let is_own = |(from, to): (NodeId, NodeId)| (from, to) == (a, b) || (to, from) == (a, b);
@@ -92,13 +98,11 @@ fn link_picture_props(
     let handle = ring.ties.iter().find(|tie| (tie.a, tie.b) == (a, b)).map(|tie| tie.handle);
     let cut = (scene.is_cut(a, b), scene.is_cut(b, a));
     LinkPictureProps {
-        nodes: (a, b),
-        dispatch: dispatch.clone(),
         endpoints: rim_to_rim(ring, a, b),
         handle,
         cut,
         cut_at: if cut == (false, false) { 0.5 } else { ring.path_fraction_at_cut(a, b) },
-        selected: *selection == Selection::Link(a, b) || *selection == Selection::Link(b, a),
+        selected: selection.is_link(a, b),
         is_cut_by_draft,
         is_dead: [a, b]
             .iter()
@@ -111,7 +115,6 @@ fn link_picture_props(
 /// Properties of [`LinkPicture`].
 #[derive(PartialEq, Properties)]
 struct LinkPictureProps {
-    nodes: (NodeId, NodeId),
     endpoints: (Point, Point),
     /// Position of the link's button, if it is selectable.
     handle: Option<Point>,
@@ -128,7 +131,6 @@ struct LinkPictureProps {
     /// Whether the link has non-default settings, such as added loss or latency.
     has_custom_settings: bool,
     notes: Vec<LinkNote>,
-    dispatch: Callback<Msg>,
 }
 
 /// One link.
@@ -162,24 +164,12 @@ fn LinkPicture(props: &LinkPictureProps) -> Html {
             <>{ for notes.iter().map(|note| html! {
                 <text class="tie-words" x={px(note.at.x)} y={px(note.at.y)}>{ &note.text }</text>
             }) }</>
-            if handle.is_some() { { hit_area(props) } }
             if *selected && let Some(at) = handle {
                 <circle class="handle" cx={px(at.x)} cy={px(at.y)} r="13" />
                 { Icon::Link.svg_at(at.x, at.y, 15.0) }
             }
         </g>
     }
-}
-
-/// Renders an invisible hit area along the whole link, in addition to the button in its middle.
-fn hit_area(props: &LinkPictureProps) -> Html {
-    let ((a, b), link) = (props.endpoints, Selection::Link(props.nodes.0, props.nodes.1));
-    let onclick = props.dispatch.reform(move |event: MouseEvent| {
-        // Stop the event here, or the stage would treat it as a background click and clear the selection.
-        event.stop_propagation();
-        Msg::Selection(SelectionMsg::Select(link))
-    });
-    html! { <line class="reach" x1={px(a.x)} y1={px(a.y)} x2={px(b.x)} y2={px(b.y)} {onclick} /> }
 }
 
 fn svg_line(class: &'static str, a: Point, b: Point) -> Html {

@@ -11,6 +11,8 @@ use crate::number::px;
 const HEADING_HEIGHT: f64 = 54.0;
 const ROW_HEIGHT: f64 = 38.0;
 const NAME_COLUMN_WIDTH: f64 = 32.0;
+const SMALL_TITLE_WIDTH: f64 = 76.0;
+const WIDTH_MAX: f64 = 400.0;
 
 /// Properties of [`Logs`].
 #[derive(PartialEq, Properties)]
@@ -23,16 +25,27 @@ pub struct LogsProps {
 /// The nodes' replicated logs.
 #[component]
 pub fn Logs(props: &LogsProps) -> Html {
-    let (width, height) = (props.area.width() / props.unit, props.area.height() / props.unit);
-    let pitch = ROW_HEIGHT.min((height - HEADING_HEIGHT) / props.rows.len().max(1) as f64);
-    let top = (height - HEADING_HEIGHT - pitch * props.rows.len() as f64) / 2.0;
-    let wide = (width - NAME_COLUMN_WIDTH) / LOG_COLUMNS as f64;
+    // A table below the ring is small, and has its title at the left.
+    let is_small = props.area.top > 0.0;
+    let (unit, heading, gap, indent) = if is_small {
+        (1.0, 0.0, 2.0, SMALL_TITLE_WIDTH)
+    } else {
+        (props.unit, HEADING_HEIGHT, 8.0, 0.0)
+    };
+    let (width, height) = ((props.area.width() / unit).min(WIDTH_MAX), props.area.height() / unit);
+    let pitch = ROW_HEIGHT.min((height - heading) / props.rows.len().max(1) as f64);
+    let corner = props
+        .area
+        .centre()
+        .moved(-width * unit / 2.0, -(heading + pitch * props.rows.len() as f64) * unit / 2.0);
+    let (wide, baseline) =
+        ((width - indent - NAME_COLUMN_WIDTH) / LOG_COLUMNS as f64, (pitch - gap) / 2.0 + 5.0);
     let cell = |cell: &LogCell| {
         let left = NAME_COLUMN_WIDTH + wide * cell.column as f64;
         html! {
             <g class={classes!("entry-cell", cell.is_committed.then_some("committed"))}>
-                <rect x={px(left)} width={px(wide - 4.0)} height={px(pitch - 8.0)} rx="8" />
-                <text lang="en" x={px(left + wide / 2.0 - 2.0)} y={px(pitch / 2.0 + 1.0)}>{ &cell.text }</text>
+                <rect x={px(left)} width={px(wide - 4.0)} height={px(pitch - gap)} rx="8" />
+                <text lang="en" x={px(left + wide / 2.0 - 2.0)} y={px(baseline)}>{ &cell.text }</text>
             </g>
         }
     };
@@ -44,16 +57,20 @@ pub fn Logs(props: &LogsProps) -> Html {
             row.node.to_string()
         };
         html! {
-            <g class={classes!("log", row.is_down.then_some("down"))} transform={format!("translate(0 {})", px(HEADING_HEIGHT + pitch * index as f64))}>
-                <text y={px(pitch / 2.0 + 1.0)}>{ name }</text>
+            <g class={classes!("log", row.is_down.then_some("down"))} transform={format!("translate({indent} {})", px(heading + pitch * index as f64))}>
+                <text y={px(baseline)}>{ name }</text>
                 <>{ for row.cells.iter().map(cell) }</>
             </g>
         }
     };
     html! {
-        <g class="logs" transform={format!("translate({} {}) scale({})", px(props.area.left), px(top * props.unit), props.unit)}>
-            <text class="title" y="16">{ tr!("Latest writes in each log") }</text>
-            <text y="38">{ tr!("Dashed: not known to be committed") }</text>
+        <g class="logs" transform={format!("translate({} {}) scale({unit})", px(corner.x), px(corner.y))}>
+            if is_small {
+                <text class="title" y={px(baseline)}>{ tr!("Logs") }</text>
+            } else {
+                <text class="title" y="16">{ tr!("Latest writes in each log") }</text>
+                <text y="38">{ tr!("Dashed: not known to be committed") }</text>
+            }
             <>{ for props.rows.iter().enumerate().map(row) }</>
         </g>
     }

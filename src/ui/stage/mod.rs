@@ -22,7 +22,7 @@ use faultline_draw::{
     Detail, Flow, NodeCard, Ring, Traffic, caption_with_names, label_of_node, log_rows, traffic,
 };
 use faultline_kit::Lab;
-use faultline_play::words::{describe_node, partition_groups};
+use faultline_play::words::{SceneExt, describe_node, partition_groups};
 use faultline_sim::view::SceneNode;
 use faultline_sim::{Condition, Look, NodeId, Scene, Step, tr};
 
@@ -185,8 +185,9 @@ fn node_views(props: &RingStageProps) -> Vec<NodeViewData> {
         let seat = ring.seat_of(node.id)?;
         let card = NodeCard::new(scene, node);
         // Even in the layout without captions, label nodes that are in an abnormal state.
-        let trouble =
-            if node.condition == Condition::Up { card.states.first() } else { Some(&card.role) };
+        // A suspicion has its icon, and a label for it would cover the messages.
+        let impairment = card.states.get(usize::from(!scene.suspected_by(node.id).is_empty()));
+        let trouble = if node.condition == Condition::Up { impairment } else { Some(&card.role) };
         let trouble = trouble.filter(|_| ring.detail == Detail::Dots);
         let own = node.caption.as_ref();
         Some(NodeViewData {

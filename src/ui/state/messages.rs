@@ -11,7 +11,7 @@ use faultline_sim::{Input, MsgId, NodeId, StepIndex, Time};
 
 use crate::keys::Command;
 
-use super::{Dialog, PartitionEdit, RulesFormat, Selection, StepUnit, Tab};
+use super::{Dialog, Direction, PartitionEdit, RulesFormat, Selection, Tab};
 
 /// A message to the player, from a view or a key. Step indices and message ids refer to the run that the sending view
 /// shows.
@@ -19,6 +19,7 @@ pub enum Msg {
     Playback(PlaybackMsg),
     Selection(SelectionMsg),
     Edit(Edit),
+    Story(StoryMsg),
     Panel(PanelMsg),
     Comparison(ComparisonMsg),
     Notify(NotifyMsg),
@@ -37,6 +38,9 @@ pub enum PlaybackMsg {
     SetPlaying(bool),
     /// An animation frame, with its timestamp in milliseconds.
     Frame(f64),
+    /// Plays to the next or previous moment.
+    Step(Direction),
+    /// Jumps by an event, a message or a change.
     Navigate(Move),
     /// Returns to the start and discards the user's actions.
     Reset,
@@ -51,13 +55,26 @@ pub enum PlaybackMsg {
     ToTime(Time),
     /// Seeks to a time on the timeline, simulating further if necessary.
     Seek(Time),
-    SetStride(StepUnit),
+    /// Makes *Step* and *Back* move by message, for a frame that offers only that.
+    StepByMessage,
     /// Makes the timeline show the time around the playhead (`true`), or the whole run.
     ZoomToPlayhead(bool),
     /// Sets a fixed speed, as an index into [`SPEEDS`](super::SPEEDS).
     SetSpeed(usize),
     /// Lets the player choose the pace. It plays at this speed wherever no other pace is needed.
     UseAutomaticSpeed(usize),
+}
+
+/// Moves within the lab's story.
+#[derive(Clone, Copy)]
+pub enum StoryMsg {
+    /// Makes the next press if one is due, and plays to its point.
+    Advance,
+    /// Shows the point of the press with this number.
+    ReturnTo(usize),
+    Restart,
+    /// Shows the dock (`true`), or returns to the story's last point.
+    Explore(bool),
 }
 
 /// Changes to the selection and the hover state.
@@ -76,8 +93,6 @@ pub enum SelectionMsg {
 pub enum Edit {
     /// Applies these inputs now, in order, as a single action.
     ApplyInputs(Vec<Input>),
-    /// Performs the next press of the lab's story.
-    ContinueStory,
     /// Applies the inputs of the main button outside a story, and shows their result.
     ApplyMainAction(Vec<Input>),
     /// Sends one of the lab's commands to a node.

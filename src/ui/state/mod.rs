@@ -14,7 +14,7 @@ pub use log_row::LogRow;
 pub use messages::{
     BrowserEvent, ChipMsg, ComparisonMsg, Edit, Export, ExportFile, Finding, HostMessage,
     LessonCommand, Msg, NewRun, NotifyMsg, PanelMsg, PlaybackMsg, SelectionMsg, SlideSeries,
-    StartPosition,
+    StartPosition, StoryMsg,
 };
 
 /// The form in which the rules are shown.
@@ -34,11 +34,17 @@ pub enum Selection {
     #[default]
     Nothing,
     Node(NodeId),
-    /// The link between two nodes. The two nodes are ordered as on the ring of nodes, except that a client comes first.
+    /// The link between two nodes, in either order.
     Link(NodeId, NodeId),
     Message(MsgId),
     /// A request that is queued or being processed at a node.
     Request(Request),
+}
+
+impl Selection {
+    pub fn is_link(self, a: NodeId, b: NodeId) -> bool {
+        self == Selection::Link(a, b) || self == Selection::Link(b, a)
+    }
 }
 
 /// The tabs of the "Look inside" side panel.
@@ -152,12 +158,17 @@ impl Layout {
     }
 }
 
-/// How far the "Back" and "Step" buttons move.
+/// The direction of a move through time.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum StepUnit {
-    Event,
-    Message,
-    Change,
+pub enum Direction {
+    Forward,
+    Back,
+}
+
+impl Direction {
+    pub fn pick<T>(self, forward: T, back: T) -> T {
+        if self == Direction::Forward { forward } else { back }
+    }
 }
 
 /// The playback speeds, as simulated time per wall-clock second.

@@ -16,7 +16,8 @@ pub fn render_page(lab: &'static Lab) -> Html {
             <h1>{ lab.title }</h1>
             <p>{ lab.summary }</p>
             { render_navigation(vec![
-                (format!("#{}", lab_hash(lab.id)), "Open the lab"),
+                (format!("#{}", lab_hash(lab.id)), "Open the story"),
+                (format!("#{}?seed=1", lab_hash(lab.id)), "Open the lab"),
                 ("#/teach".into(), "For teachers"),
             ]) }
             <ul class="plain">

@@ -10,10 +10,9 @@ mod track;
 
 use yew::prelude::{AttrValue, Callback, Html, MouseEvent, Properties, component, html};
 
-use faultline_play::compare::Move;
 use faultline_sim::{StepIndex, Time, tr};
 
-use crate::state::{Edit, Msg, PlaybackMsg, StepUnit};
+use crate::state::{Direction, Edit, Msg, PlaybackMsg};
 use crate::widgets::Icon;
 
 pub use chain::{Chain, ChainProps};
@@ -45,9 +44,6 @@ pub struct TransportProps {
     /// Whether the runs are still being prepared, which disables the buttons.
     pub is_preparing: bool,
     pub is_at_start: bool,
-    pub step_unit: StepUnit,
-    /// Whether the network is manual, so that a step is one move.
-    pub steps_by_move: bool,
     pub dispatch: Callback<Msg>,
 }
 
@@ -55,42 +51,22 @@ pub struct TransportProps {
 #[component]
 pub fn Transport(props: &TransportProps) -> Html {
     let toggle = props.dispatch.reform(|_: MouseEvent| Msg::Playback(PlaybackMsg::Toggle));
-    let go = |to: Move| {
-        props.dispatch.reform(move |_: MouseEvent| Msg::Playback(PlaybackMsg::Navigate(to)))
+    let go = |to: Direction| {
+        props.dispatch.reform(move |_: MouseEvent| Msg::Playback(PlaybackMsg::Step(to)))
     };
     let (icon, word) =
         if props.is_playing { (Icon::Pause, tr!("Pause")) } else { (Icon::Play, tr!("Play")) };
-    let (back, forward, back_tip, forward_tip) = match props.step_unit {
-        _ if props.steps_by_move => {
-            (Move::Back, Move::Step, tr!("Back by one move"), tr!("Forward by one move"))
-        }
-        StepUnit::Event => {
-            (Move::Back, Move::Step, tr!("Back by one event"), tr!("Forward by one event"))
-        }
-        StepUnit::Message => (
-            Move::LastMessage,
-            Move::NextMessage,
-            tr!("Back by one message"),
-            tr!("Forward by one message"),
-        ),
-        StepUnit::Change => (
-            Move::LastChange,
-            Move::NextChange,
-            tr!("Back by one change"),
-            tr!("Forward by one change"),
-        ),
-    };
     html! {
         <div class="transport">
             <button type="button" class="button main play" onclick={toggle} disabled={props.is_preparing}>
-                { icon.html() }{ word }
+                { icon.html() }<span>{ word }</span>
             </button>
-            <button type="button" class="button quiet step-back" onclick={go(back)} aria-label={tr!("Step back")}
-                title={back_tip} disabled={props.is_preparing || props.is_at_start}>
+            <button type="button" class="button quiet step-back" onclick={go(Direction::Back)} aria-label={tr!("Step back")}
+                disabled={props.is_preparing || props.is_at_start}>
                 { Icon::Back.html() }{ tr!("playback button" => "Back") }
             </button>
-            <button type="button" class="button quiet step" onclick={go(forward)}
-                title={forward_tip} disabled={props.is_preparing}>
+            <button type="button" class="button quiet step" onclick={go(Direction::Forward)}
+                disabled={props.is_preparing}>
                 { Icon::Step.html() }{ tr!("playback button" => "Step") }
             </button>
         </div>

@@ -1,4 +1,4 @@
-//! The speed menu: how fast time runs, how far a step goes, and how much the timeline shows.
+//! The speed menu: how fast time runs, and how much the timeline shows.
 
 use yew::prelude::{Callback, Html, InputEvent, Properties, component, html};
 
@@ -6,15 +6,9 @@ use faultline_play::labels;
 use faultline_sim::{Span, msg, tr};
 
 use crate::browser;
-use crate::state::{Msg, PlaybackMsg, SPEEDS, StepUnit};
+use crate::state::{Msg, PlaybackMsg, SPEEDS};
 use crate::widgets::menu::segmented_control;
 use crate::widgets::{Icon, Menu};
-
-const STEP_UNIT_OPTIONS: [(StepUnit, &str); 3] = [
-    (StepUnit::Event, msg!("Event")),
-    (StepUnit::Message, msg!("Message")),
-    (StepUnit::Change, msg!("Change")),
-];
 
 /// Properties of [`SpeedMenu`].
 #[derive(PartialEq, Properties)]
@@ -25,7 +19,6 @@ pub struct SpeedMenuProps {
     pub pace: Span,
     /// Whether the player chooses the pace; `None` if it cannot.
     pub is_automatic: Option<bool>,
-    pub step_unit: StepUnit,
     /// Whether the timeline shows only the time around the playhead.
     pub zooms_to_playhead: bool,
     pub dispatch: Callback<Msg>,
@@ -60,11 +53,6 @@ pub fn SpeedMenu(props: &SpeedMenuProps) -> Html {
                             aria-label={tr!("1 s on screen is")} aria-valuetext={SPEEDS[speed].to_string()} />
                     </div>
                 </div>
-                <hr />
-            </div>
-            <div class="stride">
-                <p class="eyebrow">{ tr!("Back and Step move by one") }</p>
-                { segmented_control(tr!("Back and Step move by one"), STEP_UNIT_OPTIONS, &props.step_unit, &play.reform(PlaybackMsg::SetStride)) }
             </div>
             <div class="zoom">
                 <hr />

@@ -45,6 +45,8 @@ pub struct TrackProps {
     pub scale: TimeScale,
     pub clock: TimelineState,
     pub bands: Vec<RunBand>,
+    /// The moments to mark on the line.
+    pub moments: Vec<Time>,
     pub markers: Markers,
     pub dispatch: Callback<Msg>,
 }
@@ -96,9 +98,7 @@ pub fn Track(props: &TrackProps) -> Html {
     html! {
         <div class="band">
             <p class="band-names" aria-hidden="true">
-                if let [_] = props.bands[..] {
-                    <span>{ tr!("served") }</span><span>{ tr!("not served") }</span>
-                } else {
+                if props.bands.len() > 1 {
                     for band in &props.bands { <b>{ band.name.clone() }</b> }
                 }
             </p>
@@ -147,7 +147,9 @@ fn render_track_svg(props: &TrackProps, width: f64, height: f64) -> Html {
     let (mut pins, mut spans) = (String::new(), String::new());
     for fault in faults.filter(|fault| fault.introduced().time > Time::ZERO) {
         let (from, to) = (x(fault.introduced().time), fault.ended.map_or(now, x));
-        let _ = write!(pins, "M{} 12V{}", px(from), px(height - AXIS_HEIGHT));
+        if fault.introduced().time >= props.scale.from {
+            let _ = write!(pins, "M{} 12V{}", px(from), px(height - AXIS_HEIGHT));
+        }
         if fault.present || fault.ended.is_some() {
             let _ = write!(spans, "M{} 12H{}", px(from), px(to));
         }
@@ -169,6 +171,9 @@ fn render_track_svg(props: &TrackProps, width: f64, height: f64) -> Html {
         <svg class="track-picture" viewBox={format!("0 0 {} {}", px(width.max(1.0)), px(height))} aria-hidden="true">
             <>{ for props.bands.iter().enumerate().map(band) }</>
             <path class="pins" d={pins} /><path class="spans" d={spans} />
+            for moment in props.moments.iter().filter(|it| (props.scale.from..=props.scale.to).contains(it)) {
+                <circle class={classes!("moment", (*moment > props.clock.time).then_some("ahead"))} cx={px(x(*moment))} cy={px(FIRST_LINE_Y)} r="4" />
+            }
             <>{ for props.scale.ticks(width).into_iter().map(tick) }</>
         </svg>
     }

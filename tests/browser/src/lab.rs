@@ -37,34 +37,30 @@ impl Page {
 
     /// Steps forward to the next state change.
     pub fn step_to_next_change(&self) {
-        self.step_by("Change");
+        self.press_on_stage("u", "KeyU");
     }
 
     /// Steps forward to the next message delivery.
     pub fn step_to_next_message(&self) {
-        self.step_by("Message");
+        self.press_on_stage("n", "KeyN");
     }
 
-    fn step_by(&self, stride: &str) {
-        // Do all five clicks in one script, because each separate call to `click` would read the whole accessibility
-        // tree. A busy page postpones rendering, so wait for each click's effect: Step keeps its old stride until then.
-        self.eval_async(&format!(
-            "(async () => {{
-                const until = async (test) => {{ do await new Promise(requestAnimationFrame); while (!test()); }};
-                const find = (css) => document.querySelector(css);
-                const click = async (css) => {{ await until(() => find(css)); find(css).click(); }};
-                const choose = async (stride) => {{
-                    await click(`[data-segment=${{stride}}]`);
-                    await until(() => find(`.transport .step[title$=${{stride}} i]`));
-                }};
-                await click('.pace > button');
-                await choose('{stride}');
-                await click('.transport .step');
-                await choose('Event');
-                await click('.pace > button');
-                await until(() => !find('[data-segment=Event]'));
-            }})().then(done);"
+    /// Steps forward by a single event.
+    pub fn step_to_next_event(&self) {
+        self.press_on_stage(".", "Period");
+    }
+
+    /// Steps back by a single event.
+    pub fn step_to_previous_event(&self) {
+        self.press_on_stage(",", "Comma");
+    }
+
+    fn press_on_stage(&self, key: &str, code: &str) {
+        self.wait_until("the player", "document.querySelector('.transport .step:enabled')");
+        self.eval(&format!(
+            "(document.activeElement.blur(), document.body.dispatchEvent(new KeyboardEvent('keydown', {{ key: '{key}', code: '{code}', bubbles: true }})))"
         ));
+        self.wait_for_next_frame();
         self.wait_until_loaded();
     }
 

@@ -8,7 +8,6 @@ use faultline_draw::chain::{chain_width, fit_captions};
 use faultline_play::chain::{IncidentStep, incident_chain};
 use faultline_play::faults::Fault;
 use faultline_play::press::Presses;
-use faultline_play::story::Story;
 use faultline_play::{Script, Session};
 
 /// The room for the chain in a window of 1440 pixels, beside its buttons.
@@ -35,12 +34,9 @@ fn pressed(lab: &'static Lab) -> impl Iterator<Item = (SuggestedAction, Session)
         session.seek_time(Time(1_000_000));
         session
     };
-    let story = Story::of(&start()).next_press(&start());
-    let story = story.filter(|press| !matches!(press.inputs[..], [Input::Crash(_)]));
     let mut actions = start().scene().stage.acts;
     actions.iter_mut().for_each(|action| action.label = lab.with_node_names(&action.label));
-    actions.retain(|action| story.as_ref().is_none_or(|press| press.inputs != action.inputs));
-    story.into_iter().chain(actions).filter_map(move |action| {
+    actions.into_iter().filter_map(move |action| {
         let mut session = start();
         let applied = action.inputs.iter().filter(|it| session.act((*it).clone()).is_ok()).count();
         (applied > 0).then_some((action, session))

@@ -11,6 +11,8 @@ mod headline;
 mod homework;
 mod jumps;
 mod lessons;
+mod moments;
 mod pacing;
 mod progress;
 mod reasons;
+mod stories;

@@ -1,15 +1,13 @@
-//! The pace of a learner's try, and the progress of a story.
+//! The pace of a learner's try.
 
-use faultline::labs::{self, ALL, Setup};
+use faultline::labs::{ALL, Setup};
 use faultline::play::lesson::CHALLENGES;
-use faultline::sim::{Input, Span};
+use faultline::sim::Span;
 use faultline_course::lesson::submission::{Key, LessonRef, Replay, Work};
 use faultline_course::lesson::{
     Lesson, LessonPlayer, Move, Prompt, SolutionStep, Task, read, text_of,
 };
 use faultline_play::Session;
-use faultline_play::headline::{CheckedHeadline, ServedCount};
-use faultline_play::story::Story;
 use faultline_testkit::effort;
 
 /// The real time between two frames.
@@ -126,38 +124,6 @@ fn the_run_waits_for_the_second_of_two_simultaneous_actions() {
 }
 
 #[test]
-fn every_lab_has_a_story_of_three_presses() {
-    for lab in ALL {
-        let session = Session::new(Setup::new(lab, 1)).unwrap();
-        assert_eq!(Story::of(&session).steps.len(), 3, "{}", lab.id);
-    }
-}
-
-#[test]
-fn a_story_follows_the_playhead_and_ends_with_another_action() {
-    let mut session = Session::new(Setup::new(labs::find("breaker").unwrap(), 1)).unwrap();
-    session.run_until_healthy();
-    let (story, before) = (Story::of(&session), session.position());
-    let next = |session: &Session| story.next_press(session).map(|press| press.label);
-    let label = |index: usize| Some(story.steps[index].label.to_string());
-    for input in story.next_press(&session).unwrap().inputs {
-        session.act(input).unwrap();
-    }
-    assert_eq!(next(&session), label(1));
-    session.seek_step(before);
-    assert_eq!(next(&session), label(0));
-    session.act_from_text("pause s1").unwrap();
-    assert_eq!(next(&session), None);
-}
-
-#[test]
-fn a_story_is_not_offered_with_other_settings() {
-    let mut setup = Setup::new(labs::find("breaker").unwrap(), 1);
-    setup.set_param("rate", setup.param("rate") + 1).unwrap();
-    assert_eq!(Story::of(&Session::new(setup).unwrap()), Story::default());
-}
-
-#[test]
 fn every_lab_opens_after_its_first_answer() {
     for lab in ALL {
         let mut session = Session::new(Setup::new(lab, 1)).unwrap();
@@ -166,54 +132,6 @@ fn every_lab_opens_after_its_first_answer() {
         assert!(scene.requests.totals().served() > 0, "{}", lab.id);
         if lab.id == "raft" {
             assert!(format!("{:?}", scene.nodes[0]).contains("put z 21"), "n1 has logged a write");
-        }
-    }
-}
-
-#[test]
-fn a_press_with_settings_keeps_the_earlier_run_and_its_link_continues_the_story() {
-    let mut session = Session::new(Setup::new(labs::find("breaker").unwrap(), 7)).unwrap();
-    session.run_until_healthy();
-    let story = Story::of(&session);
-    for step in &story.steps[..2] {
-        for input in step.prepare(&mut session).unwrap() {
-            session.act(input).unwrap();
-        }
-    }
-    assert_eq!((session.runs().len(), session.setup().seed, session.param("breaker")), (2, 7, 0));
-    let mut opened = Session::play_script(&session.shared()).unwrap();
-    opened.follow_script(100_000);
-    assert_eq!(Story::of(&opened).next_step(&opened), story.steps.last());
-    opened.step_back();
-    assert_eq!(Story::of(&opened).next_step(&opened), None);
-    session.merge_actions_into_opening();
-    session.undo().unwrap();
-    assert_eq!((session.param("breaker"), session.inputs().len()), (1, 1));
-}
-
-#[test]
-fn a_press_waits_for_its_trigger() {
-    let story = Story::parse("press: A\nwhen: sent REPLY s1 c1\ndo: crash s1\npoint: x").unwrap();
-    let mut session = Session::new(Setup::new(labs::find("request").unwrap(), 1)).unwrap();
-    let server = "s1".parse().unwrap();
-    assert_eq!(story.steps[0].prepare(&mut session), Ok(vec![Input::Crash(server)]));
-    assert!(session.scene().messages.iter().any(|flight| flight.message.from == server));
-    session.act(Input::Crash(server)).unwrap();
-    assert!(story.steps[0].prepare(&mut session).is_err(), "a crashed server never replies");
-}
-
-#[test]
-fn a_press_is_offered_during_an_election_and_waits_for_the_leader() {
-    let mut session = Session::new(Setup::new(labs::find("raft").unwrap(), 1)).unwrap();
-    let text = "press: Kill {leader}, the leader\ndo: crash {leader}\npoint: x\n\
-        press: Again\ndo: crash {leader}\npoint: x";
-    let story = Story::parse(text).unwrap();
-    for step in &story.steps {
-        assert!(session.input_of("crash leader").is_err() && story.next_press(&session).is_some());
-        let inputs = step.prepare(&mut session).unwrap();
-        assert_eq!(inputs[0], session.input_of("crash leader").unwrap());
-        for input in inputs {
-            session.act(input).unwrap();
         }
     }
 }
@@ -229,31 +147,6 @@ fn a_solved_task_stops_where_its_goal_held_although_the_frame_ended_later() {
     assert_eq!(session.holds("agreed"), Some(true));
     session.seek_step(player.solved_position().unwrap());
     assert_eq!(session.holds("agreed"), Some(false));
-}
-
-#[test]
-fn the_served_count_catches_up_while_a_point_is_held() {
-    let mut session = Session::new(Setup::new(labs::find("breaker").unwrap(), 1)).unwrap();
-    for input in Story::of(&session).steps[2].prepare(&mut session).unwrap() {
-        session.act(input).unwrap();
-    }
-    session.seek_time(session.direct(session.tempo().unwrap()).unwrap().end());
-    assert_eq!(ServedCount::new(session.run(), &session.scene()).served, 0);
-}
-
-#[test]
-fn a_jump_lands_where_the_point_holds_and_users_have_noticed() {
-    for (lab, index) in [("bulkhead", 1), ("raft", 1), ("raft", 2)] {
-        let mut session = Session::new(Setup::new(labs::find(lab).unwrap(), 1)).unwrap();
-        let step = Story::of(&session).steps.remove(index);
-        for input in step.prepare(&mut session).unwrap() {
-            session.act(input).unwrap();
-        }
-        assert!(session.skip_to_result(Span::from_ms(50)));
-        let scene = session.scene();
-        let id = CheckedHeadline::of(session.lab(), session.run(), &scene).id;
-        assert!(step.point.contains(&id) && scene.service.failed, "{}: {id}", step.label);
-    }
 }
 
 #[test]

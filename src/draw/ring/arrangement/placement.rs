@@ -18,6 +18,7 @@ const NARROW_STAGE_WIDTH: f64 = 560.0;
 /// The width of the table of logs, at the default text size.
 const LOG_TABLE_WIDTH: f64 = 270.0;
 const MIN_STAGE_WIDTH_FOR_LOGS: f64 = 880.0;
+const SMALL_LOG_ROW_HEIGHT: f64 = 18.0;
 
 impl Ring {
     fn place_node(&mut self, id: NodeId, at: Point, side: Side) {
@@ -41,21 +42,14 @@ impl Ring {
         .rect()
     }
 
-    /// Places peers on an ellipse, or on one ellipse for each side of a partition. The logs go at the right edge.
+    /// Places peers on an ellipse, or on one ellipse for each side of a partition.
     pub(super) fn place_on_ring(
         &mut self,
         structure: &LayoutStructure,
         placement: CaptionPlacement,
         spacing: RingShape,
     ) {
-        let mut room = self.bounds();
-        if structure.has_logs
-            && structure.members.len() <= SMALL_CLUSTER_NODES_MAX
-            && self.width >= MIN_STAGE_WIDTH_FOR_LOGS * self.unit
-        {
-            room.right -= LOG_TABLE_WIDTH * self.unit;
-            self.logs = Some(Rect { left: room.right + 20.0 * self.unit, ..self.bounds() });
-        }
+        let room = self.place_logs(structure);
         let is_free =
             |id: &&NodeId| structure.partition_sides.iter().all(|side| !side.contains(id));
         let clients: Vec<NodeId> = structure.clients.iter().filter(is_free).copied().collect();
@@ -75,6 +69,23 @@ impl Ring {
         self.seats.sort_by_key(|seat| order.iter().position(|id| **id == seat.id));
     }
 
+    /// Places the logs at the right of a wide stage or at the bottom of a narrow one, and returns the remaining area.
+    fn place_logs(&mut self, structure: &LayoutStructure) -> Rect {
+        let (mut room, rows) = (self.bounds(), structure.members.len());
+        if !structure.has_logs || rows > SMALL_CLUSTER_NODES_MAX {
+            return room;
+        }
+        let small_height = SMALL_LOG_ROW_HEIGHT * rows as f64;
+        if self.width >= MIN_STAGE_WIDTH_FOR_LOGS * self.unit {
+            room.right -= LOG_TABLE_WIDTH * self.unit;
+            self.logs = Some(Rect { left: room.right + 20.0 * self.unit, ..self.bounds() });
+        } else if structure.keeps_logs && 3.0 * small_height <= self.height {
+            room.bottom -= small_height;
+            self.logs = Some(Rect { top: room.bottom, ..self.bounds() });
+        }
+        room
+    }
+
     /// Places the clients at the left of a wide stage or at the bottom of a narrow one, and returns the remaining area.
     fn place_clients(&mut self, clients: &[NodeId], room: Rect) -> Rect {
         if clients.is_empty() {
@@ -88,7 +99,7 @@ impl Ring {
             let half = below.right.max(own) + 4.0 * self.unit;
             // If the logs are on the right, widen the gutter to keep the ring centred.
             let gutter =
-                (2.0 * half).max(if self.logs.is_some() { 220.0 * self.unit } else { 0.0 });
+                (2.0 * half).max(if room.right < self.width { 220.0 * self.unit } else { 0.0 });
             let (high, reach) = (own + below.bottom.max(own), below.bottom.max(own));
             let pitch = (high + 36.0 * self.unit).min(room.height() / count);
             for (index, &id) in clients.iter().enumerate() {

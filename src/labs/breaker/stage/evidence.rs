@@ -2,7 +2,7 @@
 
 use faultline_kit::breaker::{Settings, State, WindowKind};
 use faultline_kit::detection::stage::brief;
-use faultline_picture::{Brush, Look, Paint, Rect, Sheet, Tone, bold, stroke, xy};
+use faultline_picture::{Brush, Look, Paint, Rect, Sheet, Tone, stroke, xy};
 use faultline_sim::{Time, tr, trn};
 
 use super::Facts;
@@ -110,27 +110,15 @@ impl Evidence {
     pub(super) fn draw(&self, sheet: &mut Sheet, area: Rect, facts: &Facts) {
         let is_closed = facts.state == Some(StateKind::Closed);
         let time = brief(facts.closed_until.since(Time::ZERO));
-        let Evidence { failed, calls, limit, scale, .. } = *self;
+        let Evidence { failed, calls, scale, .. } = *self;
         let title = match self.window {
-            None => tr!("Failures that the breaker has counted").into(),
-            Some(WindowKind::InARow) => tr!("Failures in a row").into(),
+            None => tr!("Failures counted: {failed}"),
+            Some(WindowKind::InARow) => tr!("Failures in a row: {failed}"),
             _ if self.were_slow => tr!("At {time}, it opened: {failed} of {calls} too slow"),
             _ if is_closed => tr!("Breaker's count: {failed} of {calls} failed"),
             _ => tr!("At {time}, it opened: {failed} of {calls} failed"),
         };
-        let number = match self.percent {
-            Some(percent) if calls >= self.minimum => {
-                // Rounding must not reach the threshold or 100 % too early.
-                let most = if failed < limit {
-                    percent.max(1) - 1
-                } else {
-                    99 + u32::from(failed == calls)
-                };
-                format!("{share} %", share = most.min((failed * 100 + calls / 2) / calls.max(1)))
-            }
-            _ => failed.to_string(),
-        };
-        let bar = draw_figure(sheet, area, &title, &number, failed > 0);
+        let bar = draw_title(sheet, area, &title);
         let share = |count: u32| f64::from(count) / f64::from(scale.max(1));
         let mut marker = share(self.marker());
         if scale > DOTS_MAX || self.window == Some(WindowKind::Time) {
@@ -161,13 +149,7 @@ impl Facts {
     /// Draws the wait of the oldest thread beside the timeout, which is the only protection without a breaker.
     pub(super) fn draw_wait(&self, sheet: &mut Sheet, area: Rect) {
         let is_stuck = self.gateway_pool.is_stuck();
-        let bar = draw_figure(
-            sheet,
-            area,
-            tr!("Longest wait of a gateway thread"),
-            &brief(self.longest_wait),
-            is_stuck,
-        );
+        let bar = draw_title(sheet, area, tr!("Longest wait of a gateway thread"));
         let Some(timeout) = self.timeout else { return };
         let share = 0.9 * self.longest_wait.us() as f64 / timeout.us() as f64;
         sheet.meter(bar, share, if is_stuck { Paint::Bad } else { Paint::Blue }, None);
@@ -175,19 +157,10 @@ impl Facts {
     }
 }
 
-/// Writes a title and a large number, and returns the area for their gauge.
-fn draw_figure(sheet: &mut Sheet, area: Rect, title: &str, number: &str, is_bad: bool) -> Rect {
+/// Writes a title, and returns the area for its gauge.
+fn draw_title(sheet: &mut Sheet, area: Rect, title: &str) -> Rect {
     sheet.text(area.at(0.0, 0.17), title, sheet.title_style(Tone::Plain).fit(area.width()));
-    let size = sheet.pick(50.0, 26.0, 24.0);
-    let bar = Rect {
-        left: area.left + size * 3.3,
-        top: area.at(0.0, 0.38).y,
-        bottom: area.at(0.0, 0.64).y,
-        ..area
-    };
-    let style = bold(size, if is_bad { Paint::BadInk } else { Paint::Ink }).fit(size * 3.1);
-    sheet.text(xy(area.left, bar.centre().y + size * 0.36), number, style);
-    bar
+    Rect { top: area.at(0.0, 0.38).y, bottom: area.at(0.0, 0.64).y, ..area }
 }
 
 fn draw_limit(sheet: &mut Sheet, bar: Rect, share: f64, label: &str) {

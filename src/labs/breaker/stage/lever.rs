@@ -51,9 +51,12 @@ impl Facts {
             stroke(if self.state.is_some() { Paint::Ink } else { Paint::Line }, length * 0.035);
         if sheet.is_upright() {
             let (from, y) = (areas.gateway.at(0.1, 1.0), area.top - 10.0);
-            sheet.path(&[from, xy(from.x, y), xy(start.x, y), start], wire);
+            let path = [from, xy(from.x, y), xy(start.x, y), start];
+            sheet.path(&path, wire);
+            sheet.link_target((GATEWAY, SERVICE), &path);
         }
         sheet.path(&[start, pivot], wire);
+        sheet.link_target((GATEWAY, SERVICE), &[start, contact]);
         sheet.path(&[pivot, contact], if self.has_breaker { Brush::RESERVED } else { wire });
         draw_call_lane(sheet, (GATEWAY, SERVICE), &exit, stroke(Paint::Line, length * 0.035));
         if let Some(state) = self.state {

@@ -84,6 +84,7 @@ impl Facts {
         sheet.path(&[replies[0], area.at(0.0, 1.0)], back);
         sheet.chevron(area.at(-0.01, 1.0), xy(-1.0, 0.0), stroke(palette(tone).line, 2.0));
         draw_call_lane(sheet, (CLIENT, GATEWAY), &calls, track);
+        sheet.link_target((CLIENT, GATEWAY), &replies);
         sheet.stream(&calls, self.door.flow(), size, Look::Waits);
         if let Some((look, rate)) = self.door.returning {
             sheet.stream(&replies, rate, size, look);

@@ -35,6 +35,7 @@ pub fn draw_nodes(sheet: &mut Sheet, facts: &Facts, shown: &Watched, areas: &Are
         sheet.link((node, MONITOR), &link, brush);
         draw_numbered_node(sheet, node, centre, radius, Tone::Special);
     }
+    sheet.link_target((node, MONITOR), &[end, areas.trace.at(1.0, BASELINE)]);
     let grid = if facts.nodes.len() > 4 { (4, 2) } else { (3, 1) };
     for (index, other) in facts.nodes.iter().filter(|it| it.trace.node != node).enumerate() {
         let row = ((facts.nodes.len() - 1).max(7), 1);

@@ -5,7 +5,7 @@ use faultline_picture::{
 };
 use faultline_sim::faults::FaultStage;
 use faultline_sim::language::translate;
-use faultline_sim::{Condition, Input, Span, msg, tr, trn};
+use faultline_sim::{Condition, Span, msg, tr, trn};
 
 use super::areas::Areas;
 use super::tank::Gauge;
@@ -158,9 +158,7 @@ fn error(sheet: &Sheet, shop: &Shop) -> Caption {
         _ if shop.busy_threads == THREAD_COUNT => (true, tr!("No thread is free")),
         _ if is_noticed && shop.outage.is_some() => (true, tr!("No answer in time")),
         // Nobody visits while the browser is stopped, so nothing shows that the failure is over.
-        _ if has_abandoned_visits(sheet) => {
-            (true, tr!("No answer in time"))
-        }
+        _ if has_abandoned_visits(sheet) => (true, tr!("No answer in time")),
         FaultProgress::Error => (false, tr!("Defect is not the cause")),
         _ if matches!(shop.outage, Some(Outage::Stopped(_))) => (false, ""),
         _ if is_noticed || service.stuck_threads > 0 || shop.spare_defect.is_some() => {

@@ -24,6 +24,14 @@ impl RaftSpec {
             ("latest-leader", []) => self.latest_leader().into(),
             ("highest-term", []) => self.servers.iter().map(|it| it.term.0).max()?.into(),
             ("highest-running-term", []) => running().map(|it| it.term.0).max()?.into(),
+            ("complete-logs", []) => {
+                let last = self.committed_log.last_index();
+                let servers = world.nodes().filter_map(|(_, _, node)| node.server());
+                servers
+                    .filter(|it| it.log().fingerprint(last) == self.committed_log.fingerprint(last))
+                    .count()
+                    .into()
+            }
             ("voters", [id, ..]) => {
                 Fact::Nodes(self.servers.get(node_index(*id))?.members.voters.iter().collect())
             }

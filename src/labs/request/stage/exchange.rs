@@ -8,7 +8,7 @@ use faultline_sim::{Condition, tr};
 
 use super::{Areas, Payment, ShopState};
 use crate::history::{Attempt, Fate, Transit};
-use crate::node::CLIENT;
+use crate::node::{CLIENT, SERVER};
 
 /// The share of its way at which a lost message ends.
 const LOSS_SHARE: f64 = 0.66;
@@ -22,8 +22,10 @@ pub fn draw(sheet: &mut Sheet, areas: &Areas, payment: &Payment) {
         let row = areas.exchange.cell(index, (1, 2), 0.0);
         let (there, back) =
             ([row.at(0.0, 0.34), row.at(1.0, 0.34)], [row.at(1.0, 0.72), row.at(0.0, 0.72)]);
-        sheet.arrow(&there, Brush::RESERVED);
-        sheet.arrow(&back, Brush::RESERVED);
+        for path in [there, back] {
+            sheet.arrow(&path, Brush::RESERVED);
+            sheet.link_target((CLIENT, SERVER), &path);
+        }
         let timeout = payment.timeout;
         let (title, tone) = match attempt.map(|it| it.ordinal) {
             None if payment.shop == ShopState::Stopped => continue,

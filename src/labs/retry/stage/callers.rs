@@ -111,6 +111,8 @@ impl Facts {
 
             if is_retry == (calls.retries > calls.first_tries) {
                 draw_call_lane(sheet, (CLIENT, server.id), &path, stroke(Paint::None, full));
+            } else {
+                sheet.link_target((CLIENT, server.id), &path);
             }
             let length = size * sheet.pick(1.11, 1.0, 1.0);
             sheet.stream_of(&path, count.min(calls.flow()), length, &|sheet, at| {

@@ -217,6 +217,7 @@ impl Facts {
             .map(|index| Rect::around(lane.place(index as usize), radius))
             .filter(|place| !is_crossed || place.top > start.y);
         sheet.rects(&free.collect::<Vec<_>>(), radius, stroke(Paint::Line, 1.0));
+        sheet.link_target((CLIENT, SERVICE), &[start, end]);
         // The walkers stand for the calls, so single messages appear only on request.
         match self.door.flow() > 0 && sheet.selected_node().is_none() {
             true => sheet.cut_mark((CLIENT, SERVICE), &ends.map(|at| at.moved(0.0, half))),

@@ -1,9 +1,7 @@
 //! Tests that the served count and the captions agree with the picture when nodes are paused.
 
 use faultline_kit::{Run, Setup};
-use faultline_play::Session;
 use faultline_play::script::change_setup;
-use faultline_play::story::Story;
 use faultline_sim::{Input, NodeId, Span};
 
 fn node(number: u8) -> NodeId {
@@ -41,16 +39,6 @@ fn a_paused_node_that_missed_an_election_is_no_error() {
     let run = run_with("bully", &Input::Pause(node(3)));
     assert_eq!((run.service().failing, run.service().total), (0, 2));
     assert!(run.scene().error.is_none());
-}
-
-#[test]
-fn the_story_elects_no_new_leader_without_the_timeout() {
-    let mut session = Session::new(Setup::new(&crate::LAB, 1)).unwrap();
-    for input in Story::of(&session).steps[1].prepare(&mut session).unwrap() {
-        session.act(input).unwrap();
-    }
-    session.play_for(Span::from_secs(5), u64::MAX);
-    assert_eq!(session.run().find("leader"), None);
 }
 
 #[test]

@@ -56,6 +56,7 @@ pub struct CheckedHeadline {
     pub other_faults: String,
     claim_length: usize,
     is_service_sentence: bool,
+    is_from_lab: bool,
 }
 
 impl CheckedHeadline {
@@ -79,13 +80,13 @@ impl CheckedHeadline {
         CheckedHeadline::new(id, Priority::Calm, Sentence::plain(text), String::new())
     }
 
-    fn new(
+    pub(crate) fn new(
         id: &'static str,
         priority: Priority,
         sentence: Sentence,
         more: String,
     ) -> CheckedHeadline {
-        let (added, other_faults, is_service_sentence) = Default::default();
+        let (added, other_faults, is_service_sentence, is_from_lab) = Default::default();
         let claim_length = sentence.text.len();
         CheckedHeadline {
             id,
@@ -96,7 +97,13 @@ impl CheckedHeadline {
             other_faults,
             claim_length,
             is_service_sentence,
+            is_from_lab,
         }
+    }
+
+    /// Returns whether the claim is about the lab's own mechanism, which includes its promises.
+    pub(crate) fn is_labs_own(&self) -> bool {
+        self.is_from_lab || self.priority == Priority::Point
     }
 
     /// Any claim ranks above the service sentence.
@@ -163,10 +170,8 @@ fn candidates(lab: &Lab, run: Option<&dyn Run>, scene: &Scene) -> Vec<CheckedHea
             let (file, facts) =
                 (HeadlineFile::cached(run.headlines()), Facts::new(Some(run), scene));
             all.extend(run.claims().iter().filter_map(|claim| {
-                Some(completed(
-                    file.entry(claim.id).filter(|it| it.may_be_shown(claim, &facts))?,
-                    claim,
-                ))
+                let entry = file.entry(claim.id).filter(|it| it.may_be_shown(claim, &facts))?;
+                Some(CheckedHeadline { is_from_lab: true, ..completed(entry, claim) })
             }));
         }
         None => all.extend(scene.stage.sayings.iter().map(|it| unchecked(lab, it))),

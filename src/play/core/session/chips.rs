@@ -123,6 +123,25 @@ impl Session {
         self.actions_after(0, Time::ZERO, &[])
     }
 
+    /// Plays the run's actions again up to the playhead, in a new run that has this setting throughout.
+    #[doc(hidden)]
+    pub fn replay_with(&mut self, name: &str, value: u64) -> Result<(), String> {
+        let mut script = self.script_with_setting(name, value)?;
+        let changes = self
+            .inputs()
+            .map(|it| it.input.clone())
+            .filter(|it| matches!(it, faultline_sim::Input::Set(own, _) if own == name));
+        let changes = Vec::from_iter(changes.map(|it| it.to_string()));
+        let (time, mut actions) = (self.clock(), self.learner_actions());
+        actions.retain(|it| !changes.contains(&it.text));
+        script.lines.retain(|it| !changes.contains(&it.act.to_string()));
+        let choice = script.setup.text(name).unwrap_or_default();
+        self.open_run(&script, tr!("with {name}={choice}")).map_err(|why| why.message)?;
+        self.repeat_actions(actions);
+        self.seek_time(time);
+        Ok(())
+    }
+
     #[doc(hidden)]
     #[deprecated(note = "renamed to `learner_actions`")]
     pub fn deeds(&mut self) -> Vec<ScheduledAction> {

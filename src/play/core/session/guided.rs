@@ -7,7 +7,7 @@ use faultline_kit::Run;
 use faultline_sim::language::translate;
 use faultline_sim::{Step, StepIndex, Time};
 
-use super::Session;
+use super::{Halt, REPLAY_MAX, Session};
 
 impl Session {
     /// Makes the followed script's `stop` a hard end, so that the learner cannot play beyond it.
@@ -65,6 +65,26 @@ impl Session {
             Action::Input(_) | Action::Expect(_) | Action::Stop => None,
         });
         captions.collect()
+    }
+
+    /// Returns the time of the first `say` line after the playhead, if it comes within [`REPLAY_MAX`] steps.
+    #[doc(hidden)]
+    pub fn next_caption_time(&self) -> Option<Time> {
+        let (mut copy, lines) = (self.copy(), self.followed()?.lines.iter().enumerate());
+        let limit = self.position() + REPLAY_MAX;
+        for (index, _) in lines.filter(|(_, line)| matches!(line.act, Action::Say(_))) {
+            let time = loop {
+                match copy.script_progress()?.completed_at(index) {
+                    Some((_, time)) => break time,
+                    None if copy.position() < limit && copy.step().halt == Halt::There => {}
+                    None => break copy.script_progress()?.completed_at(index)?.1,
+                }
+            };
+            if time > self.clock() {
+                return Some(time);
+            }
+        }
+        None
     }
 
     /// Returns a snapshot of the current state, which can be advanced with [`Session::replay_step`].

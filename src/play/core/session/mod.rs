@@ -66,10 +66,11 @@ pub struct Session {
     action_filter: Option<ActionFilter>,
     /// Whether playback may not continue past the script's `stop`.
     ends_at_stop: bool,
-    narrator: Narrator,
+    pub(crate) narrator: Narrator,
 }
 
 /// A stored run and its metadata.
+#[derive(Clone)]
 struct SavedRun {
     id: RunId,
     history: History,

@@ -18,7 +18,7 @@ const FAST_PHASE_MAX_US: u64 = 1_300_000;
 /// Maximum number of steps to precompute. A longer scenario gets no pacing, because it would take too long to open.
 const PRECOMPUTED_STEPS_MAX: u64 = 60_000;
 /// Playback is never more than this many times slower than real time.
-pub(super) const SLOWDOWN_MAX: u64 = 1_000;
+const SLOWDOWN_MAX: u64 = 1_000;
 
 /// A mapping from simulated time to playback time.
 #[derive(Clone, Debug, PartialEq)]
@@ -171,7 +171,7 @@ fn total_playback_us(segments: &[Segment]) -> u64 {
 
 /// Scales the segments proportionally so that their total playback time, in microseconds, is between `least` and
 /// `most`.
-pub(super) fn scale_playback_into_range(segments: &mut [Segment], least: u64, most: u64) {
+fn scale_playback_into_range(segments: &mut [Segment], least: u64, most: u64) {
     let all = total_playback_us(segments);
     let wanted = all.clamp(least, most);
     for segment in segments {

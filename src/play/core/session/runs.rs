@@ -1,7 +1,7 @@
 //! Switching between a session's runs, and exporting runs as scripts.
 
-use faultline_kit::Run;
-use faultline_sim::{StepIndex, Time};
+use faultline_kit::{Run, Setup};
+use faultline_sim::{StepIndex, Time, msg};
 
 use super::{Fork, RunId, RunTab, SavedRun, Session, UndoTarget};
 use crate::history::{History, Recorded};
@@ -76,6 +76,49 @@ impl Session {
         Ok(before)
     }
 
+    /// Returns a session with only the current run, in which the future can be played without recording it here.
+    pub(crate) fn copy(&self) -> Session {
+        Session {
+            runs: vec![self.runs[self.current_index].clone()],
+            current_index: 0,
+            run: self.run.snapshot(),
+            redo_stack: Vec::new(),
+            action_filter: None,
+            narrator: self.narrator.clone(),
+            ..*self
+        }
+    }
+
+    /// Returns whether the current run has exactly this setup and these inputs, and no more to come.
+    pub(crate) fn is_run(&self, setup: &Setup, inputs: &[Recorded]) -> bool {
+        self.runs[self.current_index].is(setup, inputs)
+    }
+
+    /// Shows the run with this setup and these inputs at `time`. It is played again unless it is stored.
+    pub(crate) fn show_run(
+        &mut self,
+        setup: &Setup,
+        inputs: &[Recorded],
+        time: Time,
+    ) -> Result<(), String> {
+        let mut runs = self.runs.iter().chain(&self.runs[self.current_index..=self.current_index]);
+        if let Some(id) = runs.rfind(|it| it.is(setup, inputs)).map(|it| it.id) {
+            self.switch_run(id);
+        } else {
+            let script = Script { setup: setup.clone(), lines: Vec::new(), digest: None };
+            self.open_run(&script, msg!("Back to the story").into()).map_err(|why| why.message)?;
+            for Recorded { step, time, input, joined, .. } in inputs.iter().cloned() {
+                self.seek_far(step);
+                self.run.wait_until(time);
+                let acted = if joined { self.act_too(input) } else { self.act(input) };
+                acted.map_err(|why| why.0)?;
+            }
+            self.merge_actions_into_opening();
+        }
+        self.play_through(time);
+        Ok(())
+    }
+
     /// Returns the exact script of the current run, up to the end of its computed part.
     pub fn script(&self) -> Script {
         let tip = self.history().tip().filter(|_| !self.is_at_end());
@@ -123,6 +166,16 @@ impl Session {
     #[cfg(test)]
     pub(crate) fn cache_sizes(&self) -> (usize, usize) {
         self.history().cache_sizes()
+    }
+}
+
+impl SavedRun {
+    fn is(&self, setup: &Setup, inputs: &[Recorded]) -> bool {
+        let next = self.script_progress.as_ref().and_then(|it| it.runner.next_line());
+        let own = self.history.inputs().iter().map(|it| (it.step, &it.input));
+        self.history.setup() == setup
+            && next.is_none_or(|line| line.act == Action::Stop)
+            && own.eq(inputs.iter().map(|it| (it.step, &it.input)))
     }
 }
 

@@ -154,6 +154,20 @@ impl Session {
         }
     }
 
+    /// Moves to `time` in either direction, past any `stop` that does not end the run.
+    #[doc(hidden)]
+    pub fn play_through(&mut self, time: Time) -> Halt {
+        if time < self.clock() {
+            return self.seek_time(time).halt;
+        }
+        loop {
+            match self.step_forward_until(time, STEPS_MAX, |_| SeekControl::Continue).halt {
+                Halt::Stop if !self.is_over() => {}
+                halt => return halt,
+            }
+        }
+    }
+
     /// Restores a saved position and clock. The clock may be later than the last step.
     pub fn back_to(&mut self, (position, clock): (StepIndex, Time)) {
         self.seek_step(position);

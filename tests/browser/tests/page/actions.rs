@@ -42,20 +42,20 @@ fn raft_cluster_recovers_after_the_user_kills_the_leader(page: &Page) {
 
 fn step_buttons_move_playback_forward_and_backward(page: &Page) {
     let start = page.position();
-    page.click("Step");
+    page.step_to_next_event();
     assert_eq!(page.position(), start + 1);
     page.step_to_next_message();
     let there = page.position();
     assert!(there > start + 1);
-    page.click("Step back");
+    page.step_to_previous_event();
     assert_eq!(page.position(), there - 1);
-    page.choose_menu_item("Raft Free play", "Start this run again");
+    page.choose_menu_item("button:Raft", "Start this run again");
     assert_eq!(page.position(), start);
 }
 
 #[test]
 fn faults_are_injected_by_pointer() {
-    let page = Page::open("#/lab/raft");
+    let page = Page::open("#/lab/raft?seed=1");
     the_last_fault_can_be_undone(&page);
     a_partition_is_built_by_clicking_nodes(&page);
     network_link_supports_one_way_cuts_two_way_cuts_and_healing(&page);
@@ -73,7 +73,7 @@ fn network_link_supports_one_way_cuts_two_way_cuts_and_healing(page: &Page) {
 
 #[test]
 fn the_link_form_sets_loss_and_latency() {
-    let page = Page::open("#/lab/raft");
+    let page = Page::open("#/lab/raft?seed=1");
     page.click("Link 1 to 2, open");
     page.open_tab("State");
     page.set_value("Loss", "40%");
@@ -87,7 +87,7 @@ fn the_link_form_sets_loss_and_latency() {
 
 #[test]
 fn link_settings_are_labelled_for_each_direction() {
-    let page = Page::open("#/lab/raft");
+    let page = Page::open("#/lab/raft?seed=1");
     for act in ["link n1 n2 latency=40ms", "link n2 n1 latency=5ms..15ms loss=30%"] {
         page.choose_menu_item("Playhead…", "Add an action at…");
         page.set_value("Do", act);
@@ -134,7 +134,7 @@ fn an_action_after_a_rewind_saves_the_earlier_run() {
     page.kill(&first);
     page.step_to_next_change();
     page.step_to_next_change();
-    page.click("Step back");
+    page.step_to_previous_event();
     page.kill(&second);
     page.wait_for_text("The earlier run is saved");
     assert_eq!(crate::run_count_and_current_name(&page).1, "Second run");
@@ -154,7 +154,7 @@ fn the_last_fault_can_be_undone(page: &Page) {
 
 #[test]
 fn the_dialog_of_a_crashed_node_survives_its_return() {
-    let page = Page::open("#/lab/raft");
+    let page = Page::open("#/lab/raft?seed=1");
     let node = follower_number(&page);
     page.click(&format!("Node {node},…"));
     page.click(&format!("Kill node {node}"));
@@ -189,7 +189,7 @@ fn rules_tab_highlights_the_fired_rule_and_why_tab_shows_the_fault() {
 
 #[test]
 fn a_script_in_a_url_reproduces_the_run() {
-    let page = Page::open("#/lab/raft");
+    let page = Page::open("#/lab/raft?seed=1");
     page.kill(leader_number(&page));
     page.open_tab("Script");
     page.wait_until("the script", "!!document.querySelector('textarea.script')");
@@ -231,7 +231,7 @@ fn the_page_recovers_from_a_panic() {
     let at = page.position() + 1;
     page.goto("#/");
     page.goto(&format!("#/lab/raft?seed=7&fail={at}"));
-    page.click("Step");
+    page.step_to_next_event();
     page.wait_for_text(&format!("The simulation stopped at event {at}"));
     assert!(
         page.text().contains("seed 7")
@@ -305,7 +305,7 @@ fn url_position_is_clamped_to_the_replay_limit() {
 fn deselect_button_or_background_click_clears_the_selection() {
     let page = Page::blank();
     page.set_viewport_size(390, 844);
-    page.goto("#/lab/raft");
+    page.goto("#/lab/raft?seed=1");
     page.touch_tap("Node 2…");
     assert!(!page.has_control("Split the network"), "only the node's actions are offered");
     page.touch_tap("Deselect");
@@ -314,7 +314,7 @@ fn deselect_button_or_background_click_clears_the_selection() {
 
     page.set_viewport_size(1280, 800);
     page.goto("#/");
-    page.goto("#/lab/raft");
+    page.goto("#/lab/raft?seed=1");
     page.click("Node 2…");
     let corner = page.eval(
         "(box => [box.x + 6, box.y + 6])(document.querySelector('.stage').getBoundingClientRect())",

@@ -143,7 +143,7 @@ fn labs_have_no_accessibility_violations() {
 /// Each dialog and panel of a lab, with the clicks that open it.
 const OVERLAYS: &[(&str, &[&str])] = &[
     ("the menu", &["Menu"]),
-    ("the picker", &["Raft Free play"]),
+    ("the picker", &["button:Raft"]),
     ("help", &["Menu", "Keyboard, motion and screen reader"]),
     ("share", &["Share", "Embed, QR code, present, file"]),
     ("tables", &["Menu", "Everything as tables"]),

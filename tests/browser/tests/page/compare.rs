@@ -37,7 +37,7 @@ fn user_can_switch_between_and_compare_four_forked_runs() {
         if node != 5 {
             // Go back to just before the previous crash.
             page.set_value("Position in the run", &place);
-            page.click("Step back");
+            page.step_to_previous_event();
         }
         page.kill(node);
         page.step_to_next_change();
@@ -46,7 +46,7 @@ fn user_can_switch_between_and_compare_four_forked_runs() {
     for (run, node) in [("First run", 5), ("Third run", 3), ("Fourth run", 2)] {
         // A run reopens at the position where the user left it, just before its crash action.
         page.choose_menu_item("Experiments", &format!("{run}…"));
-        page.click("Step");
+        page.step_to_next_event();
         wait_for_crash(&page, "Node", node);
     }
     page.choose_menu_item("Experiments", "Show my runs side by side");
@@ -63,7 +63,7 @@ fn user_can_switch_between_and_compare_four_forked_runs() {
     page.click("Back to the lab");
     assert_eq!(crate::run_count_and_current_name(&page).1, "Fourth run");
     page.choose_menu_item("Experiments", "Second run…");
-    page.click("Step");
+    page.step_to_next_event();
     wait_for_crash(&page, "Node", 4);
 }
 
@@ -72,10 +72,10 @@ fn playback_controls_apply_to_all_runs() {
     let page = Page::open("#/compare/bully-raft?story=leader-crash&at=2000");
     wait_until_ready(&page);
     let start = clock_text(&page);
-    page.click("Step");
+    page.step_to_next_event();
     let next = clock_text(&page);
     assert!(next > start, "{next} after {start}");
-    page.click("Step back");
+    page.step_to_previous_event();
     assert_eq!(clock_text(&page), start);
     for run in ["Bully", "Raft"] {
         assert!(
@@ -370,7 +370,7 @@ fn lab_menu_opens_a_comparison_of_published_and_corrected_variants() {
     assert!(text.contains("Verdicts") && text.contains("Invariants"), "{text}");
     page.click("Back to the lab");
     page.wait_for_control("Play");
-    page.click("Step");
+    page.step_to_next_event();
 }
 
 #[test]
@@ -483,7 +483,7 @@ fn both_runs_show_the_labs_own_picture_on_one_screen() {
 
 #[test]
 fn two_designs_fit_on_one_screen() {
-    let page = Page::open("#/lab/system");
+    let page = Page::open("#/lab/system?seed=1");
     page.click("Start from scratch");
     page.click("Compare with my previous design");
     page.wait_for_text("Previous design");

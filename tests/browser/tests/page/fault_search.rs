@@ -72,7 +72,7 @@ fn search_result_is_independent_of_the_worker_count() {
 
 #[test]
 fn search_uses_all_cores_and_terminates_workers_when_stopped() {
-    let page = Page::open("#/lab/raft");
+    let page = Page::open("#/lab/raft?seed=1");
     instrument_workers(&page, 2);
     // Only busy workers are terminated. A worker that gets ahead of the other is idle, so no task may finish.
     page.eval("(Worker.prototype.postMessage = () => {}, true)");

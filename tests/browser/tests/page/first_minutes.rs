@@ -39,12 +39,6 @@ impl Student {
         self.activate_control(item);
     }
 
-    fn step_by_unit(&self, stride: &str) {
-        self.press_menu_item("Speed: …", stride);
-        self.page.press_key("Escape");
-        self.activate_control("Step");
-    }
-
     /// Tabs to the stage element that was selected last.
     fn focus_stage(&self) {
         let stop = self.page.eval("document.querySelector('.spot[tabindex=\"0\"]').ariaLabel");
@@ -173,7 +167,7 @@ impl Student {
     // ---- The tasks ----
 
     fn kill_leader_and_check_detection(&self) {
-        self.open("#/lab/raft");
+        self.open("#/lab/raft?seed=1");
         let killed = self.leader_number();
         self.activate_control("Step");
         self.press_dock_button(&format!("Kill n{}, the leader", self.leader_number()));
@@ -193,7 +187,7 @@ impl Student {
         let old = self.leader_number();
         self.partition_leader_into_minority();
         self.send_request(&old, "put x 111");
-        self.play_until_text("Split brain");
+        self.play_until_text("also believes that it leads");
         // The old leader's state explains why it cannot commit.
         self.open_tab("State");
         self.select_node(&old);
@@ -249,7 +243,7 @@ impl Student {
     }
 
     fn cause_split_brain_in_bully(&self) {
-        self.open("#/lab/bully");
+        self.open("#/lab/bully?seed=1");
         self.press_dock_button("Split the network");
         self.activate_control("Halves");
         self.activate_control("Apply partition");
@@ -257,7 +251,7 @@ impl Student {
     }
 
     fn switch_to_as_printed_variant(&self, lab: &str) {
-        self.open(&format!("#/lab/{lab}"));
+        self.open(&format!("#/lab/{lab}?seed=1"));
         self.press_dock_button("Settings");
         self.activate_control("All settings");
         if self.uses_keyboard {
@@ -278,7 +272,7 @@ impl Student {
 
     fn drop_message(&self) {
         self.open(crate::RAFT_AFTER_ELECTION);
-        self.step_by_unit("Message");
+        self.page.step_to_next_message();
         if self.uses_keyboard {
             self.focus_stage();
             self.page.press_key("m");
@@ -292,7 +286,7 @@ impl Student {
     }
 
     fn cut_link_one_way(&self) {
-        self.open("#/lab/raft");
+        self.open("#/lab/raft?seed=1");
         if self.uses_keyboard {
             self.focus_stage();
             self.page.press_key("l");
@@ -304,7 +298,7 @@ impl Student {
     }
 
     fn share_run_and_open_its_link(&self) {
-        self.open("#/lab/raft");
+        self.open("#/lab/raft?seed=1");
         let leader = self.leader_number();
         self.activate_control("Step");
         self.press_dock_button(&format!("Kill n{}, the leader", self.leader_number()));

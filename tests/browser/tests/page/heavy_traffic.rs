@@ -8,7 +8,8 @@ fn open_busy_lab() -> Page {
         Page::open("#/lab/breaker?script=lab%20breaker%20seed%3D1%20rate%3D1000%20threads%3D100");
     page.set_speed("9");
     // Switch to the node view, because the lab-specific stage does not show individual messages.
-    page.click("Nodes");
+    page.choose_menu_item("Look inside", "Nodes");
+    page.click("Look inside");
     page
 }
 
@@ -25,7 +26,7 @@ fn requests_are_aggregated_during_playback_and_drawn_individually_when_stepping(
         0
     );
     page.click("Pause");
-    page.click("Step");
+    page.step_to_next_event();
     page.wait_until("single messages", "document.querySelectorAll('.flight').length > 0");
     assert_eq!(
         page.eval("document.querySelectorAll('.flow-number .pill-words').length"),
@@ -57,7 +58,7 @@ fn a_dense_diagram_shows_counts_until_zoomed_in() {
 
 #[test]
 fn a_table_is_rendered_only_while_expanded() {
-    let page = Page::open("#/lab/breaker");
+    let page = Page::open("#/lab/breaker?seed=1");
     page.open_tab("State");
     page.click("As a table: Circuit breaker…");
     let tables = "document.querySelectorAll('#panel .as-table table').length";

@@ -14,7 +14,7 @@ fn focus_stage(page: &Page) {
 
 #[test]
 fn faults_are_injected_by_keyboard() {
-    let page = Page::open("#/lab/raft");
+    let page = Page::open("#/lab/raft?seed=1");
     focus_stage(&page);
     every_link_of_a_node_is_reachable_by_keyboard(&page);
     links_are_cut_and_healed_by_keyboard(&page);
@@ -181,7 +181,7 @@ fn region_shortcuts_work_after_focusing_the_region_with_f6() {
 
 #[test]
 fn single_key_shortcuts_can_be_disabled() {
-    let page = Page::open("#/lab/raft");
+    let page = Page::open("#/lab/raft?seed=1");
     focus_stage(&page);
     page.press_key("?");
     page.wait_for_text("Kill or restart the node");
@@ -239,7 +239,7 @@ fn the_scrubber_and_the_diagram_show_the_same_time() {
 fn open_on_phone() -> Page {
     let page = Page::blank();
     page.set_viewport_size(390, 844);
-    page.goto("#/lab/raft");
+    page.goto("#/lab/raft?seed=1");
     page
 }
 
@@ -286,7 +286,7 @@ fn pages_need_no_horizontal_scrolling_at_320_pixels_wide() {
 
 #[test]
 fn action_bar_keeps_focus_when_the_focused_button_disappears() {
-    let page = Page::open("#/lab/raft");
+    let page = Page::open("#/lab/raft?seed=1");
     focus_stage(&page);
     page.press_key("2");
     page.tab_to("Cut off node 2");
@@ -307,7 +307,7 @@ fn action_bar_keeps_focus_when_the_focused_button_disappears() {
 
 #[test]
 fn the_close_button_of_a_dialog_restores_the_focus() {
-    let page = Page::open("#/lab/raft");
+    let page = Page::open("#/lab/raft?seed=1");
     page.tab_to("Menu");
     page.press_key("Enter");
     page.tab_to("Keyboard, motion and screen reader");
@@ -353,7 +353,7 @@ fn shortcuts_work_when_no_element_is_focused() {
 }
 
 #[test]
-fn page_down_and_page_up_keys_jump_between_state_changes() {
+fn a_clicker_goes_to_captions_or_else_to_moments() {
     let page = Page::open(crate::RAFT_AFTER_ELECTION);
     page.kill(4);
     let mut changes = Vec::new();
@@ -364,9 +364,22 @@ fn page_down_and_page_up_keys_jump_between_state_changes() {
     assert!(changes.is_sorted() && changes[0] < changes[2], "{changes:?}");
     page.press_key("PageUp");
     assert_eq!(page.position(), changes[1]);
-    focus_stage(&page);
-    page.press_key("Shift+U");
+    page.click("Step back");
     assert_eq!(page.position(), changes[0]);
+    assert!(
+        page.eval("document.querySelectorAll('.track .moment.ahead').length").as_u64() > Some(1)
+    );
+
+    page.goto(
+        "#/lab/raft?script=lab%20raft%0A1s%20crash%20leader%0A%2B0ms%20say%20One%0A20s%20say%20Two",
+    );
+    for (key, caption) in [("PageDown", "One"), ("PageDown", "Two"), ("PageUp", "One")] {
+        page.press_key(key);
+        page.wait_until(
+            caption,
+            &format!("document.querySelector('.say').textContent === '{caption}'"),
+        );
+    }
 }
 
 #[test]

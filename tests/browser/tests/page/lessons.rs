@@ -159,6 +159,16 @@ fn classroom_mode_supports_two_voting_rounds_with_a_presentation_remote() {
     page.click("QR code");
     page.wait_until("the code", "document.querySelector('.wall .qr')?.clientHeight > 400");
     page.press_key("Escape");
+    for _ in 0..40 {
+        if page.route().ends_with("slide=end") {
+            break;
+        }
+        page.press_key("PageDown");
+    }
+    page.reload();
+    page.wait_until("the recap", "document.querySelector('.in-class .ending li')");
+    page.press_key("PageUp");
+    page.wait_until("the last step", "location.hash.endsWith('slide=6')");
     page.click("End");
     page.wait_for_text("Step 1 of 6");
     assert_eq!(page.console_errors(), Vec::<String>::new());

@@ -203,7 +203,7 @@ fn a_generated_incident_is_played_by_touch_and_hides_its_cause_until_the_debrief
 
 #[test]
 fn the_builder_writes_an_outage_for_its_design() {
-    let page = Page::open("#/lab/system");
+    let page = Page::open("#/lab/system?seed=1");
     page.click("Make this an outage");
     page.set_value("Incident number", "1");
     page.click("Write the file");

@@ -28,7 +28,7 @@ fn parse_ms(text: &str) -> f64 {
 
 #[test]
 fn two_hundred_leader_crashes_reproduce_figure_16_of_the_raft_paper() {
-    let page = Page::open("#/lab/raft");
+    let page = Page::open("#/lab/raft?seed=1");
     page.choose_menu_item("Experiments", "Run many seeds…");
     page.set_value("Script to run with each seed", LEADER_CRASH_SCRIPT);
     page.set_value("Seeds", "200");
@@ -51,7 +51,7 @@ fn two_hundred_leader_crashes_reproduce_figure_16_of_the_raft_paper() {
 
 #[test]
 fn batch_replays_user_actions_across_seeds_and_links_to_each_run() {
-    let page = Page::open("#/lab/raft");
+    let page = Page::open("#/lab/raft?seed=1");
     let controls = page.controls();
     let leader = controls.iter().find(|control| control.name.contains(", leader,")).unwrap();
     let number = leader.name.trim_start_matches("Node ").split(',').next().unwrap().to_string();
@@ -71,7 +71,7 @@ fn batch_replays_user_actions_across_seeds_and_links_to_each_run() {
 
 #[test]
 fn a_batch_can_be_stopped_and_reports_invalid_settings() {
-    let page = Page::open("#/lab/raft");
+    let page = Page::open("#/lab/raft?seed=1");
     page.choose_menu_item("Experiments", "Run many seeds…");
     page.set_value("Seeds", "50000");
     page.click("Run them");

@@ -210,7 +210,7 @@ fn file_tab_exports_every_format_and_imports_a_script(page: &Page) {
     page.wait_until("a picture in pixels", "saved.some((text) => text.slice(1, 4) === 'PNG')");
     upload_file(page, "lab bully seed=3\n1s crash n5\n2s stop\n");
     page.wait_until("the other lab", "location.hash.startsWith('#/lab/bully?script=')");
-    page.click("Step");
+    page.step_to_next_event();
 }
 
 /// Selects a file in the file input. The file's content is `text`.
@@ -239,12 +239,12 @@ fn share_dialog_and_lab_page_accept_a_dropped_script_file() {
     let page = open_share_dialog();
     assert!(!drop_file(&page, ".share", "lab bully seed=3\n1s crash n5\n2s stop\n"));
     page.wait_until("the other lab", "location.hash.startsWith('#/lab/bully?script=')");
-    page.click("Step");
+    page.step_to_next_event();
     // Kill a node first, because that action loads the chunk that also handles dropped files.
     page.kill(1);
     assert!(!drop_file(&page, ".stage", "lab raft seed=3\n1s crash n5\n2s stop\n"));
     page.wait_until("the first lab again", "location.hash.startsWith('#/lab/raft?script=')");
-    page.click("Step");
+    page.step_to_next_event();
 }
 
 fn importing_an_invalid_file_shows_an_error_message(page: &Page) {
@@ -265,7 +265,7 @@ fn a_digest_mismatch_shows_a_notice_and_the_run_plays() {
     let acts = "f=k1@1000~2s_stop";
     let page = Page::open(&format!("#/lab/raft?seed=42&{acts}&d=0123456789abcdef"));
     page.wait_for_text("made by another version of Faultline");
-    page.click("Step");
+    page.step_to_next_event();
     page.click("Play");
     page.click("Pause");
     // A link shared now has the current digest, so opening it shows no notice about another version.

@@ -137,7 +137,8 @@ fn labels_do_not_overlap_in_a_burst_of_messages() {
         page.goto("#/");
         page.goto(&format!("#/compare/bully-raft?story=one-way-cut&at={at}"));
         page.wait_until("the runs", "document.querySelector('.compare .play')?.disabled === false");
-        page.click("Nodes");
+        page.choose_menu_item("Look inside", "Nodes");
+        page.click("Look inside");
         page.wait_until("the messages", "document.querySelectorAll('.flight').length > 3");
         page.wait_for_next_frame();
         assert_eq!(page.eval(LABEL_OVERLAPS_JS), serde_json::json!([]), "at {at} ms");

@@ -5,22 +5,38 @@ use browser::Page;
 const MAIN_BUTTON: &str = "document.querySelector('.dock .break')";
 
 #[test]
-fn a_press_speeds_up_playback_and_the_live_region_reads_the_headline() {
-    let page = Page::open_with_motion("#/lab/toggle?seed=1");
-    page.wait_for_control("Speed: Auto…");
-    let (pace, first) = (page.text_of(".pace > button"), page.text_of(".dock .break"));
-    page.eval(&format!(
-        "(window.paces = new Set(), (function watch() {{
-            paces.add(document.querySelector('.pace > button').textContent);
-            requestAnimationFrame(watch);
-        }})(), {MAIN_BUTTON}.click())"
-    ));
-    page.wait_until("the next press", &format!("{MAIN_BUTTON}.textContent !== {first:?}"));
-    page.wait_until(&format!("a pace other than {pace}"), "paces.size > 1");
-    let text = |css: &str| format!("document.querySelector('{css}').textContent");
-    page.wait_until("the headline", &format!("{}.startsWith({})", text(".caption"), text(".say")));
-    page.set_speed("3");
-    page.wait_for_control("Speed: 100× slower");
+fn a_story_keeps_its_figures_through_exploring_and_a_reload() {
+    let page = Page::open("#/lab/breaker");
+    let figures = || {
+        page.eval("[...document.querySelectorAll('.figures b')].map(it => parseInt(it.textContent)).join()")
+    };
+    page.wait_until("the hint", "document.querySelector('.invitation')");
+    page.click("Make the service hang");
+    page.press_key("PageDown");
+    page.wait_for_control("Repair the service");
+    assert_eq!(figures(), "4,504");
+
+    let wire = page.centre_of("document.querySelector('[data-link=g1-s1]')");
+    for event in ["mousePressed", "mouseReleased"] {
+        page.send_mouse_event(event, (wire.0, wire.1 - 18.0));
+    }
+    page.click("Cut link…");
+    assert_eq!(page.eval("!!document.querySelector('.parts-picture')"), true);
+    assert_eq!(page.timeline_actions(), ["fault s1 slow 5s", "partition g1 | s1"]);
+    page.wait_until("the address", "/g1.*presses=2/.test(location.hash)");
+    page.reload();
+    page.click("Back to the story");
+    assert_eq!((figures(), page.timeline_actions().len()), ("4,504".into(), 1));
+
+    page.emulate_media("prefers-reduced-motion", "no-preference");
+    page.click("Repair the service");
+    page.click("Repair it, with the breaker");
+    page.wait_for_control("Take the lesson…");
+    assert!(page.has_control("Play") && page.has_control("Recovered…"));
+    page.click("Explore");
+    page.goto("#/lab/raft");
+    page.click("Back to the story");
+    assert_eq!(page.eval("!!document.querySelector('.invitation')"), false);
 }
 
 #[test]
@@ -39,24 +55,6 @@ fn a_task_offers_only_allowed_actions_and_plays_once_the_try_is_finished() {
         page.click(&kill);
     }
     page.wait_until("the verdict", "document.querySelector('#lesson-missed')");
-}
-
-#[test]
-fn the_second_press_repeats_the_fault_without_the_mechanism() {
-    let page = Page::open("#/lab/breaker?seed=1");
-    page.click("Make the service hang");
-    page.click("Try the same…");
-    page.wait_until("the new run's address", "location.hash.includes('breaker=off')");
-    assert_eq!(page.timeline_actions(), ["fault s1 slow 30s"]);
-    assert!(page.text_of("#stage-about").contains("threads"), "the picture is described");
-    let shows_event = "!document.querySelector('.unseen > .caption')";
-    assert_eq!(page.eval(shows_event), false);
-    page.click("Step");
-    assert_eq!(page.eval(shows_event), true);
-    page.click("Undo");
-    page.wait_until("the first run's address", "!location.hash.includes('breaker=off')");
-    assert_eq!(page.timeline_actions(), ["fault s1 slow 30s"]);
-    page.wait_for_control("Try the same…");
 }
 
 #[test]

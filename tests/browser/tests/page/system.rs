@@ -11,7 +11,7 @@ fn the_fault_search_finds_an_outage_in_the_retry_storm_design() {
 
 #[test]
 fn editing_a_design_updates_the_url_and_offers_a_comparison() {
-    let page = Page::open("#/lab/system");
+    let page = Page::open("#/lab/system?seed=1");
     page.click("Start from scratch");
     page.wait_until("the link has the design", "/[?&](program|script|zp|z)=/.test(location.hash)");
     page.click("Compare with my previous design");
@@ -22,7 +22,7 @@ fn editing_a_design_updates_the_url_and_offers_a_comparison() {
 fn a_replay_on_a_phone_shows_the_whole_design() {
     let page = Page::blank();
     page.set_viewport_size(390, 844);
-    page.goto("#/lab/system");
+    page.goto("#/lab/system?seed=1");
     page.click("Break it for me");
     page.click("Replay");
     page.wait_until(
@@ -55,7 +55,7 @@ fn advice_opens_a_finished_comparison_of_both_designs() {
 
 #[test]
 fn dragging_between_parts_connects_them_and_shows_the_policies_of_the_new_call() {
-    let page = Page::open("#/lab/system");
+    let page = Page::open("#/lab/system?seed=1");
     let drag = |from: &str, to: &str| {
         let [from, to] = [from, to].map(|node| {
             page.centre_of(&format!("document.querySelector('.stage [data-node={node}]')"))
@@ -77,7 +77,7 @@ fn dragging_between_parts_connects_them_and_shows_the_policies_of_the_new_call()
 fn a_phone_shows_the_form_of_a_tapped_part_and_a_way_back_from_the_comparison() {
     let page = Page::blank();
     page.set_viewport_size(390, 844);
-    page.goto("#/lab/system");
+    page.goto("#/lab/system?seed=1");
     page.touch_tap("db, database…");
     page.wait_until(
         "the form is in the upper part of the screen",

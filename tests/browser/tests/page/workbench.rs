@@ -49,10 +49,10 @@ fn program_can_be_edited_executed_and_shared_by_url() {
     );
     page.press_key("Control+Enter");
     page.wait_until("the program runs", "location.hash.includes('program=')");
-    page.click("Step");
+    page.step_to_next_event();
     page.wait_for_text("hello from 1");
     let other = Page::open(&page.route());
-    other.click("Step");
+    other.step_to_next_event();
     other.wait_for_text("hello from 1");
 }
 
@@ -250,7 +250,7 @@ fn a_draft_saved_by_an_earlier_version_is_restored_until_discarded() {
 #[test]
 fn lab_summary_states_the_interpreter_download_size() {
     let page = Page::open("#/lab/workbench");
-    page.click("Step");
+    page.step_to_next_event();
     let bytes = page.eval(
         "performance.getEntriesByType('resource').find(it => it.name.endsWith('/workbench.wasm')).encodedBodySize",
     );

@@ -60,7 +60,8 @@ impl JobFacts {
             });
             let (note, sign) = match (client, node.and_then(P::storage)) {
                 (Some(client), _) => {
-                    let (note, sign) = describe_client(job, client, states[usize::from(id.number()) - 1]);
+                    let (note, sign) =
+                        describe_client(job, client, states[usize::from(id.number()) - 1]);
                     (
                         setback.map_or(note, String::from),
                         sign.filter(|it| setback.is_none() || *it == Sign::Wrong),
@@ -146,11 +147,7 @@ impl JobFacts {
     }
 }
 
-fn describe_client(
-    job: Job,
-    client: &JobClient,
-    state: UserState,
-) -> (String, Option<Sign>) {
+fn describe_client(job: Job, client: &JobClient, state: UserState) -> (String, Option<Sign>) {
     let (view, newest) = (client.view(), client.newest);
     let is_waiting = view.role == "asks";
     let held =

@@ -1,5 +1,6 @@
-//! Places the members in the order of their ids: from left to right, or on a phone from the bottom up.
+//! Places the members from left to right, or on a phone from the bottom up: by the side of a partition, and then by id.
 
+use faultline_kit::scene::partition_groups;
 use faultline_picture::{Point, Rect, Sheet, bezier_points, xywh};
 use faultline_sim::NodeId;
 
@@ -23,6 +24,8 @@ const HEADROOM: f64 = 22.0;
 pub struct Layout {
     pub members: Rect,
     pub count: usize,
+    /// Each member with its side of a partition, in the order of their places.
+    pub order: Vec<(NodeId, Option<char>)>,
     is_upright: bool,
     /// The radius of the highest member's disc.
     radius: f64,
@@ -46,7 +49,12 @@ impl Layout {
         };
         let (members, count) = (areas[sheet.pick(0, 1, 2)], facts.members.len());
         let pitch = members.width().max(members.height()) / count as f64;
+        let groups = partition_groups(sheet.scene());
+        let side = |id| groups.iter().find(|it| it.0 == id).map(|it| it.1);
+        let mut order = Vec::from_iter(facts.members.iter().map(|it| (it.id, side(it.id))));
+        order.sort_by_key(|(_, own)| facts.members.iter().rposition(|it| side(it.id) == *own));
         Layout {
+            order,
             members,
             count,
             is_upright: sheet.is_upright(),
@@ -57,7 +65,7 @@ impl Layout {
 
     /// Returns the area of a member's disc and caption.
     pub fn cell(&self, id: NodeId) -> Rect {
-        let rank = usize::from(id.number());
+        let rank = 1 + self.order.iter().position(|it| it.0 == id).unwrap_or_default();
         match self.is_upright {
             true => self.members.cell(self.count - rank, (1, self.count), 0.0),
             false => self.members.cell(rank - 1, (self.count, 1), 0.0),

@@ -1,6 +1,6 @@
 //! Draws the members, with the leaders' arrows on one side and the last election on the other.
 
-use faultline_kit::scene::{SceneExt, partition_groups};
+use faultline_kit::scene::SceneExt;
 use faultline_picture::{
     Brush, Emblem, Glyph, Key, Paint, Rect, Sheet, Sign, Tone, bold, palette, point_along, stroke,
     xy, zigzag,
@@ -20,6 +20,7 @@ pub fn draw(sheet: &mut Sheet, layout: &Layout, facts: &Facts) {
     if facts.job.is_none() {
         sheet.keyed(Key("election", 0), |sheet| draw_election(sheet, layout, facts));
     }
+    sheet.keyed(Key("cuts", 0), |sheet| draw_cut_links(sheet, layout));
     sheet.keyed(Key("orders", 0), |sheet| draw_leader_arrows(sheet, layout, facts));
     sheet.part(&["nodes"], layout.members, |sheet| {
         for member in &facts.members {
@@ -62,24 +63,17 @@ fn camp_tone(facts: &Facts, leader: NodeId) -> Tone {
 
 /// Tints neighbours that follow the same leader, and draws a rift between neighbours that a partition separates.
 fn draw_camps(sheet: &mut Sheet, layout: &Layout, facts: &Facts) {
-    for camp in facts.members.chunk_by(|a, b| a.camp == b.camp) {
+    let members =
+        layout.order.iter().filter_map(|(id, _)| facts.members.iter().find(|it| it.id == *id));
+    for camp in Vec::from_iter(members).chunk_by(|a, b| a.camp == b.camp) {
         let area = layout.cell(camp[0].id).union(&layout.cell(camp[camp.len() - 1].id));
         sheet.panel(area.inset(1.0), camp[0].camp.map_or(Tone::Quiet, |it| camp_tone(facts, it)));
     }
-    let groups = partition_groups(sheet.scene());
-    let group = |member: &MemberFacts| groups.iter().find(|it| it.0 == member.id).map(|it| it.1);
-    // A node in the middle has a rift on each side. Two labels would suggest three groups.
-    let sides: Vec<_> = facts.members.chunk_by(|a, b| group(a) == group(b)).collect();
-    let island = match sides[..] {
-        [[left, ..], [middle], [right, ..]] if group(left) == group(right) => Some(middle.id),
-        _ => None,
-    };
-    for pair in facts.members.windows(2) {
-        if group(&pair[0]).zip(group(&pair[1])).is_some_and(|(one, other)| one != other) {
-            let (lower, higher): (Vec<_>, Vec<_>) =
-                facts.members.iter().map(|it| it.id).partition(|id| *id <= pair[0].id);
-            sheet.record_rift(&lower, &higher);
-            let cell = layout.cell(pair[0].id);
+    let ids = Vec::from_iter(layout.order.iter().map(|it| it.0));
+    for (index, pair) in layout.order.windows(2).enumerate() {
+        if pair[0].1.zip(pair[1].1).is_some_and(|(one, other)| one != other) {
+            sheet.record_rift(&ids[..=index], &ids[index + 1..]);
+            let cell = layout.cell(ids[index]);
             let ends = if sheet.is_upright() {
                 [cell.at(0.0, 0.0), cell.at(1.0, 0.0)]
             } else {
@@ -89,14 +83,10 @@ fn draw_camps(sheet: &mut Sheet, layout: &Layout, facts: &Facts) {
             let rift = zigzag(layout.across(ends[0], -3.0 * width), ends[1], width);
             sheet.path(&rift, stroke(Paint::Ground, width * 3.0));
             sheet.path(&rift, stroke(Paint::Bad, width * 0.7));
-            if sheet.is_wide() && island != Some(pair[1].id) {
-                let (at, label) = match island {
-                    Some(node) => (cell.at(0.5, 0.0), tr!("{node} is cut off")),
-                    None => (rift[0], tr!("Network split").into()),
-                };
+            if sheet.is_wide() {
                 sheet.text_if_free(
-                    at.moved(0.0, -12.0),
-                    &label,
+                    rift[0].moved(0.0, -12.0),
+                    tr!("Network split"),
                     bold(18.0, Paint::BadInk).centred(),
                 );
             }
@@ -124,6 +114,19 @@ fn draw_message_paths(sheet: &mut Sheet, layout: &Layout) {
     }
 }
 
+/// Draws the cut links that no rift shows, so that they can be selected and healed.
+fn draw_cut_links(sheet: &mut Sheet, layout: &Layout) {
+    for (index, &(one, side)) in layout.order.iter().enumerate() {
+        for &(other, _) in layout.order[..index].iter().filter(|it| it.1 == side) {
+            if sheet.scene().is_cut(one, other) || sheet.scene().is_cut(other, one) {
+                let path = layout.leader_arc(one, other);
+                sheet.path(&path, Brush::RESERVED);
+                sheet.cut_mark((one, other), &path);
+            }
+        }
+    }
+}
+
 fn draw_election(sheet: &mut Sheet, layout: &Layout, facts: &Facts) {
     let Some(lowest) = facts.asked.iter().map(|(from, ..)| *from).min() else { return };
     let (tone, paint) = if facts.is_electing {
@@ -135,6 +138,7 @@ fn draw_election(sheet: &mut Sheet, layout: &Layout, facts: &Facts) {
     for &(from, to, was_reachable) in facts.asked.iter().filter(|it| shows_all || it.0 == lowest) {
         let (path, brush) =
             (layout.election_arc(from, to), stroke(paint, sheet.pick(2.2, 1.5, 1.5)));
+        sheet.link_target((from, to), &path);
         if was_reachable {
             sheet.arrow(&path, brush);
         } else if sheet.condition(to) == Condition::Paused && !sheet.scene().is_cut(from, to) {

@@ -48,7 +48,7 @@ fn locked_frame_rejects_all_edits_to_the_run() {
     refused("a key on the stage");
 
     // Controls that would change the run are not shown.
-    for name in ["Raft Free play", "Settings", "Split the network", "Undo"] {
+    for name in ["button:Raft", "Settings", "Split the network", "Undo"] {
         assert!(!page.has_control(name), "{name}");
     }
     // A comparison can be opened, but its runs cannot be changed either.
@@ -171,10 +171,9 @@ fn only_the_requested_panels_and_controls_are_shown() {
     page.wait_until("the log", "!!document.querySelector('#panel .log-row')");
     assert!(page.has_control("tab:Events") && !page.has_control("tab:State"));
     assert!(page.has_control("Step") && !page.has_control("Play"));
-    assert_eq!(
-        page.eval("document.querySelector('.transport .step').title"),
-        "Forward by one message"
-    );
+    let before = page.position();
+    page.click("Step");
+    assert!((1..5).contains(&(page.position() - before)), "the next delivery is a few events away");
     page.goto("#/embed/lab/raft?seed=1&controls=speed");
     page.wait_for_control("Speed…");
     assert!(!page.has_control("Step"));

@@ -208,7 +208,7 @@ fn undo_clear_and_restart_have_different_effects() {
     );
     page.click("Undo");
     assert_eq!(page.timeline_actions(), ["crash n4", "crash n1"]);
-    page.choose_menu_item("Raft Free play", "Start this run again");
+    page.choose_menu_item("button:Raft", "Start this run again");
     assert_eq!(page.timeline_actions(), Vec::<String>::new());
     assert_ne!(text_content(&page, ".clock"), clock);
     page.wait_for_text("The run with your actions is saved");

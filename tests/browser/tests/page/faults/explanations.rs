@@ -44,14 +44,6 @@ fn page_suggests_a_restart_when_all_nodes_are_down() {
 }
 
 #[test]
-fn an_idle_run_offers_to_skip_to_the_next_timer() {
-    let page = Page::open("#/lab/raft?seed=1&load=0&at=7");
-    page.wait_for_text("Nothing happens for");
-    page.click("Skip ahead");
-    assert!(clock_ms(&page) > 100.0, "the first election timer has fired");
-}
-
-#[test]
 fn why_tab_traces_bully_split_brain_to_the_partition() {
     let page = Page::open("#/lab/bully?seed=1");
     page.click("Split the network");

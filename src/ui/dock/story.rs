@@ -1,0 +1,89 @@
+//! The story's bar, which replaces the dock: the position, one figure for each press, and the orange button.
+
+use yew::prelude::{Callback, Html, MouseEvent, classes, html};
+
+use faultline_course::course::lessons_of;
+use faultline_play::Session;
+use faultline_play::story::{NextMove, StoryProgress, StoryStep};
+use faultline_sim::language::translate;
+use faultline_sim::{Scene, tr};
+
+use crate::route::learn_hash;
+use crate::state::{Layout, Msg, StoryMsg};
+use crate::widgets::Icon;
+
+pub struct StoryBar<'a> {
+    pub progress: &'a StoryProgress,
+    pub next: NextMove,
+    pub session: &'a Session,
+    pub scene: &'a Scene,
+    /// Whether the run is playing to the point.
+    pub is_travelling: bool,
+    pub shows_hint: bool,
+    pub dispatch: Callback<Msg>,
+}
+
+impl StoryBar<'_> {
+    /// Renders the bar for the width of the stage, with or without its button.
+    pub fn render(&self, room: Layout, has_button: bool) -> Html {
+        let story = self.progress.story();
+        let position =
+            tr!("{count} of {total}", count = self.progress.position(), total = story.steps.len());
+        html! {
+            <div class="dock idle story-bar" data-room={room.id()} data-dock="" data-stage="" role="group" aria-label={tr!("Story")}>
+                <p class="position"><b>{ position }</b>{ " " }<span>{ translate(story.measure.title) }</span></p>
+                if self.shows_hint {
+                    <p class="figures invitation">{ tr!("Select any node or link in the picture to break it.") }</p>
+                } else {
+                    <div class="figures"><ol>{ for (1..).zip(&story.steps).map(|(number, step)| self.render_figure(number, step)) }</ol></div>
+                }
+                if has_button { { self.render_button() } }
+                <button type="button" class="button quiet explore" onclick={self.on_click(StoryMsg::Explore(true))}>
+                    { Icon::Sliders.html() }{ tr!("Explore") }
+                </button>
+            </div>
+        }
+    }
+
+    pub fn render_button(&self) -> Html {
+        let (label, msg) = match (&self.next, lessons_of(self.session.lab().id).next()) {
+            (NextMove::Press(button), _) => (button.label.as_str(), StoryMsg::Advance),
+            (NextMove::Continue, _) if self.is_travelling => (tr!("Skip ahead"), StoryMsg::Advance),
+            (NextMove::Continue, _) => (tr!("Continue"), StoryMsg::Advance),
+            (_, Some(lesson)) => {
+                let label = tr!("Take the lesson ({minutes} min)", minutes = lesson.minutes);
+                return html! { <a class="button break story-button" href={format!("#{}", learn_hash(lesson.id))}>{ label }</a> };
+            }
+            (_, None) => (tr!("Start this run again"), StoryMsg::Restart),
+        };
+        html! { <button type="button" class="button break story-button" onclick={self.on_click(msg)}>{ label }</button> }
+    }
+
+    fn render_figure(&self, number: usize, step: &StoryStep) -> Html {
+        let (is_current, is_reached) =
+            (number == self.progress.position(), number <= self.progress.reached());
+        let figure = match is_reached {
+            true => self.progress.figure(number).cloned(),
+            false if is_current => {
+                self.progress.story().measure.read(self.session.run(), self.scene).ok()
+            }
+            false => return html! { <li class="to-come" aria-hidden="true" /> },
+        };
+        html! {
+            <li>
+                <button type="button" aria-current={is_current.then_some("step")} title={step.result_label()} onclick={self.on_click(StoryMsg::ReturnTo(number))}>
+                    <span class="label">{ step.result_label() }</span>
+                    if let Some(figure) = figure {
+                        { " " }<b>{ figure.number() }</b>{ " " }
+                        <span class={classes!("unit", figure.is_failing.then_some("failing"))}>{ figure.unit() }</span>
+                        if !is_reached { { " " }{ tr!("so far") } }
+                    }
+                </button>
+            </li>
+        }
+    }
+
+    fn on_click(&self, msg: StoryMsg) -> Callback<MouseEvent> {
+        self.dispatch.reform(move |_| Msg::Story(msg))
+    }
+}
