@@ -90,6 +90,7 @@ pub mod labs;
 mod language;
 mod lesson;
 mod link_language;
+mod link_targets;
 mod number;
 mod order_search;
 mod panels;

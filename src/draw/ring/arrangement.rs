@@ -159,8 +159,9 @@ fn largest_layout(
     let mut best: Option<(Ring, usize)> = None;
     // Limit the radius according to the stage's size: on a small stage, large nodes would hide the messages between
     // them.
+    let height = size.1 - 2.0 * placement::log_height_below(structure, size, unit);
     let mut radius =
-        (size.0.min(size.1) / unit * 0.097).clamp(least, RADIUS_RANGE_WITH_CAPTION.1).floor();
+        (size.0.min(height) / unit * 0.097).clamp(least, RADIUS_RANGE_WITH_CAPTION.1).floor();
     while radius >= least {
         let ring = layout_with_radius(structure, style, detail, size, unit, radius * unit);
         if ring.is_valid() {

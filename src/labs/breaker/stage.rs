@@ -64,7 +64,8 @@ impl Facts {
         let (clock, breaker) =
             (world.clock(GATEWAY).unwrap_or_default(), gateway.map(|it| &it.mech.breaker));
         let users = Users::of(world, requests, carries_answers(world, &path));
-        let door = traffic.passage(world, &path[..2]);
+        let mut door = traffic.passage(world, &path[..2]);
+        door.returning.take_if(|(look, _)| *look == Look::Served && !users.get_answers);
         let state = gateway.and_then(|it| it.mech.state_kind());
         let gateway_pool = Pool::of(world, GATEWAY, 0, DOTS_MAX);
         let open_for = match breaker {

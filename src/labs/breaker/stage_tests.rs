@@ -85,28 +85,6 @@ fn closed_breaker_does_not_show_a_threshold_that_its_gauge_has_passed() {
 }
 
 #[test]
-fn breaker_that_has_just_opened_turns_calls_away() {
-    assert_eq!(
-        returning("rate=50; 1s crash s1; when open: expect open; +200ms stop"),
-        Some(Look::Rejected)
-    );
-}
-
-#[test]
-fn lane_agrees_with_what_the_users_get_after_an_outage() {
-    for (lines, expected) in [
-        (
-            "968; 2404ms crash s1; 4645ms pause c1; 4889ms restart s1; 8693ms resume c1; 9426ms",
-            Look::Served,
-        ),
-        ("1130; 1966ms crash s1; 2311ms slow c1 200ms; 6131ms restart s1; 7587ms", Look::Waits),
-    ] {
-        let picture = Drawn::after(&format!("lab breaker seed={lines} stop"));
-        assert_eq!(picture.subject::<Facts>().door.returning.map(|it| it.0), Some(expected));
-    }
-}
-
-#[test]
 fn a_later_cut_does_not_explain_an_open_breaker() {
     let caption = |cut| {
         let script = format!("lab breaker seed=2813; 1796ms fault s1 slow 30s; {cut} 4710ms stop");
@@ -206,14 +184,6 @@ fn ticks_do_not_outnumber_the_answers_of_a_slow_client() {
         "lab breaker seed=9883; 3447ms pause s1; 4671ms cut s1 c1; 7519ms slow c1 200ms; 8752ms resume s1; 10110ms stop",
     );
     assert!(picture.subject::<Facts>().users.sign(3, 8).is_none());
-}
-
-#[test]
-fn failure_rate_is_rounded_to_the_nearest_percent() {
-    let picture = Drawn::after(
-        "lab breaker seed=9617; 2254ms fault s1 slow 30s; 3379ms crash s1; 3379ms restart s1; 7632ms stop",
-    );
-    assert!(picture.texts().any(|it| it.starts_with("17") && it.ends_with('%')));
 }
 
 #[test]

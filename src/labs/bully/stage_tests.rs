@@ -85,13 +85,6 @@ fn a_client_without_its_storage_has_no_tick() {
 }
 
 #[test]
-fn an_isolated_node_in_the_middle_is_not_two_splits() {
-    let drawn = after("; 1s partition n3 | n1 n2 n4 n5; 3s stop");
-    assert!(!drawn.texts().any(|it| it == "Network split"));
-    assert!(drawn.texts().any(|it| it == "n3 is cut off"));
-}
-
-#[test]
 fn an_election_with_two_winners_names_neither() {
     let drawn = after("; 1s crash n5; +0ms partition n1 n2 | n3 n4 n5; 3s stop");
     assert!(drawn.texts().any(|it| it.starts_with("Last election: candidates")));

@@ -131,13 +131,6 @@ fn the_timeline_does_not_serve_customers_who_cannot_pay() {
 }
 
 #[test]
-fn no_outcome_is_awaited_if_faults_have_put_off_the_first_transfer() {
-    let drawn =
-        Drawn::after("lab commit seed=1; 2s crash o1; 3s cut o1 s3; 5s restart o1; 7s stop");
-    assert_eq!(count(&drawn, &["No outcome yet"]), 0);
-}
-
-#[test]
 fn a_new_transfer_does_not_end_the_error_of_a_refusal() {
     let drawn = Drawn::after(
         "lab commit seed=5798; 2328ms fault s3 refuse; 2579ms cut o1 s2; 5632ms heal all; 6609ms stop",

@@ -243,10 +243,12 @@ impl<'a> StageBuilder<'a> {
             (it.state.pending_requests.is_empty() || !can_propose)
                 && !it.state.slots.contains_key(&self.sequence)
         });
+        let mut faults = self.world.ledger().faults();
         let clients = || self.world.roster().all('c').iter().zip(self.spec.waiting_since);
         let is_newer = |time| time > self.spec.last_execution_at;
         let is_over = clients().all(|(id, since)| since.is_none() || !is_followed(self.world, *id))
-            && clients().any(|(_, since)| since.is_some_and(is_newer));
+            && (faults.any(|it| is_newer(it.introduced().time))
+                || clients().any(|(_, since)| since.is_some_and(is_newer)));
         Facts {
             replicas: self.replica_ids.iter().map(|id| self.replica_facts(*id, phase)).collect(),
             clients: self

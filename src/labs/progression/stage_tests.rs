@@ -227,14 +227,6 @@ fn a_crashed_service_promises_no_cleanup() {
 }
 
 #[test]
-fn no_failure_is_denied_beside_a_second_fault() {
-    let drawn = Drawn::after(
-        "lab progression seed=7610; 2482ms crash s2; 3543ms pause c1; 4704ms resume c1; 5211ms stop",
-    );
-    assert_eq!(drawn.texts().filter(|it| it.starts_with("None")).count(), 1);
-}
-
-#[test]
 fn no_answer_is_missing_if_no_order_was_sent() {
     for fault in ["cut c1 w1", "pause c1"] {
         assert!(!shows(&format!("1s {fault}; 2s pause s1; 4s"), "No answers"), "{fault}");

@@ -220,7 +220,8 @@ impl Spec<PathNode<Shedder>> for ShedSpec {
     }
 
     fn drawing(&self, world: &ShedWorld, requests: &RequestLog) -> Option<Drawing> {
-        let facts = stage::Facts::of(world, requests, &self.traffic);
+        let facts =
+            stage::Facts::of(world, requests, &self.traffic, self.flow.last_second(world.now()));
         Some(faultline_picture::drawing(facts))
     }
 

@@ -7,6 +7,7 @@ mod service;
 
 pub use actions::suggested_actions;
 
+use faultline_kit::path::flow::Counts;
 use faultline_kit::path::{Arrivals, PathNode, Work, carries_answers, carries_calls, stage};
 use faultline_picture::requests::{CLIENT, Passage, Pool, Server, Traffic, Users};
 use faultline_picture::{Look, Rect, Request, Sheet, Subject, xywh};
@@ -53,7 +54,7 @@ pub struct Facts {
 }
 
 impl Facts {
-    pub fn of(world: &ShedWorld, requests: &RequestLog, traffic: &Traffic) -> Facts {
+    pub fn of(world: &ShedWorld, requests: &RequestLog, traffic: &Traffic, last: Counts) -> Facts {
         let (config, ids) = (world.config(), world.roster().all(SERVICE.letter()));
         let (path, policy) =
             ([&[CLIENT], ids].concat(), (!config.is_printed()).then_some(config.policy));
@@ -75,6 +76,13 @@ impl Facts {
         // A slow service rejects calls after their wait, and not at the entrance.
         if accepts_every_call(world) || !world.is_prompt(SERVICE) {
             door.rejections = 0;
+        }
+        // Count the rejections that users have received, as the goodput does.
+        let are_all_rejected = door.rejections > 0
+            && last.bad == last.refused
+            && config.throttle_multiplier().is_none();
+        if world.is_sound() && users.failed > 0 && are_all_rejected {
+            door.rejections = users.failed;
         }
         Facts {
             load: traffic.requests(world.now()),

@@ -105,10 +105,11 @@ impl Chain<'_> {
     fn error(&self) -> IncidentStep {
         let mut step = self.observed(FaultStage::Error);
         if let Some(error) = &self.scene.error
-            && !step.is_reached
+            && step.occurrences.iter().all(|it| it.text.is_empty())
             && !self.incident.faults.is_empty()
         {
-            (step.is_reached, step.captions) = (true, vec![self.words(error)]);
+            step.is_reached = true;
+            step.captions.splice(..0, Some(self.words(error)).filter(|it| !it.is_empty()));
         }
         step
     }

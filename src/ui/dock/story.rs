@@ -27,8 +27,10 @@ impl StoryBar<'_> {
     /// Renders the bar for the width of the stage, with or without its button.
     pub fn render(&self, room: Layout, has_button: bool) -> Html {
         let story = self.progress.story();
-        let position =
-            tr!("{count} of {total}", count = self.progress.position(), total = story.steps.len());
+        let position = match self.progress.position() {
+            0 => tr!("Story").into(),
+            number => tr!("Part {number} of {total}", total = story.steps.len()),
+        };
         html! {
             <div class="dock idle story-bar" data-room={room.id()} data-dock="" data-stage="" role="group" aria-label={tr!("Story")}>
                 <p class="position"><b>{ position }</b>{ " " }<span>{ translate(story.measure.title) }</span></p>

@@ -18,11 +18,11 @@ use faultline_sim::language::translate;
 use faultline_sim::{Input, Scene, tr};
 
 use crate::browser;
+use crate::link_targets::render_link_targets;
 use crate::number::decimal;
 use crate::shared::Shared;
 use crate::state::{Edit, Msg, Selection, SelectionMsg, with_run_name};
 use crate::text::DELIVERY_TIP;
-use crate::widgets::render_link_targets;
 
 /// Properties of [`CustomStage`].
 #[derive(PartialEq, Properties)]

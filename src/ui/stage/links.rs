@@ -8,9 +8,10 @@ use faultline_play::words::SceneExt;
 use faultline_sim::view::{SceneLink, SceneNode};
 use faultline_sim::{Condition, NodeId, Scene};
 
+use crate::link_targets::render_link_targets;
 use crate::shared::Shared;
 use crate::state::{Msg, PartitionDraft, Selection};
-use crate::widgets::{Icon, render_link_targets};
+use crate::widgets::Icon;
 
 /// Properties of [`Links`].
 #[derive(PartialEq, Properties)]

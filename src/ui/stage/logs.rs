@@ -2,22 +2,25 @@
 
 use yew::prelude::{Html, Properties, classes, component, html};
 
-use faultline_draw::{LOG_COLUMNS, LogCell, LogRow, Rect};
-use faultline_sim::tr;
+use faultline_draw::{LOG_COLUMNS, LogCell, LogRow, Rect, log_rows};
+use faultline_play::words::SceneExt;
+use faultline_sim::{Scene, tr};
 
 use crate::number::px;
+use crate::shared::Shared;
 
 /// Height of the heading, in pixels at the default text size.
 const HEADING_HEIGHT: f64 = 54.0;
 const ROW_HEIGHT: f64 = 38.0;
 const NAME_COLUMN_WIDTH: f64 = 32.0;
-const SMALL_TITLE_WIDTH: f64 = 76.0;
+const SMALL_TITLE_WIDTH: f64 = 44.0;
+const TERM_COLUMN_WIDTH: f64 = 66.0;
 const WIDTH_MAX: f64 = 400.0;
 
 /// Properties of [`Logs`].
 #[derive(PartialEq, Properties)]
 pub struct LogsProps {
-    pub rows: Vec<LogRow>,
+    pub scene: Shared<Scene>,
     pub area: Rect,
     pub unit: f64,
 }
@@ -25,23 +28,23 @@ pub struct LogsProps {
 /// The nodes' replicated logs.
 #[component]
 pub fn Logs(props: &LogsProps) -> Html {
-    // A table below the ring is small, and has its title at the left.
-    let is_small = props.area.top > 0.0;
-    let (unit, heading, gap, indent) = if is_small {
-        (1.0, 0.0, 2.0, SMALL_TITLE_WIDTH)
-    } else {
-        (props.unit, HEADING_HEIGHT, 8.0, 0.0)
+    let rows = log_rows(&props.scene);
+    // A table below the ring is small. It has its title at the left, and the terms, for which the ring may lack room.
+    let (is_small, unit) = (props.area.top > 0.0, props.unit);
+    let (heading, gap, indent, name_width) = match is_small {
+        true => (0.0, 2.0, SMALL_TITLE_WIDTH, NAME_COLUMN_WIDTH + TERM_COLUMN_WIDTH),
+        false => (HEADING_HEIGHT, 8.0, 0.0, NAME_COLUMN_WIDTH),
     };
     let (width, height) = ((props.area.width() / unit).min(WIDTH_MAX), props.area.height() / unit);
-    let pitch = ROW_HEIGHT.min((height - heading) / props.rows.len().max(1) as f64);
+    let pitch = ROW_HEIGHT.min((height - heading) / rows.len().max(1) as f64);
     let corner = props
         .area
         .centre()
-        .moved(-width * unit / 2.0, -(heading + pitch * props.rows.len() as f64) * unit / 2.0);
+        .moved(-width * unit / 2.0, -(heading + pitch * rows.len() as f64) * unit / 2.0);
     let (wide, baseline) =
-        ((width - indent - NAME_COLUMN_WIDTH) / LOG_COLUMNS as f64, (pitch - gap) / 2.0 + 5.0);
+        ((width - indent - name_width) / LOG_COLUMNS as f64, (pitch - gap) / 2.0 + 5.0);
     let cell = |cell: &LogCell| {
-        let left = NAME_COLUMN_WIDTH + wide * cell.column as f64;
+        let left = name_width + wide * cell.column as f64;
         html! {
             <g class={classes!("entry-cell", cell.is_committed.then_some("committed"))}>
                 <rect x={px(left)} width={px(wide - 4.0)} height={px(pitch - gap)} rx="8" />
@@ -49,9 +52,13 @@ pub fn Logs(props: &LogsProps) -> Html {
             </g>
         }
     };
-    let has_entries = props.rows.iter().any(|row| !row.cells.is_empty());
+    let has_entries = rows.iter().any(|row| !row.cells.is_empty());
     let row = |(index, row): (usize, &LogRow)| {
-        let name = if has_entries && row.cells.is_empty() {
+        let term = props
+            .scene
+            .node(row.node)
+            .and_then(|it| it.view.fields.iter().find(|it| it.name == "term"));
+        let name = if !is_small && has_entries && row.cells.is_empty() {
             tr!("{node} is behind", node = row.node)
         } else {
             row.node.to_string()
@@ -59,6 +66,9 @@ pub fn Logs(props: &LogsProps) -> Html {
         html! {
             <g class={classes!("log", row.is_down.then_some("down"))} transform={format!("translate({indent} {})", px(heading + pitch * index as f64))}>
                 <text y={px(baseline)}>{ name }</text>
+                if let Some(term) = term.filter(|_| is_small) {
+                    <text x={px(NAME_COLUMN_WIDTH - 6.0)} y={px(baseline)}>{ tr!("term {term}", term = term.value) }</text>
+                }
                 <>{ for row.cells.iter().map(cell) }</>
             </g>
         }
@@ -71,7 +81,7 @@ pub fn Logs(props: &LogsProps) -> Html {
                 <text class="title" y="16">{ tr!("Latest writes in each log") }</text>
                 <text y="38">{ tr!("Dashed: not known to be committed") }</text>
             }
-            <>{ for props.rows.iter().enumerate().map(row) }</>
+            <>{ for rows.iter().enumerate().map(row) }</>
         </g>
     }
 }

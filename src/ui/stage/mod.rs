@@ -19,7 +19,7 @@ use crate::browser;
 
 use faultline_course::lesson::Spotlight;
 use faultline_draw::{
-    Detail, Flow, NodeCard, Ring, Traffic, caption_with_names, label_of_node, log_rows, traffic,
+    Detail, Flow, NodeCard, Ring, Traffic, caption_with_names, label_of_node, traffic,
 };
 use faultline_kit::Lab;
 use faultline_play::words::{SceneExt, describe_node, partition_groups};
@@ -86,7 +86,7 @@ pub fn RingStage(props: &RingStageProps) -> Html {
     let nodes: Html = views.iter().map(node).collect();
     let logs = ring
         .logs
-        .map(|area| html! { <logs::Logs rows={log_rows(scene)} {area} unit={ring.unit} /> });
+        .map(|area| html! { <logs::Logs scene={scene.clone()} {area} unit={ring.unit} /> });
     let selected_message = match *selection {
         Selection::Message(id) => Some(id),
         Selection::Nothing | Selection::Node(_) | Selection::Link(..) | Selection::Request(_) => {

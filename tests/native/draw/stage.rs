@@ -178,12 +178,30 @@ fn each_direction_of_a_cut_looks_different() {
 }
 
 #[test]
-fn a_partition_marks_both_sides_unless_it_isolates_one_node_or_one_line_shows_it() {
-    let badges = ["n1 n3 | n2 n4 n5", "n2 | n1 n3 n4 n5", "n1 n2 | n3 n4 n5"].map(|groups| {
+fn one_line_separates_any_two_groups_and_only_three_need_badges() {
+    let badges = ["n1 n3 | n2 n4 n5", "n2 | n1 n3 n4 n5", "n1 n2 | n3 | n4 n5"].map(|groups| {
         let marks = picture_after(&format!("lab bully seed=1\n99ms partition {groups}")).marks;
         marks.iter().filter(|it| matches!(it.ink, MarkShape::Sign { sign: Sign::Cut, .. })).count()
     });
-    assert_eq!(badges, [5, 1, 0]);
+    assert_eq!(badges, [0, 0, 5]);
+}
+
+#[test]
+fn a_drawn_link_stays_selectable_after_it_is_cut() {
+    for (lab, a, b) in [
+        ("bully", "n5", "n1"),
+        ("breaker", "g1", "s1"),
+        ("retry", "s1", "d1"),
+        ("shed", "c1", "s1"),
+        ("detectors", "n1", "m1"),
+    ] {
+        let ends = [a, b].map(|it| it.parse().unwrap());
+        let picture = picture_after(&format!("lab {lab} seed=1\n99ms partition {a} | {b}"));
+        assert!(
+            picture.links().iter().any(|((a, b), _)| ends.contains(a) && ends.contains(b)),
+            "{lab}"
+        );
+    }
 }
 
 #[test]

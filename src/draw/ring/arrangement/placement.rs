@@ -18,7 +18,27 @@ const NARROW_STAGE_WIDTH: f64 = 560.0;
 /// The width of the table of logs, at the default text size.
 const LOG_TABLE_WIDTH: f64 = 270.0;
 const MIN_STAGE_WIDTH_FOR_LOGS: f64 = 880.0;
-const SMALL_LOG_ROW_HEIGHT: f64 = 18.0;
+const SMALL_LOG_ROW_HEIGHT: f64 = 17.0;
+const SMALL_LOG_GAP: f64 = 6.0;
+
+fn has_log_table(structure: &LayoutStructure) -> bool {
+    structure.has_logs && structure.members.len() <= SMALL_CLUSTER_NODES_MAX
+}
+
+/// Returns the height that the logs take below the ring. It is zero if they would need more than a third of the stage.
+pub(super) fn log_height_below(
+    structure: &LayoutStructure,
+    (width, height): (f64, f64),
+    unit: f64,
+) -> f64 {
+    let needed = (SMALL_LOG_GAP + SMALL_LOG_ROW_HEIGHT * structure.members.len() as f64) * unit;
+    let is_narrow = width < MIN_STAGE_WIDTH_FOR_LOGS * unit;
+    if structure.keeps_logs && has_log_table(structure) && is_narrow && 3.0 * needed <= height {
+        needed
+    } else {
+        0.0
+    }
+}
 
 impl Ring {
     fn place_node(&mut self, id: NodeId, at: Point, side: Side) {
@@ -71,17 +91,15 @@ impl Ring {
 
     /// Places the logs at the right of a wide stage or at the bottom of a narrow one, and returns the remaining area.
     fn place_logs(&mut self, structure: &LayoutStructure) -> Rect {
-        let (mut room, rows) = (self.bounds(), structure.members.len());
-        if !structure.has_logs || rows > SMALL_CLUSTER_NODES_MAX {
-            return room;
-        }
-        let small_height = SMALL_LOG_ROW_HEIGHT * rows as f64;
-        if self.width >= MIN_STAGE_WIDTH_FOR_LOGS * self.unit {
+        let (mut room, below) =
+            (self.bounds(), log_height_below(structure, (self.width, self.height), self.unit));
+        if below > 0.0 {
+            room.bottom -= below;
+            self.logs =
+                Some(Rect { top: room.bottom + SMALL_LOG_GAP * self.unit, ..self.bounds() });
+        } else if has_log_table(structure) && self.width >= MIN_STAGE_WIDTH_FOR_LOGS * self.unit {
             room.right -= LOG_TABLE_WIDTH * self.unit;
             self.logs = Some(Rect { left: room.right + 20.0 * self.unit, ..self.bounds() });
-        } else if structure.keeps_logs && 3.0 * small_height <= self.height {
-            room.bottom -= small_height;
-            self.logs = Some(Rect { top: room.bottom, ..self.bounds() });
         }
         room
     }

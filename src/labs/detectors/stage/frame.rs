@@ -26,7 +26,7 @@ pub fn draw_nodes(sheet: &mut Sheet, facts: &Facts, shown: &Watched, areas: &Are
         && facts.monitor.is_running()
     {
         // The node itself is drawn where it crashed, so this disc only labels the start of its trace.
-        let colours = palette(Tone::Special);
+        let colours = palette(Tone::Bad);
         sheet.path(&link, brush);
         sheet.cut_mark((node, MONITOR), &link);
         sheet.circle(centre, radius, fill(colours.tint).edge(colours.line, 2.5));

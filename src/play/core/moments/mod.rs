@@ -7,10 +7,10 @@ mod scanner;
 mod sentences;
 mod turns;
 
-use faultline_sim::stage::Priority;
 use faultline_sim::{Span, Time, tr};
 
 use crate::headline::CheckedHeadline;
+use crate::words::format_span;
 use crate::{CHANGE_MAX, RunId, Session};
 use scanner::Scanner;
 
@@ -41,13 +41,13 @@ impl Moments {
         let scanner = self.scanner(session, now);
         scanner.scan(limit, |it| it.time > now);
         let next = scanner.found.iter().find(|it| now < it.time && it.time <= limit);
-        next.cloned().unwrap_or_else(|| Moment {
-            time: limit.min(scanner.clock()).max(now),
-            headline: sentences::marked(
-                "nothing_new",
-                Priority::Calm,
-                tr!("Nothing new happened."),
-            ),
+        next.cloned().unwrap_or_else(|| {
+            let time = limit.min(scanner.clock()).max(now);
+            let text = tr!(
+                "Nothing new happened for {duration}.",
+                duration = format_span(time.since(now))
+            );
+            Moment { time, headline: CheckedHeadline::notice("nothing_new", &text) }
         })
     }
 

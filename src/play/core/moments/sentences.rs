@@ -14,7 +14,7 @@ use crate::narrate::capitalized;
 use crate::{Recorded, Session};
 
 /// Returns a headline from a text in which asterisks enclose the emphasis.
-pub(super) fn marked(id: &'static str, priority: Priority, text: &str) -> CheckedHeadline {
+fn marked(id: &'static str, priority: Priority, text: &str) -> CheckedHeadline {
     CheckedHeadline::new(
         id,
         priority,

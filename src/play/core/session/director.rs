@@ -8,6 +8,8 @@ use crate::moments::Moments;
 
 /// Real microseconds from one moment to the next.
 const MOMENT_US: u64 = 1_200_000;
+/// The longest wait for a moment, in real seconds at the lab's speed. It limits the work in a busy run.
+const LOOK_AHEAD_SECONDS: u64 = 150;
 
 impl Session {
     /// Computes the pacing for what follows from the latest action. After the last moment, one more second plays at
@@ -22,7 +24,10 @@ impl Session {
             return None;
         }
         let (mut moments, mut times) = (Moments::default(), vec![self.clock()]);
-        let all = moments.up_to(self, self.clock() + CHANGE_MAX).iter().map(|it| it.time);
+        let all = moments
+            .up_to(self, self.clock() + CHANGE_MAX.min(Span(tempo.us() * LOOK_AHEAD_SECONDS)))
+            .iter()
+            .map(|it| it.time);
         times.extend(all.filter(|it| *it > self.clock()));
         times.push(times[times.len() - 1] + tempo);
         let segment = |pair: &[Time]| Segment::shown_for(pair[0], pair[1], MOMENT_US);
