@@ -28,6 +28,9 @@ use super::Player;
 const HEADLINE_SIZE: f64 = 28.0;
 const HEADLINE_SHARE: f64 = 0.78;
 
+/// The least width of the stage at which the story's bar has one row.
+const STORY_ROW_WIDTH_MIN: f64 = 700.0;
+
 /// Renders a text so that no line ends inside "88 %" or "service A".
 fn render_unbroken(text: &str) -> Html {
     let (mut parts, mut rest) = (Vec::new(), text);
@@ -248,7 +251,11 @@ impl Player {
             _ => Layout::Wide,
         };
         if let Some(bar) = self.story_bar() {
-            return bar.render(layout, self.window_state.layout != Layout::Phone);
+            let is_narrow = view.stage_size.0 / browser::drawing_scale() < STORY_ROW_WIDTH_MIN;
+            return bar.render(
+                if is_narrow { Layout::Phone } else { layout },
+                self.window_state.layout != Layout::Phone,
+            );
         }
         let (mut actions, is_story) = self.offered_actions(side);
         if let Some(node) =

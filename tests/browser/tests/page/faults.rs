@@ -18,8 +18,3 @@ fn text_content(page: &Page, css: &str) -> String {
     let text = page.eval(&format!("document.querySelector({css:?})?.textContent ?? ''"));
     text.as_str().unwrap().to_string()
 }
-
-/// Returns the displayed time, in milliseconds.
-fn clock_ms(page: &Page) -> f64 {
-    text_content(page, ".clock").trim_end_matches(" s").parse::<f64>().unwrap() * 1_000.0
-}

@@ -169,8 +169,7 @@ impl Student {
     fn kill_leader_and_check_detection(&self) {
         self.open("#/lab/raft?seed=1");
         let killed = self.leader_number();
-        self.activate_control("Step");
-        self.press_dock_button(&format!("Kill n{}, the leader", self.leader_number()));
+        self.kill(&killed);
         self.wait_for_text("Nobody has noticed yet");
 
         self.page.set_speed("8");

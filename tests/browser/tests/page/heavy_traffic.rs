@@ -9,7 +9,7 @@ fn open_busy_lab() -> Page {
     page.set_speed("9");
     // Switch to the node view, because the lab-specific stage does not show individual messages.
     page.choose_menu_item("Look inside", "Nodes");
-    page.click("Look inside");
+    page.click("button:Look inside");
     page
 }
 

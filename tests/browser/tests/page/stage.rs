@@ -138,7 +138,7 @@ fn labels_do_not_overlap_in_a_burst_of_messages() {
         page.goto(&format!("#/compare/bully-raft?story=one-way-cut&at={at}"));
         page.wait_until("the runs", "document.querySelector('.compare .play')?.disabled === false");
         page.choose_menu_item("Look inside", "Nodes");
-        page.click("Look inside");
+        page.click("button:Look inside");
         page.wait_until("the messages", "document.querySelectorAll('.flight').length > 3");
         page.wait_for_next_frame();
         assert_eq!(page.eval(LABEL_OVERLAPS_JS), serde_json::json!([]), "at {at} ms");

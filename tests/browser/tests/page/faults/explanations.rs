@@ -2,8 +2,6 @@
 
 use browser::Page;
 
-use super::clock_ms;
-
 /// A server that loses its vote in a crash votes twice. The causal chain must lead from the violation to the crash.
 #[test]
 fn why_tab_shows_the_root_cause_of_a_violation() {
