@@ -44,7 +44,7 @@ impl StoryState {
             has_bar,
             is_exploring: has_bar
                 && browser::storage_get(EXPLORES_KEY).is_some_and(|it| it == "on"),
-            shows_hint: has_bar && browser::storage_get(HINT_KEY).is_none(),
+            shows_hint: *request == StoryRequest::Begin && browser::storage_get(HINT_KEY).is_none(),
         }
     }
 

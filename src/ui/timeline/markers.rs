@@ -191,7 +191,8 @@ impl Markers {
         let chip = &self.chips[index];
         // Voice control needs the visible words in the name.
         let number = fault.and_then(|it| it.number);
-        let visible = number.zip(text.as_ref()).map(|(number, text)| format!("{number} {text}"));
+        let visible =
+            number.map(|it| text.as_ref().map_or(it.to_string(), |text| format!("{it} {text}")));
         let name = accessible_name(&placed.label(self.lab), chip, placed.time);
         let name = join_phrases(&[&name, &visible.unwrap_or_default()]);
         let edit = self.dispatch.reform(|msg| Msg::Edit(Edit::Chip(msg)));

@@ -78,13 +78,11 @@ fn looking_ahead_leaves_the_future_open_and_an_action_changes_it() {
 #[test]
 fn each_press_of_a_clicker_shows_a_caption_with_its_event() {
     let (mut session, mut shown) = (open(include_str!("raft-talk.txt")), Vec::new());
-    let mut next = Some(Time::ZERO);
-    while let Some(time) = next {
+    while let Some(time) = session.next_caption_time() {
         session.play_through(time);
         let number: usize =
             Moment::caption(&session).unwrap().headline.claim()[..1].parse().unwrap();
         shown.push((number, session.inputs().len()));
-        next = session.next_caption_time();
     }
     assert_eq!(shown, Vec::from_iter((1..).zip([0, 0, 1, 1, 2, 2, 4, 5])));
 }

@@ -80,7 +80,11 @@ impl Session {
                     None => break copy.script_progress()?.completed_at(index)?.1,
                 }
             };
-            if time > self.clock() {
+            if self
+                .script_progress()?
+                .completed_at(index)
+                .is_none_or(|at| at > self.current_position())
+            {
                 return Some(time);
             }
         }

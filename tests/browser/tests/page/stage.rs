@@ -148,7 +148,7 @@ fn labels_do_not_overlap_in_a_burst_of_messages() {
 /// A script that lists the texts in the stage and the diagram that are smaller than 15 pixels.
 const SMALL_TEXTS_JS: &str =
     "[...document.querySelectorAll('.stage-picture text, .diagram-picture text')]
-    .filter(text => parseFloat(getComputedStyle(text).fontSize) < 14.9)
+    .filter(text => parseFloat(getComputedStyle(text).fontSize) * Math.hypot(text.getCTM().a, text.getCTM().b) < 14.9)
     .map(text => `${text.textContent} (${text.getAttribute('class')})`)";
 
 /// A script that checks that the fault chain's five labels are visible and do not overlap.
