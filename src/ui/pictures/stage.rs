@@ -24,6 +24,9 @@ use crate::shared::Shared;
 use crate::state::{Edit, Msg, Selection, SelectionMsg, with_run_name};
 use crate::text::DELIVERY_TIP;
 
+/// A node of this size lies beneath the links that cross it. A smaller one needs all of its area.
+const CARD_SIDE_MIN: f64 = 160.0;
+
 /// Properties of [`CustomStage`].
 #[derive(PartialEq, Properties)]
 pub struct CustomStageProps {
@@ -69,7 +72,6 @@ pub fn CustomStage(props: &CustomStageProps) -> Html {
                 viewBox={format!("0 0 {} {}", size.0, size.1)} aria-hidden="true">
 
                 <>{ for marks.iter().map(|mark| html! { <Shape key={mark_key(mark)} mark={mark.clone()} /> }) }</>
-                { render_link_targets(props.picture.links(), props.selection, &props.dispatch) }
             </svg>
             <div class="controls">
                     for (_, area) in props.picture.areas.iter().filter(|(key, _)| props.spotlight.is_highlighted(*key)) {
@@ -77,6 +79,7 @@ pub fn CustomStage(props: &CustomStageProps) -> Html {
                     }
                 <>{ for touches.iter().enumerate().map(|(number, target)| props.target_button(number, target)) }</>
                 <>{ for props.link_buttons() }</>
+                <svg class="link-layer" aria-hidden="true">{ render_link_targets(props.picture.links(), props.selection, &props.dispatch) }</svg>
                 <>{ for touches.iter().filter_map(|target| props.request_marker(target)) }</>
             </div>
             </div>
@@ -102,6 +105,7 @@ impl CustomStageProps {
             }
             _ => waits.then(|| tr!("Deliver: {words}")),
         };
+        let is_card = node.is_some() && area.width().min(area.height()) >= CARD_SIDE_MIN;
         let picture = self.picture.clone();
         let onclick = self.dispatch.reform(move |event: MouseEvent| {
             let target = &picture.touches[number];
@@ -115,7 +119,7 @@ impl CustomStageProps {
             }
         });
         html! {
-            <button type="button" class="part-spot" key={format!("{}-{}", key.0, key.1)} ~style={style} {onclick} data-node={node} data-hit={hit}
+            <button type="button" class={classes!("part-spot", is_card.then_some("is-card"))} key={format!("{}-{}", key.0, key.1)} ~style={style} {onclick} data-node={node} data-hit={hit}
                 data-tip={waits.then_some(translate(DELIVERY_TIP))}
                 aria-label={with_run_name(&self.run_name, name.as_ref().unwrap_or(words))} aria-pressed={selected.to_string()} title={words.clone()}></button>
         }

@@ -77,6 +77,7 @@ fn draw_lanes(sheet: &mut Sheet, facts: &Facts, areas: &Areas) {
         sheet.path(&bezier_points([there[1], from, to, back[0]], 12), brush);
     }
     sheet.path(&back, brush);
+    sheet.link_target((CLIENT, BALANCER), &back);
     draw_call_lane(sheet, (CLIENT, BALANCER), &there, brush);
     sheet.chevron(there[1].moved(5.0, 0.0), xy(1.0, 0.0), stroke(Paint::Line, 1.6));
     sheet.chevron(back[1].moved(-5.0, 0.0), xy(-1.0, 0.0), stroke(Paint::Line, 1.6));

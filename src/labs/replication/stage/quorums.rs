@@ -94,7 +94,9 @@ fn draw_links(sheet: &mut Sheet, areas: &Areas, facts: &Facts) {
     for ((client, _), usual) in facts.clients.into_iter().zip([Operation::Write, Operation::Read]) {
         for id in facts.replicas.iter().map(|it| it.id) {
             let seat = areas.seat(facts, id);
-            sheet.path(&areas.path(usual, client, seat), wire);
+            let path = areas.path(usual, client, seat);
+            sheet.path(&path, wire);
+            sheet.link_target((client, id), &path);
             let Some(kind) = message_between(sheet, client, id) else { continue };
             let operation =
                 if matches!(kind, "READ" | "VALUE") { Operation::Read } else { Operation::Write };

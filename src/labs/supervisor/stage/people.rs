@@ -97,8 +97,10 @@ pub fn draw_client(sheet: &mut Sheet, facts: &Facts, cards: &[Rect]) {
     if sheet.is_upright() {
         sheet.path(&[start, start.moved(0.0, 15.0)], brush);
     }
-    for card in cards {
-        sheet.path(&[start, xy(card.centre().x, y), card.at(0.5, 1.0).moved(0.0, 3.0)], brush);
+    for (process, card) in facts.processes.iter().zip(cards) {
+        let path = [start, xy(card.centre().x, y), card.at(0.5, 1.0).moved(0.0, 3.0)];
+        sheet.path(&path, brush);
+        sheet.link_target((CLIENT, process.node), &path);
     }
     let places =
         facts.processes.iter().zip(cards).map(|(it, card)| (it.service, xy(card.centre().x, y)));

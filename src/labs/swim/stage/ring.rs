@@ -120,6 +120,9 @@ impl Ring {
                     && other.is_running
                     && !is_cut()
                 {
+                    if is_small {
+                        sheet.link_target((from, to), &self.path(from, to));
+                    }
                     // Going out and back makes all links of a member one mark.
                     let seat = self.seats[index];
                     let path =
