@@ -300,7 +300,7 @@ impl Student {
         self.open("#/lab/raft?seed=1");
         let leader = self.leader_number();
         self.activate_control("Step");
-        self.press_dock_button(&format!("Kill n{}, the leader", self.leader_number()));
+        self.kill(&leader);
         self.press_menu_item("Share", "Embed, QR code, present, file");
         self.page.wait_until("the link", "!!document.querySelector('.share textarea')?.value");
         let link = self.page.eval("document.querySelector('.share textarea').value");
