@@ -80,7 +80,7 @@ impl Narrator {
         capitalized(&join_sentences(&sentences))
     }
 
-    /// Describes only what the node did. Its changes stand in for rules that have no words.
+    /// Describes only what the node did. If a rule has no text, describes the changes instead.
     pub(crate) fn brief(&self, step: &Step) -> String {
         let (texts, event) = (self.narration_texts(step), describe_cause(step, self));
         let clause = match (&step.cause, step.node) {

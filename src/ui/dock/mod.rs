@@ -46,7 +46,7 @@ pub struct DockProps {
     pub suggested_actions: Vec<SuggestedAction>,
     /// Whether the first suggested action is the next press of the lab's story.
     pub is_story: bool,
-    /// Whether the dock stands in for the story's bar, and leads back to it.
+    /// Whether the dock replaces the story's bar, and has a button that returns to it.
     pub has_story_bar: bool,
     /// Whether the actions belong to a lesson's task. If so, all actions are shown and none is emphasized.
     pub is_task: bool,
