@@ -137,6 +137,31 @@ pub trait Run {
         None
     }
 
+    /// Returns whether a node may gain a field of this name during the run.
+    fn may_gain_field(&self, _name: &str) -> bool {
+        false
+    }
+
+    /// Returns whether the check of an invariant or a goal has reached a limit, and so has no verdict.
+    fn is_undecided(&self, _claim: &str) -> bool {
+        false
+    }
+
+    /// Returns all requests of the clients' history, in a lab that checks it.
+    fn request_records(&self) -> Option<Vec<faultline_sim::linearizability::RequestRecord>> {
+        None
+    }
+
+    /// See [`Spec::FIELD_TYPES`](faultline_sim::Spec::FIELD_TYPES).
+    fn field_types(&self) -> faultline_sim::FieldTypes {
+        &[]
+    }
+
+    /// Returns the metrics of the scene.
+    fn metrics(&self) -> Vec<faultline_sim::Metric> {
+        self.scene().metrics
+    }
+
     /// Returns the system to explore, in a lab that offers to [try every order](faultline_sim::orders).
     fn order_search(&self) -> Option<faultline_sim::orders::System> {
         None

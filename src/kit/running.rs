@@ -303,6 +303,26 @@ impl<P: Protocol, S: Spec<P>> Run for Running<P, S> {
         self.spec.client_history()
     }
 
+    fn may_gain_field(&self, name: &str) -> bool {
+        self.spec.may_gain_field(name, &self.world)
+    }
+
+    fn is_undecided(&self, claim: &str) -> bool {
+        self.spec.is_undecided(claim)
+    }
+
+    fn request_records(&self) -> Option<Vec<faultline_sim::linearizability::RequestRecord>> {
+        self.spec.request_records()
+    }
+
+    fn field_types(&self) -> faultline_sim::FieldTypes {
+        S::FIELD_TYPES
+    }
+
+    fn metrics(&self) -> Vec<faultline_sim::Metric> {
+        self.spec.metrics(&self.world)
+    }
+
     fn order_search(&self) -> Option<faultline_sim::orders::System> {
         self.spec.order_search(&self.world)
     }

@@ -88,6 +88,7 @@
 
 mod claim;
 pub mod faults;
+mod field_type;
 #[doc(hidden)]
 pub mod fixtures;
 pub mod id;
@@ -115,6 +116,7 @@ pub mod view;
 pub mod world;
 
 pub use claim::{Claim, Fact};
+pub use field_type::{FieldType, FieldTypes};
 pub use id::{FaultId, MsgId, NodeId, Ppm, StepIndex};
 pub use input::{Input, InputError};
 pub use labels::{MessageLabel, NodeCaption, Topic};

@@ -73,6 +73,16 @@ impl LinkSettings {
 }
 
 impl Latency {
+    pub(crate) fn median(self) -> Span {
+        match self {
+            Latency::Constant(median) | Latency::LogNormal { median, .. } => median,
+            Latency::Uniform { min, max } => Span(min.0.midpoint(max.0)),
+            Latency::Pareto { min, alpha } => {
+                Span((min.0 as f64 * libm::pow(2.0, 1_000.0 / f64::from(alpha))) as u64)
+            }
+        }
+    }
+
     /// Draws one latency from the distribution.
     #[inline(always)]
     pub fn draw(self, rng: &mut Rng) -> Span {

@@ -15,6 +15,7 @@ use super::panel::Panel;
 use super::rng::{Purpose, Rng};
 use super::time::{Span, Time};
 use super::view::NodeView;
+use super::world::LinkOverride;
 
 pub use roster::Roster;
 
@@ -264,6 +265,8 @@ pub struct Cx<'a, P: Protocol> {
     /// The node's own clock.
     pub(super) now: Time,
     pub(super) roster: &'a Roster,
+    pub(super) default_link: &'a LinkSettings,
+    pub(super) link_overrides: &'a [LinkOverride],
     pub(super) slot: usize,
     pub(super) config: &'a P::Config,
     pub(super) seed: u64,
@@ -302,6 +305,17 @@ impl<P: Protocol> Cx<'_, P> {
     /// Returns the current configuration, which all nodes share.
     pub fn config(&self) -> &P::Config {
         self.config
+    }
+
+    /// Returns the median time on the network for a request and its reply, which a real node would measure.
+    pub fn round_trip(&self, one: NodeId, other: NodeId) -> Span {
+        let trip = |from, to| {
+            let slots = self.roster.slot(from).zip(self.roster.slot(to));
+            let link = slots.map(|(from, to)| from * self.roster.ids().len() + to);
+            let own = self.link_overrides.iter().find(|it| Some(it.link) == link);
+            own.map_or(self.default_link, |it| &it.settings).latency.median()
+        };
+        trip(one, other) + trip(other, one)
     }
 
     /// Sends a message. `to` must be another node of this world; otherwise the step panics.

@@ -21,6 +21,10 @@ use super::world::World;
 /// The specification of a protocol. It observes every step from outside, and may keep ghost state that no node can
 /// read, such as the leader of every term or every committed entry.
 pub trait Spec<P: Protocol>: Clone + 'static {
+    /// The types of the nodes' fields that hold a word or a text, or that can be `none`. A condition with a value of
+    /// another type is an error.
+    const FIELD_TYPES: crate::FieldTypes = &[];
+
     /// Creates the observer for a new world.
     fn new(world: &World<P>) -> Self;
 
@@ -181,6 +185,21 @@ pub trait Spec<P: Protocol>: Clone + 'static {
 
     /// Returns the clients' requests, and why they are or are not linearizable. Called only to show them.
     fn client_history(&self) -> Option<crate::linearizability::ClientHistory> {
+        None
+    }
+
+    /// Returns whether a node may gain a field of this name during the run.
+    fn may_gain_field(&self, _name: &str, _world: &World<P>) -> bool {
+        false
+    }
+
+    /// Returns whether the check of an invariant or a goal has reached a limit, and so has no verdict.
+    fn is_undecided(&self, _claim: &str) -> bool {
+        false
+    }
+
+    /// Returns all requests of the clients' history, in a lab that checks it.
+    fn request_records(&self) -> Option<Vec<crate::linearizability::RequestRecord>> {
         None
     }
 

@@ -52,12 +52,6 @@ pub fn the_corrected_variant_survives_server_faults(suite: &Suite) {
     }
 }
 
-/// Returns whether the linearizability checker gave up on some key.
-pub(crate) fn gave_up_on_linearizability(attacked: &AttackResult) -> bool {
-    let panels = attacked.run.scene().panels;
-    panels.iter().any(|panel| panel.title() == "linearizability no longer checked")
-}
-
 /// Panics if the attack broke an invariant. The panic message contains a minimized script that reproduces the
 /// violation.
 pub fn assert_no_violation(attacked: &AttackResult) {

@@ -104,6 +104,9 @@ impl PlayedCase {
     /// Plays a script. An `expect` line that fails is an error, so an update cannot accept it.
     fn new(text: &str) -> Result<PlayedCase, String> {
         let script = text.parse::<Script>().map_err(|error| error.to_string())?;
+        if let Some(error) = faultline_play::script::condition_errors(&script).first() {
+            return Err(error.to_string());
+        }
         let (narrator, mut narration) = (Narrator::new(script.setup.lab()), Vec::new());
         let outcome = watch_script(&script, Limits::default(), &mut |step, _| {
             if step.is_turning_point() {

@@ -5,7 +5,7 @@ use faultline_play::search::{Attack, attack};
 use faultline_play::{Limits, watch_script};
 use faultline_sim::{Span, Step};
 
-use crate::adversary::{assert_no_violation, assert_recovers, gave_up_on_linearizability};
+use crate::adversary::{assert_no_violation, assert_recovers};
 use crate::consistency::ConsistencyChecker;
 use crate::headlines::{self, FaultRun};
 use crate::verdicts::ClientHarmChecker;
@@ -22,7 +22,7 @@ pub fn attacks_pass_every_check(suite: &Suite) {
         let plan = Attack { time: Span::from_secs(8), pace, wipe: false };
         let attacked = attack(&setup, seed, plan).expect("the setup is valid");
         actions += attacked.acts.len();
-        unjudged += usize::from(gave_up_on_linearizability(&attacked));
+        unjudged += usize::from(attacked.run.is_undecided("linearizable"));
         assert_no_violation(&attacked);
         if seed < seed_count() / 5 {
             let (inputs, end) = (attacked.acts.clone(), attacked.run.now());

@@ -2,7 +2,7 @@
 
 use std::rc::Rc;
 
-use faultline_sim::{Ppm, Span};
+use faultline_sim::{FieldType, Ppm, Span};
 
 /// The result of [`Health::word`] for a healthy server.
 pub const HEALTHY: &str = "well";
@@ -20,6 +20,10 @@ pub struct Health {
     pattern: Rc<Vec<bool>>,
     pattern_index: usize,
 }
+
+/// The results of [`Health::word`].
+pub const HEALTH_TYPE: FieldType =
+    FieldType::Words(&[HEALTHY, "slow", "failing", "slow and failing", "short of threads"]);
 
 impl Health {
     /// Returns whether the server has none of these faults.

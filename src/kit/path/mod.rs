@@ -17,8 +17,8 @@
 //! * A **caller** is a client, or a server that calls others. It consults the lab's [`Mechanism`] before and after each
 //!   call. The mechanism is all that a lab has to add.
 //!
-//! As in gRPC, a deadline is sent as the remaining time rather than as an instant, so clocks need not agree. The time
-//! that a message spends in flight is not subtracted.
+//! As in gRPC, a deadline is sent as the remaining time rather than as an instant, so clocks need not agree. A mechanism
+//! that drops late requests allows for the [round trip](faultline_sim::Cx::round_trip).
 //!
 //! Nodes keep nothing on disk. After a crash a node starts empty, and its callers notice through timeouts.
 

@@ -2,7 +2,7 @@
 
 use std::fmt::Display;
 
-use super::order::{Search, find_order, interval, interval_of};
+use super::search::{Entry, Frontier, Stop};
 use super::{Answer, Object, OpId, Operation, Register, RegisterOp, Store, Verdict};
 use crate::Time;
 use crate::stage::Tone;
@@ -74,8 +74,8 @@ impl ClientHistory {
         let starts: Vec<u64> = all.iter().map(|it| interval_of(it).0).collect();
         let search = find_order(&all, &starts, all.partition_point(|it| it.answered.is_some()));
         let mut shown = match search {
-            Search::StuckAt(answer) => evidence(&all, starts.clone(), answer),
-            Search::Found(_) | Search::GaveUp => Vec::new(),
+            Err(Stop::Unexplained(answer)) => evidence(&all, starts.clone(), answer),
+            Ok(_) | Err(Stop::TooManyOrders) => Vec::new(),
         };
         let (wrong, since) = (shown.first().copied(), shown.get(1).map(|index| all[*index].op));
         let mut others: Vec<usize> = (0..all.len()).filter(|it| !shown.contains(it)).collect();
@@ -83,11 +83,13 @@ impl ClientHistory {
         shown.extend(others.into_iter().rev());
         shown.truncate(BARS_MAX);
         let finding = match search {
-            Search::Found(order) => Finding::Order(
+            Ok(order) => Finding::Order(
                 order.into_iter().filter(|it| shown.contains(it)).map(|it| all[it].op).collect(),
             ),
-            Search::StuckAt(answer) => Finding::Contradiction { answer: all[answer].op, since },
-            Search::GaveUp => Finding::Undecided,
+            Err(Stop::Unexplained(answer)) => {
+                Finding::Contradiction { answer: all[answer].op, since }
+            }
+            Err(Stop::TooManyOrders) => Finding::Undecided,
         };
         let bar = |index: usize| {
             let it = all[index];
@@ -110,6 +112,34 @@ impl ClientHistory {
     }
 }
 
+/// Returns the positions of an operation's ends. A response precedes another operation's invocation at the same instant.
+fn interval(begun: Time, ended: Option<Time>) -> (u64, u64) {
+    let start = 3 * begun.0 + 1;
+    (start, ended.map_or(u64::MAX, |ended| (3 * ended.0).max(start + 1)))
+}
+
+fn interval_of<O: Object>(operation: &Operation<O>) -> (u64, u64) {
+    interval(operation.begun, operation.answered.as_ref().map(|(_, time)| *time))
+}
+
+/// Returns an order that explains the first `count` operations. They are sorted by their ends, and begin at `starts`.
+fn find_order<O: Object>(
+    all: &[&Operation<O>],
+    starts: &[u64],
+    count: usize,
+) -> Result<Vec<usize>, Stop> {
+    let mut waiting = Vec::from_iter(0..all.len());
+    waiting.sort_by_key(|id| std::cmp::Reverse((starts[*id], *id)));
+    let (mut frontier, mut moves) = (Frontier::new(), Vec::new());
+    for response in 0..count {
+        while let Some(id) = waiting.pop_if(|id| starts[*id] < interval_of(all[response]).1) {
+            frontier.begin(&Entry { id, start: response, operation: all[id].clone() });
+        }
+        frontier.end(response, &mut moves)?;
+    }
+    Ok(frontier.order(&moves))
+}
+
 /// Returns an unexplained answer, the response that it contradicts, and the writes between which it would have fitted.
 /// That response is the last one before which the request would have had to begin, and bisection finds it.
 fn evidence<O: Object>(all: &[&Operation<O>], mut starts: Vec<u64>, answer: usize) -> Vec<usize> {
@@ -119,7 +149,7 @@ fn evidence<O: Object>(all: &[&Operation<O>], mut starts: Vec<u64>, answer: usiz
         let since = earlier.start.midpoint(earlier.end);
         starts[answer] = interval_of(all[since]).1 - 1;
         match find_order(all, &starts, answer + 1) {
-            Search::Found(order) => {
+            Ok(order) => {
                 let (before, after) =
                     order.split_at(order.iter().take_while(|it| **it != answer).count());
                 let writes = |it: &&usize| **it != answer && !O::only_reads(&all[**it].act);
@@ -131,8 +161,8 @@ fn evidence<O: Object>(all: &[&Operation<O>], mut starts: Vec<u64>, answer: usiz
                 found.extend(around.into_iter().flatten().filter(|it| **it != missed));
                 earlier.start = since + 1;
             }
-            Search::StuckAt(_) => earlier.end = since,
-            Search::GaveUp => return vec![answer],
+            Err(Stop::Unexplained(_)) => earlier.end = since,
+            Err(Stop::TooManyOrders) => return vec![answer],
         }
     }
     found

@@ -5,7 +5,7 @@
 //! and only if it is linearizable for every key (locality, ibid. §3.1).
 //!
 //! For each key, the checker keeps every *configuration* that is consistent with the responses so far. A configuration
-//! consists of the register's value and the pending operations that have already taken effect, with their responses. An
+//! consists of the register's value and the pending operations that have already taken effect. An
 //! operation is linearized as late as possible, when some response requires it (just-in-time linearization, Lowe 2017,
 //! after Wing & Gong 1993). If no configuration is left, the history is not linearizable.
 //!
@@ -38,8 +38,9 @@
 
 mod bars;
 mod history;
-mod order;
+mod record;
 mod register;
+mod search;
 
 use std::fmt;
 use std::rc::Rc;
@@ -49,6 +50,7 @@ use super::time::Time;
 
 pub use bars::{Bar, ClientHistory, Finding};
 pub use history::{CONFIGURATIONS_MAX, History, Object, Operation, PENDING_MAX, Verdict};
+pub use record::RequestRecord;
 pub use register::{Answer, Register, RegisterOp};
 
 /// An operation's identifier.
@@ -108,6 +110,13 @@ impl<K: Ord + Clone + fmt::Display> Store<K> {
     pub fn operations(&self, key: &K) -> impl Iterator<Item = &Operation<Register>> {
         let known = self.histories.iter().filter(move |(other, _)| other == key);
         known.flat_map(|(_, history)| history.operations())
+    }
+
+    /// Returns the requests to all keys.
+    pub fn records(&self) -> Vec<RequestRecord> {
+        let all =
+            self.histories.iter().flat_map(|(key, it)| it.recorded().map(move |it| (key, it)));
+        all.map(|(key, it)| RequestRecord { key: Some(key.to_string()), ..it.into() }).collect()
     }
 
     /// Returns the keys whose verdict is [`Verdict::Unknown`], in order.

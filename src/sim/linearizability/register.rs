@@ -54,6 +54,10 @@ impl Object for Register {
         }
     }
 
+    fn is_same(one: &RegisterOp, other: &RegisterOp) -> bool {
+        one == other
+    }
+
     fn only_reads(act: &RegisterOp) -> bool {
         match act {
             RegisterOp::Get => true,

@@ -204,7 +204,7 @@ fn duplicate_invocations_and_responses_are_ignored() {
 #[test]
 fn verdict_is_unknown_when_too_many_operations_are_pending() {
     let give_up = |client| [Invoke(client, Put(u64::from(client))), Abandon(client)];
-    let most: Vec<Event> = (1..=PENDING_MAX as u8).flat_map(give_up).collect();
+    let most: Vec<Event> = (1..=PENDING_MAX as u8 + 1).flat_map(give_up).collect();
     let (store, _) = replay_history(&most[2..]);
     assert_eq!(store.verdict(&'x'), Verdict::Explained);
     let (store, outcome) =
@@ -226,6 +226,19 @@ fn unread_abandoned_writes_do_not_grow_the_search_space() {
     let (store, outcome) =
         replay_history(&[&events[..], &completed_get(51, 7), &completed_get(51, 9)].concat());
     assert_eq!((outcome, store.histories[0].1.width()), (Ok(()), (27, 1)));
+}
+
+#[test]
+fn concurrent_reads_after_sixty_unanswered_writes_are_decided() {
+    for distinct in [3, 60] {
+        let give_up = |client| [Invoke(client, Put(u64::from(client) % distinct)), Abandon(client)];
+        let mut events: Vec<Event> = (1..=60).flat_map(give_up).collect();
+        events.extend([71, 72, 73].map(|client| Invoke(client, Get)));
+        events.extend([completed_put(70, 100), completed_put(70, 101)].concat());
+        events.extend([71, 72, 73].map(|it| Respond(it, Value(Some(u64::from(it) % 3)))));
+        assert_linearizable(&events);
+        expect_violation(&[&events[..], &completed_get(71, 100)].concat());
+    }
 }
 
 // ---- against an exhaustive search ----
@@ -296,7 +309,7 @@ fn random_history(seed: u64) -> Vec<Event> {
                 pending[at] = Some((act, answer));
                 events.push(Invoke(client, act));
             }
-            Some(_) if rng.below(8) == 0 => {
+            Some(_) if rng.below(2 + seed % 8) == 0 => {
                 events.push(Abandon(client));
                 pending[at] = None;
             }

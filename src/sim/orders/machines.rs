@@ -86,6 +86,10 @@ impl<P: Model> Handlers<P> {
     fn call<T>(&self, slot: usize, handler: impl FnOnce(&mut Cx<'_, P>) -> T) -> (T, Effects<P>) {
         let mut effects = Effects::new();
         let result = handler(&mut Cx {
+            default_link: &crate::LinkSettings::reliable(crate::Latency::Constant(
+                crate::Span::ZERO,
+            )),
+            link_overrides: &[],
             me: self.roster.ids()[slot],
             now: Time::ZERO,
             roster: &self.roster,

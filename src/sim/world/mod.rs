@@ -32,6 +32,7 @@ mod scene;
 mod suspicion;
 mod tracing;
 
+pub(crate) use self::core::LinkOverride;
 use std::borrow::Cow;
 
 use super::faults::{Findings, Ledger};

@@ -165,6 +165,8 @@ impl<P: Protocol> ProtocolNodes<P> {
             me: core_slot.id,
             now: core_slot.clock.local_time(core.now),
             roster: &core.roster,
+            default_link: &core.default_link,
+            link_overrides: &core.link_overrides,
             slot,
             config: &*self.config,
             seed: core.seed,

@@ -1,4 +1,4 @@
-//! Compares the search for an order with the online checker, and verifies the orders that it finds.
+//! Compares the check of a whole history with the check at each response, and verifies the orders that it finds.
 
 use super::*;
 
