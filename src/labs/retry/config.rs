@@ -33,8 +33,8 @@ params! {
         /// The wait before the first retry, from which later ones grow. As printed: base_delay, which is 1000 ms in the
         /// course.
         base: Span = Param::of("base_ms", "First wait", "ms", (1, 60_000), 100).live();
-        /// No wait before a retry is longer than this.
-        cap: Span = Param::of("cap_ms", "Longest wait", "ms", (1, 600_000), 2_000).live();
+        /// The limit of the backoff. Additive jitter and a server's hint can make a wait longer.
+        cap: Span = Param::of("cap_ms", "Backoff limit", "ms", (1, 600_000), 2_000).live();
         /// Time limit for one call. 0: only the deadline of the whole request counts. As printed,
         /// this and the deadline must be whole seconds.
         timeout: Span =

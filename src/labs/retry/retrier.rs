@@ -203,10 +203,13 @@ impl Mechanism for Retrier {
         let Some(id) = (if newest { queue.pop_back() } else { queue.pop_front() }) else {
             return Dequeue::Nobody;
         };
-        // Assume that the work can take three times the average work time. Drop a request that has less time left than
-        // that, unless more than half of its time limit remains.
-        let needed = Span(3 * path::Config::work(cx.config(), self.me).1.us());
-        let expired = jobs.get(id).filter(|job| job.is_too_late(cx.now(), needed));
+        // Allow three times the average work time, and at least the work and the round trip. Drop a request that has
+        // less time left than that, unless more than half of its time limit remains.
+        let (_, work) = path::Config::work(cx.config(), self.me);
+        let expired = jobs.get(id).filter(|job| {
+            let trip = job.caller.map_or(Span::ZERO, |(from, _)| cx.round_trip(from, self.me));
+            job.is_too_late(cx.now(), work + trip.max(work + work))
+        });
         match expired {
             Some(job) => {
                 fire!(cx, DropExpired, key = job.key, age = cx.now().since(job.came));

@@ -5,6 +5,7 @@ use std::borrow::Cow;
 use faultline_kit::backoff::Jitter;
 use faultline_kit::budget::{Budget, BudgetKind};
 use faultline_kit::path::flow::{self, Flow};
+use faultline_kit::path::health::HEALTH_TYPE;
 use faultline_kit::path::{self, Outcome, PathNode, Rule as PathRule};
 use faultline_kit::{Definition, goals};
 use faultline_picture::requests::Traffic;
@@ -13,8 +14,8 @@ use faultline_sim::requests::WINDOW;
 use faultline_sim::stage::{Drawing, Stage};
 use faultline_sim::world::StepKind;
 use faultline_sim::{
-    Audience, Belief, Broken, Claim, Fact, Metric, NodeId, Panel, RequestLog, Span, Spec, Time,
-    World, msg, tr,
+    Audience, Belief, Broken, Claim, Fact, FieldTypes, Metric, NodeId, Panel, RequestLog, Span,
+    Spec, Time, World, msg, tr,
 };
 
 use super::call_tree::CallTree;
@@ -108,6 +109,8 @@ pub struct RetrySpec {
 type RetryWorld = World<PathNode<Retrier>>;
 
 impl Spec<PathNode<Retrier>> for RetrySpec {
+    const FIELD_TYPES: FieldTypes = &[("health", HEALTH_TYPE)];
+
     fn new(world: &RetryWorld) -> RetrySpec {
         let count = world.roster().ids().len();
         RetrySpec {

@@ -88,7 +88,7 @@ impl Mechanism for Shedder {
     fn before(&mut self, job: &mut Job<()>, cx: PathCx<Self>) -> Step<()> {
         let (now, user_timeout) = (cx.now(), cx.config().user_timeout);
         // A service never waits longer than its own caller does.
-        let known = job.left(now).filter(|_| cx.config().checks_deadlines());
+        let known = time_left(job, cx).filter(|_| cx.config().checks_deadlines());
         let left = known.map_or(user_timeout, |left| left.min(user_timeout));
         let limit = Some(left);
         let call = |to| Step::Call { to, timeout: limit, left: limit, ticket: (), again: None };
@@ -180,12 +180,12 @@ impl Mechanism for Shedder {
         let newest = should_serve_newest_first(queue.len(), cx.config());
         // First drop the expired requests at the front of the queue. Otherwise, serving the newest request first (LIFO)
         // would leave them queued forever.
-        let old = queue.front().is_some_and(|id| is_too_late(jobs, id, now, cx));
+        let old = queue.front().is_some_and(|id| is_too_late(jobs, id, cx));
         let id = if newest && !old { queue.pop_back() } else { queue.pop_front() };
         let Some(id) = id else { return Dequeue::Nobody };
         let Some(job) = jobs.get(id) else { return Dequeue::Nobody };
         let (key, age) = (job.key, now.since(job.came));
-        let late = is_too_late(jobs, &id, now, cx);
+        let late = is_too_late(jobs, &id, cx);
         let decision = self.admission.decide_dequeue(now, job.came, late, cx.config());
         if decision == DequeueDecision::DropExpired {
             fire!(cx, DropExpired::InQueue, key, age);
@@ -274,9 +274,19 @@ impl Mechanism for Shedder {
 
 const OVERLOAD_REJECTION: Rejection = Rejection { outcome: Outcome::Refused, pushback: None };
 
-/// Returns whether a request has too little time left to be served, assuming that it needs the average work time.
-fn is_too_late(jobs: &SequenceMap<u64, Job<()>>, id: &u64, now: Time, cx: PathCx<Shedder>) -> bool {
-    jobs.get(*id).is_some_and(|job| job.is_too_late(now, cx.config().work_time))
+/// Returns the time within which an answer must leave to reach its caller in time.
+fn time_left(job: &Job<()>, cx: PathCx<Shedder>) -> Option<Span> {
+    job.left(cx.now() + cx.round_trip(job.caller?.0, cx.me()))
+}
+
+/// Returns whether a request has too little time left for the average work and for the trips to the later services.
+fn is_too_late(jobs: &SequenceMap<u64, Job<()>>, id: &u64, cx: PathCx<Shedder>) -> bool {
+    let (mut needed, mut service) = (cx.config().work_time, cx.me());
+    while let Some(next) = path::next_service(service, cx.config().layers) {
+        needed += cx.round_trip(service, next);
+        service = next;
+    }
+    jobs.get(*id).and_then(|job| time_left(job, cx)).is_some_and(|left| left <= needed)
 }
 
 impl Shedder {

@@ -3,6 +3,7 @@
 use std::borrow::Cow;
 
 use faultline_kit::path::flow::{self, Flow};
+use faultline_kit::path::health::HEALTH_TYPE;
 use faultline_kit::path::shares::{CLASSES, Shares};
 use faultline_kit::path::{self, PathNode, Rule as PathRule};
 use faultline_kit::{Definition, Setup, goals};
@@ -10,8 +11,8 @@ use faultline_picture::requests::Traffic;
 use faultline_sim::panel::{Curve, Mark, Scale};
 use faultline_sim::stage::{Drawing, Stage};
 use faultline_sim::{
-    Audience, Belief, Broken, Claim, Fact, Metric, NodeId, Panel, RequestLog, Span, Spec, Time,
-    World, msg, tr, trn,
+    Audience, Belief, Broken, Claim, Fact, FieldTypes, Metric, NodeId, Panel, RequestLog, Span,
+    Spec, Time, World, msg, tr, trn,
 };
 
 use super::config::{LOWEST_IMPORTANT_CLASS, SheddingPolicy, effective_priority};
@@ -103,6 +104,8 @@ pub struct AvailableThreadTime {
 type ShedWorld = World<PathNode<Shedder>>;
 
 impl Spec<PathNode<Shedder>> for ShedSpec {
+    const FIELD_TYPES: FieldTypes = &[("health", HEALTH_TYPE)];
+
     fn new(world: &ShedWorld) -> ShedSpec {
         ShedSpec {
             flow: Flow::new(world),

@@ -89,14 +89,7 @@ fn node_row(world: &World<Node>, id: NodeId, node: &Node) -> Vec<Value> {
         Role::Queue(queue) => [None, None, count(queue.backlog()), None, None],
         Role::Cache(_) => [None, None, None, Some(counts.hits), None],
         Role::Balancer(_) => {
-            let targets = node.base.caller.routes[0].targets.iter();
-            [
-                None,
-                None,
-                None,
-                None,
-                count(targets.filter(|it| it.is_healthy && !it.is_drained).count()),
-            ]
+            [None, None, None, None, count(node.base.caller.routes[0].rotation.healthy_count())]
         }
         Role::Users(_) => [None; 5],
     };

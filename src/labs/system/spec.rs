@@ -9,8 +9,8 @@ use faultline_sim::stage::{Drawing, Stage};
 use faultline_sim::tracing::SpanEvent;
 use faultline_sim::world::StepKind;
 use faultline_sim::{
-    Belief, Broken, Claim, Condition, Fact, Metric, NodeId, Outcome as Verdict, Panel, Request,
-    RequestLog, Service, Span, Spec, Time, World, msg, tr, trn,
+    Belief, Broken, Claim, Condition, Fact, FieldType, FieldTypes, Metric, NodeId,
+    Outcome as Verdict, Panel, Request, RequestLog, Service, Span, Spec, Time, World, msg, tr, trn,
 };
 
 use crate::engine::{Msg, Node, Outcome, RequestEvent, Role};
@@ -73,9 +73,7 @@ impl Symptom {
             at.is_some_and(|at| now.since(at) < RECENT_WINDOW)
         });
         match &node.role {
-            Role::Balancer(_)
-                if caller.routes[0].healthy_count() < caller.routes[0].targets.len() =>
-            {
+            Role::Balancer(_) if caller.routes[0].rotation.ejected().next().is_some() => {
                 Some(Symptom::EjectedReplica)
             }
             _ if caller.routes.iter().any(|route| caller.is_breaker_open(route)) => {
@@ -313,6 +311,18 @@ impl SystemSpec {
 }
 
 impl Spec<Node> for SystemSpec {
+    const FIELD_TYPES: FieldTypes = &[(
+        "health",
+        FieldType::Words(&[
+            "well",
+            "slow",
+            "failing",
+            "slow and failing",
+            "short of threads",
+            "refusing",
+        ]),
+    )];
+
     fn new(world: &World<Node>) -> SystemSpec {
         SystemSpec {
             design: world.config().design.clone(),
@@ -449,11 +459,8 @@ impl Spec<Node> for SystemSpec {
             return NodeId::named(selector)
                 .filter(|node| !world.roster().members(*node).is_empty());
         }
-        let mut targets = world
-            .living()
-            .flat_map(|(_, node)| &node.base.caller.routes)
-            .flat_map(|route| &route.targets);
-        targets.find(|target| !target.is_healthy).map(|target| target.node)
+        let mut routes = world.living().flat_map(|(_, node)| &node.base.caller.routes);
+        routes.find_map(|route| route.rotation.ejected().next())
     }
 
     fn beliefs(&self, _: &World<Node>, _: NodeId) -> Vec<Belief> {

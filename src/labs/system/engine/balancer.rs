@@ -1,10 +1,10 @@
-//! A balancer's health checks. Its [`Route`] picks the replicas.
+//! A balancer's health checks. Its [`Rotation`] picks the replicas.
 
 use faultline_kit::fire;
 use faultline_sim::{NodeId, Span, exactly, tr};
 
 use super::message::{Attempt, Msg, Purpose, Timer};
-use super::route::Route;
+use super::rotation::Rotation;
 use super::scaler::Scaler;
 use super::tracing::Origin;
 use super::{BaseState, Context};
@@ -35,7 +35,12 @@ pub struct Balancer {
 
 impl Balancer {
     /// Applies the settings, and schedules the next round of checks.
-    pub fn configure(&mut self, values: &SettingValues, route: &mut Route, cx: &mut Context<'_>) {
+    pub fn configure(
+        &mut self,
+        values: &SettingValues,
+        rotation: &mut Rotation,
+        cx: &mut Context<'_>,
+    ) {
         self.check_purpose = match values.get("probe") {
             Some(Value::Keyword("ping")) => Some(Purpose::Ping),
             Some(Value::Keyword("work")) => Some(Purpose::Work),
@@ -44,16 +49,16 @@ impl Balancer {
         };
         (self.check_interval, self.unhealthy_threshold, self.healthy_threshold) =
             (values.span("every"), values.count("down"), values.count("up"));
-        (route.picks_least_busy, route.panic_threshold) =
+        (rotation.picks_least_busy, rotation.panic_threshold) =
             (values.has_keyword("pick", "least"), values.share("panic"));
-        route.ramp = values.span("ramp");
-        self.scaler = Scaler::start(values, route, self.checks.is_empty(), cx);
-        self.checks = vec![HealthCheckState::default(); route.targets.len()];
+        rotation.ramp = values.span("ramp");
+        self.scaler = Scaler::start(values, rotation, self.checks.is_empty(), cx);
+        self.checks = vec![HealthCheckState::default(); rotation.targets.len()];
         if self.check_purpose.is_some() {
             cx.set_timer(Timer::Check, exactly(self.check_interval));
         } else {
             cx.cancel_timer(Timer::Check);
-            route.targets.iter_mut().for_each(|target| target.is_healthy = true);
+            rotation.targets.iter_mut().for_each(|target| target.is_healthy = true);
         }
     }
 
@@ -62,13 +67,13 @@ impl Balancer {
         let Some(purpose) = self.check_purpose else { return };
         for index in 0..self.checks.len() {
             let call = base.caller.next_id();
-            let route = &mut base.caller.routes[0];
+            let rotation = &mut base.caller.routes[0].rotation;
             if self.checks[index].pending.replace(call).is_some() {
-                self.record_check(index, false, route, cx);
+                self.record_check(index, false, rotation, cx);
             }
             let item = cx.pick(u32::MAX.into()) as u32;
             cx.send(
-                route.targets[index].node,
+                rotation.targets[index].node,
                 Msg::Request {
                     attempt: Attempt { call, number: 1 },
                     purpose,
@@ -82,21 +87,23 @@ impl Balancer {
         cx.set_timer(Timer::Check, exactly(self.check_interval));
     }
 
-    /// Handles a reply if it answers a pending health check, and returns whether the reply was handled.
+    /// Notes the replica's threads, and returns whether its reply answers a pending health check.
     pub fn on_reply(
         &mut self,
         from: NodeId,
         call: u64,
         passed: bool,
-        route: &mut Route,
+        threads: u16,
+        rotation: &mut Rotation,
         cx: &mut Context<'_>,
     ) -> bool {
-        let Some(index) = route.targets.iter().position(|target| target.node == from) else {
+        let Some(index) = rotation.targets.iter().position(|target| target.node == from) else {
             return false;
         };
+        rotation.targets[index].threads = threads.into();
         let is_check = self.checks[index].pending.take_if(|pending| *pending == call).is_some();
         if is_check {
-            self.record_check(index, passed, route, cx);
+            self.record_check(index, passed, rotation, cx);
         }
         is_check
     }
@@ -105,10 +112,11 @@ impl Balancer {
         &mut self,
         index: usize,
         passed: bool,
-        route: &mut Route,
+        rotation: &mut Rotation,
         cx: &mut Context<'_>,
     ) {
-        let (target, streak) = (&mut route.targets[index], &mut self.checks[index].contrary_streak);
+        let (target, streak) =
+            (&mut rotation.targets[index], &mut self.checks[index].contrary_streak);
         *streak = if passed == target.is_healthy { 0 } else { *streak + 1 };
         if *streak < if passed { self.healthy_threshold } else { self.unhealthy_threshold } {
             return;

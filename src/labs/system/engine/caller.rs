@@ -36,8 +36,7 @@ struct OpenCall {
     deadlines: [Time; LAYERS_MAX],
     breaker_ticket: Ticket,
     attempt: u8,
-    /// The deadline of the incoming request, if the call passes it on.
-    inherited_deadline: Option<Time>,
+
     /// The bit set of the replicas that earlier attempts went to.
     tried_replicas: u16,
     /// Whether the next attempt avoids `tried_replicas`.
@@ -53,16 +52,18 @@ impl OpenCall {
         Origin { is_required: origin.is_required && !self.is_optional, ..origin }
     }
 
+    /// Sets the timeout of the layer that the call is entering.
+    fn expire_at(&mut self, due: Time, id: u64, timeouts: &mut DeadlineQueue) {
+        self.deadlines[self.layers_entered] = due;
+        timeouts.add(due, id * LAYERS_MAX as u64 + self.layers_entered as u64);
+    }
+
     fn attempt_id(&self, call: u64) -> Attempt {
         Attempt { call, number: self.attempt }
     }
 
     fn backoff_span(&self, call: u64, cx: &Context<'_>) -> SpanId {
         SpanId::new(SpanKind::Backoff, cx.me(), call, self.attempt)
-    }
-
-    fn is_past_deadline(&self, now: Time) -> bool {
-        self.inherited_deadline.is_some_and(|deadline| deadline <= now)
     }
 }
 
@@ -137,7 +138,10 @@ impl Caller {
     pub fn replace_clauses(&mut self, index: usize, clauses: Clauses) {
         let route = &mut self.routes[index];
         (route.clauses, route.first_stack) = (clauses, self.layer_stacks.len());
-        let stack: Vec<PolicyLayer> = route.clauses.policies.iter().map(PolicyLayer::new).collect();
+        let deadline = route.clauses.passes_deadline.then_some(PolicyLayer::Deadline);
+        let stack = Vec::from_iter(
+            deadline.into_iter().chain(route.clauses.policies.iter().map(PolicyLayer::new)),
+        );
         self.layer_stacks.extend(std::iter::repeat_n(stack, route.fan_out()));
     }
 
@@ -150,6 +154,12 @@ impl Caller {
     /// Returns the number of calls in progress.
     pub fn open_call_count(&self) -> usize {
         self.calls.len()
+    }
+
+    /// Returns the earliest deadline among the requests for which a call is in progress.
+    #[cfg(test)]
+    pub fn earliest_request_deadline(&self) -> Option<Time> {
+        self.calls.values().map(|call| call.request.deadline).min()
     }
 
     /// Iterates over the current layers of a route.
@@ -171,7 +181,7 @@ impl Caller {
                 taken <= permits && *taken <= self.calls.len() as u64
             }
             PolicyLayer::Retry { budget, .. } => budget.tokens() <= budget.capacity(),
-            PolicyLayer::Timeout(_) | PolicyLayer::Breaker(..) => true,
+            PolicyLayer::Deadline | PolicyLayer::Timeout(_) | PolicyLayer::Breaker(..) => true,
         });
         let allowed = |call: &OpenCall| {
             let limit = |layer: &PolicyLayer| {
@@ -203,7 +213,7 @@ impl Caller {
             deadlines: [Time(u64::MAX); LAYERS_MAX],
             breaker_ticket: Ticket { generation: 0 },
             attempt: 1,
-            inherited_deadline: clauses.passes_deadline.then_some(request.deadline),
+
             tried_replicas: 0,
             avoids_tried_replicas: false,
             waiting_for: WaitingFor::Nothing,
@@ -245,12 +255,13 @@ impl Caller {
         let Some(mut call) = self.calls.remove(&id) else { return };
         let route = &mut self.routes[call.route_index];
         if let WaitingFor::Answer { copies: [Some(first), None], .. } = call.waiting_for
-            && let Some(target) =
-                call.fixed_target.or_else(|| route.pick_replica(1 << first.target, cx.now()))
+            && let Some(target) = call
+                .fixed_target
+                .or_else(|| route.rotation.pick(call.attempt, 1 << first.target, cx.now()))
         {
             cx.resume(call.trace);
             route.fire(Mechanism::Hedge, cx.now());
-            fire!(cx, Hedge, callee = route.targets[target].node);
+            fire!(cx, Hedge, callee = route.rotation.targets[target].node);
             let hedge = self.send_copy(call.attempt_id(id).copy(true), &mut call, target, cx);
             call.waiting_for =
                 WaitingFor::Answer { copies: [Some(first), Some(hedge)], hedge_at: None };
@@ -285,7 +296,7 @@ impl Caller {
             && (!is_user || self.calls.contains_key(&id))
         {
             let waited = cx.now().since(sent_at);
-            cx.time_out(self.routes[route].targets[target].node, waited);
+            cx.time_out(self.routes[route].rotation.targets[target].node, waited);
         }
     }
 
@@ -311,17 +322,18 @@ impl Caller {
 
     fn enter_layers(&mut self, id: u64, mut call: OpenCall, cx: &mut Context<'_>) {
         let (now, route) = (cx.now(), &mut self.routes[call.route_index]);
-        if call.is_past_deadline(now) {
-            fire!(cx, SkipLateCall, callee = route.callee);
-            return self.reject(id, call, SpanOutcome::TimedOut, cx);
-        }
+
         while let Some(layer) = self.layer_stacks[call.stack_index].get_mut(call.layers_entered) {
             match layer {
+                PolicyLayer::Deadline if call.request.deadline <= now => {
+                    fire!(cx, SkipLateCall, callee = route.callee);
+                    return self.reject(id, call, SpanOutcome::TimedOut, cx);
+                }
+                PolicyLayer::Deadline => {
+                    call.expire_at(call.request.deadline, id, &mut self.timeout_deadlines)
+                }
                 PolicyLayer::Timeout(time) => {
-                    let due = call.inherited_deadline.map_or(now + *time, |it| it.min(now + *time));
-                    call.deadlines[call.layers_entered] = due;
-                    self.timeout_deadlines
-                        .add(due, id * LAYERS_MAX as u64 + call.layers_entered as u64);
+                    call.expire_at(now + *time, id, &mut self.timeout_deadlines)
                 }
                 PolicyLayer::Retry { budget, .. } => _ = budget.apply(BudgetEvent::Request),
                 PolicyLayer::Breaker(breaker, settings) => {
@@ -343,13 +355,15 @@ impl Caller {
             call.layers_entered += 1;
         }
         let avoided = if call.avoids_tried_replicas { call.tried_replicas } else { 0 };
-        let Some(target) = call.fixed_target.or_else(|| route.pick_replica(avoided, now)) else {
+        let Some(target) =
+            call.fixed_target.or_else(|| route.rotation.pick(call.attempt - 1, avoided, now))
+        else {
             fire!(cx, NoReplica, callee = route.callee);
             return self.reject(id, call, SpanOutcome::NoReplica, cx);
         };
         let hedge_at = route.clauses.hedge.map(|delay| now + delay);
         hedge_at.inspect(|due| self.hedge_deadlines.add(*due, id));
-        fire!(cx, Call, callee = route.targets[target].node);
+        fire!(cx, Call, callee = route.rotation.targets[target].node);
         let copies = [Some(self.send_copy(call.attempt_id(id), &mut call, target, cx)), None];
         let waiting_for = WaitingFor::Answer { copies, hedge_at };
         self.calls.insert(id, OpenCall { waiting_for, trace: cx.trace(), ..call });
@@ -363,10 +377,11 @@ impl Caller {
         cx: &mut Context<'_>,
     ) -> SentCopy {
         let (now, route) = (cx.now(), &mut self.routes[call.route_index]);
-        route.targets[target].in_flight += 1;
+        route.rotation.targets[target].add_attempts(1, now);
         route.meter.record(now, |counts| counts.calls += 1);
         call.tried_replicas |= 1 << target;
-        let (node, origin, item) = (route.targets[target].node, call.origin(), call.request.item);
+        let (node, origin, item) =
+            (route.rotation.targets[target].node, call.origin(), call.request.item);
         let left =
             call.deadlines.into_iter().min().map_or(Span::ZERO, |deadline| deadline.since(now));
         self.tracer.begin_attempt(attempt.span(cx.me()), origin, call.request.span, node);
@@ -382,9 +397,7 @@ impl Caller {
         outcome: SpanOutcome,
         cx: &Context<'_>,
     ) {
-        let route = &mut self.routes[route];
-        route.targets[copy.target].in_flight -= 1;
-        route.waited += cx.now().since(copy.sent_at);
+        self.routes[route].rotation.targets[copy.target].add_attempts(-1, cx.now());
         self.tracer.end(attempt.span(cx.me()), outcome);
     }
 
@@ -419,8 +432,6 @@ impl Caller {
                 let attempt = call.attempt;
                 if attempt >= *attempts {
                     fire!(cx, GiveUp::Attempts, attempt, attempts, outcome = outcome.label());
-                } else if call.is_past_deadline(cx.now()) {
-                    fire!(cx, GiveUp::Deadline);
                 } else if budget
                     .apply(BudgetEvent::Retry { after_timeout: outcome == Outcome::TimedOut })
                     .is_none()
@@ -516,7 +527,7 @@ impl Caller {
         call.layers_entered -= 1;
         let callee = self.routes[call.route_index].callee;
         match &mut self.layer_stacks[call.stack_index][call.layers_entered] {
-            PolicyLayer::Timeout(_) => {
+            PolicyLayer::Deadline | PolicyLayer::Timeout(_) => {
                 let deadline =
                     std::mem::replace(&mut call.deadlines[call.layers_entered], Time(u64::MAX));
                 self.timeout_deadlines
@@ -528,7 +539,7 @@ impl Caller {
                 match breaker.record(cx.now(), call.breaker_ticket, result, Span::ZERO, settings) {
                     Decision::TooManyFailed(rates) => {
                         fire!(cx, OpenBreaker, callee, failed = rates.failed, calls = rates.calls);
-                        for target in &self.routes[call.route_index].targets {
+                        for target in &self.routes[call.route_index].rotation.targets {
                             cx.doubt(target.node);
                         }
                         cx.report_detection(tr!(

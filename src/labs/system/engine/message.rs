@@ -80,10 +80,12 @@ pub enum Msg {
     /// A reply. `threads` is the sender's thread count, from which a queue learns how many jobs the sender can process
     /// at once.
     Reply { attempt: Attempt, outcome: Outcome, threads: u16 },
+    /// The autoscaler starts a spare replica.
+    Start,
 }
 
 impl Message for Msg {
-    const KINDS: &'static [&'static str] = &["Request", "Check", "Answer", "Error"];
+    const KINDS: &'static [&'static str] = &["Request", "Check", "Answer", "Error", "Start"];
 
     fn kind(&self) -> &'static str {
         match self {
@@ -91,6 +93,7 @@ impl Message for Msg {
             Msg::Request { .. } => "Check",
             Msg::Reply { outcome, .. } if outcome.is_served() => "Answer",
             Msg::Reply { .. } => "Error",
+            Msg::Start => "Start",
         }
     }
 
@@ -107,6 +110,7 @@ impl fmt::Display for Msg {
                 let Attempt { call, number } = attempt.copy(false);
                 write!(f, "call {call}, {kind} {number}, item {item}, {left} left")
             }
+            Msg::Start => f.write_str("a new replica"),
             Msg::Reply { attempt, outcome, .. } => {
                 write!(f, "call {}: {}", attempt.call, outcome.label())
             }

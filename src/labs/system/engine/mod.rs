@@ -8,6 +8,7 @@ mod message;
 mod meter;
 mod protocol;
 mod queue;
+mod rotation;
 mod route;
 mod scaler;
 mod server;
@@ -66,7 +67,7 @@ pub struct Request {
     purpose: Purpose,
     item: u32,
     arrived_at: Time,
-    /// When the caller stops waiting.
+    /// The time before which an answer must leave to arrive while the caller still waits.
     deadline: Time,
     /// The step in which the request arrived or was made.
     trace: RequestTrace,
@@ -293,7 +294,9 @@ impl Node {
 
     /// Passes the deployment's drained replicas to the routes, and its defects to the server.
     fn apply_runtime_settings(&mut self) {
-        for target in self.base.caller.routes.iter_mut().flat_map(|route| &mut route.targets) {
+        for target in
+            self.base.caller.routes.iter_mut().flat_map(|route| &mut route.rotation.targets)
+        {
             target.is_drained = self.deployment.drained.contains(&target.node);
         }
         if let Role::Server(server) = &mut self.role {
@@ -314,7 +317,7 @@ impl Node {
         match &mut self.role {
             Role::Users(users) => users.configure(values),
             Role::Balancer(balancer) => {
-                balancer.configure(values, &mut self.base.caller.routes[0], cx)
+                balancer.configure(values, &mut self.base.caller.routes[0].rotation, cx)
             }
             Role::Cache(cache) => cache.configure(values),
             Role::Server(server) => {

@@ -54,7 +54,7 @@ impl Protocol for Node {
             DesignPartKind::Cache => Role::Cache(Cache::new(values, is_first_start)),
             DesignPartKind::Balancer => {
                 let mut balancer = Balancer::default();
-                balancer.configure(values, &mut caller.routes[0], cx);
+                balancer.configure(values, &mut caller.routes[0].rotation, cx);
                 Role::Balancer(balancer)
             }
             DesignPartKind::Queue => {
@@ -90,13 +90,19 @@ impl Protocol for Node {
                         purpose,
                         item,
                         arrived_at: cx.now(),
-                        deadline: cx.now() + left,
+                        deadline: cx.now()
+                            + Span(left.0.saturating_sub(cx.round_trip(from, cx.me()).0)),
                         trace: cx.trace(),
                         origin,
                         span: SpanId::new(SpanKind::Handling, from, attempt.call, attempt.number),
                     },
                     cx,
                 );
+            }
+            Msg::Start => {
+                if let Role::Server(server) = &mut node.role {
+                    server.start_cold(from, cx);
+                }
             }
             Msg::Reply { attempt, outcome, threads } => {
                 let base = &mut node.base;
@@ -108,7 +114,8 @@ impl Protocol for Node {
                         from,
                         attempt.call,
                         outcome.is_served(),
-                        &mut base.caller.routes[0],
+                        threads,
+                        &mut base.caller.routes[0].rotation,
                         cx,
                     ),
                     _ => false,
@@ -129,7 +136,7 @@ impl Protocol for Node {
             (Timer::Delay, Role::Queue(queue)) => queue.on_delay_end(base, cx),
             (Timer::Scale, Role::Balancer(balancer)) => {
                 if let Some(scaler) = &mut balancer.scaler {
-                    scaler.on_timer(&mut base.caller.routes[0], cx)
+                    scaler.on_timer(&mut base.caller.routes[0].rotation, cx)
                 }
             }
             (Timer::Work, Role::Server(server)) => server.on_work_done(base, cx),
@@ -242,7 +249,7 @@ impl Protocol for Node {
                 .caller
                 .routes
                 .iter()
-                .flat_map(|route| &route.targets)
+                .flat_map(|route| &route.rotation.targets)
                 .map(|target| target.node)
                 .collect(),
         )

@@ -225,9 +225,9 @@ impl Queue {
     /// Returns the worker with the fewest outstanding jobs, or `None` if no worker has a free thread. In a tie, the
     /// first worker is chosen.
     fn least_busy_worker(&self, route: &Route) -> Option<usize> {
-        let open = |index: &usize| route.targets[*index].in_flight;
-        (0..route.targets.len())
-            .filter(|index| !route.targets[*index].is_drained)
+        let open = |index: &usize| route.rotation.targets[*index].in_flight;
+        (0..route.rotation.targets.len())
+            .filter(|index| !route.rotation.targets[*index].is_drained)
             .filter(|index| open(index) < self.worker_threads[*index])
             .min_by_key(open)
     }
@@ -245,7 +245,7 @@ impl Queue {
             let (job, call, now) = (self.store.get(id), base.caller.next_id(), cx.now());
             let attempt = Attempt { call, number: job.failed_deliveries as u8 + 1 };
             let route = &mut base.caller.routes[0];
-            route.targets[target].in_flight += 1;
+            route.rotation.targets[target].in_flight += 1;
             route.meter.record(now, |counts| counts.calls += 1);
             self.deliveries.insert(
                 call,
@@ -259,7 +259,7 @@ impl Queue {
                 },
             );
             self.deadlines.add(now + self.redelivery_timeout, call);
-            let (node, origin) = (route.targets[target].node, Origin::root(cx.me(), id));
+            let (node, origin) = (route.rotation.targets[target].node, Origin::root(cx.me(), id));
             base.caller.tracer.begin_attempt(attempt.span(cx.me()), origin, job_span(id, cx), node);
             fire!(cx, DeliverJob, callee = node);
             cx.send(
@@ -295,7 +295,7 @@ impl Queue {
         };
         let (now, route) = (cx.now(), &mut base.caller.routes[0]);
         self.deadlines.remove(due, call);
-        route.targets[target].in_flight -= 1;
+        route.rotation.targets[target].in_flight -= 1;
         route.meter.count_completion(now, sent, outcome.is_served());
         base.caller.tracer.end(attempt.span(cx.me()), outcome);
         self.is_dirty = true;

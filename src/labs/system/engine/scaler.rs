@@ -6,8 +6,8 @@ use faultline_kit::fire;
 use faultline_sim::{Ppm, Span, exactly};
 
 use super::Context;
-use super::message::Timer;
-use super::route::Route;
+use super::message::{Msg, Timer};
+use super::rotation::Rotation;
 use crate::language::settings::SettingValues;
 use crate::rules::reasons;
 
@@ -26,53 +26,59 @@ pub struct Scaler {
     replicas_min: usize,
     /// The number of replicas that each recent measurement needed, oldest first.
     needed: VecDeque<usize>,
-    /// The route's total waiting time at the last measurement.
-    waited: Span,
 }
 
 impl Scaler {
     /// Returns the autoscaler of a balancer, if it has one. A balancer that `is_starting` uses the fewest replicas.
     pub fn start(
         values: &SettingValues,
-        route: &mut Route,
+        rotation: &mut Rotation,
         is_starting: bool,
         cx: &mut Context<'_>,
     ) -> Option<Scaler> {
         if values.has_keyword("scale", "none") {
-            route.activate(route.targets.len(), cx.now());
+            resize(rotation, rotation.targets.len(), cx);
             return None;
         }
-        let replicas_min = (values.count("min") as usize).min(route.targets.len());
+        let replicas_min = (values.count("min") as usize).min(rotation.targets.len());
         if is_starting {
-            route.active_count = replicas_min;
+            resize(rotation, replicas_min, cx);
         }
         let lag = values.span("lag").us().div_ceil(INTERVAL.us()) as usize;
-        let needed = vec![route.active_count; lag + STABLE_MEASUREMENTS].into();
+        let needed = vec![size(rotation); lag + STABLE_MEASUREMENTS].into();
+        rotation.take_busy_time(cx.now());
         cx.set_timer(Timer::Scale, exactly(INTERVAL));
-        Some(Scaler {
-            target: values.share("scale"),
-            lag,
-            replicas_min,
-            needed,
-            waited: route.waited,
-        })
+        Some(Scaler { target: values.share("scale"), lag, replicas_min, needed })
     }
 
     /// Measures the load, and applies the measurements that are older than the lag.
-    pub fn on_timer(&mut self, route: &mut Route, cx: &mut Context<'_>) {
-        // By Little's law, the waiting time per second is the mean number of calls in flight.
-        let in_flight_ppm =
-            route.waited.us() - std::mem::replace(&mut self.waited, route.waited).us();
-        let for_load = in_flight_ppm.div_ceil(route.callee_threads * u64::from(self.target.0));
-        let unhealthy = route.targets[..route.active_count].iter().filter(|it| !it.is_healthy);
-        let needed = for_load as usize + unhealthy.count();
+    pub fn on_timer(&mut self, rotation: &mut Rotation, cx: &mut Context<'_>) {
+        // The busy microseconds of one second are a share in parts per million.
+        let for_load = rotation.take_busy_time(cx.now()).us().div_ceil(self.target.0.into());
+        let before = size(rotation);
+        let needed = (for_load as usize).max(1) + before - rotation.healthy_count();
         self.needed.pop_front();
-        self.needed.push_back(needed.clamp(self.replicas_min, route.targets.len()));
+        self.needed.push_back(needed.clamp(self.replicas_min, rotation.targets.len()));
         let due = self.needed.iter().rev().skip(self.lag).max();
-        if let Some(&count) = due.filter(|count| **count != route.active_count) {
-            fire!(cx, Scale, before = route.active_count, after = count);
-            route.activate(count, cx.now());
+        if let Some(&after) = due.filter(|count| **count != before) {
+            fire!(cx, Scale, before, after);
+            resize(rotation, after, cx);
         }
         cx.set_timer(Timer::Scale, exactly(INTERVAL));
+    }
+}
+
+fn size(rotation: &Rotation) -> usize {
+    rotation.targets.iter().filter(|it| !it.is_spare).count()
+}
+
+/// Starts the first `count` replicas, and holds the others back.
+fn resize(rotation: &mut Rotation, count: usize, cx: &mut Context<'_>) {
+    for (index, target) in rotation.targets.iter_mut().enumerate() {
+        if target.is_spare && index < count {
+            target.joined_at = Some(cx.now());
+            cx.send(target.node, Msg::Start);
+        }
+        target.is_spare = index >= count;
     }
 }

@@ -3,11 +3,11 @@
 use std::collections::{BTreeMap, VecDeque};
 
 use faultline_kit::fire;
+use faultline_kit::path::Work;
 use faultline_kit::path::health::Health;
 use faultline_kit::path::load::DeadlineQueue;
-use faultline_kit::path::{Work, is_too_late};
 use faultline_sim::tracing::{SpanKind, SpanOutcome};
-use faultline_sim::{Ppm, Span, Time};
+use faultline_sim::{NodeId, Ppm, Span, Time};
 
 use super::caller::FinishedCall;
 use super::change::Defects;
@@ -20,7 +20,7 @@ use crate::variants::Flaw;
 /// Maximum factor by which a long queue slows work down, in parts per million.
 const SLOWDOWN_MAX: u64 = 10_000_000;
 
-/// Factor by which a replica's work is slower just after a restart, if it has a `warmup`.
+/// Factor by which a replica's work is slower just after its start, if it has a `warmup`.
 const COLD_SLOWDOWN: u64 = 5;
 
 /// Policy for dropping requests that are waiting for a thread.
@@ -73,6 +73,7 @@ impl Settings {
 #[derive(Clone, Debug)]
 struct Job {
     request: Request,
+    began_at: Time,
     next_route: usize,
     open_calls: Vec<u64>,
     outcome: Outcome,
@@ -94,14 +95,16 @@ pub struct Server {
     pub work_deadlines: DeadlineQueue,
     /// The last time that an optional call failed.
     pub last_fallback_at: Option<Time>,
-    /// When the replica restarted, or `None` if it has run since the beginning.
-    restarted_at: Option<Time>,
+    /// When the replica restarted or was added, or `None` if it has run since the beginning.
+    started_at: Option<Time>,
+    /// The longest time for which a recent request has held a thread. It falls by a sixteenth with each request.
+    recent_job_time: Span,
     jobs: BTreeMap<u64, Job>,
 }
 
 impl Server {
     /// Returns an idle server.
-    pub fn new(values: &SettingValues, restarted_at: Option<Time>) -> Server {
+    pub fn new(values: &SettingValues, started_at: Option<Time>) -> Server {
         Server {
             settings: Settings::new(values),
             health: Health::default(),
@@ -110,9 +113,16 @@ impl Server {
             waiting: VecDeque::new(),
             work_deadlines: DeadlineQueue::default(),
             last_fallback_at: None,
-            restarted_at,
+            started_at,
+            recent_job_time: Span::ZERO,
             jobs: BTreeMap::new(),
         }
+    }
+
+    /// Begins the warm-up of a replica that an autoscaler has added.
+    pub fn start_cold(&mut self, from: NodeId, cx: &mut Context<'_>) {
+        self.started_at = Some(cx.now());
+        fire!(cx, StartCold, from);
     }
 
     /// Applies changed settings.
@@ -249,10 +259,9 @@ impl Server {
                 self.waiting.pop_front()
             };
             let Some(request) = next else { return };
-            let (left, limit) =
-                (request.deadline.since(cx.now()), request.deadline.since(request.arrived_at));
+
             match self.settings.shed_policy {
-                ShedPolicy::IfTooLate if is_too_late(left, limit, self.settings.work_time) => {
+                ShedPolicy::IfTooLate if cx.now() + self.recent_job_time >= request.deadline => {
                     shed_request(request, base, cx)
                 }
                 _ => {
@@ -280,7 +289,13 @@ impl Server {
         let request = Request { id, ..request };
         self.jobs.insert(
             id,
-            Job { request, next_route: 0, open_calls: Vec::new(), outcome: Outcome::Good },
+            Job {
+                request,
+                began_at: now,
+                next_route: 0,
+                open_calls: Vec::new(),
+                outcome: Outcome::Good,
+            },
         );
         base.meter.record(now, |counts| counts.queued_us += now.since(request.arrived_at).us());
         fire!(cx, StartWork, work, busy = self.busy_threads(), threads = self.usable_threads());
@@ -289,7 +304,7 @@ impl Server {
     /// Returns the time that a cold replica needs in addition to `work`. It falls linearly during the warm-up.
     fn warmup_delay(&self, work: Span, now: Time) -> Span {
         let warmup = self.settings.warmup.us();
-        let left = self.restarted_at.map_or(0, |at| warmup.saturating_sub(now.since(at).us()));
+        let left = self.started_at.map_or(0, |at| warmup.saturating_sub(now.since(at).us()));
         Span(work.us() * (COLD_SLOWDOWN - 1) * (left * 1_000 / warmup.max(1)) / 1_000)
     }
 
@@ -326,6 +341,8 @@ impl Server {
     ) {
         let Some(job) = self.jobs.remove(&id) else { return };
         job.open_calls.into_iter().for_each(|call| base.caller.cancel(call, cx));
+        self.recent_job_time =
+            cx.now().since(job.began_at).max(Span(self.recent_job_time.0 * 15 / 16));
         let took = cx.now().since(job.request.arrived_at);
         fire!(cx, Answer, took, outcome = outcome.label());
         base.answer(job.request, outcome, cx);

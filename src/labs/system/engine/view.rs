@@ -20,10 +20,13 @@ pub fn view(node: &Node) -> NodeView {
             ),
         ],
         Role::Balancer(_) => {
-            vec![Field::notable(
-                msg!("field" => "healthy"),
-                caller.routes[0].healthy_count() as u64,
-            )]
+            vec![
+                Field::notable(
+                    msg!("field" => "healthy"),
+                    caller.routes[0].rotation.healthy_count() as u64,
+                ),
+                Field::notable("in use", caller.routes[0].rotation.in_use().count() as u64),
+            ]
         }
         Role::Cache(_) => vec![Field::new(msg!("field" => "hits"), node.base.meter.total.hits)],
         Role::Queue(queue) => {

@@ -82,11 +82,12 @@ fn of_part(name: &str, part: NodeId, world: &World<Node>) -> Option<Fact> {
         ("keys", Some((Role::Cache(it), now))) => it.occupancy(now).1.into(),
         ("admitted", Some((Role::Users(it), _))) => it.admitted_share.to_string().into(),
         ("admitted-ppm", Some((Role::Users(it), _))) => it.admitted_share.0.into(),
-        ("panics", _) => first?.0.base.caller.routes.iter().any(Route::is_in_panic_mode).into(),
-        ("unhealthy", _) => {
-            let targets = first?.0.base.caller.routes.iter().flat_map(|route| &route.targets);
-            Fact::Nodes(targets.filter(|it| !it.is_healthy).map(|it| it.node).collect())
+        ("panics", _) => {
+            first?.0.base.caller.routes.iter().any(|it| it.rotation.is_in_panic_mode()).into()
         }
+        ("unhealthy", _) => Fact::Nodes(
+            first?.0.base.caller.routes.iter().flat_map(|it| it.rotation.ejected()).collect(),
+        ),
         _ => return None,
     })
 }
@@ -111,7 +112,7 @@ fn of_call(
             routes().any(|(node, route, _)| node.base.caller.is_breaker_open(route)).into()
         }
         "in-flight" => routes()
-            .flat_map(|(_, route, _)| &route.targets)
+            .flat_map(|(_, route, _)| &route.rotation.targets)
             .map(|it| it.in_flight)
             .sum::<u64>()
             .into(),
@@ -127,7 +128,7 @@ fn of_call(
         }
         "is-stuck" => {
             let is_stuck = |(_, route, now): (_, &Route, _)| {
-                route.targets.iter().any(|it| it.in_flight > 0)
+                route.rotation.targets.iter().any(|it| it.in_flight > 0)
                     && route.meter.recent(now).iter().all(|it| it.served == 0)
             };
             routes().any(is_stuck).into()

@@ -62,10 +62,11 @@ fn tolerated_symptom(world: &World<Node>) -> Option<Claim> {
     Some(match symptom {
         Symptom::EjectedReplica => {
             let route = &caller.routes[0];
-            let replicas: Vec<NodeId> =
-                route.targets.iter().filter(|it| !it.is_healthy).map(|it| it.node).collect();
+            let replicas: Vec<NodeId> = route.rotation.ejected().collect();
             match replicas.iter().all(|id| world.condition(*id) == Some(Condition::Down)) {
-                _ if route.is_in_panic_mode() => claim!(met_panic, node, callee = route.callee),
+                _ if route.rotation.is_in_panic_mode() => {
+                    claim!(met_panic, node, callee = route.callee)
+                }
                 true => claim!(met_crashed, node, replicas),
                 false => claim!(met_ejected, node, replicas),
             }
@@ -136,7 +137,7 @@ fn is_sound(world: &World<Node>, id: NodeId) -> bool {
 /// Returns whether a replica in rotation has a fault or a cut link to its caller, so that open requests may yet fail.
 fn uses_faulty_replica(world: &World<Node>) -> bool {
     world.living().any(|(from, node)| {
-        let mut used = node.base.caller.routes.iter().flat_map(crate::stage::in_rotation);
+        let mut used = node.base.caller.routes.iter().flat_map(|it| it.rotation.members());
         used.any(|to| !is_sound(world, to) || is_cut_either_way(world, from, to))
     })
 }

@@ -73,15 +73,15 @@ impl<'a> Hop<'a> {
                 continue;
             };
             harmed += harmed_attempts(route, now, goal);
-            in_flight += route.targets.iter().map(|target| target.in_flight).sum::<u64>()
+            in_flight += route.rotation.targets.iter().map(|target| target.in_flight).sum::<u64>()
                 / route.fan_out() as u64;
             if let Role::Server(server) = &node.role {
                 threads += server.usable_threads() as u64;
             }
             is_breaker_open |= node.base.caller.is_breaker_open(route);
-            has_no_replica |= route.healthy_count() == 0 && !route.is_in_panic_mode();
+            has_no_replica |= route.rotation.members().next().is_none();
             is_optional |= route.clauses.is_optional;
-            ejected.extend(route.targets.iter().filter(|it| !it.is_healthy).map(|it| it.node));
+            ejected.extend(route.rotation.ejected());
         }
         let mut crashed: Vec<NodeId> =
             callee.nodes().filter(|id| world.condition(*id) == Some(Condition::Down)).collect();
@@ -123,6 +123,6 @@ fn harmed_attempts(route: &Route, now: Time, goal: &Goal) -> u64 {
     let seconds = route.meter.recent(now);
     let late = seconds.iter().filter(|it| it.mean_latency() > Some(goal.time_limit));
     let is_stuck = seconds.iter().all(|it| it.served == 0);
-    let stuck = route.targets.iter().filter(|_| is_stuck).map(|target| target.in_flight);
+    let stuck = route.rotation.targets.iter().filter(|_| is_stuck).map(|target| target.in_flight);
     seconds.iter().map(|it| it.errors).chain(late.map(|it| it.served)).chain(stuck).sum()
 }

@@ -42,9 +42,10 @@ impl CallState {
                 state.is_breaker_open |= caller.is_breaker_open(route);
                 state.is_timing_out |= route.has_fired(Mechanism::Timeout, now);
                 state.is_retrying |= route.has_fired(Mechanism::Retry, now);
-                state.has_ejected_most |= 2 * route.healthy_count() < route.targets.len();
+                state.has_ejected_most |=
+                    2 * route.rotation.healthy_count() < route.rotation.in_use().count();
                 state.in_flight +=
-                    route.targets.iter().map(|it| it.in_flight as usize).sum::<usize>()
+                    route.rotation.targets.iter().map(|it| it.in_flight as usize).sum::<usize>()
                         / route.fan_out();
             }
             match &node.role {

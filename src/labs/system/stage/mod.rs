@@ -17,7 +17,6 @@ use layout::Slot;
 use traffic::Traffic;
 
 pub use actions::suggested_actions;
-pub use traffic::in_rotation;
 
 /// Returns the diagram.
 pub fn drawing(world: &World<Node>, spec: &SystemSpec) -> Drawing {
@@ -132,10 +131,10 @@ fn node_card(world: &World<Node>, traffic: &Traffic, part: &Part, id: NodeId) ->
         Role::Balancer(_) => {
             let route = &node.base.caller.routes[0];
             // The balancer may not have noticed a fault yet, so the note says what it does, and not what is healthy.
-            let all = route.targets.len();
-            let used = in_rotation(route).count();
+            let all = route.rotation.targets.len();
+            let used = route.rotation.members().count();
             (card.notes, card.details) = (vec![tr!("uses {used} of {all}")], rate);
-            if route.targets.iter().take(route.active_count).any(|target| !target.is_healthy) {
+            if route.rotation.ejected().next().is_some() {
                 card.tone = Tone::Doubt;
             }
         }
@@ -359,11 +358,11 @@ fn show_overload(card: &mut NodeCard, server: &Server, calls: u64, part: &Part) 
 /// Marks a node that is on standby, is faulty, or has failed its health checks.
 fn show_status(card: &mut NodeCard, world: &World<Node>, node: &Node, part: &Part) {
     let routes = || world.living().flat_map(|(_, node)| &node.base.caller.routes);
-    let mut targets = routes().flat_map(|route| &route.targets);
+    let mut targets = routes().flat_map(|route| &route.rotation.targets);
     let mut is_held_back = routes()
         .filter(|route| route.callee == part.id)
         .map(|route| {
-            route.targets.iter().skip(route.active_count).any(|target| target.node == card.node)
+            route.rotation.targets.iter().any(|target| target.is_spare && target.node == card.node)
         })
         .peekable();
     if node.unanswered_requests() == 0 && is_held_back.peek().is_some() && is_held_back.all(|it| it)
@@ -375,7 +374,7 @@ fn show_status(card: &mut NodeCard, world: &World<Node>, node: &Node, part: &Par
     } else if targets.any(|target| target.node == card.node && !target.is_healthy) {
         card.sign = Some(Sign::Seen);
         let has_room = card.gauge.is_some_and(|(busy, all)| busy < all);
-        if has_room && !routes().flat_map(in_rotation).any(|it| it == card.node) {
+        if has_room && !routes().flat_map(|it| it.rotation.members()).any(|it| it == card.node) {
             (card.notes, card.gauge) = (vec![tr!("taken out").into()], None);
         }
     }

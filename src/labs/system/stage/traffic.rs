@@ -2,7 +2,7 @@
 
 use faultline_sim::{Condition, NodeId, World};
 
-use crate::engine::{Node, Role, Route};
+use crate::engine::{Node, Role};
 
 /// The nodes that take part in the current traffic.
 #[derive(Default)]
@@ -11,12 +11,6 @@ pub struct Traffic {
     pub senders: Vec<NodeId>,
     /// The running nodes that a sender can reach and has in rotation.
     pub receivers: Vec<NodeId>,
-}
-
-/// Iterates over the replicas to which a route sends calls.
-pub fn in_rotation(route: &Route) -> impl Iterator<Item = NodeId> + Clone {
-    let active = route.targets.iter().take(route.active_count).filter(|it| !it.is_drained);
-    active.filter(|it| it.is_healthy || route.is_in_panic_mode()).map(|it| it.node)
 }
 
 impl Traffic {
@@ -39,7 +33,7 @@ impl Traffic {
             }
             traffic.senders.push(id);
             for route in world.node(id).into_iter().flat_map(|node| &node.base.caller.routes) {
-                let reached = in_rotation(route).filter(|to| world.reaches(id, *to));
+                let reached = route.rotation.members().filter(|to| world.reaches(id, *to));
                 traffic.receivers.extend(reached.clone());
                 pending.extend(reached);
             }
@@ -52,7 +46,7 @@ impl Traffic {
         let mut rate = 0;
         for &id in self.senders.iter().filter(|id| !world.is_cut(**id, replica)) {
             for route in world.node(id).into_iter().flat_map(|node| &node.base.caller.routes) {
-                let used = in_rotation(route);
+                let used = route.rotation.members();
                 if used.clone().any(|it| it == replica) {
                     let [last, current] = route.meter.recent(world.clock(id).unwrap_or_default());
                     rate += last.calls.max(current.calls) / used.count() as u64;

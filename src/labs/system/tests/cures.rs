@@ -2,6 +2,9 @@
 
 use std::ops::Range;
 
+use faultline_kit::Run;
+use faultline_sim::rng::{Purpose, Rng};
+
 use super::formulas::{assert_near, build_script, mean_over_seeds, ratio, total_counts};
 use super::{node_named, parse_script, play_script};
 use crate::{LAB, SystemRun};
@@ -21,6 +24,43 @@ fn a_passed_deadline_allows_deadline_divided_by_timeout_attempts() {
     };
     assert_near(attempts(design), 3.5_f64.ceil(), 0.0);
     assert_near(attempts(&design.replace("deadline, ", "")), 10.0, 0.0);
+}
+
+#[test]
+fn no_call_holds_a_thread_or_a_permit_after_its_deadline() {
+    for seed in 0..48 {
+        let mut rng = Rng::new(seed, Purpose::Outside(0), 0);
+        let mut clauses = vec!["deadline"];
+        for clause in [
+            "retry attempts=4 backoff=900ms",
+            "bulkhead 3",
+            "timeout 70ms",
+            "breaker",
+            "hedge 30ms",
+        ] {
+            if rng.below(3) > 0 {
+                clauses.insert(rng.below(clauses.len() as u64 + 1) as usize, clause);
+            }
+        }
+        let design = format!(
+            "users people; service web; database db replicas=2 work={}ms; people -> web: timeout {}ms; web -> db: {}",
+            1 + rng.below(400),
+            50 + rng.below(300),
+            clauses.join(", ")
+        );
+        let mut run =
+            play_script(&build_script(&design, "0s fault db1 refusing", seed), 1, |_, _| {});
+        for _ in 0..1_000 {
+            run.skip();
+            // A thread waits, and a permit is taken, only for a call in progress.
+            let caller = &node_named(&run, "web").base.caller;
+            assert!(
+                caller.earliest_request_deadline().is_none_or(|it| run.now() <= it),
+                "{design}"
+            );
+            assert!(caller.is_within_bounds(), "{design}");
+        }
+    }
 }
 
 #[test]
@@ -79,7 +119,7 @@ fn autoscaling_reaches_the_count_of_littles_law_after_its_lag() {
         &build_script(design, "10s fault people surge 400%\n20s command people mend", 1),
         40,
         |_, run| {
-            counts.push(node_named(run, "lb").base.caller.routes[0].active_count);
+            counts.push(node_named(run, "lb").base.caller.routes[0].rotation.in_use().count());
         },
     );
     // 100 requests a second take 104 ms each, and a replica should have 2 in flight: 10.4 / 2 is rounded up.

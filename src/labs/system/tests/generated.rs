@@ -33,6 +33,7 @@ fn arb_settings(kind: DesignPartKind) -> impl Strategy<Value = String> {
             &["every=100ms"],
             &["down=1 up=1"],
             &["panic=100%"],
+            &["scale=30% lag=1s"],
         ],
         DesignPartKind::Cache => &[&["keys=1", "keys=2000"], &["ttl=1s", "ttl=600s"]],
         DesignPartKind::Queue => {
@@ -61,6 +62,8 @@ fn arb_clauses() -> impl Strategy<Value = Vec<&'static str>> {
         "retry budget=10%",
         "breaker window=3 open=100ms",
         "bulkhead 2",
+        "deadline",
+        "hedge 20ms",
         "optional",
         "each",
         "share 50%",
