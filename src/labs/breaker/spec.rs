@@ -5,6 +5,7 @@ use std::rc::Rc;
 
 use faultline_kit::breaker::{Breaker, State};
 use faultline_kit::path::flow::{Flow, LifetimeCount};
+use faultline_kit::path::health::HEALTH_TYPE;
 use faultline_kit::path::health::HEALTHY;
 use faultline_kit::path::{self, PathNode, Rule as PathRule};
 use faultline_kit::{Definition, goals};
@@ -13,8 +14,8 @@ use faultline_sim::panel::format_time;
 use faultline_sim::stage::{Drawing, Stage};
 use faultline_sim::world::StepKind;
 use faultline_sim::{
-    Audience, Belief, Broken, Claim, Condition, Fact, Metric, NodeId, Panel, RequestLog, Span,
-    Spec, Time, Value, World, msg, tr, trn,
+    Audience, Belief, Broken, Claim, Condition, Fact, FieldType, FieldTypes, Metric, NodeId, Panel,
+    RequestLog, Span, Spec, Time, Value, World, msg, tr, trn,
 };
 
 use super::guard::{BreakerGuard, BreakerImpl, ChangeReason, GATEWAY, SERVICE};
@@ -101,6 +102,9 @@ pub struct BreakerSpec {
 type PathWorld = World<PathNode<BreakerGuard>>;
 
 impl Spec<PathNode<BreakerGuard>> for BreakerSpec {
+    const FIELD_TYPES: FieldTypes =
+        &[("health", HEALTH_TYPE), ("breaker", FieldType::Words(&["closed", "open", "half-open"]))];
+
     fn new(world: &PathWorld) -> BreakerSpec {
         BreakerSpec {
             flow: Flow::new(world),

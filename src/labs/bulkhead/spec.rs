@@ -4,6 +4,7 @@ use std::borrow::Cow;
 
 use faultline_kit::detection::stage::has_backlog;
 use faultline_kit::path::flow::{self, Flow};
+use faultline_kit::path::health::HEALTH_TYPE;
 use faultline_kit::path::latency::{self, Latencies};
 use faultline_kit::path::shares::Shares;
 use faultline_kit::path::{self, Mechanism, PathNode, Rule as PathRule};
@@ -11,8 +12,8 @@ use faultline_kit::{Definition, goals};
 use faultline_picture::requests::Traffic;
 use faultline_sim::stage::{Drawing, Stage};
 use faultline_sim::{
-    Audience, Belief, Broken, Claim, Fact, Metric, NodeId, Panel, RequestLog, Span, Spec, Time,
-    Value, World, msg, tr, trn,
+    Audience, Belief, Broken, Claim, Fact, FieldTypes, Metric, NodeId, Panel, RequestLog, Span,
+    Spec, Time, Value, World, msg, tr, trn,
 };
 
 use super::config::{DEPENDENCIES, Isolation};
@@ -78,6 +79,8 @@ pub struct BulkheadSpec {
 type PathWorld = World<PathNode<Bulkheads>>;
 
 impl Spec<PathNode<Bulkheads>> for BulkheadSpec {
+    const FIELD_TYPES: FieldTypes = &[("health", HEALTH_TYPE)];
+
     fn new(world: &PathWorld) -> BulkheadSpec {
         let flow = Flow::new(world);
         BulkheadSpec {

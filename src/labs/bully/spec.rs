@@ -11,8 +11,8 @@ use faultline_kit::jobs::{self, JobMonitor, JobView, Jobs};
 use faultline_sim::stage::{Drawing, Stage, SuggestedAction};
 use faultline_sim::world::StepKind;
 use faultline_sim::{
-    Audience, Belief, Broken, Claim, Condition, Fact, Input, Metric, NodeId, Outcome, Panel,
-    RequestLog, Service, Span, Spec, Time, Value, World, msg, tr,
+    Audience, Belief, Broken, Claim, Condition, Fact, FieldType, FieldTypes, Input, Metric, NodeId,
+    Outcome, Panel, RequestLog, Service, Span, Spec, Time, Value, World, msg, tr,
 };
 
 use super::config::Config;
@@ -217,6 +217,20 @@ struct Quiescence {
 }
 
 impl<P: ElectionParticipant> Spec<P> for BullySpec {
+    const FIELD_TYPES: FieldTypes = &[
+        ("leader", FieldType::Nodes),
+        ("sent ELECTION to", FieldType::Nodes),
+        ("heard OK from", FieldType::Nodes),
+        ("acknowledged by", FieldType::Nodes),
+        ("leader_id", FieldType::Nodes),
+        ("waits for a call of", FieldType::Nodes),
+        ("last writer", FieldType::Nodes),
+        ("last token", FieldType::Number),
+        ("greatest token", FieldType::Number),
+        ("token", FieldType::Number),
+        ("task", FieldType::Number),
+    ];
+
     fn new(world: &World<P>) -> BullySpec {
         let count = world.roster().ids().len();
         BullySpec {
@@ -377,6 +391,10 @@ impl<P: ElectionParticipant> Spec<P> for BullySpec {
 
     fn drawing(&self, world: &World<P>, requests: &RequestLog) -> Option<Drawing> {
         Some(faultline_picture::drawing(stage::Facts::new(self, world, requests)))
+    }
+
+    fn may_gain_field(&self, name: &str, _: &World<P>) -> bool {
+        ["lock", "tasks done", "version", "rows"].contains(&name)
     }
 
     fn headlines(&self) -> &'static str {

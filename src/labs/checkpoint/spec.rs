@@ -7,8 +7,8 @@ use faultline_picture::{Drawing, drawing};
 use faultline_sim::panel::{Curve, Mark, Scale};
 use faultline_sim::stage::Stage;
 use faultline_sim::{
-    Audience, Belief, Broken, Claim, Condition, Fact, Metric, NodeId, Outcome, Panel, Request,
-    RequestLog, Service, Span, Spec, World, msg, tr, trn,
+    Audience, Belief, Broken, Claim, Condition, Fact, FieldType, FieldTypes, Metric, NodeId,
+    Outcome, Panel, Request, RequestLog, Service, Span, Spec, World, msg, tr, trn,
 };
 
 use faultline_sim::world::StepKind;
@@ -76,6 +76,12 @@ pub struct CheckpointSpec {
 }
 
 impl Spec<Node> for CheckpointSpec {
+    const FIELD_TYPES: FieldTypes = &[
+        ("process", FieldType::Words(&["stopped", "saving", "working"])),
+        ("done", FieldType::Number),
+        ("money", FieldType::Number),
+    ];
+
     fn new(_world: &World<Node>) -> CheckpointSpec {
         CheckpointSpec::default()
     }

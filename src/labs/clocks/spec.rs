@@ -6,8 +6,8 @@ use faultline_kit::{Definition, goals};
 use faultline_sim::stage::{Drawing, Stage};
 use faultline_sim::world::StepKind;
 use faultline_sim::{
-    Audience, Belief, Broken, Claim, Condition, Fact, Metric, NodeId, RequestLog, Span, Spec,
-    World, msg, tr,
+    Audience, Belief, Broken, Claim, Condition, Fact, FieldType, FieldTypes, Metric, NodeId,
+    RequestLog, Span, Spec, World, msg, tr,
 };
 
 use crate::history::{Fate, History};
@@ -156,6 +156,8 @@ impl ClocksSpec {
 }
 
 impl Spec<Phone> for ClocksSpec {
+    const FIELD_TYPES: FieldTypes = &[("vector clock", FieldType::Text)];
+
     fn new(_: &World<Phone>) -> ClocksSpec {
         ClocksSpec { expectations: std::array::from_fn(Expectations::new), ..ClocksSpec::default() }
     }

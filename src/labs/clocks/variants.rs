@@ -16,7 +16,7 @@ faultline_kit::variants! {
             witness: "witnesses/clock-not-saved.txt",
         }
         CountsReceipts {
-            what: "Showing a received post also increments the phone's own entry in the vector clock.",
+            what: "A phone also counts receipts in its own entry. That is right for general vector clocks, but causal broadcast then waits for posts that do not exist.",
             witness: "witnesses/counts-receipts.txt",
         }
         ChecksAuthorOnly {

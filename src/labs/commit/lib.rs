@@ -101,6 +101,7 @@ pub static LAB: Lab = Lab {
     lessons: faultline_kit::lessons! {
         "the-price-of-yes": "The price of yes", 7 minutes;
     },
+    earlier: faultline_kit::earlier! { "the-price-of-yes" from "2a7ccc9b"; },
     challenges: faultline_kit::challenges! {
         "money-from-nothing": "Money from nothing", 4 minutes;
         "frozen-without-a-crash": "Frozen without a crash", 3 minutes;

@@ -7,8 +7,8 @@ use faultline_picture::{Drawing, drawing};
 use faultline_sim::orders::System;
 use faultline_sim::stage::Stage;
 use faultline_sim::{
-    Audience, Belief, Broken, Claim, Condition, Fact, Metric, NodeId, Outcome, Request, RequestLog,
-    Span, Spec, Time, World, msg, tr,
+    Audience, Belief, Broken, Claim, Condition, Fact, FieldType, FieldTypes, Metric, NodeId,
+    Outcome, Request, RequestLog, Span, Spec, Time, World, msg, tr,
 };
 
 use crate::bank::{TOTAL, payer};
@@ -51,6 +51,8 @@ pub struct CommitSpec {
     pub history: History,
     pub customers: Customers,
     is_transfer_open: bool,
+    /// Whether both banks had committed an earlier transfer with the number of the open one.
+    is_number_reused: bool,
     /// When the last transfer that ended was aborted, if the payer had the money.
     pub refused_at: Option<Time>,
     was_vetoed: bool,
@@ -112,6 +114,21 @@ impl CommitSpec {
             let request = Request::new(TRANSFER_REQUEST, TRANSFER_DEADLINE);
             log.send(request.client(payer(transfer.number)).unattended().in_background());
             self.is_transfer_open = true;
+            self.is_number_reused = transfer.outcomes() == [Some(Decision::Commit); 2];
+        }
+        if self.is_number_reused {
+            // The banks repeat their old votes, and move no money.
+            let outcome = world.fired().find_map(|rule| match rule {
+                Rule::DecideCommit => Some(Outcome::Wrong),
+                Rule::DecideAbort => Some(Outcome::Refused),
+                _ => None,
+            });
+            if let Some(outcome) = outcome.filter(|_| self.is_transfer_open) {
+                self.is_transfer_open = false;
+                self.aborted += u64::from(outcome == Outcome::Refused);
+                log.answer(TRANSFER_REQUEST, outcome);
+            }
+            return;
         }
         let is_committed = transfer.outcomes() == [Some(Decision::Commit); 2];
         if !self.is_transfer_open || !is_committed && !transfer.has(Decision::Abort) {
@@ -149,6 +166,24 @@ fn is_voting_cut(world: &World<Node>) -> bool {
 }
 
 impl Spec<Node> for CommitSpec {
+    const FIELD_TYPES: FieldTypes = &[
+        (
+            "phase",
+            FieldType::Words(&[
+                "idle",
+                "voting",
+                "precommitting",
+                "committing",
+                "aborting",
+                "recovering",
+            ]),
+        ),
+        (
+            "state",
+            FieldType::Words(&["working", "prepared", "precommitted", "committed", "aborted"]),
+        ),
+    ];
+
     fn new(_: &World<Node>) -> CommitSpec {
         CommitSpec::default()
     }

@@ -85,6 +85,7 @@ pub static LAB: Lab = Lab {
     lessons: faultline_kit::lessons! {
         "one-cart-two-replicas": "One cart, two replicas", 8 minutes;
     },
+    earlier: faultline_kit::earlier! { "one-cart-two-replicas" from "2a7ccc9b"; },
     challenges: faultline_kit::challenges! {
         "no-order-explains-it": "No order explains it", 5 minutes;
         "eggs-that-stay": "Eggs that stay", 4 minutes;

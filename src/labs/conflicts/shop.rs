@@ -158,7 +158,7 @@ impl fmt::Display for Answer {
 }
 
 /// A command, with the settings on which its answer depends.
-#[derive(Clone, Copy, Debug)]
+#[derive(Clone, Copy, Debug, PartialEq)]
 pub struct Call {
     pub command: Command,
     data: Data,
@@ -192,6 +192,10 @@ impl Object for Shop {
             Command::Read => return (shop, shop.read(call.data)),
         }
         (shop, Answer::Done)
+    }
+
+    fn is_same(one: &Call, other: &Call) -> bool {
+        one == other
     }
 
     fn only_reads(call: &Call) -> bool {

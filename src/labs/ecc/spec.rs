@@ -9,8 +9,8 @@ use faultline_picture::{Drawing, drawing};
 use faultline_sim::panel::Panel;
 use faultline_sim::stage::Stage;
 use faultline_sim::{
-    Audience, Belief, Broken, Claim, Condition, Fact, Metric, NodeId, RequestLog, Span, Spec, Time,
-    Value, World, msg, tr, trn,
+    Audience, Belief, Broken, Claim, Condition, Fact, FieldType, FieldTypes, Metric, NodeId,
+    RequestLog, Span, Spec, Time, Value, World, msg, tr, trn,
 };
 
 use faultline_sim::world::StepKind;
@@ -115,6 +115,9 @@ pub enum Damage {
 }
 
 impl Spec<Node> for EccSpec {
+    const FIELD_TYPES: FieldTypes =
+        &[("record", FieldType::Number), ("value", FieldType::NumberOr("damaged"))];
+
     fn new(world: &World<Node>) -> EccSpec {
         let config = world.config();
         let bits =

@@ -7,8 +7,8 @@ use faultline_kit::{Definition, goals};
 use faultline_sim::stage::{Drawing, Stage};
 use faultline_sim::world::StepKind;
 use faultline_sim::{
-    Belief, Broken, Claim, Condition, Fact, Metric, NodeId, Outcome, RequestLog, Service, Span,
-    Spec, Standing, Time, World, msg, tr,
+    Belief, Broken, Claim, Condition, Fact, FieldType, FieldTypes, Metric, NodeId, Outcome,
+    RequestLog, Service, Span, Spec, Standing, Time, World, msg, tr,
 };
 
 use super::battle::{BattleSettings, BattleState, COMMANDER, GENERALS_MAX, Order};
@@ -88,6 +88,11 @@ pub struct GeneralsSpec {
 }
 
 impl Spec<General> for GeneralsSpec {
+    const FIELD_TYPES: FieldTypes = &[
+        ("does", FieldType::Words(&["nothing yet", "attack", "retreat"])),
+        ("liar", FieldType::Nodes),
+    ];
+
     fn new(_: &World<General>) -> GeneralsSpec {
         GeneralsSpec::default()
     }

@@ -8,8 +8,8 @@ use faultline_kit::detection::stage::{Beats, has_backlog};
 use faultline_kit::{Definition, goals};
 use faultline_sim::stage::{Drawing, Stage};
 use faultline_sim::{
-    Belief, Broken, Claim, Condition, Fact, Metric, NodeId, Panel, RequestLog, Service, Span, Spec,
-    Time, World, claim, msg, tr,
+    Belief, Broken, Claim, Condition, Fact, FieldType, FieldTypes, Metric, NodeId, Panel,
+    RequestLog, Service, Span, Spec, Time, World, claim, msg, tr,
 };
 
 use super::headlines;
@@ -91,6 +91,12 @@ struct ShardHistory {
 }
 
 impl Spec<Node> for HeartbeatSpec {
+    const FIELD_TYPES: FieldTypes = &[
+        ("newest token", FieldType::Number),
+        ("last write by", FieldType::Nodes),
+        ("ended by", FieldType::Text),
+    ];
+
     fn new(world: &World<Node>) -> HeartbeatSpec {
         let shard = |&name: &NodeId| ShardHistory {
             shard_id: name,

@@ -83,6 +83,7 @@ pub static LAB: Lab = Lab {
     lessons: faultline_kit::lessons! {
         "you-are-the-network": "You are the network", 10 minutes;
     },
+    earlier: faultline_kit::earlier! { "you-are-the-network" from "2a7ccc9b"; },
     challenges: faultline_kit::challenges! {
         "a-majority-is-not-enough": "A majority is not enough", 8 minutes;
         "two-are-enough": "Two are enough", 3 minutes;

@@ -9,8 +9,8 @@ use faultline_sim::requests::{Outcome, Request};
 use faultline_sim::stage::{Drawing, Stage};
 use faultline_sim::world::StepKind;
 use faultline_sim::{
-    Audience, Belief, Broken, Claim, Condition, Fact, Metric, NodeId, RequestLog, Span, Spec, Time,
-    World, msg, tr,
+    Audience, Belief, Broken, Claim, Condition, Fact, FieldType, FieldTypes, Metric, NodeId,
+    RequestLog, Span, Spec, Time, World, msg, tr,
 };
 
 use crate::config::{ACCEPTORS_MAX, ASK_AGAIN, PAUSE};
@@ -205,6 +205,11 @@ impl PaxosSpec {
 }
 
 impl Spec<Node> for PaxosSpec {
+    const FIELD_TYPES: FieldTypes = &[
+        ("accepted", FieldType::Words(&["nobody", "Anna", "Ben"])),
+        ("proposes", FieldType::Words(&["nobody", "Anna", "Ben"])),
+    ];
+
     fn new(world: &World<Node>) -> PaxosSpec {
         let client = |name| Client {
             asks_at: Some(world.config().first_request(name)),

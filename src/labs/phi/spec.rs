@@ -10,8 +10,8 @@ use faultline_picture::heartbeats::NodeState;
 use faultline_sim::stage::{Drawing, Stage};
 use faultline_sim::world::StepKind;
 use faultline_sim::{
-    Belief, Broken, Claim, Condition, Fact, Metric, NodeId, Panel, RequestLog, Service, Span, Spec,
-    Time, World, msg, tr,
+    Belief, Broken, Claim, Condition, Fact, FieldType, FieldTypes, Metric, NodeId, Panel,
+    RequestLog, Service, Span, Spec, Time, World, msg, tr,
 };
 
 use super::headlines;
@@ -86,6 +86,8 @@ impl FalseAlarms {
 }
 
 impl Spec<Node> for PhiSpec {
+    const FIELD_TYPES: FieldTypes = &[("ended by", FieldType::Text)];
+
     fn new(world: &World<Node>) -> PhiSpec {
         let pairs = Pairs::new(world, 'm', 'n');
         let count = world.roster().all('n').len();

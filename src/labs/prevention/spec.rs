@@ -6,8 +6,8 @@ use std::collections::VecDeque;
 use faultline_kit::{Definition, goals};
 use faultline_sim::stage::{Drawing, Stage};
 use faultline_sim::{
-    Audience, Belief, Broken, Claim, Fact, Metric, NodeId, Outcome, Request, RequestLog, Span,
-    Spec, World, msg, tr, trn,
+    Audience, Belief, Broken, Claim, Fact, FieldType, FieldTypes, Metric, NodeId, Outcome, Request,
+    RequestLog, Span, Spec, World, msg, tr, trn,
 };
 
 use super::change::{Change, FeatureFlag};
@@ -83,6 +83,23 @@ pub struct PreventionSpec {
 }
 
 impl Spec<Node> for PreventionSpec {
+    const FIELD_TYPES: FieldTypes = &[
+        ("flag", FieldType::Words(&["none", "on", "off"])),
+        (
+            "change",
+            FieldType::Words(&[
+                "none",
+                "in validation",
+                "in review",
+                "being installed",
+                "canary",
+                "released",
+                "being rolled back",
+                "stopped",
+            ]),
+        ),
+    ];
+
     fn new(_: &World<Node>) -> PreventionSpec {
         PreventionSpec {
             failed_requests: 0,

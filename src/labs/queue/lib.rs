@@ -85,6 +85,7 @@ pub static LAB: Lab = Lab {
     lessons: faultline_kit::lessons! {
         "lose-it-or-repeat-it": "Lose it or repeat it", 8 minutes;
     },
+    earlier: faultline_kit::earlier! { "lose-it-or-repeat-it" from "2a7ccc9b"; },
     challenges: faultline_kit::challenges! {
         "twice-without-a-crash": "Twice, without a crash", 3 minutes;
         "how-many-chances": "How many chances?", 4 minutes;

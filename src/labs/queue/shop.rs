@@ -3,7 +3,7 @@
 use faultline_kit::{NodeRole, fire};
 use faultline_sim::{Cx, NodeId, RequestTrace, Span, Time, exactly};
 
-use crate::config::{REPLY_TIMEOUT, WriteMode};
+use crate::config::{Ordering, REPLY_TIMEOUT, WriteMode};
 use crate::message::{Command, Fault, Msg, QUEUE, Timer};
 use crate::node::{Disk, Node};
 use crate::rules::reasons;
@@ -36,6 +36,11 @@ impl Row {
     fn new(order: u64, mode: WriteMode, cx: &Cx<'_, Node>) -> Row {
         Row { order, mode, due: cx.now() + PUBLISH_DELAY, is_sent: false, trace: cx.trace() }
     }
+}
+
+/// Returns how many of the oldest rows may be published. Under strict ordering, none may overtake the first.
+fn publishable_rows(cx: &Cx<'_, Node>) -> usize {
+    if cx.config().ordering == Ordering::Strict { 1 } else { ROWS_MAX }
 }
 
 impl Shop {
@@ -83,7 +88,10 @@ impl Shop {
     }
 
     fn publish(&mut self, cx: &mut Cx<'_, Node>) {
-        let Some(row) = self.rows.iter_mut().min_by_key(|row| row.due) else { return };
+        let Some(row) = self.rows.iter_mut().take(publishable_rows(cx)).min_by_key(|row| row.due)
+        else {
+            return;
+        };
         let Row { order, mode, is_sent, trace, .. } = *row;
         (row.due, row.is_sent) = (cx.now() + REPLY_TIMEOUT, true);
         cx.resume(trace);
@@ -102,7 +110,7 @@ impl Shop {
     }
 
     fn schedule_publishing(&self, cx: &mut Cx<'_, Node>) {
-        match self.rows.iter().map(|row| row.due).min() {
+        match self.rows.iter().take(publishable_rows(cx)).map(|row| row.due).min() {
             Some(due) => cx.set_timer(Timer::Publish, exactly(due.since(cx.now()))),
             None => cx.cancel_timer(Timer::Publish),
         }

@@ -24,7 +24,7 @@ pub static INVARIANTS: &[Definition] = &[
     },
     Definition {
         name: "at-most-once",
-        means: "With deduplication, no order gets a second parcel.",
+        means: "With deduplication, no order gets a second parcel, even if its message is delivered twice.",
     },
 ];
 

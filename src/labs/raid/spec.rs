@@ -8,8 +8,8 @@ use faultline_kit::{Definition, goals};
 use faultline_picture::{Drawing, drawing};
 use faultline_sim::stage::Stage;
 use faultline_sim::{
-    Audience, Belief, Broken, Claim, Condition, Fact, Metric, NodeId, Panel, RequestLog, Span,
-    Spec, Time, Value, World, msg, tr, trn,
+    Audience, Belief, Broken, Claim, Condition, Fact, FieldType, FieldTypes, Metric, NodeId, Panel,
+    RequestLog, Span, Spec, Time, Value, World, msg, tr, trn,
 };
 
 use faultline_sim::world::StepKind;
@@ -64,6 +64,9 @@ pub struct RaidSpec {
 }
 
 impl Spec<Node> for RaidSpec {
+    const FIELD_TYPES: FieldTypes =
+        &[("record", FieldType::Number), ("value", FieldType::NumberOr("lost"))];
+
     fn new(world: &World<Node>) -> RaidSpec {
         RaidSpec {
             expected_values: Truth::new(world.config().record_count().into()),

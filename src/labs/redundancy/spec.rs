@@ -7,8 +7,8 @@ use std::collections::VecDeque;
 use faultline_kit::{Definition, goals};
 use faultline_sim::stage::{Drawing, Stage};
 use faultline_sim::{
-    Audience, Belief, Broken, Claim, Fact, Metric, NodeId, Request, RequestLog, Span, Spec, Time,
-    World, msg, tr, trn,
+    Audience, Belief, Broken, Claim, Fact, FieldType, FieldTypes, Metric, NodeId, Request,
+    RequestLog, Span, Spec, Time, World, msg, tr, trn,
 };
 
 use super::balancer::Balancer;
@@ -102,6 +102,8 @@ fn push_bounded<T>(history: &mut VecDeque<T>, new: T) {
 }
 
 impl Spec<Node> for RedundancySpec {
+    const FIELD_TYPES: FieldTypes = &[("refused", FieldType::Nodes)];
+
     fn new(_: &World<Node>) -> RedundancySpec {
         RedundancySpec::default()
     }

@@ -6,8 +6,8 @@ use faultline_kit::{Definition, goals};
 use faultline_picture::{Drawing, drawing};
 use faultline_sim::stage::Stage;
 use faultline_sim::{
-    Audience, Belief, Broken, Claim, Condition, Fact, Metric, NodeId, Outcome, Request, RequestLog,
-    Span, Spec, Time, World, msg, tr, trn,
+    Audience, Belief, Broken, Claim, Condition, Fact, FieldType, FieldTypes, Metric, NodeId,
+    Outcome, Request, RequestLog, Span, Spec, Time, World, msg, tr, trn,
 };
 
 use super::coordinator::{Journal, TransferPhase};
@@ -77,6 +77,11 @@ pub struct SagaSpec {
 }
 
 impl Spec<Node> for SagaSpec {
+    const FIELD_TYPES: FieldTypes = &[(
+        "state",
+        FieldType::Words(&["not asked", "refused", "done", "undone", "done for good"]),
+    )];
+
     fn new(_: &World<Node>) -> SagaSpec {
         SagaSpec {
             last_executed_transfer: [0; STEP_COUNT],

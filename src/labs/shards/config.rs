@@ -2,7 +2,7 @@
 
 use faultline_kit::{Param, choices, params};
 
-use crate::placement::Scheme;
+use crate::placement::{ALL_SERVERS, Scheme, Servers};
 use crate::variants::Flaw;
 
 choices! {
@@ -34,10 +34,20 @@ params! {
         loads_per_round: u32 = Param::of("loads_per_round", "Customers loaded per round", "", (1, 840), 5).live();
         /// How many consecutive rounds a server must miss before the router suspects it.
         missed_rounds: u64 = Param::of("missed_rounds", "Missed rounds until failover", "", (1, 30), 3).live();
+        /// How many servers modulo or the ring uses. To add a server, start with fewer than eight and raise this.
+        servers: u32 = Param::of("servers", "Servers in use", "", (2, 8), 8).live();
     }
 }
 
 impl Config {
+    /// Returns the servers that are in use. Shards always use all of them.
+    pub fn cluster(&self) -> Servers {
+        match self.scheme().shard_size() {
+            Some(_) => ALL_SERVERS,
+            None => ALL_SERVERS >> (Servers::BITS - self.servers),
+        }
+    }
+
     /// Returns the settings that affect the chosen placement.
     pub fn scheme(&self) -> Scheme {
         match self.placement {

@@ -21,7 +21,8 @@
 //!
 //! # What always holds
 //!
-//! On a ring, only the customers of suspected servers move. With modulo or a ring, every customer has a server while
+//! On a ring, a customer moves only from a server that has left, or to one that was added.
+//! With modulo or a ring, every customer has a server while
 //! any server is trusted. With pairs or shuffle, a shard has distinct servers, and its customers never leave it.
 //!
 //! # Where this lab departs from its sources
@@ -75,6 +76,7 @@ pub static LAB: Lab = Lab {
         "almost-everyone-moves",
         "the-neighbour-inherits-everything",
         "many-small-heirs",
+        "a-server-is-added",
         "a-hot-key",
         "failover-spreads-the-poison",
         "shuffle-sharding",

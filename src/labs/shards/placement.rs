@@ -122,7 +122,8 @@ fn ring_table(points: u64, live: Servers, flaw: Option<Flaw>) -> Table {
 pub struct Routes {
     pub scheme: Scheme,
     pub live: Servers,
-    /// The assignment while all servers are live.
+    /// The servers with which the placement began, and the assignment to them.
+    pub first: Servers,
     pub original: Table,
     pub current: Table,
     /// The customers that use a server other than their original ones.
@@ -132,8 +133,8 @@ pub struct Routes {
 }
 
 impl Routes {
-    pub fn new(scheme: Scheme, live: Servers, flaw: Option<Flaw>) -> Routes {
-        let (original, current) = (scheme.table(ALL_SERVERS, flaw), scheme.table(live, flaw));
+    pub fn new(scheme: Scheme, first: Servers, live: Servers, flaw: Option<Flaw>) -> Routes {
+        let (original, current) = (scheme.table(first, flaw), scheme.table(live, flaw));
         let mut rounds =
             vec![[Customers::NONE; SERVERS]; scheme.shard_size().map_or(1, |_| ROTATION)];
         for (customer, servers) in current.iter().enumerate() {
@@ -143,7 +144,7 @@ impl Routes {
             }
         }
         let moved = Customers::matching(|customer| current[customer] & !original[customer] != 0);
-        Routes { scheme, live, original, current, moved, rounds }
+        Routes { scheme, live, first, original, current, moved, rounds }
     }
 
     pub fn customers_of(&self, server: usize, round: u64) -> Customers {

@@ -35,8 +35,9 @@ pub struct Router {
 
 impl Router {
     pub fn start(faults: CustomerFaults, cx: &mut Cx<'_, Node>) -> Router {
+        let cluster = cx.config().cluster();
         let mut router = Router {
-            routes: Rc::new(Routes::new(cx.config().scheme(), ALL_SERVERS, cx.config().flaw)),
+            routes: Rc::new(Routes::new(cx.config().scheme(), cluster, cluster, cx.config().flaw)),
             trusted: ALL_SERVERS,
             hot: Customers::NONE,
             poisonous: Customers::NONE,
@@ -88,10 +89,12 @@ impl Router {
                 cx.suspect(server_id(server));
             }
         }
-        let scheme = cx.config().scheme();
-        if (scheme, self.trusted) != (self.routes.scheme, self.routes.live) {
-            self.routes = Rc::new(Routes::new(scheme, self.trusted, cx.config().flaw));
-            fire!(cx, Place, live = self.trusted.count_ones(), moved = self.routes.moved.len());
+        let (scheme, cluster) = (cx.config().scheme(), cx.config().cluster());
+        let live = self.trusted & cluster;
+        if (scheme, live) != (self.routes.scheme, self.routes.live) {
+            let first = if scheme == self.routes.scheme { self.routes.first } else { cluster };
+            self.routes = Rc::new(Routes::new(scheme, first, live, cx.config().flaw));
+            fire!(cx, Place, live = live.count_ones(), moved = self.routes.moved.len());
         }
     }
 

@@ -7,7 +7,7 @@ use faultline_sim::{Cx, Field, Look, NodeId, NodeView, Span, Time, exactly, msg}
 
 use crate::customers::Customers;
 use crate::node::{Batch, Msg, Node, ROUND, server_index};
-use crate::placement::{ALL_SERVERS, Scheme, includes};
+use crate::placement::{Scheme, includes};
 use crate::rules::reasons;
 
 /// Number of consecutive batches above its capacity that crash a server.
@@ -64,7 +64,8 @@ impl Server {
     /// Loads the server's original customers at once, as an operator would before a planned change.
     fn preload(&mut self, cx: &Cx<'_, Node>) {
         self.scheme = cx.config().scheme();
-        let (table, me) = (self.scheme.table(ALL_SERVERS, cx.config().flaw), server_index(cx.me()));
+        let (table, me) =
+            (self.scheme.table(cx.config().cluster(), cx.config().flaw), server_index(cx.me()));
         self.loaded = self.loaded | Customers::matching(|customer| includes(table[customer], me));
         self.recent.push_front(self.loaded);
     }

@@ -22,7 +22,7 @@ use crate::{headlines, stage};
 pub static INVARIANTS: &[Definition] = &[
     Definition {
         name: "only-orphans-move",
-        means: "On a ring, only the customers of suspected servers move.",
+        means: "On a ring, a customer moves only from a server that has left, or to one that was added.",
     },
     Definition {
         name: "stays-in-shard",
@@ -101,7 +101,7 @@ fn applies_to(scheme: Scheme, property: &str) -> bool {
 }
 
 fn check_routes(
-    Routes { scheme, live, original, current, moved, .. }: &Routes,
+    Routes { scheme, live, first, original, current, moved, .. }: &Routes,
 ) -> Result<(), Broken> {
     let check = |invariant, label: &str, is_wrong: &dyn Fn(usize) -> bool| {
         let count = applies_to(*scheme, invariant)
@@ -118,7 +118,7 @@ fn check_routes(
         *live != 0 && current[it] == 0
     })?;
     check("only-orphans-move", msg!("customers that left a trusted server"), &|it| {
-        moved.contains(it) && original[it] & live != 0
+        moved.contains(it) && original[it] & live != 0 && current[it] & first != 0
     })?;
     check("stays-in-shard", msg!("customers outside their shard"), &|it| moved.contains(it))?;
     check("distinct-members", msg!("customers whose shard repeats a server"), &|it| {
@@ -180,8 +180,9 @@ impl ShardsSpec {
 
 impl Spec<Node> for ShardsSpec {
     fn new(world: &World<Node>) -> ShardsSpec {
+        let cluster = world.config().cluster();
         let routes =
-            Rc::new(Routes::new(world.config().scheme(), ALL_SERVERS, world.config().flaw));
+            Rc::new(Routes::new(world.config().scheme(), cluster, cluster, world.config().flaw));
         ShardsSpec {
             requests: Requests::default(),
             healthy_routes: Rc::clone(&routes),
@@ -212,9 +213,9 @@ impl Spec<Node> for ShardsSpec {
         if Rc::ptr_eq(&self.routes, &router.routes) {
             return Ok(());
         }
-        if self.routes.scheme != router.routes.scheme {
-            self.healthy_routes =
-                Rc::new(Routes::new(router.routes.scheme, ALL_SERVERS, world.config().flaw));
+        let Routes { scheme, first, .. } = *router.routes;
+        if (self.routes.scheme, self.routes.first) != (scheme, first) {
+            self.healthy_routes = Rc::new(Routes::new(scheme, first, first, world.config().flaw));
         }
         self.routes = Rc::clone(&router.routes);
         check_routes(&self.routes)

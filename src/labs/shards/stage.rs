@@ -30,6 +30,7 @@ pub struct Cluster {
     flaw: Option<Flaw>,
     down: Servers,
     suspected: Servers,
+    spare: Servers,
     /// The servers that are slow or paused, so that their latest batch may be an old one.
     delayed: Servers,
     /// The servers whose next rounds can be predicted.
@@ -95,6 +96,7 @@ impl Cluster {
             routes: Rc::clone(&spec.routes),
             flaw: world.config().flaw,
             down: spec.down,
+            spare: !world.config().cluster(),
             suspected,
             delayed: servers_where(|it| !world.is_prompt(server_id(it))) & !spec.down,
             prompt: prompt_servers(world),
@@ -135,8 +137,11 @@ impl Cluster {
     /// Draws a server as a disc. A cracked disc has no room for the name, which then goes to `label`.
     fn draw_server(&self, sheet: &mut Sheet, server: usize, centre: Point, label: Point) {
         let (id, radius) = (server_id(server), sheet.pick(26.0, 15.0, 14.0));
-        let tone =
-            if self.loads[server].state == State::Overloaded { Tone::Doubt } else { Tone::Plain };
+        let tone = match self.loads[server].state {
+            State::Overloaded => Tone::Doubt,
+            _ if includes(self.spare, server) => Tone::Pending,
+            _ => Tone::Plain,
+        };
         sheet.node(id, Rect::around(centre, radius), |sheet| {
             sheet.process(centre, radius, tone, &id.to_string())
         });

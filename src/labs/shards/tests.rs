@@ -83,7 +83,7 @@ fn exactly_the_keys_of_the_lost_server_move_on_any_ring() {
 
 #[test]
 fn the_default_ring_absorbs_a_crash() {
-    let routes = Routes::new(RING, ALL_SERVERS, None);
+    let routes = Routes::new(RING, ALL_SERVERS, ALL_SERVERS, None);
     assert_eq!(
         std::array::from_fn(|it| routes.customers_of(it, 0).len()),
         [95, 125, 95, 98, 121, 93, 105, 108]
@@ -144,7 +144,10 @@ fn one_fault_harms_no_bystander_of_shuffled_pairs() {
 
 #[test]
 fn each_bug_has_its_expected_reach() {
-    assert_eq!(Routes::new(RING, ALL_SERVERS << 1, Some(Flaw::PointsByIndex)).moved.len(), 824);
+    assert_eq!(
+        Routes::new(RING, ALL_SERVERS, ALL_SERVERS << 1, Some(Flaw::PointsByIndex)).moved.len(),
+        824
+    );
     assert_eq!(after("points=1 variant=no-wraparound", &[crash(8)]).harmed, 105);
     assert_eq!(
         after("placement=shuffle variant=refills-shard", &customer("poison")).crashes.len(),

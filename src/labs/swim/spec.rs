@@ -9,8 +9,8 @@ use faultline_kit::{Definition, goals};
 use faultline_sim::stage::{Drawing, Stage};
 use faultline_sim::world::StepKind;
 use faultline_sim::{
-    Belief, Broken, Claim, Condition, Fact, Metric, NodeId, Panel, RequestLog, Service, Span, Spec,
-    Time, Value, World, msg, tr,
+    Belief, Broken, Claim, Condition, Fact, FieldType, FieldTypes, Metric, NodeId, Panel,
+    RequestLog, Service, Span, Spec, Time, Value, World, msg, tr,
 };
 
 use super::headlines::{self, MemberFacts};
@@ -107,6 +107,8 @@ struct Outage {
 }
 
 impl Spec<Node> for SwimSpec {
+    const FIELD_TYPES: FieldTypes = &[("probes", FieldType::Nodes)];
+
     fn new(world: &World<Node>) -> SwimSpec {
         let mut pairs = Pairs::new(world, 'n', 'n');
         pairs.asks_others = !world.config().all_to_all;

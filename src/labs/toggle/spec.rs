@@ -3,6 +3,7 @@
 use std::borrow::Cow;
 
 use faultline_kit::path::flow::{self, Flow, LifetimeCount};
+use faultline_kit::path::health::HEALTH_TYPE;
 use faultline_kit::path::shares::Shares;
 use faultline_kit::path::{self, PathNode, Rule as PathRule};
 use faultline_kit::{Definition, goals};
@@ -11,8 +12,8 @@ use faultline_sim::language::translate;
 use faultline_sim::panel::Scale;
 use faultline_sim::stage::{Drawing, Stage};
 use faultline_sim::{
-    Audience, Belief, Broken, Claim, Condition, Fact, Metric, NodeId, Panel, RequestLog, Span,
-    Spec, Time, Value, World, msg, tr, trn,
+    Audience, Belief, Broken, Claim, Condition, Fact, FieldType, FieldTypes, Metric, NodeId, Panel,
+    RequestLog, Span, Spec, Time, Value, World, msg, tr, trn,
 };
 
 use super::feature::{ALL_FEATURES, Feature};
@@ -98,6 +99,14 @@ pub struct ToggleSpec {
 type ToggleWorld = World<PathNode<Shop>>;
 
 impl Spec<PathNode<Shop>> for ToggleSpec {
+    const FIELD_TYPES: FieldTypes = &[
+        ("health", HEALTH_TYPE),
+        ("recommendations", FieldType::Words(&["full", "simple"])),
+        ("reviews", FieldType::Words(&["full", "simple"])),
+        ("delivery", FieldType::Words(&["full", "simple"])),
+        ("wallet", FieldType::Words(&["full", "simple"])),
+    ];
+
     fn new(world: &ToggleWorld) -> ToggleSpec {
         let flow = Flow::new(world);
         ToggleSpec {

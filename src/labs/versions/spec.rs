@@ -5,8 +5,8 @@ use std::borrow::Cow;
 use faultline_kit::{Definition, goals};
 use faultline_sim::stage::{Drawing, Stage};
 use faultline_sim::{
-    Audience, Belief, Broken, Claim, Fact, Metric, NodeId, Outcome, Request, RequestLog, Span,
-    Spec, Time, World, msg, tr,
+    Audience, Belief, Broken, Claim, Fact, FieldType, FieldTypes, Metric, NodeId, Outcome, Request,
+    RequestLog, Span, Spec, Time, World, msg, tr,
 };
 
 use super::absence::{Absences, is_in_flight};
@@ -160,6 +160,11 @@ fn error_rate_settings(config: &Config) -> ErrorRateSettings {
 }
 
 impl Spec<Node> for VersionsSpec {
+    const FIELD_TYPES: FieldTypes = &[
+        ("decision", FieldType::Words(&["none yet", "an answer", "no answer"])),
+        ("sorts", FieldType::Words(&["with a set", "as text", "by swapping"])),
+    ];
+
     fn new(world: &World<Node>) -> VersionsSpec {
         let settings = error_rate_settings(world.config());
         VersionsSpec {

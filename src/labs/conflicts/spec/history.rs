@@ -119,9 +119,12 @@ impl History {
         self.checked.get_or_init(|| Rc::new(self.check()))
     }
 
+    pub fn operations(&self) -> impl Iterator<Item = &Operation<Shop>> {
+        self.finished.iter().chain(self.pending.iter().flatten()).map(|it| &it.operation)
+    }
+
     fn check(&self) -> Consistency {
-        let entries = || self.finished.iter().chain(self.pending.iter().flatten());
-        let all: Vec<_> = entries().map(|it| &it.operation).collect();
+        let all = Vec::from_iter(self.operations());
         let mut history = ClientHistory::check(all.clone(), &|it| it.act.command.label());
         let (mut short_labels, mut endings) = (Vec::new(), Vec::new());
         for bar in &mut history.bars {
@@ -139,7 +142,7 @@ impl History {
                 (Some(Outcome::Degraded), Some(answer)) => {
                     (tr!("stale read: {answer}"), Tone::Doubt)
                 }
-                (Some(Outcome::Refused), _) => (tr!("{command}: refused"), Tone::Bad),
+                (Some(Outcome::Refused), _) => (tr!("{command}: error"), Tone::Bad),
                 // The client may have crashed before the reply was due.
                 (Some(Outcome::Unanswered), _)
                     if entry.is_some_and(|it| it.ended >= bar.begun + TIMEOUT) =>

@@ -9,11 +9,11 @@ use std::borrow::Cow;
 use std::rc::Rc;
 
 use faultline_kit::{Definition, goals};
-use faultline_sim::linearizability::ClientHistory;
+use faultline_sim::linearizability::{ClientHistory, RequestRecord};
 use faultline_sim::stage::{Drawing, Stage};
 use faultline_sim::{
-    Audience, Belief, Broken, Claim, Fact, Metric, NodeId, Outcome, Request, RequestLog, Span,
-    Spec, Time, World, msg, tr, trn,
+    Audience, Belief, Broken, Claim, Fact, FieldType, FieldTypes, Metric, NodeId, Outcome, Request,
+    RequestLog, Span, Spec, Time, World, msg, tr, trn,
 };
 
 use crate::client::TIMEOUT;
@@ -155,6 +155,8 @@ impl ConflictsSpec {
 }
 
 impl Spec<Node> for ConflictsSpec {
+    const FIELD_TYPES: FieldTypes = &[("request", FieldType::Text), ("answer", FieldType::Text)];
+
     fn new(world: &World<Node>) -> ConflictsSpec {
         let replicas = Replicas::new(world.config().policy);
         let (forks, history) = (Forks::new(replicas.now[0].clone()), History::default());
@@ -274,6 +276,20 @@ impl Spec<Node> for ConflictsSpec {
             metric(msg!("stale reads"), self.history.stale_reads),
             metric(msg!("accepted changes lost"), self.replicas.lost().into()),
         ]
+    }
+
+    fn is_undecided(&self, claim: &str) -> bool {
+        match Goal::named(claim) {
+            Some(Goal::Sequential) => self.history.consistency().is_sequential.is_none(),
+            goal => {
+                (goal == Some(Goal::SingleCopy) || claim == LINEARIZABLE)
+                    && self.history.consistency().is_linearizable.is_none()
+            }
+        }
+    }
+
+    fn request_records(&self) -> Option<Vec<RequestRecord>> {
+        Some(self.history.operations().map(RequestRecord::from).collect())
     }
 
     fn client_history(&self) -> Option<ClientHistory> {

@@ -26,11 +26,11 @@ impl Facts {
         ) {
             _ if self.clients[side] == Some(Condition::Down) => tr!("{name} has crashed"),
             _ if self.clients[side] == Some(Condition::Paused) => tr!("{name} is paused"),
-            (Some(Outcome::Refused), ..) if self.are_connected => tr!("{name} was refused"),
-            (Some(Outcome::Refused), ..) => tr!("{name} is refused"),
+            (Some(Outcome::Refused), ..) if self.are_connected => tr!("{name} got an error"),
+            (Some(Outcome::Refused), ..) => tr!("{name} gets errors"),
             (Some(Outcome::Unanswered), ..) => tr!("{name} timed out earlier"),
             _ if self.is_request_lost[side] => tr!("{name}: request lost"),
-            _ if self.is_change_refused[side] => tr!("{name} was refused"),
+            _ if self.is_change_refused[side] => tr!("{name} got an error"),
             (_, Some(Command::Add(item)), _) => tr!("{name} added {item}", item = item.label()),
             (_, Some(Command::Remove(item)), _) => {
                 tr!("{name} removed {item}", item = item.label())

@@ -12,8 +12,8 @@ use faultline_sim::panel::{Mark, Scale};
 use faultline_sim::stage::{Drawing, Stage};
 use faultline_sim::world::StepKind;
 use faultline_sim::{
-    Audience, Belief, Broken, Claim, Condition, Fact, Metric, NodeId, Outcome, Panel, Request,
-    RequestLog, Span, Spec, Standing, Time, World, msg,
+    Audience, Belief, Broken, Claim, Condition, Fact, FieldType, FieldTypes, Metric, NodeId,
+    Outcome, Panel, Request, RequestLog, Span, Spec, Standing, Time, World, msg,
 };
 
 use super::headlines::{self, DatabaseOutage};
@@ -159,6 +159,12 @@ impl ServerHistory {
 }
 
 impl Spec<Node> for HealthSpec {
+    const FIELD_TYPES: FieldTypes = &[
+        ("process", FieldType::Words(&["starting", "server", "zombie", "hangs"])),
+        ("last page", FieldType::Words(&["none", "right", "wrong", "failed"])),
+        ("ended by", FieldType::Text),
+    ];
+
     fn new(world: &World<Node>) -> HealthSpec {
         let history = |&node: &NodeId| ServerHistory {
             node,

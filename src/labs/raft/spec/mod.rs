@@ -16,12 +16,12 @@ use std::borrow::Cow;
 use std::rc::Rc;
 
 use faultline_kit::jobs::JobMonitor;
-use faultline_sim::linearizability::{self, OpId};
+use faultline_sim::linearizability::{self, OpId, RequestRecord};
 use faultline_sim::view::SceneNode;
 use faultline_sim::world::StepKind;
 use faultline_sim::{
-    Audience, Belief, Broken, Claim, Fact, Metric, NodeCaption, NodeId, Outcome, Panel, RequestLog,
-    Service, SharedVec, Span, Spec, Time, Value, World, msg, tr,
+    Audience, Belief, Broken, Claim, Fact, FieldType, FieldTypes, Metric, NodeCaption, NodeId,
+    Outcome, Panel, RequestLog, Service, SharedVec, Span, Spec, Time, Value, World, msg, tr,
 };
 
 use super::headlines;
@@ -109,6 +109,23 @@ fn violation(invariant: &'static str, why: String) -> CheckResult {
 }
 
 impl Spec<Node> for RaftSpec {
+    const FIELD_TYPES: FieldTypes = &[
+        ("last writer", FieldType::Nodes),
+        ("last token", FieldType::Number),
+        ("greatest token", FieldType::Number),
+        ("token", FieldType::Number),
+        ("task", FieldType::Number),
+        ("leader", FieldType::Nodes),
+        ("voted for", FieldType::Nodes),
+        ("votes", FieldType::Nodes),
+        ("of", FieldType::Nodes),
+        ("waits for the vote of", FieldType::Nodes),
+        ("waits for the answer of", FieldType::Nodes),
+        ("asks", FieldType::Text),
+        ("next to commit", FieldType::Text),
+        ("last answer", FieldType::Text),
+    ];
+
     fn new(world: &World<Node>) -> RaftSpec {
         let ids = world.roster();
         let seen = |&id: &NodeId| ObservedServer {
@@ -279,6 +296,14 @@ impl Spec<Node> for RaftSpec {
 
     fn headlines(&self) -> &'static str {
         include_str!("../headlines.txt")
+    }
+
+    fn is_undecided(&self, claim: &str) -> bool {
+        claim == LINEARIZABLE && self.history.given_up().next().is_some()
+    }
+
+    fn request_records(&self) -> Option<Vec<RequestRecord>> {
+        Some(self.history.records())
     }
 
     fn client_history(&self) -> Option<linearizability::ClientHistory> {

@@ -342,7 +342,7 @@ fn panel_lists_keys_no_longer_checked_for_linearizability() {
         let panel = played.scene.panels.iter().find(|it| it.title().ends_with("no longer checked"));
         panel.map(|panel| panel.table().rows[0][0].to_string())
     };
-    assert_eq!((reported_key(32), reported_key(33)), (None, Some("x".into())));
+    assert_eq!((reported_key(128), reported_key(129)), (None, Some("x".into())));
 }
 
 // ---- Conflict hint (Raft §5.3, last paragraphs) ----

@@ -3,7 +3,9 @@
 use std::collections::BTreeSet;
 use std::fmt;
 
-use faultline_sim::linearizability::{ClientHistory, Finding, Object, OpId, Operation};
+use faultline_sim::linearizability::{
+    ClientHistory, Finding, Object, OpId, Operation, RequestRecord,
+};
 use faultline_sim::world::StepKind;
 use faultline_sim::{NodeId, SharedVec, Time, World, tr};
 
@@ -78,8 +80,8 @@ impl AccessHistory {
         }
     }
 
-    /// Checks the requests up to the first answer that is not linearizable.
-    pub fn check(&self) -> Option<ClientHistory> {
+    /// Returns the requests that matter for linearizability.
+    fn relevant(&self) -> Vec<&Operation<Access>> {
         let answers = |reads: bool| -> BTreeSet<Version> {
             let of_kind = self.operations.iter().filter(|it| Access::only_reads(&it.act) == reads);
             of_kind.filter_map(|it| Some(it.answered?.0)).collect()
@@ -90,7 +92,21 @@ impl AccessHistory {
             it.answered.is_some()
                 || matches!(it.act, Access::Write(version) if unconfirmed.remove(&version))
         };
-        let mut all: Vec<_> = self.operations.iter().filter(matters).collect();
+        self.operations.iter().filter(matters).collect()
+    }
+
+    pub fn records(&self) -> Vec<RequestRecord> {
+        let record = |it: &Operation<Access>| {
+            let mut record = RequestRecord::from(it);
+            record.answer = it.answered.map(|(version, _)| describe(version));
+            record
+        };
+        self.relevant().into_iter().map(record).collect()
+    }
+
+    /// Checks the requests up to the first answer that is not linearizable.
+    pub fn check(&self) -> Option<ClientHistory> {
+        let mut all = self.relevant();
         let label = |it: &Operation<Access>| match (it.act, it.answered) {
             (Access::Read, Some((version, _))) => {
                 tr!("read: {value}", value = describe(version))

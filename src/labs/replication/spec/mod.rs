@@ -7,12 +7,12 @@ mod invariants;
 use std::borrow::Cow;
 
 use faultline_kit::{Definition, goals};
-use faultline_sim::linearizability::ClientHistory;
+use faultline_sim::linearizability::{ClientHistory, RequestRecord};
 use faultline_sim::stage::{Drawing, Stage};
 use faultline_sim::world::StepKind;
 use faultline_sim::{
-    Audience, Belief, Broken, Claim, Condition, Fact, Metric, NodeId, Outcome, Request, RequestLog,
-    Span, Spec, Time, Value, World, msg, tr, trn,
+    Audience, Belief, Broken, Claim, Condition, Fact, FieldType, FieldTypes, Metric, NodeId,
+    Outcome, Request, RequestLog, Span, Spec, Time, Value, World, msg, tr, trn,
 };
 
 use super::client::Client;
@@ -120,6 +120,8 @@ pub struct ReadHistory {
 }
 
 impl Spec<Node> for ReplicationSpec {
+    const FIELD_TYPES: FieldTypes = &[("read", FieldType::Number)];
+
     fn new(world: &World<Node>) -> ReplicationSpec {
         let replicas = world.roster().all('n').len();
         let clients = world.roster().all('c').len();
@@ -297,6 +299,14 @@ impl Spec<Node> for ReplicationSpec {
 
     fn headlines(&self) -> &'static str {
         include_str!("../headlines.txt")
+    }
+
+    fn may_gain_field(&self, name: &str, _: &World<Node>) -> bool {
+        matches!(name, "epoch" | "confirmed")
+    }
+
+    fn request_records(&self) -> Option<Vec<RequestRecord>> {
+        Some(self.accesses.records())
     }
 
     fn client_history(&self) -> Option<ClientHistory> {

@@ -4,7 +4,7 @@ use faultline_sim::stage::SuggestedAction;
 use faultline_sim::{Condition, Input, World, tr};
 
 use crate::node::{Node, ROUTER, router, server_id};
-use crate::placement::{Servers, members};
+use crate::placement::{ALL_SERVERS, Servers, members};
 
 pub fn suggested_actions(world: &World<Node>, down: Servers) -> Vec<SuggestedAction> {
     let single = |label: &str, input| SuggestedAction::new(label, vec![input]);
@@ -30,6 +30,10 @@ pub fn suggested_actions(world: &World<Node>, down: Servers) -> Vec<SuggestedAct
             actions.push(SuggestedAction::new(tr!("Restart {server}"), restarts))
         }
         _ => actions.push(SuggestedAction::new(tr!("Restart the crashed servers"), restarts)),
+    }
+    if world.config().cluster() != ALL_SERVERS {
+        let more = Input::Set("servers".into(), u64::from(world.config().servers) + 1);
+        actions.insert(0, single(tr!("Add a server"), more));
     }
     actions
 }

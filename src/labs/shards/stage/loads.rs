@@ -81,8 +81,12 @@ impl Cluster {
         let Some(selected) = selected_server(sheet).filter(|_| sheet.is_revealed()) else {
             return [0; SERVERS];
         };
-        let without =
-            Routes::new(self.routes.scheme, self.routes.live & !(1 << selected), self.flaw);
+        let without = Routes::new(
+            self.routes.scheme,
+            self.routes.first,
+            self.routes.live & !(1 << selected),
+            self.flaw,
+        );
         std::array::from_fn(|it| {
             without.customers_of(it, 0).len().saturating_sub(self.routes.customers_of(it, 0).len())
         })
@@ -238,6 +242,9 @@ impl Cluster {
             }
             _ if includes(self.delayed, server) => {
                 (tr!("state of a server, at most 8 letters" => "slow"), Tone::Bad)
+            }
+            _ if includes(self.spare, server) => {
+                (tr!("state of a server, at most 8 letters" => "spare"), Tone::Quiet)
             }
             State::Overloaded => (percent.as_str(), Tone::Doubt),
             State::Loading => {

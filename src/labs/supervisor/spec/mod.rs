@@ -13,8 +13,8 @@ use faultline_sim::panel::{Mark, Scale};
 use faultline_sim::stage::Stage;
 use faultline_sim::world::StepKind;
 use faultline_sim::{
-    Audience, Belief, Broken, Claim, Condition, Fact, Metric, NodeId, Outcome, Panel, Request,
-    RequestLog, Span, Spec, Time, World, msg, tr,
+    Audience, Belief, Broken, Claim, Condition, Fact, FieldType, FieldTypes, Metric, NodeId,
+    Outcome, Panel, Request, RequestLog, Span, Spec, Time, World, msg, tr,
 };
 
 use crate::config::SessionTopology;
@@ -137,6 +137,13 @@ struct EndedIncarnation {
 }
 
 impl Spec<Node> for SupervisorSpec {
+    const FIELD_TYPES: FieldTypes = &[
+        ("does", FieldType::Words(&["watches", "waits", "starts", "gave up"])),
+        ("process", FieldType::Words(&["stopped", "starting", "ready", "hangs"])),
+        ("incarnation", FieldType::Number),
+        ("memory %", FieldType::Number),
+    ];
+
     fn new(world: &World<Node>) -> SupervisorSpec {
         let worker = |&node: &NodeId| WorkerHistory {
             node,

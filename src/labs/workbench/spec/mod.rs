@@ -16,13 +16,13 @@ mod workload;
 use std::borrow::Cow;
 
 use faultline_kit::Definition;
-use faultline_sim::linearizability::ClientHistory;
+use faultline_sim::linearizability::{ClientHistory, RequestRecord, Store};
 use faultline_sim::program::{ProgramError, ProgramState};
 use faultline_sim::stage::Stage;
 use faultline_sim::view::SceneNode;
 use faultline_sim::{
-    Audience, Belief, Broken, Claim, Condition, Fact, Message, Metric, NodeCaption, NodeId,
-    Outcome, RequestLog, Service, Span, Spec, Time, World, msg, tr,
+    Audience, Belief, Broken, Claim, Condition, Fact, FieldType, FieldTypes, Message, Metric,
+    NodeCaption, NodeId, Outcome, RequestLog, Service, Span, Spec, Time, World, msg, tr,
 };
 
 use super::computer::Computer;
@@ -214,7 +214,7 @@ trait ClassChecker {
     }
     fn metrics(&self, world: &World<Node>) -> Vec<Metric>;
 
-    fn client_history(&self) -> Option<ClientHistory> {
+    fn store(&self) -> Option<&Store<char>> {
         None
     }
 
@@ -298,6 +298,13 @@ impl WorkbenchSpec {
 }
 
 impl Spec<Node> for WorkbenchSpec {
+    const FIELD_TYPES: FieldTypes = &[
+        ("leader", FieldType::Nodes),
+        ("term", FieldType::Number),
+        ("last request", FieldType::Words(&["none", "served", "failed"])),
+        ("last order", FieldType::Words(&["none", "served", "failed"])),
+    ];
+
     fn new(world: &World<Node>) -> WorkbenchSpec {
         let judge = match world.config().class {
             ProgramClass::Bully | ProgramClass::Raft => {
@@ -453,8 +460,17 @@ impl Spec<Node> for WorkbenchSpec {
         include_str!("../headlines.txt")
     }
 
+    fn is_undecided(&self, claim: &str) -> bool {
+        claim == "linearizable"
+            && self.class_checker().store().is_some_and(|it| it.given_up().next().is_some())
+    }
+
+    fn request_records(&self) -> Option<Vec<RequestRecord>> {
+        self.class_checker().store().map(Store::records)
+    }
+
     fn client_history(&self) -> Option<ClientHistory> {
-        self.class_checker().client_history()
+        self.class_checker().store()?.client_history()
     }
 
     fn story(&self) -> &'static str {
@@ -490,6 +506,13 @@ impl Spec<Node> for WorkbenchSpec {
             output: self.console.lines.clone(),
             omitted_lines: self.console.omitted_lines,
         })
+    }
+
+    fn may_gain_field(&self, name: &str, world: &World<Node>) -> bool {
+        let mut words = world.config().text.split(|c: char| !c.is_alphanumeric() && c != '_');
+        // A program may also compute a name from a key, a node or a number: `x`, `n2`, `slot3`.
+        let stem = name.trim_end_matches(char::is_numeric);
+        name == "warning" || stem.len() == 1 || words.any(|word| word == name || word == stem)
     }
 
     fn kinds(&self, world: &World<Node>) -> &'static [&'static str] {

@@ -7,7 +7,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::rc::Rc;
 
-use faultline_sim::linearizability::{Answer, ClientHistory, OpId, RegisterOp, Store};
+use faultline_sim::linearizability::{Answer, OpId, RegisterOp, Store};
 use faultline_sim::{Broken, NodeId, SharedVec, Time, World, tr};
 use monty_types::MontyObject;
 
@@ -19,7 +19,7 @@ use crate::node::Node;
 /// Feeds the clients' operations to the linearizability checker.
 #[derive(Clone, Default)]
 pub struct StoreChecker {
-    history: Store<char>,
+    pub history: Store<char>,
     log: SharedVec<HistoryEntry>,
     /// The values of the writes that `history` leaves out.
     omitted_writes: Rc<BTreeSet<u64>>,
@@ -144,10 +144,6 @@ impl StoreChecker {
                 "{node} answered {client}'s get of {key} with {shown}, which is stale: before {client} asked, {witness} had confirmed {other}'s put of the newer value {newer}, at {time}"
             ),
         })
-    }
-
-    pub fn client_history(&self) -> Option<ClientHistory> {
-        self.history.client_history()
     }
 
     /// Returns the operations on a key.

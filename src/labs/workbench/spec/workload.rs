@@ -4,7 +4,7 @@
 use std::borrow::Cow;
 use std::collections::BTreeSet;
 
-use faultline_sim::linearizability::ClientHistory;
+use faultline_sim::linearizability::Store;
 use faultline_sim::program::ProgramError;
 use faultline_sim::stage::{Stage, SuggestedAction};
 use faultline_sim::world::StepKind;
@@ -260,9 +260,9 @@ impl ClassChecker for WorkloadChecker {
         Some((node, warning))
     }
 
-    fn client_history(&self) -> Option<ClientHistory> {
+    fn store(&self) -> Option<&Store<char>> {
         let CorrectnessChecker::Store(checker) = &self.checker else { return None };
-        checker.client_history()
+        Some(&checker.history)
     }
 
     fn metrics(&self, world: &World<Node>) -> Vec<Metric> {
