@@ -27,7 +27,7 @@ const PREVIEW_INTERVALS: u64 = 12;
 /// and charted for the same time.
 const PLAYING_TIME_S: u64 = 20;
 /// Number of steps after which an endless run ends, which bounds the memory of its history.
-const RUN_STEPS_MAX: u64 = 200_000;
+pub const RUN_STEPS_MAX: u64 = 200_000;
 /// Maximum number of steps in one call of [`Figure::advance`].
 const ADVANCE_STEPS_MAX: u64 = 2_000;
 

@@ -24,6 +24,7 @@ use std::hash::Hasher;
 
 use faultline_play::export::zip;
 use faultline_play::link::pairs;
+use faultline_sim::language::markup::escape_html;
 use faultline_sim::trace::Digest;
 
 use manifests::LaunchableUnit;
@@ -121,14 +122,14 @@ impl Package<'_> {
         let is_free = !pairs(self.hash.split_once('?').map_or("", |(_, query)| query))
             .iter()
             .any(|(name, _)| SCRIPT_PARAMS.contains(&name.as_str()));
-        let goal = |goal: &String| format!("        <li><b></b> {}</li>\n", escape_markup(goal));
+        let goal = |goal: &String| format!("        <li><b></b> {}</li>\n", escape_html(goal));
         let goals: String = task.goals.iter().map(goal).collect();
         let fields = [
-            ("{title}", escape_markup(self.title)),
-            ("{name}", escape_markup(&self.name())),
+            ("{title}", escape_html(self.title)),
+            ("{name}", escape_html(&self.name())),
             ("{free}", if is_free { " data-free".into() } else { String::new() }),
-            ("{hash}", escape_markup(self.hash)),
-            ("{task}", escape_markup(&task.text)),
+            ("{hash}", escape_html(self.hash)),
+            ("{task}", escape_html(&task.text)),
             ("{goals}", goals),
         ];
         fill_template(INDEX_TEMPLATE, &fields)
@@ -156,10 +157,6 @@ fn fill_template(template: &str, fields: &[(&str, String)]) -> String {
         text.push_str(value);
         rest = &rest[at + name.len()..];
     }
-}
-
-fn escape_markup(text: &str) -> String {
-    text.replace('&', "&amp;").replace('<', "&lt;").replace('"', "&quot;")
 }
 
 #[cfg(test)]

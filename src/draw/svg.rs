@@ -11,6 +11,7 @@ use std::rc::Rc;
 use crate::{ArrowEnd, Diagram, DiagramReader, Lane, LaneState, MessageArrow, PointKind};
 use faultline_play::Session;
 use faultline_sim::faults::FaultStage;
+use faultline_sim::language::markup::escape_html;
 use faultline_sim::view::DeliveryOutcome;
 use faultline_sim::{Look, NodeId, Span, Step, StepIndex, Time};
 
@@ -158,8 +159,8 @@ fn render_document(diagram: &Diagram, options: &DiagramOptions) -> String {
          height=\"{height}\" role=\"img\" font-family=\"system-ui,sans-serif\" font-size=\"13\" \
          fill=\"#171a21\">\n<title>{}</title>\n<rect width=\"{WIDTH}\" height=\"{height}\" \
          fill=\"#fff\"/>\n<text x=\"16\" y=\"26\" font-size=\"17\" font-weight=\"600\">{}</text>\n",
-        escape_xml(&options.title),
-        escape_xml(&options.title),
+        escape_html(&options.title),
+        escape_html(&options.title),
     );
     draw_contents(diagram, &axes, options.blank, &mut svg);
     svg.push_str("</svg>\n");
@@ -267,7 +268,7 @@ fn draw_failures(diagram: &Diagram, axes: &Axes, svg: &mut String) {
             axes.bottom() - top,
             format_tenths(from + 40),
             top - 4,
-            escape_xml(&stretch.text),
+            escape_html(&stretch.text),
         ));
     }
 }
@@ -343,7 +344,7 @@ fn draw_lifeline(lane: &Lane, row: usize, axes: &Axes, svg: &mut String) {
         let (x, y) = (format_tenths(axes.x_in_tenths(*time) + 30), format_tenths(y - 80));
         svg.push_str(&format!(
             "<text x=\"{x}\" y=\"{y}\" font-size=\"11\" fill=\"#565b67\">{}</text>\n",
-            escape_xml(badge)
+            escape_html(badge)
         ));
     }
 }
@@ -385,7 +386,7 @@ fn draw_message(
         arrow.kind,
         arrow.from,
         arrow.to,
-        escape_xml(&arrow.text),
+        escape_html(&arrow.text),
         format_tenths(x1),
         format_tenths(y1),
         format_tenths(x2),
@@ -436,11 +437,11 @@ fn draw_points(diagram: &Diagram, axes: &Axes, svg: &mut String) {
              font-size=\"11\" fill=\"{}\" stroke=\"#fff\" stroke-width=\"3\" \
              paint-order=\"stroke\">{}</text></g>\n",
             point.time,
-            escape_xml(&point.text),
+            escape_html(&point.text),
             format_tenths(axes.x_in_tenths(point.time) + 40),
             format_tenths(words),
             axes.colours.text,
-            escape_xml(&point.text),
+            escape_html(&point.text),
         ));
     }
 }
@@ -454,10 +455,6 @@ fn cross_path(x: i64, y: i64, arm: i64) -> String {
         "<path d=\"M{left} {top}l{across} {across}M{right} {top}l-{across} {across}\" \
          stroke=\"#171a21\" stroke-width=\"2\"/>"
     )
-}
-
-pub(super) fn escape_xml(text: &str) -> String {
-    text.replace('&', "&amp;").replace('<', "&lt;").replace('"', "&quot;")
 }
 
 /// Returns the most informative window of a run. The window starts shortly before the first fault, or at the beginning

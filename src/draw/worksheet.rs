@@ -8,9 +8,10 @@ use faultline_course::lesson::paper::{
     PaperCard, PaperChoice, PaperPrompt, PaperQuestion, PaperTask, paper_cards,
 };
 use faultline_play::Session;
+use faultline_sim::language::markup::{AuthorText, escape_html};
 use faultline_sim::{Look, Scene, Span, Time};
 
-use super::svg::{escape_xml, on_paper};
+use super::svg::on_paper;
 use super::{ArrowEnd, Diagram, DiagramReader, LaneState, qr};
 
 /// The edition of a printed lesson.
@@ -56,7 +57,7 @@ pub fn document(lesson: &Lesson, worksheet: &str) -> String {
     format!(
         "<!doctype html>\n<html lang=\"en\">\n<meta charset=\"utf-8\">\n<meta name=\"viewport\" \
          content=\"width=device-width, initial-scale=1\">\n<title>{}</title>\n<style>\n{}</style>\n{worksheet}</html>\n",
-        escape_xml(&lesson.title),
+        escape_html(&lesson.title),
         include_str!("worksheet.css"),
     )
 }
@@ -74,7 +75,7 @@ fn header_html(lesson: &Lesson, link: Option<&str>, edition: Edition) -> String 
             size + 2
         )
     });
-    let (title, minutes) = (escape_xml(&lesson.title), lesson.minutes);
+    let (title, minutes) = (escape_html(&lesson.title), lesson.minutes);
     let minutes = if minutes > 0 { format!(", {minutes} minutes") } else { String::new() };
     format!("<header><div><h1>{title}</h1><p>{lab}{minutes}</p>{name}</div>{code}</header>")
 }
@@ -82,7 +83,7 @@ fn header_html(lesson: &Lesson, link: Option<&str>, edition: Edition) -> String 
 fn card_html(paper_card: PaperCard, edition: Edition) -> String {
     let mut html = String::from("<section>");
     if let Some(heading) = &paper_card.heading {
-        html.push_str(&format!("<h2>{}</h2>", escape_xml(heading)));
+        html.push_str(&format!("<h2>{}</h2>", escape_html(heading)));
     }
     html.push_str(&paragraphs_html(&paper_card.texts));
     html.push_str(&match paper_card.then {
@@ -94,7 +95,7 @@ fn card_html(paper_card: PaperCard, edition: Edition) -> String {
 }
 
 fn paragraphs_html(texts: &[String]) -> String {
-    texts.iter().map(|text| format!("<p>{}</p>", escape_xml(text))).collect()
+    texts.iter().map(|text| format!("<p>{}</p>", AuthorText::new(text).to_html())).collect()
 }
 
 /// Returns this many blank lines to write on.
@@ -114,22 +115,22 @@ fn question_html(mut question: PaperQuestion, edition: Edition) -> String {
             format!("<div class=\"answer\">{}</div>", paragraphs_html(&question.answer))
         }
     };
-    let text = escape_xml(&question.text);
+    let text = AuthorText::new(&question.text).to_html();
     format!("<div class=\"ask\">{picture}<h3>{text}</h3><ol>{choices}</ol>{rest}</div>")
 }
 
 fn choice_html(choice: &PaperChoice, edition: Edition) -> String {
     let code = match choice.code.is_empty() {
         true => String::new(),
-        false => format!("<pre>{}</pre>", escape_xml(&choice.code.join("\n"))),
+        false => format!("<pre>{}</pre>", escape_html(&choice.code.join("\n"))),
     };
-    let text = escape_xml(&choice.text);
+    let text = AuthorText::new(&choice.text).to_html();
     match (edition, choice.is_right, &choice.but) {
         (Edition::Key, true, _) => {
             format!("<li class=\"right\"><strong>✔ {text}</strong>{code}</li>")
         }
         (Edition::Key, false, Some(but)) => {
-            format!("<li>{text}{code} <em>{}</em></li>", escape_xml(but))
+            format!("<li>{text}{code} <em>{}</em></li>", AuthorText::new(but).to_html())
         }
         (Edition::Key, false, None) | (Edition::Sheet, ..) => format!("<li>{text}{code}</li>"),
     }
@@ -199,11 +200,11 @@ fn legend_entries(diagram: &Diagram) -> Vec<&'static str> {
 
 fn task_html(task: &PaperTask, edition: Edition) -> String {
     let list = |texts: &[String]| -> String {
-        texts.iter().map(|text| format!("<li>{}</li>", escape_xml(text))).collect()
+        texts.iter().map(|text| format!("<li>{}</li>", AuthorText::new(text).to_html())).collect()
     };
     let (mut allowed, solution) = match &task.program {
         Some(program) => {
-            ("changing the program".into(), format!("<pre>{}</pre>", escape_xml(program)))
+            ("changing the program".into(), format!("<pre>{}</pre>", escape_html(program)))
         }
         None => (
             task.allowed.join(", ").replace("hurry", "deliver"),
@@ -226,8 +227,8 @@ fn task_html(task: &PaperTask, edition: Edition) -> String {
             paragraphs_html(&task.done)
         ),
     };
-    let (text, goals) = (escape_xml(&task.text), list(&task.goals));
-    let allowed = escape_xml(&allowed);
+    let (text, goals) = (AuthorText::new(&task.text).to_html(), list(&task.goals));
+    let allowed = escape_html(&allowed);
     format!(
         "<div class=\"ask\"><h3>{text}</h3><ul>{goals}</ul><p>Allowed: {allowed}.</p>{rest}</div>"
     )

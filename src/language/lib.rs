@@ -1,6 +1,8 @@
 //! Looks up and fills in translated text. Labs use it through `faultline_sim::language`, which adds the macros.
 
 mod catalogue;
+#[doc(hidden)]
+pub mod markup;
 mod template;
 mod typography;
 

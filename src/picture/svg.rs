@@ -2,6 +2,7 @@
 
 use std::fmt::{Arguments, Write};
 
+use faultline_sim::language::markup::escape_html;
 use faultline_sim::stage::{Emblem, Key, Look, Sign};
 
 use crate::fitting::FittedLine;
@@ -55,7 +56,7 @@ pub fn wrap_in_document(
                  fill=\"var(--ink,#171a21)\">"
             ),
         );
-        write_escaped(&mut svg, line);
+        svg.push_str(&escape_html(line));
         svg.push_str("</text>");
     }
     append(&mut svg, format_args!("<g transform=\"translate(0 {head})\">"));
@@ -78,7 +79,7 @@ pub fn wrap_in_document(
                 y + 22.0
             ),
         );
-        write_escaped(&mut svg, act);
+        svg.push_str(&escape_html(act));
         svg.push_str("</text>");
         x += wide + 10.0;
     }
@@ -170,10 +171,10 @@ fn finish_text(svg: &mut String, x: f64, line: FittedLine<'_>) {
         append(svg, format_args!(" transform=\"matrix({scale:.2} 0 0 1 {shift:.1} 0)\""));
     }
     svg.push('>');
-    write_escaped(svg, line.shown);
+    svg.push_str(&escape_html(line.shown));
     if !line.uncut.is_empty() {
         svg.push_str("<title>");
-        write_escaped(svg, line.uncut);
+        svg.push_str(&escape_html(line.uncut));
         svg.push_str("</title>");
     }
     svg.push_str("</text>");
@@ -340,16 +341,6 @@ fn write_outline(svg: &mut String, (x, y): (f64, f64), it: &Outline) {
         append(svg, format_args!(" {prefix}opacity=\"{:.2}\"", it.opacity));
     }
     svg.push_str("/>");
-}
-
-fn write_escaped(svg: &mut String, text: &str) {
-    for letter in text.chars() {
-        match letter {
-            '<' => svg.push_str("&lt;"),
-            '&' => svg.push_str("&amp;"),
-            letter => svg.push(letter),
-        }
-    }
 }
 
 fn append(svg: &mut String, part: Arguments<'_>) {

@@ -4,6 +4,7 @@
 //! copied to `read/NAME/NAME.md`. Its figures remain code blocks: `embed.js` starts them, as on any other site.
 
 use anyhow::{Context, Result};
+use faultline_language::markup::escape_html;
 use pulldown_cmark::{Event, Options, Parser, Tag, html};
 use std::fs;
 use std::path::Path;
@@ -68,11 +69,11 @@ fn render_page(template: &str, chapter: &Chapter, all: &[Chapter]) -> Result<Str
     for piece in pieces {
         let (field, rest) = piece.split_once("}}").context("a template field is not closed")?;
         let value: String = match field {
-            "number" => escape(&chapter.number),
-            "name" => escape(&chapter.name),
-            "title" => escape(&chapter.title),
-            "summary" => escape(&chapter.summary),
-            "source" => escape(&chapter.markdown),
+            "number" => escape_html(&chapter.number),
+            "name" => escape_html(&chapter.name),
+            "title" => escape_html(&chapter.title),
+            "summary" => escape_html(&chapter.summary),
+            "source" => escape_html(&chapter.markdown),
             "article" => render_markdown(&chapter.markdown),
             "chapters" => all.iter().map(|other| render_link(other, chapter)).collect(),
             _ => anyhow::bail!("the chapter template has an unknown field `{field}`"),
@@ -85,7 +86,7 @@ fn render_page(template: &str, chapter: &Chapter, all: &[Chapter]) -> Result<Str
 fn render_link(target: &Chapter, current: &Chapter) -> String {
     let state = if target.name == current.name { " aria-current=\"page\"" } else { "" };
     let [name, title, summary] =
-        [&target.name, &target.title, &target.summary].map(|text| escape(text));
+        [&target.name, &target.title, &target.summary].map(|text| escape_html(text));
     format!("<li><a href=\"../{name}/\"{state}><b>{title}</b> <span>{summary}</span></a></li>")
 }
 
@@ -104,10 +105,6 @@ fn render_markdown(markdown: &str) -> String {
     let mut article = String::new();
     html::push_html(&mut article, events);
     article
-}
-
-fn escape(text: &str) -> String {
-    text.replace('&', "&amp;").replace('<', "&lt;").replace('"', "&quot;")
 }
 
 #[cfg(test)]

@@ -16,6 +16,7 @@ use faultline::labs::{self, Lab};
 use faultline::play::{Script, Session};
 use faultline::sim::Time;
 use faultline::sim::stage::Priority;
+use faultline_language::markup::{AuthorText, escape_html};
 use lol_html::html_content::ContentType;
 use lol_html::{RewriteStrSettings, element, rewrite_str};
 use resvg::{tiny_skia, usvg};
@@ -130,8 +131,8 @@ fn preview_svg(lab: &Lab) -> Result<String> {
 <text x="56" y="124" font-size="{size:.0}" font-weight="700">{}</text>
 <g transform="translate(48 160)">{stage}</g>
 </svg>"##,
-        escape_html(lab.title),
-        escape_html(sentence),
+        plain_html(lab.title),
+        plain_html(sentence),
     ))
 }
 
@@ -153,9 +154,9 @@ fn render_png(preview: &str, fonts: &usvg::Options) -> Result<Vec<u8>> {
 }
 
 fn landing_page_html(lab: &Lab) -> String {
-    let (title, summary, id) = (escape_html(lab.title), escape_html(lab.summary), lab.id);
+    let (title, summary, id) = (plain_html(lab.title), plain_html(lab.summary), lab.id);
     let item = |name: &str, text: &str| {
-        format!("      <li><strong>{}</strong> {}</li>\n", escape_html(name), escape_html(text))
+        format!("      <li><strong>{}</strong> {}</li>\n", plain_html(name), plain_html(text))
     };
     let scenario_items: String =
         lab.scenarios.iter().map(|scenario| item(scenario.title, scenario.shows)).collect();
@@ -220,8 +221,8 @@ pub fn with_canonical_url(html: &str, path: &str, site: Option<&SiteUrl>) -> Res
     rewrite_str(html, settings).map_err(|error| anyhow!("{path}: {error}"))
 }
 
-fn escape_html(text: &str) -> String {
-    text.replace('&', "&amp;").replace('<', "&lt;").replace('"', "&quot;").replace('`', "")
+fn plain_html(text: &str) -> String {
+    escape_html(&AuthorText::new(text).to_plain())
 }
 
 #[cfg(test)]
@@ -247,7 +248,7 @@ mod tests {
             assert!(seen[0].starts_with(lab.title), "{seen:?}");
             assert_eq!(seen[1], lab.id);
             assert_eq!(seen[2], format!("../../#/lab/{}", lab.id));
-            assert!(landing_page_html(lab).contains(&escape_html(lab.scenarios[0].title)));
+            assert!(landing_page_html(lab).contains(&plain_html(lab.scenarios[0].title)));
             assert!(
                 !landing_page_html(lab).contains("<script>"),
                 "{}: a policy forbids scripts inside",

@@ -1,11 +1,9 @@
 //! Validates a lesson by playing its runs and checking every claim that it makes about them.
 
-use faultline_kit::{Lab, Run};
-use faultline_play::script::{Condition, ScriptError, clean};
-use faultline_play::script_runner::field_matches;
+use faultline_kit::Lab;
+use faultline_play::script::{self, Party, ScriptError, clean};
 
 use super::checks::AssignmentChecks;
-use super::criterion::nodes_in_criterion;
 use super::judge::{action_filter, answer_key, open_session, script_end};
 use super::read::read_with_all_errors;
 use super::submission::{LessonRef, name_seed_error};
@@ -55,7 +53,21 @@ pub fn warnings(text: &str) -> Vec<ScriptError> {
             )
         })
     });
-    clash.into_iter().chain(cuts).collect()
+    let is_outage = clean::lines(text).any(|line| line.text.starts_with("outage "));
+    let braces = clean::lines(text).filter(|line| {
+        let has_no_moment = is_outage
+            || ["goal ", "missed ", "recap ", "step ", "offer "]
+                .iter()
+                .any(|it| line.text.starts_with(it));
+        has_no_moment && line.text.split('{').skip(1).any(|it| it.starts_with(char::is_alphabetic))
+    });
+    let braces = braces.map(|line| {
+        error_at_line(
+            line.number,
+            "selectors are not replaced in this text: name the node or its role instead",
+        )
+    });
+    clash.into_iter().chain(cuts).chain(braces).collect()
 }
 
 /// Plays a parsed lesson, and returns an error for each answer, goal or solution that is contradicted by the lesson's
@@ -65,6 +77,10 @@ pub fn check_parsed_lesson(lesson: &Lesson) -> Vec<ScriptError> {
         return outage::check_graded(outage, lesson.par(), 0);
     }
     let errors = lesson.cards.iter().flat_map(|card| {
+        let invalid = condition_errors(card);
+        if !invalid.is_empty() {
+            return invalid;
+        }
         if let Err(why) = script_end(&card.script) {
             return vec![error_at_line(card.line, why)];
         }
@@ -75,7 +91,11 @@ pub fn check_parsed_lesson(lesson: &Lesson) -> Vec<ScriptError> {
         };
         [own, check_spotlights_and_buttons(card)].concat()
     });
-    errors.collect()
+    // The cards of a step share the beginning of their script.
+    let mut errors = Vec::from_iter(errors);
+    errors.sort_by_key(|it| it.line);
+    errors.dedup();
+    errors
 }
 
 /// Returns errors for spotlights with unknown targets, and for buttons whose action the task forbids.
@@ -115,15 +135,6 @@ fn error_at_line(line: usize, message: impl Into<String>) -> ScriptError {
 }
 
 fn check_question(card: &Card, question: &Question) -> Vec<ScriptError> {
-    if let Offers::Choices(choices) = &question.offers {
-        let unknown = choices.iter().filter_map(|choice| {
-            Some(error_at_line(choice.line, unknown_name_error(card, &choice.proof)?))
-        });
-        let unknown: Vec<ScriptError> = unknown.collect();
-        if !unknown.is_empty() {
-            return unknown;
-        }
-    }
     let key = match answer_key(card, question) {
         Ok(key) => key,
         Err(why) => return vec![error_at_line(question.line, why)],
@@ -149,14 +160,6 @@ fn check_question(card: &Card, question: &Question) -> Vec<ScriptError> {
 }
 
 fn check_task(card: &Card, task: &Task) -> Vec<ScriptError> {
-    let unknown = task
-        .goals
-        .iter()
-        .filter_map(|goal| Some(error_at_line(goal.line, unknown_name_error(card, &goal.proof)?)));
-    let unknown: Vec<ScriptError> = unknown.collect();
-    if !unknown.is_empty() {
-        return unknown;
-    }
     if let Some(assignment) = &task.assignment {
         return check_assignment(card, task, assignment);
     }
@@ -237,42 +240,26 @@ fn solution_failure_message(task: &Task) -> String {
     }
 }
 
-/// Returns an error message if a criterion refers to a node or field that does not exist.
-fn unknown_name_error(card: &Card, criterion: &Criterion) -> Option<String> {
-    let mut run = card.script.setup.start().ok()?;
-    while run.next_at() == Some(faultline_sim::Time::ZERO) {
-        run.skip();
-    }
-    let nodes: Vec<_> = run.scene().nodes.iter().map(|node| node.id).collect();
-    if let Some(node) = nodes_in_criterion(criterion)
-        .into_iter()
-        .find(|name| !nodes.iter().any(|node| name.covers(*node)))
-    {
-        let known: Vec<String> = nodes.iter().map(|node| node.to_string()).collect();
-        return Some(format!("there is no {node} here; there are {}", known.join(", ")));
-    }
-    match criterion {
-        Criterion::Holds(condition, _) | Criterion::During(condition, ..) => {
-            unknown_field_error(condition, run.as_ref())
+/// Returns an error for each condition of a card that has an unknown name or an impossible value.
+#[doc(hidden)]
+pub fn condition_errors(card: &Card) -> Vec<ScriptError> {
+    let (script, criteria) = match &card.then {
+        Prompt::Read => (&card.script, Vec::new()),
+        Prompt::Ask(Question { until, offers: Offers::Choices(choices), .. }) => {
+            (until, choices.iter().map(|it| (it.line, &it.proof)).collect())
         }
-        Criterion::Fired(..)
-        | Criterion::Design(_)
-        | Criterion::Took(..)
-        | Criterion::Given(_)
-        | Criterion::Upheld(..)
-        | Criterion::Unviolated(_) => None,
-    }
-}
-
-fn unknown_field_error(condition: &Condition, run: &dyn Run) -> Option<String> {
-    match condition {
-        Condition::Shows(node, what) if field_matches(*node, what, run).is_none() => {
-            let scene = run.scene();
-            let shown = scene.nodes.iter().find(|shown| shown.id == *node)?;
-            let fields: Vec<&str> = shown.view.fields.iter().map(|field| field.name).collect();
-            Some(format!("{node} shows no `{what}`; it shows {}", fields.join(", ")))
+        Prompt::Ask(question) => (&question.until, Vec::new()),
+        Prompt::Try(task) => {
+            (&task.meanwhile, task.goals.iter().map(|it| (it.line, &it.proof)).collect())
         }
-        Condition::Not(condition) => unknown_field_error(condition, run),
-        _ => None,
-    }
+    };
+    let Ok(run) = script::started_run(&script.setup) else { return Vec::new() };
+    let errors = criteria.into_iter().filter_map(|(line, criterion)| {
+        let checked = match criterion {
+            Criterion::Fired(_, node, _) => Party::Node(*node).check(&*run),
+            _ => criterion.predicate(script.setup.lab())?.check(&*run),
+        };
+        Some(error_at_line(line, checked.err()?))
+    });
+    errors.chain(script::condition_errors(script)).collect()
 }

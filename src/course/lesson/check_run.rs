@@ -187,8 +187,11 @@ impl CheckRun {
             (PlaybackEvent::Step { step, .. }, Some(watch)) => watch.observe(step, run),
             (_, Some(watch)) => watch.update_statuses(run.now()),
             (_, None) if is_quiet => {
-                let mut watch =
-                    CriteriaTracker::new(self.task.goals.iter().map(|goal| &goal.proof), run);
+                let mut watch = CriteriaTracker::new(
+                    self.task.goals.iter().map(|goal| &goal.proof),
+                    self.script.setup.lab(),
+                    run,
+                );
                 watch.start_counting();
                 self.tracker = Some(watch);
             }

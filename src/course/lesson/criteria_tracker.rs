@@ -1,7 +1,7 @@
 //! Evaluates criteria that depend on a run's history, by observing its steps.
 
-use faultline_kit::Run;
-use faultline_play::script_runner::condition_holds;
+use faultline_kit::{Lab, Run};
+use faultline_play::script::Predicate;
 use faultline_sim::{Cause, NodeId, Span, Step, Time};
 
 use super::Criterion;
@@ -21,6 +21,7 @@ pub struct CriteriaTracker {
 /// The state of one criterion.
 pub struct CriterionStatus {
     criterion: Criterion,
+    predicate: Option<Predicate>,
     pub(super) holds: bool,
     /// The time at which `holds` last changed.
     pub(super) changed_at: Time,
@@ -37,11 +38,13 @@ pub struct CriterionStatus {
 impl CriteriaTracker {
     pub fn new<'a>(
         criteria: impl Iterator<Item = &'a Criterion>,
+        lab: &'static Lab,
         run: &dyn Run,
     ) -> CriteriaTracker {
         let since = run.now();
         let status = |criterion: &Criterion| CriterionStatus {
             criterion: criterion.clone(),
+            predicate: criterion.predicate(lab),
             holds: false,
             changed_at: since,
             longest_hold: Span::ZERO,
@@ -160,8 +163,8 @@ impl CriteriaTracker {
         // Skip criteria that have already failed, so that they still refer to the step at which they failed.
         for status in self.statuses.iter_mut().filter(|status| !status.has_failed) {
             let holds = match &status.criterion {
-                Criterion::Holds(condition, _) | Criterion::During(condition, ..) => {
-                    condition_holds(condition, run)
+                Criterion::Holds(..) | Criterion::During(..) => {
+                    status.predicate.as_ref().is_some_and(|it| it.holds(run))
                 }
                 criterion @ (Criterion::Unviolated(_) | Criterion::Upheld(..)) => {
                     !run.violations().iter().any(|violation| criterion.is_failed_by(violation))

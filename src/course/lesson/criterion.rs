@@ -5,7 +5,7 @@ use faultline_play::script::action::{ParseError, ParseResult, Word};
 use faultline_play::script::parse::{
     end_column, error_at_column, join_words, parse_condition_leniently, parse_node_id,
 };
-use faultline_play::script::{Condition, suggest, values};
+use faultline_play::script::{Condition, Predicate, suggest, values};
 use faultline_sim::{NodeId, Span};
 
 use super::{Criterion, DesignGoal};
@@ -90,7 +90,13 @@ fn parse_criterion(words: &[Word<'_>], column: usize, lab: &'static Lab) -> Pars
             end,
         ));
     }
-    let (condition, span) = match last("for") {
+    // The word may also be part of a field's name, as in `voted for n2`.
+    let is_before_number = |index: &usize| {
+        words
+            .get(index + 1)
+            .is_some_and(|it| it.text.starts_with(|c: char| c.is_ascii_digit() || c == '.'))
+    };
+    let (condition, span) = match last("for").filter(is_before_number) {
         Some(for_index) => {
             let span: String = words[for_index + 1..].iter().map(|word| word.text).collect();
             let span = values::span(&span, "")
@@ -155,28 +161,12 @@ fn parse_state_condition(
     }
 }
 
-/// Returns the nodes that a criterion refers to.
-pub fn nodes_in_criterion(criterion: &Criterion) -> Vec<NodeId> {
-    match criterion {
-        Criterion::Fired(_, node, _) => vec![*node],
-        Criterion::Design(_)
-        | Criterion::Took(..)
-        | Criterion::Given(_)
-        | Criterion::Unviolated(_)
-        | Criterion::Upheld(..) => Vec::new(),
-        Criterion::Holds(condition, _) | Criterion::During(condition, ..) => {
-            nodes_in_condition(condition)
-        }
-    }
-}
-
-fn nodes_in_condition(condition: &Condition) -> Vec<NodeId> {
-    match condition {
-        Condition::Means(_, node) | Condition::Shows(node, _) => vec![*node],
-        Condition::Not(condition) => nodes_in_condition(condition),
-        Condition::Sent { .. }
-        | Condition::MeansSome(_)
-        | Condition::Goal(_)
-        | Condition::Verdict(_) => Vec::new(),
+impl Criterion {
+    /// Returns the criterion's condition, if it has one.
+    pub(super) fn predicate(&self, lab: &'static Lab) -> Option<Predicate> {
+        let (Criterion::Holds(condition, _) | Criterion::During(condition, ..)) = self else {
+            return None;
+        };
+        Some(Predicate::new(condition, lab))
     }
 }

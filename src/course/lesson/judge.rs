@@ -5,7 +5,7 @@ use std::rc::Rc;
 use faultline_kit::{Run, say_why};
 use faultline_play::placeholders::expand_placeholders;
 use faultline_play::runner::{PlaybackEvent, ScriptPlayer};
-use faultline_play::script::{Action, Script};
+use faultline_play::script::{Action, Script, condition_errors};
 use faultline_play::search::DesignTrial;
 use faultline_play::{ActionFilter, Halt, Limits, ProblemKind, Recorded, RunId, Session};
 use faultline_sim::language::{in_english, translate};
@@ -55,7 +55,11 @@ pub fn answer_key(card: &Card, question: &Question) -> Result<AnswerKey, String>
         Offers::Choices(choices) => choices,
         Offers::Rule(_) => &no_choices,
     };
-    let mut watch = CriteriaTracker::new(choices.iter().map(|choice| &choice.proof), player.run());
+    let mut watch = CriteriaTracker::new(
+        choices.iter().map(|choice| &choice.proof),
+        card.script.setup.lab(),
+        player.run(),
+    );
     watch.set_asked_at(asked.0);
     let mut rules: Vec<(&'static str, StepIndex)> = Vec::new();
     while let Some(turn) = player.advance() {
@@ -156,7 +160,13 @@ fn start_player(script: &Script) -> Result<ScriptPlayer, String> {
 /// Returns the finished run, or an error if it did not follow its script.
 fn finished_run(player: ScriptPlayer, script: &Script) -> Result<Box<dyn Run>, String> {
     let outcome = player.finish();
-    match outcome.problems.first() {
+    // An invalid `expect` line is reported by `check`, and does not keep a saved lesson from opening.
+    let is_invalid = |line| condition_errors(script).iter().any(|it| it.line == line);
+    match outcome
+        .problems
+        .iter()
+        .find(|it| it.kind != ProblemKind::Expectation || !is_invalid(it.line))
+    {
         Some(problem) if problem.line > 0 => {
             let text = script.lines.iter().find(|line| line.number == problem.line);
             let line = problem.line;
@@ -215,8 +225,11 @@ impl Attempt {
     pub fn begin(task: &Task, session: &mut Session) -> Attempt {
         session.continue_with(task.meanwhile.clone());
         let begin = session.snapshot();
-        let mut watch =
-            CriteriaTracker::new(task.goals.iter().map(|goal| &goal.proof), begin.as_ref());
+        let mut watch = CriteriaTracker::new(
+            task.goals.iter().map(|goal| &goal.proof),
+            session.lab(),
+            begin.as_ref(),
+        );
         if task.assignment.is_some() {
             watch.start_counting();
         }
@@ -239,7 +252,7 @@ impl Attempt {
             self.run_id = session.run_id();
             self.replay_run = self.initial_run.snapshot();
             let goals = self.task.goals.iter().map(|goal| &goal.proof);
-            self.tracker = CriteriaTracker::new(goals, self.replay_run.as_ref());
+            self.tracker = CriteriaTracker::new(goals, session.lab(), self.replay_run.as_ref());
         }
         let first = self.first_counted_step(session);
         // In a programming assignment, the run fails if a scripted fault cannot be applied.

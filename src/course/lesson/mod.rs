@@ -96,7 +96,7 @@ use crate::outage::Outage;
 pub use crate::hint::Hint;
 pub use crate::library::{earlier_texts, listed, text_of};
 pub use assignment::{Assignment, Version, learner_program};
-pub use check::{check, warnings};
+pub use check::{check, condition_errors, warnings};
 pub use checks::{AssignmentChecks, CheckReport, ChecksView, Failure, GoalReport};
 pub use design::DesignGoal;
 pub use examination::{CheckOutcome, LessonCheck, LessonSource, NameSeedCheck, SolutionCheckJob};

@@ -1,6 +1,5 @@
 //! "Did you mean" suggestions for lesson lines that fail to parse.
 
-use faultline_kit::Lab;
 use faultline_play::script::action::{ParseError, Word};
 use faultline_play::script::suggest;
 
@@ -54,25 +53,4 @@ pub fn improve_line_error(words: &[Word<'_>], error: ParseError) -> ParseError {
 fn unknown_line_error(first: Word<'_>, more: &str) -> ParseError {
     let message = format!("`{}` is not a lesson keyword{more}", first.text);
     ParseError { column: first.column, message }
-}
-
-/// Checks that braces are balanced and that each `{word}` is one of the lab's node selectors.
-pub fn check_placeholders(text: &str, lab: &Lab) -> Result<(), String> {
-    let text = &text.replace("{{", "").replace("}}", "");
-    if text.matches('{').count() != text.matches('}').count() {
-        return Err("a brace is missing: a role must be written between `{` and `}`".into());
-    }
-    for part in text.split('{').skip(1) {
-        let word = part.split('}').next().unwrap_or_default();
-        let mut known = lab.all_selectors().map(|definition| definition.name);
-        if !known.any(|name| name == word) {
-            let known: Vec<&str> = lab.all_selectors().map(|definition| definition.name).collect();
-            let near = suggest::nearest_match(word, known.iter().copied());
-            let near = near.unwrap_or(known[0]);
-            return Err(format!(
-                "`{{{word}}}` is not a role in this lab; did you mean `{{{near}}}`?"
-            ));
-        }
-    }
-    Ok(())
 }

@@ -2,6 +2,7 @@
 
 use std::rc::Rc;
 
+use faultline_sim::language::markup::{AuthorText, escape_markdown};
 use faultline_sim::tr;
 
 use super::shift::MILLION;
@@ -152,20 +153,21 @@ pub fn post_mortem(
     reviews: &[ActionReview],
 ) -> String {
     let (dashboard, outage) = (shift.dashboard(), &shift.outage);
+    let markdown = |text: &String| AuthorText::new(text).to_markdown();
     let mut events: Vec<(u64, String)> = Vec::new();
     events.extend(shift.posts().map(|it| match it.from.is_empty() {
-        true => (it.at, it.text),
-        false => (it.at, format!("{}: {}", it.from, it.text)),
+        true => (it.at, markdown(&it.text)),
+        false => (it.at, format!("{}: {}", escape_markdown(&it.from), markdown(&it.text))),
     }));
     events.extend(
         dashboard.failing_since.map(|at| (at, "The service began to miss its goal.".into())),
     );
-    events.extend(dashboard.alert.iter().map(|(at, text)| (*at, format!("Alert: {text}"))));
     events.extend(
-        reviews
-            .iter()
-            .map(|it| (it.at, format!("**{}.** {}", it.label, it.describe(outage.start_minute)))),
+        dashboard.alert.iter().map(|(at, text)| (*at, format!("Alert: {}", escape_markdown(text)))),
     );
+    events.extend(reviews.iter().map(|it| {
+        (it.at, format!("**{}.** {}", escape_markdown(&it.label), it.describe(outage.start_minute)))
+    }));
     let ending = match shift.end {
         Some(ShiftEnd::Restored) => "The incident was resolved.",
         Some(ShiftEnd::BudgetSpent) => "The error budget ran out.",
@@ -189,11 +191,13 @@ pub fn post_mortem(
         result = summary.describe_result(),
         spent = format_budget(shift.budget_spent()),
         budget = outage.budget_seconds,
-        cause = cause.join("\n\n"),
+        title = escape_markdown(title),
+        cause = Vec::from_iter(cause.iter().map(markdown)).join("\n\n"),
         timeline = timeline.join("\n"),
     );
     if outage.has_counterfactual() {
-        text += &format!("\n## A design that avoids it\n\n{}\n", outage.counterfactual.text);
+        text +=
+            &format!("\n## A design that avoids it\n\n{}\n", markdown(&outage.counterfactual.text));
     }
     text
 }

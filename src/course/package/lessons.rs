@@ -1,11 +1,10 @@
 //! Packages lessons and challenges. Each has its own page and result, and all share one copy of the program.
 
 use faultline_play::export::zip;
+use faultline_sim::language::markup::escape_html;
 
 use super::manifests::{self, LaunchableUnit};
-use super::{
-    JS_FILES, LICENCES_FILE, PROGRAM_FILE, escape_markup, fill_template, name_with_digest,
-};
+use super::{JS_FILES, LICENCES_FILE, PROGRAM_FILE, fill_template, name_with_digest};
 
 /// The share of points needed to pass a lesson, unless the LMS sets its own pass mark. The share is below 1, so that a
 /// learner can pass despite some wrong predictions.
@@ -106,10 +105,10 @@ fn manifest_unit((index, item): (usize, &Item)) -> LaunchableUnit {
 
 fn launch_page(item: &Item, unit: &LaunchableUnit) -> String {
     let fields = [
-        ("{title}", escape_markup(&item.title)),
+        ("{title}", escape_html(&item.title)),
         ("{name}", unit.name.clone()),
         ("{mark}", format!("{:.1}", unit.pass_mark.unwrap_or(1.0))),
-        ("{hash}", escape_markup(&item.hash)),
+        ("{hash}", escape_html(&item.hash)),
     ];
     fill_template(PAGE_TEMPLATE, &fields)
 }

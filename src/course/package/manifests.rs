@@ -1,6 +1,6 @@
 //! The manifests that describe a package's items to a learning management system (LMS).
 
-use super::escape_markup;
+use faultline_sim::language::markup::escape_html;
 
 /// An item that a learner can launch, with its own result.
 pub struct LaunchableUnit {
@@ -23,7 +23,7 @@ pub fn scorm_manifest(
     units: &[LaunchableUnit],
     shared: &[&str],
 ) -> String {
-    let (name, title) = (escape_markup(name), escape_markup(title));
+    let (name, title) = (escape_html(name), escape_html(title));
     // Omit `masteryscore`: some systems use it to fail learners who leave halfway. The package reports the status
     // itself.
     let item = |LaunchableUnit { scorm_ids: (item, resource), title, .. }: &LaunchableUnit| {
@@ -32,7 +32,7 @@ pub fn scorm_manifest(
         <title>{}</title>
       </item>
 "#,
-            escape_markup(title)
+            escape_html(title)
         )
     };
     let resource = |LaunchableUnit { scorm_ids: (_, resource), href, .. }: &LaunchableUnit| {
@@ -74,7 +74,7 @@ pub fn scorm_manifest(
 /// Returns `cmi5.xml`.
 pub fn cmi5_manifest(name: &str, title: &str, units: &[LaunchableUnit]) -> String {
     let words = |title: &str| {
-        let title = escape_markup(title);
+        let title = escape_html(title);
         format!(
             r#"<title><langstring lang="en">{title}</langstring></title>
     <description><langstring lang="en">{title}</langstring></description>"#
@@ -92,7 +92,7 @@ pub fn cmi5_manifest(name: &str, title: &str, units: &[LaunchableUnit]) -> Strin
     <url>{}</url>
   </au>
 "#,
-            escape_markup(&unit.name),
+            escape_html(&unit.name),
             words(&unit.title),
             unit.href
         )
@@ -105,7 +105,7 @@ pub fn cmi5_manifest(name: &str, title: &str, units: &[LaunchableUnit]) -> Strin
   </course>
 {}</courseStructure>
 "#,
-        escape_markup(name),
+        escape_html(name),
         words(title),
         units.iter().map(unit).collect::<String>()
     )
@@ -113,7 +113,7 @@ pub fn cmi5_manifest(name: &str, title: &str, units: &[LaunchableUnit]) -> Strin
 
 /// Returns `tincan.xml`, which can launch only one unit.
 pub fn tincan_manifest(unit: &LaunchableUnit) -> String {
-    let (name, title, href) = (escape_markup(&unit.name), escape_markup(&unit.title), &unit.href);
+    let (name, title, href) = (escape_html(&unit.name), escape_html(&unit.title), &unit.href);
     format!(
         r#"<?xml version="1.0" encoding="UTF-8"?>
 <tincan xmlns="http://projecttincan.com/tincan.xsd">

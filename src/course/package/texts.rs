@@ -1,10 +1,9 @@
 //! The texts of a package's launch pages, in the language in which the package is made.
 
 use faultline_play::link::encode;
+use faultline_sim::language::markup::escape_html;
 use faultline_sim::language::{self, translate};
 use faultline_sim::{msg, tr};
-
-use super::escape_markup;
 
 /// The texts that `lms.js` and `lesson.js` pass to their `tr`.
 const SCRIPT_TEXTS: &[&str] = &[
@@ -38,10 +37,10 @@ pub(super) fn fields() -> Vec<(&'static str, String)> {
         .map(|english| format!("{}={}", encode(english), encode(translate(english))))
         .collect();
     vec![
-        ("{lang}", escape_markup(language::current().map_or("en", |it| &it.language))),
-        ("{texts}", escape_markup(&pairs.join("&").replace('+', "%2B"))),
-        ("{back}", escape_markup(tr!("Back to the course"))),
-        ("{again}", escape_markup(tr!("Start over"))),
+        ("{lang}", escape_html(language::current().map_or("en", |it| &it.language))),
+        ("{texts}", escape_html(&pairs.join("&").replace('+', "%2B"))),
+        ("{back}", escape_html(tr!("Back to the course"))),
+        ("{again}", escape_html(tr!("Start over"))),
     ]
 }
 

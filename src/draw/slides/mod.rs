@@ -8,10 +8,10 @@ mod shapes;
 
 use std::rc::Rc;
 
+use faultline_sim::language::markup::{AuthorText, escape_html};
 use shapes::{SvgWriter, TextStyle};
 
 use super::stage::{Anchor, picture_with_names, text_metrics};
-use super::svg::escape_xml;
 use super::{Detail, Point, Ring};
 use faultline_kit::Lab;
 use faultline_play::headline::CheckedHeadline;
@@ -107,7 +107,7 @@ impl Slide {
             position: session.position(),
             step: last,
             event_sentence: event,
-            script_caption: session.caption(&[]).unwrap_or_default().into(),
+            script_caption: AuthorText::new(session.caption(&[]).unwrap_or_default()).to_plain(),
         }
     }
 }
@@ -168,9 +168,9 @@ pub fn caption_series(script: &Script) -> Result<(Vec<Slide>, usize), ScriptErro
     session.follow_script(REPLAY_MAX);
     let captions = session.captions();
     let count = captions.len();
-    let slides = captions.into_iter().take(PICTURES_MAX).map(|(moment, script_caption)| {
+    let slides = captions.into_iter().take(PICTURES_MAX).map(|(moment, text)| {
         session.back_to(moment);
-        Slide { script_caption, ..Slide::now(&mut session) }
+        Slide { script_caption: AuthorText::new(&text).to_plain(), ..Slide::now(&mut session) }
     });
     Ok((slides.collect(), count))
 }
@@ -244,7 +244,7 @@ fn render_slide(slide: &Slide, scale: f64) -> String {
         "<svg xmlns=\"http://www.w3.org/2000/svg\" viewBox=\"0 0 {WIDTH} {HEIGHT}\" width=\"{WIDTH}\" \
          height=\"{HEIGHT}\" role=\"img\" font-family=\"Inter,Arial,Helvetica,sans-serif\" fill=\"{TEXT_COLOUR}\">\n\
          <title>{}</title>\n<rect width=\"{WIDTH}\" height=\"{HEIGHT}\" fill=\"#ffffff\"/>\n",
-        escape_xml(&caption(slide)),
+        escape_html(&caption(slide)),
     ));
     let (title, subtitle) = match slide.script_caption.is_empty() {
         true => (&slide.headline.text, &slide.headline.more),

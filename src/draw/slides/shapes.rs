@@ -4,8 +4,8 @@
 use std::fmt::{Arguments, Write};
 
 use crate::stage::{Anchor, Box, Mark, MarkShape, Paint, svg};
-use crate::svg::escape_xml;
 use crate::{Point, Rect};
+use faultline_sim::language::markup::escape_html;
 
 /// A stroke: its colour, its width, and its SVG dash array, which is empty for a solid line.
 pub(super) type Stroke = (&'static str, f64, &'static str);
@@ -104,7 +104,7 @@ impl SvgWriter {
              fill=\"{colour}\"{more}>{}</text>",
             at.x,
             at.y,
-            escape_xml(text)
+            escape_html(text)
         ));
     }
 

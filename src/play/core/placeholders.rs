@@ -1,7 +1,10 @@
-//! Placeholders such as `{leader}` in the texts of stories and lessons.
+//! Placeholders such as `{leader}` in the texts of scripts, stories and lessons.
 
-use faultline_kit::Run;
+use faultline_kit::{Lab, Run};
+use faultline_sim::language::translate;
 use faultline_sim::tr;
+
+use crate::script::suggest;
 
 /// Expands a text for display: `{leader}` becomes the current leader, `{{` and `}}` become braces, and `\#` becomes
 /// `#`.
@@ -22,4 +25,32 @@ pub fn expand_placeholders(text: &str, run: &dyn Run) -> String {
         rest = &rest[length..];
     }
     expanded + rest
+}
+
+/// Translates and expands a script's caption. Returns `None` if it is to be shown as it is written.
+pub(crate) fn expand_caption(text: &str, lab: &Lab, run: &dyn Run) -> Option<String> {
+    (text.contains(['{', '}']) && check_placeholders(text, lab).is_ok())
+        .then(|| lab.with_node_names(&expand_placeholders(translate(text), run)))
+}
+
+/// Checks that braces are balanced and that each `{word}` is one of the lab's node selectors.
+#[doc(hidden)]
+pub fn check_placeholders(text: &str, lab: &Lab) -> Result<(), String> {
+    let text = &text.replace("{{", "").replace("}}", "");
+    if text.matches('{').count() != text.matches('}').count() {
+        return Err("a brace is missing: a role must be written between `{` and `}`".into());
+    }
+    for part in text.split('{').skip(1) {
+        let word = part.split('}').next().unwrap_or_default();
+        let mut known = lab.all_selectors().map(|definition| definition.name);
+        if !known.any(|name| name == word) {
+            let known: Vec<&str> = lab.all_selectors().map(|definition| definition.name).collect();
+            let near = suggest::nearest_match(word, known.iter().copied());
+            let near = near.unwrap_or(known[0]);
+            return Err(format!(
+                "`{{{word}}}` is not a role in this lab, and a brace is written `{{{{`; did you mean `{{{near}}}`?"
+            ));
+        }
+    }
+    Ok(())
 }

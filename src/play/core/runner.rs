@@ -166,8 +166,16 @@ impl ScriptPlayer {
     /// Ends the run and returns its outcome.
     pub fn finish(mut self) -> Outcome {
         let run = self.run;
-        self.problems.extend(self.runner.final_problem(run.as_ref()));
-        let holds = |goal: &Definition| (goal.name, run.holds(goal.name) == Some(true));
+        if let Some(mut problem) = self.runner.final_problem(run.as_ref()) {
+            if run.next_step() >= self.limits.steps {
+                problem.message +=
+                    &format!("; the run has reached its limit of {} steps", self.limits.steps);
+            }
+            self.problems.push(problem);
+        }
+        let holds = |goal: &Definition| {
+            (goal.name, run.holds(goal.name) == Some(true) && !run.is_undecided(goal.name))
+        };
         let counts =
             |goal: &&Definition| goal.name == self.lab.recovers_to || run.applies(goal.name);
         Outcome {

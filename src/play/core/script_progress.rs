@@ -43,9 +43,18 @@ impl ScriptProgress {
 
     /// Like `completed_position`, but also returns the time, because several lines may complete between two steps.
     pub fn completed_at(&self, line: usize) -> Option<(StepIndex, Time)> {
+        self.completion(line).map(|change| (change.position, change.time))
+    }
+
+    /// Returns the text of a completed `say` line with selectors, as it was when the line ran.
+    pub fn expanded_caption(&self, line: usize) -> Option<&str> {
+        self.completion(line)?.state.caption.as_deref()
+    }
+
+    fn completion(&self, line: usize) -> Option<&StateChange> {
         let index =
             self.state_changes.partition_point(|change| change.state.next_line_index() <= line);
-        self.state_changes.get(index).map(|change| (change.position, change.time))
+        self.state_changes.get(index)
     }
 
     pub fn problems(&self) -> impl Iterator<Item = &Problem> {

@@ -10,6 +10,7 @@ mod progress_transfer;
 mod read;
 mod search;
 
+use faultline_sim::language::markup::escape_html;
 use yew::prelude::*;
 
 use faultline_course::course::Progress;
@@ -164,7 +165,7 @@ fn translate_thumbnail(svg: &str) -> String {
         ("write", tr!("thumbnail" => "write")),
     ];
     words.iter().fold(svg.to_owned(), |svg, (english, translated)| {
-        let escaped = translated.replace('&', "&amp;").replace('<', "&lt;");
+        let escaped = escape_html(translated);
         svg.replace(&format!(">{english}</"), &format!(">{escaped}</"))
     })
 }

@@ -9,7 +9,7 @@ use faultline_sim::{tr, trn};
 
 use super::{Lesson, LessonMsg, hints};
 use crate::browser;
-use crate::widgets::Icon;
+use crate::widgets::{Icon, render_prose};
 
 /// Window height in `rem` below which the task and the picture share one place. `editor.css` has the same limit.
 const SHORT_WINDOW_REM: f64 = 52.0;
@@ -46,14 +46,14 @@ pub fn render_card(
             <h2 id="lesson-heading" tabindex="-1">{ title }</h2>
             <details open={is_open}>
                 <summary>{ kind }</summary>
-                <>{ for view.texts.iter().chain([&task.text]).map(|text| html! { <p>{ text }</p> }) }</>
+                <>{ for view.texts.iter().chain([&task.text]).map(|text| html! { <p>{ render_prose(text) }</p> }) }</>
                 { hints::hint_list(task, lesson, link) }
             </details>
         </section>
         <section class="assignment-checks" aria-label={tr!("Checks")} tabindex="0">
             { render_checks_header(task) }
             <ul class="checks">{ for goals }</ul>
-            <>{ for task.done.iter().map(|text| html! { <p>{ text }</p> }) }</>
+            <>{ for task.done.iter().map(|text| html! { <p>{ render_prose(text) }</p> }) }</>
             if task.solution.is_some() {
                 <button type="button" class="button" onclick={link.callback(|_: MouseEvent| LessonMsg::Navigate(Move::Again))}>
                     { Icon::Reset.html() }{ tr!("Back to my program") }
@@ -121,7 +121,7 @@ fn render_check(
         }
         _ => Html::default(),
     };
-    let text = html! { <span id={format!("check-{index}")}>{ goal }</span> };
+    let text = html! { <span id={format!("check-{index}")}>{ render_prose(goal) }</span> };
     match checks.map(|checks| (checks, &checks.failures[index])) {
         Some((_, (1.., why))) if why.is_empty() => html! {
             <li>{ Icon::Flag.html() }{ text }<span /><span class="result">{ tr!("not judged") }</span></li>

@@ -14,7 +14,7 @@ use faultline_sim::{StepIndex, msg, tr};
 use crate::browser::{self, target_value};
 use crate::route::{course_hash, lab_hash};
 use crate::text::with_markup;
-use crate::widgets::{Icon, render_choice_options};
+use crate::widgets::{Icon, render_choice_options, render_prose};
 
 use super::classroom;
 use super::guide::TryStage;
@@ -98,7 +98,10 @@ pub fn render_card(
                 </p>
             }
             <h2 id="lesson-heading" tabindex="-1">{ if *steps > 1 { heading.as_str() } else { translate(exercise.title) } }</h2>
-            <>{ for texts.iter().map(|text| html! { <p>{ text }</p> }) }</>
+            if let Some(error) = &lesson.invalid_condition {
+                <p class="notice"><span>{ render_prose(&tr!("Line {line} of this lesson is invalid, so its results may be wrong: {reason}.", line = error.line, reason = error.message)) }</span></p>
+            }
+            <>{ for texts.iter().map(|text| html! { <p>{ render_prose(text) }</p> }) }</>
             if let Some(question) = &view.question {
                 { match class {
                     Some(class) => classroom::question_view(question, class, link),
@@ -146,14 +149,14 @@ fn question_form(question: &QuestionView, selected_answer: Option<usize>, link: 
         html! {
             <label class="offer">
                 <input type="radio" name="offer" checked={selected_answer == Some(index)} {onchange} />
-                <span>{ text }{ code_lines(code) }</span>
+                <span>{ render_prose(text) }{ code_lines(code) }</span>
             </label>
         }
     });
     html! {
         <form class="lesson-ask" {onsubmit}>
             <fieldset>
-                <legend>{ &question.text }</legend>
+                <legend>{ render_prose(&question.text) }</legend>
                 <>{ for offers }</>
             </fieldset>
             <button type="submit" class="button main" disabled={selected_answer.is_none()}>{ tr!("That is my answer") }</button>
@@ -171,8 +174,8 @@ fn pending_prediction(question: &QuestionView, chosen: usize, link: &Link) -> Ht
     let onclick = link.callback(|_: MouseEvent| LessonMsg::SkipToOutcome);
     html! {
         <div class="lesson-ask">
-            <p class="asked-of">{ &question.text }</p>
-            <p>{ hints::lead_in(tr!("You predict")) }<strong>{ &question.offers[chosen].0 }</strong></p>
+            <p class="asked-of">{ render_prose(&question.text) }</p>
+            <p>{ hints::lead_in(tr!("You predict")) }<strong>{ render_prose(&question.offers[chosen].0) }</strong></p>
             <p role="status">{ tr!("Now watch what happens.") }</p>
             <button type="button" class="button" {onclick}>{ tr!("Go to the answer") }</button>
         </div>
@@ -188,17 +191,17 @@ fn outcome_view(question: &QuestionView, outcome: &Outcome, link: &Link) -> Html
     let see = outcome.turned.map(|step| show_step_callback(step, link));
     html! {
         <div class={classes!("lesson-ask", if outcome.is_right { "right" } else { "wrong" })}>
-            <p class="asked-of">{ &question.text }</p>
+            <p class="asked-of">{ render_prose(&question.text) }</p>
             <h3 id="lesson-outcome" tabindex="-1">{ icon.html() }{ words }</h3>
             <dl class="outcome">
-                <div><dt>{ tr!("You predicted") }</dt><dd>{ &outcome.said }</dd></div>
-                if !outcome.is_right { <div><dt>{ tr!("What happened") }</dt><dd>{ &outcome.so }</dd></div> }
+                <div><dt>{ tr!("You predicted") }</dt><dd>{ render_prose(&outcome.said) }</dd></div>
+                if !outcome.is_right { <div><dt>{ tr!("What happened") }</dt><dd>{ render_prose(&outcome.so) }</dd></div> }
             </dl>
-            if let Some(reply) = &outcome.reply { <p>{ reply }</p> }
+            if let Some(reply) = &outcome.reply { <p>{ render_prose(reply) }</p> }
             if let Some(onclick) = see {
                 <button type="button" class="button" {onclick}>{ Icon::Eye.html() }{ translate(SHOW_MOMENT_LABEL) }</button>
             }
-            <>{ for outcome.answer.iter().map(|text| html! { <p>{ text }</p> }) }</>
+            <>{ for outcome.answer.iter().map(|text| html! { <p>{ render_prose(text) }</p> }) }</>
         </div>
     }
 }
@@ -214,13 +217,13 @@ fn task_view(task: &TaskView, lab: &'static Lab, lesson: &Lesson, link: &Link) -
             false => (Icon::Flag, tr!("goal" => "To reach")),
         };
         html! {
-            <li class={classes!(goal.is_reached.then_some("reached"))}>{ icon.html() }<span><span class="unseen">{ hints::lead_in(word) }</span>{ &goal.text }</span></li>
+            <li class={classes!(goal.is_reached.then_some("reached"))}>{ icon.html() }<span><span class="unseen">{ hints::lead_in(word) }</span>{ render_prose(&goal.text) }</span></li>
         }
     });
     let is_open = !done && task.missed.is_none() && task.seeds.is_none() && task.trouble.is_none();
     html! {
         <div class="lesson-ask">
-            <p class="asked-of">{ &task.text }</p>
+            <p class="asked-of">{ render_prose(&task.text) }</p>
             <>{ for task.settings.iter().filter_map(|(name, value)| Some(render_param_field(lab, lab.param(name)?, *value, link))) }</>
             if !done && !task.has_buttons && task.kinds.len() > task.settings.len() {
                 <p class="soft small">{ tr!("Select a node, a link or a message to act on it.") }</p>
@@ -242,7 +245,7 @@ fn task_view(task: &TaskView, lab: &'static Lab, lesson: &Lesson, link: &Link) -
                     <button type="button" class="button" onclick={show_step_callback(*step, link)}>{ Icon::Eye.html() }{ translate(SHOW_MOMENT_LABEL) }</button>
                 }
             }
-            <>{ for task.done.iter().map(|text| html! { <p>{ text }</p> }) }</>
+            <>{ for task.done.iter().map(|text| html! { <p>{ render_prose(text) }</p> }) }</>
             if !done && (stage != TryStage::Untouched || !is_open) || task.solution.is_some() {
                 <button type="button" class={classes!("button", task.missed.is_some().then_some("main"))} onclick={go(Move::Again)}>
                     { Icon::Reset.html() }{ tr!("Try again") }
@@ -258,8 +261,8 @@ const SHOW_MOMENT_LABEL: &str = msg!("Show me the moment");
 fn missed_goal_view(missed: &MissedGoal, lesson: &Lesson) -> Html {
     let explanation = lesson.explanations.get(lesson.card.step, &missed.goal);
     html! { <>
-        <p id="lesson-missed" tabindex="-1"><strong>{ tr!("Not reached: {goal}", goal = missed.goal) }</strong></p>
-        if let Some(text) = explanation { <p>{ text.to_string() }</p> }
+        <p id="lesson-missed" tabindex="-1"><strong>{ render_prose(&tr!("Not reached: {goal}", goal = missed.goal)) }</strong></p>
+        if let Some(text) = explanation { <p>{ render_prose(text) }</p> }
         if let Some(reason) = &missed.reason { <p class={explanation.map(|_| "soft small")}>{ reason }</p> }
     </> }
 }

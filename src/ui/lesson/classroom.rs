@@ -15,7 +15,7 @@ use crate::browser;
 use crate::chunk::lazy_view;
 use crate::share::SHARE;
 use crate::state::Msg;
-use crate::widgets::{Icon, render_dialog};
+use crate::widgets::{Icon, render_dialog, render_prose};
 
 use super::card::code_lines;
 use super::{Lesson, LessonMsg};
@@ -190,7 +190,7 @@ pub fn question_view(question: &QuestionView, class: &Classroom, link: &Link) ->
             <li class={classes!("vote", is_correct.then_some("reached"))}>
                 <span>
                     if is_correct { { Icon::Check.html() }<span class="unseen">{ lead_in(tr!("Correct answer")) }</span> }
-                    { text }{ code_lines(code) }
+                    { render_prose(text) }{ code_lines(code) }
                 </span>
                 { vote_counts(class, answer, is_open, link) }
             </li>
@@ -206,10 +206,10 @@ pub fn question_view(question: &QuestionView, class: &Classroom, link: &Link) ->
     };
     html! {
         <div class="lesson-ask">
-            <p class="asked-of">{ &question.text }</p>
+            <p class="asked-of">{ render_prose(&question.text) }</p>
             <ol class="votes">{ for offers }</ol>
             <p role="status">{ now }</p>
-            <>{ for outcome.into_iter().flat_map(|it| &it.answer).map(|text| html! { <p class="result">{ text }</p> }) }</>
+            <>{ for outcome.into_iter().flat_map(|it| &it.answer).map(|text| html! { <p class="result">{ render_prose(text) }</p> }) }</>
         </div>
     }
 }
@@ -282,7 +282,7 @@ pub fn render_recap(recap: &[String]) -> Html {
     html! {
         <section class="ending">
             <h2 id="lesson-heading" tabindex="-1">{ tr!("Summary") }</h2>
-            <ul>{ for recap.iter().map(|line| html! { <li>{ line }</li> }) }</ul>
+            <ul>{ for recap.iter().map(|line| html! { <li>{ render_prose(line) }</li> }) }</ul>
         </section>
     }
 }

@@ -2,6 +2,8 @@
 
 use yew::prelude::{Html, html};
 
+use crate::widgets::render_prose;
+
 use faultline_course::course;
 use faultline_course::lesson::{LessonSummary, Listed};
 use faultline_kit::catalogue;
@@ -35,7 +37,7 @@ pub fn render_summary(ending: &LessonSummary, is_challenge: bool, is_step: bool)
                 <p class="score">{ scores.into_iter().flatten().reduce(|first, second| tr!("{first}, {second}")) }</p>
             }
             if !recap.is_empty() {
-                <ul>{ for recap.iter().map(|line| html! { <li>{ line }</li> }) }</ul>
+                <ul>{ for recap.iter().map(|line| html! { <li>{ render_prose(line) }</li> }) }</ul>
             }
         </section>
     }

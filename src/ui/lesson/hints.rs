@@ -8,6 +8,7 @@ use faultline_sim::language::join_sentences;
 use faultline_sim::tr;
 
 use super::{Lesson, LessonMsg};
+use crate::widgets::render_prose;
 
 pub fn hint_list(task: &TaskView, lesson: &Lesson, link: &Scope<Lesson>) -> Html {
     if lesson.card.is_done && task.solution.is_none() {
@@ -18,7 +19,7 @@ pub fn hint_list(task: &TaskView, lesson: &Lesson, link: &Scope<Lesson>) -> Html
         let is_pointer = index > 0 && lesson.guide.is_pointing_hint(index);
         let label = if is_pointer { tr!("Show me where to look") } else { tr!("Give me a hint") };
         match task.hints.get(index) {
-            Some(text) => html! { <li class="revealed"><p>{ text }</p></li> },
+            Some(text) => html! { <li class="revealed"><p>{ render_prose(text) }</p></li> },
             None if task.solution.is_some() => html! {},
             None if index == next => html! {
                 <li><button type="button" class="button" onclick={link.callback(|_: MouseEvent| LessonMsg::RevealHint)}>{ label }</button></li>

@@ -138,6 +138,8 @@ pub struct Lesson {
     shows_ending: bool,
     /// The recap for a class, which need not solve the last task.
     recap: Vec<String>,
+    /// The first mistake in the conditions of a teacher's lesson.
+    invalid_condition: Option<faultline_play::ScriptError>,
     /// Whether the next card is the current one in another language.
     awaits_translation: bool,
     explanations: GoalExplanations,
@@ -207,6 +209,8 @@ impl Component for Lesson {
             lesson = lesson.without_solutions();
         }
         let recap = lesson.recap.clone();
+        let invalid_condition =
+            lesson.cards.iter().filter(|_| id.is_none()).flat_map(lesson::condition_errors).next();
         let explanations = GoalExplanations::new(&lesson, text);
         let source = LessonSource { text: text.into(), seed: about.seed };
         let work_store = WorkStore::new(exercise.id, about, lesson.clone(), learner.as_ref());
@@ -246,6 +250,7 @@ impl Component for Lesson {
             awaits_translation: false,
             explanations,
             recap,
+            invalid_condition,
             failure_figure: None,
             selected_answer: None,
             pending_focus: None,

@@ -1,5 +1,6 @@
 //! Creates a player from a URL, for a lab or a comparison.
 
+use faultline_play::script::condition_errors;
 use yew::prelude::*;
 
 use faultline_kit::Lab;
@@ -242,6 +243,10 @@ fn open_lab(ctx: &Context<Player>, request: &LabRequest) -> Player {
     if !request.notices.is_empty() {
         notices_shown.push(summarize_notices(&request.notices));
     }
+    let mistakes = request.script.as_deref().map(condition_errors).unwrap_or_default();
+    notices_shown.extend(
+        mistakes.first().map(|it| tr!("A condition is invalid: {reason}.", reason = it.message)),
+    );
     match &request.version_warning {
         _ if is_mismatch => notices_shown.push(translate(DIGEST_MISMATCH_MESSAGE).to_string()),
         Some(words) => notices_shown.push(words.clone()),

@@ -1,5 +1,6 @@
 //! The lab page: lays out the views and builds their properties.
 
+use faultline_sim::language::markup::AuthorText;
 use yew::prelude::{Context, Html, MouseEvent, NodeRef, Properties, classes, component, html};
 
 use faultline_course::lesson::Button;
@@ -169,11 +170,12 @@ impl Player {
             .or(scenario.map(|it| translate(it.shows)))
             .filter(|_| !host_shows_captions);
         let network = self.manual_view(|views| views.network_line);
+        let plain = AuthorText::new(caption.unwrap_or_default()).to_plain();
         let is_told = caption.is_some() || network.is_some();
         html! {
             <div class={classes!("subtitle", is_told.then_some("told"))}>
-                if let Some(text) = caption.filter(|it| !self.views[0].headline.claim().ends_with(it)) {
-                    <p role="status" title={text.to_string()}>{ text.to_string() }</p>
+                if let Some(text) = caption.filter(|_| !self.views[0].headline.claim().ends_with(&plain)) {
+                    <p role="status" title={plain}>{ render_prose(text) }</p>
                 }
                 { network }
                 <div class="unseen">{ self.render_live_region() }</div>

@@ -1,5 +1,6 @@
 //! Widgets and dialogs that several views share.
 
+use faultline_sim::language::markup::{AuthorText, Style};
 use faultline_sim::tr;
 
 mod chip_form;
@@ -41,13 +42,13 @@ pub fn empty_view() -> Html {
     Html::from("")
 }
 
-/// Renders text, formatting the parts between backticks as code.
+/// Renders a text with its emphasis and code.
 pub fn render_prose(text: &str) -> Html {
-    let parts = text.split('`').enumerate().map(|(index, part)| match index % 2 {
-        0 => html! { { part } },
-        _ => html! { <code lang="en">{ part }</code> },
-    });
-    html! { <>{ for parts }</> }
+    let render = |(style, part): (Style, String)| match style.element() {
+        Some(name) => html! { <@{name} lang={(style == Style::Code).then_some("en")}>{ part }</@> },
+        None => part.into(),
+    };
+    AuthorText::new(text).0.into_iter().map(render).collect()
 }
 
 /// Renders an icon-only button. `name` is its accessible name and its tooltip.

@@ -1,12 +1,13 @@
 //! Groups texts, questions and tasks into cards, and checks that each card is complete.
 
+use faultline_play::placeholders::check_placeholders;
 use faultline_play::script::action::{ParseError, ParseResult, Word};
 use faultline_play::script::parse::error_at_column;
 use faultline_play::script::{Action, Trigger};
 use faultline_sim::Span;
 
 use super::{IncompleteError, LessonParser, PROGRAM_OR_ACTIONS_ERROR};
-use crate::lesson::suggestions::check_placeholders;
+
 use crate::lesson::{Card, Offers, Prompt, Question, Task};
 
 /// Maximum number of cards in a lesson. The limit exists because checking each card requires playing the run up to that

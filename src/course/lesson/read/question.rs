@@ -1,11 +1,12 @@
 //! Parses a question's choices.
 
+use faultline_play::placeholders::check_placeholders;
 use faultline_play::script::action::{ParseError, ParseResult, Word};
 use faultline_play::script::parse::error_at_column;
 use faultline_play::script::values;
 
 use super::{LessonParser, text_after_keyword};
-use crate::lesson::suggestions::check_placeholders;
+
 use crate::lesson::{Choice, Criterion, Offers, Prompt, Question};
 
 impl LessonParser<'_> {

@@ -15,8 +15,8 @@
 
 use std::fmt;
 
+use crate::script::Predicate;
 use crate::script::{Condition, Script, read_condition};
-use crate::script_runner::condition_holds;
 use faultline_kit::{Lab, Run};
 use faultline_sim::faults::{FaultRecord, FaultStage};
 use faultline_sim::language::{number, translate};
@@ -185,15 +185,16 @@ impl fmt::Display for Moment {
 }
 
 /// Records the events of a run that are needed to compute a set of measures.
-#[derive(Clone, Debug)]
+#[derive(Clone)]
 pub(super) struct MeasureRecorder {
     conditions: Vec<ConditionHistory>,
     last_action_at: Option<Time>,
 }
 
 /// The history of a condition that a measure refers to.
-#[derive(Clone, Debug)]
+#[derive(Clone)]
 struct ConditionHistory {
+    predicate: Predicate,
     condition: Condition,
     /// The time and new value of each change.
     changes: Vec<(Time, bool)>,
@@ -214,7 +215,7 @@ impl ConditionHistory {
 const MAX_CONDITION_CHANGES: usize = 100_000;
 
 impl MeasureRecorder {
-    pub fn new(measures: &[Measure]) -> MeasureRecorder {
+    pub fn new(measures: &[Measure], lab: &'static Lab) -> MeasureRecorder {
         let mut conditions: Vec<ConditionHistory> = Vec::new();
         for measure in measures {
             let Measure::Between(from, to) = measure else { continue };
@@ -226,6 +227,7 @@ impl MeasureRecorder {
                     None => {
                         let condition = condition.clone();
                         conditions.push(ConditionHistory {
+                            predicate: Predicate::new(&condition, lab),
                             condition,
                             changes: Vec::new(),
                             needs_only_first_occurrence: once,
@@ -235,6 +237,11 @@ impl MeasureRecorder {
             }
         }
         MeasureRecorder { conditions, last_action_at: None }
+    }
+
+    /// Fails if a condition names something that the run does not have.
+    pub fn check(&self, run: &dyn Run) -> Result<(), String> {
+        self.conditions.iter().try_for_each(|it| it.predicate.check(run))
     }
 
     /// Updates the recorded conditions after a step. `acted` is true if the step was one of the script's actions.
@@ -247,7 +254,7 @@ impl MeasureRecorder {
         for watched in self.conditions.iter_mut().filter(|it| !it.is_complete(now, last_action_at))
         {
             let held = watched.changes.last().is_some_and(|(_, held)| *held);
-            if condition_holds(&watched.condition, run) != held {
+            if watched.predicate.holds(run) != held {
                 watched.changes.push((now, !held));
             }
         }

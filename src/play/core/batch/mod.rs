@@ -116,6 +116,8 @@ impl Batch {
         for setup in &setups {
             setup.start().map_err(refuse)?;
         }
+        let run = crate::script::started_run(&script.setup).map_err(refuse)?;
+        MeasureRecorder::new(&measures, script.setup.lab()).check(&*run).map_err(refuse)?;
         let runs = 0..seeds as usize * setups.len();
         let script = Script { digest: None, ..script };
         let (played, playing) = (Vec::new(), None);
@@ -243,7 +245,7 @@ impl Batch {
         let (setup, seed) = self.next_setup_and_seed();
         let player = ScriptPlayer::new(&self.script(setup, seed), self.limits, false);
         let player = player.expect("a valid setup is valid with any seed");
-        Some((player, MeasureRecorder::new(&self.measures)))
+        Some((player, MeasureRecorder::new(&self.measures, self.script.setup.lab())))
     }
 
     fn record_result(&mut self, player: ScriptPlayer, recorder: &MeasureRecorder) {
@@ -252,12 +254,25 @@ impl Batch {
         let end = FinalState { metrics: outcome.run.scene().metrics, faults: outcome.run.faults() };
         let values = self.measures.iter();
         let values = values.map(|measure| recorder.evaluate(measure, outcome.run.as_ref(), &end));
+        let unchecked = self
+            .script
+            .setup
+            .lab()
+            .invariants
+            .iter()
+            .filter(|it| outcome.run.applies(it.name) && outcome.run.is_undecided(it.name));
+        let unchecked = unchecked.map(|it| format!("`{}` could not be checked", it.name));
         self.results.push(RunResult {
             setup,
             seed,
             values: values.collect(),
             violations: outcome.violations.iter().map(|broken| broken.invariant).collect(),
-            problems: outcome.problems.into_iter().map(|problem| problem.message).collect(),
+            problems: outcome
+                .problems
+                .into_iter()
+                .map(|problem| problem.message)
+                .chain(unchecked)
+                .collect(),
             steps: outcome.steps,
             time: outcome.time,
         });

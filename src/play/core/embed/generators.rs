@@ -3,6 +3,7 @@
 use super::Embed;
 use crate::link::Link;
 use crate::script::Script;
+use faultline_sim::language::markup::escape_html;
 
 const SCRIPT_TAG: &str = r#"<script type="module" src="https://HOST/embed.js"></script>"#;
 
@@ -70,7 +71,7 @@ impl Generator {
         if self.is_markdown {
             return format!("```faultline\n{text}\n```");
         }
-        format!("<fault-line>\n{}\n</fault-line>", text.replace('&', "&amp;").replace('<', "&lt;"))
+        format!("<fault-line>\n{}\n</fault-line>", escape_html(text))
     }
 }
 

@@ -1,6 +1,6 @@
 //! Describes a script's expectations to the learner who has to meet them.
 
-use crate::script::{Action, Condition, Line, Trigger};
+use crate::script::{Condition, Line, Trigger};
 use faultline_kit::{Definition, Lab};
 use faultline_sim::language::translate;
 use faultline_sim::tr;
@@ -8,14 +8,7 @@ use faultline_sim::tr;
 /// Returns one sentence per graded expectation, in the order in which they are checked.
 pub fn goals(lab: &Lab, lines: &[Line]) -> Vec<String> {
     let expected = lines.iter().filter(|line| line.is_one_time_expectation());
-    expected.filter_map(|line| Some(describe_goal(lab, line, expected_condition(line)?))).collect()
-}
-
-fn expected_condition(line: &Line) -> Option<&Condition> {
-    match &line.act {
-        Action::Expect(condition) => Some(condition),
-        Action::Input(_) | Action::Say(_) | Action::Stop => None,
-    }
+    expected.filter_map(|line| Some(describe_goal(lab, line, line.conditions()[1]?))).collect()
 }
 
 /// Describes when an expectation is checked and what must hold then.
@@ -37,6 +30,9 @@ fn describe_goal(lab: &Lab, line: &Line, condition: &Condition) -> String {
 /// Describes a condition as a complete sentence.
 fn describe_condition(lab: &Lab, condition: &Condition) -> String {
     match condition {
+        Condition::Goal(name) if lab.invariants.iter().any(|it| it.name == *name) => {
+            description_of(lab.invariants, name).into()
+        }
         Condition::Goal(name) => description_of(lab.goals, name).to_string(),
         Condition::Means(selector, node) => {
             tr!("{node} is the {role}.", role = translate(&hyphens_to_spaces(selector)))
@@ -47,6 +43,7 @@ fn describe_condition(lab: &Lab, condition: &Condition) -> String {
         Condition::Sent { kind, from, to } => {
             tr!("{from} sends {kind} to {to}.", kind = crate::words::kind_name(kind))
         }
+        Condition::Shows(crate::script::compat::WHOLE_RUN, what) => tr!("The run shows “{what}”."),
         Condition::Shows(node, what) => tr!("{node} shows “{what}”."),
         Condition::Verdict(verdict) => verdict.describe(),
         Condition::Not(other) => {

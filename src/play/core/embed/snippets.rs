@@ -1,5 +1,7 @@
 //! Copy-and-paste snippets that embed a lab in other platforms.
 
+use faultline_sim::language::markup::escape_html;
+
 /// The frame that a snippet embeds.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Frame {
@@ -77,8 +79,8 @@ fn iframe_html(frame: &Frame) -> String {
     format!(
         "<iframe src=\"{}\" title=\"{}\" width=\"100%\" height=\"{height}\" loading=\"lazy\" \
          allow=\"clipboard-write\" style=\"border:0\"></iframe>",
-        escape_attribute(url),
-        escape_attribute(title),
+        escape_html(url),
+        escape_html(title),
     )
 }
 
@@ -87,8 +89,8 @@ fn iframe_jsx(frame: &Frame) -> String {
     format!(
         "<iframe src=\"{}\" title=\"{}\" width=\"100%\" height={{{height}}} loading=\"lazy\" \
          allow=\"clipboard-write\" style={{{{border: 0}}}} />",
-        escape_attribute(url),
-        escape_attribute(title),
+        escape_html(url),
+        escape_html(title),
     )
 }
 
@@ -108,8 +110,8 @@ fn reveal_js_slide(frame: &Frame) -> String {
     format!(
         "<section data-background-iframe=\"{}\" data-background-interactive \
          aria-label=\"{}\"></section>",
-        escape_attribute(&format!("{}{keys}", frame.url)),
-        escape_attribute(&frame.title),
+        escape_html(&format!("{}{keys}", frame.url)),
+        escape_html(&frame.title),
     )
 }
 
@@ -117,7 +119,7 @@ fn reveal_js_slide(frame: &Frame) -> String {
 fn open_edx_problem(frame: &Frame) -> String {
     let (page, hash) = frame.url.split_once('#').unwrap_or((&frame.url, ""));
     let folder = page.rsplit_once('/').map_or("", |(folder, _)| folder);
-    let (url, title) = (format!("{folder}/jsinput.html#{hash}"), escape_attribute(&frame.title));
+    let (url, title) = (format!("{folder}/jsinput.html#{hash}"), escape_html(&frame.title));
     format!(
         r#"<problem>
 <script type="loncapa/python">
@@ -135,14 +137,9 @@ def grade(expected, answer):
   gradefn="getGrade" get_statefn="getState" set_statefn="setState"/>
 </customresponse>
 </problem>"#,
-        escape_attribute(&url),
+        escape_html(&url),
         frame.height,
     )
-}
-
-/// Escapes text for a double-quoted HTML attribute.
-fn escape_attribute(text: &str) -> String {
-    text.replace('&', "&amp;").replace('"', "&quot;").replace('<', "&lt;")
 }
 
 #[cfg(test)]

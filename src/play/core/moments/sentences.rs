@@ -2,6 +2,7 @@
 
 use faultline_kit::headline::Sentence;
 use faultline_sim::faults::FaultStage;
+use faultline_sim::language::markup::AuthorText;
 use faultline_sim::language::{join_sentences, translate, translate_plural};
 use faultline_sim::stage::Priority;
 use faultline_sim::{Claim, Scene, Step, tr};
@@ -28,7 +29,7 @@ pub(super) fn caption(session: &Session) -> Option<CheckedHeadline> {
     let due = captions
         .iter()
         .filter(|((step, time), _)| *time == session.clock() && *step <= session.position());
-    let texts = Vec::from_iter(due.map(|(_, text)| translate(text)));
+    let texts = Vec::from_iter(due.map(|(_, text)| AuthorText::new(translate(text)).to_plain()));
     (!texts.is_empty()).then(|| CheckedHeadline::notice("say", &join_sentences(&texts)))
 }
 

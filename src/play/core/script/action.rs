@@ -6,7 +6,7 @@ use std::fmt;
 use faultline_sim::{Input, LinkSettings, MsgId, NodeId, Span};
 
 use super::message_pattern::MessagePattern;
-use super::{suggest, values};
+use super::{Party, suggest, values};
 
 /// Resolves the names in an action. At run time, names are resolved against the current state of the run. During
 /// parsing, they are only validated.
@@ -19,6 +19,12 @@ pub trait Names {
     fn matching_message(&self, _pattern: &MessagePattern) -> Result<MsgId, String> {
         Ok(MsgId(0))
     }
+    /// Resolves `all`, which stands for each matching message in turn.
+    #[doc(hidden)]
+    fn each_message(&self, pattern: &MessagePattern) -> Result<MsgId, String> {
+        self.matching_message(pattern)
+    }
+
     /// Returns the default link settings.
     fn link(&self) -> LinkSettings;
     /// Checks that the lab has this command or, if `fault` is true, this fault.
@@ -182,11 +188,11 @@ fn read(words: &[Word<'_>], names: &dyn Names) -> ParseResult<Input> {
         "heal" => Input::Heal(reader.parse_node()?, reader.parse_node()?),
         "partition" => reader.parse_partition()?,
         "link" => reader.parse_link()?,
-        "drop" => Input::Drop(reader.parse_message()?),
-        "duplicate" => Input::Duplicate(reader.parse_message()?),
-        "delay" => Input::Delay(reader.parse_message_id()?, reader.parse_span()?),
-        "hurry" | "deliver" => Input::Hurry(reader.parse_message()?),
-        "corrupt" => Input::Corrupt(reader.parse_message()?),
+        "drop" => Input::Drop(reader.parse_message(0)?),
+        "duplicate" => Input::Duplicate(reader.parse_message(0)?),
+        "delay" => Input::Delay(reader.parse_message(1)?, reader.parse_span()?),
+        "hurry" | "deliver" => Input::Hurry(reader.parse_message(0)?),
+        "corrupt" => Input::Corrupt(reader.parse_message(0)?),
         "fire" => Input::FireTimer(reader.parse_node()?, reader.parse_timer_name()?),
         "command" => Input::Command(reader.parse_node()?, reader.parse_command_or_fault(false)?),
         "fault" => Input::Fault(reader.parse_node()?, reader.parse_command_or_fault(true)?),
@@ -239,36 +245,29 @@ impl<'a> ActionParser<'a> {
         locate_error_at_word(word, self.names.message(word.text))
     }
 
-    /// Parses a message that ends the action: an id, `it`, `oldest`, or `KIND FROM TO` and words of its content.
-    fn parse_message(&mut self) -> ParseResult<MsgId> {
+    /// Parses a message before the action's last `kept` words: an id, `it`, or a description after `oldest` or `all`.
+    fn parse_message(&mut self, kept: usize) -> ParseResult<MsgId> {
         let is_id = |word: &str| {
             word == "it" || word.to_lowercase().trim_end_matches(',').parse::<MsgId>().is_ok()
         };
-        let node = |word: Word<'_>| {
-            locate_error_at_word(
-                word,
-                (word.text != "*").then(|| self.names.node(word.text)).transpose(),
-            )
-        };
-        let (first, pattern) = match self.words[self.next_index..] {
-            [word] if word.text == "oldest" => (word, MessagePattern::default()),
-            [kind, from, to, ref content @ ..] if !is_id(kind.text) => {
-                let pattern = MessagePattern {
-                    kind: (kind.text != "*").then(|| kind.text.into()),
-                    from: node(from)?,
-                    to: node(to)?,
-                    content: super::parse::join_words(content),
-                };
-                (kind, pattern)
-            }
-            [word, ..] if self.words[0].text == "deliver" && !is_id(word.text) => {
-                let expected = "expected `oldest`, an id such as m17, or a kind, a sender and a receiver such as `ACCEPT p1 a3`";
-                return locate_error_at_word(word, Err(expected.into()));
+        let words = &self.words[..self.words.len() - kept];
+        let parse = |words| MessagePattern::parse(words, |it| self.names.node(it).map(Party::Node));
+        let pattern = match words.get(1).map(|word| word.text) {
+            Some("oldest" | "all") if words.len() == 2 => MessagePattern::ANY,
+            Some("oldest" | "all") => parse(&words[1..])?,
+            Some(kind)
+                if !is_id(kind) && (words.len() > 2 || kind.chars().all(char::is_alphabetic)) =>
+            {
+                parse(words)?
             }
             _ => return self.parse_message_id(),
         };
-        self.next_index = self.words.len();
-        locate_error_at_word(first, self.names.matching_message(&pattern))
+        self.next_index = words.len();
+        let message = match words[1].text {
+            "all" => self.names.each_message(&pattern),
+            _ => self.names.matching_message(&pattern),
+        };
+        locate_error_at_word(words[1], message)
     }
 
     fn parse_span(&mut self) -> ParseResult<Span> {

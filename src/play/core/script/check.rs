@@ -1,13 +1,14 @@
 //! Static checks of a parsed script: an invalid setup, and lines that can never run as written.
 
-use faultline_kit::{Lab, Run, catalogue};
+use faultline_kit::{Lab, Run, Setup, catalogue};
 use faultline_sim::{Input, NodeId, Time};
 
 use super::action::{ParseError, Word};
 use super::parse::parse_node_id;
 use super::{
-    Action, Condition, Line, Party, Script, ScriptError, Trigger, clean, read_with, suggest, values,
+    Action, Line, Party, Predicate, Script, ScriptError, Trigger, clean, read_with, values,
 };
+use crate::placeholders::check_placeholders;
 
 /// A parsed script and the findings of the static checks.
 #[derive(Clone, Debug)]
@@ -23,7 +24,7 @@ pub struct Reviewed {
 pub struct Finding {
     /// The location and description of the problem.
     pub error: ScriptError,
-    /// Whether the line refers to a node that does not exist, which makes playing the script pointless. If this is
+    /// Whether the action refers to a node that does not exist, which makes playing the script pointless. If this is
     /// false, the script can be played, but the line does not do what it appears to.
     pub is_fatal: bool,
 }
@@ -47,12 +48,11 @@ pub fn review(text: &str, labs: &[&'static Lab]) -> Result<Reviewed, ScriptError
 /// Finds the lines of `script` that cannot run as written. `text` is the source that `script` was parsed from. The
 /// script's setup may have been changed after parsing.
 pub fn find(script: &Script, text: &str) -> Result<Vec<Finding>, ScriptError> {
-    let run = script.setup.start();
-    let mut run = run.map_err(|message| ScriptError { line: 1, column: 1, message })?;
-    while run.next_at() == Some(Time::ZERO) {
-        run.skip();
-    }
-    let nodes: Vec<NodeId> = run.scene().nodes.iter().map(|node| node.id).collect();
+    let run = started_run(&script.setup).map_err(|message| ScriptError {
+        line: 1,
+        column: 1,
+        message,
+    })?;
     let mut timeline = TimingChecker::default();
     let mut findings = Vec::new();
     let programs = run.program().map(|state| state.nodes).unwrap_or_default();
@@ -72,10 +72,27 @@ pub fn find(script: &Script, text: &str) -> Result<Vec<Finding>, ScriptError> {
         let Some(typed) = typed.find(|typed| typed.number == line.number) else { break };
         let words = typed.words();
         let late = timeline.check_timing(line, &words);
-        let fatal = unknown_node_error(line, &words, &nodes, script.setup.lab());
+        let fatal = unknown_node_error(line, &words, &*run, script.setup.lab());
         let is_fatal = fatal.is_some();
         let found = fatal
-            .or_else(|| unknown_message_kind_error(line, &words, run.kinds()))
+            .or_else(|| {
+                let (is_expected, message) = condition_error(line, script.setup.lab(), &*run)?;
+                let keyword = words
+                    .iter()
+                    .position(|it| !is_expected || it.text.eq_ignore_ascii_case("expect"));
+                Some(ParseError {
+                    column: keyword.and_then(|it| words.get(it + 1)).map_or(1, |it| it.column),
+                    message,
+                })
+            })
+            .or_else(|| {
+                let Action::Say(text) = &line.act else { return None };
+                let column = words.iter().find(|it| it.text.contains(['{', '}']))?.column;
+                Some(ParseError {
+                    column,
+                    message: check_placeholders(text, script.setup.lab()).err()?,
+                })
+            })
             .or_else(|| rejected_request_error(line, &words, run.as_ref()))
             .or(late);
         if let Some(ParseError { column, message }) = found {
@@ -136,42 +153,17 @@ impl TimingChecker {
 fn unknown_node_error(
     line: &Line,
     words: &[Word<'_>],
-    nodes: &[NodeId],
+    run: &dyn Run,
     lab: &Lab,
 ) -> Option<ParseError> {
-    let mut named = Vec::new();
-    match &line.trigger {
-        Trigger::When(condition) | Trigger::Every(condition) => {
-            collect_condition_nodes(condition, &mut named)
-        }
-        Trigger::At(_) | Trigger::After(_) | Trigger::Before(_) => {}
-    }
-    match &line.act {
-        Action::Input(template) => {
-            let is_selector =
-                |word: &String| word == "it" || lab.all_selectors().any(|it| it.name == word);
-            let words = template
-                .words()
-                .filter(|word| !is_selector(word) && template.fixed() != Some(&Input::HealAll));
-            named.extend(words.filter_map(|word| parse_node_id(lab, &word).ok()))
-        }
-        Action::Expect(condition) => collect_condition_nodes(condition, &mut named),
-        Action::Say(_) | Action::Stop => {}
-    }
-    let unknown = named.into_iter().find(|name| !nodes.iter().any(|node| name.covers(*node)))?;
-    let known: Vec<String> = nodes.iter().map(NodeId::to_string).collect();
-    let twin = nodes.iter().find(|node| node.number() == unknown.number());
-    let message = match twin.filter(|_| !nodes.iter().any(|node| node.letter() == unknown.letter()))
-    {
-        Some(twin) => format!("there is no {unknown} here; did you mean {twin}?"),
-        None if unknown.is_named()
-            && let Some(suggestion) =
-                suggest::nearest_match(&unknown.to_string(), known.iter().map(String::as_str)) =>
-        {
-            format!("there is no {unknown} here; did you mean {suggestion}?")
-        }
-        None => format!("there is no {unknown} here; there are {}", known.join(", ")),
-    };
+    let Action::Input(template) = &line.act else { return None };
+    let is_selector = |word: &String| word == "it" || lab.all_selectors().any(|it| it.name == word);
+    let arguments = template
+        .words()
+        .filter(|word| !is_selector(word) && template.fixed() != Some(&Input::HealAll));
+    let named = arguments.filter_map(|word| parse_node_id(lab, &word).ok());
+    let (unknown, message) =
+        named.into_iter().find_map(|it| Some((it, Party::Node(it).check(run).err()?)))?;
     // One word may hold several nodes, as in `n1|n2`, and one name may span two words, as in `node 1`.
     let mut pairs = words.iter().zip(words.iter().skip(1).map(Some).chain([None]));
     let position = pairs.find(|(word, next)| {
@@ -182,41 +174,32 @@ fn unknown_node_error(
     Some(ParseError { column: position.map_or(1, |(word, _)| word.column), message })
 }
 
-fn collect_condition_nodes(condition: &Condition, named: &mut Vec<NodeId>) {
-    match condition {
-        Condition::Sent { from, to, .. } => {
-            for party in [from, to] {
-                match party {
-                    Party::Node(node) => named.push(*node),
-                    Party::Anybody | Party::Selector(_) => {}
-                }
-            }
-        }
-        Condition::Means(_, node) | Condition::Shows(node, _) => named.push(*node),
-        Condition::MeansSome(_) | Condition::Goal(_) | Condition::Verdict(_) => {}
-        Condition::Not(condition) => collect_condition_nodes(condition, named),
+/// Starts a run, and lets its nodes start.
+pub fn started_run(setup: &Setup) -> Result<Box<dyn Run>, String> {
+    let mut run = setup.start()?;
+    while run.next_at() == Some(Time::ZERO) {
+        run.skip();
     }
+    Ok(run)
 }
 
-/// Returns an error if a trigger refers to a message kind that the lab never sends.
-fn unknown_message_kind_error(
-    line: &Line,
-    words: &[Word<'_>],
-    kinds: &[&'static str],
-) -> Option<ParseError> {
-    let (Trigger::When(condition) | Trigger::Every(condition)) = &line.trigger else { return None };
-    let Condition::Sent { kind, .. } = condition else { return None };
-    if kinds.is_empty() || kinds.contains(&kind.as_str()) {
-        return None;
-    }
-    let message = match suggest::did_you_mean(kind, kinds.iter().copied()) {
-        suggestion if suggestion.is_empty() => {
-            format!("there is no message kind `{kind}`; there are {}", kinds.join(", "))
-        }
-        suggestion => format!("there is no message kind `{kind}`{suggestion}"),
+/// Returns an error for each line whose condition has an unknown name or an impossible value. Such a script can be
+/// played, but it checks nothing there.
+pub fn condition_errors(script: &Script) -> Vec<ScriptError> {
+    let Ok(run) = started_run(&script.setup) else { return Vec::new() };
+    let error = |line: &Line| {
+        let (_, message) = condition_error(line, script.setup.lab(), &*run)?;
+        Some(ScriptError { line: line.number, column: 1, message })
     };
-    let column = words.iter().find(|word| word.text == kind).map_or(1, |word| word.column);
-    Some(ParseError { column, message })
+    script.lines.iter().filter_map(error).collect()
+}
+
+/// Returns the error of a line's first invalid condition, and whether that is its expectation.
+fn condition_error(line: &Line, lab: &'static Lab, run: &dyn Run) -> Option<(bool, String)> {
+    let mut conditions = line.conditions().into_iter().zip([false, true]);
+    conditions.find_map(|(it, is_expected)| {
+        Some((is_expected, Predicate::new(it?, lab).check(run).err()?))
+    })
 }
 
 /// Returns an error if the lab rejects the lab-specific command or fault in `line`.

@@ -1,56 +1,138 @@
-//! Names a message in flight by what it is: `oldest`, or `ACCEPT p1 a3 round 1`.
+//! Describes messages in triggers and actions: `ACCEPT p1 a3 round 1`.
+
+use std::fmt;
 
 use faultline_kit::Run;
 use faultline_sim::view::{DeliveryOutcome, Envelope, Flight};
-use faultline_sim::{MsgId, NodeId};
+use faultline_sim::{MsgId, tr};
 
-use super::suggest::is_same_name;
+use super::Party;
+use super::action::{ParseResult, Word, locate_error_at_word};
+use super::parse::{end_column, error_at_column, join_words};
+use super::suggest::{did_you_mean, is_same_name};
 
 /// Maximum number of messages that an error lists.
 const LISTED_MAX: usize = 4;
 
 /// A description of messages. An empty part matches every message.
-#[derive(Clone, Debug, Default)]
+#[derive(Clone, Debug)]
 pub struct MessagePattern {
     pub(super) kind: Option<String>,
-    pub(super) from: Option<NodeId>,
-    pub(super) to: Option<NodeId>,
+    pub(super) from: Party,
+    pub(super) to: Party,
     /// Consecutive words of the message's content.
     pub(super) content: String,
 }
 
 impl MessagePattern {
-    /// Returns the oldest matching message that can still be delivered. The error lists the closest alternatives.
-    pub(crate) fn find(&self, run: &dyn Run) -> Result<MsgId, String> {
-        let scene = run.outline();
-        let is_open = |flight: &&Flight| match scene.is_network_manual() {
-            true => scene.is_waiting(flight.message.id),
-            false => {
-                matches!(flight.fate, DeliveryOutcome::Travelling | DeliveryOutcome::Corrupted)
-            }
+    pub(super) const ANY: MessagePattern = MessagePattern {
+        kind: None,
+        from: Party::Anybody,
+        to: Party::Anybody,
+        content: String::new(),
+    };
+
+    /// Parses `KIND FROM TO` and words of the content, which follow the keyword in `words`.
+    pub(super) fn parse(
+        words: &[Word<'_>],
+        party: impl Fn(&str) -> Result<Party, String>,
+    ) -> ParseResult<MessagePattern> {
+        let [_, kind, from, to, ref content @ ..] = *words else {
+            return error_at_column(
+                end_column(words),
+                "expected a kind of message, a sender and a receiver; `*` matches any",
+            );
         };
-        let open = scene.messages.iter().filter(is_open).map(|flight| &flight.message);
-        let Some(best) = open.clone().min_by_key(|it| self.mismatches(it)) else {
-            return Err("no message is in flight; fire a timer or send a command first".into());
-        };
-        let fewest = self.mismatches(best);
-        if fewest == 0 {
-            return Ok(best.id);
-        }
-        let closest = open.filter(|it| self.mismatches(it) == fewest).take(LISTED_MAX);
-        let describe = |Envelope { kind, from, to, text, .. }: &Envelope| {
-            format!("`{}`", format!("{kind} {from} {to} {text}").trim_end())
-        };
-        let closest = closest.map(describe).collect::<Vec<_>>().join(", ");
-        Err(format!("no such message is in flight; the most similar: {closest}"))
+        let [from, to] = [from, to].map(|word| match word.text {
+            "*" => Ok(Party::Anybody),
+            name => locate_error_at_word(word, party(name)),
+        });
+        Ok(MessagePattern {
+            kind: (kind.text != "*").then(|| kind.text.into()),
+            from: from?,
+            to: to?,
+            content: join_words(content),
+        })
     }
 
-    fn mismatches(&self, message: &Envelope) -> u8 {
-        u8::from(self.kind.as_ref().is_some_and(|kind| !is_same_name(kind, message.kind)))
-            + u8::from(self.from.is_some_and(|from| !from.covers(message.from)))
-            + u8::from(self.to.is_some_and(|to| !to.covers(message.to)))
-            + u8::from(!spaced_words(&message.text).contains(&spaced_words(&self.content)))
+    /// Fails if the run has no such node or kind of message.
+    pub(super) fn check(&self, run: &dyn Run) -> Result<(), String> {
+        self.from.check(run).and(self.to.check(run))?;
+        let kinds = run.kinds();
+        match &self.kind {
+            Some(kind) if !kinds.is_empty() && !kinds.iter().any(|it| self.has_kind(it, run)) => {
+                let error = tr!(
+                    "there is no message kind `{kind}`; there are {kinds}",
+                    kinds = kinds.join(", ")
+                );
+                Err(error + &did_you_mean(kind, kinds.iter().copied()))
+            }
+            _ => Ok(()),
+        }
     }
+
+    pub(super) fn matches(&self, message: &Envelope, run: &dyn Run) -> bool {
+        self.mismatches(message, run) == 0
+    }
+
+    /// Returns the matching messages that can still be delivered, oldest first. Fails with the closest alternatives if
+    /// there is none.
+    pub(crate) fn find(&self, run: &dyn Run) -> Result<Vec<MsgId>, String> {
+        let open = open_messages(run);
+        let Some(fewest) = open.iter().map(|it| self.mismatches(it, run)).min() else {
+            return Err("no message is in flight; fire a timer or send a command first".into());
+        };
+        let closest = open.iter().filter(|it| self.mismatches(it, run) == fewest);
+        if fewest == 0 {
+            return Ok(closest.map(|it| it.id).collect());
+        }
+        let closest = Vec::from_iter(
+            closest.take(LISTED_MAX).map(|it| format!("`{}`", MessagePattern::from(it))),
+        );
+        Err(format!("no such message is in flight; the most similar: {}", closest.join(", ")))
+    }
+
+    fn has_kind(&self, kind: &str, run: &dyn Run) -> bool {
+        self.kind.as_ref().is_none_or(|name| run.is_kind(kind, name) || is_same_name(name, kind))
+    }
+
+    fn mismatches(&self, message: &Envelope, run: &dyn Run) -> u8 {
+        u8::from(!self.has_kind(message.kind, run))
+            + u8::from(!self.from.includes(message.from, run))
+            + u8::from(!self.to.includes(message.to, run))
+            + u8::from(
+                !self.content.is_empty()
+                    && !spaced_words(&message.text).contains(&spaced_words(&self.content)),
+            )
+    }
+}
+
+impl From<&Envelope> for MessagePattern {
+    fn from(Envelope { kind, from, to, text, .. }: &Envelope) -> MessagePattern {
+        MessagePattern {
+            kind: Some(kind.to_string()),
+            from: Party::Node(*from),
+            to: Party::Node(*to),
+            content: text.to_string(),
+        }
+    }
+}
+
+impl fmt::Display for MessagePattern {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        let MessagePattern { kind, from, to, content } = self;
+        f.write_str(format!("{} {from} {to} {content}", kind.as_deref().unwrap_or("*")).trim_end())
+    }
+}
+
+/// Returns the messages that can still be delivered, oldest first.
+pub fn open_messages(run: &dyn Run) -> Vec<Envelope> {
+    let scene = run.outline();
+    let is_open = |flight: &&Flight| match scene.is_network_manual() {
+        true => scene.is_waiting(flight.message.id),
+        false => matches!(flight.fate, DeliveryOutcome::Travelling | DeliveryOutcome::Corrupted),
+    };
+    scene.messages.iter().filter(is_open).map(|flight| flight.message.clone()).collect()
 }
 
 /// Returns the words of a text in lower case and without punctuation, each between two spaces.

@@ -25,11 +25,17 @@ pub mod action;
 mod check;
 #[doc(hidden)]
 pub mod clean;
+#[doc(hidden)]
+pub mod comparison;
+pub(crate) mod compat;
 mod design;
-pub(crate) mod message_pattern;
+#[doc(hidden)]
+pub mod message_pattern;
 mod normalize;
 #[doc(hidden)]
 pub mod parse;
+mod party;
+mod predicate;
 mod retarget;
 #[doc(hidden)]
 pub mod setup;
@@ -47,6 +53,10 @@ use faultline_sim::{Input, NodeId, Span, StepIndex, Time};
 
 pub use action::{Names, Template};
 pub use check::{Finding, Reviewed, check, find, review};
+#[doc(hidden)]
+pub use check::{condition_errors, started_run};
+#[doc(hidden)]
+pub use predicate::Predicate;
 pub use suggest::{lab_named, no_scenario};
 pub use verdict::{VERDICTS, VerdictCondition};
 
@@ -82,7 +92,7 @@ pub static ACTS: &[Definition] = &[
     Definition { name: "delay MESSAGE TIME", means: "it arrives this much later" },
     Definition {
         name: "deliver MESSAGE",
-        means: "it arrives now; MESSAGE may be `oldest` or KIND FROM TO",
+        means: "it arrives now; MESSAGE is an id, `oldest`, `all` or [all] KIND FROM TO [WORDS]",
     },
     Definition { name: "hurry MESSAGE", means: "it arrives now" },
     Definition {
@@ -165,9 +175,9 @@ pub enum Condition {
     Means(&'static str, NodeId),
     /// The selector resolves to any node.
     MeansSome(&'static str),
-    /// A goal of the lab holds.
+    /// A goal or an invariant of the lab holds.
     Goal(&'static str),
-    /// A node's field has a given value (`term 2`), or any non-empty value (`asks`).
+    /// A node's field compares with a value (`term > 2`), or has any non-empty value (`asks`).
     Shows(NodeId, String),
     /// The negation of any condition except `Sent`.
     Not(Box<Condition>),
@@ -246,6 +256,18 @@ pub fn change_setup(setup: &mut Setup, text: &str) -> Result<(), String> {
 }
 
 impl Line {
+    /// Returns the conditions of the trigger and of the action.
+    pub(crate) fn conditions(&self) -> [Option<&Condition>; 2] {
+        [
+            if let Trigger::When(it) | Trigger::Every(it) = &self.trigger {
+                Some(it)
+            } else {
+                None
+            },
+            if let Action::Expect(it) = &self.act { Some(it) } else { None },
+        ]
+    }
+
     /// Returns whether the line is a one-time expectation, which counts towards the grade.
     pub fn is_one_time_expectation(&self) -> bool {
         matches!(self.act, Action::Expect(_)) && !matches!(self.trigger, Trigger::Every(_))
@@ -350,10 +372,13 @@ impl fmt::Display for Trigger {
 impl fmt::Display for Condition {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
-            Condition::Sent { kind, from, to } => write!(f, "sent {kind} {from} {to}"),
+            Condition::Sent { kind, from, to } => {
+                write!(f, "sent {}", compat::message_pattern(kind, *from, *to))
+            }
             Condition::Means(selector, node) => write!(f, "{selector} {node}"),
             Condition::MeansSome(selector) => f.write_str(selector),
             Condition::Goal(goal) => f.write_str(goal),
+            Condition::Shows(compat::WHOLE_RUN, what) => f.write_str(what),
             Condition::Shows(node, what) => write!(f, "{node} {what}"),
             Condition::Verdict(verdict) => write!(f, "{verdict}"),
             Condition::Not(condition) => write!(f, "not {condition}"),

@@ -205,8 +205,10 @@ fn normalize_condition_tokens(tokens: &[Token]) -> Vec<Token> {
     let sent = tokens.iter().position(|token| token.is_word("sent"));
     let kind = sent.map_or(tokens.len(), |sent| sent + 1);
     let mut normalized = normalize_nodes(&tokens[..kind]);
-    normalized.extend(tokens.get(kind).cloned());
-    normalized.extend(normalize_nodes(tokens.get(kind + 1..).unwrap_or_default()));
+    if let [kind, rest @ ..] = &tokens[kind..] {
+        let described = [vec![kind.clone()], normalize_nodes(rest)].concat();
+        normalized.extend(normalize_message_pattern(&described));
+    }
     normalized
 }
 
@@ -291,6 +293,14 @@ fn normalize_action_tokens(tokens: &[Token], lab: &Lab) -> Vec<Token> {
         "deliver" | "hurry" | "drop" | "duplicate" | "corrupt" if rest.len() >= 3 => {
             normalize_message_pattern(rest)
         }
+        "delay" if rest.len() >= 4 => {
+            let mut described = normalize_message_pattern(rest);
+            let has_unit =
+                described.last().is_some_and(|it| values::canonical_unit(&it.text).is_some());
+            let last =
+                described.split_off(described.len().saturating_sub(2 + usize::from(has_unit)));
+            [described, merge_trailing_value(last, &verb)].concat()
+        }
         "cut" | "heal" => normalize_node_pair(rest),
         _ => merge_trailing_value(normalize_nodes(rest), &verb),
     };
@@ -302,9 +312,11 @@ fn normalize_action_tokens(tokens: &[Token], lab: &Lab) -> Vec<Token> {
 /// Normalizes the nodes in `ACCEPT from P1 to A3 round 1`. The kind and the content are left unchanged.
 fn normalize_message_pattern(tokens: &[Token]) -> Vec<Token> {
     let is_filler = |token: &Token| ["from", "to", "->", "→"].iter().any(|it| token.is_word(it));
-    let mut rest = tokens[1..].iter().cloned();
+    let count = usize::from(tokens[0].is_word("all") || tokens[0].is_word("oldest"));
+    let mut rest = tokens[count..].iter().cloned();
+    let kind = Vec::from_iter(rest.next());
     let ends: Vec<Token> = rest.by_ref().filter(|it| !is_filler(it)).take(2).collect();
-    tokens[..1].iter().cloned().chain(normalize_nodes(&ends)).chain(rest).collect()
+    [normalize_nodes(&tokens[..count]), kind, normalize_nodes(&ends), rest.collect()].concat()
 }
 
 /// Merges the trailing words into one value, for actions that end with one: `slow n1 50 ms`.

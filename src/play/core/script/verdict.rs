@@ -222,7 +222,7 @@ impl VerdictCondition {
     }
 }
 
-fn request_count(run: &dyn Run, outcome: Outcome) -> u64 {
+pub(super) fn request_count(run: &dyn Run, outcome: Outcome) -> u64 {
     run.requests().map_or(0, |log| log.history().totals()[outcome])
 }
 

@@ -1,6 +1,5 @@
 //! The script interpreter, which decides when each line is due as the run advances.
 
-mod conditions;
 mod names;
 mod problem;
 
@@ -8,14 +7,13 @@ use std::collections::VecDeque;
 use std::rc::Rc;
 
 use faultline_kit::Run;
-use faultline_sim::{Cause, Input, MsgId, Step, StepIndex, Time, tr};
+use faultline_sim::view::Envelope;
+use faultline_sim::{Cause, Input, Step, StepIndex, Time, tr};
 
-use crate::script::{Action, Condition, Line, Script, Trigger};
-pub(super) use conditions::sends_matching_message;
-use conditions::{SentMessage, describe_actual_state, triggering_messages};
-pub use conditions::{condition_holds, field_matches};
-use names::RunNames;
+use crate::placeholders::expand_caption;
+use crate::script::{Action, Condition, Line, Predicate, Script, Trigger};
 pub(super) use names::resolve_input;
+use names::{Subject, resolve_action};
 use problem::problem_at_position;
 pub use problem::{Problem, ProblemKind};
 
@@ -28,6 +26,8 @@ pub const FIRINGS_MAX: u32 = 50_000;
 #[derive(Clone)]
 pub struct ScriptRunner {
     script: Rc<Script>,
+    /// The condition of each line's trigger.
+    triggers: Rc<[Option<Predicate>]>,
     state: RunnerState,
     /// Whether any line has a `sent` trigger.
     has_sent_trigger: bool,
@@ -47,7 +47,9 @@ pub struct RunnerState {
     /// Firings of `every` lines that must run before the next event.
     pending_firings: VecDeque<PendingFiring>,
     /// The messages that were just sent and that no line has consumed yet.
-    unmatched_messages: Vec<SentMessage>,
+    unmatched_messages: Vec<Envelope>,
+    /// The latest `say` line's text as it was shown, if it has selectors.
+    pub(crate) caption: Option<Rc<str>>,
     firing_count: u32,
     stopped: bool,
     /// Indexes of the lines to skip the next time that they are due.
@@ -68,7 +70,7 @@ struct ActiveEveryLine {
 #[derive(Clone, Copy, Debug)]
 struct PendingFiring {
     line: usize,
-    message: Option<MsgId>,
+    message: Option<Subject>,
 }
 
 /// The effect of a script line, which the caller must apply to the run.
@@ -81,6 +83,26 @@ pub enum ScriptEffect {
     Problem(Problem),
     /// No visible effect.
     Nothing,
+}
+
+impl ActiveEveryLine {
+    /// Queues a firing for each matching message, or one if the condition has become true. Returns whether anything changed.
+    fn check<'a>(
+        &mut self,
+        triggers: &[Option<Predicate>],
+        sent: impl Iterator<Item = &'a Envelope>,
+        run: &dyn Run,
+        pending: &mut VecDeque<PendingFiring>,
+    ) -> bool {
+        let (line, count) = (self.line, pending.len());
+        let Some(trigger) = &triggers[line] else { return false };
+        let held = std::mem::replace(&mut self.condition_held, trigger.holds(run));
+        let messages =
+            sent.filter(|it| trigger.awaits(it, run)).map(|it| Some(Subject::Sent(it.id)));
+        let rise = (self.condition_held && !held).then_some(None);
+        pending.extend(messages.chain(rise).map(|message| PendingFiring { line, message }));
+        held != self.condition_held || pending.len() > count
+    }
 }
 
 impl RunnerState {
@@ -99,8 +121,12 @@ impl RunnerState {
 impl ScriptRunner {
     pub fn new(script: Rc<Script>, run: &dyn Run) -> ScriptRunner {
         let listens = contains_sent_trigger(&script);
-        let mut runner =
-            ScriptRunner { script, state: RunnerState::default(), has_sent_trigger: listens };
+        let mut runner = ScriptRunner {
+            triggers: trigger_predicates(&script),
+            script,
+            state: RunnerState::default(),
+            has_sent_trigger: listens,
+        };
         runner.evaluate_next_condition(run);
         runner
     }
@@ -135,6 +161,7 @@ impl ScriptRunner {
             self.state.next_line_index -= 1;
         }
         self.has_sent_trigger = contains_sent_trigger(&script);
+        self.triggers = trigger_predicates(&script);
         self.script = script;
         self.state.version += 1;
         self.evaluate_next_condition(run);
@@ -209,13 +236,13 @@ impl ScriptRunner {
         self.state.next_condition_holds = false;
         let script = Rc::clone(&self.script);
         match &script.lines[index].trigger {
-            Trigger::Every(condition) => {
-                self.activate_every_line(index, condition, run);
+            Trigger::Every(_) => {
+                self.activate_every_line(index, run);
                 self.evaluate_next_condition(run);
                 ScriptEffect::Nothing
             }
-            Trigger::When(condition) => {
-                let it = self.take_matching_message(condition, run);
+            Trigger::When(_) => {
+                let it = self.take_matching_message(index, run);
                 self.execute_action(index, it, run)
             }
             Trigger::At(_) | Trigger::After(_) | Trigger::Before(_) => {
@@ -294,20 +321,10 @@ impl ScriptRunner {
 
     // ---- internals ----
 
-    fn activate_every_line(&mut self, index: usize, condition: &Condition, run: &dyn Run) {
-        let mut armed = ActiveEveryLine { line: index, condition_held: false };
-        if let Condition::Sent { .. } = condition {
-            for sent_message in &self.state.unmatched_messages {
-                if sent_message.matches(condition, run) {
-                    self.state
-                        .pending_firings
-                        .push_back(PendingFiring { line: index, message: Some(sent_message.id) });
-                }
-            }
-        } else if condition_holds(condition, run) {
-            armed.condition_held = true;
-            self.state.pending_firings.push_back(PendingFiring { line: index, message: None });
-        }
+    fn activate_every_line(&mut self, line: usize, run: &dyn Run) {
+        let mut armed = ActiveEveryLine { line, condition_held: false };
+        let RunnerState { unmatched_messages, pending_firings, .. } = &mut self.state;
+        armed.check(&self.triggers, unmatched_messages.iter(), run, pending_firings);
         self.state.active_every_lines.push(armed);
     }
 
@@ -337,7 +354,7 @@ impl ScriptRunner {
         }
     }
 
-    fn execute_action(&mut self, index: usize, it: Option<MsgId>, run: &dyn Run) -> ScriptEffect {
+    fn execute_action(&mut self, index: usize, it: Option<Subject>, run: &dyn Run) -> ScriptEffect {
         if let Some(passed) = self.state.lines_to_skip.iter().position(|&line| line == index) {
             self.state.lines_to_skip.remove(passed);
             self.evaluate_next_condition(run);
@@ -350,18 +367,18 @@ impl ScriptRunner {
                 self.state.stopped = true;
                 ScriptEffect::Stop
             }
-            Action::Say(_) => {
+            Action::Say(text) => {
+                self.state.caption = expand_caption(text, script.setup.lab(), run).map(Rc::from);
                 self.evaluate_next_condition(run);
                 ScriptEffect::Nothing
             }
-            Action::Expect(condition) if condition_holds(condition, run) => {
-                self.evaluate_next_condition(run);
-                ScriptEffect::Nothing
-            }
+
             Action::Expect(condition) => {
                 self.evaluate_next_condition(run);
-                let message =
-                    format!("expected `{condition}`, {}", describe_actual_state(condition, run));
+                let Err(actual) = Predicate::new(condition, script.setup.lab()).expect(run) else {
+                    return ScriptEffect::Nothing;
+                };
+                let message = format!("expected `{condition}`, but {actual}");
                 ScriptEffect::Problem(problem_at_position(
                     ProblemKind::Expectation,
                     *number,
@@ -369,9 +386,13 @@ impl ScriptRunner {
                     run,
                 ))
             }
-            Action::Input(template) => match template.input(&RunNames { run, trigger_message: it })
-            {
-                Ok(input) => ScriptEffect::Input { line: index, input },
+            Action::Input(template) => match resolve_action(template, it, run) {
+                Ok((input, others)) => {
+                    let firing =
+                        |id| PendingFiring { line: index, message: Some(Subject::OneOfAll(id)) };
+                    self.state.pending_firings.extend(others.into_iter().map(firing));
+                    ScriptEffect::Input { line: index, input }
+                }
                 Err(why) => {
                     self.evaluate_next_condition(run);
                     let message = tr!("`{template}` cannot be applied now: {why}");
@@ -388,20 +409,10 @@ impl ScriptRunner {
 
     /// Re-evaluates the next line's condition.
     fn evaluate_next_condition(&mut self, run: &dyn Run) {
-        let script = Rc::clone(&self.script);
+        let trigger = self.triggers.get(self.state.next_line_index).and_then(Option::as_ref);
+        let mut sent = self.state.unmatched_messages.iter();
         self.state.next_condition_holds =
-            match script.lines.get(self.state.next_line_index).map(|line| &line.trigger) {
-                Some(Trigger::When(condition @ Condition::Sent { .. })) => self
-                    .state
-                    .unmatched_messages
-                    .iter()
-                    .any(|sent_message| sent_message.matches(condition, run)),
-                Some(Trigger::When(condition)) => condition_holds(condition, run),
-                Some(
-                    Trigger::At(_) | Trigger::After(_) | Trigger::Before(_) | Trigger::Every(_),
-                )
-                | None => false,
-            };
+            trigger.is_some_and(|it| it.holds(run) || sent.any(|message| it.awaits(message, run)));
     }
 
     /// Records the messages that a step sent, as candidates for `sent` triggers. If an input caused the step, its
@@ -414,7 +425,7 @@ impl ScriptRunner {
         if !by_input {
             self.state.unmatched_messages.clear();
         }
-        self.state.unmatched_messages.extend(triggering_messages(step));
+        self.state.unmatched_messages.extend(triggering_messages(step).cloned());
     }
 
     fn check_every_lines(&mut self, step: Option<&Step>, run: &dyn Run) -> bool {
@@ -422,51 +433,36 @@ impl ScriptRunner {
         if self.state.firing_count > FIRINGS_MAX {
             return false;
         }
-        let script = Rc::clone(&self.script);
-        let RunnerState { active_every_lines: armed, pending_firings: pending, .. } =
-            &mut self.state;
         let mut changed = false;
-        for armed in armed {
-            let Trigger::Every(condition) = &script.lines[armed.line].trigger else { continue };
-            if let Condition::Sent { .. } = condition {
-                for sent_message in step.into_iter().flat_map(triggering_messages) {
-                    if sent_message.matches(condition, run) {
-                        pending.push_back(PendingFiring {
-                            line: armed.line,
-                            message: Some(sent_message.id),
-                        });
-                        changed = true;
-                    }
-                }
-                continue;
-            }
-            let held =
-                std::mem::replace(&mut armed.condition_held, condition_holds(condition, run));
-            changed |= held != armed.condition_held;
-            if armed.condition_held && !held {
-                pending.push_back(PendingFiring { line: armed.line, message: None });
-            }
+        for armed in &mut self.state.active_every_lines {
+            let sent = step.into_iter().flat_map(triggering_messages);
+            changed |= armed.check(&self.triggers, sent, run, &mut self.state.pending_firings);
         }
         changed
     }
 
-    fn take_matching_message(&mut self, condition: &Condition, run: &dyn Run) -> Option<MsgId> {
-        let Condition::Sent { .. } = condition else { return None };
-        let index = self
-            .state
-            .unmatched_messages
-            .iter()
-            .position(|sent_message| sent_message.matches(condition, run))?;
-        Some(self.state.unmatched_messages.remove(index).id)
+    fn take_matching_message(&mut self, line: usize, run: &dyn Run) -> Option<Subject> {
+        let trigger = self.triggers[line].as_ref()?;
+        let index = self.state.unmatched_messages.iter().position(|it| trigger.awaits(it, run))?;
+        Some(Subject::Sent(self.state.unmatched_messages.remove(index).id))
     }
 }
 
-/// Returns whether any line has a `sent` trigger.
 fn contains_sent_trigger(script: &Script) -> bool {
-    script.lines.iter().any(|line| match &line.trigger {
-        Trigger::When(condition) | Trigger::Every(condition) => {
-            matches!(condition, Condition::Sent { .. })
-        }
-        Trigger::At(_) | Trigger::After(_) | Trigger::Before(_) => false,
-    })
+    script.lines.iter().any(|line| matches!(line.conditions()[0], Some(Condition::Sent { .. })))
+}
+
+fn trigger_predicates(script: &Script) -> Rc<[Option<Predicate>]> {
+    script
+        .lines
+        .iter()
+        .map(|line| Some(Predicate::new(line.conditions()[0]?, script.setup.lab())))
+        .collect()
+}
+
+/// Returns the messages of a step that can match a `sent` trigger. Copies made by a `duplicate` action are excluded,
+/// because a line that duplicates every message would otherwise trigger itself forever.
+pub(super) fn triggering_messages(step: &Step) -> impl Iterator<Item = &Envelope> {
+    let by_input = matches!(step.cause, Cause::Input { .. });
+    step.sent.iter().filter(move |it| !by_input || it.copy_of.is_none()).map(|it| &it.message)
 }

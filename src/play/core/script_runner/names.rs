@@ -1,5 +1,7 @@
 //! Resolves the names in a script's actions against a run.
 
+use std::cell::RefCell;
+
 use faultline_kit::{DOWN, Run};
 use faultline_sim::{Input, LinkSettings, MsgId, NodeId, tr};
 
@@ -8,13 +10,36 @@ use crate::script::{Names, Template};
 
 /// Resolves an action against the current state of the run.
 pub(crate) fn resolve_input(template: &Template, run: &dyn Run) -> Result<Input, String> {
-    template.input(&RunNames { run, trigger_message: None })
+    match resolve_action(template, None, run)? {
+        (input, others) if others.is_empty() => Ok(input),
+        _ => Err(tr!("`all` works only in a script; use `oldest` here").into()),
+    }
+}
+
+/// Resolves an action. For `all`, returns the input for the oldest message, and the other messages.
+pub(super) fn resolve_action(
+    template: &Template,
+    message: Option<Subject>,
+    run: &dyn Run,
+) -> Result<(Input, Vec<MsgId>), String> {
+    let names = RunNames { run, subject: message, others: RefCell::default() };
+    Ok((template.input(&names)?, names.others.take()))
+}
+
+/// The message for which a line runs.
+#[derive(Clone, Copy, Debug)]
+pub(super) enum Subject {
+    /// `it`, which has matched the trigger.
+    Sent(MsgId),
+    /// One of the messages that `all` has matched.
+    OneOfAll(MsgId),
 }
 
 /// Resolves names against a running lab.
-pub(super) struct RunNames<'a> {
-    pub run: &'a dyn Run,
-    pub trigger_message: Option<MsgId>,
+struct RunNames<'a> {
+    run: &'a dyn Run,
+    subject: Option<Subject>,
+    others: RefCell<Vec<MsgId>>,
 }
 
 impl Names for RunNames<'_> {
@@ -27,14 +52,23 @@ impl Names for RunNames<'_> {
     }
 
     fn message(&self, word: &str) -> Result<MsgId, String> {
-        match (word, self.trigger_message) {
-            ("it", Some(it)) => Ok(it),
+        match (word, self.subject) {
+            ("it", Some(Subject::Sent(it))) => Ok(it),
             _ => word.parse(),
         }
     }
 
     fn matching_message(&self, pattern: &MessagePattern) -> Result<MsgId, String> {
-        pattern.find(self.run)
+        Ok(pattern.find(self.run)?[0])
+    }
+
+    fn each_message(&self, pattern: &MessagePattern) -> Result<MsgId, String> {
+        if let Some(Subject::OneOfAll(message)) = self.subject {
+            return Ok(message);
+        }
+        let mut all = pattern.find(self.run)?;
+        self.others.replace(all.split_off(1));
+        Ok(all[0])
     }
 
     fn link(&self) -> LinkSettings {

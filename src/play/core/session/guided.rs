@@ -47,8 +47,8 @@ impl Session {
         let completed = following.runner.completed_lines().iter().enumerate().rev();
         let passed =
             |index| following.completed_at(index).is_some_and(|at| at <= self.current_position());
-        completed.filter(|(index, _)| passed(*index)).find_map(|(_, line)| match &line.act {
-            Action::Say(text) => Some(translate(text)),
+        completed.filter(|(index, _)| passed(*index)).find_map(|(index, line)| match &line.act {
+            Action::Say(text) => following.expanded_caption(index).or(Some(translate(text))),
             Action::Input(_) | Action::Expect(_) | Action::Stop => {
                 let above = comments.iter().find(|(number, _)| *number == line.number);
                 above.map(|(_, text)| translate(text))
@@ -61,7 +61,10 @@ impl Session {
         let Some(following) = self.script_progress() else { return Vec::new() };
         let completed = following.runner.completed_lines().iter().enumerate();
         let captions = completed.filter_map(|(index, line)| match &line.act {
-            Action::Say(text) => Some((following.completed_at(index)?, text.clone())),
+            Action::Say(text) => Some((
+                following.completed_at(index)?,
+                following.expanded_caption(index).unwrap_or(text).into(),
+            )),
             Action::Input(_) | Action::Expect(_) | Action::Stop => None,
         });
         captions.collect()

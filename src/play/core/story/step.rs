@@ -8,8 +8,9 @@ use faultline_sim::{Input, Span, Time, tr};
 use super::StoryStep;
 use crate::headline::CheckedHeadline;
 use crate::placeholders::expand_placeholders;
+use crate::script::Predicate;
 use crate::script::{Action, any_input, change_setup, read_action, read_condition};
-use crate::script_runner::{condition_holds, resolve_input, sends_matching_message};
+use crate::script_runner::{resolve_input, triggering_messages};
 use crate::{Script, Session};
 
 /// Maximum number of steps for which a press waits for its trigger.
@@ -105,12 +106,14 @@ impl StoryStep {
 
     fn wait_for_trigger(&self, session: &mut Session) -> Result<(), String> {
         let Some(trigger) = self.trigger else { return Ok(()) };
-        let condition = read_condition(trigger, session.lab())?;
+        let condition = Predicate::new(&read_condition(trigger, session.lab())?, session.lab());
         let fires = |_| {
             let position = session.step().from.0;
             let step = session.step_at(position);
-            condition_holds(&condition, session.run())
-                || step.is_some_and(|it| sends_matching_message(&it, &condition, session.run()))
+            condition.holds(session.run())
+                || step.is_some_and(|it| {
+                    triggering_messages(&it).any(|it| condition.awaits(it, session.run()))
+                })
         };
         match (0..TRIGGER_STEPS_MAX).any(fires) {
             true => Ok(()),

@@ -18,7 +18,7 @@ use crate::number::{decimal, svg_polyline_path};
 use crate::pictures::CustomStage;
 use crate::stage::{RingStage, RingStageProps};
 use crate::state::Selection;
-use crate::widgets::{Icon, icon_button};
+use crate::widgets::{Icon, icon_button, render_prose};
 
 /// Width and height of a chart's view box.
 const CHART_SIZE: f64 = 1_000.0;
@@ -148,8 +148,8 @@ impl FigurePage {
             if self.figure.is_changed() || self.rejection.is_some() { "polite" } else { "off" };
         html! {
             <div class="figure-captions">
-                <p class={classes!("figure-say", self.rejection.is_some().then_some("is-fault"))} aria-live={live}>{ text }</p>
-                <>{ for self.figure.captions().map(|text| html! { <p aria-hidden="true">{ translate(text).to_string() }</p> }) }</>
+                <p class={classes!("figure-say", self.rejection.is_some().then_some("is-fault"))} aria-live={live}>{ render_prose(&text) }</p>
+                <>{ for self.figure.captions().map(|text| html! { <p aria-hidden="true">{ render_prose(translate(text)) }</p> }) }</>
             </div>
         }
     }

@@ -8,7 +8,7 @@ use faultline_sim::{NodeId, tr};
 use super::focus::FocusMsg;
 use super::view::on_click;
 use super::{Msg, OnCallPage};
-use crate::widgets::Icon;
+use crate::widgets::{Icon, render_prose};
 
 pub fn render_actions(state: &OnCallPage, dashboard: &Dashboard, send: &Callback<Msg>) -> Html {
     let notes = &state.briefing.actions;
@@ -89,7 +89,7 @@ fn render_action(
             </button>
             if is_open {
                 <div class="operation-details">
-                    <p id="operation-details">{ translate_text(&state.briefing.actions[index].description) }{ " " }<span class="soft">{ timing }</span></p>
+                    <p id="operation-details">{ render_prose(&translate_text(&state.briefing.actions[index].description)) }{ " " }<span class="soft">{ timing }</span></p>
                     <button type="button" class="button main" aria-describedby="operation-details" disabled={state.is_over() || dashboard.is_action_in_progress}
                         onclick={on_click(send, Msg::StartAction(index))}>{ tr!("button that starts an action" => "Start") }</button>
                 </div>

@@ -9,6 +9,7 @@ use faultline_sim::{NodeId, tr};
 use super::dialogs::root_cause_question;
 use super::view::on_click;
 use super::{Msg, OnCallPage};
+use crate::widgets::render_prose;
 
 #[derive(Clone, PartialEq)]
 struct Cause {
@@ -93,7 +94,7 @@ fn CauseForm(CauseFormProps { text, parts, causes, send }: &CauseFormProps) -> H
         html! {
             <label class="offer">
                 <input type="radio" {name} {checked} onchange={move |_: Event| mark.set(value)} />
-                <span>{ label }</span>
+                <span>{ render_prose(&label) }</span>
             </label>
         }
     };
@@ -105,11 +106,11 @@ fn CauseForm(CauseFormProps { text, parts, causes, send }: &CauseFormProps) -> H
     html! {
         <form class="lesson-ask" {onsubmit}>
             if !parts.is_empty() {
-                <fieldset class="suspects"><legend>{ text }</legend><>{ for parts.iter().map(offer_part) }</></fieldset>
+                <fieldset class="suspects"><legend>{ render_prose(text) }</legend><>{ for parts.iter().map(offer_part) }</></fieldset>
             }
             if parts.is_empty() || part.is_some() {
                 <fieldset>
-                    <legend>{ part.map_or(text.clone(), |part| tr!("What happened at {part}?")) }</legend>
+                    <legend>{ render_prose(&part.map_or(text.clone(), |part| tr!("What happened at {part}?"))) }</legend>
                     <>{ for causes.iter().filter(|it| it.part == part).map(offer_cause) }</>
                 </fieldset>
             }

@@ -11,6 +11,7 @@ use crate::lesson::hints::lead_in;
 use crate::lesson::{LessonProps, store};
 use crate::text::with_markup;
 use crate::widgets::menu::segmented_control;
+use crate::widgets::render_prose;
 
 /// Maximum number of messages shown. Older ones are omitted.
 const MAX_VISIBLE_MESSAGES: usize = 60;
@@ -74,7 +75,7 @@ fn render_messages(
         html! {
             <li key={index}>
                 <time>{ dashboard.time_of_day(message.at) }</time>
-                <span>if !message.from.is_empty() { <b>{ lead_in(message.author()) }</b> }{ &message.text }</span>
+                <span>if !message.from.is_empty() { <b>{ lead_in(message.author()) }</b> }{ render_prose(&message.text) }</span>
             </li>
         }
     };

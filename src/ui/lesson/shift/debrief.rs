@@ -21,8 +21,8 @@ use super::{Dialog, Msg, page_me};
 use crate::browser;
 use crate::lesson::{LessonProps, assign_hash, name_prompt, store};
 use crate::route::{find_listing, lab_hash, learn_hash};
-use crate::widgets::Icon;
 use crate::widgets::menu::MenuItem;
+use crate::widgets::{Icon, render_prose};
 
 #[derive(Properties, PartialEq)]
 pub struct DebriefProps {
@@ -80,7 +80,7 @@ pub fn DebriefPage(props: &DebriefProps) -> Html {
                         if !store::is_framed() { <a class="button" href={lab_link(runs[index].1, right_cause(lesson))}>{ tr!("Change this run in the lab") }</a> }
                     </p>
                 }
-                if outage.has_counterfactual() { <p><b>{ tr!("The better design.") }{ " " }</b>{ translate_text(&outage.counterfactual.text) }</p> }
+                if outage.has_counterfactual() { <p><b>{ tr!("The better design.") }{ " " }</b>{ render_prose(&translate_text(&outage.counterfactual.text)) }</p> }
                 { render_incident_report(&outage.report) }
                 { render_navigation(props, send) }
             </section>
@@ -125,18 +125,21 @@ fn render_cause_verdict(lesson: &Lesson, chosen_cause: Option<usize>) -> Html {
         <div class={classes!("lesson-ask", if is_right { "right" } else { "wrong" })}>
             <h3>{ icon.html() }{ words }</h3>
             <dl class="outcome">
-                <div><dt>{ tr!("You said") }</dt><dd>{ chosen_cause.map(|choice| translate_text(&choice.text)) }</dd></div>
-                if !is_right { <div><dt>{ tr!("The cause") }</dt><dd>{ right.map(|choice| translate_text(&choice.text)) }</dd></div> }
+                <div><dt>{ tr!("You said") }</dt><dd>{ chosen_cause.map(|choice| render_prose(&translate_text(&choice.text))) }</dd></div>
+                if !is_right { <div><dt>{ tr!("The cause") }</dt><dd>{ right.map(|choice| render_prose(&translate_text(&choice.text))) }</dd></div> }
             </dl>
-            if let Some(reply) = chosen_cause.and_then(|choice| choice.but.as_ref()).filter(|_| !is_right) { <p>{ translate_text(reply) }</p> }
-            <>{ for question.answer.iter().map(|text| html! { <p>{ translate_text(text) }</p> }) }</>
+            if let Some(reply) = chosen_cause.and_then(|choice| choice.but.as_ref()).filter(|_| !is_right) { <p>{ render_prose(&translate_text(reply)) }</p> }
+            <>{ for question.answer.iter().map(|text| html! { <p>{ render_prose(&translate_text(text)) }</p> }) }</>
         </div>
     }
 }
 
 fn render_incident_report(report: &IncidentReport) -> Html {
     let paragraphs = |texts: &[String]| {
-        texts.iter().map(|text| html! { <p>{ translate_text(text) }</p> }).collect::<Html>()
+        texts
+            .iter()
+            .map(|text| html! { <p>{ render_prose(&translate_text(text)) }</p> })
+            .collect::<Html>()
     };
     let labs = report.labs.iter().filter_map(|id| find_listing(id));
     html! {

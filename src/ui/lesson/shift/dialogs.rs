@@ -11,7 +11,7 @@ use super::view::on_click;
 use super::{Dialog, Msg, OnCallPage, cause};
 use crate::lesson::hints::{lead_in, list_steps};
 use crate::lesson::{LessonMsg, submission};
-use crate::widgets::render_dialog;
+use crate::widgets::{render_dialog, render_prose};
 
 /// Returns the question about the outage's root cause, and its choices in the order in which the lesson file lists
 /// them.
@@ -81,7 +81,7 @@ fn render_runbook(outage: &Outage, has_par: bool) -> Html {
     html! {
         <div class="runbook">
             <h3>{ tr!("The system") }</h3>
-            <>{ for outage.runbook.iter().map(|text| html! { <p>{ translate_text(text) }</p> }) }</>
+            <>{ for outage.runbook.iter().map(|text| html! { <p>{ render_prose(&translate_text(text)) }</p> }) }</>
             <h3>{ tr!("Your job") }</h3>
             <p>{ join_sentences(&[goal.as_str(), rules]) }</p>
             if has_par { <p>{ tr!("Look before you act: needless actions cost points, and so does using much of the budget.") }</p> }
@@ -101,7 +101,7 @@ fn render_hints(outage: &Outage, revealed: usize, send: &Callback<Msg>) -> Html 
             .spotlight
             .first()
             .map(|title| html! { <b>{ lead_in(&translate_text(title)) }</b> });
-        (label, html! { <>{ chart }{ translate_text(&hint.text) }</> })
+        (label, html! { <>{ chart }{ render_prose(&translate_text(&hint.text)) }</> })
     });
     let solution = outage.solutions.first().map(|plan| {
         let steps = list_steps(&plan.describe(outage));

@@ -2,10 +2,13 @@
 
 use faultline_kit::Lab;
 
-use super::names::{find_definition, parse_node_id, parse_node_with_suggestions};
-use super::words::{end_column, error_at_column, join_words, reject_extra_words, require_words};
-use crate::script::action::{ParseError, ParseResult, Word, locate_error_at_word};
-use crate::script::{Condition, Party, VERDICTS, VerdictCondition, clean, normalize, suggest};
+use super::names::{find_definition, parse_node_id, parse_party};
+use super::words::{end_column, error_at_column, join_words, reject_extra_words};
+use crate::script::action::{ParseResult, Word, locate_error_at_word};
+use crate::script::message_pattern::MessagePattern;
+use crate::script::{
+    Condition, VERDICTS, VerdictCondition, clean, comparison, compat, normalize, suggest,
+};
 
 pub(crate) fn parse_single_condition(text: &str, lab: &'static Lab) -> Result<Condition, String> {
     let line = clean::clean_line(text);
@@ -69,55 +72,54 @@ pub(super) fn parse_condition(
             | Condition::Verdict(_)
             | Condition::Shows(..)) => Ok(Condition::Not(Box::new(inner))),
         },
-        "sent" => {
-            let Some(kind) = words.get(1) else {
-                return error_at_column(
-                    end_column(words),
-                    "expected a kind of message, a sender and a receiver",
-                );
+        "sent" => MessagePattern::parse(words, |name| parse_party(name, lab)).map(compat::sent),
+        _ => parse_declared_condition(words, lab).or_else(|error| {
+            // Metrics and fields are known only in a run. A loosely typed line is normalized first.
+            let text = join_words(words);
+            let is_comparison = match find_definition(lab.all_selectors(), first.text) {
+                Some(_) => words[1].text.chars().take(2).all(char::is_alphabetic),
+                None => comparison::is_quantity(&text),
             };
-            let from = parse_endpoint(words, 2, "a sender", lab)?;
-            let to = parse_endpoint(words, 3, "a receiver", lab)?;
-            reject_extra_words(words, 4)?;
-            Ok(Condition::Sent { kind: kind.text.to_string(), from, to })
-        }
-        name => {
-            if let Some(selector) = find_definition(lab.all_selectors(), name) {
-                reject_extra_words(words, 2)?;
-                return match words.get(1) {
-                    None => Ok(Condition::MeansSome(selector)),
-                    Some(&node) => Ok(Condition::Means(
-                        selector,
-                        locate_error_at_word(node, parse_node_id(lab, node.text))?,
-                    )),
-                };
-            }
-            // In a design, any word could be a component's name, so goals and verdicts take precedence.
-            let is_keyword = || {
-                find_definition(lab.goals.iter(), name).is_some()
-                    || words.len() < 2
-                    || !matches!(VerdictCondition::read(words), Ok(None))
-            };
-            if let Ok(node) = parse_node_id(lab, name)
-                && !(node.is_named() && is_keyword())
+            match is_comparison
+                && text == join_words(&normalize::normalize_condition(words).words())
             {
-                require_words(&words[1..], "").map_err(|_| ParseError {
-                    column: end_column(words),
-                    message: format!("expected what {node} shows, such as `{node} term 2`"),
-                })?;
-                // A final full stop is punctuation, not part of the field's value.
-                let what = join_words(&words[1..]).trim_end_matches(['.', ' ']).to_string();
-                return Ok(Condition::Shows(node, what));
+                true => Ok(Condition::Shows(compat::WHOLE_RUN, text)),
+                false => Err(error),
             }
-            let Some(goal) = find_definition(lab.goals.iter(), name) else {
-                return match VerdictCondition::read(words)? {
-                    Some(verdict) => Ok(Condition::Verdict(verdict)),
-                    None => error_at_column(first.column, unknown_condition_error(words, lab)),
-                };
-            };
-            reject_extra_words(words, 1)?;
-            Ok(Condition::Goal(goal))
+        }),
+    }
+}
+
+/// Parses a condition that begins with a selector, a goal, a verdict, an invariant or a node.
+fn parse_declared_condition(words: &[Word<'_>], lab: &'static Lab) -> ParseResult<Condition> {
+    let name = words[0].text;
+    if let Some(selector) = find_definition(lab.all_selectors(), name) {
+        reject_extra_words(words, 2)?;
+        let Some(&node) = words.get(1) else { return Ok(Condition::MeansSome(selector)) };
+        return Ok(Condition::Means(
+            selector,
+            locate_error_at_word(node, parse_node_id(lab, node.text))?,
+        ));
+    }
+    if let Some(goal) = find_definition(lab.goals.iter(), name) {
+        return reject_extra_words(words, 1).map(|()| Condition::Goal(goal));
+    }
+    if let Some(verdict) = VerdictCondition::read(words)? {
+        return Ok(Condition::Verdict(verdict));
+    }
+    match (parse_node_id(lab, name), &words[1..]) {
+        (_, []) if let Some(it) = find_definition(lab.invariants.iter(), name) => {
+            Ok(Condition::Goal(it))
         }
+        // A final full stop is punctuation, not part of the field's value.
+        (Ok(node), rest @ [_, ..]) => {
+            Ok(Condition::Shows(node, join_words(rest).trim_end_matches(['.', ' ']).into()))
+        }
+        (Ok(node), []) if !node.is_named() => error_at_column(
+            end_column(words),
+            format!("expected what {node} shows, such as `{node} term 2`"),
+        ),
+        _ => error_at_column(words[0].column, unknown_condition_error(words, lab)),
     }
 }
 
@@ -129,6 +131,7 @@ fn unknown_condition_error(words: &[Word<'_>], lab: &Lab) -> String {
             .iter()
             .chain(lab.all_selectors())
             .chain(verdicts())
+            .chain(lab.invariants)
             .map(|definition| definition.name)
     };
     let typed = join_words(words);
@@ -151,30 +154,11 @@ fn unknown_condition_error(words: &[Word<'_>], lab: &Lab) -> String {
 fn list_conditions(lab: &Lab) -> String {
     let mut names = vec!["`sent KIND FROM TO`".to_string()];
     names.extend(lab.all_selectors().map(|definition| format!("`{}`", definition.name)));
-    names.extend(lab.goals.iter().map(|definition| format!("`{}`", definition.name)));
-    format!("{}, or a verdict such as `failure`", names.join(", "))
-}
-
-fn parse_endpoint(
-    words: &[Word<'_>],
-    index: usize,
-    expected: &str,
-    lab: &'static Lab,
-) -> ParseResult<Party> {
-    let Some(&word) = words.get(index) else {
-        return error_at_column(
-            end_column(words),
-            format!("expected {expected}: a node, a selector or *"),
-        );
-    };
-    if word.text == "*" {
-        return Ok(Party::Anybody);
-    }
-    match find_definition(lab.all_selectors(), word.text) {
-        Some(selector) => Ok(Party::Selector(selector)),
-        None => Ok(Party::Node(locate_error_at_word(
-            word,
-            parse_node_with_suggestions(lab, word.text),
-        )?)),
-    }
+    names.extend(
+        lab.goals.iter().chain(lab.invariants).map(|definition| format!("`{}`", definition.name)),
+    );
+    format!(
+        "{}, a node's field, a metric with a number, or a verdict such as `failure`",
+        names.join(", ")
+    )
 }

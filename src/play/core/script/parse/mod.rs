@@ -21,6 +21,7 @@ pub(super) use line::{
     parse_representative_input, parse_single_action, parse_single_line, parse_timed_trigger,
 };
 pub use names::parse_node_id;
+pub(super) use names::parse_party;
 pub use words::{end_column, error_at_column, join_prose, join_words};
 pub(super) use words::{reject_extra_words, require_words, without_slash_comment};
 

@@ -4,7 +4,7 @@ use faultline_kit::{Definition, Lab, check_live_param};
 use faultline_sim::{Latency, LinkSettings, MsgId, NodeId, Span};
 
 use crate::script::action::Names;
-use crate::script::{suggest, values};
+use crate::script::{Party, suggest, values};
 
 pub(super) fn find_definition(
     mut definitions: impl Iterator<Item = &'static Definition>,
@@ -25,7 +25,16 @@ pub fn parse_node_id(lab: &Lab, word: &str) -> Result<NodeId, String> {
     }
 }
 
-pub(super) fn parse_node_with_suggestions(lab: &Lab, word: &str) -> Result<NodeId, String> {
+/// Parses a selector or a node.
+pub(crate) fn parse_party(word: &str, lab: &Lab) -> Result<Party, String> {
+    let selector = find_definition(lab.all_selectors(), word);
+    selector.map_or_else(
+        || parse_node_with_suggestions(lab, word).map(Party::Node),
+        |it| Ok(Party::Selector(it)),
+    )
+}
+
+fn parse_node_with_suggestions(lab: &Lab, word: &str) -> Result<NodeId, String> {
     if lab.designer.is_some() {
         return parse_node_id(lab, word);
     }
@@ -39,6 +48,13 @@ pub(super) fn parse_node_with_suggestions(lab: &Lab, word: &str) -> Result<NodeI
         if matches!(values::node_or_correction(word), Err(Some(_))) {
             return parse_error;
         }
+        let ids = lab.labels.iter().filter_map(|(key, _)| key.strip_prefix("node="));
+        let nodes = ids.filter_map(|id| id.parse().or_else(|_| format!("{id}1").parse()).ok());
+        let nodes = Vec::from_iter(nodes.map(|id| format!("{id} ({})", lab.node_name(id))));
+        let parse_error = match nodes.is_empty() {
+            true => parse_error,
+            false => format!("`{word}` is not a node; nodes are written like {}", nodes.join(", ")),
+        };
         let names: Vec<&str> = names().collect();
         format!("{parse_error}; or by role: {}", names.join(", "))
     })
