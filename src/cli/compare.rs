@@ -44,7 +44,11 @@ fn query_from_args(args: &CompareArgs) -> Result<Vec<(String, String)>, String> 
     let mut query = Vec::new();
     let mut add = |name: &str, value: String| query.push((name.to_string(), value));
     if let Some(file) = &args.script {
-        add("script", read_text(file)?);
+        let text = read_text(file)?;
+        if let Ok(script) = text.parse() {
+            super::reject_errors(file, &faultline_play::script::condition_errors(&script))?;
+        }
+        add("script", text);
     }
     let named = [("scenario", &args.scenario), ("witness", &args.witness), ("story", &args.story)];
     for (name, value) in named {

@@ -91,7 +91,8 @@ pub(super) fn explore(args: &ExploreArgs, out: &mut impl Write) -> io::Result<Ex
 }
 
 fn search(args: &ExploreArgs) -> Result<(Setup, Bounds, Report), String> {
-    let setup = load_changed_setup(&args.lab, args.variant.as_deref(), &args.set)?;
+    let (setup, ignores_actions) =
+        load_changed_setup(&args.lab, args.variant.as_deref(), &args.set)?;
     let default = orders::scope(&setup)?.default;
     let bounds =
         Bounds::new(args.rounds.unwrap_or(default.rounds), args.crashes.unwrap_or(default.crashes));
@@ -100,7 +101,11 @@ fn search(args: &ExploreArgs) -> Result<(Setup, Bounds, Report), String> {
     loop {
         if let Some(report) = search.advance() {
             spinner.finish_and_clear();
-            return Ok((setup, bounds, report?));
+            let report = report?;
+            if ignores_actions && matches!(report.conclusion, Conclusion::Safe) {
+                return Err("there is no verdict for a script with actions; remove them to explore its setup".into());
+            }
+            return Ok((setup, bounds, report));
         }
         spinner.set_message(search.progress());
     }

@@ -21,6 +21,7 @@ mod design_search;
 mod explore;
 mod flaws;
 mod grade;
+mod history;
 mod incident;
 mod list;
 mod markdown;
@@ -33,6 +34,7 @@ mod shift;
 mod slides;
 mod stage;
 mod submit;
+mod vocabulary;
 mod worksheet;
 
 use std::fs;
@@ -42,7 +44,7 @@ use std::process::ExitCode;
 use clap::{Args, Parser, Subcommand};
 
 use faultline_kit::catalogue;
-use faultline_play::script::TEXT_MAX;
+use faultline_play::script::{TEXT_MAX, condition_errors};
 use faultline_play::search::RUNS;
 use faultline_play::{Limits, Script, ScriptError};
 
@@ -107,8 +109,12 @@ enum Command {
 
 #[derive(Args)]
 struct RunArgs {
-    /// The script file; `-` reads standard input. With --program, also an assignment's id or file
+    /// A script file or a lab; `-` reads standard input. With --program, also an assignment's id or file
+    #[arg(value_name = "SCRIPT|LAB")]
     script: String,
+    /// Run this scenario of the lab
+    #[arg(long, value_name = "ID")]
+    scenario: Option<String>,
     /// Run the Python in this file on the nodes. With an assignment, run all its checks
     #[arg(long, value_name = "FILE")]
     program: Option<String>,
@@ -124,8 +130,8 @@ struct RunArgs {
     /// Print one JSON object per line: each step, then the result
     #[arg(long)]
     json: bool,
-    /// Export the run: csv, shiviz for a log with vector clocks, or otlp for the traces of a design
-    #[arg(long, value_name = "FORMAT", value_parser = ["csv", "shiviz", "otlp"], conflicts_with = "json")]
+    /// Export the run: csv, shiviz for a log with vector clocks, otlp for the traces of a design, or history for the clients' requests
+    #[arg(long, value_name = "FORMAT", value_parser = ["csv", "shiviz", "otlp", "history"], conflicts_with = "json")]
     export: Option<String>,
     /// Print only the turning points
     #[arg(long, conflicts_with_all = ["json", "export"])]
@@ -261,7 +267,7 @@ struct GradeArgs {
 
 #[derive(Args)]
 struct LabsArgs {
-    /// Show this lab's parameters, variants, goals, rules and scenarios
+    /// Show this lab's parameters, variants, nodes, fields, messages, timers, metrics, goals, rules and scenarios
     lab: Option<String>,
     /// Print JSON
     #[arg(long)]
@@ -324,7 +330,7 @@ a trigger and an action:
   8s expect leader n2              fails the script if it does not hold
   9s stop                          the run ends here
 
-`faultline labs` lists the actions; `faultline labs LAB` lists a lab's parameters, goals and commands.
+`faultline labs` lists the actions; `faultline labs LAB` lists a lab's parameters, nodes, fields, messages and goals.
 
 With --seeds, the script is run once per seed. A measure is a metric of the lab, such as `messages` or \
 `violations`, or MOMENT to MOMENT: the time from the first moment to the next occurrence of the second. A \
@@ -337,11 +343,12 @@ a crashed leader:
 
 With --json, each step is one line with index, time_us, node, cause, fired, sent, changes, faults, \
 violation and more; the last line is {\"end\": {time_us, steps, digest, scene, violations, problems, \
-goals}}. With --seeds, each run is one line {\"run\": {setup, seed, values, violations, problems, \
+goals, unchecked, history}}. With --seeds, each run is one line {\"run\": {setup, seed, values, violations, problems, \
 steps, time_us}}; the last line is {\"end\": {setups, measures, spreads}}. Times are in µs; \
 null means that a moment never occurred in that run.
 
-Exit status: 0 success; 1 an invariant was violated or an expectation failed; 2 the script is invalid.";
+Exit status: 0 success; 1 an invariant was violated or an expectation failed; 2 the script is invalid; 3 an \
+invariant could not be checked.";
 
 const COMPARE_HELP: &str = "\
   faultline compare raft --scenario leader-crash --with variant=as-printed
@@ -458,7 +465,7 @@ enum ExitStatus {
     Failed,
     /// The script or another argument is invalid.
     InvalidInput,
-    /// A search reached one of its limits without finding a failure.
+    /// A search or a check reached one of its limits without finding a failure.
     Incomplete,
 }
 
@@ -492,8 +499,18 @@ fn load_script(name: &str) -> Result<Script, String> {
     let scenario = name.split_once('/').and_then(|(lab, id)| catalogue::find(lab)?.scenario(id));
     match scenario {
         Some(scenario) => scenario.script.parse().map_err(|error: ScriptError| error.to_string()),
-        None => read_text(name)?.parse().map_err(|error| format_located_error(name, &error)),
+        None => {
+            let script =
+                read_text(name)?.parse().map_err(|error| format_located_error(name, &error))?;
+            reject_errors(name, &condition_errors(&script)).map(|()| script)
+        }
     }
+}
+
+/// Fails with one line for each error of a file.
+fn reject_errors(file: &str, errors: &[ScriptError]) -> Result<(), String> {
+    let lines = Vec::from_iter(errors.iter().map(|error| format_located_error(file, error)));
+    if lines.is_empty() { Ok(()) } else { Err(lines.join("\n")) }
 }
 
 /// Formats an error as `FILE:LINE:COLUMN: MESSAGE`, which editors and terminals recognize.

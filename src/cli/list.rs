@@ -8,6 +8,7 @@ use faultline_kit::catalogue;
 use faultline_kit::{Definition, Lab, VariantKind};
 use faultline_play::script::{ACTS, VERDICTS, lab_named};
 
+use super::vocabulary::Vocabulary;
 use super::{ExitStatus, LabsArgs};
 
 pub(super) fn list_labs(args: &LabsArgs, out: &mut impl Write) -> io::Result<ExitStatus> {
@@ -22,7 +23,10 @@ pub(super) fn list_labs(args: &LabsArgs, out: &mut impl Write) -> io::Result<Exi
         },
     };
     if args.json {
-        let labs = shown.into_iter().map(LabEntry::new).collect();
+        let labs = shown
+            .into_iter()
+            .map(|lab| LabEntry::new(lab, args.lab.is_some().then(|| Vocabulary::of(lab))))
+            .collect();
         serde_json::to_writer_pretty(
             &mut *out,
             &Catalogue { labs, inputs: definition_entries(ACTS) },
@@ -45,7 +49,7 @@ pub(super) fn list_labs(args: &LabsArgs, out: &mut impl Write) -> io::Result<Exi
     Ok(ExitStatus::Success)
 }
 
-fn print_lab(lab: &Lab, out: &mut impl Write) -> io::Result<()> {
+fn print_lab(lab: &'static Lab, out: &mut impl Write) -> io::Result<()> {
     writeln!(out, "{}: {}", lab.title, lab.summary)?;
     writeln!(out, "\nParameters (`lab {} NAME=VALUE …`):", lab.id)?;
     for param in lab.params {
@@ -66,6 +70,7 @@ fn print_lab(lab: &Lab, out: &mut impl Write) -> io::Result<()> {
     for variant in lab.variants {
         writeln!(out, "  {:<24} {}", variant.name, variant.what)?;
     }
+    Vocabulary::of(lab).print(out)?;
     print_definitions(out, "Invariants", lab.invariants)?;
     print_definitions(out, "Goals", lab.goals)?;
     print_definitions(out, "Node selectors", lab.all_selectors())?;
@@ -120,6 +125,8 @@ struct LabEntry {
     commands: Vec<DefinitionEntry>,
     faults: Vec<DefinitionEntry>,
     scenarios: Vec<ScenarioEntry>,
+    #[serde(flatten)]
+    vocabulary: Option<Vocabulary>,
 }
 
 #[derive(Serialize)]
@@ -184,7 +191,7 @@ fn definition_entries(
 }
 
 impl LabEntry {
-    fn new(lab: &Lab) -> LabEntry {
+    fn new(lab: &Lab, vocabulary: Option<Vocabulary>) -> LabEntry {
         let params = lab.params.iter().map(|param| ParamEntry {
             name: param.name,
             label: param.label,
@@ -222,6 +229,7 @@ impl LabEntry {
             commands: definition_entries(lab.commands),
             faults: definition_entries(lab.faults),
             scenarios: scenarios.collect(),
+            vocabulary,
         }
     }
 }

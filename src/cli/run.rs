@@ -1,12 +1,13 @@
 //! `faultline run`: plays a script and prints what happens.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 use std::io::{self, Write};
 
+use faultline_play::script::message_pattern::{MessagePattern, open_messages};
 use serde::Serialize;
 
 use faultline_course::lesson;
-use faultline_kit::{Run, catalogue};
+use faultline_kit::{Definition, Lab, Run, catalogue};
 use faultline_play::export::{Exporter, FORMATS};
 use faultline_play::headline::CheckedHeadline;
 use faultline_play::narrate::{Narrator, PRINT_RULE};
@@ -15,11 +16,12 @@ use faultline_play::tracing::{TraceLog, write_otlp};
 use faultline_play::{Limits, Outcome, Problem, ProblemKind, Script, ScriptError, watch_script};
 use faultline_sim::{Firing, Scene, Step, StepIndex, Time, Violation};
 
-use super::{ExitStatus, RunArgs, display_name, format_located_error, read_text};
+use super::history::History;
+use super::{ExitStatus, RunArgs, display_name, format_located_error, read_text, reject_errors};
 
 pub(super) fn run(args: &RunArgs, out: &mut impl Write) -> io::Result<ExitStatus> {
     let built_in = lesson::text_of(&args.script).filter(|_| args.program.is_some());
-    let text = built_in.map_or_else(|| read_text(&args.script), |text| Ok(text.to_string()));
+    let text = built_in.map_or_else(|| script_text(args), |text| Ok(text.to_string()));
     if let (Some(name), Some(file)) = (&args.submit, &args.program) {
         let text = text.map_err(|why| with_assignment_hint(why, args));
         return super::submit::submit(text, file, name, args, out);
@@ -45,6 +47,17 @@ pub(super) fn run(args: &RunArgs, out: &mut impl Write) -> io::Result<ExitStatus
     }
 }
 
+/// Returns the text of a scenario, of a file, or else of a lab's default run.
+fn script_text(args: &RunArgs) -> Result<String, String> {
+    let listing = script::lab_named(&args.script);
+    let Some(id) = &args.scenario else {
+        let lab = listing.ok().filter(|_| args.program.is_none());
+        return read_text(&args.script).or_else(|why| Ok(format!("lab {}", lab.ok_or(why)?.id)));
+    };
+    let lab = catalogue::find(listing?.id).expect("every listed lab is loaded");
+    lab.scenario(id).map(|it| it.script.into()).ok_or_else(|| script::no_scenario(lab, id))
+}
+
 /// Plays a script, and prints or exports its run. `warned` has the lines for which a warning was already printed.
 fn run_once(
     script: &Script,
@@ -60,6 +73,13 @@ fn run_once(
         );
         return Ok(ExitStatus::InvalidInput);
     }
+    let exports_history = args.export.as_deref() == Some("history");
+    if exports_history && script.setup.start().is_ok_and(|run| run.request_records().is_none()) {
+        eprintln!(
+            "This run keeps no history. --export history needs raft, replication, conflicts, or workbench with class=store."
+        );
+        return Ok(ExitStatus::InvalidInput);
+    }
     let narrator = Narrator::new(script.setup.lab());
     let mut exporter = requested_exporter(script, args);
     let mut written = Ok(());
@@ -70,7 +90,7 @@ fn run_once(
     let outcome = watch_script(script, limits, &mut |step, run| {
         if let Some(traces) = &mut traces {
             traces.observe(run);
-        } else if written.is_ok() {
+        } else if written.is_ok() && !exports_history {
             written = match &mut exporter {
                 Some(exporter) => out.write_all(exporter.step(step).as_bytes()),
                 None => print_step(step, run, &narrator, args, out),
@@ -84,6 +104,9 @@ fn run_once(
                 let run_id = u64::from_str_radix(&outcome.digest, 16).unwrap_or_default();
                 write_otlp(traces, run_id, outcome.time, out)?;
             }
+            if exports_history && let Some(history) = History::of(&*outcome.run) {
+                history.write_csv(out)?;
+            }
             let late = outcome.late.iter().filter(|late| !warned.contains(&late.line));
             if args.export.is_none() {
                 print_summary(&outcome, script, args, out)?;
@@ -95,7 +118,7 @@ fn run_once(
                     .chain(late)
                     .for_each(|problem| eprintln!("{}", format_problem(problem)));
             }
-            Ok(exit_status(&outcome))
+            Ok(exit_status(&outcome, script.setup.lab()))
         }
         Err(error) => {
             eprintln!("{}", format_located_error(&args.script, &error));
@@ -135,11 +158,9 @@ fn parse_and_warn(text: &str, args: &RunArgs) -> Result<(Script, Vec<usize>), St
     let in_file = |error: &ScriptError| format_located_error(&args.script, error);
     let script = apply_overrides(text.parse().map_err(|error| in_file(&error))?, args)?;
     let findings = script::find(&script, text).map_err(|error| in_file(&error))?;
-    let fatal: Vec<String> =
-        findings.iter().filter(|found| found.is_fatal).map(|found| in_file(&found.error)).collect();
-    if !fatal.is_empty() {
-        return Err(fatal.join("\n"));
-    }
+    let invalid = BTreeSet::from_iter(script::condition_errors(&script).iter().map(|it| it.line));
+    let fatal = findings.iter().filter(|it| it.is_fatal || invalid.contains(&it.error.line));
+    reject_errors(&args.script, &Vec::from_iter(fatal.map(|it| it.error.clone())))?;
     for Finding { error: ScriptError { line, column, message }, .. } in &findings {
         eprintln!("{}:{line}:{column}: warning: {message}", display_name(&args.script));
     }
@@ -178,7 +199,7 @@ fn apply_overrides(script: Script, args: &RunArgs) -> Result<Script, String> {
     Ok(script)
 }
 
-fn exit_status(outcome: &Outcome) -> ExitStatus {
+fn exit_status(outcome: &Outcome, lab: &Lab) -> ExitStatus {
     let failed = |problem: &Problem| match problem.kind {
         ProblemKind::Expectation
         | ProblemKind::NeverReached
@@ -188,11 +209,18 @@ fn exit_status(outcome: &Outcome) -> ExitStatus {
     };
     if !outcome.violations.is_empty() || outcome.problems.iter().any(failed) {
         ExitStatus::Failed
-    } else if outcome.problems.is_empty() {
-        ExitStatus::Success
-    } else {
+    } else if !outcome.problems.is_empty() {
         ExitStatus::InvalidInput
+    } else if unchecked(lab.invariants, &*outcome.run).next().is_some() {
+        ExitStatus::Incomplete
+    } else {
+        ExitStatus::Success
     }
+}
+
+/// Returns the goals or invariants whose check has no verdict.
+fn unchecked(claims: &[Definition], run: &dyn Run) -> impl Iterator<Item = &'static str> {
+    claims.iter().map(|it| it.name).filter(|name| run.applies(name) && run.is_undecided(name))
 }
 
 fn print_step(
@@ -241,6 +269,8 @@ struct JsonSummary<'a> {
     script: String,
     goals: BTreeMap<&'static str, bool>,
     headline: JsonHeadline,
+    unchecked: Vec<&'static str>,
+    history: Option<History>,
 }
 
 /// The headline at the end of the run.
@@ -260,10 +290,12 @@ fn print_summary(
     out: &mut impl Write,
 ) -> io::Result<()> {
     let Outcome { steps, time, digest, violations, problems, goals, .. } = outcome;
+    let (lab, run) = (script.setup.lab(), &*outcome.run);
+    let unchecked = Vec::from_iter(unchecked(lab.goals, run).chain(unchecked(lab.invariants, run)));
     if args.json {
         let scene = outcome.scene();
         let CheckedHeadline { id, added, sentence, more, .. } =
-            CheckedHeadline::of(script.setup.lab(), &*outcome.run, &scene);
+            CheckedHeadline::of(lab, run, &scene);
         let end = JsonSummary {
             time: *time,
             steps: *steps,
@@ -274,13 +306,28 @@ fn print_summary(
             script: script.to_string(),
             goals: goals.iter().copied().collect(),
             headline: JsonHeadline { id, added, text: sentence.text, more },
+            unchecked,
+            history: History::of(run),
         };
         serde_json::to_writer(&mut *out, &BTreeMap::from([("end", end)]))?;
         return writeln!(out);
     }
     writeln!(out, "\nThe run ends at {time} after {steps} steps; digest {digest}.")?;
-    for (goal, holds) in goals {
+    for (goal, holds) in goals.iter().filter(|(goal, _)| !unchecked.contains(goal)) {
         writeln!(out, "  {} {goal}", if *holds { "holds:         " } else { "does not hold: " })?;
+    }
+    for claim in unchecked {
+        writeln!(out, "  not checked:    {claim} (the history is too large)")?;
+    }
+    if run.is_network_manual() {
+        for message in open_messages(run) {
+            writeln!(out, "Waiting message {}: {}", message.id, MessagePattern::from(&message))?;
+        }
+        for node in run.outline().nodes {
+            node.timers
+                .iter()
+                .try_for_each(|it| writeln!(out, "Waiting timer: {} {}", node.id, it.name))?;
+        }
     }
     print_verdicts(&outcome.scene(), out)?;
     for Violation { invariant, why, step, time } in violations {

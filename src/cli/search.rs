@@ -12,9 +12,7 @@ use faultline_play::script::{self, lab_named, values};
 use faultline_play::search::{Counterexample, Plan, Progress, Search, Target};
 use faultline_sim::{StepIndex, Time};
 
-use super::{
-    BreakArgs, ExitStatus, design_search, flaws, format_located_error, progress, read_text,
-};
+use super::{BreakArgs, ExitStatus, design_search, flaws, progress};
 
 pub(super) fn search(args: &BreakArgs, out: &mut impl Write) -> io::Result<ExitStatus> {
     if args.flaws {
@@ -48,7 +46,7 @@ pub(super) fn search(args: &BreakArgs, out: &mut impl Write) -> io::Result<ExitS
 }
 
 fn plan_from_args(args: &BreakArgs) -> Result<Plan, String> {
-    let mut setup = load_changed_setup(&args.lab, args.variant.as_deref(), &args.set)?;
+    let (mut setup, _) = load_changed_setup(&args.lab, args.variant.as_deref(), &args.set)?;
     setup.seed = args.seed.unwrap_or(setup.seed);
     let lab = setup.lab();
     let mut plan = Plan::new(setup);
@@ -67,37 +65,38 @@ fn plan_from_args(args: &BreakArgs) -> Result<Plan, String> {
     Ok(Plan { wipe: args.lose_disks, runs: args.seeds, ..plan })
 }
 
-/// Loads a setup, and applies the options `--variant` and `--set` to it.
+/// Loads a setup, and applies `--variant` and `--set` to it. Also returns whether a script's actions are ignored.
 pub(super) fn load_changed_setup(
     name: &str,
     variant: Option<&str>,
     settings: &[String],
-) -> Result<Setup, String> {
-    let mut setup = load_setup(name)?;
+) -> Result<(Setup, bool), String> {
+    let Script { mut setup, lines, .. } = load_lab_or_script(name)?;
+    let ignores_actions = lines.iter().any(|line| matches!(line.act, script::Action::Input(_)));
+    if ignores_actions {
+        eprintln!(
+            "warning: the search uses only the setup, and ignores the script's actions; put settings into the first line"
+        );
+    }
     if let Some(variant) = variant {
         script::choose(&mut setup, "variant", variant)?;
     }
     for choice in settings {
         script::change_setup(&mut setup, choice)?;
     }
-    Ok(setup)
+    Ok((setup, ignores_actions))
 }
 
-/// Returns a lab's default setup, or the setup of a script file.
-fn load_setup(name: &str) -> Result<Setup, String> {
+/// Returns a lab's default setup as a script, or the script in a file.
+fn load_lab_or_script(name: &str) -> Result<Script, String> {
     let is_file = name == "-" || Path::new(name).is_file();
     match lab_named(name) {
         Ok(listing) if !is_file => {
             let lab = catalogue::find(listing.id).expect("every listed lab is loaded");
-            Ok(Setup::new(lab, 1))
+            Ok(Script { setup: Setup::new(lab, 1), lines: Vec::new(), digest: None })
         }
         Err(no_lab) if !is_file => Err(format!("{no_lab}; no file has that name either")),
-        Ok(_) | Err(_) => {
-            let text = read_text(name)?;
-            let script: Script =
-                text.parse().map_err(|error| format_located_error(name, &error))?;
-            Ok(script.setup)
-        }
+        Ok(_) | Err(_) => super::load_script(name),
     }
 }
 
@@ -164,14 +163,15 @@ fn print_result(
 }
 
 fn search_flaws(args: &BreakArgs, out: &mut impl Write) -> io::Result<ExitStatus> {
-    let labs: Vec<&'static Lab> = match (args.lab.as_str(), load_setup(&args.lab)) {
-        ("all", _) => catalogue::labs(),
-        (_, Ok(setup)) => vec![setup.lab()],
-        (_, Err(error)) => {
-            eprintln!("{error}");
-            return Ok(ExitStatus::InvalidInput);
-        }
-    };
+    let labs: Vec<&'static Lab> =
+        match (args.lab.as_str(), load_lab_or_script(&args.lab).map(|it| it.setup)) {
+            ("all", _) => catalogue::labs(),
+            (_, Ok(setup)) => vec![setup.lab()],
+            (_, Err(error)) => {
+                eprintln!("{error}");
+                return Ok(ExitStatus::InvalidInput);
+            }
+        };
     flaws::search_known_flaws(&labs, args.variant.as_deref(), out)?;
     Ok(ExitStatus::Success)
 }

@@ -7,7 +7,7 @@ use faultline_draw::worksheet::{Edition, document, worksheet as written};
 use faultline_kit::catalogue;
 use faultline_play::ScriptError;
 
-use super::{ExitStatus, WorksheetArgs, format_located_error, read_text};
+use super::{ExitStatus, WorksheetArgs, format_located_error, read_text, reject_errors};
 
 pub(super) fn write_worksheet(
     args: &WorksheetArgs,
@@ -34,6 +34,9 @@ fn render_worksheet(args: &WorksheetArgs) -> Result<String, String> {
                 "{why}; no lesson has that name either; try one such as `leader-in-the-minority`"
             )
         })?;
+    if known.is_none() {
+        reject_errors(name, &lesson::check(&text, &catalogue::labs()))?;
+    }
     let lesson = lesson::read(&text, &catalogue::labs())
         .map_err(|error| format_located_error(name, &error))?;
     let link = args.site.as_ref().map(|site| {

@@ -161,7 +161,7 @@ fn check_command_reports_semantic_errors_in_a_script() {
     let errors = stderr_of(&output);
     let place = |line: &str| line.split(':').skip(1).take(2).collect::<Vec<_>>().join(":");
     let places: Vec<String> = errors.lines().map(place).collect();
-    assert_eq!(places, ["2:10", "3:13", "4:15"], "{errors}");
+    assert_eq!(places, ["2:10", "3:6", "4:15"], "{errors}");
 }
 
 #[test]

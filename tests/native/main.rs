@@ -1,6 +1,7 @@
 //! Tests that need several labs or the whole program. They share one binary, so that it is linked only once.
 
 mod attribution;
+mod authoring;
 mod batch;
 mod blame;
 mod cases;
@@ -8,6 +9,8 @@ mod catalogue;
 mod causes;
 mod cli;
 mod compare;
+mod conditions;
+mod deadlines;
 mod design_comparison;
 mod detectors;
 mod determinism;

@@ -1,107 +1,139 @@
 //! Splits a Markdown text into fenced code blocks and prose.
 //!
-//! A CommonMark parser would miss blocks that course pages show: MkDocs indents the content of tabs and admonitions by
-//! four spaces, and MyST nests blocks in a directive's fence. This scanner therefore accepts a fence at any indentation.
+//! MkDocs, MDX and MyST nest Markdown in what CommonMark reads as code. So a line that only opens such a container counts
+//! as blank, and the content of an indented block or of a directive is parsed again.
+
+use std::ops::Range;
+
+use pulldown_cmark::{CodeBlockKind, Event, Parser, Tag};
 
 /// MyST directives whose content is code, not Markdown. Their argument is the language.
 const CODE_DIRECTIVES: [&str; 4] = ["{code}", "{code-block}", "{code-cell}", "{sourcecode}"];
+const CONTAINER_OPENERS: [&str; 4] = ["!!! ", "???", "=== ", "<"];
+const DEPTH_MAX: usize = 8;
 
 /// A fenced code block.
-pub struct CodeBlock<'a> {
-    pub language: &'a str,
+pub struct CodeBlock {
+    pub language: String,
     /// Line number of the opening fence, starting at 1.
     pub fence_line: usize,
     /// The content, without the indentation and quote markers of its container.
     pub text: String,
     /// Number of characters that were removed from the start of each line of `text`.
     pub margins: Vec<usize>,
+    pub is_closed: bool,
 }
 
-/// A line that opens or closes a block.
-struct Fence<'a> {
-    /// Indentation, quote markers and list markers.
-    prefix: &'a str,
-    /// The backticks or tildes.
-    marker: &'a str,
-    info: &'a str,
+/// The parts of a Markdown text.
+pub struct Page<'a> {
+    pub blocks: Vec<CodeBlock>,
+    /// The lines. Those of blocks are empty, so line numbers stay the same.
+    pub prose: Vec<&'a str>,
+    /// The numbers of the lines that look like a `faultline` fence, but neither open a block nor are quoted on purpose.
+    pub skipped_fences: std::collections::BTreeSet<usize>,
 }
 
-impl<'a> Fence<'a> {
-    fn parse(line: &'a str) -> Option<Self> {
-        let rest =
-            line.trim_start_matches(|c: char| c.is_ascii_digit() || " \t>-+*.):".contains(c));
-        let symbol = rest.chars().next().filter(|c| matches!(c, '`' | '~'))?;
-        let info = rest.trim_start_matches(symbol);
-        let (prefix, marker) = (&line[..line.len() - rest.len()], &rest[..rest.len() - info.len()]);
-        let is_fence = marker.len() >= 3 && !(symbol == '`' && info.contains('`'));
-        is_fence.then_some(Fence { prefix, marker, info: info.trim() })
-    }
-
-    fn is_closed_by(&self, line: &str) -> bool {
-        Fence::parse(&line[self.margin(line)..]).is_some_and(|end| {
-            "   ".starts_with(end.prefix)
-                && end.marker.starts_with(self.marker)
-                && end.info.is_empty()
-        })
-    }
-
-    /// Returns the length of the part of a line that belongs to the block's container.
-    fn margin(&self, line: &str) -> usize {
-        let is_margin = |c: &char| matches!(c, ' ' | '\t') || (*c == '>' && self.is_quoted());
-        line.chars().take(self.prefix.len()).take_while(is_margin).count()
-    }
-
-    fn is_quoted(&self) -> bool {
-        self.prefix.contains('>')
-    }
-
-    /// Returns the language of `faultline`, `faultline,ignore`, `{.faultline}` or `{code-block} faultline`. Returns
-    /// `None` for a directive that contains Markdown, such as `{note}`.
-    fn language(&self) -> Option<&'a str> {
-        let code = CODE_DIRECTIVES.iter().find_map(|name| self.info.strip_prefix(name));
-        let info = code.unwrap_or(self.info);
-        let mut words = info.trim_start_matches(['{', ' ', '.']).split([' ', '\t', ',', '{', '}']);
-        let language = words.next().unwrap_or_default();
-        let is_directive = info.starts_with(&format!("{{{language}}}")) && language != "faultline";
-        (!is_directive).then_some(language)
-    }
-}
-
-/// Returns the code blocks, and the prose. In the prose, the lines of blocks are empty, so line numbers stay the same.
-pub fn split(markdown: &str) -> (Vec<CodeBlock<'_>>, String) {
-    let (mut blocks, mut prose) = (Vec::new(), String::new());
-    let mut directives: Vec<Fence> = Vec::new();
-    let mut is_in_comment = false;
-    let mut lines = markdown.lines().zip(1..).peekable();
-    while let Some((line, fence_line)) = lines.next() {
-        is_in_comment |= line.trim_start().starts_with("<!--");
-        let Some(fence) = Fence::parse(line).filter(|_| !is_in_comment) else {
-            is_in_comment &= !line.contains("-->");
-            prose.extend([line, "\n"]);
-            continue;
+impl<'a> Page<'a> {
+    pub fn parse(markdown: &'a str) -> Page<'a> {
+        let prose = Vec::from_iter(markdown.lines());
+        let is_fence = |line: &usize| {
+            fence(prose[line - 1]).is_some_and(|(_, info)| language(info) == Some("faultline"))
         };
-        prose.push('\n');
-        if directives.pop_if(|directive| directive.is_closed_by(line)).is_some() {
-            continue;
-        }
-        let Some(language) = fence.language() else {
-            directives.push(fence);
-            continue;
-        };
-        let mut block =
-            CodeBlock { language, fence_line, text: String::new(), margins: Vec::new() };
-        let is_inside = |line: &str| !fence.is_quoted() || line.trim_start().starts_with('>');
-        while let Some((line, _)) = lines.next_if(|(line, _)| is_inside(line)) {
-            prose.push('\n');
-            if fence.is_closed_by(line) {
-                break;
+        let skipped_fences = (1..=prose.len()).filter(is_fence).collect();
+        let mut page = Page { blocks: Vec::new(), prose, skipped_fences };
+        page.read(&as_common_mark(markdown), 1, 0);
+        page
+    }
+
+    /// Reads a part of the page that begins in `first_line`.
+    fn read(&mut self, text: &str, first_line: usize, depth: usize) {
+        let line_ends = Vec::from_iter(text.match_indices('\n').map(|(at, _)| at));
+        let line_at = |at: usize| first_line + line_ends.partition_point(|end| *end < at);
+        let mut events = Parser::new(text).into_offset_iter().take_while(|_| depth < DEPTH_MAX);
+        while let Some((event, bytes)) = events.next() {
+            let lines = line_at(bytes.start)..line_at(bytes.end.saturating_sub(1)) + 1;
+            match event {
+                Event::Start(Tag::HtmlBlock) if text[bytes].contains("-->") => {
+                    lines.for_each(|line| _ = self.skipped_fences.remove(&line))
+                }
+                Event::Start(Tag::CodeBlock(kind)) => {
+                    let texts = events.by_ref().map_while(|(it, _)| {
+                        if let Event::Text(text) = it { Some(text.into_string()) } else { None }
+                    });
+                    let content = String::from_iter(texts);
+                    match kind {
+                        CodeBlockKind::Indented => self.read(&content, lines.start, depth + 1),
+                        CodeBlockKind::Fenced(info) if language(&info).is_none() => {
+                            self.read(&content, lines.start + 1, depth + 1)
+                        }
+                        CodeBlockKind::Fenced(info) => self.add_block(&info, &content, lines),
+                    }
+                }
+                _ => {}
             }
-            let (margin, code) = line.split_at(fence.margin(line));
-            let is_directive_option = fence.info.starts_with('{') && code.starts_with(':');
-            block.text.extend([if is_directive_option { "" } else { code }, "\n"]);
-            block.margins.push(margin.len());
         }
-        blocks.push(block);
     }
-    (blocks, prose)
+
+    fn add_block(&mut self, info: &str, content: &str, lines: Range<usize>) {
+        let (fence_line, is_closed) = (lines.start, lines.len() > content.lines().count() + 1);
+        let marker = fence(self.prose[fence_line - 1]).unwrap_or_default().0;
+        let (mut text, mut margins) = (String::new(), Vec::new());
+        self.skipped_fences.remove(&fence_line);
+        for ((line, number), parsed) in
+            self.prose[fence_line..].iter().zip(fence_line + 1..).zip(content.lines())
+        {
+            let (margin, code) =
+                line.split_at(line.floor_char_boundary(line.len().saturating_sub(parsed.len())));
+            let is_directive_option = info.starts_with('{') && code.starts_with(':');
+            text.extend([if is_directive_option { "" } else { code }, "\n"]);
+            margins.push(margin.len());
+            // A fence can quote only those that cannot close it.
+            if is_closed && !code.starts_with(marker) {
+                self.skipped_fences.remove(&number);
+            }
+        }
+        self.prose[fence_line - 1..lines.end - 1].fill("");
+        let language = language(info).unwrap_or_default().into();
+        self.blocks.push(CodeBlock { language, fence_line, text, margins, is_closed });
+    }
+}
+
+/// Blanks the lines that open a container, and gives MyST's colon fences tildes. Every line keeps its length.
+fn as_common_mark(markdown: &str) -> String {
+    let mut is_in_colon_fence = false;
+    let convert = |line: &str| {
+        let converted = match fence(line).filter(|(marker, _)| marker.starts_with(':')) {
+            Some((marker, info))
+                if is_in_colon_fence || CODE_DIRECTIVES.iter().any(|it| info.starts_with(it)) =>
+            {
+                is_in_colon_fence = !info.is_empty();
+                line.replacen(':', "~", marker.len())
+            }
+            _ if line.contains("<!--") || line.contains("-->") => line.into(),
+            _ if CONTAINER_OPENERS.iter().any(|it| line.trim_start().starts_with(it)) => {
+                " ".repeat(line.len())
+            }
+            _ => line.into(),
+        };
+        converted + "\n"
+    };
+    markdown.lines().map(convert).collect()
+}
+
+/// Splits a line that looks like a fence into its marker and the rest.
+fn fence(line: &str) -> Option<(&str, &str)> {
+    let rest = line.trim_start_matches(|c: char| c.is_ascii_digit() || " \t>-+*.)".contains(c));
+    let info = rest.trim_start_matches(rest.chars().next().filter(|c| "`~:".contains(*c))?);
+    let marker = &rest[..rest.len() - info.len()];
+    (marker.len() >= 3 && !info.contains('`')).then_some((marker, info.trim()))
+}
+
+/// Returns the language of `faultline`, `faultline,ignore`, `{.faultline}` or `{code-block} faultline`. Returns `None`
+/// for a directive that contains Markdown, such as `{note}`.
+fn language(info: &str) -> Option<&str> {
+    let info = CODE_DIRECTIVES.iter().find_map(|name| info.strip_prefix(name)).unwrap_or(info);
+    let mut words = info.trim_start_matches(['{', ' ', '.']).split([' ', '\t', ',', '{', '}']);
+    let language = words.next().unwrap_or_default();
+    let is_directive = info.starts_with(&format!("{{{language}}}")) && language != "faultline";
+    (!is_directive).then_some(language)
 }

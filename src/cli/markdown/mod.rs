@@ -6,12 +6,12 @@ mod tags;
 use std::collections::{BTreeMap, BTreeSet};
 
 use faultline_course::block::{self, Block, Kind};
-use faultline_course::lesson;
+use faultline_course::{figure, lesson};
 use faultline_kit::catalogue;
 use faultline_play::script::{self, TEXT_MAX};
-use faultline_play::{Limits, Problem, Script, ScriptError, run_script};
+use faultline_play::{Limits, Problem, STEPS_MAX, Script, ScriptError, run_script};
 
-use fences::CodeBlock;
+use fences::{CodeBlock, Page};
 use tags::Tag;
 
 const EXTENSIONS: [&str; 5] = [".md", ".markdown", ".mdx", ".qmd", ".rmd"];
@@ -44,7 +44,8 @@ pub fn is_page(file: &str, text: &str) -> bool {
     let text = with_line_feeds(text);
     let has_setup = text.lines().any(|line| line.trim_start().starts_with("lab "));
     let is_plain = script::lab_of(&text).is_ok() || (lesson::is_lesson(&text) && has_setup);
-    if fences::split(&text).0.iter().any(is_figure) {
+    let page = Page::parse(&text);
+    if page.blocks.iter().any(is_figure) || !page.skipped_fences.is_empty() {
         return has_extension || file == "-" || !is_plain;
     }
     has_extension && !is_plain
@@ -54,30 +55,42 @@ fn with_line_feeds(text: &str) -> String {
     text.replace("\r\n", "\n").replace('\r', "\n")
 }
 
-/// Returns a warning if a block would be a figure but for a typo in its language.
-fn misspelled_language(code: &CodeBlock) -> Option<ScriptError> {
-    let language = code.language;
-    let is_close = strsim::osa_distance(&language.to_lowercase(), "faultline") <= 2;
-    (is_close && !is_figure(code)).then(|| ScriptError {
-        line: code.fence_line,
-        column: 1,
-        message: format!(
-            "warning: a `{language}` block stays code; write `faultline` for a figure"
-        ),
-    })
+/// Returns a warning if a fence never closes, or would open a figure but for a typo in its language.
+fn fence_warning(code: &CodeBlock) -> Option<ScriptError> {
+    let language = &code.language;
+    let message = if !code.is_closed {
+        "warning: this fence is never closed".into()
+    } else if strsim::osa_distance(&language.to_lowercase(), "faultline") <= 2 && !is_figure(code) {
+        format!("warning: a `{language}` block stays code; write `faultline` for a figure")
+    } else {
+        return None;
+    };
+    Some(ScriptError { line: code.fence_line, column: 1, message })
+}
+
+/// Returns the lines inside elements of the class `no-faultline`, whose blocks the page leaves as code.
+fn excluded_lines(prose: &str, tags: &[Tag]) -> BTreeSet<usize> {
+    let line_ends = Vec::from_iter(prose.match_indices('\n').map(|(at, _)| at));
+    let line_at = |at: usize| 1 + line_ends.partition_point(|end| *end < at);
+    let is_excluded = |tag: &&Tag| {
+        tag.attribute("class").is_some_and(|all| all.split(' ').any(|it| it == "no-faultline"))
+    };
+    tags.iter().filter(is_excluded).flat_map(|tag| line_at(tag.offset)..line_at(tag.end)).collect()
 }
 
 fn is_figure(code: &CodeBlock) -> bool {
-    block::is_block(code.language, &code.text)
+    block::is_block(&code.language, &code.text)
 }
 
 /// Checks a page. Runs every script, to check its `expect` lines.
 pub fn check(markdown: &str) -> Report {
     let text = with_line_feeds(markdown);
-    let (mut blocks, prose) = fences::split(&text);
-    let warnings = blocks.iter().filter_map(misspelled_language).collect();
-    blocks.retain(is_figure);
+    let Page { mut blocks, prose, skipped_fences } = Page::parse(&text);
+    let prose = prose.join("\n");
     let tags = tags::start_tags(&prose);
+    let excluded = excluded_lines(&prose, &tags);
+    let warnings = blocks.iter().filter_map(fence_warning).collect();
+    blocks.retain(|code| is_figure(code) && !excluded.contains(&code.fence_line));
     let is_reference = |tag: &&Tag| REFERENCES.iter().any(|name| tag.attribute(name).is_some());
     let references: Vec<&Tag> = tags.iter().filter(is_reference).collect();
     let mut report = Report { block_count: blocks.len(), errors: Vec::new(), warnings };
@@ -95,6 +108,12 @@ pub fn check(markdown: &str) -> Report {
         return report;
     }
 
+    for &line in skipped_fences.difference(&excluded) {
+        let message =
+            "this block is not shown; close the fence above it, or put a blank line before it"
+                .into();
+        report.errors.push(ScriptError { line, column: 1, message });
+    }
     let mut figures = Figures::default();
     for code in &blocks {
         check_block(code, &mut figures, &mut report);
@@ -121,7 +140,7 @@ fn check_block<'a>(code: &'a CodeBlock, figures: &mut Figures<'a>, report: &mut 
     if let Ok(block) = Block::read(&text) {
         let is_valid = errors.is_empty();
         if block.kind == Kind::Script && is_valid {
-            errors = run(&block.text).unwrap_or_else(|error| vec![error]);
+            errors = run(&block).unwrap_or_else(|error| vec![error]);
         } else if block.kind == Kind::Lesson {
             let warnings = crate::check::lesson_warnings(&block.text);
             report.warnings.extend(warnings.into_iter().map(|warning| locate(warning, code)));
@@ -141,8 +160,10 @@ fn check_block<'a>(code: &'a CodeBlock, figures: &mut Figures<'a>, report: &mut 
 
 /// Runs a script, and returns where the run deviates from it. A violated invariant is no error, because a figure may
 /// be meant to show one.
-fn run(text: &str) -> Result<Vec<ScriptError>, ScriptError> {
-    let outcome = run_script(&text.parse::<Script>()?, Limits::default())?;
+fn run(block: &Block) -> Result<Vec<ScriptError>, ScriptError> {
+    let steps = if block.is_figure() { figure::RUN_STEPS_MAX } else { STEPS_MAX };
+    let outcome =
+        run_script(&block.text.parse::<Script>()?, Limits { steps, ..Limits::default() })?;
     let to_error = |Problem { line, time, message, .. }: Problem| ScriptError {
         line,
         column: 1,

@@ -10,6 +10,8 @@ const DEPTH_MAX: usize = 256;
 pub struct Tag<'a> {
     /// Byte offset of the `<`.
     pub offset: usize,
+    /// Byte offset at which the element ends.
+    pub end: usize,
     pub name: &'a str,
     /// The `data-lab` of the element or of its nearest ancestor that has one.
     pub figure: Option<&'a str>,
@@ -25,8 +27,8 @@ impl<'a> Tag<'a> {
 
 /// Returns the start tags outside code spans and comments.
 pub fn start_tags(prose: &str) -> Vec<Tag<'_>> {
-    let mut tags = Vec::new();
-    let mut open: Vec<(&str, Option<&str>)> = Vec::new();
+    let mut tags: Vec<Tag> = Vec::new();
+    let mut open: Vec<usize> = Vec::new();
     let mut rest = prose;
     while let Some(start) = rest.find(['<', '`', '\\']) {
         rest = &rest[start..];
@@ -38,13 +40,16 @@ pub fn start_tags(prose: &str) -> Vec<Tag<'_>> {
             rest = rest.split_once("-->").unwrap_or_default().1;
         } else if let Some(end_tag) = rest.strip_prefix("</") {
             let (name, after) = split_name(end_tag);
-            let depth = open.iter().rposition(|(own, _)| own.eq_ignore_ascii_case(name));
-            open.truncate(depth.unwrap_or(open.len()));
+            let depth = open.iter().rposition(|it| tags[*it].name.eq_ignore_ascii_case(name));
+            for closed in open.drain(depth.unwrap_or(open.len())..) {
+                tags[closed].end = prose.len() - rest.len();
+            }
             rest = after;
         } else if let Some((mut tag, after)) = parse_tag(&rest[1..], prose.len() - rest.len()) {
-            tag.figure = tag.attribute("data-lab").or(open.last().and_then(|parent| parent.1));
+            tag.figure =
+                tag.attribute("data-lab").or(open.last().and_then(|parent| tags[*parent].figure));
             if !VOID_ELEMENTS.contains(&tag.name) && open.len() < DEPTH_MAX {
-                open.push((tag.name, tag.figure));
+                open.push(tags.len());
             }
             tags.push(tag);
             rest = after;
@@ -76,7 +81,7 @@ fn parse_tag(text: &str, offset: usize) -> Option<(Tag<'_>, &str)> {
         let (key, after) = split_name(rest.trim_start());
         if name.is_empty() || key.is_empty() {
             let after = after.trim_start_matches('/').strip_prefix('>')?;
-            return Some((Tag { offset, name, figure: None, attributes }, after));
+            return Some((Tag { offset, end: offset, name, figure: None, attributes }, after));
         }
         let (value, after) = match after.trim_start().strip_prefix('=').map(str::trim_start) {
             Some(quoted) if quoted.starts_with(['"', '\'']) => {

@@ -1,0 +1,91 @@
+//! Every name and value that a run shows makes a valid condition, and every misspelling of it is an error.
+
+use std::collections::BTreeSet;
+
+use faultline::labs::{ALL, Lab, Run, Setup};
+use faultline::play::{Limits, Script, watch_script};
+use faultline_play::script::{Predicate, comparison, read_condition, started_run};
+use faultline_sim::{FieldType, Value};
+
+fn checked(text: &str, lab: &'static Lab, run: &dyn Run) -> Result<Predicate, String> {
+    let predicate = Predicate::new(&read_condition(text, lab)?, lab);
+    predicate.check(run).map(|()| predicate)
+}
+
+/// Returns a true condition for each field that is not free text.
+fn field_conditions(run: &dyn Run) -> Vec<String> {
+    let mut all = Vec::new();
+    for node in run.outline().nodes {
+        for field in node.view.fields {
+            match FieldType::of(field.name, &field.value, run.field_types()) {
+                FieldType::Text => {}
+                // A learner's program may show anything.
+                FieldType::Any if run.program().is_some() => {}
+                _ => all.push(format!("{} {} {}", node.id, field.name, field.value)),
+            }
+        }
+    }
+    all
+}
+
+#[test]
+fn misspelling_any_name_is_an_error() {
+    let mut wrong = Vec::new();
+    for lab in ALL {
+        let run = &*started_run(&Setup::new(lab, 1)).unwrap();
+        let mut valid = field_conditions(run);
+        let dashed = |name: &str| name.replace("not ", "not-");
+        valid.extend(comparison::metrics(run).iter().map(|it| format!("{} >= 0", dashed(it.name))));
+        valid.extend(
+            lab.goals
+                .iter()
+                .chain(lab.invariants)
+                .chain(lab.all_selectors())
+                .map(|it| it.name.into()),
+        );
+        valid.extend(run.kinds().iter().map(|kind| format!("sent {kind} * *")));
+        for text in valid {
+            wrong.extend(checked(&text, lab, run).err());
+            for (at, _) in text.match_indices(char::is_alphabetic) {
+                for not in ["", "not "] {
+                    let misspelt = format!("{not}{}qq{}", &text[..at], &text[at + 1..]);
+                    wrong.extend(
+                        checked(&misspelt, lab, run)
+                            .ok()
+                            .map(|_| format!("{}: {misspelt}", lab.id)),
+                    );
+                }
+            }
+        }
+    }
+    assert!(wrong.is_empty(), "{wrong:#?}");
+}
+
+#[test]
+fn every_value_in_a_scenario_is_valid_from_the_start() {
+    let mut wrong = BTreeSet::new();
+    for lab in ALL {
+        let witnesses = lab.variants.iter().flat_map(|it| it.witnesses).map(|it| it.script);
+        for text in lab.scenarios.iter().map(|it| it.script).chain(witnesses) {
+            let script: Script = text.parse().unwrap();
+            let (start, mut seen) = (started_run(&script.setup).unwrap(), BTreeSet::new());
+            let limits = Limits { steps: 2_000, ..Limits::default() };
+            let played = watch_script(&script, limits, &mut |step, run| {
+                let is_news = step
+                    .changes
+                    .iter()
+                    .any(|it| !matches!(it.new, Value::Number(_) | Value::Text(_)));
+                let texts =
+                    if is_news && step.time.0 > 0 { field_conditions(run) } else { Vec::new() };
+                for text in
+                    texts.into_iter().filter(|it| seen.insert(it.replace(char::is_numeric, "")))
+                {
+                    let result = checked(&text, lab, &*start).and_then(|it| it.expect(run));
+                    wrong.extend(result.err().map(|why| format!("{}: {why}", lab.id)));
+                }
+            });
+            assert!(played.is_ok());
+        }
+    }
+    assert!(wrong.is_empty(), "{wrong:#?}");
+}
