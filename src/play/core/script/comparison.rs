@@ -130,7 +130,10 @@ impl Comparison {
     }
 
     pub fn holds(&self, run: &dyn Run) -> bool {
-        let Some((actual, _)) = self.actual(run) else { return false };
+        self.actual(run).is_some_and(|(actual, _)| self.accepts(actual))
+    }
+
+    fn accepts(&self, actual: Value) -> bool {
         match (&self.test, canonical(actual)) {
             (None, actual) => {
                 !matches!(actual, Value::None | Value::Flag(false) | Value::Number(0))
@@ -157,14 +160,15 @@ impl Comparison {
         }
     }
 
-    /// Returns the current value and its unit.
+    /// Returns the current value and its unit. Of several replicas, one that fails the comparison decides.
     fn actual(&self, run: &dyn Run) -> Option<(Value, &'static str)> {
         let Some(owner) = self.owner else {
             let metric = metrics(run).into_iter().find(|it| it.name == self.name)?;
             return Some((Value::Number(metric.value), metric.unit));
         };
-        let node = run.outline().nodes.into_iter().find(|it| owner.includes(it.id, run))?;
-        Some((node.view.fields.into_iter().find(|it| it.name == self.name)?.value, ""))
+        let nodes = run.outline().nodes.into_iter().filter(|it| owner.includes(it.id, run));
+        let fields = nodes.flat_map(|it| it.view.fields).filter(|it| it.name == self.name);
+        Some((fields.map(|it| it.value).min_by_key(|it| self.accepts(it.clone()))?, ""))
     }
 }
 
