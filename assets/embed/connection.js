@@ -2,6 +2,9 @@
 
 /** @typedef {Record<string, any>} Message */
 
+/** How long a frame may stay silent after it is created, and after its page has loaded, in milliseconds. */
+const SILENCE_MS = { created: 15_000, loaded: 1000 };
+
 /**
  * Posts a message to a frame.
  * @param {HTMLIFrameElement} frame
@@ -31,8 +34,17 @@ export class Connection {
   /**
    * @param {string} url
    * @param {(message: Message) => void} onNotification
+   * @param {(isSilent: boolean) => void} onSilence Called when the frame fails to answer, and if it answers after all.
    */
-  constructor(url, onNotification) {
+  constructor(url, onNotification, onSilence) {
+    let [hasAnswered, isSilent] = [false, false];
+    const checkSilence = () => {
+      if (isSilent !== hasAnswered || this.#listening.signal.aborted) return;
+      isSilent = !hasAnswered;
+      onSilence(isSilent);
+    };
+    setTimeout(() => this.frame.loading === "lazy" || checkSilence(), SILENCE_MS.created);
+    this.frame.onload = () => setTimeout(checkSilence, SILENCE_MS.loaded);
     this.frame.src = url;
     this.frame.allow = "clipboard-write";
     /** Resolves once the frame has answered `hello`. */
@@ -40,7 +52,10 @@ export class Connection {
     this.ready.then(() => Object.assign(this, { isReady: true }), () => {});
     /** @param {MessageEvent} event */
     const hear = ({ source, data }) => {
-      if (source !== this.frame.contentWindow || data?.ns !== "faultline" || data.v !== 1) return;
+      if (source !== this.frame.contentWindow || !/^faultline/.test(data?.ns)) return;
+      hasAnswered = true;
+      checkSilence();
+      if (data.ns !== "faultline" || data.v !== 1) return;
       if (data.type === "ready") post(this.frame, { ns: "faultline", v: 1, id: "#hello", type: "hello" });
       // A notification carries its frame's id, which cannot contain `#`.
       if (!String(data.id).startsWith("#")) return onNotification(data);

@@ -3,7 +3,7 @@
 import { ATTRIBUTES, BLOCK_MAX, CONTENT } from "./address.js";
 
 /** Selector of the line numbers and buttons that highlighters put into a code block. */
-const DECORATION = ".linenos, .lineno, .ln, .hljs-ln-numbers, .line-numbers-rows, button, .buttons, nav";
+const DECORATION = ".linenos, .lineno, .ln, .hljs-ln-numbers, .line-numbers-rows, [style*='user-select:none'], button, .buttons, nav";
 
 /**
  * Returns the code in an element, without line numbers, common indentation and surrounding blank lines.

@@ -17,7 +17,14 @@ import { adoptStyles, create } from "./styles.js";
 const FIGURE_HEIGHT = 300;
 const LAB_HEIGHT = 600;
 
+/** A figure grows with text that is larger than this, until it has only this width for its layout. Both are in pixels. */
+const FONT_SIZE = 20;
+const FIGURE_WIDTH_MIN = 600;
+
 let count = 0;
+
+/** @param {string} why */
+const errorMessage = (why) => Object.assign(create("p", "faultline-error", why), { role: "alert" });
 
 export class FaultLine extends HTMLElement {
   static observedAttributes = ATTRIBUTES;
@@ -38,6 +45,8 @@ export class FaultLine extends HTMLElement {
   #error;
   /** @type {number | undefined} The frame's preferred height, in pixels. */
   #px;
+  /** The greatest preferred height so far. Unlike the current one, it cannot make the scale oscillate. */
+  #pxMax = 0;
   /** @type {string | undefined} The learner's run or progress, which outlives the frame. */
   #state;
   #isInUse = false;
@@ -124,11 +133,17 @@ export class FaultLine extends HTMLElement {
     if (this.#error || !source || !this.isConnected) throw new Error(this.#error ?? "the lab was removed");
     if (this.connection) return this.connection;
     const id = this.id.replace(/[^\w.-]/g, "-").slice(0, 64) || this.#name;
-    this.connection = new Connection(source.address(id, this.#state ?? loadProgress(source)), (it) => this.#hear(it));
+    const address = source.address(id, this.#state ?? loadProgress(source));
+    const notice = errorMessage(`Faultline does not answer at ${address.split("#")[0]}. Check the connection, and the address from which this page loads embed.js.`);
+    this.connection = new Connection(address, (it) => this.#hear(it), (isSilent) => {
+      this.dataset.state = isSilent ? "error" : "loading";
+      if (isSilent) this.append(notice);
+      else notice.remove();
+    });
     const { frame } = this.connection;
     if (!source.isBlock) frame.loading = "lazy";
     frame.classList.toggle("faultline-figure", source.isFigure);
-    frame.style.cssText = "display:block;width:100%;max-width:none;max-height:none;margin:0;border:0";
+    frame.style.cssText = "display:block;max-width:none;max-height:none;border:0;transform-origin:0 0";
     this.dataset.state = "loading";
     this.fit();
     this.prepend(frame);
@@ -141,6 +156,7 @@ export class FaultLine extends HTMLElement {
     this.connection = undefined;
     this.#isInUse = false;
     this.dataset.state = "waiting";
+    this.querySelector(".faultline-error")?.remove();
   }
 
   /** @param {string} why */
@@ -149,15 +165,14 @@ export class FaultLine extends HTMLElement {
     this.#close(why);
     this.#error = why;
     this.dataset.state = "error";
-    const message = create("p", "faultline-error", why);
-    message.setAttribute("role", "alert");
+    const message = errorMessage(why);
     const line = this.source?.text.split("\n")[Number(why.match(/^\D+(\d+), \D+\d+:/)?.[1]) - 1];
     if (line) message.append(create("code", "", line));
     this.replaceChildren(message);
   }
 
   /**
-   * Applies the title and the height. It is not part of the API.
+   * Applies the title, the height and the scale. It is not part of the API.
    * @param {number | undefined} px The preferred height.
    */
   fit(px = this.#px) {
@@ -167,11 +182,16 @@ export class FaultLine extends HTMLElement {
     const wanted = px ?? (source.isFigure ? FIGURE_HEIGHT : LAB_HEIGHT);
     const room = roomOnSlide(this);
     const fixed = Number(source.options.height) || (room && (source.isLesson || room < wanted) ? room : 0);
-    const height = `${fixed || wanted}px`;
-    this.style.setProperty("--faultline-height", height);
+    const height = fixed || wanted;
+    this.#pxMax = Math.max(this.#pxMax, px ?? 0);
+    const textScale = Number.parseFloat(getComputedStyle(this).fontSize) / FONT_SIZE;
+    const limit = Math.min(textScale, this.clientWidth / FIGURE_WIDTH_MIN, (room ?? Infinity) / (this.#pxMax || wanted));
+    const scale = source.isFigure && !fixed && limit > 1 ? limit : 1;
+    this.style.setProperty("--faultline-height", `${height * scale}px`);
     if (!connection) return;
     connection.frame.title = source.title;
-    connection.frame.style.height = height;
+    const margin = `0 auto ${height * (scale - 1)}px 0`;
+    Object.assign(connection.frame.style, { height: `${height}px`, width: `${100 / scale}%`, scale, margin });
     if (connection.isReady) describePage(connection.frame, { type: "fit", isFitted: !fixed });
   }
 

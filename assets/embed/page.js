@@ -67,17 +67,18 @@ export function shareColours(frame) {
 }
 
 /**
- * Returns the height that the rest of a reveal.js slide leaves for an element, if the element is on a visible slide.
+ * Returns the height that the rest of a reveal.js or Marp slide leaves for an element, if the element is on a visible slide.
  * @param {HTMLElement} element
  */
 export function roomOnSlide(element) {
-  const [slide, deck] = [element.closest("section"), element.closest(".reveal .slides")];
+  const [slide, deck] = [element.closest("section"), element.closest(".reveal .slides, foreignObject")];
   if (!slide?.offsetHeight || !deck || element.closest(".reveal-scroll")) return;
   const content = new Range();
   content.selectNodeContents(slide);
   const scale = slide.getBoundingClientRect().height / slide.offsetHeight;
   const others = content.getBoundingClientRect().height / scale - element.offsetHeight;
-  return Math.max(SLIDE_ROOM_MIN, Math.round(deck.clientHeight * 0.95 - others));
+  const padding = Number.parseFloat(getComputedStyle(slide).paddingTop);
+  return Math.max(SLIDE_ROOM_MIN, Math.round(deck.clientHeight * 0.95 - padding - others));
 }
 
 function leaveOtherSlides() {

@@ -1,17 +1,25 @@
 // The styles that the script adds to its host page. Those in `:where()` yield to any rule of the site.
 
+/** Selects a block, or a box around it, whose figure shows no error. */
+const WORKS = ":not(:has(fault-line[data-state=error], + .faultline > [data-state=error]))";
+
 const CSS = `
-:where(fault-line:not([hidden])) { display: block; scroll-margin: 4rem 0 1rem; break-inside: avoid; }
+:where(fault-line:not([hidden])) { display: flow-root; scroll-margin: 4rem 0 1rem; break-inside: avoid; }
 fault-line > iframe:not(.faultline-figure) { border-radius: 10px; box-shadow: 0 0 0 1px #8884; }
 .faultline-exit { outline: none; }
 :where(figure.faultline) { min-width: 100%; margin-inline: 0; margin-block: 1.5em; break-inside: avoid; }
 :where(figure.faultline > figcaption) { margin-top: .5em; font-size: .875em; }
-:where(.reveal figure.faultline) { margin-block: .4em; font-size: .6em; }
-[data-faultline-source]:not(:has(+ figure > [data-state=error])) { display: none !important; }
-.faultline-error { padding: .6em 1em; border-inline-start: 4px solid #d43c0c; background: #d43c0c1a; overflow-wrap: anywhere; }
-.faultline-error > code { display: block; margin-top: .4em; white-space: pre-wrap; }
+:is(.reveal, foreignObject) figure.faultline { margin: .25em 0 !important; }
+:where(:is(.reveal, foreignObject) figure.faultline > figcaption) { font-size: .6em; }
+[data-faultline=source]${WORKS} { all: unset !important; display: block !important; }
+[data-faultline=box]${WORKS} { background: none !important; border: 0 !important; padding: 0 !important; box-shadow: none !important; overflow: visible !important; color: inherit !important; font: inherit !important; }
+table[data-faultline=box]${WORKS}, table[data-faultline=box]${WORKS} [data-faultline=box] { display: block !important; width: auto !important; }
+[data-faultline=source]${WORKS} > :not(figure), [data-faultline=box]${WORKS} > [data-faultline=decoration] { display: none !important; }
+fault-line[data-state=error] > iframe { height: 1px !important; margin: 0 !important; opacity: 0; }
+.faultline-error { padding: .6em 1em; border-inline-start: 4px solid #d43c0c; background: #fbece7; color: #222; font-family: system-ui; white-space: normal; overflow-wrap: anywhere; }
+.faultline-error > code { display: block; margin-top: .4em; background: none !important; color: inherit !important; white-space: pre-wrap; }
 :where([data-lab], [data-lab] *):where([data-value]) { font-weight: 600; font-variant-numeric: tabular-nums; }
-:where([data-lab], [data-lab] *):where([data-spotlight]) { text-decoration: underline dotted #c98a00 2px; text-underline-offset: .2em; cursor: help; }
+:where([data-lab], [data-lab] *):where([data-spotlight]) { text-decoration-line: underline; text-decoration-style: dotted; text-decoration-color: #c98a00; text-decoration-thickness: 2px; text-underline-offset: .2em; cursor: help; }
 :where([data-lab], [data-lab] *):where([data-spotlight]:is(:hover, :focus)) { background: #f7bb3c44; }
 :where([data-lab], [data-lab] *):where(input[data-act]) { vertical-align: middle; }
 button:where([data-lab], [data-lab] *):where([data-act]) { padding: 0 .45em; border: 1px solid #6d89dc; border-radius: .4em; background: #6d89dc22; color: inherit; font: inherit; line-height: 1.4; cursor: pointer; }

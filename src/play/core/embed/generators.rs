@@ -5,7 +5,8 @@ use crate::link::Link;
 use crate::script::Script;
 use faultline_sim::language::markup::escape_html;
 
-const SCRIPT_TAG: &str = r#"<script type="module" src="https://HOST/embed.js"></script>"#;
+/// A tool that makes a single file would inline a script with `src`, which then no longer knows its site.
+const SCRIPT_TAG: &str = r#"<script>import("https://HOST/embed.js")</script>"#;
 
 /// A tool that produces course pages.
 #[derive(Debug)]
@@ -49,7 +50,7 @@ pub static GENERATORS: &[Generator] = &[
     Generator {
         name: "A notebook, as a code block",
         how: "Run the set-up lines in a code cell, and paste the block into a Markdown cell.",
-        setup: "%%html\n<script type=\"module\" src=\"https://HOST/embed.js\"></script>",
+        setup: "%%html\n<script>import(\"https://HOST/embed.js\")</script>",
         is_markdown: true,
     },
     Generator {

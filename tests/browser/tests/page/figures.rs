@@ -34,7 +34,9 @@ fn a_figure_follows_the_prose_and_the_colours_of_its_page() {
          <button data-act='crash s1'>Crash</button><b data-value='times-opened'>?</b><i data-spotlight=breaker>it</i>"
     ));
     assert_eq!(
-        page.eval("lab.offsetHeight <= 280 && !document.querySelector('pre').checkVisibility()"),
+        page.eval(
+            "lab.offsetHeight <= 280 && !document.querySelector('pre > span').checkVisibility()"
+        ),
         true
     );
     page.wait_until("the value", "document.querySelector('b').textContent === '0'");
@@ -71,7 +73,7 @@ fn mistakes_are_shown_instead_of_another_lab() {
         page.eval("lab.querySelector('.faultline-error code').textContent"),
         "1s <b>explode"
     );
-    assert_eq!(page.eval("document.querySelector('pre').checkVisibility()"), true);
+    assert_eq!(page.eval("document.querySelector('pre > span').checkVisibility()"), true);
     assert_eq!(
         page.eval(
             "['.faultline-error', 'iframe'].map((it) => document.querySelectorAll(it).length)"
@@ -88,6 +90,8 @@ fn blocks_are_read_from_the_markup_of_each_generator() {
         "<pre><code>faultline\nlab raft\n1s stop\n</code></pre>",
         "<div class=language-faultline><pre><code><span>lab raft<br></span><span>1s stop<br></span></code></pre></div>",
         "<div class=highlight-faultline><pre><span class=linenos>1</span>lab raft\n<span class=linenos>2</span>1s stop</pre></div>",
+        "<marp-pre><code class=language-faultline>lab raft\n1s stop</code></marp-pre>",
+        "<table class=language-faultline><td id=numbers><pre>1\n2</pre><td><pre>lab raft\n1s stop</pre></table>",
         "<fault-line>\n  lab raft\n  1s stop\n</fault-line>",
     ];
     let others =
@@ -98,6 +102,7 @@ fn blocks_are_read_from_the_markup_of_each_generator() {
     ));
     let texts = page.eval("[...document.querySelectorAll('main fault-line')].map((it) => it.text)");
     assert_eq!(texts, json!(blocks.map(|_| "lab raft\n1s stop")));
+    assert_eq!(page.eval("getComputedStyle(numbers).display"), "none");
 }
 
 #[test]
@@ -163,4 +168,41 @@ fn a_frame_shows_nothing_beyond_its_options() {
     page.goto("#/embed/lab/breaker?ui=none");
     page.wait_until("the stage", "!!document.querySelector('.frame-none .stage')");
     assert_eq!(page.eval("[...document.querySelectorAll('.frame-bar, .headline')].some((it) => it.checkVisibility())"), false);
+}
+
+#[test]
+fn a_page_keeps_its_text_and_its_figures_when_vue_hydrates_it() {
+    let block = format!("<div><pre><code># figure: loop\n{OUTAGE}</code></pre></div>");
+    let page = open_article(&format!(
+        "<div id=app><main>{block}<p>Middle</p>{block}<p>End</p></main></div>"
+    ));
+    let vue = faultline_build::npm::dev_dependency_dir("@vue/runtime-dom").unwrap();
+    let vue = std::fs::read_to_string(vue.join("dist/runtime-dom.global.prod.js")).unwrap();
+    // VitePress only counts the nodes of static text, and compares the others.
+    page.eval(&format!(
+        "(() => {{ {vue}; const {{ createSSRApp, createStaticVNode, h }} = VueRuntimeDOM;
+         const block = h('div', [h('pre', [h('code', document.querySelector('code').textContent)])]);
+         createSSRApp(() => h('main', [block, createStaticVNode('', 3)])).mount('#app'); }})()"
+    ));
+    wait_for_element(&page);
+    let parts = "[...app.querySelectorAll('fault-line, p')].map((it) => it.textContent)";
+    assert_eq!(page.eval(parts), json!(["", "Middle", "", "End"]));
+}
+
+#[test]
+fn a_frame_that_never_answers_shows_the_code_and_its_address() {
+    let page = open_article(&format!("<pre><code># figure: loop\n{OUTAGE}</code></pre>"));
+    let other_site = serve_html("<title>other</title>".into());
+    page.eval(&format!("lab.src = '{other_site}'"));
+    page.wait_for_text(&other_site);
+    assert_eq!(page.eval("document.querySelector('code').checkVisibility()"), true);
+}
+
+#[test]
+fn a_figure_grows_with_the_text_of_its_slide_as_far_as_there_is_room() {
+    let page = open_article(&format!(
+        "<div class=reveal><div class=slides style='width: 1200px; height: 700px; font-size: 40px'>\
+         <section><div>Title</div><pre># figure: loop\n{OUTAGE}</pre>"
+    ));
+    page.wait_until("a large figure", "lab.offsetHeight > 1.4 * lab.firstChild.offsetHeight && lab.closest('section').offsetHeight <= 700");
 }
