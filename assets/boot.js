@@ -3,16 +3,11 @@
 // theme and route.
 
 import { poster, showCrash, showLoadError, warnIfBrowserIsOld } from "./errors.js";
+import { prepareOfflineCopy } from "./offline.js";
 import { applySettings, expectedTranslation, route, showStills } from "./stills.js";
 
 /** Time after which the loading message shows the download size, in milliseconds. */
 const SLOW_MS = 1000;
-
-/** Time before the site is cached for offline use, in milliseconds. */
-const OFFLINE_DELAY_MS = 10_000;
-
-/** Maximum time for which a playing run postpones the caching, in seconds. */
-const PLAYBACK_WAIT_MAX_S = 20;
 
 const script = /** @type {HTMLScriptElement} */ (document.currentScript);
 
@@ -32,6 +27,8 @@ const loadingScreen = new Promise((resolve) => {
 async function start() {
   applySettings();
   const { isEmbedded, lab } = route();
+  // Tells `embed.js` that the address is right, however long the program takes.
+  if (isEmbedded) parent.postMessage({ ns: "faultline-page", type: "loading" }, "*");
   const framedLab = isEmbedded ? lab : undefined;
   const early = framedLab ? undefined : download();
 
@@ -122,30 +119,5 @@ async function waitUntilVisible(loading, lab) {
   button.textContent = "Loading…";
 }
 
-/**
- * Registers the service worker for offline use. It waits a while for a playing run to pause, so that caching does not
- * slow the first moments down. Embedded labs cache nothing.
- */
-function cacheForOffline() {
-  const { connection } = /** @type {{ connection?: { saveData: boolean } }} */ (navigator);
-  if (self !== top || route().isEmbedded || connection?.saveData) return;
-  let waited = 0;
-  setTimeout(function register() {
-    if (document.querySelector("[data-playing=true]") && waited++ < PLAYBACK_WAIT_MAX_S) setTimeout(register, 1000);
-    else navigator.serviceWorker?.register("sw.js").then(reportDownloads, () => {});
-  }, OFFLINE_DELAY_MS);
-}
-
-/**
- * Tells the service worker which files this page has downloaded, now and later. A worker does not see the requests of
- * the page that registered it, and caches the large files only once they have been used.
- */
-async function reportDownloads() {
-  if (navigator.serviceWorker.controller) return;
-  const { active } = await navigator.serviceWorker.ready;
-  const observer = new PerformanceObserver((list) => active?.postMessage(list.getEntries().map(({ name }) => name)));
-  observer.observe({ type: "resource", buffered: true });
-}
-
 addEventListener("error", showCrash);
-start().then(cacheForOffline, showLoadError);
+start().then(prepareOfflineCopy(urlOf(".")), showLoadError);

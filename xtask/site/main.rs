@@ -15,7 +15,7 @@ mod unsplit;
 use anyhow::{Context, Result};
 use bindings::Bindgen;
 use clap::Parser;
-use faultline_build::page::{self, BOOT_SCRIPT, BuildProfile, SERVICE_WORKER_SCRIPT};
+use faultline_build::page::{self, BOOT_SCRIPT, BuildProfile};
 use faultline_build::site_url::SiteUrl;
 use faultline_build::{chapters, esbuild, languages, output, shell, sources};
 use faultline_translation::{PSEUDO_TAG, pack};
@@ -112,7 +112,7 @@ fn build(
     fs::write(&index, landing_pages::with_canonical_url(&html, "", site)?)?;
     landing_pages::write_landing_pages(&new, site)?;
     chapters::write_chapters(&new, &program)?;
-    offline::write_offline_support(&new, &program)?;
+    offline::write_offline_support(&new)?;
     if profile != BuildProfile::Quick {
         single_file::write_single_file(&unsplit, &new)?;
         eprintln!("compressing");
@@ -121,6 +121,7 @@ fn build(
             sizes::print_size_report(&new, &program, &parts)?;
         }
     }
+    offline::write_file_list(&new, &program)?;
     output::replace_site(&new, dist)?;
     eprintln!("built {} in {:.1} s", dist.display(), started.elapsed().as_secs_f64());
     Ok(())
@@ -131,14 +132,11 @@ fn complete_trunk_build() -> Result<()> {
     let folder = std::env::var_os("TRUNK_STAGING_DIR").map(PathBuf::from);
     let folder = folder.context("TRUNK_STAGING_DIR is not set: only Trunk runs this command")?;
     fs::write(folder.join(BOOT_SCRIPT), page::bundle_boot_script()?)?;
-    // Without a list of files the service worker caches nothing.
-    for script in [page::JOB_WORKER_SCRIPT, SERVICE_WORKER_SCRIPT] {
-        fs::write(folder.join(script), page::read_asset(script)?)?;
-    }
+    fs::write(folder.join(page::JOB_WORKER_SCRIPT), page::read_asset(page::JOB_WORKER_SCRIPT)?)?;
     faultline_build::font::write_font(&folder)?;
     faultline_build::editor::write_script(&folder)?;
     languages::write_catalogues(&folder)?;
-    offline::write_manifest(&folder)?;
+    offline::write_offline_support(&folder)?;
     landing_pages::write_landing_pages(&folder, None)?;
     chapters::write_chapters(&folder, ".")?;
     sources::write_source_files(&sources::lab_ids()?, &folder)

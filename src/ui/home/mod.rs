@@ -4,6 +4,7 @@ mod build;
 mod course;
 mod hero;
 mod licences;
+mod offline;
 mod outages;
 mod pages;
 mod progress_transfer;
@@ -120,7 +121,7 @@ fn Home(HomeProps { settings, set_settings, scroll_to_lab }: &HomeProps) -> Html
                 <a href="#/teach">{ tr!("For teachers") }</a>
                 <a href="#/glossary">{ tr!("Glossary") }</a>
                 <a href="#/keys">{ tr!("Keyboard") }</a>
-                <a href="#/about">{ tr!("About") }</a>
+                <a href="#/about">{ tr!("About and offline use") }</a>
             </footer>
         </div>
     }

@@ -11,6 +11,7 @@ use crate::settings::Settings;
 use crate::widgets::Help;
 
 use super::licences::Licences;
+use super::offline::OfflineCopy;
 
 pub fn keys((settings, set_settings): (Settings, Callback<Settings>)) -> Html {
     html! {
@@ -43,6 +44,7 @@ pub fn about((): ()) -> Html {
         <main class="page prose">
             <h1>{ tr!("About Faultline") }</h1>
             <p>{ tr!("Faultline runs distributed protocols in your browser, in a small simulated world. You can break whatever you like in it and see what follows.") }</p>
+            <OfflineCopy />
             <h2>{ tr!("What the model is") }</h2>
             <p>{ tr!("Nodes exchange messages over links with latency, loss, duplication and damage. Time is simulated and exact. The same seed and the same actions give the same run, on every computer: that is why a link can be the whole experiment.") }</p>
             <h2>{ tr!("What it leaves out") }</h2>

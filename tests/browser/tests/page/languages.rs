@@ -67,11 +67,17 @@ fn english_needs_no_catalogue_and_switching_keeps_the_run() {
 }
 
 #[test]
-fn the_service_worker_caches_a_catalogue_only_after_its_use() {
-    let script = std::fs::read_to_string(browser::dist_dir().join("sw.js")).unwrap();
-    let list = |start: &str| script.lines().find(|line| line.starts_with(start)).unwrap();
-    assert!(!list("const files").contains("/languages/"));
-    assert!(list("const large").contains("/languages/es.txt") && !script.contains("/qps.txt"));
+fn the_readers_region_decides_the_script_and_the_decimal_mark() {
+    for (own, tag, time) in [("es-MX", "es", "1.5"), ("es-ES", "es", "1,5"), ("zh-TW", "en", "1.5")]
+    {
+        let page = Page::blank();
+        let source =
+            format!("Object.defineProperty(navigator, 'languages', {{ value: ['{own}'] }})");
+        page.send_cdp_command("Page.addScriptToEvaluateOnNewDocument", json!({ "source": source }));
+        page.goto("#/embed/lab/raft?seed=1&t=1500");
+        wait_for_language(&page, tag);
+        page.wait_for_text(time);
+    }
 }
 
 #[test]

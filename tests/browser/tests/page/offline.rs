@@ -1,107 +1,99 @@
-//! After one visit the site works offline. The site never mixes files from two builds, and it can be installed as an
-//! app.
+//! What a visitor has opened works offline, and so does everything else on request.
+
+use std::fs;
 
 use super::site::{
-    Proxy, copy_site, open_new_visit, replace_in_file, update_service_worker_manifest,
-    wait_until_cached,
+    Proxy, SECOND_BUILD_DIR, copy_site, make_second_build, open_new_visit, wait_until_cached,
 };
 use browser::Page;
 use serde_json::json;
-use std::path::Path;
 
-fn cache_count(page: &Page) -> usize {
-    let names = page.eval_async("caches.keys().then(done)");
-    names.as_array().map_or(0, Vec::len)
+/// Opens a lab as a new visit and plays a step. Returns whether the page is from the second build.
+fn play(page: &Page, network: &Proxy, lab: &str) -> bool {
+    open_new_visit(page, &format!("{}?again=1#/lab/{lab}", network.url));
+    page.click("Step");
+    // Requests without a network cause console errors.
+    page.console_errors();
+    page.eval(&format!("document.querySelector('script[src]').src.includes('{SECOND_BUILD_DIR}')"))
+        == true
+}
+
+fn cached_urls(page: &Page) -> Vec<String> {
+    let urls = page.eval_async("caches.keys().then(async ([name]) => done((await (await caches.open(name)).keys()).map((it) => it.url)))");
+    serde_json::from_value(urls).unwrap()
 }
 
 #[test]
-fn every_lab_opens_offline_after_one_visit() {
-    let network = Proxy::start(&browser::base_url());
-    let page = Page::blank();
-    open_new_visit(&page, &network.url);
-    wait_until_cached(&page);
-    network.disconnect();
-    open_new_visit(&page, &network.url);
-    page.wait_for_text("Raft");
-    open_new_visit(&page, &format!("{}#/lab/swim", network.url));
-    page.click("Step");
-    // The "Start again" button adds a query to the URL. That URL must load offline too.
-    open_new_visit(&page, &format!("{}?again=1#/lab/bully", network.url));
-    page.click("Step");
-    // A shared link goes through the lab's landing page.
-    page.goto_url(&format!("{}lab/bully/#seed=7", network.url));
-    page.click("Step");
-    assert!(page.route().starts_with("#/lab/bully?seed=7"), "{}", page.route());
-    assert_eq!(cache_count(&page), 1);
-    assert!(page.console_errors().iter().all(|error| error.contains("net::")), "only the network");
-}
-
-#[test]
-fn interpreter_is_cached_only_after_opening_the_workbench() {
-    let network = Proxy::start(&browser::base_url());
-    let page = Page::blank();
-    open_new_visit(&page, &network.url);
-    wait_until_cached(&page);
-    let has = || {
-        page.eval_async(
-            "caches.keys().then(async ([name]) => { const files = await (await caches.open(name)).keys(); \
-             done(files.some(({ url }) => url.endsWith('/workbench.wasm'))); })",
-        )
+fn a_visit_keeps_only_its_lab_which_then_works_offline() {
+    let (network, page) = (Proxy::start(&browser::base_url()), Page::blank());
+    play(&page, &network, "raft");
+    wait_until_cached(&page, &["inside.wasm"]);
+    let size = |url: &String| {
+        let file = browser::dist_dir().join(&url[network.url.len()..]);
+        file.with_added_extension("br").metadata().or(file.metadata()).unwrap().len()
     };
-    assert_eq!(has(), false);
-    let lab = format!("{}#/lab/workbench", network.url);
-    open_new_visit(&page, &lab);
-    page.click("Step");
-    assert_eq!(has(), true);
+    let urls = cached_urls(&page);
+    assert!(urls.iter().map(size).sum::<u64>() <= 1_500_000, "{urls:?}");
     network.disconnect();
-    open_new_visit(&page, &format!("{}?again=1#/lab/workbench", network.url));
+    // A shared link goes through the lab's landing page.
+    page.goto_url(&format!("{}lab/raft/#seed=7", network.url));
     page.click("Step");
-    assert!(page.console_errors().iter().all(|error| error.contains("net::")), "only the network");
+    assert!(page.route().starts_with("#/lab/raft?seed=7"), "{}", page.route());
+    page.console_errors();
 }
 
 #[test]
-fn the_workbench_opens_offline_if_it_was_opened_on_the_first_visit() {
-    let network = Proxy::start(&browser::base_url());
-    let page = Page::blank();
-    open_new_visit(&page, &format!("{}#/lab/workbench", network.url));
-    page.click("Step");
-    wait_until_cached(&page);
-    page.wait_until(
-        "the interpreter and the editor are kept",
-        "(caches.keys().then(async ([name]) => globalThis.keys = await (await caches.open(name)).keys()), \
-         ['/workbench.wasm', '/editor.js'].every((file) => globalThis.keys?.some?.(({ url }) => url.endsWith(file))))",
-    );
+fn an_update_that_drops_a_file_is_shown_and_what_is_opened_next_is_kept() {
+    let site = copy_site("updated-site");
+    let (network, page) = (Proxy::start(&browser::serve(&site)), Page::blank());
+    play(&page, &network, "bully");
+    wait_until_cached(&page, &[]);
+    make_second_build(&site);
+    fs::remove_file(site.join(SECOND_BUILD_DIR).join("bully.wasm")).unwrap();
+    assert!(play(&page, &network, "workbench"));
+    wait_until_cached(&page, &["workbench.wasm", "editor.js"]);
     network.disconnect();
-    open_new_visit(&page, &format!("{}?again=1#/lab/workbench", network.url));
-    page.click("Step");
-    assert!(page.console_errors().iter().all(|error| error.contains("net::")), "only the network");
+    assert!(play(&page, &network, "workbench"));
+    assert!(!cached_urls(&page).iter().any(|url| url.ends_with("bully.wasm")));
 }
 
 #[test]
-fn offline_caching_is_deferred_during_playback() {
-    let page = Page::blank();
-    // Timers of one second or longer fire only when the test triggers them.
-    let script = "globalThis.timers = new Map(); let last = 1e9; const [start, stop] = [setTimeout, clearTimeout]; \
-        setTimeout = (run, after) => after < 1000 ? start(run, after) : (timers.set(++last, run), last); \
-        clearTimeout = (timer) => timers.delete(timer) || stop(timer); \
-        if (navigator.serviceWorker) navigator.serviceWorker.register = async () => { globalThis.asked = true; };";
-    page.send_cdp_command("Page.addScriptToEvaluateOnNewDocument", json!({ "source": script }));
-    open_new_visit(&page, &format!("{}#/lab/raft?seed=1", browser::base_url()));
-    page.wait_until("a timer", "timers.size > 0");
-    let pass = "(() => { const due = [...timers.values()]; timers.clear(); due.forEach((run) => run()); return !!globalThis.asked; })()";
-    page.click("Play");
-    page.wait_until("time runs", "document.querySelector('[data-playing=true]')");
-    assert_eq!([page.eval(pass), page.eval(pass)], [false, false]);
-    page.click("Pause");
-    page.wait_until("time stands still", "!document.querySelector('[data-playing=true]')");
-    page.wait_until("it is kept", pass);
+fn a_full_copy_is_replaced_only_by_a_complete_one() {
+    let site = copy_site("saved-site");
+    let (network, page) = (Proxy::start(&browser::serve(&site)), Page::blank());
+    let wait_for = |state| {
+        page.wait_until(state, &format!("document.querySelector('[data-offline={state}]')"))
+    };
+    let about = format!("{}#/about", network.url);
+    // This is the cache of a visitor of version 0.3.0.
+    page.goto_url(&format!("{}licences.txt", network.url));
+    page.eval_async("caches.open(`faultline ${new URL('.', location).pathname} 0123456789ab`).then(() => done())");
+    open_new_visit(&page, &about);
+    wait_for("saved");
+
+    make_second_build(&site);
+    let (file, aside) = (site.join(SECOND_BUILD_DIR).join("ecc.wasm"), site.join("aside"));
+    fs::rename(&file, &aside).unwrap();
+    open_new_visit(&page, &about);
+    wait_for("failed");
+    network.disconnect();
+    assert!(!play(&page, &network, "swim"));
+
+    network.reconnect();
+    open_new_visit(&page, &about);
+    wait_for("failed");
+    fs::rename(aside, file).unwrap();
+    page.click("Save everything for offline use");
+    wait_for("saved");
+    network.disconnect();
+    assert!(play(&page, &network, "ecc"));
 }
 
 #[test]
 fn site_is_installable_as_a_web_app() {
     let page = Page::blank();
     open_new_visit(&page, &browser::base_url());
-    wait_until_cached(&page);
+    wait_until_cached(&page, &[]);
     let errors = page.send_cdp_command("Page.getInstallabilityErrors", json!({}));
     let errors = errors["installabilityErrors"].as_array().cloned().unwrap_or_default();
     // An incognito browser cannot install apps, so ignore that error.
@@ -112,64 +104,4 @@ fn site_is_installable_as_a_web_app() {
     assert!(
         manifest["url"].as_str().is_some_and(|url| url.ends_with("/a/path/manifest.webmanifest"))
     );
-}
-
-/// Returns whether the served page has this title.
-fn served_page_has_title(page: &Page, title: &str) -> bool {
-    page.eval_async(&format!(
-        "fetch('./').then((answer) => answer.text()).then((text) => done(text.includes('<title>{title}')))"
-    )) == true
-}
-
-/// Simulates a new build by changing the page's title.
-fn change_page_title(site: &Path, old: &str, new: &str) {
-    replace_in_file(&site.join("index.html"), &format!("<title>{old}"), &format!("<title>{new}"));
-}
-
-#[test]
-fn a_new_build_is_shown_immediately_and_cached_only_when_complete() {
-    let site = copy_site("renewed-site");
-    let network = Proxy::start(&browser::serve(&site));
-    let page = Page::blank();
-    open_new_visit(&page, &network.url);
-    wait_until_cached(&page);
-
-    change_page_title(&site, "Faultline", "Second");
-    open_new_visit(&page, &network.url);
-    assert!(served_page_has_title(&page, "Second"), "online, the page is never stale");
-
-    // Simulate a partial deployment: the new page is uploaded, but the service worker's file list still describes the
-    // old page. The cached build must stay intact.
-    replace_in_file(&site.join("sw.js"), "const build = \"", "const build = \"half");
-    let refused = page.eval_async(
-        "navigator.serviceWorker.getRegistration().then((found) => { \
-           found.addEventListener('updatefound', () => found.installing.addEventListener('statechange', ({ target }) => target.state === 'redundant' && done(true))); \
-           found.update().catch(() => {}); })",
-    );
-    assert_eq!(refused, true);
-    network.disconnect();
-    open_new_visit(&page, &network.url);
-    assert!(
-        served_page_has_title(&page, "Faultline"),
-        "offline, the complete previous build is served"
-    );
-    network.reconnect();
-
-    // Complete the deployment.
-    update_service_worker_manifest(&site, "second");
-    open_new_visit(&page, &network.url);
-    page.eval("(globalThis.found = null, navigator.serviceWorker.getRegistration().then((own) => (found = own, own.update())))");
-    page.wait_until("the new build is kept", "!!found?.waiting");
-    assert_eq!(cache_count(&page), 2, "the old one stays while its pages are open");
-    page.goto_url("about:blank");
-    open_new_visit(&page, &network.url);
-    page.wait_until(
-        "the old one is gone",
-        "(caches.keys().then((names) => globalThis.names = names), globalThis.names?.length === 1)",
-    );
-    network.disconnect();
-    open_new_visit(&page, &network.url);
-    assert!(served_page_has_title(&page, "Second"));
-    // Requests made while the network was cut cause console errors.
-    page.console_errors();
 }

@@ -1,9 +1,6 @@
 //! Modifiable copies of the built site, and a proxy that simulates network outages.
 
-use base64::Engine;
-use base64::engine::general_purpose::STANDARD;
 use browser::Page;
-use sha2::{Digest, Sha256};
 use std::fs;
 use std::io::{self, Write};
 use std::net::{Shutdown, TcpListener, TcpStream};
@@ -75,10 +72,12 @@ pub fn open_new_visit(page: &Page, url: &str) {
     page.wait_until("the program to start", "!document.querySelector('#loading, .later')");
 }
 
-/// Waits until the service worker has cached the site.
-pub fn wait_until_cached(page: &Page) {
-    page.eval("(globalThis.kept = false, navigator.serviceWorker.ready.then(() => kept = true))");
-    page.wait_until("the site is kept", "kept");
+/// Waits until the open page's build is the one that opens offline, and has these files.
+pub fn wait_until_cached(page: &Page, files: &[&str]) {
+    page.wait_until("the page is kept", &format!("((async () => {{ const script = document.querySelector('script[src]');
+            const [index, ...files] = await Promise.all(['index.html', ...{files:?}.map((it) => new URL(it, script.src))].map((it) => caches.match(it)));
+            self.kept = (await index?.text())?.includes(script.getAttribute('src')) && files.every(Boolean);
+        }})(), self.kept && navigator.serviceWorker.controller)"));
 }
 
 /// Copies the built site into a folder with this name.
@@ -109,23 +108,16 @@ pub fn replace_in_file(file: &Path, from: &str, to: &str) {
     fs::write(file, text.replace(from, to)).expect("it can be written");
 }
 
-/// Updates the service worker's file list to match a changed `index.html`, which makes the site a new build.
-pub fn update_service_worker_manifest(site: &Path, build: &str) {
-    let page = fs::read(site.join("index.html")).expect("it can be read");
-    let worker = site.join("sw.js");
-    let text = fs::read_to_string(&worker).expect("it can be read");
-    let (_, after) = text.split_once("\"index.html\":\"").expect("the page is in the list");
-    let (before, _) = after.split_once('"').expect("with its hash");
-    replace_in_file(&worker, before, &format!("sha256-{}", STANDARD.encode(Sha256::digest(page))));
-    replace_in_file(&worker, "const build = \"", &format!("const build = \"{build}"));
-}
+/// The program's folder in the second build.
+pub const SECOND_BUILD_DIR: &str = "program/second/";
 
-/// Makes the browser check for a new build, and waits until the service worker has either cached the build or rejected
-/// it as incomplete.
-pub fn check_for_update(page: &Page) {
-    page.eval(
-        "(globalThis.own = null, navigator.serviceWorker.getRegistration().then((own) => own.update()) \
-         .then((own) => (globalThis.own = own)))",
-    );
-    page.wait_until("the browser to look for another build", "own && !own.installing");
+/// Turns the site into a second build, and removes the first one's program folder, as some hosts do.
+pub fn make_second_build(site: &Path) {
+    let programs = fs::read_dir(site.join("program")).expect("the program has a folder");
+    let first = programs.flatten().next().expect("it has one for this build");
+    let name = format!("program/{}/", first.file_name().to_string_lossy());
+    for file in [site.join("index.html"), first.path().join("files.json")] {
+        replace_in_file(&file, &name, SECOND_BUILD_DIR);
+    }
+    fs::rename(first.path(), site.join(SECOND_BUILD_DIR)).expect("the folder can be renamed");
 }
