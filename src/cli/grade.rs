@@ -25,7 +25,7 @@ struct JsonSummary {
 
 pub(super) fn grade(args: &GradeArgs, out: &mut impl Write) -> io::Result<ExitStatus> {
     let class = args.class.as_ref().map(|file| {
-        read_bytes(Path::new(file))
+        read_start(Path::new(file), ClassList::BYTES_MAX)
             .and_then(|bytes| Ok(ClassList::read(&bytes)?))
             .map_err(|why| format!("{file}: {why}"))
     });
@@ -63,6 +63,7 @@ pub(super) fn grade(args: &GradeArgs, out: &mut impl Write) -> io::Result<ExitSt
         options.attempts =
             if attempt == "last" { AttemptPolicy::Last } else { AttemptPolicy::Best };
         (options.tasks, options.column) = (args.task.clone(), args.column.clone());
+        (options.out_of, options.times) = (args.out_of.clone(), grading.times());
         let report = match gradebook_with(&rows, class.as_ref(), &options) {
             Ok(report) => report,
             Err(why) => {
@@ -96,6 +97,23 @@ pub(super) fn grade(args: &GradeArgs, out: &mut impl Write) -> io::Result<ExitSt
 /// for each `--lesson` file that is not a lesson.
 fn read_files(args: &GradeArgs, grading: &mut Grading) -> Vec<String> {
     let mut errors = Vec::new();
+    let class = args.class.as_ref().and_then(|file| fs::canonicalize(file).ok());
+    for path in &args.files {
+        let files = list_files(Path::new(path)).unwrap_or_else(|error| {
+            errors.push(format!("cannot read {path}: {error}"));
+            Vec::new()
+        });
+        // The class list may lie in a folder of submissions. If it is named, it contains some itself.
+        for file in files.iter().filter(|file| {
+            class.is_none() || *file == Path::new(path) || fs::canonicalize(file).ok() != class
+        }) {
+            match read_bytes(file) {
+                Ok(bytes) => grading.add_file(&file.to_string_lossy(), &bytes),
+                Err(why) => grading.add_ungradable(&file.to_string_lossy(), String::new(), why),
+            }
+        }
+    }
+    // A named lesson comes last, so that its key replaces that of a copy among the submissions.
     for file in &args.lesson {
         match read_text(file) {
             Ok(text) if is_lesson(&text) => grading.add_lesson(&text),
@@ -103,32 +121,22 @@ fn read_files(args: &GradeArgs, grading: &mut Grading) -> Vec<String> {
             Err(why) => errors.push(why),
         }
     }
-    let class = args.class.as_ref().and_then(|file| fs::canonicalize(file).ok());
-    for path in &args.files {
-        let files = list_files(Path::new(path)).unwrap_or_else(|error| {
-            errors.push(format!("cannot read {path}: {error}"));
-            Vec::new()
-        });
-        for file in
-            files.iter().filter(|file| class.is_none() || fs::canonicalize(file).ok() != class)
-        {
-            match read_bytes(file) {
-                Ok(bytes) => grading.add_file(&file.to_string_lossy(), &bytes),
-                Err(why) => grading.add_ungradable(&file.to_string_lossy(), String::new(), why),
-            }
-        }
-    }
     errors
 }
 
 fn read_bytes(file: &Path) -> Result<Vec<u8>, String> {
+    if file.metadata().is_ok_and(|it| it.len() > FILE_MAX) {
+        return Err(FILE_TOO_LARGE.into());
+    }
+    read_start(file, FILE_MAX)
+}
+
+/// Reads at most one byte more than `limit`.
+fn read_start(file: &Path, limit: u64) -> Result<Vec<u8>, String> {
     let mut bytes = Vec::new();
-    let read = match file.metadata() {
-        _ if file == Path::new("-") => {
-            io::stdin().lock().take(FILE_MAX + 1).read_to_end(&mut bytes)
-        }
-        Ok(metadata) if metadata.len() > FILE_MAX => return Err(FILE_TOO_LARGE.into()),
-        _ => fs::File::open(file).and_then(|open| open.take(FILE_MAX + 1).read_to_end(&mut bytes)),
+    let read = match file == Path::new("-") {
+        true => io::stdin().lock().take(limit + 1).read_to_end(&mut bytes),
+        false => fs::File::open(file).and_then(|open| open.take(limit + 1).read_to_end(&mut bytes)),
     };
     read.map(|_| bytes).map_err(|error| format!("cannot read it: {error}"))
 }

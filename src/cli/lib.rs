@@ -130,8 +130,8 @@ struct RunArgs {
     /// Print one JSON object per line: each step, then the result
     #[arg(long)]
     json: bool,
-    /// Export the run: csv, shiviz for a log with vector clocks, otlp for the traces of a design, or history for the clients' requests
-    #[arg(long, value_name = "FORMAT", value_parser = ["csv", "shiviz", "otlp", "history"], conflicts_with = "json")]
+    /// Export the run: csv, shiviz for a log with vector clocks, otlp or otlp-lines for the traces of a design, or history for the clients' requests
+    #[arg(long, value_name = "FORMAT", value_parser = ["csv", "shiviz", "otlp", "otlp-lines", "history"], conflicts_with = "json")]
     export: Option<String>,
     /// Print only the turning points
     #[arg(long, conflicts_with_all = ["json", "export"])]
@@ -254,6 +254,9 @@ struct GradeArgs {
     /// With --gradebook and --class: the column that gets one grade for the tasks, such as "Homework 3"
     #[arg(long, value_name = "HEADER", requires_all = ["gradebook", "class"])]
     column: Option<String>,
+    /// With --gradebook: scale the grades to this maximum, such as 100
+    #[arg(long, value_name = "GRADE", requires = "gradebook")]
+    out_of: Option<String>,
     /// With --class: count a submission such as that of "Ada Lovelace & Ben Okafor" for each of its authors
     #[arg(long, requires = "class")]
     teams: bool,

@@ -3,7 +3,7 @@
 use std::io::{self, Write};
 
 use faultline_course::lesson::submission::{
-    Fraction, Key, LessonRef, for_name, normalize_name, submit_program,
+    Fraction, Key, LessonRef, for_name, normalize_name, submit_program, with_time,
 };
 use faultline_course::lesson::{self, is_lesson};
 use faultline_kit::catalogue;
@@ -20,7 +20,8 @@ pub(super) fn submit(
 ) -> io::Result<ExitStatus> {
     match lesson.and_then(|lesson| create_submission(&lesson, file, name, args)) {
         Ok((text, Fraction { got, of })) => {
-            out.write_all(text.as_bytes())?;
+            let now = std::time::UNIX_EPOCH.elapsed().unwrap_or_default();
+            out.write_all(with_time(&text, now.as_secs() as i64).as_bytes())?;
             eprintln!("The submission earns {got} of {of} points.");
             Ok(if got == of { ExitStatus::Success } else { ExitStatus::Failed })
         }

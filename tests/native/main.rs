@@ -34,6 +34,7 @@ mod parallel;
 mod picture_marks;
 mod play;
 mod properties;
+mod regrading;
 mod regressions;
 mod released;
 mod request_path_flaws;

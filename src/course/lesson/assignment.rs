@@ -89,6 +89,20 @@ fn invariant_lines(task: &Task) -> String {
 }
 
 impl Task {
+    /// Returns whether a goal counts only if it holds in every run, instead of in the first.
+    pub(super) fn counts_every_run(&self) -> bool {
+        self.assignment.as_ref().and_then(Assignment::recovery).is_some()
+    }
+
+    /// Returns the points for this many goals and passed runs. If every run counts, a wrong program earns at most two thirds.
+    pub(super) fn points(&self, goals: u64, runs: u64) -> u64 {
+        if self.counts_every_run() {
+            goals * (2 + u64::from(runs > self.seeds))
+        } else {
+            goals + runs
+        }
+    }
+
     /// Returns whether the program has done nothing useful in `run`, and so earns no credit for doing no harm. A task
     /// that uses none of the lab's goals has its own idea of what is useful, and only requires that some node still runs.
     pub(super) fn has_served_nobody(&self, run: &dyn Run) -> bool {

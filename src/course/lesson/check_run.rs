@@ -1,4 +1,5 @@
-//! One run of an assignment's checks: the script, varied by the seed, followed by the adversary's random faults.
+//! One run of an assignment's checks: either the script, varied by the seed and followed by the adversary, or a random
+//! schedule of the script's faults.
 
 use std::rc::Rc;
 
@@ -15,6 +16,7 @@ use serde::{Deserialize, Serialize};
 use super::checks::{CheckReport, Failure};
 use super::criteria_tracker::CriteriaTracker;
 use super::judge::latest_goal_deadline;
+use super::random_faults::{RUNS_PER_SCRIPTED_RUN, RandomFaults};
 use super::reason::timed_event;
 use super::variation::apply_variations;
 use super::{Assignment, Card, Criterion, MissedGoal, Task};
@@ -76,6 +78,8 @@ pub struct CheckRun {
     goals_start_at: Time,
     ends_at: Time,
     tracker: Option<CriteriaTracker>,
+    /// The schedule that replaces the script, in most runs of an assignment with a recovery time.
+    random_faults: Option<RandomFaults>,
     /// The adversary and, once it has started, the time at which its attack ends.
     adversary: Option<(Adversary, Option<Time>)>,
     /// For each goal, the lab's reason why it was unmet before the latest event. A goal's failure shows only when time
@@ -95,20 +99,33 @@ impl CheckRun {
         let mut task = task.clone();
         let assignment = task.assignment.take().unwrap_or_default();
         task.meanwhile.setup.seed += offset;
-        if offset > 0 {
+        let recovery =
+            assignment.recovery().filter(|_| !offset.is_multiple_of(RUNS_PER_SCRIPTED_RUN));
+        let is_varied = offset > 0 && recovery.is_none();
+        if is_varied {
             task = apply_variations(task, &assignment.variations);
         }
-        let script = task.meanwhile.clone();
-        let run = runner::start_run(&script)?;
         let after = |time: Time, line: &Line| match line.trigger {
             Trigger::At(at) => time.max(at),
             Trigger::After(span) => time + span,
             _ => time,
         };
-        let begin = script.lines.iter().take(card.script.lines.len() - 1).fold(Time::ZERO, after);
+        let kept = card.script.lines.len() - 1;
+        let begin = task.meanwhile.lines.iter().take(kept).fold(Time::ZERO, after);
+        let random_faults = recovery.map(|recovery| {
+            RandomFaults::replace_script(
+                &mut task,
+                &assignment.variations,
+                (kept, begin),
+                recovery,
+                offset,
+            )
+        });
+        let script = task.meanwhile.clone();
+        let run = runner::start_run(&script)?;
         let default_end =
             (begin + DEFAULT_DURATION).max(latest_goal_deadline(&task).unwrap_or_default());
-        let adversary = assignment.adversary.filter(|_| offset > 0).map(|time| {
+        let adversary = assignment.adversary.filter(|_| is_varied).map(|time| {
             let attack = Attack { time, pace: ADVERSARY_INTERVAL, wipe: false };
             let mut adversary = Adversary::new(&script.setup, script.setup.seed, attack);
             adversary.spares_clients = true;
@@ -123,6 +140,7 @@ impl CheckRun {
             actions_at: (Time::ZERO, 0),
             task: Task { assignment: Some(assignment), ..task },
             tracker: None,
+            random_faults,
             run,
             script,
             goals_start_at: begin,
@@ -180,11 +198,16 @@ impl CheckRun {
             Some(deadline) => deadline.min(self.ends_at),
             None => self.ends_at,
         };
+        let next_fault = self.random_faults.as_ref().and_then(RandomFaults::next_time);
+        let until = until.min(next_fault.unwrap_or(until));
         let turn =
             runner::process_next_due(run, Some(&mut self.runner), until, runner::Recording::Full);
         let is_quiet = matches!(turn, PlaybackEvent::Idle | PlaybackEvent::Stop);
         match (&turn, &mut self.tracker) {
-            (PlaybackEvent::Step { step, .. }, Some(watch)) => watch.observe(step, run),
+            (PlaybackEvent::Step { step, .. }, Some(watch)) => {
+                watch.observe(step, run);
+                self.random_faults.iter_mut().for_each(|it| it.observe(step));
+            }
             (_, Some(watch)) => watch.update_statuses(run.now()),
             (_, None) if is_quiet => {
                 let mut watch = CriteriaTracker::new(
@@ -202,6 +225,15 @@ impl CheckRun {
         {
             let (time, count) = self.actions_at;
             self.actions_at = (step.time, if time == step.time { count + 1 } else { 1 });
+        }
+        // Overlapping faults make some inputs redundant, and the run refuses those.
+        if let Some(input) = self.random_faults.as_mut().and_then(|it| it.take_due(run, is_quiet))
+            && let Ok(step) = run.apply(&input)
+        {
+            let trigger =
+                if is_quiet { Trigger::At(step.time) } else { Trigger::Before(step.index) };
+            self.script.lines.push(Line { number: 0, trigger, act: input.into() });
+            self.tracker.iter_mut().for_each(|it| it.observe(&step, run));
         }
         let is_out_of_time = is_quiet && run.now() >= self.ends_at;
         if let PlaybackEvent::Problem(it) = turn
@@ -233,7 +265,8 @@ impl CheckRun {
 
     /// Fails a run in which the program has done nothing useful. Only violations keep their own verdict.
     fn fail_if_nobody_served(&mut self) {
-        if !self.task.has_served_nobody(self.run.as_ref()) {
+        // A random schedule may give the program nothing to do.
+        if self.random_faults.is_some() || !self.task.has_served_nobody(self.run.as_ref()) {
             return;
         }
         let failures = &self.result.failures;

@@ -50,7 +50,7 @@ pub struct GoalReport {
     pub text: String,
     /// The number of runs that missed the goal.
     pub failed_runs: u64,
-    /// The first run that missed the goal, preferring runs in which the goal [was judged](Failure::is_judged).
+    /// The run that missed the goal soonest, preferring runs in which the goal [was judged](Failure::is_judged).
     pub first_failure: Option<Failure>,
 }
 
@@ -61,7 +61,7 @@ pub struct ChecksView {
     pub finished_runs: u64,
     /// The total number of runs.
     pub total_runs: u64,
-    /// For each goal, the number of runs that missed the goal, and a description of what happened in the first such
+    /// For each goal, the number of runs that missed the goal, and a description of what happened in the shortest such
     /// run. The description is empty if the goal was not [judged](Failure::is_judged). The entries are those of
     /// [`CheckReport::goals`].
     pub failures: Vec<(u64, String)>,
@@ -142,8 +142,7 @@ impl AssignmentChecks {
         !self.report.is_complete()
     }
 
-    /// Returns the number of runs that were skipped because the program had exceeded a limit in several runs. The
-    /// grader skips none.
+    /// Returns the number of runs that were skipped because the program had exceeded a limit in several runs.
     pub fn skipped_runs(&self) -> u64 {
         if self.judges_every_goal { self.task.seeds + 1 - self.report.total_runs } else { 0 }
     }
@@ -242,7 +241,9 @@ impl CheckReport {
         {
             goal.failed_runs += u64::from(failure.is_some());
             let known = goal.first_failure.take().into_iter();
-            goal.first_failure = known.chain(failure).min_by_key(|it| !it.is_judged());
+            goal.first_failure = known
+                .chain(failure)
+                .min_by_key(|it| it.missed.event.as_ref().map_or(u64::MAX, |(step, _)| *step));
         }
     }
 }

@@ -144,7 +144,7 @@ pub(super) fn read_with_all_errors(
     }
     let lesson = parser.finish_program().and_then(|()| parser.finish());
     let mut lesson = lesson.map_err(|error| vec![missing(error)])?;
-    if labs.iter().flat_map(|lab| lab.earlier).any(|(_, earlier)| *earlier == text) {
+    if super::compat::has_legacy_rules(text, labs) {
         lesson.cards.iter_mut().for_each(Card::use_released_rules);
     }
     Ok(lesson)
@@ -231,6 +231,9 @@ impl LessonParser<'_> {
             "allow" => self.parse_allow(rest, first),
             "limit" => self.parse_limit(rest, first),
             "seeds" => self.parse_seeds(rest, first),
+            "recover" if rest.first().is_some_and(|it| it.text.eq_ignore_ascii_case("within")) => {
+                self.parse_variation(verb, &join_words(&rest[1..]), first)
+            }
             "vary" | "adversary" => self.parse_variation(verb, &join_words(rest), first),
             "solution" | "attempt" => self.parse_solution(verb, rest, first),
             _ => self.parse_script_line(words),

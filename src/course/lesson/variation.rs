@@ -18,6 +18,13 @@ pub enum Variation {
 }
 
 impl Variation {
+    /// Returns each node with the node that takes its role. `below` draws a random number.
+    pub(super) fn swaps(&self, mut below: impl FnMut(u64) -> u64) -> Vec<(NodeId, NodeId)> {
+        let Variation::Nodes(nodes) = self else { return Vec::new() };
+        let mut left = nodes.clone();
+        nodes.iter().map(|node| (*node, left.remove(below(left.len() as u64) as usize))).collect()
+    }
+
     /// Parses the words after `vary`: `5s by 3s`, or `n1 n2 n3`.
     pub(super) fn parse(words: &str) -> Result<Variation, String> {
         if let Some((time, span)) = words.to_lowercase().split_once(" by ") {
@@ -51,13 +58,7 @@ pub(super) fn apply_variations(mut task: Task, variations: &[Variation]) -> Task
             Variation::Delay(from, most) => {
                 delays.push((*from, Span::from_ms(below(most.us() / 1_000 + 1))));
             }
-            Variation::Nodes(nodes) => {
-                let mut left = nodes.clone();
-                for node in nodes {
-                    let other = left.remove(below(left.len() as u64) as usize);
-                    swaps.push((node.to_string(), other.to_string()));
-                }
-            }
+            Variation::Nodes(_) => swaps.extend(variation.swaps(&mut below)),
         }
     }
     let delay = |time: &mut Time| {
@@ -68,8 +69,8 @@ pub(super) fn apply_variations(mut task: Task, variations: &[Variation]) -> Task
     let swap = |text: String| {
         let word = |word: &str| {
             let name = word.trim_end_matches(':');
-            let swapped = swaps.iter().find(|(old, _)| old == name);
-            swapped.map_or(word.to_string(), |(_, new)| word.replace(name, new))
+            let swapped = swaps.iter().find(|(old, _)| old.to_string() == name);
+            swapped.map_or(word.to_string(), |(_, new)| word.replace(name, &new.to_string()))
         };
         Some(text.split(' ').map(word).collect::<Vec<_>>().join(" ")).filter(|new| *new != text)
     };

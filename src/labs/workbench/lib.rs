@@ -122,6 +122,14 @@ pub static LAB: Lab = Lab {
         "two-phase-commit" from "f98ab79d";
         "linearizable-store" from "f98ab79d";
         "right-on-paper" from "f98ab79d";
+        "linearizable-store" from "2a7ccc9b";
+        "one-leader-per-term" from "2a7ccc9b";
+        "one-recovery-per-crash" from "2a7ccc9b";
+        "open-at-eighty-percent" from "2a7ccc9b";
+        "reliable-broadcast" from "2a7ccc9b";
+        "retry-without-harm" from "2a7ccc9b";
+        "survive-a-lost-coordinator" from "2a7ccc9b";
+        "two-phase-commit" from "2a7ccc9b";
     },
     notes: include_str!("notes.md"),
     program: Some(variants::program_source),

@@ -7,7 +7,8 @@ use yew::html::Scope;
 use yew::prelude::{Callback, Component, Context, Event, Html, MouseEvent, SubmitEvent, html};
 
 use faultline_course::lesson::submission::{
-    ClassList, FILE_MAX, FILE_TOO_LARGE, Grading, GradingTask, Row, csv, is_hidden_path,
+    ClassList, ClassListError, FILE_MAX, FILE_TOO_LARGE, Grading, GradingTask, Row, csv,
+    is_hidden_path,
 };
 use faultline_play::jobs::run_serialized;
 
@@ -210,7 +211,10 @@ impl GradingView {
                 event.target().and_then(|it| it.dyn_into::<web_sys::HtmlInputElement>().ok());
             if let Some(file) = input.and_then(|input| input.files()?.get(0)) {
                 link.send_future(async move {
-                    GradeMsg::SetClassList(read_with_size_limit(&file).await)
+                    GradeMsg::SetClassList(match file.size() > ClassList::BYTES_MAX as f64 {
+                        true => Err(ClassListError::TooLarge.into()),
+                        false => read_bytes(&file).await,
+                    })
                 });
             }
         });
@@ -258,7 +262,7 @@ impl GradingView {
                     <button type="button" class="button quiet" onclick={clear}>{ "Clear" }</button>
                 </div>
                 { grades_table(&self.rows) }
-                if done == of { <GradebookForm graded={Shared::new((self.rows.clone(), self.class_list().cloned()))} /> }
+                if done == of { <GradebookForm times={self.grading.times()} graded={Shared::new((self.rows.clone(), self.class_list().cloned()))} /> }
                 { missed_questions(&self.rows) }
                 <p class="soft small">{ "This checks work, not identity. The same actions at the same times suggest copying, but in a short task two people may honestly do the same." }</p>
             </>

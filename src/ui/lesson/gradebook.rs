@@ -6,7 +6,8 @@ use faultline_course::lesson::submission::{
     AttemptPolicy, ClassList, GradebookOptions, Row, gradebook_with,
 };
 use yew::prelude::{
-    Callback, Event, Html, MouseEvent, Properties, UseStateHandle, component, html, use_state,
+    Callback, Event, Html, InputEvent, MouseEvent, Properties, UseStateHandle, component, html,
+    use_state,
 };
 
 use crate::browser::{is_checked, target_value};
@@ -18,10 +19,12 @@ use crate::widgets::menu::segmented_control;
 pub struct GradebookFormProps {
     /// The graded submissions, and the class list if there is one.
     pub graded: Shared<(Vec<Row>, Option<ClassList>)>,
+    /// When each submission was made.
+    pub times: Vec<Option<i64>>,
 }
 
 #[component]
-pub fn GradebookForm(GradebookFormProps { graded }: &GradebookFormProps) -> Html {
+pub fn GradebookForm(GradebookFormProps { graded, times }: &GradebookFormProps) -> Html {
     let (rows, class) = &**graded;
     let chosen = use_state(GradebookOptions::default);
     let titles: BTreeSet<&String> =
@@ -29,6 +32,7 @@ pub fn GradebookForm(GradebookFormProps { graded }: &GradebookFormProps) -> Html
     let columns = class.as_ref().map(ClassList::grade_columns).unwrap_or_default();
     // Another class list may have been chosen since the column was.
     let mut options = (*chosen).clone();
+    options.times = times.clone();
     options.column.take_if(|column| !columns.contains(column));
     let report = gradebook_with(rows, class.as_ref(), &options);
     let graded_tasks = report.as_ref().map_or(&options.tasks, |report| &report.tasks);
@@ -38,6 +42,12 @@ pub fn GradebookForm(GradebookFormProps { graded }: &GradebookFormProps) -> Html
     let set_column = move |event: Event| {
         let mut options = (*state).clone();
         options.column = Some(target_value(&event)).filter(|column| !column.is_empty());
+        state.set(options);
+    };
+    let state = chosen.clone();
+    let set_out_of = move |event: InputEvent| {
+        let mut options = (*state).clone();
+        options.out_of = Some(target_value(&event)).filter(|typed| !typed.trim().is_empty());
         state.set(options);
     };
     let state = chosen.clone();
@@ -67,11 +77,14 @@ pub fn GradebookForm(GradebookFormProps { graded }: &GradebookFormProps) -> Html
                     </select>
                 </label>
             }
+            <label class="field"><span>{ "Out of" }</span>
+                <input type="text" inputmode="decimal" maxlength="12" placeholder="The sheet’s maximum, or the task’s points" value={options.out_of.clone()} oninput={set_out_of} />
+            </label>
             if let Err(why) = &report {
                 <p class="notice" role="alert">{ format!("The gradebook cannot be written: {why}.") }</p>
             }
             if !remarks.is_empty() {
-                <details open={report.as_ref().is_ok_and(|report| !report.is_complete)}>
+                <details open=true>
                     <summary>{ format!("Notes to read before importing: {}", remarks.len()) }</summary>
                     <ul>{ for remarks.iter().map(|remark| html! { <li>{ remark.clone() }</li> }) }</ul>
                 </details>

@@ -9,7 +9,8 @@ use yew::prelude::{
 
 use faultline_course::lesson::Lesson;
 use faultline_course::lesson::submission::{
-    Key, LessonRef, Replay, Submission, Work, find_in_plain, normalize_name, saved_work, write,
+    Key, LessonRef, Replay, Submission, Work, find_in_plain, normalize_name, saved_work, with_time,
+    write,
 };
 use faultline_sim::tr;
 
@@ -180,8 +181,10 @@ impl Component for SubmitDialog {
                     return false;
                 };
                 (self.replay, self.slice_timer) = (None, None);
-                let text =
-                    done.map(|score| write(&self.name, &work_store.grading_key, work, &score));
+                let now = (js_sys::Date::now() / 1e3) as i64;
+                let text = done.map(|score| {
+                    with_time(&write(&self.name, &work_store.grading_key, work, &score), now)
+                });
                 self.submission_text =
                     Some(text.map_err(|why| tr!("This cannot be submitted. {why}.")));
             }

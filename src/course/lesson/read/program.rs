@@ -32,7 +32,7 @@ impl LessonParser<'_> {
         Ok(())
     }
 
-    /// Parses `vary …` or `adversary SPAN`.
+    /// Parses `vary …`, `recover within SPAN` or `adversary SPAN`.
     pub(super) fn parse_variation(
         &mut self,
         verb: &str,
@@ -48,6 +48,7 @@ impl LessonParser<'_> {
         };
         match verb {
             "vary" => assignment.variations.push(Variation::parse(words).map_err(invalid)?),
+            "recover" => assignment.set_recovery(values::span(words, "").map_err(invalid)?),
             _ => assignment.adversary = Some(values::span(words, "").map_err(invalid)?),
         }
         Ok(())

@@ -66,7 +66,7 @@ impl ClassList {
     }
 
     pub(super) fn attribute(&self, row: &Row) -> Attribution {
-        let named = |name| (name, self.by_name.get(&name_key(name)));
+        let named = |name| (name, self.students_named(name));
         let authors: Vec<(&str, &[usize])> = match named(row.name.as_str()) {
             whole @ (_, [_, ..]) => vec![whole],
             _ => authors(&row.name).into_iter().map(named).collect(),
@@ -133,6 +133,10 @@ impl ClassList {
                 ),
                 [index] => {
                     found.credited.push(*index);
+                    let listed = &self.students[*index].name;
+                    if name_key(listed) != name_key(name) {
+                        found.notes.push(format!("“{name}” was taken to be {listed}, the only similar name on the class list"));
+                    }
                     continue;
                 }
                 [] if is_joint => format!("{name} is not on the class list"),

@@ -3,10 +3,10 @@
 use std::collections::BTreeMap;
 use std::fmt;
 
+use super::intake::decode_text;
 use super::intake::table::{Table, is_email_address};
 use super::intake::uploader::Platform;
-use super::intake::{FILE_MAX, FILE_TOO_LARGE, decode_text};
-use super::names::{name_key, squash, squashed_spellings, to_nfc};
+use super::names::{loose_name_key, name_key, squash, squashed_spellings, to_nfc};
 
 /// Recognized column headers, in lower case and with all characters other than letters removed.
 const NAME_HEADERS: [&str; 4] = ["student", "fullname", "name", "studentname"];
@@ -27,10 +27,13 @@ const PERSONAL_HEADERS: [&str; 8] = [
 ];
 
 /// The [`name_key`] of the account that Canvas adds to a course for the teacher's *Student View*.
-const CANVAS_TEST_STUDENT: &str = "studenttest";
+const CANVAS_TEST_STUDENT: &str = "test student";
 
 /// Number of rows at the top that are searched for the header.
 const HEADER_SEARCH_ROWS: usize = 10;
+const LINES_MAX: usize = 100_000;
+/// The most cells in a sheet, once its rows are padded to the same length.
+const CELLS_MAX: usize = 2_000_000;
 
 /// A class roster, with the original sheet so that grades can be filled in.
 #[derive(Clone, Debug, PartialEq)]
@@ -45,7 +48,8 @@ pub struct ClassList {
     /// Students by id and by email address.
     pub(super) by_id: StudentIndex,
     /// Students by [`name_key`].
-    pub(super) by_name: StudentIndex,
+    by_name: StudentIndex,
+    by_loose_name: StudentIndex,
     /// Students by the [squashed](squash) names that a platform may give their files.
     pub(super) by_file_name: StudentIndex,
     /// The members of each Moodle group, by [`group_key`].
@@ -82,7 +86,7 @@ pub(super) struct Student {
 /// The reason why a file is not a [`ClassList`].
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum ClassListError {
-    /// The file is larger than [`FILE_MAX`].
+    /// The file has too many bytes, lines or cells.
     TooLarge,
     /// The file is a ZIP archive, such as an Excel workbook.
     Archive,
@@ -95,7 +99,7 @@ pub enum ClassListError {
 impl fmt::Display for ClassListError {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         f.write_str(match self {
-ClassListError::TooLarge => FILE_TOO_LARGE,
+ClassListError::TooLarge => "a class list may have at most 4 MiB, 100,000 lines and two million cells: remove the columns and students that you do not need",
 ClassListError::Archive => "this is a workbook or an archive: save the class list as CSV",
 ClassListError::NoNameColumn => "no column has names: call it Name, Full name or Student, or have First name and Last name",
 ClassListError::Empty => "the class list has no students",
@@ -112,9 +116,13 @@ impl From<ClassListError> for String {
 }
 
 impl ClassList {
+    /// The size of the largest class list.
+    pub const BYTES_MAX: u64 = 4 << 20;
+
     /// Parses a table with a name column, an anonymous Moodle worksheet, or a text with one name per line.
     pub fn read(bytes: &[u8]) -> Result<ClassList, ClassListError> {
-        if bytes.len() as u64 > FILE_MAX {
+        let has_too_many = |end: u8| bytes.iter().filter(|it| **it == end).count() > LINES_MAX;
+        if bytes.len() as u64 > Self::BYTES_MAX || has_too_many(b'\n') || has_too_many(b'\r') {
             return Err(ClassListError::TooLarge);
         }
         if bytes.starts_with(b"PK\x03\x04") {
@@ -122,6 +130,9 @@ impl ClassList {
         }
         let text = decode_text(bytes);
         let mut sheet = Table::read(&text);
+        if sheet.rows.iter().any(|row| row.len() > CELLS_MAX / sheet.rows.len()) {
+            return Err(ClassListError::TooLarge);
+        }
         let has_names = |row: &Vec<String>| {
             find_column(row, &NAME_HEADERS).or(find_column(row, &LAST_NAME_HEADERS)).is_some()
                 || platform_of(row, &[]) == Some(Platform::Moodle)
@@ -152,6 +163,7 @@ impl ClassList {
             allows_teams: false,
             by_id: StudentIndex::default(),
             by_name: StudentIndex::default(),
+            by_loose_name: StudentIndex::default(),
             by_file_name: StudentIndex::default(),
             by_group: StudentIndex::default(),
         };
@@ -163,6 +175,14 @@ impl ClassList {
     /// of them. By default it counts only for the student who sent it.
     pub fn allow_teams(&mut self, is_allowed: bool) {
         self.allows_teams = is_allowed;
+    }
+
+    /// Returns the students with exactly this name, or else those with a similar one.
+    pub(super) fn students_named(&self, name: &str) -> &[usize] {
+        match self.by_name.get(&name_key(name)) {
+            [] => self.by_loose_name.get(&loose_name_key(name)),
+            exact => exact,
+        }
     }
 
     /// Returns the headers of the columns that can take grades.
@@ -240,6 +260,7 @@ impl ClassList {
             self.by_group.add([group_key(cell(&["group"]))], index);
         }
         let name = to_nfc(if key.is_empty() { identifier } else { name.trim() });
+        self.by_loose_name.add([loose_name_key(&key)], index);
         self.by_name.add([key], index);
         self.students.push(Student { name, id, row_index });
     }

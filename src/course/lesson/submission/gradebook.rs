@@ -1,6 +1,7 @@
 //! Exports grades with one row per student, for import into a gradebook.
 
 mod conflicts;
+mod maximum;
 mod sheet;
 mod table;
 
@@ -12,6 +13,7 @@ use super::class_list::ClassList;
 use super::tables::write_csv;
 use super::{Fraction, Row, slug};
 use crate::lesson::listed;
+use maximum::Maximum;
 
 /// Which submission counts when a student has several for one task.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
@@ -19,7 +21,7 @@ pub enum AttemptPolicy {
     /// The submission with the most points.
     #[default]
     Best,
-    /// The submission that was read last.
+    /// The submission with the latest [time](GradebookOptions::times), or else the one that was read last.
     Last,
 }
 
@@ -34,6 +36,10 @@ pub struct GradebookOptions {
     pub tasks: Vec<String>,
     /// The header of the class list's column that receives a single grade for all the tasks.
     pub column: Option<String>,
+    /// The grade for perfect work, as the teacher typed it: `100` or `12,5`. It replaces the sheet's own maximum.
+    pub out_of: Option<String>,
+    /// When each row's submission was made, from [`Grading::times`](super::Grading::times).
+    pub times: Vec<Option<i64>>,
 }
 
 /// Grades ready for import into a gradebook.
@@ -71,7 +77,7 @@ pub enum GradebookError {
     UnknownColumn(String, Vec<String>),
     /// The Moodle assignment is graded with a scale instead of points.
     Scale,
-    /// The sheet has this text where a maximum grade belongs.
+    /// The sheet or the options have this text where a maximum grade belongs.
     InvalidMaximum(String),
 }
 
@@ -100,7 +106,7 @@ impl fmt::Display for GradebookError {
             ),
             GradebookError::InvalidMaximum(cell) => write!(
                 f,
-                "the class list gives “{cell}” as the maximum grade: expected a number such as 100 or 12.5"
+                "“{cell}” cannot be the maximum grade: expected a positive number such as 100 or 12.5"
             ),
         }
     }
@@ -137,13 +143,20 @@ pub fn gradebook_with(
     class: Option<&ClassList>,
     options: &GradebookOptions,
 ) -> Result<GradebookReport, GradebookError> {
-    let mut marks = Marks { tasks: named_tasks(rows, options)?, rows, policy: options.attempts };
+    let out_of = options
+        .out_of
+        .as_deref()
+        .map(|typed| {
+            Maximum::parse(typed)?.ok_or_else(|| GradebookError::InvalidMaximum(typed.into()))
+        })
+        .transpose()?;
+    let mut marks = Marks { tasks: named_tasks(rows, options)?, rows, options, out_of };
     let noted = rows.iter().filter(|row| !row.note.is_empty());
     let mut remarks: Vec<String> = noted.map(|row| remark(row, &row.note)).collect();
     let (csv, is_complete) = match class {
-        Some(class) => sheet::fill_in(class, &mut marks, options, &mut remarks)?,
+        Some(class) => sheet::fill_in(class, &mut marks, &mut remarks)?,
         None if options.column.is_some() => return Err(GradebookError::NoClassList),
-        None => table::write(&marks),
+        None => table::write(&marks, &mut remarks),
     };
     for row in rows.iter().filter(|row| row.points.is_some()) {
         let (task, of) = (&row.task, row.points.unwrap_or_default().of);
@@ -198,20 +211,28 @@ struct Marks<'a> {
     /// The maximum points of each graded task, by title. The maximum is 0 if nobody submitted the task.
     tasks: BTreeMap<String, u64>,
     rows: &'a [Row],
-    policy: AttemptPolicy,
+    options: &'a GradebookOptions,
+    out_of: Option<Maximum>,
 }
 
 impl Marks<'_> {
-    /// Returns one student's points in each task, given that student's rows.
-    fn of_student(&self, rows: &[&Row]) -> Vec<Option<Fraction>> {
+    /// Returns one student's points in each task, given that student's rows. Adds a note for each uncertain choice.
+    fn of_student(&self, rows: &[&Row], notes: &mut Vec<String>) -> Vec<Option<Fraction>> {
+        let time = |row: &Row| *self.options.times.get(self.rows.element_offset(row)?)?;
         let of_task = |task: &String| {
-            let mut all = rows.iter().filter(|row| row.task == *task).filter_map(|row| row.points);
-            match self.policy {
-                AttemptPolicy::Best => all.max_by(|one, other| {
+            let all = || rows.iter().filter(|row| row.task == *task && row.points.is_some());
+            if self.options.attempts == AttemptPolicy::Best {
+                return all().filter_map(|row| row.points).max_by(|one, other| {
                     share(*one).total_cmp(&share(*other)).then(one.got.cmp(&other.got))
-                }),
-                AttemptPolicy::Last => all.next_back(),
+                });
             }
+            let last = all().max_by_key(|row| time(row))?;
+            if all().any(|row| {
+                row.points != last.points && time(row).is_none_or(|it| Some(it) == time(last))
+            }) {
+                notes.push(format!("the attempts at “{task}” have different marks, and their order in time is unknown: the last one in {} was counted", last.file));
+            }
+            last.points
         };
         self.tasks.keys().map(of_task).collect()
     }

@@ -12,6 +12,7 @@ use super::copies::{self, Fingerprint};
 use super::intake::{Document, DocumentSource, read_documents};
 use super::names::{is_seed_of_name, to_nfc, verifiable_error};
 use super::replay::{Fraction, Key, Replay, Score};
+use super::revision::{checksum_without_key, with_revised_choices};
 use super::text::{InvalidSubmission, Submission, find_in_plain};
 use super::{LessonRef, Row};
 use crate::lesson::{is_lesson, listed, outline, read, text_of};
@@ -28,12 +29,15 @@ pub struct Grading {
     /// Custom lessons supplied by the teacher.
     custom_lessons: Vec<(LessonRef, String)>,
     answer_keys: BTreeMap<(String, Option<u64>), Rc<Key>>,
-    /// Number of items added so far, including those that are not valid submissions.
-    item_count: usize,
+    /// The time of each item added so far, including those that are not valid submissions.
+    times: Vec<Option<i64>>,
     waiting: VecDeque<PendingSubmission>,
-    current_replay: Option<(PendingSubmission, Rc<Key>, Replay)>,
+    /// The flag says whether the key fits the answers.
+    current_replay: Option<(PendingSubmission, Rc<Key>, Replay, bool)>,
     /// Submissions whose lesson has not been supplied yet.
     awaiting_lesson: Vec<PendingSubmission>,
+    /// Every valid submission, so that a corrected lesson can grade it again.
+    submissions: Vec<PendingSubmission>,
     /// The finished rows, keyed by the order in which they were added.
     rows: BTreeMap<usize, (Row, Fingerprint)>,
 }
@@ -105,12 +109,14 @@ impl Grading {
             for submission in found {
                 match submission {
                     Ok(submission) => {
-                        self.item_count += 1;
-                        self.waiting.push_back(PendingSubmission {
-                            number: self.item_count,
+                        self.times.push(submission.time);
+                        let pending = PendingSubmission {
+                            number: self.times.len(),
                             source: source.clone(),
                             submission,
-                        });
+                        };
+                        self.submissions.push(pending.clone());
+                        self.waiting.push_back(pending);
                     }
                     Err(InvalidSubmission { name, why }) => {
                         self.add_row(ungraded_row(&source, &name, why))
@@ -120,9 +126,15 @@ impl Grading {
         }
     }
 
-    /// Adds a custom lesson. Submissions for this lesson may be added before the lesson itself.
+    /// Adds a custom lesson. Its submissions that were added before are graded again.
     pub fn add_lesson(&mut self, text: &str) {
-        self.custom_lessons.push((LessonRef::new(None, text), text.to_string()));
+        let lesson = LessonRef::new(None, text);
+        let graded = self
+            .submissions
+            .iter()
+            .filter(|it| it.may_belong_to(&lesson) && self.rows.remove(&it.number).is_some());
+        self.waiting.extend(graded.cloned());
+        self.custom_lessons.push((lesson, text.to_string()));
         self.waiting.extend(self.awaiting_lesson.drain(..));
     }
 
@@ -146,7 +158,7 @@ impl Grading {
 
     /// Returns the number of processed items and the total.
     pub fn progress(&self) -> (usize, usize) {
-        (self.rows.len() + self.awaiting_lesson.len(), self.item_count)
+        (self.rows.len() + self.awaiting_lesson.len(), self.times.len())
     }
 
     /// Returns the ids of the labs that the next submission needs. The caller must pass them to [`Grading::advance`].
@@ -157,10 +169,10 @@ impl Grading {
 
     /// Does one slice of work, and returns whether more remains.
     pub fn advance(&mut self, labs: &[&'static Lab]) -> bool {
-        if let Some((pending, key, mut replay)) = self.current_replay.take() {
+        if let Some((pending, key, mut replay, fits)) = self.current_replay.take() {
             match replay.advance() {
-                None => self.current_replay = Some((pending, key, replay)),
-                Some(Ok(score)) => self.record_score(&pending, &key, replay, score),
+                None => self.current_replay = Some((pending, key, replay, fits)),
+                Some(Ok(score)) => self.record_score(&pending, &key, replay, score, fits),
                 Some(Err(why)) => self.record_failure(&pending, why),
             }
             return true;
@@ -175,7 +187,14 @@ impl Grading {
             .and_then(|key| Ok((pending.submission.work(&key.lesson)?, key)))
         {
             Ok((work, key)) => {
-                self.current_replay = Some((pending, key.clone(), Replay::new(key, work)))
+                let sum = &pending.submission.about.sum;
+                let fitted = match key.about.sum == *sum {
+                    true => Some(work.clone()),
+                    false => with_revised_choices(&pending.submission, &work, &key),
+                };
+                let fits = fitted.is_some();
+                let replay = Replay::of_version(sum, key.clone(), fitted.unwrap_or(work));
+                self.current_replay = Some((pending, key, replay, fits));
             }
             Err(why) => self.record_failure(&pending, why),
         }
@@ -217,9 +236,14 @@ impl Grading {
         rows
     }
 
+    /// Returns when each row's submission was made, in seconds since 1970, if it says so. Grading must have finished.
+    pub fn times(&self) -> Vec<Option<i64>> {
+        self.times.clone()
+    }
+
     fn add_row(&mut self, row: Row) {
-        self.item_count += 1;
-        self.rows.insert(self.item_count, (row, Fingerprint::default()));
+        self.times.push(None);
+        self.rows.insert(self.times.len(), (row, Fingerprint::default()));
     }
 
     fn record_failure(&mut self, pending: &PendingSubmission, why: String) {
@@ -239,13 +263,23 @@ impl Grading {
         key: &Key,
         replay: Replay,
         mut score: Score,
+        has_points: bool,
     ) {
         let Submission { about, version, claims, .. } = &pending.submission;
-        let note = describe_mismatch(&pending.submission, key, &score);
-        let is_other_lesson = key.about.sum != about.sum;
-        // Answers to another version of the lesson cannot be graded, because that version's choices may be in a
-        // different order.
-        let has_points = !is_other_lesson || score.answers.of == 0;
+        let is_revised = key.about.sum != about.sum;
+        // A corrected key changes nothing but the number of right answers.
+        let before =
+            Score { answers: claims.answers, digest: replay.digest_with(claims.answers), ..score };
+        let is_other_lesson = is_revised && !(has_points && before == *claims);
+        let note = describe_seed_mismatch(&pending.submission, key).or_else(|| match () {
+            () if !has_points => {
+                Some(format!("{OTHER_VERSION_NOTE}: add that version to grade its answers"))
+            }
+            () if is_revised => is_other_lesson.then(|| OTHER_VERSION_NOTE.into()),
+            () => describe_mismatch(&pending.submission, &score),
+        });
+        let has_rival = self.equivalent_lessons(&key.about).any(|(it, _)| it.sum != key.about.sum);
+        let regraded = (has_points && score.answers.of > 0 && (is_revised || has_rival)).then(|| format!("it was marked with the key that you supplied last (right answers: {} before, {} now)", claims.answers.got, score.answers.got));
         if !has_points {
             score.answers = Fraction::default();
         }
@@ -258,7 +292,8 @@ impl Grading {
             .then(|| verifiable_error(&key.lesson))
             .flatten()
             .map(|why| format!("the task may be unsolvable with this student's seed: {why}"));
-        let notes: Vec<String> = note.iter().cloned().chain(stopped).chain(unfair).collect();
+        let notes: Vec<String> =
+            note.iter().cloned().chain(regraded).chain(stopped).chain(unfair).collect();
         let row = Row {
             task: key.lesson.title.clone(),
             seed_of_name: about.seed,
@@ -282,23 +317,27 @@ impl Grading {
         self.rows.insert(pending.number, (row, Fingerprint { lesson: about.id.clone(), acts }));
     }
 
-    /// Returns the lesson text that a submission was made with. If that exact text is not available, falls back to a
-    /// custom lesson with the same id.
+    /// Returns the teacher's lessons that differ from this version at most in their key, if it was supplied itself.
+    fn equivalent_lessons(&self, about: &LessonRef) -> impl Iterator<Item = &(LessonRef, String)> {
+        let exact = self.custom_lessons.iter().find(|(own, _)| own.sum == about.sum);
+        self.custom_lessons.iter().filter(move |(own, text)| {
+            exact.is_some_and(|(it, exact)| {
+                it == own || checksum_without_key(text) == checksum_without_key(exact)
+            })
+        })
+    }
+
+    /// Returns the lesson that a submission was made with, with the latest key. Falls back to the latest custom lesson
+    /// with the same id.
     fn find_lesson_text(&self, about: &LessonRef) -> Option<(LessonRef, &str)> {
-        let own = |is_it: &dyn Fn(&LessonRef) -> bool| {
-            self.custom_lessons
-                .iter()
-                .find(|(own, _)| is_it(own))
-                .map(|(own, text)| (own.clone(), text.as_str()))
-        };
+        let same_id = self.custom_lessons.iter().rfind(|(own, _)| own.id == about.id);
+        let own = self.equivalent_lessons(about).last().or(same_id);
         let built_in = || {
             let text = about.earlier_text().or(text_of(&about.id))?;
             Some((LessonRef::new(Some(&about.id), text), text))
                 .filter(|(found, _)| found.sum == about.sum)
         };
-        built_in()
-            .or_else(|| own(&|own| own.sum == about.sum))
-            .or_else(|| own(&|own| own.id == about.id))
+        built_in().or(own.map(|(own, text)| (own.clone(), text.as_str())))
     }
 
     fn load_answer_key(
@@ -319,23 +358,22 @@ impl Grading {
     }
 }
 
-/// Describes how a submission differs from its replay, or returns `None` if they match.
-fn describe_mismatch(submission: &Submission, key: &Key, score: &Score) -> Option<String> {
-    let Submission { name, claims, about, version, .. } = submission;
+fn describe_seed_mismatch(
+    Submission { name, about, .. }: &Submission,
+    key: &Key,
+) -> Option<String> {
     match about.seed {
-        Some(seed) if !is_seed_of_name(name, seed) => {
-            return Some("the seed does not match the name: the name was garbled, or the work is somebody else's".into());
-        }
-        None if key.lesson.seed_from_name => {
-            return Some("its seed does not come from the name".into());
-        }
-        Some(_) | None => {}
-    }
-    if key.about.sum != about.sum {
-        let answers =
-            if score.answers.of > 0 { ": add that version to grade its answers" } else { "" };
-        return Some(format!("{OTHER_VERSION_NOTE}{answers}"));
-    }
+Some(seed) if !is_seed_of_name(name, seed) => Some("the seed does not match the name: the name was garbled, or the work is somebody else's".into()),
+None if key.lesson.seed_from_name => Some("its seed does not come from the name".into()),
+Some(_) | None => None,
+}
+}
+
+/// Describes how a submission differs from its replay, or returns `None` if they match.
+fn describe_mismatch(
+    Submission { claims, version, .. }: &Submission,
+    score: &Score,
+) -> Option<String> {
     if claims == score {
         return None;
     }

@@ -3,6 +3,7 @@
 //! ```text
 //! [Faultline 0.4.0 hand-in]
 //! [name: Ada Lovelace]
+//! [time: 2027-01-15T09:30:00Z]
 //! [lesson: leader-in-the-minority 8f3a21c0] The leader in the minority
 //!
 //! How many can fail?
@@ -32,6 +33,7 @@ mod intake;
 mod names;
 mod program;
 mod replay;
+mod revision;
 mod tables;
 mod text;
 mod work;
@@ -56,7 +58,8 @@ pub use program::submit_program;
 pub use replay::{Answer, Fraction, Key, Replay, Score};
 pub use tables::{QuestionRow, Row, csv, questions, questions_csv};
 pub use text::{
-    InvalidSubmission, Submission, find, find_in_plain, normalize_name, saved_work, write,
+    InvalidSubmission, Submission, find, find_in_plain, normalize_name, saved_work, with_time,
+    write,
 };
 pub use work::{CardWork, TaskWork, TimedAction, Work, WorkRecorder};
 

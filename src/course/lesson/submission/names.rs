@@ -37,12 +37,19 @@ pub fn to_nfc(name: &str) -> String {
     name.nfc().collect()
 }
 
-/// Returns a key for matching names regardless of case, punctuation and word order.
+/// Returns what two spellings of the same name share: its words in order, without case and punctuation. `Li, Yang` is
+/// `Yang Li`.
 pub fn name_key(name: &str) -> String {
     let name = to_nfc(name);
-    let words = name.split(|it: char| it.is_whitespace() || it == ',' || it == '-');
-    let mut words: Vec<String> =
-        words.map(|word| lowercase_alphanumerics(word).collect()).collect();
+    let words =
+        name.rsplit(',').flat_map(|part| part.split(|it: char| it.is_whitespace() || it == '-'));
+    let words = words.map(|word| lowercase_alphanumerics(word).collect::<String>());
+    Vec::from_iter(words.filter(|word| !word.is_empty())).join(" ")
+}
+
+/// Like [`name_key`], but without accents and word order. Two people may share it.
+pub fn loose_name_key(name: &str) -> String {
+    let mut words = Vec::from_iter(name_key(name).split(' ').map(squash));
     words.sort();
     words.concat()
 }

@@ -111,8 +111,8 @@ pub struct Replay {
     digest: Digest,
     /// The learner's actions with their times, used to detect copying. Actions from a displayed solution are excluded.
     timed_actions: Vec<String>,
-    /// The points earned in tasks whose solution was shown. They are subtracted from the total.
-    shown_solution_points: u64,
+    /// The points for tasks. One whose solution was shown earns none.
+    task_points: Fraction,
     /// The first error that stopped one of the learner's programs.
     pub(super) program_error: Option<ProgramError>,
 }
@@ -120,7 +120,12 @@ pub struct Replay {
 impl Replay {
     /// Prepares to replay `work` against the lesson in `key`.
     pub fn new(key: Rc<Key>, work: Work) -> Replay {
-        let mut score = Score::default();
+        Replay::of_version(&key.about.sum, key.clone(), work)
+    }
+
+    /// Like [`Replay::new`], for work that was done in the lesson's version with this checksum.
+    pub(super) fn of_version(sum: &str, key: Rc<Key>, work: Work) -> Replay {
+        let (mut score, mut task_points) = (Score::default(), Fraction::default());
         for card in &key.lesson.cards {
             match &card.then {
                 Prompt::Read => {}
@@ -128,11 +133,12 @@ impl Replay {
                 Prompt::Try(task) => {
                     score.goals.of += task.goals.len() as u64;
                     score.seeds.of += 1 + task.seeds;
+                    task_points.of += task.points(task.goals.len() as u64, 1 + task.seeds);
                 }
             }
         }
         let mut digest = Digest::default();
-        digest.write(key.about.sum.as_bytes());
+        digest.write(sum.as_bytes());
         digest.write_u64(key.about.seed.unwrap_or_default());
         Replay {
             key,
@@ -143,7 +149,7 @@ impl Replay {
             score,
             digest,
             timed_actions: Vec::new(),
-            shown_solution_points: 0,
+            task_points,
             program_error: None,
         }
     }
@@ -154,9 +160,7 @@ impl Replay {
         match in_english(|| self.advance_card()) {
             Ok(true) => None,
             Ok(false) => {
-                let Fraction { got, of } = self.score.answers;
-                [got, of].into_iter().for_each(|count| self.digest.write_u64(count));
-                self.score.digest = self.digest.text();
+                self.score.digest = self.digest_with(self.score.answers);
                 Some(Ok(self.score.clone()))
             }
             Err(why) => Some(Err(why)),
@@ -169,25 +173,25 @@ impl Replay {
         self.advance()
     }
 
-    /// Returns the points so far. Each right answer, reached goal and passed seed earns one point. A task earns no
+    /// Returns the digest that the work has if the key counts this many answers as right.
+    pub(super) fn digest_with(&self, Fraction { got, of }: Fraction) -> String {
+        let mut digest = self.digest.clone();
+        [got, of].into_iter().for_each(|count| digest.write_u64(count));
+        digest.text()
+    }
+
+    /// Returns the points so far: one for each right answer, and those for the tasks' goals and seeds. A task earns no
     /// points if its solution was shown.
     pub fn points(&self) -> Fraction {
-        let shares = [self.score.answers, self.score.goals, self.score.seeds];
-        Fraction {
-            got: shares.iter().map(|it| it.got).sum::<u64>() - self.shown_solution_points,
-            of: shares.iter().map(|it| it.of).sum(),
-        }
+        let (answers, tasks) = (self.score.answers, self.task_points);
+        Fraction { got: answers.got + tasks.got, of: answers.of + tasks.of }
     }
 
     /// Returns whether the learner has restored the service without the solution, and has named the cause. Returns
     /// `None` unless the task is an outage.
     pub fn is_outage_solved(&self) -> Option<bool> {
         self.key.lesson.outage.as_ref()?;
-        Some(
-            self.score.goals.got > 0
-                && self.shown_solution_points == 0
-                && self.score.answers.got > 0,
-        )
+        Some(self.task_points.got > 0 && self.score.answers.got > 0)
     }
 
     /// Returns the learner's answers, in card order.
@@ -244,9 +248,9 @@ impl Replay {
         self.digest.write_u8(u8::from(tried.was_shown));
         let orders = tried.orders.iter().map(|order| format!("{} {}", order.action, order.at));
         orders.clone().for_each(|order| self.digest.write(order.as_bytes()));
-        match tried.was_shown {
-            true => self.shown_solution_points += reached + seeds,
-            false => self.timed_actions.extend(orders),
+        if !tried.was_shown {
+            self.task_points.got += reached + seeds;
+            self.timed_actions.extend(orders);
         }
         self.card_index += 1;
         Ok(())
@@ -273,8 +277,8 @@ impl Replay {
                 self.program_error = self.program_error.take().or_else(|| replay.program_error());
                 self.score.goals.got += reached;
                 self.score.seeds.got += seeds;
-                if matches!(done, Some(CardWork::Tried(tried)) if tried.was_shown) {
-                    self.shown_solution_points += reached + seeds;
+                if matches!(done, Some(CardWork::Tried(tried)) if !tried.was_shown) {
+                    self.task_points.got += replay.task.points(reached, seeds);
                 }
                 self.digest.write(replay.session.digest().as_bytes());
                 [reached, seeds].into_iter().for_each(|count| self.digest.write_u64(count));
@@ -384,6 +388,10 @@ impl TaskReplay {
             }
             (Halt::Full, Some(_)) => Err("the run ends before its last action".into()),
             (_, Some(timed)) => self.apply_action(&timed).map(|()| false),
+            (_, None) if self.task.counts_every_run() => {
+                self.checks = AssignmentChecks::new(&self.card);
+                Ok(self.checks.is_none())
+            }
             (_, None)
                 if self.attempt.has_reached_all_goals()
                     && AssignmentChecks::new(&self.card).is_some() =>
@@ -449,7 +457,12 @@ impl TaskReplay {
         let reached =
             self.attempt.reached_goals().iter().filter(|reached| **reached).count() as u64;
         if let Some(checks) = &self.checks {
-            return (reached, checks.report.passed_runs);
+            let goals = &checks.report.goals[..self.task.goals.len()];
+            let always = goals.iter().filter(|it| it.failed_runs == 0).count() as u64;
+            return (
+                if self.task.counts_every_run() { always } else { reached },
+                checks.report.passed_runs,
+            );
         }
         let others = self
             .seed_test

@@ -3,6 +3,7 @@
 
 use std::collections::BTreeMap;
 
+use chrono::{DateTime, SecondsFormat};
 use faultline_play::link::packed::{Unpacked, pack, unpack};
 use faultline_play::script::{clean, read_line, values};
 use faultline_sim::Time;
@@ -11,6 +12,7 @@ use serde::{Deserialize, Serialize};
 use super::LessonRef;
 use super::intake::read_documents;
 use super::replay::{Fraction, Key, Score};
+use super::revision::ChoiceText;
 use super::work::{CardWork, TaskWork, TimedAction, Work};
 use crate::lesson::{Lesson, Prompt};
 use crate::outage::IssuedAction;
@@ -43,6 +45,10 @@ pub struct Submission {
     /// The score stated in the submission, which grading verifies by replay.
     pub claims: Score,
     done: Vec<WorkEntry>,
+    /// When it was made, in seconds since 1970, by the learner's clock.
+    pub(super) time: Option<i64>,
+    /// The text after each answer, which begins with the words of the choice.
+    pub(super) choice_texts: Vec<ChoiceText>,
 }
 
 /// A submission that could not be parsed.
@@ -87,7 +93,7 @@ pub fn normalize_name(name: &str) -> String {
 }
 
 /// Replaces square brackets with parentheses, so that the text cannot be parsed as a bracketed field.
-fn without_brackets(text: &str) -> String {
+pub(super) fn without_brackets(text: &str) -> String {
     text.replace(['[', '［'], "(").replace([']', '］'], ")")
 }
 
@@ -116,6 +122,16 @@ pub fn write(name: &str, key: &Key, work: &Work, score: &Score) -> String {
         }
     }
     text
+}
+
+/// Adds the time at which it is made, in seconds since 1970, to a submission.
+pub fn with_time(text: &str, seconds: i64) -> String {
+    let time = DateTime::from_timestamp_secs(seconds).unwrap_or_default();
+    text.replacen(
+        "\n[lesson:",
+        &format!("\n[time: {}]\n[lesson:", time.to_rfc3339_opts(SecondsFormat::Secs, true)),
+        1,
+    )
 }
 
 /// Serializes unfinished work for the browser's storage. [`find_in_plain`] parses the result.
@@ -217,7 +233,7 @@ pub fn find_in_plain(text: &str) -> Vec<Result<Submission, InvalidSubmission>> {
             found.push(read);
         }
     };
-    for fact in bracketed_fields(text) {
+    for (fact, after) in bracketed_fields(&strip_quoting(text)) {
         let lower = fact.to_ascii_lowercase().replace(['–', '—', '‑'], "-");
         if let Some(version) = lower
             .strip_prefix(VERSION_DELIMITERS.0)
@@ -226,7 +242,9 @@ pub fn find_in_plain(text: &str) -> Vec<Result<Submission, InvalidSubmission>> {
             keep(open.take());
             open = Some(SubmissionParser::new(version));
         } else if let Some(reader) = &mut open {
-            reader.add_field(&fact, &lower);
+            if let Err(why) = reader.parse_field(&fact, &lower, after) {
+                reader.error.get_or_insert(why);
+            }
             if reader.has_seen_digest {
                 keep(open.take());
             }
@@ -236,12 +254,11 @@ pub fn find_in_plain(text: &str) -> Vec<Result<Submission, InvalidSubmission>> {
     found
 }
 
-/// Returns the contents of each pair of square brackets, with whitespace collapsed.
-fn bracketed_fields(text: &str) -> Vec<String> {
-    let text = strip_quoting(text);
+/// Returns the contents of each pair of square brackets, with whitespace collapsed, and the text after it.
+fn bracketed_fields(text: &str) -> impl Iterator<Item = (String, &str)> {
     let inside = text.split('[').skip(1).filter_map(|rest| rest.split_once(']'));
-    let short = inside.map(|(fact, _)| fact).filter(|fact| fact.len() <= FIELD_BYTES_MAX);
-    short.map(|fact| fact.split_whitespace().collect::<Vec<_>>().join(" ")).collect()
+    let short = inside.filter(|(fact, _)| fact.len() <= FIELD_BYTES_MAX);
+    short.map(|(fact, after)| (fact.split_whitespace().collect::<Vec<_>>().join(" "), after))
 }
 
 /// Joins the lines of a text, removing email quote markers and Markdown escapes.
@@ -268,14 +285,8 @@ impl SubmissionParser {
         SubmissionParser { submission, ..SubmissionParser::default() }
     }
 
-    fn add_field(&mut self, fact: &str, lower: &str) {
-        if let Err(why) = self.parse_field(fact, lower) {
-            self.error.get_or_insert(why);
-        }
-    }
-
-    fn parse_field(&mut self, fact: &str, lower: &str) -> Result<(), String> {
-        let Submission { name, about, claims, done, .. } = &mut self.submission;
+    fn parse_field(&mut self, fact: &str, lower: &str, after: &str) -> Result<(), String> {
+        let Submission { name, about, claims, done, time, choice_texts, .. } = &mut self.submission;
         let value = |what: &str| {
             let rest = lower.strip_prefix(what)?.trim_start();
             Some(rest.strip_prefix(':').unwrap_or(rest).trim())
@@ -287,6 +298,8 @@ impl SubmissionParser {
         } else if let Some(of) = value("lesson") {
             let (id, sum) = of.rsplit_once(' ').ok_or_else(unknown)?;
             (about.id, about.sum) = (id.replace(' ', "-"), sum.to_string());
+        } else if let Some(typed) = value("time:") {
+            *time = DateTime::parse_from_rfc3339(typed).ok().map(|it| it.timestamp());
         } else if let Some(seed) = value("seed:") {
             about.seed = Some(values::whole(seed)?);
         } else if let Some(rest) = value("question") {
@@ -294,6 +307,7 @@ impl SubmissionParser {
             let (question, choice) =
                 (parse_positive_integer(question)?, parse_positive_integer(choice)?);
             done.push(WorkEntry::Answer { question, choice });
+            choice_texts.push(ChoiceText::after_answer(after));
         } else if let Some(rest) = value("task") {
             let (was_reached, was_shown) = (rest.contains("reached"), rest.contains("shown how"));
             let number = parse_positive_integer(rest.split(',').next().unwrap_or_default())?;

@@ -42,7 +42,7 @@ fn check_programs(id: &str) {
     // By default, only the assignment's own attempts are played.
     wrong.truncate(effort(assignment.attempts.len() - extra_count, usize::MAX));
     for version in right {
-        let failure = first_failure(&card, &version.text, effort(0, 20));
+        let failure = first_failure(&card, &version.text, effort(1, 20));
         assert_eq!(failure.map(|it| it.summary()), None, "line {}", version.line);
     }
     let initial = card.script.setup.program().unwrap();
@@ -86,7 +86,7 @@ fn the_seed_varies_the_crash_time_and_the_crashed_node() {
     let crash = |offset| {
         let failure = AssignmentChecks::new(&card)
             .unwrap()
-            .fail_fast(offset..=offset)
+            .fail_fast(4 * offset..=4 * offset)
             .first_failure()
             .unwrap();
         let line = failure

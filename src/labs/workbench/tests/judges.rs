@@ -3,7 +3,7 @@
 use std::rc::Rc;
 
 use faultline_course::lesson::submission::{
-    CardWork, Grading, Key, LessonRef, Replay, Score, TaskWork, Work,
+    CardWork, Grading, Key, LessonRef, Replay, Score, TaskWork, Work, submit_program,
 };
 use faultline_course::lesson::{
     AssignmentChecks, CheckReport, Failure, Lesson, LessonPlayer, check, read, text_of,
@@ -255,4 +255,51 @@ fn submissions_for_released_assignments_keep_their_marks() {
     for row in rows {
         assert!(row.is_as_claimed, "{}", row.note);
     }
+}
+
+#[test]
+fn a_random_schedule_finds_what_the_script_misses_and_can_be_replayed() {
+    for (id, program, condition) in [
+        ("retry-without-harm", include_str!("programs/retry-key-after-failure.py"), "charged-once"),
+        (
+            "two-phase-commit",
+            include_str!("programs/commit-forgets-after-ten-seconds.py"),
+            "atomic",
+        ),
+        ("reliable-broadcast", include_str!("programs/broadcast-ack-before-save.py"), "delivered"),
+        ("reliable-broadcast", include_str!("programs/broadcast-saves-on-timer.py"), "delivered"),
+    ] {
+        let Failure { script, missed, .. } =
+            checks(text_of(id).unwrap(), program).fail_fast(1..=20).first_failure().expect(id);
+        let mut session = faultline_play::Session::play_script(&script).unwrap();
+        while session.seek_step(missed.event.as_ref().unwrap().0 + 1).halt
+            == faultline_play::Halt::Busy
+        {}
+        let run = session.run();
+        assert!(
+            run.holds(condition) == Some(false)
+                || run.violations().iter().any(|it| it.invariant == condition),
+            "{id}"
+        );
+    }
+}
+
+#[test]
+fn a_goal_earns_points_only_if_it_holds_in_every_run_unless_the_submission_is_older() {
+    let (id, mut grading) = ("retry-without-harm", Grading::default());
+    let text = text_of(id).unwrap();
+    let points = [
+        include_str!("programs/retry-right.py"),
+        include_str!("programs/retry-key-after-failure.py"),
+    ]
+    .map(|program| {
+        submit_program("Ada", Key::new(LessonRef::new(Some(id), text), parse(text)), program)
+            .unwrap()
+            .1
+    });
+    assert_eq!(points.map(|it| (it.got, it.of)), [(18, 18), (10, 18)]);
+    grading.add("old.txt", include_str!("programs/submission.2a7ccc9b.txt"));
+    while grading.advance(&[&LAB]) {}
+    let row = grading.rows().remove(0);
+    assert_eq!((row.is_as_claimed, row.points.map(|it| it.got)), (true, Some(27)));
 }

@@ -4,7 +4,7 @@ use super::super::class_list::{ClassList, find_column, is_points_row};
 use super::super::intake::uploader::Platform;
 use super::super::tables::{escape_formula, write_csv};
 use super::super::{Fraction, Row};
-use super::{GradebookError, GradebookOptions, Marks, conflicts, share};
+use super::{GradebookError, Marks, Maximum, conflicts, share};
 
 /// Returns the sheet as CSV, and whether it is [complete](super::GradebookReport::is_complete).
 ///
@@ -13,7 +13,7 @@ use super::{GradebookError, GradebookOptions, Marks, conflicts, share};
 pub(super) fn fill_in(
     class: &ClassList,
     marks: &mut Marks<'_>,
-    options: &GradebookOptions,
+
     remarks: &mut Vec<String>,
 ) -> Result<(String, bool), GradebookError> {
     let attributions: Vec<_> = marks.rows.iter().map(|row| class.attribute(row)).collect();
@@ -29,7 +29,7 @@ pub(super) fn fill_in(
         remarks.extend(notes.iter().map(|note| format!("{}: {note}", student.name)));
         students.push(rows);
     }
-    let mut sheet = Sheet::new(class);
+    let (mut sheet, options) = (Sheet::new(class, marks.out_of), marks.options);
     let single = sheet.single_grade_column(options.column.as_deref())?;
     if single.is_some() && options.tasks.is_empty() {
         marks.keep_most_submitted_task(&students)?;
@@ -44,7 +44,9 @@ pub(super) fn fill_in(
     };
     let mut unscaled = Vec::new();
     for (student, rows) in class.students.iter().zip(&students) {
-        let points = marks.of_student(rows);
+        let mut notes = Vec::new();
+        let points = marks.of_student(rows, &mut notes);
+        remarks.extend(notes.iter().map(|note| format!("{}: {note}", student.name)));
         is_complete &= points.iter().any(Option::is_some);
         for (column, tasks) in &columns {
             let points = &points[tasks.clone()];
@@ -59,7 +61,7 @@ pub(super) fn fill_in(
     }
     remarks.extend(unscaled.into_iter().map(|column| {
         let header = &sheet.headers[column];
-        format!("{header}: the sheet gives no maximum above 0, so the points are not scaled")
+        format!("{header}: the sheet gives no maximum above 0, so the points are not scaled; set one with --out-of, or “Out of” on the page")
     }));
     Ok((write_csv(class.sheet.separator, sheet.rows), is_complete))
 }
@@ -74,15 +76,16 @@ struct Sheet<'a> {
     points_row: Option<usize>,
     /// Moodle's columns for the grade and its maximum.
     moodle_columns: Option<(usize, usize)>,
+    out_of: Option<Maximum>,
 }
 
 impl<'a> Sheet<'a> {
-    fn new(class: &'a ClassList) -> Sheet<'a> {
+    fn new(class: &'a ClassList, out_of: Option<Maximum>) -> Sheet<'a> {
         let (rows, headers) = (class.sheet.rows.clone(), &class.sheet.rows[class.header_row]);
         let moodle_columns =
             find_column(headers, &["grade"]).zip(find_column(headers, &["maximumgrade"]));
         let points_row = (class.header_row..rows.len()).find(|row| is_points_row(&rows[*row]));
-        let mut sheet = Sheet { class, headers, rows, points_row, moodle_columns };
+        let mut sheet = Sheet { class, headers, rows, points_row, moodle_columns, out_of };
         sheet.pad_rows();
         sheet
     }
@@ -131,7 +134,7 @@ impl<'a> Sheet<'a> {
         self.rows[self.class.header_row].push(escape_formula(task));
         self.pad_rows();
         if let Some(row) = self.points_row {
-            self.rows[row][column] = of.to_string();
+            self.rows[row][column] = self.out_of.map_or(of.to_string(), |it| it.grade(1.0));
         }
         column
     }
@@ -158,34 +161,14 @@ impl<'a> Sheet<'a> {
             }
             _ => "",
         };
-        let (maximum, decimal_mark) = parse_maximum(maximum)?;
+        let maximum = if self.out_of.is_some() { self.out_of } else { Maximum::parse(maximum)? };
         let earned = points.iter().flatten();
-        self.rows[row][column] = match maximum > 0.0 {
-            true => {
-                let mean = earned.map(|it| share(*it)).sum::<f64>() / points.len() as f64;
-                format!("{:.2}", maximum * mean).replace('.', decimal_mark)
+        self.rows[row][column] = match maximum {
+            Some(maximum) => {
+                maximum.grade(earned.map(|it| share(*it)).sum::<f64>() / points.len() as f64)
             }
-            false => earned.map(|it| it.got).sum::<u64>().to_string(),
+            None => earned.map(|it| it.got).sum::<u64>().to_string(),
         };
-        Ok(maximum > 0.0)
-    }
-}
-
-/// Parses a maximum such as `100.00`, `12,5` or `1,000.00`, and returns it with its decimal mark. An empty cell is 0.
-fn parse_maximum(cell: &str) -> Result<(f64, &'static str), GradebookError> {
-    let (decimal_mark, group_mark) = match cell.rfind(',') > cell.rfind('.') {
-        true => (",", '.'),
-        false => (".", ','),
-    };
-    let digits: String = cell.chars().filter(|c| *c != group_mark && !c.is_whitespace()).collect();
-    let number = if cell.is_empty() { Ok(0.0) } else { digits.replace(',', ".").parse::<f64>() };
-    // `1,000` is a thousand in some countries, and one in others.
-    let is_ambiguous = digits.len() == cell.len()
-        && cell.split_once(',').is_some_and(|(whole, rest)| whole.len() == 1 && rest.len() == 3);
-    match number {
-        Ok(number) if number.is_finite() && number >= 0.0 && !is_ambiguous => {
-            Ok((number, decimal_mark))
-        }
-        _ => Err(GradebookError::InvalidMaximum(cell.into())),
+        Ok(maximum.is_some())
     }
 }

@@ -4,30 +4,42 @@ use std::collections::BTreeMap;
 
 use super::super::Row;
 use super::super::intake::uploader::{Platform, Uploader};
-use super::super::names::{is_name_in_file_name, name_key};
+use super::super::names::{is_name_in_file_name, loose_name_key, name_key};
 use super::super::tables::{escape_formula, write_csv};
-use super::Marks;
+use super::{Fraction, Marks, share};
 
 /// Returns the table as CSV, and whether everybody in it has a mark.
-pub(super) fn write(marks: &Marks<'_>) -> (String, bool) {
-    let tasks =
-        marks.tasks.iter().map(|(task, of)| escape_formula(&format!("{task} (out of {of})")));
+pub(super) fn write(marks: &Marks<'_>, remarks: &mut Vec<String>) -> (String, bool) {
+    let tasks = marks.tasks.iter().map(|(task, of)| {
+        let of = marks.options.out_of.clone().unwrap_or(of.to_string());
+        escape_formula(&format!("{task} (out of {of})"))
+    });
+    let grade =
+        |it: Fraction| marks.out_of.map_or(it.got.to_string(), |most| most.grade(share(it)));
     let header = ["name", "id", "attempts"].map(String::from).into_iter().chain(tasks);
     let header = header.chain(["note".into()]).collect();
     let (mut lines, mut is_complete) = (Vec::new(), true);
+    let mut by_loose_name = BTreeMap::new();
     for ((id, _), rows) in rows_by_person(marks.rows) {
-        let name = rows.iter().map(|row| row.name.as_str()).find(|name| !name.is_empty());
-        let notes: Vec<&str> =
-            rows.iter().map(|row| row.note.as_str()).filter(|note| !note.is_empty()).collect();
+        let name = rows
+            .iter()
+            .map(|row| row.name.as_str())
+            .find(|name| !name.is_empty())
+            .unwrap_or_default();
         let attempts = rows.iter().filter(|row| row.score.is_some()).count();
-        let points = marks.of_student(&rows);
+        let similar = by_loose_name
+            .insert(loose_name_key(name), name)
+            .filter(|it| name_key(it) != name_key(name));
+        let mut notes = Vec::from_iter(
+            similar
+                .map(|it| format!("{it} has a similar name, and was taken to be another student")),
+        );
+        let points = marks.of_student(&rows, &mut notes);
+        remarks.extend(notes.iter().map(|note| format!("{name}: {note}")));
+        notes.extend(rows.iter().map(|row| row.note.clone()).filter(|note| !note.is_empty()));
         is_complete &= points.iter().any(Option::is_some);
-        let mut line = vec![
-            escape_formula(name.unwrap_or_default()),
-            escape_formula(id),
-            attempts.to_string(),
-        ];
-        line.extend(points.iter().map(|it| it.map(|it| it.got.to_string()).unwrap_or_default()));
+        let mut line = vec![escape_formula(name), escape_formula(id), attempts.to_string()];
+        line.extend(points.iter().map(|it| it.map(grade).unwrap_or_default()));
         line.push(escape_formula(&notes.join(". ")));
         lines.push(line);
     }

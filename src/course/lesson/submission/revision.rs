@@ -1,0 +1,78 @@
+//! Grades work with a lesson that the teacher has corrected since.
+
+use faultline_play::script::clean;
+use serde::{Deserialize, Serialize};
+
+use super::text::without_brackets;
+use super::{CardWork, Key, Submission, Work, lesson_checksum};
+use crate::lesson::Prompt;
+
+/// The most characters of a choice that are compared.
+const CHOICE_CHARS_MAX: usize = 300;
+
+/// The words of a choice, in lower case and each followed by a space. In a submission, other words may follow them.
+#[derive(Clone, Debug, Serialize, Deserialize)]
+pub(super) struct ChoiceText(String);
+
+/// A quoted copy of a submission is the same submission, whatever has happened to the text outside its brackets.
+impl PartialEq for ChoiceText {
+    fn eq(&self, _: &ChoiceText) -> bool {
+        true
+    }
+}
+
+impl ChoiceText {
+    fn new(text: &str) -> ChoiceText {
+        let words = text.split_whitespace().flat_map(|word| word.chars().chain([' ']));
+        ChoiceText(
+            without_brackets(&String::from_iter(words.take(CHOICE_CHARS_MAX))).to_lowercase(),
+        )
+    }
+
+    /// Reads `Right: Two of them.`
+    pub fn after_answer(text: &str) -> ChoiceText {
+        ChoiceText::new(text.split_once(':').unwrap_or_default().1)
+    }
+
+    /// Returns the choice with these words, or else the one at the same position if only a typo differs.
+    fn find(&self, choices: &[ChoiceText], position: usize) -> Option<usize> {
+        let same = (0..choices.len()).filter(|at| self.0.starts_with(&choices[*at].0));
+        same.max_by_key(|at| choices[*at].0.len()).or_else(|| {
+            let ChoiceText(now) = choices.get(position)?;
+            let before = &self.0[..self.0.floor_char_boundary(now.len())];
+            (strsim::osa_distance(before, now) <= now.chars().count() / 3).then_some(position)
+        })
+    }
+}
+
+/// Returns the work with each answer moved to its choice in another version, or `None` if that asks other questions.
+pub(super) fn with_revised_choices(
+    submission: &Submission,
+    work: &Work,
+    key: &Key,
+) -> Option<Work> {
+    let questions = key.lesson.cards.iter().filter(|it| matches!(it.then, Prompt::Ask(_))).count();
+    let (mut work, mut texts) = (work.clone(), submission.choice_texts.iter());
+    for (card, done) in &mut work {
+        if let CardWork::Answered(choice) = done {
+            let choices = (0..).map_while(|at| Some(ChoiceText::new(key.choice(*card, at)?.0)));
+            *choice = texts.next()?.find(&Vec::from_iter(choices), *choice)?;
+        }
+    }
+    (questions as u64 == submission.claims.answers.of).then_some(work)
+}
+
+/// Returns a checksum of what a learner decides on, without the key and its explanations.
+pub(super) fn checksum_without_key(text: &str) -> String {
+    let lines = clean::lines(text).map(|line| {
+        let (first, rest) = line.text.trim().split_once(' ').unwrap_or_default();
+        let kept = match first.to_lowercase().trim_end_matches(':') {
+            "minutes" | "but" | "answer" | "recap" => "",
+            "right" | "wrong" => rest,
+            "if" => rest.split_once(':').unwrap_or_default().1,
+            _ => &line.text,
+        };
+        format!("{kept}\n")
+    });
+    lesson_checksum(&String::from_iter(lines))
+}
