@@ -31,14 +31,27 @@ function saved(name) {
   }
 }
 
+/**
+ * Returns the language and the script of a tag, if it is valid.
+ * @param {string | null} tag
+ */
+function writing(tag) {
+  try {
+    const { language, script } = new Intl.Locale(tag?.replaceAll("_", "-") ?? "").maximize();
+    return `${language}-${script}`;
+  } catch {
+    return undefined;
+  }
+}
+
 /** Returns the tag of the translation that the program will load, if any. `src/ui/language` makes the choice. */
 export function expectedTranslation() {
   const { isEmbedded, query } = route();
   const shipped = document.querySelector("[data-languages]")?.getAttribute("data-languages")?.split(" ") ?? [];
   const linked = [query, new URLSearchParams(location.search)].map((it) => it.get("lang"));
-  const base = (/** @type {string | null} */ name) => name?.toLowerCase().split(/[-_]/)[0];
+  const tags = ["en", ...shipped];
   for (const name of [...linked, isEmbedded ? null : saved("language"), ...navigator.languages]) {
-    const tag = ["en", ...shipped].find((tag) => base(tag) === base(name));
+    const tag = tags.find((tag) => tag === name) ?? tags.find((tag) => writing(tag) === writing(name));
     if (tag) return tag === "en" ? undefined : tag;
   }
 }

@@ -89,8 +89,13 @@ jobs:
     needs: test
     strategy:
       matrix:
-        os: [ubuntu-22.04, windows-latest, macos-latest]
+        os: [ubuntu-latest, windows-latest, macos-latest]
+        include:
+          # The program runs only where the C library is at least as new as the one that it was built with.
+          - os: ubuntu-latest
+            container: rust:1.95-bullseye
     runs-on: ${{ matrix.os }}
+    container: ${{ matrix.container }}
     defaults:
       run:
         shell: bash

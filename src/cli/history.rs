@@ -9,7 +9,7 @@ use serde::Serialize;
 #[derive(Serialize)]
 pub(super) struct History {
     /// `None` if the check has no verdict.
-    linearizable: Option<bool>,
+    pub linearizable: Option<bool>,
     requests: Vec<RequestRecord>,
 }
 

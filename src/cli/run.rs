@@ -12,7 +12,7 @@ use faultline_play::export::{Exporter, FORMATS};
 use faultline_play::headline::CheckedHeadline;
 use faultline_play::narrate::{Narrator, PRINT_RULE};
 use faultline_play::script::{self, Finding};
-use faultline_play::tracing::{TraceLog, write_otlp};
+use faultline_play::tracing::{TraceLog, write_otlp, write_otlp_lines};
 use faultline_play::{Limits, Outcome, Problem, ProblemKind, Script, ScriptError, watch_script};
 use faultline_sim::{Firing, Scene, Step, StepIndex, Time, Violation};
 
@@ -65,7 +65,8 @@ fn run_once(
     args: &RunArgs,
     out: &mut impl Write,
 ) -> io::Result<ExitStatus> {
-    let mut traces = (args.export.as_deref() == Some("otlp")).then(TraceLog::default);
+    let mut traces =
+        matches!(args.export.as_deref(), Some("otlp" | "otlp-lines")).then(TraceLog::default);
     if traces.is_some() && script.setup.lab().designer.is_none() {
         eprintln!(
             "The lab `{lab}` has no traces. --export otlp needs a design in the lab `system`; use csv or shiviz here.",
@@ -102,7 +103,12 @@ fn run_once(
         Ok(outcome) => {
             if let Some(traces) = &traces {
                 let run_id = u64::from_str_radix(&outcome.digest, 16).unwrap_or_default();
-                write_otlp(traces, run_id, outcome.time, out)?;
+                let write = if args.export.as_deref() == Some("otlp") {
+                    write_otlp
+                } else {
+                    write_otlp_lines
+                };
+                write(traces, run_id, outcome.time, out)?;
             }
             if exports_history && let Some(history) = History::of(&*outcome.run) {
                 history.write_csv(out)?;
@@ -318,6 +324,13 @@ fn print_summary(
     }
     for claim in unchecked {
         writeln!(out, "  not checked:    {claim} (the history is too large)")?;
+    }
+    if let Some(is_linearizable) = History::of(run).and_then(|it| it.linearizable) {
+        writeln!(
+            out,
+            "The clients' history is {}linearizable.",
+            if is_linearizable { "" } else { "not " }
+        )?;
     }
     if run.is_network_manual() {
         for message in open_messages(run) {

@@ -35,8 +35,24 @@ pub const SHIPPED: &[Language] =
 
 /// Returns the tag of the available language that serves a reader who asks for `wanted`, such as `es` for `es_MX`.
 pub fn find_language(wanted: &str) -> Option<&'static str> {
-    let mut tags = SHIPPED.iter().map(|language| language.tag).chain(["en", PSEUDO_TAG]);
-    tags.find(|tag| primary_subtag(tag).eq_ignore_ascii_case(primary_subtag(wanted.trim())))
+    let tags = || SHIPPED.iter().map(|language| language.tag).chain(["en", PSEUDO_TAG]);
+    let wanted = wanted.trim().replace('_', "-");
+    let is_readable = |tag: &&str| {
+        primary_subtag(tag).eq_ignore_ascii_case(primary_subtag(&wanted))
+            && script(tag) == script(&wanted)
+    };
+    tags().find(|tag| tag.eq_ignore_ascii_case(&wanted)).or_else(|| tags().find(is_readable))
+}
+
+/// Returns the script that a tag names or implies. Only Chinese regions imply one; for others, `latn` stands for the usual script.
+fn script(tag: &str) -> String {
+    match Vec::from_iter(tag.to_ascii_lowercase().split('-'))[..] {
+        [_, script, ..] if script.len() == 4 => script,
+        ["zh", "tw" | "hk" | "mo", ..] => "hant",
+        ["zh", ..] => "hans",
+        _ => "latn",
+    }
+    .into()
 }
 
 /// Returns a tag without its script and region.

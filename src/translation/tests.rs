@@ -131,6 +131,9 @@ proptest! {
 fn a_language_is_found_however_its_tag_is_written() {
     let found = ["ES", "es_MX", " zh-Hans", "en-GB", "est", ""].map(find_language);
     assert_eq!(found, [Some("es"), Some("es"), Some("zh-CN"), Some("en"), None, None]);
+    let found =
+        ["zh-TW", "zh_hk", "zh-Hant", "zh-Hans-HK", "zh-SG", "es-Latn-419"].map(find_language);
+    assert_eq!(found, [None, None, None, Some("zh-CN"), Some("zh-CN"), Some("es")]);
 }
 
 #[test]

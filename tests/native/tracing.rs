@@ -3,7 +3,9 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use faultline_play::script::read_with;
-use faultline_play::tracing::{Recorder, SecondMetrics, TraceLog, Waterfall, write_otlp};
+use faultline_play::tracing::{
+    Recorder, SecondMetrics, TraceLog, Waterfall, write_otlp, write_otlp_lines,
+};
 use faultline_play::{Limits, ProblemKind, Script, Session, watch_script};
 use faultline_sim::tracing::SpanKind;
 use faultline_sim::{NodeId, Time};
@@ -162,6 +164,14 @@ fn the_export_conforms_to_otlp() {
         assert!((1..=time("endTimeUnixNano")).contains(&time("startTimeUnixNano")), "{span}");
         assert!(matches!(span["kind"].as_u64(), Some(1..=5)), "{span}");
         assert!(matches!(span["status"]["code"].as_u64(), Some(0..=2)), "{span}");
+        if span["name"] == "job" {
+            let link = &span["links"][0];
+            let cause = &spans[&(id(&link["traceId"], 32), id(&link["spanId"], 16))];
+            assert_eq!(
+                (text(&cause["name"]), &cause["endTimeUnixNano"]),
+                ("handle".into(), &span["startTimeUnixNano"])
+            );
+        }
         let is_root = matches!(span["name"].as_str().unwrap(), "request" | "job");
         assert_eq!(is_root, span["parentSpanId"] == "", "{span}");
         assert!(is_root || spans.contains_key(&(*trace, id(&span["parentSpanId"], 16))), "{span}");
@@ -169,6 +179,20 @@ fn the_export_conforms_to_otlp() {
             assert!(value["stringValue"].is_string() || value["intValue"].is_string(), "{span}");
         }
     }
+
+    let ((log, end), mut bytes, mut line_of) =
+        (all_traces(&troubled_shop(1)), Vec::new(), BTreeMap::new());
+    write_otlp_lines(&log, 0, end, &mut bytes).unwrap();
+    for (number, line) in str::from_utf8(&bytes).unwrap().lines().enumerate() {
+        assert!(line.len() < 1 << 20);
+        let resources = list(&serde_json::from_str::<Value>(line).unwrap()["resourceSpans"]);
+        for span in resources.iter().flat_map(|it| list(&it["scopeSpans"][0]["spans"])) {
+            let key = (id(&span["traceId"], 32), id(&span["spanId"], 16));
+            assert_eq!(*line_of.entry(key.0).or_insert(number), number, "a trace stays whole");
+            assert_eq!(spans.remove(&key), Some(span));
+        }
+    }
+    assert!(spans.is_empty() && bytes.len() > 1 << 20);
 }
 
 /// Returns the session at the end of a script of `system`, in which `;` separates the lines.

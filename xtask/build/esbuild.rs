@@ -9,7 +9,7 @@ use crate::npm;
 use crate::shell::repo_root;
 
 /// The oldest supported browsers. They lack nested style rules, which esbuild therefore flattens.
-const CSS_TARGET: &str = "--target=safari16.4,chrome117,edge117,firefox121";
+const CSS_TARGET: &str = "--target=safari16.4,chrome117,edge117,firefox131";
 
 /// Bundles the repository's script `entry` and its imports into one minified classic (non-module) script.
 pub fn bundle(entry: &str) -> Result<String> {

@@ -10,6 +10,7 @@
  * @property {number} mark
  * @property {boolean} counts
  * @property {boolean} hasPassed
+ * @property {string[]} [languages]
  * @property {string} [returnUrl]
  * @property {(state: string) => void} keep
  * @property {(score: { met: number, of: number }, verdict: Verdict) => boolean} grade
@@ -44,7 +45,7 @@
 
   /** @param {string} state */
   function openLesson(state) {
-    const source = document.body.dataset.src ?? "";
+    const source = withLanguages(document.body.dataset.src ?? "", records);
     // A page opened from disk has no origin that `postMessage` could target.
     const origin = location.protocol === "file:" ? "*" : location.origin;
     const query = new URLSearchParams({ origin, ...(state && { state }) });

@@ -223,11 +223,10 @@ addEventListener("message", ({ source, data }) => {
 
 // Block input until the previous visit's run is restored, because earlier actions would be lost.
 frame.inert = true;
-// Load the frame only now that the listener is installed, because the frame sends `ready` only once.
-frame.src = frame.dataset.src;
 
 const opened = (async () => {
   const begun = await Promise.allSettled(records.map((record) => record.open()));
+  frame.src = withLanguages(frame.dataset.src, records);
   const refused = begun.find(({ reason }) => reason);
   records = records.filter((_, place) => begun[place].status === "fulfilled");
   if (refused) {

@@ -31,6 +31,16 @@ function currentActor(given) {
   return { objectType: "Agent", name, ...(index >= 0 && { [lists[index + 1]]: identifiers[index] }) };
 }
 
+/**
+ * Adds the learner's languages to a frame's URL. The last known one counts, so the package's own language still wins.
+ * @param {string} url
+ * @param {{ languages?: string[] }[]} records
+ */
+function withLanguages(url, records) {
+  const query = records.flatMap((record) => record.languages ?? []).reverse().map((tag) => `lang=${tag}`).join("&");
+  return query ? url.replace(/\?|$/, (mark) => `?${query}${mark && "&"}`) : url;
+}
+
 /** Returns the learner's record if the launch URL names a store, or else `null`. */
 function xapiRecord() {
   const query = new URLSearchParams(location.search);
@@ -43,6 +53,8 @@ function xapiRecord() {
   const began = Date.now();
   let auth = query.get("auth");
   let actor;
+  /** The learner's preferences (§11). */
+  let preferences;
   /** The cmi5 launch data from the LMS (§10). */
   let launch = { launchMode: "Normal" };
   /** The run, and the results reported in this registration. Some may be reported only once (§9.3). */
@@ -170,6 +182,9 @@ function xapiRecord() {
     get hasPassed() {
       return kept.passed;
     },
+    get languages() {
+      return String(preferences?.languagePreference ?? "").match(/[\w-]+/g) ?? [];
+    },
     get returnUrl() {
       return launch.returnURL;
     },
@@ -181,10 +196,8 @@ function xapiRecord() {
         const token = await (await fetch(tokenUrl, { method: "POST" })).json();
         if (!token["auth-token"]) throw new Error(token["error-text"] ?? "there is no token");
         auth = `Basic ${token["auth-token"]}`;
-        // cmi5 requires fetching the learner's preferences (§11), although Faultline has only one language and no
-        // sound.
-        const preferences = request("agents/profile", { profileId: "cmi5LearnerPreferences", agent: agent() });
-        [launch] = await Promise.all([read("LMS.LaunchData"), preferences]);
+        const profile = request("agents/profile", { profileId: "cmi5LearnerPreferences", agent: agent() });
+        [launch, preferences] = await Promise.all([read("LMS.LaunchData"), profile.then((it) => it.json().catch(() => null))]);
         if (!launch) throw new Error("there is no LMS.LaunchData");
       }
       kept = { ...kept, ...(await read(STATE)) };

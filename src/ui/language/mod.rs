@@ -10,7 +10,7 @@ use wasm_bindgen_futures::spawn_local;
 use yew::{Callback, Html};
 
 use faultline_sim::language::{self, Catalogue};
-use faultline_translation::{SHIPPED, find_language, unpack};
+use faultline_translation::{SHIPPED, find_language, pack, unpack};
 
 use crate::browser;
 use crate::link_language::{LINKED, keep_language, split_language, with_language};
@@ -156,8 +156,24 @@ async fn download(tag: &'static str) -> Option<Loaded> {
     }
     let url = browser::build_file_url(&format!("languages/{tag}.txt"));
     let response = browser::window().fetch_with_str(&url);
-    let packed = browser::response_text(response).await?;
-    let loaded = Loaded { catalogue: unpack(&packed)?.leak(), packed: packed.leak() };
+    let mut catalogue = unpack(&browser::response_text(response).await?)?;
+    catalogue.has_decimal_comma =
+        reader_uses_decimal_comma(tag).unwrap_or(catalogue.has_decimal_comma);
+    let loaded = Loaded { packed: pack(&catalogue).leak(), catalogue: catalogue.leak() };
     DOWNLOADED.with_borrow_mut(|all| all.push((tag, loaded)));
     Some(loaded)
+}
+
+/// Asks the browser how the reader's own variety of a language writes numbers: `es-MX` differs from `es`.
+fn reader_uses_decimal_comma(tag: &str) -> Option<bool> {
+    let names = browser::window().navigator().languages();
+    let own =
+        names.iter().filter_map(|it| it.as_string()).find(|it| find_language(it) == Some(tag))?;
+    let half = js_sys::Number::from(0.5);
+    // An invalid tag makes the method throw.
+    let format = js_sys::Function::from(
+        js_sys::Reflect::get(&js_sys::Object::get_prototype_of(&half), &"toLocaleString".into())
+            .ok()?,
+    );
+    Some(format.call1(&half, &own.into()).ok()?.as_string()?.contains(','))
 }

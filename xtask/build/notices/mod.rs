@@ -18,7 +18,7 @@ use components::Component;
 /// The file's name in the site.
 pub const FILE_NAME: &str = "licences.txt";
 
-/// The committed file. It is in the command line's crate, because a published crate can include only its own files.
+/// The committed file.
 const PATH: &str = "src/cli/licences.txt";
 
 const INTRODUCTION: &str = "\

@@ -44,6 +44,8 @@ pub struct Trace {
     pub id: TraceId,
     /// The spans in the order in which they began. The first one is the root.
     pub spans: Vec<TraceSpan>,
+    /// For a job, the trace and the index of the span that stored it.
+    pub(super) cause: Option<(TraceKey, usize)>,
 }
 
 impl Trace {
@@ -70,11 +72,13 @@ pub(super) struct LiveSpan {
 /// The traces of a run.
 #[derive(Default)]
 pub struct TraceLog {
-    traces: BTreeMap<TraceKey, Trace>,
+    pub(super) traces: BTreeMap<TraceKey, Trace>,
     keys: BTreeMap<TraceId, TraceKey>,
     /// The open spans. The last part of the key tells duplicates apart, of which the oldest ends first.
     open: BTreeMap<(NodeId, SpanId, u64), LiveSpan>,
     span_count: u64,
+    /// The place of the span that began last.
+    latest_place: Option<(TraceKey, usize)>,
 }
 
 impl TraceLog {
@@ -120,6 +124,7 @@ impl TraceLog {
                 let live = LiveSpan { span, is_traced: trace.is_some(), place };
                 self.open.insert((node, id, self.span_count), live);
                 self.span_count += 1;
+                self.latest_place = place;
                 return on_change(live);
             }
             SpanEvent::Ended(id, outcome) => {
@@ -155,7 +160,9 @@ impl TraceLog {
     ) -> Option<(TraceKey, usize)> {
         if matches!(span.id.kind, SpanKind::Request | SpanKind::Job) {
             self.keys.insert(id, self.span_count);
-            self.traces.insert(self.span_count, Trace { id, spans: Vec::new() });
+            // A queue stores a job as soon as it begins to handle the request.
+            let cause = self.latest_place.filter(|_| span.id.kind == SpanKind::Job);
+            self.traces.insert(self.span_count, Trace { id, spans: Vec::new(), cause });
         }
         let key = *self.keys.get(&id)?;
         let spans = &mut self.traces.get_mut(&key)?.spans;

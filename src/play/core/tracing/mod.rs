@@ -14,6 +14,6 @@ mod waterfall;
 
 pub use log::{Trace, TraceLog, TraceSpan};
 pub use metrics::SecondMetrics;
-pub use otlp::write_otlp;
+pub use otlp::{write_otlp, write_otlp_lines};
 pub use recorder::{Part, Recorder};
 pub use waterfall::{RequestResult, Waterfall, WaterfallRow, format_duration};

@@ -9,7 +9,10 @@ use serde_json::{Value, json};
 use faultline_sim::tracing::{SpanKind, SpanOutcome};
 use faultline_sim::{NodeId, Time};
 
-use super::{Trace, TraceLog};
+use super::log::{TraceKey, TraceLog};
+
+/// A span takes less than 1,000 bytes, even with a resource of its own.
+const SPANS_PER_LINE_MAX: usize = 1_000;
 
 /// The Unix time at which every exported run starts: 2025-01-01 00:00 UTC. OTLP reads a time of 0 as missing.
 const EPOCH_NS: u64 = 1_735_689_600_000_000_000;
@@ -24,72 +27,138 @@ const STATUS_ERROR: u8 = 2;
 /// Writes all traces as one line of JSON, with a resource for each node. Open spans last until `end`. Each trace id
 /// begins with `run_id`, so that a tool can hold the traces of several runs.
 pub fn write_otlp(log: &TraceLog, run_id: u64, end: Time, out: &mut dyn Write) -> io::Result<()> {
-    let mut nodes: BTreeMap<NodeId, Vec<(usize, &Trace, usize)>> = BTreeMap::new();
-    for (number, trace) in log.traces().enumerate() {
-        for (index, span) in trace.spans.iter().enumerate() {
-            nodes.entry(span.node).or_default().push((number + 1, trace, index));
+    let export = Export::new(log, run_id, end);
+    export.write_line(export.traces().flatten(), out)
+}
+
+/// Like [`write_otlp`], but as JSON Lines of less than 1 MiB each, the default limit of the Collector's file receiver.
+/// Only a trace that is too large for one line is split.
+pub fn write_otlp_lines(
+    log: &TraceLog,
+    run_id: u64,
+    end: Time,
+    out: &mut dyn Write,
+) -> io::Result<()> {
+    let (export, mut line) = (Export::new(log, run_id, end), Vec::new());
+    for trace in export.traces() {
+        for spans in trace.chunks(SPANS_PER_LINE_MAX) {
+            if line.len() + spans.len() > SPANS_PER_LINE_MAX {
+                export.write_line(line.drain(..), out)?;
+            }
+            line.extend_from_slice(spans);
         }
     }
-    // The spans are written one by one, because a whole run as a `Value` would take gigabytes.
-    let comma = |position: usize| if position == 0 { "" } else { "," };
-    write!(out, r#"{{"resourceSpans":["#)?;
-    for (position, (node, spans)) in nodes.iter().enumerate() {
-        let resource = json!({ "attributes": [
+    export.write_line(line.into_iter(), out)
+}
+
+/// A trace and the index of one of its spans.
+type Place = (TraceKey, usize);
+
+struct Export<'a> {
+    log: &'a TraceLog,
+    /// The number of each trace, from 1.
+    numbers: BTreeMap<TraceKey, u64>,
+    run_id: u64,
+    end: Time,
+}
+
+impl<'a> Export<'a> {
+    fn new(log: &'a TraceLog, run_id: u64, end: Time) -> Export<'a> {
+        Export { log, numbers: log.traces.keys().copied().zip(1..).collect(), run_id, end }
+    }
+
+    fn traces(&self) -> impl Iterator<Item = Vec<Place>> {
+        self.log
+            .traces
+            .iter()
+            .map(|(key, it)| (0..it.spans.len()).map(|index| (*key, index)).collect())
+    }
+
+    fn trace_id(&self, key: TraceKey) -> String {
+        format!("{:016x}{:016x}", self.run_id, self.numbers[&key])
+    }
+
+    fn span_id(&self, (key, index): Place) -> String {
+        format!("{:08x}{:08x}", self.numbers[&key], index + 1)
+    }
+
+    fn write_line(
+        &self,
+        places: impl Iterator<Item = Place>,
+        out: &mut dyn Write,
+    ) -> io::Result<()> {
+        let mut nodes: BTreeMap<NodeId, Vec<Place>> = BTreeMap::new();
+        for place @ (key, index) in places {
+            nodes.entry(self.log.traces[&key].spans[index].node).or_default().push(place);
+        }
+        // The spans are written one by one, because a whole run as a `Value` would take gigabytes.
+        let comma = |position: usize| if position == 0 { "" } else { "," };
+        write!(out, r#"{{"resourceSpans":["#)?;
+        for (position, (node, spans)) in nodes.iter().enumerate() {
+            let resource = json!({ "attributes": [
             attribute("service.name", &node.group().to_string()),
             attribute("service.instance.id", &node.to_string()),
         ] });
-        write!(out, r#"{}{{"resource":{resource},"#, comma(position))?;
-        write!(out, r#""scopeSpans":[{{"scope":{{"name":"faultline"}},"spans":["#)?;
-        for (position, &(number, trace, index)) in spans.iter().enumerate() {
-            write!(out, "{}{}", comma(position), span_json(run_id, number, trace, index, end))?;
+            write!(out, r#"{}{{"resource":{resource},"#, comma(position))?;
+            write!(out, r#""scopeSpans":[{{"scope":{{"name":"faultline"}},"spans":["#)?;
+            for (position, place) in spans.iter().enumerate() {
+                write!(out, "{}{}", comma(position), self.span_json(*place))?;
+            }
+            write!(out, "]}}]}}")?;
         }
-        write!(out, "]}}]}}")?;
+        writeln!(out, "]}}")
     }
-    writeln!(out, "]}}")
-}
 
-fn span_json(run_id: u64, number: usize, trace: &Trace, index: usize, end: Time) -> Value {
-    let span = &trace.spans[index];
-    let span_id = |index: usize| format!("{number:08x}{:08x}", index + 1);
-    let nanoseconds = |time: Time| (EPOCH_NS + time.0 * 1_000).to_string();
-    let callee = span.callee.unwrap_or(span.node);
-    let (name, kind) = match span.id.kind {
-        SpanKind::Request => ("request".into(), KIND_INTERNAL),
-        SpanKind::Job => ("job".into(), KIND_INTERNAL),
-        SpanKind::Attempt => (format!("call {}", callee.group()), KIND_CLIENT),
-        SpanKind::Hedge => (format!("hedge {}", callee.group()), KIND_CLIENT),
-        SpanKind::Handling => ("handle".into(), KIND_SERVER),
-        SpanKind::Backoff => ("backoff".into(), KIND_INTERNAL),
-        SpanKind::Waiting => ("wait".into(), KIND_INTERNAL),
-        _ => ("work".into(), KIND_INTERNAL),
-    };
-    let outcome = span.end.map_or("unfinished", |(_, outcome)| outcome_name(outcome));
-    let mut attributes = vec![attribute("faultline.outcome", outcome)];
-    match span.id.kind {
-        SpanKind::Request | SpanKind::Job => {
-            attributes.push(integer_attribute("faultline.number", trace.id.number));
+    fn span_json(&self, (key, index): Place) -> Value {
+        let trace = &self.log.traces[&key];
+        let span = &trace.spans[index];
+        let span_id = |index| self.span_id((key, index));
+        let nanoseconds = |time: Time| (EPOCH_NS + time.0 * 1_000).to_string();
+        let callee = span.callee.unwrap_or(span.node);
+        let (name, kind) = match span.id.kind {
+            SpanKind::Request => ("request".into(), KIND_INTERNAL),
+            SpanKind::Job => ("job".into(), KIND_INTERNAL),
+            SpanKind::Attempt => (format!("call {}", callee.group()), KIND_CLIENT),
+            SpanKind::Hedge => (format!("hedge {}", callee.group()), KIND_CLIENT),
+            SpanKind::Handling => ("handle".into(), KIND_SERVER),
+            SpanKind::Backoff => ("backoff".into(), KIND_INTERNAL),
+            SpanKind::Waiting => ("wait".into(), KIND_INTERNAL),
+            _ => ("work".into(), KIND_INTERNAL),
+        };
+        let outcome = span.end.map_or("unfinished", |(_, outcome)| outcome_name(outcome));
+        let mut attributes = vec![attribute("faultline.outcome", outcome)];
+        match span.id.kind {
+            SpanKind::Request | SpanKind::Job => {
+                attributes.push(integer_attribute("faultline.number", trace.id.number));
+            }
+            SpanKind::Attempt => {
+                attributes.push(integer_attribute("faultline.attempt", span.id.attempt.into()));
+            }
+            _ => {}
         }
-        SpanKind::Attempt => {
-            attributes.push(integer_attribute("faultline.attempt", span.id.attempt.into()));
+        attributes.extend(span.callee.map(|it| attribute("server.address", &it.to_string())));
+        let status = match span.has_failed() {
+            true => json!({ "code": STATUS_ERROR, "message": outcome }),
+            false => json!({ "code": STATUS_UNSET }),
+        };
+        let mut json = json!({
+            "traceId": self.trace_id(key),
+            "spanId": span_id(index),
+            "parentSpanId": span.parent.map(span_id).unwrap_or_default(),
+            "name": name,
+            "kind": kind,
+            "startTimeUnixNano": nanoseconds(span.start),
+            "endTimeUnixNano": nanoseconds(span.end.map_or(self.end, |(end, _)| end)),
+            "attributes": attributes,
+            "status": status,
+        });
+        if let Some(cause) = trace.cause.filter(|it| index == 0 && self.numbers.contains_key(&it.0))
+        {
+            json["links"] =
+                json!([{ "traceId": self.trace_id(cause.0), "spanId": self.span_id(cause) }]);
         }
-        _ => {}
+        json
     }
-    attributes.extend(span.callee.map(|it| attribute("server.address", &it.to_string())));
-    let status = match span.has_failed() {
-        true => json!({ "code": STATUS_ERROR, "message": outcome }),
-        false => json!({ "code": STATUS_UNSET }),
-    };
-    json!({
-        "traceId": format!("{run_id:016x}{number:016x}"),
-        "spanId": span_id(index),
-        "parentSpanId": span.parent.map(span_id).unwrap_or_default(),
-        "name": name,
-        "kind": kind,
-        "startTimeUnixNano": nanoseconds(span.start),
-        "endTimeUnixNano": nanoseconds(span.end.map_or(end, |(end, _)| end)),
-        "attributes": attributes,
-        "status": status,
-    })
 }
 
 fn attribute(key: &str, value: &str) -> Value {
