@@ -9,6 +9,7 @@ use faultline_sim::{NodeId, Panel, Span, Value, World};
 use super::monitor::{Monitor, MonitoredNode};
 use super::node::Node;
 use super::spec::MONITOR;
+use super::view::{PHI_SCALE, format_phi, to_hundredths};
 
 /// Returns the panels for one node, from the monitor's point of view.
 pub fn panels_for_node(world: &World<Node>, node: NodeId) -> Vec<Panel> {
@@ -68,13 +69,6 @@ fn monitor_with_silence(
         })),
         Node::Sender(_) | Node::AsPrintedMonitor(_) => None,
     }
-}
-
-const PHI_SCALE: Scale = Scale { unit: "", decimals: 2 };
-
-/// Formats phi with two decimals.
-pub fn format_phi(phi: f64) -> String {
-    PHI_SCALE.digits(to_hundredths(phi))
 }
 
 /// Number of points in a curve.
@@ -201,10 +195,6 @@ fn as_printed_panels(world: &World<Node>) -> Vec<Panel> {
         columns: vec!["node", "last four", "phi", "believed"],
         rows: printed.entries.iter().map(row).collect(),
     }]
-}
-
-fn to_hundredths(phi: f64) -> u64 {
-    (phi.clamp(0.0, 1e9) * 100.0) as u64
 }
 
 fn to_thousandths(phi: f64) -> u64 {

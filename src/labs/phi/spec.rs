@@ -20,6 +20,7 @@ use super::node::Node;
 use super::panels;
 use super::rules::Rule;
 use super::stage;
+use super::view::format_phi;
 
 pub static INVARIANTS: &[Definition] = &[
     pairs::SUSPECTS_THE_DEAD,
@@ -289,7 +290,7 @@ impl PhiSpec {
         if let Some(phi) = phi.filter(|phi| *phi < threshold) {
             let why = tr!(
                 "a node is suspected at a phi of only {phi}, and the threshold is {threshold}",
-                phi = panels::format_phi(phi)
+                phi = format_phi(phi)
             );
             return Err(Broken { invariant: "suspected-at-threshold", why });
         }

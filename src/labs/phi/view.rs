@@ -1,5 +1,6 @@
 //! The fields that each node displays.
 
+use faultline_sim::panel::Scale;
 use faultline_sim::{Field, Look, NodeId, NodeView, Value, msg};
 
 use super::node::Node;
@@ -53,4 +54,15 @@ pub fn node_view(node: &Node) -> NodeView {
             }
         }
     }
+}
+
+pub const PHI_SCALE: Scale = Scale { unit: "", decimals: 2 };
+
+/// Formats phi with two decimals.
+pub fn format_phi(phi: f64) -> String {
+    PHI_SCALE.digits(to_hundredths(phi))
+}
+
+pub fn to_hundredths(phi: f64) -> u64 {
+    (phi.clamp(0.0, 1e9) * 100.0) as u64
 }

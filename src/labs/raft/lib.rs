@@ -191,13 +191,9 @@
 //!   ask for votes. So `membership` needs CheckQuorum or PreVote. PreVote suffices in this lab, because a server that
 //!   hears from a leader refuses pre-votes.
 //!
-//! # Reading order
-//!
-//! `node.rs` (the state of Figure 2), `election.rs`, `replication.rs`, `service.rs`, `client.rs`; then
-//! `spec/`. The extensions: `prevote.rs`, `lease.rs`, `reads.rs`, `transfer.rs`, `snapshot.rs`,
-//! `membership.rs` and `membership_change.rs`. `log.rs` explains why copying a log is cheap. `printed/` is the course's
-//! own version.
+//! In `protocol/`, each extension has its own file, and `printed/` is the course's own version.
 
+mod captions;
 mod client;
 mod config;
 mod definitions;

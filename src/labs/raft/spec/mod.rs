@@ -291,7 +291,7 @@ impl Spec<Node> for RaftSpec {
     }
 
     fn caption(&self, world: &World<Node>, node: &SceneNode) -> Option<NodeCaption> {
-        super::labels::node_caption(self, world, node)
+        super::captions::node_caption(self, world, node)
     }
 
     fn headlines(&self) -> &'static str {
