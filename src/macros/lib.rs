@@ -4,7 +4,7 @@
 //! ```
 //! // A lab writes `rules!(Rule)`, which reads the file from its own folder.
 //! mod rules {
-//!     faultline_macros::rules!(Rule in "../labs/request");
+//!     faultline_macros::rules!(Rule in "../labs/request/protocol");
 //! }
 //! use rules::Rule;
 //!

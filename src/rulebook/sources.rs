@@ -8,7 +8,7 @@
 pub struct Source {
     /// The rule's name, such as `grant_vote`.
     pub rule: String,
-    /// Location of the handler's first line, such as `src/labs/raft/election.rs:42`.
+    /// Location of the handler's first line, such as `src/labs/raft/protocol/election.rs:42`.
     pub at: String,
     /// The handler's source code.
     pub lines: Vec<String>,
@@ -64,7 +64,7 @@ mod tests {
     fn sources_round_trip_through_text() {
         let source = |rule: &str| Source {
             rule: rule.to_string(),
-            at: "src/labs/raft/election.rs:42".into(),
+            at: "src/labs/raft/protocol/election.rs:42".into(),
             lines: vec!["fn f() {".into(), "    [x]".into(), String::new(), "}".into()],
             marks: vec![1, 2],
         };

@@ -166,7 +166,7 @@ fn check_command_reports_semantic_errors_in_a_script() {
 
 #[test]
 fn check_validates_rule_files() {
-    let output = run_faultline(&["check", "src/labs/raft/rules.txt"], "");
+    let output = run_faultline(&["check", "src/labs/raft/protocol/rules.txt"], "");
     assert_eq!(exit_code(&output), 0, "{}", stderr_of(&output));
     let output = run_faultline(&["check", "-"], "[a_rule]\nwhy: So.\n");
     assert_eq!((exit_code(&output), stderr_of(&output).contains("[a_rule] lacks")), (2, true));

@@ -80,7 +80,14 @@ fn tutorial_lesson_is_valid() {
 
 #[test]
 fn tutorial_diffs_apply_to_the_request_lab() {
-    let files = ["lib.rs", "variants.rs", "node.rs", "stage/machines.rs", "stage/actions.rs"];
+    let files = [
+        "lib.rs",
+        "content/mod.rs",
+        "protocol/variants.rs",
+        "protocol/node.rs",
+        "view/machines.rs",
+        "view/actions.rs",
+    ];
     let source = files.map(|file| read_repo_file(format!("src/labs/request/{file}"))).concat();
     let diffs = code_blocks("docs/adding_a_lab.md", "diff");
     assert!(!diffs.is_empty());

@@ -47,6 +47,42 @@ fn assert_words_absent(folder: &str, words: &[&str], why: &str) {
     assert!(found.is_empty(), "{why}:\n{}", found.join("\n"));
 }
 
+#[test]
+fn every_lab_has_the_same_entries_and_says_where_to_start_reading() {
+    for lab in faultline::labs::ALL {
+        let (root, folder) =
+            (Path::new(REPO_ROOT), Path::new(REPO_ROOT).join("src/labs").join(lab.id));
+        let names =
+            fs::read_dir(&folder).unwrap().map(|it| it.unwrap().file_name().display().to_string());
+        let names = Vec::from_iter(BTreeSet::from_iter(names.filter(|it| !it.starts_with('.'))));
+        assert_eq!(
+            names,
+            ["Cargo.toml", "content", "lib.rs", "protocol", "spec", "tests", "view"],
+            "{}",
+            lab.id
+        );
+        let introduction = fs::read_to_string(folder.join("lib.rs")).unwrap();
+        let pointer =
+            introduction.split("//!\n").find(|it| it.contains("Start reading")).expect(lab.id);
+        for path in pointer.split('`').skip(1).step_by(2) {
+            assert!(folder.join(path).exists() || root.join(path).exists(), "{}: {path}", lab.id);
+        }
+    }
+}
+
+#[test]
+fn a_protocol_imports_nothing_about_checking_or_drawing() {
+    let forbidden = Regex::new(r"(crate|super)::(\{[^;]*)?\b(spec|view)\b|faultline_(picture|draw)|::stage\b|\b(Spec|World)\b").unwrap();
+    let files =
+        rust_sources("labs").into_iter().filter(|(path, _)| path.iter().any(|it| it == "protocol"));
+    let found = Vec::from_iter(files.filter_map(|(path, text)| {
+        let code =
+            text.split("#[cfg(test)]\nmod ").next()?.lines().filter_map(|it| it.split("//").next());
+        Some((path, forbidden.find(&Vec::from_iter(code).join("\n"))?.as_str().to_owned()))
+    }));
+    assert_eq!(found, []);
+}
+
 /// The folders whose code must behave identically natively and in wasm.
 const PORTABLE_FOLDERS: [&str; 8] =
     ["sim", "rulebook", "kit", "picture", "labs", "play", "course", "draw"];

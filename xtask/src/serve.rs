@@ -200,7 +200,7 @@ mod tests {
         let change =
             |kind, path: &str| changed_source(&Event::new(kind).add_path(repo_root().join(path)));
         let write = EventKind::Modify(ModifyKind::Any);
-        for source in ["src/labs/raft/rules.txt", "styles/lab.css", "index.html"] {
+        for source in ["src/labs/raft/protocol/rules.txt", "styles/lab.css", "index.html"] {
             assert_eq!(change(write, source), Some(source.into()));
             assert_eq!(change(EventKind::Access(AccessKind::Any), source), None);
         }

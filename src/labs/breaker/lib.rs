@@ -1,5 +1,8 @@
 //! Circuit breaker: stop calling a service that keeps failing.
 //!
+//! Start reading in `src/kit/breaker`, the state machine that opens and closes. `protocol/guard.rs` puts it in front of
+//! the service.
+//!
 //! A call to an unresponsive service blocks a thread until it times out. When many calls wait, the caller runs out of
 //! threads, and its own callers fail as well. A **circuit breaker** (Nygard, *Release It!*) monitors the calls. If too
 //! many fail, it *opens* and rejects all calls immediately for a while. That protects both sides: the callers keep
@@ -86,37 +89,24 @@
 //!
 //! # Variants
 //!
-//! The kit's breaker is `corrected`, `mutations.rs` adds the bugs, and `retries.rs` adds the retries. `printed.rs`
-//! implements `as-printed`, the course's class, whose flaws are numbered CB-1 to CB-10 in `rules.txt`. `guard.rs`
-//! and `printed_guard.rs` connect them to the gateway.
+//! The kit's breaker is `corrected`, `protocol/mutations.rs` adds the bugs, and `protocol/retries.rs` adds the retries.
+//! `protocol/printed.rs` implements `as-printed`, the course's class, whose flaws are numbered CB-1 to CB-10 in
+//! `protocol/rules.txt`. `protocol/guard.rs` and `protocol/printed_guard.rs` connect them to the gateway.
 
-mod config;
-mod guard;
-mod headlines;
-mod message;
-mod mutations;
-mod printed;
-mod printed_guard;
-mod retries;
-mod rules;
+mod content;
+mod protocol;
 mod spec;
-mod stage;
-#[cfg(test)]
-mod stage_tests;
 #[cfg(test)]
 mod tests;
-mod variants;
 mod view;
-mod waits;
 
 use faultline_kit::path::{self, PathNode};
-use faultline_kit::{
-    Definition, Lab, LabTopic, Promise, Recipients, Run, Running, Scenario, Setup,
-};
+use faultline_kit::{Definition, Lab, LabTopic, Promise, Recipients, Run, Running, Setup};
 use faultline_sim::{Roster, Span, World};
 
-use config::Config;
-use guard::BreakerGuard;
+use protocol::config::Config;
+use protocol::guard::BreakerGuard;
+use protocol::{config, message, variants};
 use spec::BreakerSpec;
 
 /// The circuit breaker lab.
@@ -126,12 +116,12 @@ pub static LAB: Lab = Lab {
     section: "Fault isolation",
     topics: &[LabTopic::Partitions, LabTopic::Overload],
     tagline: "Stop calling a service that keeps failing.",
-    thumbnail: include_str!("thumbnail.svg"),
+    thumbnail: include_str!("content/thumbnail.svg"),
     summary: "Stop calling a service that keeps failing. Count the failure rate, not failures in a row.",
     params: config::PARAMS,
     beside_stage: &["rate", "failure_percent", "size"],
     variants: variants::VARIANTS,
-    rules: faultline_kit::join!(include_str!("rules.txt"), faultline_kit::path::RULES),
+    rules: faultline_kit::join!(include_str!("protocol/rules.txt"), faultline_kit::path::RULES),
     invariants: spec::INVARIANTS,
     goals: spec::GOALS,
     recovers_to: "serving",
@@ -160,18 +150,10 @@ pub static LAB: Lab = Lab {
         path::SERVER_RECIPIENTS,
         Recipients::with_letter('g', &["cancel", "clock-back"]),
     ],
-    scenarios: SCENARIOS,
-    lessons: faultline_kit::lessons! {
-        "hang-up-early": "Hang up early", 7 minutes;
-    },
-    challenges: faultline_kit::challenges! {
-        "nothing-fails": "Nothing fails, and nobody is served", 3 minutes;
-        "four-of-five": "Four of five", 4 minutes;
-    },
-    earlier: faultline_kit::earlier! {
-        "hang-up-early" from "523e26e";
-        "hang-up-early" from "f98ab79d";
-    },
+    scenarios: content::SCENARIOS,
+    lessons: content::LESSONS,
+    challenges: content::CHALLENGES,
+    earlier: content::EARLIER,
     labels: &[
         ("node=c1", "Users | the users' client"),
         ("node=g1", "Gateway | the gateway"),
@@ -182,25 +164,10 @@ pub static LAB: Lab = Lab {
         ("window=count", "the last calls"),
         ("window=time", "the last seconds"),
     ],
-    notes: include_str!("notes.md"),
+    notes: include_str!("content/notes.md"),
     start,
     ..Lab::EMPTY
 };
-
-static SCENARIOS: &[Scenario] = faultline_kit::scenarios![
-    "outage-with-a-breaker",
-    "outage-without-one",
-    "noise-is-not-an-outage",
-    "slow-is-an-outage",
-    "four-of-five-in-a-row",
-    "cut-off",
-    "three-in-a-row",
-    "retries-outermost",
-    "breaker-outermost",
-    "retries-hammer-an-open-breaker",
-    "more-than-it-can-take",
-    "as-printed-never-opens",
-];
 
 fn start(setup: &Setup) -> Result<Box<dyn Run>, String> {
     Ok(Box::new(build_simulation(setup)))
@@ -213,6 +180,3 @@ fn build_simulation(setup: &Setup) -> Running<PathNode<BreakerGuard>, BreakerSpe
     let warning = config.warning();
     Running::new(World::new(setup.seed, roster, config, link).with_config_warning(warning))
 }
-
-#[cfg(test)]
-faultline_testkit::lab_tests!(LAB);

@@ -1,5 +1,7 @@
 //! Bulkheads: limit how many threads one dependency can take.
 //!
+//! Start reading in `protocol/mechanism.rs`, which hands out the permits. The users and services are in `src/kit/path`.
+//!
 //! A gateway with thirty threads calls three services, A, B and C. A becomes slow: calls take 10 s instead of 100 ms.
 //! By **Little's law** (1961), the number of busy threads is calls per second times seconds per call: 5 × 10 = 50. So
 //! all thirty threads wait for A, and users of B and C are not served, although both services work. A **bulkhead**
@@ -39,7 +41,7 @@
 //! * **Shared**: no bulkheads, for comparison.
 //!
 //! Queues are limited in length (`waiting`) and in time (`wait_ms`): a request that has waited too long is rejected.
-//! `mechanism.rs` implements the permits and the time limit; `gate.rs` connects them to the gateway.
+//! `protocol/mechanism.rs` implements the permits and the time limit; `protocol/gate.rs` connects them to the gateway.
 //!
 //! A dependency may be a chain of services (`layers`). To the gateway it makes no difference which service in the chain
 //! is slow.
@@ -71,26 +73,20 @@
 //! * The gateway has no separate memory limit; only threads and queue slots are limited.
 //! * The course prints no code for bulkheads, so there is no `as-printed` variant.
 
-mod config;
-mod gate;
-mod headlines;
-mod mechanism;
-mod outcomes;
-mod rules;
+mod content;
+mod protocol;
 mod spec;
-mod stage;
-#[cfg(test)]
-mod stage_tests;
 #[cfg(test)]
 mod tests;
-mod variants;
+mod view;
 
 use faultline_kit::path::{self, PathNode};
-use faultline_kit::{Assumption, Lab, LabTopic, Promise, Run, Running, Scenario, Setup};
+use faultline_kit::{Assumption, Lab, LabTopic, Promise, Run, Running, Setup};
 use faultline_sim::{Roster, Span, World};
 
-use config::{Config, DEPENDENCIES};
-use gate::Bulkheads;
+use protocol::config::{Config, DEPENDENCIES};
+use protocol::gate::Bulkheads;
+use protocol::{config, variants};
 use spec::BulkheadSpec;
 
 /// The bulkhead lab.
@@ -100,12 +96,12 @@ pub static LAB: Lab = Lab {
     section: "Fault isolation",
     topics: &[LabTopic::Partitions, LabTopic::Overload],
     tagline: "Keep a slow service from taking every thread.",
-    thumbnail: include_str!("thumbnail.svg"),
+    thumbnail: include_str!("content/thumbnail.svg"),
     summary: "A slow dependency uses up everybody's threads, unless each dependency has its own pool.",
     params: config::PARAMS,
     beside_stage: &["rate", "threads_a", "threads_b", "threads_c"],
     variants: variants::VARIANTS,
-    rules: faultline_kit::join!(include_str!("rules.txt"), faultline_kit::path::RULES),
+    rules: faultline_kit::join!(include_str!("protocol/rules.txt"), faultline_kit::path::RULES),
     invariants: spec::INVARIANTS,
     goals: spec::GOALS,
     // Bulkheads correctly reject most requests of a burst, so the goal `serving` (nine in ten requests served) may
@@ -120,17 +116,10 @@ pub static LAB: Lab = Lab {
     commands: &[path::REQUEST, path::REQUEST_INVALID, path::BATCH, path::MEND],
     faults: &[path::SLOW, path::FAILING, path::PATTERN, path::CAPACITY, path::DROP, path::DELAY],
     targets: &[path::CLIENT_RECIPIENTS, path::SERVER_RECIPIENTS],
-    scenarios: SCENARIOS,
-    lessons: faultline_kit::lessons! {
-        "one-slow-neighbour": "One slow neighbour", 6 minutes;
-    },
-    challenges: faultline_kit::challenges! {
-        "one-pool": "One pool for all", 4 minutes;
-        "without-bulkheads": "The price of no bulkheads", 4 minutes;
-    },
-    earlier: faultline_kit::earlier! {
-        "one-slow-neighbour" from "523e26e";
-    },
+    scenarios: content::SCENARIOS,
+    lessons: content::LESSONS,
+    challenges: content::CHALLENGES,
+    earlier: content::EARLIER,
     labels: &[
         ("metric=A latency p99", "p99 of served A requests"),
         ("metric=B latency p99", "p99 of served B requests"),
@@ -147,20 +136,10 @@ pub static LAB: Lab = Lab {
         ("node=s8", "Service B3 | service B3"),
         ("node=s9", "Service C3 | service C3"),
     ],
-    notes: include_str!("notes.md"),
+    notes: include_str!("content/notes.md"),
     start,
     ..Lab::EMPTY
 };
-
-static SCENARIOS: &[Scenario] = faultline_kit::scenarios![
-    "shared",
-    "three-pools",
-    "semaphores",
-    "a-timeout-is-half-a-wall",
-    "a-timeout-frees-no-thread",
-    "too-small",
-    "the-link-to-a",
-];
 
 fn start(setup: &Setup) -> Result<Box<dyn Run>, String> {
     Ok(Box::new(build_run(setup)))
@@ -174,6 +153,3 @@ fn build_run(setup: &Setup) -> Running<PathNode<Bulkheads>, BulkheadSpec> {
     let warning = config.warning();
     Running::new(World::new(setup.seed, roster, config, link).with_config_warning(warning))
 }
-
-#[cfg(test)]
-faultline_testkit::lab_tests!(LAB);

@@ -1,5 +1,7 @@
 //! Bully: the node with the highest id leads.
 //!
+//! Start reading in `protocol/member.rs`, which holds the election.
+//!
 //! # What it is for
 //!
 //! Many clusters need one node that decides: the primary of a database, the owner of the locks, the node that
@@ -97,42 +99,31 @@
 //!
 //! The parameter `job` gives the leader work (see `faultline_kit::jobs`): it is the primary of a database, keeps a
 //! lock, hands out tasks or publishes a configuration. The leader keeps its decisions in memory and sends copies to the
-//! other nodes, but does not wait for acknowledgements (`leader_job.rs`). This is fast, but decisions can be lost, and
-//! two leaders decide independently. Raft has the same jobs with a log, for comparison. With `as-printed` the leader
-//! has no job.
+//! other nodes, but does not wait for acknowledgements (`protocol/leader_job.rs`). This is fast, but decisions can be
+//! lost, and two leaders decide independently. Raft has the same jobs with a log, for comparison. With `as-printed` the
+//! leader has no job.
 //!
 //! # The variants
 //!
-//! `corrected` is in `member.rs`, and each mutation in `mutations.rs` breaks one of its decisions. `as-printed` is the
-//! course's Python code, whose blocking calls require a different state machine. It is in `printed.rs`, which also
-//! describes how the parts that the course omits are modelled. Its flaws are BU-1 to BU-9 in `rules.txt`.
+//! `corrected` is in `protocol/member.rs`, and each mutation in `protocol/mutations.rs` breaks one of its decisions.
+//! `as-printed` is the course's Python code, whose blocking calls require a different state machine. It is in
+//! `protocol/printed/mod.rs`, which also describes how the parts that the course omits are modelled. Its flaws are BU-1
+//! to BU-9 in `protocol/rules.txt`.
 
-mod config;
-mod faults;
-mod leader_job;
-mod member;
-mod message;
-mod mutations;
-mod node;
-mod printed;
-mod quorum;
-mod rules;
+mod content;
+mod protocol;
 mod spec;
 #[cfg(test)]
-mod stage_tests;
-#[cfg(test)]
 mod tests;
-mod variants;
 mod view;
 
-use faultline_kit::{
-    Lab, LabTopic, Promise, Recipients, Run, Running, Scenario, Setup, VariantKind,
-};
+use faultline_kit::{Lab, LabTopic, Promise, Recipients, Run, Running, Setup, VariantKind};
 use faultline_sim::{Protocol, Roster, Span, World, tr};
 
-use config::Config;
-use node::Node;
-use printed::PrintedNode;
+use protocol::config::Config;
+use protocol::node::Node;
+use protocol::printed::PrintedNode;
+use protocol::{config, message, variants};
 use spec::BullySpec;
 
 /// The Bully lab.
@@ -142,11 +133,11 @@ pub static LAB: Lab = Lab {
     section: "Leader election",
     topics: &[LabTopic::Crashes, LabTopic::Partitions],
     tagline: "The highest id wins, until the network splits.",
-    thumbnail: include_str!("thumbnail.svg"),
+    thumbnail: include_str!("content/thumbnail.svg"),
     summary: "The node with the highest id wins. A partition gives you two leaders.",
     params: config::PARAMS,
     variants: variants::VARIANTS,
-    rules: faultline_kit::join!(include_str!("rules.txt"), faultline_kit::jobs::RULES),
+    rules: faultline_kit::join!(include_str!("protocol/rules.txt"), faultline_kit::jobs::RULES),
     invariants: spec::INVARIANTS,
     goals: spec::GOALS,
     recovers_to: "agreed",
@@ -157,19 +148,10 @@ pub static LAB: Lab = Lab {
     commands: message::Command::DEFINITIONS,
     faults: message::Fault::DEFINITIONS,
     targets: &[Recipients::with_letter('n', &["election", "send-error", "claim", "ask-all"])],
-    scenarios: SCENARIOS,
-    lessons: faultline_kit::lessons! {
-        "find-the-bug-in-bully": "Find the bug in Bully", 10 minutes;
-    },
-    challenges: faultline_kit::challenges! {
-        "half-a-link": "Half a link", 3 minutes;
-        "two-bosses": "Two leaders", 3 minutes;
-    },
-    earlier: faultline_kit::earlier! {
-        "find-the-bug-in-bully" from "523e26e";
-        "find-the-bug-in-bully" from "f98ab79d";
-        "two-bosses" from "523e26e";
-    },
+    scenarios: content::SCENARIOS,
+    lessons: content::LESSONS,
+    challenges: content::CHALLENGES,
+    earlier: content::EARLIER,
     labels: &[
         ("election", "{0} holds an election"),
         ("ask-all", "{0} treats all nodes as higher"),
@@ -177,32 +159,10 @@ pub static LAB: Lab = Lab {
         ("done=claim", "{0} claims to lead"),
         ("send-error", "A send by {0} fails"),
     ],
-    notes: include_str!("notes.md"),
+    notes: include_str!("content/notes.md"),
     start,
     ..Lab::EMPTY
 };
-
-static SCENARIOS: &[Scenario] = faultline_kit::scenarios![
-    "lowest-notices",
-    "next-in-line-notices",
-    "flapping-top-node",
-    "two-bosses",
-    "one-boss-by-quorum",
-    "one-way-cut",
-    "lost-coordinator",
-    "paused-leader",
-    "answers-come-too-late",
-    "promoted-by-hand",
-    "old-news",
-    "job-two-primaries",
-    "job-paused-holder",
-    "job-fencing-token",
-    "job-work-twice",
-    "job-idempotent-work",
-    "job-stale-reader",
-    "job-monotonic-reader",
-    "printed-stuck",
-];
 
 fn start(setup: &Setup) -> Result<Box<dyn Run>, String> {
     setup.check_order("timeout_ms_min", "timeout_ms_max")?;
@@ -235,6 +195,3 @@ fn build_world<P: Protocol<Config = Config>>(setup: &Setup) -> World<P> {
     let (link, warning) = (config.link_settings(), config.timing_warning());
     World::new(setup.seed, Roster::new(&kinds), config, link).with_config_warning(warning)
 }
-
-#[cfg(test)]
-faultline_testkit::lab_tests!(LAB);

@@ -1,5 +1,7 @@
 //! Checkpoints: saving too often wastes time, saving too rarely loses work, and half a checkpoint is worse than none.
 //!
+//! Start reading in `protocol/worker.rs`, which saves and restores checkpoints.
+//!
 //! # What it is for
 //!
 //! A long-running program keeps its results in memory, where a failure destroys them. It therefore regularly writes its
@@ -8,10 +10,10 @@
 //! # How it works
 //!
 //! A worker does one piece of work after another and sends each result to its customer. Every `interval_s` it pauses
-//! and writes a checkpoint (`writer.rs`). It writes to a temporary file, and renames that file only after the file's
-//! contents are on disk, so a complete checkpoint survives a power failure at any moment. When the process starts, it
-//! loads the newest complete checkpoint. It repeats the work done since then and sends those results again. Results are
-//! numbered, so the customer uses each result only once.
+//! and writes a checkpoint (`protocol/writer.rs`). It writes to a temporary file, and renames that file only after the
+//! file's contents are on disk, so a complete checkpoint survives a power failure at any moment. When the process
+//! starts, it loads the newest complete checkpoint. It repeats the work done since then and sends those results again.
+//! Results are numbered, so the customer uses each result only once.
 //!
 //! With `log=on`, every piece is also logged before its result is sent, so no work is repeated.
 //!
@@ -37,8 +39,8 @@
 //! # Several processes
 //!
 //! With `system=bank`, several branches send each other money and must be saved together. If each branch wrote its
-//! checkpoint independently, money in transit would be lost or counted twice. `bank/mod.rs` explains how markers
-//! prevent that.
+//! checkpoint independently, money in transit would be lost or counted twice. `protocol/bank/mod.rs` explains how
+//! markers prevent that.
 //!
 //! # How often to save
 //!
@@ -49,7 +51,7 @@
 //!
 //! # What it assumes, and what happens when that fails
 //!
-//! * **Synced data stays on disk.** Any subset of the unsynced writes may survive a power failure (`disk.rs`). A
+//! * **Synced data stays on disk.** Any subset of the unsynced writes may survive a power failure (`protocol/disk.rs`). A
 //!   program that renames a file without syncing its contents may end up with an empty file under a valid name
 //!   (mutation `no-sync`).
 //! * **An incomplete checkpoint can be recognized.** Here each block carries the checkpoint's number; real checkpoints
@@ -70,35 +72,20 @@
 //! names contain the time in whole seconds, so two checkpoints can get the same name. The variant supports only the
 //! worker, not the bank.
 
-mod bank;
-mod config;
-mod customer;
-mod disk;
-mod headlines;
-mod history;
-mod message;
-mod mutations;
-mod node;
-mod rules;
+mod content;
+mod protocol;
 mod spec;
-mod stage;
-#[cfg(test)]
-mod stage_tests;
 #[cfg(test)]
 mod tests;
-mod variants;
 mod view;
-mod worker;
-mod writer;
 
-use faultline_kit::{
-    Formula, Lab, LabTopic, Promise, Recipients, Run, Running, Scenario, Setup, Study,
-};
+use faultline_kit::{Formula, Lab, LabTopic, Promise, Recipients, Run, Running, Setup, Study};
 use faultline_sim::{Roster, Span, World, tr};
 
-use config::{CheckpointedSystem, Config};
-use message::{Command, Fault};
-use node::Node;
+use protocol::config::{CheckpointedSystem, Config};
+use protocol::message::{Command, Fault};
+use protocol::node::Node;
+use protocol::{bank, config, variants};
 use spec::CheckpointSpec;
 
 /// The lab about checkpoints.
@@ -108,13 +95,13 @@ pub static LAB: Lab = Lab {
     section: "Recovery",
     topics: &[LabTopic::Crashes, LabTopic::Partitions],
     tagline: "Save too rarely, and you lose work.",
-    thumbnail: include_str!("thumbnail.svg"),
+    thumbnail: include_str!("content/thumbnail.svg"),
     summary: "Save too often and you waste time, too rarely and you lose work. An incomplete \
               checkpoint is worse than none.",
     params: config::PARAMS,
     beside_stage: &["interval_s", "save_ms"],
     variants: variants::VARIANTS,
-    rules: include_str!("rules.txt"),
+    rules: include_str!("protocol/rules.txt"),
     invariants: spec::INVARIANTS,
     goals: spec::GOALS,
     recovers_to: "works",
@@ -129,19 +116,10 @@ pub static LAB: Lab = Lab {
         Recipients::with_letter('w', &["save", "use-set", "upgrade", "die", "clock-back"]),
         Recipients::node(bank::INITIATOR, &["save"]),
     ],
-    scenarios: SCENARIOS,
-    lessons: faultline_kit::lessons! {
-        "how-often-to-save": "How often to save", 6 minutes;
-    },
-    challenges: faultline_kit::challenges! {
-        "half-a-file": "Half a file", 3 minutes;
-        "the-best-interval": "The best interval", 5 minutes;
-    },
-    earlier: faultline_kit::earlier! {
-        "half-a-file" from "523e26e";
-        "how-often-to-save" from "523e26e";
-        "how-often-to-save" from "f98ab79d";
-    },
+    scenarios: content::SCENARIOS,
+    lessons: content::LESSONS,
+    challenges: content::CHALLENGES,
+    earlier: content::EARLIER,
     labels: &[
         ("metric=cuts that are complete", "complete snapshots"),
         ("metric=pieces done again", "repeated pieces"),
@@ -154,7 +132,7 @@ pub static LAB: Lab = Lab {
         ("node=c1", "Customer | the customer"),
         ("node=w1", "Worker | the worker"),
     ],
-    notes: include_str!("notes.md"),
+    notes: include_str!("content/notes.md"),
     studies: STUDIES,
     formulas: &[Formula {
         name: "by the formula",
@@ -178,19 +156,6 @@ static STUDIES: &[Study] = &[Study {
     against: None,
 }];
 
-static SCENARIOS: &[Scenario] = faultline_kit::scenarios![
-    "back-to-the-last",
-    "with-a-log",
-    "a-torn-file",
-    "too-often",
-    "too-rarely",
-    "how-often",
-    "a-bank-is-saved",
-    "a-bank-goes-back",
-    "a-bank-refuses",
-    "printed-cannot-load",
-];
-
 fn start(setup: &Setup) -> Result<Box<dyn Run>, String> {
     Ok(Box::new(build_run(setup)?))
 }
@@ -209,6 +174,3 @@ fn build_run(setup: &Setup) -> Result<Running<Node, CheckpointSpec>, String> {
     let world = World::<Node>::new(setup.seed, roster, config, link);
     Ok(Running::new(world))
 }
-
-#[cfg(test)]
-faultline_testkit::lab_tests!(LAB);

@@ -1,5 +1,7 @@
 //! Clocks: neither arrival time nor a wall clock says what caused what.
 //!
+//! Start reading in `protocol/node.rs`, which stamps and shows the posts.
+//!
 //! # What it is for
 //!
 //! Three phones share a group chat without a server. Anna asks a question, and Ben answers. On Cara's phone, the answer
@@ -28,22 +30,16 @@
 //! Mattern (1989) for vector clocks, and Birman, Schiper and Stephenson, *Lightweight Causal and Atomic Group
 //! Multicast* (1991). Vectors here count only posts, not receipts, because causal delivery waits for all that they count.
 
-mod config;
-mod headlines;
-mod history;
-mod node;
-mod post;
-mod reader;
-mod rules;
+mod content;
+mod protocol;
 mod spec;
-mod stage;
-mod store;
 #[cfg(test)]
 mod tests;
-mod variants;
+mod view;
 
 use faultline_kit::{Assumption, Lab, LabTopic, Promise, Run, Running, Setup};
 use faultline_sim::{Latency, LinkSettings, Roster, World};
+use protocol::{config, node, variants};
 
 /// The clocks lab.
 pub static LAB: Lab = Lab {
@@ -52,12 +48,12 @@ pub static LAB: Lab = Lab {
     section: "Time and data",
     topics: &[LabTopic::Crashes, LabTopic::Partitions],
     tagline: "The answer appears before the question.",
-    thumbnail: include_str!("thumbnail.svg"),
+    thumbnail: include_str!("content/thumbnail.svg"),
     summary: "Neither arrival time nor a wall clock says what caused what. A Lamport clock sorts causes first, and a vector clock reveals that a cause is missing.",
     params: config::PARAMS,
     beside_stage: &["order", "causal"],
     variants: variants::VARIANTS,
-    rules: include_str!("rules.txt"),
+    rules: include_str!("protocol/rules.txt"),
     invariants: spec::INVARIANTS,
     goals: spec::GOALS,
     recovers_to: "caught-up",
@@ -67,21 +63,9 @@ pub static LAB: Lab = Lab {
     selectors: spec::SELECTORS,
     commands: node::Command::DEFINITIONS,
     faults: node::Fault::DEFINITIONS,
-    scenarios: faultline_kit::scenarios![
-        "the-answer-overtakes-the-question",
-        "an-answer-from-the-past",
-        "sorted-but-incomplete",
-        "waiting-for-the-question",
-        "neither-came-first",
-        "the-author-is-gone",
-    ],
-    lessons: faultline_kit::lessons! {
-        "who-said-it-first": "Who said it first?", 7 minutes;
-    },
-    challenges: faultline_kit::challenges! {
-        "right-and-the-same": "Right and the same", 3 minutes;
-        "received-but-unread": "Received, but unread", 5 minutes;
-    },
+    scenarios: content::SCENARIOS,
+    lessons: content::LESSONS,
+    challenges: content::CHALLENGES,
     labels: &[
         ("ask", "Ask a question on {0}"),
         ("say", "Post a remark on {0}"),
@@ -94,7 +78,7 @@ pub static LAB: Lab = Lab {
         ("node=n2", "Ben's phone"),
         ("node=n3", "Cara's phone"),
     ],
-    notes: include_str!("notes.md"),
+    notes: include_str!("content/notes.md"),
     start: |setup| Ok(Box::new(start(setup)?) as Box<dyn Run>),
     ..Lab::EMPTY
 };
@@ -108,6 +92,3 @@ fn start(setup: &Setup) -> Result<Running<node::Phone, spec::ClocksSpec>, String
     };
     Ok(Running::new(World::new(setup.seed, Roster::new(&[('n', 3)]), config, link)))
 }
-
-#[cfg(test)]
-faultline_testkit::lab_tests!(LAB);

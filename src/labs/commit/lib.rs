@@ -1,5 +1,7 @@
 //! Two-phase commit: a bank that votes yes gives up its right to decide.
 //!
+//! Start reading in `protocol/coordinator.rs`, which decides, and `protocol/bank.rs`, which votes.
+//!
 //! # What it is for
 //!
 //! A transfer moves $30 between accounts at two banks. Either both banks must commit it, or neither.
@@ -26,26 +28,16 @@
 //! Protocols* (1981). The coordinator tells the banks 100 ms apart, so that a crash can fall in between. With three
 //! phases, the banks exchange their states instead of electing a new coordinator.
 
-mod bank;
-mod config;
-mod coordinator;
-mod customers;
-mod explore;
-mod headlines;
-mod history;
-mod message;
-mod node;
-mod rules;
+mod content;
+mod protocol;
 mod spec;
-mod stage;
-#[cfg(test)]
-mod stage_tests;
 #[cfg(test)]
 mod tests;
-mod variants;
+mod view;
 
 use faultline_kit::{Assumption, Lab, LabTopic, Promise, Recipients, Run, Running, Setup};
 use faultline_sim::{Latency, LinkSettings, NodeId, Roster, Span, World};
+use protocol::{config, message, node, variants};
 
 /// The two-phase commit lab.
 pub static LAB: Lab = Lab {
@@ -54,12 +46,12 @@ pub static LAB: Lab = Lab {
     section: "Agreement",
     topics: &[LabTopic::Crashes, LabTopic::Partitions],
     tagline: "Whoever votes yes must wait.",
-    thumbnail: include_str!("thumbnail.svg"),
+    thumbnail: include_str!("content/thumbnail.svg"),
     summary: "A bank that votes yes gives up its right to decide. It can wait and lock out its customer, or guess and risk the money.",
     params: config::PARAMS,
     beside_stage: &["phases"],
     variants: variants::VARIANTS,
-    rules: include_str!("rules.txt"),
+    rules: include_str!("protocol/rules.txt"),
     invariants: spec::INVARIANTS,
     goals: spec::GOALS,
     recovers_to: "unlocked",
@@ -90,22 +82,10 @@ pub static LAB: Lab = Lab {
         Recipients::with_letter('o', &["transfer", "crash-after-votes", "mend"]),
         Recipients::with_letter('s', &["guess-abort", "guess-commit", "refuse", "mend"]),
     ],
-    scenarios: faultline_kit::scenarios![
-        "all-or-nothing",
-        "blocked",
-        "ask-the-other-bank",
-        "a-guess",
-        "three-phases-one-crash",
-        "three-phases-one-partition",
-    ],
-    lessons: faultline_kit::lessons! {
-        "the-price-of-yes": "The price of yes", 7 minutes;
-    },
-    earlier: faultline_kit::earlier! { "the-price-of-yes" from "2a7ccc9b"; },
-    challenges: faultline_kit::challenges! {
-        "money-from-nothing": "Money from nothing", 4 minutes;
-        "frozen-without-a-crash": "Frozen without a crash", 3 minutes;
-    },
+    scenarios: content::SCENARIOS,
+    lessons: content::LESSONS,
+    earlier: content::EARLIER,
+    challenges: content::CHALLENGES,
     labels: &[
         ("node=o1", "Transfer service | the transfer service"),
         ("node=s2", "Anna's bank"),
@@ -121,7 +101,7 @@ pub static LAB: Lab = Lab {
         ("crash-after-votes", "Kill the service after the votes"),
         ("done=crash-after-votes", "the service crashes after the votes"),
     ],
-    notes: include_str!("notes.md"),
+    notes: include_str!("content/notes.md"),
     start: |setup| Ok(Box::new(start(setup)) as Box<dyn Run>),
     ..Lab::EMPTY
 };
@@ -133,6 +113,3 @@ fn start(setup: &Setup) -> Running<node::Node, spec::CommitSpec> {
     let roster = Roster::new(&[('o', 1), ('s', 3)]).without(NodeId::new('s', 1));
     Running::new(World::new(setup.seed, roster, config, link).with_config_warning(warning))
 }
-
-#[cfg(test)]
-faultline_testkit::lab_tests!(LAB, vary: tests::hurry);

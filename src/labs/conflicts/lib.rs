@@ -1,5 +1,7 @@
 //! Conflicting writes: during a partition, a replica must refuse requests or risk a conflict.
 //!
+//! Start reading in `protocol/replica.rs`, which accepts and exchanges writes.
+//!
 //! # How it works
 //!
 //! Anna (c1) uses replica n1, and Ben (c2) uses n2. They share a shopping cart or a count of tickets sold. A replica
@@ -39,24 +41,16 @@
 //! Dynamo returns siblings to the application, which merges them; here the replica does. There is no failover, clients
 //! never change replicas, and tombstones are kept forever.
 
-mod client;
-mod config;
-mod headlines;
-mod node;
-mod replica;
-mod rules;
-mod shop;
+mod content;
+mod protocol;
 mod spec;
-mod stage;
-mod state;
 #[cfg(test)]
 mod tests;
-mod variants;
+mod view;
 
-use faultline_kit::{
-    Assumption, Lab, LabTopic, Promise, Recipients, Run, Running, Scenario, Setup,
-};
+use faultline_kit::{Assumption, Lab, LabTopic, Promise, Recipients, Run, Running, Setup};
 use faultline_sim::{Latency, LinkSettings, Roster, Span, World};
+use protocol::{config, node, shop, variants};
 
 /// The lab about conflicting writes and consistency models.
 pub static LAB: Lab = Lab {
@@ -65,12 +59,12 @@ pub static LAB: Lab = Lab {
     section: "Time and data",
     topics: &[LabTopic::Partitions],
     tagline: "A deleted item comes back.",
-    thumbnail: include_str!("thumbnail.svg"),
+    thumbnail: include_str!("content/thumbnail.svg"),
     summary: "During a partition, a replica must refuse requests or risk a conflict. Replicas that agree again can still be wrong.",
     params: config::PARAMS,
     beside_stage: &["policy"],
     variants: variants::VARIANTS,
-    rules: include_str!("rules.txt"),
+    rules: include_str!("protocol/rules.txt"),
     invariants: spec::INVARIANTS,
     goals: spec::GOALS,
     recovers_to: "converged",
@@ -81,15 +75,10 @@ pub static LAB: Lab = Lab {
     selectors: spec::SELECTORS,
     commands: shop::Command::DEFINITIONS,
     targets: &[Recipients::with_letter('c', &["add", "remove", "read", "buy"])],
-    scenarios: SCENARIOS,
-    lessons: faultline_kit::lessons! {
-        "one-cart-two-replicas": "One cart, two replicas", 8 minutes;
-    },
-    earlier: faultline_kit::earlier! { "one-cart-two-replicas" from "2a7ccc9b"; },
-    challenges: faultline_kit::challenges! {
-        "no-order-explains-it": "No order explains it", 5 minutes;
-        "eggs-that-stay": "Eggs that stay", 4 minutes;
-    },
+    scenarios: content::SCENARIOS,
+    lessons: content::LESSONS,
+    earlier: content::EARLIER,
+    challenges: content::CHALLENGES,
     labels: &[
         ("node=c1", "Anna"),
         ("node=c2", "Ben"),
@@ -103,21 +92,10 @@ pub static LAB: Lab = Lab {
         ("policy=siblings", "Keep siblings"),
         ("policy=crdt", "CRDT"),
     ],
-    notes: include_str!("notes.md"),
+    notes: include_str!("content/notes.md"),
     start,
     ..Lab::EMPTY
 };
-
-static SCENARIOS: &[Scenario] = faultline_kit::scenarios![
-    "ben-must-wait",
-    "the-tea-vanishes",
-    "the-eggs-come-back",
-    "both-changes-survive",
-    "the-last-write-loses",
-    "the-last-ticket",
-    "the-addition-wins",
-    "an-unknown-outcome",
-];
 
 fn start(setup: &Setup) -> Result<Box<dyn Run>, String> {
     let config = config::Config::new(setup);
@@ -125,6 +103,3 @@ fn start(setup: &Setup) -> Result<Box<dyn Run>, String> {
     let world = World::new(setup.seed, Roster::new(&[('n', 2), ('c', 2)]), config, link);
     Ok(Box::new(Running::<node::Node, spec::ConflictsSpec>::new(world)))
 }
-
-#[cfg(test)]
-faultline_testkit::lab_tests!(LAB);

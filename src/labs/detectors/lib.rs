@@ -1,5 +1,7 @@
 //! Failure detectors compared, on the same heartbeats and the same faults.
 //!
+//! Start reading in `src/kit/detection`, which has the detectors. `protocol/monitor.rs` runs them.
+//!
 //! Every failure detector either detects failures slowly or raises false alarms, and has a setting that trades speed
 //! for accuracy. A fair comparison needs identical input. Here one monitor `m1` receives the heartbeats of `n1`, `n2`,
 //! … and feeds them to seven detectors, each with eight settings from fast to slow: 56 combinations in all. Their
@@ -48,7 +50,7 @@
 //! a reliable curve, with a line for each detector and a median for each setting:
 //!
 //! ```sh
-//! faultline run src/labs/detectors/scenarios/the-curve.txt --seeds 100 --across setting=1,2,3,4,5,6,7,8 \
+//! faultline run src/labs/detectors/content/scenarios/the-curve.txt --seeds 100 --across setting=1,2,3,4,5,6,7,8 \
 //!   --measure "false alarms" --against "mean detection" \
 //!   --versus detector=timeout --versus detector=loop --versus detector=probe
 //! ```
@@ -101,27 +103,20 @@
 //! * If a node has never sent a heartbeat, its silence counts from the time at which its first heartbeat was due
 //!   (Pekko's rule).
 
-mod config;
-mod ensemble;
-mod headlines;
-mod message;
-mod monitor;
-mod node;
-mod rules;
+mod content;
+mod protocol;
 mod spec;
-mod stage;
 #[cfg(test)]
-mod stage_tests;
-mod trace;
-mod variants;
+mod tests;
 mod view;
 
-use faultline_kit::{Lab, LabTopic, Promise, Recipients, Run, Running, Scenario, Setup, Study};
+use faultline_kit::{Lab, LabTopic, Promise, Recipients, Run, Running, Setup, Study};
 use faultline_sim::{Roster, World};
 
-use config::Config;
-use message::Command;
-use node::Node;
+use protocol::config::Config;
+use protocol::message::Command;
+use protocol::node::Node;
+use protocol::{config, variants};
 use spec::DetectorsSpec;
 
 /// The lab that compares failure detectors.
@@ -131,12 +126,12 @@ pub static LAB: Lab = Lab {
     section: "Failure detection",
     topics: &[LabTopic::Crashes, LabTopic::Partitions],
     tagline: "Seven detectors watch the same crash.",
-    thumbnail: include_str!("thumbnail.svg"),
+    thumbnail: include_str!("content/thumbnail.svg"),
     summary: "Seven detectors get the same heartbeats: compare their detection times and false \
               alarms.",
     params: config::PARAMS,
     variants: variants::VARIANTS,
-    rules: include_str!("rules.txt"),
+    rules: include_str!("protocol/rules.txt"),
     invariants: spec::INVARIANTS,
     goals: spec::GOALS,
     recovers_to: "all-judged-right",
@@ -144,18 +139,10 @@ pub static LAB: Lab = Lab {
     selectors: spec::SELECTORS,
     commands: Command::DEFINITIONS,
     targets: &[Recipients::with_letter('n', &["beat"])],
-    scenarios: SCENARIOS,
-    lessons: faultline_kit::lessons! {
-        "seven-opinions": "Seven opinions", 5 minutes;
-    },
-    challenges: faultline_kit::challenges! {
-        "ask-somebody-else": "Ask somebody else", 3 minutes;
-        "regards-from-the-dead": "Regards from the dead", 4 minutes;
-    },
-    earlier: faultline_kit::earlier! {
-        "seven-opinions" from "523e26e";
-        "seven-opinions" from "f98ab79d";
-    },
+    scenarios: content::SCENARIOS,
+    lessons: content::LESSONS,
+    challenges: content::CHALLENGES,
+    earlier: content::EARLIER,
     labels: &[
         ("beat", "{0} sends a heartbeat"),
         ("detector=loop", "counting loop"),
@@ -164,7 +151,7 @@ pub static LAB: Lab = Lab {
         ("node=m1", "Monitor | the monitor"),
         ("node=n", "Node {0} | node {0}"),
     ],
-    notes: include_str!("notes.md"),
+    notes: include_str!("content/notes.md"),
     studies: STUDIES,
     beside_stage: &["setting"],
     start,
@@ -182,16 +169,6 @@ static STUDIES: &[Study] = &[Study {
     against: Some("mean detection"),
 }];
 
-static SCENARIOS: &[Scenario] = faultline_kit::scenarios![
-    "the-curve",
-    "a-network-without-surprises",
-    "the-rhythm-changes",
-    "one-way-is-cut",
-    "accuracy-is-given-up",
-    "dies-before-it-speaks",
-    "old-news",
-];
-
 fn start(setup: &Setup) -> Result<Box<dyn Run>, String> {
     setup.check_order("latency_ms_min", "latency_ms_max")?;
     setup.check_order("jitter_ms", "interval_ms")?;
@@ -201,6 +178,3 @@ fn start(setup: &Setup) -> Result<Box<dyn Run>, String> {
     let world = World::<Node>::new(setup.seed, roster, config, link).with_config_warning(warning);
     Ok(Box::new(Running::<Node, DetectorsSpec>::new(world)))
 }
-
-#[cfg(test)]
-faultline_testkit::lab_tests!(LAB);

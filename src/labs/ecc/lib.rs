@@ -1,5 +1,7 @@
 //! Checksums and error-correcting codes: detecting an error is not correcting it, and too many errors fool any code.
 //!
+//! Start reading in `protocol/hamming.rs`, which corrects a bit, and `protocol/server.rs`, which stores the records.
+//!
 //! # What it is for
 //!
 //! Bits flip in memory, disks confirm writes that they never perform, and attackers change data. None of this causes an
@@ -21,8 +23,8 @@
 //! | `keyed` | 128 | no known weakness |
 //!
 //! An **error-correcting code** uses its extra bits to locate a single wrong bit. `secded` is Hamming's code with an
-//! overall parity bit (see `hamming.rs` for the layout): it corrects one flipped bit in a record and detects two. ECC
-//! memory uses it, with 8 check bits for every 64 data bits.
+//! overall parity bit (see `protocol/hamming.rs` for the layout): it corrects one flipped bit in a record and detects
+//! two. ECC memory uses it, with 8 check bits for every 64 data bits.
 //!
 //! **Scrubbing** regularly reads and corrects all records. Single flips are harmless as long as each flip is corrected
 //! before the next flip hits the same record.
@@ -70,30 +72,19 @@
 //! MD5 digest. CK-1 to CK-4 are its flaws. Two more flaws crash the program instead of returning wrong data, and are
 //! not shown: `bytes` objects have no `encode` method (CK-5), and `DataCorruptionError` is never defined.
 
-mod bits;
-mod checksums;
-mod code;
-mod config;
-mod hamming;
-mod headlines;
-mod message;
-mod node;
-mod rules;
-mod server;
+mod content;
+mod protocol;
 mod spec;
-mod stage;
-#[cfg(test)]
-mod stage_tests;
 #[cfg(test)]
 mod tests;
-mod variants;
 mod view;
 
-use faultline_kit::{Lab, Promise, Recipients, Run, Running, Scenario, Setup};
+use faultline_kit::{Lab, Promise, Recipients, Run, Running, Setup};
 use faultline_sim::{Roster, World};
 
-use config::Config;
-use node::Node;
+use protocol::config::Config;
+use protocol::node::Node;
+use protocol::{config, message, variants};
 use spec::EccSpec;
 
 /// The lab about checksums and error-correcting codes.
@@ -102,13 +93,13 @@ pub static LAB: Lab = Lab {
     title: "Checksums and ECC",
     section: "Error detection and correction",
     tagline: "Flip a bit, and see if the code finds it.",
-    thumbnail: include_str!("thumbnail.svg"),
+    thumbnail: include_str!("content/thumbnail.svg"),
     summary: "Checksums detect errors. Error-correcting codes repair one wrong bit, but three \
               wrong bits fool them.",
     params: config::PARAMS,
     beside_stage: &["flips_a_minute", "scrub_ms"],
     variants: variants::VARIANTS,
-    rules: faultline_kit::join!(include_str!("rules.txt"), faultline_kit::records::RULES),
+    rules: faultline_kit::join!(include_str!("protocol/rules.txt"), faultline_kit::records::RULES),
     invariants: spec::INVARIANTS,
     goals: spec::GOALS,
     recovers_to: "all-right",
@@ -122,18 +113,10 @@ pub static LAB: Lab = Lab {
         Recipients::with_letter('c', &["read", "write"]),
         Recipients::with_letter('s', &["scrub", "flip", "lose-write", "misplace-write", "tamper"]),
     ],
-    scenarios: SCENARIOS,
-    lessons: faultline_kit::lessons! {
-        "the-code-that-lies": "The code that lies", 6 minutes;
-    },
-    challenges: faultline_kit::challenges! {
-        "every-bit-is-right": "Every bit is right", 4 minutes;
-        "three-flips": "A lie with a certificate", 4 minutes;
-    },
-    earlier: faultline_kit::earlier! {
-        "the-code-that-lies" from "523e26e";
-        "the-code-that-lies" from "f98ab79d";
-    },
+    scenarios: content::SCENARIOS,
+    lessons: content::LESSONS,
+    challenges: content::CHALLENGES,
+    earlier: content::EARLIER,
     labels: &[
         ("node=s1", "Server | the server"),
         ("node=c1", "Client | the client"),
@@ -155,23 +138,10 @@ pub static LAB: Lab = Lab {
         ("code=keyed", "keyed digest"),
         ("code=secded", "Hamming (SECDED)"),
     ],
-    notes: include_str!("notes.md"),
+    notes: include_str!("content/notes.md"),
     start,
     ..Lab::EMPTY
 };
-
-static SCENARIOS: &[Scenario] = faultline_kit::scenarios![
-    "one-flip",
-    "two-flips",
-    "three-flips",
-    "without-scrubbing",
-    "with-scrubbing",
-    "a-lost-write",
-    "an-intruder",
-    "an-intruder-without-the-key",
-    "printed-lost-write",
-    "refusals",
-];
 
 fn start(setup: &Setup) -> Result<Box<dyn Run>, String> {
     setup.check_order("latency_ms_min", "latency_ms_max")?;
@@ -183,6 +153,3 @@ fn build_run(setup: &Setup) -> Running<Node, EccSpec> {
     let link = config.network.link();
     Running::new(World::new(setup.seed, Roster::new(&[('s', 1), ('c', 1)]), config, link))
 }
-
-#[cfg(test)]
-faultline_testkit::lab_tests!(LAB);

@@ -1,5 +1,7 @@
 //! The Byzantine generals: one traitor can split three generals, but is outvoted among four.
 //!
+//! Start reading in `protocol/node.rs`, in which the generals relay orders and decide.
+//!
 //! # What it is for
 //!
 //! Several generals surround a city and must act together: all attack, or all retreat. They communicate only by
@@ -70,29 +72,20 @@
 //! everything that a traitor could do. Signatures are simulated: a flag in the message shows whether the order was
 //! changed. Traitors do not sign for each other.
 
-mod battle;
-mod config;
-mod faults;
-mod guarantee;
-mod headlines;
-mod lies;
-mod message;
-mod node;
-mod rules;
+mod content;
+mod protocol;
 mod spec;
-mod stage;
-#[cfg(test)]
-mod stage_tests;
 #[cfg(test)]
 mod tests;
-mod variants;
+mod view;
 
-use faultline_kit::{Lab, LabTopic, Promise, Run, Running, Scenario, Setup};
+use faultline_kit::{Lab, LabTopic, Promise, Run, Running, Setup};
 use faultline_sim::{Latency, LinkSettings, Roster, World};
 
-use config::Config;
-use message::{Command, Fault};
-use node::General;
+use protocol::config::Config;
+use protocol::message::{Command, Fault};
+use protocol::node::General;
+use protocol::{config, variants};
 use spec::GeneralsSpec;
 
 /// Minimum number of generals for which a run reserves nodes, so that a fourth general can join the default three
@@ -106,12 +99,12 @@ pub static LAB: Lab = Lab {
     section: "Error detection and correction",
     topics: &[LabTopic::Crashes],
     tagline: "One liar can split three generals.",
-    thumbnail: include_str!("thumbnail.svg"),
+    thumbnail: include_str!("content/thumbnail.svg"),
     summary: "One liar can split three generals. It takes four to outvote him.",
     params: config::PARAMS,
     beside_stage: &["order", "reports", "signatures"],
     variants: variants::VARIANTS,
-    rules: include_str!("rules.txt"),
+    rules: include_str!("protocol/rules.txt"),
     invariants: spec::INVARIANTS,
     goals: spec::GOALS,
     recovers_to: "together",
@@ -119,41 +112,20 @@ pub static LAB: Lab = Lab {
     selectors: spec::SELECTORS,
     commands: Command::DEFINITIONS,
     faults: Fault::DEFINITIONS,
-    scenarios: SCENARIOS,
-    lessons: faultline_kit::lessons! {
-        "who-is-lying": "Who is lying?", 7 minutes;
-    },
-    challenges: faultline_kit::challenges! {
-        "a-single-word": "A single word", 3 minutes;
-        "one-liar-is-not-enough": "One liar is not enough", 4 minutes;
-    },
-    earlier: faultline_kit::earlier! {
-        "one-liar-is-not-enough" from "523e26e";
-        "a-single-word" from "523e26e";
-        "who-is-lying" from "523e26e";
-        "who-is-lying" from "f98ab79d";
-    },
+    scenarios: content::SCENARIOS,
+    lessons: content::LESSONS,
+    challenges: content::CHALLENGES,
+    earlier: content::EARLIER,
     labels: &[
         ("node=n", "General {0} | general {0}"),
         ("tell", "{0} tells {1} “{2}”"),
         ("try-every-lie", "{0} tries every lie"),
         ("mend", "Make {0} loyal"),
     ],
-    notes: include_str!("notes.md"),
+    notes: include_str!("content/notes.md"),
     start,
     ..Lab::EMPTY
 };
-
-static SCENARIOS: &[Scenario] = faultline_kit::scenarios![
-    "one-liar-among-three",
-    "one-liar-among-four",
-    "the-commander-lies",
-    "two-liars-among-four",
-    "two-liars-among-seven",
-    "with-signatures",
-    "silence-is-a-lie-too",
-    "the-other-side",
-];
 
 fn start(setup: &Setup) -> Result<Box<dyn Run>, String> {
     let mut config = Config::new(setup);
@@ -164,6 +136,3 @@ fn start(setup: &Setup) -> Result<Box<dyn Run>, String> {
         World::<General>::new(setup.seed, Roster::new(&[('n', config.capacity)]), config, link);
     Ok(Box::new(Running::<General, GeneralsSpec>::new(world.with_config_warning(warning))))
 }
-
-#[cfg(test)]
-faultline_testkit::lab_tests!(LAB);

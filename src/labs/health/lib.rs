@@ -1,5 +1,7 @@
 //! Health checks: a check can turn one broken dependency into a full outage.
 //!
+//! Start reading in `protocol/balancer.rs`, which probes and ejects servers.
+//!
 //! A load balancer should send requests only to servers that can serve them, and a server whose process no longer works
 //! should be restarted. Both need health checks. What a check tests determines what it finds, and how its result is
 //! used determines whether it helps.
@@ -86,31 +88,23 @@
 //!
 //! # Variants
 //!
-//! `printed.rs` implements `as-printed`, whose flaws are numbered HC-1 to HC-9. Its header lists what the course's code
-//! leaves undefined, and what this lab substitutes.
+//! `protocol/printed.rs` implements `as-printed`, whose flaws are numbered HC-1 to HC-9. Its header lists what the
+//! course's code leaves undefined, and what this lab substitutes.
 
-mod balancer;
-mod config;
-mod headlines;
-mod message;
-mod node;
-mod printed;
-mod restarts;
-mod rules;
-mod server;
+mod content;
+mod protocol;
 mod spec;
-mod stage;
 #[cfg(test)]
-mod stage_tests;
-mod variants;
+mod tests;
 mod view;
 
-use faultline_kit::{Lab, LabTopic, Promise, Recipients, Run, Running, Scenario, Setup};
+use faultline_kit::{Lab, LabTopic, Promise, Recipients, Run, Running, Setup};
 use faultline_sim::{Roster, Span, World};
 
-use config::Config;
-use message::{Command, Fault};
-use node::Node;
+use protocol::config::Config;
+use protocol::message::{Command, Fault};
+use protocol::node::Node;
+use protocol::{config, variants};
 use spec::HealthSpec;
 
 /// The health check lab.
@@ -120,12 +114,12 @@ pub static LAB: Lab = Lab {
     section: "Failure detection",
     topics: &[LabTopic::Crashes, LabTopic::Partitions],
     tagline: "One deep check can take every server out.",
-    thumbnail: include_str!("thumbnail.svg"),
+    thumbnail: include_str!("content/thumbnail.svg"),
     summary: "Deep checks turn one broken dependency into a full outage, and shallow ones miss a server that answers wrongly.",
     params: config::PARAMS,
     beside_stage: &["readiness", "liveness", "floor_percent"],
     variants: variants::VARIANTS,
-    rules: include_str!("rules.txt"),
+    rules: include_str!("protocol/rules.txt"),
     invariants: spec::INVARIANTS,
     goals: spec::GOALS,
     recovers_to: "all-well",
@@ -143,18 +137,10 @@ pub static LAB: Lab = Lab {
         Recipients::with_letter('s', &["load", "zombie", "hang", "raise"]),
         Recipients::with_letter('d', &["mend", "refuse"]),
     ],
-    scenarios: SCENARIOS,
-    lessons: faultline_kit::lessons! {
-        "the-check-that-kills": "The check that kills", 6 minutes;
-    },
-    challenges: faultline_kit::challenges! {
-        "half-a-page": "Better than nothing", 4 minutes;
-        "polite-zombie": "The polite zombie", 4 minutes;
-    },
-    earlier: faultline_kit::earlier! {
-        "the-check-that-kills" from "523e26e";
-        "the-check-that-kills" from "f98ab79d";
-    },
+    scenarios: content::SCENARIOS,
+    lessons: content::LESSONS,
+    challenges: content::CHALLENGES,
+    earlier: content::EARLIER,
     labels: &[
         ("metric=others behind one check", "dependencies per check"),
         ("metric=right of 1000 pages", "correct pages per 1,000"),
@@ -169,24 +155,10 @@ pub static LAB: Lab = Lab {
         ("node=s", "Server {0} | server {0}"),
         ("node=x1", "Optional service | the optional service"),
     ],
-    notes: include_str!("notes.md"),
+    notes: include_str!("content/notes.md"),
     start,
     ..Lab::EMPTY
 };
-
-static SCENARIOS: &[Scenario] = faultline_kit::scenarios![
-    "printed-one-database-for-all",
-    "printed-the-next-one-tips",
-    "the-floor-keeps-half",
-    "shallow-checks-do-not-see-it",
-    "liveness-asks-too-much",
-    "the-zombie-answers",
-    "a-slow-start",
-    "one-lost-check-is-no-news",
-    "requests-are-checks-too",
-    "they-check-each-other",
-    "one-check-becomes-many",
-];
 
 fn start(setup: &Setup) -> Result<Box<dyn Run>, String> {
     setup.check_order("latency_ms_min", "latency_ms_max")?;
@@ -198,6 +170,3 @@ fn start(setup: &Setup) -> Result<Box<dyn Run>, String> {
     let world = World::<Node>::new(setup.seed, roster, config, link);
     Ok(Box::new(Running::<Node, HealthSpec>::new(world)))
 }
-
-#[cfg(test)]
-faultline_testkit::lab_tests!(LAB);

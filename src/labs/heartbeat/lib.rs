@@ -1,5 +1,7 @@
 //! Heartbeats: detect fast and be wrong, or be right and slow.
 //!
+//! Start reading in `protocol/monitor.rs`, which suspects silent nodes.
+//!
 //! A failure must be detected before it can be repaired. In the oldest method, every node sends a heartbeat at a fixed
 //! interval, and a node that has been silent for too long is suspected of having failed. Another node then takes over
 //! its work.
@@ -74,29 +76,23 @@
 //!
 //! # Variants
 //!
-//! `as-printed` uses the course's monitor (`printed.rs`), whose flaws are numbered HB-1 to HB-9. The nodes, the spare
-//! and the store are unchanged, but there are no tokens.
+//! `as-printed` uses the course's monitor (`protocol/printed.rs`), whose flaws are numbered HB-1 to HB-9. The nodes,
+//! the spare and the store are unchanged, but there are no tokens.
 
-mod config;
-mod headlines;
-mod message;
-mod monitor;
-mod node;
-mod printed;
-mod rules;
+mod content;
+mod protocol;
 mod spec;
-mod stage;
 #[cfg(test)]
-mod stage_tests;
-mod variants;
+mod tests;
 mod view;
 
-use faultline_kit::{Lab, LabTopic, Promise, Recipients, Run, Running, Scenario, Setup};
+use faultline_kit::{Lab, LabTopic, Promise, Recipients, Run, Running, Setup};
 use faultline_sim::{Roster, World};
 
-use config::Config;
-use message::{Command, Fault};
-use node::Node;
+use protocol::config::Config;
+use protocol::message::{Command, Fault};
+use protocol::node::Node;
+use protocol::{config, variants};
 use spec::HeartbeatSpec;
 
 /// The heartbeat lab.
@@ -106,12 +102,12 @@ pub static LAB: Lab = Lab {
     section: "Failure detection",
     topics: &[LabTopic::Crashes, LabTopic::Partitions],
     tagline: "Is the server dead, or is it only slow?",
-    thumbnail: include_str!("thumbnail.svg"),
+    thumbnail: include_str!("content/thumbnail.svg"),
     summary: "All a monitor gets is silence: detect fast and be wrong, or be right and slow.",
     params: config::PARAMS,
     beside_stage: &["threshold", "interval_ms", "loss_percent"],
     variants: variants::VARIANTS,
-    rules: include_str!("rules.txt"),
+    rules: include_str!("protocol/rules.txt"),
     invariants: spec::INVARIANTS,
     goals: spec::GOALS,
     recovers_to: "all-well",
@@ -128,19 +124,10 @@ pub static LAB: Lab = Lab {
         Recipients::with_letter('r', &["beat"]),
         Recipients::with_letter('m', &["add", "clock-back", "race"]),
     ],
-    scenarios: SCENARIOS,
-    lessons: faultline_kit::lessons! {
-        "slow-or-wrong": "Slow or wrong", 7 minutes;
-    },
-    challenges: faultline_kit::challenges! {
-        "a-second-opinion": "A second opinion", 4 minutes;
-        "neither-slow-nor-wrong": "Neither slow nor wrong", 5 minutes;
-    },
-    earlier: faultline_kit::earlier! {
-        "a-second-opinion" from "f98ab79d";
-        "slow-or-wrong" from "523e26e";
-        "slow-or-wrong" from "f98ab79d";
-    },
+    scenarios: content::SCENARIOS,
+    lessons: content::LESSONS,
+    challenges: content::CHALLENGES,
+    earlier: content::EARLIER,
     labels: &[
         ("beat", "{0} sends a heartbeat"),
         ("race", "Race condition in {0}"),
@@ -152,19 +139,10 @@ pub static LAB: Lab = Lab {
         ("node=s1", "Store | the store"),
         ("node=n", "Node {0} | node {0}"),
     ],
-    notes: include_str!("notes.md"),
+    notes: include_str!("content/notes.md"),
     start,
     ..Lab::EMPTY
 };
-
-static SCENARIOS: &[Scenario] = faultline_kit::scenarios![
-    "five-seconds-times-three",
-    "kill-cut-pause",
-    "the-zombie-is-fenced",
-    "slow-or-wrong",
-    "old-news-and-strangers",
-    "printed-cries-every-tick",
-];
 
 fn start(setup: &Setup) -> Result<Box<dyn Run>, String> {
     setup.check_order("latency_ms_min", "latency_ms_max")?;
@@ -175,6 +153,3 @@ fn start(setup: &Setup) -> Result<Box<dyn Run>, String> {
     let world = World::<Node>::new(setup.seed, roster, config, link);
     Ok(Box::new(Running::<Node, HeartbeatSpec>::new(world)))
 }
-
-#[cfg(test)]
-faultline_testkit::lab_tests!(LAB);

@@ -1,5 +1,7 @@
 //! Paxos: a chosen value can never change, even if no node knows that it was chosen.
 //!
+//! Start reading in `protocol/acceptor.rs`, and then `protocol/proposer.rs`.
+//!
 //! # What it is for
 //!
 //! Anna and Ben both want seat 12A. Their agents, the *proposers* `p1` and `p2`, must agree on one name, although
@@ -27,23 +29,16 @@
 //! Intersection Revisited* (2016). Accepting also raises the promise; see Brooker, *The Bug in Paxos Made Simple*
 //! (2021). There are no separate learners, and an agent runs a new round for each request.
 
-mod acceptor;
-mod config;
-mod explore;
-mod headlines;
-mod history;
-mod message;
-mod node;
-mod proposer;
-mod rules;
+mod content;
+mod protocol;
 mod spec;
-mod stage;
 #[cfg(test)]
 mod tests;
-mod variants;
+mod view;
 
 use faultline_kit::{Assumption, Lab, LabTopic, Promise, Recipients, Run, Running, Setup};
 use faultline_sim::{Latency, LinkSettings, Roster, World};
+use protocol::{config, node, variants};
 
 /// The Paxos lab.
 pub static LAB: Lab = Lab {
@@ -52,12 +47,12 @@ pub static LAB: Lab = Lab {
     section: "Agreement",
     topics: &[LabTopic::Crashes, LabTopic::Partitions],
     tagline: "Try to sell one seat twice.",
-    thumbnail: include_str!("thumbnail.svg"),
+    thumbnail: include_str!("content/thumbnail.svg"),
     summary: "A chosen value can never change, even if no node knows that it was chosen. Every later round must hear from an acceptor that accepted it.",
     params: config::PARAMS,
     beside_stage: &["backoff_ms"],
     variants: variants::VARIANTS,
-    rules: include_str!("rules.txt"),
+    rules: include_str!("protocol/rules.txt"),
     invariants: spec::INVARIANTS,
     goals: spec::GOALS,
     recovers_to: "nobody-overdue",
@@ -72,28 +67,16 @@ pub static LAB: Lab = Lab {
     selectors: spec::SELECTORS,
     commands: node::Command::DEFINITIONS,
     targets: &[Recipients::with_letter('p', &["propose"])],
-    scenarios: faultline_kit::scenarios![
-        "one-after-the-other",
-        "chosen-and-nobody-knows",
-        "accepted-is-not-chosen",
-        "the-duel",
-        "a-lost-disk",
-        "flexible-quorums",
-    ],
-    lessons: faultline_kit::lessons! {
-        "you-are-the-network": "You are the network", 10 minutes;
-    },
-    earlier: faultline_kit::earlier! { "you-are-the-network" from "2a7ccc9b"; },
-    challenges: faultline_kit::challenges! {
-        "a-majority-is-not-enough": "A majority is not enough", 8 minutes;
-        "two-are-enough": "Two are enough", 3 minutes;
-    },
+    scenarios: content::SCENARIOS,
+    lessons: content::LESSONS,
+    earlier: content::EARLIER,
+    challenges: content::CHALLENGES,
     labels: &[
         ("propose", "Start a new round"),
         ("node=p1", "Anna's agent"),
         ("node=p2", "Ben's agent"),
     ],
-    notes: include_str!("notes.md"),
+    notes: include_str!("content/notes.md"),
     start: |setup| Ok(Box::new(start(setup)?) as Box<dyn Run>),
     ..Lab::EMPTY
 };
@@ -106,6 +89,3 @@ fn start(setup: &Setup) -> Result<Running<node::Node, spec::PaxosSpec>, String> 
         (LinkSettings::reliable(Latency::Constant(config.latency)), config.warning());
     Ok(Running::new(World::new(setup.seed, roster, config, link).with_config_warning(warning)))
 }
-
-#[cfg(test)]
-faultline_testkit::lab_tests!(LAB, expected_violations: &[("a-lost-disk", &["sold-once"])]);

@@ -1,5 +1,7 @@
 //! Practical Byzantine fault tolerance: four replicas agree even though one of them lies.
 //!
+//! Start reading in `protocol/replica.rs`, and then `protocol/view_change.rs`.
+//!
 //! # What it is for
 //!
 //! A crashed replica sends nothing. A replica with a bug, a flipped bit or an intruder may send anything, and may send
@@ -85,33 +87,20 @@
 //! * 2f + 1 COMMITs suffice to execute a request, even if the PRE-PREPARE was lost.
 //! * Read-only requests and tentative replies before the commit are not implemented.
 
-mod certificate;
-mod client;
-mod config;
-mod headlines;
-mod lies;
-mod log;
-mod message;
-mod node;
-mod replica;
-mod rules;
+mod content;
+mod protocol;
 mod spec;
-mod stage;
-#[cfg(test)]
-mod stage_tests;
 #[cfg(test)]
 mod tests;
-mod variants;
-mod view_change;
+mod view;
 
-use faultline_kit::{
-    Assumption, Lab, LabTopic, Promise, Recipients, Run, Running, Scenario, Setup,
-};
+use faultline_kit::{Assumption, Lab, LabTopic, Promise, Recipients, Run, Running, Setup};
 use faultline_sim::{Latency, LinkSettings, Roster, Span, World};
 
-use config::Config;
-use message::{Command, Fault};
-use node::Node;
+use protocol::config::Config;
+use protocol::message::{Command, Fault};
+use protocol::node::Node;
+use protocol::{config, variants};
 use spec::PbftSpec;
 
 /// The PBFT lab.
@@ -121,12 +110,12 @@ pub static LAB: Lab = Lab {
     section: "Error detection and correction",
     topics: &[LabTopic::Crashes, LabTopic::Partitions],
     tagline: "Four replicas outvote one liar.",
-    thumbnail: include_str!("thumbnail.svg"),
+    thumbnail: include_str!("content/thumbnail.svg"),
     summary: "Four replicas outvote one liar. Two liars stop everything, or write two histories.",
     params: config::PARAMS,
     beside_stage: &["pause_ms", "timeout_ms"],
     variants: variants::VARIANTS,
-    rules: include_str!("rules.txt"),
+    rules: include_str!("protocol/rules.txt"),
     invariants: spec::INVARIANTS,
     goals: spec::GOALS,
     recovers_to: "served",
@@ -152,18 +141,10 @@ pub static LAB: Lab = Lab {
         ),
     ],
     liars_max: |setup| Config::new(setup).max_faulty(),
-    scenarios: SCENARIOS,
-    lessons: faultline_kit::lessons! {
-        "who-lies": "Who lies?", 8 minutes;
-    },
-    challenges: faultline_kit::challenges! {
-        "a-new-primary": "A new primary, and nobody is dead", 3 minutes;
-        "two-histories": "Two histories", 5 minutes;
-    },
-    earlier: faultline_kit::earlier! {
-        "two-histories" from "523e26e";
-        "who-lies" from "523e26e";
-    },
+    scenarios: content::SCENARIOS,
+    lessons: content::LESSONS,
+    challenges: content::CHALLENGES,
+    earlier: content::EARLIER,
     labels: &[
         ("add", "{0} adds {1}"),
         ("mend", "Make {0} honest"),
@@ -176,22 +157,10 @@ pub static LAB: Lab = Lab {
         ("node=n", "Replica {0} | replica {0}"),
         ("node=c", "Client {0} | client {0}"),
     ],
-    notes: include_str!("notes.md"),
+    notes: include_str!("content/notes.md"),
     start,
     ..Lab::EMPTY
 };
-
-static SCENARIOS: &[Scenario] = faultline_kit::scenarios![
-    "one-liar-is-outvoted",
-    "two-liars-stop-everything",
-    "two-liars-two-histories",
-    "the-primary-crashes",
-    "two-stories",
-    "a-claim-without-proof",
-    "the-next-one-lies",
-    "lies-by-hand",
-    "refusals",
-];
 
 fn start(setup: &Setup) -> Result<Box<dyn Run>, String> {
     let config = Config::new(setup);
@@ -203,10 +172,3 @@ fn start(setup: &Setup) -> Result<Box<dyn Run>, String> {
     let world = World::<Node>::new(setup.seed, roster, config, link).with_config_warning(warning);
     Ok(Box::new(Running::<Node, PbftSpec>::new(world)))
 }
-
-#[cfg(test)]
-faultline_testkit::lab_tests!(
-    LAB,
-    // Four replicas tolerate one liar, not two.
-    expected_violations: &[("two-liars-two-histories", &["one-history"])],
-);

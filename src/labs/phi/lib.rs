@@ -1,5 +1,7 @@
 //! Phi accrual: suspicion as a number.
 //!
+//! Start reading in `src/kit/detection/phi.rs`, which computes φ. `protocol/monitor.rs` acts on it.
+//!
 //! A timeout answers "is it up?" with yes or no, and its length must be chosen in advance. If it is too short, a slow
 //! network causes false alarms; if it is too long, crashes are detected late. The phi accrual detector (Hayashibara,
 //! Défago, Yared and Katayama 2004) outputs a number instead, **phi**, which measures how surprising the current
@@ -73,31 +75,23 @@
 //!
 //! # Variants
 //!
-//! `printed.rs` implements `as-printed`. That variant's first flaw (PH-1) hides some of its later flaws, so PH-4 and
-//! PH-7 are each shown as a mutation of the corrected detector.
+//! `protocol/printed.rs` implements `as-printed`. That variant's first flaw (PH-1) hides some of its later flaws, so
+//! PH-4 and PH-7 are each shown as a mutation of the corrected detector.
 
-mod config;
-mod headlines;
-mod message;
-mod monitor;
-mod mutations;
-mod node;
-mod panels;
-mod printed;
-mod rules;
+mod content;
+mod protocol;
 mod spec;
-mod stage;
 #[cfg(test)]
-mod stage_tests;
-mod variants;
+mod tests;
 mod view;
 
-use faultline_kit::{Lab, LabTopic, Promise, Recipients, Run, Running, Scenario, Setup};
+use faultline_kit::{Lab, LabTopic, Promise, Recipients, Run, Running, Setup};
 use faultline_sim::{Roster, World};
 
-use config::Config;
-use message::{Command, Fault};
-use node::Node;
+use protocol::config::Config;
+use protocol::message::{Command, Fault};
+use protocol::node::Node;
+use protocol::{config, variants};
 use spec::PhiSpec;
 
 /// The phi accrual lab.
@@ -107,12 +101,12 @@ pub static LAB: Lab = Lab {
     section: "Failure detection",
     topics: &[LabTopic::Crashes, LabTopic::Partitions],
     tagline: "Turn silence into a level of suspicion.",
-    thumbnail: include_str!("thumbnail.svg"),
+    thumbnail: include_str!("content/thumbnail.svg"),
     summary: "Suspicion is a number, scaled to how regular the heartbeats are.",
     params: config::PARAMS,
     beside_stage: &["threshold", "jitter_ms"],
     variants: variants::VARIANTS,
-    rules: include_str!("rules.txt"),
+    rules: include_str!("protocol/rules.txt"),
     invariants: spec::INVARIANTS,
     goals: spec::GOALS,
     recovers_to: "all-judged-right",
@@ -122,39 +116,20 @@ pub static LAB: Lab = Lab {
     commands: Command::DEFINITIONS,
     faults: Fault::DEFINITIONS,
     targets: &[Recipients::with_letter('n', &["beat", "stall"])],
-    scenarios: SCENARIOS,
-    lessons: faultline_kit::lessons! {
-        "a-number-for-suspicion": "A number for suspicion", 6 minutes;
-    },
-    challenges: faultline_kit::challenges! {
-        "pause-or-crash": "A pause is no crash", 4 minutes;
-        "taught-wrong": "Taught the wrong thing", 4 minutes;
-    },
-    earlier: faultline_kit::earlier! {
-        "a-number-for-suspicion" from "523e26e";
-        "a-number-for-suspicion" from "f98ab79d";
-    },
+    scenarios: content::SCENARIOS,
+    lessons: content::LESSONS,
+    challenges: content::CHALLENGES,
+    earlier: content::EARLIER,
     labels: &[
         ("beat", "{0} sends a heartbeat"),
         ("stall", "{0} stalls for {1}"),
         ("node=m1", "Monitor | the monitor"),
         ("node=n", "Node {0} | node {0}"),
     ],
-    notes: include_str!("notes.md"),
+    notes: include_str!("content/notes.md"),
     start,
     ..Lab::EMPTY
 };
-
-static SCENARIOS: &[Scenario] = faultline_kit::scenarios![
-    "now-moves-into-the-tail",
-    "one-silence-two-thresholds",
-    "jitter-triples",
-    "a-pause-is-survived",
-    "told-apart-afterwards",
-    "dies-before-it-speaks",
-    "cassandra-is-more-patient",
-    "printed-sees-nothing",
-];
 
 fn start(setup: &Setup) -> Result<Box<dyn Run>, String> {
     setup.check_order("latency_ms_min", "latency_ms_max")?;
@@ -164,6 +139,3 @@ fn start(setup: &Setup) -> Result<Box<dyn Run>, String> {
     let world = World::<Node>::new(setup.seed, roster, config, link).with_config_warning(warning);
     Ok(Box::new(Running::<Node, PhiSpec>::new(world)))
 }
-
-#[cfg(test)]
-faultline_testkit::lab_tests!(LAB);

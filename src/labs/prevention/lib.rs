@@ -1,6 +1,8 @@
 //! Prevention: every barrier catches some faults, and a canary protects only if it is large enough and runs long
 //! enough.
 //!
+//! Start reading in `protocol/release.rs`, which rolls a change out.
+//!
 //! # What it is for
 //!
 //! Most outages begin with a change, such as a new version or an edited configuration. Changes cannot be avoided, so
@@ -67,35 +69,20 @@
 //! reviewers need days and overlook mistakes. In reality, data that a bad version has written remains after a rollback;
 //! this lab has no database.
 
-mod change;
-mod config;
-mod gate;
-mod group_logs;
-mod headlines;
-mod message;
-mod mutations;
-mod node;
-mod release;
-mod router;
-mod rules;
-mod server;
+mod content;
+mod protocol;
 mod spec;
-mod stage;
-#[cfg(test)]
-mod stage_tests;
 #[cfg(test)]
 mod tests;
-mod users;
-mod variants;
+mod view;
 
-use faultline_kit::{
-    Definition, Lab, LabTopic, Promise, Recipients, Run, Running, Scenario, Setup,
-};
+use faultline_kit::{Definition, Lab, LabTopic, Promise, Recipients, Run, Running, Setup};
 use faultline_sim::{Latency, LinkSettings, Roster, Span, World};
 
-use config::Config;
-use message::Command;
-use node::Node;
+use protocol::config::Config;
+use protocol::message::Command;
+use protocol::node::Node;
+use protocol::{config, variants};
 use spec::PreventionSpec;
 
 /// The lab about preventing faults.
@@ -105,13 +92,13 @@ pub static LAB: Lab = Lab {
     section: "Fault prevention",
     topics: &[LabTopic::Overload],
     tagline: "Every barrier lets some faults through.",
-    thumbnail: include_str!("thumbnail.svg"),
+    thumbnail: include_str!("content/thumbnail.svg"),
     summary: "Every barrier misses some faults. A canary needs enough users and enough time to \
               detect a bad version.",
     params: config::PARAMS,
     beside_stage: &["rate", "step_percent", "bake_s", "bug_percent"],
     variants: variants::VARIANTS,
-    rules: include_str!("rules.txt"),
+    rules: include_str!("protocol/rules.txt"),
     invariants: spec::INVARIANTS,
     goals: spec::GOALS,
     recovers_to: "served",
@@ -153,19 +140,10 @@ pub static LAB: Lab = Lab {
             "load-bug",
         ],
     )],
-    scenarios: SCENARIOS,
-    lessons: faultline_kit::lessons! {
-        "bad-build-or-bad-luck": "Bad build, or bad luck?", 7 minutes;
-    },
-    challenges: faultline_kit::challenges! {
-        "quick-back": "Quick back", 3 minutes;
-        "large-enough-and-long-enough": "Large enough, and long enough", 5 minutes;
-    },
-    earlier: faultline_kit::earlier! {
-        "quick-back" from "523e26e";
-        "bad-build-or-bad-luck" from "523e26e";
-        "bad-build-or-bad-luck" from "f98ab79d";
-    },
+    scenarios: content::SCENARIOS,
+    lessons: content::LESSONS,
+    challenges: content::CHALLENGES,
+    earlier: content::EARLIER,
     labels: &[
         ("node=c1", "Users | the users' client"),
         ("node=g1", "Router | the router"),
@@ -186,22 +164,10 @@ pub static LAB: Lab = Lab {
         ("flag-on", "Turn the flag on"),
         ("roll-back", "Roll back"),
     ],
-    notes: include_str!("notes.md"),
+    notes: include_str!("content/notes.md"),
     start,
     ..Lab::EMPTY
 };
-
-static SCENARIOS: &[Scenario] = faultline_kit::scenarios![
-    "the-gate-stops-it",
-    "one-percent-for-a-minute",
-    "a-sound-version",
-    "what-each-barrier-sees",
-    "no-validation",
-    "the-silent-version",
-    "in-a-hurry",
-    "off-in-a-second",
-    "back-in-two-minutes",
-];
 
 fn start(setup: &Setup) -> Result<Box<dyn Run>, String> {
     let roster = Roster::new(&[('c', 1), ('g', 1), ('s', 2), ('r', 1)]);
@@ -209,6 +175,3 @@ fn start(setup: &Setup) -> Result<Box<dyn Run>, String> {
     let world = World::<Node>::new(setup.seed, roster, Config::new(setup), link);
     Ok(Box::new(Running::<Node, PreventionSpec>::new(world)))
 }
-
-#[cfg(test)]
-faultline_testkit::lab_tests!(LAB);

@@ -1,5 +1,7 @@
 //! Fault, error, failure: a defect does no harm until it is activated, and the chain can be broken at every link.
 //!
+//! Start reading in `protocol/service.rs`, in which a fault becomes an error.
+//!
 //! # What it is for
 //!
 //! A program with a bug can run for years, and then stop on a day with more customers than ever. Was the cause the bug
@@ -66,30 +68,20 @@
 //! first server. If the second server ran the same version, it would fail too, a little later. Damage reaches its limit
 //! within half a minute here; real leaks take days.
 
-mod config;
-mod faults;
-mod headlines;
-mod history;
-mod message;
-mod node;
-mod people;
-mod rules;
-mod service;
+mod content;
+mod protocol;
 mod spec;
-mod stage;
-#[cfg(test)]
-mod stage_tests;
 #[cfg(test)]
 mod tests;
-mod variants;
-mod website;
+mod view;
 
-use faultline_kit::{Lab, LabTopic, Promise, Recipients, Run, Running, Scenario, Setup};
+use faultline_kit::{Lab, LabTopic, Promise, Recipients, Run, Running, Setup};
 use faultline_sim::{Latency, LinkSettings, Roster, Span, World};
 
-use config::Config;
-use message::Command;
-use node::Node;
+use protocol::config::Config;
+use protocol::message::Command;
+use protocol::node::Node;
+use protocol::{config, faults, variants};
 use spec::ProgressionSpec;
 
 /// The lab about faults, errors and failures.
@@ -99,12 +91,12 @@ pub static LAB: Lab = Lab {
     section: "Fault and failure",
     topics: &[LabTopic::Overload],
     tagline: "Break the chain before users notice.",
-    thumbnail: include_str!("thumbnail.svg"),
+    thumbnail: include_str!("content/thumbnail.svg"),
     summary: "A defect does no harm until it is activated. Break the chain before users notice.",
     params: config::PARAMS,
     beside_stage: &["rate", "unusual_percent", "timeout_ms", "spare"],
     variants: variants::VARIANTS,
-    rules: include_str!("rules.txt"),
+    rules: include_str!("protocol/rules.txt"),
     invariants: spec::INVARIANTS,
     goals: spec::GOALS,
     recovers_to: "all-served",
@@ -131,19 +123,10 @@ pub static LAB: Lab = Lab {
         Recipients::with_letter('s', &["restart", "mend", "fix"]),
         Recipients::with_letter('s', &faults::FAULT_KEYWORDS),
     ],
-    scenarios: SCENARIOS,
-    lessons: faultline_kit::lessons! {
-        "a-quiet-night-and-a-sale": "A quiet night, and a sale", 5 minutes;
-    },
-    challenges: faultline_kit::challenges! {
-        "night-watch": "The night watch", 4 minutes;
-        "silence-spreads": "Silence spreads", 4 minutes;
-    },
-    earlier: faultline_kit::earlier! {
-        "silence-spreads" from "523e26e";
-        "night-watch" from "523e26e";
-        "a-quiet-night-and-a-sale" from "523e26e";
-    },
+    scenarios: content::SCENARIOS,
+    lessons: content::LESSONS,
+    challenges: content::CHALLENGES,
+    earlier: content::EARLIER,
     labels: &[
         ("node=c1", "People | the people's browser"),
         ("node=w1", "Website | the website"),
@@ -164,21 +147,10 @@ pub static LAB: Lab = Lab {
         ("design-flaw", "Design flaw in {0}"),
         ("restart", "Restart the process of {0}"),
     ],
-    notes: include_str!("notes.md"),
+    notes: include_str!("content/notes.md"),
     start,
     ..Lab::EMPTY
 };
-
-static SCENARIOS: &[Scenario] = faultline_kit::scenarios![
-    "a-quiet-night",
-    "the-day-of-the-sale",
-    "restart-and-again",
-    "a-second-server",
-    "it-stays-in-one-place",
-    "sold-twice",
-    "twelve-faults",
-    "harmless-until-the-restart",
-];
 
 fn start(setup: &Setup) -> Result<Box<dyn Run>, String> {
     let roster = Roster::new(&[('c', 1), ('w', 1), ('s', 2)]);
@@ -186,6 +158,3 @@ fn start(setup: &Setup) -> Result<Box<dyn Run>, String> {
     let world = World::<Node>::new(setup.seed, roster, Config::new(setup), link);
     Ok(Box::new(Running::<Node, ProgressionSpec>::new(world)))
 }
-
-#[cfg(test)]
-faultline_testkit::lab_tests!(LAB);

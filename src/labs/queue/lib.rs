@@ -1,5 +1,7 @@
 //! Message queue: every handover takes two steps, and a crash between them loses the message or repeats it.
 //!
+//! Start reading in `protocol/queue.rs`, which delivers messages, and `protocol/worker.rs`, which acknowledges them.
+//!
 //! # What it is for
 //!
 //! A shop confirms an order at once, and leaves the packing to two workers behind a queue. Nobody waits for a reply, so
@@ -24,24 +26,16 @@
 //! The visibility timeout and the dead letters follow Amazon SQS. Here, the queue is a single node, workers cannot extend
 //! a timeout, and an acknowledgement from an earlier delivery always deletes the message.
 
-mod config;
-mod headlines;
-mod message;
-mod node;
-mod orders;
-mod queue;
-mod rules;
-mod shop;
+mod content;
+mod protocol;
 mod spec;
-mod stage;
 #[cfg(test)]
 mod tests;
-mod variants;
-mod warehouse;
-mod worker;
+mod view;
 
 use faultline_kit::{Assumption, Lab, LabTopic, Promise, Recipients, Run, Running, Setup};
 use faultline_sim::{Latency, LinkSettings, Roster, World};
+use protocol::{config, message, node, variants};
 
 /// The message queue lab.
 pub static LAB: Lab = Lab {
@@ -50,12 +44,12 @@ pub static LAB: Lab = Lab {
     section: "Agreement",
     topics: &[LabTopic::Crashes],
     tagline: "One order, two parcels.",
-    thumbnail: include_str!("thumbnail.svg"),
+    thumbnail: include_str!("content/thumbnail.svg"),
     summary: "Every handover takes two steps, and a crash between them either loses the message or repeats it. Choose to repeat, and make repeats harmless.",
     params: config::PARAMS,
     beside_stage: &["ack", "visibility_ms", "publish", "dedupe"],
     variants: variants::VARIANTS,
-    rules: include_str!("rules.txt"),
+    rules: include_str!("protocol/rules.txt"),
     invariants: spec::INVARIANTS,
     goals: spec::GOALS,
     recovers_to: "caught-up",
@@ -74,22 +68,10 @@ pub static LAB: Lab = Lab {
         Recipients::node(message::SHOP, &["crash-after-write", "mend"]),
         Recipients::node(message::QUEUE, &["poison", "mend"]),
     ],
-    scenarios: faultline_kit::scenarios![
-        "the-dual-write",
-        "publish-first",
-        "acknowledged-too-early",
-        "slow-not-dead",
-        "poison",
-        "dead-letters",
-    ],
-    lessons: faultline_kit::lessons! {
-        "lose-it-or-repeat-it": "Lose it or repeat it", 8 minutes;
-    },
-    earlier: faultline_kit::earlier! { "lose-it-or-repeat-it" from "2a7ccc9b"; },
-    challenges: faultline_kit::challenges! {
-        "twice-without-a-crash": "Twice, without a crash", 3 minutes;
-        "how-many-chances": "How many chances?", 4 minutes;
-    },
+    scenarios: content::SCENARIOS,
+    lessons: content::LESSONS,
+    earlier: content::EARLIER,
+    challenges: content::CHALLENGES,
     labels: &[
         ("poison", "Send a poison order"),
         ("done=poison", "poison order sent"),
@@ -103,7 +85,7 @@ pub static LAB: Lab = Lab {
         ("node=w", "Worker {0} | worker {0}"),
         ("node=d1", "Warehouse | the warehouse"),
     ],
-    notes: include_str!("notes.md"),
+    notes: include_str!("content/notes.md"),
     start,
     ..Lab::EMPTY
 };
@@ -116,6 +98,3 @@ fn start(setup: &Setup) -> Result<Box<dyn Run>, String> {
     let world = World::new(setup.seed, roster, config, link).with_config_warning(warning);
     Ok(Box::new(Running::<node::Node, spec::QueueSpec>::new(world)))
 }
-
-#[cfg(test)]
-faultline_testkit::lab_tests!(LAB);

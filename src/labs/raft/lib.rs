@@ -1,5 +1,8 @@
 //! Raft: only a majority can elect a leader or commit.
 //!
+//! Start reading in `protocol/node.rs` for a server's state, `protocol/election.rs` for votes, and
+//! `protocol/replication.rs` for the log.
+//!
 //! # What it is for
 //!
 //! Several servers keep copies of one store, so that the store survives the loss of some servers. The copies stay equal
@@ -95,10 +98,10 @@
 //! # The leader's job
 //!
 //! The parameter `job` gives the leader work (see `faultline_kit::jobs`): it is the primary of a database, keeps a
-//! lock, hands out tasks or publishes a configuration. Each decision becomes a log entry and is answered when
-//! the entry is applied (`leader_job.rs`), so a new leader knows all decisions. Bully has the same jobs without a
-//! log, for comparison. Both labs show problems that a log cannot solve: a paused lock holder, a
-//! slow worker that seems dead, a follower that answers reads from old state.
+//! lock, hands out tasks or publishes a configuration. Each decision becomes a log entry and is answered when the entry
+//! is applied (`protocol/leader_job.rs`), so a new leader knows all decisions. Bully has the same jobs without a log,
+//! for comparison. Both labs show problems that a log cannot solve: a paused lock holder, a slow worker that seems
+//! dead, a follower that answers reads from old state.
 //!
 //! # Where this lab departs from its sources
 //!
@@ -193,48 +196,23 @@
 //!
 //! In `protocol/`, each extension has its own file, and `printed/` is the course's own version.
 
-mod captions;
-mod client;
-mod config;
-mod definitions;
-mod election;
-mod goals;
-mod headlines;
-mod kv;
-mod labels;
-mod leader_job;
-mod lease;
-mod log;
-mod membership;
-mod membership_change;
-mod message;
-mod mutations;
-mod node;
-mod prevote;
-mod printed;
-mod reads;
-mod replication;
-mod role_transitions;
-mod rules;
-mod service;
-mod snapshot;
+mod content;
+mod protocol;
 mod spec;
-mod text;
-mod transfer;
-mod user_command;
-mod variants;
+#[cfg(test)]
+mod tests;
 mod view;
 
-use faultline_kit::{
-    Assumption, Definition, Lab, LabTopic, Promise, Run, Running, Scenario, Setup, Study,
-};
+use faultline_kit::{Assumption, Definition, Lab, LabTopic, Promise, Run, Running, Setup, Study};
 use faultline_sim::protocol::Roster;
 use faultline_sim::{Latency, LinkSettings, Span, World, tr};
 
-use config::{Changes, Config, Reads};
-use node::Node;
+use protocol::config::{Changes, Config, Reads};
+use protocol::node::Node;
+use protocol::user_command::AdminCommand;
+use protocol::{config, variants};
 use spec::RaftSpec;
-use user_command::AdminCommand;
+use spec::definitions;
 
 /// The Raft lab.
 pub static LAB: Lab = Lab {
@@ -244,14 +222,14 @@ pub static LAB: Lab = Lab {
     topics: &[LabTopic::Crashes, LabTopic::Partitions],
     beside_stage: &["election_ms_min", "election_ms_max"],
     tagline: "Only a majority can elect or commit.",
-    thumbnail: include_str!("thumbnail.svg"),
+    thumbnail: include_str!("content/thumbnail.svg"),
     summary: "Only a majority can elect a leader or commit. An old leader may still think it leads, but nothing it writes is committed.",
     params: config::PARAMS,
     variants: variants::VARIANTS,
     rules: faultline_kit::join!(
-        include_str!("rules.txt"),
-        include_str!("extensions.txt"),
-        include_str!("printed/rules.txt"),
+        include_str!("protocol/rules.txt"),
+        include_str!("protocol/extensions.txt"),
+        include_str!("protocol/printed/rules.txt"),
         faultline_kit::jobs::RULES
     ),
     invariants: definitions::INVARIANTS,
@@ -277,25 +255,13 @@ pub static LAB: Lab = Lab {
         Definition { ..AdminCommand::DEFINITIONS[3] },
         Definition { ..AdminCommand::DEFINITIONS[4] },
     ],
-    scenarios: SCENARIOS,
-    outages: faultline_kit::outages! {
-        in "raft";
-        5: "A gaming platform, 2021", "Everything times out, nothing is down", 8 minutes, "000000006999999999999999";
-    },
-    lessons: faultline_kit::lessons! {
-        "leader-in-the-minority": "The leader in the minority", 8 minutes;
-    },
-    challenges: faultline_kit::challenges! {
-        "nobody-leads": "Nobody leads, and nobody is dead", 3 minutes;
-        "nobody-voted-for-it": "Nobody voted for it", 4 minutes;
-    },
-    earlier: faultline_kit::earlier! {
-        "leader-in-the-minority" from "523e26e";
-        "outage-5" from "f98ab79d";
-        "leader-in-the-minority" from "f98ab79d";
-    },
+    scenarios: content::SCENARIOS,
+    outages: content::OUTAGES,
+    lessons: content::LESSONS,
+    challenges: content::CHALLENGES,
+    earlier: content::EARLIER,
     labels: &[("put", "{0} writes {1} = {2}"), ("get", "{0} reads {1}")],
-    notes: include_str!("notes.md"),
+    notes: include_str!("content/notes.md"),
     studies: STUDIES,
     ring_only: true,
     start,
@@ -312,49 +278,6 @@ static STUDIES: &[Study] = &[Study {
     measure: "last act to leader",
     against: None,
 }];
-
-/// All scenarios, in teaching order.
-static SCENARIOS: &[Scenario] = faultline_kit::scenarios![
-    "leader-crash",
-    "time-to-a-new-leader",
-    "leader-in-the-minority",
-    "split-vote",
-    "figure-8",
-    "figure-8-lost",
-    "transfer",
-    "snapshot",
-    "membership",
-    "joint-consensus",
-    "two-majorities",
-    "removed-server",
-    "figure-8-e",
-    "figure-7",
-    "pipelining",
-    "repair",
-    "conflict-hint",
-    "paused-leader",
-    "deaf-leader",
-    "disruptive-server",
-    "pre-vote",
-    "check-quorum",
-    "old-value",
-    "stale-read",
-    "read-index",
-    "leases",
-    "lease-and-clocks",
-    "flapping-leader",
-    "slow-disk",
-    "lost-answer",
-    "forgetful-client",
-    "lost-disk",
-    "job-one-primary",
-    "job-paused-holder",
-    "job-fencing-token",
-    "job-tasks-failover",
-    "job-work-twice",
-    "job-stale-reader",
-    "job-monotonic-reader",
-];
 
 fn start(setup: &Setup) -> Result<Box<dyn Run>, String> {
     setup.check_order("election_ms_min", "election_ms_max")?;
@@ -386,18 +309,3 @@ fn start(setup: &Setup) -> Result<Box<dyn Run>, String> {
     let world = World::new(setup.seed, roster, config, link).with_config_warning(warning);
     Ok(Box::new(Running::<Node, RaftSpec>::new(world)))
 }
-
-#[cfg(test)]
-mod tests;
-
-#[cfg(test)]
-faultline_testkit::lab_tests!(
-    LAB,
-    expected_violations: &[
-        // In this scenario, one clock drifts more than the leases tolerate.
-        ("lease-and-clocks", &["one-lease", "lease-reads-fresh", "linearizable"]),
-        ("lost-disk", &["never-back", "one-leader-a-term"]),
-    ],
-    vary: tests::adversary::vary_sizes,
-    is_enumerated: tests::adversary::is_raft_protocol_param,
-);

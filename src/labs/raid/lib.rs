@@ -1,5 +1,7 @@
 //! RAID and erasure coding: for the same disk space, "any two of four" beats "two copies", but every rebuild is a risk.
 //!
+//! Start reading in `protocol/array`, which reads and writes the stripes.
+//!
 //! # What it is for
 //!
 //! When a disk fails, its data is lost. An array therefore spreads data over several disks, together with redundant
@@ -8,9 +10,9 @@
 //! # How it works
 //!
 //! Some data blocks and the redundancy computed from them form a **stripe**, with one **chunk** on each disk. Every
-//! scheme is a matrix of factors (`code.rs`): each chunk is a weighted sum of the data blocks, and a missing chunk is a
-//! weighted sum of other chunks. The arithmetic is that of a field with 256 elements (`field.rs`), so with enough
-//! chunks the equations have exactly one solution.
+//! scheme is a matrix of factors (`protocol/code.rs`): each chunk is a weighted sum of the data blocks, and a missing
+//! chunk is a weighted sum of other chunks. The arithmetic is that of a field with 256 elements (`protocol/field.rs`),
+//! so with enough chunks the equations have exactly one solution.
 //!
 //! | `scheme` | chunks for 2 blocks | tolerates the loss of |
 //! |---|---|---|
@@ -63,31 +65,19 @@
 //!   unavailable are therefore recognized without a list of missed writes.
 //! * The journal is part of the array and survives a crash. Real journals are on a separate disk.
 
-mod array;
-mod code;
-mod config;
-mod disk;
-mod field;
-mod headlines;
-mod health;
-mod message;
-mod node;
-mod rules;
+mod content;
+mod protocol;
 mod spec;
-mod stage;
-#[cfg(test)]
-mod stage_tests;
-mod task;
 #[cfg(test)]
 mod tests;
-mod variants;
 mod view;
 
-use faultline_kit::{Lab, LabTopic, Promise, Recipients, Run, Running, Scenario, Setup};
+use faultline_kit::{Lab, LabTopic, Promise, Recipients, Run, Running, Setup};
 use faultline_sim::{Roster, World};
 
-use config::Config;
-use node::Node;
+use protocol::config::Config;
+use protocol::node::Node;
+use protocol::{config, message, variants};
 use spec::RaidSpec;
 
 /// The lab about RAID and erasure coding.
@@ -97,13 +87,13 @@ pub static LAB: Lab = Lab {
     section: "Data redundancy",
     topics: &[LabTopic::Crashes],
     tagline: "Lose any two disks, and none of the data.",
-    thumbnail: include_str!("thumbnail.svg"),
+    thumbnail: include_str!("content/thumbnail.svg"),
     summary: "With erasure coding any two of four disks may fail, for the same disk space as two \
               copies.",
     params: config::PARAMS,
     beside_stage: &["rebuild_ms", "read_ms"],
     variants: variants::VARIANTS,
-    rules: faultline_kit::join!(include_str!("rules.txt"), faultline_kit::records::RULES),
+    rules: faultline_kit::join!(include_str!("protocol/rules.txt"), faultline_kit::records::RULES),
     invariants: spec::INVARIANTS,
     goals: spec::GOALS,
     recovers_to: "all-there",
@@ -117,20 +107,10 @@ pub static LAB: Lab = Lab {
         Recipients::with_letter('c', &["read", "write"]),
         Recipients::with_letter('d', &["lose-sector", "flip", "lie"]),
     ],
-    scenarios: SCENARIOS,
-    lessons: faultline_kit::lessons! {
-        "any-two-of-four": "Any two of four", 6 minutes;
-    },
-    challenges: faultline_kit::challenges! {
-        "the-wrong-two": "The wrong two", 3 minutes;
-        "one-disk-and-one-sector": "One disk and one sector", 4 minutes;
-    },
-    earlier: faultline_kit::earlier! {
-        "one-disk-and-one-sector" from "523e26e";
-        "the-wrong-two" from "523e26e";
-        "any-two-of-four" from "523e26e";
-        "any-two-of-four" from "f98ab79d";
-    },
+    scenarios: content::SCENARIOS,
+    lessons: content::LESSONS,
+    challenges: content::CHALLENGES,
+    earlier: content::EARLIER,
     labels: &[
         ("node=a1", "Array | the array"),
         ("node=d", "Disk {0} | disk {0}"),
@@ -147,25 +127,10 @@ pub static LAB: Lab = Lab {
         ("scheme=raid6", "RAID-6"),
         ("scheme=reed-solomon", "Reed–Solomon"),
     ],
-    notes: include_str!("notes.md"),
+    notes: include_str!("content/notes.md"),
     start,
     ..Lab::EMPTY
 };
-
-static SCENARIOS: &[Scenario] = faultline_kit::scenarios![
-    "any-two-may-go",
-    "two-copies-may-not",
-    "the-rebuild-window",
-    "the-rebuild-in-time",
-    "a-rack-burns",
-    "a-bad-sector",
-    "a-silent-flip",
-    "a-slow-disk",
-    "a-late-write",
-    "the-journal-closes-the-hole",
-    "beyond-repair",
-    "refusals",
-];
 
 fn start(setup: &Setup) -> Result<Box<dyn Run>, String> {
     Ok(Box::new(new_run(setup)?))
@@ -179,6 +144,3 @@ fn new_run(setup: &Setup) -> Result<Running<Node, RaidSpec>, String> {
     let warning = config.timeout_warning();
     Ok(Running::new(World::new(setup.seed, roster, config, link).with_config_warning(warning)))
 }
-
-#[cfg(test)]
-faultline_testkit::lab_tests!(LAB);

@@ -1,5 +1,7 @@
 //! Redundant servers: redundancy needs spare capacity, and a standby must be sure that the primary has stopped.
 //!
+//! Start reading in `protocol/pair_member.rs` for failover, and `protocol/balancer.rs` for the pool.
+//!
 //! # What it is for
 //!
 //! A single server will fail one day, so services run on several servers. The course shows two arrangements:
@@ -62,31 +64,20 @@
 //! link is restored. Requests travel in groups, one every 100 ms. In active-passive, either server can handle any load
 //! alone, which is what makes a standby expensive.
 
-mod balancer;
-mod config;
-mod headlines;
-mod message;
-mod node;
-mod pair_member;
-mod rules;
+mod content;
+mod protocol;
 mod spec;
-mod stage;
-#[cfg(test)]
-mod stage_tests;
-mod storage;
 #[cfg(test)]
 mod tests;
-mod traffic;
-mod users;
-mod variants;
-mod worker;
+mod view;
 
-use faultline_kit::{Lab, LabTopic, Promise, Recipients, Run, Running, Scenario, Setup};
+use faultline_kit::{Lab, LabTopic, Promise, Recipients, Run, Running, Setup};
 use faultline_sim::{Latency, LinkSettings, Roster, Span, World};
 
-use config::Config;
-use message::{Command, Fault};
-use node::Node;
+use protocol::config::Config;
+use protocol::message::{Command, Fault};
+use protocol::node::Node;
+use protocol::{config, variants};
 use spec::RedundancySpec;
 
 /// The lab about active-active and active-passive redundancy.
@@ -96,13 +87,13 @@ pub static LAB: Lab = Lab {
     section: "Hardware redundancy",
     topics: &[LabTopic::Crashes, LabTopic::Partitions, LabTopic::Overload],
     tagline: "Will the spare take over when you need it?",
-    thumbnail: include_str!("thumbnail.svg"),
+    thumbnail: include_str!("content/thumbnail.svg"),
     summary: "Three servers share the load, or a standby waits for the primary to fail. Either \
               design can fail while most of its parts still work.",
     params: config::PARAMS,
     beside_stage: &["rate", "capacity"],
     variants: variants::VARIANTS,
-    rules: include_str!("rules.txt"),
+    rules: include_str!("protocol/rules.txt"),
     invariants: spec::INVARIANTS,
     goals: spec::GOALS,
     recovers_to: "all-served",
@@ -118,20 +109,10 @@ pub static LAB: Lab = Lab {
     commands: Command::DEFINITIONS,
     faults: Fault::DEFINITIONS,
     targets: &[Recipients::with_letter('s', &["mend", "half-speed"])],
-    scenarios: SCENARIOS,
-    lessons: faultline_kit::lessons! {
-        "a-spare-that-is-no-spare": "A spare that is no spare", 8 minutes;
-    },
-    challenges: faultline_kit::challenges! {
-        "as-much-as-they-can-bear": "As much as they can bear", 3 minutes;
-        "two-heads": "Two heads", 3 minutes;
-    },
-    earlier: faultline_kit::earlier! {
-        "as-much-as-they-can-bear" from "523e26e";
-        "as-much-as-they-can-bear" from "f98ab79d";
-        "a-spare-that-is-no-spare" from "523e26e";
-        "a-spare-that-is-no-spare" from "f98ab79d";
-    },
+    scenarios: content::SCENARIOS,
+    lessons: content::LESSONS,
+    challenges: content::CHALLENGES,
+    earlier: content::EARLIER,
     labels: &[
         ("node=c1", "Users | the users' client"),
         ("node=b1", "Balancer | the balancer"),
@@ -140,23 +121,10 @@ pub static LAB: Lab = Lab {
         ("half-speed", "Halve the speed of {0}"),
         ("done=half-speed", "{0} at half speed"),
     ],
-    notes: include_str!("notes.md"),
+    notes: include_str!("content/notes.md"),
     start,
     ..Lab::EMPTY
 };
-
-static SCENARIOS: &[Scenario] = faultline_kit::scenarios![
-    "one-dies-all-fall",
-    "room-for-one-more",
-    "better-dead-than-slow",
-    "the-standby-takes-over",
-    "two-primaries",
-    "without-the-check",
-    "the-sleeper-wakes",
-    "a-third-voice",
-    "late-messages",
-    "printed-two-for-ever",
-];
 
 fn start(setup: &Setup) -> Result<Box<dyn Run>, String> {
     let config = Config::new(setup);
@@ -167,6 +135,3 @@ fn start(setup: &Setup) -> Result<Box<dyn Run>, String> {
     let world = World::<Node>::new(setup.seed, roster, config, link).with_config_warning(warning);
     Ok(Box::new(Running::<Node, RedundancySpec>::new(world)))
 }
-
-#[cfg(test)]
-faultline_testkit::lab_tests!(LAB);

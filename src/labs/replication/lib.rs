@@ -1,6 +1,8 @@
 //! Replication and quorums: a read is guaranteed to find the newest write only if the read quorum and the write quorum
 //! overlap, that is, if R + W > N.
 //!
+//! Start reading in `protocol/replica.rs`, and then `protocol/client.rs`.
+//!
 //! # What it is for
 //!
 //! Data on a single disk is lost with that disk, so several **replicas** store the same data. They are not always
@@ -67,32 +69,22 @@
 //! * Logs are sent whole, encoded as the last write number of each epoch. Real systems send them incrementally.
 //! * A write that a client retries after a failover may be applied twice. This lab does not cover deduplication.
 
-mod client;
-mod config;
-mod epochs;
-mod headlines;
-mod log;
-mod manager;
-mod message;
-mod node;
-mod replica;
-mod rules;
+mod content;
+mod protocol;
 mod spec;
-mod stage;
-#[cfg(test)]
-mod stage_tests;
 #[cfg(test)]
 mod tests;
-mod variants;
+mod view;
 
 use faultline_kit::{
-    Assumption, Formula, Lab, LabTopic, Promise, Recipients, Run, Running, Scenario, Setup, Study,
+    Assumption, Formula, Lab, LabTopic, Promise, Recipients, Run, Running, Setup, Study,
 };
 use faultline_sim::{Roster, Span, World};
 
-use config::Config;
-use message::Command;
-use node::Node;
+use protocol::config::Config;
+use protocol::message::Command;
+use protocol::node::Node;
+use protocol::{config, variants};
 use spec::ReplicationSpec;
 
 /// The lab about replication and quorums.
@@ -102,13 +94,13 @@ pub static LAB: Lab = Lab {
     section: "Data redundancy",
     topics: &[LabTopic::Crashes, LabTopic::Partitions],
     tagline: "Make every read meet the newest write.",
-    thumbnail: include_str!("thumbnail.svg"),
+    thumbnail: include_str!("content/thumbnail.svg"),
     summary: "A read is guaranteed to find the newest write only if their quorums overlap: R + W \
               > N.",
     params: config::PARAMS,
     beside_stage: &["write_quorum", "read_quorum", "lag_ms"],
     variants: variants::VARIANTS,
-    rules: include_str!("rules.txt"),
+    rules: include_str!("protocol/rules.txt"),
     invariants: spec::INVARIANTS,
     goals: spec::GOALS,
     recovers_to: "served",
@@ -120,25 +112,16 @@ pub static LAB: Lab = Lab {
     selectors: spec::SELECTORS,
     commands: Command::DEFINITIONS,
     targets: &[Recipients::with_letter('c', &["write", "read"])],
-    scenarios: SCENARIOS,
-    lessons: faultline_kit::lessons! {
-        "who-has-the-newest": "Who has the newest?", 8 minutes;
-    },
-    challenges: faultline_kit::challenges! {
-        "the-one-right-number": "The one right number", 4 minutes;
-        "semi-safe": "Semi-safe", 5 minutes;
-    },
-    earlier: faultline_kit::earlier! {
-        "the-one-right-number" from "523e26e";
-        "semi-safe" from "523e26e";
-        "who-has-the-newest" from "523e26e";
-    },
+    scenarios: content::SCENARIOS,
+    lessons: content::LESSONS,
+    challenges: content::CHALLENGES,
+    earlier: content::EARLIER,
     labels: &[
         ("node=n", "Replica {0} | replica {0}"),
         ("node=c", "Client {0} | client {0}"),
         ("node=m1", "Failover manager | the failover manager"),
     ],
-    notes: include_str!("notes.md"),
+    notes: include_str!("content/notes.md"),
     studies: &[Study {
         title: "What a failover loses",
         scenario: "the-lag-is-lost",
@@ -160,20 +143,6 @@ pub static LAB: Lab = Lab {
     ..Lab::EMPTY
 };
 
-static SCENARIOS: &[Scenario] = faultline_kit::scenarios![
-    "three-and-two",
-    "three-and-three",
-    "whoever-reads-repairs",
-    "two-writers",
-    "the-lag-is-lost",
-    "one-more-has-it",
-    "all-must-have-it",
-    "two-primaries",
-    "an-empty-primary",
-    "my-own-words",
-    "refusals",
-];
-
 fn start(setup: &Setup) -> Result<Box<dyn Run>, String> {
     Ok(Box::new(new_run(setup)?))
 }
@@ -186,6 +155,3 @@ fn new_run(setup: &Setup) -> Result<Running<Node, ReplicationSpec>, String> {
     let warning = config.timeout_warning();
     Ok(Running::new(World::new(setup.seed, roster, config, link).with_config_warning(warning)))
 }
-
-#[cfg(test)]
-faultline_testkit::lab_tests!(LAB);

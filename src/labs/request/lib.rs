@@ -1,5 +1,7 @@
 //! Request and reply: a missing reply does not mean that nothing happened.
 //!
+//! Start reading in `protocol/node.rs`, which has the client and the server.
+//!
 //! # What it is for
 //!
 //! A shop uses a payment service to charge its customer's card. The shop is the client: it sends a request, and the
@@ -60,24 +62,19 @@
 //! This is the exchange of Birrell and Nelson, *Implementing Remote Procedure Calls* (1984), §3.2. Their version loses
 //! the numbers in a crash, so its guarantee is weaker: if a call returns, it was executed once.
 
-mod config;
-mod headlines;
-mod history;
-mod node;
-mod rules;
+mod content;
+mod protocol;
 mod spec;
-mod stage;
 #[cfg(test)]
-mod stage_tests;
-mod variants;
+mod tests;
+mod view;
 
-use faultline_kit::{
-    Assumption, Lab, LabTopic, Promise, Recipients, Run, Running, Scenario, Setup,
-};
+use faultline_kit::{Assumption, Lab, LabTopic, Promise, Recipients, Run, Running, Setup};
 use faultline_sim::{Latency, LinkSettings, Roster, World};
 
-use config::Config;
-use node::Node;
+use protocol::config::Config;
+use protocol::node::Node;
+use protocol::{config, node, variants};
 use spec::RequestSpec;
 
 /// The request and reply lab.
@@ -87,12 +84,12 @@ pub static LAB: Lab = Lab {
     section: "Fault isolation",
     topics: &[LabTopic::Crashes],
     tagline: "No reply. Did the payment go through?",
-    thumbnail: include_str!("thumbnail.svg"),
+    thumbnail: include_str!("content/thumbnail.svg"),
     summary: "No reply does not mean that nothing happened. Send the request again, and let the server recognize it.",
     params: config::PARAMS,
     beside_stage: &["timeout_ms", "pause_ms"],
     variants: variants::VARIANTS,
-    rules: include_str!("rules.txt"),
+    rules: include_str!("protocol/rules.txt"),
     invariants: spec::INVARIANTS,
     goals: spec::GOALS,
     recovers_to: "all-confirmed",
@@ -102,37 +99,20 @@ pub static LAB: Lab = Lab {
     selectors: spec::SELECTORS,
     commands: node::Command::DEFINITIONS,
     targets: &[Recipients::with_letter('c', &["pay"])],
-    scenarios: SCENARIOS,
-    lessons: faultline_kit::lessons! {
-        "no-answer": "No answer", 5 minutes;
-    },
-    challenges: faultline_kit::challenges! {
-        "nothing-lost": "Charged twice, and nothing lost", 3 minutes;
-        "one-payment-two-charges": "One payment, two charges", 4 minutes;
-    },
-    earlier: faultline_kit::earlier! {
-        "no-answer" from "523e26e";
-    },
+    scenarios: content::SCENARIOS,
+    lessons: content::LESSONS,
+    challenges: content::CHALLENGES,
+    earlier: content::EARLIER,
     labels: &[
         ("metric=asked again", "retries"),
         ("pay", "{0} makes a payment"),
         ("node=c1", "Shop | the shop"),
         ("node=s1", "Payment service | the payment service"),
     ],
-    notes: include_str!("notes.md"),
+    notes: include_str!("content/notes.md"),
     start,
     ..Lab::EMPTY
 };
-
-static SCENARIOS: &[Scenario] = faultline_kit::scenarios![
-    "the-request-is-lost",
-    "the-reply-is-lost",
-    "charged-twice",
-    "a-crash-before-the-reply",
-    "the-client-crashes",
-    "late-messages",
-    "half-of-all-messages",
-];
 
 fn start(setup: &Setup) -> Result<Box<dyn Run>, String> {
     let config = Config::new(setup);
@@ -141,6 +121,3 @@ fn start(setup: &Setup) -> Result<Box<dyn Run>, String> {
     let world = World::<Node>::new(setup.seed, roster, config, link).with_config_warning(warning);
     Ok(Box::new(Running::<Node, RequestSpec>::new(world)))
 }
-
-#[cfg(test)]
-faultline_testkit::lab_tests!(LAB);

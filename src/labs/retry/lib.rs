@@ -1,5 +1,8 @@
 //! Timeouts and retries: how long to wait for an answer, and whether to call again.
 //!
+//! Start reading in `protocol/mechanism.rs`, which decides whether to retry. The pauses and the budget are in
+//! `src/kit/backoff.rs` and `src/kit/budget.rs`.
+//!
 //! A call may never be answered, so every caller needs a **timeout**. Many failures are transient, so a **retry** often
 //! helps. Both take two lines of code, and both can bring a system down: a timeout that is too short wastes work that
 //! is nearly done, and retries add load at the worst moment.
@@ -52,7 +55,7 @@
 //! plots the number of calls and the completion time against N, for each kind of jitter:
 //!
 //! ```sh
-//! faultline run src/labs/retry/scenarios/one-row.txt --seeds 20 \
+//! faultline run src/labs/retry/content/scenarios/one-row.txt --seeds 20 \
 //!   --measure calls --measure 'start to answered' --across rate=10,20,40,80,120 \
 //!   --versus 'backoff=none jitter=none' --versus jitter=none \
 //!   --versus jitter=equal --versus jitter=decorrelated
@@ -97,40 +100,27 @@
 //!
 //! # Variants
 //!
-//! `mechanism.rs` implements `corrected` and the mutations, using the kit's backoff and budget; `retrier.rs` and
-//! `store.rs` connect it to the request path. `printed.rs` implements `as-printed`, in which every caller wraps the
-//! course's `retry_with_exponential_backoff` in its `call_with_timeout`. The flaws of these two functions are numbered
-//! RT-1 to RT-6 and TO-1 to TO-6 in `rules.txt`.
+//! `protocol/mechanism.rs` implements `corrected` and the mutations, using the kit's backoff and budget;
+//! `protocol/retrier.rs` and `protocol/store.rs` connect it to the request path. `protocol/printed.rs` implements
+//! `as-printed`, in which every caller wraps the course's `retry_with_exponential_backoff` in its `call_with_timeout`.
+//! The flaws of these two functions are numbered RT-1 to RT-6 and TO-1 to TO-6 in `protocol/rules.txt`.
 
-mod call_tree;
-mod config;
-mod headlines;
-mod mechanism;
-mod message;
-#[cfg(test)]
-mod metastable;
-mod printed;
-mod retrier;
-mod rules;
+mod content;
+mod protocol;
 mod spec;
-mod stage;
-#[cfg(test)]
-mod stage_tests;
-mod store;
 #[cfg(test)]
 mod tests;
-mod variants;
 mod view;
 
 use faultline_kit::path::{self, PathNode};
 use faultline_kit::{
-    Assumption, Definition, Lab, LabTopic, Promise, Recipients, Run, Running, Scenario, Setup,
-    Study,
+    Assumption, Definition, Lab, LabTopic, Promise, Recipients, Run, Running, Setup, Study,
 };
 use faultline_sim::{Roster, Span, World};
 
-use config::Config;
-use retrier::Retrier;
+use protocol::config::Config;
+use protocol::retrier::Retrier;
+use protocol::{config, message, variants};
 use spec::RetrySpec;
 
 /// The timeouts and retries lab.
@@ -140,12 +130,12 @@ pub static LAB: Lab = Lab {
     section: "Fault isolation",
     topics: &[LabTopic::Overload],
     tagline: "One request becomes three, then nine.",
-    thumbnail: include_str!("thumbnail.svg"),
+    thumbnail: include_str!("content/thumbnail.svg"),
     summary: "Retries multiply, and clients that fail together retry together.",
     params: config::PARAMS,
     beside_stage: &["rate", "attempts", "jitter", "budget"],
     variants: variants::VARIANTS,
-    rules: faultline_kit::join!(include_str!("rules.txt"), faultline_kit::path::RULES),
+    rules: faultline_kit::join!(include_str!("protocol/rules.txt"), faultline_kit::path::RULES),
     invariants: spec::INVARIANTS,
     goals: spec::GOALS,
     recovers_to: "serving",
@@ -175,18 +165,10 @@ pub static LAB: Lab = Lab {
         Recipients::all_except('d', &["alarm"]),
         Recipients::with_letter('d', &["timeout-error"]),
     ],
-    scenarios: SCENARIOS,
-    lessons: faultline_kit::lessons! {
-        "a-pause-without-end": "A pause without end", 7 minutes;
-    },
-    challenges: faultline_kit::challenges! {
-        "time-for-a-second-try": "Time for a second try", 3 minutes;
-        "some-failures-and-an-outage": "Some failures, and an outage", 5 minutes;
-    },
-    earlier: faultline_kit::earlier! {
-        "a-pause-without-end" from "523e26e";
-        "time-for-a-second-try" from "f98ab79d";
-    },
+    scenarios: content::SCENARIOS,
+    lessons: content::LESSONS,
+    challenges: content::CHALLENGES,
+    earlier: content::EARLIER,
     labels: &[
         ("node=c1", "Users | the users' client"),
         ("node=s1", "Service | the service"),
@@ -199,27 +181,11 @@ pub static LAB: Lab = Lab {
         ("budget=grpc", "gRPC throttling"),
         ("timeout-error", "{0} reports a timeout"),
     ],
-    notes: include_str!("notes.md"),
+    notes: include_str!("content/notes.md"),
     studies: STUDIES,
     start,
     ..Lab::EMPTY
 };
-
-static SCENARIOS: &[Scenario] = faultline_kit::scenarios![
-    "herd",
-    "herd-dissolved",
-    "sixty-four-calls",
-    "budget-in-an-outage",
-    "metastable",
-    "metastable-and-the-way-out",
-    "metastable-and-a-switch",
-    "metastable-not-at-all",
-    "hedged",
-    "lost-answers",
-    "without-keys",
-    "one-row",
-    "nobody-waits",
-];
 
 /// The two charts from the AWS article, computed from the same runs.
 static STUDIES: &[Study] = &[
@@ -257,6 +223,3 @@ fn new_run(setup: &Setup) -> Running<PathNode<Retrier>, RetrySpec> {
     let world = World::new(setup.seed, Roster::new(&parts), config, link);
     Running::new(world.with_config_warning(warning))
 }
-
-#[cfg(test)]
-faultline_testkit::lab_tests!(LAB);

@@ -1,5 +1,7 @@
 //! Saga: a compensation does not turn back time. Others have seen the intermediate state, and the undo can fail.
 //!
+//! Start reading in `protocol/coordinator.rs`, which runs the steps and their compensations.
+//!
 //! # What it is for
 //!
 //! Anna sends Ben $30. Their accounts are at different banks, and no database transaction spans both. The money leaves
@@ -71,29 +73,20 @@
 //! shown. Two other flaws are not shown: a manager that is reused for a second transfer also undoes the first transfer
 //! (SA-4), and the undo of the last step is never reached (SA-6).
 
-mod config;
-mod coordinator;
-mod headlines;
-mod message;
-mod node;
-mod rules;
+mod content;
+mod protocol;
 mod spec;
-mod stage;
-#[cfg(test)]
-mod stage_tests;
-mod step;
 #[cfg(test)]
 mod tests;
-mod variants;
+mod view;
 
-use faultline_kit::{
-    Assumption, Lab, LabTopic, Promise, Recipients, Run, Running, Scenario, Setup,
-};
+use faultline_kit::{Assumption, Lab, LabTopic, Promise, Recipients, Run, Running, Setup};
 use faultline_sim::{Latency, LinkSettings, Roster, Span, World};
 
-use config::Config;
-use message::{Command, Fault};
-use node::Node;
+use protocol::config::Config;
+use protocol::message::{Command, Fault};
+use protocol::node::Node;
+use protocol::{config, message, variants};
 use spec::SagaSpec;
 
 /// The lab about sagas.
@@ -103,13 +96,13 @@ pub static LAB: Lab = Lab {
     section: "Recovery",
     topics: &[LabTopic::Crashes],
     tagline: "Undo what others have already seen.",
-    thumbnail: include_str!("thumbnail.svg"),
+    thumbnail: include_str!("content/thumbnail.svg"),
     summary: "A compensation does not turn back time: others see the intermediate state, and the \
               undo can fail.",
     params: config::PARAMS,
     beside_stage: &["pause_ms", "tries", "locks"],
     variants: variants::VARIANTS,
-    rules: include_str!("rules.txt"),
+    rules: include_str!("protocol/rules.txt"),
     invariants: spec::INVARIANTS,
     goals: spec::GOALS,
     recovers_to: "served",
@@ -128,17 +121,10 @@ pub static LAB: Lab = Lab {
         Recipients::node(message::BENS_BANK, &["spend"]),
         Recipients::with_letter('s', &["mend", "refuse", "refuse-undo"]),
     ],
-    scenarios: SCENARIOS,
-    lessons: faultline_kit::lessons! {
-        "the-money-in-the-middle": "The money in the middle", 6 minutes;
-    },
-    challenges: faultline_kit::challenges! {
-        "lost-answer": "The sum is wrong", 4 minutes;
-        "spent-already": "Spent already", 4 minutes;
-    },
-    earlier: faultline_kit::earlier! {
-        "the-money-in-the-middle" from "523e26e";
-    },
+    scenarios: content::SCENARIOS,
+    lessons: content::LESSONS,
+    challenges: content::CHALLENGES,
+    earlier: content::EARLIER,
     labels: &[
         ("node=o1", "Transfer service | the transfer service"),
         ("node=s1", "Record service | the record service"),
@@ -152,21 +138,10 @@ pub static LAB: Lab = Lab {
         ("transfer", "Start a transfer"),
         ("spend", "Spend $30 at {0}"),
     ],
-    notes: include_str!("notes.md"),
+    notes: include_str!("content/notes.md"),
     start,
     ..Lab::EMPTY
 };
-
-static SCENARIOS: &[Scenario] = faultline_kit::scenarios![
-    "everybody-sees-the-middle",
-    "one-step-back-after-the-other",
-    "the-undo-fails",
-    "a-crash-in-the-middle",
-    "spent-before-it-was-his",
-    "nobody-leads",
-    "printed-gives-up",
-    "printed-makes-money",
-];
 
 fn start(setup: &Setup) -> Result<Box<dyn Run>, String> {
     let config = Config::new(setup);
@@ -175,6 +150,3 @@ fn start(setup: &Setup) -> Result<Box<dyn Run>, String> {
     let world = World::<Node>::new(setup.seed, roster, config, link).with_config_warning(warning);
     Ok(Box::new(Running::<Node, SagaSpec>::new(world)))
 }
-
-#[cfg(test)]
-faultline_testkit::lab_tests!(LAB);

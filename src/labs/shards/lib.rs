@@ -1,5 +1,7 @@
 //! Shards: failover moves customers, and with them whatever killed their server.
 //!
+//! Start reading in `protocol/placement.rs`, which assigns customers to servers.
+//!
 //! # What it is for
 //!
 //! A router spreads 840 customers over eight servers. When a server fails, its customers need another one. The
@@ -31,23 +33,16 @@
 //! *Workload isolation using shuffle-sharding*. Here a customer's hash is its number, and the servers' first points are
 //! evenly spaced, so that shares are exact.
 
-mod config;
-mod customers;
-mod headlines;
-mod node;
-mod placement;
-mod requests;
-mod router;
-mod rules;
-mod server;
+mod content;
+mod protocol;
 mod spec;
-mod stage;
 #[cfg(test)]
 mod tests;
-mod variants;
+mod view;
 
 use faultline_kit::{Lab, LabTopic, Promise, Recipients, Run, Running, Setup};
 use faultline_sim::{Latency, LinkSettings, Roster, Span, World};
+use protocol::{config, node, variants};
 
 /// The shards lab.
 pub static LAB: Lab = Lab {
@@ -56,12 +51,12 @@ pub static LAB: Lab = Lab {
     section: "Time and data",
     topics: &[LabTopic::Crashes],
     tagline: "One server crashes. Who else goes down?",
-    thumbnail: include_str!("thumbnail.svg"),
+    thumbnail: include_str!("content/thumbnail.svg"),
     summary: "Failover moves customers, and with them whatever killed their server. Consistent hashing and shuffle sharding decide how far the harm spreads.",
     params: config::PARAMS,
     beside_stage: &["placement", "points", "shard_size"],
     variants: variants::VARIANTS,
-    rules: include_str!("rules.txt"),
+    rules: include_str!("protocol/rules.txt"),
     invariants: spec::INVARIANTS,
     goals: spec::GOALS,
     recovers_to: "survivors-serve",
@@ -72,24 +67,9 @@ pub static LAB: Lab = Lab {
     commands: node::Command::DEFINITIONS,
     faults: node::Fault::DEFINITIONS,
     targets: &[Recipients::node(node::ROUTER, &["hot", "poison", "block", "mend"])],
-    scenarios: faultline_kit::scenarios![
-        "almost-everyone-moves",
-        "the-neighbour-inherits-everything",
-        "many-small-heirs",
-        "a-server-is-added",
-        "a-hot-key",
-        "failover-spreads-the-poison",
-        "shuffle-sharding",
-        "a-cold-restart",
-        "the-router-crashes",
-    ],
-    lessons: faultline_kit::lessons! {
-        "who-else-goes-down": "Who else goes down?", 7 minutes;
-    },
-    challenges: faultline_kit::challenges! {
-        "the-smallest-blast": "The smallest blast", 4 minutes;
-        "two-crashes": "Two crashes", 6 minutes;
-    },
+    scenarios: content::SCENARIOS,
+    lessons: content::LESSONS,
+    challenges: content::CHALLENGES,
     labels: &[
         ("hot", "Make customer {1} hot"),
         ("done=hot", "customer {1} is hot"),
@@ -100,7 +80,7 @@ pub static LAB: Lab = Lab {
         ("placement=pairs", "Fixed pairs"),
         ("node=r1", "Router | the router"),
     ],
-    notes: include_str!("notes.md"),
+    notes: include_str!("content/notes.md"),
     start: |setup| Ok(Box::new(start(setup)) as Box<dyn Run>),
     ..Lab::EMPTY
 };
@@ -110,6 +90,3 @@ fn start(setup: &Setup) -> Running<node::Node, spec::ShardsSpec> {
     let link = LinkSettings::reliable(Latency::Constant(Span::from_ms(10)));
     Running::new(World::new(setup.seed, roster, config::Config::new(setup), link))
 }
-
-#[cfg(test)]
-faultline_testkit::lab_tests!(LAB);

@@ -1,5 +1,8 @@
 //! Load shedding: which requests to reject under overload.
 //!
+//! Start reading in `protocol/mechanism.rs`, which admits or refuses a request. The users and services are in
+//! `src/kit/path`.
+//!
 //! A service can handle 100 requests per second, and 200 arrive. If it accepts them all, the queue grows until every
 //! user gives up, and the service works at full speed for users who have left: its **throughput** is 100 %, and its
 //! **goodput** is zero. If it rejects half of the requests immediately, the other half is served in time.
@@ -76,36 +79,25 @@
 //!
 //! # Variants
 //!
-//! `mechanism.rs` implements `corrected` and the mutations, using `codel.rs` and `limit.rs`; `throttle.rs` is the
-//! client side. `shedder.rs` connects them to the request path. `printed.rs` implements `as-printed`, the course's
-//! class, whose flaws are numbered LS-1 to LS-8 in `rules.txt`.
+//! `protocol/mechanism.rs` implements `corrected` and the mutations, using `protocol/codel.rs` and `protocol/limit.rs`;
+//! `protocol/throttle.rs` is the client side. `protocol/shedder.rs` connects them to the request path.
+//! `protocol/printed.rs` implements `as-printed`, the course's class, whose flaws are numbered LS-1 to LS-8 in
+//! `protocol/rules.txt`.
 
-mod codel;
-mod config;
-mod headlines;
-mod limit;
-mod mechanism;
-mod printed;
-mod printed_handlers;
-mod rules;
-mod shedder;
+mod content;
+mod protocol;
 mod spec;
-mod stage;
-#[cfg(test)]
-mod stage_tests;
 #[cfg(test)]
 mod tests;
-mod throttle;
-mod variants;
+mod view;
 
 use faultline_kit::path::{self, PathNode};
-use faultline_kit::{
-    Definition, Lab, LabTopic, Promise, Recipients, Run, Running, Scenario, Setup,
-};
+use faultline_kit::{Definition, Lab, LabTopic, Promise, Recipients, Run, Running, Setup};
 use faultline_sim::{Roster, Span, World};
 
-use config::Config;
-use shedder::Shedder;
+use protocol::config::Config;
+use protocol::shedder::Shedder;
+use protocol::{config, shedder, variants};
 use spec::ShedSpec;
 
 /// The load shedding lab.
@@ -115,12 +107,12 @@ pub static LAB: Lab = Lab {
     section: "Graceful degradation",
     topics: &[LabTopic::Overload],
     tagline: "Reject some users to serve more of them.",
-    thumbnail: include_str!("thumbnail.svg"),
+    thumbnail: include_str!("content/thumbnail.svg"),
     summary: "Under overload, rejecting early serves more users. A long queue serves only those who have given up.",
     params: config::PARAMS,
     beside_stage: &["rate", "policy", "bound"],
     variants: variants::VARIANTS,
-    rules: faultline_kit::join!(include_str!("rules.txt"), faultline_kit::path::RULES),
+    rules: faultline_kit::join!(include_str!("protocol/rules.txt"), faultline_kit::path::RULES),
     invariants: spec::INVARIANTS,
     goals: spec::GOALS,
     recovers_to: "working",
@@ -142,18 +134,10 @@ pub static LAB: Lab = Lab {
         path::SERVER_RECIPIENTS,
         Recipients::with_letter('s', &["peek"]),
     ],
-    scenarios: SCENARIOS,
-    lessons: faultline_kit::lessons! {
-        "the-queue-that-serves-nobody": "The queue that serves nobody", 8 minutes;
-    },
-    challenges: faultline_kit::challenges! {
-        "a-queue-for-a-burst": "A queue for a burst", 4 minutes;
-        "twice-as-much": "Twice as much", 4 minutes;
-    },
-    earlier: faultline_kit::earlier! {
-        "the-queue-that-serves-nobody" from "523e26e";
-        "the-queue-that-serves-nobody" from "f98ab79d";
-    },
+    scenarios: content::SCENARIOS,
+    lessons: content::LESSONS,
+    challenges: content::CHALLENGES,
+    earlier: content::EARLIER,
     labels: &[
         ("node=c1", "Users | the users' client"),
         ("node=s1", "Service | the service"),
@@ -168,24 +152,10 @@ pub static LAB: Lab = Lab {
         ("limit=vegas", "Vegas"),
         ("limit=gradient2", "Gradient2"),
     ],
-    notes: include_str!("notes.md"),
+    notes: include_str!("content/notes.md"),
     start,
     ..Lab::EMPTY
 };
-
-static SCENARIOS: &[Scenario] = faultline_kit::scenarios![
-    "unbounded",
-    "expired-dropped",
-    "bounded",
-    "important-first",
-    "standing-queue",
-    "newest-first",
-    "learnt-limit",
-    "learns-the-overload",
-    "clients-hold-back",
-    "a-swept-curve",
-    "a-curve-that-collapses",
-];
 
 fn start(setup: &Setup) -> Result<Box<dyn Run>, String> {
     Ok(Box::new(new_run(setup)))
@@ -198,14 +168,3 @@ fn new_run(setup: &Setup) -> Running<PathNode<Shedder>, ShedSpec> {
     let warning = config.config_warning();
     Running::new(World::new(setup.seed, roster, config, link).with_config_warning(warning))
 }
-
-#[cfg(test)]
-faultline_testkit::lab_tests!(
-    LAB,
-    // Clients that use client-side throttling (SRE book, ch. 21) recover slowly, so allow ten minutes. If all R
-    // requests of the last two minutes were rejected, a client sends only one request in R + 1, and each accepted
-    // request allows K more requests. The client's sending rate therefore grows by a factor of e in a time of R / (K ×
-    // load), which is one minute here. To recover, the rate must grow from one request in two minutes to one request
-    // per second.
-    recovers_within: faultline_sim::Span::from_secs(600),
-);

@@ -1,5 +1,7 @@
 //! Restart supervision: a restart removes the error, not the fault.
 //!
+//! Start reading in `protocol/supervision.rs`, which restarts processes.
+//!
 //! # What it is for
 //!
 //! Many errors are transient: a rare interleaving, a lost connection, memory that was never freed. A failed process
@@ -79,33 +81,23 @@
 //!
 //! # The variants
 //!
-//! `as-printed` is the course's code, in `printed.rs`; SV-1 to SV-7 are its flaws. That module lists what the course
-//! leaves undefined, and how the lab fills the gaps.
+//! `as-printed` is the course's code, in `protocol/printed.rs`; SV-1 to SV-7 are its flaws. That module lists what the
+//! course leaves undefined, and how the lab fills the gaps.
 
-mod config;
-mod headlines;
-mod host;
-mod message;
-mod node;
-mod obstacle;
-mod outage;
-mod printed;
-mod restart_log;
-mod rules;
+mod content;
+mod protocol;
 mod spec;
-mod stage;
 #[cfg(test)]
-mod stage_tests;
-mod supervision;
-mod variants;
+mod tests;
 mod view;
 
-use faultline_kit::{Lab, LabTopic, Promise, Recipients, Run, Running, Scenario, Setup};
+use faultline_kit::{Lab, LabTopic, Promise, Recipients, Run, Running, Setup};
 use faultline_sim::{Roster, World};
 
-use config::Config;
-use message::{Command, Fault};
-use node::Node;
+use protocol::config::Config;
+use protocol::message::{Command, Fault};
+use protocol::node::Node;
+use protocol::{config, variants};
 use spec::SupervisorSpec;
 
 /// The restart supervision lab.
@@ -115,11 +107,11 @@ pub static LAB: Lab = Lab {
     section: "Recovery",
     topics: &[LabTopic::Partitions],
     tagline: "A restart clears the error, not the fault.",
-    thumbnail: include_str!("thumbnail.svg"),
+    thumbnail: include_str!("content/thumbnail.svg"),
     summary: "A restart removes the error, not the fault: limit restarts, back off, then escalate once.",
     params: config::PARAMS,
     variants: variants::VARIANTS,
-    rules: include_str!("rules.txt"),
+    rules: include_str!("protocol/rules.txt"),
     invariants: spec::INVARIANTS,
     goals: spec::GOALS,
     recovers_to: "settled",
@@ -136,19 +128,10 @@ pub static LAB: Lab = Lab {
         Recipients::with_letter('w', &["kill", "mend", "exit", "hang", "leak", "bad-config"]),
         Recipients::with_letter('s', &["reset", "clock-back", "race"]),
     ],
-    scenarios: SCENARIOS,
-    lessons: faultline_kit::lessons! {
-        "what-a-restart-cures": "What a restart cures", 6 minutes;
-    },
-    challenges: faultline_kit::challenges! {
-        "more-than-three": "More than three", 3 minutes;
-        "ready-and-no-use": "Ready, and no use", 4 minutes;
-    },
-    earlier: faultline_kit::earlier! {
-        "more-than-three" from "523e26e";
-        "what-a-restart-cures" from "523e26e";
-        "what-a-restart-cures" from "f98ab79d";
-    },
+    scenarios: content::SCENARIOS,
+    lessons: content::LESSONS,
+    challenges: content::CHALLENGES,
+    earlier: content::EARLIER,
     labels: &[
         ("metric=served of 1000 requests", "served per 1,000 requests"),
         ("exit", "{0} fails"),
@@ -164,21 +147,10 @@ pub static LAB: Lab = Lab {
         ("node=o1", "Operator | the operator"),
         ("node=s1", "Supervisor | the supervisor"),
     ],
-    notes: include_str!("notes.md"),
+    notes: include_str!("content/notes.md"),
     start,
     ..Lab::EMPTY
 };
-
-static SCENARIOS: &[Scenario] = faultline_kit::scenarios![
-    "a-leak-is-lived-with",
-    "a-bad-configuration-is-not",
-    "the-first-start-goes-on",
-    "one-for-one-is-too-few",
-    "rest-for-one-keeps-the-chain",
-    "one-for-all-keeps-the-ring",
-    "silence-old-orders-and-other-people",
-    "printed-restarts-for-ever",
-];
 
 fn start(setup: &Setup) -> Result<Box<dyn Run>, String> {
     setup.check_order("latency_ms_min", "latency_ms_max")?;
@@ -192,6 +164,3 @@ fn start(setup: &Setup) -> Result<Box<dyn Run>, String> {
     let world = World::<Node>::new(setup.seed, roster, config, link);
     Ok(Box::new(Running::<Node, SupervisorSpec>::new(world)))
 }
-
-#[cfg(test)]
-faultline_testkit::lab_tests!(LAB);

@@ -1,5 +1,7 @@
 //! SWIM: each member probes one other member per period, and gossip spreads the result.
 //!
+//! Start reading in `protocol/node.rs` for probes, and `protocol/membership.rs` for gossip.
+//!
 //! If each of n nodes sends heartbeats to all others, every node sends and receives n − 1 messages per period: about
 //! 2,500 messages for fifty nodes. With SWIM (Das, Gupta and Motivala 2002), neither the load per node nor the expected
 //! detection time depends on n.
@@ -74,29 +76,20 @@
 //! * `suspect` in the fault strip corresponds to a declaration of failure here, because a node that SWIM merely
 //!   suspects still counts as a member.
 
-mod config;
-mod headlines;
-mod membership;
-mod message;
-mod mutations;
-mod node;
-mod precedence;
-mod rules;
+mod content;
+mod protocol;
 mod spec;
-mod stage;
-#[cfg(test)]
-mod stage_tests;
 #[cfg(test)]
 mod tests;
-mod trace;
-mod variants;
+mod view;
 
-use faultline_kit::{Lab, LabTopic, Promise, Run, Running, Scenario, Setup};
+use faultline_kit::{Lab, LabTopic, Promise, Run, Running, Setup};
 use faultline_sim::{Roster, World};
 
-use config::Config;
-use message::{Command, Fault};
-use node::Node;
+use protocol::config::Config;
+use protocol::message::{Command, Fault};
+use protocol::node::Node;
+use protocol::{config, variants};
 use spec::SwimSpec;
 
 /// The SWIM lab.
@@ -106,11 +99,11 @@ pub static LAB: Lab = Lab {
     section: "Failure detection",
     topics: &[LabTopic::Crashes, LabTopic::Partitions],
     tagline: "Ask others before you declare it dead.",
-    thumbnail: include_str!("thumbnail.svg"),
+    thumbnail: include_str!("content/thumbnail.svg"),
     summary: "Each member probes one other per period, and gossip spreads the result.",
     params: config::PARAMS,
     variants: variants::VARIANTS,
-    rules: include_str!("rules.txt"),
+    rules: include_str!("protocol/rules.txt"),
     invariants: spec::INVARIANTS,
     goals: spec::GOALS,
     recovers_to: "all-judged-right",
@@ -120,18 +113,10 @@ pub static LAB: Lab = Lab {
     selectors: spec::SELECTORS,
     commands: Command::DEFINITIONS,
     faults: Fault::DEFINITIONS,
-    scenarios: SCENARIOS,
-    lessons: faultline_kit::lessons! {
-        "others-have-other-ways": "Others have other ways", 6 minutes;
-    },
-    challenges: faultline_kit::challenges! {
-        "slow-accuser": "The slow accuser", 4 minutes;
-        "time-to-object": "Time to object", 4 minutes;
-    },
-    earlier: faultline_kit::earlier! {
-        "others-have-other-ways" from "523e26e";
-        "others-have-other-ways" from "f98ab79d";
-    },
+    scenarios: content::SCENARIOS,
+    lessons: content::LESSONS,
+    challenges: content::CHALLENGES,
+    earlier: content::EARLIER,
     labels: &[
         ("metric=to the first suspicion", "time to the first suspicion"),
         ("metric=until all know", "time until all members know"),
@@ -140,20 +125,10 @@ pub static LAB: Lab = Lab {
         ("detector=swim", "SWIM"),
         ("node=n", "Member {0} | member {0}"),
     ],
-    notes: include_str!("notes.md"),
+    notes: include_str!("content/notes.md"),
     start,
     ..Lab::EMPTY
 };
-
-static SCENARIOS: &[Scenario] = faultline_kit::scenarios![
-    "fifty-nodes",
-    "all-to-all",
-    "others-have-other-ways",
-    "a-suspect-refutes",
-    "two-clusters-and-one-again",
-    "it-died-twice",
-    "a-lie-is-refuted",
-];
 
 fn start(setup: &Setup) -> Result<Box<dyn Run>, String> {
     setup.check_order("latency_ms_min", "latency_ms_max")?;
@@ -164,6 +139,3 @@ fn start(setup: &Setup) -> Result<Box<dyn Run>, String> {
     let world = World::<Node>::new(setup.seed, roster, config, link).with_config_warning(warning);
     Ok(Box::new(Running::<Node, SwimSpec>::new(world)))
 }
-
-#[cfg(test)]
-faultline_testkit::lab_tests!(LAB);

@@ -1,5 +1,7 @@
 //! Build your own: a small architecture, written as text, under load and under faults.
 //!
+//! Start reading in `protocol/server.rs`, which serves requests, and `protocol/caller.rs`, which makes calls.
+//!
 //! # What it is for
 //!
 //! Each of the other labs covers a single technique. A real system has timeouts, retries, breakers, caches, queues and
@@ -46,32 +48,26 @@
 //! an entry that is older than its time to live, and no job is lost. The design itself is judged only by whether it
 //! meets its goals.
 
-mod audit;
-mod engine;
-mod forms;
-mod goals;
-mod headlines;
-mod language;
-mod metrics;
-mod rules;
-mod search;
+mod content;
+mod protocol;
 mod spec;
-mod stage;
-mod survey;
 #[cfg(test)]
 mod tests;
-mod variants;
+mod view;
 
 use std::rc::Rc;
 
 use faultline_kit::design::{DesignError, Designer};
-use faultline_kit::{Definition, Lab, LabTopic, Running, Scenario, Setup, path};
+use faultline_kit::{Definition, Lab, LabTopic, Running, Setup, path};
 use faultline_sim::{Latency, LinkSettings, Roster, Span, World};
 
-use engine::{Config, Node};
-use language::{Design, Part};
+use protocol::language::{Design, Part};
+use protocol::variants;
+use protocol::variants::Flaw;
+use protocol::{Config, Node};
 use spec::SystemSpec;
-use variants::Flaw;
+use spec::{audit, search};
+use view::forms;
 
 /// The lab in which learners design a system.
 pub static LAB: Lab = Lab {
@@ -80,10 +76,10 @@ pub static LAB: Lab = Lab {
     section: "Whole systems",
     topics: &[LabTopic::Crashes],
     tagline: "Design a system, and find what breaks it.",
-    thumbnail: include_str!("thumbnail.svg"),
+    thumbnail: include_str!("content/thumbnail.svg"),
     summary: "Connect users, balancers, services, caches, queues and databases. A search finds the mildest fault that brings your design down.",
     variants: variants::VARIANTS,
-    rules: include_str!("rules.txt"),
+    rules: include_str!("protocol/rules.txt"),
     invariants: spec::INVARIANTS,
     goals: spec::GOALS,
     recovers_to: "goal-met",
@@ -122,72 +118,17 @@ pub static LAB: Lab = Lab {
         ("done=flush", "{0} flushed"),
         ("surge", "Load of {0} at {1}"),
     ],
-    scenarios: SCENARIOS,
-    outages: faultline_kit::outages! {
-        in "system";
-        1: "A question-and-answer site, 2016", "Every page returns an error", 6 minutes, "000000003999999999999999";
-        2: "A webmail service, 2009", "Webmail stops loading at lunchtime", 7 minutes, "000000002596579698969895";
-        3: "A content delivery network, 2025", "Errors come and go, then stay", 8 minutes, "000000080060099999999999";
-        4: "Cloud storage, 2011", "The storage API fails in all zones", 8 minutes, "000000001999999999999999";
-        6: "A cloud database, 2015", "Half of all database requests fail", 9 minutes, "000000000145445445655556";
-        7: "A code hosting site, 2018", "The site is slow after a network blip", 9 minutes, "000000007344443443443344";
-        8: "A social network, 2010", "The site stays down after a fix", 10 minutes, "000000008999999999999999";
-    },
-    lessons: faultline_kit::lessons! {
-        "the-fault-is-gone": "The fault is gone, the failure stays", 8 minutes;
-    },
-    challenges: faultline_kit::challenges! {
-        "optional-but-fatal": "Optional, but fatal", 4 minutes;
-        "calm-the-storm": "Calm the retry storm", 5 minutes;
-        "warm-the-cache": "Let the cache refill", 5 minutes;
-        "all-servers-out": "All servers out", 5 minutes;
-        "twenty-seven-calls": "Twenty-seven calls", 6 minutes;
-        "stop-the-cascade": "Stop the cascade", 7 minutes;
-    },
-    earlier: faultline_kit::earlier! {
-        "outage-1" from "f98ab79d";
-        "outage-2" from "f98ab79d";
-        "outage-3" from "f98ab79d";
-        "outage-4" from "f98ab79d";
-        "outage-6" from "f98ab79d";
-        "outage-7" from "f98ab79d";
-        "outage-8" from "f98ab79d";
-        "the-fault-is-gone" from "f98ab79d";
-        "twenty-seven-calls" from "f98ab79d";
-    },
-    notes: include_str!("notes.md"),
-    program: Some(|_| include_str!("shop.txt").into()),
+    scenarios: content::SCENARIOS,
+    outages: content::OUTAGES,
+    lessons: content::LESSONS,
+    challenges: content::CHALLENGES,
+    earlier: content::EARLIER,
+    notes: include_str!("content/notes.md"),
+    program: Some(|_| include_str!("content/shop.txt").into()),
     designer: Some(&DESIGNER),
     start: |setup| Ok(Box::new(start_run(setup)?)),
     ..Lab::EMPTY
 };
-
-/// The examples: nine weak designs, and then each cure where it helps and where it hurts or fails.
-static SCENARIOS: &[Scenario] = faultline_kit::scenarios![
-    "retry-storm",
-    "cold-cache",
-    "cascade",
-    "three-layers",
-    "fan-out",
-    "backlog",
-    "deep-check",
-    "breaker-order",
-    "optional",
-    "deadline-helps",
-    "deadline-hurts",
-    "hedge-helps",
-    "hedge-hurts",
-    "other-replica-helps",
-    "other-replica-fails",
-    "delay-helps",
-    "delay-hurts",
-    "merged-misses-help",
-    "merged-misses-hurt",
-    "slow-start-helps",
-    "slow-start-hurts",
-    "autoscaling-helps",
-    "autoscaling-fails",
-];
 
 static DESIGNER: Designer = Designer {
     check: |text| Design::parse(text).map(drop),
@@ -219,12 +160,3 @@ fn start_run(setup: &Setup) -> Result<SystemRun, String> {
         LinkSettings::reliable(Latency::Constant(LINK_LATENCY)),
     )))
 }
-
-#[cfg(test)]
-faultline_testkit::lab_tests!(
-    LAB,
-    // The default design can stay down permanently, which is intended. The tests that inject random faults expect
-    // recovery, so they use a design that recovers.
-    vary: |setup| setup.set_program(include_str!("tests/resilient.txt")).expect("it is a valid design"),
-    has_error_budget: true,
-);

@@ -1,5 +1,7 @@
 //! Feature toggles: turn features off under stress, and turn them back on afterwards.
 //!
+//! Start reading in `protocol/mechanism.rs`, which switches features off. The users and services are in `src/kit/path`.
+//!
 //! A shop's page has recommendations, reviews and a delivery date, each from a separate service. When the
 //! recommendations fail, the page need not fail: it can show best sellers instead. That is *graceful degradation*. A
 //! **feature toggle** (an *ops toggle*, in Hodgson 2017) decides whether users get a feature in full, from its service,
@@ -57,7 +59,7 @@
 //!   fallback that needs the same database as its feature would fail whenever that database fails.
 //! * **The bank remembers its keys.** Here the keys are kept in memory, so a bank that crashes between two charges
 //!   forgets the first charge. The gateway loses the operator's decisions in the same way.
-//! * **The cost and value of each feature are known.** Both are constants in `feature.rs`.
+//! * **The cost and value of each feature are known.** Both are constants in `protocol/feature.rs`.
 //!
 //! # Invariants
 //!
@@ -77,39 +79,25 @@
 //!
 //! # Variants
 //!
-//! `mechanism.rs` implements `corrected` and the mutations. `printed.rs` implements `as-printed`, the course's class,
-//! whose flaws are numbered FT-1 to FT-6 in `rules.txt`. `shop.rs` and `printed_handlers.rs` connect them to the
-//! gateway.
+//! `protocol/mechanism.rs` implements `corrected` and the mutations. `protocol/printed.rs` implements `as-printed`, the
+//! course's class, whose flaws are numbered FT-1 to FT-6 in `protocol/rules.txt`. `protocol/shop.rs` and
+//! `protocol/printed_handlers.rs` connect them to the gateway.
 
-mod bank;
-mod brownout;
-mod config;
-mod feature;
-mod headlines;
-mod mechanism;
-mod message;
-mod printed;
-mod printed_handlers;
-mod rules;
-mod shop;
+mod content;
+mod protocol;
 mod spec;
-mod stage;
-#[cfg(test)]
-mod stage_tests;
 #[cfg(test)]
 mod tests;
-mod variants;
 mod view;
 
 use faultline_kit::path::{self, PathNode};
-use faultline_kit::{
-    Definition, Lab, LabTopic, Promise, Recipients, Run, Running, Scenario, Setup,
-};
+use faultline_kit::{Definition, Lab, LabTopic, Promise, Recipients, Run, Running, Setup};
 use faultline_sim::{Roster, Span, World};
 
-use config::Config;
-use feature::FEATURE_COUNT;
-use shop::Shop;
+use protocol::config::Config;
+use protocol::feature::FEATURE_COUNT;
+use protocol::shop::Shop;
+use protocol::{config, message, variants};
 use spec::ToggleSpec;
 
 /// The feature toggle lab.
@@ -119,12 +107,12 @@ pub static LAB: Lab = Lab {
     section: "Graceful degradation",
     topics: &[LabTopic::Crashes, LabTopic::Overload],
     tagline: "Switch off what matters least.",
-    thumbnail: include_str!("thumbnail.svg"),
+    thumbnail: include_str!("content/thumbnail.svg"),
     summary: "Drop the least valuable features first, and be able to turn them on again.",
     params: config::PARAMS,
     beside_stage: &["rate", "order"],
     variants: variants::VARIANTS,
-    rules: faultline_kit::join!(include_str!("rules.txt"), faultline_kit::path::RULES),
+    rules: faultline_kit::join!(include_str!("protocol/rules.txt"), faultline_kit::path::RULES),
     invariants: spec::INVARIANTS,
     goals: spec::GOALS,
     // When a burst of requests exceeds the gateway's threads, rejecting many of them is correct. So the `serving` goal
@@ -149,18 +137,10 @@ pub static LAB: Lab = Lab {
         path::SERVER_RECIPIENTS,
         Recipients::with_letter('g', &["off", "on", "register"]),
     ],
-    scenarios: SCENARIOS,
-    lessons: faultline_kit::lessons! {
-        "off-for-ever": "Off for ever", 5 minutes;
-    },
-    challenges: faultline_kit::challenges! {
-        "before-you-go-home": "Before you go home", 4 minutes;
-        "what-goes-first": "What goes first?", 4 minutes;
-    },
-    earlier: faultline_kit::earlier! {
-        "off-for-ever" from "523e26e";
-        "off-for-ever" from "f98ab79d";
-    },
+    scenarios: content::SCENARIOS,
+    lessons: content::LESSONS,
+    challenges: content::CHALLENGES,
+    earlier: content::EARLIER,
     labels: &[
         ("node=c1", "Users | the users' client"),
         ("node=g1", "Gateway | the gateway"),
@@ -175,22 +155,10 @@ pub static LAB: Lab = Lab {
         ("order=worth", "least value"),
         ("order=worth-per-ms", "least value per ms"),
     ],
-    notes: include_str!("notes.md"),
+    notes: include_str!("content/notes.md"),
     start,
     ..Lab::EMPTY
 };
-
-static SCENARIOS: &[Scenario] = faultline_kit::scenarios![
-    "an-outage-that-costs-little",
-    "one-bad-request",
-    "off-is-off",
-    "less-room",
-    "less-room-wrong-order",
-    "less-room-all-or-nothing",
-    "charged-once",
-    "as-printed-for-ever",
-    "as-printed-charged-twice",
-];
 
 fn start(setup: &Setup) -> Result<Box<dyn Run>, String> {
     Ok(Box::new(running(setup)))
@@ -203,6 +171,3 @@ fn running(setup: &Setup) -> Running<PathNode<Shop>, ToggleSpec> {
     let warning = config.warning();
     Running::new(World::new(setup.seed, roster, config, link).with_config_warning(warning))
 }
-
-#[cfg(test)]
-faultline_testkit::lab_tests!(LAB);

@@ -1,11 +1,13 @@
 //! N-version programming and recovery blocks: several programs help only against mistakes that they do not share.
 //!
+//! Start reading in `protocol/guard.rs`, which checks the versions' answers.
+//!
 //! # What it is for
 //!
 //! A second machine helps when the first machine breaks. It does not help against a bug, because both machines run the
 //! same program and make the same mistake. The remedy is to have several teams write the program independently.
 //!
-//! In this lab, three versions sort a few numbers. Each has a realistic mistake (see `programs.rs`):
+//! In this lab, three versions sort a few numbers. Each has a realistic mistake (see `protocol/programs.rs`):
 //!
 //! | version | sorts | fails |
 //! |---|---|---|
@@ -79,32 +81,20 @@
 //! The voter and the acceptance test have no bugs here, although they can have bugs in real systems. With `exceptions`,
 //! a version detects all of its mistakes; real programs detect only some.
 
-mod absence;
-mod config;
-mod guard;
-mod headlines;
-mod message;
-mod node;
-mod programs;
-mod rules;
+mod content;
+mod protocol;
 mod spec;
-mod stage;
-#[cfg(test)]
-mod stage_tests;
 #[cfg(test)]
 mod tests;
-mod users;
-mod variants;
-mod version;
+mod view;
 
-use faultline_kit::{
-    Formula, Lab, LabTopic, Promise, Recipients, Run, Running, Scenario, Setup, Study,
-};
+use faultline_kit::{Formula, Lab, LabTopic, Promise, Recipients, Run, Running, Setup, Study};
 use faultline_sim::{Latency, LinkSettings, Roster, Span, World};
 
-use config::Config;
-use message::{Command, Fault};
-use node::Node;
+use protocol::config::Config;
+use protocol::message::{Command, Fault};
+use protocol::node::Node;
+use protocol::{config, variants};
 use spec::VersionsSpec;
 
 /// The lab about N-version programming and recovery blocks.
@@ -114,12 +104,12 @@ pub static LAB: Lab = Lab {
     section: "Software redundancy",
     topics: &[LabTopic::Crashes],
     tagline: "Three programs vote on one answer.",
-    thumbnail: include_str!("thumbnail.svg"),
+    thumbnail: include_str!("content/thumbnail.svg"),
     summary: "A vote helps against mistakes that versions do not share. A recovery block is as good as its test.",
     params: config::PARAMS,
     beside_stage: &["common_percent", "errs_percent", "test", "mistakes"],
     variants: variants::VARIANTS,
-    rules: include_str!("rules.txt"),
+    rules: include_str!("protocol/rules.txt"),
     invariants: spec::INVARIANTS,
     goals: spec::GOALS,
     recovers_to: "served",
@@ -133,19 +123,10 @@ pub static LAB: Lab = Lab {
         Recipients::with_letter('c', &["sort"]),
         Recipients::with_letter('v', &["mend", "program"]),
     ],
-    scenarios: SCENARIOS,
-    lessons: faultline_kit::lessons! {
-        "three-programs-one-mistake": "Three programs, one mistake", 8 minutes;
-    },
-    challenges: faultline_kit::challenges! {
-        "outvoted": "Outvoted", 3 minutes;
-        "the-right-test": "The right test", 4 minutes;
-    },
-    earlier: faultline_kit::earlier! {
-        "the-right-test" from "523e26e";
-        "outvoted" from "523e26e";
-        "three-programs-one-mistake" from "523e26e";
-    },
+    scenarios: content::SCENARIOS,
+    lessons: content::LESSONS,
+    challenges: content::CHALLENGES,
+    earlier: content::EARLIER,
     labels: &[
         ("node=c1", "User | the user"),
         ("node=g1", "Checker | the checker"),
@@ -158,7 +139,7 @@ pub static LAB: Lab = Lab {
         ("test=full", "sorted, same numbers"),
         ("vote_on=middle", "median"),
     ],
-    notes: include_str!("notes.md"),
+    notes: include_str!("content/notes.md"),
     studies: STUDIES,
     formulas: &[Formula {
         name: "by the formula",
@@ -179,26 +160,9 @@ static STUDIES: &[Study] = &[Study {
     against: None,
 }];
 
-static SCENARIOS: &[Scenario] = faultline_kit::scenarios![
-    "one-errs-two-know-better",
-    "a-shared-mistake-wins",
-    "three-answers",
-    "a-thousand-requests",
-    "all-mistakes-are-shared",
-    "the-test-notices",
-    "printed-try-and-catch",
-    "too-strict",
-    "nearly-the-same",
-    "two-versions-are-down",
-    "refusals",
-];
-
 fn start(setup: &Setup) -> Result<Box<dyn Run>, String> {
     let roster = Roster::new(&[('c', 1), ('g', 1), ('v', 3)]);
     let link = LinkSettings::reliable(Latency::Constant(Span::from_ms(1)));
     let world = World::<Node>::new(setup.seed, roster, Config::new(setup), link);
     Ok(Box::new(Running::<Node, VersionsSpec>::new(world)))
 }
-
-#[cfg(test)]
-faultline_testkit::lab_tests!(LAB);

@@ -1,5 +1,7 @@
 //! Write it yourself: every node runs a learner's Python, on a network that can be broken.
 //!
+//! Start reading in `protocol/computer`, the node that runs a learner's program.
+//!
 //! A program defines `start()`, `receive(sender, kind, value)` and `show()`, and uses `send`, `call`, `save`,
 //! `set_timer` and the modules `time` and `random`. The parameter `class` selects the program's initial source code,
 //! its clients and its checker. `docs/workbench.md` is the manual.
@@ -23,28 +25,19 @@
 //! assert_eq!(&*run.program().unwrap().output.last().unwrap().text, "I am node 1");
 //! ```
 
-mod client;
-mod computer;
-mod config;
-mod database;
-mod message;
-mod names;
-mod node;
-mod payments;
-mod python;
-mod reported_state;
-mod rules;
+mod content;
+mod protocol;
 mod spec;
 #[cfg(test)]
 mod tests;
-mod user;
-mod variants;
+mod view;
 
-use faultline_kit::{Lab, LabTopic, Promise, Recipients, Run, Running, Scenario, Setup};
+use faultline_kit::{Lab, LabTopic, Promise, Recipients, Run, Running, Setup};
 use faultline_sim::{LinkSettings, Span, World};
 
-use config::Config;
-use node::Node;
+use protocol::config::Config;
+use protocol::node::Node;
+use protocol::{config, node, variants};
 use spec::WorkbenchSpec;
 
 /// The lab in which learners write the nodes.
@@ -54,12 +47,12 @@ pub static LAB: Lab = Lab {
     section: "Leader election",
     topics: &[LabTopic::Crashes, LabTopic::Partitions],
     tagline: "Run your own Python on a broken network.",
-    thumbnail: include_str!("thumbnail.svg"),
+    thumbnail: include_str!("content/thumbnail.svg"),
     summary: "Fix the course's Python, or write a protocol of your own, on a network that can be broken. Loads a Python interpreter (1.6 MB).",
     params: config::PARAMS,
     beside_stage: &["call_timeout_ms"],
     variants: variants::VARIANTS,
-    rules: include_str!("rules.txt"),
+    rules: include_str!("protocol/rules.txt"),
     invariants: spec::INVARIANTS,
     goals: spec::GOALS,
     recovers_to: "working",
@@ -87,81 +80,16 @@ pub static LAB: Lab = Lab {
         Recipients::with_letter(node::USER_PREFIX, &["order"]),
         Recipients::node(node::PAYMENT_SERVICE, &["mend", "failing"]),
     ],
-    scenarios: SCENARIOS,
-    lessons: faultline_kit::lessons! {
-        "right-on-paper": "Right on paper", 6 minutes;
-    },
-    challenges: faultline_kit::challenges! {
-        "two-winners": "Two winners", 3 minutes;
-        "one-crash-too-many": "One crash too many", 3 minutes;
-        "survive-a-lost-coordinator": "Make Bully survive a lost COORDINATOR", 10 minutes, with "bully";
-        "retry-without-harm": "Retry without charging twice", 10 minutes, with "request";
-        "one-recovery-per-crash": "Start one recovery per crash", 10 minutes, with "heartbeat";
-        "open-at-eighty-percent": "Make the breaker open at 80 % failures", 15 minutes, with "breaker";
-        "one-leader-per-term": "Give Raft one leader per term", 20 minutes, with "raft";
-        "reliable-broadcast": "Broadcast through a partition", 25 minutes, with "swim";
-        "two-phase-commit": "Commit through a coordinator crash", 40 minutes, with "saga";
-        "linearizable-store": "Build a linearizable store", 60 minutes, with "replication";
-    },
-    earlier: faultline_kit::earlier! {
-        "right-on-paper" from "523e26e";
-        "survive-a-lost-coordinator" from "523e26e";
-        "retry-without-harm" from "523e26e";
-        "one-recovery-per-crash" from "523e26e";
-        "open-at-eighty-percent" from "523e26e";
-        "one-leader-per-term" from "523e26e";
-        "two-winners" from "523e26e";
-        "one-crash-too-many" from "523e26e";
-        "one-crash-too-many" from "f98ab79d";
-        "survive-a-lost-coordinator" from "f98ab79d";
-        "retry-without-harm" from "f98ab79d";
-        "one-recovery-per-crash" from "f98ab79d";
-        "open-at-eighty-percent" from "f98ab79d";
-        "one-leader-per-term" from "f98ab79d";
-        "reliable-broadcast" from "f98ab79d";
-        "two-phase-commit" from "f98ab79d";
-        "linearizable-store" from "f98ab79d";
-        "right-on-paper" from "f98ab79d";
-        "linearizable-store" from "2a7ccc9b";
-        "one-leader-per-term" from "2a7ccc9b";
-        "one-recovery-per-crash" from "2a7ccc9b";
-        "open-at-eighty-percent" from "2a7ccc9b";
-        "reliable-broadcast" from "2a7ccc9b";
-        "retry-without-harm" from "2a7ccc9b";
-        "survive-a-lost-coordinator" from "2a7ccc9b";
-        "two-phase-commit" from "2a7ccc9b";
-    },
-    notes: include_str!("notes.md"),
+    scenarios: content::SCENARIOS,
+    lessons: content::LESSONS,
+    challenges: content::CHALLENGES,
+    earlier: content::EARLIER,
+    notes: include_str!("content/notes.md"),
     program: Some(variants::program_source),
     ring_only: true,
     start,
     ..Lab::EMPTY
 };
-
-static SCENARIOS: &[Scenario] = faultline_kit::scenarios![
-    "the-printed-bully",
-    "the-mended-bully",
-    "a-lost-coordinator",
-    "two-leaders-in-one-term",
-    "cut-in-two",
-    "a-majority-decides",
-    "the-printed-breaker",
-    "the-mended-breaker",
-    "the-printed-retry",
-    "the-mended-retry",
-    "the-printed-monitor",
-    "the-mended-monitor",
-    "a-mistake-in-the-text",
-    "a-leader-without-votes",
-    "a-breaker-that-hides",
-    "gossip-sent-once",
-    "gossip-until-acknowledged",
-    "a-blocked-participant",
-    "a-participant-decides-alone",
-    "a-stale-read",
-    "an-invariant-of-your-own",
-    "a-promise-saved-too-late",
-];
 
 fn start(setup: &Setup) -> Result<Box<dyn Run>, String> {
     let mut config = Config::new(setup);
@@ -174,25 +102,3 @@ fn start(setup: &Setup) -> Result<Box<dyn Run>, String> {
     let world = World::<Node>::new(setup.seed, roster, config, link).with_config_warning(warning);
     Ok(Box::new(Running::<Node, WorkbenchSpec>::new(world)))
 }
-
-#[cfg(test)]
-faultline_testkit::lab_tests!(
-    LAB,
-    // These scenarios violate an invariant on purpose: their program has a bug, or a node loses its disk.
-    expected_violations: &[
-        ("a-mistake-in-the-text", &["runs-on"]),
-        ("a-leader-without-votes", &["elected-by-majority"]),
-        ("a-breaker-that-hides", &["true-state"]),
-        ("a-participant-decides-alone", &["atomic"]),
-        ("an-invariant-of-your-own", &["own-invariant"]),
-    ],
-    // Interpreting Python is slow, so random runs use small clusters, except for 200 seeds of a full test run.
-    vary: |setup| {
-        if setup.seed < faultline_testkit::effort(0, 200) {
-            return;
-        }
-        for (name, most) in [("nodes", 3), ("users", 1)] {
-            setup.set_param(name, setup.param(name).min(most)).expect("it is within the range");
-        }
-    },
-);

@@ -151,7 +151,7 @@ fn a_solved_task_stops_where_its_goal_held_although_the_frame_ended_later() {
 
 #[test]
 fn a_solved_task_stops_only_after_the_duration_of_its_goal() {
-    let text = include_str!("../../../src/labs/clocks/challenges/received-but-unread.txt");
+    let text = include_str!("../../../src/labs/clocks/content/challenges/received-but-unread.txt");
     let (mut player, mut session) = LessonPlayer::begin(read(text, ALL).unwrap(), 0).unwrap();
     session.act_from_text("cut n1 n3").unwrap();
     session.act_from_text("cut n3 n2").unwrap();

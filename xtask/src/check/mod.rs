@@ -140,7 +140,7 @@ fn planned_run(program: &TestProgram, checks: &BTreeSet<Check>) -> Option<TestRu
 fn check_lessons(checks: &BTreeSet<Check>) -> Result<()> {
     for check in checks {
         let Check::Lab(lab) = check else { continue };
-        let folder = repo_root().join("src/labs").join(lab);
+        let folder = repo_root().join("src/labs").join(lab).join("content");
         let mut files = output::relative_files(&folder)?;
         files.retain(|file| {
             ["lessons/", "challenges/"].iter().any(|it| file.starts_with(it))

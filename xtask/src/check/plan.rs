@@ -74,7 +74,7 @@ mod tests {
     #[test]
     fn a_file_gets_the_checks_of_its_own_area_only() {
         let expected = [
-            ("src/labs/raft/notes.md", Check::Lab("raft".into())),
+            ("src/labs/raft/content/notes.md", Check::Lab("raft".into())),
             ("src/sim/time.rs", Check::SampleLab("bully")),
             ("styles/lab.css", Check::Journey),
             ("README.md", Check::Native("markdown::".into())),

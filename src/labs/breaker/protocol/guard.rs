@@ -19,7 +19,7 @@ use super::printed::{AsPrintedBreaker, StateKind};
 use super::retries::RetryState;
 use super::rules::{Rule, reasons};
 use super::variants::Flaw;
-use super::{mutations, view};
+use super::{fields, mutations};
 
 /// Number of recent call outcomes to display.
 const OUTCOMES_SHOWN: usize = 20;
@@ -77,7 +77,7 @@ pub struct CallTicket {
     pub is_probe: bool,
 }
 
-pub(super) const NO_BREAKER_TICKET: CallTicket =
+pub(crate) const NO_BREAKER_TICKET: CallTicket =
     CallTicket { ticket: Ticket { generation: 0 }, is_probe: false };
 
 /// The only gateway.
@@ -193,7 +193,7 @@ impl Mechanism for BreakerGuard {
     }
 
     fn fields(&self) -> Vec<Field> {
-        view::breaker_fields(self)
+        fields::breaker_fields(self)
     }
 }
 
@@ -204,7 +204,7 @@ fn require_breaker(me: NodeId) -> std::result::Result<(), String> {
     }
 }
 
-pub(super) fn call_step(to: NodeId, timeout: Option<Span>, ticket: CallTicket) -> Step<CallTicket> {
+pub(crate) fn call_step(to: NodeId, timeout: Option<Span>, ticket: CallTicket) -> Step<CallTicket> {
     Step::Call { to, timeout, left: timeout, ticket, again: None }
 }
 
@@ -280,21 +280,21 @@ impl BreakerGuard {
         self.on_admitted(job, CallTicket { ticket, is_probe: probes.is_some() }, cx)
     }
 
-    pub(super) fn record_outcome(&mut self, passage: Passage) {
+    pub(crate) fn record_outcome(&mut self, passage: Passage) {
         if self.recent_outcomes.len() == OUTCOMES_SHOWN {
             self.recent_outcomes.pop_front();
         }
         self.recent_outcomes.push_back(passage);
     }
 
-    pub(super) fn reject_call(&mut self) -> Step<CallTicket> {
+    pub(crate) fn reject_call(&mut self) -> Step<CallTicket> {
         self.record_outcome(Passage::Refused);
         self.rejected_calls += 1;
         self.time_saved += self.last_failed_or_slow_call_duration;
         Step::Answer(Outcome::Refused)
     }
 
-    pub(super) fn record_result(
+    pub(crate) fn record_result(
         &mut self,
         job: &Job<RetryState>,
         call_result: &CallResult<CallTicket>,

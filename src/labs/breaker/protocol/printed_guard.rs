@@ -10,7 +10,7 @@ use super::retries::RetryState;
 use super::rules::reasons;
 
 impl BreakerGuard {
-    pub(super) fn admit_as_printed(&mut self, cx: PathCx<Self>) -> Step<CallTicket> {
+    pub(crate) fn admit_as_printed(&mut self, cx: PathCx<Self>) -> Step<CallTicket> {
         let (now, timeout) = (cx.now(), cx.config().breaker_settings().open_for);
         let BreakerImpl::AsPrinted { breaker, clock_set_back: back, failed_at, probes } =
             &mut self.breaker
@@ -42,7 +42,7 @@ impl BreakerGuard {
         call_step(SERVICE, None, CallTicket { ticket, is_probe: probe })
     }
 
-    pub(super) fn record_result_as_printed(
+    pub(crate) fn record_result_as_printed(
         &mut self,
         job: &Job<RetryState>,
         call_result: &CallResult<CallTicket>,

@@ -47,7 +47,7 @@ pub struct RetryState {
 impl BreakerGuard {
     /// Starts the next attempt. Returns the call to make if this attempt bypasses the breaker. Returns `None` if the
     /// caller must first ask the breaker to admit the attempt.
-    pub(super) fn start_attempt(
+    pub(crate) fn start_attempt(
         &self,
         job: &mut Job<RetryState>,
         cx: PathCx<Self>,
@@ -67,7 +67,7 @@ impl BreakerGuard {
     }
 
     /// Calls the service for a request that the breaker has admitted.
-    pub(super) fn on_admitted(
+    pub(crate) fn on_admitted(
         &self,
         job: &mut Job<RetryState>,
         ticket: CallTicket,
@@ -81,7 +81,7 @@ impl BreakerGuard {
     }
 
     /// Handles a rejection by the breaker: schedules a retry if that is enabled, or fails the request.
-    pub(super) fn on_rejected(
+    pub(crate) fn on_rejected(
         &mut self,
         job: &Job<RetryState>,
         cx: PathCx<Self>,
@@ -99,7 +99,7 @@ impl BreakerGuard {
 
     /// Handles the result of an attempt, and retries if possible. If the breaker wraps the retries, only the last
     /// attempt is recorded in the breaker.
-    pub(super) fn after_attempt(
+    pub(crate) fn after_attempt(
         &mut self,
         job: &Job<RetryState>,
         call_result: CallResult<CallTicket>,

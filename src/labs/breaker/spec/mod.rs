@@ -1,5 +1,7 @@
 //! The lab's invariants, goals, selectors and metrics, checked from outside the nodes.
 
+pub mod waits;
+
 use std::borrow::Cow;
 use std::rc::Rc;
 
@@ -18,12 +20,13 @@ use faultline_sim::{
     RequestLog, Span, Spec, Time, Value, World, msg, tr, trn,
 };
 
-use super::guard::{BreakerGuard, BreakerImpl, ChangeReason, GATEWAY, SERVICE};
-use super::printed::StateKind;
-use super::retries::Outermost;
-use super::rules::Rule;
-use super::waits::Waits;
-use super::{headlines, stage, view};
+use crate::protocol::fields;
+use crate::protocol::guard::{BreakerGuard, BreakerImpl, ChangeReason, GATEWAY, SERVICE};
+use crate::protocol::printed::StateKind;
+use crate::protocol::retries::Outermost;
+use crate::protocol::rules::Rule;
+use crate::view::{self, headlines};
+use waits::Waits;
 
 pub static INVARIANTS: &[Definition] = &[
     Definition {
@@ -229,26 +232,26 @@ impl Spec<PathNode<BreakerGuard>> for BreakerSpec {
 
     fn node_panels(&self, world: &PathWorld, node: NodeId) -> Vec<Panel> {
         let Some(node_state) = world.node(node) else { return Vec::new() };
-        let mut panels = view::panels(&node_state.mech, &world.config().breaker_settings());
+        let mut panels = fields::panels(&node_state.mech, &world.config().breaker_settings());
         panels.extend(path::panels(world, node));
         panels
     }
 
     fn stage(&self, world: &PathWorld) -> Stage {
-        Stage { acts: stage::suggested_actions(world), ..Stage::default() }
+        Stage { acts: view::suggested_actions(world), ..Stage::default() }
     }
 
     fn drawing(&self, world: &PathWorld, requests: &RequestLog) -> Option<Drawing> {
-        let facts = stage::Facts::of(world, requests, &self.traffic, self.closed_until);
+        let facts = view::Facts::of(world, requests, &self.traffic, self.closed_until);
         Some(faultline_picture::drawing(facts))
     }
 
     fn headlines(&self) -> &'static str {
-        include_str!("headlines.txt")
+        include_str!("../view/headlines.txt")
     }
 
     fn story(&self) -> &'static str {
-        include_str!("story.txt")
+        include_str!("../content/story.txt")
     }
 
     fn claims(&self, world: &PathWorld, requests: &RequestLog) -> Vec<Claim> {
@@ -268,8 +271,8 @@ impl Spec<PathNode<BreakerGuard>> for BreakerSpec {
     fn panels(&self, world: &PathWorld) -> Vec<Panel> {
         let mut panels = Vec::new();
         if let Some(gateway) = world.node(GATEWAY) {
-            panels.extend(view::switch_panel(&gateway.mech));
-            panels.push(view::time_saved_gauge(&gateway.mech));
+            panels.extend(fields::switch_panel(&gateway.mech));
+            panels.push(fields::time_saved_gauge(&gateway.mech));
             panels.push(path::pools(world, GATEWAY, "Threads of the gateway"));
         }
         panels.push(self.flow.panel(world.now()));
@@ -417,7 +420,7 @@ impl BreakerSpec {
             vec![
                 format_time(*time).into(),
                 Value::Word(state.label()),
-                view::describe_change(*why).into(),
+                fields::describe_change(*why).into(),
             ]
         });
         Panel::Table {

@@ -7,7 +7,7 @@ use faultline_kit::path::flow::active_node;
 use faultline_sim::requests::WINDOW;
 use faultline_sim::{Span, Time, World};
 
-use crate::guard::BreakerGuard;
+use crate::protocol::guard::BreakerGuard;
 
 /// The end of each recent request, with its duration and whether it was served.
 #[derive(Clone, Default)]

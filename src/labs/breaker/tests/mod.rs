@@ -1,5 +1,7 @@
 //! Tests for conformance with resilience4j, Hystrix and gobreaker, and for the flaws of the course's code.
 
+mod picture;
+
 use std::panic::Location;
 use std::path::Path;
 
@@ -9,9 +11,11 @@ use faultline_kit::breaker::{
 use faultline_kit::{Run, Setup};
 use faultline_sim::{Input, NodeId, Panel, Span, Time};
 
-use super::guard::{GATEWAY, SERVICE};
-use super::printed::{AsPrintedBreaker, StateKind, WallTime};
-use super::{LAB, build_simulation};
+use crate::protocol::guard::{GATEWAY, SERVICE};
+use crate::protocol::printed::{AsPrintedBreaker, StateKind, WallTime};
+use crate::{LAB, build_simulation};
+
+faultline_testkit::lab_tests!(crate::LAB);
 
 const SETTINGS: Settings = Settings {
     window: WindowKind::Count,
@@ -625,7 +629,7 @@ fn every_course_code_flaw_has_a_dedicated_rule_and_witness_script() {
 
 #[test]
 fn the_error_for_an_unknown_fault_lists_every_fault() {
-    let parse = str::parse::<faultline_kit::path::message::Fault<super::message::Fault>>;
+    let parse = str::parse::<faultline_kit::path::message::Fault<crate::protocol::message::Fault>>;
     let Err(error) = parse("melt") else { panic!("`melt` is not a fault") };
     for fault in [
         "slow 1s",

@@ -5,8 +5,8 @@ use faultline_sim::stage::{Look, Sign};
 use faultline_testkit::drawn::Drawn;
 use faultline_testkit::moments;
 
-use crate::guard::{GATEWAY, SERVICE};
-use crate::stage::{Evidence, Facts};
+use crate::protocol::guard::{GATEWAY, SERVICE};
+use crate::view::{Evidence, Facts};
 
 fn drawn(lines: &str) -> Drawn {
     Drawn::after(&format!("lab breaker seed=1 {lines}"))

@@ -6,8 +6,8 @@ use faultline_picture::{Brush, Look, Paint, Rect, Sheet, Tone, stroke, xy};
 use faultline_sim::{Time, tr, trn};
 
 use super::Facts;
-use crate::guard::BreakerImpl;
-use crate::printed::StateKind;
+use crate::protocol::guard::BreakerImpl;
+use crate::protocol::printed::StateKind;
 
 /// A larger window is drawn as a bar.
 const DOTS_MAX: u32 = 20;

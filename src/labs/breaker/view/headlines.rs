@@ -6,8 +6,8 @@ use faultline_kit::path::stage::HANGS;
 use faultline_kit::path::{PathNode, flow};
 use faultline_sim::{Claim, Condition, Fact, NodeId, RequestLog, World, claim};
 
-use super::guard::{BreakerGuard, GATEWAY, SERVICE};
-use super::printed::StateKind;
+use crate::protocol::guard::{BreakerGuard, GATEWAY, SERVICE};
+use crate::protocol::printed::StateKind;
 
 type PathWorld = World<PathNode<BreakerGuard>>;
 

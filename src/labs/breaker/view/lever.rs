@@ -8,8 +8,8 @@ use faultline_sim::language::grouped;
 use faultline_sim::{Span, tr, trn};
 
 use super::{Areas, Facts};
-use crate::guard::{GATEWAY, SERVICE};
-use crate::printed::StateKind;
+use crate::protocol::guard::{GATEWAY, SERVICE};
+use crate::protocol::printed::StateKind;
 
 impl Facts {
     pub fn lever_caption(&self) -> (&'static str, &'static str) {

@@ -2,6 +2,7 @@
 
 mod actions;
 mod evidence;
+pub mod headlines;
 mod lever;
 mod nodes;
 
@@ -15,8 +16,8 @@ use faultline_picture::{Look, Rect, Request, Sheet, Subject, Tone, xywh};
 use faultline_sim::{RequestLog, Span, Time, World, tr};
 
 use crate::LAB;
-use crate::guard::{BreakerGuard, BreakerImpl, GATEWAY, SERVICE};
-use crate::printed::StateKind;
+use crate::protocol::guard::{BreakerGuard, BreakerImpl, GATEWAY, SERVICE};
+use crate::protocol::printed::StateKind;
 
 type PathWorld = World<PathNode<BreakerGuard>>;
 

@@ -7,7 +7,7 @@ use faultline_picture::{Brush, Look, Paint, Rect, Sheet, Tone, arc_points, palet
 use faultline_sim::tr;
 
 use super::{Areas, Facts};
-use crate::guard::GATEWAY;
+use crate::protocol::guard::GATEWAY;
 
 impl Facts {
     pub(super) fn draw_users(&self, sheet: &mut Sheet, area: Rect) {

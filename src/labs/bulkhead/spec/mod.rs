@@ -1,5 +1,7 @@
 //! The lab's invariants, goals, selectors and metrics, checked from outside the nodes.
 
+pub mod outcomes;
+
 use std::borrow::Cow;
 
 use faultline_kit::detection::stage::has_backlog;
@@ -16,11 +18,11 @@ use faultline_sim::{
     Spec, Time, Value, World, msg, tr, trn,
 };
 
-use super::config::{DEPENDENCIES, Isolation};
-use super::gate::{Bulkheads, DEPENDENCY_NAMES, GATEWAY, dependency_index};
-use super::outcomes::RecentOutcomes;
-use super::rules::Rule;
-use super::{headlines, stage};
+use crate::protocol::config::{DEPENDENCIES, Isolation};
+use crate::protocol::gate::{Bulkheads, DEPENDENCY_NAMES, GATEWAY, dependency_index};
+use crate::protocol::rules::Rule;
+use crate::view::{self, headlines};
+use outcomes::RecentOutcomes;
 
 /// Messages that have waited this long for a slow gateway are an error.
 const BACKLOG_AGE: Span = Span::from_ms(250);
@@ -214,21 +216,20 @@ impl Spec<PathNode<Bulkheads>> for BulkheadSpec {
     }
 
     fn stage(&self, world: &PathWorld) -> Stage {
-        Stage { acts: stage::suggested_actions(world), ..Stage::default() }
+        Stage { acts: view::suggested_actions(world), ..Stage::default() }
     }
 
     fn drawing(&self, world: &PathWorld, requests: &RequestLog) -> Option<Drawing> {
-        let facts =
-            stage::Facts::of(world, requests, &self.traffic, &self.recent, self.rejected_at);
+        let facts = view::Facts::of(world, requests, &self.traffic, &self.recent, self.rejected_at);
         Some(faultline_picture::drawing(facts))
     }
 
     fn headlines(&self) -> &'static str {
-        include_str!("headlines.txt")
+        include_str!("../view/headlines.txt")
     }
 
     fn story(&self) -> &'static str {
-        include_str!("story.txt")
+        include_str!("../content/story.txt")
     }
 
     fn claims(&self, world: &PathWorld, requests: &RequestLog) -> Vec<Claim> {

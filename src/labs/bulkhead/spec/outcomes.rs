@@ -6,7 +6,7 @@ use faultline_kit::path::shares::ClassCounts;
 use faultline_sim::Time;
 use faultline_sim::requests::WINDOW;
 
-use crate::config::DEPENDENCIES;
+use crate::protocol::config::DEPENDENCIES;
 
 /// The time, the dependency, and the numbers of served and unserved requests, oldest first.
 #[derive(Clone, Default)]

@@ -1,13 +1,17 @@
 //! Tests that measure how well bulkheads isolate dependencies.
 
+mod picture;
+
 use faultline_kit::path::PathNode;
 use faultline_kit::{Run, Running, Setup};
 use faultline_sim::panel::Pool;
 use faultline_sim::{Input, NodeId, Panel, Span, Time, Value};
 
-use super::gate::Bulkheads;
-use super::spec::BulkheadSpec;
-use super::{LAB, build_run};
+use crate::protocol::gate::Bulkheads;
+use crate::spec::BulkheadSpec;
+use crate::{LAB, build_run};
+
+faultline_testkit::lab_tests!(crate::LAB);
 
 const SERVICE_A: NodeId = NodeId::new('s', 1);
 const CLIENT: NodeId = NodeId::client(1);

@@ -5,8 +5,8 @@ use faultline_sim::{Condition, Input, NodeId};
 use faultline_testkit::drawn::Drawn;
 use faultline_testkit::moments;
 
-use crate::gate::GATEWAY;
-use crate::stage::Facts;
+use crate::protocol::gate::GATEWAY;
+use crate::view::Facts;
 
 const SERVICE_A: NodeId = NodeId::new('s', 1);
 

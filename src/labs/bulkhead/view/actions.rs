@@ -5,9 +5,9 @@ use faultline_sim::stage::SuggestedAction;
 use faultline_sim::{Input, NodeId, tr};
 
 use super::PathWorld;
+use super::headlines::chain;
 use crate::LAB;
-use crate::gate::GATEWAY;
-use crate::headlines::chain;
+use crate::protocol::gate::GATEWAY;
 
 pub fn suggested_actions(world: &PathWorld) -> Vec<SuggestedAction> {
     if let Some(repair) = stage::repair_action(world, GATEWAY, tr!("the gateway")) {

@@ -6,7 +6,7 @@ use faultline_sim::language::grouped;
 use faultline_sim::{Condition, tr, trn};
 
 use super::Dependency;
-use crate::gate::GATEWAY;
+use crate::protocol::gate::GATEWAY;
 
 impl Dependency {
     /// Says how the users are served.

@@ -6,8 +6,8 @@ use faultline_sim::language::grouped;
 use faultline_sim::{tr, trn};
 
 use super::{Areas, Facts, third};
-use crate::config::{DEPENDENCIES, Isolation};
-use crate::gate::{DEPENDENCY_NAMES, GATEWAY};
+use crate::protocol::config::{DEPENDENCIES, Isolation};
+use crate::protocol::gate::{DEPENDENCY_NAMES, GATEWAY};
 
 impl Facts {
     /// Draws the calls of one group of users, and those that a full pool turns away.

@@ -5,9 +5,9 @@ use faultline_kit::path::{Arrivals, PathNode, carries_answers, carries_calls};
 use faultline_sim::requests::WINDOW;
 use faultline_sim::{Claim, Condition, Fact, Input, NodeId, RequestLog, World, claim};
 
-use super::config::{DEPENDENCIES, Isolation, next_in_chain};
-use super::gate::{Bulkheads, DEPENDENCY_NAMES, GATEWAY, dependency_index};
-use super::outcomes::RecentOutcomes;
+use crate::protocol::config::{DEPENDENCIES, Isolation, next_in_chain};
+use crate::protocol::gate::{Bulkheads, DEPENDENCY_NAMES, GATEWAY, dependency_index};
+use crate::spec::outcomes::RecentOutcomes;
 
 type PathWorld = World<PathNode<Bulkheads>>;
 

@@ -3,6 +3,7 @@
 mod actions;
 mod dependency;
 mod gateway;
+pub mod headlines;
 
 pub use actions::suggested_actions;
 
@@ -13,10 +14,10 @@ use faultline_sim::requests::WINDOW;
 use faultline_sim::{NodeId, RequestLog, Time, World, tr};
 
 use crate::LAB;
-use crate::config::{DEPENDENCIES, Isolation};
-use crate::gate::{Bulkheads, DEPENDENCY_NAMES, GATEWAY, dependency_index};
-use crate::headlines::{chain, waiting_requests, was_gateway_unreachable};
-use crate::outcomes::RecentOutcomes;
+use crate::protocol::config::{DEPENDENCIES, Isolation};
+use crate::protocol::gate::{Bulkheads, DEPENDENCY_NAMES, GATEWAY, dependency_index};
+use crate::spec::outcomes::RecentOutcomes;
+use headlines::{chain, waiting_requests, was_gateway_unreachable};
 
 type PathWorld = World<PathNode<Bulkheads>>;
 

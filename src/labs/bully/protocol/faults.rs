@@ -30,7 +30,7 @@ impl ActiveFaults {
 }
 
 impl Member {
-    pub(super) fn inject(&mut self, fault: Fault, cx: &mut Cx<'_, Node>) {
+    pub(crate) fn inject(&mut self, fault: Fault, cx: &mut Cx<'_, Node>) {
         match fault {
             Fault::SendError => self.faults.next_send_fails = true,
             Fault::Claim => self.claim_leadership(cx),
@@ -53,7 +53,7 @@ impl Member {
 
     /// Sends a message, unless the fault `send-error` is pending. Every wait has a timer, so a failed send is handled
     /// like a lost message and needs no cleanup.
-    pub(super) fn send(&mut self, to: NodeId, kind: Kind, cx: &mut Cx<'_, Node>) {
+    pub(crate) fn send(&mut self, to: NodeId, kind: Kind, cx: &mut Cx<'_, Node>) {
         if std::mem::take(&mut self.faults.next_send_fails) {
             cx.activate_fault("send-error");
             return fire!(cx, SendFailed, to);

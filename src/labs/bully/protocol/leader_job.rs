@@ -17,7 +17,7 @@ use super::node::Node;
 const TOKENS_PER_EPOCH: u64 = 1_000;
 
 impl Member {
-    pub(super) fn on_job(&mut self, from: NodeId, msg: JobMsg, cx: &mut Cx<'_, Node>) {
+    pub(crate) fn on_job(&mut self, from: NodeId, msg: JobMsg, cx: &mut Cx<'_, Node>) {
         match msg {
             JobMsg::Ask(request) => self.on_request(from, request, cx),
             JobMsg::Copy(record) => self.on_copy(from, record, cx),

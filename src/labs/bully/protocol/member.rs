@@ -132,7 +132,7 @@ impl Member {
     }
 
     /// Sends ELECTION to all higher nodes. If there are none, becomes leader immediately.
-    pub(super) fn hold_election(&mut self, cx: &mut Cx<'_, Node>) {
+    pub(crate) fn hold_election(&mut self, cx: &mut Cx<'_, Node>) {
         self.last_election_epoch = self.epoch;
         for timer in [Timer::Heartbeat, Timer::Silence, Timer::Ok, Timer::Coordinator] {
             cx.cancel_timer(timer);
@@ -163,7 +163,7 @@ impl Member {
 
     /// Answers OK, and makes sure that the sender learns who leads: a leader repeats its COORDINATOR, and any other node
     /// holds its own election, at most once per epoch.
-    pub(super) fn answer_election(
+    pub(crate) fn answer_election(
         &mut self,
         from: NodeId,
         their_epoch: Epoch,
@@ -194,7 +194,7 @@ impl Member {
     }
 
     /// Returns whether `epoch` is newer than this node's, or is current but has neither a leader nor an election here.
-    pub(super) fn is_new_election(&self, epoch: Epoch) -> bool {
+    pub(crate) fn is_new_election(&self, epoch: Epoch) -> bool {
         let is_undecided = self.last_election_epoch < epoch && self.known_leader().is_none();
         epoch > self.epoch || (epoch == self.epoch && is_undecided)
     }
@@ -257,7 +257,7 @@ impl Member {
     }
 
     /// Switches to the leader role and starts the heartbeat timer.
-    pub(super) fn assume_leadership(&mut self, cx: &mut Cx<'_, Node>) {
+    pub(crate) fn assume_leadership(&mut self, cx: &mut Cx<'_, Node>) {
         let may_lead = !cx.config().quorum;
         self.role = Role::Leader { acks: Vec::new(), may_lead, announced_at: cx.now() };
         for timer in [Timer::Silence, Timer::Ok, Timer::Coordinator] {
@@ -319,7 +319,7 @@ impl Member {
         }
     }
 
-    pub(super) fn become_follower(&mut self, leader: NodeId, cx: &mut Cx<'_, Node>) {
+    pub(crate) fn become_follower(&mut self, leader: NodeId, cx: &mut Cx<'_, Node>) {
         let mut heartbeats = Watch::default();
         heartbeats.beat(cx.now(), false, &cx.config().thresholds());
         let silence = cx.config().follower_timeout(&heartbeats);
@@ -400,7 +400,7 @@ impl Member {
     }
 
     /// Adopts and persists `epoch` if it is newer than the current one.
-    pub(super) fn adopt_epoch(&mut self, epoch: Epoch, cx: &mut Cx<'_, Node>) {
+    pub(crate) fn adopt_epoch(&mut self, epoch: Epoch, cx: &mut Cx<'_, Node>) {
         if epoch > self.epoch {
             self.epoch = epoch;
             cx.save(Durable { epoch });

@@ -11,7 +11,7 @@ use super::variants::Flaw;
 
 impl Member {
     /// Handles a message and returns true if the active mutation treats it differently from the correct algorithm.
-    pub(super) fn run_mutation(&mut self, from: NodeId, msg: &Msg, cx: &mut Cx<'_, Node>) -> bool {
+    pub(crate) fn run_mutation(&mut self, from: NodeId, msg: &Msg, cx: &mut Cx<'_, Node>) -> bool {
         match (cx.config().flaw, msg.kind) {
             (Some(Flaw::OkToAnyone), Kind::Election) if from > self.me => {
                 fire!(cx, OkToAnyone, from);

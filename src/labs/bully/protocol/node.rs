@@ -5,10 +5,10 @@ use faultline_kit::{NodeRole, roles};
 use faultline_sim::{Cx, NodeId, NodeView, Protocol, tr};
 
 use super::config::Config;
+use super::fields;
 use super::member::{Durable, Member, Role};
 use super::message::{Command, Fault, Kind, Msg, Timer};
 use super::rules::Rule;
-use super::view;
 
 /// A node of the lab: `n1`, `n2`, … are members, `w1`, `w2`, … are job clients, and `s1` is the storage.
 #[derive(Clone, Debug)]
@@ -47,7 +47,7 @@ impl Protocol for Node {
 
     fn view(&self) -> NodeView {
         match self {
-            Node::Member(node) => view::member_view(node),
+            Node::Member(node) => fields::member_view(node),
             Node::JobClient(job_client) => job_client.view(),
             Node::Storage(storage) => storage.view(),
         }

@@ -13,7 +13,7 @@ use super::rules::reasons;
 
 impl Member {
     /// Sends an ACK to the leader, if `quorum` is on.
-    pub(super) fn acknowledge(&mut self, leader: NodeId, cx: &mut Cx<'_, Node>) {
+    pub(crate) fn acknowledge(&mut self, leader: NodeId, cx: &mut Cx<'_, Node>) {
         if cx.config().quorum {
             fire!(cx, Acknowledge, leader);
             self.send(leader, Kind::Ack, cx);
@@ -21,7 +21,7 @@ impl Member {
     }
 
     /// Handles ACK: the sender follows this node.
-    pub(super) fn on_ack(&mut self, from: NodeId, cx: &mut Cx<'_, Node>) {
+    pub(crate) fn on_ack(&mut self, from: NodeId, cx: &mut Cx<'_, Node>) {
         let now = cx.now();
         let Role::Leader { acks, .. } = &mut self.role else {
             return fire!(cx, IgnoreAck);
@@ -33,7 +33,7 @@ impl Member {
     }
 
     /// Counts the recent acknowledgements, including the leader's own, and updates whether this node may act as leader.
-    pub(super) fn recount_acks(&mut self, cx: &mut Cx<'_, Node>) {
+    pub(crate) fn recount_acks(&mut self, cx: &mut Cx<'_, Node>) {
         let Role::Leader { acks, may_lead, .. } = &mut self.role else { return };
         if !cx.config().quorum {
             return;

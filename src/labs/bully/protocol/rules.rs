@@ -2,7 +2,7 @@
 
 use faultline_kit::jobs::JobRule;
 
-faultline_kit::rules!(Rule, Job(JobRule));
+faultline_kit::rules!(Rule in "protocol", Job(JobRule));
 
 impl Rule {
     /// Returns whether this rule starts an election.

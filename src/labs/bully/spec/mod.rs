@@ -1,8 +1,6 @@
 //! The external observer of a run: invariants, goals, selectors and metrics.
 
 mod elections;
-mod headlines;
-pub mod stage;
 
 use std::borrow::Cow;
 
@@ -15,11 +13,13 @@ use faultline_sim::{
     Outcome, Panel, RequestLog, Service, Span, Spec, Time, Value, World, msg, tr,
 };
 
-use super::config::Config;
-use super::member::{Member, Role};
-use super::node::Node;
-use super::printed::PrintedNode;
-use super::rules::Rule;
+use crate::protocol::config::Config;
+use crate::protocol::member::{Member, Role};
+use crate::protocol::node::Node;
+use crate::protocol::printed::PrintedNode;
+use crate::protocol::rules::Rule;
+use crate::view;
+use crate::view::headlines;
 use elections::ElectionHistory;
 
 pub static INVARIANTS: &[Definition] = &[
@@ -390,7 +390,7 @@ impl<P: ElectionParticipant> Spec<P> for BullySpec {
     }
 
     fn drawing(&self, world: &World<P>, requests: &RequestLog) -> Option<Drawing> {
-        Some(faultline_picture::drawing(stage::Facts::new(self, world, requests)))
+        Some(faultline_picture::drawing(view::Facts::new(self, world, requests)))
     }
 
     fn may_gain_field(&self, name: &str, _: &World<P>) -> bool {
@@ -398,11 +398,11 @@ impl<P: ElectionParticipant> Spec<P> for BullySpec {
     }
 
     fn headlines(&self) -> &'static str {
-        include_str!("headlines.txt")
+        include_str!("../view/headlines.txt")
     }
 
     fn story(&self) -> &'static str {
-        include_str!("story.txt")
+        include_str!("../content/story.txt")
     }
 
     fn claims(&self, world: &World<P>, _: &RequestLog) -> Vec<Claim> {

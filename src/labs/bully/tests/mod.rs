@@ -1,6 +1,7 @@
 //! Tests of Bully's message counts, rules and parameters. The scenarios, the witnesses and the generic adversary are
 //! run by `faultline-testkit`.
 
+mod picture;
 mod variants;
 
 use faultline_kit::{Run, Setup};
@@ -8,10 +9,12 @@ use faultline_sim::faults::FaultStage;
 use faultline_sim::rng::{Purpose, Rng};
 use faultline_sim::{Input, NodeId, Span, Time};
 
-use super::node::Node;
-use super::printed::PrintedNode;
-use super::spec::BullySpec;
-use super::{LAB, Running, as_printed_cluster, corrected_cluster};
+use crate::protocol::node::Node;
+use crate::protocol::printed::PrintedNode;
+use crate::spec::BullySpec;
+use crate::{LAB, Running, as_printed_cluster, corrected_cluster};
+
+faultline_testkit::lab_tests!(crate::LAB);
 
 const SECOND: Span = Span::from_secs(1);
 

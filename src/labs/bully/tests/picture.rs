@@ -5,7 +5,7 @@ use faultline_play::headline::CheckedHeadline;
 use faultline_play::{STEPS_PER_MOVE_MAX, Session};
 use faultline_testkit::drawn::Drawn;
 
-use crate::spec::stage::{Facts, State};
+use crate::view::{Facts, State};
 
 /// Returns the picture at the end of a script, which starts with the lab's parameters.
 fn after(lines: &str) -> Drawn {

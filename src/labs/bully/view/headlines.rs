@@ -2,8 +2,8 @@
 
 use faultline_sim::{Claim, Condition, Fact, NodeId, Time, World, claim};
 
-use super::elections::has_no_election_activity;
-use super::{ElectionParticipant, is_idle, leaders, live_members};
+use crate::spec::elections::has_no_election_activity;
+use crate::spec::{ElectionParticipant, is_idle, leaders, live_members};
 
 pub fn claim<P: ElectionParticipant>(world: &World<P>) -> Option<Claim> {
     if world.now() == Time::ZERO && world.nodes().count() < world.roster().ids().len() {

@@ -1,5 +1,6 @@
 //! The facts of the lab's picture: whom each node follows, and who asked whom in the last election.
 
+pub mod headlines;
 mod job;
 mod layout;
 mod ranks;
@@ -7,8 +8,8 @@ mod ranks;
 use faultline_picture::{Sheet, Subject};
 use faultline_sim::{Condition, NodeId, RequestLog, World, tr};
 
-use super::{BullySpec, ElectionParticipant, has_reachable_leader, leaders};
-use crate::member::Role;
+use crate::protocol::member::Role;
+use crate::spec::{BullySpec, ElectionParticipant, has_reachable_leader, leaders};
 use job::JobFacts;
 use layout::Layout;
 

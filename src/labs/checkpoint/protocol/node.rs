@@ -8,9 +8,9 @@ use faultline_sim::{Cx, LinkSettings, NodeId, NodeView, Panel, Protocol, tr};
 use super::bank::{self, Branch};
 use super::config::Config;
 use super::customer::Customer;
+use super::fields;
 use super::message::{Command, Fault, Msg, Timer};
 use super::rules::Rule;
-use super::view;
 use super::worker::{Machine, Worker};
 
 #[derive(Clone, Debug)]
@@ -79,11 +79,11 @@ impl Protocol for Node {
     }
 
     fn view(&self) -> NodeView {
-        view::node_view(self)
+        fields::node_view(self)
     }
 
     fn panels(&self) -> Vec<Panel> {
-        view::panels(self)
+        fields::panels(self)
     }
 
     fn network(config: &Config) -> Option<LinkSettings> {

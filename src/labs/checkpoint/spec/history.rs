@@ -5,9 +5,9 @@ use std::rc::Rc;
 use faultline_sim::world::StepKind;
 use faultline_sim::{Condition, MsgId, Time, World};
 
-use crate::message::Msg;
-use crate::node::Node;
-use crate::rules::Rule;
+use crate::protocol::message::Msg;
+use crate::protocol::node::Node;
+use crate::protocol::rules::Rule;
 use crate::spec::{WORKER, live_worker};
 
 /// Maximum number of finished phases that are remembered.

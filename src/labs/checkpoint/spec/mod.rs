@@ -1,5 +1,7 @@
 //! Invariants, goals and metrics: whether saved state survives a failure, and how much time is lost.
 
+pub mod history;
+
 use std::borrow::Cow;
 
 use faultline_kit::{Definition, goals};
@@ -13,15 +15,15 @@ use faultline_sim::{
 
 use faultline_sim::world::StepKind;
 
-use super::bank::{self, audit};
-use super::config::CheckpointedSystem;
-use super::customer::Customer;
-use super::headlines::{self, Recovery};
-use super::history::History;
-use super::node::Node;
-use super::stage::bank::BankFacts;
-use super::stage::{Facts, actions};
-use super::worker::{CUSTOMER, Worker, WorkerEvent};
+use crate::protocol::bank::{self, audit};
+use crate::protocol::config::CheckpointedSystem;
+use crate::protocol::customer::Customer;
+use crate::protocol::node::Node;
+use crate::protocol::worker::{CUSTOMER, Worker, WorkerEvent};
+use crate::view::bank::BankFacts;
+use crate::view::headlines::{self, Recovery};
+use crate::view::{Facts, actions};
+use history::History;
 
 pub static INVARIANTS: &[Definition] = &[
     Definition {
@@ -182,11 +184,11 @@ impl Spec<Node> for CheckpointSpec {
     }
 
     fn headlines(&self) -> &'static str {
-        include_str!("headlines.txt")
+        include_str!("../view/headlines.txt")
     }
 
     fn story(&self) -> &'static str {
-        include_str!("story.txt")
+        include_str!("../content/story.txt")
     }
 
     fn claims(&self, world: &World<Node>, requests: &RequestLog) -> Vec<Claim> {

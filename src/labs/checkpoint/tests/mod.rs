@@ -1,12 +1,16 @@
 //! Tests of the cost of checkpoints, measured over many seeds, and of the bank's snapshots with and without mutations.
 
+mod picture;
+
 use faultline_kit::{Run, Running, Setup};
 use faultline_sim::{Input, Latency, LinkSettings, NodeId, Span, Time};
 
-use super::bank::{INITIATOR, audit};
-use super::node::Node;
-use super::spec::CheckpointSpec;
-use super::{LAB, build_run};
+use crate::protocol::bank::{INITIATOR, audit};
+use crate::protocol::node::Node;
+use crate::spec::CheckpointSpec;
+use crate::{LAB, build_run};
+
+faultline_testkit::lab_tests!(crate::LAB);
 
 /// Starts a run with `params`, given as `name=value` pairs separated by spaces.
 fn start_with(seed: u64, variant: &str, params: &str) -> Running<Node, CheckpointSpec> {

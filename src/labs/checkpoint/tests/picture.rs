@@ -3,9 +3,9 @@
 use faultline_sim::faults::FaultStage;
 use faultline_testkit::drawn::Drawn;
 
-use crate::history::Activity::{Restarting, Saving, Working};
-use crate::stage::bank::BankFacts;
-use crate::stage::{Delivery, Facts};
+use crate::spec::history::Activity::{Restarting, Saving, Working};
+use crate::view::bank::BankFacts;
+use crate::view::{Delivery, Facts};
 
 fn after(lines: &str) -> Drawn {
     Drawn::after(&format!("lab checkpoint seed=1 {lines}"))

@@ -3,8 +3,8 @@
 use faultline_sim::stage::SuggestedAction;
 use faultline_sim::{Condition, Input, NodeId, World, tr};
 
-use crate::bank;
-use crate::node::Node;
+use crate::protocol::bank;
+use crate::protocol::node::Node;
 use crate::spec::{WORKER, live_worker};
 
 pub fn for_worker(world: &World<Node>) -> Vec<SuggestedAction> {

@@ -8,8 +8,8 @@ use faultline_sim::{Condition, NodeId, World, tr};
 
 use super::disk::draw_paper;
 use crate::LAB;
-use crate::bank::{INITIATOR, SnapshotId, audit};
-use crate::node::{Durable, Node};
+use crate::protocol::bank::{INITIATOR, SnapshotId, audit};
+use crate::protocol::node::{Durable, Node};
 
 /// Value of one drawn coin, in dollars.
 const COIN_VALUE: u64 = 10;

@@ -6,10 +6,10 @@ use faultline_picture::{
 use faultline_sim::{Condition, RequestLog, World, tr, trn};
 
 use super::{Areas, Facts};
-use crate::history::Activity;
-use crate::node::Node;
+use crate::protocol::node::Node;
+use crate::protocol::worker::CUSTOMER;
+use crate::spec::history::Activity;
 use crate::spec::{CheckpointSpec, WORKER};
-use crate::worker::CUSTOMER;
 
 /// How the customer is served.
 #[derive(Clone, Copy, Debug, PartialEq)]

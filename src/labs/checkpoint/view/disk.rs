@@ -6,10 +6,12 @@ use faultline_picture::{
 use faultline_sim::{tr, trn};
 
 use super::{Areas, Facts};
-use crate::config::Config;
-use crate::disk::{Block, Disk, FileName};
-use crate::history::Activity;
-use crate::writer::{BLOCKS_PER_CHECKPOINT, newest_checkpoint_file, parse_complete_checkpoint};
+use crate::protocol::config::Config;
+use crate::protocol::disk::{Block, Disk, FileName};
+use crate::protocol::writer::{
+    BLOCKS_PER_CHECKPOINT, newest_checkpoint_file, parse_complete_checkpoint,
+};
+use crate::spec::history::Activity;
 
 const FILES_SHOWN_MAX: usize = 3;
 const TILES_PER_FILE_MAX: u64 = 100;

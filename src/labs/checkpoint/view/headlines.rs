@@ -2,13 +2,13 @@
 
 use faultline_sim::{Claim, Condition, Fact, NodeId, RequestLog, World, claim};
 
-use super::bank::{self, audit};
-use super::node::Node;
-use super::rules::Rule;
-use super::spec::{CheckpointSpec, WORKER, live_worker};
-use super::worker::{CUSTOMER, WorkerEvent};
-use super::writer::{BLOCKS_PER_CHECKPOINT, parse_complete_checkpoint};
-use crate::history::Activity;
+use crate::protocol::bank::{self, audit};
+use crate::protocol::node::Node;
+use crate::protocol::rules::Rule;
+use crate::protocol::worker::{CUSTOMER, WorkerEvent};
+use crate::protocol::writer::{BLOCKS_PER_CHECKPOINT, parse_complete_checkpoint};
+use crate::spec::history::Activity;
+use crate::spec::{CheckpointSpec, WORKER, live_worker};
 
 /// How the worker's process last ended and started.
 #[derive(Clone, Copy, Debug, Default)]
@@ -18,7 +18,7 @@ pub struct Recovery {
     /// The value of `saving_pieces` when the running process started.
     interrupted_pieces: Option<u64>,
     /// Number of pieces with which the running process started.
-    pub(super) restored_pieces: u64,
+    pub(crate) restored_pieces: u64,
     has_found_checkpoint: bool,
 }
 

@@ -4,6 +4,7 @@ pub mod actions;
 pub mod bank;
 mod customer;
 mod disk;
+pub mod headlines;
 mod time_bar;
 mod worker;
 
@@ -11,11 +12,11 @@ use faultline_picture::{Rect, Sheet, Subject, xywh};
 use faultline_sim::{RequestLog, Span, World, tr};
 
 use crate::LAB;
-use crate::history::Phase;
-use crate::node::{Durable, Node};
+use crate::protocol::node::{Durable, Node};
+use crate::protocol::worker::CUSTOMER;
+use crate::protocol::writer::newest_checkpoint_file;
+use crate::spec::history::Phase;
 use crate::spec::{CheckpointSpec, WORKER, live_worker};
-use crate::worker::CUSTOMER;
-use crate::writer::newest_checkpoint_file;
 pub use customer::Delivery;
 
 #[derive(PartialEq)]
@@ -62,7 +63,7 @@ impl Facts {
             // A file has its final name before it is safe from a power failure.
             saved = saved.min(spec.pieces_saved.max(restored));
             if files.pop_if(|it| matches!(it, disk::File::Current(n) if *n > saved)).is_some() {
-                files.push(disk::File::Growing(crate::writer::BLOCKS_PER_CHECKPOINT));
+                files.push(disk::File::Growing(crate::protocol::writer::BLOCKS_PER_CHECKPOINT));
             }
         }
         let logged = machine.map_or(0, |it| it.last_logged_piece);

@@ -5,7 +5,7 @@ use faultline_picture::{Brush, Paint, Rect, Sheet, Sign, Tone, bold, fill, xy};
 use faultline_sim::{Span, tr};
 
 use super::Facts;
-use crate::history::{Activity, Phase};
+use crate::spec::history::{Activity, Phase};
 
 const FLAG: &str = "M-1.5 0V-34H24l-6 8 6 8H1.5V0z";
 

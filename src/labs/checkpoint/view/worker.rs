@@ -8,8 +8,8 @@ use faultline_sim::{tr, trn};
 use super::disk::File;
 use super::{Areas, Facts};
 use crate::LAB;
-use crate::history::Activity;
 use crate::spec::WORKER;
+use crate::spec::history::Activity;
 
 pub fn status(facts: &Facts) -> (String, Tone) {
     let piece = facts.done + 1;

@@ -4,8 +4,8 @@ use faultline_kit::{Param, SWITCH, choices, params};
 use faultline_sim::rng::mix;
 use faultline_sim::{Ppm, Span, Time, tr};
 
-use crate::post::PHONES;
-use crate::variants::Flaw;
+use super::post::PHONES;
+use super::variants::Flaw;
 
 /// The time of the first automatic question, and the shortest interval between two.
 const FIRST_TALK: Span = Span::from_ms(500);

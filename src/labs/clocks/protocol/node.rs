@@ -7,11 +7,11 @@ use std::str::FromStr;
 use faultline_kit::{Message, Syntax, fire};
 use faultline_sim::{Cx, Field, Look, NodeId, NodeView, Protocol, Span, Time, exactly, msg, tr};
 
-use crate::config::{Config, Order};
-use crate::post::{Kind, NAMES, PHONES, Post, Vector, is_within, merged, phone_index};
-use crate::rules::{Rule, reasons};
-use crate::store::Store;
-use crate::variants::Flaw;
+use super::config::{Config, Order};
+use super::post::{Kind, NAMES, PHONES, Post, Vector, is_within, merged, phone_index};
+use super::rules::{Rule, reasons};
+use super::store::Store;
+use super::variants::Flaw;
 
 const SHIFT_MAX: Span = Span::from_secs(3_600);
 

@@ -3,8 +3,8 @@
 use faultline_sim::language::translate;
 use faultline_sim::{NodeId, msg};
 
-use crate::config::Order;
-use crate::variants::Flaw;
+use super::config::Order;
+use super::variants::Flaw;
 
 pub const PHONES: usize = 3;
 pub const NAMES: [&str; PHONES] = ["Anna", "Ben", "Cara"];

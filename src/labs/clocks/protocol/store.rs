@@ -2,8 +2,8 @@
 
 use faultline_sim::SharedVec;
 
-use crate::config::Config;
-use crate::post::{PHONES, Post, Vector};
+use super::config::Config;
+use super::post::{PHONES, Post, Vector};
 
 /// Maximum number of posts in the reply to one `HAVE`.
 const REPAIR_POSTS_MAX: usize = 32;

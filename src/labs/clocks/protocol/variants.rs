@@ -5,23 +5,23 @@ faultline_kit::variants! {
     mutations: {
         IgnoresTimestamps {
             what: "Received posts do not advance the Lamport clock.",
-            witness: "witnesses/ignores-timestamps.txt",
+            witness: "../content/witnesses/ignores-timestamps.txt",
         }
         NoTieBreak {
             what: "Posts with equal stamps stay in the order in which they arrived.",
-            witness: "witnesses/no-tie-break.txt",
+            witness: "../content/witnesses/no-tie-break.txt",
         }
         ClockNotSaved {
             what: "The Lamport clock starts at 0 again after a restart.",
-            witness: "witnesses/clock-not-saved.txt",
+            witness: "../content/witnesses/clock-not-saved.txt",
         }
         CountsReceipts {
             what: "A phone also counts receipts in its own entry. That is right for general vector clocks, but causal broadcast then waits for posts that do not exist.",
-            witness: "witnesses/counts-receipts.txt",
+            witness: "../content/witnesses/counts-receipts.txt",
         }
         ChecksAuthorOnly {
             what: "Causal delivery waits only for earlier posts by the same author, which is FIFO delivery.",
-            witness: "witnesses/checks-author-only.txt",
+            witness: "../content/witnesses/checks-author-only.txt",
         }
     }
 }

@@ -6,9 +6,9 @@ use faultline_sim::view::DeliveryOutcome::{Travelling, Waiting};
 use faultline_sim::world::{FlightKey, StepKind};
 use faultline_sim::{Broken, Condition, SharedVec, Time, World, tr};
 
-use crate::node::{Msg, Phone};
-use crate::post::{PHONES, Post, Vector, merged, phone_id, phone_index};
-use crate::rules::Rule;
+use crate::protocol::node::{Msg, Phone};
+use crate::protocol::post::{PHONES, Post, Vector, merged, phone_id, phone_index};
+use crate::protocol::rules::Rule;
 
 /// Maximum number of trips that are kept for the picture.
 const TRIPS_MAX: usize = 64;

@@ -1,5 +1,8 @@
 //! The observer of a run, which compares the stamps and the screens with the true causal history.
 
+pub mod history;
+pub mod reader;
+
 use std::borrow::Cow;
 
 use faultline_kit::{Definition, goals};
@@ -10,13 +13,13 @@ use faultline_sim::{
     RequestLog, Span, Spec, World, msg, tr,
 };
 
-use crate::history::{Fate, History};
-use crate::node::Phone;
-use crate::post::{NAMES, PHONES, is_within, phone_id, phone_index};
-use crate::reader::{DEADLINE, Expectations, Mistake, RECENT_POSTS, Reader};
-use crate::rules::Rule;
-use crate::store::Store;
-use crate::{headlines, stage};
+use crate::protocol::node::Phone;
+use crate::protocol::post::{NAMES, PHONES, is_within, phone_id, phone_index};
+use crate::protocol::rules::Rule;
+use crate::protocol::store::Store;
+use crate::view::{self, headlines};
+use history::{Fate, History};
+use reader::{DEADLINE, Expectations, Mistake, RECENT_POSTS, Reader};
 
 pub static INVARIANTS: &[Definition] = &[
     Definition {
@@ -264,15 +267,15 @@ impl Spec<Phone> for ClocksSpec {
     }
 
     fn stage(&self, world: &World<Phone>) -> Stage {
-        Stage { acts: stage::suggested_actions(world), ..Stage::default() }
+        Stage { acts: view::suggested_actions(world), ..Stage::default() }
     }
 
     fn drawing(&self, world: &World<Phone>, requests: &RequestLog) -> Option<Drawing> {
-        Some(faultline_picture::drawing(stage::Chat::new(self, world, requests)))
+        Some(faultline_picture::drawing(view::Chat::new(self, world, requests)))
     }
 
     fn headlines(&self) -> &'static str {
-        include_str!("headlines.txt")
+        include_str!("../view/headlines.txt")
     }
 
     fn tempo(&self) -> Option<Span> {
@@ -280,7 +283,7 @@ impl Spec<Phone> for ClocksSpec {
     }
 
     fn story(&self) -> &'static str {
-        include_str!("story.txt")
+        include_str!("../content/story.txt")
     }
 
     fn claims(&self, world: &World<Phone>, requests: &RequestLog) -> Vec<Claim> {

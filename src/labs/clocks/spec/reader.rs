@@ -4,9 +4,9 @@ use std::collections::BTreeSet;
 
 use faultline_sim::{Outcome, Request, RequestLog, SharedVec, Span, Time};
 
-use crate::config::{Config, Order};
-use crate::post::{PHONES, Post, Vector};
-use crate::store::Store;
+use crate::protocol::config::{Config, Order};
+use crate::protocol::post::{PHONES, Post, Vector};
+use crate::protocol::store::Store;
 
 pub const DEADLINE: Span = Span::from_secs(5);
 /// A misplaced post misleads its reader until this many newer posts have been shown.

@@ -11,9 +11,11 @@ use faultline_testkit::drawn::Drawn;
 use faultline_testkit::effort;
 
 use crate::LAB;
-use crate::node::Shift;
-use crate::post::{PHONES, Post, is_within, phone_id};
+use crate::protocol::node::Shift;
+use crate::protocol::post::{PHONES, Post, is_within, phone_id};
 use crate::spec::store;
+
+faultline_testkit::lab_tests!(crate::LAB);
 
 fn play(lines: &str) -> Outcome {
     let script = format!("lab clocks talk_ms=0 {lines}").replace("; ", "\n");

@@ -3,8 +3,8 @@
 use faultline_sim::stage::SuggestedAction;
 use faultline_sim::{Condition, Input, Latency, LinkSettings, Protocol, Span, World, tr};
 
-use crate::node::Phone;
-use crate::post::phone_id;
+use crate::protocol::node::Phone;
+use crate::protocol::post::phone_id;
 
 pub fn suggested_actions(world: &World<Phone>) -> Vec<SuggestedAction> {
     let [anna, ben, cara] = [0, 1, 2].map(phone_id);

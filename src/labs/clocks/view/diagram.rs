@@ -6,8 +6,8 @@ use faultline_picture::{
 use faultline_sim::{Span, Time};
 
 use super::{Chat, Screen, selected_phone};
-use crate::history::{Fate, Trip, Written};
-use crate::post::{Kind, NAMES, is_within, phone_id};
+use crate::protocol::post::{Kind, NAMES, is_within, phone_id};
+use crate::spec::history::{Fate, Trip, Written};
 
 /// The shortest time that the diagram covers, and the time that it leaves free at each end.
 const WINDOW_MIN: Span = Span::from_ms(2_600);

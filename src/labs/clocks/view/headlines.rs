@@ -2,10 +2,10 @@
 
 use faultline_sim::{Claim, Condition, Fact, Input, NodeId, RequestLog, World, claim};
 
-use crate::config::Order;
-use crate::history::Fate;
-use crate::node::Phone;
-use crate::post::{PHONES, Post, phone_id};
+use crate::protocol::config::Order;
+use crate::protocol::node::Phone;
+use crate::protocol::post::{PHONES, Post, phone_id};
+use crate::spec::history::Fate;
 use crate::spec::{ClocksSpec, has_same_screens, is_down, store};
 
 fn phones_where(test: impl Fn(usize) -> bool) -> Vec<NodeId> {
@@ -64,7 +64,7 @@ pub fn claims(spec: &ClocksSpec, world: &World<Phone>, requests: &RequestLog) ->
             // A shifted clock would be taken for the cause.
             && world.living().all(|(_, phone)| phone.shift.0 == 0)
             && !has_same_screens(world)
-            && crate::stage::is_difference_visible(world) =>
+            && super::is_difference_visible(world) =>
         {
             claim!(screens_differ)
         }

@@ -5,10 +5,10 @@ use faultline_sim::{Condition, Span, tr};
 
 use super::diagram::Diagram;
 use super::screens::{bubble_width, draw_bubble, draw_vector, post_colours, text_size};
-use crate::config::Order;
-use crate::history::{Fate, Trip, Written};
-use crate::post::phone_id;
-use crate::post::{Kind, NAMES};
+use crate::protocol::config::Order;
+use crate::protocol::post::phone_id;
+use crate::protocol::post::{Kind, NAMES};
+use crate::spec::history::{Fate, Trip, Written};
 
 /// The space that is left for labels.
 struct Room {

@@ -2,6 +2,7 @@
 
 mod actions;
 mod diagram;
+pub mod headlines;
 mod labels;
 mod screens;
 
@@ -12,11 +13,11 @@ use faultline_sim::{RequestLog, Span, Time, World, msg, tr, trn};
 pub use actions::suggested_actions;
 
 use crate::LAB;
-use crate::config::Order;
-use crate::history::{Fate, Trip, Written};
-use crate::node::{Phone, Shift};
-use crate::post::{Kind, NAMES, PHONES, Post, Vector, is_within, phone_id};
-use crate::reader::Mistake;
+use crate::protocol::config::Order;
+use crate::protocol::node::{Phone, Shift};
+use crate::protocol::post::{Kind, NAMES, PHONES, Post, Vector, is_within, phone_id};
+use crate::spec::history::{Fate, Trip, Written};
+use crate::spec::reader::Mistake;
 use crate::spec::{ClocksSpec, store};
 
 /// The areas of the diagram and of the screens.
@@ -243,7 +244,7 @@ mod tests {
     use faultline_testkit::drawn::Drawn;
 
     use super::{Chat, Row};
-    use crate::history::Fate;
+    use crate::spec::history::Fate;
 
     /// Returns where a text begins, as a share of the time axis.
     fn position(drawn: &Drawn, words: &str) -> f64 {

@@ -7,7 +7,7 @@ use faultline_sim::language::translate;
 use faultline_sim::{Condition, tr, trn};
 
 use super::{Chat, DUE_NOTE, Row, SCREEN_ROWS, Screen, selected_phone};
-use crate::post::{Kind, NAMES, PHONES, Post, Vector, phone_id};
+use crate::protocol::post::{Kind, NAMES, PHONES, Post, Vector, phone_id};
 
 pub fn text_size(sheet: &Sheet) -> f64 {
     sheet.pick(17.0, 12.5, 13.0)

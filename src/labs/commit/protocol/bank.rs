@@ -3,14 +3,14 @@
 use faultline_kit::{NodeRole, fire};
 use faultline_sim::{Cx, NodeId, Span, exactly, msg};
 
-use crate::config::Guess;
-use crate::customers::next_read_after;
-use crate::message::{
+use super::config::Guess;
+use super::customers::next_read_after;
+use super::message::{
     BANKS, COORDINATOR, Command, Decision, Fault, Kind, Msg, Stance, Timer, bank_index,
 };
-use crate::node::{Durable, Node};
-use crate::rules::reasons;
-use crate::variants::Flaw;
+use super::node::{Durable, Node};
+use super::rules::reasons;
+use super::variants::Flaw;
 
 const OPENING_BALANCES: [u64; 2] = [100, 50];
 pub const TOTAL: u64 = OPENING_BALANCES[0] + OPENING_BALANCES[1];

@@ -3,7 +3,7 @@
 use faultline_kit::{Param, SWITCH, choices, params};
 use faultline_sim::{Span, tr};
 
-use crate::variants::Flaw;
+use super::variants::Flaw;
 
 choices! {
     /// What a bank does when it has waited too long for the decision.

@@ -3,10 +3,10 @@
 use faultline_kit::{NodeRole, fire};
 use faultline_sim::{Cx, NodeId, Span, exactly, msg, tr};
 
-use crate::message::{ABORT, BANKS, COMMIT, Command, Fault, Kind, Msg, Stance, Timer, bank_index};
-use crate::node::{Durable, Node};
-use crate::rules::reasons;
-use crate::variants::Flaw;
+use super::message::{ABORT, BANKS, COMMIT, Command, Fault, Kind, Msg, Stance, Timer, bank_index};
+use super::node::{Durable, Node};
+use super::rules::reasons;
+use super::variants::Flaw;
 
 /// The time before each message of an announcement, so that a crash can fall between them.
 const SEND_GAP: Span = Span::from_ms(100);

@@ -4,9 +4,9 @@ use std::collections::VecDeque;
 
 use faultline_sim::{Outcome, Request, RequestLog, Span, Time, World};
 
-use crate::message::bank_index;
-use crate::node::{Node, accounts};
-use crate::rules::Rule;
+use super::message::bank_index;
+use super::node::{Node, accounts};
+use super::rules::Rule;
 
 const READ_INTERVAL: Span = Span::from_ms(500);
 pub const READ_DEADLINE: Span = Span::from_secs(2);

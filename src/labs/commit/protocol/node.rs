@@ -3,11 +3,11 @@
 use faultline_kit::roles;
 use faultline_sim::{Cx, Field, Look, NodeId, NodeView, Protocol, World, msg, tr};
 
-use crate::bank::{Account, Bank};
-use crate::config::Config;
-use crate::coordinator::{Coordinator, Journal};
-use crate::message::{BANKS, COORDINATOR, Command, Fault, Msg, Timer, bank_index};
-use crate::rules::Rule;
+use super::bank::{Account, Bank};
+use super::config::Config;
+use super::coordinator::{Coordinator, Journal};
+use super::message::{BANKS, COORDINATOR, Command, Fault, Msg, Timer, bank_index};
+use super::rules::Rule;
 
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub enum Node {

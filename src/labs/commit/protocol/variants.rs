@@ -5,19 +5,19 @@ faultline_kit::variants! {
     mutations: {
         VoteNotSaved {
             what: "A bank keeps its yes vote only in memory.",
-            witness: "witnesses/vote-not-saved.txt",
+            witness: "../content/witnesses/vote-not-saved.txt",
         }
         DecisionNotSaved {
             what: "The transfer service keeps its decision only in memory.",
-            witness: "witnesses/decision-not-saved.txt",
+            witness: "../content/witnesses/decision-not-saved.txt",
         }
         ForgetsEarly {
             what: "The transfer service erases its decision after sending it, without waiting for acknowledgements.",
-            witness: "witnesses/forgets-early.txt",
+            witness: "../content/witnesses/forgets-early.txt",
         }
         PresumesTooEarly {
             what: "The transfer service answers a question with ABORT while it is still collecting votes.",
-            witness: "witnesses/presumes-too-early.txt",
+            witness: "../content/witnesses/presumes-too-early.txt",
         }
     }
 }

@@ -3,10 +3,10 @@
 use faultline_sim::orders::{Bounds, History, Model, Scope};
 use faultline_sim::{NodeId, msg};
 
-use crate::bank::Bank;
-use crate::config::Config;
-use crate::message::{ABORT, Decision, Kind, Msg, Timer};
-use crate::node::Node;
+use crate::protocol::bank::Bank;
+use crate::protocol::config::Config;
+use crate::protocol::message::{ABORT, Decision, Kind, Msg, Timer};
+use crate::protocol::node::Node;
 
 const TRANSFERS_MAX: u8 = 3;
 

@@ -3,11 +3,11 @@
 use faultline_sim::world::StepKind;
 use faultline_sim::{Time, World};
 
-use crate::bank::{AMOUNT, TOTAL, change, payer};
-use crate::coordinator::Phase;
-use crate::message::{COORDINATOR, Decision, Kind, bank_index};
-use crate::node::{Node, accounts, coordinator, total_money};
-use crate::rules::Rule;
+use crate::protocol::bank::{AMOUNT, TOTAL, change, payer};
+use crate::protocol::coordinator::Phase;
+use crate::protocol::message::{COORDINATOR, Decision, Kind, bank_index};
+use crate::protocol::node::{Node, accounts, coordinator, total_money};
+use crate::protocol::rules::Rule;
 
 /// How a bank reached its outcome.
 #[derive(Clone, Copy, Debug, Default, PartialEq)]

@@ -1,5 +1,8 @@
 //! Invariants, goals and metrics.
 
+pub mod explore;
+pub mod history;
+
 use std::borrow::Cow;
 
 use faultline_kit::{Definition, goals};
@@ -11,15 +14,15 @@ use faultline_sim::{
     Outcome, Request, RequestLog, Span, Spec, Time, World, msg, tr,
 };
 
-use crate::bank::{TOTAL, payer};
-use crate::config::Guess;
-use crate::coordinator::Phase;
-use crate::customers::{Customers, READ_DEADLINE, WAITING_MAX};
-use crate::history::{History, Source};
-use crate::message::{BANKS, COORDINATOR, Decision, bank_index};
-use crate::node::{Node, accounts, bank, coordinator, total_money};
-use crate::rules::Rule;
-use crate::{headlines, stage};
+use crate::protocol::bank::{TOTAL, payer};
+use crate::protocol::config::Guess;
+use crate::protocol::coordinator::Phase;
+use crate::protocol::customers::{Customers, READ_DEADLINE, WAITING_MAX};
+use crate::protocol::message::{BANKS, COORDINATOR, Decision, bank_index};
+use crate::protocol::node::{Node, accounts, bank, coordinator, total_money};
+use crate::protocol::rules::Rule;
+use crate::view::{self, headlines};
+use history::{History, Source};
 
 const TRANSFER_REQUEST: u64 = 0;
 /// A transfer may take all day. Meanwhile, its locks harm the customers' reads.
@@ -315,11 +318,11 @@ impl Spec<Node> for CommitSpec {
     }
 
     fn stage(&self, world: &World<Node>) -> Stage {
-        Stage { acts: stage::suggested_actions(self, world), ..Stage::default() }
+        Stage { acts: view::suggested_actions(self, world), ..Stage::default() }
     }
 
     fn drawing(&self, world: &World<Node>, requests: &RequestLog) -> Option<Drawing> {
-        Some(drawing(stage::Facts::new(self, world, requests)))
+        Some(drawing(view::Facts::new(self, world, requests)))
     }
 
     fn order_search(&self, world: &World<Node>) -> Option<System> {
@@ -327,7 +330,7 @@ impl Spec<Node> for CommitSpec {
     }
 
     fn headlines(&self) -> &'static str {
-        include_str!("headlines.txt")
+        include_str!("../view/headlines.txt")
     }
 
     fn tempo(&self) -> Option<Span> {
@@ -335,7 +338,7 @@ impl Spec<Node> for CommitSpec {
     }
 
     fn story(&self) -> &'static str {
-        include_str!("story.txt")
+        include_str!("../content/story.txt")
     }
 
     fn claims(&self, world: &World<Node>, requests: &RequestLog) -> Vec<Claim> {

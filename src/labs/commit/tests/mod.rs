@@ -1,5 +1,7 @@
 //! The reference figures, the windows in which a fault does harm, and the searches.
 
+mod picture;
+
 use faultline_kit::{Run, Setup, run_until};
 use faultline_play::search::{Plan, Search, Target};
 use faultline_play::{Limits, Outcome, Script, run_script};
@@ -8,7 +10,9 @@ use faultline_testkit::effort;
 use faultline_testkit::played_script::play_script;
 
 use crate::LAB;
-use crate::message::{BANKS, COORDINATOR};
+use crate::protocol::message::{BANKS, COORDINATOR};
+
+faultline_testkit::lab_tests!(crate::LAB, vary: hurry);
 
 /// Makes transfers frequent, so that random faults hit them. Two seeds in three get the plain protocol, in which the
 /// invariant applies and no bank covers up for the coordinator.

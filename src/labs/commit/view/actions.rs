@@ -3,9 +3,9 @@
 use faultline_sim::stage::SuggestedAction;
 use faultline_sim::{Condition, Input, NodeId, Protocol, World, tr};
 
-use crate::coordinator::Phase;
-use crate::message::{BANKS, COORDINATOR, Timer};
-use crate::node::{Node, coordinator};
+use crate::protocol::coordinator::Phase;
+use crate::protocol::message::{BANKS, COORDINATOR, Timer};
+use crate::protocol::node::{Node, coordinator};
 use crate::spec::CommitSpec;
 
 pub fn suggested_actions(spec: &CommitSpec, world: &World<Node>) -> Vec<SuggestedAction> {

@@ -8,9 +8,9 @@ use faultline_sim::{Condition, tr, trn};
 
 use super::{Areas, Branch, Facts};
 use crate::LAB;
-use crate::bank::{AMOUNT, State, TOTAL, payer};
-use crate::history::Source;
-use crate::message::{BANKS, COORDINATOR, Decision, Kind, Stance};
+use crate::protocol::bank::{AMOUNT, State, TOTAL, payer};
+use crate::protocol::message::{BANKS, COORDINATOR, Decision, Kind, Stance};
+use crate::spec::history::Source;
 
 const COIN: u64 = 10;
 const COINS_MAX: u64 = 200;

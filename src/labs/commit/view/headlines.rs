@@ -3,12 +3,12 @@
 use faultline_sim::view::DeliveryOutcome;
 use faultline_sim::{Claim, Fact, NodeId, RequestLog, World, claim};
 
-use crate::bank::{State, payer};
-use crate::config::Guess;
-use crate::coordinator::Phase;
-use crate::history::{Source, Transfer};
-use crate::message::{BANKS, COORDINATOR, Decision, Kind};
-use crate::node::{Node, accounts, coordinator, total_money};
+use crate::protocol::bank::{State, payer};
+use crate::protocol::config::Guess;
+use crate::protocol::coordinator::Phase;
+use crate::protocol::message::{BANKS, COORDINATOR, Decision, Kind};
+use crate::protocol::node::{Node, accounts, coordinator, total_money};
+use crate::spec::history::{Source, Transfer};
 use crate::spec::{CommitSpec, is_stopped};
 
 pub fn claims(spec: &CommitSpec, world: &World<Node>, requests: &RequestLog) -> Vec<Claim> {

@@ -2,6 +2,7 @@
 
 mod actions;
 mod banks;
+pub mod headlines;
 mod people;
 mod service;
 
@@ -12,12 +13,12 @@ use faultline_sim::{RequestLog, UserState, World, tr};
 pub use actions::suggested_actions;
 
 use crate::LAB;
-use crate::bank::{Account, payer};
-use crate::coordinator::Phase;
-use crate::customers::WAITING_MAX;
-use crate::history::{Part, Transfer};
-use crate::message::{BANKS, COORDINATOR, Decision, Kind};
-use crate::node::{Node, accounts, bank, coordinator, disk};
+use crate::protocol::bank::{Account, payer};
+use crate::protocol::coordinator::Phase;
+use crate::protocol::customers::WAITING_MAX;
+use crate::protocol::message::{BANKS, COORDINATOR, Decision, Kind};
+use crate::protocol::node::{Node, accounts, bank, coordinator, disk};
+use crate::spec::history::{Part, Transfer};
 use crate::spec::{CommitSpec, is_stopped};
 
 #[derive(PartialEq)]

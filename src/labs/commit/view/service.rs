@@ -6,9 +6,9 @@ use faultline_picture::{
 use faultline_sim::{Condition, tr};
 
 use super::{Areas, Facts, on_side};
-use crate::bank::{AMOUNT, payer};
-use crate::coordinator::Phase;
-use crate::message::{ABORT, BANKS, COMMIT, COORDINATOR, Decision, Kind};
+use crate::protocol::bank::{AMOUNT, payer};
+use crate::protocol::coordinator::Phase;
+use crate::protocol::message::{ABORT, BANKS, COMMIT, COORDINATOR, Decision, Kind};
 
 pub fn draw(sheet: &mut Sheet, facts: &Facts, areas: &Areas) {
     let (disc, condition) = (areas.service, sheet.condition(COORDINATOR));

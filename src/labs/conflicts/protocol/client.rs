@@ -3,10 +3,10 @@
 use faultline_kit::{NodeRole, fire};
 use faultline_sim::{Cx, Field, Look, NodeId, NodeView, Span, Value, exactly, msg};
 
-use crate::config::Data;
-use crate::node::{Msg, Node, REPLICAS, Request, Timer, side_of};
-use crate::rules::reasons;
-use crate::shop::{Answer, Command, Item};
+use super::config::Data;
+use super::node::{Msg, Node, REPLICAS, Request, Timer, side_of};
+use super::rules::reasons;
+use super::shop::{Answer, Command, Item};
 
 /// How long a client waits for a reply.
 pub const TIMEOUT: Span = Span::from_secs(1);

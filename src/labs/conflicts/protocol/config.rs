@@ -3,7 +3,7 @@
 use faultline_kit::{Param, choices, params};
 use faultline_sim::Span;
 
-use crate::variants::Flaw;
+use super::variants::Flaw;
 
 choices! {
     /// How the replicas deal with concurrent changes.

@@ -6,12 +6,12 @@ use std::rc::Rc;
 use faultline_kit::{Message, Nothing, roles};
 use faultline_sim::{Cx, NodeId, NodeView, Protocol, tr};
 
-use crate::client::Client;
-use crate::config::{Config, Data};
-use crate::replica::{Disk, Replica};
-use crate::rules::Rule;
-use crate::shop::{Answer, Command};
-use crate::state::State;
+use super::client::Client;
+use super::config::{Config, Data};
+use super::replica::{Disk, Replica};
+use super::rules::Rule;
+use super::shop::{Answer, Command};
+use super::state::State;
 
 pub const CLIENTS: [NodeId; 2] = [NodeId::new('c', 1), NodeId::new('c', 2)];
 pub const REPLICAS: [NodeId; 2] = [NodeId::new('n', 1), NodeId::new('n', 2)];

@@ -6,12 +6,12 @@ use faultline_kit::{NodeRole, fire};
 use faultline_sim::linearizability::Object;
 use faultline_sim::{Cx, Field, Look, NodeId, NodeView, Span, exactly, msg, tr};
 
-use crate::config::{Data, Policy};
-use crate::node::{Msg, Node, REPLICAS, Request, Timer, side_of};
-use crate::rules::reasons;
-use crate::shop::{Answer, Call, Command, Item, Shop};
-use crate::state::{Identity, State};
-use crate::variants::Flaw;
+use super::config::{Data, Policy};
+use super::node::{Msg, Node, REPLICAS, Request, Timer, side_of};
+use super::rules::reasons;
+use super::shop::{Answer, Call, Command, Item, Shop};
+use super::state::{Identity, State};
+use super::variants::Flaw;
 
 /// How long n2 waits for the reply to a forwarded request.
 const FORWARD_TIMEOUT: Span = Span::from_ms(500);

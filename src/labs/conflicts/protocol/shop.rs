@@ -9,7 +9,7 @@ use faultline_sim::language::{in_english, translate};
 use faultline_sim::linearizability::Object;
 use faultline_sim::{msg, tr, trn};
 
-use crate::config::{Config, Data};
+use super::config::{Config, Data};
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Item {

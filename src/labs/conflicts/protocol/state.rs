@@ -4,9 +4,9 @@ use std::collections::BTreeMap;
 
 use faultline_sim::{Span, Time};
 
-use crate::config::Policy;
-use crate::shop::{Cart, Command, Item, Shop};
-use crate::variants::Flaw;
+use super::config::Policy;
+use super::shop::{Cart, Command, Item, Shop};
+use super::variants::Flaw;
 
 /// How long the mutation `expires-tombstones` remembers a removal.
 const TOMBSTONE_LIFETIME: Span = Span::from_secs(3);

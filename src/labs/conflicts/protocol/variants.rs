@@ -11,23 +11,23 @@ faultline_kit::variants! {
     mutations: {
         NoTieBreak {
             what: "Under last write wins, a replica keeps its own value if the timestamps are equal.",
-            witness: "witnesses/same-instant.txt",
+            witness: "../content/witnesses/same-instant.txt",
         }
         ExpiresTombstones {
             what: "The CRDT forgets a removal after 3 s.",
-            witness: "witnesses/long-split.txt",
+            witness: "../content/witnesses/long-split.txt",
         }
         ReusesId {
             what: "A replica that has lost its disk keeps its identity, so the CRDT counts from zero under the old name.",
-            witness: "witnesses/empty-disk.txt",
+            witness: "../content/witnesses/empty-disk.txt",
         }
         ReadsLocally {
             what: "Under the policy that refuses requests, replica 2 answers reads from its own copy.",
-            witness: "witnesses/stale-read.txt",
+            witness: "../content/witnesses/stale-read.txt",
         }
         AddsCounts {
             what: "The CRDT adds the ticket counts in a merge, instead of taking their maximum.",
-            witness: "witnesses/one-sale.txt",
+            witness: "../content/witnesses/one-sale.txt",
         }
     }
 }

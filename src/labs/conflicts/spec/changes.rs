@@ -2,9 +2,9 @@
 
 use faultline_sim::{NodeId, StepIndex};
 
-use crate::node::Request;
-use crate::shop::{Cart, Command, Item, Shop};
-use crate::state::{Counts, Identity};
+use crate::protocol::node::Request;
+use crate::protocol::shop::{Cart, Command, Item, Shop};
+use crate::protocol::state::{Counts, Identity};
 
 #[derive(Clone, Copy, PartialEq)]
 struct Addition {

@@ -4,8 +4,8 @@ use faultline_sim::{Span, Time, World};
 
 use super::is_split;
 use super::replicas::{Replicas, Snapshot, executed};
-use crate::node::{Node, side_of};
-use crate::shop::{Answer, Command};
+use crate::protocol::node::{Node, side_of};
+use crate::protocol::shop::{Answer, Command};
 
 /// How long a conflict that did no damage stays in view, if the clients go on shopping.
 const CONFLICT_NOTICE: Span = Span::from_secs(6);

@@ -10,9 +10,9 @@ use faultline_sim::{Outcome, SharedVec, Time, World, tr};
 
 use super::changes::Changes;
 use super::replicas::Snapshot;
-use crate::client::TIMEOUT;
-use crate::node::{CLIENTS, Node, Request, side_of};
-use crate::shop::{Answer, Call, Shop};
+use crate::protocol::client::TIMEOUT;
+use crate::protocol::node::{CLIENTS, Node, Request, side_of};
+use crate::protocol::shop::{Answer, Call, Shop};
 
 /// Maximum number of requests whose interleavings are searched.
 const SEQUENTIAL_REQUESTS_MAX: usize = 200;

@@ -16,11 +16,11 @@ use faultline_sim::{
     RequestLog, Span, Spec, Time, World, msg, tr, trn,
 };
 
-use crate::client::TIMEOUT;
-use crate::config::{Contract, Data, Policy};
-use crate::node::{Msg, Node, REPLICAS, side_of};
-use crate::rules::Rule;
-use crate::{headlines, stage};
+use crate::protocol::client::TIMEOUT;
+use crate::protocol::config::{Contract, Data, Policy};
+use crate::protocol::node::{Msg, Node, REPLICAS, side_of};
+use crate::protocol::rules::Rule;
+use crate::view::{self, headlines};
 use fork::Forks;
 use history::History;
 use replicas::{Replicas, executed};
@@ -297,15 +297,15 @@ impl Spec<Node> for ConflictsSpec {
     }
 
     fn stage(&self, world: &World<Node>) -> Stage {
-        Stage { acts: stage::suggested_actions(self, world), ..Stage::default() }
+        Stage { acts: view::suggested_actions(self, world), ..Stage::default() }
     }
 
     fn drawing(&self, world: &World<Node>, requests: &RequestLog) -> Option<Drawing> {
-        Some(faultline_picture::drawing(stage::Facts::new(self, world, requests)))
+        Some(faultline_picture::drawing(view::Facts::new(self, world, requests)))
     }
 
     fn headlines(&self) -> &'static str {
-        include_str!("../headlines.txt")
+        include_str!("../view/headlines.txt")
     }
 
     fn tempo(&self) -> Option<Span> {
@@ -313,7 +313,7 @@ impl Spec<Node> for ConflictsSpec {
     }
 
     fn story(&self) -> &'static str {
-        include_str!("../story.txt")
+        include_str!("../content/story.txt")
     }
 
     fn claims(&self, world: &World<Node>, requests: &RequestLog) -> Vec<Claim> {

@@ -5,12 +5,12 @@ use std::rc::Rc;
 use faultline_sim::{NodeId, SharedVec, StepIndex, World};
 
 use super::changes::Changes;
-use crate::config::Policy;
-use crate::node::{Msg, Node, Request, side_of};
-use crate::replica::{Disk, Replica};
-use crate::rules::Rule;
-use crate::shop::{Answer, Cart, Item, Shop};
-use crate::state::State;
+use crate::protocol::config::Policy;
+use crate::protocol::node::{Msg, Node, Request, side_of};
+use crate::protocol::replica::{Disk, Replica};
+use crate::protocol::rules::Rule;
+use crate::protocol::shop::{Answer, Cart, Item, Shop};
+use crate::protocol::state::State;
 
 /// What a replica holds at one moment, and which changes have reached it.
 #[derive(Clone, PartialEq)]

@@ -16,12 +16,14 @@ use proptest::prelude::*;
 use proptest::test_runner::RngSeed;
 
 use crate::LAB;
-use crate::config::{Config, Data, Policy};
-use crate::node::REPLICAS;
-use crate::shop::Item::{Eggs, Jam, Milk, Tea};
-use crate::shop::{Answer, Call, Cart, Command, Shop};
-use crate::stage::Facts;
-use crate::state::State;
+use crate::protocol::config::{Config, Data, Policy};
+use crate::protocol::node::REPLICAS;
+use crate::protocol::shop::Item::{Eggs, Jam, Milk, Tea};
+use crate::protocol::shop::{Answer, Call, Cart, Command, Shop};
+use crate::protocol::state::State;
+use crate::view::Facts;
+
+faultline_testkit::lab_tests!(crate::LAB);
 
 const CONFLICT: &str = "2s command c2 add tea; 3s command c1 remove eggs; 4s command c2 read; 4800ms heal all; 6s command c1 read";
 

@@ -4,9 +4,9 @@ use faultline_sim::stage::SuggestedAction;
 use faultline_sim::{Condition, Input, Protocol, World, tr};
 
 use crate::LAB;
-use crate::config::Data;
-use crate::node::{CLIENTS, Node, REPLICAS};
-use crate::shop::{Command, Item};
+use crate::protocol::config::Data;
+use crate::protocol::node::{CLIENTS, Node, REPLICAS};
+use crate::protocol::shop::{Command, Item};
 use crate::spec::ConflictsSpec;
 
 pub fn suggested_actions(spec: &ConflictsSpec, world: &World<Node>) -> Vec<SuggestedAction> {

@@ -9,7 +9,7 @@ use faultline_sim::{Condition, Outcome, tr, trn};
 
 use super::{Facts, goods};
 use crate::LAB;
-use crate::node::{CLIENTS, REPLICAS};
+use crate::protocol::node::{CLIENTS, REPLICAS};
 
 struct Areas {
     clients: [Rect; 2],

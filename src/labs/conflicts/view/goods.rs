@@ -4,8 +4,8 @@ use faultline_picture::{Brush, Paint, Rect, Sheet, Tone, bold, fill, palette, st
 use faultline_sim::{tr, trn};
 
 use super::Facts;
-use crate::config::Data;
-use crate::shop::{Item, Shop};
+use crate::protocol::config::Data;
+use crate::protocol::shop::{Item, Shop};
 use crate::spec::replicas::Snapshot;
 
 /// The outline of each item, 32 high and centred on the origin.

@@ -2,9 +2,9 @@
 
 use faultline_sim::{Claim, Condition, Fact, Outcome, RequestLog, World, claim};
 
-use crate::config::{Data, Policy};
-use crate::node::{CLIENTS, Node, REPLICAS, side_of};
-use crate::shop::{Command, Item};
+use crate::protocol::config::{Data, Policy};
+use crate::protocol::node::{CLIENTS, Node, REPLICAS, side_of};
+use crate::protocol::shop::{Command, Item};
 use crate::spec::replicas::disk_of;
 use crate::spec::{ConflictsSpec, is_split};
 

@@ -5,7 +5,7 @@ use faultline_sim::linearizability::Finding;
 use faultline_sim::{tr, trn};
 
 use super::Facts;
-use crate::node::CLIENTS;
+use crate::protocol::node::CLIENTS;
 
 /// The card, and the bars within it.
 const WIDE: [Rect; 2] = [xywh(4.0, 390.0, 1368.0, 139.0), xywh(26.0, 426.0, 1040.0, 96.0)];

@@ -5,11 +5,11 @@ use faultline_sim::{Condition, Outcome, Time, tr, trn};
 
 use super::Facts;
 use crate::LAB;
-use crate::config::{Data, Policy};
-use crate::node::CLIENTS;
-use crate::shop::{Command, Item};
+use crate::protocol::config::{Data, Policy};
+use crate::protocol::node::CLIENTS;
+use crate::protocol::shop::{Command, Item};
+use crate::protocol::state::{Counts, State};
 use crate::spec::replicas::Snapshot;
-use crate::state::{Counts, State};
 
 impl Facts {
     /// Names a client's failed request, or else its past change that matters most for the merge.

@@ -3,6 +3,7 @@
 mod actions;
 mod fork;
 mod goods;
+pub mod headlines;
 mod history;
 mod labels;
 
@@ -12,15 +13,15 @@ use faultline_picture::{Sheet, Subject};
 use faultline_sim::{Condition, Outcome, RequestLog, Time, UserState, World, tr};
 
 use crate::LAB;
-use crate::client::TIMEOUT;
-use crate::config::{Data, Policy};
-use crate::node::{CLIENTS, Node, REPLICAS, side_of};
-use crate::shop::Command;
+use crate::protocol::client::TIMEOUT;
+use crate::protocol::config::{Data, Policy};
+use crate::protocol::node::{CLIENTS, Node, REPLICAS, side_of};
+use crate::protocol::shop::Command;
+use crate::protocol::state::State;
 use crate::spec::ConflictsSpec;
 use crate::spec::fork::Fork;
 use crate::spec::history::Consistency;
 use crate::spec::replicas::Snapshot;
-use crate::state::State;
 pub use actions::suggested_actions;
 
 #[derive(PartialEq)]

@@ -9,7 +9,7 @@ use faultline_kit::detection::phi::{Settings, Shape};
 use faultline_kit::detection::watch::{Detector, Thresholds, Watch};
 use faultline_sim::{Span, Time};
 
-use crate::config::Config;
+use super::config::Config;
 
 /// A failure detection algorithm.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

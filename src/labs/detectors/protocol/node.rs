@@ -5,10 +5,10 @@ use faultline_kit::{NodeRole, Nothing, fire, roles};
 use faultline_sim::{Cx, NodeId, NodeView, Panel, Protocol};
 
 use super::config::Config;
+use super::fields;
 use super::message::{Command, Msg, Timer};
 use super::monitor::Monitor;
 use super::rules::{Rule, reasons};
-use super::view;
 
 /// A node of this lab.
 #[derive(Clone, Debug)]
@@ -60,11 +60,11 @@ impl Protocol for Node {
     roles!(Member, Monitor);
 
     fn view(&self) -> NodeView {
-        view::node_view(self)
+        fields::node_view(self)
     }
 
     fn panels(&self) -> Vec<Panel> {
-        view::panels(self)
+        fields::panels(self)
     }
 
     fn set_param(config: &mut Config, name: &str, value: u64) -> Result<(), String> {

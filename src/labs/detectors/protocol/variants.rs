@@ -7,22 +7,22 @@ variants! {
     mutations: {
         TakesOldBeats {
             what: "Accepts every heartbeat, even an outdated one.",
-            witness: "witnesses/old-beat.txt",
+            witness: "../content/witnesses/old-beat.txt",
         }
         DeclaresAgain {
             what: "Reports the same suspicion again at every tick.",
-            witness: "witnesses/crash.txt",
+            witness: "../content/witnesses/crash.txt",
         }
         LearnsFromOutages {
             what: "Records an outage as if it were an interval.",
             shows: "n1 was down for half a minute. When it crashes again, phi waits just as long.",
-            script: include_str!("witnesses/two-outages.txt"),
+            script: include_str!("../content/witnesses/two-outages.txt"),
             breaks: "suspects-the-dead",
         }
         WatchesOnce {
             what: "Stops monitoring a node after trusting it again.",
             shows: "n1 crashes, restarts, and crashes again. The second crash is never detected.",
-            script: include_str!("witnesses/two-outages.txt"),
+            script: include_str!("../content/witnesses/two-outages.txt"),
             breaks: "suspects-the-dead",
         }
     }

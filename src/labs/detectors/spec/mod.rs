@@ -1,6 +1,6 @@
 //! Invariants for the selected detector, and the measurements that compare all detectors.
 
-mod panels;
+pub mod trace;
 
 use std::borrow::Cow;
 use std::rc::Rc;
@@ -17,14 +17,16 @@ use faultline_sim::{
     Time, World, msg, tr,
 };
 
-use crate::config::Config;
-use crate::ensemble::{DetectorKind, INSTANCE_COUNT, SETTING_COUNT, instance_index, max_timeout};
-use crate::headlines;
-use crate::message::Msg;
-use crate::node::{MONITOR, Node};
-use crate::rules::Rule;
-use crate::stage;
-use crate::trace::{AlarmKind, Trace};
+use crate::protocol::config::Config;
+use crate::protocol::ensemble::{
+    DetectorKind, INSTANCE_COUNT, SETTING_COUNT, instance_index, max_timeout,
+};
+use crate::protocol::message::Msg;
+use crate::protocol::node::{MONITOR, Node};
+use crate::protocol::rules::Rule;
+use crate::view;
+use crate::view::headlines;
+use trace::{AlarmKind, Trace};
 
 pub static INVARIANTS: &[Definition] =
     &[pairs::SUSPECTS_THE_DEAD, pairs::OLD_BEATS_REVIVE_NOBODY, pairs::ONE_EVENT_A_CHANGE];
@@ -167,7 +169,7 @@ impl Spec<Node> for DetectorsSpec {
 
     fn error(&self, world: &World<Node>) -> Option<Cow<'static, str>> {
         // The other detectors may disagree with the selected one.
-        let detector = stage::display_name(world.config().kind);
+        let detector = view::display_name(world.config().kind);
         let Some(opinion) = self.opinions.first_wrong_opinion(world) else {
             return has_backlog(world, MONITOR, world.config().interval)
                 .then(|| tr!("{node} has fallen behind", node = MONITOR).into());
@@ -251,20 +253,20 @@ impl Spec<Node> for DetectorsSpec {
     }
 
     fn stage(&self, world: &World<Node>) -> Stage {
-        Stage { acts: stage::suggested_actions(world), ..Stage::default() }
+        Stage { acts: view::suggested_actions(world), ..Stage::default() }
     }
 
     fn drawing(&self, world: &World<Node>, requests: &RequestLog) -> Option<Drawing> {
-        let facts = stage::Facts::new(world, self.results(world), &self.traces, requests.service());
+        let facts = view::Facts::new(world, self.results(world), &self.traces, requests.service());
         Some(faultline_picture::drawing(facts))
     }
 
     fn headlines(&self) -> &'static str {
-        include_str!("../headlines.txt")
+        include_str!("../view/headlines.txt")
     }
 
     fn story(&self) -> &'static str {
-        include_str!("../story.txt")
+        include_str!("../content/story.txt")
     }
 
     fn claims(&self, world: &World<Node>, requests: &RequestLog) -> Vec<Claim> {
@@ -321,7 +323,7 @@ impl Spec<Node> for DetectorsSpec {
 
 impl DetectorsSpec {
     /// Returns the results at the selected setting, fastest first. Detectors without a detection come last.
-    fn results(&self, world: &World<Node>) -> Vec<stage::DetectorResult> {
+    fn results(&self, world: &World<Node>) -> Vec<view::DetectorResult> {
         let setting = world.config().setting_index();
         let silent = silent_nodes(world);
         let record = |kind: DetectorKind| {
@@ -330,7 +332,7 @@ impl DetectorsSpec {
                 !detector_suspects(world, kind, setting, *node) && has_helper(world, *node)
             };
             let (false_alarms, noticed) = (score.false_alarms, score.mean_detection_time());
-            stage::DetectorResult {
+            view::DetectorResult {
                 kind,
                 false_alarms,
                 last_false_alarm_at: score.last_false_alarm_at,

@@ -8,9 +8,9 @@ use faultline_sim::view::DeliveryOutcome;
 use faultline_sim::world::StepKind;
 use faultline_sim::{NodeId, Span, Time, World};
 
-use crate::ensemble::{DetectorKind, InstanceSet};
-use crate::message::Msg;
-use crate::node::{MONITOR, Node};
+use crate::protocol::ensemble::{DetectorKind, InstanceSet};
+use crate::protocol::message::Msg;
+use crate::protocol::node::{MONITOR, Node};
 use crate::spec::has_helper;
 
 /// Number of heartbeats that are kept before a silence, and also from its start.

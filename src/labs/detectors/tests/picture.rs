@@ -3,9 +3,9 @@
 use faultline_picture::MarkShape;
 use faultline_testkit::drawn::Drawn;
 
-use crate::ensemble::DetectorKind;
-use crate::stage::{Facts, Verdict};
-use crate::trace::AlarmKind;
+use crate::protocol::ensemble::DetectorKind;
+use crate::spec::trace::AlarmKind;
+use crate::view::{Facts, Verdict};
 
 fn after(lines: &str) -> Drawn {
     Drawn::after(&format!("lab detectors seed=1 jitter_ms=5 latency_ms_max=3 setting=4; {lines}"))

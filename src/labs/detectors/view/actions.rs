@@ -4,7 +4,7 @@ use faultline_kit::detection::stage;
 use faultline_sim::stage::SuggestedAction;
 use faultline_sim::{Condition, Input, LinkSettings, Ppm, World, tr};
 
-use crate::node::{MONITOR, Node};
+use crate::protocol::node::{MONITOR, Node};
 
 /// Returns whether an action has made any link lose messages.
 fn has_lossy_link(world: &World<Node>) -> bool {

@@ -9,8 +9,8 @@ use faultline_sim::{tr, trn};
 use super::areas::Areas;
 use super::{Facts, Watched, display_name, milliseconds};
 use crate::LAB;
-use crate::ensemble::DetectorKind;
-use crate::node::MONITOR;
+use crate::protocol::ensemble::DetectorKind;
+use crate::protocol::node::MONITOR;
 
 /// Number of crosses in each of the two lines of a detector's false alarms.
 const CROSSES_PER_LINE: u64 = 10;

@@ -3,10 +3,10 @@
 use faultline_kit::detection::stage::has_backlog;
 use faultline_sim::{Claim, Condition, NodeId, RequestLog, Span, World, claim};
 
-use super::ensemble::DetectorKind;
-use super::node::{MONITOR, Node};
-use super::spec::{detector_suspects, silent_nodes, suspecting_detector_count};
-use super::stage::DetectorResult;
+use super::DetectorResult;
+use crate::protocol::ensemble::DetectorKind;
+use crate::protocol::node::{MONITOR, Node};
+use crate::spec::{detector_suspects, silent_nodes, suspecting_detector_count};
 
 /// How long the headline mentions a false alarm.
 const FALSE_ALARM_DISPLAY_TIME: Span = Span::from_secs(10);

@@ -3,6 +3,8 @@
 mod actions;
 mod areas;
 mod frame;
+pub mod headlines;
+pub mod panels;
 mod silences;
 
 use std::cmp::Reverse;
@@ -13,10 +15,10 @@ use faultline_picture::{Sheet, Subject};
 use faultline_sim::{NodeId, Service, Span, Time, World, tr};
 
 use crate::LAB;
-use crate::ensemble::DetectorKind;
-use crate::node::{MONITOR, Node};
+use crate::protocol::ensemble::DetectorKind;
+use crate::protocol::node::{MONITOR, Node};
+use crate::spec::trace::{AlarmKind, Silence, Trace};
 use crate::spec::{has_helper, silent_nodes, suspecting_detector_count};
-use crate::trace::{AlarmKind, Silence, Trace};
 
 pub use actions::suggested_actions;
 

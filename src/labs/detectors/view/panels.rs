@@ -3,15 +3,17 @@
 use faultline_sim::panel::{Curve, Mark, Scale, format_time};
 use faultline_sim::{NodeId, Panel, Span, Time, World};
 
-use super::{DetectorScore, DetectorsSpec, GroundTruth, LONG_OUTAGE_INTERVALS, detector_suspects};
-use crate::config::Config;
-use crate::ensemble::{DetectorKind, SETTING_COUNT, instance_index};
-use crate::node::Node;
+use crate::protocol::config::Config;
+use crate::protocol::ensemble::{DetectorKind, SETTING_COUNT, instance_index};
+use crate::protocol::node::Node;
+use crate::spec::{
+    DetectorScore, DetectorsSpec, GroundTruth, LONG_OUTAGE_INTERVALS, detector_suspects,
+};
 
 impl DetectorsSpec {
     /// Plots detection time against false alarms, with one line per detector (the selected one first) and one point per
     /// setting.
-    pub(super) fn tradeoff_panel(&self, config: &Config) -> Panel {
+    pub(crate) fn tradeoff_panel(&self, config: &Config) -> Panel {
         let line = |kind: DetectorKind| {
             let scores =
                 (0..SETTING_COUNT).map(|setting| &self.scores[instance_index(kind, setting)]);
@@ -63,7 +65,7 @@ impl DetectorsSpec {
     }
 
     /// Returns a table of each detector's Chandra–Toueg class at the selected setting.
-    pub(super) fn detector_classes_panel(&self, world: &World<Node>) -> Panel {
+    pub(crate) fn detector_classes_panel(&self, world: &World<Node>) -> Panel {
         let setting = world.config().setting_index();
         let row = |kind: DetectorKind| {
             let score = &self.scores[instance_index(kind, setting)];

@@ -12,8 +12,8 @@ use faultline_sim::{Span, Time, tr, trn};
 use super::areas::Areas;
 use super::{Facts, Verdict, Watched, frame, milliseconds};
 use crate::LAB;
-use crate::ensemble::DetectorKind;
-use crate::trace::{AlarmKind, Silence};
+use crate::protocol::ensemble::DetectorKind;
+use crate::spec::trace::{AlarmKind, Silence};
 
 /// The longest ordinary gap between two heartbeats, in intervals. The trace scrolls during this part of a silence.
 const USUAL_GAP: f64 = 1.25;

@@ -7,10 +7,10 @@ use faultline_kit::{NodeRole, roles};
 use faultline_sim::{Cx, LinkSettings, NodeId, NodeView, Panel, Protocol, tr};
 
 use super::config::Config;
+use super::fields;
 use super::message::{Command, Fault, Msg, Timer};
 use super::rules::Rule;
 use super::server::{Server, StoredRecord};
-use super::view;
 
 /// The server that stores the records.
 pub const SERVER: NodeId = NodeId::new('s', 1);
@@ -114,11 +114,11 @@ impl Protocol for Node {
     }
 
     fn view(&self) -> NodeView {
-        view::node_view(self)
+        fields::node_view(self)
     }
 
     fn panels(&self) -> Vec<Panel> {
-        view::panels(self)
+        fields::panels(self)
     }
 
     fn network(config: &Config) -> Option<LinkSettings> {

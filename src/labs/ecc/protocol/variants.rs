@@ -11,20 +11,20 @@ variants! {
     mutations: {
         IgnoresParity {
             what: "Ignores the overall parity bit.",
-            witness: "witnesses/ignores-parity.txt",
+            witness: "../content/witnesses/ignores-parity.txt",
         }
         NoWriteBack {
             what: "Corrects the value it returns but leaves the wrong bit in memory.",
-            witness: "witnesses/no-write-back.txt",
+            witness: "../content/witnesses/no-write-back.txt",
         }
         ScrubTrustsData {
             what: "Scrubbing computes new checks from the data it finds, damaged or not.",
-            witness: "witnesses/scrub-trusts-data.txt",
+            witness: "../content/witnesses/scrub-trusts-data.txt",
         }
         ForgetsLabel {
             what: "The digest covers only the data, not the record's number and version.",
             shows: "A write is confirmed but lost. The old record still matches its digest.",
-            script: include_str!("witnesses/lost-write.txt"),
+            script: include_str!("../content/witnesses/lost-write.txt"),
             breaks: "digest-notices",
         }
     }
@@ -34,10 +34,10 @@ const PRINTED_WITNESSES: &[Witness] = &[
     Witness {
         flaw: "CK-1",
         shows: "A write is lost. The old data still match their old digest, so the check passes.",
-        script: include_str!("witnesses/lost-write.txt"),
+        script: include_str!("../content/witnesses/lost-write.txt"),
         breaks: "digest-notices",
     },
-    Witness::from_file("CK-2", include_str!("witnesses/misplaced-write.txt")),
-    Witness::from_file("CK-3", include_str!("witnesses/flipped-digest.txt")),
-    Witness::from_file("CK-4", include_str!("witnesses/tampered.txt")),
+    Witness::from_file("CK-2", include_str!("../content/witnesses/misplaced-write.txt")),
+    Witness::from_file("CK-3", include_str!("../content/witnesses/flipped-digest.txt")),
+    Witness::from_file("CK-4", include_str!("../content/witnesses/tampered.txt")),
 ];

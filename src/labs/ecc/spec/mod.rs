@@ -15,12 +15,12 @@ use faultline_sim::{
 
 use faultline_sim::world::StepKind;
 
-use super::bits::Bits;
-use super::code::{DecodeResult, RecordLabel};
-use super::headlines;
-use super::node::{Node, SERVER};
-use super::server::{RecordEvent, Server};
-use super::stage::{Facts, actions};
+use crate::protocol::bits::Bits;
+use crate::protocol::code::{DecodeResult, RecordLabel};
+use crate::protocol::node::{Node, SERVER};
+use crate::protocol::server::{RecordEvent, Server};
+use crate::view::headlines;
+use crate::view::{Facts, actions};
 
 pub static INVARIANTS: &[Definition] = &[
     Definition {
@@ -248,11 +248,11 @@ impl Spec<Node> for EccSpec {
     }
 
     fn headlines(&self) -> &'static str {
-        include_str!("headlines.txt")
+        include_str!("../view/headlines.txt")
     }
 
     fn story(&self) -> &'static str {
-        include_str!("story.txt")
+        include_str!("../content/story.txt")
     }
 
     fn claims(&self, world: &World<Node>, requests: &RequestLog) -> Vec<Claim> {

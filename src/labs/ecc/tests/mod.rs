@@ -1,11 +1,15 @@
 //! End-to-end tests of what a client reads under each code and fault.
 
+mod picture;
+
 use faultline_kit::{Run, Running, Setup};
 use faultline_sim::{Input, NodeId, Time};
 
-use super::node::{Node, SERVER};
-use super::spec::EccSpec;
-use super::{LAB, build_run};
+use crate::protocol::node::{Node, SERVER};
+use crate::spec::EccSpec;
+use crate::{LAB, build_run};
+
+faultline_testkit::lab_tests!(crate::LAB);
 
 const CLIENT: NodeId = NodeId::client(1);
 

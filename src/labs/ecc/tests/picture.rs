@@ -3,8 +3,8 @@
 use faultline_picture::{ClickAction, Layout, Tone, fit_drawing_to_area};
 use faultline_testkit::drawn::Drawn;
 
-use crate::hamming::{encode, place_value};
-use crate::stage::{Facts, Reading, Verdict};
+use crate::protocol::hamming::{encode, place_value};
+use crate::view::{Facts, Reading, Verdict};
 
 fn after(lines: &str) -> Drawn {
     Drawn::after(&format!("lab ecc seed=1 {lines}"))

@@ -3,7 +3,7 @@
 use faultline_sim::stage::SuggestedAction;
 use faultline_sim::{Condition, Input, World, tr};
 
-use crate::node::{Node, SERVER};
+use crate::protocol::node::{Node, SERVER};
 use crate::spec::{CLIENT, EccSpec, TrackedRecord};
 
 pub fn flip(record: usize, bit: usize) -> Input {

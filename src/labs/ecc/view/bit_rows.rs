@@ -9,9 +9,9 @@ use faultline_sim::tr;
 
 use super::actions::flip;
 use super::{Areas, Facts};
-use crate::bits::Bits;
-use crate::code::DecodeResult;
-use crate::hamming;
+use crate::protocol::bits::Bits;
+use crate::protocol::code::DecodeResult;
+use crate::protocol::hamming;
 use crate::spec::Damage;
 
 /// Draws a bit or a byte in the middle of a cell, and returns its area. Check bits are round.

@@ -6,7 +6,7 @@ use faultline_picture::{
 use faultline_sim::tr;
 
 use super::{Areas, Facts, Reading};
-use crate::node::SERVER;
+use crate::protocol::node::SERVER;
 use crate::spec::CLIENT;
 
 /// A value in decimal and, if it is small, as the sum of its bits' place values.

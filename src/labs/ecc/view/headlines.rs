@@ -2,9 +2,9 @@
 
 use faultline_sim::{Claim, Fact, NodeId, RequestLog, Span, World, claim};
 
-use super::code::{DecodeResult, RecordLabel};
-use super::node::{Node, SERVER};
-use super::spec::{Damage, EccSpec, live_server};
+use crate::protocol::code::{DecodeResult, RecordLabel};
+use crate::protocol::node::{Node, SERVER};
+use crate::spec::{Damage, EccSpec, live_server};
 
 /// How long the headline reports a successful correction.
 const CORRECTION_NOTICE_DURATION: Span = Span::from_secs(10);

@@ -3,6 +3,7 @@
 pub mod actions;
 mod bit_rows;
 mod client;
+pub mod headlines;
 mod parity_checks;
 mod verdict;
 
@@ -10,10 +11,10 @@ use faultline_picture::{Paint, Rect, Sheet, Subject, Tone, bold, fill, palette, 
 use faultline_sim::{Condition, Service, World, tr};
 
 use crate::LAB;
-use crate::bits::Bits;
-use crate::code::{DecodeResult, RecordLabel};
-use crate::node::{Durable, Node, SERVER};
-use crate::server::WriteFault;
+use crate::protocol::bits::Bits;
+use crate::protocol::code::{DecodeResult, RecordLabel};
+use crate::protocol::node::{Durable, Node, SERVER};
+use crate::protocol::server::WriteFault;
 use crate::spec::{CLIENT, Damage, EccSpec, live_server};
 pub use verdict::Verdict;
 

@@ -7,8 +7,8 @@ use faultline_sim::tr;
 
 use super::bit_rows::{draw_label, draw_tile};
 use super::{Areas, Facts};
-use crate::bits::Bits;
-use crate::hamming::{is_check_bit, place_value};
+use crate::protocol::bits::Bits;
+use crate::protocol::hamming::{is_check_bit, place_value};
 
 fn digit(bits: &Bits, position: usize) -> &'static str {
     if bits.get(position) { "1" } else { "0" }

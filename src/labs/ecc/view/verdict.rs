@@ -4,9 +4,9 @@ use faultline_picture::{Paint, Rect, Sheet, Tone, bold, palette};
 use faultline_sim::{tr, trn};
 
 use super::Facts;
-use crate::code::DecodeResult;
-use crate::hamming;
-use crate::server::WriteFault;
+use crate::protocol::code::DecodeResult;
+use crate::protocol::hamming;
+use crate::protocol::server::WriteFault;
 use crate::spec::Damage;
 
 pub struct Verdict {

@@ -7,23 +7,23 @@ variants! {
     mutations: {
         AsksNobody {
             what: "Each general follows the commander's order, regardless of what the others have heard.",
-            witness: "witnesses/asks-nobody.txt",
+            witness: "../content/witnesses/asks-nobody.txt",
         }
         BelievesCommander {
             what: "In a tie between \"attack\" and \"retreat\", a general follows the commander's order.",
-            witness: "witnesses/believes-commander.txt",
+            witness: "../content/witnesses/believes-commander.txt",
         }
         WaitsForAll {
             what: "A general retreats unless it has heard from all the others.",
-            witness: "witnesses/waits-for-all.txt",
+            witness: "../content/witnesses/waits-for-all.txt",
         }
         SkipsSignatures {
             what: "Orders are signed, but nobody verifies the signatures.",
-            witness: "witnesses/skips-signatures.txt",
+            witness: "../content/witnesses/skips-signatures.txt",
         }
         IgnoresProof {
             what: "A general who sees two different signed orders follows the one that it received directly.",
-            witness: "witnesses/ignores-proof.txt",
+            witness: "../content/witnesses/ignores-proof.txt",
         }
     }
 }

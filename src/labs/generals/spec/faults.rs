@@ -2,8 +2,8 @@
 
 use faultline_sim::{Condition, NodeId, World};
 
-use super::node::General;
-use super::stage::liars;
+use crate::protocol::node::General;
+use crate::view::liars;
 
 #[derive(Clone, Default)]
 pub struct Faults {

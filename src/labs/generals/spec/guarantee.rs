@@ -8,8 +8,8 @@
 use faultline_kit::words::comma_list;
 use faultline_sim::{Broken, NodeId, World, tr};
 
-use super::battle::{BattleSettings, BattleState, COMMANDER, Order, RelayPath};
-use super::node::General;
+use crate::protocol::battle::{BattleSettings, BattleState, COMMANDER, Order, RelayPath};
+use crate::protocol::node::General;
 
 /// Checks the invariants for the generals who have decided in this battle.
 pub fn check_agreement_guarantee(

@@ -1,5 +1,8 @@
 //! The external observer of a run: checks that the loyal generals agree, and runs the search for lies.
 
+pub mod faults;
+pub mod guarantee;
+
 use std::borrow::Cow;
 use std::rc::Rc;
 
@@ -11,14 +14,13 @@ use faultline_sim::{
     RequestLog, Service, Span, Spec, Standing, Time, World, msg, tr,
 };
 
-use super::battle::{BattleSettings, BattleState, COMMANDER, GENERALS_MAX, Order};
-use super::faults::Faults;
-use super::guarantee;
-use super::headlines;
-use super::lies::{LieSearchResult, misled_generals, try_every_lie};
-use super::node::General;
-use super::rules::Rule;
-use super::stage;
+use crate::protocol::battle::{BattleSettings, BattleState, COMMANDER, GENERALS_MAX, Order};
+use crate::protocol::lies::{LieSearchResult, misled_generals, try_every_lie};
+use crate::protocol::node::General;
+use crate::protocol::rules::Rule;
+use crate::view;
+use crate::view::headlines;
+use faults::Faults;
 
 pub static INVARIANTS: &[Definition] = &[
     Definition {
@@ -141,10 +143,10 @@ impl Spec<General> for GeneralsSpec {
             |it: &&General| it.lies.is_empty() && self.last_lie_received[general_index(it.me)].1;
         // The crash of a deceived general is no recovery while a traitor remains.
         let mut crashed = world.nodes().filter_map(|(_, condition, it)| {
-            (condition == Condition::Down && !stage::liars(world).is_empty()).then_some(it)
+            (condition == Condition::Down && !view::liars(world).is_empty()).then_some(it)
         });
         let deceived = live_generals(world).find(heard_lie).map(|it| {
-            let is_over = live_generals(world).filter_map(stage::battle_id).max()
+            let is_over = live_generals(world).filter_map(view::battle_id).max()
                 > Some(self.last_lie_received[general_index(it.me)].0);
             match it.order_timed_out || it.battle.is_none() || is_over {
                 true => tr!("{general} was lied to in an earlier battle", general = it.me),
@@ -244,19 +246,19 @@ impl Spec<General> for GeneralsSpec {
     }
 
     fn stage(&self, world: &World<General>) -> Stage {
-        Stage { acts: stage::suggested_actions(world, self), ..Stage::default() }
+        Stage { acts: view::suggested_actions(world, self), ..Stage::default() }
     }
 
     fn drawing(&self, world: &World<General>, _: &RequestLog) -> Option<Drawing> {
-        Some(faultline_picture::drawing(stage::Facts::new(world, self)))
+        Some(faultline_picture::drawing(view::Facts::new(world, self)))
     }
 
     fn headlines(&self) -> &'static str {
-        include_str!("headlines.txt")
+        include_str!("../view/headlines.txt")
     }
 
     fn story(&self) -> &'static str {
-        include_str!("story.txt")
+        include_str!("../content/story.txt")
     }
 
     fn claims(&self, world: &World<General>, _: &RequestLog) -> Vec<Claim> {
@@ -311,7 +313,7 @@ impl GeneralsSpec {
 
     /// Returns whether a general acts on a battle before the last one that was decided.
     fn was_absent(&self, world: &World<General>, id: NodeId) -> bool {
-        let battle = world.node(id).filter(|it| !it.order_timed_out).and_then(stage::battle_id);
+        let battle = world.node(id).filter(|it| !it.order_timed_out).and_then(view::battle_id);
         battle.is_some() && battle < self.last_battle_id
     }
 
@@ -320,7 +322,7 @@ impl GeneralsSpec {
         let loyal = || running_loyal_generals(world);
         // A battle of which only traitors have heard has no result.
         let is_unheard = loyal().next().is_some()
-            && loyal().all(|it| stage::has_missed_battle(world, self, it.me));
+            && loyal().all(|it| view::has_missed_battle(world, self, it.me));
         if is_unheard || loyal().any(General::is_waiting_for_reports) {
             return;
         }
@@ -339,7 +341,7 @@ impl GeneralsSpec {
             })
             .filter_map(|it| Some((it.me, it.decision?)))
             .collect();
-        self.last_battle_id = loyal().filter_map(stage::battle_id).max();
+        self.last_battle_id = loyal().filter_map(view::battle_id).max();
         self.last_settings = loyal().filter_map(|it| Some(it.battle.as_ref()?.settings)).max();
         self.absentees =
             live_generals(world).map(|it| it.me).filter(|it| self.was_absent(world, *it)).collect();
@@ -372,7 +374,7 @@ impl GeneralsSpec {
 
     /// Counts the generals who have missed a battle, and whose earlier decision is not wrong.
     pub(super) fn left_out_count(&self, world: &World<General>) -> u32 {
-        self.right_generals().filter(|it| stage::has_missed_battle(world, self, *it)).count() as u32
+        self.right_generals().filter(|it| view::has_missed_battle(world, self, *it)).count() as u32
     }
 
     /// Returns the generals whose right decision still stands.

@@ -1,16 +1,20 @@
 //! Tests of the lab's claims: which lies work, that the same lies also work in a run with a simulated network, and how
 //! many messages are sent.
 
+mod picture;
+
 use std::collections::BTreeSet;
 
 use faultline_kit::{Run, Setup, run_until};
 use faultline_sim::{Input, NodeId, Span, Time};
 
-use super::LAB;
-use super::battle::{BattleSettings, COMMANDER, LieTable, Order};
-use super::lies::{
+use crate::LAB;
+use crate::protocol::battle::{BattleSettings, COMMANDER, LieTable, Order};
+use crate::protocol::lies::{
     LieSearchResult, LiesByGeneral, misled_generals, simulate_battle, try_every_lie,
 };
+
+faultline_testkit::lab_tests!(crate::LAB);
 
 fn battle_settings(generals: u8, reports: u8, signed: bool) -> BattleSettings {
     BattleSettings {
@@ -147,7 +151,7 @@ fn networked_runs_match_the_offline_model_for_every_traitor_strategy() {
                         [(number >> (index * 4 + usize::from(to) - 2) & 1) as usize];
                     let fault = Input::Fault(liar, format!("tell n{to} {}", says.as_str()));
                     if run.apply(&fault).is_ok() {
-                        let lie = super::battle::Lie::Order(says);
+                        let lie = crate::protocol::battle::Lie::Order(says);
                         lies[usize::from(liar.number()) - 1].set(NodeId::server(to), Some(lie));
                     }
                 }

@@ -4,8 +4,8 @@ use faultline_sim::NodeId;
 use faultline_testkit::drawn::Drawn;
 use faultline_testkit::moments::assert_always;
 
-use crate::battle::Order;
-use crate::stage::{Facts, Outcome, Premise, State};
+use crate::protocol::battle::Order;
+use crate::view::{Facts, Outcome, Premise, State};
 
 /// Returns the picture at the end of a script, which starts with the lab's parameters.
 fn after(lines: &str) -> Drawn {

@@ -4,9 +4,9 @@ use faultline_sim::stage::SuggestedAction;
 use faultline_sim::{Condition, Input, NodeId, World, tr};
 
 use super::{liars, lie_input};
-use crate::battle::{COMMANDER, Order};
-use crate::lies::LiesByGeneral;
-use crate::node::General;
+use crate::protocol::battle::{COMMANDER, Order};
+use crate::protocol::lies::LiesByGeneral;
+use crate::protocol::node::General;
 use crate::spec::{GeneralsSpec, general_index};
 
 pub fn suggested_actions(world: &World<General>, spec: &GeneralsSpec) -> Vec<SuggestedAction> {

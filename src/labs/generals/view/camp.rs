@@ -12,7 +12,7 @@ use faultline_sim::{NodeId, tr};
 
 use super::{Facts, Report, State, lie_input, order_tone};
 use crate::LAB;
-use crate::battle::{COMMANDER, Order};
+use crate::protocol::battle::{COMMANDER, Order};
 use crate::spec::general_index;
 
 impl State {

@@ -2,12 +2,12 @@
 
 use faultline_sim::{Claim, Condition, Fact, Input, NodeId, World, claim};
 
-use super::battle::{COMMANDER, Order};
-use super::faults::Faults;
-use super::lies::misled_generals;
-use super::node::General;
-use super::spec::{GeneralsSpec, live_generals};
-use super::stage::{Outcome, State, generals_who_chose, has_missed_battle, liars, outcome, state};
+use super::{Outcome, State, generals_who_chose, has_missed_battle, liars, outcome, state};
+use crate::protocol::battle::{COMMANDER, Order};
+use crate::protocol::lies::misled_generals;
+use crate::protocol::node::General;
+use crate::spec::faults::Faults;
+use crate::spec::{GeneralsSpec, live_generals};
 
 pub fn claims(world: &World<General>, spec: &GeneralsSpec) -> Vec<Claim> {
     let liars: Vec<NodeId> = liars(world).into_iter().filter(|it| is_up(world, *it)).collect();

@@ -2,19 +2,20 @@
 
 mod actions;
 mod camp;
+pub mod headlines;
 mod results;
 
 use faultline_picture::{Rect, Sheet, Subject, Tone, xywh};
 use faultline_sim::language::translate;
 use faultline_sim::{Condition, Input, NodeId, World, tr};
 
-use super::LAB;
-use super::battle::{COMMANDER, Lie, Order, RelayPath};
-use super::faults::Faults;
-use super::lies::misled_generals;
-use super::node::General;
-use super::spec::{GeneralsSpec, live_generals};
-use super::variants::Flaw;
+use crate::LAB;
+use crate::protocol::battle::{COMMANDER, Lie, Order, RelayPath};
+use crate::protocol::lies::misled_generals;
+use crate::protocol::node::General;
+use crate::protocol::variants::Flaw;
+use crate::spec::faults::Faults;
+use crate::spec::{GeneralsSpec, live_generals};
 pub use actions::suggested_actions;
 
 /// Maximum number of battles of a lie search that are drawn as individual cells.

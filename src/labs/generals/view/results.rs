@@ -10,8 +10,8 @@ use faultline_sim::{tr, trn};
 
 use super::{Facts, Outcome, Premise, State, order_tone};
 use crate::LAB;
-use crate::battle::Order;
-use crate::lies::LieSearchResult;
+use crate::protocol::battle::Order;
+use crate::protocol::lies::LieSearchResult;
 
 impl Outcome {
     pub(super) fn caption(self) -> (&'static str, &'static str, Tone) {

@@ -5,11 +5,11 @@ use faultline_sim::{Cx, LinkSettings, NodeId, NodeView, Panel, Protocol, Span, e
 
 use super::balancer::Balancer;
 use super::config::Config;
+use super::fields;
 use super::message::{Command, Fault, Msg, PageOutcome, Timer};
 use super::printed::PrintedChecker;
 use super::rules::{Rule, reasons};
 use super::server::Server;
-use super::view;
 
 /// A node of this lab.
 #[derive(Clone, Debug)]
@@ -97,11 +97,11 @@ impl Protocol for Node {
     }
 
     fn view(&self) -> NodeView {
-        view::node_view(self)
+        fields::node_view(self)
     }
 
     fn panels(&self) -> Vec<Panel> {
-        view::panels(self)
+        fields::panels(self)
     }
 
     fn network(config: &Config) -> Option<LinkSettings> {

@@ -1,9 +1,9 @@
 //! The invariants, checked after each step of the balancer or a server.
 
-use crate::message::{Msg, Probe};
-use crate::node::{BALANCER, Node};
-use crate::restarts::RestartBackoff;
-use crate::rules::Rule;
+use crate::protocol::message::{Msg, Probe};
+use crate::protocol::node::{BALANCER, Node};
+use crate::protocol::restarts::RestartBackoff;
+use crate::protocol::rules::Rule;
 use faultline_sim::world::StepKind;
 use faultline_sim::{Broken, NodeId, Span, Time, World, tr, trn};
 

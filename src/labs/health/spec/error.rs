@@ -6,7 +6,7 @@ use faultline_sim::{Condition, Input, NodeId, Time, World, tr};
 
 use super::HealthSpec;
 use super::ground_truth::{ServerProblem, is_database_available, server_problem};
-use crate::node::{BALANCER, DATABASE, Node};
+use crate::protocol::node::{BALANCER, DATABASE, Node};
 
 impl HealthSpec {
     pub(super) fn describe_error(&self, world: &World<Node>) -> Option<Cow<'static, str>> {

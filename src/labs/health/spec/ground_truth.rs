@@ -1,7 +1,7 @@
 //! Reads the true state of the servers, and the checker's verdicts, from the world.
 
-use crate::node::{BALANCER, DATABASE, Node};
-use crate::server::ProcessState;
+use crate::protocol::node::{BALANCER, DATABASE, Node};
+use crate::protocol::server::ProcessState;
 use faultline_sim::{Condition, NodeId, Span, World, msg, tr};
 
 /// Returns two verdicts of the balancer: whether the server is live, and whether the server is ready. The course's code

@@ -16,13 +16,13 @@ use faultline_sim::{
     Outcome, Panel, Request, RequestLog, Span, Spec, Standing, Time, World, msg,
 };
 
-use super::headlines::{self, DatabaseOutage};
-use super::message::{PageOutcome, Probe};
-use super::node::{BALANCER, CLIENT, Node};
-use super::restarts::RestartBackoff;
-use super::rules::Rule;
-use super::stage;
-use super::variants::Flaw;
+use crate::protocol::message::{PageOutcome, Probe};
+use crate::protocol::node::{BALANCER, CLIENT, Node};
+use crate::protocol::restarts::RestartBackoff;
+use crate::protocol::rules::Rule;
+use crate::protocol::variants::Flaw;
+use crate::view;
+use crate::view::headlines::{self, DatabaseOutage};
 use checks::check_no_probes_after_failure;
 use ground_truth::{
     can_answer_checks, detection_settings, is_database_available, server_problem,
@@ -132,7 +132,7 @@ struct ServerHistory {
     /// For each probe, the last result and the number of times in a row that this result has occurred.
     result_streaks: [(bool, u64); 2],
     /// The latest results of each probe.
-    recent_results: [stage::RecentChecks; 2],
+    recent_results: [view::RecentChecks; 2],
     /// Whether the server has restarted since the checker last considered it live.
     has_restarted: bool,
     /// The checker's two verdicts after the last step: whether the server is live, and whether the server is ready.
@@ -351,7 +351,7 @@ impl Spec<Node> for HealthSpec {
 
     fn stage(&self, world: &World<Node>) -> Stage {
         Stage {
-            acts: stage::suggested_actions(
+            acts: view::suggested_actions(
                 world,
                 &self.server_views(world),
                 is_database_available(world),
@@ -363,8 +363,8 @@ impl Spec<Node> for HealthSpec {
     fn drawing(&self, world: &World<Node>, requests: &RequestLog) -> Option<Drawing> {
         let (correct, offered) = self.recent_page_counts();
         let errors = self.recent_replies.len() as u64 - correct;
-        let traffic = stage::Traffic::new(world, requests, offered, errors);
-        let facts = stage::Facts::new(
+        let traffic = view::Traffic::new(world, requests, offered, errors);
+        let facts = view::Facts::new(
             world,
             self.server_views(world),
             traffic,
@@ -375,11 +375,11 @@ impl Spec<Node> for HealthSpec {
     }
 
     fn headlines(&self) -> &'static str {
-        include_str!("../headlines.txt")
+        include_str!("../view/headlines.txt")
     }
 
     fn story(&self) -> &'static str {
-        include_str!("../story.txt")
+        include_str!("../content/story.txt")
     }
 
     fn claims(&self, world: &World<Node>, requests: &RequestLog) -> Vec<Claim> {
@@ -429,9 +429,9 @@ impl HealthSpec {
         (right, self.recent_requests.len() as u64)
     }
 
-    fn server_views(&self, world: &World<Node>) -> Vec<stage::ServerView> {
+    fn server_views(&self, world: &World<Node>) -> Vec<view::ServerView> {
         let out = servers_out_of_rotation(world);
-        let view = |history: &ServerHistory| stage::ServerView {
+        let view = |history: &ServerHistory| view::ServerView {
             node: history.node,
             in_rotation: out.as_ref().is_some_and(|out| !out.contains(&history.node)),
             is_taken_out: out.as_ref().is_some_and(|out| out.contains(&history.node)),
@@ -446,7 +446,7 @@ impl HealthSpec {
             has_restarted: history.has_restarted,
             recent_checks: match world.condition(BALANCER) {
                 Some(Condition::Up) => history.recent_results[history.deciding_probe() as usize],
-                Some(Condition::Paused | Condition::Down) | None => stage::RecentChecks::default(),
+                Some(Condition::Paused | Condition::Down) | None => view::RecentChecks::default(),
             },
         };
         self.servers.iter().map(view).collect()

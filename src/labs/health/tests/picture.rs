@@ -4,7 +4,7 @@ use faultline_picture::{Look, Sign};
 use faultline_testkit::drawn::Drawn;
 use faultline_testkit::moments;
 
-use crate::stage::Facts;
+use crate::view::Facts;
 
 fn after(lines: &str) -> Drawn {
     Drawn::after(&format!("lab health seed=1; {lines}"))

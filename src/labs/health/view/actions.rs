@@ -4,7 +4,7 @@ use faultline_sim::stage::SuggestedAction;
 use faultline_sim::{Condition, Input, World, tr};
 
 use super::ServerView;
-use crate::node::{DATABASE, Node};
+use crate::protocol::node::{DATABASE, Node};
 
 pub fn suggested_actions(
     world: &World<Node>,

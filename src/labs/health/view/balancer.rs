@@ -9,7 +9,7 @@ use faultline_sim::{tr, trn};
 use super::areas::Areas;
 use super::{Facts, Traffic, draw_side_card, stopped_note};
 use crate::LAB;
-use crate::node::{BALANCER, CLIENT, OPERATOR};
+use crate::protocol::node::{BALANCER, CLIENT, OPERATOR};
 
 pub fn draw(sheet: &mut Sheet, facts: &Facts, areas: &Areas) {
     if !sheet.is_upright() {

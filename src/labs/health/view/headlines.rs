@@ -2,10 +2,10 @@
 
 use faultline_sim::{Claim, Condition, NodeId, RequestLog, Span, World, claim};
 
-use super::node::{BALANCER, CLIENT, DATABASE, Node};
-use super::spec::ServerProblem;
-use super::stage::ServerView;
-use super::variants::Flaw;
+use super::ServerView;
+use crate::protocol::node::{BALANCER, CLIENT, DATABASE, Node};
+use crate::protocol::variants::Flaw;
+use crate::spec::ServerProblem;
 
 /// How long the pages that a fault has harmed may still be counted after its end.
 const AFTERMATH: Span = Span::from_secs(2);

@@ -3,6 +3,7 @@
 mod actions;
 mod areas;
 mod balancer;
+pub mod headlines;
 mod servers;
 
 use faultline_kit::detection::stage::has_backlog;
@@ -13,9 +14,9 @@ use faultline_sim::language::translate;
 use faultline_sim::{Condition, NodeId, RequestLog, Service, Span, Time, World, tr};
 
 use crate::LAB;
-use crate::headlines::has_deep_checks;
-use crate::node::{BALANCER, CLIENT, DATABASE, Node};
+use crate::protocol::node::{BALANCER, CLIENT, DATABASE, Node};
 use crate::spec::ServerProblem;
+use headlines::has_deep_checks;
 
 pub use actions::suggested_actions;
 

@@ -9,7 +9,7 @@ use faultline_sim::{Span, tr};
 use super::areas::Areas;
 use super::{Facts, ServerView, draw_side_card, stopped_note};
 use crate::LAB;
-use crate::node::{BALANCER, DATABASE, OPTIONAL_SERVICE};
+use crate::protocol::node::{BALANCER, DATABASE, OPTIONAL_SERVICE};
 use crate::spec::ServerProblem;
 
 pub fn draw(sheet: &mut Sheet, facts: &Facts, areas: &Areas) {

@@ -5,12 +5,12 @@ use faultline_kit::{NodeRole, fire, roles};
 use faultline_sim::{Cx, LinkSettings, NodeId, NodeView, Protocol, Span, Time, exactly};
 
 use super::config::Config;
+use super::fields;
 use super::message::{Command, Fault, FencingToken, Msg, Timer};
 use super::monitor::Monitor;
 use super::printed::PrintedMonitor;
 use super::rules::{Rule, reasons};
 use super::variants::Flaw;
-use super::view;
 
 /// A node of this lab.
 #[derive(Clone, Debug)]
@@ -81,7 +81,7 @@ impl Protocol for Node {
     }
 
     fn view(&self) -> NodeView {
-        view::node_view(self)
+        fields::node_view(self)
     }
 
     fn network(config: &Config) -> Option<LinkSettings> {

@@ -12,12 +12,12 @@ use faultline_sim::{
     RequestLog, Service, Span, Spec, Time, World, claim, msg, tr,
 };
 
-use super::headlines;
-use super::message::Msg;
-use super::monitor::{Diagnosis, RecoveryState};
-use super::node::{Node, SPARE, STORE};
-use super::rules::Rule;
-use super::stage;
+use crate::protocol::message::Msg;
+use crate::protocol::monitor::{Diagnosis, RecoveryState};
+use crate::protocol::node::{Node, SPARE, STORE};
+use crate::protocol::rules::Rule;
+use crate::view;
+use crate::view::headlines;
 
 pub static INVARIANTS: &[Definition] = &[
     pairs::SUSPECTS_THE_DEAD,
@@ -127,9 +127,9 @@ impl Spec<Node> for HeartbeatSpec {
         let confirmations =
             [Rule::TakeOver, Rule::RefuseOldToken, Rule::Recovered, Rule::IgnoreAnswer];
         if !world.fired().any(|rule| confirmations.contains(&rule)) {
-            self.heartbeat_trace.observe(world, stage::MONITOR, 'n');
+            self.heartbeat_trace.observe(world, view::MONITOR, 'n');
         }
-        if world.last().node == Some(stage::MONITOR)
+        if world.last().node == Some(view::MONITOR)
             && let Some(node) = self.opinions.just_suspected()
             && let Some(silence) = self.heartbeat_trace.silence(node, world.now())
         {
@@ -170,8 +170,8 @@ impl Spec<Node> for HeartbeatSpec {
                 Some(tr!("{monitor} cannot hear any node").into())
             })
             .or_else(|| {
-                has_backlog(world, stage::MONITOR, world.config().interval)
-                    .then(|| tr!("{node} has fallen behind", node = stage::MONITOR).into())
+                has_backlog(world, view::MONITOR, world.config().interval)
+                    .then(|| tr!("{node} has fallen behind", node = view::MONITOR).into())
             })
             .or_else(|| is_takeover_pending(world).then(|| tr!("a takeover is incomplete").into()))
             .or_else(|| unresolved_suspicion(world).map(Cow::Owned))
@@ -226,14 +226,14 @@ impl Spec<Node> for HeartbeatSpec {
     }
 
     fn stage(&self, world: &World<Node>) -> Stage {
-        Stage { acts: stage::suggested_actions(world), ..Stage::default() }
+        Stage { acts: view::suggested_actions(world), ..Stage::default() }
     }
 
     fn drawing(&self, world: &World<Node>, requests: &RequestLog) -> Option<Drawing> {
         let row = |shard: &ShardHistory| {
             let (node, write) = (shard.shard_id, shard.last_write.filter(|_| shard.is_served));
             let suspected_after = self.suspected_after.get(&node).copied();
-            stage::Row::new(
+            view::Row::new(
                 world,
                 node,
                 &self.heartbeat_trace,
@@ -242,16 +242,16 @@ impl Spec<Node> for HeartbeatSpec {
             )
         };
         let facts =
-            stage::Facts::new(world, self.shards.iter().map(row).collect(), requests.service());
+            view::Facts::new(world, self.shards.iter().map(row).collect(), requests.service());
         Some(faultline_picture::drawing(facts))
     }
 
     fn headlines(&self) -> &'static str {
-        include_str!("headlines.txt")
+        include_str!("../view/headlines.txt")
     }
 
     fn story(&self) -> &'static str {
-        include_str!("story.txt")
+        include_str!("../content/story.txt")
     }
 
     fn claims(&self, world: &World<Node>, requests: &RequestLog) -> Vec<Claim> {
@@ -270,12 +270,12 @@ impl Spec<Node> for HeartbeatSpec {
             shard.is_served
                 && shard
                     .last_write
-                    .is_some_and(|(by, _)| !stage::can_write(world, by, shard.shard_id))
+                    .is_some_and(|(by, _)| !view::can_write(world, by, shard.shard_id))
         };
         match name {
             "waiting-users" => Some(self.shards.iter().filter(has_lost_writer).count().into()),
             "monitor-backlog" => {
-                Some(has_backlog(world, stage::MONITOR, world.config().interval).into())
+                Some(has_backlog(world, view::MONITOR, world.config().interval).into())
             }
             "replaced-alive" => Some(Fact::Nodes(self.replaced_alive())),
             "unwritten-shards" => {
@@ -399,11 +399,11 @@ impl HeartbeatSpec {
 
 /// Returns whether m1 is reassigning the shard of a suspected node, and the spare does not own it yet.
 fn is_takeover_pending(world: &World<Node>) -> bool {
-    let Some(Node::Monitor(monitor)) = world.node(stage::MONITOR) else { return false };
+    let Some(Node::Monitor(monitor)) = world.node(view::MONITOR) else { return false };
     let mut suspects = monitor
         .watched_nodes
         .iter()
-        .filter(|it| it.is_suspected && !stage::owns(world, SPARE, it.node));
+        .filter(|it| it.is_suspected && !view::owns(world, SPARE, it.node));
     suspects.any(|it| match it.recovery {
         // No takeover follows while another monitor hears the node.
         RecoveryState::AwaitingOpinions { .. } => {
@@ -424,9 +424,9 @@ fn unresolved_suspicion(world: &World<Node>) -> Option<String> {
             .copied()
             .filter(|it| world.condition(*it) == Some(Condition::Up))
     };
-    running('m').filter(|it| *it != stage::MONITOR).find_map(|watcher| {
-        let of = running('n')
-            .find(|it| world.is_cut(*it, watcher) && !stage::owns(world, SPARE, *it))?;
+    running('m').filter(|it| *it != view::MONITOR).find_map(|watcher| {
+        let of =
+            running('n').find(|it| world.is_cut(*it, watcher) && !view::owns(world, SPARE, *it))?;
         let monitor = world.node(watcher)?;
         let is_suspected =
             |node: &NodeId| opinion_of(monitor, *node).is_some_and(|it| it.suspected);

@@ -6,8 +6,8 @@ use faultline_sim::NodeId;
 use faultline_testkit::drawn::Drawn;
 use faultline_testkit::pictures::picture_problems;
 
-use crate::node::SPARE;
-use crate::stage::Facts;
+use crate::protocol::node::SPARE;
+use crate::view::Facts;
 
 fn after(lines: &str) -> Drawn {
     Drawn::after(&format!("lab heartbeat seed=1; {lines}"))

@@ -4,7 +4,7 @@ use faultline_kit::detection::stage;
 use faultline_sim::stage::SuggestedAction;
 use faultline_sim::{Condition, Input, World, tr};
 
-use crate::node::Node;
+use crate::protocol::node::Node;
 
 pub fn suggested_actions(world: &World<Node>) -> Vec<SuggestedAction> {
     let (nodes, monitors) = (world.roster().all('n'), world.roster().all('m'));

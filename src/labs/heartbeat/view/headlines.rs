@@ -3,9 +3,9 @@
 use faultline_kit::detection::stage::{has_backlog, suspicion_claim};
 use faultline_sim::{Claim, Condition, NodeId, RequestLog, World, claim};
 
-use super::node::{Node, SPARE, STORE};
-use super::spec::{is_isolated, opinion_of};
-use super::stage::{MONITOR, owns};
+use super::{MONITOR, owns};
+use crate::protocol::node::{Node, SPARE, STORE};
+use crate::spec::{is_isolated, opinion_of};
 
 /// Returns the candidates. `taken_over` lists the nodes whose shards the spare was the last to write to.
 pub fn claims(

@@ -2,6 +2,7 @@
 
 mod actions;
 mod areas;
+pub mod headlines;
 mod monitor;
 mod recovery;
 
@@ -13,8 +14,8 @@ use faultline_sim::view::DeliveryOutcome::{Travelling, Waiting};
 use faultline_sim::{NodeId, Service, Span, World, tr};
 
 use crate::LAB;
-use crate::message::{FencingToken, Msg};
-use crate::node::{Node, SPARE, STORE, token_of};
+use crate::protocol::message::{FencingToken, Msg};
+use crate::protocol::node::{Node, SPARE, STORE, token_of};
 use crate::spec::opinion_of;
 use areas::Areas;
 

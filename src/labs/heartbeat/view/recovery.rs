@@ -6,7 +6,7 @@ use faultline_sim::{NodeId, tr, trn};
 
 use super::{Areas, Facts, MONITOR, Row, TALL_ROW};
 use crate::LAB;
-use crate::node::{SPARE, STORE};
+use crate::protocol::node::{SPARE, STORE};
 
 pub fn draw(sheet: &mut Sheet, facts: &Facts, areas: &Areas) {
     for (index, (peer, state, suspects)) in facts.peers.iter().enumerate() {

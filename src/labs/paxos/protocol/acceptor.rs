@@ -3,11 +3,11 @@
 use faultline_kit::{NodeRole, fire};
 use faultline_sim::{Cx, Field, Look, NodeId, NodeView, msg};
 
-use crate::config::Config;
-use crate::message::{Msg, Vote};
-use crate::node::{Disk, Node};
-use crate::rules::reasons;
-use crate::variants::Flaw;
+use super::config::Config;
+use super::message::{Msg, Vote};
+use super::node::{Disk, Node};
+use super::rules::reasons;
+use super::variants::Flaw;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub struct Acceptor {

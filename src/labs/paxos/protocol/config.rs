@@ -3,8 +3,8 @@
 use faultline_kit::{Param, params};
 use faultline_sim::{Span, Time, tr, trn};
 
-use crate::message::Name;
-use crate::variants::Flaw;
+use super::message::Name;
+use super::variants::Flaw;
 
 /// The time between a quorum of promises and the `ACCEPT` messages.
 pub const PAUSE: Span = Span::from_ms(100);

@@ -5,11 +5,11 @@ use std::fmt;
 use faultline_kit::{Nothing, Syntax, roles};
 use faultline_sim::{Cx, NodeId, NodeView, Protocol, tr};
 
-use crate::acceptor::Acceptor;
-use crate::config::Config;
-use crate::message::{Msg, Vote};
-use crate::proposer::Proposer;
-use crate::rules::Rule;
+use super::acceptor::Acceptor;
+use super::config::Config;
+use super::message::{Msg, Vote};
+use super::proposer::Proposer;
+use super::rules::Rule;
 
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub enum Node {

@@ -3,11 +3,11 @@
 use faultline_kit::{NodeRole, fire};
 use faultline_sim::{Cx, Field, Look, NodeId, NodeView, Span, exactly, msg};
 
-use crate::config::{ASK_AGAIN, PAUSE};
-use crate::message::{AcceptorSet, Msg, Name, Vote};
-use crate::node::{Command, Disk, Node, Timer};
-use crate::rules::reasons;
-use crate::variants::Flaw;
+use super::config::{ASK_AGAIN, PAUSE};
+use super::message::{AcceptorSet, Msg, Name, Vote};
+use super::node::{Command, Disk, Node, Timer};
+use super::rules::reasons;
+use super::variants::Flaw;
 
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash)]
 pub struct Proposer {

@@ -5,19 +5,19 @@ faultline_kit::variants! {
     mutations: {
         PromiseNotSaved {
             what: "After a restart, an acceptor's promise falls back to the round that it last accepted.",
-            witness: "witnesses/promise-not-saved.txt",
+            witness: "../content/witnesses/promise-not-saved.txt",
         }
         StalePromise {
             what: "An agent also counts promises for its earlier rounds.",
-            witness: "witnesses/stale-promise.txt",
+            witness: "../content/witnesses/stale-promise.txt",
         }
         AcceptKeepsPromise {
             what: "Accepting a name does not raise the acceptor's promise to that round.",
-            witness: "witnesses/accept-keeps-promise.txt",
+            witness: "../content/witnesses/accept-keeps-promise.txt",
         }
         LastReport {
             what: "An agent proposes the name that was reported last, instead of the one from the highest round.",
-            witness: "witnesses/last-report.txt",
+            witness: "../content/witnesses/last-report.txt",
         }
     }
 }

@@ -3,12 +3,12 @@
 use faultline_sim::orders::{Bounds, History, Model, Scope};
 use faultline_sim::{NodeId, msg};
 
-use crate::acceptor::Acceptor;
-use crate::config::Config;
-use crate::message::{Msg, Name, Vote};
-use crate::node::Node;
-use crate::proposer::{Phase, Proposer};
-use crate::variants::Flaw;
+use crate::protocol::acceptor::Acceptor;
+use crate::protocol::config::Config;
+use crate::protocol::message::{Msg, Name, Vote};
+use crate::protocol::node::Node;
+use crate::protocol::proposer::{Phase, Proposer};
+use crate::protocol::variants::Flaw;
 
 const ROUNDS_MAX: u8 = 4;
 

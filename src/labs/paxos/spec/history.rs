@@ -5,9 +5,9 @@ use std::collections::BTreeSet;
 use faultline_sim::world::StepKind;
 use faultline_sim::{NodeId, World};
 
-use crate::message::{AcceptorSet, Msg, Name, Vote};
-use crate::node::Node;
-use crate::proposer::{Phase, Proposer};
+use crate::protocol::message::{AcceptorSet, Msg, Name, Vote};
+use crate::protocol::node::Node;
+use crate::protocol::proposer::{Phase, Proposer};
 
 /// The number of latest rounds that are kept even if they are over.
 const RECENT_ROUNDS: usize = 4;

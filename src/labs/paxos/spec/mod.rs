@@ -1,5 +1,8 @@
 //! The observer of a run, which alone knows when a name is chosen. It also keeps the two clients' deadlines.
 
+pub mod explore;
+pub mod history;
+
 use std::borrow::Cow;
 
 use faultline_kit::{Definition, goals};
@@ -13,13 +16,13 @@ use faultline_sim::{
     RequestLog, Span, Spec, Time, World, msg, tr,
 };
 
-use crate::config::{ACCEPTORS_MAX, ASK_AGAIN, PAUSE};
-use crate::history::History;
-use crate::message::{Name, Vote};
-use crate::node::{Disk, Node};
-use crate::proposer::{Proposer, acceptor_ids};
-use crate::rules::Rule;
-use crate::{headlines, stage};
+use crate::protocol::config::{ACCEPTORS_MAX, ASK_AGAIN, PAUSE};
+use crate::protocol::message::{Name, Vote};
+use crate::protocol::node::{Disk, Node};
+use crate::protocol::proposer::{Proposer, acceptor_ids};
+use crate::protocol::rules::Rule;
+use crate::view::{self, headlines};
+use history::History;
 
 /// How long a client waits for an answer.
 pub const DEADLINE: Span = Span::from_secs(5);
@@ -345,11 +348,11 @@ impl Spec<Node> for PaxosSpec {
     }
 
     fn stage(&self, world: &World<Node>) -> Stage {
-        Stage { acts: stage::suggested_actions(self, world), ..Stage::default() }
+        Stage { acts: view::suggested_actions(self, world), ..Stage::default() }
     }
 
     fn drawing(&self, world: &World<Node>, requests: &RequestLog) -> Option<Drawing> {
-        Some(faultline_picture::drawing(stage::Sale::new(self, world, requests)))
+        Some(faultline_picture::drawing(view::Sale::new(self, world, requests)))
     }
 
     fn order_search(&self, world: &World<Node>) -> Option<System> {
@@ -357,7 +360,7 @@ impl Spec<Node> for PaxosSpec {
     }
 
     fn headlines(&self) -> &'static str {
-        include_str!("headlines.txt")
+        include_str!("../view/headlines.txt")
     }
 
     fn tempo(&self) -> Option<Span> {
@@ -365,7 +368,7 @@ impl Spec<Node> for PaxosSpec {
     }
 
     fn story(&self) -> &'static str {
-        include_str!("story.txt")
+        include_str!("../content/story.txt")
     }
 
     fn claims(&self, world: &World<Node>, _: &RequestLog) -> Vec<Claim> {

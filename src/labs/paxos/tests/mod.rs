@@ -11,6 +11,8 @@ use faultline_testkit::effort;
 
 use crate::LAB;
 
+faultline_testkit::lab_tests!(crate::LAB, expected_violations: &[("a-lost-disk", &["sold-once"])]);
+
 fn play(lines: &str) -> Outcome {
     let script: Script =
         lines.replace("; ", "\n").parse().unwrap_or_else(|why| panic!("{why}: {lines}"));
@@ -93,7 +95,7 @@ fn each_witness_sells_the_seat_twice_with_its_last_delivery() {
 
 #[test]
 fn only_a_promise_quorum_of_four_solves_the_challenge() {
-    let lines = include_str!("challenges/two-are-enough.txt").lines();
+    let lines = include_str!("../content/challenges/two-are-enough.txt").lines();
     let faults = lines
         .filter(|it| it.starts_with(char::is_numeric) && !it.contains(" try "))
         .collect::<Vec<_>>()
@@ -194,7 +196,7 @@ fn the_duel_is_solved_only_when_both_clients_are_served() {
 
 #[test]
 fn keeping_the_choice_is_good_news_and_losing_the_quorum_is_not() {
-    let story = Story::parse(include_str!("story.txt")).unwrap();
+    let story = Story::parse(include_str!("../content/story.txt")).unwrap();
     assert!(story.is_good_news("must_propose") && !story.is_good_news("no_quorum"));
 }
 

@@ -3,8 +3,8 @@
 use faultline_sim::stage::SuggestedAction;
 use faultline_sim::{Condition, Input, NodeId, World, tr};
 
-use crate::message::Name;
-use crate::node::Node;
+use crate::protocol::message::Name;
+use crate::protocol::node::Node;
 use crate::spec::{PaxosSpec, agent_of, disk};
 
 pub fn suggested_actions(spec: &PaxosSpec, world: &World<Node>) -> Vec<SuggestedAction> {

@@ -5,8 +5,8 @@ use faultline_sim::{Condition, tr, trn};
 
 use super::{Sale, cell};
 use crate::LAB;
-use crate::message::Name;
-use crate::proposer::Phase;
+use crate::protocol::message::Name;
+use crate::protocol::proposer::Phase;
 
 pub fn status(sale: &Sale, client: Name) -> String {
     let Some(agent) = sale.agents[client as usize] else {

@@ -6,9 +6,9 @@ use faultline_picture::{
 use faultline_sim::{NodeId, tr};
 
 use super::{Areas, Sale, agents, cell};
-use crate::acceptor::Acceptor;
-use crate::history::Round;
-use crate::message::{Name, Vote};
+use crate::protocol::acceptor::Acceptor;
+use crate::protocol::message::{Name, Vote};
+use crate::spec::history::Round;
 
 pub struct Board<'a> {
     sale: &'a Sale,

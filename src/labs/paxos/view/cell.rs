@@ -9,10 +9,10 @@ use faultline_sim::{NodeId, tr};
 
 use super::{Letter, Sale};
 use crate::LAB;
-use crate::acceptor::Acceptor;
-use crate::history::Round;
-use crate::message::{Msg, Name};
-use crate::proposer::Phase;
+use crate::protocol::acceptor::Acceptor;
+use crate::protocol::message::{Msg, Name};
+use crate::protocol::proposer::Phase;
+use crate::spec::history::Round;
 
 /// Returns green for the first chosen name, red for a second one, and otherwise blue.
 pub fn name_tone(sheet: &Sheet, sale: &Sale, name: Name) -> Tone {

@@ -2,9 +2,9 @@
 
 use faultline_sim::{Claim, Condition, Fact, World, claim};
 
-use crate::message::{Name, Vote};
-use crate::node::Node;
-use crate::proposer::{Phase, acceptor_ids};
+use crate::protocol::message::{Name, Vote};
+use crate::protocol::node::Node;
+use crate::protocol::proposer::{Phase, acceptor_ids};
 use crate::spec::{PaxosSpec, Setback, agent_of, agents_without_quorum, holders, is_running};
 
 pub fn claims(spec: &PaxosSpec, world: &World<Node>) -> Vec<Claim> {

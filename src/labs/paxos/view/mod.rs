@@ -4,6 +4,7 @@ mod actions;
 mod agents;
 mod board;
 mod cell;
+pub mod headlines;
 mod seat;
 
 pub use actions::suggested_actions;
@@ -13,11 +14,11 @@ use faultline_sim::view::DeliveryOutcome;
 use faultline_sim::{MsgId, NodeId, RequestLog, World, tr};
 
 use crate::LAB;
-use crate::acceptor::Acceptor;
-use crate::history::Round;
-use crate::message::{Msg, Name, Vote};
-use crate::node::Node;
-use crate::proposer::{Proposer, acceptor_ids};
+use crate::protocol::acceptor::Acceptor;
+use crate::protocol::message::{Msg, Name, Vote};
+use crate::protocol::node::Node;
+use crate::protocol::proposer::{Proposer, acceptor_ids};
+use crate::spec::history::Round;
 use crate::spec::{PaxosSpec, agent_of, disk, is_running};
 
 /// The most rounds that any layout shows.

@@ -4,7 +4,7 @@ use faultline_picture::{Paint, Rect, Sheet, Tone, bold, fill, palette, stroke, x
 use faultline_sim::tr;
 
 use super::{Sale, cell};
-use crate::message::Vote;
+use crate::protocol::message::Vote;
 
 pub fn draw(sheet: &mut Sheet, sale: &Sale, area: Rect) {
     let owners = if sheet.is_revealed() { &sale.choices[..] } else { &[] };

@@ -86,8 +86,8 @@ mod tests {
 
     use faultline_sim::NodeId;
 
-    use super::super::message::{Digest, Request};
     use super::{Checkpoint, PreparedCertificate, ViewChange, proposals_for_new_view};
+    use crate::protocol::message::{Digest, Request};
 
     fn view_change(from: u8, stable: u64, prepared: &[(u64, u64, Digest)]) -> Rc<ViewChange> {
         let certificate = |(number, view, digest): &(u64, u64, Digest)| {

@@ -189,7 +189,7 @@ impl LieTable {
 }
 
 impl Replica {
-    pub(super) fn start_lying(&mut self, fault: Fault, cx: &mut Cx<'_, Node>) {
+    pub(crate) fn start_lying(&mut self, fault: Fault, cx: &mut Cx<'_, Node>) {
         self.lies.apply_fault(fault, cx.peers());
         match fault {
             Fault::Silent => fire!(cx, BeginToLie::Silent),
@@ -201,13 +201,13 @@ impl Replica {
         }
     }
 
-    pub(super) fn stop_lying(&mut self, cx: &mut Cx<'_, Node>) {
+    pub(crate) fn stop_lying(&mut self, cx: &mut Cx<'_, Node>) {
         self.lies = LieTable::default();
         fire!(cx, Mend);
     }
 
     /// Sends what this liar tells `to` instead of the honest `msg`.
-    pub(super) fn send_altered(&self, to: NodeId, msg: Msg, cx: &mut Cx<'_, Node>) {
+    pub(crate) fn send_altered(&self, to: NodeId, msg: Msg, cx: &mut Cx<'_, Node>) {
         let altered = self.lies.alter_message(to, msg.clone(), &self.state);
         if altered != [msg] {
             cx.activate_fault("");
@@ -218,7 +218,7 @@ impl Replica {
 
     /// Sends `vote` back to `voter` as if it were this replica's own vote. Does nothing unless this replica's lie to
     /// `voter` is to echo votes.
-    pub(super) fn echo_vote(&self, voter: NodeId, vote: Vote, cx: &mut Cx<'_, Node>) {
+    pub(crate) fn echo_vote(&self, voter: NodeId, vote: Vote, cx: &mut Cx<'_, Node>) {
         if self.lies.echoes_votes_of(voter) {
             cx.activate_fault("");
             fire!(cx, Lie::Echo, voter, sequence = vote.sequence, digest = vote.digest);

@@ -23,7 +23,7 @@ pub struct Replica {
     /// Whether this replica is the primary of its view.
     pub is_current_primary: bool,
     /// Whether the view-change timer is running.
-    pub(super) is_view_timer_set: bool,
+    pub(crate) is_view_timer_set: bool,
 }
 
 impl NodeRole<Node> for Replica {
@@ -87,25 +87,25 @@ impl Replica {
         }
     }
 
-    pub(super) fn is_primary(&self, cx: &Cx<'_, Node>) -> bool {
+    pub(crate) fn is_primary(&self, cx: &Cx<'_, Node>) -> bool {
         !self.state.is_changing_view && cx.config().primary(self.state.view) == cx.me()
     }
 
     /// Returns the state for modification, copying it if the disk still shares it.
-    pub(super) fn state_mut(&mut self) -> &mut ReplicaState {
+    pub(crate) fn state_mut(&mut self) -> &mut ReplicaState {
         Rc::make_mut(&mut self.state)
     }
 
     // ---- sending ----
 
-    pub(super) fn send(&mut self, to: NodeId, msg: Msg, cx: &mut Cx<'_, Node>) {
+    pub(crate) fn send(&mut self, to: NodeId, msg: Msg, cx: &mut Cx<'_, Node>) {
         if self.lies.is_liar() {
             return self.send_altered(to, msg, cx);
         }
         cx.send(to, msg);
     }
 
-    pub(super) fn broadcast(&mut self, msg: &Msg, cx: &mut Cx<'_, Node>) {
+    pub(crate) fn broadcast(&mut self, msg: &Msg, cx: &mut Cx<'_, Node>) {
         for peer in cx.peers().to_vec() {
             self.send(peer, msg.clone(), cx);
         }
@@ -148,7 +148,7 @@ impl Replica {
     }
 
     /// Assigns a sequence number to each waiting request that has none. Only called on the primary.
-    pub(super) fn propose_pending_requests(&mut self, cx: &mut Cx<'_, Node>) {
+    pub(crate) fn propose_pending_requests(&mut self, cx: &mut Cx<'_, Node>) {
         let (view, high) = (
             self.state.view,
             self.state.stable_checkpoint.sequence + cx.config().water_mark_window(),
@@ -216,7 +216,7 @@ impl Replica {
     }
 
     /// Accepts the primary's proposal. A backup also broadcasts its PREPARE.
-    pub(super) fn accept_proposal(&mut self, vote: Vote, cx: &mut Cx<'_, Node>) {
+    pub(crate) fn accept_proposal(&mut self, vote: Vote, cx: &mut Cx<'_, Node>) {
         let (me, twice) = (cx.me(), cx.config().has(Flaw::TwoProposals));
         let slot = self.state_mut().slots.entry(vote.sequence).or_default();
         slot.proposal = Some((vote.view, vote.digest));
@@ -253,7 +253,7 @@ impl Replica {
     }
 
     /// Moves a sequence number to the next phase if it has enough votes.
-    pub(super) fn advance_phase(&mut self, number: u64, cx: &mut Cx<'_, Node>) {
+    pub(crate) fn advance_phase(&mut self, number: u64, cx: &mut Cx<'_, Node>) {
         let (me, quorum) = (cx.me(), cx.config().quorum());
         let ReplicaState { view, is_changing_view: changing, .. } = *self.state;
         let Some(slot) = self.state.slots.get(&number) else { return };
@@ -285,7 +285,7 @@ impl Replica {
     }
 
     /// Executes committed requests in sequence order.
-    pub(super) fn execute_committed(&mut self, cx: &mut Cx<'_, Node>) {
+    pub(crate) fn execute_committed(&mut self, cx: &mut Cx<'_, Node>) {
         let before = self.state.last_executed;
         loop {
             let number = self.state.last_executed + 1;
@@ -355,7 +355,7 @@ impl Replica {
     }
 
     /// Resends this replica's latest unstable checkpoint, in case it was lost.
-    pub(super) fn resend_checkpoint(&mut self, cx: &mut Cx<'_, Node>) {
+    pub(crate) fn resend_checkpoint(&mut self, cx: &mut Cx<'_, Node>) {
         let me = cx.me();
         let own = self.state.unstable_checkpoints.iter().rev().find(|(node, ..)| *node == me);
         if let Some((_, number, account)) = own.copied() {
@@ -364,7 +364,7 @@ impl Replica {
     }
 
     /// Adopts a stable checkpoint, and discards the log up to it.
-    pub(super) fn adopt_checkpoint(&mut self, stable: Checkpoint, cx: &mut Cx<'_, Node>) {
+    pub(crate) fn adopt_checkpoint(&mut self, stable: Checkpoint, cx: &mut Cx<'_, Node>) {
         let Checkpoint { sequence: number, account, .. } = stable;
         if number <= self.state.stable_checkpoint.sequence {
             return;
@@ -389,7 +389,7 @@ impl Replica {
     // ---- timer ----
 
     /// Starts the timer if a backup is waiting for a request or a new view, and the timer is not running yet.
-    pub(super) fn start_view_timer_if_waiting(&mut self, cx: &mut Cx<'_, Node>) {
+    pub(crate) fn start_view_timer_if_waiting(&mut self, cx: &mut Cx<'_, Node>) {
         let waits = self.state.is_changing_view || !self.state.pending_requests.is_empty();
         if waits && !self.is_view_timer_set && !self.is_primary(cx) {
             self.set_view_timer(cx);
@@ -397,13 +397,13 @@ impl Replica {
     }
 
     /// Restarts the timer after progress, so that the primary gets a full timeout for the next waiting request.
-    pub(super) fn restart_view_timer(&mut self, cx: &mut Cx<'_, Node>) {
+    pub(crate) fn restart_view_timer(&mut self, cx: &mut Cx<'_, Node>) {
         self.is_view_timer_set = false;
         cx.cancel_timer(Timer::Primary);
         self.start_view_timer_if_waiting(cx);
     }
 
-    pub(super) fn set_view_timer(&mut self, cx: &mut Cx<'_, Node>) {
+    pub(crate) fn set_view_timer(&mut self, cx: &mut Cx<'_, Node>) {
         let wait =
             Span(cx.config().timeout.0 << self.failed_view_changes.min(TIMEOUT_DOUBLINGS_MAX));
         self.is_view_timer_set = true;

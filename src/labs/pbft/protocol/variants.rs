@@ -7,31 +7,31 @@ variants! {
     mutations: {
         TooFewVotes {
             what: "f + 1 equal votes are enough, rather than 2f + 1.",
-            witness: "witnesses/cut-off.txt",
+            witness: "../content/witnesses/cut-off.txt",
         }
         NoCertificates {
             what: "A replica that asks for a new primary does not report its prepared requests.",
-            witness: "witnesses/crash.txt",
+            witness: "../content/witnesses/crash.txt",
         }
         BelievesClaims {
             what: "During a change of primary, claims are accepted without signatures.",
-            witness: "witnesses/claim.txt",
+            witness: "../content/witnesses/claim.txt",
         }
         TwoProposals {
             what: "A replica confirms a second request for the same number.",
-            witness: "witnesses/equivocate.txt",
+            witness: "../content/witnesses/equivocate.txt",
         }
         NoWaterMarks {
             what: "The primary may assign arbitrarily high numbers.",
-            witness: "witnesses/wrong-number.txt",
+            witness: "../content/witnesses/wrong-number.txt",
         }
         TrustsOneReply {
             what: "A client believes the first answer.",
-            witness: "witnesses/wrong-reply.txt",
+            witness: "../content/witnesses/wrong-reply.txt",
         }
         CountsTwice {
             what: "A vote that arrives twice counts twice.",
-            witness: "witnesses/twice.txt",
+            witness: "../content/witnesses/twice.txt",
         }
     }
 }

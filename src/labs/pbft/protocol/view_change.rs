@@ -19,7 +19,7 @@ use super::variants::Flaw;
 impl Replica {
     /// Handles a timeout by requesting the next view. If this replica's current VIEW-CHANGE has no quorum yet, it
     /// resends that message instead.
-    pub(super) fn on_view_timeout(&mut self, cx: &mut Cx<'_, Node>) {
+    pub(crate) fn on_view_timeout(&mut self, cx: &mut Cx<'_, Node>) {
         let ReplicaState {
             view, is_changing_view: changing, pending_requests: ref waiting, ..
         } = *self.state;
@@ -75,7 +75,7 @@ impl Replica {
         self.start_view_if_primary(cx);
     }
 
-    pub(super) fn on_view_change(&mut self, change: Rc<ViewChange>, cx: &mut Cx<'_, Node>) {
+    pub(crate) fn on_view_change(&mut self, change: Rc<ViewChange>, cx: &mut Cx<'_, Node>) {
         let ReplicaState { view, is_changing_view: changing, .. } = *self.state;
         let (from, wanted) = (change.from, change.view);
         if wanted < view || wanted == view && !changing {
@@ -132,7 +132,7 @@ impl Replica {
         self.enter_view(new, cx);
     }
 
-    pub(super) fn on_new_view(&mut self, from: NodeId, new: Rc<NewView>, cx: &mut Cx<'_, Node>) {
+    pub(crate) fn on_new_view(&mut self, from: NodeId, new: Rc<NewView>, cx: &mut Cx<'_, Node>) {
         let ReplicaState { view, is_changing_view: changing, .. } = *self.state;
         if new.view < view || new.view == view && !changing {
             return fire!(cx, OtherView::AlreadyEntered, view);

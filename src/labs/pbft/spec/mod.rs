@@ -11,14 +11,14 @@ use faultline_sim::{
     RequestLog, Span, Spec, Time, Value, World, msg, tr,
 };
 
-use super::client::Client;
-use super::headlines;
-use super::log::{LogSlot, ReplicaState};
-use super::message::{Account, Digest, Msg};
-use super::node::Node;
-use super::replica::Replica;
-use super::rules::Rule;
-use super::stage;
+use crate::protocol::client::Client;
+use crate::protocol::log::{LogSlot, ReplicaState};
+use crate::protocol::message::{Account, Digest, Msg};
+use crate::protocol::node::Node;
+use crate::protocol::replica::Replica;
+use crate::protocol::rules::Rule;
+use crate::view;
+use crate::view::headlines;
 
 /// Maximum number of sequence numbers stored in the observed history.
 const MAX_HISTORY_ENTRIES: usize = 200;
@@ -283,22 +283,19 @@ impl Spec<Node> for PbftSpec {
     }
 
     fn stage(&self, world: &World<Node>) -> Stage {
-        Stage {
-            acts: stage::StageBuilder::new(self, world).suggested_actions(),
-            ..Stage::default()
-        }
+        Stage { acts: view::StageBuilder::new(self, world).suggested_actions(), ..Stage::default() }
     }
 
     fn drawing(&self, world: &World<Node>, _: &RequestLog) -> Option<Drawing> {
-        Some(faultline_picture::drawing(stage::StageBuilder::new(self, world).facts()))
+        Some(faultline_picture::drawing(view::StageBuilder::new(self, world).facts()))
     }
 
     fn headlines(&self) -> &'static str {
-        include_str!("headlines.txt")
+        include_str!("../view/headlines.txt")
     }
 
     fn story(&self) -> &'static str {
-        include_str!("story.txt")
+        include_str!("../content/story.txt")
     }
 
     fn claims(&self, world: &World<Node>, requests: &RequestLog) -> Vec<Claim> {

@@ -1,12 +1,20 @@
 //! Checks the message counts and quorum sizes from the literature, and every lie that one replica can tell.
 
+mod picture;
+
 use std::collections::BTreeMap;
 
 use faultline_kit::{Run, Setup, run_until};
 use faultline_sim::{Input, NodeId, Panel, Span, Time, Value};
 
-use super::LAB;
-use super::config::Config;
+use crate::LAB;
+use crate::protocol::config::Config;
+
+faultline_testkit::lab_tests!(
+    crate::LAB,
+    // Four replicas tolerate one liar, not two.
+    expected_violations: &[("two-liars-two-histories", &["one-history"])],
+);
 
 fn setup(params: &[(&str, u64)]) -> Setup {
     let mut setup = Setup::new(&LAB, 1);

@@ -4,7 +4,7 @@ use faultline_picture::{MarkShape, Paint};
 use faultline_testkit::drawn::Drawn;
 use faultline_testkit::moments::assert_always;
 
-use crate::stage::{ClientState, Facts, Role};
+use crate::view::{ClientState, Facts, Role};
 
 /// Returns the picture at the end of a script, which starts with the lab's parameters.
 fn after(lines: &str) -> Drawn {

@@ -4,7 +4,7 @@ use faultline_sim::stage::SuggestedAction;
 use faultline_sim::{Condition, Input, NodeId, tr};
 
 use super::StageBuilder;
-use crate::lies::Lie;
+use crate::protocol::lies::Lie;
 use crate::spec::is_up_and_honest;
 
 impl StageBuilder<'_> {

@@ -8,8 +8,8 @@ use faultline_sim::{Input, NodeId, tr, trn};
 
 use super::{Facts, PHASES, ReplicaFacts, Role, Vote};
 use crate::LAB;
-use crate::lies::Lie;
-use crate::message::Digest;
+use crate::protocol::lies::Lie;
+use crate::protocol::message::Digest;
 
 impl ReplicaFacts {
     pub(super) fn label(&self) -> (&'static str, Tone) {

@@ -4,9 +4,9 @@ use faultline_sim::{
     Claim, Condition, Fact, Input, NodeId, Protocol, RequestLog, Time, World, claim,
 };
 
-use super::node::Node;
-use super::replica::Replica;
-use super::spec::{PbftSpec, has_honest_primary, live_replicas};
+use crate::protocol::node::Node;
+use crate::protocol::replica::Replica;
+use crate::spec::{PbftSpec, has_honest_primary, live_replicas};
 
 pub fn claims(spec: &PbftSpec, world: &World<Node>, requests: &RequestLog) -> Vec<Claim> {
     if world.now() == Time::ZERO {

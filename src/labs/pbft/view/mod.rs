@@ -2,19 +2,20 @@
 
 mod actions;
 mod ballots;
+pub mod headlines;
 mod network;
 
 use faultline_picture::{Sheet, Subject};
 use faultline_sim::language::translate;
 use faultline_sim::{Condition, NodeId, World, msg, tr};
 
-use super::LAB;
-use super::headlines::{can_propose, has_connected_quorum};
-use super::lies::Lie;
-use super::message::{Digest, Msg};
-use super::node::Node;
-use super::replica::Replica;
-use super::spec::{PbftSpec, is_up_and_honest, live_replicas};
+use crate::LAB;
+use crate::protocol::lies::Lie;
+use crate::protocol::message::{Digest, Msg};
+use crate::protocol::node::Node;
+use crate::protocol::replica::Replica;
+use crate::spec::{PbftSpec, is_up_and_honest, live_replicas};
+use headlines::{can_propose, has_connected_quorum};
 
 const PHASES: [&str; 4] = [msg!("Propose"), msg!("Prepare"), msg!("Commit"), msg!("Reply")];
 

@@ -10,7 +10,7 @@ use faultline_sim::{NodeId, tr};
 
 use super::{ClientState, Facts, PHASES, ReplicaFacts, Role, ballots};
 use crate::LAB;
-use crate::lies::Lie;
+use crate::protocol::lies::Lie;
 
 struct Areas {
     clients: Rect,

@@ -15,7 +15,7 @@ use super::message::{Command, Fault, Heartbeat, Timer};
 use super::node::Node;
 use super::rules::reasons;
 use super::variants::Flaw;
-use super::{mutations, view};
+use super::{fields, mutations};
 
 /// The node that receives heartbeats and computes phi.
 #[derive(Clone, Debug)]
@@ -135,7 +135,7 @@ impl Monitor {
         let (threshold, settings) = (cx.config().threshold, cx.config().effective_phi_settings());
         let phi = watched.phi_detector.phi(cx.now(), &settings);
         if phi < threshold && !cx.config().has(Flaw::TrustsTimer) {
-            fire!(cx, NotYet::Phi, node, threshold, phi = view::format_phi(phi));
+            fire!(cx, NotYet::Phi, node, threshold, phi = fields::format_phi(phi));
             return watched.set_timers(cx);
         }
         watched.is_suspected = true;

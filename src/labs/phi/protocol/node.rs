@@ -5,11 +5,11 @@ use faultline_kit::{NodeRole, fire, roles};
 use faultline_sim::{Cx, LinkSettings, NodeId, NodeView, Protocol, Span, exactly};
 
 use super::config::Config;
+use super::fields;
 use super::message::{Command, Fault, Heartbeat, Timer};
 use super::monitor::Monitor;
 use super::printed::PrintedMonitor;
 use super::rules::{Rule, reasons};
-use super::view;
 
 /// A node of this lab.
 #[derive(Clone, Debug)]
@@ -51,7 +51,7 @@ impl Protocol for Node {
     roles!(Sender, Monitor, AsPrintedMonitor);
 
     fn view(&self) -> NodeView {
-        view::node_view(self)
+        fields::node_view(self)
     }
 
     fn network(config: &Config) -> Option<LinkSettings> {

@@ -230,7 +230,7 @@ mod tests {
 
     #[test]
     fn ph_2_phi_stays_constant_for_a_day_after_a_crash() {
-        let config = Config::new(&Setup::new(&super::super::LAB, 1));
+        let config = Config::new(&Setup::new(&crate::LAB, 1));
         for (count, expected) in [(12, 0.8644), (11, 0.075)] {
             let entry = entry_after_beats(WALL_CLOCK_START, count);
             for silence in [60.0, 3_600.0, 86_400.0] {

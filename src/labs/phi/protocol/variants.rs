@@ -13,17 +13,17 @@ variants! {
             flaw: "PH-4",
             shows: "With perfectly regular heartbeats the deviation is 0, and the detector divides \
                     by zero. In the course's code PH-1 hides this.",
-            script: include_str!("witnesses/ph-4.txt"),
+            script: include_str!("../content/witnesses/ph-4.txt"),
             breaks: "keeps-judging",
         }
         OneMinusCdf {
             what: "Computes the tail as 1 − cdf.",
-            witness: "witnesses/one-minus-cdf.txt",
+            witness: "../content/witnesses/one-minus-cdf.txt",
         }
         NoFirstEstimate {
             what: "Computes no phi until there are two intervals.",
             shows: "n1 crashes after its first heartbeat and is never suspected.",
-            script: include_str!("witnesses/ph-6.txt"),
+            script: include_str!("../content/witnesses/ph-6.txt"),
             breaks: "suspects-the-dead",
         }
         CountsOutages {
@@ -31,37 +31,37 @@ variants! {
             flaw: "PH-7",
             shows: "n1 was down for half a minute. After that it takes the monitor minutes to \
                     suspect it. The course's code records such gaps, too, but there PH-1 hides it.",
-            script: include_str!("witnesses/ph-7.txt"),
+            script: include_str!("../content/witnesses/ph-7.txt"),
             breaks: "suspects-the-dead",
         }
         TakesOldBeats {
             what: "Accepts every heartbeat, even an outdated one.",
-            witness: "witnesses/takes-old-beats.txt",
+            witness: "../content/witnesses/takes-old-beats.txt",
         }
         TrustsTimer {
             what: "Suspects a node whenever its timer fires, without checking phi.",
-            witness: "witnesses/trusts-timer.txt",
+            witness: "../content/witnesses/trusts-timer.txt",
         }
         DeclaresAgain {
             what: "Reports the same suspicion again in every interval.",
-            witness: "witnesses/declares-again.txt",
+            witness: "../content/witnesses/declares-again.txt",
         }
         CountsSilence {
             what: "Records a silence as an interval while it still lasts.",
-            witness: "witnesses/counts-silence.txt",
+            witness: "../content/witnesses/counts-silence.txt",
         }
     }
 }
 
 const PRINTED_WITNESSES: &[Witness] = &[
-    Witness::from_file("PH-1", include_str!("witnesses/ph-1.txt")),
-    Witness::from_file("PH-2", include_str!("witnesses/ph-2.txt")),
-    Witness::from_file("PH-3", include_str!("witnesses/ph-3.txt")),
-    Witness::from_file("PH-5", include_str!("witnesses/ph-5.txt")),
+    Witness::from_file("PH-1", include_str!("../content/witnesses/ph-1.txt")),
+    Witness::from_file("PH-2", include_str!("../content/witnesses/ph-2.txt")),
+    Witness::from_file("PH-3", include_str!("../content/witnesses/ph-3.txt")),
+    Witness::from_file("PH-5", include_str!("../content/witnesses/ph-5.txt")),
     Witness {
         flaw: "PH-6",
         shows: "n1 crashes after its first heartbeat. Its phi stays 0 forever.",
-        script: include_str!("witnesses/ph-6.txt"),
+        script: include_str!("../content/witnesses/ph-6.txt"),
         breaks: "suspects-the-dead",
     },
 ];

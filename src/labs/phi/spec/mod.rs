@@ -14,13 +14,13 @@ use faultline_sim::{
     RequestLog, Service, Span, Spec, Time, World, msg, tr,
 };
 
-use super::headlines;
-use super::monitor::Monitor;
-use super::node::Node;
-use super::panels;
-use super::rules::Rule;
-use super::stage;
-use super::view::format_phi;
+use crate::protocol::fields::format_phi;
+use crate::protocol::monitor::Monitor;
+use crate::protocol::node::Node;
+use crate::protocol::rules::Rule;
+use crate::view;
+use crate::view::headlines;
+use crate::view::panels;
 
 pub static INVARIANTS: &[Definition] = &[
     pairs::SUSPECTS_THE_DEAD,
@@ -137,8 +137,9 @@ impl Spec<Node> for PhiSpec {
             Some(Node::Monitor(monitor)) => self.check_phi_invariants(world, monitor),
             Some(Node::AsPrintedMonitor(printed)) => {
                 let clock = world.clock(MONITOR).unwrap_or_default();
-                let longest =
-                    |e: &super::printed::NodeEntry| e.intervals.back().copied().unwrap_or(0.0);
+                let longest = |e: &crate::protocol::printed::NodeEntry| {
+                    e.intervals.back().copied().unwrap_or(0.0)
+                };
                 let odd = printed.entries.iter().find(|e| longest(e) * 1e6 > clock.0 as f64 + 1.0);
                 if let Some(entry) = odd {
                     let why = tr!(
@@ -225,21 +226,20 @@ impl Spec<Node> for PhiSpec {
     }
 
     fn stage(&self, world: &World<Node>) -> Stage {
-        Stage { acts: stage::suggested_actions(world), ..Stage::default() }
+        Stage { acts: view::suggested_actions(world), ..Stage::default() }
     }
 
     fn drawing(&self, world: &World<Node>, requests: &RequestLog) -> Option<Drawing> {
-        let facts =
-            stage::Facts::new(world, &self.stalled, self.false_alarms(), requests.service());
+        let facts = view::Facts::new(world, &self.stalled, self.false_alarms(), requests.service());
         Some(faultline_picture::drawing(facts))
     }
 
     fn headlines(&self) -> &'static str {
-        include_str!("headlines.txt")
+        include_str!("../view/headlines.txt")
     }
 
     fn story(&self) -> &'static str {
-        include_str!("story.txt")
+        include_str!("../content/story.txt")
     }
 
     fn claims(&self, world: &World<Node>, requests: &RequestLog) -> Vec<Claim> {

@@ -2,7 +2,7 @@
 
 use faultline_testkit::drawn::Drawn;
 
-use crate::stage::Facts;
+use crate::view::Facts;
 
 fn after(lines: &str) -> Drawn {
     Drawn::after(&format!("lab phi seed=1; {lines}"))

@@ -4,7 +4,7 @@ use faultline_kit::detection::stage;
 use faultline_sim::stage::SuggestedAction;
 use faultline_sim::{Condition, Input, Latency, LinkSettings, Span, World, tr};
 
-use crate::node::Node;
+use crate::protocol::node::Node;
 use crate::spec::MONITOR;
 
 pub fn suggested_actions(world: &World<Node>) -> Vec<SuggestedAction> {

@@ -3,10 +3,10 @@
 use faultline_kit::detection::stage::{has_backlog, suspicion_claim};
 use faultline_sim::{Claim, Condition, Fact, NodeId, RequestLog, World, claim};
 
-use super::monitor::Monitor;
-use super::node::Node;
-use super::spec::{FalseAlarms, MONITOR, phi_opinion};
-use super::stage::phi_readings;
+use super::phi_readings;
+use crate::protocol::monitor::Monitor;
+use crate::protocol::node::Node;
+use crate::spec::{FalseAlarms, MONITOR, phi_opinion};
 
 /// Number of false alarms that is too high to be explained by phi still adapting to a change.
 const MANY_FALSE_ALARMS: u64 = 5;

@@ -4,6 +4,8 @@ mod actions;
 mod areas;
 mod curve;
 mod frame;
+pub mod headlines;
+pub mod panels;
 
 use faultline_kit::detection::phi::{Phi, Settings};
 use faultline_kit::detection::stage::{brief, has_backlog};
@@ -12,8 +14,8 @@ use faultline_picture::{Sheet, Subject, Tone};
 use faultline_sim::{Input, NodeId, Service, Span, World, tr};
 
 use crate::LAB;
-use crate::monitor::{Monitor, MonitoredNode};
-use crate::node::Node;
+use crate::protocol::monitor::{Monitor, MonitoredNode};
+use crate::protocol::node::Node;
 use crate::spec::{FalseAlarms, MONITOR, phi_opinion};
 
 pub use actions::suggested_actions;

@@ -6,10 +6,10 @@ use faultline_kit::detection::phi::{Phi, Settings, Shape};
 use faultline_sim::panel::{Curve, Mark, NOW, Scale};
 use faultline_sim::{NodeId, Panel, Span, Value, World};
 
-use super::monitor::{Monitor, MonitoredNode};
-use super::node::Node;
-use super::spec::MONITOR;
-use super::view::{PHI_SCALE, format_phi, to_hundredths};
+use crate::protocol::fields::{PHI_SCALE, format_phi, to_hundredths};
+use crate::protocol::monitor::{Monitor, MonitoredNode};
+use crate::protocol::node::Node;
+use crate::spec::MONITOR;
 
 /// Returns the panels for one node, from the monitor's point of view.
 pub fn panels_for_node(world: &World<Node>, node: NodeId) -> Vec<Panel> {
@@ -172,7 +172,7 @@ fn nodes_table(
 /// really a time stamp.
 fn as_printed_panels(world: &World<Node>) -> Vec<Panel> {
     let Some(Node::AsPrintedMonitor(printed)) = world.node(MONITOR) else { return Vec::new() };
-    let row = |entry: &super::printed::NodeEntry| {
+    let row = |entry: &crate::protocol::printed::NodeEntry| {
         let skipped = entry.intervals.len().saturating_sub(4);
         let last: Vec<String> = entry
             .intervals

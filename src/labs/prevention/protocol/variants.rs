@@ -8,19 +8,19 @@ variants! {
     mutations: {
         IgnoresGate {
             what: "The next step begins when the time is up, whatever the gate has measured.",
-            witness: "witnesses/ignores-gate.txt",
+            witness: "../content/witnesses/ignores-gate.txt",
         }
         TwoErrors {
             what: "Two failed requests with the new version are enough to roll back.",
-            witness: "witnesses/two-errors.txt",
+            witness: "../content/witnesses/two-errors.txt",
         }
         RoundsDown {
             what: "The router computes both shares separately and rounds them down.",
-            witness: "witnesses/rounds-down.txt",
+            witness: "../content/witnesses/rounds-down.txt",
         }
         BelievesRollback {
             what: "A rollback counts as done as soon as it is ordered.",
-            witness: "witnesses/believes-rollback.txt",
+            witness: "../content/witnesses/believes-rollback.txt",
         }
     }
 }

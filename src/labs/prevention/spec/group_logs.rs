@@ -4,9 +4,9 @@ use std::collections::VecDeque;
 
 use faultline_sim::{Audience, Outcome, Request, RequestLog, Time};
 
-use super::gate::RequestCounts;
-use super::router::rollout_rank;
-use super::spec::REQUEST_TIMEOUT;
+use super::REQUEST_TIMEOUT;
+use crate::protocol::gate::RequestCounts;
+use crate::protocol::router::rollout_rank;
 
 /// Number of batches that are remembered, which is twice as many as are sent within the timeout.
 const BATCHES_MAX: usize = 8;

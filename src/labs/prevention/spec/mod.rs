@@ -1,5 +1,7 @@
 //! Invariants, goals and metrics. The invariants check the gate's decisions and that a rollback reaches every user.
 
+pub mod group_logs;
+
 use std::borrow::Cow;
 use std::collections::VecDeque;
 
@@ -10,17 +12,17 @@ use faultline_sim::{
     RequestLog, Span, Spec, World, msg, tr, trn,
 };
 
-use super::change::{Change, FeatureFlag};
-use super::gate::{RequestCounts, describe_counts, fails_significantly_more};
-use super::group_logs::GroupLogs;
-use super::message::Msg;
-use super::node::{Node, RELEASE_SERVICE, ROUTER, SERVERS, USERS, server_index};
-use super::release::{ReleaseService, RolloutPhase};
-use super::router::Router;
-use super::rules::Rule;
-use super::server::Server;
-use super::users::Users;
-use super::{headlines, stage};
+use crate::protocol::change::{Change, FeatureFlag};
+use crate::protocol::gate::{RequestCounts, describe_counts, fails_significantly_more};
+use crate::protocol::message::Msg;
+use crate::protocol::node::{Node, RELEASE_SERVICE, ROUTER, SERVERS, USERS, server_index};
+use crate::protocol::release::{ReleaseService, RolloutPhase};
+use crate::protocol::router::Router;
+use crate::protocol::rules::Rule;
+use crate::protocol::server::Server;
+use crate::protocol::users::Users;
+use crate::view::{self, headlines};
+use group_logs::GroupLogs;
 
 pub static INVARIANTS: &[Definition] = &[
     Definition { name: "shares-add-up", means: "Every request goes to one of the two versions." },
@@ -163,7 +165,7 @@ impl Spec<Node> for PreventionSpec {
             match (*msg, server(world, flight.from)) {
                 (Msg::Requests { group, first, count }, _) if flight.from == USERS => {
                     log.send(Request::new(group, REQUEST_TIMEOUT).count(count).gives_up());
-                    self.group_logs.send(group, first, count, stage::canary_size(world));
+                    self.group_logs.send(group, first, count, view::canary_size(world));
                 }
                 (Msg::Answers { group, .. }, Some(server)) => {
                     self.excess_failures.push_front((group, flight.from, server.excess_failures));
@@ -183,7 +185,7 @@ impl Spec<Node> for PreventionSpec {
         log.answer_some(group, all - bad, Outcome::Correct);
         log.answer_some(group, excess, Outcome::Refused);
         log.withdraw_some(group, bad - excess);
-        let is_new_version = server_index(from) != stage::traffic_split(world).old_server_index;
+        let is_new_version = server_index(from) != view::traffic_split(world).old_server_index;
         self.group_logs.answer(group, is_new_version, counts, excess);
     }
 
@@ -235,11 +237,11 @@ impl Spec<Node> for PreventionSpec {
     }
 
     fn headlines(&self) -> &'static str {
-        include_str!("headlines.txt")
+        include_str!("../view/headlines.txt")
     }
 
     fn story(&self) -> &'static str {
-        include_str!("story.txt")
+        include_str!("../content/story.txt")
     }
 
     fn claims(&self, world: &World<Node>, requests: &RequestLog) -> Vec<Claim> {
@@ -275,12 +277,12 @@ impl Spec<Node> for PreventionSpec {
     }
 
     fn stage(&self, world: &World<Node>) -> Stage {
-        Stage { acts: stage::actions::suggested_actions(world), ..Stage::default() }
+        Stage { acts: view::actions::suggested_actions(world), ..Stage::default() }
     }
 
     fn drawing(&self, world: &World<Node>, requests: &RequestLog) -> Option<Drawing> {
         let recent = self.group_logs.counts(requests, world.now());
-        Some(faultline_picture::drawing(stage::Release::new(
+        Some(faultline_picture::drawing(view::Release::new(
             world,
             recent,
             // Until a bad version has failed a request, only lost or late answers count as failures.

@@ -1,12 +1,16 @@
 //! Tests of how long rollouts take, what each barrier detects, and how fast each kind of rollback is.
 
+mod picture;
+
 use faultline_kit::{Run, Setup, run_until};
 use faultline_sim::faults::{FaultStage, HistoryEntry};
 use faultline_sim::{Input, NodeId, Span, Time};
 
-use super::LAB;
-use super::config::Config;
-use super::node::{RELEASE_SERVICE, ROUTER, SERVERS};
+use crate::LAB;
+use crate::protocol::config::Config;
+use crate::protocol::node::{RELEASE_SERVICE, ROUTER, SERVERS};
+
+faultline_testkit::lab_tests!(crate::LAB);
 
 fn setup(params: &[(&str, u64)]) -> Setup {
     let mut setup = Setup::new(&LAB, 1);

@@ -3,7 +3,7 @@
 use faultline_testkit::drawn::Drawn;
 use faultline_testkit::moments;
 
-use crate::stage::Release;
+use crate::view::Release;
 
 /// Releases a version after one second, and runs these lines.
 fn after_release(lines: &str) -> Drawn {

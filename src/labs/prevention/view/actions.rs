@@ -4,9 +4,9 @@ use faultline_sim::stage::SuggestedAction;
 use faultline_sim::{Condition, Input, World, tr};
 
 use crate::LAB;
-use crate::change::{FeatureFlag, ReleaseBarrier};
-use crate::node::{Node, RELEASE_SERVICE, ROUTER, SERVERS, USERS};
-use crate::release::RolloutPhase;
+use crate::protocol::change::{FeatureFlag, ReleaseBarrier};
+use crate::protocol::node::{Node, RELEASE_SERVICE, ROUTER, SERVERS, USERS};
+use crate::protocol::release::RolloutPhase;
 use crate::spec::release_service;
 
 pub fn release_command(text: &str) -> Input {

@@ -6,9 +6,9 @@ use faultline_picture::{
 use faultline_sim::{tr, trn};
 
 use super::{Areas, Release};
-use crate::change::FeatureFlag;
-use crate::gate::{RequestCounts, fails_significantly_more};
-use crate::release::RolloutPhase;
+use crate::protocol::change::FeatureFlag;
+use crate::protocol::gate::{RequestCounts, fails_significantly_more};
+use crate::protocol::release::RolloutPhase;
 
 /// The axis ends at a multiple of this, in hundredths of a percent.
 const AXIS_STEP: u64 = 2_500;

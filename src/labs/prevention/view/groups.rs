@@ -9,9 +9,9 @@ use faultline_sim::{Condition, tr, trn};
 use super::actions::release_command;
 use super::{Areas, Group, Release};
 use crate::LAB;
-use crate::change::FeatureFlag;
-use crate::node::{RELEASE_SERVICE, ROUTER, SERVERS, USERS, server_index};
-use crate::release::RolloutPhase;
+use crate::protocol::change::FeatureFlag;
+use crate::protocol::node::{RELEASE_SERVICE, ROUTER, SERVERS, USERS, server_index};
+use crate::protocol::release::RolloutPhase;
 
 const NAMES: [&str; 10] = ["Anna", "Ben", "Eli", "Dev", "Gus", "Femi", "Ines", "Jun", "Mia", "Leo"];
 

@@ -2,10 +2,10 @@
 
 use faultline_sim::{Claim, Fact, NodeId, RequestLog, Span, World, claim};
 
-use super::change::{Change, FeatureFlag, ReleaseBarrier};
-use super::node::{Node, RELEASE_SERVICE, ROUTER, SERVERS, USERS, server_index};
-use super::release::RolloutPhase;
-use super::spec::{release_service, router, server};
+use crate::protocol::change::{Change, FeatureFlag, ReleaseBarrier};
+use crate::protocol::node::{Node, RELEASE_SERVICE, ROUTER, SERVERS, USERS, server_index};
+use crate::protocol::release::RolloutPhase;
+use crate::spec::{release_service, router, server};
 
 /// How long the headline reports that a change was stopped.
 const STOP_NOTICE_DURATION: Span = Span::from_secs(30);

@@ -4,18 +4,19 @@
 pub mod actions;
 mod counts;
 mod groups;
+pub mod headlines;
 mod road;
 
 use faultline_picture::{Point, Rect, Sheet, Subject, Tone, xy, xywh};
 use faultline_sim::language::translate;
 use faultline_sim::{NodeId, World, tr};
 
-use super::change::{Build, Change, ReleaseBarrier};
-use super::gate::RequestCounts;
-use super::node::{Durable, Node, RELEASE_SERVICE, ROUTER, SERVERS, USERS};
-use super::release::{Rollout, RolloutPhase};
-use super::router::TrafficSplit;
-use super::spec::{release_service, server};
+use crate::protocol::change::{Build, Change, ReleaseBarrier};
+use crate::protocol::gate::RequestCounts;
+use crate::protocol::node::{Durable, Node, RELEASE_SERVICE, ROUTER, SERVERS, USERS};
+use crate::protocol::release::{Rollout, RolloutPhase};
+use crate::protocol::router::TrafficSplit;
+use crate::spec::{release_service, server};
 
 /// Everything that the picture shows.
 #[derive(PartialEq)]

@@ -9,10 +9,10 @@ use faultline_sim::{Condition, Input, msg, tr};
 
 use super::{Areas, Release};
 use crate::LAB;
-use crate::change::{Change, FeatureFlag};
-use crate::gate::RequestCounts;
-use crate::node::RELEASE_SERVICE;
-use crate::release::RolloutPhase;
+use crate::protocol::change::{Change, FeatureFlag};
+use crate::protocol::gate::RequestCounts;
+use crate::protocol::node::RELEASE_SERVICE;
+use crate::protocol::release::RolloutPhase;
 
 const FILE: &str = "M-13-26H12L21-17V19q0 8-8 8H-13q-8 0-8-8V-18q0-8 8-8zM12-26v9h9";
 const BUG: &str = "M0-6a6 8 0 0 0 0 16a6 8 0 0 0 0-16zM0-11a3 3 0 0 0 0 6a3 3 0 0 0 0-6z\

@@ -292,7 +292,7 @@ impl FaultKind {
 #[cfg(test)]
 mod tests {
     use super::FAULT_KINDS;
-    use crate::message::Command;
+    use crate::protocol::message::Command;
 
     #[test]
     fn fix_command_syntax_lists_every_fault() {

@@ -8,19 +8,19 @@ variants! {
     mutations: {
         ActsAtOnce {
             what: "A fault takes effect as soon as it is introduced.",
-            witness: "witnesses/acts-at-once.txt",
+            witness: "../content/witnesses/acts-at-once.txt",
         }
         KeepsMemory {
             what: "A restart keeps the memory of the process.",
-            witness: "witnesses/keeps-memory.txt",
+            witness: "../content/witnesses/keeps-memory.txt",
         }
         RefusesWhenBusy {
             what: "The order service refuses an order while it works on another one.",
-            witness: "witnesses/refuses-when-busy.txt",
+            witness: "../content/witnesses/refuses-when-busy.txt",
         }
         WaitsForEver {
             what: "The website ignores its timeout and waits until an answer arrives.",
-            witness: "witnesses/waits-for-ever.txt",
+            witness: "../content/witnesses/waits-for-ever.txt",
         }
     }
 }

@@ -5,10 +5,10 @@ use std::collections::VecDeque;
 use faultline_kit::detection::stage::has_backlog;
 use faultline_sim::{Condition, RequestLog, Span, Time, World};
 
-use super::node::{Node, ORDER_SERVICE, PEOPLE, WEBSITE};
-use super::rules::Rule;
-use super::spec::{blocked_thread_count, service};
-use super::website::THREAD_COUNT;
+use super::{blocked_thread_count, service};
+use crate::protocol::node::{Node, ORDER_SERVICE, PEOPLE, WEBSITE};
+use crate::protocol::rules::Rule;
+use crate::protocol::website::THREAD_COUNT;
 
 /// The period over which the rate is averaged. Orders arrive at random, so a shorter average would flicker.
 const RATE_WINDOW: Span = Span::from_secs(10);

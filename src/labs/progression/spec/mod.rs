@@ -1,5 +1,7 @@
 //! Invariants, goals and metrics. The invariants check that faults, errors and failures occur in that order.
 
+pub mod history;
+
 use std::borrow::Cow;
 
 use faultline_kit::{Definition, goals};
@@ -9,13 +11,14 @@ use faultline_sim::{
     Spec, World, msg, tr, trn,
 };
 
-use super::history::ServiceHistory;
-use super::message::PERSON_COUNT;
-use super::node::{Node, ORDER_SERVICE, PEOPLE, SPARE_SERVICE, WEBSITE};
-use super::rules::Rule;
-use super::stage::{ServiceView, Shop, actions};
-use super::website::THREAD_COUNT;
-use super::{headlines, people, service};
+use crate::protocol::message::PERSON_COUNT;
+use crate::protocol::node::{Node, ORDER_SERVICE, PEOPLE, SPARE_SERVICE, WEBSITE};
+use crate::protocol::rules::Rule;
+use crate::protocol::website::THREAD_COUNT;
+use crate::protocol::{people, service};
+use crate::view::headlines;
+use crate::view::{ServiceView, Shop, actions};
+use history::ServiceHistory;
 
 pub static INVARIANTS: &[Definition] = &[
     Definition {
@@ -76,7 +79,7 @@ impl Spec<Node> for ProgressionSpec {
 
     fn observe(&mut self, world: &World<Node>) -> Result<(), Broken> {
         self.history.observe(world);
-        if !crate::stage::can_get_page(world, 1) {
+        if !crate::view::can_get_page(world, 1) {
             self.served_in_a_row = 0;
         }
         let Some(node) = world.last().node else { return Ok(()) };
@@ -210,11 +213,11 @@ impl Spec<Node> for ProgressionSpec {
     }
 
     fn headlines(&self) -> &'static str {
-        include_str!("headlines.txt")
+        include_str!("../view/headlines.txt")
     }
 
     fn story(&self) -> &'static str {
-        include_str!("story.txt")
+        include_str!("../content/story.txt")
     }
 
     fn claims(&self, world: &World<Node>, requests: &RequestLog) -> Vec<Claim> {
@@ -226,7 +229,7 @@ impl Spec<Node> for ProgressionSpec {
             "has-failed-order" => Some(self.history.has_failed_order.into()),
             "stalled" => Some(self.history.is_stalled(world).into()),
             "served-in-a-row" => Some(self.served_in_a_row.into()),
-            "out-of-memory" => Some(crate::headlines::is_out_of_memory(world).into()),
+            "out-of-memory" => Some(crate::view::headlines::is_out_of_memory(world).into()),
             "uses-second-server" => Some(world.config().spare.into()),
             _ => None,
         }

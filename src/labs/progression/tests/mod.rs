@@ -1,13 +1,17 @@
 //! Tests that each fault passes through all stages in order, and that each link of the chain can be broken.
 
+mod picture;
+
 use faultline_kit::{Run, Setup, run_until};
 use faultline_sim::faults::FaultStage;
 use faultline_sim::{Input, NodeId, Span};
 
-use super::LAB;
-use super::config::SALE_RATE;
-use super::faults::{ActivationCondition, FAULT_KINDS, FailureEffect, FaultKind};
-use super::node::ORDER_SERVICE;
+use crate::LAB;
+use crate::protocol::config::SALE_RATE;
+use crate::protocol::faults::{ActivationCondition, FAULT_KINDS, FailureEffect, FaultKind};
+use crate::protocol::node::ORDER_SERVICE;
+
+faultline_testkit::lab_tests!(crate::LAB);
 
 fn start_with_fault(kind: &FaultKind) -> Box<dyn Run> {
     let mut run = Setup::new(&LAB, 1).start().expect("the default setup is valid");

@@ -4,9 +4,9 @@ use faultline_picture::MarkShape;
 use faultline_testkit::drawn::Drawn;
 use faultline_testkit::moments;
 
-use crate::history::Loss;
-use crate::node::WEBSITE;
-use crate::stage::{FaultProgress, Outage, Shop, Spare, Visitor};
+use crate::protocol::node::WEBSITE;
+use crate::spec::history::Loss;
+use crate::view::{FaultProgress, Outage, Shop, Spare, Visitor};
 
 fn after(lines: &str) -> Drawn {
     Drawn::after(&format!("lab progression seed=1; {lines} stop"))
@@ -138,7 +138,8 @@ fn the_rate_after_an_interruption_is_not_extrapolated() {
 
 #[test]
 fn a_slow_service_that_takes_no_orders_confirms_none() {
-    let faults = crate::faults::FAULT_KEYWORDS.map(|it| format!("3s fault s1 {it}")).join("; ");
+    let faults =
+        crate::protocol::faults::FAULT_KEYWORDS.map(|it| format!("3s fault s1 {it}")).join("; ");
     assert!(shows(&format!("2s slow s1 200ms; {faults}; 5200ms"), "Is slow"));
 }
 

@@ -5,9 +5,9 @@ use faultline_sim::{Condition, Input, World, tr};
 
 use super::{FaultProgress, ServiceView};
 use crate::LAB;
-use crate::config::SALE_RATE;
-use crate::faults::{ActivationCondition, FAULT_KINDS, FaultKind};
-use crate::node::{Node, ORDER_SERVICE, PEOPLE, SPARE_SERVICE, WEBSITE};
+use crate::protocol::config::SALE_RATE;
+use crate::protocol::faults::{ActivationCondition, FAULT_KINDS, FaultKind};
+use crate::protocol::node::{Node, ORDER_SERVICE, PEOPLE, SPARE_SERVICE, WEBSITE};
 
 fn set_param_input(param: &str, value: u64) -> Input {
     Input::Set(param.into(), value)

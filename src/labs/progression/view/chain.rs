@@ -11,10 +11,10 @@ use super::areas::Areas;
 use super::tank::Gauge;
 use super::{FaultProgress, Outage, Shop, Spare, Visitor};
 use crate::LAB;
-use crate::faults::{ActivationCondition, FailureEffect};
-use crate::history::Loss;
-use crate::node::{ORDER_SERVICE, PEOPLE};
-use crate::website::THREAD_COUNT;
+use crate::protocol::faults::{ActivationCondition, FailureEffect};
+use crate::protocol::node::{ORDER_SERVICE, PEOPLE};
+use crate::protocol::website::THREAD_COUNT;
+use crate::spec::history::Loss;
 
 /// The part name, title, sign and colour of each link.
 const LINKS: [(&str, &str, Sign, Paint); 3] = [

@@ -2,12 +2,12 @@
 
 use faultline_sim::{Claim, RequestLog, Span, World, claim};
 
-use super::history::ServiceHistory;
-use super::message::PERSON_COUNT;
-use super::node::{Node, ORDER_SERVICE, PEOPLE, SPARE_SERVICE, WEBSITE};
-use super::spec::{blocked_thread_count, people, service};
-use super::stage::slow_entrance;
-use super::website::THREAD_COUNT;
+use super::slow_entrance;
+use crate::protocol::message::PERSON_COUNT;
+use crate::protocol::node::{Node, ORDER_SERVICE, PEOPLE, SPARE_SERVICE, WEBSITE};
+use crate::protocol::website::THREAD_COUNT;
+use crate::spec::history::ServiceHistory;
+use crate::spec::{blocked_thread_count, people, service};
 
 /// Returns the claim about the order service.
 pub fn claim(

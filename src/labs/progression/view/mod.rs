@@ -4,6 +4,7 @@
 pub mod actions;
 mod areas;
 mod chain;
+pub mod headlines;
 mod pipe;
 mod tank;
 mod visitors;
@@ -13,14 +14,14 @@ use faultline_picture::{Sheet, Sign, Subject, Tone};
 use faultline_sim::language::translate;
 use faultline_sim::{Condition, NodeId, RequestLog, Span, UserState, World, tr, trn};
 
-use super::LAB;
-use super::faults::{ActivationCondition, FAULT_KINDS, FailureEffect, FaultKind};
-use super::history::{Loss, ServiceHistory};
-use super::message::PERSON_COUNT;
-use super::node::{Node, ORDER_SERVICE, PEOPLE, SPARE_SERVICE, WEBSITE};
-use super::service::Defect;
-use super::spec::{blocked_thread_count, service};
-use super::website::THREAD_COUNT;
+use crate::LAB;
+use crate::protocol::faults::{ActivationCondition, FAULT_KINDS, FailureEffect, FaultKind};
+use crate::protocol::message::PERSON_COUNT;
+use crate::protocol::node::{Node, ORDER_SERVICE, PEOPLE, SPARE_SERVICE, WEBSITE};
+use crate::protocol::service::Defect;
+use crate::protocol::website::THREAD_COUNT;
+use crate::spec::history::{Loss, ServiceHistory};
+use crate::spec::{blocked_thread_count, service};
 
 /// How far the most advanced fault has progressed through the stages: present, activated, error, failure.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]

@@ -9,8 +9,8 @@ use faultline_sim::{tr, trn};
 use super::areas::Areas;
 use super::{FaultProgress, ServiceView, chain, stopped_note};
 use crate::LAB;
-use crate::faults::{ActivationCondition, FailureEffect};
-use crate::node::{ORDER_SERVICE, WEBSITE};
+use crate::protocol::faults::{ActivationCondition, FailureEffect};
+use crate::protocol::node::{ORDER_SERVICE, WEBSITE};
 
 /// The speed of the orders, in places on the belt.
 const PLACES_PER_SECOND: f64 = 3.0;

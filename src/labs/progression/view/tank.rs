@@ -9,7 +9,7 @@ use faultline_sim::tr;
 
 use super::areas::Areas;
 use super::{FaultProgress, ServiceView, chain, pipe};
-use crate::faults::{ActivationCondition, FailureEffect};
+use crate::protocol::faults::{ActivationCondition, FailureEffect};
 
 const TAP: &str = "M0 0H-36q-18 0-18 18v10h18v-10h36z";
 const TAP_HANDLE: &str = "M-22 0v-9M-31-9h18";

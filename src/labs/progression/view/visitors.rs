@@ -10,8 +10,8 @@ use faultline_sim::{msg, tr, trn};
 use super::areas::Areas;
 use super::{Shop, Spare, Visitor, pipe, stopped_note};
 use crate::LAB;
-use crate::node::{PEOPLE, SPARE_SERVICE, WEBSITE};
-use crate::website::THREAD_COUNT;
+use crate::protocol::node::{PEOPLE, SPARE_SERVICE, WEBSITE};
+use crate::protocol::website::THREAD_COUNT;
 
 const GROUP_SIZE: usize = 5;
 /// The title and the members of each group.

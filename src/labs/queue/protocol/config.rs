@@ -3,7 +3,7 @@
 use faultline_kit::{Param, SWITCH, choices, params};
 use faultline_sim::{Span, tr};
 
-use crate::variants::Flaw;
+use super::variants::Flaw;
 
 pub const LATENCY: Span = Span::from_ms(100);
 /// How long the shop and the workers wait for a reply.

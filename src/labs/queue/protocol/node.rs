@@ -3,13 +3,13 @@
 use faultline_kit::roles;
 use faultline_sim::{Cx, Field, Look, NodeId, NodeView, Protocol, World, msg, tr};
 
-use crate::config::Config;
-use crate::message::{Command, Fault, Msg, QUEUE, SHOP, Timer, WAREHOUSE};
-use crate::queue::{Queue, Store};
-use crate::rules::Rule;
-use crate::shop::{Row, Shop};
-use crate::warehouse::Warehouse;
-use crate::worker::{Job, Worker};
+use super::config::Config;
+use super::message::{Command, Fault, Msg, QUEUE, SHOP, Timer, WAREHOUSE};
+use super::queue::{Queue, Store};
+use super::rules::Rule;
+use super::shop::{Row, Shop};
+use super::warehouse::Warehouse;
+use super::worker::{Job, Worker};
 
 #[derive(Clone, Debug)]
 pub enum Node {

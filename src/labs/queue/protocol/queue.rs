@@ -3,11 +3,11 @@
 use faultline_kit::{NodeRole, fire};
 use faultline_sim::{Cx, NodeId, RequestTrace, Span, StepIndex, Time, exactly, tr};
 
-use crate::config::Ordering;
-use crate::message::{Command, Fault, Letter, Msg, SHOP, Timer};
-use crate::node::{Disk, Node};
-use crate::rules::reasons;
-use crate::variants::Flaw;
+use super::config::Ordering;
+use super::message::{Command, Fault, Letter, Msg, SHOP, Timer};
+use super::node::{Disk, Node};
+use super::rules::reasons;
+use super::variants::Flaw;
 
 /// Maximum number of messages, including dead letters.
 const CAPACITY: usize = 99;

@@ -3,11 +3,11 @@
 use faultline_kit::{NodeRole, fire};
 use faultline_sim::{Cx, NodeId, RequestTrace, Span, Time, exactly};
 
-use crate::config::{Ordering, REPLY_TIMEOUT, WriteMode};
-use crate::message::{Command, Fault, Msg, QUEUE, Timer};
-use crate::node::{Disk, Node};
-use crate::rules::reasons;
-use crate::variants::Flaw;
+use super::config::{Ordering, REPLY_TIMEOUT, WriteMode};
+use super::message::{Command, Fault, Msg, QUEUE, Timer};
+use super::node::{Disk, Node};
+use super::rules::reasons;
+use super::variants::Flaw;
 
 const PUBLISH_DELAY: Span = Span::from_ms(100);
 /// With this many unpublished orders, the shop takes no more.

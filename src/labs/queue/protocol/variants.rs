@@ -5,23 +5,23 @@ faultline_kit::variants! {
     mutations: {
         ClearsOutboxEarly {
             what: "The shop removes an outbox row as soon as it sends the message.",
-            witness: "witnesses/clears-outbox-early.txt",
+            witness: "../content/witnesses/clears-outbox-early.txt",
         }
         MarksBeforeWork {
             what: "A check before packing records the order as done.",
-            witness: "witnesses/marks-before-work.txt",
+            witness: "../content/witnesses/marks-before-work.txt",
         }
         ChecksThenShips {
             what: "Workers check for a duplicate before packing, and the warehouse does not check again.",
-            witness: "witnesses/checks-then-ships.txt",
+            witness: "../content/witnesses/checks-then-ships.txt",
         }
         CumulativeAck {
             what: "An acknowledgement also deletes all earlier messages.",
-            witness: "witnesses/cumulative-ack.txt",
+            witness: "../content/witnesses/cumulative-ack.txt",
         }
         WrongKey {
             what: "The warehouse recognizes duplicates by message number instead of order number.",
-            witness: "witnesses/wrong-key.txt",
+            witness: "../content/witnesses/wrong-key.txt",
         }
     }
 }

@@ -3,10 +3,10 @@
 use faultline_kit::{NodeRole, fire};
 use faultline_sim::{Cx, NodeId, SharedVec};
 
-use crate::message::Msg;
-use crate::node::{Disk, Node};
-use crate::rules::reasons;
-use crate::variants::Flaw;
+use super::message::Msg;
+use super::node::{Disk, Node};
+use super::rules::reasons;
+use super::variants::Flaw;
 
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct Warehouse {

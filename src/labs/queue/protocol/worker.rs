@@ -3,10 +3,10 @@
 use faultline_kit::{NodeRole, fire};
 use faultline_sim::{Cx, NodeId, exactly};
 
-use crate::config::{Ack, REPLY_TIMEOUT};
-use crate::message::{Letter, Msg, QUEUE, Timer, WAREHOUSE};
-use crate::node::Node;
-use crate::rules::reasons;
+use super::config::{Ack, REPLY_TIMEOUT};
+use super::message::{Letter, Msg, QUEUE, Timer, WAREHOUSE};
+use super::node::Node;
+use super::rules::reasons;
 
 #[derive(Clone, Debug)]
 pub struct Worker {

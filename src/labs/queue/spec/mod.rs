@@ -1,5 +1,7 @@
 //! The observer of a run, which checks that each confirmed order gets exactly one parcel.
 
+pub mod orders;
+
 use std::borrow::Cow;
 
 use faultline_kit::{Definition, goals};
@@ -10,12 +12,12 @@ use faultline_sim::{
     Span, Spec, Time, World, msg, tr, trn,
 };
 
-use crate::config::{Ack, WriteMode};
-use crate::message::{Msg, QUEUE, SHOP, WAREHOUSE, WORKERS};
-use crate::node::{Node, disk, job, unpublished};
-use crate::orders::{Change, DEADLINE, Orders, Status};
-use crate::worker::Phase;
-use crate::{headlines, stage};
+use crate::protocol::config::{Ack, WriteMode};
+use crate::protocol::message::{Msg, QUEUE, SHOP, WAREHOUSE, WORKERS};
+use crate::protocol::node::{Node, disk, job, unpublished};
+use crate::protocol::worker::Phase;
+use crate::view::{self, headlines};
+use orders::{Change, DEADLINE, Orders, Status};
 
 pub static INVARIANTS: &[Definition] = &[
     Definition {
@@ -273,15 +275,15 @@ impl Spec<Node> for QueueSpec {
     }
 
     fn stage(&self, world: &World<Node>) -> Stage {
-        Stage { acts: stage::suggested_actions(self.orders.holder, world), ..Stage::default() }
+        Stage { acts: view::suggested_actions(self.orders.holder, world), ..Stage::default() }
     }
 
     fn drawing(&self, world: &World<Node>, requests: &RequestLog) -> Option<Drawing> {
-        Some(faultline_picture::drawing(stage::Pipeline::new(self, world, requests)))
+        Some(faultline_picture::drawing(view::Pipeline::new(self, world, requests)))
     }
 
     fn headlines(&self) -> &'static str {
-        include_str!("headlines.txt")
+        include_str!("../view/headlines.txt")
     }
 
     fn tempo(&self) -> Option<Span> {
@@ -289,7 +291,7 @@ impl Spec<Node> for QueueSpec {
     }
 
     fn story(&self) -> &'static str {
-        include_str!("story.txt")
+        include_str!("../content/story.txt")
     }
 
     fn claims(&self, world: &World<Node>, requests: &RequestLog) -> Vec<Claim> {

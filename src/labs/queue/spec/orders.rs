@@ -3,10 +3,10 @@
 use faultline_sim::world::StepKind;
 use faultline_sim::{Condition, NodeId, Span, Time, World};
 
-use crate::config::WriteMode;
-use crate::message::{Letter, Msg, QUEUE, SHOP, WORKERS};
-use crate::node::{Node, disk, job, unpublished};
-use crate::rules::Rule;
+use crate::protocol::config::WriteMode;
+use crate::protocol::message::{Letter, Msg, QUEUE, SHOP, WORKERS};
+use crate::protocol::node::{Node, disk, job, unpublished};
+use crate::protocol::rules::Rule;
 
 /// The time from a confirmation within which the parcel is due.
 pub const DEADLINE: Span = Span::from_secs(5);

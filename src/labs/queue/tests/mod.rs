@@ -8,6 +8,8 @@ use faultline_testkit::effort;
 
 use crate::LAB;
 
+faultline_testkit::lab_tests!(crate::LAB);
+
 fn script(lines: &str) -> Script {
     format!("lab queue {lines}").replace("; ", "\n").parse().unwrap()
 }

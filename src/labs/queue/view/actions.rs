@@ -4,9 +4,9 @@ use faultline_sim::stage::SuggestedAction;
 use faultline_sim::{Condition, Input, NodeId, Protocol, World, tr};
 
 use crate::LAB;
-use crate::config::WriteMode;
-use crate::message::{QUEUE, SHOP, WORKERS};
-use crate::node::{Node, disk};
+use crate::protocol::config::WriteMode;
+use crate::protocol::message::{QUEUE, SHOP, WORKERS};
+use crate::protocol::node::{Node, disk};
 use crate::spec::is_up;
 
 pub fn suggested_actions(holder: Option<NodeId>, world: &World<Node>) -> Vec<SuggestedAction> {

@@ -5,10 +5,10 @@ use faultline_sim::{Condition, Span, tr, trn};
 
 use super::{Pipeline, WorkerFacts};
 use crate::LAB;
-use crate::config::{Ordering, WriteMode};
-use crate::message::{QUEUE, SHOP};
-use crate::orders::Status;
-use crate::worker::Phase;
+use crate::protocol::config::{Ordering, WriteMode};
+use crate::protocol::message::{QUEUE, SHOP};
+use crate::protocol::worker::Phase;
+use crate::spec::orders::Status;
 
 const QUEUE_SLOTS: usize = 4;
 

@@ -1,6 +1,7 @@
 //! The facts of the lab's picture: orders travel from the shop through the queue and a worker to the warehouse.
 
 mod actions;
+pub mod headlines;
 mod machines;
 mod parcels;
 mod routes;
@@ -11,13 +12,13 @@ use faultline_sim::{MsgId, NodeId, RequestLog, Span, Time, World, tr};
 pub use actions::suggested_actions;
 
 use crate::LAB;
-use crate::config::{Ordering, WriteMode};
-use crate::message::{Letter, QUEUE, SHOP, WAREHOUSE, WORKERS};
-use crate::node::{Node, disk, job, unpublished};
-use crate::orders::{DEADLINE, ORDERS_SHOWN, Order, Orders, Status};
-use crate::queue::Lease;
+use crate::protocol::config::{Ordering, WriteMode};
+use crate::protocol::message::{Letter, QUEUE, SHOP, WAREHOUSE, WORKERS};
+use crate::protocol::node::{Node, disk, job, unpublished};
+use crate::protocol::queue::Lease;
+use crate::protocol::worker::Job;
+use crate::spec::orders::{DEADLINE, ORDERS_SHOWN, Order, Orders, Status};
 use crate::spec::{QueueSpec, is_ack_in_flight, shared_order};
-use crate::worker::Job;
 
 struct Areas {
     shop: Rect,

@@ -5,8 +5,8 @@ use faultline_sim::{tr, trn};
 
 use super::Pipeline;
 use crate::LAB;
-use crate::message::WAREHOUSE;
-use crate::orders::{DEADLINE, ORDERS_SHOWN, Order, Status};
+use crate::protocol::message::WAREHOUSE;
+use crate::spec::orders::{DEADLINE, ORDERS_SHOWN, Order, Status};
 
 /// The size of the victim's row, in ordinary rows.
 const VICTIM_ROWS: f64 = 2.9;

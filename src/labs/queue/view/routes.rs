@@ -8,8 +8,8 @@ use faultline_sim::{Condition, NodeId, tr};
 
 use super::machines::blank_envelope;
 use super::{Areas, Pipeline, WorkerFacts};
-use crate::config::LATENCY;
-use crate::message::{QUEUE, SHOP, WAREHOUSE, WORKERS};
+use crate::protocol::config::LATENCY;
+use crate::protocol::message::{QUEUE, SHOP, WAREHOUSE, WORKERS};
 
 const ENVELOPES_PER_LINK_MAX: usize = 8;
 

@@ -131,7 +131,7 @@ impl NodeRole<Node> for Client {
 }
 
 impl Client {
-    pub(super) fn start(durable: Durable, cx: &mut Cx<'_, Node>) -> Client {
+    pub(crate) fn start(durable: Durable, cx: &mut Cx<'_, Node>) -> Client {
         let servers = cx.all('n');
         let leader = servers[(usize::from(cx.me().number()) - 1) % servers.len()];
         let client = Client {

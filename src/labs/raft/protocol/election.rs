@@ -13,7 +13,7 @@ use super::variants::Flaw;
 
 /// The reason why a server starts an election.
 #[derive(Clone, Copy)]
-pub(super) enum ElectionCause {
+pub(crate) enum ElectionCause {
     /// The election timeout elapsed. Contains the previous leader, if one was known.
     Timeout(Option<NodeId>),
     /// These servers granted a pre-vote (dissertation §9.6).
@@ -25,7 +25,7 @@ pub(super) enum ElectionCause {
 impl Server {
     /// "If RPC request or response contains term T > currentTerm: set currentTerm = T, convert to follower" (Figure 2,
     /// all servers). The vote is cleared for the new term.
-    pub(super) fn adopt_term(&mut self, term: Term, from: NodeId, cx: &mut Cx<'_, Node>) {
+    pub(crate) fn adopt_term(&mut self, term: Term, from: NodeId, cx: &mut Cx<'_, Node>) {
         let old = self.disk.term;
         if self.role == Role::Follower {
             fire!(cx, AdoptTerm, from, term, old);
@@ -40,7 +40,7 @@ impl Server {
     }
 
     /// Becomes a follower, from any role.
-    pub(super) fn step_down(&mut self, cx: &mut Cx<'_, Node>) {
+    pub(crate) fn step_down(&mut self, cx: &mut Cx<'_, Node>) {
         if self.is_leader() {
             cx.cancel_timer(Timer::Heartbeat);
             self.reset_election_timer(cx);
@@ -50,7 +50,7 @@ impl Server {
 
     /// Restarts the election timer with a new random timeout (§5.2), so that servers that once timed out together are
     /// unlikely to do so again.
-    pub(super) fn reset_election_timer(&self, cx: &mut Cx<'_, Node>) {
+    pub(crate) fn reset_election_timer(&self, cx: &mut Cx<'_, Node>) {
         let led = self.leader.is_some();
         let drawn = || match led {
             true => cx.config().follower_timeout(&self.heartbeat_watch),
@@ -63,7 +63,7 @@ impl Server {
     /// Passes a message from the leader to the failure detector as a heartbeat. Ignores a message that arrives within
     /// half a heartbeat interval of the previous heartbeat. Messages with entries arrive at the rate of client
     /// requests, so they would distort the detector's estimate of the interval.
-    pub(super) fn record_heartbeat(&mut self, cx: &Cx<'_, Node>) {
+    pub(crate) fn record_heartbeat(&mut self, cx: &Cx<'_, Node>) {
         let (now, config) = (cx.now(), cx.config());
         let soon = |last| now.since(last) < Span(config.heartbeat.us() / 2);
         if config.detector != Detector::Timeout && !self.heartbeat_watch.last().is_some_and(soon) {
@@ -74,7 +74,7 @@ impl Server {
     /// "If election timeout elapses without receiving AppendEntries RPC from current leader or
     /// granting vote to candidate: convert to candidate" (Figure 2, followers), and "if election
     /// timeout elapses: start new election" (candidates).
-    pub(super) fn on_election_timeout(&mut self, cx: &mut Cx<'_, Node>) {
+    pub(crate) fn on_election_timeout(&mut self, cx: &mut Cx<'_, Node>) {
         if self.report_if_non_voter(cx.me(), cx) || self.postpone_election_if_leader_alive(cx) {
             return;
         }
@@ -92,7 +92,7 @@ impl Server {
 
     /// "On conversion to candidate, start election: increment currentTerm, vote for self, reset election
     /// timer, send RequestVote RPCs to all other servers" (Figure 2, candidates).
-    pub(super) fn start_election(&mut self, election_cause: ElectionCause, cx: &mut Cx<'_, Node>) {
+    pub(crate) fn start_election(&mut self, election_cause: ElectionCause, cx: &mut Cx<'_, Node>) {
         let me = cx.me();
         let (old, term) = (self.disk.term, Term(self.disk.term.0 + 1));
         match (&self.role, election_cause) {
@@ -130,7 +130,7 @@ impl Server {
     }
 
     /// Sends a message to all other voters.
-    pub(super) fn send_to_voters(&self, msg: Msg, cx: &mut Cx<'_, Node>) {
+    pub(crate) fn send_to_voters(&self, msg: Msg, cx: &mut Cx<'_, Node>) {
         let me = cx.me();
         for voter in self.members.all_voters().iter().filter(|voter| *voter != me) {
             cx.send(voter, msg.clone());
@@ -138,7 +138,7 @@ impl Server {
     }
 
     /// Returns whether to ignore a RequestVote because a current leader is known (dissertation §4.2.3).
-    pub(super) fn should_withhold_vote(
+    pub(crate) fn should_withhold_vote(
         &self,
         from: NodeId,
         request: RequestVote,
@@ -164,7 +164,7 @@ impl Server {
     }
 
     /// Handles RequestVote (Figure 2, RequestVote RPC, receiver).
-    pub(super) fn on_request_vote(
+    pub(crate) fn on_request_vote(
         &mut self,
         from: NodeId,
         request: RequestVote,
@@ -226,7 +226,7 @@ impl Server {
     }
 
     /// Handles a vote. A server counts it "only while it is still candidate in the same term" (§5.2).
-    pub(super) fn on_request_vote_reply(
+    pub(crate) fn on_request_vote_reply(
         &mut self,
         from: NodeId,
         reply: RequestVoteReply,
@@ -293,6 +293,6 @@ impl Server {
 
 /// Returns whether a candidate's log is at least as up-to-date as the voter's. Compares the terms of the last entries
 /// first, then the lengths (§5.4.1).
-pub(super) fn is_up_to_date(candidate: Position, voter: Position) -> bool {
+pub(crate) fn is_up_to_date(candidate: Position, voter: Position) -> bool {
     (candidate.term, candidate.index) >= (voter.term, voter.index)
 }

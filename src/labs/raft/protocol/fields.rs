@@ -15,7 +15,7 @@ const MAX_DISPLAYED_LOG_ENTRIES: u64 = 12;
 
 /// Returns the panel that shows a crashed server's log on disk. Only the entries in the snapshot count as committed,
 /// because the commit index is lost in a crash.
-pub(super) fn disk_panel(log: &Log) -> Panel {
+pub(crate) fn disk_panel(log: &Log) -> Panel {
     log_panel("log on disk", log, log.compacted_index(), log.compacted_index())
 }
 
@@ -51,7 +51,7 @@ impl Role {
 }
 
 impl Server {
-    pub(super) fn view(&self) -> NodeView {
+    pub(crate) fn view(&self) -> NodeView {
         let last = self.log().last();
         let votes = match self.role {
             Role::Candidate { votes, .. } | Role::PreCandidate { votes } => {
@@ -95,7 +95,7 @@ impl Server {
         Value::Text(text)
     }
 
-    pub(super) fn panels(&self) -> Vec<Panel> {
+    pub(crate) fn panels(&self) -> Vec<Panel> {
         let mut panels = vec![self.log_panel()];
         if let Role::Leader { followers, extensions } = &self.role {
             panels.push(followers_panel(followers));
@@ -184,7 +184,7 @@ fn reads_panel(reads: &[PendingRead]) -> Panel {
 }
 
 impl Client {
-    pub(super) fn view(&self) -> NodeView {
+    pub(crate) fn view(&self) -> NodeView {
         let (asks, server, tries): (Value, Option<NodeId>, u64) = match self.pending {
             Some(request) => {
                 (text!(request.command).into(), Some(request.server), u64::from(request.attempts))
@@ -212,7 +212,7 @@ impl Client {
         }
     }
 
-    pub(super) fn panels(&self) -> Vec<Panel> {
+    pub(crate) fn panels(&self) -> Vec<Panel> {
         Vec::new()
     }
 }

@@ -238,21 +238,21 @@ impl Key {
     }
 
     /// Packs the key's bytes into one number.
-    pub(super) fn to_bits(self) -> u64 {
+    pub(crate) fn to_bits(self) -> u64 {
         u64::from_le_bytes(self.0)
     }
 }
 
 impl RequestId {
     /// Packs the id into one nonzero number, which is hashed into the log's fingerprint.
-    pub(super) fn to_bits(self) -> u64 {
+    pub(crate) fn to_bits(self) -> u64 {
         self.number.to_bits() ^ u64::from(self.client.number()) << 56
     }
 }
 
 impl RequestNumber {
     /// Packs the session and the count into one number.
-    pub(super) fn to_bits(self) -> u64 {
+    pub(crate) fn to_bits(self) -> u64 {
         self.session << 32 | u64::from(self.count)
     }
 }

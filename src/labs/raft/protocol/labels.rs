@@ -6,7 +6,7 @@ use super::kv::Command;
 use super::log::Payload;
 use super::message::{AppendOutcome, Msg, Outcome};
 
-pub(super) fn message_label(message: &Msg) -> Option<MessageLabel> {
+pub(crate) fn message_label(message: &Msg) -> Option<MessageLabel> {
     use Topic::{Election, Routine, Work};
     Some(match message {
         Msg::RequestVote(_) => MessageLabel::request(Election, tr!("Vote for me?")),
@@ -41,7 +41,7 @@ pub(super) fn message_label(message: &Msg) -> Option<MessageLabel> {
     })
 }
 
-pub(super) fn vote_label(granted: bool) -> MessageLabel {
+pub(crate) fn vote_label(granted: bool) -> MessageLabel {
     MessageLabel::reply(Topic::Election, if granted { tr!("Yes") } else { tr!("No") })
 }
 

@@ -18,7 +18,7 @@ use super::message::Msg;
 use super::node::{Node, Server, Timer};
 
 impl Server {
-    pub(super) fn on_job_message(&mut self, from: NodeId, msg: JobMsg, cx: &mut Cx<'_, Node>) {
+    pub(crate) fn on_job_message(&mut self, from: NodeId, msg: JobMsg, cx: &mut Cx<'_, Node>) {
         match msg {
             JobMsg::Ask(request) => self.on_job_request(from, request, cx),
             JobMsg::Copy(_)
@@ -73,7 +73,7 @@ impl Server {
 
     /// Rebuilds the job state after the store was restored from a snapshot. A snapshot has no timestamps, so leases are
     /// counted from `now`, which is later than the time at which the leases were granted.
-    pub(super) fn restore_job_state(&mut self, now: Time) {
+    pub(crate) fn restore_job_state(&mut self, now: Time) {
         self.job_state = LeaderState::default();
         for record in self.store.job_records() {
             self.job_state.record(record, now);
@@ -82,7 +82,7 @@ impl Server {
     }
 
     /// Records an applied job decision. The leader also replies to the client.
-    pub(super) fn apply_job_record(&mut self, record: Record, cx: &mut Cx<'_, Node>) {
+    pub(crate) fn apply_job_record(&mut self, record: Record, cx: &mut Cx<'_, Node>) {
         let now = cx.now();
         self.job_state.record(record, now);
         if self.is_leader() {
@@ -165,11 +165,11 @@ mod tests {
     use std::rc::Rc;
 
     use super::*;
-    use crate::kv::SnapshotItem;
-    use crate::log::{Index, Position, Term};
-    use crate::membership::Membership;
-    use crate::node::{Durable, ServerSet};
-    use crate::snapshot::Snapshot;
+    use crate::protocol::kv::SnapshotItem;
+    use crate::protocol::log::{Index, Position, Term};
+    use crate::protocol::membership::Membership;
+    use crate::protocol::node::{Durable, ServerSet};
+    use crate::protocol::snapshot::Snapshot;
 
     /// A follower was down while the lock changed hands and was released. The snapshot records only that the lock is
     /// free.

@@ -14,7 +14,7 @@ use super::rules::reasons;
 use super::variants::Flaw;
 
 /// The reason why a server assumes that a leader is alive.
-pub(super) enum LeaderEvidence {
+pub(crate) enum LeaderEvidence {
     /// The server is the leader itself.
     IsLeader,
     /// The server heard from a leader `since` ago, which is less than the minimum election timeout.
@@ -27,7 +27,7 @@ impl Server {
     /// Returns evidence of a current leader, if there is any: "if a server receives a RequestVote request within the
     /// minimum election timeout of hearing from a current leader, it does not update its term or grant its vote"
     /// (dissertation §4.2.3).
-    pub(super) fn recent_leader_evidence(&self, cx: &Cx<'_, Node>) -> Option<LeaderEvidence> {
+    pub(crate) fn recent_leader_evidence(&self, cx: &Cx<'_, Node>) -> Option<LeaderEvidence> {
         if self.is_leader() {
             return Some(LeaderEvidence::IsLeader);
         }
@@ -47,14 +47,14 @@ impl Server {
 
     /// Returns the evidence that a leader is alive, if that evidence forbids this server to start an election or to
     /// vote. This restriction applies only with CheckQuorum. Returns `None` if the server may both campaign and vote.
-    pub(super) fn reason_to_block_election(&self, cx: &Cx<'_, Node>) -> Option<LeaderEvidence> {
+    pub(crate) fn reason_to_block_election(&self, cx: &Cx<'_, Node>) -> Option<LeaderEvidence> {
         let withholds = cx.config().check_quorum && !cx.config().has(Flaw::VoteWhileLed);
         if withholds { self.recent_leader_evidence(cx) } else { None }
     }
 
     /// Steps down, and returns true, if no majority has replied for an election timeout (dissertation §6.2). The term
     /// does not change.
-    pub(super) fn step_down_if_quorum_lost(&mut self, cx: &mut Cx<'_, Node>) -> bool {
+    pub(crate) fn step_down_if_quorum_lost(&mut self, cx: &mut Cx<'_, Node>) -> bool {
         if !cx.config().check_quorum || cx.config().has(Flaw::NeverResigns) {
             return false;
         }
@@ -71,7 +71,7 @@ impl Server {
     }
 
     /// Records that a follower has acknowledged the round of messages that the leader sent at `stamp`.
-    pub(super) fn record_reply(&mut self, from: NodeId, stamp: Time, cx: &mut Cx<'_, Node>) {
+    pub(crate) fn record_reply(&mut self, from: NodeId, stamp: Time, cx: &mut Cx<'_, Node>) {
         let now = cx.now();
         let Role::Leader { followers, .. } = &mut self.role else { return };
         let Some(follower) = followers.iter_mut().find(|follower| follower.id == from) else {
@@ -87,7 +87,7 @@ impl Server {
     }
 
     /// Returns the send time (stamp) of the latest round of messages that a majority has acknowledged.
-    pub(super) fn quorum_acked_stamp(&self, cx: &Cx<'_, Node>) -> Time {
+    pub(crate) fn quorum_acked_stamp(&self, cx: &Cx<'_, Node>) -> Time {
         self.quorum_value(cx, Time(u64::MAX), |follower| follower.acked_stamp)
     }
 
@@ -122,7 +122,7 @@ impl Server {
 
     /// Returns the highest value that a majority has reached. `leader_value` is the leader's own value, and
     /// `follower_value` extracts a follower's value from its progress record.
-    pub(super) fn quorum_value<T: Copy + Ord + Default>(
+    pub(crate) fn quorum_value<T: Copy + Ord + Default>(
         &self,
         cx: &Cx<'_, Node>,
         leader_value: T,
@@ -144,7 +144,7 @@ impl Server {
 
     /// Starts a new round of messages to the followers. The new round's timestamp is later than the timestamps of all
     /// earlier rounds.
-    pub(super) fn begin_round(&mut self, cx: &Cx<'_, Node>) {
+    pub(crate) fn begin_round(&mut self, cx: &Cx<'_, Node>) {
         if let Role::Leader { extensions, .. } = &mut self.role {
             extensions.round_stamp = cx.now().max(extensions.round_stamp + Span(1));
         }
@@ -153,7 +153,7 @@ impl Server {
     /// Postpones an election, and returns true, if CheckQuorum is on and the server still has evidence of a live
     /// leader. This happens if the election timer fires early, for example because the user fired it. A server that
     /// campaigned right after acknowledging a leader would invalidate that leader's lease.
-    pub(super) fn postpone_election_if_leader_alive(&self, cx: &mut Cx<'_, Node>) -> bool {
+    pub(crate) fn postpone_election_if_leader_alive(&self, cx: &mut Cx<'_, Node>) -> bool {
         let Some(evidence) = self.reason_to_block_election(cx) else { return false };
         match evidence {
             LeaderEvidence::IsLeader => fire!(cx, HoldElection::IsLeader),

@@ -54,7 +54,7 @@ impl Membership {
     }
 
     /// Returns the size of the quorum for display, with both majorities of a joint configuration.
-    pub(super) fn describe_quorum(self) -> QuorumSize {
+    pub(crate) fn describe_quorum(self) -> QuorumSize {
         QuorumSize(self)
     }
 
@@ -122,18 +122,18 @@ fn majorities_overlap(a: ServerSet, b: ServerSet) -> bool {
 
 impl Server {
     /// Returns the configuration in effect at `index`.
-    pub(super) fn members_at(&self, index: Index) -> Membership {
+    pub(crate) fn members_at(&self, index: Index) -> Membership {
         self.latest_members_entry(index).1
     }
 
     /// Reloads the configuration from the log or the snapshot, for example after a truncation.
-    pub(super) fn reload_members(&mut self) {
+    pub(crate) fn reload_members(&mut self) {
         (self.members_index, self.members) = self.latest_members_entry(self.disk.log.last_index());
     }
 
     /// Adopts the configuration in a newly appended entry: "a server always uses the latest configuration in its log,
     /// regardless of whether the entry is committed" (§6).
-    pub(super) fn update_members(&mut self, index: Index, payload: Payload) {
+    pub(crate) fn update_members(&mut self, index: Index, payload: Payload) {
         if let Payload::Members(members) = payload {
             (self.members_index, self.members) = (index, members);
         }
@@ -158,7 +158,7 @@ impl Server {
     /// Returns whether this server may start an election. Every voter may start an election. A removed server may also
     /// start an election until it knows that its removal is committed, because the cluster may still need that server
     /// (dissertation §4.2.2).
-    pub(super) fn may_campaign(&self, me: NodeId) -> bool {
+    pub(crate) fn may_campaign(&self, me: NodeId) -> bool {
         self.members.all_voters().contains(me)
             || self.members_index > self.commit_index
                 && self.members_at(self.members_index.prev()).all_voters().contains(me)

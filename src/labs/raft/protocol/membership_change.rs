@@ -29,7 +29,7 @@ pub struct PendingChange {
 }
 
 impl Server {
-    pub(super) fn on_membership_command(&mut self, command: AdminCommand, cx: &mut Cx<'_, Node>) {
+    pub(crate) fn on_membership_command(&mut self, command: AdminCommand, cx: &mut Cx<'_, Node>) {
         if !self.may_start_change(command, cx) {
             return;
         }
@@ -163,7 +163,7 @@ impl Server {
     }
 
     /// Adds and removes [`Progress`](super::node::Progress) records, so that there is one record for each other member.
-    pub(super) fn sync_followers_with_members(&mut self, cx: &Cx<'_, Node>) {
+    pub(crate) fn sync_followers_with_members(&mut self, cx: &Cx<'_, Node>) {
         let (me, now, last) = (cx.me(), cx.now(), self.disk.log.last_index());
         let members = self.members.all_members();
         let Role::Leader { followers, .. } = &mut self.role else { return };
@@ -179,7 +179,7 @@ impl Server {
     /// Continues the pending change once all new servers have reached the target of the current catch-up round. If the
     /// round took too long and a new server is still behind, starts another round. Otherwise appends the new
     /// configuration.
-    pub(super) fn advance_membership_change(&mut self, cx: &mut Cx<'_, Node>) {
+    pub(crate) fn advance_membership_change(&mut self, cx: &mut Cx<'_, Node>) {
         let Role::Leader { extensions, .. } = &self.role else { return };
         let Some(PendingChange { voters, target_index: goal, round_started_at: since, round }) =
             extensions.pending_change
@@ -213,7 +213,7 @@ impl Server {
     }
 
     /// Returns whether a change is waiting for new servers or is not fully committed.
-    pub(super) fn is_changing_membership(&self) -> bool {
+    pub(crate) fn is_changing_membership(&self) -> bool {
         let waits = !self.pending_voters().is_empty();
         waits || self.members_index > self.commit_index || self.members.is_joint()
     }
@@ -242,7 +242,7 @@ impl Server {
     }
 
     /// Aborts the change "if the new server is unavailable or is so slow that it will never catch up" (§4.2.1).
-    pub(super) fn abort_overdue_change(&mut self, cx: &mut Cx<'_, Node>) {
+    pub(crate) fn abort_overdue_change(&mut self, cx: &mut Cx<'_, Node>) {
         let (now, timeout) = (cx.now(), cx.config().election_max);
         let Role::Leader { extensions, .. } = &mut self.role else { return };
         let Some(PendingChange { voters, round_started_at: since, round, .. }) =
@@ -263,7 +263,7 @@ impl Server {
 
     /// Continues a change once the latest configuration is committed: leaves a joint configuration, or steps down if
     /// this leader was removed (Raft §6).
-    pub(super) fn after_members_committed(&mut self, cx: &mut Cx<'_, Node>) {
+    pub(crate) fn after_members_committed(&mut self, cx: &mut Cx<'_, Node>) {
         if !self.is_leader() || self.members_index > self.commit_index {
             return;
         }
@@ -282,7 +282,7 @@ impl Server {
 
     /// Returns true if this server is not a voter and so must not start an election. In that case, also fires the rule
     /// that explains why.
-    pub(super) fn report_if_non_voter(&self, me: NodeId, cx: &mut Cx<'_, Node>) -> bool {
+    pub(crate) fn report_if_non_voter(&self, me: NodeId, cx: &mut Cx<'_, Node>) -> bool {
         if self.may_campaign(me) {
             return false;
         }

@@ -10,7 +10,7 @@ use super::variants::Flaw;
 
 impl Server {
     /// Removes the leader's last command, if it is uncommitted, so that `entry` replaces it.
-    pub(super) fn overwrite_last_command(&mut self, entry: &Entry) {
+    pub(crate) fn overwrite_last_command(&mut self, entry: &Entry) {
         let last = self.disk.log.last_index();
         let is_command = |entry: &Entry| matches!(entry.payload, Payload::Command { .. });
         if last > self.commit_index
@@ -22,7 +22,7 @@ impl Server {
     }
 
     /// Removes all entries after `kept`, even those that match the leader's.
-    pub(super) fn truncate_without_conflict(&mut self, kept: Index, cx: &mut Cx<'_, Node>) {
+    pub(crate) fn truncate_without_conflict(&mut self, kept: Index, cx: &mut Cx<'_, Node>) {
         if kept < self.disk.log.last_index() {
             fire!(cx, TruncateConflict::Always, kept);
             self.disk.log.truncate(kept);
@@ -30,7 +30,7 @@ impl Server {
     }
 
     /// Returns the highest index stored on `quorum` servers, even if they are not a majority of the voters.
-    pub(super) fn highest_index_on_any(&self, quorum: u32) -> Index {
+    pub(crate) fn highest_index_on_any(&self, quorum: u32) -> Index {
         let Role::Leader { followers, .. } = &self.role else { return Index(0) };
         let mut held: Vec<Index> = followers.iter().map(|follower| follower.match_index).collect();
         held.push(self.disk.log.last_index());
@@ -40,7 +40,7 @@ impl Server {
 
     /// Returns the number of servers that must store an entry before it is committed. Only
     /// [`Flaw::MajorityOfTheLiving`] makes this differ from the quorum.
-    pub(super) fn commit_quorum(&self, cx: &Cx<'_, Node>) -> u32 {
+    pub(crate) fn commit_quorum(&self, cx: &Cx<'_, Node>) -> u32 {
         if !cx.config().has(Flaw::MajorityOfTheLiving) {
             return self.majority_size();
         }

@@ -262,7 +262,7 @@ impl NodeRole<Node> for Server {
 }
 
 impl Server {
-    pub(super) fn start(durable: Durable, cx: &mut Cx<'_, Node>) -> Server {
+    pub(crate) fn start(durable: Durable, cx: &mut Cx<'_, Node>) -> Server {
         let range = cx.config().election_timeout_range();
         let fixed_timeout = cx.config().has(Flaw::NeverRedrawn).then(|| {
             let drawn = cx.pick(range.end.us() - range.start.us());
@@ -288,7 +288,7 @@ impl Server {
     }
 
     /// Returns a follower with the given persistent state and empty volatile state.
-    pub(super) fn new(disk: Durable, voters: ServerSet) -> Server {
+    pub(crate) fn new(disk: Durable, voters: ServerSet) -> Server {
         Server {
             disk,
             commit_index: Index(0),
@@ -328,7 +328,7 @@ impl Server {
 
     /// Writes term, vote and log to disk before any message of this step is sent (Figure 2, "updated on stable storage
     /// before responding to RPCs").
-    pub(super) fn save(&self, cx: &mut Cx<'_, Node>) {
+    pub(crate) fn save(&self, cx: &mut Cx<'_, Node>) {
         let mut durable = self.disk.clone();
         if cx.config().has(Flaw::VoteNotSaved) {
             durable.voted_for = None;
@@ -351,7 +351,7 @@ impl Server {
     }
 
     /// Returns the size of a majority of all voters, alive or not (Raft §5.2).
-    pub(super) fn majority_size(&self) -> u32 {
+    pub(crate) fn majority_size(&self) -> u32 {
         self.members.majority_size()
     }
 }
@@ -442,7 +442,7 @@ impl ServerSet {
     }
 
     /// Returns the set as a bit mask.
-    pub(super) fn bits(self) -> u64 {
+    pub(crate) fn bits(self) -> u64 {
         u64::from(self.0)
     }
 

@@ -13,7 +13,7 @@ use super::variants::Flaw;
 
 impl Server {
     /// Asks all other voters whether they would vote for this server. This changes no server's term.
-    pub(super) fn start_pre_vote(&mut self, cx: &mut Cx<'_, Node>) {
+    pub(crate) fn start_pre_vote(&mut self, cx: &mut Cx<'_, Node>) {
         let term = self.disk.term;
         let next = Term(term.0 + 1);
         fire!(cx, StartPreVote, term, next);
@@ -24,7 +24,7 @@ impl Server {
         self.count_pre_votes(cx);
     }
 
-    pub(super) fn on_pre_vote(&mut self, from: NodeId, request: PreVote, cx: &mut Cx<'_, Node>) {
+    pub(crate) fn on_pre_vote(&mut self, from: NodeId, request: PreVote, cx: &mut Cx<'_, Node>) {
         let granted = self.should_grant_pre_vote(from, request, cx);
         let PreVote { next_term: next, .. } = request;
         let reply = PreVoteReply { term: self.disk.term, next_term: next, granted };
@@ -74,7 +74,7 @@ impl Server {
         true
     }
 
-    pub(super) fn on_pre_vote_reply(
+    pub(crate) fn on_pre_vote_reply(
         &mut self,
         from: NodeId,
         reply: PreVoteReply,

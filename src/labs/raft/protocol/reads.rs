@@ -29,7 +29,7 @@ pub struct PendingRead {
 
 impl Server {
     /// Handles a client's read.
-    pub(super) fn on_read(&mut self, request: RequestId, key: Key, cx: &mut Cx<'_, Node>) {
+    pub(crate) fn on_read(&mut self, request: RequestId, key: Key, cx: &mut Cx<'_, Node>) {
         let Role::Leader { extensions, .. } = &mut self.role else { return };
         extensions.pending_reads.retain(|read| read.request.client != request.client);
         if !self.knows_commit_index(cx) {
@@ -74,7 +74,7 @@ impl Server {
     }
 
     /// Starts the reads that were waiting for the leader's first commit.
-    pub(super) fn begin_deferred_reads(&mut self, cx: &mut Cx<'_, Node>) {
+    pub(crate) fn begin_deferred_reads(&mut self, cx: &mut Cx<'_, Node>) {
         let Role::Leader { extensions, .. } = &mut self.role else { return };
         if extensions.pending_reads.iter().all(|read| read.barrier.is_some()) {
             return;
@@ -97,7 +97,7 @@ impl Server {
 
     /// Replies to each pending read that is ready. A read is ready once a majority has confirmed the leadership and the
     /// entries up to the read index are applied.
-    pub(super) fn answer_reads(&mut self, cx: &mut Cx<'_, Node>) {
+    pub(crate) fn answer_reads(&mut self, cx: &mut Cx<'_, Node>) {
         let Role::Leader { extensions, .. } = &self.role else { return };
         if extensions.pending_reads.is_empty() {
             return;

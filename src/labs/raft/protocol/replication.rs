@@ -19,7 +19,7 @@ impl Server {
     /// "Repeat during idle periods to prevent election timeouts" (Figure 2, leaders). A heartbeat carries the entries
     /// that the follower has not acknowledged, so heartbeats also retransmit lost entries: "servers retry RPCs if they
     /// do not receive a response in a timely manner" (§5.1).
-    pub(super) fn on_heartbeat_due(&mut self, cx: &mut Cx<'_, Node>) {
+    pub(crate) fn on_heartbeat_due(&mut self, cx: &mut Cx<'_, Node>) {
         if !self.step_down_if_quorum_lost(cx) {
             self.abort_overdue_transfer(cx);
             self.abort_overdue_change(cx);
@@ -27,7 +27,7 @@ impl Server {
         }
     }
 
-    pub(super) fn send_heartbeats(&mut self, cx: &mut Cx<'_, Node>) {
+    pub(crate) fn send_heartbeats(&mut self, cx: &mut Cx<'_, Node>) {
         fire!(cx, SendHeartbeats, term = self.disk.term);
         self.send_to_all(cx);
         cx.set_timer(Timer::Heartbeat, exactly(cx.config().heartbeat));
@@ -35,7 +35,7 @@ impl Server {
 
     /// Appends an entry to the leader's log and sends it to the followers (Figure 2, leaders: "append entry to local
     /// log").
-    pub(super) fn replicate(&mut self, entry: Entry, cx: &mut Cx<'_, Node>) {
+    pub(crate) fn replicate(&mut self, entry: Entry, cx: &mut Cx<'_, Node>) {
         if cx.config().has(Flaw::OverwritesOwnLog) {
             self.overwrite_last_command(&entry);
         }
@@ -63,7 +63,7 @@ impl Server {
     }
 
     /// Sends a round of messages to all followers.
-    pub(super) fn send_to_all(&mut self, cx: &mut Cx<'_, Node>) {
+    pub(crate) fn send_to_all(&mut self, cx: &mut Cx<'_, Node>) {
         self.begin_round(cx);
         let mut behind = ServerSet::default();
         let Role::Leader { followers, extensions } = &mut self.role else { return };
@@ -79,7 +79,7 @@ impl Server {
         }
     }
 
-    pub(super) fn on_append_entries_reply(
+    pub(crate) fn on_append_entries_reply(
         &mut self,
         from: NodeId,
         reply: AppendEntriesReply,
@@ -164,7 +164,7 @@ impl Server {
     }
 
     /// Sends a follower the entries that have not been sent to it yet.
-    pub(super) fn send_unsent_entries(&mut self, to: NodeId, cx: &mut Cx<'_, Node>) {
+    pub(crate) fn send_unsent_entries(&mut self, to: NodeId, cx: &mut Cx<'_, Node>) {
         let last = self.disk.log.last_index();
         let Role::Leader { followers, extensions } = &mut self.role else { return };
         let Some(progress) = followers.iter_mut().find(|follower| follower.id == to) else {
@@ -190,7 +190,7 @@ impl Server {
 
     /// "If there exists an N such that N > commitIndex, a majority of `matchIndex[i]` ≥ N, and `log[N].term` ==
     /// currentTerm: set commitIndex = N" (Figure 2, leaders). `acked` is the match index that has just advanced.
-    pub(super) fn advance_commit(&mut self, acked: Index, cx: &mut Cx<'_, Node>) {
+    pub(crate) fn advance_commit(&mut self, acked: Index, cx: &mut Cx<'_, Node>) {
         if acked <= self.commit_index {
             return;
         }
@@ -238,7 +238,7 @@ impl Server {
 
     /// Commits immediately if this server is a majority by itself. In the corrected variant, this happens only in a
     /// single-server cluster.
-    pub(super) fn commit_if_sole_voter(&mut self, cx: &mut Cx<'_, Node>) {
+    pub(crate) fn commit_if_sole_voter(&mut self, cx: &mut Cx<'_, Node>) {
         if self.commit_quorum(cx) == 1 {
             self.advance_commit(self.disk.log.last_index(), cx);
         }
@@ -253,14 +253,14 @@ impl Server {
     }
 
     /// Returns a follower's match index.
-    pub(super) fn match_index(&self, id: NodeId) -> Index {
+    pub(crate) fn match_index(&self, id: NodeId) -> Index {
         let Role::Leader { followers, .. } = &self.role else { return Index(0) };
         let follower = followers.iter().find(|follower| follower.id == id);
         follower.map_or(Index(0), |follower| follower.match_index)
     }
 
     /// Returns the number of voters that store the entry at `index`, including the leader.
-    pub(super) fn count_replicas(&self, index: Index) -> usize {
+    pub(crate) fn count_replicas(&self, index: Index) -> usize {
         let Role::Leader { followers, .. } = &self.role else { return 0 };
         let holding = followers.iter().filter(|follower| follower.match_index >= index);
         let holders: ServerSet = holding.map(|follower| follower.id).chain(self.leader).collect();
@@ -329,7 +329,7 @@ fn is_current_rejection(to: &Progress, conflict: Conflict, cx: &Cx<'_, Node>) ->
 // ---- the follower ----
 
 /// A server's reaction to a message from a leader.
-pub(super) enum LeaderMessageReaction {
+pub(crate) enum LeaderMessageReaction {
     Follow,
     /// The sender's term is outdated.
     StaleTerm,
@@ -339,7 +339,7 @@ pub(super) enum LeaderMessageReaction {
 
 impl Server {
     /// Handles AppendEntries (Figure 2, AppendEntries RPC, receiver).
-    pub(super) fn on_append_entries(
+    pub(crate) fn on_append_entries(
         &mut self,
         from: NodeId,
         request: &AppendEntries,
@@ -366,7 +366,7 @@ impl Server {
 
     /// Follows the sender if it is the leader of the current term (Figure 2, AppendEntries 1, and candidates; Figure
     /// 13, InstallSnapshot 1).
-    pub(super) fn follow_leader(
+    pub(crate) fn follow_leader(
         &mut self,
         from: NodeId,
         term: Term,

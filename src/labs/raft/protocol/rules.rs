@@ -4,4 +4,4 @@ use faultline_kit::jobs::JobRule;
 
 use super::printed;
 
-faultline_kit::rules!(Rule, Printed(printed::Rule), Job(JobRule));
+faultline_kit::rules!(Rule in "protocol", Printed(printed::Rule), Job(JobRule));

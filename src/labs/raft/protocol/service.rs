@@ -12,7 +12,7 @@ use super::rules::reasons;
 use super::variants::Flaw;
 
 /// The result of the initial checks on a client's request.
-pub(super) enum Admission {
+pub(crate) enum Admission {
     ReplyNow(Outcome),
     /// Drop the request, because the client no longer waits for it.
     Drop,
@@ -22,7 +22,7 @@ pub(super) enum Admission {
 impl Server {
     /// Handles a client's request. "If command received from client: append entry to local log, respond after entry
     /// applied to state machine" (Figure 2, leaders).
-    pub(super) fn on_client_request(
+    pub(crate) fn on_client_request(
         &mut self,
         from: NodeId,
         request: ClientRequest,
@@ -43,7 +43,7 @@ impl Server {
     }
 
     /// Handles a read or write given directly to this server, outside any client session.
-    pub(super) fn on_store_command(&mut self, command: Command, cx: &mut Cx<'_, Node>) {
+    pub(crate) fn on_store_command(&mut self, command: Command, cx: &mut Cx<'_, Node>) {
         if !self.is_leader() {
             self.refuse_not_leader(cx);
         } else if !self.rejects_during_transfer(cx) {
@@ -52,7 +52,7 @@ impl Server {
     }
 
     /// Decides whether a request is answered immediately, dropped, or processed.
-    pub(super) fn admit_request(
+    pub(crate) fn admit_request(
         &self,
         request: RequestId,
         command: Command,
@@ -89,7 +89,7 @@ impl Server {
 
     /// Returns true, and fires the rule that explains the rejection, if a leadership transfer is in progress. No entry
     /// may be appended during a transfer (dissertation §3.10).
-    pub(super) fn rejects_during_transfer(&self, cx: &mut Cx<'_, Node>) -> bool {
+    pub(crate) fn rejects_during_transfer(&self, cx: &mut Cx<'_, Node>) -> bool {
         let target = self.transfer_target();
         if let Some(target) = target {
             fire!(cx, HoldDuringTransfer, target);
@@ -97,7 +97,7 @@ impl Server {
         target.is_some()
     }
 
-    pub(super) fn refuse_not_leader(&self, cx: &mut Cx<'_, Node>) {
+    pub(crate) fn refuse_not_leader(&self, cx: &mut Cx<'_, Node>) {
         let (role, term) = (self.role.name(), self.disk.term);
         match self.leader {
             Some(leader) => fire!(cx, RefuseNotLeader, role, term, leader),
@@ -105,7 +105,7 @@ impl Server {
         }
     }
 
-    pub(super) fn accept_command(
+    pub(crate) fn accept_command(
         &mut self,
         command: Command,
         request: Option<RequestId>,
@@ -118,7 +118,7 @@ impl Server {
 
     /// "If commitIndex > lastApplied: increment lastApplied, apply `log[lastApplied]` to state machine" (Figure 2, all
     /// servers).
-    pub(super) fn commit_to(&mut self, index: Index, cx: &mut Cx<'_, Node>) {
+    pub(crate) fn commit_to(&mut self, index: Index, cx: &mut Cx<'_, Node>) {
         self.commit_index = index;
         while self.last_applied < self.commit_index {
             let Some(entry) = self.disk.log.get(self.last_applied.next()) else { return };

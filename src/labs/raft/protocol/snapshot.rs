@@ -55,7 +55,7 @@ pub struct IncomingSnapshot {
 impl Server {
     /// "Once a server completes writing a snapshot, it may delete all log entries up through the last
     /// included index" (§7).
-    pub(super) fn compact_if_due(&mut self, cx: &mut Cx<'_, Node>) {
+    pub(crate) fn compact_if_due(&mut self, cx: &mut Cx<'_, Node>) {
         let config = cx.config();
         let due = self.disk.log.compacted_index().0 + config.snapshot_every;
         if !config.snapshots || self.last_applied.0 < due {
@@ -81,7 +81,7 @@ impl Server {
     }
 
     /// Restores the state machine from the snapshot on disk, if there is one.
-    pub(super) fn restore_from_snapshot(&mut self, now: Time) {
+    pub(crate) fn restore_from_snapshot(&mut self, now: Time) {
         let Some(snapshot) = self.disk.snapshot.clone() else { return };
         self.store = Store::from_snapshot_items(&snapshot.items);
         self.restore_job_state(now);
@@ -94,7 +94,7 @@ impl Server {
 
 impl Server {
     /// Sends the next chunk to a follower that needs compacted entries.
-    pub(super) fn send_snapshot_chunk(&mut self, to: NodeId, cx: &mut Cx<'_, Node>) {
+    pub(crate) fn send_snapshot_chunk(&mut self, to: NodeId, cx: &mut Cx<'_, Node>) {
         let term = self.disk.term;
         let Role::Leader { followers, extensions } = &mut self.role else { return };
         let follower = followers.iter_mut().find(|follower| follower.id == to);
@@ -124,7 +124,7 @@ impl Server {
         cx.send(to, Msg::InstallSnapshot(chunk));
     }
 
-    pub(super) fn on_install_snapshot_reply(
+    pub(crate) fn on_install_snapshot_reply(
         &mut self,
         from: NodeId,
         reply: InstallSnapshotReply,
@@ -184,7 +184,7 @@ impl Server {
 
 impl Server {
     /// Handles InstallSnapshot (Figure 13, receiver).
-    pub(super) fn on_install_snapshot(
+    pub(crate) fn on_install_snapshot(
         &mut self,
         from: NodeId,
         chunk: &InstallSnapshot,

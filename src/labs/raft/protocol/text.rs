@@ -34,10 +34,10 @@ display!(
 );
 
 /// A range of entries: `entry 7` or `entries 7 to 9`.
-pub(super) struct EntryRange(pub Index, pub Index);
+pub(crate) struct EntryRange(pub Index, pub Index);
 
 /// The size of a configuration's quorum: `3`, or `2 of n1, n2, n3 and 2 of n1, n4, n5` during a change.
-pub(super) struct QuorumSize(pub Membership);
+pub(crate) struct QuorumSize(pub Membership);
 
 impl fmt::Display for Term {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
@@ -187,7 +187,7 @@ impl Text for Outcome {
 }
 
 /// Describes the entries from `first` on, with the contents of the first three: `entries 2 to 3 (put x 2, put x 3)`.
-pub(super) fn describe_entries(log: &Log, first: Index) -> String {
+pub(crate) fn describe_entries(log: &Log, first: Index) -> String {
     let last = log.last_index();
     let shown: Vec<String> =
         log.entries(first, 3).iter().map(|(_, entry)| entry.payload.to_string()).collect();

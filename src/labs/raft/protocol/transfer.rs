@@ -22,7 +22,7 @@ pub struct Transfer {
 }
 
 impl Server {
-    pub(super) fn on_transfer_command(&mut self, target: NodeId, cx: &mut Cx<'_, Node>) {
+    pub(crate) fn on_transfer_command(&mut self, target: NodeId, cx: &mut Cx<'_, Node>) {
         let Role::Leader { extensions, .. } = &self.role else { return };
         if !cx.config().transfer {
             return fire!(cx, RefuseOrder::TransferOff);
@@ -49,7 +49,7 @@ impl Server {
     }
 
     /// "The prior leader … sends a TimeoutNow request to the target server" once the target has the whole log.
-    pub(super) fn advance_transfer(&mut self, cx: &mut Cx<'_, Node>) {
+    pub(crate) fn advance_transfer(&mut self, cx: &mut Cx<'_, Node>) {
         let (last, term) = (self.disk.log.last_index(), self.disk.term);
         let Role::Leader { followers, extensions } = &mut self.role else { return };
         let Some(Transfer { target, timeout_now_sent: false, .. }) = extensions.transfer else {
@@ -71,7 +71,7 @@ impl Server {
 
     /// "If leadership transfer does not complete after about an election timeout, the prior leader aborts
     /// the transfer and resumes accepting client requests."
-    pub(super) fn abort_overdue_transfer(&mut self, cx: &mut Cx<'_, Node>) {
+    pub(crate) fn abort_overdue_transfer(&mut self, cx: &mut Cx<'_, Node>) {
         let now = cx.now();
         let Role::Leader { extensions, .. } = &mut self.role else { return };
         if let Some(Transfer { target, deadline, .. }) = extensions.transfer
@@ -84,7 +84,7 @@ impl Server {
     }
 
     /// Returns the target of the transfer in progress, if any.
-    pub(super) fn transfer_target(&self) -> Option<NodeId> {
+    pub(crate) fn transfer_target(&self) -> Option<NodeId> {
         match &self.role {
             Role::Leader { extensions, .. } => extensions.transfer.map(|transfer| transfer.target),
             Role::Follower | Role::PreCandidate { .. } | Role::Candidate { .. } => None,
@@ -93,7 +93,7 @@ impl Server {
 
     /// "This causes the target server to start an election" immediately, regardless of its timer and without a
     /// pre-vote.
-    pub(super) fn on_timeout_now(&mut self, from: NodeId, term: Term, cx: &mut Cx<'_, Node>) {
+    pub(crate) fn on_timeout_now(&mut self, from: NodeId, term: Term, cx: &mut Cx<'_, Node>) {
         let own = self.disk.term;
         let role = self.role.name();
         let has_vote = self.members.voters.contains(cx.me());

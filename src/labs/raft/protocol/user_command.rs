@@ -48,7 +48,7 @@ const STORE_KEYWORDS: &[&str] = &["put", "get"];
 pub struct ServerList(pub ServerSet);
 
 impl Server {
-    pub(super) fn on_admin_command(&mut self, admin_command: AdminCommand, cx: &mut Cx<'_, Node>) {
+    pub(crate) fn on_admin_command(&mut self, admin_command: AdminCommand, cx: &mut Cx<'_, Node>) {
         if !self.is_leader() {
             let (role, term) = (self.role.name(), self.disk.term);
             return fire!(cx, RefuseOrder::NotLeader, role, term);

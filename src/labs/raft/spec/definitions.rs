@@ -3,7 +3,7 @@
 use faultline_kit::Definition;
 use faultline_kit::jobs;
 
-use super::spec;
+use crate::spec;
 
 /// Properties that always hold in the corrected variant, unless a disk is lost.
 pub static INVARIANTS: &[Definition] = &[

@@ -4,8 +4,8 @@ use faultline_sim::view::DeliveryOutcome;
 use faultline_sim::{Condition, Fact, NodeId, World};
 
 use super::{ObservedServer, RaftSpec, node_index};
-use crate::message::Msg;
-use crate::node::{Node, Role, ServerSet};
+use crate::protocol::message::Msg;
+use crate::protocol::node::{Node, Role, ServerSet};
 
 impl RaftSpec {
     pub(super) fn headline_fact(

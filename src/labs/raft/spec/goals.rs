@@ -2,18 +2,18 @@
 
 use faultline_sim::{Condition, NodeId, World};
 
-use super::node::{Node, Role, Server};
-use super::spec::RaftSpec;
+use super::RaftSpec;
+use crate::protocol::node::{Node, Role, Server};
 
 /// Returns the live servers in id order. Paused servers are excluded.
-pub(super) fn live_servers(world: &World<Node>) -> impl Iterator<Item = (NodeId, &Server)> {
+pub(crate) fn live_servers(world: &World<Node>) -> impl Iterator<Item = (NodeId, &Server)> {
     world
         .nodes()
         .filter(|(_, condition, _)| *condition == Condition::Up)
         .filter_map(|(id, _, lab_node)| Some((id, lab_node.server()?)))
 }
 
-pub(super) fn evaluate_goal(spec: &RaftSpec, goal: &str, world: &World<Node>) -> Option<bool> {
+pub(crate) fn evaluate_goal(spec: &RaftSpec, goal: &str, world: &World<Node>) -> Option<bool> {
     let leaders = || live_servers(world).filter(|(_, server)| server.is_leader()).count();
     Some(match goal {
         "agreed" => spec.has_agreed_leader(),
@@ -64,7 +64,7 @@ fn have_same_logs(spec: &RaftSpec, world: &World<Node>) -> bool {
     logs.all(|log| log == first)
 }
 
-pub(super) fn resolve_selector(
+pub(crate) fn resolve_selector(
     spec: &RaftSpec,
     selector: &str,
     world: &World<Node>,

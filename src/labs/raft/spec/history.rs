@@ -2,15 +2,15 @@
 
 use std::rc::Rc;
 
-use crate::client::Client;
-use crate::kv::{Answer, Command};
-use crate::log::{Entry, Index, Payload, Term};
-use crate::node::{Node, Server};
+use crate::protocol::client::Client;
+use crate::protocol::kv::{Answer, Command};
+use crate::protocol::log::{Entry, Index, Payload, Term};
+use crate::protocol::node::{Node, Server};
 use faultline_sim::linearizability::{self as history, OpId, Operation, Register, RegisterOp};
 use faultline_sim::{Broken, NodeId, Outcome, Request, RequestLog, Time, Value, World};
 
 use super::{CheckResult, LINEARIZABLE, RaftSpec, node_index};
-use crate::rules::Rule;
+use crate::protocol::rules::Rule;
 
 impl RaftSpec {
     pub(super) fn check_client_step(

@@ -1,6 +1,6 @@
 //! Tracks the current leader, and the time that the cluster spends without a leader.
 
-use crate::node::{Node, ServerSet};
+use crate::protocol::node::{Node, ServerSet};
 use faultline_sim::{Condition, NodeId, Service, Span, Time, World};
 
 use super::{ObservedServer, RaftSpec, RoleKind, node_index};

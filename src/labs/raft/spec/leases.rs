@@ -1,7 +1,7 @@
 //! Invariants of leases and of the reads served under them (dissertation §6.4.1).
 
-use crate::config::Reads;
-use crate::node::{Node, Server};
+use crate::protocol::config::Reads;
+use crate::protocol::node::{Node, Server};
 use faultline_sim::{NodeId, World, tr};
 
 use super::{CheckResult, LEASE_READS_FRESH, ONE_LEASE, RaftSpec, node_index, violation};

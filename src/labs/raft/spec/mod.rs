@@ -4,11 +4,13 @@
 //! It checks only what a step has changed, so an ordinary step costs a few comparisons. Its size grows with the number
 //! of requests, committed entries and terms, but clones share this data.
 
+pub mod definitions;
 mod facts;
+pub mod goals;
 mod history;
 mod leadership;
 mod leases;
-mod panels;
+pub mod role_transitions;
 mod servers;
 mod snapshots;
 
@@ -24,12 +26,12 @@ use faultline_sim::{
     Outcome, Panel, RequestLog, Service, SharedVec, Span, Spec, Time, Value, World, msg, tr,
 };
 
-use super::headlines;
-use super::kv::{Key, RequestStatus, Store};
-use super::log::{Index, Log, Payload, Term};
-use super::membership::Membership;
-use super::node::{Node, Role};
-use super::printed::PrintedServer;
+use crate::protocol::kv::{Key, RequestStatus, Store};
+use crate::protocol::log::{Index, Log, Payload, Term};
+use crate::protocol::membership::Membership;
+use crate::protocol::node::{Node, Role};
+use crate::protocol::printed::PrintedServer;
+use crate::view::headlines;
 use leadership::Leadership;
 
 /// Observes a run and checks its invariants.
@@ -218,11 +220,11 @@ impl Spec<Node> for RaftSpec {
     }
 
     fn holds(&self, goal: &str, world: &World<Node>) -> Option<bool> {
-        super::goals::evaluate_goal(self, goal, world)
+        goals::evaluate_goal(self, goal, world)
     }
 
     fn find(&self, selector: &str, world: &World<Node>) -> Option<NodeId> {
-        super::goals::resolve_selector(self, selector, world)
+        goals::resolve_selector(self, selector, world)
     }
 
     fn beliefs(&self, world: &World<Node>, node: NodeId) -> Vec<Belief> {
@@ -287,15 +289,15 @@ impl Spec<Node> for RaftSpec {
         // The course's code (the as-printed variant) stores nothing on disk, so it has no disk panel.
         let has_log = node.letter() == 'n' && !world.config().is_printed();
         let disk = world.durable(node).filter(|_| has_log && world.node(node).is_none());
-        disk.map(|disk| super::view::disk_panel(&disk.log)).into_iter().collect()
+        disk.map(|disk| crate::protocol::fields::disk_panel(&disk.log)).into_iter().collect()
     }
 
     fn caption(&self, world: &World<Node>, node: &SceneNode) -> Option<NodeCaption> {
-        super::captions::node_caption(self, world, node)
+        crate::view::captions::node_caption(self, world, node)
     }
 
     fn headlines(&self) -> &'static str {
-        include_str!("../headlines.txt")
+        include_str!("../view/headlines.txt")
     }
 
     fn is_undecided(&self, claim: &str) -> bool {
@@ -311,7 +313,7 @@ impl Spec<Node> for RaftSpec {
     }
 
     fn story(&self) -> &'static str {
-        include_str!("../story.txt")
+        include_str!("../content/story.txt")
     }
 
     fn claims(&self, world: &World<Node>, _: &RequestLog) -> Vec<Claim> {

@@ -4,13 +4,13 @@
 use faultline_sim::language::translate;
 use faultline_sim::{Broken, NodeId, tr};
 
-use super::log::{Index, Term};
-use super::node::Server;
-use super::spec::{COMMITS_OWN_TERM, CheckResult, ROLE_CHANGES, RoleKind};
+use super::{COMMITS_OWN_TERM, CheckResult, ROLE_CHANGES, RoleKind};
+use crate::protocol::log::{Index, Term};
+use crate::protocol::node::Server;
 
 /// The part of a server's state that the role transitions in Figure 4 of the Raft paper depend on.
 #[derive(Clone, Copy, PartialEq, Eq)]
-pub(super) struct RoleState {
+pub(crate) struct RoleState {
     pub term: Term,
     pub role: RoleKind,
     /// The leader known to the server, if any.
@@ -19,7 +19,7 @@ pub(super) struct RoleState {
 
 /// Additional transitions that the extensions allow beyond Figure 4.
 #[derive(Clone, Copy, Default)]
-pub(super) struct ExtraTransitions {
+pub(crate) struct ExtraTransitions {
     /// Whether the server is a majority by itself, so that it wins an election in a single step.
     pub is_sole_voter: bool,
     /// Whether a leader may step down without seeing a higher term (CheckQuorum or membership changes).
@@ -28,7 +28,7 @@ pub(super) struct ExtraTransitions {
 
 /// Checks one state transition of a running server. A server may always become a follower in a higher term; every other
 /// transition must follow an arrow of Figure 4.
-pub(super) fn check_transition(
+pub(crate) fn check_transition(
     id: NodeId,
     from: RoleState,
     to: RoleState,
@@ -64,7 +64,7 @@ pub(super) fn check_transition(
 }
 
 /// Checks that a leader has committed an entry of its own term if its commit index has advanced beyond `before`.
-pub(super) fn check_commit_in_own_term(id: NodeId, server: &Server, before: Index) -> CheckResult {
+pub(crate) fn check_commit_in_own_term(id: NodeId, server: &Server, before: Index) -> CheckResult {
     let (commit, own) = (server.commit_index, server.term());
     let term = server.log().term(commit).unwrap_or_default();
     if !server.is_leader() || commit <= before || term == own {

@@ -1,11 +1,11 @@
 //! Invariants checked after each step of a server (Raft, Figure 3 and §5).
 
-use crate::config::Changes;
-use crate::log::{Entry, Index, Log, Payload, Term};
-use crate::node::{Node, Server, ServerSet};
-use crate::role_transitions::{
+use super::role_transitions::{
     ExtraTransitions, RoleState, check_commit_in_own_term, check_transition,
 };
+use crate::protocol::config::Changes;
+use crate::protocol::log::{Entry, Index, Log, Payload, Term};
+use crate::protocol::node::{Node, Server, ServerSet};
 use faultline_sim::world::StepKind;
 use faultline_sim::{NodeId, World, tr, trn};
 

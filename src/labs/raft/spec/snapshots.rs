@@ -1,8 +1,8 @@
 //! The snapshot invariant: a snapshot equals the state after the committed entries that it replaces (Raft §7).
 
-use crate::kv::Store;
-use crate::log::{Index, Payload};
-use crate::node::Server;
+use crate::protocol::kv::Store;
+use crate::protocol::log::{Index, Payload};
+use crate::protocol::node::Server;
 use faultline_sim::{NodeId, tr};
 
 use super::{CheckResult, RaftSpec, SNAPSHOT_IS_PREFIX, apply_payload_once, violation};

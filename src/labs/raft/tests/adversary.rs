@@ -9,7 +9,8 @@ use faultline_sim::{Input, NodeId, Span, Standing};
 use faultline_testkit::adversary::{advance, assert_no_violation};
 use faultline_testkit::{FULL_TEST_SEED_COUNT, seed_count};
 
-use crate::{LAB, SUITE};
+use super::SUITE;
+use crate::LAB;
 
 /// Values to try for Raft's size parameters, which control how fast logs grow, how often logs are compacted, and how
 /// much is sent at once.

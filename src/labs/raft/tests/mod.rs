@@ -10,6 +10,17 @@ mod figures;
 mod manual;
 mod paper;
 
+faultline_testkit::lab_tests!(
+    crate::LAB,
+    expected_violations: &[
+        // In this scenario, one clock drifts more than the leases tolerate.
+        ("lease-and-clocks", &["one-lease", "lease-reads-fresh", "linearizable"]),
+        ("lost-disk", &["never-back", "one-leader-a-term"]),
+    ],
+    vary: adversary::vary_sizes,
+    is_enumerated: adversary::is_raft_protocol_param,
+);
+
 /// The start of a script with three servers, no clients, and n1 as the leader of term 1.
 const THREE_SERVERS: &str =
     "lab raft seed=1 nodes=3 clients=0\n1ms fire n1 election\n150ms expect leader n1\n+0ms ";

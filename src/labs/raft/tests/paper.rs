@@ -61,7 +61,7 @@ fn every_paper_sentence_has_a_test_and_every_test_cites_a_sentence() {
 /// need no separate list like `sentences.txt`.
 #[test]
 fn every_extension_rule_is_covered_by_a_test() {
-    let book = include_str!("../extensions.txt");
+    let book = include_str!("../protocol/extensions.txt");
     let rules = book.lines().filter_map(|line| line.strip_prefix('[')?.strip_suffix(']'));
     let untested: Vec<&str> = rules
         .filter(|rule| {

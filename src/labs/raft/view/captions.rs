@@ -3,11 +3,11 @@
 use faultline_sim::view::SceneNode;
 use faultline_sim::{Condition, NodeCaption, World, tr, trn};
 
-use super::client::Client;
-use super::node::{Node, Role, Server};
-use super::spec::RaftSpec;
+use crate::protocol::client::Client;
+use crate::protocol::node::{Node, Role, Server};
+use crate::spec::RaftSpec;
 
-pub(super) fn node_caption(
+pub(crate) fn node_caption(
     spec: &RaftSpec,
     world: &World<Node>,
     node: &SceneNode,

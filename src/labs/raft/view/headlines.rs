@@ -4,12 +4,12 @@ use std::cmp::Reverse;
 
 use faultline_sim::{Claim, Condition, NodeId, Time, World, claim};
 
-use super::goals::live_servers;
-use super::node::{Node, Role, Server, ServerSet};
-use super::spec::RaftSpec;
-use super::variants::Flaw;
+use crate::protocol::node::{Node, Role, Server, ServerSet};
+use crate::protocol::variants::Flaw;
+use crate::spec::RaftSpec;
+use crate::spec::goals::live_servers;
 
-pub(super) fn claims(spec: &RaftSpec, world: &World<Node>) -> Vec<Claim> {
+pub(crate) fn claims(spec: &RaftSpec, world: &World<Node>) -> Vec<Claim> {
     if world.now() == Time::ZERO && world.nodes().count() < world.roster().ids().len() {
         return vec![claim!(no_leader_yet)];
     }

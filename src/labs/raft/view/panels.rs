@@ -1,21 +1,21 @@
 //! Cluster-wide panels: logs, membership, clocks, leases, and violations of linearizability.
 
-use crate::config::{Changes, Reads};
-use crate::election::is_up_to_date;
-use crate::kv::Key;
-use crate::log::Index;
-use crate::membership::Membership;
-use crate::node::{Node, Server, ServerSet};
+use crate::protocol::config::{Changes, Reads};
+use crate::protocol::election::is_up_to_date;
+use crate::protocol::kv::Key;
+use crate::protocol::log::Index;
+use crate::protocol::membership::Membership;
+use crate::protocol::node::{Node, Server, ServerSet};
 use faultline_sim::panel::{Mark, Scale};
 use faultline_sim::{NodeId, Panel, Span, Standing, Value, World};
 
-use super::{ObservedServer, RaftSpec};
+use crate::spec::{ObservedServer, RaftSpec};
 
 /// Maximum number of recent entries shown for each log.
 const MAX_DISPLAYED_LOG_ENTRIES: u64 = 14;
 
 impl RaftSpec {
-    pub(super) fn cluster_wide_panels(&self, world: &World<Node>) -> Vec<Panel> {
+    pub(crate) fn cluster_wide_panels(&self, world: &World<Node>) -> Vec<Panel> {
         let mut panels = Vec::new();
         if !self.linearizability_violation_rows.is_empty() {
             panels.push(self.linearizability_panel());
@@ -113,7 +113,7 @@ impl RaftSpec {
         leader.map_or(self.committed_members, |leader| leader.members)
     }
 
-    pub(super) fn membership_status(&self, id: NodeId, world: &World<Node>) -> Option<Standing> {
+    pub(crate) fn membership_status(&self, id: NodeId, world: &World<Node>) -> Option<Standing> {
         (id.letter() == 'n' && self.should_show_membership(world))
             .then(|| self.current_members().standing(id))
     }

@@ -9,9 +9,9 @@ use faultline_sim::{Cx, LinkSettings, NodeId, NodeView, Panel, Protocol, tr};
 use super::array::{Array, ArrayDurable};
 use super::config::Config;
 use super::disk::{Disk, SectorSlot};
+use super::fields;
 use super::message::{Command, Fault, Msg, Timer};
 use super::rules::Rule;
-use super::view;
 
 #[derive(Clone, Debug)]
 pub enum Node {
@@ -113,11 +113,11 @@ impl Protocol for Node {
     }
 
     fn view(&self) -> NodeView {
-        view::node_view(self)
+        fields::node_view(self)
     }
 
     fn panels(&self) -> Vec<Panel> {
-        view::panels(self)
+        fields::panels(self)
     }
 
     /// The disks and the client communicate only with the array.

@@ -2,4 +2,4 @@
 
 use faultline_kit::records::RecordRule;
 
-faultline_kit::rules!(Rule, Client(RecordRule));
+faultline_kit::rules!(Rule in "protocol", Client(RecordRule));

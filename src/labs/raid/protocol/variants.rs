@@ -8,20 +8,20 @@ variants! {
     mutations: {
         NoJournal {
             what: "Writes the chunks of a stripe without saving them in a journal first.",
-            witness: "witnesses/no-journal.txt",
+            witness: "../content/witnesses/no-journal.txt",
         }
         NoChecksums {
             what: "Accepts every chunk that a disk returns without checking it.",
-            witness: "witnesses/no-checksums.txt",
+            witness: "../content/witnesses/no-checksums.txt",
         }
         GivesUpEarly {
             what: "Declares a record lost if it cannot be computed now, although missing disks may come \
                    back.",
-            witness: "witnesses/gives-up-early.txt",
+            witness: "../content/witnesses/gives-up-early.txt",
         }
         TrustsReturned {
             what: "Uses a disk that was unavailable as if it had missed no writes.",
-            witness: "witnesses/trusts-returned.txt",
+            witness: "../content/witnesses/trusts-returned.txt",
         }
     }
 }

@@ -2,11 +2,11 @@
 
 use faultline_sim::{Condition, NodeId, World};
 
-use super::array::{ArrayDurable, DiskState};
-use super::disk::SectorSlot;
-use super::message::{ARRAY, Stripe};
-use super::node::{Durable, Node};
-use super::variants::Flaw;
+use crate::protocol::array::{ArrayDurable, DiskState};
+use crate::protocol::disk::SectorSlot;
+use crate::protocol::message::{ARRAY, Stripe};
+use crate::protocol::node::{Durable, Node};
+use crate::protocol::variants::Flaw;
 
 /// The disks' contents, together with what the array knows about them.
 pub struct ArrayHealth<'a> {

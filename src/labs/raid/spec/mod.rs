@@ -1,5 +1,7 @@
 //! Invariants, goals and metrics. The observer knows each record's correct value and the actual contents of the disks.
 
+pub mod health;
+
 use std::borrow::Cow;
 use std::rc::Rc;
 
@@ -14,13 +16,13 @@ use faultline_sim::{
 
 use faultline_sim::world::StepKind;
 
-use super::array::{Array, ArrayDurable, Reconstruction, RecordEvent};
-use super::code::Chunk;
-use super::headlines;
-use super::health::ArrayHealth;
-use super::message::{ARRAY, Msg, Stripe, format_chunk};
-use super::node::{Durable, Node};
-use super::stage::{Facts, actions};
+use crate::protocol::array::{Array, ArrayDurable, Reconstruction, RecordEvent};
+use crate::protocol::code::Chunk;
+use crate::protocol::message::{ARRAY, Msg, Stripe, format_chunk};
+use crate::protocol::node::{Durable, Node};
+use crate::view::headlines;
+use crate::view::{Facts, actions};
+use health::ArrayHealth;
 
 pub static INVARIANTS: &[Definition] = &[
     Definition {
@@ -208,11 +210,11 @@ impl Spec<Node> for RaidSpec {
     }
 
     fn headlines(&self) -> &'static str {
-        include_str!("headlines.txt")
+        include_str!("../view/headlines.txt")
     }
 
     fn story(&self) -> &'static str {
-        include_str!("story.txt")
+        include_str!("../content/story.txt")
     }
 
     fn claims(&self, world: &World<Node>, requests: &RequestLog) -> Vec<Claim> {

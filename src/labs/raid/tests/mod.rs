@@ -1,11 +1,15 @@
 //! Tests of which failures each scheme tolerates.
 
+mod picture;
+
 use faultline_kit::{Run, Running, Setup};
 use faultline_sim::{Input, NodeId, Time};
 
-use super::node::Node;
-use super::spec::RaidSpec;
-use super::{LAB, new_run};
+use crate::protocol::node::Node;
+use crate::spec::RaidSpec;
+use crate::{LAB, new_run};
+
+faultline_testkit::lab_tests!(crate::LAB);
 
 fn start_with(params: &[(&str, &str)]) -> Running<Node, RaidSpec> {
     let mut setup = Setup::new(&LAB, 1);

@@ -3,8 +3,8 @@
 use faultline_picture::{ClickAction, Layout, MarkShape, Paint, Sign, fit_drawing_to_area};
 use faultline_testkit::drawn::Drawn;
 
-use crate::stage::Block::{Computable, Missing, Stored};
-use crate::stage::Facts;
+use crate::view::Block::{Computable, Missing, Stored};
+use crate::view::Facts;
 
 const FAILURES_DURING_REBUILD: &str =
     "; 1s crash d1; 1100ms wipe d1; 2s restart d1; 2s crash d2; 2500ms crash d3; 2600ms stop";

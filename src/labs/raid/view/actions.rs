@@ -4,9 +4,9 @@ use faultline_sim::stage::SuggestedAction;
 use faultline_sim::{Condition, Input, NodeId, tr};
 
 use crate::LAB;
-use crate::health::ArrayHealth;
-use crate::message::ARRAY;
-use crate::node::Durable;
+use crate::protocol::message::ARRAY;
+use crate::protocol::node::Durable;
+use crate::spec::health::ArrayHealth;
 
 pub fn suggested(health: &ArrayHealth) -> Vec<SuggestedAction> {
     let (world, disks) = (health.world, health.world.roster().all('d'));

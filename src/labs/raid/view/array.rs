@@ -5,8 +5,8 @@ use faultline_sim::{Condition, tr, trn};
 
 use super::{Block, Facts};
 use crate::LAB;
-use crate::health::StripeSafety;
-use crate::message::ARRAY;
+use crate::protocol::message::ARRAY;
+use crate::spec::health::StripeSafety;
 
 fn status(sheet: &Sheet, facts: &Facts) -> (String, Tone) {
     let stripe = &facts.stripes[facts.focus];

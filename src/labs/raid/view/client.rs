@@ -5,7 +5,7 @@ use faultline_picture::{Brush, Paint, Rect, Sheet, Sign, Tone, bold, fill, palet
 use faultline_sim::{Condition, Service, tr};
 
 use super::{Areas, Facts};
-use crate::message::ARRAY;
+use crate::protocol::message::ARRAY;
 use crate::spec::CLIENT;
 
 pub fn draw(sheet: &mut Sheet, facts: &Facts, areas: &Areas) {

@@ -8,7 +8,7 @@ use faultline_sim::{Input, NodeId, tr};
 use super::stripe::ChunkState;
 use super::{Areas, Block, Disk, Facts};
 use crate::LAB;
-use crate::message::ARRAY;
+use crate::protocol::message::ARRAY;
 
 pub fn draw(sheet: &mut Sheet, facts: &Facts, areas: &Areas) {
     let (all, count) = (areas.disks, facts.disks.len());

@@ -2,11 +2,11 @@
 
 use faultline_sim::{Claim, Condition, Fact, NodeId, RequestLog, World, claim};
 
-use super::health::{ArrayHealth, StripeSafety};
-use super::message::{ARRAY, Stripe};
-use super::node::Node;
-use super::spec::running_array;
-use super::stage::{is_backlogged, is_connected};
+use super::{is_backlogged, is_connected};
+use crate::protocol::message::{ARRAY, Stripe};
+use crate::protocol::node::Node;
+use crate::spec::health::{ArrayHealth, StripeSafety};
+use crate::spec::running_array;
 
 pub fn claim(world: &World<Node>, requests: &RequestLog) -> Option<Claim> {
     let is_connected = |node| is_connected(world, node);

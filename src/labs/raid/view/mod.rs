@@ -4,17 +4,18 @@ pub mod actions;
 mod array;
 mod client;
 mod disks;
+pub mod headlines;
 mod stripe;
 
 use faultline_picture::{Rect, Sheet, Sign, Subject, Tone, xywh};
 use faultline_sim::{Condition, NodeId, RequestLog, Span, Time, UserState, World, tr};
 
 use crate::LAB;
-use crate::code::Code;
-use crate::config::{Config, RedundancyScheme};
-use crate::health::{ArrayHealth, StripeSafety};
-use crate::message::ARRAY;
-use crate::node::Node;
+use crate::protocol::code::Code;
+use crate::protocol::config::{Config, RedundancyScheme};
+use crate::protocol::message::ARRAY;
+use crate::protocol::node::Node;
+use crate::spec::health::{ArrayHealth, StripeSafety};
 use crate::spec::{CLIENT, RaidSpec};
 use stripe::ChunkState;
 pub use stripe::{Block, StripeFacts};

@@ -3,9 +3,9 @@
 use faultline_picture::{Sign, Tone};
 use faultline_sim::{Condition, NodeId, tr};
 
-use crate::config::RedundancyScheme;
-use crate::health::{ArrayHealth, StripeSafety};
-use crate::message::Stripe;
+use crate::protocol::config::RedundancyScheme;
+use crate::protocol::message::Stripe;
+use crate::spec::health::{ArrayHealth, StripeSafety};
 
 #[derive(PartialEq)]
 pub struct StripeFacts {

@@ -12,26 +12,26 @@ variants! {
     mutations: {
         KeepsTheDead {
             what: "The balancer keeps sending requests to a server that does not answer.",
-            witness: "witnesses/keeps-the-dead.txt",
+            witness: "../content/witnesses/keeps-the-dead.txt",
         }
         FillsTheFirst {
             what: "The balancer sends everything to the first server that works.",
-            witness: "witnesses/fills-the-first.txt",
+            witness: "../content/witnesses/fills-the-first.txt",
         }
         ConfirmsFirst {
             what: "The primary confirms requests before the storage has them.",
-            witness: "witnesses/confirms-first.txt",
+            witness: "../content/witnesses/confirms-first.txt",
         }
         GivesEpochTwice {
             what: "The storage gives the new primary the epoch of the old one.",
-            witness: "witnesses/gives-epoch-twice.txt",
+            witness: "../content/witnesses/gives-epoch-twice.txt",
         }
         ForgetsEpoch {
             what: "The storage keeps the newest epoch in memory only.",
-            witness: "witnesses/forgets-epoch.txt",
+            witness: "../content/witnesses/forgets-epoch.txt",
         }
     }
 }
 
 const PRINTED_WITNESSES: &[Witness] =
-    &[Witness::from_file("no-fencing", include_str!("witnesses/no-fencing.txt"))];
+    &[Witness::from_file("no-fencing", include_str!("../content/witnesses/no-fencing.txt"))];

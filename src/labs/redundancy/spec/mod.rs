@@ -1,6 +1,8 @@
 //! Invariants, goals and metrics. The invariants check that load is shared equally and that primaries do not overwrite
 //! each other.
 
+pub mod traffic;
+
 use std::borrow::Cow;
 use std::collections::VecDeque;
 
@@ -11,16 +13,16 @@ use faultline_sim::{
     RequestLog, Span, Spec, Time, World, msg, tr, trn,
 };
 
-use super::balancer::Balancer;
-use super::message::{Msg, RecordWrite, RequestGroup};
-use super::node::{BALANCER, Node, STORAGE, USERS};
-use super::pair_member::PairMember;
-use super::rules::Rule;
-use super::storage::Storage;
-use super::traffic::Traffic;
-use super::users::{REQUEST_TIMEOUT, RequestCounts, Users};
-use super::worker::Worker;
-use super::{headlines, stage};
+use crate::protocol::balancer::Balancer;
+use crate::protocol::message::{Msg, RecordWrite, RequestGroup};
+use crate::protocol::node::{BALANCER, Node, STORAGE, USERS};
+use crate::protocol::pair_member::PairMember;
+use crate::protocol::rules::Rule;
+use crate::protocol::storage::Storage;
+use crate::protocol::users::{REQUEST_TIMEOUT, RequestCounts, Users};
+use crate::protocol::worker::Worker;
+use crate::view::{self, headlines};
+use traffic::Traffic;
 
 pub static INVARIANTS: &[Definition] = &[
     Definition {
@@ -261,11 +263,11 @@ impl Spec<Node> for RedundancySpec {
     }
 
     fn headlines(&self) -> &'static str {
-        include_str!("headlines.txt")
+        include_str!("../view/headlines.txt")
     }
 
     fn story(&self) -> &'static str {
-        include_str!("story.txt")
+        include_str!("../content/story.txt")
     }
 
     fn claims(&self, world: &World<Node>, requests: &RequestLog) -> Vec<Claim> {
@@ -308,11 +310,11 @@ impl Spec<Node> for RedundancySpec {
     }
 
     fn stage(&self, world: &World<Node>) -> Stage {
-        Stage { acts: stage::actions::suggested_actions(world), ..Stage::default() }
+        Stage { acts: view::actions::suggested_actions(world), ..Stage::default() }
     }
 
     fn drawing(&self, world: &World<Node>, requests: &RequestLog) -> Option<Drawing> {
-        Some(faultline_picture::drawing(stage::Cluster::new(
+        Some(faultline_picture::drawing(view::Cluster::new(
             world,
             requests,
             &self.traffic,

@@ -6,10 +6,10 @@ use faultline_sim::requests::WINDOW;
 use faultline_sim::world::StepKind;
 use faultline_sim::{NodeId, Span, Time, World};
 
-use super::message::Msg;
-use super::node::{BALANCER, Node, SERVERS_MAX, STORAGE, USERS, server_id, server_index};
-use super::spec::{balancer, pair_members, workers};
-use super::users::REQUEST_GROUP_INTERVAL;
+use super::{balancer, pair_members, workers};
+use crate::protocol::message::Msg;
+use crate::protocol::node::{BALANCER, Node, SERVERS_MAX, STORAGE, USERS, server_id, server_index};
+use crate::protocol::users::REQUEST_GROUP_INTERVAL;
 
 /// Groups that flow normally are less than this far apart.
 const GAP_MAX: Span = Span::from_ms(190);

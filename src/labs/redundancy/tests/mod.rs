@@ -1,9 +1,13 @@
 //! Tests of the lab's claims: how much load the service can handle after losing a server, and what fencing prevents.
 
+mod picture;
+
 use faultline_kit::{Run, Setup, run_until};
 use faultline_sim::{Input, NodeId, Span, Value};
 
-use super::LAB;
+use crate::LAB;
+
+faultline_testkit::lab_tests!(crate::LAB);
 
 fn start_with(settings: &[(&str, u64)], seed: u64) -> Box<dyn Run> {
     let mut setup = Setup::new(&LAB, seed);

@@ -4,8 +4,8 @@ use faultline_picture::MarkShape;
 use faultline_testkit::drawn::Drawn;
 use faultline_testkit::moments;
 
-use crate::node::{BALANCER, USERS};
-use crate::stage::{Cluster, Health, Server};
+use crate::protocol::node::{BALANCER, USERS};
+use crate::view::{Cluster, Health, Server};
 
 fn after(lines: &str) -> Drawn {
     Drawn::after(&format!("lab redundancy seed=1 rate=120 {lines} stop"))

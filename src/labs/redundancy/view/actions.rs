@@ -5,8 +5,8 @@ use faultline_sim::{Condition, Input, NodeId, World, tr, trn};
 
 use super::{PAIR_SERVERS, is_pair_link_cut};
 use crate::LAB;
-use crate::config::RATE_RANGE;
-use crate::node::{BALANCER, Node, STORAGE, USERS, server_id};
+use crate::protocol::config::RATE_RANGE;
+use crate::protocol::node::{BALANCER, Node, STORAGE, USERS, server_id};
 use crate::spec::{primaries, workers};
 
 pub fn suggested_actions(world: &World<Node>) -> Vec<SuggestedAction> {

@@ -8,7 +8,7 @@ use faultline_sim::{Condition, Service, tr, trn};
 use super::pool::{SLOTS, port};
 use super::{Cluster, Health, Server};
 use crate::LAB;
-use crate::node::{BALANCER, USERS};
+use crate::protocol::node::{BALANCER, USERS};
 
 /// Maximum number of lines between the users and the balancer.
 const LINES_MAX: u64 = 18;

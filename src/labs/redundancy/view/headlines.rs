@@ -2,10 +2,10 @@
 
 use faultline_sim::{Claim, Condition, Fact, NodeId, RequestLog, Span, Time, World, claim};
 
-use super::node::{BALANCER, Node, STORAGE, USERS};
-use super::spec::{balancer, primaries, storage, workers};
-use super::stage::{PAIR_SERVERS, is_pair_link_cut};
-use super::traffic::Traffic;
+use super::{PAIR_SERVERS, is_pair_link_cut};
+use crate::protocol::node::{BALANCER, Node, STORAGE, USERS};
+use crate::spec::traffic::Traffic;
+use crate::spec::{balancer, primaries, storage, workers};
 
 /// How long the headline explains a refused write.
 const REFUSAL_NOTICE_DURATION: Span = Span::from_secs(10);

@@ -3,6 +3,7 @@
 
 pub mod actions;
 mod entrance;
+pub mod headlines;
 mod pair;
 mod pool;
 
@@ -10,11 +11,11 @@ use faultline_picture::requests::Users;
 use faultline_picture::{Sheet, Subject};
 use faultline_sim::{Condition, NodeId, RequestLog, Service, Span, World, tr};
 
-use super::LAB;
-use super::node::{BALANCER, Node, STORAGE, USERS, server_id, server_index};
-use super::spec::{balancer, primaries, storage, workers};
-use super::traffic::{Handover, Traffic};
-use super::users::REQUEST_GROUPS_PER_SECOND;
+use crate::LAB;
+use crate::protocol::node::{BALANCER, Node, STORAGE, USERS, server_id, server_index};
+use crate::protocol::users::REQUEST_GROUPS_PER_SECOND;
+use crate::spec::traffic::{Handover, Traffic};
+use crate::spec::{balancer, primaries, storage, workers};
 
 /// How long a restarted server shows that it had run out of memory.
 const OVERFLOW_NOTICE_DURATION: Span = Span::from_secs(5);

@@ -8,8 +8,8 @@ use faultline_sim::{Condition, Input, tr};
 
 use super::{Health, PAIR_SERVERS, Server, SharedStorage};
 use crate::LAB;
-use crate::message::Timer;
-use crate::node::{BALANCER, STORAGE};
+use crate::protocol::message::Timer;
+use crate::protocol::node::{BALANCER, STORAGE};
 
 const HEART: &str = "M0 9C-16-2-7-14 0-5C7-14 16-2 0 9z";
 

@@ -7,32 +7,32 @@ variants! {
     mutations: {
         SameEpoch {
             what: "A failover does not begin a new epoch.",
-            witness: "witnesses/same-epoch.txt",
+            witness: "../content/witnesses/same-epoch.txt",
         }
         ConfirmsEarly {
             what: "The primary confirms each write at once, whatever the setting says.",
-            witness: "witnesses/confirms-early.txt",
+            witness: "../content/witnesses/confirms-early.txt",
         }
         TakesTheFirst {
             what: "The first replica that answers becomes the primary, not the one with the newest version.",
-            witness: "witnesses/takes-the-first.txt",
+            witness: "../content/witnesses/takes-the-first.txt",
         }
         KeepsItsOwn {
             what: "A replica keeps writes that its new primary does not have.",
-            witness: "witnesses/keeps-its-own.txt",
+            witness: "../content/witnesses/keeps-its-own.txt",
         }
         CountsTwice {
             what: "A duplicated answer is counted as if another replica had sent it.",
-            witness: "witnesses/counts-twice.txt",
+            witness: "../content/witnesses/counts-twice.txt",
         }
         TakesTies {
             what: "A replica accepts a write although it already has another one with the same \
                    number.",
-            witness: "witnesses/takes-ties.txt",
+            witness: "../content/witnesses/takes-ties.txt",
         }
         ForgetsOwnWrites {
             what: "A session remembers what the client has read, but not what it has written.",
-            witness: "witnesses/forgets-own-writes.txt",
+            witness: "../content/witnesses/forgets-own-writes.txt",
         }
     }
 }

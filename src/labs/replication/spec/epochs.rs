@@ -3,8 +3,8 @@
 
 use faultline_sim::{Broken, NodeId, tr, trn};
 
-use super::log::{Log, Version};
-use super::replica::Replica;
+use crate::protocol::log::{Log, Version};
+use crate::protocol::replica::Replica;
 
 #[derive(Clone)]
 pub struct EpochHistory {

@@ -9,10 +9,10 @@ use faultline_sim::linearizability::{
 use faultline_sim::world::StepKind;
 use faultline_sim::{NodeId, SharedVec, Time, World, tr};
 
-use crate::client::Client;
-use crate::log::{Log, Version};
-use crate::node::Node;
-use crate::rules::Rule;
+use crate::protocol::client::Client;
+use crate::protocol::log::{Log, Version};
+use crate::protocol::node::Node;
+use crate::protocol::rules::Rule;
 
 /// An operation on a register that holds the newest write.
 #[derive(Clone, Copy, Debug)]

@@ -5,12 +5,12 @@ use faultline_sim::world::StepKind;
 use faultline_sim::{Broken, NodeId, Time, World, tr};
 
 use super::{CompletedRead, ReplicationSpec, StaleRead};
-use crate::client::Client;
-use crate::log::Version;
-use crate::message::Msg;
-use crate::node::Node;
-use crate::replica::Replica;
-use crate::rules::Rule;
+use crate::protocol::client::Client;
+use crate::protocol::log::Version;
+use crate::protocol::message::Msg;
+use crate::protocol::node::Node;
+use crate::protocol::replica::Replica;
+use crate::protocol::rules::Rule;
 
 pub static INVARIANTS: &[Definition] = &[
     Definition {

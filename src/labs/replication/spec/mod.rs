@@ -1,6 +1,7 @@
 //! Goals and metrics. Unlike the nodes, the observer knows every confirmed write and which replicas have
 //! stored each write.
 
+pub mod epochs;
 mod history;
 mod invariants;
 
@@ -15,15 +16,15 @@ use faultline_sim::{
     Outcome, Request, RequestLog, Span, Spec, Time, Value, World, msg, tr, trn,
 };
 
-use super::client::Client;
-use super::config::RETRIES_MAX;
-use super::epochs::EpochHistory;
-use super::log::Version;
-use super::manager::Manager;
-use super::node::Node;
-use super::replica::Replica;
-use super::rules::Rule;
-use super::{headlines, stage};
+use crate::protocol::client::Client;
+use crate::protocol::config::RETRIES_MAX;
+use crate::protocol::log::Version;
+use crate::protocol::manager::Manager;
+use crate::protocol::node::Node;
+use crate::protocol::replica::Replica;
+use crate::protocol::rules::Rule;
+use crate::view::{self, headlines};
+use epochs::EpochHistory;
 pub use invariants::INVARIANTS;
 
 goals! {
@@ -298,7 +299,7 @@ impl Spec<Node> for ReplicationSpec {
     }
 
     fn headlines(&self) -> &'static str {
-        include_str!("../headlines.txt")
+        include_str!("../view/headlines.txt")
     }
 
     fn may_gain_field(&self, name: &str, _: &World<Node>) -> bool {
@@ -314,7 +315,7 @@ impl Spec<Node> for ReplicationSpec {
     }
 
     fn story(&self) -> &'static str {
-        include_str!("../story.txt")
+        include_str!("../content/story.txt")
     }
 
     fn claims(&self, world: &World<Node>, requests: &RequestLog) -> Vec<Claim> {
@@ -336,14 +337,11 @@ impl Spec<Node> for ReplicationSpec {
     }
 
     fn stage(&self, world: &World<Node>) -> Stage {
-        Stage {
-            acts: stage::StageBuilder::new(self, world).suggested_actions(),
-            ..Stage::default()
-        }
+        Stage { acts: view::StageBuilder::new(self, world).suggested_actions(), ..Stage::default() }
     }
 
     fn drawing(&self, world: &World<Node>, requests: &RequestLog) -> Option<Drawing> {
-        Some(faultline_picture::drawing(stage::StageBuilder::new(self, world).facts(requests)))
+        Some(faultline_picture::drawing(view::StageBuilder::new(self, world).facts(requests)))
     }
 }
 

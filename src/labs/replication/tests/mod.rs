@@ -1,11 +1,15 @@
 //! Tests that measure the lab's claims about quorums, failovers, read repair and sessions.
 
+mod picture;
+
 use faultline_kit::{Run, Running, Setup};
 use faultline_sim::{Input, NodeId, Time};
 
-use super::node::Node;
-use super::spec::ReplicationSpec;
-use super::{LAB, new_run};
+use crate::protocol::node::Node;
+use crate::spec::ReplicationSpec;
+use crate::{LAB, new_run};
+
+faultline_testkit::lab_tests!(crate::LAB);
 
 type ReplicationRun = Running<Node, ReplicationSpec>;
 

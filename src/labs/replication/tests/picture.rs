@@ -4,7 +4,7 @@ use faultline_kit::scene::partition_groups;
 use faultline_picture::Sign;
 use faultline_testkit::drawn::Drawn;
 
-use crate::stage::{ClientState, Facts, Mode, Quorums};
+use crate::view::{ClientState, Facts, Mode, Quorums};
 
 /// Returns the picture at the end of a script, which starts with the lab's parameters.
 fn after(lines: &str) -> Drawn {

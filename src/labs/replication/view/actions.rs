@@ -4,7 +4,7 @@ use faultline_sim::stage::SuggestedAction;
 use faultline_sim::{Condition, Input, NodeId, tr};
 
 use super::StageBuilder;
-use crate::message::MANAGER;
+use crate::protocol::message::MANAGER;
 use crate::spec;
 
 impl StageBuilder<'_> {

@@ -2,12 +2,12 @@
 
 use faultline_sim::{Claim, Fact, NodeId, RequestLog, Time, World, claim};
 
-use super::message::MANAGER;
-use super::node::Node;
-use super::spec::{
+use super::{STALE_READ_NOTICE_DURATION, is_connected};
+use crate::protocol::message::MANAGER;
+use crate::protocol::node::Node;
+use crate::spec::{
     ReplicationSpec, client, crashed_replicas, replica, unavailable_replicas, writable_replicas,
 };
-use super::stage::{STALE_READ_NOTICE_DURATION, is_connected};
 
 pub fn claim(spec: &ReplicationSpec, world: &World<Node>, requests: &RequestLog) -> Option<Claim> {
     if world.now() == Time::ZERO {

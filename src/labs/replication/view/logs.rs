@@ -9,7 +9,7 @@ use faultline_sim::{Condition, NodeId, tr, trn};
 
 use super::{Facts, ReplicaFacts, Role, clients, message_between};
 use crate::LAB;
-use crate::message::MANAGER;
+use crate::protocol::message::MANAGER;
 
 struct Areas {
     /// The two clients and the failover manager.

@@ -2,19 +2,20 @@
 
 mod actions;
 mod clients;
+pub mod headlines;
 mod logs;
 mod quorums;
 
 use faultline_picture::{Sheet, Subject};
 use faultline_sim::{Condition, NodeId, RequestLog, Span, UserState, World, tr};
 
-use super::LAB;
-use super::client::Client;
-use super::config::Config;
-use super::log::{Log, Version};
-use super::message::MANAGER;
-use super::node::{Durable, Node};
-use super::spec::{self, CompletedRead, ReadHistory, ReplicationSpec, replica};
+use crate::LAB;
+use crate::protocol::client::Client;
+use crate::protocol::config::Config;
+use crate::protocol::log::{Log, Version};
+use crate::protocol::message::MANAGER;
+use crate::protocol::node::{Durable, Node};
+use crate::spec::{self, CompletedRead, ReadHistory, ReplicationSpec, replica};
 
 /// How long a read that missed a write is shown.
 pub const STALE_READ_NOTICE_DURATION: Span = Span::from_secs(3);

@@ -4,8 +4,8 @@ use faultline_sim::view::DeliveryOutcome;
 use faultline_sim::world::{FlightKey, StepKind};
 use faultline_sim::{Condition, MsgId, NodeId, Time, World};
 
-use super::node::{Msg, Node, SERVER};
-use super::rules::Rule;
+use crate::protocol::node::{Msg, Node, SERVER};
+use crate::protocol::rules::Rule;
 
 /// Maximum number of attempts that are remembered.
 const ATTEMPTS_MAX: usize = 24;

@@ -1,5 +1,7 @@
 //! The external observer of a run, which can compare the client's payments with the server's charges.
 
+pub mod history;
+
 use std::borrow::Cow;
 
 use faultline_kit::{Definition, goals};
@@ -9,11 +11,11 @@ use faultline_sim::{
     Spec, World, msg, tr, trn,
 };
 
-use super::headlines::{self, LatestPayment};
-use super::history::PaymentHistory;
-use super::node::{CLIENT, Client, Node, SUSPECT_AFTER_ATTEMPTS};
-use super::rules::Rule;
-use super::stage::{Payment, actions};
+use crate::protocol::node::{CLIENT, Client, Node, SUSPECT_AFTER_ATTEMPTS};
+use crate::protocol::rules::Rule;
+use crate::view::headlines::{self, LatestPayment};
+use crate::view::{Payment, actions};
+use history::PaymentHistory;
 
 pub static INVARIANTS: &[Definition] = &[
     Definition {
@@ -170,11 +172,11 @@ impl Spec<Node> for RequestSpec {
     }
 
     fn headlines(&self) -> &'static str {
-        include_str!("headlines.txt")
+        include_str!("../view/headlines.txt")
     }
 
     fn story(&self) -> &'static str {
-        include_str!("story.txt")
+        include_str!("../content/story.txt")
     }
 
     fn claims(&self, world: &World<Node>, requests: &RequestLog) -> Vec<Claim> {

@@ -3,8 +3,8 @@
 use faultline_testkit::drawn::Drawn;
 use faultline_testkit::moments;
 
-use crate::history::Fate;
-use crate::stage::{Payment, ShopState};
+use crate::spec::history::Fate;
+use crate::view::{Payment, ShopState};
 
 fn after(lines: &str) -> Drawn {
     Drawn::after(&format!("lab request seed=1; {lines}"))

@@ -3,7 +3,7 @@
 use faultline_sim::stage::SuggestedAction;
 use faultline_sim::{Condition, Input, World, tr};
 
-use crate::node::{CLIENT, Node, SERVER};
+use crate::protocol::node::{CLIENT, Node, SERVER};
 
 pub fn suggested_actions(world: &World<Node>) -> Vec<SuggestedAction> {
     let repair = |(node, name)| match world.condition(node)? {

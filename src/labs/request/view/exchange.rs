@@ -7,8 +7,8 @@ use faultline_picture::{
 use faultline_sim::{Condition, tr};
 
 use super::{Areas, Payment, ShopState};
-use crate::history::{Attempt, Fate, Transit};
-use crate::node::{CLIENT, SERVER};
+use crate::protocol::node::{CLIENT, SERVER};
+use crate::spec::history::{Attempt, Fate, Transit};
 
 /// The share of its way at which a lost message ends.
 const LOSS_SHARE: f64 = 0.66;

@@ -2,9 +2,9 @@
 
 use faultline_sim::{Claim, Condition, Fact, RequestLog, World, claim};
 
-use super::history::{Fate, PaymentHistory};
-use super::node::{CLIENT, Client, Msg, Node, SERVER};
-use super::rules::Rule;
+use crate::protocol::node::{CLIENT, Client, Msg, Node, SERVER};
+use crate::protocol::rules::Rule;
+use crate::spec::history::{Fate, PaymentHistory};
 
 pub fn claims(
     world: &World<Node>,

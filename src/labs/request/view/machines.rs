@@ -7,7 +7,7 @@ use faultline_sim::{Condition, NodeId, tr, trn};
 
 use super::{Areas, Payment, ShopState};
 use crate::LAB;
-use crate::node::{CLIENT, SERVER};
+use crate::protocol::node::{CLIENT, SERVER};
 
 /// Draws a node's card, with its name and whether it has stopped.
 fn draw_machine(sheet: &mut Sheet, area: Rect, node: NodeId) {

@@ -4,13 +4,14 @@
 
 pub mod actions;
 mod exchange;
+pub mod headlines;
 mod machines;
 
 use faultline_picture::{Rect, Sheet, Subject, xywh};
 use faultline_sim::{Condition, RequestLog, Span, Time, World, tr};
 
-use super::history::{Attempt, Fate, PaymentHistory};
-use super::node::{CLIENT, Client, Node, SERVER};
+use crate::protocol::node::{CLIENT, Client, Node, SERVER};
+use crate::spec::history::{Attempt, Fate, PaymentHistory};
 
 /// Everything that the picture shows.
 #[derive(PartialEq)]

@@ -11,13 +11,13 @@ use faultline_kit::path::{
 use faultline_sim::{Field, NodeId, Panel, Span, Time, tr};
 
 use super::config::{Config, is_database};
+use super::fields;
 use super::mechanism::{FailedCall, Retry, RetryVerdict, is_permanent_failure, may_have_executed};
 use super::message::{Command, Fault};
 use super::printed::Alarm;
 use super::rules::{Rule, reasons};
 use super::store::Store;
 use super::variants::Flaw;
-use super::view;
 
 #[derive(Clone, Debug)]
 pub struct Retrier {
@@ -275,11 +275,11 @@ impl Mechanism for Retrier {
     }
 
     fn fields(&self) -> Vec<Field> {
-        view::fields(self)
+        fields::fields(self)
     }
 
     fn panels(&self) -> Vec<Panel> {
-        view::panels(self)
+        fields::panels(self)
     }
 }
 

@@ -6,8 +6,8 @@ use faultline_kit::path::{Arrivals, CallId, Msg, PathNode};
 use faultline_sim::stage::{Call, Look};
 use faultline_sim::{NodeId, World};
 
-use super::config::DATABASE;
-use super::retrier::Retrier;
+use crate::protocol::config::DATABASE;
+use crate::protocol::retrier::Retrier;
 
 type RetryWorld = World<PathNode<Retrier>>;
 

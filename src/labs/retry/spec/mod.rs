@@ -1,5 +1,7 @@
 //! The lab's invariants, goals, selectors and metrics, checked from outside the nodes.
 
+pub mod call_tree;
+
 use std::borrow::Cow;
 
 use faultline_kit::backoff::Jitter;
@@ -18,12 +20,12 @@ use faultline_sim::{
     Spec, Time, World, msg, tr,
 };
 
-use super::call_tree::CallTree;
-use super::config::{Config, DATABASE, is_database};
-use super::mechanism::{is_permanent_failure, may_have_executed};
-use super::retrier::{Completion, Retrier, RetryDecision};
-use super::rules::Rule;
-use super::{headlines, stage};
+use crate::protocol::config::{Config, DATABASE, is_database};
+use crate::protocol::mechanism::{is_permanent_failure, may_have_executed};
+use crate::protocol::retrier::{Completion, Retrier, RetryDecision};
+use crate::protocol::rules::Rule;
+use crate::view::{self, headlines};
+use call_tree::CallTree;
 
 pub static INVARIANTS: &[Definition] = &[
     Definition {
@@ -255,13 +257,13 @@ impl Spec<PathNode<Retrier>> for RetrySpec {
 
     fn stage(&self, world: &RetryWorld) -> Stage {
         Stage {
-            acts: stage::suggested_actions(world, self.flow.last_second(world.now())),
+            acts: view::suggested_actions(world, self.flow.last_second(world.now())),
             ..Stage::default()
         }
     }
 
     fn drawing(&self, world: &RetryWorld, requests: &RequestLog) -> Option<Drawing> {
-        let facts = stage::Facts::of(
+        let facts = view::Facts::of(
             world,
             requests,
             &self.traffic,
@@ -272,11 +274,11 @@ impl Spec<PathNode<Retrier>> for RetrySpec {
     }
 
     fn headlines(&self) -> &'static str {
-        include_str!("headlines.txt")
+        include_str!("../view/headlines.txt")
     }
 
     fn story(&self) -> &'static str {
-        include_str!("story.txt")
+        include_str!("../content/story.txt")
     }
 
     fn claims(&self, world: &RetryWorld, requests: &RequestLog) -> Vec<Claim> {

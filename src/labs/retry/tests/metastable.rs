@@ -5,9 +5,9 @@ use faultline_kit::budget::BudgetKind;
 use faultline_kit::{Run, Setup};
 use faultline_sim::{Input, Panel, Span};
 
-use super::config::DATABASE;
-use super::tests::{RetryRun, run_for, setup};
-use super::{LAB, new_run};
+use super::{RetryRun, run_for, setup};
+use crate::protocol::config::DATABASE;
+use crate::{LAB, new_run};
 
 /// A load of 280 requests per second, a capacity of 300 requests per second, and one retry after a timeout of 1 s.
 const METASTABLE_PARAMS: &[(&str, &str)] = &[

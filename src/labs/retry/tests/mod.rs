@@ -1,16 +1,21 @@
 //! Tests for conformance with the cited sources, the experiment from the AWS article, and retry amplification.
 
+mod metastable;
+mod picture;
+
 use faultline_kit::backoff::{Backoff, BackoffPolicy, Jitter};
 use faultline_kit::budget::{Budget, BudgetEvent, BudgetKind, RetryCost, TOKEN};
 use faultline_kit::path::{Msg, PathNode};
 use faultline_kit::{Run, Running, Setup};
 use faultline_sim::{Input, NodeId, Span, Time};
 
-use super::retrier::Retrier;
-use super::spec::RetrySpec;
-use super::{LAB, new_run};
+use crate::protocol::retrier::Retrier;
+use crate::spec::RetrySpec;
+use crate::{LAB, new_run};
 
-const DATABASE: NodeId = super::config::DATABASE;
+faultline_testkit::lab_tests!(crate::LAB);
+
+const DATABASE: NodeId = crate::protocol::config::DATABASE;
 const CLIENT: NodeId = NodeId::client(1);
 
 fn backoff_policy_with(backoff: Backoff, jitter: Jitter) -> BackoffPolicy {
@@ -529,7 +534,7 @@ fn every_course_code_flaw_has_a_dedicated_rule_and_a_witness() {
 
 #[test]
 fn the_error_for_an_unknown_fault_lists_every_fault() {
-    let parse = str::parse::<faultline_kit::path::message::Fault<super::message::Fault>>;
+    let parse = str::parse::<faultline_kit::path::message::Fault<crate::protocol::message::Fault>>;
     let Err(error) = parse("melt") else { panic!("`melt` is not a fault") };
     let faults =
         ["slow 1s", "failing 50%", "pattern FS", "capacity 50%", "drop 12", "delay 12 500ms"];

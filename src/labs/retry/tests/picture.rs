@@ -5,7 +5,7 @@ use faultline_sim::{NodeId, Span};
 use faultline_testkit::drawn::Drawn;
 use faultline_testkit::moments;
 
-use crate::stage::Facts;
+use crate::view::Facts;
 
 const SERVICE: NodeId = NodeId::new('s', 1);
 

@@ -7,7 +7,7 @@ use faultline_sim::{Input, tr};
 
 use super::RetryWorld;
 use crate::LAB;
-use crate::config::DATABASE;
+use crate::protocol::config::DATABASE;
 
 pub fn suggested_actions(world: &RetryWorld, last: Counts) -> Vec<SuggestedAction> {
     let mut acts = stage::repair_actions(world, &LAB);

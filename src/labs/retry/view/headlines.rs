@@ -5,10 +5,10 @@ use faultline_kit::path::{Job, PathNode, carries_answers, carries_calls, stage};
 use faultline_picture::requests::Traffic;
 use faultline_sim::{Claim, Fact, NodeId, RequestLog, Span, World, claim};
 
-use super::call_tree::{CallTree, nodes_in_call_order};
-use super::config::DATABASE;
-use super::retrier::{NO_TIME_LIMIT_CLASS, Retrier};
-use super::stage::past_pause;
+use super::past_pause;
+use crate::protocol::config::DATABASE;
+use crate::protocol::retrier::{NO_TIME_LIMIT_CLASS, Retrier};
+use crate::spec::call_tree::{CallTree, nodes_in_call_order};
 
 type RetryWorld = World<PathNode<Retrier>>;
 

@@ -6,6 +6,7 @@ mod areas;
 mod callers;
 mod database;
 mod feedback;
+pub mod headlines;
 mod tree;
 
 pub use actions::suggested_actions;
@@ -19,9 +20,9 @@ use faultline_sim::stage::Call;
 use faultline_sim::{Condition, Input, NodeId, RequestLog, Span, Time, World, tr, trn};
 
 use crate::LAB;
-use crate::call_tree::{CallTree, nodes_in_call_order};
-use crate::config::{DATABASE, REPLICA};
-use crate::retrier::Retrier;
+use crate::protocol::config::{DATABASE, REPLICA};
+use crate::protocol::retrier::Retrier;
+use crate::spec::call_tree::{CallTree, nodes_in_call_order};
 
 type RetryWorld = World<PathNode<Retrier>>;
 

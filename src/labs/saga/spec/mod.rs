@@ -10,15 +10,15 @@ use faultline_sim::{
     Outcome, Request, RequestLog, Span, Spec, Time, World, msg, tr, trn,
 };
 
-use super::coordinator::{Journal, TransferPhase};
-use super::headlines;
-use super::message::{
+use crate::protocol::coordinator::{Journal, TransferPhase};
+use crate::protocol::message::{
     ANNAS_BANK, BENS_BANK, COORDINATOR, STEP_COUNT, TRANSFER_AMOUNT, node_for_step,
 };
-use super::node::{Durable, Node};
-use super::rules::Rule;
-use super::stage::{Facts, actions};
-use super::step::{StepRecord, StepState};
+use crate::protocol::node::{Durable, Node};
+use crate::protocol::rules::Rule;
+use crate::protocol::step::{StepRecord, StepState};
+use crate::view::headlines;
+use crate::view::{Facts, actions};
 
 /// Initial sum of both accounts.
 pub const TOTAL_MONEY: u64 = 150;
@@ -265,11 +265,11 @@ impl Spec<Node> for SagaSpec {
     }
 
     fn headlines(&self) -> &'static str {
-        include_str!("headlines.txt")
+        include_str!("../view/headlines.txt")
     }
 
     fn story(&self) -> &'static str {
-        include_str!("story.txt")
+        include_str!("../content/story.txt")
     }
 
     fn claims(&self, world: &World<Node>, requests: &RequestLog) -> Vec<Claim> {

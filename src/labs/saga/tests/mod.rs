@@ -1,11 +1,15 @@
 //! Tests that steps and compensations run in the order described in the literature, and that the saga survives a crash
 //! at any step, even if a message is also lost, duplicated or late.
 
+mod picture;
+
 use faultline_kit::{Run, Setup, run_until};
 use faultline_sim::{Input, NodeId, Span, Time};
 
-use super::LAB;
-use super::message::{ANNAS_BANK, BENS_BANK, COORDINATOR};
+use crate::LAB;
+use crate::protocol::message::{ANNAS_BANK, BENS_BANK, COORDINATOR};
+
+faultline_testkit::lab_tests!(crate::LAB);
 
 fn start_with(params: &[(&str, u64)]) -> Box<dyn Run> {
     let mut setup = Setup::new(&LAB, 1);

@@ -4,8 +4,8 @@ use faultline_picture::{MarkShape, Sign};
 use faultline_sim::NodeId;
 use faultline_testkit::drawn::Drawn;
 
-use crate::message::{ANNAS_BANK, BENS_BANK};
-use crate::stage::{DEBIT, Facts, Progress, Undo};
+use crate::protocol::message::{ANNAS_BANK, BENS_BANK};
+use crate::view::{DEBIT, Facts, Progress, Undo};
 
 fn after(lines: &str) -> Drawn {
     Drawn::after(&format!("lab saga seed=1 {lines}"))

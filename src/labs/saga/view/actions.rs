@@ -5,9 +5,9 @@ use faultline_sim::{Condition, Input, World, tr};
 
 use super::has_refusal_fault;
 use crate::LAB;
-use crate::coordinator::{Journal, TransferPhase};
-use crate::message::{ANNAS_BANK, BENS_BANK, COORDINATOR, Msg, Operation, node_for_step};
-use crate::node::Node;
+use crate::protocol::coordinator::{Journal, TransferPhase};
+use crate::protocol::message::{ANNAS_BANK, BENS_BANK, COORDINATOR, Msg, Operation, node_for_step};
+use crate::protocol::node::Node;
 
 pub fn suggested(world: &World<Node>, journal: Journal) -> Vec<SuggestedAction> {
     let nodes = || std::iter::once(COORDINATOR).chain(world.roster().all('s').iter().copied());

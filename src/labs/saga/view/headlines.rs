@@ -3,15 +3,15 @@
 use faultline_sim::view::DeliveryOutcome;
 use faultline_sim::{Claim, Condition, Fact, NodeId, RequestLog, World, claim};
 
-use super::coordinator::{Journal, TransferPhase};
-use super::message::{
+use super::{DEBIT, account_owner, has_refusal_fault, step_state};
+use crate::protocol::coordinator::{Journal, TransferPhase};
+use crate::protocol::message::{
     ANNAS_BANK, BENS_BANK, COORDINATOR, STEP_COUNT, TRANSFER_AMOUNT, node_for_step,
 };
-use super::node::Node;
-use super::spec::{SagaSpec, journal, missing_money, record};
-use super::stage::{DEBIT, account_owner, has_refusal_fault, step_state};
-use super::step::StepState;
-use super::variants::Flaw;
+use crate::protocol::node::Node;
+use crate::protocol::step::StepState;
+use crate::protocol::variants::Flaw;
+use crate::spec::{SagaSpec, journal, missing_money, record};
 
 pub fn claim(spec: &SagaSpec, world: &World<Node>, requests: &RequestLog) -> Option<Claim> {
     let (journal, amount) = (journal(world), missing_money(world));

@@ -1,6 +1,7 @@
 //! The facts of the picture: the two accounts, the money between them, and the steps of the transfer.
 
 pub mod actions;
+pub mod headlines;
 mod money;
 mod steps;
 
@@ -9,14 +10,14 @@ use faultline_sim::view::DeliveryOutcome;
 use faultline_sim::{Condition, NodeId, World, tr};
 
 use crate::LAB;
-use crate::coordinator::{Journal, TransferPhase};
-use crate::headlines::is_blocked;
-use crate::message::{
+use crate::protocol::coordinator::{Journal, TransferPhase};
+use crate::protocol::message::{
     ANNAS_BANK, BENS_BANK, COORDINATOR, STEP_COUNT, TRANSFER_AMOUNT, node_for_step,
 };
-use crate::node::Node;
+use crate::protocol::node::Node;
+use crate::protocol::step::StepState;
 use crate::spec::{SagaSpec, journal, missing_money, record};
-use crate::step::StepState;
+use headlines::is_blocked;
 
 /// Index of the step that takes the money from the payer.
 pub const DEBIT: usize = 1;

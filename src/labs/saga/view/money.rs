@@ -7,7 +7,7 @@ use faultline_sim::{Condition, tr};
 
 use super::{Areas, DEBIT, Facts, Progress, Step, Undo, account_owner};
 use crate::LAB;
-use crate::message::{ANNAS_BANK, TRANSFER_AMOUNT};
+use crate::protocol::message::{ANNAS_BANK, TRANSFER_AMOUNT};
 use crate::spec::TOTAL_MONEY;
 
 /// Value of one drawn coin, in dollars.

@@ -8,7 +8,7 @@ use faultline_sim::{Condition, tr};
 
 use super::{Areas, CREDIT, DEBIT, Facts, Progress, Step, Undo, account_owner};
 use crate::LAB;
-use crate::message::{COORDINATOR, STEP_COUNT};
+use crate::protocol::message::{COORDINATOR, STEP_COUNT};
 
 pub fn title(index: usize, step: &Step) -> String {
     let owner = account_owner(step.node);

@@ -2,8 +2,8 @@
 
 use faultline_kit::{Param, choices, params};
 
-use crate::placement::{ALL_SERVERS, Scheme, Servers};
-use crate::variants::Flaw;
+use super::placement::{ALL_SERVERS, Scheme, Servers};
+use super::variants::Flaw;
 
 choices! {
     /// How the router chooses a customer's server.

@@ -5,11 +5,11 @@ use std::fmt;
 use faultline_kit::{Message, Syntax, roles};
 use faultline_sim::{Cx, NodeId, NodeView, Protocol, Span, StepIndex, World, tr};
 
-use crate::config::Config;
-use crate::customers::{Customer, Customers};
-use crate::router::Router;
-use crate::rules::Rule;
-use crate::server::Server;
+use super::config::Config;
+use super::customers::{Customer, Customers};
+use super::router::Router;
+use super::rules::Rule;
+use super::server::Server;
 
 pub const ROUTER: NodeId = NodeId::new('r', 1);
 pub const ROUND: Span = Span::from_ms(100);

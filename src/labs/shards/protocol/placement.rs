@@ -2,8 +2,8 @@
 
 use faultline_sim::rng::mix;
 
-use crate::customers::{CUSTOMERS, Customers};
-use crate::variants::Flaw;
+use super::customers::{CUSTOMERS, Customers};
+use super::variants::Flaw;
 
 pub const SERVERS: usize = 8;
 

@@ -5,13 +5,13 @@ use std::rc::Rc;
 use faultline_kit::{NodeRole, fire};
 use faultline_sim::{Cx, Field, Look, NodeId, NodeView, exactly, msg};
 
-use crate::customers::{Customer, Customers};
-use crate::node::{
+use super::customers::{Customer, Customers};
+use super::node::{
     Batch, Command, CustomerFaults, Fault, Msg, Node, ROUND, server_id, server_index,
 };
-use crate::placement::{ALL_SERVERS, Routes, SERVERS, Servers, includes, members};
-use crate::rules::reasons;
-use crate::server::Workload;
+use super::placement::{ALL_SERVERS, Routes, SERVERS, Servers, includes, members};
+use super::rules::reasons;
+use super::server::Workload;
 
 /// Number of requests that a hot customer sends per round.
 const HOT_REQUESTS: u32 = 100;

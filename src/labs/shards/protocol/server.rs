@@ -5,10 +5,10 @@ use std::collections::VecDeque;
 use faultline_kit::{NodeRole, fire};
 use faultline_sim::{Cx, Field, Look, NodeId, NodeView, Span, Time, exactly, msg};
 
-use crate::customers::Customers;
-use crate::node::{Batch, Msg, Node, ROUND, server_index};
-use crate::placement::{Scheme, includes};
-use crate::rules::reasons;
+use super::customers::Customers;
+use super::node::{Batch, Msg, Node, ROUND, server_index};
+use super::placement::{Scheme, includes};
+use super::rules::reasons;
 
 /// Number of consecutive batches above its capacity that crash a server.
 pub const FATAL_OVERLOADS: u32 = 10;

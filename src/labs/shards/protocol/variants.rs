@@ -5,19 +5,19 @@ faultline_kit::variants! {
     mutations: {
         PointsByIndex {
             what: "A server's points on the ring depend on its position in the list of live servers.",
-            witness: "witnesses/points-by-index.txt",
+            witness: "../content/witnesses/points-by-index.txt",
         }
         NoWraparound {
             what: "The search for the next point stops at the end of the ring.",
-            witness: "witnesses/no-wraparound.txt",
+            witness: "../content/witnesses/no-wraparound.txt",
         }
         RefillsShard {
             what: "Shuffled shards are recomputed from the live servers.",
-            witness: "witnesses/refills-shard.txt",
+            witness: "../content/witnesses/refills-shard.txt",
         }
         SameServerTwice {
             what: "A shuffled shard may contain the same server twice.",
-            witness: "witnesses/same-server-twice.txt",
+            witness: "../content/witnesses/same-server-twice.txt",
         }
     }
 }

@@ -1,5 +1,7 @@
 //! The observer of a run, which checks the router's placement and finds out who is harmed.
 
+pub mod requests;
+
 use std::borrow::Cow;
 use std::rc::Rc;
 
@@ -12,12 +14,14 @@ use faultline_sim::{
     Time, World, msg, tr,
 };
 
-use crate::customers::{CUSTOMERS, Customers};
-use crate::node::{Node, ROUND, ROUTER, router, server_id, server_index};
-use crate::placement::{ALL_SERVERS, Routes, SERVERS, Scheme, Servers, members, servers_where};
-use crate::requests::Requests;
-use crate::server::{State, Workload};
-use crate::{headlines, stage};
+use crate::protocol::customers::{CUSTOMERS, Customers};
+use crate::protocol::node::{Node, ROUND, ROUTER, router, server_id, server_index};
+use crate::protocol::placement::{
+    ALL_SERVERS, Routes, SERVERS, Scheme, Servers, members, servers_where,
+};
+use crate::protocol::server::{State, Workload};
+use crate::view::{self, headlines};
+use requests::Requests;
 
 pub static INVARIANTS: &[Definition] = &[
     Definition {
@@ -315,15 +319,15 @@ impl Spec<Node> for ShardsSpec {
     }
 
     fn stage(&self, world: &World<Node>) -> Stage {
-        Stage { acts: stage::suggested_actions(world, self.down), ..Stage::default() }
+        Stage { acts: view::suggested_actions(world, self.down), ..Stage::default() }
     }
 
     fn drawing(&self, world: &World<Node>, _: &RequestLog) -> Option<Drawing> {
-        Some(faultline_picture::drawing(stage::Cluster::new(self, world)))
+        Some(faultline_picture::drawing(view::Cluster::new(self, world)))
     }
 
     fn headlines(&self) -> &'static str {
-        include_str!("headlines.txt")
+        include_str!("../view/headlines.txt")
     }
 
     fn tempo(&self) -> Option<Span> {
@@ -331,7 +335,7 @@ impl Spec<Node> for ShardsSpec {
     }
 
     fn story(&self) -> &'static str {
-        include_str!("story.txt")
+        include_str!("../content/story.txt")
     }
 
     fn claims(&self, world: &World<Node>, requests: &RequestLog) -> Vec<Claim> {

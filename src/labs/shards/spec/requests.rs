@@ -2,9 +2,9 @@
 
 use faultline_sim::{Condition, Outcome, Request, RequestLog, Service, Span, Time, World};
 
-use crate::customers::{CUSTOMERS, Customers};
-use crate::node::{Node, ROUND, ROUTER, router};
-use crate::rules::Rule;
+use crate::protocol::customers::{CUSTOMERS, Customers};
+use crate::protocol::node::{Node, ROUND, ROUTER, router};
+use crate::protocol::rules::Rule;
 
 /// How long a customer can wait without being harmed.
 const PATIENCE: Span = Span::from_secs(1);

@@ -8,12 +8,14 @@ use faultline_sim::{Input, Span, Time};
 use faultline_testkit::drawn::Drawn;
 use faultline_testkit::pictures::picture_problems;
 
-use crate::customers::{CUSTOMERS, Customers};
-use crate::node::{Fault, Node, ROUTER, server_id};
-use crate::placement::{ALL_SERVERS, Routes, SERVERS, Scheme, members, ring_points};
+use crate::protocol::customers::{CUSTOMERS, Customers};
+use crate::protocol::node::{Fault, Node, ROUTER, server_id};
+use crate::protocol::placement::{ALL_SERVERS, Routes, SERVERS, Scheme, members, ring_points};
+use crate::protocol::variants::Flaw;
 use crate::spec::ShardsSpec;
-use crate::stage::Cluster;
-use crate::variants::Flaw;
+use crate::view::Cluster;
+
+faultline_testkit::lab_tests!(crate::LAB);
 
 const RING: Scheme = Scheme::Ring { points: 100 };
 
@@ -211,7 +213,7 @@ fn blocking_a_customer_ends_only_its_fault_and_a_restart_ends_none() {
         run.apply(&input).unwrap();
         assert_eq!([0, 1].map(|index| run.faults()[index].present), [true, false], "{input}");
     }
-    let router = crate::node::router(run.world()).unwrap();
+    let router = crate::protocol::node::router(run.world()).unwrap();
     assert_eq!((router.hot.len(), router.poisonous.len()), (1, 0));
 }
 
@@ -342,7 +344,7 @@ fn the_picture_counts_no_heirs_while_a_dead_server_has_a_share() {
 #[test]
 fn the_picture_shows_no_unloaded_customer_as_served() {
     let drawn = Drawn::after("lab shards; 1s crash n4; 3031ms restart n4; 3309ms stop");
-    let cluster: &crate::stage::Cluster = drawn.subject();
+    let cluster: &crate::view::Cluster = drawn.subject();
     assert!(cluster.loads[3].unloaded > 0);
     assert_eq!(cluster.served.len() + cluster.loads[3].unloaded, 840);
 }

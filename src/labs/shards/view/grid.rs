@@ -4,8 +4,8 @@ use faultline_picture::{Paint, Point, Rect, Sheet, Tone, fill, stroke};
 use faultline_sim::{tr, trn};
 
 use super::Cluster;
-use crate::customers::Customers;
-use crate::placement::{SERVERS, Scheme, Servers, includes, members};
+use crate::protocol::customers::Customers;
+use crate::protocol::placement::{SERVERS, Scheme, Servers, includes, members};
 
 impl Cluster {
     pub(super) fn draw_grid(&self, sheet: &mut Sheet, area: Rect) {

@@ -9,9 +9,9 @@ use faultline_sim::{Condition, tr, trn};
 
 use super::{Cluster, selected_server};
 use crate::LAB;
-use crate::node::{ROUTER, server_id};
-use crate::placement::{Routes, SERVERS, Scheme, includes, members};
-use crate::server::{FATAL_OVERLOADS, State};
+use crate::protocol::node::{ROUTER, server_id};
+use crate::protocol::placement::{Routes, SERVERS, Scheme, includes, members};
+use crate::protocol::server::{FATAL_OVERLOADS, State};
 
 /// The geometry of the tanks.
 struct Tanks {

@@ -2,6 +2,7 @@
 
 mod actions;
 mod grid;
+pub mod headlines;
 mod loads;
 mod ring;
 
@@ -12,12 +13,12 @@ use faultline_sim::{Condition, World, tr};
 
 pub use actions::suggested_actions;
 
-use crate::customers::Customers;
-use crate::node::{Node, ROUTER, router, server_id, server_index};
-use crate::placement::{Routes, SERVERS, Servers, includes, servers_where};
-use crate::server::State;
+use crate::protocol::customers::Customers;
+use crate::protocol::node::{Node, ROUTER, router, server_id, server_index};
+use crate::protocol::placement::{Routes, SERVERS, Servers, includes, servers_where};
+use crate::protocol::server::State;
+use crate::protocol::variants::Flaw;
 use crate::spec::{ShardsSpec, prompt_servers, workloads};
-use crate::variants::Flaw;
 
 /// The areas of the customers and of the loads.
 const WIDE: [Rect; 2] = [xywh(4.0, 4.0, 660.0, 528.0), xywh(700.0, 4.0, 672.0, 526.0)];

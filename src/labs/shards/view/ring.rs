@@ -6,8 +6,8 @@ use faultline_picture::{Paint, Point, Rect, Sheet, Tone, arc_points, fill, strok
 use faultline_sim::{tr, trn};
 
 use super::{Cluster, selected_server};
-use crate::customers::CUSTOMERS;
-use crate::placement::{SERVERS, Scheme, includes, members, ring_points};
+use crate::protocol::customers::CUSTOMERS;
+use crate::protocol::placement::{SERVERS, Scheme, includes, members, ring_points};
 
 /// Number of customers that stand side by side on the ring.
 const ROWS: usize = 5;

@@ -67,7 +67,7 @@ impl Shedder {
         }
     }
 
-    pub(super) fn printed_peek(&mut self, cx: PathCx<Self>) {
+    pub(crate) fn printed_peek(&mut self, cx: PathCx<Self>) {
         let verdict = self.printed_should_shed(HIGHEST_CLASS, cx);
         let (total, cpu) =
             (self.printed_shedder.total_requests, self.cpu_meter.utilization_percent);
@@ -77,7 +77,7 @@ impl Shedder {
         fire!(cx, PrintedTwice, total);
     }
 
-    pub(super) fn printed_on_finish(&mut self, cx: PathCx<Self>) {
+    pub(crate) fn printed_on_finish(&mut self, cx: PathCx<Self>) {
         self.cpu_meter.advance(
             cx.now(),
             self.printed_shedder.current_queue_size,
@@ -87,7 +87,7 @@ impl Shedder {
             self.printed_shedder.current_queue_size.saturating_sub(1);
     }
 
-    pub(super) fn printed_on_arrival(
+    pub(crate) fn printed_on_arrival(
         &mut self,
         request: &Request,
         load: Load,
@@ -107,7 +107,7 @@ impl Shedder {
         }
     }
 
-    pub(super) fn printed_dequeue_next(
+    pub(crate) fn printed_dequeue_next(
         &mut self,
         queue: &mut VecDeque<u64>,
         jobs: &SequenceMap<u64, Job<()>>,

@@ -15,10 +15,10 @@ use faultline_sim::{
     Spec, Time, World, msg, tr, trn,
 };
 
-use super::config::{LOWEST_IMPORTANT_CLASS, SheddingPolicy, effective_priority};
-use super::rules::Rule;
-use super::shedder::{AdmissionDecision, SERVICE, Shedder};
-use super::{headlines, stage};
+use crate::protocol::config::{LOWEST_IMPORTANT_CLASS, SheddingPolicy, effective_priority};
+use crate::protocol::rules::Rule;
+use crate::protocol::shedder::{AdmissionDecision, SERVICE, Shedder};
+use crate::view::{self, headlines};
 
 pub static INVARIANTS: &[Definition] = &[
     Definition {
@@ -217,23 +217,23 @@ impl Spec<PathNode<Shedder>> for ShedSpec {
 
     fn stage(&self, world: &ShedWorld) -> Stage {
         Stage {
-            acts: stage::suggested_actions(world, self.flow.last_second(world.now())),
+            acts: view::suggested_actions(world, self.flow.last_second(world.now())),
             ..Stage::default()
         }
     }
 
     fn drawing(&self, world: &ShedWorld, requests: &RequestLog) -> Option<Drawing> {
         let facts =
-            stage::Facts::of(world, requests, &self.traffic, self.flow.last_second(world.now()));
+            view::Facts::of(world, requests, &self.traffic, self.flow.last_second(world.now()));
         Some(faultline_picture::drawing(facts))
     }
 
     fn headlines(&self) -> &'static str {
-        include_str!("headlines.txt")
+        include_str!("../view/headlines.txt")
     }
 
     fn story(&self) -> &'static str {
-        include_str!("story.txt")
+        include_str!("../content/story.txt")
     }
 
     fn claims(&self, world: &ShedWorld, requests: &RequestLog) -> Vec<Claim> {
@@ -341,7 +341,7 @@ impl AdmissionLog {
         }
         if shed
             && in_service < config.threads.min(config.bound)
-            && class != super::printed::PYTHON_NONE_PRIORITY
+            && class != crate::protocol::printed::PYTHON_NONE_PRIORITY
         {
             let why = trn!(
                 in_service,

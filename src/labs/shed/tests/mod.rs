@@ -1,18 +1,32 @@
 //! Tests for conformance with the cited sources, and for the flaws of the course's code.
 
+mod picture;
+
 use faultline_kit::path::PathNode;
 use faultline_kit::{Run, Running, Setup};
 use faultline_sim::panel::Curve;
 use faultline_sim::rng::{Purpose, Rng};
 use faultline_sim::{Input, NodeId, Panel, Span, Spec as _, Time};
 
-use super::codel::Codel;
-use super::limit::{AdaptiveLimit, LimitAlgorithm};
-use super::printed::{MISSING_PRIORITY, PYTHON_NONE_PRIORITY, PrintedDecision, PrintedShedder};
-use super::shedder::{SERVICE, Shedder};
-use super::spec::ShedSpec;
-use super::throttle::Throttle;
-use super::{LAB, new_run};
+use crate::protocol::codel::Codel;
+use crate::protocol::limit::{AdaptiveLimit, LimitAlgorithm};
+use crate::protocol::printed::{
+    MISSING_PRIORITY, PYTHON_NONE_PRIORITY, PrintedDecision, PrintedShedder,
+};
+use crate::protocol::shedder::{SERVICE, Shedder};
+use crate::protocol::throttle::Throttle;
+use crate::spec::ShedSpec;
+use crate::{LAB, new_run};
+
+faultline_testkit::lab_tests!(
+    crate::LAB,
+    // Clients that use client-side throttling (SRE book, ch. 21) recover slowly, so allow ten minutes. If all R
+    // requests of the last two minutes were rejected, a client sends only one request in R + 1, and each accepted
+    // request allows K more requests. The client's sending rate therefore grows by a factor of e in a time of R / (K ×
+    // load), which is one minute here. To recover, the rate must grow from one request in two minutes to one request
+    // per second.
+    recovers_within: faultline_sim::Span::from_secs(600),
+);
 
 const MS: fn(u64) -> Span = Span::from_ms;
 

@@ -5,7 +5,7 @@ use faultline_sim::stage::Tone;
 use faultline_testkit::drawn::Drawn;
 use faultline_testkit::moments;
 
-use crate::stage::Facts;
+use crate::view::Facts;
 
 fn drawn(lines: &str) -> Drawn {
     Drawn::after(&format!("lab shed seed=1 {lines}"))

@@ -7,7 +7,7 @@ use faultline_sim::tr;
 
 use super::ShedWorld;
 use crate::LAB;
-use crate::config::SheddingPolicy;
+use crate::protocol::config::SheddingPolicy;
 
 pub fn suggested_actions(world: &ShedWorld, last: Counts) -> Vec<SuggestedAction> {
     let config = world.config();

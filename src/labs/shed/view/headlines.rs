@@ -5,8 +5,8 @@ use faultline_kit::path::{Arrivals, PathNode, params, stage};
 use faultline_picture::requests::Traffic;
 use faultline_sim::{Claim, Condition, Fact, NodeId, RequestLog, Service, Span, World, claim};
 
-use super::config::SheddingPolicy;
-use super::shedder::{SERVICE, Shedder};
+use crate::protocol::config::SheddingPolicy;
+use crate::protocol::shedder::{SERVICE, Shedder};
 
 type ShedWorld = World<PathNode<Shedder>>;
 

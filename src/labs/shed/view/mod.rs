@@ -1,6 +1,7 @@
 //! The picture: people queue for the service's threads, between the load on one side and the goodput on the other.
 
 mod actions;
+pub mod headlines;
 mod queue;
 mod rates;
 mod service;
@@ -15,9 +16,9 @@ use faultline_sim::requests::WINDOW;
 use faultline_sim::{Input, RequestLog, Span, Time, World, tr};
 
 use crate::LAB;
-use crate::config::SheddingPolicy;
-use crate::headlines::accepts_every_call;
-use crate::shedder::{SERVICE, Shedder};
+use crate::protocol::config::SheddingPolicy;
+use crate::protocol::shedder::{SERVICE, Shedder};
+use headlines::accepts_every_call;
 
 type ShedWorld = World<PathNode<Shedder>>;
 

@@ -12,8 +12,8 @@ use faultline_sim::language::grouped;
 use faultline_sim::{Condition, tr, trn};
 
 use super::{Areas, Facts, PEOPLE_MAX};
-use crate::config::{LOWEST_IMPORTANT_CLASS, SheddingPolicy};
-use crate::shedder::SERVICE;
+use crate::protocol::config::{LOWEST_IMPORTANT_CLASS, SheddingPolicy};
+use crate::protocol::shedder::SERVICE;
 
 /// A person 34 high, as a single outline, which halves the marks of a full queue.
 const PERSON: &str = "M0-6a5.5 5.5 0 0 0 0-11a5.5 5.5 0 0 0 0 11v2a7.5 7 0 0 1 7.5 7v11q0 3-3 3h-9q-3 0-3-3v-11a7.5 7 0 0 1 7.5-7z";

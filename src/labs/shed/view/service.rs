@@ -8,7 +8,7 @@ use faultline_sim::language::join_sentences;
 use faultline_sim::{Condition, Span, tr, trn};
 
 use super::{Areas, Facts};
-use crate::config::SheddingPolicy;
+use crate::protocol::config::SheddingPolicy;
 
 impl Facts {
     pub(super) fn draw_service(&self, sheet: &mut Sheet, areas: &Areas) {

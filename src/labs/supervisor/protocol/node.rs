@@ -4,13 +4,13 @@ use faultline_kit::{NodeRole, fire, roles};
 use faultline_sim::{Cx, LinkSettings, NodeId, NodeView, Panel, Protocol, Span, exactly};
 
 use super::config::Config;
+use super::fields;
 use super::host::Host;
 use super::message::{Command, Fault, Incarnation, Msg, Timer};
 use super::printed::PrintedSupervisor;
 use super::restart_log::RestartLog;
 use super::rules::{Rule, reasons};
 use super::supervision::Supervisor;
-use super::view;
 
 /// Any node of this lab.
 #[derive(Clone, Debug)]
@@ -114,11 +114,11 @@ impl Protocol for Node {
     }
 
     fn view(&self) -> NodeView {
-        view::node_view(self)
+        fields::node_view(self)
     }
 
     fn panels(&self) -> Vec<Panel> {
-        view::panels(self)
+        fields::panels(self)
     }
 
     fn network(config: &Config) -> Option<LinkSettings> {

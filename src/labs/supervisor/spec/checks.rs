@@ -5,11 +5,11 @@ use std::rc::Rc;
 use faultline_sim::{Broken, NodeId, Time, World, tr, trn};
 
 use super::{MAX_DISPLAYED_RESTART_ATTEMPTS, SupervisorSpec, supervisor};
-use crate::message::{Incarnation, Msg};
-use crate::node::{Node, SUPERVISOR};
-use crate::restart_log::backoff_delay;
-use crate::rules::Rule;
-use crate::supervision::SupervisorActivity;
+use crate::protocol::message::{Incarnation, Msg};
+use crate::protocol::node::{Node, SUPERVISOR};
+use crate::protocol::restart_log::backoff_delay;
+use crate::protocol::rules::Rule;
+use crate::protocol::supervision::SupervisorActivity;
 
 impl SupervisorSpec {
     pub(super) fn check_restart_limit_and_backoff(

@@ -1,7 +1,8 @@
 //! Invariants, goals, selectors and metrics, including the share of the client's requests that are served.
 
 mod checks;
-mod panels;
+pub mod obstacle;
+pub mod outage;
 
 use std::borrow::Cow;
 use std::ops::Range;
@@ -17,16 +18,16 @@ use faultline_sim::{
     Outcome, Panel, Request, RequestLog, Span, Spec, Time, World, msg, tr,
 };
 
-use crate::config::SessionTopology;
-use crate::headlines::{self, Restart};
-use crate::host::{Host, ProcessState};
-use crate::message::Incarnation;
-use crate::node::{CLIENT, Node, ProcessReply, SUPERVISOR};
-use crate::obstacle::Obstacles;
-use crate::outage::{self, Outage};
-use crate::rules::Rule;
-use crate::stage::{Facts, actions};
-use crate::supervision::{Supervisor, SupervisorActivity};
+use crate::protocol::config::SessionTopology;
+use crate::protocol::host::{Host, ProcessState};
+use crate::protocol::message::Incarnation;
+use crate::protocol::node::{CLIENT, Node, ProcessReply, SUPERVISOR};
+use crate::protocol::rules::Rule;
+use crate::protocol::supervision::{Supervisor, SupervisorActivity};
+use crate::view::headlines::{self, Restart};
+use crate::view::{Facts, actions};
+use obstacle::Obstacles;
+use outage::Outage;
 
 pub static INVARIANTS: &[Definition] = &[
     Definition {
@@ -343,11 +344,11 @@ impl Spec<Node> for SupervisorSpec {
     }
 
     fn headlines(&self) -> &'static str {
-        include_str!("../headlines.txt")
+        include_str!("../view/headlines.txt")
     }
 
     fn story(&self) -> &'static str {
-        include_str!("../story.txt")
+        include_str!("../content/story.txt")
     }
 
     fn claims(&self, world: &World<Node>, requests: &RequestLog) -> Vec<Claim> {

@@ -4,11 +4,11 @@ use std::collections::BTreeSet;
 
 use faultline_sim::{Fact, NodeId, World};
 
-use crate::node::{Node, SUPERVISOR};
-use crate::outage::Status;
-use crate::rules::Rule;
+use super::outage::Status;
+use crate::protocol::node::{Node, SUPERVISOR};
+use crate::protocol::rules::Rule;
+use crate::protocol::supervision::SupervisorActivity;
 use crate::spec::{active_host, host_unless_crashed, supervisor};
-use crate::supervision::SupervisorActivity;
 
 /// A fault that a restart cannot repair.
 #[derive(Clone, Copy, Debug, PartialEq)]

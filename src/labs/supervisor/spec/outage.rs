@@ -3,12 +3,12 @@
 use faultline_sim::world::StepKind;
 use faultline_sim::{Condition, NodeId, Span, Time, World};
 
-use crate::host::ProcessState;
-use crate::message::{Incarnation, Msg};
-use crate::node::{Node, SUPERVISOR};
-use crate::rules::Rule;
+use crate::protocol::host::ProcessState;
+use crate::protocol::message::{Incarnation, Msg};
+use crate::protocol::node::{Node, SUPERVISOR};
+use crate::protocol::rules::Rule;
+use crate::protocol::supervision::SupervisorActivity;
 use crate::spec::{active_host, supervisor};
-use crate::supervision::SupervisorActivity;
 
 /// Maximum number of attempts that an outage remembers.
 const ATTEMPTS_MAX: usize = 3;

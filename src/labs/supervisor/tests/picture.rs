@@ -5,8 +5,8 @@ use faultline_sim::NodeId;
 use faultline_sim::faults::FaultStage;
 use faultline_testkit::drawn::Drawn;
 
-use crate::outage::Status::{self, CannotStart, Crashed, Paused, Running, TimedOut, Unheard};
-use crate::stage::Facts;
+use crate::spec::outage::Status::{self, CannotStart, Crashed, Paused, Running, TimedOut, Unheard};
+use crate::view::Facts;
 
 const BAD_CONFIG: &str = "1s fault w2 bad-config; +0ms fault w2 exit";
 
@@ -67,7 +67,7 @@ fn a_restart_of_the_supervisor_is_not_shown_as_a_fault_of_a_process() {
 
 #[test]
 fn the_configuration_is_already_bad_when_the_lesson_asks_about_it() {
-    let steps = include_str!("lessons/what-a-restart-cures.txt").split("\nstep ");
+    let steps = include_str!("../content/lessons/what-a-restart-cures.txt").split("\nstep ");
     let before_faults = steps.filter_map(|step| step.split_once(" bad-config"));
     assert!(before_faults.map(|(text, _)| text.contains("\nask ")).eq([false, false]));
 }

@@ -4,9 +4,9 @@ use faultline_sim::stage::SuggestedAction;
 use faultline_sim::{Condition, Input, NodeId, World, tr};
 
 use crate::LAB;
-use crate::node::{Node, SUPERVISOR};
+use crate::protocol::node::{Node, SUPERVISOR};
+use crate::protocol::supervision::SupervisorActivity;
 use crate::spec::{host_unless_crashed, supervisor};
-use crate::supervision::SupervisorActivity;
 
 pub fn suggested(world: &World<Node>) -> Vec<SuggestedAction> {
     let processes = world.roster().all('w');

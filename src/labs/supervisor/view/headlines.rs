@@ -4,12 +4,12 @@ use faultline_kit::detection::stage::has_backlog;
 use faultline_sim::world::StepKind;
 use faultline_sim::{Claim, Condition, NodeId, RequestLog, World, claim};
 
-use super::host::{Host, ProcessState};
-use super::node::{CLIENT, Node, SUPERVISOR};
-use super::obstacle::Obstacle;
-use super::rules::Rule;
-use super::spec::{SupervisorSpec, active_host, supervisor};
-use super::supervision::SupervisorActivity;
+use crate::protocol::host::{Host, ProcessState};
+use crate::protocol::node::{CLIENT, Node, SUPERVISOR};
+use crate::protocol::rules::Rule;
+use crate::protocol::supervision::SupervisorActivity;
+use crate::spec::obstacle::Obstacle;
+use crate::spec::{SupervisorSpec, active_host, supervisor};
 
 /// The process that the supervisor is restarting, or was restarting when it gave up.
 #[derive(Clone, Copy, Debug)]

@@ -1,6 +1,8 @@
 //! The facts of the picture: the supervisor, its processes, the restarts of the failing one, and the people affected.
 
 pub mod actions;
+pub mod headlines;
+pub mod panels;
 mod people;
 mod process;
 mod restarts;
@@ -10,11 +12,11 @@ use faultline_picture::{Paint, Rect, Sheet, Sign, Subject, fill, xy, xywh};
 use faultline_sim::{Condition, NodeId, RequestLog, Span, Time, UserState, World, tr};
 
 use crate::LAB;
-use crate::node::{Node, OPERATOR, SUPERVISOR};
-use crate::obstacle::Obstacle;
-use crate::outage::{Outage, Status};
+use crate::protocol::node::{Node, OPERATOR, SUPERVISOR};
+use crate::protocol::supervision::SupervisorActivity;
+use crate::spec::obstacle::Obstacle;
+use crate::spec::outage::{Outage, Status};
 use crate::spec::{self, SupervisorSpec, active_host, host_unless_crashed};
-use crate::supervision::SupervisorActivity;
 
 #[derive(PartialEq)]
 pub struct Facts {

@@ -3,14 +3,14 @@
 use faultline_sim::panel::{Line, Scale, format_time};
 use faultline_sim::{NodeId, Panel, Span, Time, Value, World};
 
-use super::{EndedIncarnation, SupervisorSpec, WorkerHistory, process_name};
-use crate::message::Incarnation;
-use crate::node::Node;
+use crate::protocol::message::Incarnation;
+use crate::protocol::node::Node;
+use crate::spec::{EndedIncarnation, SupervisorSpec, WorkerHistory, process_name};
 
 impl SupervisorSpec {
     /// Returns a step chart of the cumulative number of restart attempts over time. A steep slope shows that restarts
     /// are not helping.
-    pub(super) fn attempts_chart(&self, now: Time) -> Option<Panel> {
+    pub(crate) fn attempts_chart(&self, now: Time) -> Option<Panel> {
         let first = *self.displayed_attempt_times.first()?;
         let mut number = self.total_attempts - self.displayed_attempt_times.len() as u64;
         let mut points = vec![(first, number)];
@@ -30,7 +30,7 @@ impl SupervisorSpec {
 
     /// Returns a chart with one line per process. The line shows the process's incarnation number while the process is
     /// ready, and 0 otherwise.
-    pub(super) fn uptime_chart(&self, now: Time) -> Panel {
+    pub(crate) fn uptime_chart(&self, now: Time) -> Panel {
         let line = |worker: &WorkerHistory| {
             let (mut points, mut before) = (Vec::new(), 0);
             for &(at, incarnation) in worker.readiness_changes.iter() {
@@ -49,7 +49,7 @@ impl SupervisorSpec {
     }
 
     /// Returns a table of the running incarnations, followed by the incarnations that have ended, newest first.
-    pub(super) fn incarnation_table(&self, world: &World<Node>) -> Panel {
+    pub(crate) fn incarnation_table(&self, world: &World<Node>) -> Panel {
         let mut rows = Vec::new();
         for worker in &self.workers {
             if let Some((incarnation, from, ready)) = worker.running_incarnation {

@@ -6,7 +6,7 @@ use faultline_picture::{
 use faultline_sim::{Condition, NodeId, tr};
 
 use super::Facts;
-use crate::node::{CLIENT, OPERATOR, SUPERVISOR};
+use crate::protocol::node::{CLIENT, OPERATOR, SUPERVISOR};
 
 fn stopped_note(sheet: &Sheet, node: NodeId) -> Option<(&'static str, Tone)> {
     match sheet.condition(node) {

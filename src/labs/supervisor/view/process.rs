@@ -10,7 +10,7 @@ use faultline_sim::tr;
 
 use super::Process;
 use crate::LAB;
-use crate::outage::Status;
+use crate::spec::outage::Status;
 
 pub fn label(status: Status) -> (&'static str, Tone) {
     match status {

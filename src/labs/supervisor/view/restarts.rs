@@ -10,8 +10,8 @@ use faultline_sim::{Span, tr};
 use super::process::{draw_disc, draw_file, label};
 use super::{Facts, Process};
 use crate::LAB;
-use crate::obstacle::Obstacle;
-use crate::outage::{Outage, Status};
+use crate::spec::obstacle::Obstacle;
+use crate::spec::outage::{Outage, Status};
 
 /// The place of a restart. It has no result if the restart has not been made.
 pub struct Slot {

@@ -6,7 +6,7 @@ use faultline_sim::{Condition, NodeId, tr, trn};
 use super::Facts;
 use super::restarts::Sequence;
 use crate::LAB;
-use crate::node::SUPERVISOR;
+use crate::protocol::node::SUPERVISOR;
 
 pub fn status(facts: &Facts) -> (String, Tone) {
     let Facts { attempts_in_window: used, restarts_max: max, .. } = *facts;

@@ -1,5 +1,7 @@
 //! The lab's invariants, goals, selectors and metrics, checked from outside the nodes.
 
+pub mod trace;
+
 use std::borrow::Cow;
 use std::collections::BTreeMap;
 
@@ -13,12 +15,12 @@ use faultline_sim::{
     RequestLog, Service, Span, Spec, Time, Value, World, msg, tr,
 };
 
-use super::headlines::{self, MemberFacts};
-use super::message::MemberStatus;
-use super::node::{Member, Node};
-use super::rules::Rule;
-use super::stage;
-use super::trace::GossipTrace;
+use crate::protocol::message::MemberStatus;
+use crate::protocol::node::{Member, Node};
+use crate::protocol::rules::Rule;
+use crate::view;
+use crate::view::headlines::{self, MemberFacts};
+use trace::GossipTrace;
 
 pub static INVARIANTS: &[Definition] = &[
     pairs::SUSPECTS_THE_DEAD,
@@ -244,22 +246,22 @@ impl Spec<Node> for SwimSpec {
 
     fn stage(&self, world: &World<Node>) -> Stage {
         Stage {
-            acts: stage::suggested_actions(world, self.gossip_trace.subject),
+            acts: view::suggested_actions(world, self.gossip_trace.subject),
             ..Stage::default()
         }
     }
 
     fn drawing(&self, world: &World<Node>, requests: &RequestLog) -> Option<Drawing> {
-        let facts = stage::Facts::new(world, &self.gossip_trace, requests.service());
+        let facts = view::Facts::new(world, &self.gossip_trace, requests.service());
         Some(faultline_picture::drawing(facts))
     }
 
     fn headlines(&self) -> &'static str {
-        include_str!("headlines.txt")
+        include_str!("../view/headlines.txt")
     }
 
     fn story(&self) -> &'static str {
-        include_str!("story.txt")
+        include_str!("../content/story.txt")
     }
 
     fn claims(&self, world: &World<Node>, requests: &RequestLog) -> Vec<Claim> {

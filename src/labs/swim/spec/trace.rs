@@ -5,9 +5,9 @@ use std::rc::Rc;
 use faultline_sim::world::StepKind;
 use faultline_sim::{Condition, NodeId, Span, Time, World};
 
-use super::message::{MemberStatus, MessageKind};
-use super::node::Node;
-use super::rules::Rule;
+use crate::protocol::message::{MemberStatus, MessageKind};
+use crate::protocol::node::Node;
+use crate::protocol::rules::Rule;
 
 /// Number of periods for which an indirect probe is shown.
 const INDIRECT_PROBE_PERIODS: u64 = 8;

@@ -1,11 +1,15 @@
 //! Checks suspicion timeouts against memberlist's test suite.
 
+mod picture;
+
 use faultline_kit::Setup;
 use faultline_kit::detection::suspicion::Suspicion;
 use faultline_sim::{NodeId, Span, Time};
 
-use super::LAB;
-use super::config::Config;
+use crate::LAB;
+use crate::protocol::config::Config;
+
+faultline_testkit::lab_tests!(crate::LAB);
 
 /// Follows TestMemberList_ProbeNode_Suspect_Dogpile in memberlist's state_test.go: SuspicionMult 5,
 /// SuspicionMaxTimeoutMult 2, ProbeInterval 100 ms.

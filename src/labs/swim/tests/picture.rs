@@ -6,9 +6,9 @@ use faultline_picture::subject_of;
 use faultline_play::{Script, Session};
 use faultline_testkit::drawn::Drawn;
 
-use crate::message::MemberStatus;
-use crate::stage::Facts;
-use crate::trace::PingResult;
+use crate::protocol::message::MemberStatus;
+use crate::spec::trace::PingResult;
+use crate::view::Facts;
 
 fn after(lines: &str) -> Drawn {
     Drawn::after(&format!("lab swim seed=1; {lines}"))

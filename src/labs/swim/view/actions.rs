@@ -3,8 +3,8 @@
 use faultline_sim::stage::SuggestedAction;
 use faultline_sim::{Condition, Input, NodeId, World, tr};
 
-use crate::node::Node;
-use crate::trace::GossipSubject;
+use crate::protocol::node::Node;
+use crate::spec::trace::GossipSubject;
 
 pub fn suggested_actions(
     world: &World<Node>,

@@ -4,10 +4,10 @@ use faultline_sim::{
     Claim, Condition, Fact, Input, NodeId, Protocol, RequestLog, Span, Time, World, claim,
 };
 
-use super::message::MemberStatus;
-use super::node::Node;
-use super::rules::Rule;
-use super::trace::GossipTrace;
+use crate::protocol::message::MemberStatus;
+use crate::protocol::node::Node;
+use crate::protocol::rules::Rule;
+use crate::spec::trace::GossipTrace;
 
 pub fn claims(world: &World<Node>, requests: &RequestLog, trace: &GossipTrace) -> Vec<Claim> {
     let ids = world.roster().ids();

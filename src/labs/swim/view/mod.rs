@@ -2,6 +2,7 @@
 
 mod actions;
 mod areas;
+pub mod headlines;
 mod ring;
 mod ripples;
 mod summary;
@@ -11,9 +12,9 @@ use faultline_picture::{Paint, Point, Sheet, Subject, stroke};
 use faultline_sim::{Condition, NodeId, Service, Span, World, tr};
 
 use crate::LAB;
-use crate::message::MemberStatus;
-use crate::node::Node;
-use crate::trace::{GossipTrace, IndirectProbe, InformedMember, PingResult};
+use crate::protocol::message::MemberStatus;
+use crate::protocol::node::Node;
+use crate::spec::trace::{GossipTrace, IndirectProbe, InformedMember, PingResult};
 
 pub use actions::suggested_actions;
 

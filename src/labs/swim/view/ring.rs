@@ -12,7 +12,7 @@ use faultline_sim::{Condition, NodeId, tr, trn};
 
 use super::{Facts, Member, draw_messages, index_of, step_towards};
 use crate::LAB;
-use crate::trace::{IndirectProbe, PingResult};
+use crate::spec::trace::{IndirectProbe, PingResult};
 
 /// Maximum number of members for which every link is drawn.
 const SMALL_CLUSTER: usize = 12;

@@ -10,7 +10,7 @@ use faultline_sim::{Condition, NodeId, tr, trn};
 
 use super::{Facts, Member, draw_messages, index_of, step_towards};
 use crate::LAB;
-use crate::message::MemberStatus;
+use crate::protocol::message::MemberStatus;
 
 /// The rank of the members that have not learned the news. The rank before it holds all later hops.
 const UNAWARE: usize = 3;

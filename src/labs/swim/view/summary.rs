@@ -7,7 +7,7 @@ use faultline_sim::tr;
 use super::areas::Areas;
 use super::{Facts, Member};
 use crate::LAB;
-use crate::trace::PingResult;
+use crate::spec::trace::PingResult;
 
 pub fn draw(sheet: &mut Sheet, facts: &Facts, areas: &Areas) {
     let (title, note, tone) = caption(facts);

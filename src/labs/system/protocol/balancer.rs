@@ -3,13 +3,13 @@
 use faultline_kit::fire;
 use faultline_sim::{NodeId, Span, exactly, tr};
 
+use super::language::settings::{SettingValues, Value};
 use super::message::{Attempt, Msg, Purpose, Timer};
 use super::rotation::Rotation;
+use super::rules::reasons;
 use super::scaler::Scaler;
 use super::tracing::Origin;
 use super::{BaseState, Context};
-use crate::language::settings::{SettingValues, Value};
-use crate::rules::reasons;
 
 /// The state of the health checks of one replica.
 #[derive(Clone, Copy, Debug, Default)]

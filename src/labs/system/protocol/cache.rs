@@ -7,10 +7,10 @@ use faultline_sim::tracing::{SpanKind, SpanOutcome};
 use faultline_sim::{Span, StepIndex, Time, tr};
 
 use super::caller::FinishedCall;
+use super::language::settings::SettingValues;
+use super::rules::reasons;
+use super::variants::Flaw;
 use super::{BaseState, CONNECTIONS_MAX, Context, Outcome, Request};
-use crate::language::settings::SettingValues;
-use crate::rules::reasons;
-use crate::variants::Flaw;
 
 /// The entries of a cache.
 #[derive(Clone, Debug)]

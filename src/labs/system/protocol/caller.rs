@@ -13,13 +13,13 @@ use faultline_kit::path::load::DeadlineQueue;
 use faultline_sim::tracing::{SpanId, SpanKind, SpanOutcome};
 use faultline_sim::{RequestTrace, Span, Time, tr};
 
+use super::language::{Clauses, DesignPartKind};
 use super::message::{Attempt, Msg, Outcome, Purpose};
 use super::route::{LAYERS_MAX, Mechanism, PolicyLayer, Route};
+use super::rules::reasons;
 use super::tracing::{Origin, Tracer};
+use super::variants::Flaw;
 use super::{Context, Request, draw_uniform};
-use crate::language::{Clauses, DesignPartKind};
-use crate::rules::reasons;
-use crate::variants::Flaw;
 
 /// A call in progress.
 #[derive(Clone, Debug)]

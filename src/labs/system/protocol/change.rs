@@ -2,9 +2,9 @@
 
 use faultline_sim::{NodeId, Ppm, Span, tr};
 
-use crate::language::settings::RATE_MAX;
-use crate::language::syntax::{self, ColumnError, unknown_word_message};
-use crate::language::{Clauses, Design, Part, Policy, apply_settings, read_clauses};
+use super::language::settings::RATE_MAX;
+use super::language::syntax::{self, ColumnError, unknown_word_message};
+use super::language::{Clauses, Design, Part, Policy, apply_settings, read_clauses};
 
 /// A part's current configuration. It includes the changes that an operator has made, and those changes survive a
 /// crash.

@@ -2,8 +2,8 @@
 
 use faultline_sim::{Field, Look, NodeView, msg};
 
+use super::language::DesignPartKind;
 use super::{Node, Role};
-use crate::language::DesignPartKind;
 
 /// Returns the view of a node.
 pub fn view(node: &Node) -> NodeView {

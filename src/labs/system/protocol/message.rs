@@ -5,8 +5,8 @@ use std::str::FromStr;
 
 use faultline_sim::{Message, MessageLabel, Ppm, Span, Topic, tr};
 
+use super::language::syntax;
 use super::tracing::Origin;
-use crate::language::syntax;
 
 /// How a request or a call ended.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]

@@ -4,17 +4,20 @@ mod balancer;
 mod cache;
 mod caller;
 mod change;
+pub mod fields;
+pub mod language;
 mod message;
 mod meter;
-mod protocol;
+pub mod node;
 mod queue;
 mod rotation;
 mod route;
+pub mod rules;
 mod scaler;
 mod server;
 mod tracing;
 mod users;
-mod view;
+pub mod variants;
 
 use std::rc::Rc;
 
@@ -22,22 +25,22 @@ use faultline_kit::fire;
 use faultline_sim::tracing::{SpanId, SpanOutcome};
 use faultline_sim::{Cx, NodeId, Ppm, RequestTrace, Span, Time, exactly};
 
-use crate::language::{Design, DesignPartKind};
-use crate::rules::reasons;
-use crate::variants::Flaw;
 use balancer::Balancer;
 use cache::Cache;
 use caller::{Caller, FinishedCall};
 use change::Deployment;
+use language::{Design, DesignPartKind};
 use message::{Attempt, Purpose, TIMER_NAMES, Timer};
 pub use message::{Msg, Outcome};
 use meter::Meter;
 pub use meter::RequestCounts;
 use queue::{JobStore, Queue};
 pub use route::{Mechanism, Route};
+use rules::reasons;
 pub use server::Server;
 use tracing::Origin;
 use users::Users;
+use variants::Flaw;
 
 /// Maximum number of open requests at a balancer or a cache. These parts have no thread pool, so nothing else limits
 /// their memory use.

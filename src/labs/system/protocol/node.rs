@@ -10,15 +10,15 @@ use super::balancer::Balancer;
 use super::cache::Cache;
 use super::caller::Caller;
 use super::change::Deployment;
+use super::language::DesignPartKind;
 use super::message::{Command, Fault, Msg, TIMER_NAMES, Timer};
 use super::meter::Meter;
 use super::queue::Queue;
 use super::route::Route;
+use super::rules::Rule;
 use super::server::Server;
 use super::users::Users;
-use super::{BaseState, Config, Disk, Node, Request, Role, view};
-use crate::language::DesignPartKind;
-use crate::rules::Rule;
+use super::{BaseState, Config, Disk, Node, Request, Role, fields};
 
 impl Protocol for Node {
     type Config = Config;
@@ -240,7 +240,7 @@ impl Protocol for Node {
     }
 
     fn view(&self) -> NodeView {
-        view::view(self)
+        fields::view(self)
     }
 
     fn calls(&self) -> Option<Vec<NodeId>> {

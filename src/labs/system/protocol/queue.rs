@@ -8,13 +8,13 @@ use faultline_kit::path::load::DeadlineQueue;
 use faultline_sim::tracing::{SpanId, SpanKind, SpanOutcome};
 use faultline_sim::{RequestTrace, Span, Time};
 
+use super::language::settings::SettingValues;
 use super::message::{Attempt, Msg, Outcome, Purpose};
 use super::route::Route;
+use super::rules::reasons;
 use super::tracing::Origin;
+use super::variants::Flaw;
 use super::{BaseState, Context, Request, RequestEvent};
-use crate::language::settings::SettingValues;
-use crate::rules::reasons;
-use crate::variants::Flaw;
 
 /// The number of jobs in one chunk of a [`JobStore`].
 const JOBS_PER_CHUNK: usize = 64;

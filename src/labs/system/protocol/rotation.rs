@@ -3,7 +3,7 @@
 
 use faultline_sim::{NodeId, Ppm, Span, Time};
 
-use crate::language::Part;
+use super::language::Part;
 
 /// A replica that can be called.
 #[derive(Clone, Debug)]

@@ -5,9 +5,9 @@ use faultline_kit::breaker::{self, Breaker};
 use faultline_kit::budget::{self, Budget};
 use faultline_sim::{NodeId, Span, Time};
 
+use super::language::{Clauses, Part, Policy};
 use super::meter::Meter;
 use super::rotation::Rotation;
-use crate::language::{Clauses, Part, Policy};
 
 /// Maximum number of policies of a call: a deadline, two timeouts, a retry, a breaker and a bulkhead.
 pub const LAYERS_MAX: usize = 6;

@@ -1,3 +1,3 @@
 //! The rules, generated from `rules.txt`.
 
-faultline_kit::rules!(Rule);
+faultline_kit::rules!(Rule in "protocol");

@@ -6,10 +6,10 @@ use faultline_kit::fire;
 use faultline_sim::{Ppm, Span, exactly};
 
 use super::Context;
+use super::language::settings::SettingValues;
 use super::message::{Msg, Timer};
 use super::rotation::Rotation;
-use crate::language::settings::SettingValues;
-use crate::rules::reasons;
+use super::rules::reasons;
 
 /// The time between two measurements of the load.
 const INTERVAL: Span = Span::from_secs(1);

@@ -11,11 +11,11 @@ use faultline_sim::{NodeId, Ppm, Span, Time};
 
 use super::caller::FinishedCall;
 use super::change::Defects;
+use super::language::settings::{SettingValues, Value};
 use super::message::{Outcome, Purpose};
+use super::rules::reasons;
+use super::variants::Flaw;
 use super::{BaseState, Context, Request, draw_bool, draw_uniform};
-use crate::language::settings::{SettingValues, Value};
-use crate::rules::reasons;
-use crate::variants::Flaw;
 
 /// Maximum factor by which a long queue slows work down, in parts per million.
 const SLOWDOWN_MAX: u64 = 10_000_000;

@@ -5,13 +5,13 @@ use faultline_kit::path::load::exponential;
 use faultline_sim::tracing::{SpanId, SpanKind};
 use faultline_sim::{Ppm, Span, exactly};
 
+use super::language::settings::SettingValues;
 use super::message::{Attempt, Outcome, Purpose, Timer};
+use super::rules::reasons;
 use super::tracing::Origin;
 use super::{
     BaseState, Context, Request, RequestEvent, UNIFORM_DRAW_RANGE, draw_bool, to_unit_interval,
 };
-use crate::language::settings::SettingValues;
-use crate::rules::reasons;
 
 /// The number of distinct items that users request. It is large enough that items map almost uniformly to cache keys,
 /// whatever the size of the cache.

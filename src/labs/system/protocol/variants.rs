@@ -5,19 +5,19 @@ faultline_kit::variants! {
     mutations: {
         OneThreadTooMany {
             what: "A server starts work although all of its threads are busy.",
-            witness: "witnesses/one-thread-too-many.txt",
+            witness: "../content/witnesses/one-thread-too-many.txt",
         }
         AnswersOnTimeout {
             what: "A part sends an error when one of its calls times out, but continues to process the request.",
-            witness: "witnesses/answers-on-timeout.txt",
+            witness: "../content/witnesses/answers-on-timeout.txt",
         }
         ServesExpired {
             what: "A cache never expires an entry.",
-            witness: "witnesses/serves-expired.txt",
+            witness: "../content/witnesses/serves-expired.txt",
         }
         LosesFailedJobs {
             what: "A queue forgets a job whose delivery has failed.",
-            witness: "witnesses/loses-failed-jobs.txt",
+            witness: "../content/witnesses/loses-failed-jobs.txt",
         }
     }
 }

@@ -4,9 +4,9 @@ use faultline_kit::Setup;
 use faultline_kit::design::{Audit, DesignError, DesignSearch};
 use faultline_sim::tr;
 
-use crate::language::Design;
+use super::search::{Search, Verdict};
 use crate::parse_design;
-use crate::search::{Search, Verdict};
+use crate::protocol::language::Design;
 
 /// The settings that describe the workload. They belong to the problem that the learner must solve, so a challenge with
 /// a thread budget does not let the learner change them.
@@ -105,7 +105,7 @@ fn check_budget(given: &Design, actual: &Design, extra: u64) -> Result<(), Strin
         added += new.threads().saturating_sub(old.threads());
     }
     let calls = |design: &Design| {
-        let call = |call: &crate::language::Call| {
+        let call = |call: &crate::protocol::language::Call| {
             let (clauses, to) = (&call.clauses, &design.parts[call.to]);
             let copies = if clauses.calls_each_replica { to.replicas() } else { 1 };
             (design.parts[call.from].id, to.id, clauses.is_optional, copies, clauses.share)

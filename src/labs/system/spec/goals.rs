@@ -5,8 +5,8 @@ use std::rc::Rc;
 
 use faultline_sim::{Span, Time};
 
-use crate::engine::RequestEvent;
-use crate::language::Goal;
+use crate::protocol::RequestEvent;
+use crate::protocol::language::Goal;
 
 /// Length of the sliding window over which a goal is evaluated. A request enters the window when its time limit
 /// expires.

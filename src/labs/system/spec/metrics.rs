@@ -4,8 +4,8 @@ use faultline_kit::design::{GoalStatus, PART_METRICS_TITLE};
 use faultline_sim::panel::{Line, Scale};
 use faultline_sim::{Metric, NodeId, Panel, Span, Time, Value, World, msg};
 
-use crate::engine::{Node, RequestCounts, Role};
-use crate::goals::{GoalTracker, Tally};
+use super::goals::{GoalTracker, Tally};
+use crate::protocol::{Node, RequestCounts, Role};
 use crate::spec::SystemSpec;
 
 /// The chart of the first goal covers at most this many seconds.

@@ -1,5 +1,11 @@
 //! The specification. The invariants check the simulator, and only the goals judge the design.
 
+pub mod audit;
+pub mod goals;
+pub mod metrics;
+pub mod search;
+pub mod survey;
+
 use std::borrow::Cow;
 use std::rc::Rc;
 
@@ -13,11 +19,11 @@ use faultline_sim::{
     Outcome as Verdict, Panel, Request, RequestLog, Service, Span, Spec, Time, World, msg, tr, trn,
 };
 
-use crate::engine::{Msg, Node, Outcome, RequestEvent, Role};
-use crate::goals::{GOAL_WINDOW, GoalTracker};
-use crate::language::{Design, DesignPartKind};
-use crate::rules::Rule;
-use crate::{headlines, metrics, stage, survey};
+use crate::protocol::language::{Design, DesignPartKind};
+use crate::protocol::rules::Rule;
+use crate::protocol::{Msg, Node, Outcome, RequestEvent, Role};
+use crate::view::{self, headlines};
+use goals::{GOAL_WINDOW, GoalTracker};
 
 /// The invariants of the simulator.
 pub static INVARIANTS: &[Definition] = &[
@@ -476,19 +482,19 @@ impl Spec<Node> for SystemSpec {
     }
 
     fn stage(&self, world: &World<Node>) -> Stage {
-        Stage { acts: stage::suggested_actions(world), ..Stage::default() }
+        Stage { acts: view::suggested_actions(world), ..Stage::default() }
     }
 
     fn drawing(&self, world: &World<Node>, _: &RequestLog) -> Option<Drawing> {
-        Some(stage::drawing(world, self))
+        Some(view::drawing(world, self))
     }
 
     fn edge_labels(&self, world: &World<Node>, from: NodeId, to: NodeId) -> Vec<String> {
-        stage::call_labels(world, from, to)
+        view::call_labels(world, from, to)
     }
 
     fn story(&self) -> &'static str {
-        include_str!("story.txt")
+        include_str!("../content/story.txt")
     }
 
     fn report_spans(&self, world: &World<Node>, report: &mut dyn FnMut(SpanEvent)) {
@@ -509,7 +515,7 @@ impl Spec<Node> for SystemSpec {
     }
 
     fn headlines(&self) -> &'static str {
-        include_str!("headlines.txt")
+        include_str!("../view/headlines.txt")
     }
 
     fn claims(&self, world: &World<Node>, requests: &RequestLog) -> Vec<Claim> {

@@ -2,8 +2,8 @@
 
 use faultline_sim::{Fact, World};
 
-use crate::engine::{Node, Role};
-use crate::language::{DesignPartKind, Policy};
+use crate::protocol::language::{DesignPartKind, Policy};
+use crate::protocol::{Node, Role};
 
 /// Returns a fact about the whole design, or about one part.
 pub fn fact(name: &str, arguments: &[Fact], world: &World<Node>) -> Option<Fact> {

@@ -9,9 +9,9 @@ use proptest::sample::select;
 
 use super::generated::fixed_seed_config;
 use super::{parse_script, play_script, setup_with_design};
-use crate::goals::Tally;
-use crate::language::{Design, DesignPartKind};
-use crate::search::{Search, play_until};
+use crate::protocol::language::{Design, DesignPartKind};
+use crate::spec::goals::Tally;
+use crate::spec::search::{Search, play_until};
 use crate::{SystemRun, start_run};
 
 fn search(setup: &Setup) -> (SearchReport, Option<Advice>) {
@@ -151,7 +151,7 @@ fn a_pair_is_found_if_no_single_fault_breaks_the_design() {
     let found = search(&script.setup).0.script.unwrap();
     assert!(found.contains("surge") && found.contains("fault worker"), "{found}");
     let mut audit =
-        Search::for_verdict(&script.setup, crate::search::Verdict::SlowToRecover).unwrap();
+        Search::for_verdict(&script.setup, crate::spec::search::Verdict::SlowToRecover).unwrap();
     while audit.advance(u64::MAX) {}
     assert_eq!(audit.report().verdict, "withstands");
 }

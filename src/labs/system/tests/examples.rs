@@ -10,7 +10,7 @@ use faultline_play::{Limits, watch_script};
 use faultline_testkit::effort;
 
 use super::{Example, example, node_named, play_script};
-use crate::metrics::last_second_counts;
+use crate::spec::metrics::last_second_counts;
 
 /// Sentinel recovery time, in seconds, for a run that has not recovered by its end.
 const NO_RECOVERY_SECONDS: u64 = 99;

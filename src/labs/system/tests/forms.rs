@@ -5,9 +5,9 @@ use faultline_kit::design::{Control, FormSubject};
 use faultline_sim::{Condition, Input};
 
 use super::{node_id, setup_with_design};
-use crate::forms::{BLANK_DESIGN, edit, form};
-use crate::language::{Design, NODES_MAX};
+use crate::protocol::language::{Design, NODES_MAX};
 use crate::start_run;
+use crate::view::forms::{BLANK_DESIGN, edit, form};
 
 /// Returns the blank design after these changes, each given as (selected part, control key, value).
 fn design_after_edits(changes: &[(&str, &str, &str)]) -> String {

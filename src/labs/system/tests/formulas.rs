@@ -4,7 +4,7 @@ use faultline_sim::Value;
 
 use super::{example, node_named, parse_script, play_script};
 use crate::SystemRun;
-use crate::engine::{RequestCounts, Role};
+use crate::protocol::{RequestCounts, Role};
 
 const SEED_COUNT: u64 = 20;
 
@@ -165,13 +165,15 @@ fn a_crashed_replica_has_no_row_in_the_metrics_table() {
         |_, _| {},
     );
     let nodes =
-        crate::metrics::panels(run.world(), run.spec()).into_iter().find_map(|panel| match panel {
-            faultline_sim::Panel::Table {
-                title: faultline_kit::design::PART_METRICS_TITLE,
-                rows,
-                ..
-            } => Some(rows.iter().map(|row| row[0].clone()).collect::<Vec<_>>()),
-            _ => None,
+        crate::spec::metrics::panels(run.world(), run.spec()).into_iter().find_map(|panel| {
+            match panel {
+                faultline_sim::Panel::Table {
+                    title: faultline_kit::design::PART_METRICS_TITLE,
+                    rows,
+                    ..
+                } => Some(rows.iter().map(|row| row[0].clone()).collect::<Vec<_>>()),
+                _ => None,
+            }
         });
     assert_eq!(nodes.unwrap(), ["people", "web2"].map(|name| Value::Node(super::node_id(name))));
 }

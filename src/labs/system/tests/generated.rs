@@ -10,8 +10,8 @@ use proptest::sample::{Index, select};
 use proptest::test_runner::RngSeed;
 
 use super::setup_with_design;
-use crate::forms::{edit, form};
-use crate::language::{Design, DesignPartKind};
+use crate::protocol::language::{Design, DesignPartKind};
+use crate::view::forms::{edit, form};
 
 pub fn fixed_seed_config(cases: u32) -> ProptestConfig {
     ProptestConfig {
@@ -175,7 +175,7 @@ fn control_values(control: Control) -> Option<(String, Option<String>, Vec<Strin
 
 fn digest_after_one_second(setup: &Setup) -> String {
     let mut run = crate::start_run(setup).unwrap();
-    crate::search::play_until(&mut run, 1, &mut { u64::MAX });
+    crate::spec::search::play_until(&mut run, 1, &mut { u64::MAX });
     run.digest().to_string()
 }
 

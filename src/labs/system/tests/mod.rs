@@ -17,8 +17,8 @@ use faultline_play::Script;
 use faultline_play::script::{Action, Trigger, read_with};
 use faultline_sim::NodeId;
 
-use crate::engine::Node;
-use crate::search::play_until;
+use crate::protocol::Node;
+use crate::spec::search::play_until;
 use crate::{LAB, SystemRun, start_run};
 
 /// An example design. Its text contains a comment `# Cure: OLD => NEW`, which names the text replacement that repairs
@@ -35,6 +35,14 @@ macro_rules! example {
     };
 }
 use example;
+
+faultline_testkit::lab_tests!(
+    crate::LAB,
+    // The default design can stay down permanently, which is intended. The tests that inject random faults expect
+    // recovery, so they use a design that recovers.
+    vary: |setup| setup.set_program(include_str!("resilient.txt")).expect("it is a valid design"),
+    has_error_budget: true,
+);
 
 impl Example {
     fn script(self, is_fixed: bool, seed: u64) -> Script {

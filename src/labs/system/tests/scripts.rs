@@ -7,7 +7,7 @@ use faultline_sim::Condition;
 
 use super::{parse_script, play_script};
 use crate::LAB;
-use crate::language::Design;
+use crate::protocol::language::Design;
 
 const SCRIPT_HEADER: &str = "lab system seed=1\n| users people\n| service a replicas=2\n| database db\n| people -> a\n| a -> db\n";
 
@@ -171,7 +171,7 @@ fn error_in_a_design_without_bars_has_its_position() {
 
 #[test]
 fn lab_of_a_design_is_known_before_the_lab_is_loaded() {
-    assert_eq!(lab_of(crate::forms::BLANK_DESIGN).map(|lab| lab.id), Ok("system"));
+    assert_eq!(lab_of(crate::view::forms::BLANK_DESIGN).map(|lab| lab.id), Ok("system"));
     for text in ["queue = []\ndef next() -> int:", "# Notes\nService meshes retry calls."] {
         assert!(lab_of(text).is_err(), "{text}");
     }

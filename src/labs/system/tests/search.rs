@@ -5,8 +5,8 @@ use faultline_play::{Limits, watch_script};
 
 use super::{Example, example, parse_script, setup_with_design};
 use crate::LAB;
-use crate::audit::start_audit;
-use crate::search::{Search, Verdict};
+use crate::spec::audit::start_audit;
+use crate::spec::search::{Search, Verdict};
 
 fn assert_verdicts(example: Example, expected: [Verdict; 2]) {
     for (is_cured, verdict) in [false, true].into_iter().zip(expected) {

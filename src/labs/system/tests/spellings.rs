@@ -4,8 +4,8 @@ use faultline_kit::Run;
 
 use super::formulas::build_script;
 use super::{node_named, play_script};
-use crate::engine::Role;
-use crate::language::Design;
+use crate::protocol::Role;
+use crate::protocol::language::Design;
 
 const PLAIN: &str = "users people rate=50\nbalancer lb pick=turn\nservice web order=oldest\ncache items ttl=30s\ndatabase db order=newest\n\
                      people -> lb\nlb -> web\nweb -> items: breaker, bulkhead 8, timeout 1s\nitems -> db\ngoal 99% within 500ms";

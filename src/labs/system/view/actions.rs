@@ -3,8 +3,8 @@
 use faultline_sim::stage::SuggestedAction;
 use faultline_sim::{Condition, Input, Protocol, World, tr};
 
-use crate::engine::Node;
-use crate::language::DesignPartKind;
+use crate::protocol::Node;
+use crate::protocol::language::DesignPartKind;
 
 /// Returns an action that ends the active faults. If no fault is active, returns actions that each inject a fault.
 pub fn suggested_actions(world: &World<Node>) -> Vec<SuggestedAction> {

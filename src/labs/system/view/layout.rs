@@ -1,6 +1,6 @@
 //! Arranges the parts of a design in columns. The result depends only on the design's text.
 
-use crate::language::Design;
+use crate::protocol::language::Design;
 
 /// A slot in a column.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

@@ -2,6 +2,8 @@
 
 mod actions;
 mod draw;
+pub mod forms;
+pub mod headlines;
 mod layout;
 mod traffic;
 
@@ -10,8 +12,8 @@ use faultline_sim::faults::FaultRecord;
 use faultline_sim::stage::{Drawing, Edge, Graph, GraphSlot, NodeCard, NodeGroup, Sign, Tone};
 use faultline_sim::{Condition, Input, NodeId, Ppm, Time, World, tr, trn};
 
-use crate::engine::{Mechanism, Node, RequestCounts, Role, Server};
-use crate::language::{Call, Clauses, DesignPartKind, Part, Policy};
+use crate::protocol::language::{Call, Clauses, DesignPartKind, Part, Policy};
+use crate::protocol::{Mechanism, Node, RequestCounts, Role, Server};
 use crate::spec::SystemSpec;
 use layout::Slot;
 use traffic::Traffic;

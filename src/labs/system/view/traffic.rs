@@ -2,7 +2,7 @@
 
 use faultline_sim::{Condition, NodeId, World};
 
-use crate::engine::{Node, Role};
+use crate::protocol::{Node, Role};
 
 /// The nodes that take part in the current traffic.
 #[derive(Default)]

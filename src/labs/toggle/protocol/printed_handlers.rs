@@ -11,7 +11,7 @@ use super::rules::reasons;
 use super::shop::{CallPurpose, RequestState, Shop};
 
 impl Shop {
-    pub(super) fn admit_by_printed_manager(
+    pub(crate) fn admit_by_printed_manager(
         &self,
         enabled: bool,
         feature: Feature,
@@ -24,7 +24,7 @@ impl Shop {
         enabled.then_some(ticket)
     }
 
-    pub(super) fn record_in_printed_manager(
+    pub(crate) fn record_in_printed_manager(
         &mut self,
         feature: Feature,
         result: &CallResult<CallPurpose>,
@@ -49,7 +49,7 @@ impl Shop {
         fire!(cx, PrintedCauseLost, name, ended);
     }
 
-    pub(super) fn on_operator_command_printed(
+    pub(crate) fn on_operator_command_printed(
         &mut self,
         command: &Command,
         feature: Option<Feature>,
@@ -87,7 +87,7 @@ impl Shop {
 }
 
 /// Returns the course's manager with all features registered.
-pub(super) fn initial_printed_manager() -> PrintedManager {
+pub(crate) fn initial_printed_manager() -> PrintedManager {
     let mut printed = PrintedManager::default();
     for feature in ALL_FEATURES {
         let fallback = match feature {

@@ -15,6 +15,7 @@ use super::feature::{
     ALL_FEATURES, BARE_PAGE_VALUE, FEATURE_COUNT, FULL_PAGE_VALUE, Feature, PAGE_FEATURES,
     PURCHASE_VALUE,
 };
+use super::fields;
 use super::mechanism::{
     BrownoutOrder, Dimmer, FallbackReason, FeatureSource, Health, HealthDecision, Ticket, Toggle,
 };
@@ -23,7 +24,6 @@ use super::printed::{Fallback, PrintedManager};
 use super::printed_handlers::initial_printed_manager;
 use super::rules::{Rule, reasons};
 use super::variants::Flaw;
-use super::view;
 
 pub const GATEWAY: NodeId = NodeId::new('g', 1);
 pub const BANK: NodeId = NodeId::new('d', 1);
@@ -264,11 +264,11 @@ impl Mechanism for Shop {
     }
 
     fn fields(&self) -> Vec<Field> {
-        view::fields(self)
+        fields::fields(self)
     }
 
     fn panels(&self) -> Vec<Panel> {
-        if self.me == GATEWAY { vec![view::page_panel(&self.gateway)] } else { Vec::new() }
+        if self.me == GATEWAY { vec![fields::page_panel(&self.gateway)] } else { Vec::new() }
     }
 
     fn class_word(class: faultline_kit::path::Class) -> &'static str {

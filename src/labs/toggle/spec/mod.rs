@@ -16,15 +16,16 @@ use faultline_sim::{
     RequestLog, Span, Spec, Time, Value, World, msg, tr, trn,
 };
 
-use super::feature::{ALL_FEATURES, Feature};
-use super::headlines::{self, is_available};
-use super::mechanism::Health;
-use super::rules::Rule;
-use super::shop::{
+use crate::protocol::feature::{ALL_FEATURES, Feature};
+use crate::protocol::fields;
+use crate::protocol::mechanism::Health;
+use crate::protocol::rules::Rule;
+use crate::protocol::shop::{
     BANK, CallPurpose, GATEWAY, QUICKLY_SERVED_USERS_INDEX, REQUESTED_VALUE_INDEX,
     SERVED_VALUE_INDEX, Shop,
 };
-use super::{stage, view};
+use crate::view;
+use crate::view::headlines::{self, is_available};
 
 pub static INVARIANTS: &[Definition] = &[
     Definition {
@@ -297,11 +298,11 @@ impl Spec<PathNode<Shop>> for ToggleSpec {
     }
 
     fn stage(&self, world: &ToggleWorld) -> Stage {
-        Stage { acts: stage::suggested_actions(world), ..Stage::default() }
+        Stage { acts: view::suggested_actions(world), ..Stage::default() }
     }
 
     fn drawing(&self, world: &ToggleWorld, requests: &RequestLog) -> Option<Drawing> {
-        let facts = stage::Facts::of(
+        let facts = view::Facts::of(
             world,
             requests,
             &self.traffic,
@@ -312,11 +313,11 @@ impl Spec<PathNode<Shop>> for ToggleSpec {
     }
 
     fn headlines(&self) -> &'static str {
-        include_str!("headlines.txt")
+        include_str!("../view/headlines.txt")
     }
 
     fn story(&self) -> &'static str {
-        include_str!("story.txt")
+        include_str!("../content/story.txt")
     }
 
     fn claims(&self, world: &ToggleWorld, requests: &RequestLog) -> Vec<Claim> {
@@ -353,7 +354,7 @@ impl Spec<PathNode<Shop>> for ToggleSpec {
         };
         let mut panels: Vec<Panel> = world
             .node(GATEWAY)
-            .map(|node| view::page_panel(&node.mech.gateway))
+            .map(|node| fields::page_panel(&node.mech.gateway))
             .into_iter()
             .collect();
         let threads = path::pools(world, GATEWAY, "Threads of the gateway");

@@ -1,16 +1,21 @@
 //! Tests that measure the benefit of toggles, and reproduce the flaws of the course's code.
 
+mod picture;
+
 use faultline_kit::path::{Config as _, Work};
 use faultline_kit::{Run, Setup};
 use faultline_sim::{Input, NodeId, Ppm, Span, Time};
 
-use super::feature::{ALL_FEATURES, Feature};
-use super::mechanism::{FeatureSource, Toggle};
-use super::printed::{Fallback, PrintedManager};
-use super::shop::{
+use crate::protocol::config;
+use crate::protocol::feature::{ALL_FEATURES, Feature};
+use crate::protocol::mechanism::{FeatureSource, Toggle};
+use crate::protocol::printed::{Fallback, PrintedManager};
+use crate::protocol::shop::{
     BANK, GATEWAY, QUICKLY_SERVED_USERS_INDEX, REQUESTED_VALUE_INDEX, SERVED_VALUE_INDEX,
 };
-use super::{LAB, config, running};
+use crate::{LAB, running};
+
+faultline_testkit::lab_tests!(crate::LAB);
 
 const RECOMMENDATION_SERVICE: NodeId = NodeId::new('s', 1);
 
@@ -42,7 +47,8 @@ fn value_served_with_capacity(order: &str, left: Ppm, seed: u64) -> u64 {
     let count = |world: &faultline_sim::World<_>| {
         sum(&|id| {
             let index = if id == GATEWAY { SERVED_VALUE_INDEX } else { REQUESTED_VALUE_INDEX };
-            let part: &faultline_kit::path::PathNode<super::shop::Shop> = world.node(id).unwrap();
+            let part: &faultline_kit::path::PathNode<crate::protocol::shop::Shop> =
+                world.node(id).unwrap();
             part.mech.counts.good[index]
         })
     };
@@ -121,7 +127,10 @@ fn only_the_corrected_variant_avoids_double_charges() {
 fn page_latency_is_the_sum_of_gateway_and_feature_latencies() {
     let config = config::Config::new(&setup(1, &[]));
     // The gateway takes 5 ms, and each feature adds a 4 ms round trip.
-    assert_eq!(config.page_time(super::feature::PAGE_FEATURES.into_iter()), Span::from_ms(117));
+    assert_eq!(
+        config.page_time(crate::protocol::feature::PAGE_FEATURES.into_iter()),
+        Span::from_ms(117)
+    );
     for feature in ALL_FEATURES {
         assert_eq!(config.work(feature.service()), (Work::Constant, feature.work_time()));
     }

@@ -6,8 +6,8 @@ use faultline_sim::{Input, NodeId};
 use faultline_testkit::drawn::Drawn;
 use faultline_testkit::moments;
 
-use crate::shop::{BANK, GATEWAY};
-use crate::stage::Facts;
+use crate::protocol::shop::{BANK, GATEWAY};
+use crate::view::Facts;
 
 fn drawn_after(fault: &str) -> Drawn {
     Drawn::after(&format!("lab toggle seed=1; 2s {fault}; 2020ms stop"))

@@ -6,8 +6,8 @@ use faultline_sim::{Input, tr, trn};
 
 use super::ToggleWorld;
 use crate::LAB;
-use crate::feature::Feature;
-use crate::shop::GATEWAY;
+use crate::protocol::feature::Feature;
+use crate::protocol::shop::GATEWAY;
 
 pub fn suggested_actions(world: &ToggleWorld) -> Vec<SuggestedAction> {
     let first = Feature::Recommendations.service();

@@ -9,8 +9,8 @@ use faultline_sim::language::{grouped, translate};
 use faultline_sim::{Input, tr, trn};
 
 use super::{Areas, Facts, Row};
-use crate::feature::{FEATURE_COUNT, Feature};
-use crate::shop::GATEWAY;
+use crate::protocol::feature::{FEATURE_COUNT, Feature};
+use crate::protocol::shop::GATEWAY;
 
 impl Facts {
     pub(super) fn draw_gateway(&self, sheet: &mut Sheet, areas: &Areas) {

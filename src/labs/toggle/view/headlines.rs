@@ -5,8 +5,8 @@ use faultline_kit::words::format_list;
 use faultline_sim::faults::FaultStage;
 use faultline_sim::{Claim, Condition, Fact, NodeId, RequestLog, Span, Time, World, claim};
 
-use super::feature::{ALL_FEATURES, Feature, PAGE_FEATURES};
-use super::shop::{BANK, GATEWAY, Shop};
+use crate::protocol::feature::{ALL_FEATURES, Feature, PAGE_FEATURES};
+use crate::protocol::shop::{BANK, GATEWAY, Shop};
 
 type ToggleWorld = World<PathNode<Shop>>;
 

@@ -2,6 +2,7 @@
 
 mod actions;
 mod gateway;
+pub mod headlines;
 mod page;
 
 pub use actions::suggested_actions;
@@ -17,9 +18,10 @@ use faultline_sim::panel::{Block, Form};
 use faultline_sim::requests::WINDOW;
 use faultline_sim::{NodeId, RequestLog, Time, World, tr, trn};
 
-use crate::feature::{ALL_FEATURES, FEATURE_COUNT, Feature, PAGE_FEATURES};
-use crate::shop::{BANK, GATEWAY, Gateway, Shop};
-use crate::{LAB, view};
+use crate::LAB;
+use crate::protocol::feature::{ALL_FEATURES, FEATURE_COUNT, Feature, PAGE_FEATURES};
+use crate::protocol::fields;
+use crate::protocol::shop::{BANK, GATEWAY, Gateway, Shop};
 
 type ToggleWorld = World<PathNode<Shop>>;
 
@@ -94,7 +96,7 @@ impl Facts {
             is_cut_from_users: world.is_cut(feature.service(), CLIENT),
             block: shop
                 .filter(|_| users.get_answers)
-                .map(|shop| view::page_block(shop, feature, delivers(world, shop, feature)))
+                .map(|shop| fields::page_block(shop, feature, delivers(world, shop, feature)))
                 .filter(|it| feature != Feature::Wallet || it.form != Form::Simple || takes_cards),
         });
         let (gateway, bank) = (Server::of(world, &LAB, GATEWAY), Server::of(world, &LAB, BANK));

@@ -9,7 +9,7 @@ use faultline_sim::panel::Form;
 use faultline_sim::{tr, trn};
 
 use super::{Areas, Facts, Row};
-use crate::feature::{FEATURE_COUNT, Feature};
+use crate::protocol::feature::{FEATURE_COUNT, Feature};
 
 /// A phone, a camera and a watch, each about 30 high.
 const PRODUCTS: [&str; 3] = [

@@ -3,8 +3,8 @@
 use faultline_sim::world::StepKind;
 use faultline_sim::{Condition, NodeId, World};
 
-use crate::guard::VersionAttempt;
-use crate::node::{GUARD, Node, USERS, VERSIONS, version_index};
+use crate::protocol::guard::VersionAttempt;
+use crate::protocol::node::{GUARD, Node, USERS, VERSIONS, version_index};
 use crate::spec::{guard_state, users_state};
 
 #[derive(Clone, Copy, Debug, PartialEq)]

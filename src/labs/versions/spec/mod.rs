@@ -1,5 +1,7 @@
 //! Invariants, goals and metrics. Unlike the nodes, the observer knows the correct answer to each request.
 
+pub mod absence;
+
 use std::borrow::Cow;
 
 use faultline_kit::{Definition, goals};
@@ -9,16 +11,16 @@ use faultline_sim::{
     RequestLog, Span, Spec, Time, World, msg, tr,
 };
 
-use super::absence::{Absences, is_in_flight};
-use super::config::{AcceptanceTest, Config, FailureMode, ToleranceMethod};
-use super::guard::{Decision, Guard, VersionAttempt};
-use super::message::Msg;
-use super::node::{GUARD, Node, USERS, VERSIONS, version_index};
-use super::programs::Numbers;
-use super::rules::Rule;
-use super::users::{FinishedRequest, Users};
-use super::version::Version;
-use super::{headlines, stage};
+use crate::protocol::config::{AcceptanceTest, Config, FailureMode, ToleranceMethod};
+use crate::protocol::guard::{Decision, Guard, VersionAttempt};
+use crate::protocol::message::Msg;
+use crate::protocol::node::{GUARD, Node, USERS, VERSIONS, version_index};
+use crate::protocol::programs::Numbers;
+use crate::protocol::rules::Rule;
+use crate::protocol::users::{FinishedRequest, Users};
+use crate::protocol::version::Version;
+use crate::view::{self, headlines};
+use absence::{Absences, is_in_flight};
 
 pub static INVARIANTS: &[Definition] = &[
     Definition {
@@ -210,7 +212,7 @@ impl Spec<Node> for VersionsSpec {
         let has_bugs = |node: &NodeId| {
             version_state(world, *node).is_some_and(|it| it.bugs_injected_at.is_some())
         };
-        config.pause < stage::MAX_PAUSE_FOR_STATISTICS_VIEW
+        config.pause < view::MAX_PAUSE_FOR_STATISTICS_VIEW
             && config.errs > 0
             && match config.method() {
                 ToleranceMethod::Vote => VERSIONS.into_iter().filter(has_bugs).count() > 1,
@@ -232,7 +234,7 @@ impl Spec<Node> for VersionsSpec {
             match rule {
                 Rule::Ask => {
                     // A manual request replaces the pending request. It gets a new deadline, unless no answer can come.
-                    if stage::is_connected(world, USERS) {
+                    if view::is_connected(world, USERS) {
                         log.withdraw(0);
                     }
                     log.send(Request::of(0, world.config().request_timeout()));
@@ -303,11 +305,11 @@ impl Spec<Node> for VersionsSpec {
     }
 
     fn headlines(&self) -> &'static str {
-        include_str!("headlines.txt")
+        include_str!("../view/headlines.txt")
     }
 
     fn story(&self) -> &'static str {
-        include_str!("story.txt")
+        include_str!("../content/story.txt")
     }
 
     fn claims(&self, world: &World<Node>, requests: &RequestLog) -> Vec<Claim> {
@@ -328,11 +330,11 @@ impl Spec<Node> for VersionsSpec {
     }
 
     fn stage(&self, world: &World<Node>) -> Stage {
-        Stage { acts: stage::actions::suggested_actions(world), ..Stage::default() }
+        Stage { acts: view::actions::suggested_actions(world), ..Stage::default() }
     }
 
     fn drawing(&self, world: &World<Node>, requests: &RequestLog) -> Option<Drawing> {
-        Some(faultline_picture::drawing(stage::Ballot::new(world, requests, self)))
+        Some(faultline_picture::drawing(view::Ballot::new(world, requests, self)))
     }
 }
 

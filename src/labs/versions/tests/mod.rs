@@ -1,12 +1,16 @@
 //! Tests that measure how often a vote and a recovery block fail, and compare that with the formulas.
 
+mod picture;
+
 use faultline_kit::{Run, Setup, run_until};
 use faultline_sim::{Input, Span, Time};
 
-use super::LAB;
-use super::config::{AcceptanceTest, Config};
-use super::message::Fault;
-use super::node::{GUARD, USERS, VERSIONS, initial_program};
+use crate::LAB;
+use crate::protocol::config::{AcceptanceTest, Config};
+use crate::protocol::message::Fault;
+use crate::protocol::node::{GUARD, USERS, VERSIONS, initial_program};
+
+faultline_testkit::lab_tests!(crate::LAB);
 
 fn setup(params: &[(&str, u64)]) -> Setup {
     let mut setup = Setup::new(&LAB, 1);

@@ -3,8 +3,8 @@
 use faultline_picture::{MarkShape, Paint};
 use faultline_testkit::drawn::Drawn;
 
-use super::spec::RequestResult;
-use super::stage::{Ballot, Received};
+use crate::spec::RequestResult;
+use crate::view::{Ballot, Received};
 
 fn after(lines: &str) -> Drawn {
     Drawn::after(&format!("lab versions seed=1 {lines} stop"))

@@ -5,9 +5,9 @@ use faultline_sim::{Condition, Input, NodeId, World, tr};
 
 use super::MAX_PAUSE_FOR_STATISTICS_VIEW;
 use crate::LAB;
-use crate::config::{AcceptanceTest, Config, FailureMode, ToleranceMethod};
-use crate::message::Fault;
-use crate::node::{GUARD, Node, USERS, VERSIONS, initial_program};
+use crate::protocol::config::{AcceptanceTest, Config, FailureMode, ToleranceMethod};
+use crate::protocol::message::Fault;
+use crate::protocol::node::{GUARD, Node, USERS, VERSIONS, initial_program};
 use crate::spec::version_state;
 
 /// A command whose request triggers only the first version's bug.

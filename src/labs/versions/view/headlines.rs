@@ -2,17 +2,17 @@
 
 use faultline_sim::{Claim, Fact, NodeId, RequestLog, Span, World, claim, msg};
 
-use super::absence::{Absence, Absences};
-use super::config::{AcceptanceTest, Config, ToleranceMethod};
-use super::guard::{Decision, Guard, VersionAttempt};
-use super::node::{GUARD, Node, USERS, VERSIONS, version_index};
-use super::programs::Numbers;
-use super::spec::{
+use super::{MAX_PAUSE_FOR_STATISTICS_VIEW, is_connected};
+use crate::protocol::config::{AcceptanceTest, Config, ToleranceMethod};
+use crate::protocol::guard::{Decision, Guard, VersionAttempt};
+use crate::protocol::node::{GUARD, Node, USERS, VERSIONS, version_index};
+use crate::protocol::programs::Numbers;
+use crate::protocol::variants::Flaw;
+use crate::spec::absence::{Absence, Absences};
+use crate::spec::{
     ComparisonWithSingleVersion, Tally, VersionsSpec, first_wrong_version, guard_state, is_correct,
     users_state, version_state,
 };
-use super::stage::{MAX_PAUSE_FOR_STATISTICS_VIEW, is_connected};
-use super::variants::Flaw;
 
 pub fn claim(world: &World<Node>, requests: &RequestLog, spec: &VersionsSpec) -> Option<Claim> {
     let is_connected = |node| is_connected(world, node);

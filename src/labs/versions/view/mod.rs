@@ -2,6 +2,7 @@
 //! are too fast to follow, the last hundred results are shown instead.
 
 pub mod actions;
+pub mod headlines;
 mod single;
 mod statistics;
 mod tiles;
@@ -10,13 +11,13 @@ use faultline_picture::{Sheet, Subject, Tone};
 use faultline_sim::language::translate;
 use faultline_sim::{Condition, NodeId, RequestLog, Span, World, tr};
 
-use super::LAB;
-use super::absence::{Absence, Absences, is_in_flight};
-use super::config::{AcceptanceTest, Config, ToleranceMethod};
-use super::guard::{Decision, Guard, VersionAttempt};
-use super::node::{GUARD, Node, USERS, VERSIONS, initial_program, version_index};
-use super::programs::{Numbers, Program};
-use super::spec::{Tally, VersionsSpec, guard_state, is_correct, users_state, version_state};
+use crate::LAB;
+use crate::protocol::config::{AcceptanceTest, Config, ToleranceMethod};
+use crate::protocol::guard::{Decision, Guard, VersionAttempt};
+use crate::protocol::node::{GUARD, Node, USERS, VERSIONS, initial_program, version_index};
+use crate::protocol::programs::{Numbers, Program};
+use crate::spec::absence::{Absence, Absences, is_in_flight};
+use crate::spec::{Tally, VersionsSpec, guard_state, is_correct, users_state, version_state};
 
 /// If the pause between requests is shorter than this, single requests are too fast to follow, and the stage shows
 /// statistics instead.

@@ -8,8 +8,8 @@ use faultline_sim::{Condition, tr};
 
 use super::{Ballot, Received, VersionView, stopped_note, tiles};
 use crate::LAB;
-use crate::guard::Decision;
-use crate::node::{GUARD, USERS};
+use crate::protocol::guard::Decision;
+use crate::protocol::node::{GUARD, USERS};
 
 struct Areas {
     input: Rect,

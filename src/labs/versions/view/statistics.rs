@@ -7,7 +7,7 @@ use faultline_sim::tr;
 
 use super::Ballot;
 use crate::LAB;
-use crate::node::{GUARD, USERS};
+use crate::protocol::node::{GUARD, USERS};
 use crate::spec::{RequestResult, SAMPLE_SIZE_MIN, Tally};
 
 /// The density of a stream that stands for many requests.

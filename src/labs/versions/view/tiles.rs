@@ -4,7 +4,7 @@ use faultline_picture::{Brush, Paint, Rect, Sheet, Tone, bold, fill, palette, st
 use faultline_sim::tr;
 
 use super::Ballot;
-use crate::programs::Numbers;
+use crate::protocol::programs::Numbers;
 
 /// A number or a gap, and whether it is a mistake.
 pub type Tile = (Option<i16>, bool);

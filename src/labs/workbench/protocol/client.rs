@@ -7,10 +7,10 @@ use faultline_sim::rng::mix;
 use faultline_sim::{Field, Look, NodeId, NodeView, Span, Time, exactly, msg};
 use monty_types::MontyObject;
 
-use crate::config::ProgramClass;
-use crate::message::{MessageKind, Msg, PlainValue};
-use crate::node::{COMPUTER_PREFIX, Context, Node, Timer};
-use crate::rules::reasons;
+use super::config::ProgramClass;
+use super::message::{MessageKind, Msg, PlainValue};
+use super::node::{COMPUTER_PREFIX, Context, Node, Timer};
+use super::rules::reasons;
 
 /// The pause between an answer and the next request.
 const THINK_TIME: Range<Span> = Span::from_ms(200)..Span::from_ms(500);

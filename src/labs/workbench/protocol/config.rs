@@ -57,7 +57,7 @@ impl ProgramClass {
         matches!(self, ProgramClass::Bully | ProgramClass::Raft)
     }
 
-    /// Returns whether this class has workload clients ([`Client`](crate::client::Client)).
+    /// Returns whether this class has workload clients ([`Client`](super::client::Client)).
     pub fn has_workload(self) -> bool {
         matches!(self, ProgramClass::Broadcast | ProgramClass::Commit | ProgramClass::Store)
     }

@@ -7,7 +7,7 @@ use std::rc::Rc;
 use faultline_sim::{Message, MessageLabel, Topic, tr};
 use monty_types::{ExcType, MontyException, MontyObject};
 
-use crate::python::size_of;
+use super::python::size_of;
 
 /// Maximum size of a message or a saved value, in bytes as [`size_of`] counts them.
 const MAX_VALUE_BYTES: usize = 400_000;

@@ -5,9 +5,9 @@ use std::rc::Rc;
 use faultline_sim::{NodeId, Value, msg};
 use monty_types::MontyObject;
 
-use crate::computer::node_to_python;
-use crate::message::format_truncated;
-use crate::names::NameInterner;
+use super::computer::node_to_python;
+use super::message::format_truncated;
+use super::names::NameInterner;
 
 /// Maximum length of a field as text, in characters.
 const MAX_FIELD_CHARS: usize = 200;

@@ -16,17 +16,17 @@ variants! {
         LooksOnce {
             what: "A node holds one election when it starts, and never checks that the leader is still up.",
             shows: "The leader crashes, and the other nodes keep following it.",
-            script: include_str!("witnesses/the-leader-crashes.txt"),
+            script: include_str!("../content/witnesses/the-leader-crashes.txt"),
             breaks: "agreed",
         }
         FollowsAnybody {
             what: "A node follows any node that claims to lead.",
-            witness: "witnesses/two-groups.txt",
+            witness: "../content/witnesses/two-groups.txt",
         }
         CatchesNothing {
             what: "A node does not handle a failed call.",
             shows: "The leader crashes, and the node that calls it ends with a TimeoutError.",
-            script: include_str!("witnesses/the-leader-crashes.txt"),
+            script: include_str!("../content/witnesses/the-leader-crashes.txt"),
             breaks: "runs-on",
         }
     }
@@ -38,15 +38,15 @@ static AS_PRINTED_WITNESSES: &[Witness] = &[
     Witness {
         flaw: "BU-9",
         shows: "No node notices that the leader has crashed, so all keep following it.",
-        script: include_str!("witnesses/the-leader-crashes.txt"),
+        script: include_str!("../content/witnesses/the-leader-crashes.txt"),
         breaks: "agreed",
     },
-    Witness::from_file("BU-1", include_str!("witnesses/the-coordinator-is-lost.txt")),
-    Witness::from_file("RF-1", include_str!("witnesses/two-candidates.txt")),
-    Witness::from_file("CB-1", include_str!("witnesses/a-late-success.txt")),
-    Witness::from_file("CB-3", include_str!("witnesses/a-slow-probe.txt")),
-    Witness::from_file("RT-4", include_str!("witnesses/a-lost-receipt.txt")),
-    Witness::from_file("HB-1", include_str!("witnesses/a-worker-crashes.txt")),
+    Witness::from_file("BU-1", include_str!("../content/witnesses/the-coordinator-is-lost.txt")),
+    Witness::from_file("RF-1", include_str!("../content/witnesses/two-candidates.txt")),
+    Witness::from_file("CB-1", include_str!("../content/witnesses/a-late-success.txt")),
+    Witness::from_file("CB-3", include_str!("../content/witnesses/a-slow-probe.txt")),
+    Witness::from_file("RT-4", include_str!("../content/witnesses/a-lost-receipt.txt")),
+    Witness::from_file("HB-1", include_str!("../content/witnesses/a-worker-crashes.txt")),
 ];
 
 /// Returns the text that a mutation replaces in the corrected program, and its replacement.
@@ -70,15 +70,36 @@ pub fn effective_class(setup: &Setup) -> ProgramClass {
 /// The initial and the corrected program of each class, in the order of [`ProgramClass`]. The first five initial
 /// programs come from the course.
 const PROGRAMS: [[&str; 2]; 9] = [
-    [include_str!("texts/bully.py"), include_str!("texts/bully_corrected.py")],
-    [include_str!("texts/raft.py"), include_str!("texts/raft_corrected.py")],
-    [include_str!("texts/breaker.py"), include_str!("texts/breaker_corrected.py")],
-    [include_str!("texts/retry.py"), include_str!("texts/retry_corrected.py")],
-    [include_str!("texts/heartbeat.py"), include_str!("texts/heartbeat_corrected.py")],
-    [include_str!("texts/broadcast.py"), include_str!("texts/broadcast_corrected.py")],
-    [include_str!("texts/commit.py"), include_str!("texts/commit_corrected.py")],
-    [include_str!("texts/store.py"), include_str!("texts/store_corrected.py")],
-    [include_str!("texts/custom.py"); 2],
+    [
+        include_str!("../content/texts/bully.py"),
+        include_str!("../content/texts/bully_corrected.py"),
+    ],
+    [include_str!("../content/texts/raft.py"), include_str!("../content/texts/raft_corrected.py")],
+    [
+        include_str!("../content/texts/breaker.py"),
+        include_str!("../content/texts/breaker_corrected.py"),
+    ],
+    [
+        include_str!("../content/texts/retry.py"),
+        include_str!("../content/texts/retry_corrected.py"),
+    ],
+    [
+        include_str!("../content/texts/heartbeat.py"),
+        include_str!("../content/texts/heartbeat_corrected.py"),
+    ],
+    [
+        include_str!("../content/texts/broadcast.py"),
+        include_str!("../content/texts/broadcast_corrected.py"),
+    ],
+    [
+        include_str!("../content/texts/commit.py"),
+        include_str!("../content/texts/commit_corrected.py"),
+    ],
+    [
+        include_str!("../content/texts/store.py"),
+        include_str!("../content/texts/store_corrected.py"),
+    ],
+    [include_str!("../content/texts/custom.py"); 2],
 ];
 
 /// Returns whether a program is one of the course's, whose message kinds are known.

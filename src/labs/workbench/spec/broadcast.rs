@@ -9,9 +9,9 @@ use monty_types::MontyObject;
 
 use super::workload::RequestProgress;
 use super::{format_time, live_computers};
-use crate::client::{Client, Operation};
-use crate::message::format_truncated;
-use crate::node::Node;
+use crate::protocol::client::{Client, Operation};
+use crate::protocol::message::format_truncated;
+use crate::protocol::node::Node;
 
 /// How long an acknowledged value may take to reach every node.
 const MAX_DELIVERY_DELAY: Span = Span::from_secs(2);

@@ -4,13 +4,13 @@
 use std::borrow::Cow;
 use std::collections::VecDeque;
 
-use crate::config::{CheckStrictness, ProgramClass};
-use crate::message::format_truncated;
-use crate::node::{COMPUTER_PREFIX, Node, PAYMENT_SERVICE};
-use crate::payments::{PaymentService, receipt};
-use crate::reported_state::BreakerState;
-use crate::rules::Rule;
-use crate::user::User;
+use crate::protocol::config::{CheckStrictness, ProgramClass};
+use crate::protocol::message::format_truncated;
+use crate::protocol::node::{COMPUTER_PREFIX, Node, PAYMENT_SERVICE};
+use crate::protocol::payments::{PaymentService, receipt};
+use crate::protocol::reported_state::BreakerState;
+use crate::protocol::rules::Rule;
+use crate::protocol::user::User;
 use faultline_sim::program::ProgramError;
 use faultline_sim::stage::{Stage, SuggestedAction};
 use faultline_sim::world::StepKind;

@@ -7,9 +7,9 @@ use faultline_sim::{Broken, Condition, NodeId, Span, Time, World, tr, trn};
 
 use super::format_time;
 use super::workload::RequestProgress;
-use crate::client::Client;
-use crate::database::TransactionStatus;
-use crate::node::{COMPUTER_PREFIX, Node};
+use crate::protocol::client::Client;
+use crate::protocol::database::TransactionStatus;
+use crate::protocol::node::{COMPUTER_PREFIX, Node};
 
 /// How long a transaction may stay in doubt.
 const IN_DOUBT_TIME_MAX: Span = Span::from_secs(3);

@@ -4,8 +4,8 @@ use faultline_sim::program::{OutputLine, ProgramError};
 use faultline_sim::{SharedVec, World};
 
 use super::last_step_computer;
-use crate::node::Node;
-use crate::rules::Rule;
+use crate::protocol::node::Node;
+use crate::protocol::rules::Rule;
 
 /// Maximum number of lines. When it is reached, the older half is dropped.
 const LINES_MAX: usize = 10_000;

@@ -4,9 +4,9 @@ use std::borrow::Cow;
 use std::collections::{BTreeMap, BTreeSet};
 use std::rc::Rc;
 
-use crate::computer::Computer;
-use crate::config::{CheckStrictness, ProgramClass};
-use crate::node::{COMPUTER_PREFIX, Node};
+use crate::protocol::computer::Computer;
+use crate::protocol::config::{CheckStrictness, ProgramClass};
+use crate::protocol::node::{COMPUTER_PREFIX, Node};
 use faultline_kit::words::format_list;
 use faultline_sim::world::StepKind;
 use faultline_sim::{

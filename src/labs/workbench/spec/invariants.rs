@@ -10,10 +10,10 @@ use faultline_sim::{Broken, NodeId, Span, Time, World};
 use monty_types::MontyObject;
 
 use super::live_computers;
-use crate::computer::node_to_python;
-use crate::node::{COMPUTER_PREFIX, Node};
-use crate::python::{self, Budget, Host, Program, ProgramInputs, RunResult};
-use crate::reported_state::ReportedState;
+use crate::protocol::computer::node_to_python;
+use crate::protocol::node::{COMPUTER_PREFIX, Node};
+use crate::protocol::python::{self, Budget, Host, Program, ProgramInputs, RunResult};
+use crate::protocol::reported_state::ReportedState;
 
 /// Prefix of the comment lines in which an assignment appends its own program to the learner's.
 const ASSIGNMENT_LINE_PREFIX: &str = "#assignment|";

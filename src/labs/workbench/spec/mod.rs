@@ -6,7 +6,6 @@ mod calls;
 mod commit;
 mod console;
 mod election;
-mod headlines;
 mod invariants;
 mod monitor;
 mod retries;
@@ -25,11 +24,11 @@ use faultline_sim::{
     NodeCaption, NodeId, Outcome, RequestLog, Service, Span, Spec, Time, World, msg, tr,
 };
 
-use super::computer::Computer;
-use super::config::{CheckStrictness, ProgramClass};
-use super::message::Msg;
-use super::node::Node;
-use super::variants::is_course_program;
+use crate::protocol::computer::Computer;
+use crate::protocol::config::{CheckStrictness, ProgramClass};
+use crate::protocol::message::Msg;
+use crate::protocol::node::Node;
+use crate::protocol::variants::is_course_program;
 use calls::ServiceCallChecker;
 use console::Console;
 use election::ElectionChecker;
@@ -457,7 +456,7 @@ impl Spec<Node> for WorkbenchSpec {
     }
 
     fn headlines(&self) -> &'static str {
-        include_str!("../headlines.txt")
+        include_str!("../view/headlines.txt")
     }
 
     fn is_undecided(&self, claim: &str) -> bool {
@@ -474,7 +473,7 @@ impl Spec<Node> for WorkbenchSpec {
     }
 
     fn story(&self) -> &'static str {
-        include_str!("../story.txt")
+        include_str!("../content/story.txt")
     }
 
     fn claims(&self, world: &World<Node>, requests: &RequestLog) -> Vec<Claim> {

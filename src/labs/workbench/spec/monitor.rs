@@ -3,10 +3,10 @@
 use std::borrow::Cow;
 use std::collections::{BTreeMap, BTreeSet};
 
-use crate::config::CheckStrictness;
-use crate::message::RECOVER_MESSAGE_KIND;
-use crate::node::{COMPUTER_PREFIX, Node};
-use crate::rules::Rule;
+use crate::protocol::config::CheckStrictness;
+use crate::protocol::message::RECOVER_MESSAGE_KIND;
+use crate::protocol::node::{COMPUTER_PREFIX, Node};
+use crate::protocol::rules::Rule;
 use faultline_kit::words::format_list;
 use faultline_sim::stage::{Stage, SuggestedAction};
 use faultline_sim::world::StepKind;

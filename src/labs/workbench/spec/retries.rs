@@ -5,7 +5,7 @@ use std::rc::Rc;
 
 use faultline_sim::{Span, Time, tr};
 
-use crate::node::PAYMENT_SERVICE;
+use crate::protocol::node::PAYMENT_SERVICE;
 
 /// Number of retried orders that are needed to judge random pauses.
 const ORDERS_MIN: usize = 6;

@@ -13,8 +13,8 @@ use monty_types::MontyObject;
 
 use super::format_time;
 use super::workload::RequestProgress;
-use crate::client::{Client, Operation};
-use crate::node::Node;
+use crate::protocol::client::{Client, Operation};
+use crate::protocol::node::Node;
 
 /// Feeds the clients' operations to the linearizability checker.
 #[derive(Clone, Default)]

@@ -17,11 +17,11 @@ use super::broadcast::BroadcastChecker;
 use super::commit::CommitChecker;
 use super::store::StoreChecker;
 use super::{ClassChecker, live_computers};
-use crate::client::{Client, ClientRequest, Operation, REQUEST_TIMEOUT};
-use crate::config::ProgramClass;
-use crate::message::format_truncated;
-use crate::node::{COMPUTER_PREFIX, Node, USER_PREFIX};
-use crate::rules::Rule;
+use crate::protocol::client::{Client, ClientRequest, Operation, REQUEST_TIMEOUT};
+use crate::protocol::config::ProgramClass;
+use crate::protocol::message::format_truncated;
+use crate::protocol::node::{COMPUTER_PREFIX, Node, USER_PREFIX};
+use crate::protocol::rules::Rule;
 
 /// How long a system may take to adapt to a fault or a repair before its availability counts again.
 const GRACE_PERIOD: Span = Span::from_secs(2);

@@ -23,11 +23,11 @@ fn as_printed_setup(class: &str) -> Setup {
 /// is appended to the course's program. An expectation such as `3 × TEXT` says how many [descriptions](describe_step)
 /// of the run's steps contain that text.
 const FLAW_CASES: [(&str, &str); 5] = [
-    ("bully", include_str!("../flaws/bully.txt")),
-    ("raft", include_str!("../flaws/raft.txt")),
-    ("breaker", include_str!("../flaws/breaker.txt")),
-    ("retry", include_str!("../flaws/retry.txt")),
-    ("heartbeat", include_str!("../flaws/heartbeat.txt")),
+    ("bully", include_str!("../content/flaws/bully.txt")),
+    ("raft", include_str!("../content/flaws/raft.txt")),
+    ("breaker", include_str!("../content/flaws/breaker.txt")),
+    ("retry", include_str!("../content/flaws/retry.txt")),
+    ("heartbeat", include_str!("../content/flaws/heartbeat.txt")),
 ];
 
 fn describe_step(step: &Step) -> Vec<String> {
@@ -196,7 +196,7 @@ fn run_summary_lists_program_specific_and_shared_goals() {
 fn submitted_program_is_graded_even_if_email_strips_indentation() {
     let id = "one-recovery-per-crash";
     let fix = [(
-        include_str!("../texts/heartbeat.py").trim_end(),
+        include_str!("../content/texts/heartbeat.py").trim_end(),
         include_str!("programs/monitor-saves-counts.py"),
     )];
     let (mut player, is_done, task) = run_with_edits(id, &fix);

@@ -2,13 +2,13 @@
 
 use faultline_sim::{Claim, Condition, Fact, NodeId, Protocol, RequestLog, Time, World, claim};
 
-use super::{AnyClassChecker, WorkbenchSpec, awake_computers, live_computers};
-use crate::computer::Computer;
-use crate::config::ProgramClass;
-use crate::node::{COMPUTER_PREFIX, Node, PAYMENT_SERVICE};
-use crate::python::truncate_text;
-use crate::reported_state::BreakerState;
-use crate::variants::lacks_leader_timeout;
+use crate::protocol::computer::Computer;
+use crate::protocol::config::ProgramClass;
+use crate::protocol::node::{COMPUTER_PREFIX, Node, PAYMENT_SERVICE};
+use crate::protocol::python::truncate_text;
+use crate::protocol::reported_state::BreakerState;
+use crate::protocol::variants::lacks_leader_timeout;
+use crate::spec::{AnyClassChecker, WorkbenchSpec, awake_computers, live_computers};
 
 /// The node with a role of its own: the breaker, the monitor or the coordinator.
 const FIRST_COMPUTER: NodeId = NodeId::new(COMPUTER_PREFIX, 1);
@@ -17,7 +17,7 @@ const FIRST_COMPUTER: NodeId = NodeId::new(COMPUTER_PREFIX, 1);
 const MESSAGE_CHARS_MAX: usize = 120;
 
 impl WorkbenchSpec {
-    pub(super) fn headline_claims(&self, world: &World<Node>, requests: &RequestLog) -> Vec<Claim> {
+    pub(crate) fn headline_claims(&self, world: &World<Node>, requests: &RequestLog) -> Vec<Claim> {
         if world.now() == Time::ZERO && world.nodes().count() < world.roster().ids().len() {
             return Vec::new();
         }
@@ -75,7 +75,7 @@ impl WorkbenchSpec {
     }
 
     /// Returns a fact that the conditions ask for.
-    pub(super) fn headline_fact(
+    pub(crate) fn headline_fact(
         &self,
         name: &str,
         arguments: &[Fact],

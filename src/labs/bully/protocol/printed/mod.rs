@@ -24,9 +24,9 @@ use faultline_kit::fire;
 use faultline_sim::{Cx, NodeId, NodeView, Protocol, Span, Time, exactly};
 
 use super::config::Config;
+use super::fields;
 use super::message::{Command, Fault};
 use super::rules::{Rule, reasons};
-use super::view;
 pub use message::{CallId, Msg, Round, Timer};
 
 /// Maximum number of concurrent threads per node. Calls beyond this limit get no reply.
@@ -174,7 +174,7 @@ impl Protocol for PrintedNode {
     }
 
     fn view(&self) -> NodeView {
-        view::as_printed_node_view(self)
+        fields::as_printed_node_view(self)
     }
 
     fn is_network_manual(config: &Config) -> bool {

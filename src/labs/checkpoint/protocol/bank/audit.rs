@@ -2,8 +2,8 @@
 
 use faultline_sim::{Broken, Condition, NodeId, World, tr};
 
-use super::super::node::{Durable, Node};
 use super::{Branch, BranchEvent, INITIAL_BALANCE, LocalSnapshot, SnapshotId};
+use crate::protocol::node::{Durable, Node};
 
 /// Returns the branch `id`, or `None` if it is down.
 pub fn live_branch(world: &World<Node>, id: NodeId) -> Option<&Branch> {

@@ -5,12 +5,12 @@ use std::rc::Rc;
 use faultline_kit::{NodeRole, fire};
 use faultline_sim::{Cx, NodeId, Time, exactly};
 
-use super::super::message::{Command, Msg, Timer};
-use super::super::node::{Durable, Node};
-use super::super::rules::reasons;
-use super::super::variants::Flaw;
 use super::channel::{Channel, MAX_UNACKNOWLEDGED_MESSAGES};
 use super::{ChannelMsg, INITIAL_BALANCE, SnapshotId};
+use crate::protocol::message::{Command, Msg, Timer};
+use crate::protocol::node::{Durable, Node};
+use crate::protocol::rules::reasons;
+use crate::protocol::variants::Flaw;
 
 /// The branch that initiates snapshots and rollbacks.
 pub const INITIATOR: NodeId = NodeId::new('b', 1);

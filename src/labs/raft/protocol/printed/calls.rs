@@ -3,12 +3,12 @@
 use faultline_kit::fire;
 use faultline_sim::{Cx, NodeId, Time, exactly};
 
-use super::super::log::{Index, Position, Term};
-use super::super::message::{AppendEntries, RequestVote, RequestVoteReply};
-use super::super::node::{LeaderExtensions, Node, Progress, Role, Timer};
 use super::message::RpcBody;
 use super::node::{PrintedServer, report_false_majority, send_rpc};
 use super::rules::reasons;
+use crate::protocol::log::{Index, Position, Term};
+use crate::protocol::message::{AppendEntries, RequestVote, RequestVoteReply};
+use crate::protocol::node::{LeaderExtensions, Node, Progress, Role, Timer};
 
 /// State of the thread that checks the election timeout.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

@@ -2,8 +2,8 @@
 
 use std::fmt;
 
-use super::super::log::Term;
-use super::super::message::{AppendEntries, RequestVote, RequestVoteReply};
+use crate::protocol::log::Term;
+use crate::protocol::message::{AppendEntries, RequestVote, RequestVoteReply};
 use faultline_sim::language::in_english;
 use faultline_sim::{MessageLabel, Topic, tr};
 
@@ -54,7 +54,7 @@ impl Rpc {
     pub fn label(&self) -> MessageLabel {
         match &self.body {
             RpcBody::RequestVote(_) => MessageLabel::request(Topic::Election, tr!("Vote for me?")),
-            RpcBody::RequestVoteReply(reply) => crate::labels::vote_label(reply.granted),
+            RpcBody::RequestVoteReply(reply) => crate::protocol::labels::vote_label(reply.granted),
             RpcBody::AppendEntries(request) if request.entries.is_empty() => {
                 MessageLabel::request(Topic::Routine, tr!("Heartbeat"))
             }

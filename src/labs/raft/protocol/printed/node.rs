@@ -3,17 +3,17 @@
 use faultline_kit::{NodeRole, fire};
 use faultline_sim::{Cx, Field, NodeId, NodeView, Span, Time, exactly};
 
-use super::super::kv::{Answer, Command, RequestId};
-use super::super::log::{Entry, Index, Payload, Position, Term};
-use super::super::message::{
-    AppendEntries, ClientReply, ClientRequest, Msg, Outcome, RequestVote, RequestVoteReply,
-};
-use super::super::node::{Durable, Node, Role, Server, ServerSet, Timer};
-use super::super::service::Admission;
-use super::super::user_command::UserCommand;
 use super::calls::{ElectionThread, HeartbeatThread};
 use super::message::{Rpc, RpcBody};
 use super::rules::reasons;
+use crate::protocol::kv::{Answer, Command, RequestId};
+use crate::protocol::log::{Entry, Index, Payload, Position, Term};
+use crate::protocol::message::{
+    AppendEntries, ClientReply, ClientRequest, Msg, Outcome, RequestVote, RequestVoteReply,
+};
+use crate::protocol::node::{Durable, Node, Role, Server, ServerSet, Timer};
+use crate::protocol::service::Admission;
+use crate::protocol::user_command::UserCommand;
 
 /// Interval at which the election timeout is checked. The course does not specify this interval, but it must be short.
 pub const TIMEOUT_CHECK_INTERVAL: Span = Span::from_ms(1);
@@ -84,7 +84,7 @@ impl NodeRole<Node> for PrintedServer {
         let command = match user_command {
             UserCommand::Store(command) => command,
             UserCommand::AdminCommand(_) => {
-                use crate::rules::reasons;
+                use crate::protocol::rules::reasons;
                 return fire!(cx, RefuseOrder::AsPrinted);
             }
         };
@@ -97,7 +97,7 @@ impl NodeRole<Node> for PrintedServer {
 }
 
 impl PrintedServer {
-    pub(in super::super) fn start(cx: &mut Cx<'_, Node>) -> PrintedServer {
+    pub(crate) fn start(cx: &mut Cx<'_, Node>) -> PrintedServer {
         let now = cx.now();
         let mut node = PrintedServer {
             server: Server::new(Durable::default(), ServerSet::first_n(cx.all('n').len())),
@@ -316,7 +316,7 @@ impl PrintedServer {
     // ---- view and narration ----
 
     /// Returns the usual server view, plus the peers on which the two threads are blocked.
-    pub(in super::super) fn view(&self) -> NodeView {
+    pub(crate) fn view(&self) -> NodeView {
         let asks = match self.election_thread {
             ElectionThread::Idle => None,
             ElectionThread::AwaitingVote { callee, .. } => Some(callee),

@@ -7,13 +7,13 @@ use faultline_kit::fire;
 use faultline_kit::records::{Answer, Number};
 use faultline_sim::{Cx, NodeId, exactly};
 
-use super::super::code::{Chunk, Code};
-use super::super::message::{Msg, Sector, Stripe, Timer, format_chunk};
-use super::super::node::Node;
-use super::super::rules::reasons;
-use super::super::task::{ChunkStatus, StripeJob, StripeTask};
-use super::super::variants::Flaw;
 use super::{Array, RecordEvent};
+use crate::protocol::code::{Chunk, Code};
+use crate::protocol::message::{Msg, Sector, Stripe, Timer, format_chunk};
+use crate::protocol::node::Node;
+use crate::protocol::rules::reasons;
+use crate::protocol::task::{ChunkStatus, StripeJob, StripeTask};
+use crate::protocol::variants::Flaw;
 
 /// A reconstruction: the chunk of `disk` expressed as a weighted sum of other disks' chunks.
 #[derive(Clone, Debug, PartialEq, Eq)]

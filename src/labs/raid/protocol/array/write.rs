@@ -4,13 +4,13 @@ use faultline_kit::fire;
 use faultline_kit::records::{Answer, Number};
 use faultline_sim::{Cx, NodeId, exactly};
 
-use super::super::code::Chunk;
-use super::super::message::{Msg, Stripe, Timer};
-use super::super::node::Node;
-use super::super::rules::reasons;
-use super::super::task::{ChunkStatus, JournalEntry, StripeJob, StripeTask};
-use super::super::variants::Flaw;
 use super::{Array, RecordEvent};
+use crate::protocol::code::Chunk;
+use crate::protocol::message::{Msg, Stripe, Timer};
+use crate::protocol::node::Node;
+use crate::protocol::rules::reasons;
+use crate::protocol::task::{ChunkStatus, JournalEntry, StripeJob, StripeTask};
+use crate::protocol::variants::Flaw;
 
 impl Array {
     pub(super) fn write_record(

@@ -7,7 +7,7 @@ use faultline_picture::{
 use faultline_sim::Time;
 
 use super::{Card, Cluster, SLOTS, Server, port};
-use crate::node::{BALANCER, server_index};
+use crate::protocol::node::{BALANCER, server_index};
 
 /// How long the lines of a dropped server take to swing to the others.
 const SWING_SECONDS: f64 = 0.08;

@@ -57,7 +57,7 @@ impl Search {
             &baseline.cures_after
         };
         for (advice, reruns) in self.applicable(cures, Plan::Baseline) {
-            let cured = crate::language::Design::parse(&advice.design)
+            let cured = crate::protocol::language::Design::parse(&advice.design)
                 .expect("a cure keeps the design valid");
             if judge::weakness(&cured, &self.measured(reruns)?).is_none() {
                 let result = tr!(

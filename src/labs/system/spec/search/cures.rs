@@ -4,8 +4,8 @@ use faultline_kit::design::{Advice, FormSubject};
 use faultline_sim::{Span, tr, trn};
 
 use super::Search;
-use crate::forms::edit;
-use crate::language::{Call, Design, Part, Policy};
+use crate::protocol::language::{Call, Design, Part, Policy};
+use crate::view::forms::edit;
 
 /// A kind of change, in the order in which they are tried.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]

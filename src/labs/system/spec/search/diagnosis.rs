@@ -5,8 +5,8 @@ use std::cmp::Reverse;
 use faultline_sim::{Span, World};
 
 use super::cures::{Cure, CureKind};
-use crate::engine::{Mechanism, Node, Role};
-use crate::language::{Call, DesignPartKind, Policy};
+use crate::protocol::language::{Call, DesignPartKind, Policy};
+use crate::protocol::{Mechanism, Node, Role};
 
 /// Maximum number of changes that are tried.
 const CURES_MAX: usize = 8;

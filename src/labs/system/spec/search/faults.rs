@@ -4,7 +4,7 @@ use faultline_sim::{Input, NodeId, tr};
 
 use super::measure::FAULT_START_SECOND;
 use super::runs::{Plan, RunKey};
-use crate::language::{Design, DesignPartKind};
+use crate::protocol::language::{Design, DesignPartKind};
 
 /// The kind and strength of a fault.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

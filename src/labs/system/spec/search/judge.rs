@@ -6,8 +6,8 @@ use super::Search;
 use super::faults::TimedFault;
 use super::measure::{HOLD_SECONDS, Measurement, NeedGroup, WINDOW_SECONDS, need_bit};
 use super::runs::BASELINE_SECONDS;
-use crate::goals::Tally;
-use crate::language::{Design, DesignPartKind};
+use crate::protocol::language::{Design, DesignPartKind};
+use crate::spec::goals::Tally;
 
 /// A recovery that takes more seconds than this is slow.
 pub const SLOW_RECOVERY_SECONDS: u64 = 8;

@@ -10,9 +10,9 @@ use super::cures::Cure;
 use super::diagnosis::diagnose;
 use super::runs::{TRIAL_SECONDS, hidden_seconds};
 use crate::SystemRun;
-use crate::engine::{RequestEvent, Role};
-use crate::goals::Tally;
-use crate::language::Design;
+use crate::protocol::language::Design;
+use crate::protocol::{RequestEvent, Role};
+use crate::spec::goals::Tally;
 use crate::spec::{Symptom, active_node};
 
 /// The second at which every fault begins.

@@ -22,7 +22,7 @@ use std::rc::Rc;
 use faultline_kit::Setup;
 use faultline_kit::design::{Advice, DesignRun, DesignSearch, SearchReport};
 
-use crate::language::{Design, DesignPartKind};
+use crate::protocol::language::{Design, DesignPartKind};
 use crate::start_run;
 use faults::{CandidateFault, TimedFault};
 pub use judge::Verdict;

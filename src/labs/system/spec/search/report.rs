@@ -10,8 +10,8 @@ use super::judge::Weakness;
 use super::measure::{HOLD_SECONDS, start_of_second};
 use super::runs::{BASELINE_SECONDS, LONG_TRIAL_SECONDS, Plan, TRIAL_SECONDS};
 use super::{SEEDS, Search, Verdict};
-use crate::goals::Tally;
-use crate::language::DesignPartKind;
+use crate::protocol::language::DesignPartKind;
+use crate::spec::goals::Tally;
 
 fn format_served(tally: Tally) -> String {
     format_share(tally.served_in_time * 1_000_000 / tally.total.max(1))

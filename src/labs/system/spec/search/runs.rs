@@ -7,7 +7,7 @@ use super::Search;
 use super::cures::Cure;
 use super::faults::TimedFault;
 use super::measure::{Ending, FAULT_START_SECOND, Measurer};
-use crate::language::{Design, DesignPartKind};
+use crate::protocol::language::{Design, DesignPartKind};
 use crate::start_run;
 
 /// The length of a run without a fault, in seconds.

@@ -6,8 +6,8 @@ use faultline_sim::{Ppm, Span, msg, tr};
 
 use super::document::Document;
 use super::{button, setting_control};
-use crate::language::settings::{self, Value};
-use crate::language::{Call, Design, DesignPartKind, Policy};
+use crate::protocol::language::settings::{self, Value};
+use crate::protocol::language::{Call, Design, DesignPartKind, Policy};
 
 /// The policies that the form can switch on and off, each as (keyword, label).
 const POLICY_SWITCHES: [(&str, &str); 3] = [

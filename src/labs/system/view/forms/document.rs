@@ -2,8 +2,10 @@
 
 use faultline_sim::NodeId;
 
-use crate::language::syntax::{self, Assignment, Clause, Statement, Token, split_comment};
-use crate::language::{Call, Design};
+use crate::protocol::language::syntax::{
+    self, Assignment, Clause, Statement, Token, split_comment,
+};
+use crate::protocol::language::{Call, Design};
 
 /// A text that is being edited. Line numbers are those of the original text, counted from 1.
 pub struct Document {

@@ -6,9 +6,9 @@ use faultline_sim::{NodeId, msg, tr};
 
 use super::document::{Document, assign_setting, call_between};
 use super::{BLANK_DESIGN, structure};
-use crate::language::settings::{BULKHEAD, HEDGE, TIMEOUT};
-use crate::language::syntax::{self, Clause, Statement, Token};
-use crate::language::{Call, Design, DesignPartKind};
+use crate::protocol::language::settings::{BULKHEAD, HEDGE, TIMEOUT};
+use crate::protocol::language::syntax::{self, Clause, Statement, Token};
+use crate::protocol::language::{Call, Design, DesignPartKind};
 
 /// The error for a control that no longer exists in the form for the current text.
 const OUTDATED_CONTROL_ERROR: &str =
@@ -214,7 +214,7 @@ fn parse_value(key: &str, value: &str) -> Result<String, String> {
         [word] => Ok(word.text.clone()),
         _ => Err(tr!(
             "expected a single value, not `{text}`",
-            text = crate::language::settings::truncate_word(value)
+            text = crate::protocol::language::settings::truncate_word(value)
         )),
     }
 }

@@ -13,9 +13,9 @@ use faultline_sim::language::translate;
 use faultline_sim::stage::SuggestedAction;
 use faultline_sim::{Input, tr, trn};
 
-use crate::language::settings::{self, NumericRange, Setting, Value};
-use crate::language::{Design, DesignPartKind, GOALS_MAX, NODES_MAX, Part};
-use crate::stage::clause_labels;
+use super::clause_labels;
+use crate::protocol::language::settings::{self, NumericRange, Setting, Value};
+use crate::protocol::language::{Design, DesignPartKind, GOALS_MAX, NODES_MAX, Part};
 pub use edit::edit;
 
 /// The smallest design, from which a learner can build their own design.
@@ -168,7 +168,7 @@ fn part_link(part: &Part) -> Control {
     Control::Link { label: part.name.clone(), detail, subject: FormSubject::Part(part.id) }
 }
 
-fn call_link(design: &Design, call: &crate::language::Call) -> Control {
+fn call_link(design: &Design, call: &crate::protocol::language::Call) -> Control {
     let (from, to) = (&design.parts[call.from], &design.parts[call.to]);
     let detail = if from.kind == DesignPartKind::Queue {
         tr!("jobs").into()

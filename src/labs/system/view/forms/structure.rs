@@ -5,8 +5,8 @@ use faultline_kit::design::FormSubject;
 use faultline_sim::{NodeId, tr};
 
 use super::document::Document;
-use crate::language::syntax::{Statement, Token};
-use crate::language::{CALLS_MAX, Design, DesignPartKind, GOALS_MAX, NODES_MAX, Part};
+use crate::protocol::language::syntax::{Statement, Token};
+use crate::protocol::language::{CALLS_MAX, Design, DesignPartKind, GOALS_MAX, NODES_MAX, Part};
 
 /// Returns the default names for new parts of this kind, in order of preference. A name cannot end in a digit, because
 /// a trailing digit denotes a replica.

@@ -3,8 +3,8 @@
 use faultline_sim::{Claim, Input, NodeId, Span, World, claim};
 
 use super::path::running;
-use crate::engine::{Node, Role};
-use crate::language::{Part, Policy};
+use crate::protocol::language::{Part, Policy};
+use crate::protocol::{Node, Role};
 
 /// For this long, a flush may be why a cache is cold.
 const FLUSH_AGE_MAX: Span = Span::from_secs(15);

@@ -2,8 +2,8 @@
 
 use faultline_sim::{Condition, Fact, NodeId, Time, World};
 
-use crate::engine::{Node, Role, Route};
-use crate::language::Policy;
+use crate::protocol::language::Policy;
+use crate::protocol::{Node, Role, Route};
 use crate::spec::SystemSpec;
 
 /// Returns a fact about the goals, a part or a call.

@@ -6,9 +6,9 @@ mod path;
 
 use faultline_sim::{Claim, Condition, NodeId, Protocol, RequestLog, Span, World, claim};
 
-use crate::engine::{Node, Role};
-use crate::goals::{GOAL_WINDOW, GoalTracker};
-use crate::language::{DesignPartKind, Part};
+use crate::protocol::language::{DesignPartKind, Part};
+use crate::protocol::{Node, Role};
+use crate::spec::goals::{GOAL_WINDOW, GoalTracker};
 use crate::spec::{Symptom, SystemSpec};
 use cache::{bulkhead_effect, fill_percent};
 use path::{Hop, failing_path, is_cut_either_way, running};

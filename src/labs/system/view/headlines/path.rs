@@ -2,8 +2,8 @@
 
 use faultline_sim::{Condition, NodeId, Time, World};
 
-use crate::engine::{Node, Role, Route};
-use crate::language::{DesignPartKind, Goal, Part};
+use crate::protocol::language::{DesignPartKind, Goal, Part};
+use crate::protocol::{Node, Role, Route};
 
 /// The state of a call between two parts, summed over the caller's running replicas.
 pub struct Hop<'a> {

@@ -8,9 +8,9 @@
 use faultline_sim::{NodeId, Span, exactly};
 
 use super::Computer;
-use crate::config::CheckStrictness;
-use crate::message::Msg;
-use crate::node::{Context, Timer};
+use crate::protocol::config::CheckStrictness;
+use crate::protocol::message::Msg;
+use crate::protocol::node::{Context, Timer};
 
 impl Computer {
     /// Returns whether the node has sent a message and has yet to complete the `save` that followed it.

@@ -14,14 +14,14 @@ use faultline_sim::program::ProgramError;
 use faultline_sim::{NodeId, Span, StepIndex, Time, exactly};
 use monty_types::MontyObject;
 
-use crate::config::ProgramClass;
-use crate::database::{Database, TransactionLog};
-use crate::message::{Msg, PaymentError, PlainValue};
-use crate::names::NameInterner;
-use crate::node::{COMPUTER_PREFIX, Command, Context, Disk, Fault, Node, Timer, USER_PREFIX};
-use crate::python::{self, Budget, Program, ProgramInputs, RunResult};
-use crate::reported_state::ReportedState;
-use crate::rules::reasons;
+use super::config::ProgramClass;
+use super::database::{Database, TransactionLog};
+use super::message::{Msg, PaymentError, PlainValue};
+use super::names::NameInterner;
+use super::node::{COMPUTER_PREFIX, Command, Context, Disk, Fault, Node, Timer, USER_PREFIX};
+use super::python::{self, Budget, Program, ProgramInputs, RunResult};
+use super::reported_state::ReportedState;
+use super::rules::reasons;
 use output::{HostServices, Output};
 
 /// A simulated computer that runs a learner's program.

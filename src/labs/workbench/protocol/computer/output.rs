@@ -5,9 +5,9 @@ use std::rc::Rc;
 use faultline_kit::fire;
 use faultline_sim::{StepIndex, Time};
 
-use crate::node::Context;
-use crate::python::{Budget, Host, truncate_text};
-use crate::rules::reasons;
+use crate::protocol::node::Context;
+use crate::protocol::python::{Budget, Host, truncate_text};
+use crate::protocol::rules::reasons;
 
 /// Maximum length of a printed line, in characters.
 const MAX_LINE_CHARS: usize = 1_000;

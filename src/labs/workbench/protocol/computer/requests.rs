@@ -7,12 +7,14 @@ use monty_types::MontyObject::{Float, Int, String as Text, Tuple};
 use monty_types::{ExcType, ExtFunctionResult, MontyException, MontyObject};
 
 use super::{Computer, PendingCall, WaitingFor, build_event, node_to_python};
-use crate::config::ProgramClass;
-use crate::message::{MessageKind, Msg, PlainValue, RECOVER_MESSAGE_KIND};
-use crate::node::{COMPUTER_PREFIX, Context, Node, PAYMENT_SERVICE, Timer, TimerName, USER_PREFIX};
-use crate::python::{HostRequest, Program, truncate_text};
-use crate::reported_state::ReportedState;
-use crate::rules::reasons;
+use crate::protocol::config::ProgramClass;
+use crate::protocol::message::{MessageKind, Msg, PlainValue, RECOVER_MESSAGE_KIND};
+use crate::protocol::node::{
+    COMPUTER_PREFIX, Context, Node, PAYMENT_SERVICE, Timer, TimerName, USER_PREFIX,
+};
+use crate::protocol::python::{HostRequest, Program, truncate_text};
+use crate::protocol::reported_state::ReportedState;
+use crate::protocol::rules::reasons;
 
 /// The longest wait, in seconds: a year.
 const MAX_WAIT_SECONDS: f64 = 31_536_000.0;
@@ -224,7 +226,7 @@ impl Computer {
         let status = self.database.apply(operation, transaction, is_refused, log)?;
         fire!(cx, Database, transaction, status);
         self.write_disk(cx);
-        Ok(MontyObject::Bool(status != crate::database::TransactionStatus::Aborted))
+        Ok(MontyObject::Bool(status != crate::protocol::database::TransactionStatus::Aborted))
     }
 }
 

@@ -5,8 +5,8 @@ use faultline_sim::program::{NodeProgram, ProgramError};
 use faultline_sim::{Field, Look, NodeCaption, NodeView, Panel, Value, msg, tr};
 
 use super::{Computer, ProgramState, WaitingFor};
-use crate::config::ProgramClass;
-use crate::python::truncate_text;
+use crate::protocol::config::ProgramClass;
+use crate::protocol::python::truncate_text;
 
 /// Maximum length of the caption under a node, in characters.
 const MAX_CAPTION_CHARS: usize = 20;

@@ -5,9 +5,9 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use ruff_python_ast::{Expr, ExprContext, Parameters, Stmt};
 
-use super::super::library;
 use super::imports::PRELOADED_MODULES;
 use super::syntax::{AstNode, inspect_all};
+use crate::protocol::python::library;
 
 type Names = BTreeSet<String>;
 

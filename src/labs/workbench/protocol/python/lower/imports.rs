@@ -5,13 +5,13 @@ use std::cell::RefCell;
 use ruff_python_ast::{Alias, Expr, Stmt, Suite};
 use ruff_text_size::{Ranged, TextRange};
 
-use super::super::library::{self, Module};
 use super::facts::ProgramFacts;
 use super::syntax::{
     as_identifier, name_expr, rewrite_expressions, rewrite_statements, stmts_from_template,
     string_expr,
 };
 use super::unsupported::{UnsupportedConstruct, missing_attribute_message, missing_module_message};
+use crate::protocol::python::library::{self, Module};
 
 /// Modules that need no import.
 pub const PRELOADED_MODULES: [&str; 3] = ["time", "random", "signal"];

@@ -3,13 +3,13 @@
 use ruff_python_ast::{Expr, Stmt, StmtAssign, Suite};
 use ruff_text_size::Ranged;
 
-use super::super::source::LineIndex;
 use super::iteration::comprehension_clauses;
 use super::syntax::{
     AstNode, as_identifier, expr_from_template, inspect, inspect_own_expressions,
     is_generated_name, nested_blocks, rewrite_expressions, rewrite_statements, stmts_from_template,
     take_expr,
 };
+use crate::protocol::python::source::LineIndex;
 
 /// Number of syntax nodes that count as one unit of work.
 const AST_NODES_PER_WORK_UNIT: usize = 6;

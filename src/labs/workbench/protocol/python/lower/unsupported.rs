@@ -3,8 +3,8 @@
 use ruff_python_ast::{Expr, Number, Stmt, StmtClassDef};
 use ruff_text_size::{Ranged, TextRange, TextSize};
 
-use super::super::library::{self, Module};
 use super::syntax::{AstNode, any_subexpression, as_identifier, inspect_all};
+use crate::protocol::python::library::{self, Module};
 
 /// Special methods and attributes that work in a class, besides the operators.
 const SUPPORTED_SPECIAL_NAMES: &str = "init post_init repr str format eq ne lt le gt ge hash bool len contains iter next reversed \

@@ -1,0 +1,41 @@
+//! Lists the prepared runs and the exercises in this folder.
+
+use faultline_kit::Scenario;
+use faultline_kit::catalogue::Exercise;
+
+pub const SCENARIOS: &[Scenario] = faultline_kit::scenarios![
+    "lowest-notices",
+    "next-in-line-notices",
+    "flapping-top-node",
+    "two-bosses",
+    "one-boss-by-quorum",
+    "one-way-cut",
+    "lost-coordinator",
+    "paused-leader",
+    "answers-come-too-late",
+    "promoted-by-hand",
+    "old-news",
+    "job-two-primaries",
+    "job-paused-holder",
+    "job-fencing-token",
+    "job-work-twice",
+    "job-idempotent-work",
+    "job-stale-reader",
+    "job-monotonic-reader",
+    "printed-stuck",
+];
+
+pub const LESSONS: &[Exercise] = faultline_kit::lessons! {
+    "find-the-bug-in-bully": "Find the bug in Bully", 10 minutes;
+};
+
+pub const CHALLENGES: &[Exercise] = faultline_kit::challenges! {
+    "half-a-link": "Half a link", 3 minutes;
+    "two-bosses": "Two leaders", 3 minutes;
+};
+
+pub const EARLIER: &[(&str, &str)] = faultline_kit::earlier! {
+    "find-the-bug-in-bully" from "523e26e";
+    "find-the-bug-in-bully" from "f98ab79d";
+    "two-bosses" from "523e26e";
+};

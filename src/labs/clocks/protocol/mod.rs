@@ -1,0 +1,8 @@
+//! The nodes and their messages. Nothing here knows how a run is checked or drawn.
+
+pub mod config;
+pub mod node;
+pub mod post;
+pub mod rules;
+pub mod store;
+pub mod variants;

@@ -1,0 +1,13 @@
+//! The nodes and their messages. Nothing here knows how a run is checked or drawn.
+
+pub mod certificate;
+pub mod client;
+pub mod config;
+pub mod lies;
+pub mod log;
+pub mod message;
+pub mod node;
+pub mod replica;
+pub mod rules;
+pub mod variants;
+pub mod view_change;

@@ -1,0 +1,67 @@
+//! Lists the prepared runs and the exercises in this folder.
+
+use faultline_kit::Scenario;
+use faultline_kit::catalogue::Exercise;
+
+/// All scenarios, in teaching order.
+pub const SCENARIOS: &[Scenario] = faultline_kit::scenarios![
+    "leader-crash",
+    "time-to-a-new-leader",
+    "leader-in-the-minority",
+    "split-vote",
+    "figure-8",
+    "figure-8-lost",
+    "transfer",
+    "snapshot",
+    "membership",
+    "joint-consensus",
+    "two-majorities",
+    "removed-server",
+    "figure-8-e",
+    "figure-7",
+    "pipelining",
+    "repair",
+    "conflict-hint",
+    "paused-leader",
+    "deaf-leader",
+    "disruptive-server",
+    "pre-vote",
+    "check-quorum",
+    "old-value",
+    "stale-read",
+    "read-index",
+    "leases",
+    "lease-and-clocks",
+    "flapping-leader",
+    "slow-disk",
+    "lost-answer",
+    "forgetful-client",
+    "lost-disk",
+    "job-one-primary",
+    "job-paused-holder",
+    "job-fencing-token",
+    "job-tasks-failover",
+    "job-work-twice",
+    "job-stale-reader",
+    "job-monotonic-reader",
+];
+
+pub const LESSONS: &[Exercise] = faultline_kit::lessons! {
+    "leader-in-the-minority": "The leader in the minority", 8 minutes;
+};
+
+pub const CHALLENGES: &[Exercise] = faultline_kit::challenges! {
+    "nobody-leads": "Nobody leads, and nobody is dead", 3 minutes;
+    "nobody-voted-for-it": "Nobody voted for it", 4 minutes;
+};
+
+pub const OUTAGES: faultline_kit::catalogue::Outages = faultline_kit::outages! {
+    in "raft";
+    5: "A gaming platform, 2021", "Everything times out, nothing is down", 8 minutes, "000000006999999999999999";
+};
+
+pub const EARLIER: &[(&str, &str)] = faultline_kit::earlier! {
+    "leader-in-the-minority" from "523e26e";
+    "outage-5" from "f98ab79d";
+    "leader-in-the-minority" from "f98ab79d";
+};

@@ -1,0 +1,9 @@
+//! The nodes and their messages. Nothing here knows how a run is checked or drawn.
+
+pub mod config;
+pub mod coordinator;
+pub mod message;
+pub mod node;
+pub mod rules;
+pub mod step;
+pub mod variants;

@@ -1,0 +1,3 @@
+//! What the page shows about a run.
+
+pub mod headlines;
