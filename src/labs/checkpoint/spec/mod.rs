@@ -1,5 +1,6 @@
 //! Invariants, goals and metrics: whether saved state survives a failure, and how much time is lost.
 
+pub mod audit;
 pub mod history;
 
 use std::borrow::Cow;
@@ -15,7 +16,7 @@ use faultline_sim::{
 
 use faultline_sim::world::StepKind;
 
-use crate::protocol::bank::{self, audit};
+use crate::protocol::bank;
 use crate::protocol::config::CheckpointedSystem;
 use crate::protocol::customer::Customer;
 use crate::protocol::node::Node;

@@ -5,9 +5,10 @@ mod picture;
 use faultline_kit::{Run, Running, Setup};
 use faultline_sim::{Input, Latency, LinkSettings, NodeId, Span, Time};
 
-use crate::protocol::bank::{INITIATOR, audit};
+use crate::protocol::bank::INITIATOR;
 use crate::protocol::node::Node;
 use crate::spec::CheckpointSpec;
+use crate::spec::audit;
 use crate::{LAB, build_run};
 
 faultline_testkit::lab_tests!(crate::LAB);

@@ -8,8 +8,9 @@ use faultline_sim::{Condition, NodeId, World, tr};
 
 use super::disk::draw_paper;
 use crate::LAB;
-use crate::protocol::bank::{INITIATOR, SnapshotId, audit};
+use crate::protocol::bank::{INITIATOR, SnapshotId};
 use crate::protocol::node::{Durable, Node};
+use crate::spec::audit;
 
 /// Value of one drawn coin, in dollars.
 const COIN_VALUE: u64 = 10;

@@ -2,11 +2,12 @@
 
 use faultline_sim::{Claim, Condition, Fact, NodeId, RequestLog, World, claim};
 
-use crate::protocol::bank::{self, audit};
+use crate::protocol::bank;
 use crate::protocol::node::Node;
 use crate::protocol::rules::Rule;
 use crate::protocol::worker::{CUSTOMER, WorkerEvent};
 use crate::protocol::writer::{BLOCKS_PER_CHECKPOINT, parse_complete_checkpoint};
+use crate::spec::audit;
 use crate::spec::history::Activity;
 use crate::spec::{CheckpointSpec, WORKER, live_worker};
 

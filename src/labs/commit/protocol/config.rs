@@ -1,7 +1,7 @@
 //! Parameters of the lab.
 
 use faultline_kit::{Param, SWITCH, choices, params};
-use faultline_sim::{Span, tr};
+use faultline_sim::{Span, Time, tr};
 
 use super::variants::Flaw;
 
@@ -50,4 +50,11 @@ impl Config {
             tr!("the timeout is {timeout}, but a vote takes {vote}: every transfer will abort")
         })
     }
+}
+
+/// How often each customer reads their balance.
+pub const READ_INTERVAL: Span = Span::from_ms(500);
+
+pub fn next_read_after(time: Time) -> Time {
+    Time(time.0 - time.0 % READ_INTERVAL.0) + READ_INTERVAL
 }

@@ -3,7 +3,6 @@
 pub mod bank;
 pub mod config;
 pub mod coordinator;
-pub mod customers;
 pub mod message;
 pub mod node;
 pub mod rules;

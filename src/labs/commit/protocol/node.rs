@@ -1,7 +1,7 @@
 //! The lab's node type, which dispatches events to the coordinator and the banks.
 
 use faultline_kit::roles;
-use faultline_sim::{Cx, Field, Look, NodeId, NodeView, Protocol, World, msg, tr};
+use faultline_sim::{Cx, Field, Look, NodeId, NodeView, Protocol, msg, tr};
 
 use super::bank::{Account, Bank};
 use super::config::Config;
@@ -122,29 +122,4 @@ impl Protocol for Node {
     fn set_param(config: &mut Config, name: &str, value: u64) -> Result<(), String> {
         config.set(name, value)
     }
-}
-
-/// Returns the coordinator, unless it is down.
-pub fn coordinator(world: &World<Node>) -> Option<&Coordinator> {
-    if let Node::Coordinator(it) = world.node(COORDINATOR)? { Some(it) } else { None }
-}
-
-/// Returns a bank, unless it is down.
-pub fn bank(world: &World<Node>, index: usize) -> Option<&Bank> {
-    if let Node::Bank(it) = world.node(BANKS[index])? { Some(it) } else { None }
-}
-
-pub fn disk(world: &World<Node>, node: NodeId) -> Durable {
-    world.durable(node).copied().unwrap_or_default()
-}
-
-/// Returns both accounts. That of a crashed bank is read from its disk.
-pub fn accounts(world: &World<Node>) -> [Account; 2] {
-    [0, 1].map(|index| {
-        bank(world, index).map_or_else(|| disk(world, BANKS[index]).account(index), |it| it.account)
-    })
-}
-
-pub fn total_money(world: &World<Node>) -> u64 {
-    accounts(world).iter().map(|it| it.balance).sum()
 }

@@ -3,10 +3,11 @@
 use faultline_sim::world::StepKind;
 use faultline_sim::{Time, World};
 
+use super::state::{accounts, coordinator, total_money};
 use crate::protocol::bank::{AMOUNT, TOTAL, change, payer};
 use crate::protocol::coordinator::Phase;
 use crate::protocol::message::{COORDINATOR, Decision, Kind, bank_index};
-use crate::protocol::node::{Node, accounts, coordinator, total_money};
+use crate::protocol::node::Node;
 use crate::protocol::rules::Rule;
 
 /// How a bank reached its outcome.

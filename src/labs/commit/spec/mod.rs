@@ -1,7 +1,9 @@
 //! Invariants, goals and metrics.
 
+pub mod customers;
 pub mod explore;
 pub mod history;
+pub mod state;
 
 use std::borrow::Cow;
 
@@ -17,12 +19,13 @@ use faultline_sim::{
 use crate::protocol::bank::{TOTAL, payer};
 use crate::protocol::config::Guess;
 use crate::protocol::coordinator::Phase;
-use crate::protocol::customers::{Customers, READ_DEADLINE, WAITING_MAX};
 use crate::protocol::message::{BANKS, COORDINATOR, Decision, bank_index};
-use crate::protocol::node::{Node, accounts, bank, coordinator, total_money};
+use crate::protocol::node::Node;
 use crate::protocol::rules::Rule;
 use crate::view::{self, headlines};
+use customers::{Customers, READ_DEADLINE, WAITING_MAX};
 use history::{History, Source};
+use state::{accounts, bank, coordinator, total_money};
 
 const TRANSFER_REQUEST: u64 = 0;
 /// A transfer may take all day. Meanwhile, its locks harm the customers' reads.

@@ -5,8 +5,9 @@ use faultline_sim::{Condition, Input, NodeId, Protocol, World, tr};
 
 use crate::protocol::coordinator::Phase;
 use crate::protocol::message::{BANKS, COORDINATOR, Timer};
-use crate::protocol::node::{Node, coordinator};
+use crate::protocol::node::Node;
 use crate::spec::CommitSpec;
+use crate::spec::state::coordinator;
 
 pub fn suggested_actions(spec: &CommitSpec, world: &World<Node>) -> Vec<SuggestedAction> {
     let (nodes @ [service, anna, ben], is_manual) =

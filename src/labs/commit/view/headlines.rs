@@ -7,8 +7,9 @@ use crate::protocol::bank::{State, payer};
 use crate::protocol::config::Guess;
 use crate::protocol::coordinator::Phase;
 use crate::protocol::message::{BANKS, COORDINATOR, Decision, Kind};
-use crate::protocol::node::{Node, accounts, coordinator, total_money};
+use crate::protocol::node::Node;
 use crate::spec::history::{Source, Transfer};
+use crate::spec::state::{accounts, coordinator, total_money};
 use crate::spec::{CommitSpec, is_stopped};
 
 pub fn claims(spec: &CommitSpec, world: &World<Node>, requests: &RequestLog) -> Vec<Claim> {

@@ -15,10 +15,11 @@ pub use actions::suggested_actions;
 use crate::LAB;
 use crate::protocol::bank::{Account, payer};
 use crate::protocol::coordinator::Phase;
-use crate::protocol::customers::WAITING_MAX;
 use crate::protocol::message::{BANKS, COORDINATOR, Decision, Kind};
-use crate::protocol::node::{Node, accounts, bank, coordinator, disk};
+use crate::protocol::node::Node;
+use crate::spec::customers::WAITING_MAX;
 use crate::spec::history::{Part, Transfer};
+use crate::spec::state::{accounts, bank, coordinator, disk};
 use crate::spec::{CommitSpec, is_stopped};
 
 #[derive(PartialEq)]

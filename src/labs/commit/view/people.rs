@@ -4,7 +4,7 @@ use faultline_picture::{Anchor, Brush, Paint, Sheet, Sign, Tone, fill};
 use faultline_sim::tr;
 
 use super::{Areas, Branch, Experience, on_side};
-use crate::protocol::customers::WAITING_MAX;
+use crate::spec::customers::WAITING_MAX;
 
 pub const NAMES: [&str; 2] = ["Anna", "Ben"];
 

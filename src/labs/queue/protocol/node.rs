@@ -1,7 +1,7 @@
 //! The lab's node type, which dispatches events to the four roles.
 
 use faultline_kit::roles;
-use faultline_sim::{Cx, Field, Look, NodeId, NodeView, Protocol, World, msg, tr};
+use faultline_sim::{Cx, Field, Look, NodeId, NodeView, Protocol, msg, tr};
 
 use super::config::Config;
 use super::message::{Command, Fault, Msg, QUEUE, SHOP, Timer, WAREHOUSE};
@@ -121,22 +121,5 @@ impl Node {
 
     pub fn rows(&self) -> &[Row] {
         if let Node::Shop(shop) = self { &shop.rows } else { &[] }
-    }
-}
-
-pub fn disk(world: &World<Node>, node: NodeId) -> &Disk {
-    world.durable(node).expect("the roster is fixed")
-}
-
-/// Returns the job of a worker that is up or paused.
-pub fn job(world: &World<Node>, worker: NodeId) -> Option<Job> {
-    world.node(worker)?.job()
-}
-
-/// Returns the orders that the shop will publish, now or after a restart.
-pub fn unpublished(world: &World<Node>) -> Vec<u64> {
-    match world.node(SHOP) {
-        Some(shop) => shop.rows().iter().map(|row| row.order).collect(),
-        None => disk(world, SHOP).outbox.clone(),
     }
 }

@@ -1,6 +1,7 @@
 //! The observer of a run, which checks that each confirmed order gets exactly one parcel.
 
 pub mod orders;
+pub mod state;
 
 use std::borrow::Cow;
 
@@ -14,10 +15,11 @@ use faultline_sim::{
 
 use crate::protocol::config::{Ack, WriteMode};
 use crate::protocol::message::{Msg, QUEUE, SHOP, WAREHOUSE, WORKERS};
-use crate::protocol::node::{Node, disk, job, unpublished};
+use crate::protocol::node::Node;
 use crate::protocol::worker::Phase;
 use crate::view::{self, headlines};
 use orders::{Change, DEADLINE, Orders, Status};
+use state::{disk, job, unpublished};
 
 pub static INVARIANTS: &[Definition] = &[
     Definition {

@@ -3,9 +3,10 @@
 use faultline_sim::world::StepKind;
 use faultline_sim::{Condition, NodeId, Span, Time, World};
 
+use super::state::{disk, job, unpublished};
 use crate::protocol::config::WriteMode;
 use crate::protocol::message::{Letter, Msg, QUEUE, SHOP, WORKERS};
-use crate::protocol::node::{Node, disk, job, unpublished};
+use crate::protocol::node::Node;
 use crate::protocol::rules::Rule;
 
 /// The time from a confirmation within which the parcel is due.

@@ -6,8 +6,9 @@ use faultline_sim::{Condition, Input, NodeId, Protocol, World, tr};
 use crate::LAB;
 use crate::protocol::config::WriteMode;
 use crate::protocol::message::{QUEUE, SHOP, WORKERS};
-use crate::protocol::node::{Node, disk};
+use crate::protocol::node::Node;
 use crate::spec::is_up;
+use crate::spec::state::disk;
 
 pub fn suggested_actions(holder: Option<NodeId>, world: &World<Node>) -> Vec<SuggestedAction> {
     let mut actions = Vec::new();

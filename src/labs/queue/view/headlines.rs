@@ -4,8 +4,9 @@ use faultline_sim::{Claim, Fact, NodeId, RequestLog, Span, Spec, World, claim};
 
 use crate::protocol::config::Ordering;
 use crate::protocol::message::{Letter, QUEUE, SHOP, WAREHOUSE, WORKERS};
-use crate::protocol::node::{Node, disk};
+use crate::protocol::node::Node;
 use crate::spec::orders::{DEADLINE, ORDERS_SHOWN, Order, Orders, Status};
+use crate::spec::state::disk;
 use crate::spec::{QueueSpec, is_path_blocked, is_up, stranded_order};
 
 pub fn claims(spec: &QueueSpec, world: &World<Node>, requests: &RequestLog) -> Vec<Claim> {

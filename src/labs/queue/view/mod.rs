@@ -14,10 +14,11 @@ pub use actions::suggested_actions;
 use crate::LAB;
 use crate::protocol::config::{Ordering, WriteMode};
 use crate::protocol::message::{Letter, QUEUE, SHOP, WAREHOUSE, WORKERS};
-use crate::protocol::node::{Node, disk, job, unpublished};
+use crate::protocol::node::Node;
 use crate::protocol::queue::Lease;
 use crate::protocol::worker::Job;
 use crate::spec::orders::{DEADLINE, ORDERS_SHOWN, Order, Orders, Status};
+use crate::spec::state::{disk, job, unpublished};
 use crate::spec::{QueueSpec, is_ack_in_flight, shared_order};
 
 struct Areas {

@@ -3,7 +3,7 @@
 use std::fmt;
 
 use faultline_kit::{Message, Syntax, roles};
-use faultline_sim::{Cx, NodeId, NodeView, Protocol, Span, StepIndex, World, tr};
+use faultline_sim::{Cx, NodeId, NodeView, Protocol, Span, StepIndex, tr};
 
 use super::config::Config;
 use super::customers::{Customer, Customers};
@@ -26,11 +26,6 @@ pub fn server_index(id: NodeId) -> usize {
 pub enum Node {
     Router(Router),
     Server(Server),
-}
-
-/// Returns the router, unless it is down.
-pub fn router(world: &World<Node>) -> Option<&Router> {
-    if let Node::Router(router) = world.node(ROUTER)? { Some(router) } else { None }
 }
 
 /// One round's requests to one server.

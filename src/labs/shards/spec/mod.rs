@@ -15,7 +15,7 @@ use faultline_sim::{
 };
 
 use crate::protocol::customers::{CUSTOMERS, Customers};
-use crate::protocol::node::{Node, ROUND, ROUTER, router, server_id, server_index};
+use crate::protocol::node::{Node, ROUND, ROUTER, server_id, server_index};
 use crate::protocol::placement::{
     ALL_SERVERS, Routes, SERVERS, Scheme, Servers, members, servers_where,
 };
@@ -348,4 +348,9 @@ impl Spec<Node> for ShardsSpec {
             _ => headlines::fact(name, self, world),
         }
     }
+}
+
+/// Returns the router, unless it is down.
+pub fn router(world: &World<Node>) -> Option<&Router> {
+    if let Node::Router(router) = world.node(ROUTER)? { Some(router) } else { None }
 }

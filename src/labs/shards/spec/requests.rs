@@ -2,8 +2,9 @@
 
 use faultline_sim::{Condition, Outcome, Request, RequestLog, Service, Span, Time, World};
 
+use super::router;
 use crate::protocol::customers::{CUSTOMERS, Customers};
-use crate::protocol::node::{Node, ROUND, ROUTER, router};
+use crate::protocol::node::{Node, ROUND, ROUTER};
 use crate::protocol::rules::Rule;
 
 /// How long a customer can wait without being harmed.

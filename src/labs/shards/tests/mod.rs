@@ -213,7 +213,7 @@ fn blocking_a_customer_ends_only_its_fault_and_a_restart_ends_none() {
         run.apply(&input).unwrap();
         assert_eq!([0, 1].map(|index| run.faults()[index].present), [true, false], "{input}");
     }
-    let router = crate::protocol::node::router(run.world()).unwrap();
+    let router = crate::spec::router(run.world()).unwrap();
     assert_eq!((router.hot.len(), router.poisonous.len()), (1, 0));
 }
 

@@ -3,8 +3,9 @@
 use faultline_sim::stage::SuggestedAction;
 use faultline_sim::{Condition, Input, World, tr};
 
-use crate::protocol::node::{Node, ROUTER, router, server_id};
+use crate::protocol::node::{Node, ROUTER, server_id};
 use crate::protocol::placement::{ALL_SERVERS, Servers, members};
+use crate::spec::router;
 
 pub fn suggested_actions(world: &World<Node>, down: Servers) -> Vec<SuggestedAction> {
     let single = |label: &str, input| SuggestedAction::new(label, vec![input]);

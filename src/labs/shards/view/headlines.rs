@@ -3,9 +3,10 @@
 use faultline_sim::{Claim, Condition, Fact, NodeId, RequestLog, World, claim};
 
 use crate::protocol::customers::Customers;
-use crate::protocol::node::{Node, ROUTER, router, server_id};
+use crate::protocol::node::{Node, ROUTER, server_id};
 use crate::protocol::placement::{ALL_SERVERS, Scheme, Servers, members, servers_where};
 use crate::protocol::server::State;
+use crate::spec::router;
 use crate::spec::{ShardsSpec, connected_servers, workloads};
 
 fn ids(servers: Servers) -> Vec<NodeId> {

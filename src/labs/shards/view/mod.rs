@@ -14,10 +14,11 @@ use faultline_sim::{Condition, World, tr};
 pub use actions::suggested_actions;
 
 use crate::protocol::customers::Customers;
-use crate::protocol::node::{Node, ROUTER, router, server_id, server_index};
+use crate::protocol::node::{Node, ROUTER, server_id, server_index};
 use crate::protocol::placement::{Routes, SERVERS, Servers, includes, servers_where};
 use crate::protocol::server::State;
 use crate::protocol::variants::Flaw;
+use crate::spec::router;
 use crate::spec::{ShardsSpec, prompt_servers, workloads};
 
 /// The areas of the customers and of the loads.

@@ -9,7 +9,6 @@
 //! A branch that crashes loses its balance. All branches then roll back to the latest complete snapshot, and a new
 //! *epoch* begins. Messages from older epochs belong to the abandoned history and are ignored.
 
-pub mod audit;
 mod branch;
 mod channel;
 

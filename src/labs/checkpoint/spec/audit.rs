@@ -2,7 +2,7 @@
 
 use faultline_sim::{Broken, Condition, NodeId, World, tr};
 
-use super::{Branch, BranchEvent, INITIAL_BALANCE, LocalSnapshot, SnapshotId};
+use crate::protocol::bank::{Branch, BranchEvent, INITIAL_BALANCE, LocalSnapshot, SnapshotId};
 use crate::protocol::node::{Durable, Node};
 
 /// Returns the branch `id`, or `None` if it is down.

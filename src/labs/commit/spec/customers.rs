@@ -4,20 +4,17 @@ use std::collections::VecDeque;
 
 use faultline_sim::{Outcome, Request, RequestLog, Span, Time, World};
 
-use super::message::bank_index;
-use super::node::{Node, accounts};
-use super::rules::Rule;
+use super::state::accounts;
+use crate::protocol::config::{READ_INTERVAL, next_read_after};
+use crate::protocol::message::bank_index;
+use crate::protocol::node::Node;
+use crate::protocol::rules::Rule;
 
-const READ_INTERVAL: Span = Span::from_ms(500);
 pub const READ_DEADLINE: Span = Span::from_secs(2);
 /// The customers stop reading when no node has done anything for this long.
 const SILENCE_MAX: Span = Span::from_secs(600);
 /// The most reads of one customer that can be within their deadline.
 pub const WAITING_MAX: usize = (READ_DEADLINE.0 / READ_INTERVAL.0) as usize;
-
-pub fn next_read_after(time: Time) -> Time {
-    Time(time.0 - time.0 % READ_INTERVAL.0) + READ_INTERVAL
-}
 
 #[derive(Clone, Default)]
 pub struct Customers {
