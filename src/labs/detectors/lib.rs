@@ -55,7 +55,7 @@
 //!   --versus detector=timeout --versus detector=loop --versus detector=probe
 //! ```
 //!
-//! On the page, *Run many seeds* draws the same plot (*Against*). `tests/native/detectors/comparison.rs` measures all 56
+//! On the page, *Run many seeds* draws the same plot (*Against*). `tests/native/labs/detectors/comparison.rs` measures all 56
 //! combinations over 100 seeds.
 //!
 //! # Trade-offs

@@ -20,7 +20,7 @@ pub fn rendered(markdown: &str) -> String {
 #[test]
 fn commands_give_their_listed_results() {
     let mut wrong = Vec::new();
-    for case in include_str!("../authoring/commands.txt").lines().skip(1) {
+    for case in include_str!("../../authoring/commands.txt").lines().skip(1) {
         let [args, input, status, pattern] = Vec::from_iter(case.split('|').map(str::trim))[..]
         else {
             panic!("{case}")
@@ -46,7 +46,7 @@ fn commands_give_their_listed_results() {
 
 #[test]
 fn a_lesson_with_invalid_conditions_opens_but_does_not_pass_the_check() {
-    let text = include_str!("../authoring/comparison.txt")
+    let text = include_str!("../../authoring/comparison.txt")
         .replace("n1 term", "n1 trem")
         .replace("when agreed", "0s expect not n1 trem\nwhen agreed");
     assert_eq!(lesson::check(&text, faultline::labs::ALL).len(), 3);
@@ -55,7 +55,8 @@ fn a_lesson_with_invalid_conditions_opens_but_does_not_pass_the_check() {
 
 #[test]
 fn a_caption_keeps_the_node_that_had_the_role_when_it_was_said() {
-    let text = include_str!("../authoring/caption.txt").replace("stop", "crash leader\n+1s stop");
+    let text =
+        include_str!("../../authoring/caption.txt").replace("stop", "crash leader\n+1s stop");
     let mut session = Session::play_script(&text.parse().unwrap()).unwrap();
     session.follow_script(10_000);
     assert_eq!(session.caption(&[]), Some("n4 leads <b>x</b> &amp; 2*3*4"));

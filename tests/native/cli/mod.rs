@@ -1,5 +1,8 @@
 //! End-to-end tests of the command line.
 
+pub mod authoring;
+mod markdown;
+
 use std::io::Write;
 use std::process::{Command, Output, Stdio};
 
@@ -47,7 +50,7 @@ fn licences_are_printed_under_both_spellings() {
     for command in ["licences", "licenses"] {
         let output = run_faultline(&[command], "");
         assert_eq!(exit_code(&output), 0, "{}", stderr_of(&output));
-        assert!(output.stdout == include_bytes!("../../src/cli/licences.txt"), "{command}");
+        assert!(output.stdout == include_bytes!("../../../src/cli/licences.txt"), "{command}");
     }
 }
 
@@ -491,7 +494,7 @@ fn serve_command_prints_build_instructions_if_no_site_is_embedded() {
 fn the_exit_status_of_a_design_search_tells_broken_and_unfinished_apart() {
     let overloaded = "users people rate=20\nservice web threads=1 work=1s\npeople -> web\n";
     // This search takes a minute to reach its limit.
-    let endless = include_str!("../../src/labs/system/tests/searches/unfinished-search.txt");
+    let endless = include_str!("../../../src/labs/system/tests/searches/unfinished-search.txt");
     for (design, status) in
         [(overloaded, 1), (endless, 3)].into_iter().take(faultline_testkit::effort(1, 2))
     {

@@ -8,7 +8,7 @@ use faultline_course::lesson::submission::{
 use proptest::prelude::*;
 use proptest::test_runner::{Config, RngSeed};
 
-use crate::intake::{fixture_path, fixture_text, grade_files, zip_archive};
+use crate::course::intake::{fixture_path, fixture_text, grade_files, zip_archive};
 
 const WORKSHEET: &str = "Identifier,Full name,Email address,Grade,Maximum Grade\n\
     Participant 11,Ann Able,ann@example.org,,100.00\nParticipant 12,Bob Baker,bob@example.org,,100.00\n";

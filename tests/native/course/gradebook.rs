@@ -10,7 +10,7 @@ use faultline::play::lesson::submission::{
 };
 use faultline::play::lesson::{Prompt, read};
 
-use crate::intake::{fixture_path, fixture_text, grade_files, grade_fixtures};
+use crate::course::intake::{fixture_path, fixture_text, grade_files, grade_fixtures};
 
 fn graded_row(name: &str, id: &str, task: &str, got: u64) -> Row {
     let (name, id, task) = (name.into(), id.into(), task.into());

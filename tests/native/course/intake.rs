@@ -174,7 +174,7 @@ fn many_duplicate_submissions_share_a_group_id_and_truncated_name_list() {
 
 #[test]
 fn documented_example_submission_has_a_valid_digest() {
-    let rows = grade_files(&[("grading.md", include_bytes!("../../docs/grading.md"))]);
+    let rows = grade_files(&[("grading.md", include_bytes!("../../../docs/grading.md"))]);
     assert_eq!(row_summaries(&rows), ["Ada Lovelace||right"]);
 }
 

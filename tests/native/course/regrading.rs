@@ -4,11 +4,11 @@ use faultline::play::lesson::submission::{
     AttemptPolicy, ClassList, ClassListError, GradebookOptions, Grading, gradebook_with, with_time,
 };
 
-const LESSON: &str = include_str!("../authoring/grading/lesson.txt");
+const LESSON: &str = include_str!("../../authoring/grading/lesson.txt");
 /// These earn 1 and 8 points. They answer the first question with "About 1 in 6" and "About 1 in 8".
 const ATTEMPTS: [&str; 2] = [
-    include_str!("../authoring/grading/last/hw.txt"),
-    include_str!("../authoring/grading/last/hw (1).txt"),
+    include_str!("../../authoring/grading/last/hw.txt"),
+    include_str!("../../authoring/grading/last/hw (1).txt"),
 ];
 
 /// Adds one file after the other, as on the page.

@@ -13,7 +13,7 @@ use faultline::play::lesson::{LessonPlayer, Prompt, read, text_of, without_solut
 use faultline::play::outage::{OnCallShift, Plan};
 use faultline::sim::Span;
 
-use crate::intake::{fixture_text, grade_files};
+use crate::course::intake::{fixture_text, grade_files};
 
 const OWN_ASSIGNMENT: &str = "challenge Elect again\nlab workbench seed=1 variant=as-printed nodes=3\n\
     try Replace a crashed leader.\nallow program\n2s crash n3\ngoal agreed from 9s to 10s: All agree.\nsolution variant corrected\n";
@@ -63,7 +63,7 @@ fn every_kind_of_task_starts_and_is_graded_with_every_option() {
         (None, challenge.as_str()),
         (None, OWN_LESSON),
         (None, OWN_ASSIGNMENT),
-        (None, include_str!("../released/f98ab79d/own/outage.txt")),
+        (None, include_str!("../../released/f98ab79d/own/outage.txt")),
     ];
     for (id, text) in tasks {
         for (is_homework, has_name_seed) in

@@ -6,7 +6,7 @@ use faultline_draw::timeline::silent_outages;
 use faultline_draw::{Ring, shows_suspicion, traffic};
 use faultline_play::words::SceneExt;
 
-use crate::overlapping_faults::session_at;
+use crate::sim::overlapping_faults::session_at;
 
 /// Returns the shapes of the wide picture's parts of one kind, each with its part's number.
 fn shapes(run: &str, ms: u64, kind: &str) -> Vec<(u64, MarkShape)> {

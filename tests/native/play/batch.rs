@@ -175,7 +175,8 @@ fn session_keeps_the_original_script_until_the_first_user_action() {
 
 /// The experiment of "Exponential Backoff And Jitter" (Brooker, AWS Architecture Blog 2015): N clients write one row at
 /// once. It matches the command in the documentation of the lab `retry`.
-const CONTENTION_SCRIPT: &str = include_str!("../../src/labs/retry/content/scenarios/one-row.txt");
+const CONTENTION_SCRIPT: &str =
+    include_str!("../../../src/labs/retry/content/scenarios/one-row.txt");
 
 #[test]
 fn client_contention_reproduces_the_aws_jitter_article() {

@@ -12,7 +12,7 @@ use faultline_testkit::explanation::{check_experiment, check_observations, sessi
 use serde_json::{Value, json};
 
 use crate::cli::{exit_code, run_faultline, stdout_of};
-use crate::overlapping_faults::session_at;
+use crate::sim::overlapping_faults::session_at;
 
 fn causes(file: &str, input: &str) -> Value {
     stdout_of(&run_faultline(&["causes", file, "--json"], input)).parse().expect(file)
@@ -20,7 +20,7 @@ fn causes(file: &str, input: &str) -> Value {
 
 #[test]
 fn every_case_has_its_answer() {
-    for line in include_str!("../explanation/causes/expected.tsv").lines().skip(1) {
+    for line in include_str!("../../explanation/causes/expected.tsv").lines().skip(1) {
         let [file, question, kind, sets, _] = Vec::from_iter(line.split('\t'))[..] else {
             panic!("{line}")
         };
@@ -49,7 +49,8 @@ fn a_replay_keeps_the_place_of_an_input_among_simultaneous_events() {
 
 #[test]
 fn the_properties_hold_at_moments_with_overlapping_faults() {
-    for line in include_str!("../explanation/moments.txt").lines().skip(1).step_by(effort(5, 1)) {
+    for line in include_str!("../../explanation/moments.txt").lines().skip(1).step_by(effort(5, 1))
+    {
         check_observations(&session_after(&line.replace("; ", "\n").parse().expect(line)));
     }
 }

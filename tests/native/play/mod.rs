@@ -1,18 +1,24 @@
-//! Tests of `faultline-play` and `faultline-course` that need real labs.
+//! Tests of `faultline-play` that need real labs.
 
-mod blocks;
+mod batch;
+mod causes;
 mod changes;
+mod compare;
 mod comparison;
-mod course;
+mod conditions;
+mod design_comparison;
 mod embedding;
+mod explanation;
+mod export;
+mod fault_search;
 mod goals;
-mod guidance;
 mod headline;
-mod homework;
 mod jumps;
-mod lessons;
+mod links;
 mod moments;
 mod pacing;
-mod progress;
-mod reasons;
+mod parallel;
+mod scripts;
 mod stories;
+mod tracing;
+mod typed_scripts;

@@ -114,7 +114,7 @@ fn batch_results_are_identical_on_all_executors() {
 
 #[test]
 fn grading_results_are_identical_on_all_executors() {
-    let manual = include_str!("../../docs/grading.md");
+    let manual = include_str!("../../../docs/grading.md");
     let rows = assert_same_on_all_executors(|executor| {
         let mut grading = Grading::default();
         grading.add("right.txt", manual);

@@ -38,7 +38,7 @@ fn every_script_round_trips_through_text() {
 
 #[test]
 fn documented_example_script_passes_and_matches_the_module_docs() {
-    let manual = include_str!("../../docs/scripts.md");
+    let manual = include_str!("../../../docs/scripts.md");
     let (_, example) = manual.split_once("```text\nlab ").expect("there is an example");
     let (example, _) = example.split_once("```").expect("it has an end");
     let script: Script = format!("lab {example}").parse().expect("the example parses");
@@ -46,7 +46,7 @@ fn documented_example_script_passes_and_matches_the_module_docs() {
     assert!(outcome.is_success(), "{:#?}", outcome.problems);
     let lines: Vec<String> =
         format!("lab {example}").lines().map(|l| format!("//! {l}\n")).collect();
-    let page = include_str!("../../src/play/core/script/mod.rs");
+    let page = include_str!("../../../src/play/core/script/mod.rs");
     assert!(page.contains(&lines.concat()), "the module shows the same example");
 }
 

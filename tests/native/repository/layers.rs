@@ -7,7 +7,7 @@ use std::sync::LazyLock;
 use faultline::labs::ALL;
 use serde_json::Value;
 
-use crate::tidy::lines_containing;
+use crate::repository::tidy::lines_containing;
 
 /// The names of each workspace member's direct dependencies. The flag is `true` for a dev-dependency, which only tests
 /// need.

@@ -51,9 +51,12 @@ fn checks_for_file(file: &str) -> Vec<Check> {
         ["assets" | "styles" | "index.html", ..] => {
             (vec![Check::JavaScript, Check::Journey], &["tidy::"])
         }
-        ["tests", "native", module, ..] => {
+        ["tests", "native", .., module, "mod.rs"] | ["tests", "native", .., module]
+            if file.ends_with(".rs") =>
+        {
             (vec![], &[&format!("{}::", module.trim_end_matches(".rs"))])
         }
+        ["tests", "native", module, ..] => (vec![], &[&format!("{module}::")]),
         ["tests", "released", ..] => (vec![Check::Workspace], &["released::"]),
         ["tests", "typed" | "grading", ..] => {
             (vec![], &["typed_scripts::", "intake::", "gradebook::"])
@@ -78,7 +81,7 @@ mod tests {
             ("src/sim/time.rs", Check::SampleLab("bully")),
             ("styles/lab.css", Check::Journey),
             ("README.md", Check::Native("markdown::".into())),
-            ("tests/native/slides.rs", Check::Native("slides::".into())),
+            ("tests/native/draw/slides.rs", Check::Native("slides::".into())),
             ("unknown.txt", Check::Workspace),
         ];
         for (file, _) in &expected {

@@ -18,12 +18,12 @@ const FIXING_ACTION: &str = "Pause checkout, then resume it";
 
 /// Returns a released outage, which has neither a map nor a par.
 fn example_text() -> &'static str {
-    include_str!("../../released/f98ab79d/own/outage.txt")
+    include_str!("../../../released/f98ab79d/own/outage.txt")
 }
 
 /// Returns the example in the manual.
 fn documented_text() -> &'static str {
-    let manual = include_str!("../../../docs/outages.md");
+    let manual = include_str!("../../../../docs/outages.md");
     manual.split("```text\n").nth(1).and_then(|rest| rest.split("```").next()).unwrap()
 }
 

@@ -1,0 +1,17 @@
+//! Tests of `faultline-course` that need real labs.
+
+mod attribution;
+mod blocks;
+mod grade;
+mod gradebook;
+mod guidance;
+mod homework;
+pub mod intake;
+mod lessons;
+mod outages;
+mod plan;
+mod progress;
+mod properties;
+mod reasons;
+mod regrading;
+mod submit;

@@ -1,0 +1,10 @@
+//! Tests that cover several labs.
+
+mod cases;
+mod catalogue;
+mod deadlines;
+mod detectors;
+mod request_path_flaws;
+mod requests;
+mod scenario_timing;
+mod services;
