@@ -5,6 +5,7 @@
 mod archive;
 mod landing_pages;
 mod offline;
+mod pictures;
 mod single_file;
 mod sizes;
 mod split;
@@ -39,6 +40,10 @@ enum Task {
         #[arg(long)]
         out: Option<PathBuf>,
     },
+    Pictures {
+        #[arg(long)]
+        accept: bool,
+    },
     Single,
     Archive,
     CompleteTrunk,
@@ -54,6 +59,7 @@ fn main() -> ExitCode {
             build(profile, whole, for_tests, site.as_ref(), &out.unwrap_or_else(page::dist_dir))
         }
         Task::Translations(task) => translations::run(&task),
+        Task::Pictures { accept } => pictures::write_page(accept),
         Task::Single => build_single_file(),
         Task::Archive => archive::write_archive(),
         Task::CompleteTrunk => complete_trunk_build(),

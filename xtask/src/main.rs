@@ -76,6 +76,12 @@ enum Task {
     ///
     /// Needs cargo-deny: cargo install --locked cargo-deny
     Notices,
+    /// Write a page with every lab's pictures in the three layouts, and show which have changed.
+    Pictures {
+        /// Compare later pictures with today's. The first run does so too.
+        #[arg(long)]
+        accept: bool,
+    },
     /// Maintain the PO files in `translations/`. `cargo xtask translations --help` lists the commands.
     #[command(disable_help_flag = true)]
     Translations {
@@ -189,6 +195,9 @@ fn run(task: Task) -> Result<()> {
         }
         Task::CompleteTrunk => shell::run(&mut site_command("complete-trunk")),
         Task::Translations { args } => shell::run(site_command("translations").args(args)),
+        Task::Pictures { accept } => {
+            shell::run(site_command("pictures").args(accept.then_some("--accept")))
+        }
         Task::Notices => faultline_build::notices::update(),
         Task::Check(args) => Stages::report(|stages| check::check(&args, stages)),
         Task::Cases { lab, update } => {
