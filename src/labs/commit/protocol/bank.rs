@@ -3,8 +3,7 @@
 use faultline_kit::{NodeRole, fire};
 use faultline_sim::{Cx, NodeId, Span, exactly, msg};
 
-use super::config::Guess;
-use super::config::next_read_after;
+use super::config::{Guess, next_read_after};
 use super::message::{
     BANKS, COORDINATOR, Command, Decision, Fault, Kind, Msg, Stance, Timer, bank_index,
 };

@@ -19,6 +19,7 @@ use crate::protocol::node::{Node, ROUND, ROUTER, server_id, server_index};
 use crate::protocol::placement::{
     ALL_SERVERS, Routes, SERVERS, Scheme, Servers, members, servers_where,
 };
+use crate::protocol::router::Router;
 use crate::protocol::server::{State, Workload};
 use crate::view::{self, headlines};
 use requests::Requests;
