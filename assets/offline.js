@@ -30,10 +30,11 @@ async function download(file, cache) {
   return new Response(response.body, response);
 }
 
-/** @param {string} url */
-async function keep(url) {
-  const [cache, isFixed] = [await caches.open(cacheName), url.startsWith(program)];
-  if (!isFixed || !(await cache.match(url))) await cache.put(url, await download(url, isFixed ? "force-cache" : "default"));
+/** @type {(url: string, mode?: RequestCache) => Promise<void>} */
+async function keep(url, mode) {
+  const cache = await caches.open(cacheName);
+  // The files of a program never change.
+  if (!(url.startsWith(program) && (await cache.match(url)))) await cache.put(url, await download(url, mode));
 }
 
 /** @returns {Promise<[string, number][]>} Each file of the site, with the size of its download. */
@@ -68,7 +69,7 @@ async function saveEverything() {
     let saved = 0;
     // One file at a time, so that a lab that is playing stays smooth.
     for (const [file, bytes] of await listFiles()) {
-      await keep(site + file);
+      await keep(site + file, "no-cache");
       saved += bytes;
       report({ percent: Math.floor((100 * saved) / status.bytes) });
     }
@@ -91,13 +92,15 @@ async function keepVisit() {
   await navigator.serviceWorker.register("sw.js");
   const seen = new Set();
   /** @param {PerformanceEntryList} entries */
-  const keepNew = (entries) =>
-    Promise.allSettled(entries.map(({ name }) => name.startsWith(program) && !seen.has(name) && seen.add(name) && keep(name)));
+  const keepNew = (entries) => {
+    const urls = entries.map(({ name }) => name).filter((url) => url.startsWith(program) && !seen.has(url) && seen.add(url));
+    return Promise.allSettled(urls.map((url) => keep(url, "force-cache")));
+  };
   new PerformanceObserver((list) => keepNew(list.getEntries())).observe({ type: "resource" });
   await keepNew(performance.getEntriesByType("resource"));
   // A shared link leads through the lab's landing page.
   const { lab } = route();
-  if (lab) await Promise.allSettled(["stub.js", `lab/${lab}/index.html`].map(keep));
+  if (lab) await Promise.allSettled(["stub.js", `lab/${lab}/index.html`].map((file) => keep(file)));
   const saved = await savedBuild();
   const wantsAll = saved !== undefined || (await earlierCaches()).length > 0;
   await (wantsAll && saved !== program ? saveEverything() : switchBuild());

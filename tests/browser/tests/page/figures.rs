@@ -187,6 +187,8 @@ fn a_page_keeps_its_text_and_its_figures_when_vue_hydrates_it() {
     wait_for_element(&page);
     let parts = "[...app.querySelectorAll('fault-line, p')].map((it) => it.textContent)";
     assert_eq!(page.eval(parts), json!(["", "Middle", "", "End"]));
+    // Vue reports the figure in the block that it compares.
+    assert_eq!(page.console_errors().len(), 1);
 }
 
 #[test]

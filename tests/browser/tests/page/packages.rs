@@ -517,3 +517,16 @@ fn open_edx_receives_the_grade_and_state_and_restores_the_state() {
     let again = learner.page.eval_async("submit().then(done)");
     assert_eq!(again["answer"], submitted["answer"]);
 }
+
+#[test]
+fn a_cmi5_learner_gets_their_first_language_that_is_known() {
+    let learner = Learner::in_cmi5();
+    let preferences = json!({ "languagePreference": "de-DE,es-MX" });
+    learner.lms.records().documents.insert("cmi5LearnerPreferences".into(), preferences);
+    learner.open_cmi5();
+    // Of several languages in a link, the last known one counts.
+    assert_eq!(
+        learner.page.eval("frames[0][0].location.hash.match(/lang=[^&]+/g)"),
+        json!(["lang=es-MX", "lang=de-DE"])
+    );
+}

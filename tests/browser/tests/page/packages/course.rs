@@ -47,7 +47,7 @@ pub struct LmsRecords {
     pub rejections: Vec<String>,
     /// The statements of each visit.
     pub visits: Vec<Vec<Value>>,
-    documents: BTreeMap<String, Value>,
+    pub documents: BTreeMap<String, Value>,
     is_token_issued: bool,
 }
 
@@ -168,7 +168,7 @@ impl LmsRecords {
                 self.documents.insert(asked("stateId").to_owned(), body);
                 (204, Vec::new())
             }
-            ("GET", "agents/profile") => json(200, json!({})),
+            ("GET", "agents/profile") => json(200, json!(self.documents.get(asked("profileId")))),
             ("GET", "statements") => {
                 match self.visits.iter().flatten().find(|it| it["id"] == asked("statementId")) {
                     Some(statement) => json(200, statement.clone()),
