@@ -1,6 +1,6 @@
 //! A teacher corrects a lesson after the deadline, and students submit more than once.
 
-use faultline::play::lesson::submission::{
+use faultline_course::lesson::submission::{
     AttemptPolicy, ClassList, ClassListError, GradebookOptions, Grading, gradebook_with, with_time,
 };
 

@@ -1,6 +1,6 @@
 //! The external observer of a run: invariants, goals, selectors and metrics.
 
-mod elections;
+pub mod elections;
 
 use std::borrow::Cow;
 
@@ -180,7 +180,7 @@ pub struct BullySpec {
     observed_nodes: Vec<ObservedNode>,
     /// Epochs of each node's recent elections since it last started.
     election_epochs: Vec<Vec<u64>>,
-    elections: ElectionHistory,
+    pub elections: ElectionHistory,
     quiescence: Quiescence,
     /// Start of the current period without a live leader. `None` until the first leader is elected, and whenever a live
     /// leader exists.
@@ -188,7 +188,7 @@ pub struct BullySpec {
     /// Total duration of earlier periods without a leader.
     leaderless_time: Span,
     /// Observer of the work that the leader coordinates, such as writes or locks.
-    job_monitor: JobMonitor,
+    pub job_monitor: JobMonitor,
 }
 
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
@@ -554,7 +554,9 @@ fn last_step_member<P: ElectionParticipant>(world: &World<P>) -> Option<(NodeId,
 }
 
 /// Returns the members that are up, in ascending order of id.
-fn live_members<P: ElectionParticipant>(world: &World<P>) -> impl Iterator<Item = (NodeId, &P)> {
+pub fn live_members<P: ElectionParticipant>(
+    world: &World<P>,
+) -> impl Iterator<Item = (NodeId, &P)> {
     let up = |(id, condition, _): &(NodeId, Condition, &P)| {
         *condition == Condition::Up && id.letter() == 'n'
     };
@@ -562,7 +564,7 @@ fn live_members<P: ElectionParticipant>(world: &World<P>) -> impl Iterator<Item 
 }
 
 /// Returns whether no live member knows a leader or waits for one. Only the course's code can be in this state.
-fn is_idle<P: ElectionParticipant>(world: &World<P>) -> bool {
+pub fn is_idle<P: ElectionParticipant>(world: &World<P>) -> bool {
     live_members(world).all(|(_, node)| !node.is_waiting() && node.known_leader().is_none())
 }
 
@@ -571,12 +573,16 @@ fn highest_live_member<P: ElectionParticipant>(world: &World<P>) -> Option<(Node
 }
 
 /// Returns the live members that consider themselves the leader, in ascending order of id.
-fn leaders<P: ElectionParticipant>(world: &World<P>) -> impl Iterator<Item = NodeId> {
+pub fn leaders<P: ElectionParticipant>(world: &World<P>) -> impl Iterator<Item = NodeId> {
     live_members(world).filter(|(_, node)| node.is_acting_leader()).map(|(id, _)| id)
 }
 
 /// Returns whether the node follows an acting leader that it can reach in both directions.
-fn has_reachable_leader<P: ElectionParticipant>(world: &World<P>, id: NodeId, node: &P) -> bool {
+pub fn has_reachable_leader<P: ElectionParticipant>(
+    world: &World<P>,
+    id: NodeId,
+    node: &P,
+) -> bool {
     let Some(leader) = node.known_leader() else { return false };
     let leads = world.node(leader).is_some_and(P::is_acting_leader);
     leads && (leader == id || (world.reaches(id, leader) && world.reaches(leader, id)))

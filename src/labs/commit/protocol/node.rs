@@ -6,7 +6,7 @@ use faultline_sim::{Cx, Field, Look, NodeId, NodeView, Protocol, msg, tr};
 use super::bank::{Account, Bank};
 use super::config::Config;
 use super::coordinator::{Coordinator, Journal};
-use super::message::{BANKS, COORDINATOR, Command, Fault, Msg, Timer, bank_index};
+use super::message::{COORDINATOR, Command, Fault, Msg, Timer, bank_index};
 use super::rules::Rule;
 
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]

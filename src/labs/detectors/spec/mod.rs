@@ -49,7 +49,7 @@ const NODES_MAX: usize = 9;
 
 /// Minimum length of a long outage, in intervals. It exceeds the timeout of the slowest detector at its slowest
 /// setting.
-const LONG_OUTAGE_INTERVALS: u64 = 60;
+pub const LONG_OUTAGE_INTERVALS: u64 = 60;
 
 /// Observes a run, and scores every detector at every setting against the ground truth.
 #[derive(Clone)]
@@ -58,13 +58,13 @@ pub struct DetectorsSpec {
     opinions: Pairs,
     /// The nodes that the monitor suspected when it last ran.
     last_suspects: Vec<NodeId>,
-    scores: Vec<DetectorScore>,
-    ground_truth: Vec<GroundTruth>,
+    pub scores: Vec<DetectorScore>,
+    pub ground_truth: Vec<GroundTruth>,
     /// Number of heartbeats sent by all nodes.
-    heartbeats_sent: u64,
-    probe_messages: u64,
+    pub heartbeats_sent: u64,
+    pub probe_messages: u64,
     /// Number of long outages that have ended.
-    long_outages_ended: u64,
+    pub long_outages_ended: u64,
     /// Each node's latest heartbeats and silences, for the stage.
     traces: Vec<Rc<Trace>>,
     /// The selected detector's setting, and its guaranteed detection time.
@@ -77,7 +77,7 @@ pub struct DetectorScore {
     /// Number of correct detections, that is, suspicions of nodes that were unreachable.
     pub detections: u64,
     /// Number of detections in the two times below, which leave out those that a second fault has shifted.
-    timed_detections: u64,
+    pub timed_detections: u64,
     pub total_detection_time: Span,
     pub longest_detection_time: Span,
     /// Number of suspicions of reachable nodes.
@@ -86,7 +86,7 @@ pub struct DetectorScore {
     has_suspected_slow_node: bool,
     /// For each node, the last time at which it was suspected without having crashed. Following Chandra and Toueg, a
     /// paused or disconnected node does not count as crashed.
-    last_wrong_suspicion_times: [Option<Time>; NODES_MAX],
+    pub last_wrong_suspicion_times: [Option<Time>; NODES_MAX],
     /// Number of long outages that were not detected before they ended.
     pub missed_outages: u64,
 }
@@ -94,17 +94,17 @@ pub struct DetectorScore {
 /// A node's true state. `unreachable_since` is the time since which it has been down, paused or cut off from the
 /// monitor.
 #[derive(Clone, Debug)]
-struct GroundTruth {
-    node: NodeId,
+pub struct GroundTruth {
+    pub node: NodeId,
     unreachable_since: Option<Time>,
     /// Time of the node's crash, if it is down.
-    down_since: Option<Time>,
+    pub down_since: Option<Time>,
     /// Whether the node was slow before its outage, or the monitor was stopped or slow during it.
     is_timing_skewed: bool,
 }
 
 impl DetectorScore {
-    fn mean_detection_time(&self) -> Option<Span> {
+    pub fn mean_detection_time(&self) -> Option<Span> {
         self.total_detection_time.0.checked_div(self.timed_detections).map(Span)
     }
 }

@@ -38,9 +38,9 @@ use leadership::Leadership;
 #[derive(Clone)]
 pub struct RaftSpec {
     /// Last observed state of each server, in id order.
-    servers: Vec<ObservedServer>,
+    pub servers: Vec<ObservedServer>,
     /// Last observed state of each client, in id order.
-    clients: Vec<ObservedClient>,
+    pub clients: Vec<ObservedClient>,
     /// The leader of each term that had a leader, sorted by term.
     leaders_by_term: SharedVec<(Term, NodeId)>,
     /// Every entry ever committed, as stored by the first server to commit it.
@@ -50,16 +50,16 @@ pub struct RaftSpec {
     /// The configuration whose majority committed the last entry.
     committing_members: Membership,
     /// The configuration in effect at the last committed entry.
-    committed_members: Membership,
+    pub committed_members: Membership,
     /// The state machine that results from applying `committed_log`, with each request applied once.
     reference_store: Store,
     /// Result of the last replay of committed entries, cached for checking snapshots: the last index replayed, the
     /// store at that index, and the cluster configuration if an entry has changed it.
     replay_cache: (Index, Store, Option<Membership>),
     /// History of the clients' operations, for the linearizability check.
-    history: linearizability::Store<Key>,
+    pub history: linearizability::Store<Key>,
     /// Table rows with the operations that violate linearizability, if any.
-    linearizability_violation_rows: Rc<Vec<Vec<Value>>>,
+    pub linearizability_violation_rows: Rc<Vec<Vec<Value>>>,
     leadership: Leadership,
     /// Number of elections started.
     election_count: u64,
@@ -75,15 +75,15 @@ pub struct RaftSpec {
 
 /// A server's state after its last step.
 #[derive(Clone)]
-struct ObservedServer {
-    id: NodeId,
+pub struct ObservedServer {
+    pub id: NodeId,
     term: Term,
     role: RoleKind,
     leader: Option<NodeId>,
-    log: Log,
-    commit_index: Index,
+    pub log: Log,
+    pub commit_index: Index,
     last_applied: Index,
-    members: Membership,
+    pub members: Membership,
     lease_read_count: u64,
     /// Time at which the server last started an election.
     campaigned_at: Option<Time>,
@@ -99,7 +99,7 @@ pub(super) enum RoleKind {
 
 /// A client's state after its last step: its pending operation and the number of operations that it has completed.
 #[derive(Clone, Copy, Default)]
-struct ObservedClient {
+pub struct ObservedClient {
     pending_op: Option<(OpId, Key, Time)>,
     completed_count: u64,
 }

@@ -85,12 +85,12 @@ const MAX_DISPLAYED_READINESS_CHANGES: usize = 100;
 /// Observer that checks the supervisor's restarts and records each process's history.
 #[derive(Clone)]
 pub struct SupervisorSpec {
-    workers: Vec<WorkerHistory>,
+    pub workers: Vec<WorkerHistory>,
     /// Times of the attempts since the last reset, on the supervisor's clock.
     attempts_since_reset: Vec<Time>,
-    total_attempts: u64,
+    pub total_attempts: u64,
     /// Times of the latest attempts on the world's clock, for display. A reset does not clear them.
-    displayed_attempt_times: Rc<Vec<Time>>,
+    pub displayed_attempt_times: Rc<Vec<Time>>,
     /// Whether the supervisor has given up and has not been reset since.
     pub has_given_up: bool,
     /// Whether a page has reached the operator since the supervisor gave up.
@@ -108,33 +108,33 @@ pub struct SupervisorSpec {
     is_restart_after_timeout: bool,
     served_requests: u64,
     failed_requests: u64,
-    ended_incarnations: Rc<Vec<EndedIncarnation>>,
+    pub ended_incarnations: Rc<Vec<EndedIncarnation>>,
 }
 
 /// The history of one process.
 #[derive(Clone, Debug)]
-struct WorkerHistory {
-    node: NodeId,
+pub struct WorkerHistory {
+    pub node: NodeId,
     /// The newest incarnation that became ready.
     last_ready_incarnation: Incarnation,
     /// The running incarnation, the time at which it started, and whether it has ever been ready.
-    running_incarnation: Option<(Incarnation, Time, bool)>,
+    pub running_incarnation: Option<(Incarnation, Time, bool)>,
     last_served_at: Option<Time>,
     /// Number of the unanswered request to this process, or 0 if there is none.
     pending_request: u64,
     /// The times at which the process's readiness changed. Each time is paired with the incarnation that became ready,
     /// or with 0 if the process stopped being ready.
-    readiness_changes: Rc<Vec<(Time, Incarnation)>>,
+    pub readiness_changes: Rc<Vec<(Time, Incarnation)>>,
 }
 
 /// An incarnation that has ended.
 #[derive(Clone, Debug)]
-struct EndedIncarnation {
-    node: NodeId,
-    incarnation: Incarnation,
-    started_at: Time,
-    ended_at: Time,
-    was_ready: bool,
+pub struct EndedIncarnation {
+    pub node: NodeId,
+    pub incarnation: Incarnation,
+    pub started_at: Time,
+    pub ended_at: Time,
+    pub was_ready: bool,
 }
 
 impl Spec<Node> for SupervisorSpec {
@@ -543,7 +543,7 @@ pub fn supervisor(world: &World<Node>) -> Option<&Supervisor> {
 }
 
 /// Returns a process's name as the `&'static str` that a [`Belief`] requires.
-fn process_name(node: NodeId) -> &'static str {
+pub fn process_name(node: NodeId) -> &'static str {
     const PROCESS_NAMES: [&str; 6] = ["w1", "w2", "w3", "w4", "w5", "w6"];
     PROCESS_NAMES.get(usize::from(node.number()) - 1).copied().unwrap_or("another")
 }

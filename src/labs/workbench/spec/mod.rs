@@ -186,7 +186,7 @@ fn describe_idleness(class: ProgramClass) -> Option<&'static str> {
 }
 
 /// The checks that are specific to one class of program. [`Spec`] delegates to them.
-trait ClassChecker {
+pub trait ClassChecker {
     fn observe(&mut self, world: &World<Node>) -> Result<(), Broken>;
     fn error(&self, world: &World<Node>) -> Option<Cow<'static, str>>;
     fn audience(&self, _world: &World<Node>) -> Audience {
@@ -228,7 +228,7 @@ trait ClassChecker {
 
 /// The checker for `class=custom`, which only requires that the programs keep running.
 #[derive(Clone)]
-struct CustomClassChecker;
+pub struct CustomClassChecker;
 
 impl ClassChecker for CustomClassChecker {
     fn observe(&mut self, _: &World<Node>) -> Result<(), Broken> {
@@ -263,7 +263,7 @@ impl ClassChecker for CustomClassChecker {
 }
 
 #[derive(Clone)]
-enum AnyClassChecker {
+pub enum AnyClassChecker {
     Election(ElectionChecker),
     Calls(ServiceCallChecker),
     Monitor(HeartbeatMonitorChecker),
@@ -274,18 +274,18 @@ enum AnyClassChecker {
 /// Observer of a run, which applies the checks of the program's class and the program's own invariants.
 #[derive(Clone)]
 pub struct WorkbenchSpec {
-    class_checker: AnyClassChecker,
-    invariants: ProgramInvariants,
+    pub class_checker: AnyClassChecker,
+    pub invariants: ProgramInvariants,
     assignment_invariants: ProgramInvariants,
     console: Console,
     /// Violations that have not been reported yet. A step can report only one violation, so further violations from the
     /// same step wait for the following steps.
-    pending_violations: Vec<Broken>,
+    pub pending_violations: Vec<Broken>,
     reported_invariants: Vec<&'static str>,
 }
 
 impl WorkbenchSpec {
-    fn class_checker(&self) -> &dyn ClassChecker {
+    pub fn class_checker(&self) -> &dyn ClassChecker {
         match &self.class_checker {
             AnyClassChecker::Election(judge) => judge,
             AnyClassChecker::Calls(judge) => judge,
@@ -532,12 +532,12 @@ impl Spec<Node> for WorkbenchSpec {
 }
 
 /// Returns the nodes that have a program and are not down.
-fn live_computers(world: &World<Node>) -> impl Iterator<Item = (NodeId, &Computer)> {
+pub fn live_computers(world: &World<Node>) -> impl Iterator<Item = (NodeId, &Computer)> {
     world.living().filter_map(|(id, node)| Some((id, node.computer()?)))
 }
 
 /// Returns the nodes that have a program and are neither down nor paused.
-fn awake_computers(world: &World<Node>) -> impl Iterator<Item = (NodeId, &Computer)> {
+pub fn awake_computers(world: &World<Node>) -> impl Iterator<Item = (NodeId, &Computer)> {
     live_computers(world).filter(|(id, _)| world.condition(*id) == Some(Condition::Up))
 }
 

@@ -83,7 +83,7 @@ assignments! {
 #[test]
 fn the_seed_varies_the_crash_time_and_the_crashed_node() {
     let card = assignment_card("one-recovery-per-crash", "").with_program("1 / 0").unwrap();
-    let crash = |offset| {
+    let crash = |offset: u64| {
         let failure = AssignmentChecks::new(&card)
             .unwrap()
             .fail_fast(4 * offset..=4 * offset)
