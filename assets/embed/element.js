@@ -23,9 +23,6 @@ const FIGURE_WIDTH_MIN = 600;
 
 let count = 0;
 
-/** @param {string} why */
-const errorMessage = (why) => Object.assign(create("p", "faultline-error", why), { role: "alert" });
-
 export class FaultLine extends HTMLElement {
   static observedAttributes = ATTRIBUTES;
 
@@ -134,7 +131,7 @@ export class FaultLine extends HTMLElement {
     if (this.connection) return this.connection;
     const id = this.id.replace(/[^\w.-]/g, "-").slice(0, 64) || this.#name;
     const address = source.address(id, this.#state ?? loadProgress(source));
-    const notice = errorMessage(`Faultline does not answer at ${address.split("#")[0]}. Check the connection, and the address from which this page loads embed.js.`);
+    const notice = this.#errorMessage(`Faultline does not answer at ${address.split("#")[0]}. Check the connection, and the address from which this page loads embed.js.`);
     this.connection = new Connection(address, (it) => this.#hear(it), (isSilent) => {
       this.dataset.state = isSilent ? "error" : "loading";
       if (isSilent) this.append(notice);
@@ -165,10 +162,18 @@ export class FaultLine extends HTMLElement {
     this.#close(why);
     this.#error = why;
     this.dataset.state = "error";
-    const message = errorMessage(why);
-    const line = this.source?.text.split("\n")[Number(why.match(/^\D+(\d+), \D+\d+:/)?.[1]) - 1];
-    if (line) message.append(create("code", "", line));
-    this.replaceChildren(message);
+    this.replaceChildren(this.#errorMessage(why));
+  }
+
+  /**
+   * Returns the reason with the line that it names, or else with the whole code, unless a block shows that.
+   * @param {string} why
+   */
+  #errorMessage(why) {
+    const text = this.source?.text ?? "";
+    const line = text.split("\n")[Number(why.match(/^\D+(\d+), \D+\d+:/)?.[1]) - 1];
+    const code = line ?? (this.closest("figure.faultline") ? "" : text);
+    return Object.assign(create("p", "faultline-error", why, code && create("code", "", code)), { role: "alert" });
   }
 
   /**

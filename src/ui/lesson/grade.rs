@@ -220,7 +220,7 @@ impl GradingView {
         });
         html! {
             <div class="grade-in" {ondrop}>
-                <p>{ "Drop files or a folder here, or choose them: the archive from Moodle or Canvas, a form’s CSV export, emails, Word documents or text files, up to 256 MiB each. If you wrote the lesson yourself, add its text too." }</p>
+                <p>{ "Drop files or a folder here, or choose them: the archive from Moodle or Canvas, a form’s CSV export, emails, Word documents or text files, up to 256 MiB each. If you wrote the lesson yourself, add its file here too, or paste its text below." }</p>
                 <div class="row">
                     <label class="field"><span>{ "Files" }</span><input type="file" multiple=true onchange={onchange.clone()} /></label>
                     <label class="field"><span>{ "Or a whole folder" }</span><input type="file" webkitdirectory=true {onchange} /></label>

@@ -43,7 +43,12 @@ fn a_corrected_lesson_marks_what_the_students_chose() {
     ] {
         assert_eq!(marks(&[&edit(old, new)]), (points, is_verified), "{new}");
     }
-    assert_eq!(marks(&[LESSON, &edit(choices, swapped)]), (Some(vec![2, 7]), true));
+    for (old, new, points) in
+        [("How many", "How often do", [2, 7]), ("attempts 6", "attempts 5", [1, 8])]
+    {
+        let latest = edit(choices, swapped).replace(old, new);
+        assert_eq!(marks(&[LESSON, &latest]), (Some(points.into()), true), "{new}");
+    }
 }
 
 #[test]

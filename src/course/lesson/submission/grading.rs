@@ -12,7 +12,7 @@ use super::copies::{self, Fingerprint};
 use super::intake::{Document, DocumentSource, read_documents};
 use super::names::{is_seed_of_name, to_nfc, verifiable_error};
 use super::replay::{Fraction, Key, Replay, Score};
-use super::revision::{checksum_without_key, with_revised_choices};
+use super::revision::{has_same_runs, with_revised_choices};
 use super::text::{InvalidSubmission, Submission, find_in_plain};
 use super::{LessonRef, Row};
 use crate::lesson::{is_lesson, listed, outline, read, text_of};
@@ -20,6 +20,7 @@ use crate::lesson::{is_lesson, listed, outline, read, text_of};
 pub use task::{GradingOutput, GradingTask};
 
 const OTHER_VERSION_NOTE: &str = "it was made with another version of this lesson";
+const OWN_KEY_NOTE: &str = "it was marked with the key that the student had: another key applies only if its file comes last, and has the same runs and choices";
 const STUDENT_LESSON_NOTE: &str = "it is a lesson that a student sent, not a submission: if it is your lesson, add it as a separate file with a plain name";
 const PROGRAM_NOTE: &str = "it is a program, not a submission: ask for the output of `faultline run ASSIGNMENT --program FILE --submit NAME`";
 
@@ -183,7 +184,7 @@ impl Grading {
             return true;
         }
         match self
-            .load_answer_key(&pending.submission.about, labs)
+            .choose_key(&pending.submission, labs)
             .and_then(|key| Ok((pending.submission.work(&key.lesson)?, key)))
         {
             Ok((work, key)) => {
@@ -278,8 +279,16 @@ impl Grading {
             () if is_revised => is_other_lesson.then(|| OTHER_VERSION_NOTE.into()),
             () => describe_mismatch(&pending.submission, &score),
         });
-        let has_rival = self.equivalent_lessons(&key.about).any(|(it, _)| it.sum != key.about.sum);
-        let regraded = (has_points && score.answers.of > 0 && (is_revised || has_rival)).then(|| format!("it was marked with the key that you supplied last (right answers: {} before, {} now)", claims.answers.got, score.answers.got));
+        let regraded = match () {
+            () if !has_points || score.answers.of == 0 => None,
+            () if is_revised => Some(format!(
+                "it was marked with your latest key (right answers: {} before, {} now)",
+                claims.answers.got, score.answers.got
+            )),
+            () => {
+                self.versions(about).any(|(it, _)| it.sum != about.sum).then(|| OWN_KEY_NOTE.into())
+            }
+        };
         if !has_points {
             score.answers = Fraction::default();
         }
@@ -317,21 +326,34 @@ impl Grading {
         self.rows.insert(pending.number, (row, Fingerprint { lesson: about.id.clone(), acts }));
     }
 
-    /// Returns the teacher's lessons that differ from this version at most in their key, if it was supplied itself.
-    fn equivalent_lessons(&self, about: &LessonRef) -> impl Iterator<Item = &(LessonRef, String)> {
-        let exact = self.custom_lessons.iter().find(|(own, _)| own.sum == about.sum);
-        self.custom_lessons.iter().filter(move |(own, text)| {
-            exact.is_some_and(|(it, exact)| {
-                it == own || checksum_without_key(text) == checksum_without_key(exact)
-            })
-        })
+    /// Returns the teacher's versions of a lesson, in the order in which they were supplied.
+    fn versions(&self, about: &LessonRef) -> impl Iterator<Item = &(LessonRef, String)> {
+        self.custom_lessons.iter().filter(|(own, _)| own.id == about.id)
     }
 
-    /// Returns the lesson that a submission was made with, with the latest key. Falls back to the latest custom lesson
-    /// with the same id.
+    /// Returns the key of the latest version if the submission fits it, and otherwise that of its own version.
+    fn choose_key(
+        &mut self,
+        submission: &Submission,
+        labs: &[&'static Lab],
+    ) -> Result<Rc<Key>, String> {
+        let about = &submission.about;
+        let own = self.load_answer_key(about, labs)?;
+        let latest =
+            self.versions(about).last().map(|(it, _)| LessonRef { seed: about.seed, ..it.clone() });
+        let fits = |key: &Rc<Key>| {
+            has_same_runs(&own.lesson, &key.lesson)
+                && submission
+                    .work(&key.lesson)
+                    .is_ok_and(|work| with_revised_choices(submission, &work, key).is_some())
+        };
+        Ok(latest.and_then(|it| self.load_answer_key(&it, labs).ok()).filter(fits).unwrap_or(own))
+    }
+
+    /// Returns the lesson text that a submission was made with, or else the teacher's latest version.
     fn find_lesson_text(&self, about: &LessonRef) -> Option<(LessonRef, &str)> {
-        let same_id = self.custom_lessons.iter().rfind(|(own, _)| own.id == about.id);
-        let own = self.equivalent_lessons(about).last().or(same_id);
+        let exact = self.custom_lessons.iter().find(|(own, _)| own.sum == about.sum);
+        let own = exact.or(self.custom_lessons.iter().rfind(|(own, _)| own.id == about.id));
         let built_in = || {
             let text = about.earlier_text().or(text_of(&about.id))?;
             Some((LessonRef::new(Some(&about.id), text), text))

@@ -1,11 +1,11 @@
 //! Grades work with a lesson that the teacher has corrected since.
 
-use faultline_play::script::clean;
+use faultline_play::script::{Action, Script, Trigger};
 use serde::{Deserialize, Serialize};
 
 use super::text::without_brackets;
-use super::{CardWork, Key, Submission, Work, lesson_checksum};
-use crate::lesson::Prompt;
+use super::{CardWork, Key, Submission, Work};
+use crate::lesson::{Card, Lesson, Prompt};
 
 /// The most characters of a choice that are compared.
 const CHOICE_CHARS_MAX: usize = 300;
@@ -62,17 +62,38 @@ pub(super) fn with_revised_choices(
     (questions as u64 == submission.claims.answers.of).then_some(work)
 }
 
-/// Returns a checksum of what a learner decides on, without the key and its explanations.
-pub(super) fn checksum_without_key(text: &str) -> String {
-    let lines = clean::lines(text).map(|line| {
-        let (first, rest) = line.text.trim().split_once(' ').unwrap_or_default();
-        let kept = match first.to_lowercase().trim_end_matches(':') {
-            "minutes" | "but" | "answer" | "recap" => "",
-            "right" | "wrong" => rest,
-            "if" => rest.split_once(':').unwrap_or_default().1,
-            _ => &line.text,
-        };
-        format!("{kept}\n")
-    });
-    lesson_checksum(&String::from_iter(lines))
+/// Returns whether two versions of a lesson have the same runs and tasks, whatever their words and their key.
+pub(super) fn has_same_runs(one: &Lesson, other: &Lesson) -> bool {
+    let is_same_card = |(one, other): (&Card, &Card)| {
+        is_same_run(&one.script, &other.script)
+            && match (&one.then, &other.then) {
+                (Prompt::Read, Prompt::Read) => true,
+                (Prompt::Ask(one), Prompt::Ask(other)) => is_same_run(&one.until, &other.until),
+                (Prompt::Try(one), Prompt::Try(other)) => {
+                    is_same_run(&one.meanwhile, &other.meanwhile)
+                        && (&one.allowed, one.acts, one.time)
+                            == (&other.allowed, other.acts, other.time)
+                        && one
+                            .goals
+                            .iter()
+                            .map(|it| &it.proof)
+                            .eq(other.goals.iter().map(|it| &it.proof))
+                }
+                _ => false,
+            }
+    };
+    // The cards of an outage do not contain its run.
+    one.outage.is_none()
+        && one.cards.len() == other.cards.len()
+        && one.cards.iter().zip(&other.cards).all(is_same_card)
+}
+
+fn is_same_run(one: &Script, other: &Script) -> bool {
+    fn lines(script: &Script) -> impl Iterator<Item = (&Trigger, Option<&Action>)> {
+        script
+            .lines
+            .iter()
+            .map(|it| (&it.trigger, Some(&it.act).filter(|it| matches!(it, Action::Input(_)))))
+    }
+    one.setup == other.setup && lines(one).eq(lines(other))
 }
