@@ -28,7 +28,7 @@ async function start() {
   applySettings();
   const { isEmbedded, lab } = route();
   // Tells `embed.js` that the address is right, however long the program takes.
-  if (isEmbedded) parent.postMessage({ ns: "faultline-page", type: "loading" }, "*");
+  if (self.name === "fault-line") parent.postMessage({ ns: "faultline-page", type: "loading" }, "*");
   const framedLab = isEmbedded ? lab : undefined;
   const early = framedLab ? undefined : download();
 

@@ -46,6 +46,8 @@ export class Connection {
     setTimeout(() => this.frame.loading === "lazy" || checkSilence(), SILENCE_MS.created);
     this.frame.onload = () => setTimeout(checkSilence, SILENCE_MS.loaded);
     this.frame.src = url;
+    // `boot.js` answers at once in a frame with this name.
+    this.frame.name = "fault-line";
     this.frame.allow = "clipboard-write";
     /** Resolves once the frame has answered `hello`. */
     this.ready = this.#replyTo("#hello");
