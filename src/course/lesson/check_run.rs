@@ -16,7 +16,7 @@ use serde::{Deserialize, Serialize};
 use super::checks::{CheckReport, Failure};
 use super::criteria_tracker::CriteriaTracker;
 use super::judge::latest_goal_deadline;
-use super::random_faults::{RUNS_PER_SCRIPTED_RUN, RandomFaults};
+use super::random_faults::RandomFaults;
 use super::reason::timed_event;
 use super::variation::apply_variations;
 use super::{Assignment, Card, Criterion, MissedGoal, Task};
@@ -99,8 +99,7 @@ impl CheckRun {
         let mut task = task.clone();
         let assignment = task.assignment.take().unwrap_or_default();
         task.meanwhile.setup.seed += offset;
-        let recovery =
-            assignment.recovery().filter(|_| !offset.is_multiple_of(RUNS_PER_SCRIPTED_RUN));
+        let recovery = assignment.recovery().filter(|it| it.applies_to(offset));
         let is_varied = offset > 0 && recovery.is_none();
         if is_varied {
             task = apply_variations(task, &assignment.variations);

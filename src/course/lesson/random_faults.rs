@@ -6,7 +6,7 @@ use std::collections::VecDeque;
 use std::mem::discriminant;
 
 use faultline_kit::Run;
-use faultline_play::script::Action;
+use faultline_play::script::{Action, values};
 use faultline_sim::rng::{Purpose, Rng, mix};
 use faultline_sim::{Cause, Input, NodeId, Span, Step, Time};
 
@@ -26,7 +26,7 @@ const STORY_MAX: Span = Span::from_secs(600);
 const HASTE_MAX: Span = Span::from_ms(400);
 const REACTION_MS_MAX: u64 = 80;
 /// One run in this many plays the script.
-pub const RUNS_PER_SCRIPTED_RUN: u64 = 4;
+const RUNS_PER_SCRIPTED_RUN: u64 = 4;
 /// How often in a row a node crashes between a `send` and the `save` that follows it.
 const INTERRUPTED_SAVES_MAX: u32 = 12;
 
@@ -38,6 +38,28 @@ fn holds_during(goal: &str, fault: &Input) -> bool {
         "answered" if let Input::Command(node, _) = fault => node.letter() != 'c',
         "answered" => !matches!(fault, Input::Crash(_) | Input::Pause(_)),
         goal => goal == "tolerant",
+    }
+}
+
+/// The line `recover within 5s`, which may end in `from run 15`.
+#[derive(Clone, Copy)]
+pub struct Recovery {
+    pub within: Span,
+    /// All runs before this one play the script. They are counted from 1.
+    pub first_run: u64,
+}
+
+impl Recovery {
+    /// Parses the words after `recover within`.
+    pub fn parse(words: &str) -> Result<Recovery, String> {
+        let words = words.to_lowercase();
+        let (span, run) = words.split_once(" from run ").unwrap_or((&words, "1"));
+        Ok(Recovery { within: values::span(span, "")?, first_run: values::whole(run)? })
+    }
+
+    /// Returns whether the run with this offset from the assignment's seed has a random schedule.
+    pub fn applies_to(&self, offset: u64) -> bool {
+        offset + 1 >= self.first_run && !offset.is_multiple_of(RUNS_PER_SCRIPTED_RUN)
     }
 }
 
@@ -56,7 +78,7 @@ impl RandomFaults {
         task: &mut Task,
         variations: &[Variation],
         (kept, begin): (usize, Time),
-        recovery: Span,
+        recovery: Recovery,
         offset: u64,
     ) -> RandomFaults {
         let mut rng = Rng::new(task.meanwhile.setup.seed, Purpose::Outside(47), 0);
@@ -105,7 +127,7 @@ impl RandomFaults {
         }
         schedule.inputs.make_contiguous().sort_by_key(|(time, _)| *time);
         schedule.fragile.iter_mut().for_each(|(_, during, _)| during.end = during.end.min(now));
-        schedule.adapt_goals(task, now + recovery);
+        schedule.adapt_goals(task, now + recovery.within);
         schedule
     }
 

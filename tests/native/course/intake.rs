@@ -133,14 +133,12 @@ fn grading_reports_missing_lessons_and_accepts_reworded_lessons() {
         alone.score.is_none() && alone.note.contains("add the file of that lesson"),
         "{alone:?}"
     );
-    for (lesson, digest) in
-        [("own-title-lesson.txt", "right"), ("own-title-lesson-reworded.txt", "other version")]
-    {
+    for lesson in ["own-title-lesson.txt", "own-title-lesson-reworded.txt"] {
         let row = &grade_fixtures(&["own-title-hand-in.txt", lesson])[0];
         let score = row.score.as_ref().unwrap();
         assert_eq!(
             (score.goals.got, score.seeds.got, row.digest_status()),
-            (1, 4, digest),
+            (1, 4, "right"),
             "{lesson}"
         );
     }

@@ -6,6 +6,7 @@ use faultline_play::script::{Line, Trigger, values};
 
 use super::{IncompleteError, LessonParser, PROGRAM_OR_ACTIONS_ERROR, ProgramPurpose};
 use crate::lesson::assignment::{Assignment, Version, parse_program};
+use crate::lesson::random_faults::Recovery;
 use crate::lesson::{Card, Prompt, Task, Variation};
 
 impl LessonParser<'_> {
@@ -48,7 +49,7 @@ impl LessonParser<'_> {
         };
         match verb {
             "vary" => assignment.variations.push(Variation::parse(words).map_err(invalid)?),
-            "recover" => assignment.set_recovery(values::span(words, "").map_err(invalid)?),
+            "recover" => assignment.set_recovery(Recovery::parse(words).map_err(invalid)?),
             _ => assignment.adversary = Some(values::span(words, "").map_err(invalid)?),
         }
         Ok(())
