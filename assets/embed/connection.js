@@ -34,14 +34,14 @@ export class Connection {
   /**
    * @param {string} url
    * @param {(message: Message) => void} onNotification
-   * @param {(isSilent: boolean) => void} onSilence Called when the frame fails to answer, and if it answers after all.
+   * @param {(isSilent: boolean) => void} [onSilence] Called when the frame fails to answer, and if it answers after all.
    */
   constructor(url, onNotification, onSilence) {
     let [hasAnswered, isSilent] = [false, false];
     const checkSilence = () => {
       if (isSilent !== hasAnswered || this.#listening.signal.aborted) return;
       isSilent = !hasAnswered;
-      onSilence(isSilent);
+      onSilence?.(isSilent);
     };
     setTimeout(() => this.frame.loading === "lazy" || checkSilence(), SILENCE_MS.created);
     this.frame.onload = () => setTimeout(checkSilence, SILENCE_MS.loaded);

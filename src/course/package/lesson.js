@@ -26,7 +26,8 @@
 
   /** @param {string} id */
   const element = (id) => /** @type {HTMLElement} */ (document.getElementById(id));
-  const scripts = /** @type {Record<string, () => LearnerRecord | null>} */ (/** @type {unknown} */ (window));
+  /** @typedef {{ withLanguages: (url: string, records: LearnerRecord[]) => string }} Helpers */
+  const scripts = /** @type {Record<string, () => LearnerRecord | null> & Helpers} */ (/** @type {unknown} */ (window));
 
   let records = [scripts.scormRecord(), scripts.xapiRecord()].filter((record) => record !== null);
   /** @type {HTMLIFrameElement | undefined} */
@@ -45,7 +46,7 @@
 
   /** @param {string} state */
   function openLesson(state) {
-    const source = withLanguages(document.body.dataset.src ?? "", records);
+    const source = scripts.withLanguages(document.body.dataset.src ?? "", records);
     // A page opened from disk has no origin that `postMessage` could target.
     const origin = location.protocol === "file:" ? "*" : location.origin;
     const query = new URLSearchParams({ origin, ...(state && { state }) });
