@@ -1,4 +1,4 @@
-//! What an author writes is checked, and reads the same in every output.
+//! Tests the validation of authors' text, and its rendering in each output.
 
 use std::path::Path;
 

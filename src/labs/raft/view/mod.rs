@@ -1,4 +1,4 @@
-//! What the page shows about a run.
+//! The lab's headlines, captions and panels.
 
 pub mod captions;
 pub mod headlines;

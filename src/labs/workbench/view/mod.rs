@@ -1,3 +1,3 @@
-//! What the page shows about a run.
+//! The lab's headlines.
 
 pub mod headlines;

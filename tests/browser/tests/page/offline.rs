@@ -1,4 +1,4 @@
-//! What a visitor has opened works offline, and so does everything else on request.
+//! Tests offline use of visited pages, and of a full copy of the site.
 
 use std::fs;
 
