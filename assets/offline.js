@@ -83,8 +83,8 @@ async function saveEverything() {
 
 async function removeEverything() {
   await caches.delete(cacheName);
-  await keepVisit().catch(() => {});
-  report({ state: "partial" });
+  // This page has downloaded every file, so only a new visit keeps no more than it needs.
+  location.reload();
 }
 
 /** Keeps this page's files, which the worker does not see on a first visit or after a forced reload. */
