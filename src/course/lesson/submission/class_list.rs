@@ -99,7 +99,7 @@ pub enum ClassListError {
 impl fmt::Display for ClassListError {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         f.write_str(match self {
-ClassListError::TooLarge => "a class list may have at most 4 MiB, 100,000 lines and two million cells: remove the columns and students that you do not need",
+            ClassListError::TooLarge => "a class list may have at most 4 MiB, 100,000 lines and two million cells: remove the columns and students that you do not need",
 ClassListError::Archive => "this is a workbook or an archive: save the class list as CSV",
 ClassListError::NoNameColumn => "no column has names: call it Name, Full name or Student, or have First name and Last name",
 ClassListError::Empty => "the class list has no students",

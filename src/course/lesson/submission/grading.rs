@@ -385,10 +385,10 @@ fn describe_seed_mismatch(
     key: &Key,
 ) -> Option<String> {
     match about.seed {
-Some(seed) if !is_seed_of_name(name, seed) => Some("the seed does not match the name: the name was garbled, or the work is somebody else's".into()),
-None if key.lesson.seed_from_name => Some("its seed does not come from the name".into()),
-Some(_) | None => None,
-}
+        Some(seed) if !is_seed_of_name(name, seed) => Some("the seed does not match the name: the name was garbled, or the work is somebody else's".into()),
+        None if key.lesson.seed_from_name => Some("its seed does not come from the name".into()),
+        Some(_) | None => None,
+    }
 }
 
 /// Describes how a submission differs from its replay, or returns `None` if they match.
