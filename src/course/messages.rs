@@ -4,7 +4,9 @@ use faultline_kit::{Lab, catalogue};
 use faultline_play::script::Action;
 use faultline_sim::language::{Message, in_english};
 
-use crate::lesson::{self, Card, Lesson, Offers, Prompt, Question, Task, answer_key, missed_lines};
+use crate::lesson::{
+    self, Card, GoalExplanations, Lesson, Offers, Prompt, Question, Task, answer_key,
+};
 use crate::outage::{AUTHOR_CONTEXT, Briefing, IncidentMessage, Outage, incident};
 
 /// Returns all texts that are not marked in the source code, each list with the name of its PO file.
@@ -55,18 +57,20 @@ impl MessageList {
 
     /// A file with an error has nothing to display, and `faultline check` reports it.
     fn add_file(&mut self, text: &str, lab: &'static Lab) {
-        let Ok(lesson) = lesson::read(text, &[lab]) else { return };
+        let Ok((lesson, explanations)) = lesson::read_with_explanations(text, &[lab]) else {
+            return;
+        };
         self.add("title", [&lesson.title]);
         match &lesson.outage {
             Some(outage) => {
                 self.add_shift(outage, &Briefing::read(text, &[lab]).unwrap_or_default());
                 self.add_debrief(outage, &lesson);
             }
-            None => self.add_lesson(&lesson, text),
+            None => self.add_lesson(&lesson, &explanations),
         }
     }
 
-    fn add_lesson(&mut self, lesson: &Lesson, text: &str) {
+    fn add_lesson(&mut self, lesson: &Lesson, explanations: &GoalExplanations) {
         for (index, card) in lesson.cards.iter().enumerate() {
             if index == 0 || lesson.cards[index - 1].step != card.step {
                 self.add("heading", lesson.steps.get(card.step).filter(|it| **it != lesson.title));
@@ -78,7 +82,7 @@ impl MessageList {
                 Prompt::Try(task) => self.add_task(task),
             }
             let lines = card.line..lesson.cards.get(index + 1).map_or(usize::MAX, |next| next.line);
-            let missed = missed_lines(text).filter(|(line, _)| lines.contains(line));
+            let missed = explanations.range(lines);
             self.add("why a goal was missed", missed.map(|(_, text)| text));
         }
         self.add("recap", &lesson.recap);

@@ -2,7 +2,6 @@
 
 use std::mem::discriminant;
 
-use faultline_play::headline::has_goal_window;
 use faultline_sim::faults::FaultStage;
 use faultline_sim::requests::RequestHistory;
 use faultline_sim::requests::WINDOW;
@@ -140,14 +139,14 @@ pub fn group_overlapping(positions: &[f64], width: f64) -> Vec<std::ops::Range<u
 pub fn silent_outages(scene: &Scene) -> Vec<(Time, Time)> {
     let (interval, counts) = scene.requests.intervals();
     let start_of = |index: usize| Time(interval.us() * index as u64);
-    let has_several_clients = !has_goal_window(&scene.service)
+    let has_several_clients = scene.requests.goal_window().is_none()
         && scene.nodes.iter().filter(|it| it.id.letter() == 'c').count() > 1;
     let outage = |index: usize| {
         let from = start_of(index + 1);
         // A window of anonymous users would have forgotten this request, so a particular user is still not served.
         let is_last = || counts[index + 1..].iter().all(|it| it.harmed() == 0);
         if scene.service.failed
-            && !has_goal_window(&scene.service)
+            && scene.requests.goal_window().is_none()
             && from + WINDOW < scene.time
             && is_last()
         {

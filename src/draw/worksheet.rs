@@ -154,7 +154,7 @@ fn question_figure(run: &mut Session, (position, asked): (u64, Time), edition: E
     let mut scene = run.scene();
     if !scene.stage.parts.is_empty() {
         if edition == Edition::Sheet {
-            scene.stage.conceal();
+            scene.conceal();
         }
         return stage_figure(&scene);
     }

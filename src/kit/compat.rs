@@ -1,4 +1,36 @@
-//! Released items that Faultline no longer uses.
+//! Converts from released types, and keeps the released items that Faultline no longer uses.
+
+use std::borrow::Cow;
+
+use faultline_sim::{Protocol, World};
+
+use crate::LabelKey;
+use crate::jobs::JobView;
+
+/// Reads a key of [`Lab::labels`](crate::Lab::labels). `Lab` cannot gain a field for each table.
+pub(crate) fn label_key(key: &str) -> LabelKey<'_> {
+    match key.split_once('=') {
+        Some(("node", id)) => LabelKey::Node(id),
+        Some(("metric", name)) => LabelKey::Metric(name),
+        Some(("done", keyword)) => LabelKey::Done(keyword),
+        Some((param, word)) => LabelKey::Choice(param, word),
+        None => LabelKey::Action(key),
+    }
+}
+
+impl crate::detection::pairs::Pairs {
+    /// Returns the text of [`current_error`](Self::current_error).
+    pub fn first_error<P: Protocol>(&self, world: &World<P>) -> Option<String> {
+        Some(self.current_error(world)?.to_string())
+    }
+}
+
+impl crate::jobs::JobMonitor {
+    /// Returns the text of [`current_error`](Self::current_error).
+    pub fn error<P: JobView>(&self, world: &World<P>) -> Option<Cow<'static, str>> {
+        Some(self.current_error(world)?.to_string().into())
+    }
+}
 
 #[deprecated(note = "use `slice::sort_by_key` and `BTreeMap`")]
 #[doc(hidden)]

@@ -44,10 +44,8 @@ impl Lab {
 
     /// Returns the label and the form within a sentence, if the lab names this node.
     fn name_forms(&self, node: NodeId) -> Option<(String, String)> {
-        let declared =
-            |id: &str| self.labels.iter().find(|(key, _)| key.strip_prefix("node=") == Some(id));
-        let (_, name) =
-            declared(&node.to_string()).or_else(|| declared(&node.letter().to_string()))?;
+        let declared = |id: &str| self.label(crate::LabelKey::Node(id));
+        let name = declared(&node.to_string()).or_else(|| declared(&node.letter().to_string()))?;
         let name = translate(name).replace("{0}", &node.number().to_string());
         let (label, in_sentence) = name.split_once('|').unwrap_or((&name, &name));
         Some((label.trim().into(), in_sentence.trim().into()))

@@ -132,6 +132,16 @@ pub trait Run {
         false
     }
 
+    /// See [`Spec::why_unmet`](faultline_sim::Spec::why_unmet).
+    fn why_unmet(&self, _goal: Option<&str>) -> Option<String> {
+        None
+    }
+
+    #[doc(hidden)]
+    fn system_map(&self) -> Option<faultline_sim::system::SystemMap> {
+        None
+    }
+
     /// Returns the clients' requests, and why they are or are not linearizable. Each call checks all of them.
     fn client_history(&self) -> Option<faultline_sim::linearizability::ClientHistory> {
         None

@@ -1,13 +1,10 @@
 //! Combines a protocol's world and its spec into a [`Run`].
 
-use std::borrow::Cow;
-
 use faultline_sim::faults::{FaultRecord, Findings};
-use faultline_sim::language;
 use faultline_sim::tracing::SpanEvent;
 use faultline_sim::{
     Audience, Broken, Claim, Fact, Input, InputError, NodeId, Protocol, RequestLog, Scene, Service,
-    Spec, Step, StepIndex, Time, Violation, World,
+    Spec, Step, StepIndex, Time, UserState, Violation, World,
 };
 
 use super::{DOWN, Run, headline};
@@ -62,27 +59,15 @@ impl<P: Protocol, S: Spec<P>> Running<P, S> {
         if let Some(broken) = broken.as_ref().filter(|broken| spec.is_damage(broken.invariant)) {
             requests.add_damage(&broken.why);
         }
-        let (error, violated) =
-            (Self::find_error(spec, world), broken.as_ref().map(Broken::to_string));
+        let (error, violated) = (spec.current_error(world), broken.as_ref().map(Broken::to_string));
         let is_repairing = spec.is_repairing(world);
-        world.assess_step(Findings { error, violated, requests, is_repairing, settle });
+        world.assess_last_step(Findings { error, violated, requests, is_repairing, settle });
         self.update_next_deadline(now);
         let Broken { invariant, why } = broken?;
         let last = self.world.last();
         let violation = Violation { invariant, why, step: last.index, time: last.time };
         self.violations.push(violation.clone());
         Some(violation)
-    }
-
-    /// Returns the error for the next assessment, and identifies it if it is translated.
-    fn find_error(spec: &S, world: &mut World<P>) -> Option<Cow<'static, str>> {
-        let error = spec.error(world)?;
-        if language::current().is_some()
-            && let Some(english) = language::in_english(|| spec.error(world))
-        {
-            world.identify_error(&english);
-        }
-        Some(error)
     }
 
     fn update_next_deadline(&mut self, now: Time) {
@@ -103,9 +88,9 @@ impl<P: Protocol, S: Spec<P>> Running<P, S> {
             if spec.next_client_deadline(world) == Some(due) {
                 spec.record_deadline(due, requests);
             }
-            let (error, is_repairing) = (Self::find_error(spec, world), spec.is_repairing(world));
+            let (error, is_repairing) = (spec.current_error(world), spec.is_repairing(world));
             let findings = Findings { error, violated: None, requests, is_repairing, settle };
-            world.assess_between_steps(findings, due);
+            world.assess_at(findings, due);
             self.update_next_deadline(due);
         }
     }
@@ -231,13 +216,13 @@ impl<P: Protocol, S: Spec<P>> Run for Running<P, S> {
     fn user_count(&self) -> faultline_sim::UserCount {
         let mut count = self.world.user_count(&self.requests);
         // The log does not see the users that a lab follows by itself.
-        for (name, number) in
-            [("stopped-users", &mut count.idle), ("waiting-users", &mut count.waiting)]
+        for (state, number) in
+            [(UserState::Idle, &mut count.idle), (UserState::Waiting, &mut count.waiting)]
         {
             if self.requests.audience() == Audience::Dependents
-                && let Some(reported) = self.fact(name, &[]).and_then(|it| it.number())
+                && let Some(reported) = self.spec.dependents_in(state, &self.world)
             {
-                *number = count.served.min(reported as u32);
+                *number = count.served.min(reported);
                 count.served -= *number;
             }
         }
@@ -297,6 +282,14 @@ impl<P: Protocol, S: Spec<P>> Run for Running<P, S> {
 
     fn is_timeout(&self, timer: &str) -> bool {
         P::TIMEOUTS.iter().any(|name| timer.starts_with(name))
+    }
+
+    fn why_unmet(&self, goal: Option<&str>) -> Option<String> {
+        self.spec.why_unmet(goal, &self.world)
+    }
+
+    fn system_map(&self) -> Option<faultline_sim::system::SystemMap> {
+        self.spec.system_map(&self.world)
     }
 
     fn client_history(&self) -> Option<faultline_sim::linearizability::ClientHistory> {

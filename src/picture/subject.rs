@@ -5,9 +5,9 @@ use std::panic::RefUnwindSafe;
 use std::rc::Rc;
 
 use faultline_sim::Scene;
-use faultline_sim::stage::{Dot, DrawingContent, Part, PartKind, Places, VisibilityCondition};
+use faultline_sim::stage::{DrawingContent, Part};
 
-use crate::{ClickAction, Drawing, Key, Look, Request, Sheet};
+use crate::{Drawing, Look, Request, Sheet};
 
 /// The facts of one instant, as plain data that can draw itself.
 ///
@@ -48,11 +48,6 @@ pub fn subject_of(scene: &Scene) -> Option<&dyn Subject> {
     Some(&*scene.drawing()?.content().downcast_ref::<AnySubject>()?.subject)
 }
 
-/// Returns false once [`Stage::conceal`](faultline_sim::stage::Stage::conceal) has been called.
-pub(crate) fn is_revealed(scene: &Scene) -> bool {
-    scene.stage.parts.iter().any(|part| matches!(part.what, PartKind::Only(..)))
-}
-
 impl DrawingContent for AnySubject {
     fn equals(&self, other: &dyn Any) -> bool {
         let other = other.downcast_ref::<AnySubject>();
@@ -60,19 +55,6 @@ impl DrawingContent for AnySubject {
     }
 
     fn outline(&self) -> Vec<Part> {
-        let row = |(name, state)| vec![Part::heading(name), Part::heading(state)];
-        let rows = self.subject.table().into_iter().map(row).collect();
-        let dot = |((request, look), place)| {
-            let touch = Some(ClickAction::Request(request));
-            Dot { key: Key("request", u64::from(place)), look, letter: None, place, touch }
-        };
-        let dots = self.subject.requests().into_iter().zip(0_u32..).map(dot).collect();
-        let network = self.subject.shows_network().then(|| PartKind::Ranks(Vec::new()));
-        let kinds = network.into_iter().chain([
-            PartKind::Table { heads: Vec::new(), rows },
-            PartKind::Places(Places::bare(dots, "")),
-            PartKind::Only(VisibilityCondition::Revealed, Box::new(Part::space())),
-        ]);
-        kinds.map(Part::unkeyed).collect()
+        crate::compat::outline(&*self.subject)
     }
 }

@@ -106,6 +106,7 @@ fact_from! {
     u32: |number| Fact::Number(number.into());
     u64: |number| Fact::Number(number.try_into().unwrap_or(i64::MAX));
     usize: |number| Fact::from(number as u64);
+    crate::FaultId: |fault| fault.0.into();
     Span: |span| Fact::Span(span);
     &str: |text| Fact::Text(text.into());
     String: |text| Fact::Text(text);

@@ -87,10 +87,13 @@
 //! ```
 
 mod claim;
+mod compat;
+mod content;
 pub mod faults;
 mod field_type;
 #[doc(hidden)]
 pub mod fixtures;
+mod frame;
 pub mod id;
 pub mod input;
 pub mod labels;
@@ -108,6 +111,8 @@ pub mod rng;
 pub mod shared_vec;
 pub mod spec;
 pub mod stage;
+#[doc(hidden)]
+pub mod system;
 pub mod text;
 pub mod time;
 pub mod trace;
@@ -116,10 +121,12 @@ pub mod view;
 pub mod world;
 
 pub use claim::{Claim, Fact};
+pub use content::LabContent;
 pub use field_type::{FieldType, FieldTypes};
 pub use id::{FaultId, MsgId, NodeId, Ppm, StepIndex};
 pub use input::{Input, InputError};
 pub use labels::{MessageLabel, NodeCaption, Topic};
+pub use language::Phrase;
 pub use network::{Latency, LinkSettings};
 pub use panel::Panel;
 pub use protocol::{Cx, Message, Protocol, RequestTrace, Roster, exactly};

@@ -6,7 +6,7 @@ use std::fmt;
 use serde::Serialize;
 
 use crate::language::translate;
-use crate::tr;
+use crate::{LabContent, Phrase, UserState, tr};
 
 use super::claim::{Claim, Fact};
 use super::id::{NodeId, StepIndex};
@@ -25,6 +25,9 @@ pub trait Spec<P: Protocol>: Clone + 'static {
     /// another type is an error.
     const FIELD_TYPES: crate::FieldTypes = &[];
 
+    /// The lab's headlines, story and tempo.
+    const CONTENT: LabContent = LabContent::new("", "");
+
     /// Creates the observer for a new world.
     fn new(world: &World<P>) -> Self;
 
@@ -35,7 +38,14 @@ pub trait Spec<P: Protocol>: Clone + 'static {
     /// Describes the current *error*, if any: incorrect internal state that may cause a failure and may outlast that
     /// failure (see [`faults`](super::faults)). It is fine to return `None` during start-up. A violated invariant
     /// counts as an error without being reported here.
-    fn error(&self, world: &World<P>) -> Option<Cow<'static, str>>;
+    fn current_error(&self, world: &World<P>) -> Option<Phrase> {
+        self.error(world).map(Phrase::verbatim)
+    }
+
+    /// Like [`current_error`](Spec::current_error), for a lab that is not translated.
+    fn error(&self, _world: &World<P>) -> Option<Cow<'static, str>> {
+        None
+    }
 
     /// Returns the users of the service.
     fn audience(&self, _world: &World<P>) -> Audience {
@@ -149,19 +159,19 @@ pub trait Spec<P: Protocol>: Clone + 'static {
         None
     }
 
-    /// Returns the text of the lab's `headlines.txt`, which has the words and the condition of each of its claims.
+    /// Returns [`LabContent::headlines`].
     fn headlines(&self) -> &'static str {
-        ""
+        Self::CONTENT.headlines
     }
 
-    /// Returns the simulated time to play per second, if the rate of messages is a poor guide to it.
+    /// Returns [`LabContent::tempo`].
     fn tempo(&self) -> Option<Span> {
-        None
+        Self::CONTENT.tempo
     }
 
-    /// Returns the text of the lab's `story.txt`, which has the presses of its main button.
+    /// Returns [`LabContent::story`].
     fn story(&self) -> &'static str {
-        ""
+        Self::CONTENT.story
     }
 
     /// Passes the [span events](crate::tracing) of the last step to `report`, in a lab that traces its requests.
@@ -180,6 +190,22 @@ pub trait Spec<P: Protocol>: Clone + 'static {
     /// Returns a fact that a condition in `headlines.txt` asks for, or `None` if the lab has no such fact. Conditions
     /// are the check on [`claims`](Spec::claims), so derive the fact from the world without the code that chooses them.
     fn fact(&self, _name: &str, _arguments: &[Fact], _world: &World<P>) -> Option<Fact> {
+        None
+    }
+
+    /// Returns how many of the served [dependents](Audience::Dependents) are in fact [waiting](UserState::Waiting) or
+    /// [idle](UserState::Idle), which the request log cannot see.
+    fn dependents_in(&self, state: UserState, world: &World<P>) -> Option<u32> {
+        crate::compat::dependents_in(self, state, world)
+    }
+
+    /// Returns why a learner's program has not reached a goal, or with `None`, why it has served nobody.
+    fn why_unmet(&self, _goal: Option<&str>, _world: &World<P>) -> Option<String> {
+        None
+    }
+
+    #[doc(hidden)]
+    fn system_map(&self, _world: &World<P>) -> Option<crate::system::SystemMap> {
         None
     }
 

@@ -92,8 +92,8 @@ pub(crate) fn marked_literals(code: &str, place: &str) -> Vec<Message> {
                 continue;
             }
             ["tr" | "msg", "!", "(", context, "=", ">", text, ..] => (*context, *text, ""),
-            ["tr" | "msg", "!", "(", text, ..] => ("", *text, ""),
-            ["trn", "!", "(", arguments @ ..] => {
+            ["tr" | "msg" | "phrase", "!", "(", text, ..] if *text != "[" => ("", *text, ""),
+            ["trn" | "phrase", "!", "(", arguments @ ..] => {
                 let is_forms =
                     |three: &&[&str]| three[0].starts_with('"') && three[2].starts_with('"');
                 arguments

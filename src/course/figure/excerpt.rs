@@ -11,8 +11,7 @@ use crate::lesson::Spotlight;
 pub(super) fn keep_only(scene: &mut Scene, shown: &Spotlight) {
     if faultline_picture::subject_of(scene).is_some() {
         let keys = part_keys(scene).into_iter().filter(|key| shown.is_highlighted(*key));
-        let kept = keys.map(|key| Part::new(key, PartKind::Space)).collect();
-        return scene.stage.parts.push(Part::column(EXCERPT_KEY, kept));
+        return scene.show_only(keys.collect());
     }
     let (stage, mut wires) = (&mut scene.stage, Vec::new());
     stage.parts = stage.parts.iter().filter_map(|part| prune(part, shown, &mut wires)).collect();
@@ -56,7 +55,8 @@ pub(super) fn check_targets(targets: &[String], lab: &Lab, scenes: &[Scene]) -> 
     for scene in scenes {
         let keys = part_keys(scene);
         let nodes = scene.nodes.iter().map(|node| node.id);
-        let nodes = nodes.filter(|id| !is_excerpt(&scene.stage) || keys.contains(&Key::node(*id)));
+        let is_whole = scene.shown_parts().is_none() && !is_excerpt(&scene.stage);
+        let nodes = nodes.filter(|id| is_whole || keys.contains(&Key::node(*id)));
         names.extend(nodes.map(|id| id.to_string()));
         let parts = keys.iter().filter(|key| !["", "node", EXCERPT_KEY.0].contains(&key.0));
         names.extend(parts.map(|key| key.0.to_string()));

@@ -18,7 +18,7 @@ use crate::outage;
 /// fire, questions without exactly one right choice, solutions that fail, and `attempt` lines that succeed although
 /// they are meant to fail.
 pub fn check(text: &str, labs: &[&'static Lab]) -> Vec<ScriptError> {
-    let lesson = match read_with_all_errors(text, labs) {
+    let (lesson, _) = match read_with_all_errors(text, labs) {
         Ok(lesson) => lesson,
         Err(errors) => return errors,
     };

@@ -10,7 +10,7 @@ use faultline_play::script::{Condition, Line, ScriptError, Trigger};
 use faultline_play::script_runner::ScriptRunner;
 use faultline_play::search::{Adversary, Attack};
 use faultline_play::{ProblemKind, STEPS_MAX, Script};
-use faultline_sim::{Cause, Fact, Input, Span, StepIndex, Time, Violation, tr};
+use faultline_sim::{Cause, Input, Span, StepIndex, Time, Violation, tr};
 use serde::{Deserialize, Serialize};
 
 use super::checks::{CheckReport, Failure};
@@ -275,7 +275,7 @@ impl CheckRun {
             (0..failures.len()).partition(is_violated);
         self.result.obstacle = None;
         if violated.is_empty() {
-            let why = self.ask_lab_why_unmet("has-served");
+            let why = self.run.why_unmet(None);
             let why = why.as_deref().unwrap_or(tr!("the program has not done its job even once"));
             self.record_obstacle(&tr!("{why}, so the program earns no points"));
         }
@@ -386,19 +386,11 @@ impl CheckRun {
             return None;
         }
         Some(Reason {
-            text: self.ask_lab_why_unmet(&condition.to_string())?,
+            text: self.run.why_unmet(Some(&condition.to_string()))?,
             condition: condition.clone(),
             missed_at: (deadline.max(status.changed_at), self.run.next_step().saturating_sub(1)),
             false_since: status.changed_at,
         })
-    }
-
-    /// Returns the lab's fact `why-unmet`, whose argument is a condition as a script would write it.
-    fn ask_lab_why_unmet(&self, condition: &str) -> Option<String> {
-        match self.run.fact("why-unmet", &[condition.into()])? {
-            Fact::Text(reason) => Some(reason),
-            _ => None,
-        }
     }
 
     fn record_obstacle(&mut self, why: &str) {

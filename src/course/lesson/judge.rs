@@ -11,7 +11,7 @@ use faultline_play::{ActionFilter, Halt, Limits, ProblemKind, Recorded, RunId, S
 use faultline_sim::language::{in_english, translate};
 use faultline_sim::{Input, NodeId, Span, StepIndex, Time, tr};
 
-use super::criteria_tracker::CriteriaTracker;
+use super::criteria_tracker::{CriteriaTracker, CriterionStatus};
 use super::design::DesignAudits;
 use super::fairness::shuffled_order;
 use super::reason::{missed_goal_reason, timed_event};
@@ -352,20 +352,25 @@ impl Attempt {
         self.tracker.statuses().iter().map(|status| status.reached_at.is_some()).collect()
     }
 
-    /// Returns a missed goal and the event that decided it. Returns `None` before the learner's first action.
-    pub fn missed_goal(&self, session: &Session) -> Option<MissedGoal> {
-        self.first_counted_step(session)?;
+    /// Returns the missed goal to report.
+    pub fn first_missed(&self) -> Option<(&super::Goal, &CriterionStatus)> {
         let goals = self.task.goals.iter().zip(self.tracker.statuses());
         let open = goals.filter(|(_, status)| status.reached_at.is_none());
         // Prefer a goal that failed through an invariant violation, such as a program error, because the violation
         // usually explains the other failures.
-        let (goal, status) = open.min_by_key(|(goal, status)| {
+        open.min_by_key(|(goal, status)| {
             (
                 !status.has_failed,
                 !(status.has_failed
                     && matches!(goal.proof, Criterion::Unviolated(_) | Criterion::Upheld(..))),
             )
-        })?;
+        })
+    }
+
+    /// Returns a missed goal and the event that decided it. Returns `None` before the learner's first action.
+    pub fn missed_goal(&self, session: &Session) -> Option<MissedGoal> {
+        self.first_counted_step(session)?;
+        let (goal, status) = self.first_missed()?;
         let event = status
             .changed_by
             .as_ref()

@@ -19,7 +19,7 @@ use faultline_play::script::{
 use faultline_sim::Span;
 
 use super::criterion::parse_criterion_and_text;
-use super::{Card, Criterion, Lesson, STEPS_MAX, suggestions};
+use super::{Card, Criterion, GoalExplanations, Lesson, STEPS_MAX, suggestions};
 use crate::bullet::strip_bullet;
 
 /// The keywords that begin a lesson line, as opposed to a script line.
@@ -82,6 +82,14 @@ fn first_word(text: &str) -> Option<String> {
 
 /// Parses a lesson that uses any of `labs`. Returns the first error, with its line and column.
 pub fn read(text: &str, labs: &[&'static Lab]) -> Result<Lesson, ScriptError> {
+    Ok(read_with_explanations(text, labs)?.0)
+}
+
+/// Like [`read`], but also returns the lesson's explanations of missed goals.
+pub fn read_with_explanations(
+    text: &str,
+    labs: &[&'static Lab],
+) -> Result<(Lesson, GoalExplanations), ScriptError> {
     read_with_all_errors(text, labs).map_err(|mut errors| errors.remove(0))
 }
 
@@ -90,10 +98,10 @@ pub fn read(text: &str, labs: &[&'static Lab]) -> Result<Lesson, ScriptError> {
 pub(super) fn read_with_all_errors(
     text: &str,
     labs: &[&'static Lab],
-) -> Result<Lesson, Vec<ScriptError>> {
+) -> Result<(Lesson, GoalExplanations), Vec<ScriptError>> {
     if is_outage(text) {
         return crate::outage::read(text, labs)
-            .map(Lesson::from_outage)
+            .map(|it| (Lesson::from_outage(it), GoalExplanations::new()))
             .map_err(|error| vec![error]);
     }
     let (mut errors, mut is_skipping) = (Vec::new(), false);
@@ -142,12 +150,13 @@ pub(super) fn read_with_all_errors(
     if !errors.is_empty() {
         return Err(errors);
     }
+    let explanations = std::mem::take(&mut parser.explanations);
     let lesson = parser.finish_program().and_then(|()| parser.finish());
     let mut lesson = lesson.map_err(|error| vec![missing(error)])?;
     if super::compat::has_legacy_rules(text, labs) {
         lesson.cards.iter_mut().for_each(Card::use_released_rules);
     }
-    Ok(lesson)
+    Ok((lesson, explanations))
 }
 
 #[derive(Default)]
@@ -157,6 +166,7 @@ struct LessonParser<'a> {
     resolved_role: Option<(usize, &'static str)>,
     labs: &'a [&'static Lab],
     lesson: Option<Lesson>,
+    explanations: GoalExplanations,
     /// The line number at which each step began.
     step_line_numbers: Vec<usize>,
     /// The current line number.

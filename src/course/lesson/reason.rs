@@ -2,40 +2,15 @@
 
 use faultline_play::Session;
 use faultline_play::headline::CheckedHeadline;
-use faultline_play::script::clean;
-use faultline_play::script::parse::join_prose;
 use faultline_play::words::{format_clock, format_span};
 use faultline_sim::language::join_sentences;
 use faultline_sim::{Span, Time, tr};
 
+use super::Criterion;
 use super::criteria_tracker::CriterionStatus;
-use super::node_names::displayed;
-use super::{Criterion, Lesson, Prompt};
-use crate::bullet::strip_bullet;
 
-/// The texts of a lesson's `missed` lines, each with the number of its step and the displayed text of its goal.
-#[derive(Clone, Debug, PartialEq)]
-#[non_exhaustive]
-pub struct GoalExplanations(Vec<(usize, String, String)>);
-
-impl GoalExplanations {
-    /// Collects the explanations from the text from which `lesson` was read.
-    pub fn new(lesson: &Lesson, text: &str) -> GoalExplanations {
-        let explanations = missed_lines(text).filter_map(|(line, explanation)| {
-            let card = lesson.cards.iter().rfind(|card| card.line < line)?;
-            let Prompt::Try(task) = &card.then else { return None };
-            let goal = task.goals.iter().rfind(|goal| goal.line < line)?;
-            let named = |text: &str| displayed(card.script.setup.lab(), text);
-            Some((card.step + 1, named(&goal.text), named(&explanation)))
-        });
-        GoalExplanations(explanations.collect())
-    }
-
-    /// Returns the explanation of a goal, given its step and its text as they are in the [card's view](super::CardView).
-    pub fn get(&self, step: usize, goal: &str) -> Option<&str> {
-        self.0.iter().find(|it| it.0 == step && it.1 == goal).map(|it| it.2.as_str())
-    }
-}
+/// The texts of a lesson's `missed` lines, by the line number of their goal.
+pub type GoalExplanations = std::collections::BTreeMap<usize, String>;
 
 /// Returns the reason for a missed goal. `judged_at` is the time at which the try ended.
 pub(super) fn missed_goal_reason(
@@ -71,16 +46,6 @@ pub(super) fn missed_goal_reason(
     // Translators: {clock} is a time, and {state} is a whole sentence.
     let state = tr!("At {clock}: {state}");
     join_sentences(&[measured.as_str(), &state, &more]).trim().into()
-}
-
-/// Returns the number and the text of each `missed` line.
-pub(crate) fn missed_lines(text: &str) -> impl Iterator<Item = (usize, String)> {
-    clean::lines(text).filter_map(|line| {
-        let words = line.words();
-        let (keyword, explanation) = strip_bullet(&words).split_first()?;
-        let is_missed = keyword.text.trim_end_matches(':').eq_ignore_ascii_case("missed");
-        is_missed.then(|| (line.number, join_prose(explanation)))
-    })
 }
 
 /// Puts the time before the description of an event.

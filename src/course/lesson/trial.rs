@@ -153,6 +153,7 @@ pub struct SeedTest {
     pub failure_was_shown: bool,
     /// The goal that the failed run missed.
     missed_goal: Option<MissedGoal>,
+    pub missed_line: Option<usize>,
 }
 
 impl SeedTest {
@@ -167,6 +168,7 @@ impl SeedTest {
             failed_run: None,
             failure_was_shown: false,
             missed_goal: None,
+            missed_line: None,
         }
     }
 
@@ -230,6 +232,7 @@ impl SeedTest {
             Ok(None) => self.current_trial = Some(trial),
             // An action that is rejected with this seed also counts as a failure.
             Ok(Some(false)) | Err(_) => {
+                self.missed_line = trial.attempt.first_missed().map(|(goal, _)| goal.line);
                 let (run, missed) = trial.into_failure();
                 (self.failed_run, self.missed_goal) = (Some(run), missed);
             }

@@ -47,10 +47,11 @@ pub use dashboard::{
     format_time_of_day,
 };
 pub use debrief::{Debrief, RunSummary};
+pub use faultline_sim::system::{DesignPartKind, MapPart, SystemMap};
 pub use guessing::Strategy;
 pub use incident::wording::translate_text;
 pub use link::{ShiftLink, ShiftLinkError, pack_text, unpack_text};
-pub use map::{MapPart, SystemMap};
+pub use map::{has_failed_call, silent_replicas};
 pub use metric::OutageMetric;
 pub use par::Par;
 pub use plan::{Plan, PlanError, PlanStep};

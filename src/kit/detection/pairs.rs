@@ -7,7 +7,8 @@ use std::ops::Range;
 use crate::Definition;
 use faultline_sim::world::StepKind;
 use faultline_sim::{
-    Belief, Broken, Condition, NodeId, Protocol, Service, Span, Time, World, tr, trn,
+    Belief, Broken, Condition, NodeId, Phrase, Protocol, Service, Span, Time, World, phrase, tr,
+    trn,
 };
 
 use super::beat::Beat;
@@ -385,12 +386,12 @@ impl Pairs {
     }
 
     /// Describes one wrong opinion, if there is any.
-    pub fn first_error<P: Protocol>(&self, world: &World<P>) -> Option<String> {
+    pub fn current_error<P: Protocol>(&self, world: &World<P>) -> Option<Phrase> {
         let (watcher, of, is_suspected) = self.first_wrong_opinion(world)?;
         Some(match is_suspected {
-            true if !world.reaches(watcher, of) => tr!("{watcher} suspects {of}, which is up"),
-            true => tr!("{watcher} suspects {of}, which is up and reachable"),
-            false => tr!("{watcher} still trusts {of}, which it cannot hear"),
+            true if !world.reaches(watcher, of) => phrase!("{watcher} suspects {of}, which is up"),
+            true => phrase!("{watcher} suspects {of}, which is up and reachable"),
+            false => phrase!("{watcher} still trusts {of}, which it cannot hear"),
         })
     }
 

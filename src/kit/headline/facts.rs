@@ -51,6 +51,7 @@ impl<'a> Facts<'a> {
         self.run.and_then(|run| run.fact(name, arguments)).or_else(|| match arguments {
             [] => self.of_service(name).or_else(|| self.of_run(name)),
             [Fact::Nodes(nodes)] => self.of_nodes(name, nodes),
+            [id @ Fact::Number(_)] => self.of_faults(name, |it| Fact::from(it.id) == *id),
             [Fact::Text(text)] => self.of_text(name, text),
             [Fact::Nodes(nodes), Fact::Text(text)] => self.of_nodes_and_text(name, nodes, text),
             [Fact::Nodes(from), Fact::Nodes(to)] => self.of_pairs(name, from, to),
@@ -144,7 +145,6 @@ impl<'a> Facts<'a> {
     }
 
     fn of_text(&self, name: &str, text: &str) -> Option<Fact> {
-        let faults = || self.scene.faults.iter().filter(|fault| fault.what == text);
         let violation = self.scene.violations.iter().find(|it| it.invariant == text);
         Some(match name {
             "nodes" => self.nodes_where(|node| text.contains(node.id.letter())),
@@ -163,6 +163,14 @@ impl<'a> Facts<'a> {
                 let outcome = Outcome::ALL.into_iter().find(|outcome| outcome.word() == text)?;
                 self.scene.requests.totals()[outcome].into()
             }
+            // Released files name a fault by its script line.
+            _ => return self.of_faults(name, |it| it.what == text),
+        })
+    }
+
+    fn of_faults(&self, name: &str, is_meant: impl Fn(&&FaultRecord) -> bool) -> Option<Fact> {
+        let faults = || self.scene.faults.iter().filter(&is_meant);
+        Some(match name {
             "present" => faults().any(|fault| fault.present).into(),
             "blamed" => faults().any(|it| it.harms() && it.has(FaultStage::Failure)).into(),
             _ => return None,

@@ -1,12 +1,11 @@
 //! Checks the results of a job from outside the system.
 
-use std::borrow::Cow;
-
 use crate::Definition;
 use faultline_sim::language::translate;
 use faultline_sim::world::StepKind;
 use faultline_sim::{
-    Broken, Condition, Metric, NodeId, Outcome, RequestLog, Service, Span, Time, World, msg, tr,
+    Broken, Condition, Metric, NodeId, Outcome, Phrase, RequestLog, Service, Span, Time, World,
+    msg, phrase, tr,
 };
 
 use super::client::Activity;
@@ -220,17 +219,17 @@ impl JobMonitor {
     /// may hold a late write, which the lock holder's next write repairs. Or a reader may be using an old
     /// version, which the next version replaces. Lasting damage goes to the [request
     /// log](JobMonitor::update_request_log) instead.
-    pub fn error<P: JobView>(&self, world: &World<P>) -> Option<Cow<'static, str>> {
+    pub fn current_error<P: JobView>(&self, world: &World<P>) -> Option<Phrase> {
         let is_stopped = |id: &NodeId| world.condition(*id).is_some_and(|it| it != Condition::Up);
         let what = match P::jobs(world.config()).job? {
             _ if world.roster().all('s').iter().any(is_stopped) => {
-                return Some(tr!("the storage is not running").into());
+                return Some(phrase!("the storage is not running"));
             }
-            Job::Lock => tr!("the storage holds a late write of an earlier lock holder"),
-            Job::Config => tr!("a reader got an older version than before"),
+            Job::Lock => phrase!("the storage holds a late write of an earlier lock holder"),
+            Job::Config => phrase!("a reader got an older version than before"),
             Job::Primary | Job::Tasks => return None,
         };
-        (self.wrong_results(world) > 0).then_some(what.into())
+        (self.wrong_results(world) > 0).then_some(what)
     }
 
     /// Returns how many running clients cannot finish their work because they cannot reach the storage, if any.

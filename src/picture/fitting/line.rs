@@ -4,8 +4,6 @@ use faultline_sim::language::{self, is_ideographic};
 
 use crate::text_metrics;
 
-/// Separates the fields of a [`FittedLine`] within the text of a mark.
-const SEPARATOR: char = '\u{1f}';
 /// The share of the font size and the percentage of the width, from loose to tight. Fixed steps keep a text still
 /// while a number in it changes.
 const STEPS: [(f64, u8); 7] =
@@ -13,8 +11,7 @@ const STEPS: [(f64, u8); 7] =
 /// To save a line, a text may be narrowed to this share of its width.
 const SHARE_TO_SAVE_A_LINE: f64 = 0.74;
 
-/// The content of a [text mark](crate::MarkShape::Text). That released variant cannot gain fields, so a condensed or
-/// cut line carries them in its string. English lines are always plain.
+/// The content of a [text mark](crate::MarkShape::Text). It may be condensed or cut to fit a translation.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 #[non_exhaustive]
 pub struct FittedLine<'a> {
@@ -26,17 +23,7 @@ pub struct FittedLine<'a> {
     pub uncut: &'a str,
 }
 
-impl<'a> FittedLine<'a> {
-    /// Reads the text of a mark.
-    pub fn of(text: &'a str) -> FittedLine<'a> {
-        let mut fields = text.splitn(3, SEPARATOR);
-        FittedLine {
-            shown: fields.next().unwrap_or_default(),
-            percent: fields.next().and_then(|it| it.parse().ok()).unwrap_or(100),
-            uncut: fields.next().unwrap_or_default(),
-        }
-    }
-
+impl FittedLine<'_> {
     pub(crate) fn width(self, size: f64, is_bold: bool) -> f64 {
         Setting { size, is_bold, percent: self.percent }.width(self.shown)
     }
@@ -91,10 +78,7 @@ impl Setting {
 
     /// Returns the text of a mark, which [`FittedLine::of`] reads.
     pub fn encode(self, shown: String, uncut: &str) -> String {
-        match (self.percent, uncut) {
-            (100, "") => shown,
-            (percent, _) => format!("{shown}{SEPARATOR}{percent}{SEPARATOR}{uncut}"),
-        }
+        FittedLine { shown: &shown, percent: self.percent, uncut }.to_mark_text()
     }
 
     /// Returns at most `count` encoded lines. The last one ends in an ellipsis if the text does not fit.

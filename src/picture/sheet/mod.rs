@@ -18,7 +18,7 @@ pub use text::{TextStyle, bold, regular};
 use crate::canvas::Canvas;
 use crate::excerpt::shown_keys;
 use crate::style::{FONT_SIZE_MIN, Style};
-use crate::subject::{is_revealed, subject_of};
+use crate::subject::subject_of;
 use crate::{Key, Layout, Point, Rect, xywh};
 
 /// A drawing surface of its [layout's size](Layout::size), with the origin at the top left. Later shapes cover earlier
@@ -77,7 +77,7 @@ impl<'a> Sheet<'a> {
         if let Some(subject) = subject_of(scene) {
             subject.draw(&mut sheet);
         }
-        if let Some(keys) = shown_keys(&scene.stage) {
+        if let Some(keys) = shown_keys(scene) {
             sheet.keep_only(&keys);
         }
         if language::current().is_some() {
@@ -147,6 +147,6 @@ impl<'a> Sheet<'a> {
 
     /// Returns false while a lesson asks for a prediction. Forecasts and explanations must then be left out.
     pub fn is_revealed(&self) -> bool {
-        is_revealed(self.scene())
+        !self.scene().is_concealed() && !crate::compat::is_concealed(&self.scene().stage)
     }
 }

@@ -2,10 +2,12 @@
 
 use faultline_kit::{Lab, Run};
 use faultline_sim::faults::{FaultRecord, FaultStage, HistoryEntry};
-use faultline_sim::{Audience, Scene, Service, Span, StepIndex, language, tr};
+use faultline_sim::{Audience, InputError, Scene, Service, Span, StepIndex, language, tr};
 
+use crate::RunEdit;
 use crate::Session;
 use crate::chain::stage_title;
+use crate::compare::{Comparison, Reversal};
 use crate::headline::{CheckedHeadline, CountText, user_noun};
 use crate::labels::{fault_label, note_with_names};
 use crate::press::Presses;
@@ -178,5 +180,31 @@ impl ServedCount {
             period: None,
             silence: count.silence,
         }
+    }
+}
+
+fn in_script_syntax(Reversal { what, kept, refused }: Reversal<RunEdit>) -> Reversal {
+    Reversal { what: what.to_string(), kept, refused }
+}
+
+impl Comparison {
+    /// Undoes the learner's last action in all runs, and returns it in script syntax.
+    pub fn undo(&mut self) -> Option<String> {
+        Some(self.undo_in_all()?.to_string())
+    }
+
+    /// Restores the last undone action in all runs, and returns it in script syntax.
+    pub fn redo(&mut self) -> Option<String> {
+        Some(self.redo_in_all()?.to_string())
+    }
+
+    /// Like [`undo_edit`](Self::undo_edit), with the change in script syntax.
+    pub fn undo_last(&mut self) -> Result<Reversal, InputError> {
+        self.undo_edit().map(in_script_syntax)
+    }
+
+    /// Like [`redo_edit`](Self::redo_edit), with the change in script syntax.
+    pub fn redo_last(&mut self) -> Result<Reversal, InputError> {
+        self.redo_edit().map(in_script_syntax)
     }
 }

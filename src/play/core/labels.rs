@@ -1,7 +1,7 @@
 //! Short plain labels for actions, messages and settings, in place of script syntax and protocol codes.
 
 use faultline_kit::words::{comma_list, format_list, kind_in_words, kind_label};
-use faultline_kit::{Lab, Param};
+use faultline_kit::{Lab, LabelKey, Param};
 use faultline_sim::language::{self, translate};
 use faultline_sim::view::Envelope;
 use faultline_sim::{Input, MessageLabel, Metric, MsgId, NodeId, Span, Topic, msg, tr, trn};
@@ -71,29 +71,6 @@ pub fn detailed_action_label(lab: &Lab, words: &str) -> String {
         Some(("crash", "leader")) => tr!("Kill the leader").into(),
         _ => action_label(lab, words),
     }
-}
-
-/// Replaces the actions in the description of an edit with their quoted labels: `without “Kill n4”` for
-/// `without crash n4`. Actions are separated by commas, and each may be followed by "at" and a time.
-pub fn edit_label(lab: &Lab, description: &str) -> String {
-    if translate(description) != description {
-        return translate(description).into();
-    }
-    if let Some(rest) = description.strip_prefix("without ") {
-        return tr!("without {actions}", actions = edit_label(lab, rest));
-    }
-    let label = |part: &str| {
-        let (action, time) = part.split_at(part.find(" at ").unwrap_or(part.len()));
-        let verb = action.split(' ').next();
-        match crate::script::suggest::action_verbs().any(|known| Some(known) == verb) {
-            true if let Some(time) = time.strip_prefix(" at ") => {
-                tr!("“{action}” at {time}", action = action_label(lab, action))
-            }
-            true => tr!("“{text}”", text = action_label(lab, action)),
-            false => note_with_names(lab, part),
-        }
-    };
-    description.split(", ").map(label).collect::<Vec<_>>().join(", ")
 }
 
 /// Returns the label of inputs that were applied together: "Cut 3 links". There must be at least one input.
@@ -225,7 +202,7 @@ fn action_label_with_ids(lab: &Lab, words: &str) -> String {
             "Change the link from {node} to {to}",
             to = more.split(' ').next().unwrap_or_default()
         ),
-        "command" | "fault" => lab_action_label(lab, node, more),
+        "command" | "fault" => lab_action_label(lab, node, more, None),
         "set" => match lab.param(node).and_then(|param| Some((param, param.read(more).ok()?))) {
             Some((param, value)) if !param.choices.is_empty() => {
                 labelled(param.label, &choice_label(lab, param, &param.text(value)))
@@ -237,37 +214,38 @@ fn action_label_with_ids(lab: &Lab, words: &str) -> String {
     }
 }
 
-/// Labels of the commands and faults that many labs have, in the format of [`Lab::labels`].
-const COMMON_LABELS: &[(&str, &str)] = &[
-    ("metric=reads that went back", msg!("non-monotonic reads")),
-    ("metric=done twice or not at all", msg!("duplicated or lost tasks")),
-    ("metric=most threads taken", msg!("peak busy threads")),
-    ("metric=latency p50", msg!("p50 of served requests")),
-    ("metric=latency p95", msg!("p95 of served requests")),
-    ("metric=latency p99", msg!("p99 of served requests")),
-    ("mend", msg!("Repair {0}")),
-    ("slow", msg!("Slow {0} by {1}")),
-    ("done=slow", msg!("{0} slowed by {1}")),
-    ("done=clock-back", msg!("clock of {0} set back")),
-    ("failing", msg!("{0} fails {1} of calls")),
-    ("capacity", msg!("{0} at {1} capacity")),
-    ("batch", msg!("{1} requests at once")),
-    ("clock-back", msg!("Set the clock of {0} back")),
+/// Labels of the commands and faults that many labs have.
+const COMMON_LABELS: &[(LabelKey, &str)] = &[
+    (LabelKey::Metric("reads that went back"), msg!("non-monotonic reads")),
+    (LabelKey::Metric("done twice or not at all"), msg!("duplicated or lost tasks")),
+    (LabelKey::Metric("most threads taken"), msg!("peak busy threads")),
+    (LabelKey::Metric("latency p50"), msg!("p50 of served requests")),
+    (LabelKey::Metric("latency p95"), msg!("p95 of served requests")),
+    (LabelKey::Metric("latency p99"), msg!("p99 of served requests")),
+    (LabelKey::Action("mend"), msg!("Repair {0}")),
+    (LabelKey::Action("slow"), msg!("Slow {0} by {1}")),
+    (LabelKey::Done("slow"), msg!("{0} slowed by {1}")),
+    (LabelKey::Done("clock-back"), msg!("clock of {0} set back")),
+    (LabelKey::Action("failing"), msg!("{0} fails {1} of calls")),
+    (LabelKey::Action("capacity"), msg!("{0} at {1} capacity")),
+    (LabelKey::Action("batch"), msg!("{1} requests at once")),
+    (LabelKey::Action("clock-back"), msg!("Set the clock of {0} back")),
 ];
+
+fn find_label(lab: &Lab, key: LabelKey) -> Option<&'static str> {
+    lab.label(key).or_else(|| Some(COMMON_LABELS.iter().find(|it| it.0 == key)?.1))
+}
 
 /// Describes a lab-specific fault that has been injected. If its label is a command, the lab has a second one for this.
 pub(crate) fn lab_fault_description(lab: &Lab, node: NodeId, words: &str) -> String {
-    let done = format!("done={words}");
-    let is_known =
-        lab.labels.iter().chain(COMMON_LABELS).any(|(key, _)| done.split(' ').next() == Some(key));
-    lab_action_label(lab, &node.to_string(), if is_known { &done } else { words })
+    let keyword = words.split(' ').next().unwrap_or_default();
+    lab_action_label(lab, &node.to_string(), words, find_label(lab, LabelKey::Done(keyword)))
 }
 
 /// Returns the label of a lab-specific command or fault. `words` are its keyword and its arguments.
-fn lab_action_label(lab: &Lab, node: &str, words: &str) -> String {
+fn lab_action_label(lab: &Lab, node: &str, words: &str, preferred: Option<&str>) -> String {
     let (keyword, arguments) = words.split_once(' ').unwrap_or((words, ""));
-    let known = lab.labels.iter().chain(COMMON_LABELS).find(|(key, _)| *key == keyword);
-    let label = known.map(|(_, label)| {
+    let label = preferred.or_else(|| find_label(lab, LabelKey::Action(keyword))).map(|label| {
         // Arguments are the lab's own words, such as `retreat`, unless they are a user's keys and values.
         let is_data = matches!(keyword, "put" | "get" | "write");
         let shown =
@@ -301,16 +279,11 @@ fn lab_action_label(lab: &Lab, node: &str, words: &str) -> String {
 
 /// Returns the label of one of a parameter's choices: "least value per ms" for `worth-per-ms`.
 pub fn choice_label(lab: &Lab, param: &Param, word: &str) -> String {
-    find_choice_label(lab.labels, param, word)
-}
-
-/// Like [`choice_label`], for a caller that has only the lab's [`labels`](Lab::labels).
-pub(crate) fn find_choice_label(labels: &[(&str, &str)], param: &Param, word: &str) -> String {
-    let key = format!("{}={word}", param.name);
-    let known = labels.iter().find(|(known, _)| *known == key);
-    match known {
-        Some((_, label)) => translate(label).into(),
-        None if key == "arrivals=closed" => tr!("arrivals in a closed loop" => "closed").into(),
+    match lab.label(LabelKey::Choice(param.name, word)) {
+        Some(label) => translate(label).into(),
+        None if (param.name, word) == ("arrivals", "closed") => {
+            tr!("arrivals in a closed loop" => "closed").into()
+        }
         None => keyword_in_words(word),
     }
 }
@@ -372,12 +345,11 @@ pub fn speed_label(per_second: Span) -> String {
 /// Returns metrics with their labels in place of their names. Labels are separate from names because scripts and
 /// exports use the names, which therefore must not change.
 pub fn metrics(lab: &Lab, metrics: &[Metric]) -> Vec<Metric> {
-    let labelled = |metric: &Metric| {
-        let mut labels = lab.labels.iter().chain(COMMON_LABELS);
-        let known = labels.find(|(key, _)| key.strip_prefix("metric=") == Some(metric.name));
-        Metric { name: known.map_or(metric.name, |(_, label)| label), ..*metric }
-    };
-    metrics.iter().map(labelled).collect()
+    metrics.iter().map(|it| Metric { name: metric_label(lab, it), ..*it }).collect()
+}
+
+pub(crate) fn metric_label(lab: &Lab, metric: &Metric) -> &'static str {
+    find_label(lab, LabelKey::Metric(metric.name)).unwrap_or(metric.name)
 }
 
 /// Returns a keyword in translated words: `vote not saved` for `vote-not-saved`.
@@ -463,9 +435,7 @@ mod tests {
     }
 
     #[test]
-    fn edits_and_solutions_have_no_script_syntax() {
-        assert_eq!(edit_label(&LAB, "without heal all"), "without “Heal the network”");
-        assert_eq!(edit_label(&LAB, "crash n1, crash n2 at 2 s"), "“Kill n1”, “Kill n2” at 2 s");
+    fn solutions_have_no_script_syntax() {
         assert_eq!(
             detailed_action_label(&LAB, "partition n1 n2 n5 | n3 n4"),
             "Split the network into (n1, n2, n5) and (n3, n4)"

@@ -104,6 +104,6 @@ pub use script_runner::{FIRINGS_MAX, Problem, ProblemKind};
 pub use session::Segment;
 pub use session::{
     ActionFilter, ActionResult, CHANGE_MAX, Chip, ChipEdit, EditResult, ExpectationResult, Halt,
-    MoveResult, Origin, REPLAY_MAX, RUNS_MAX, Rhythm, RunId, RunTab, STEPS_MAX, STEPS_PER_MOVE_MAX,
-    ScheduledAction, Session, UndoResult, WhyLink, WhySubject,
+    MoveResult, Origin, REPLAY_MAX, RUNS_MAX, Rhythm, RunEdit, RunId, RunTab, STEPS_MAX,
+    STEPS_PER_MOVE_MAX, ScheduledAction, Session, UndoResult, WhyLink, WhySubject,
 };

@@ -3,7 +3,7 @@
 use std::collections::BTreeSet;
 
 use faultline_kit::headline::{Entry, HeadlineFile};
-use faultline_kit::{Lab, Run, Setup};
+use faultline_kit::{Lab, LabelKey, Run, Setup};
 use faultline_rulebook::reasons;
 use faultline_sim::language::{Message, in_english};
 
@@ -87,10 +87,6 @@ fn headlines(file: &'static str) -> Vec<Message> {
     HeadlineFile::cached(file).entries.iter().flat_map(Entry::messages).collect()
 }
 
-fn has_label(lab: &Lab, key: &str) -> bool {
-    lab.labels.iter().any(|(known, _)| *known == key)
-}
-
 #[derive(Default)]
 struct List(Vec<Message>);
 
@@ -106,17 +102,17 @@ impl List {
     }
 
     fn add_labels(&mut self, lab: &Lab) {
-        for (key, label) in lab.labels {
-            let note = match key.split_once('=') {
-                Some(("node", _)) => {
+        for (key, label) in lab.keyed_labels() {
+            let note = match key {
+                LabelKey::Node(_) => {
                     "name of a node, as `Label | form within a sentence`; {0} is its number".into()
                 }
-                Some(("done", _)) => {
+                LabelKey::Done(_) => {
                     "description of a fault; {0} is the node, and {1} and {2} are values".into()
                 }
-                Some(("metric", _)) => "name of a metric".into(),
-                Some((setting, _)) => format!("choice of the setting {setting}"),
-                None => "label of an action; {0} is the node, and {1} and {2} are values".into(),
+                LabelKey::Metric(_) => "name of a metric".into(),
+                LabelKey::Choice(setting, _) => format!("choice of the setting {setting}"),
+                _ => "label of an action; {0} is the node, and {1} and {2} are values".into(),
             };
             self.add(label, &note);
         }
@@ -190,7 +186,7 @@ impl List {
             self.add(selector.means, "the node that it selects");
         }
         for action in lab.commands.iter().chain(lab.faults) {
-            if !has_label(lab, action.keyword()) {
+            if lab.label(LabelKey::Action(action.keyword())).is_none() {
                 self.add_keyword(action.keyword(), "name of a command or a fault");
             }
             self.add(action.means, "help for a command or a fault; keep the words in capitals");

@@ -18,7 +18,7 @@ use faultline_sim::{
     tr, trn,
 };
 
-use crate::labels::{find_choice_label, keyword_label, setting_label};
+use crate::labels::{choice_label, keyword_label, setting_label};
 use crate::words::{describe_field, field_name, kind_name, timer_name};
 
 /// Maximum number of words for a node's reaction. Further rules are omitted.
@@ -103,7 +103,7 @@ impl Narrator {
         let shown = if param.choices.is_empty() {
             setting_label(param, value)
         } else {
-            find_choice_label(self.labels, param, &param.text(value))
+            choice_label(&Lab { labels: self.labels, ..Lab::EMPTY }, param, &param.text(value))
         };
         tr!("the setting “{label}” is now {shown}", label = translate(param.label))
     }

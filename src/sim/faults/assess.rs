@@ -7,7 +7,7 @@ use crate::id::StepIndex;
 use crate::language::translate;
 use crate::requests::{Outcome, RequestLog};
 use crate::time::{Span, Time};
-use crate::{msg, tr};
+use crate::{Phrase, msg, tr};
 
 use super::blame::Signs;
 use super::evidence::{Harm, Weight};
@@ -19,10 +19,26 @@ pub const HOLD_MAX: Span = Span::from_secs(5);
 /// Error text for a system whose only symptom is that it serves fallbacks.
 const DEGRADED_TEXT: &str = msg!("recent answers were reduced");
 
+/// An error, and its translation for the fault records.
+#[derive(Debug)]
+pub(super) struct Error {
+    phrase: Phrase,
+    pub text: String,
+}
+
+impl Error {
+    /// Returns a number that is the same in every language.
+    pub fn id(&self) -> u64 {
+        let mut digest = crate::Digest::default();
+        std::hash::Hash::hash(&self.phrase, &mut digest);
+        digest.value()
+    }
+}
+
 /// Observations of the system at one instant, from which the ledger updates the faults.
-pub struct Findings<'a> {
+pub struct Findings<'a, Error = Cow<'static, str>> {
     /// Description of the incorrect internal state, if any.
-    pub error: Option<Cow<'static, str>>,
+    pub error: Option<Error>,
     /// Description of the invariant that this step violated, if any.
     pub violated: Option<String>,
     /// The clients' requests and their outcomes.
@@ -59,7 +75,7 @@ impl Ledger {
     /// Assesses the findings at a time between two steps. The next step reports the resulting stage changes.
     pub(crate) fn assess_between_steps(
         &mut self,
-        findings: Findings<'_>,
+        findings: Findings<'_, Phrase>,
         time: Time,
         step: StepIndex,
     ) {
@@ -69,17 +85,16 @@ impl Ledger {
         self.pending_changes.append(&mut changes);
     }
 
-    pub(crate) fn assess(&mut self, findings: Findings<'_>, at: RunPoint) {
+    pub(crate) fn assess(&mut self, findings: Findings<'_, Phrase>, at: RunPoint) {
         let Findings { error, violated, requests, is_repairing, settle } = findings;
-        let error_id = self.next_error_id.take();
+
         self.is_repairing = is_repairing;
         if requests.is_backlog_growing() {
             (self.is_repairing, self.backlog_grew_at) = (true, at.time);
         }
         let harm = self.weigh_outcomes(requests, at.time);
         let mut service = requests.service();
-        let error =
-            error.or_else(|| requests.is_degraded().then(|| translate(DEGRADED_TEXT).into()));
+        let error = error.or_else(|| requests.is_degraded().then(|| Phrase::key(DEGRADED_TEXT)));
         let is_healthy = error.is_none() && !service.failed;
         // Start-up excuses missing answers, but not damage.
         self.has_worked |= requests.is_damaged_now();
@@ -115,11 +130,11 @@ impl Ledger {
             is_worse: spreads
                 || violated.is_some()
                 || harm != Harm::None && requests.is_damaged_now(),
-            has_new_error: error.is_some() && !self.is_current_error(error.as_deref(), error_id),
+            has_new_error: error.is_some() && !self.is_current_error(error.as_ref()),
             harm,
         };
-        let not_served = is_failing.then_some(Cow::Borrowed(NOT_SERVED));
-        let error = violated.map_or((error.or(not_served), error_id), |it| (Some(it.into()), None));
+        let not_served = is_failing.then_some(Phrase::verbatim(NOT_SERVED));
+        let error = violated.map(Phrase::verbatim).or(error).or(not_served);
         self.record_error_state(error, is_failing, at);
         self.record_downtime(service.failed, at.time);
         self.service = Some(service);
@@ -162,18 +177,14 @@ impl Ledger {
         }
     }
 
-    fn record_error_state(
-        &mut self,
-        (error, id): (Option<Cow<'static, str>>, Option<u64>),
-        is_failing: bool,
-        at: RunPoint,
-    ) {
+    fn record_error_state(&mut self, error: Option<Phrase>, is_failing: bool, at: RunPoint) {
         let now = at.time;
         if error.is_some() || self.error.is_some() {
             self.last_unhealthy_at = now;
         }
-        if !self.is_current_error(error.as_deref(), id) {
-            (self.error, self.error_id, self.error_since) = (error.map(Rc::from), id, Some(at));
+        if !self.is_current_error(error.as_ref()) {
+            self.error = error.map(|phrase| Rc::new(Error { text: phrase.to_string(), phrase }));
+            self.error_since = Some(at);
         }
         match (self.is_failing, is_failing) {
             (false, true) => self.last_failing_period = (now, now),
@@ -283,11 +294,12 @@ impl Ledger {
     /// Returns whether the fault's history describes the current error.
     fn has_described_error(&self, index: usize) -> bool {
         let note = self.faults[index].reached(FaultStage::Error).map(|it| it.note.as_str());
-        self.is_current_error(note, self.evidence[index].error_id)
+        let id = self.evidence[index].error_id.zip(self.error.as_ref());
+        note == self.error() && id.is_none_or(|(id, current)| id == current.id())
     }
 
-    fn is_current_error(&self, text: Option<&str>, id: Option<u64>) -> bool {
-        text == self.error() && id.zip(self.error_id).is_none_or(|(id, current)| id == current)
+    fn is_current_error(&self, phrase: Option<&Phrase>) -> bool {
+        phrase == self.error.as_ref().map(|it| &it.phrase)
     }
 
     /// Records an error that has replaced a fault's first error and has lasted for a settling time, such as the split

@@ -472,10 +472,11 @@ impl Ledger {
         since: RunPoint,
         at: RunPoint,
     ) -> usize {
+        let is_random = self.setup_weakness == Some(&description);
         self.introduce_fault(description, since);
         let index = self.faults.len() - 1;
         self.record_mut(index).known = at.step;
-        let is_random = self.setup_weakness.is_some_and(|name| name == self.faults[index].what);
+
         self.require_quiet_period(
             self.faults[index].id,
             if is_random { HOLD_MAX } else { Span::ZERO },

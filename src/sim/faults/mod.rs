@@ -144,11 +144,7 @@ pub struct Ledger {
     /// minimum time that must pass without errors before the fault counts as recovered.
     intermittent_faults: Vec<(FaultId, Span)>,
     /// The internal error after the last step, if any.
-    error: Option<Rc<str>>,
-    /// Identifies `error` if it is translated, because different errors may have the same translation.
-    error_id: Option<u64>,
-    /// The id of the error in the next findings.
-    pub(crate) next_error_id: Option<u64>,
+    error: Option<Rc<assess::Error>>,
     /// When `error` got its present description, unless that description has already been recorded as lasting.
     error_since: Option<RunPoint>,
     /// Whether clients are being harmed by anything other than the design flaw.
@@ -224,7 +220,7 @@ impl Ledger {
 
     /// Returns the description of the current internal error, if any.
     pub fn error(&self) -> Option<&str> {
-        self.error.as_deref()
+        self.error.as_ref().map(|it| it.text.as_str())
     }
 
     /// Returns how users are being served, or `None` before the first step.
@@ -481,7 +477,7 @@ impl Ledger {
         let RunPoint { time, step, node: by } = at;
         let note = note();
         if stage == FaultStage::Error {
-            let id = self.error_id.filter(|_| self.error() == Some(note.as_str()));
+            let id = self.error.as_ref().filter(|it| it.text == note).map(|it| it.id());
             Rc::make_mut(&mut self.evidence)[index].error_id = id;
         }
         self.open_fault_count = self.open_fault_count.max(1);

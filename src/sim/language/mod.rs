@@ -5,16 +5,19 @@
 //! |---|---|
 //! | translate a literal, with or without arguments | [`tr!`](crate::tr) |
 //! | choose a plural form | [`trn!`](crate::trn) |
+//! | keep or compare a text with arguments before it is shown | [`phrase!`](crate::phrase!) |
 //! | mark a constant or a key, and translate it where it is shown | [`msg!`](crate::msg), then [`translate`] |
 //!
 //! The language belongs to the thread. A run must not depend on it, so never compare, parse or hash translated text.
 
+mod phrase;
 #[cfg(test)]
 mod tests;
 
 pub use faultline_language::*;
 #[doc(hidden)]
 pub use faultline_macros::translated;
+pub use phrase::{Phrase, deferred};
 
 /// Translates a literal. Without placeholders the result is a `&'static str`, and otherwise a `String`.
 ///

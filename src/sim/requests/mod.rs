@@ -359,6 +359,11 @@ impl RequestLog {
         self.dependents_service = Some(service);
     }
 
+    /// Declares that the [reported](RequestLog::report) service covers this period.
+    pub fn set_goal_window(&mut self, window: Span) {
+        self.history.goal_window = Some(window);
+    }
+
     /// Reports the state of the service without counting anything, for a lab that counts its requests itself.
     pub fn report(&mut self, service: Service) {
         self.dependents_service = Some(service);

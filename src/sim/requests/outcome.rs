@@ -111,12 +111,9 @@ pub struct RequestHistory {
     totals: OutcomeCounts,
     interval_width: Span,
     intervals: Rc<Vec<OutcomeCounts>>,
-    /// See [`Scene::drawing`](crate::Scene::drawing). It is stored here because released programs construct `Scene` and
-    /// `Stage` field by field, so neither can gain a field.
-    pub(crate) drawing: Option<crate::stage::Drawing>,
-    /// What waits in the [manual network](crate::manual). It is stored here for the same reason.
-    pub(crate) waiting: Option<Rc<crate::manual::Waiting>>,
-    pub(crate) fault_inputs: crate::faults::FaultInputs,
+    pub(super) goal_window: Option<Span>,
+    /// Only `compat` uses this field.
+    pub(crate) frame: crate::frame::Frame,
 }
 
 impl Default for RequestHistory {
@@ -126,14 +123,18 @@ impl Default for RequestHistory {
             totals,
             interval_width: Span::from_ms(50),
             intervals,
-            drawing: None,
-            waiting: None,
-            fault_inputs: Default::default(),
+            goal_window: None,
+            frame: Default::default(),
         }
     }
 }
 
 impl RequestHistory {
+    /// Returns the period over which the lab measures its own goal, if it has one.
+    pub fn goal_window(&self) -> Option<Span> {
+        self.goal_window
+    }
+
     /// Returns the counts of the whole run.
     pub fn totals(&self) -> OutcomeCounts {
         self.totals

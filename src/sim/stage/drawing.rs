@@ -58,12 +58,12 @@ impl fmt::Debug for Drawing {
 impl Scene {
     /// Returns the lab's own picture, if it draws one.
     pub fn drawing(&self) -> Option<&Drawing> {
-        self.requests.drawing.as_ref().filter(|_| !self.stage.parts.is_empty())
+        self.frame().drawing.as_ref().filter(|_| !self.stage.parts.is_empty())
     }
 
     /// Tells the lab's own picture which node the learner has selected.
     pub fn select_in_drawing(&mut self, node: NodeId) {
-        if let Some(drawing) = &mut self.requests.drawing {
+        if let Some(drawing) = &mut self.frame_mut().drawing {
             drawing.selected_node = Some(node);
         }
     }
@@ -71,6 +71,6 @@ impl Scene {
     /// Sets the lab's own picture, and replaces the stage's parts with its outline.
     pub fn set_drawing(&mut self, drawing: Drawing) {
         self.stage.parts = drawing.content.outline();
-        self.requests.drawing = Some(drawing);
+        self.frame_mut().drawing = Some(drawing);
     }
 }

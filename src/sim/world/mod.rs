@@ -401,19 +401,13 @@ impl<P: Protocol> World<P> {
     }
 
     /// Updates the fault stages from the findings after the last step.
-    pub fn assess_step(&mut self, findings: Findings<'_>) {
+    pub fn assess_last_step(&mut self, findings: Findings<'_, crate::Phrase>) {
         self.core.ledger.assess(findings, self.core.last_step_position());
-    }
-
-    /// Identifies the translated error of the next assessment by its English text, so that verdicts do not depend on the
-    /// wording of a translation.
-    pub fn identify_error(&mut self, english: &str) {
-        self.core.ledger.next_error_id = Some(crate::language::fingerprint("", english, ""));
     }
 
     /// Updates the fault stages at `time`, which lies between two steps. This is needed when a deadline passes between
     /// steps. The next step reports the changes.
-    pub fn assess_between_steps(&mut self, findings: Findings<'_>, time: Time) {
+    pub fn assess_at(&mut self, findings: Findings<'_, crate::Phrase>, time: Time) {
         self.core.ledger.assess_between_steps(findings, time, self.core.next_step);
     }
 

@@ -18,10 +18,7 @@ impl Core {
         service: Service,
     ) -> Scene {
         let shown = |slot| Some(self.scene_node(nodes, slot, nodes.view(slot)?));
-        let mut requests = crate::requests::RequestHistory::default();
-        requests.waiting = self.waiting(nodes);
-        requests.fault_inputs = self.ledger.inputs.clone();
-        Scene {
+        let mut scene = Scene {
             time: self.now,
             next_step: self.next_step,
             nodes: (0..self.slots.len()).filter_map(shown).collect(),
@@ -33,13 +30,16 @@ impl Core {
             error: self.ledger.error().map(str::to_string),
             service: self.ledger.service().cloned().unwrap_or(service),
             failures: self.ledger.failures().to_vec(),
-            requests,
+            requests: Default::default(),
             damage: None,
             violations: violations.to_vec(),
             metrics: Vec::new(),
             panels: Vec::new(),
             stage: Stage::default(),
-        }
+        };
+        let frame = scene.frame_mut();
+        (frame.waiting, frame.fault_inputs) = (self.waiting(nodes), self.ledger.inputs.clone());
+        scene
     }
 
     /// Returns whether each node that sends the users' requests is down or paused.

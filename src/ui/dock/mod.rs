@@ -131,7 +131,8 @@ impl DockProps {
 
     /// Returns how many suggested actions get a button, and whether "Split the network" does.
     fn button_counts(&self) -> (usize, bool) {
-        let is_ring = self.scene.stage.shows_network();
+        let is_ring = faultline_picture::subject_of(&self.scene)
+            .map_or_else(|| self.scene.stage.shows_network(), |it| it.shows_network());
         // "Split the network" gets its own button only if the stage shows the network.
         match self.layout {
             _ if self.is_task => (self.suggested_actions.len(), true),
@@ -153,7 +154,7 @@ impl DockProps {
         let breaking = shown.iter().position(is_main).filter(|_| !self.is_task);
         let split = self.on_click(|| Msg::Edit(Edit::Partition(PartitionEdit::ToggleEditor)));
         let offers_split = self.suggested_actions.iter().any(|act| {
-            matches!(act.inputs[..], [Input::Partition(_)]) && act.label == translate(SPLIT)
+            matches!(act.inputs[..], [Input::Partition(ref groups)] if groups.iter().all(|it| it.len() > 1))
         });
         let split_label = if offers_split { tr!("Choose groups") } else { translate(SPLIT) };
         let is_cut = self.scene.links.iter().any(|link| link.cut || link.settings.is_some());

@@ -114,7 +114,8 @@ fn render_check(
     checks: Option<&ChecksView>,
     link: &Scope<Lesson>,
 ) -> Html {
-    let explanation = lesson.explanations.get(lesson.card.step, goal);
+    let explanation = lesson.explanation(Some(index));
+    let explanation = explanation.as_deref();
     let figure = |why: &str| match &lesson.failure_figure {
         Some((reason, figure)) if reason == why => {
             html! { <div class="check-figure">{ figure.clone() }</div> }

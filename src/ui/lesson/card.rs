@@ -259,7 +259,8 @@ fn task_view(task: &TaskView, lab: &'static Lab, lesson: &Lesson, link: &Link) -
 const SHOW_MOMENT_LABEL: &str = msg!("Show me the moment");
 
 fn missed_goal_view(missed: &MissedGoal, lesson: &Lesson) -> Html {
-    let explanation = lesson.explanations.get(lesson.card.step, &missed.goal);
+    let explanation = lesson.explanation(None);
+    let explanation = explanation.as_deref();
     html! { <>
         <p id="lesson-missed" tabindex="-1"><strong>{ render_prose(&tr!("Not reached: {goal}", goal = missed.goal)) }</strong></p>
         if let Some(text) = explanation { <p>{ render_prose(text) }</p> }

@@ -62,6 +62,11 @@ pub struct LessonHost {
 }
 
 impl LessonHost {
+    /// See [`LessonPlayer::goal_line`].
+    pub fn goal_line(&self, index: Option<usize>) -> Option<usize> {
+        self.lesson_player.borrow().goal_line(index)
+    }
+
     pub fn new(
         lesson: &'static Listed,
         programs_id: String,

@@ -143,6 +143,7 @@ pub struct Lesson {
     /// Whether the next card is the current one in another language.
     awaits_translation: bool,
     explanations: GoalExplanations,
+    lab: &'static faultline_kit::Lab,
     /// The reason of the failure that the learner watched last, and the clients' history in that run.
     failure_figure: Option<(String, Html)>,
     /// The selected answer, before the learner commits to it.
@@ -190,6 +191,14 @@ pub enum LessonMsg {
     ClearStoredWork,
 }
 
+impl Lesson {
+    /// Returns the lesson's explanation of the goal with this index, or else of the missed goal.
+    fn explanation(&self, goal: Option<usize>) -> Option<String> {
+        let text = self.explanations.get(&self.guide.goal_line(goal)?)?;
+        Some(self.lab.with_node_names(faultline_sim::language::translate(text)))
+    }
+}
+
 impl Component for Lesson {
     type Message = LessonMsg;
     type Properties = LessonProps;
@@ -197,8 +206,9 @@ impl Component for Lesson {
     fn create(ctx: &Context<Lesson>) -> Lesson {
         let LessonProps { exercise, lab, learner, .. } = ctx.props();
         let text = lesson_text(exercise);
-        let lesson = lesson::read(text, &[lab]);
-        let mut lesson = lesson.unwrap_or_else(|why| panic!("{}: {why}", exercise.id));
+        let lesson = lesson::read_with_explanations(text, &[lab]);
+        let (mut lesson, explanations) =
+            lesson.unwrap_or_else(|why| panic!("{}: {why}", exercise.id));
         let id = (!custom::is_custom(exercise)).then_some(exercise.id);
         let mut about = LessonRef::new(id, text);
         about.seed = learner.as_ref().and_then(|it| it.seed);
@@ -211,7 +221,7 @@ impl Component for Lesson {
         let recap = lesson.recap.clone();
         let invalid_condition =
             lesson.cards.iter().filter(|_| id.is_none()).flat_map(lesson::condition_errors).next();
-        let explanations = GoalExplanations::new(&lesson, text);
+
         let source = LessonSource { text: text.into(), seed: about.seed };
         let work_store = WorkStore::new(exercise.id, about, lesson.clone(), learner.as_ref());
         let programs_id = program_storage_id(ctx.props());
@@ -249,6 +259,7 @@ impl Component for Lesson {
             shows_ending: in_class.is_some_and(|(_, is_at_end)| is_at_end),
             awaits_translation: false,
             explanations,
+            lab,
             recap,
             invalid_condition,
             failure_figure: None,
@@ -327,9 +338,7 @@ impl Component for Lesson {
         if ctx.props().settings.language_changes != old.settings.language_changes {
             self.runner.cancel();
             self.guide.retranslate(menu_items(ctx));
-            if let Ok(lesson) = lesson::read(&self.source.text, &[ctx.props().lab]) {
-                self.explanations = GoalExplanations::new(&lesson, &self.source.text);
-            }
+
             self.awaits_translation = true;
         }
         true

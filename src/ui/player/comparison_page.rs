@@ -165,8 +165,8 @@ fn render_main_metrics(comparison_state: &ComparisonState, side: usize) -> Html 
 
 /// Renders a metric compactly: "not applicable" becomes a dash.
 fn short_metric(text: &str) -> Html {
-    if translate(text) == translate(NOT_APPLICABLE) {
-        return html! { <><span aria-hidden="true">{ "–" }</span><span class="unseen">{ text }</span></> };
+    if text == NOT_APPLICABLE {
+        return html! { <><span aria-hidden="true">{ "–" }</span><span class="unseen">{ translate(text) }</span></> };
     }
     html! { <>{ text }</> }
 }

@@ -2,13 +2,13 @@
 
 use faultline_kit::Lab;
 use faultline_play::labels::{
-    action_label, edit_label, note_with_names, with_quotation_marks, with_setting_labels,
+    action_label, note_with_names, with_quotation_marks, with_setting_labels,
 };
 use faultline_play::link::Link;
 use faultline_play::press::Press;
 use faultline_play::script::Action;
 use faultline_play::words::format_clock;
-use faultline_play::{ChipEdit, EditResult, RunId};
+use faultline_play::{ChipEdit, EditResult, RunEdit, RunId};
 use faultline_sim::language::join_sentences;
 use faultline_sim::{Input, Span, StepIndex, Time, tr};
 
@@ -131,8 +131,7 @@ impl Player {
         let acted = self.runs.act(side, inputs);
         self.editing.is_marker_chosen = false;
         self.notifier.toast = None;
-        let what: Vec<String> = inputs.iter().map(Input::to_string).collect();
-        let what = edit_label(self.session(side).lab(), &what.join(", "));
+        let what = RunEdit::of(inputs).label(self.session(side).lab());
         if let (true, Err(why)) = (acted.is_refused(), &acted.told[side]) {
             let why = with_setting_labels(self.session(side).lab(), &why.to_string());
             return self.notifier.show_error(&match self.runs.has_single_side() {
@@ -200,19 +199,18 @@ impl Player {
         }
     }
 
-    /// Returns the quoted label of an action or edit that is given in script syntax.
-    fn action_in_words(&self, action: &str) -> String {
-        let is_action = |press: &&Press| {
-            press.inputs.iter().map(|it| it.input.to_string()).eq(action.split(", "))
-        };
+    /// Returns the quoted label of an action or edit.
+    fn action_in_words(&self, action: &RunEdit) -> String {
+        let is_action =
+            |press: &&Press| RunEdit::of(press.inputs.iter().map(|it| &it.input)) == *action;
         match self.views[0].panel_data.presses.all().iter().rfind(is_action) {
             Some(press) => tr!("“{text}”", text = press.label(self.session(0).lab())),
-            None => edit_label(self.session(0).lab(), action),
+            None => action.label(self.session(0).lab()),
         }
     }
 
     fn undo(&mut self) {
-        match self.runs.undo_last() {
+        match self.runs.undo_edit() {
             Ok(undone) => match undone.kept {
                 Some(run) => {
                     let text = tr!(
@@ -231,7 +229,7 @@ impl Player {
     }
 
     fn redo(&mut self) {
-        match self.runs.redo_last() {
+        match self.runs.redo_edit() {
             Ok(redone) => self.report_undo_or_redo(match redone.kept {
                 Some(_) => tr!("Redone.").into(),
                 None => tr!(

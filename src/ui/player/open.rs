@@ -348,7 +348,7 @@ fn summarize_notices(notices: &[String]) -> String {
             "{count} more could not be read."
         ));
     }
-    if !notices.iter().any(|notice| translate(notice) == translate(CUT)) {
+    if !notices.iter().any(|notice| notice == CUT) {
         sentences.push(tr!("The invalid parts are ignored.").into());
     }
     join_sentences(&sentences)

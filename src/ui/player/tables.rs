@@ -123,7 +123,7 @@ fn metric_row(figure: &Figure) -> Html {
             </th>
             <>{ for figure.cells.iter().map(|cell| html! {
                 <td class="number">
-                    { &cell.text }
+                    { translate(&cell.text) }
                     if let Some(difference) = &cell.difference {
                         <span class="soft small">{ format!(" ({difference})") }</span>
                     }

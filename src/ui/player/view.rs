@@ -124,7 +124,7 @@ impl RunView {
     pub fn update(&mut self, session: &mut Session, options: ViewOptions) {
         let mut scene = session.scene();
         if options.hides_answer {
-            scene.stage.conceal();
+            scene.conceal();
         }
         if let Selection::Link(from, to) = options.selection {
             scene.stage.add_edge_labels(from, to, session.run().edge_labels(from, to));

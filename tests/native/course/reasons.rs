@@ -4,7 +4,9 @@ use faultline::labs::ALL;
 use faultline::play::lesson::{CHALLENGES, LESSONS};
 use faultline::sim::{Span, Time};
 use faultline_course::lesson::submission::LessonRef;
-use faultline_course::lesson::{GoalExplanations, LessonPlayer, Prompt, read, text_of};
+use faultline_course::lesson::{
+    GoalExplanations, LessonPlayer, Prompt, read, read_with_explanations, text_of,
+};
 use faultline_play::headline::CheckedHeadline;
 
 const CHALLENGE: &str = "challenge Idle\nlab raft seed=1 load=0\n1s try Stop it.\nallow crash\nlimit 3s\n\
@@ -13,9 +15,8 @@ const CHALLENGE: &str = "challenge Idle\nlab raft seed=1 load=0\n1s try Stop it.
 #[test]
 fn an_explanation_belongs_to_the_goal_above_it_however_it_is_typed() {
     for text in [CHALLENGE.into(), CHALLENGE.replace("missed", "- Missed:").replace('\n', "\r\n")] {
-        let explanations = GoalExplanations::new(&read(&text, ALL).unwrap(), &text);
-        let found = ["Somebody leads.", "Nobody leads."].map(|goal| explanations.get(1, goal));
-        assert_eq!(found, [None, Some("Three can vote.")]);
+        let (_, explanations) = read_with_explanations(&text, ALL).unwrap();
+        assert_eq!(explanations, GoalExplanations::from([(7, "Three can vote.".into())]));
     }
     assert_eq!(read(&CHALLENGE.replace("limit 3s", "missed Why."), ALL).unwrap_err().line, 5);
 }
@@ -30,18 +31,12 @@ fn an_explanation_does_not_change_the_version_of_a_task() {
 fn every_built_in_goal_that_is_reached_by_acting_or_programming_has_an_explanation() {
     for listed in LESSONS.iter().chain(CHALLENGES) {
         let text = text_of(listed.id).unwrap();
-        let lesson = read(text, ALL).unwrap();
-        let explanations = GoalExplanations::new(&lesson, text);
+        let (lesson, explanations) = read_with_explanations(text, ALL).unwrap();
         for card in &lesson.cards {
             let Prompt::Try(task) = &card.then else { continue };
             let is_design = task.assignment.is_some() && card.script.setup.lab().designer.is_some();
             for goal in task.goals.iter().filter(|_| !is_design) {
-                let shown = card.script.setup.lab().with_node_names(&goal.text);
-                assert!(
-                    explanations.get(card.step + 1, &shown).is_some(),
-                    "{}: {shown}",
-                    listed.id
-                );
+                assert!(explanations.contains_key(&goal.line), "{}: {}", listed.id, goal.text);
             }
         }
     }

@@ -62,6 +62,17 @@ impl LessonPlayer {
         }
     }
 
+    /// Returns the line number of the current task's goal with this index, or else of the goal that its view reports as
+    /// missed.
+    pub fn goal_line(&self, index: Option<usize>) -> Option<usize> {
+        match (index, &self.phase) {
+            (Some(index), _) => Some(self.task()?.goals.get(index)?.line),
+            (None, Phase::Attempting(attempt)) => Some(attempt.first_missed()?.0.line),
+            (None, Phase::TestingSeeds(_, test)) => test.missed_line,
+            (None, _) => None,
+        }
+    }
+
     fn final_summary(&self) -> LessonSummary {
         let count = |is_it: fn(&Prompt) -> bool| {
             self.lesson.cards.iter().filter(|card| is_it(&card.then)).count()

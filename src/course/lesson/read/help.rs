@@ -45,11 +45,10 @@ impl LessonParser<'_> {
                     action,
                 });
             }
-            "missed" if self.current_task(verb, column)?.goals.is_empty() => {
-                return error_at_column(column, "`missed` needs a `goal` above it");
-            }
-            // `GoalExplanations` reads the text, because a new field of `Goal` would break released programs.
-            "missed" => {}
+            "missed" => match self.current_task(verb, column)?.goals.last().map(|it| it.line) {
+                Some(goal) => _ = self.explanations.entry(goal).or_insert(text),
+                None => return error_at_column(column, "`missed` needs a `goal` above it"),
+            },
             "spotlight" => self.current_card(verb, column)?.spotlight = parse_targets(&syntax),
             "open" => match PANELS.into_iter().find(|panel| panel.eq_ignore_ascii_case(&syntax)) {
                 Some(panel) => self.current_card(verb, column)?.panel = Some(panel),

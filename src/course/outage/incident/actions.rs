@@ -3,7 +3,7 @@
 use faultline_sim::{NodeId, msg};
 
 use super::wording::{self, english};
-use crate::outage::{MapPart, SystemMap};
+use crate::outage::{DesignPartKind, MapPart, SystemMap};
 
 /// The most threads that a design allows for a replica.
 const THREADS_MAX: u64 = 200;
@@ -35,7 +35,10 @@ pub(super) fn operations(map: &SystemMap) -> Vec<Operation> {
             (AddThreads(part.id), part.is_server() && part.threads < THREADS_MAX),
             (Move(part.id), part.is_server() && part.replicas.len() == 1),
             (StopRetries(part.id), part.retries),
-            (HalveTimeouts(part.id), !part.callees.is_empty() && part.kind != "queue"),
+            (
+                HalveTimeouts(part.id),
+                !part.callees.is_empty() && part.kind != DesignPartKind::Queue,
+            ),
         ];
         all.extend(offers.into_iter().filter_map(|(it, is_offered)| is_offered.then_some(it)));
     }

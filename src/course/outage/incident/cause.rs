@@ -7,7 +7,7 @@ use super::actions::Operation;
 use super::changes::{self, Event};
 use super::wording::{self, english};
 use super::{Level, pick};
-use crate::outage::{MapPart, SystemMap};
+use crate::outage::{DesignPartKind, MapPart, SystemMap};
 
 /// How long the trigger of a lasting overload is present, in seconds.
 const TRIGGER_SECONDS: u64 = 4;
@@ -104,7 +104,10 @@ impl Cause {
                 )
             }
             Overload => {
-                match map.callers(node).find(|it| it.kind == "cache").filter(|_| rng.below(2) == 0)
+                match map
+                    .callers(node)
+                    .find(|it| it.kind == DesignPartKind::Cache)
+                    .filter(|_| rng.below(2) == 0)
                 {
                     Some(MapPart { id: cache, .. }) => {
                         events.push(changes::entry(onset, &english(wording::CLEANUP, &[cache])));

@@ -7,6 +7,7 @@ use super::cause::{Cause, Story};
 use super::fairness::Proof;
 use super::text::Draft;
 use super::wording::{self, english};
+use crate::outage::DesignPartKind;
 
 /// Returns the reply to an answer, or `None` if the answer is right.
 pub(super) fn rebuttal(cause: &Cause, part: NodeId, story: Story) -> Option<String> {
@@ -41,7 +42,8 @@ pub(super) fn explain_relief(draft: &Draft, cause: &Cause, proof: &Proof) -> Opt
                 let id = caller.id;
                 path.push(id);
                 sentences.extend(
-                    (caller.kind == "cache").then(|| english(wording::MORE_MISSES, &[&id])),
+                    (caller.kind == DesignPartKind::Cache)
+                        .then(|| english(wording::MORE_MISSES, &[&id])),
                 );
                 sentences.extend(caller.retries.then(|| english(wording::MORE_LOAD, &[&id])));
             }

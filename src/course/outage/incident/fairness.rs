@@ -10,9 +10,7 @@ use super::actions::Operation::{self, AddThreads, Admit, Restart, StopRetries};
 use super::cause::{Cause, Story};
 use super::text::Draft;
 use crate::outage::shift::MILLION;
-use crate::outage::{
-    OnCallShift, Par, Plan, PlanStep, ShiftEnd, Strategy, SystemMap, THINKING_TIME_SECONDS,
-};
+use crate::outage::{OnCallShift, Par, Plan, PlanStep, ShiftEnd, Strategy, THINKING_TIME_SECONDS};
 
 /// How long a design must run without a fault and without an alert, in seconds.
 const BASELINE_SECONDS: u64 = 70;
@@ -27,7 +25,7 @@ const RECOVERY_SECONDS_MAX: u64 = 16;
 const SHEDDING_SECONDS: u64 = 12;
 
 /// The number of waiting requests from which a part counts as overloaded.
-const BACKLOG_MIN: i64 = 8;
+const BACKLOG_MIN: usize = 8;
 
 const RANDOM_PLAYERS: usize = 20;
 const RANDOM_WINS_MAX: usize = 3;
@@ -88,7 +86,7 @@ pub(super) async fn prove(
     Some(Proof {
         solution,
         par,
-        bottleneck: bottleneck(&late, &draft.map),
+        bottleneck: bottleneck(&late),
         budget_seconds: guessers.paged.outage.budget_seconds,
         winning_strategies,
     })
@@ -133,7 +131,7 @@ impl Guessers {
 
 /// Returns the shortest plan that restores the service, and its cost, provided that the plan suits the level.
 async fn find_solution(late: &OnCallShift, cause: &Cause, draft: &Draft) -> Option<(Plan, u64)> {
-    let overloaded = bottleneck(late, &draft.map);
+    let overloaded = bottleneck(late);
     if late.end.is_some() || cause.story == Story::Overload && overloaded != Some(cause.node) {
         return None;
     }
@@ -162,9 +160,8 @@ async fn find_solution(late: &OnCallShift, cause: &Cause, draft: &Draft) -> Opti
 }
 
 /// Returns the deepest part at which requests pile up. The parts in front of it may only be waiting for it.
-fn bottleneck(shift: &OnCallShift, map: &SystemMap) -> Option<NodeId> {
-    let waiting = |id: NodeId| shift.run.fact("part-waiting", &[id.into()])?.number();
-    map.parts.iter().map(|part| part.id).rfind(|id| waiting(*id) >= Some(BACKLOG_MIN))
+fn bottleneck(shift: &OnCallShift) -> Option<NodeId> {
+    Some(shift.run.system_map()?.parts.iter().rfind(|part| part.waiting >= BACKLOG_MIN)?.id)
 }
 
 /// Returns the plan with these operations, or `None` if one of them is repeated or not offered.

@@ -16,7 +16,7 @@ use faultline_play::script::read_with;
 use faultline_sim::rng::{Purpose, Rng};
 use faultline_sim::{msg, tr};
 
-use super::{OnCallShift, Sliced, Strategy, SystemMap};
+use super::{OnCallShift, Sliced, Strategy};
 use cause::{Cause, Story};
 use text::Draft;
 
@@ -95,8 +95,11 @@ pub fn generate(design: &Setup, level: Level, number: u32) -> Sliced<Result<Inci
 
 async fn search(design: Setup, level: Level, number: u32) -> Result<Incident, String> {
     design.start()?;
-    let map =
-        SystemMap::new(&design).ok_or(tr!("an incident needs a design of the lab `system`"))?;
+    let map = design
+        .start()
+        .ok()
+        .and_then(|run| run.system_map())
+        .ok_or(tr!("an incident needs a design of the lab `system`"))?;
     let mut rng = Rng::new(number.into(), Purpose::Outside(level as u64), 0);
     let mut draft = Draft::new(design, map, level, number);
     draft.start_minute = rng.below(24 * 60);

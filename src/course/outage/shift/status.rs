@@ -1,13 +1,11 @@
 //! The details behind the share of failed requests.
 
-use faultline_sim::Fact;
-
 use super::OnCallShift;
 
 impl OnCallShift {
     /// Returns whether the jobs of a queue count towards the goal.
     pub fn counts_jobs(&self) -> bool {
-        matches!(self.run.fact("has-job-goal", &[]), Some(Fact::Flag(true)))
+        self.run.system_map().is_some_and(|it| it.has_job_goal)
     }
 
     /// Returns how many of the latest second's failed requests were not admitted.
@@ -30,6 +28,6 @@ impl OnCallShift {
     }
 
     pub(super) fn turned_away_total(&self) -> u64 {
-        self.run.fact("turned-away-total", &[]).and_then(|it| it.number()).unwrap_or(0) as u64
+        self.run.system_map().map_or(0, |it| it.turned_away)
     }
 }

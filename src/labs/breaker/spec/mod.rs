@@ -2,7 +2,6 @@
 
 pub mod waits;
 
-use std::borrow::Cow;
 use std::rc::Rc;
 
 use faultline_kit::breaker::{Breaker, State};
@@ -16,8 +15,8 @@ use faultline_sim::panel::format_time;
 use faultline_sim::stage::{Drawing, Stage};
 use faultline_sim::world::StepKind;
 use faultline_sim::{
-    Audience, Belief, Broken, Claim, Condition, Fact, FieldType, FieldTypes, Metric, NodeId, Panel,
-    RequestLog, Span, Spec, Time, Value, World, msg, tr, trn,
+    Audience, Belief, Broken, Claim, Condition, Fact, FieldType, FieldTypes, LabContent, Metric,
+    NodeId, Panel, Phrase, RequestLog, Span, Spec, Time, Value, World, msg, phrase, tr, trn,
 };
 
 use crate::protocol::fields;
@@ -105,6 +104,8 @@ pub struct BreakerSpec {
 type PathWorld = World<PathNode<BreakerGuard>>;
 
 impl Spec<PathNode<BreakerGuard>> for BreakerSpec {
+    const CONTENT: LabContent = faultline_kit::content!();
+
     const FIELD_TYPES: FieldTypes =
         &[("health", HEALTH_TYPE), ("breaker", FieldType::Words(&["closed", "open", "half-open"]))];
 
@@ -140,16 +141,16 @@ impl Spec<PathNode<BreakerGuard>> for BreakerSpec {
         breaker.and(self.flow.check_within_capacity(world))
     }
 
-    fn error(&self, world: &PathWorld) -> Option<Cow<'static, str>> {
+    fn current_error(&self, world: &PathWorld) -> Option<Phrase> {
         let gateway = world.node(GATEWAY)?;
         match gateway.mech.state_kind() {
-            Some(StateKind::Open) => return Some(msg!("calls do not reach the service").into()),
+            Some(StateKind::Open) => return Some(phrase!("calls do not reach the service")),
             Some(StateKind::HalfOpen) => {
-                return Some(msg!("the service may still be failing").into());
+                return Some(phrase!("the service may still be failing"));
             }
             Some(StateKind::Closed) | None => {}
         }
-        (!has_half_of_threads_free(gateway)).then(|| msg!("most gateway threads are busy").into())
+        (!has_half_of_threads_free(gateway)).then(|| phrase!("most gateway threads are busy"))
     }
 
     fn audience(&self, _: &PathWorld) -> Audience {
@@ -244,14 +245,6 @@ impl Spec<PathNode<BreakerGuard>> for BreakerSpec {
     fn drawing(&self, world: &PathWorld, requests: &RequestLog) -> Option<Drawing> {
         let facts = view::Facts::of(world, requests, &self.traffic, self.closed_until);
         Some(faultline_picture::drawing(facts))
-    }
-
-    fn headlines(&self) -> &'static str {
-        include_str!("../view/headlines.txt")
-    }
-
-    fn story(&self) -> &'static str {
-        include_str!("../content/story.txt")
     }
 
     fn claims(&self, world: &PathWorld, requests: &RequestLog) -> Vec<Claim> {

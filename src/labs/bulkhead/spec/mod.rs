@@ -2,8 +2,6 @@
 
 pub mod outcomes;
 
-use std::borrow::Cow;
-
 use faultline_kit::detection::stage::has_backlog;
 use faultline_kit::path::flow::{self, Flow};
 use faultline_kit::path::health::HEALTH_TYPE;
@@ -14,8 +12,8 @@ use faultline_kit::{Definition, goals};
 use faultline_picture::requests::Traffic;
 use faultline_sim::stage::{Drawing, Stage};
 use faultline_sim::{
-    Audience, Belief, Broken, Claim, Fact, FieldTypes, Metric, NodeId, Panel, RequestLog, Span,
-    Spec, Time, Value, World, msg, tr, trn,
+    Audience, Belief, Broken, Claim, Fact, FieldTypes, LabContent, Metric, NodeId, Panel, Phrase,
+    RequestLog, Span, Spec, Time, Value, World, msg, phrase, tr, trn,
 };
 
 use crate::protocol::config::{DEPENDENCIES, Isolation};
@@ -81,6 +79,8 @@ pub struct BulkheadSpec {
 type PathWorld = World<PathNode<Bulkheads>>;
 
 impl Spec<PathNode<Bulkheads>> for BulkheadSpec {
+    const CONTENT: LabContent = faultline_kit::content!();
+
     const FIELD_TYPES: FieldTypes = &[("health", HEALTH_TYPE)];
 
     fn new(world: &PathWorld) -> BulkheadSpec {
@@ -136,17 +136,17 @@ impl Spec<PathNode<Bulkheads>> for BulkheadSpec {
             .and(capacity_check)
     }
 
-    fn error(&self, world: &PathWorld) -> Option<Cow<'static, str>> {
+    fn current_error(&self, world: &PathWorld) -> Option<Phrase> {
         let gateway = world.node(GATEWAY)?;
         let full = gateway.pools.iter().any(|pool| pool.busy >= pool.room.threads);
         let spent = gateway.mech.permits.total_and_free.iter().any(|(_, free)| *free <= 0);
         if full {
-            return Some(msg!("a thread pool is full").into());
+            return Some(phrase!("a thread pool is full"));
         }
         if spent {
-            return Some(msg!("too many calls are unanswered").into());
+            return Some(phrase!("too many calls are unanswered"));
         }
-        has_backlog(world, GATEWAY, BACKLOG_AGE).then(|| msg!("the gateway has a backlog").into())
+        has_backlog(world, GATEWAY, BACKLOG_AGE).then(|| phrase!("the gateway has a backlog"))
     }
 
     fn audience(&self, _: &PathWorld) -> Audience {
@@ -222,14 +222,6 @@ impl Spec<PathNode<Bulkheads>> for BulkheadSpec {
     fn drawing(&self, world: &PathWorld, requests: &RequestLog) -> Option<Drawing> {
         let facts = view::Facts::of(world, requests, &self.traffic, &self.recent, self.rejected_at);
         Some(faultline_picture::drawing(facts))
-    }
-
-    fn headlines(&self) -> &'static str {
-        include_str!("../view/headlines.txt")
-    }
-
-    fn story(&self) -> &'static str {
-        include_str!("../content/story.txt")
     }
 
     fn claims(&self, world: &PathWorld, requests: &RequestLog) -> Vec<Claim> {

@@ -2,15 +2,14 @@
 
 pub mod elections;
 
-use std::borrow::Cow;
-
 use faultline_kit::Definition;
 use faultline_kit::jobs::{self, JobMonitor, JobView, Jobs};
 use faultline_sim::stage::{Drawing, Stage, SuggestedAction};
 use faultline_sim::world::StepKind;
 use faultline_sim::{
-    Audience, Belief, Broken, Claim, Condition, Fact, FieldType, FieldTypes, Input, Metric, NodeId,
-    Outcome, Panel, RequestLog, Service, Span, Spec, Time, Value, World, msg, tr,
+    Audience, Belief, Broken, Claim, Condition, Fact, FieldType, FieldTypes, Input, LabContent,
+    Metric, NodeId, Outcome, Panel, Phrase, RequestLog, Service, Span, Spec, Time, Value, World,
+    msg, phrase, tr,
 };
 
 use crate::protocol::config::Config;
@@ -217,6 +216,8 @@ struct Quiescence {
 }
 
 impl<P: ElectionParticipant> Spec<P> for BullySpec {
+    const CONTENT: LabContent = faultline_kit::content!();
+
     const FIELD_TYPES: FieldTypes = &[
         ("leader", FieldType::Nodes),
         ("sent ELECTION to", FieldType::Nodes),
@@ -262,19 +263,19 @@ impl<P: ElectionParticipant> Spec<P> for BullySpec {
         checked.and_then(|()| self.check_agreement(world)).and(job_monitor)
     }
 
-    fn error(&self, world: &World<P>) -> Option<Cow<'static, str>> {
+    fn current_error(&self, world: &World<P>) -> Option<Phrase> {
         match leaders(world).count() {
-            0 => Some(tr!("no leader").into()),
+            0 => Some(phrase!("no leader")),
             1 if live_members(world).any(|(id, node)| !has_reachable_leader(world, id, node)) => {
                 let leader = leaders(world).next()?;
                 let is_cut = |(id, _)| world.is_cut(id, leader) || world.is_cut(leader, id);
                 Some(match live_members(world).any(is_cut) {
-                    true => tr!("the leader has a cut link").into(),
-                    false => tr!("not all follow the leader").into(),
+                    true => phrase!("the leader has a cut link"),
+                    false => phrase!("not all follow the leader"),
                 })
             }
-            1 => self.job_monitor.error(world),
-            _ => Some(tr!("split brain: several leaders").into()),
+            1 => self.job_monitor.current_error(world),
+            _ => Some(phrase!("split brain: several leaders")),
         }
     }
 
@@ -395,14 +396,6 @@ impl<P: ElectionParticipant> Spec<P> for BullySpec {
 
     fn may_gain_field(&self, name: &str, _: &World<P>) -> bool {
         ["lock", "tasks done", "version", "rows"].contains(&name)
-    }
-
-    fn headlines(&self) -> &'static str {
-        include_str!("../view/headlines.txt")
-    }
-
-    fn story(&self) -> &'static str {
-        include_str!("../content/story.txt")
     }
 
     fn claims(&self, world: &World<P>, _: &RequestLog) -> Vec<Claim> {

@@ -3,15 +3,14 @@
 pub mod audit;
 pub mod history;
 
-use std::borrow::Cow;
-
 use faultline_kit::{Definition, goals};
 use faultline_picture::{Drawing, drawing};
 use faultline_sim::panel::{Curve, Mark, Scale};
 use faultline_sim::stage::Stage;
 use faultline_sim::{
-    Audience, Belief, Broken, Claim, Condition, Fact, FieldType, FieldTypes, Metric, NodeId,
-    Outcome, Panel, Request, RequestLog, Service, Span, Spec, World, msg, tr, trn,
+    Audience, Belief, Broken, Claim, Condition, Fact, FieldType, FieldTypes, LabContent, Metric,
+    NodeId, Outcome, Panel, Phrase, Request, RequestLog, Service, Span, Spec, World, msg, phrase,
+    tr, trn,
 };
 
 use faultline_sim::world::StepKind;
@@ -79,6 +78,8 @@ pub struct CheckpointSpec {
 }
 
 impl Spec<Node> for CheckpointSpec {
+    const CONTENT: LabContent = faultline_kit::content!();
+
     const FIELD_TYPES: FieldTypes = &[
         ("process", FieldType::Words(&["stopped", "saving", "working"])),
         ("done", FieldType::Number),
@@ -100,25 +101,25 @@ impl Spec<Node> for CheckpointSpec {
         result
     }
 
-    fn error(&self, world: &World<Node>) -> Option<Cow<'static, str>> {
+    fn current_error(&self, world: &World<Node>) -> Option<Phrase> {
         if is_bank(world) {
             let lost = audit::branches_without_balance(world);
             return match lost.first() {
-                Some(branch) => Some(tr!("{branch} has lost its balance").into()),
+                Some(branch) => Some(phrase!("{branch} has lost its balance")),
                 None if audit::is_operational(world) => None,
-                None => Some(tr!("the rollback is incomplete").into()),
+                None => Some(phrase!("the rollback is incomplete")),
             };
         }
         let Some(done) = pieces_done(world) else {
-            return Some(tr!("the worker's process is not running").into());
+            return Some(phrase!("the worker's process is not running"));
         };
         if done < self.max_pieces_done {
-            return Some(tr!("lost work must be repeated").into());
+            return Some(phrase!("lost work must be repeated"));
         }
         (!world.reaches(WORKER, CUSTOMER)
             && self.history.is_losing_results
             && done > self.newest_delivered_piece)
-            .then(|| tr!("results have been lost").into())
+            .then(|| phrase!("results have been lost"))
     }
 
     fn audience(&self, world: &World<Node>) -> Audience {
@@ -182,14 +183,6 @@ impl Spec<Node> for CheckpointSpec {
             true => drawing(BankFacts::new(world)),
             false => drawing(Facts::new(self, world, requests)),
         })
-    }
-
-    fn headlines(&self) -> &'static str {
-        include_str!("../view/headlines.txt")
-    }
-
-    fn story(&self) -> &'static str {
-        include_str!("../content/story.txt")
     }
 
     fn claims(&self, world: &World<Node>, requests: &RequestLog) -> Vec<Claim> {

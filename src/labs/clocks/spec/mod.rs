@@ -3,14 +3,12 @@
 pub mod history;
 pub mod reader;
 
-use std::borrow::Cow;
-
 use faultline_kit::{Definition, goals};
 use faultline_sim::stage::{Drawing, Stage};
 use faultline_sim::world::StepKind;
 use faultline_sim::{
-    Audience, Belief, Broken, Claim, Condition, Fact, FieldType, FieldTypes, Metric, NodeId,
-    RequestLog, Span, Spec, World, msg, tr,
+    Audience, Belief, Broken, Claim, Condition, Fact, FieldType, FieldTypes, LabContent, Metric,
+    NodeId, Phrase, RequestLog, Span, Spec, World, msg, phrase, tr,
 };
 
 use crate::protocol::node::Phone;
@@ -159,6 +157,8 @@ impl ClocksSpec {
 }
 
 impl Spec<Phone> for ClocksSpec {
+    const CONTENT: LabContent = faultline_kit::content!().with_tempo(Span::from_ms(1_000));
+
     const FIELD_TYPES: FieldTypes = &[("vector clock", FieldType::Text)];
 
     fn new(_: &World<Phone>) -> ClocksSpec {
@@ -172,12 +172,12 @@ impl Spec<Phone> for ClocksSpec {
         results.into_iter().collect()
     }
 
-    fn error(&self, world: &World<Phone>) -> Option<Cow<'static, str>> {
+    fn current_error(&self, world: &World<Phone>) -> Option<Phrase> {
         if self.mistakes.iter().any(Option::is_some) {
-            return Some(tr!("posts are out of order").into());
+            return Some(phrase!("posts are out of order"));
         }
         if self.is_disordered.contains(&true) {
-            return Some(tr!("a post stands above an older one").into());
+            return Some(phrase!("a post stands above an older one"));
         }
         let mut behind =
             (0..PHONES).filter(|it| self.lacks_lost_post(*it) || self.has_missed_posts(*it, world));
@@ -187,8 +187,8 @@ impl Spec<Phone> for ClocksSpec {
         let is_also_waiting =
             |it: &usize| phone_id(*it) != phone && is_cut(*it) && self.is_waiting(*it, world);
         Some(match behind.next().or((0..PHONES).find(is_also_waiting)) {
-            None => tr!("{phone} is out of date").into(),
-            Some(_) => tr!("phones are out of date").into(),
+            None => phrase!("{phone} is out of date"),
+            Some(_) => phrase!("phones are out of date"),
         })
     }
 
@@ -272,18 +272,6 @@ impl Spec<Phone> for ClocksSpec {
 
     fn drawing(&self, world: &World<Phone>, requests: &RequestLog) -> Option<Drawing> {
         Some(faultline_picture::drawing(view::Chat::new(self, world, requests)))
-    }
-
-    fn headlines(&self) -> &'static str {
-        include_str!("../view/headlines.txt")
-    }
-
-    fn tempo(&self) -> Option<Span> {
-        Some(Span::from_ms(1_000))
-    }
-
-    fn story(&self) -> &'static str {
-        include_str!("../content/story.txt")
     }
 
     fn claims(&self, world: &World<Phone>, requests: &RequestLog) -> Vec<Claim> {

@@ -5,15 +5,13 @@ pub mod explore;
 pub mod history;
 pub mod state;
 
-use std::borrow::Cow;
-
 use faultline_kit::{Definition, goals};
 use faultline_picture::{Drawing, drawing};
 use faultline_sim::orders::System;
 use faultline_sim::stage::Stage;
 use faultline_sim::{
-    Audience, Belief, Broken, Claim, Condition, Fact, FieldType, FieldTypes, Metric, NodeId,
-    Outcome, Request, RequestLog, Span, Spec, Time, World, msg, tr,
+    Audience, Belief, Broken, Claim, Condition, Fact, FieldType, FieldTypes, LabContent, Metric,
+    NodeId, Outcome, Phrase, Request, RequestLog, Span, Spec, Time, World, msg, phrase, tr,
 };
 
 use crate::protocol::bank::{TOTAL, payer};
@@ -89,12 +87,12 @@ impl CommitSpec {
             && world.ledger().faults().any(|it| it.ended > self.refused_at)
     }
 
-    fn damage(&self) -> Option<String> {
+    fn damage(&self) -> Option<Phrase> {
         match self.history.surplus {
             0 => (self.history.contradictions > 0)
-                .then(|| tr!("a bank contradicted the decision").into()),
-            surplus @ 1.. => Some(tr!("${surplus} appeared from nowhere")),
-            surplus => Some(tr!("${amount} is lost", amount = -surplus)),
+                .then(|| phrase!("a bank contradicted the decision")),
+            surplus @ 1.. => Some(phrase!("${surplus} appeared from nowhere")),
+            surplus => Some(phrase!("${amount} is lost", amount = -surplus)),
         }
     }
 
@@ -172,6 +170,8 @@ fn is_voting_cut(world: &World<Node>) -> bool {
 }
 
 impl Spec<Node> for CommitSpec {
+    const CONTENT: LabContent = faultline_kit::content!().with_tempo(Span::from_ms(400));
+
     const FIELD_TYPES: FieldTypes = &[
         (
             "phase",
@@ -213,20 +213,22 @@ impl Spec<Node> for CommitSpec {
         }
     }
 
-    fn error(&self, world: &World<Node>) -> Option<Cow<'static, str>> {
+    fn current_error(&self, world: &World<Node>) -> Option<Phrase> {
         if let Some(damage) = self.damage() {
-            return Some(damage.into());
+            return Some(damage);
         }
-        Some(Cow::Borrowed(match self.banks_in_doubt(world).len() {
-            2 => tr!("both banks are in doubt"),
-            1 => tr!("a bank is in doubt"),
-            _ if BANKS.iter().any(|it| is_stopped(world, *it)) => tr!("an account is unavailable"),
-            _ if is_stopped(world, COORDINATOR) => tr!("no transfer can start"),
-            _ if is_voting_cut(world) => tr!("not all messages can arrive"),
+        Some(match self.banks_in_doubt(world).len() {
+            2 => phrase!("both banks are in doubt"),
+            1 => phrase!("a bank is in doubt"),
+            _ if BANKS.iter().any(|it| is_stopped(world, *it)) => {
+                phrase!("an account is unavailable")
+            }
+            _ if is_stopped(world, COORDINATOR) => phrase!("no transfer can start"),
+            _ if is_voting_cut(world) => phrase!("not all messages can arrive"),
             _ if self.refused_at.is_none() || self.is_abort_outdated(world) => return None,
-            _ if self.is_transfer_open => tr!("an earlier transfer failed"),
-            _ => tr!("a transfer was aborted"),
-        }))
+            _ if self.is_transfer_open => phrase!("an earlier transfer failed"),
+            _ => phrase!("a transfer was aborted"),
+        })
     }
 
     fn audience(&self, _: &World<Node>) -> Audience {
@@ -239,7 +241,7 @@ impl Spec<Node> for CommitSpec {
         let is_total_wrong = self.history.surplus != 0;
         log.set_damage(self.history.contradictions.max(is_total_wrong.into()), String::new);
         if let Some(damage) = self.damage() {
-            log.report_damage(&damage);
+            log.report_damage(&damage.to_string());
         }
         self.cannot_pay = self.cannot_pay.map(|it| it && is_voting_cut(world));
         self.report_wronged(log);
@@ -330,18 +332,6 @@ impl Spec<Node> for CommitSpec {
 
     fn order_search(&self, world: &World<Node>) -> Option<System> {
         Some(System::of(world))
-    }
-
-    fn headlines(&self) -> &'static str {
-        include_str!("../view/headlines.txt")
-    }
-
-    fn tempo(&self) -> Option<Span> {
-        Some(Span::from_ms(400))
-    }
-
-    fn story(&self) -> &'static str {
-        include_str!("../content/story.txt")
     }
 
     fn claims(&self, world: &World<Node>, requests: &RequestLog) -> Vec<Claim> {

@@ -5,15 +5,14 @@ pub mod fork;
 pub mod history;
 pub mod replicas;
 
-use std::borrow::Cow;
 use std::rc::Rc;
 
 use faultline_kit::{Definition, goals};
 use faultline_sim::linearizability::{ClientHistory, RequestRecord};
 use faultline_sim::stage::{Drawing, Stage};
 use faultline_sim::{
-    Audience, Belief, Broken, Claim, Fact, FieldType, FieldTypes, Metric, NodeId, Outcome, Request,
-    RequestLog, Span, Spec, Time, World, msg, tr, trn,
+    Audience, Belief, Broken, Claim, Fact, FieldType, FieldTypes, LabContent, Metric, NodeId,
+    Outcome, Phrase, Request, RequestLog, Span, Spec, Time, World, msg, phrase, tr, trn,
 };
 
 use crate::protocol::client::TIMEOUT;
@@ -155,6 +154,8 @@ impl ConflictsSpec {
 }
 
 impl Spec<Node> for ConflictsSpec {
+    const CONTENT: LabContent = faultline_kit::content!().with_tempo(Span::from_ms(1_000));
+
     const FIELD_TYPES: FieldTypes = &[("request", FieldType::Text), ("answer", FieldType::Text)];
 
     fn new(world: &World<Node>) -> ConflictsSpec {
@@ -190,13 +191,13 @@ impl Spec<Node> for ConflictsSpec {
         result
     }
 
-    fn error(&self, _: &World<Node>) -> Option<Cow<'static, str>> {
+    fn current_error(&self, _: &World<Node>) -> Option<Phrase> {
         match self.replicas.damaged_side() {
             _ if self.has_missed_change && self.replicas.have_same_value() => {
-                Some(tr!("a replica lacks a change").into())
+                Some(phrase!("a replica lacks a change"))
             }
-            _ if self.has_missed_change => Some(tr!("the replicas differ").into()),
-            Some(_) => Some(tr!("the stored value is wrong").into()),
+            _ if self.has_missed_change => Some(phrase!("the replicas differ")),
+            Some(_) => Some(phrase!("the stored value is wrong")),
             None => None,
         }
     }
@@ -302,18 +303,6 @@ impl Spec<Node> for ConflictsSpec {
 
     fn drawing(&self, world: &World<Node>, requests: &RequestLog) -> Option<Drawing> {
         Some(faultline_picture::drawing(view::Facts::new(self, world, requests)))
-    }
-
-    fn headlines(&self) -> &'static str {
-        include_str!("../view/headlines.txt")
-    }
-
-    fn tempo(&self) -> Option<Span> {
-        Some(Span::from_ms(1_000))
-    }
-
-    fn story(&self) -> &'static str {
-        include_str!("../content/story.txt")
     }
 
     fn claims(&self, world: &World<Node>, requests: &RequestLog) -> Vec<Claim> {

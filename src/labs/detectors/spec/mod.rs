@@ -2,7 +2,6 @@
 
 pub mod trace;
 
-use std::borrow::Cow;
 use std::rc::Rc;
 
 use faultline_kit::detection::beat::Beat;
@@ -13,8 +12,8 @@ use faultline_picture::heartbeats::NodeState;
 use faultline_sim::stage::{Drawing, Stage};
 use faultline_sim::world::StepKind;
 use faultline_sim::{
-    Belief, Broken, Claim, Condition, Fact, Metric, NodeId, Panel, RequestLog, Service, Span, Spec,
-    Time, World, msg, tr,
+    Belief, Broken, Claim, Condition, Fact, LabContent, Metric, NodeId, Panel, Phrase, RequestLog,
+    Service, Span, Spec, Time, World, msg, phrase,
 };
 
 use crate::protocol::config::Config;
@@ -110,6 +109,8 @@ impl DetectorScore {
 }
 
 impl Spec<Node> for DetectorsSpec {
+    const CONTENT: LabContent = faultline_kit::content!();
+
     fn new(world: &World<Node>) -> DetectorsSpec {
         let truth = |&node: &NodeId| GroundTruth {
             node,
@@ -167,19 +168,19 @@ impl Spec<Node> for DetectorsSpec {
         self.opinions.check_events(fired(Rule::Suspect), fired(Rule::TrustAgain))
     }
 
-    fn error(&self, world: &World<Node>) -> Option<Cow<'static, str>> {
+    fn current_error(&self, world: &World<Node>) -> Option<Phrase> {
         // The other detectors may disagree with the selected one.
-        let detector = view::display_name(world.config().kind);
+        let detector = Phrase::key(view::english_name(world.config().kind));
         let Some(opinion) = self.opinions.first_wrong_opinion(world) else {
             return has_backlog(world, MONITOR, world.config().interval)
-                .then(|| tr!("{node} has fallen behind", node = MONITOR).into());
+                .then(|| phrase!("{node} has fallen behind", node = MONITOR));
         };
         Some(match opinion {
-            (_, node, true) => tr!("{node} is wrongly suspected ({detector})").into(),
+            (_, node, true) => phrase!("{node} is wrongly suspected ({detector})"),
             (monitor, node, false) if world.is_cut(node, monitor) => {
-                tr!("{monitor} cannot hear {node}").into()
+                phrase!("{monitor} cannot hear {node}")
             }
-            (_, node, false) => tr!("{node} is still trusted ({detector})").into(),
+            (_, node, false) => phrase!("{node} is still trusted ({detector})"),
         })
     }
 
@@ -259,14 +260,6 @@ impl Spec<Node> for DetectorsSpec {
     fn drawing(&self, world: &World<Node>, requests: &RequestLog) -> Option<Drawing> {
         let facts = view::Facts::new(world, self.results(world), &self.traces, requests.service());
         Some(faultline_picture::drawing(facts))
-    }
-
-    fn headlines(&self) -> &'static str {
-        include_str!("../view/headlines.txt")
-    }
-
-    fn story(&self) -> &'static str {
-        include_str!("../content/story.txt")
     }
 
     fn claims(&self, world: &World<Node>, requests: &RequestLog) -> Vec<Claim> {

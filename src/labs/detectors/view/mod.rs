@@ -12,7 +12,7 @@ use std::rc::Rc;
 
 use faultline_picture::heartbeats::{NodeState, draw_users};
 use faultline_picture::{Sheet, Subject};
-use faultline_sim::{NodeId, Service, Span, Time, World, tr};
+use faultline_sim::{NodeId, Service, Span, Time, World, msg, tr};
 
 use crate::LAB;
 use crate::protocol::ensemble::DetectorKind;
@@ -248,13 +248,17 @@ fn milliseconds(time: Span) -> String {
 }
 
 pub fn display_name(kind: DetectorKind) -> &'static str {
+    faultline_sim::language::translate(english_name(kind))
+}
+
+pub fn english_name(kind: DetectorKind) -> &'static str {
     match kind {
-        DetectorKind::CountingLoop => tr!("Counting loop"),
-        DetectorKind::Timeout => tr!("Fixed timeout"),
-        DetectorKind::ExpectedArrival => tr!("Expected arrival"),
-        DetectorKind::PhiLogistic => tr!("Phi, logistic"),
-        DetectorKind::PhiNormal => tr!("Phi, normal"),
-        DetectorKind::PhiExponential => tr!("Phi, exponential"),
-        DetectorKind::Probe => tr!("Ping and ask others"),
+        DetectorKind::CountingLoop => msg!("Counting loop"),
+        DetectorKind::Timeout => msg!("Fixed timeout"),
+        DetectorKind::ExpectedArrival => msg!("Expected arrival"),
+        DetectorKind::PhiLogistic => msg!("Phi, logistic"),
+        DetectorKind::PhiNormal => msg!("Phi, normal"),
+        DetectorKind::PhiExponential => msg!("Phi, exponential"),
+        DetectorKind::Probe => msg!("Ping and ask others"),
     }
 }

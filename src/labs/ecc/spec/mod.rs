@@ -1,6 +1,5 @@
 //! Invariants, goals and metrics. The observer knows each record's correct value, and checks every read against it.
 
-use std::borrow::Cow;
 use std::collections::BTreeSet;
 
 use faultline_kit::records::{Client, Number, Truth};
@@ -9,8 +8,8 @@ use faultline_picture::{Drawing, drawing};
 use faultline_sim::panel::Panel;
 use faultline_sim::stage::Stage;
 use faultline_sim::{
-    Audience, Belief, Broken, Claim, Condition, Fact, FieldType, FieldTypes, Metric, NodeId,
-    RequestLog, Span, Spec, Time, Value, World, msg, tr, trn,
+    Audience, Belief, Broken, Claim, Condition, Fact, FieldType, FieldTypes, LabContent, Metric,
+    NodeId, Phrase, RequestLog, Span, Spec, Time, Value, World, msg, phrase, tr,
 };
 
 use faultline_sim::world::StepKind;
@@ -115,6 +114,8 @@ pub enum Damage {
 }
 
 impl Spec<Node> for EccSpec {
+    const CONTENT: LabContent = faultline_kit::content!();
+
     const FIELD_TYPES: FieldTypes =
         &[("record", FieldType::Number), ("value", FieldType::NumberOr("damaged"))];
 
@@ -170,7 +171,7 @@ impl Spec<Node> for EccSpec {
 
     /// Flipped bits count as an error only once they are read. A lost or misplaced write counts immediately, because
     /// the faulty write has already happened.
-    fn error(&self, _world: &World<Node>) -> Option<Cow<'static, str>> {
+    fn current_error(&self, _world: &World<Node>) -> Option<Phrase> {
         let is_touched =
             |it: &TrackedRecord| it.damaged_read.is_some() || it.is_replaced && !it.is_tampered;
         let records = self.records.iter().zip(1_u8..);
@@ -178,21 +179,15 @@ impl Spec<Node> for EccSpec {
         let (first, number) = corrupted.next()?;
         let others: Vec<u8> = corrupted.map(|(_, number)| number).collect();
         Some(match (&others[..], first.damage()) {
-            ([], Damage::Flips(bits)) => trn!(
-                bits,
-                "record {number} has a wrong bit",
+            ([], Damage::Flips(bits)) => phrase!([bits] "record {number} has a wrong bit",
                 "record {number} has {bits} wrong bits"
-            )
-            .into(),
-            ([], _) => tr!("record {number} is corrupted").into(),
-            ([other], _) => tr!("records {number} and {other} are corrupted").into(),
-            _ => trn!(
-                others.len() + 1,
-                "{count} records are corrupted",
+            ),
+            ([], _) => phrase!("record {number} is corrupted"),
+            ([other], _) => phrase!("records {number} and {other} are corrupted"),
+            _ => phrase!([others.len() + 1] "{count} records are corrupted",
                 "{count} records are corrupted",
                 count = others.len() + 1
-            )
-            .into(),
+            ),
         })
     }
 
@@ -245,14 +240,6 @@ impl Spec<Node> for EccSpec {
             truth: truth.into(),
             note,
         }]
-    }
-
-    fn headlines(&self) -> &'static str {
-        include_str!("../view/headlines.txt")
-    }
-
-    fn story(&self) -> &'static str {
-        include_str!("../content/story.txt")
     }
 
     fn claims(&self, world: &World<Node>, requests: &RequestLog) -> Vec<Claim> {

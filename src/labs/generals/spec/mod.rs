@@ -3,15 +3,15 @@
 pub mod faults;
 pub mod guarantee;
 
-use std::borrow::Cow;
 use std::rc::Rc;
 
 use faultline_kit::{Definition, goals};
 use faultline_sim::stage::{Drawing, Stage};
 use faultline_sim::world::StepKind;
 use faultline_sim::{
-    Belief, Broken, Claim, Condition, Fact, FieldType, FieldTypes, Metric, NodeId, Outcome,
-    RequestLog, Service, Span, Spec, Standing, Time, World, msg, tr,
+    Belief, Broken, Claim, Condition, Fact, FieldType, FieldTypes, LabContent, Metric, NodeId,
+    Outcome, Phrase, RequestLog, Service, Span, Spec, Standing, Time, UserState, World, msg,
+    phrase,
 };
 
 use crate::protocol::battle::{BattleSettings, BattleState, COMMANDER, GENERALS_MAX, Order};
@@ -90,6 +90,8 @@ pub struct GeneralsSpec {
 }
 
 impl Spec<General> for GeneralsSpec {
+    const CONTENT: LabContent = faultline_kit::content!();
+
     const FIELD_TYPES: FieldTypes = &[
         ("does", FieldType::Words(&["nothing yet", "attack", "retreat"])),
         ("liar", FieldType::Nodes),
@@ -138,7 +140,7 @@ impl Spec<General> for GeneralsSpec {
         checks.map_or(Ok(()), |settings| guarantee::check_agreement_guarantee(world, settings))
     }
 
-    fn error(&self, world: &World<General>) -> Option<Cow<'static, str>> {
+    fn current_error(&self, world: &World<General>) -> Option<Phrase> {
         let heard_lie =
             |it: &&General| it.lies.is_empty() && self.last_lie_received[general_index(it.me)].1;
         // The crash of a deceived general is no recovery while a traitor remains.
@@ -149,15 +151,13 @@ impl Spec<General> for GeneralsSpec {
             let is_over = live_generals(world).filter_map(view::battle_id).max()
                 > Some(self.last_lie_received[general_index(it.me)].0);
             match it.order_timed_out || it.battle.is_none() || is_over {
-                true => tr!("{general} was lied to in an earlier battle", general = it.me),
-                false => tr!("{general} was lied to", general = it.me),
+                true => phrase!("{general} was lied to in an earlier battle", general = it.me),
+                false => phrase!("{general} was lied to", general = it.me),
             }
         });
-        deceived
-            .or_else(|| {
-                crashed.find(heard_lie).map(|it| tr!("{general} is missing", general = it.me))
-            })
-            .map(Cow::Owned)
+        deceived.or_else(|| {
+            crashed.find(heard_lie).map(|it| phrase!("{general} is missing", general = it.me))
+        })
     }
 
     fn service(&self, world: &World<General>) -> Service {
@@ -253,16 +253,12 @@ impl Spec<General> for GeneralsSpec {
         Some(faultline_picture::drawing(view::Facts::new(world, self)))
     }
 
-    fn headlines(&self) -> &'static str {
-        include_str!("../view/headlines.txt")
-    }
-
-    fn story(&self) -> &'static str {
-        include_str!("../content/story.txt")
-    }
-
     fn claims(&self, world: &World<General>, _: &RequestLog) -> Vec<Claim> {
         headlines::claims(world, self)
+    }
+
+    fn dependents_in(&self, state: UserState, world: &World<General>) -> Option<u32> {
+        Some(headlines::generals_in(state, self, world))
     }
 
     fn fact(&self, name: &str, arguments: &[Fact], world: &World<General>) -> Option<Fact> {

@@ -199,7 +199,9 @@ fn lies_to_invalid_receivers_are_rejected() {
 #[test]
 fn a_general_who_has_forgotten_its_decision_waits_for_the_next_battle() {
     let mut run = Setup::new(&LAB, 1).start().unwrap();
-    let count = |run: &dyn Run| (run.fact("waiting-users", &[]), run.scene().service.total);
+    let count = |run: &dyn Run| {
+        (Some(faultline_sim::Fact::from(run.user_count().waiting)), run.scene().service.total)
+    };
     run_until(&mut *run, Time(5_000_000));
     run.apply(&Input::Crash(NodeId::server(3))).unwrap();
     run.apply(&Input::Restart(NodeId::server(3))).unwrap();

@@ -1,6 +1,6 @@
 //! Chooses the lab's headlines. Their words and conditions are in `headlines.txt`.
 
-use faultline_sim::{Claim, Condition, Fact, Input, NodeId, World, claim};
+use faultline_sim::{Claim, Condition, Fact, Input, NodeId, UserState, World, claim};
 
 use super::{Outcome, State, generals_who_chose, has_missed_battle, liars, outcome, state};
 use crate::protocol::battle::{COMMANDER, Order};
@@ -83,7 +83,7 @@ pub fn is_in_reserve(world: &World<General>, fault: &Input) -> bool {
 fn unused_general_claim(world: &World<General>, spec: &GeneralsSpec) -> Option<Claim> {
     let Faults { stopped, cuts, .. } = Faults::of(world);
     let mut in_reserve = world.ledger().faults_from(|it| is_in_reserve(world, it));
-    let fault = in_reserve.find(|it| it.present)?.what.as_str();
+    let fault = in_reserve.find(|it| it.present)?.id;
     let is_slow = |id: &NodeId| world.processing_delay(*id).us() > 0;
     let slowed: Vec<NodeId> = live_generals(world).map(|it| it.me).filter(is_slow).collect();
     Some(match () {
@@ -204,13 +204,6 @@ pub fn fact(
     world: &World<General>,
 ) -> Option<Fact> {
     let search = || spec.lie_search.as_ref();
-    let lacks_order =
-        |id| spec.absentees.contains(&id) || state(world, spec, id) == State::TimedOut;
-    // These generals no longer wait, but their retreat is judged only when the battle ends.
-    let timed_out_count = || {
-        let unjudged = live_generals(world).filter(|it| !spec.misled().contains(&it.me));
-        unjudged.filter(|it| state(world, spec, it.me) == State::TimedOut).count() as u32
-    };
     Some(match name {
         "chose" => {
             let order = arguments.first()?.text()?;
@@ -229,24 +222,35 @@ pub fn fact(
         "new-settings" => spec.have_settings_changed(world).into(),
         "lie-heard" => spec.was_lie_heard.into(),
         "unused" => unused_generals(world).into(),
-        "stopped-users" => timed_out_count().into(),
-        "waiting-users"
-            if spec.undecided_count(world) + spec.left_out_count(world) == 0
-                && !spec.right_generals().any(lacks_order) =>
-        {
-            0_u32.into()
-        }
-        // A non-zero count includes every general that the picture shows as waiting.
-        "waiting-users" => {
-            let waits = |it: &NodeId| !matches!(state(world, spec, *it), State::Decided(_));
-            (spec.undecided_count(world) + spec.right_generals().filter(waits).count() as u32)
-                .saturating_sub(timed_out_count())
-                .into()
-        }
         "heard-both-orders" => spec.conflicted_general.into(),
         "searched-liars" => search()?.liars.clone().into(),
         "searched-battles" => search()?.battle_count.into(),
         "lost-battles" => search()?.battles_lost.iter().filter(|it| **it).count().into(),
         _ => return None,
     })
+}
+
+/// Counts the generals who are idle, or else those who wait.
+pub fn generals_in(user_state: UserState, spec: &GeneralsSpec, world: &World<General>) -> u32 {
+    let lacks_order =
+        |id| spec.absentees.contains(&id) || state(world, spec, id) == State::TimedOut;
+    // These generals no longer wait, but their retreat is judged only when the battle ends.
+    let timed_out_count = || {
+        let unjudged = live_generals(world).filter(|it| !spec.misled().contains(&it.me));
+        unjudged.filter(|it| state(world, spec, it.me) == State::TimedOut).count() as u32
+    };
+    match user_state {
+        UserState::Idle => timed_out_count(),
+        _ if spec.undecided_count(world) + spec.left_out_count(world) == 0
+            && !spec.right_generals().any(lacks_order) =>
+        {
+            0
+        }
+        // A non-zero count includes every general that the picture shows as waiting.
+        _ => {
+            let waits = |it: &NodeId| !matches!(state(world, spec, *it), State::Decided(_));
+            (spec.undecided_count(world) + spec.right_generals().filter(waits).count() as u32)
+                .saturating_sub(timed_out_count())
+        }
+    }
 }

@@ -1,31 +1,29 @@
 //! The lab's error: which servers or database it is about, and its words.
 
-use std::borrow::Cow;
-
-use faultline_sim::{Condition, Input, NodeId, Time, World, tr};
+use faultline_sim::{Condition, Input, NodeId, Phrase, Time, World, phrase};
 
 use super::HealthSpec;
 use super::ground_truth::{ServerProblem, is_database_available, server_problem};
 use crate::protocol::node::{BALANCER, DATABASE, Node};
 
 impl HealthSpec {
-    pub(super) fn describe_error(&self, world: &World<Node>) -> Option<Cow<'static, str>> {
+    pub(super) fn describe_error(&self, world: &World<Node>) -> Option<Phrase> {
         let mut problems = self.erroneous_servers(world).into_iter();
         let unwell = problems.next().map(|(node, problem)| match problems.next() {
-            None => problem.describe(node).into(),
+            None => problem.describe(node),
             Some((_, ServerProblem::Starting)) if problem == ServerProblem::Starting => {
-                tr!("several servers are starting").into()
+                phrase!("several servers are starting")
             }
             Some(_) if self.servers.iter().all(|it| world.is_cut(BALANCER, it.node)) => {
-                tr!("the balancer reaches no server").into()
+                phrase!("the balancer reaches no server")
             }
-            Some(_) => tr!("several servers are unavailable").into(),
+            Some(_) => phrase!("several servers are unavailable"),
         });
         unwell.or_else(|| {
             (!is_database_available(world)).then(|| match world.condition(DATABASE) {
-                Some(Condition::Up) => tr!("the database refuses connections").into(),
-                Some(Condition::Paused) => tr!("the database is paused").into(),
-                Some(Condition::Down) | None => tr!("the database has crashed").into(),
+                Some(Condition::Up) => phrase!("the database refuses connections"),
+                Some(Condition::Paused) => phrase!("the database is paused"),
+                Some(Condition::Down) | None => phrase!("the database has crashed"),
             })
         })
     }

@@ -2,7 +2,7 @@
 
 use crate::protocol::node::{BALANCER, DATABASE, Node};
 use crate::protocol::server::ProcessState;
-use faultline_sim::{Condition, NodeId, Span, World, msg, tr};
+use faultline_sim::{Condition, NodeId, Phrase, Span, World, msg, phrase};
 
 /// Returns two verdicts of the balancer: whether the server is live, and whether the server is ready. The course's code
 /// uses a single status for both verdicts.
@@ -94,17 +94,17 @@ impl ServerProblem {
     }
 
     /// Returns a whole clause about `server`.
-    pub(super) fn describe(self, server: NodeId) -> String {
+    pub(super) fn describe(self, server: NodeId) -> Phrase {
         match self {
-            ServerProblem::Starting => tr!("{server} is starting"),
-            ServerProblem::Zombie => tr!("{server} answers wrongly"),
-            ServerProblem::Hung => tr!("{server} hangs"),
-            ServerProblem::Down => tr!("{server} has crashed"),
-            ServerProblem::Paused => tr!("{server} is paused"),
-            ServerProblem::CutOff => tr!("{server} is cut off from the balancer"),
-            ServerProblem::Unheard => tr!("{server} cannot reach the balancer"),
-            ServerProblem::Unreachable => tr!("the balancer cannot reach {server}"),
-            ServerProblem::Slow => tr!("{server} is slow"),
+            ServerProblem::Starting => phrase!("{server} is starting"),
+            ServerProblem::Zombie => phrase!("{server} answers wrongly"),
+            ServerProblem::Hung => phrase!("{server} hangs"),
+            ServerProblem::Down => phrase!("{server} has crashed"),
+            ServerProblem::Paused => phrase!("{server} is paused"),
+            ServerProblem::CutOff => phrase!("{server} is cut off from the balancer"),
+            ServerProblem::Unheard => phrase!("{server} cannot reach the balancer"),
+            ServerProblem::Unreachable => phrase!("the balancer cannot reach {server}"),
+            ServerProblem::Slow => phrase!("{server} is slow"),
         }
     }
 }

@@ -4,7 +4,6 @@ mod checks;
 mod error;
 mod ground_truth;
 
-use std::borrow::Cow;
 use std::collections::VecDeque;
 
 use faultline_kit::{Definition, goals};
@@ -12,8 +11,8 @@ use faultline_sim::panel::{Mark, Scale};
 use faultline_sim::stage::{Drawing, Stage};
 use faultline_sim::world::StepKind;
 use faultline_sim::{
-    Audience, Belief, Broken, Claim, Condition, Fact, FieldType, FieldTypes, Metric, NodeId,
-    Outcome, Panel, Request, RequestLog, Span, Spec, Standing, Time, World, msg,
+    Audience, Belief, Broken, Claim, Condition, Fact, FieldType, FieldTypes, LabContent, Metric,
+    NodeId, Outcome, Panel, Phrase, Request, RequestLog, Span, Spec, Standing, Time, World, msg,
 };
 
 use crate::protocol::message::{PageOutcome, Probe};
@@ -159,6 +158,8 @@ impl ServerHistory {
 }
 
 impl Spec<Node> for HealthSpec {
+    const CONTENT: LabContent = faultline_kit::content!();
+
     const FIELD_TYPES: FieldTypes = &[
         ("process", FieldType::Words(&["starting", "server", "zombie", "hangs"])),
         ("last page", FieldType::Words(&["none", "right", "wrong", "failed"])),
@@ -222,7 +223,7 @@ impl Spec<Node> for HealthSpec {
             .and(self.check_detection_time(world))
     }
 
-    fn error(&self, world: &World<Node>) -> Option<Cow<'static, str>> {
+    fn current_error(&self, world: &World<Node>) -> Option<Phrase> {
         self.describe_error(world)
     }
 
@@ -372,14 +373,6 @@ impl Spec<Node> for HealthSpec {
             self.delivered_alert_count,
         );
         Some(faultline_picture::drawing(facts))
-    }
-
-    fn headlines(&self) -> &'static str {
-        include_str!("../view/headlines.txt")
-    }
-
-    fn story(&self) -> &'static str {
-        include_str!("../content/story.txt")
     }
 
     fn claims(&self, world: &World<Node>, requests: &RequestLog) -> Vec<Claim> {

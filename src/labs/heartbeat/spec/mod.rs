@@ -1,6 +1,5 @@
 //! The lab's invariants, goals, selectors and metrics, checked from outside the nodes.
 
-use std::borrow::Cow;
 use std::collections::BTreeMap;
 
 use faultline_kit::detection::pairs::{self, Opinion, Pairs};
@@ -8,8 +7,8 @@ use faultline_kit::detection::stage::{Beats, has_backlog};
 use faultline_kit::{Definition, goals};
 use faultline_sim::stage::{Drawing, Stage};
 use faultline_sim::{
-    Belief, Broken, Claim, Condition, Fact, FieldType, FieldTypes, Metric, NodeId, Panel,
-    RequestLog, Service, Span, Spec, Time, World, claim, msg, tr,
+    Belief, Broken, Claim, Condition, Fact, FieldType, FieldTypes, LabContent, Metric, NodeId,
+    Panel, Phrase, RequestLog, Service, Span, Spec, Time, UserState, World, claim, msg, phrase, tr,
 };
 
 use crate::protocol::message::Msg;
@@ -91,6 +90,8 @@ struct ShardHistory {
 }
 
 impl Spec<Node> for HeartbeatSpec {
+    const CONTENT: LabContent = faultline_kit::content!();
+
     const FIELD_TYPES: FieldTypes = &[
         ("newest token", FieldType::Number),
         ("last write by", FieldType::Nodes),
@@ -149,32 +150,32 @@ impl Spec<Node> for HeartbeatSpec {
         written.and_then(|()| check_monitor_loop_running(world))
     }
 
-    fn error(&self, world: &World<Node>) -> Option<Cow<'static, str>> {
-        let wrong = self.opinions.first_error(world).map(Cow::Owned);
+    fn current_error(&self, world: &World<Node>) -> Option<Phrase> {
+        let wrong = self.opinions.current_error(world);
         wrong
             .or_else(|| {
                 let mut unwritten = self.shards.iter().filter(|it| !is_recently_written(it, world));
                 Some(match (unwritten.next()?, unwritten.next()) {
                     _ if has_backlog(world, STORE, world.config().interval) => {
-                        tr!("{node} has fallen behind", node = STORE).into()
+                        phrase!("{node} has fallen behind", node = STORE)
                     }
                     (shard, None) => {
-                        tr!("{node}'s shard gets no writes", node = shard.shard_id).into()
+                        phrase!("{node}'s shard gets no writes", node = shard.shard_id)
                     }
-                    (_, Some(_)) => tr!("several shards get no writes").into(),
+                    (_, Some(_)) => phrase!("several shards get no writes"),
                 })
             })
             .or_else(|| {
                 // Its suspicions are justified, but the system has not recovered while they last.
                 let monitor = world.roster().all('m').iter().find(|it| is_isolated(world, **it))?;
-                Some(tr!("{monitor} cannot hear any node").into())
+                Some(phrase!("{monitor} cannot hear any node"))
             })
             .or_else(|| {
                 has_backlog(world, view::MONITOR, world.config().interval)
-                    .then(|| tr!("{node} has fallen behind", node = view::MONITOR).into())
+                    .then(|| phrase!("{node} has fallen behind", node = view::MONITOR))
             })
-            .or_else(|| is_takeover_pending(world).then(|| tr!("a takeover is incomplete").into()))
-            .or_else(|| unresolved_suspicion(world).map(Cow::Owned))
+            .or_else(|| is_takeover_pending(world).then(|| phrase!("a takeover is incomplete")))
+            .or_else(|| unresolved_suspicion(world))
     }
 
     fn service(&self, _world: &World<Node>) -> Service {
@@ -246,14 +247,6 @@ impl Spec<Node> for HeartbeatSpec {
         Some(faultline_picture::drawing(facts))
     }
 
-    fn headlines(&self) -> &'static str {
-        include_str!("../view/headlines.txt")
-    }
-
-    fn story(&self) -> &'static str {
-        include_str!("../content/story.txt")
-    }
-
     fn claims(&self, world: &World<Node>, requests: &RequestLog) -> Vec<Claim> {
         if self.shards.iter().any(|it| it.last_write.is_none())
             && world.ledger().faults().next().is_none()
@@ -265,15 +258,19 @@ impl Spec<Node> for HeartbeatSpec {
         headlines::claims(world, requests, &self.taken_over(), &self.replaced_alive(), &unserved)
     }
 
-    fn fact(&self, name: &str, _: &[Fact], world: &World<Node>) -> Option<Fact> {
+    fn dependents_in(&self, state: UserState, world: &World<Node>) -> Option<u32> {
         let has_lost_writer = |shard: &&ShardHistory| {
             shard.is_served
                 && shard
                     .last_write
                     .is_some_and(|(by, _)| !view::can_write(world, by, shard.shard_id))
         };
+        (state == UserState::Waiting)
+            .then(|| self.shards.iter().filter(has_lost_writer).count() as u32)
+    }
+
+    fn fact(&self, name: &str, _: &[Fact], world: &World<Node>) -> Option<Fact> {
         match name {
-            "waiting-users" => Some(self.shards.iter().filter(has_lost_writer).count().into()),
             "monitor-backlog" => {
                 Some(has_backlog(world, view::MONITOR, world.config().interval).into())
             }
@@ -415,7 +412,7 @@ fn is_takeover_pending(world: &World<Node>) -> bool {
 }
 
 /// Describes a second monitor's suspicion of a running node behind a cut, until the spare replaces that node.
-fn unresolved_suspicion(world: &World<Node>) -> Option<String> {
+fn unresolved_suspicion(world: &World<Node>) -> Option<Phrase> {
     let running = |kind| {
         world
             .roster()
@@ -431,8 +428,8 @@ fn unresolved_suspicion(world: &World<Node>) -> Option<String> {
         let is_suspected =
             |node: &NodeId| opinion_of(monitor, *node).is_some_and(|it| it.suspected);
         is_suspected(&of).then(|| match running('n').filter(is_suspected).count() {
-            1 => tr!("{watcher} suspects {of}, which is up"),
-            _ => tr!("{watcher} suspects several live nodes"),
+            1 => phrase!("{watcher} suspects {of}, which is up"),
+            _ => phrase!("{watcher} suspects several live nodes"),
         })
     })
 }

@@ -3,17 +3,14 @@
 pub mod explore;
 pub mod history;
 
-use std::borrow::Cow;
-
 use faultline_kit::{Definition, goals};
-use faultline_sim::language::translate;
 use faultline_sim::orders::System;
 use faultline_sim::requests::{Outcome, Request};
 use faultline_sim::stage::{Drawing, Stage};
 use faultline_sim::world::StepKind;
 use faultline_sim::{
-    Audience, Belief, Broken, Claim, Condition, Fact, FieldType, FieldTypes, Metric, NodeId,
-    RequestLog, Span, Spec, Time, World, msg, tr,
+    Audience, Belief, Broken, Claim, Condition, Fact, FieldType, FieldTypes, LabContent, Metric,
+    NodeId, Phrase, RequestLog, Span, Spec, Time, World, msg, phrase, tr,
 };
 
 use crate::protocol::config::{ACCEPTORS_MAX, ASK_AGAIN, PAUSE};
@@ -208,6 +205,8 @@ impl PaxosSpec {
 }
 
 impl Spec<Node> for PaxosSpec {
+    const CONTENT: LabContent = faultline_kit::content!().with_tempo(Span::from_ms(200));
+
     const FIELD_TYPES: FieldTypes = &[
         ("accepted", FieldType::Words(&["nobody", "Anna", "Ben"])),
         ("proposes", FieldType::Words(&["nobody", "Anna", "Ben"])),
@@ -230,21 +229,21 @@ impl Spec<Node> for PaxosSpec {
         Ok(())
     }
 
-    fn error(&self, world: &World<Node>) -> Option<Cow<'static, str>> {
+    fn current_error(&self, world: &World<Node>) -> Option<Phrase> {
         let is_abandoned = |name: Name| {
             self.clients[name as usize].waiting_since.is_some() && !is_running(world, name)
         };
         let errors = [
-            (self.history.is_sold_twice(), msg!("two names are chosen")),
-            (!self.blank_acceptors(world).is_empty(), msg!("a promise is forgotten")),
-            (Name::BOTH.into_iter().any(is_abandoned), msg!("a request has no agent")),
-            (!self.stranded_agents(world).is_empty(), msg!("no quorum is within reach")),
+            (self.history.is_sold_twice(), phrase!("two names are chosen")),
+            (!self.blank_acceptors(world).is_empty(), phrase!("a promise is forgotten")),
+            (Name::BOTH.into_iter().any(is_abandoned), phrase!("a request has no agent")),
+            (!self.stranded_agents(world).is_empty(), phrase!("no quorum is within reach")),
             (
                 self.clients.iter().any(|it| it.setback == Some(Setback::TimedOut)),
-                msg!("a round has timed out"),
+                phrase!("a round has timed out"),
             ),
         ];
-        errors.into_iter().find(|(applies, _)| *applies).map(|(_, error)| translate(error).into())
+        errors.into_iter().find(|(applies, _)| *applies).map(|(_, error)| error)
     }
 
     fn audience(&self, _: &World<Node>) -> Audience {
@@ -357,18 +356,6 @@ impl Spec<Node> for PaxosSpec {
 
     fn order_search(&self, world: &World<Node>) -> Option<System> {
         Some(System::of(world))
-    }
-
-    fn headlines(&self) -> &'static str {
-        include_str!("../view/headlines.txt")
-    }
-
-    fn tempo(&self) -> Option<Span> {
-        Some(Span::from_ms(200))
-    }
-
-    fn story(&self) -> &'static str {
-        include_str!("../content/story.txt")
     }
 
     fn claims(&self, world: &World<Node>, _: &RequestLog) -> Vec<Claim> {

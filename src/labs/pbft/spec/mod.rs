@@ -1,14 +1,13 @@
 //! The external observer of a run. Unlike the replicas, the observer knows which replicas lie.
 
-use std::borrow::Cow;
 use std::collections::BTreeMap;
 use std::rc::Rc;
 
 use faultline_kit::{Definition, goals};
 use faultline_sim::stage::{Drawing, Stage};
 use faultline_sim::{
-    Audience, Belief, Broken, Claim, Condition, Fact, Metric, NodeId, Outcome, Panel, Request,
-    RequestLog, Span, Spec, Time, Value, World, msg, tr,
+    Audience, Belief, Broken, Claim, Condition, Fact, LabContent, Metric, NodeId, Outcome, Panel,
+    Phrase, Request, RequestLog, Span, Spec, Time, Value, World, msg, phrase, tr,
 };
 
 use crate::protocol::client::Client;
@@ -94,6 +93,8 @@ pub struct PbftSpec {
 }
 
 impl Spec<Node> for PbftSpec {
+    const CONTENT: LabContent = faultline_kit::content!();
+
     fn new(_: &World<Node>) -> PbftSpec {
         PbftSpec {
             liars: Vec::new(),
@@ -154,9 +155,9 @@ impl Spec<Node> for PbftSpec {
         }
     }
 
-    fn error(&self, world: &World<Node>) -> Option<Cow<'static, str>> {
+    fn current_error(&self, world: &World<Node>) -> Option<Phrase> {
         if let Some((_, one, other)) = self.divergence {
-            return Some(tr!("{one} and {other} have different histories").into());
+            return Some(phrase!("{one} and {other} have different histories"));
         }
         let quorum = world.config().quorum();
         // Until its first lie, a liar is only a dormant fault.
@@ -170,20 +171,20 @@ impl Spec<Node> for PbftSpec {
                     && (self.is_behind(it, world) || self.is_stranded(*node, it, world))
             });
             let (node, _) = behind.min_by_key(|(_, it)| it.is_current_primary)?;
-            return Some(tr!("{node} has fallen behind").into());
+            return Some(phrase!("{node} has fallen behind"));
         }
         let sound = live_replicas(world).filter(|(node, _)| is_sound(*node)).count();
         Some(match sound < quorum {
             _ if world.condition(world.config().primary(self.latest_view))
                 != Some(Condition::Up) =>
             {
-                tr!("the primary is not running").into()
+                phrase!("the primary is not running")
             }
-            true => tr!("too few honest replicas are running").into(),
+            true => phrase!("too few honest replicas are running"),
             false if !is_sound(world.config().primary(self.latest_view)) => {
-                tr!("the primary lies").into()
+                phrase!("the primary lies")
             }
-            false => tr!("no honest primary has a quorum").into(),
+            false => phrase!("no honest primary has a quorum"),
         })
     }
 
@@ -288,14 +289,6 @@ impl Spec<Node> for PbftSpec {
 
     fn drawing(&self, world: &World<Node>, _: &RequestLog) -> Option<Drawing> {
         Some(faultline_picture::drawing(view::StageBuilder::new(self, world).facts()))
-    }
-
-    fn headlines(&self) -> &'static str {
-        include_str!("../view/headlines.txt")
-    }
-
-    fn story(&self) -> &'static str {
-        include_str!("../content/story.txt")
     }
 
     fn claims(&self, world: &World<Node>, requests: &RequestLog) -> Vec<Claim> {

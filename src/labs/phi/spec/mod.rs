@@ -1,7 +1,5 @@
 //! The lab's invariants, goals, selectors and metrics, checked from outside the nodes.
 
-use std::borrow::Cow;
-
 use faultline_kit::detection::pairs::{self, Opinion, Pairs};
 use faultline_kit::detection::phi::Settings;
 use faultline_kit::detection::stage::has_backlog;
@@ -10,8 +8,8 @@ use faultline_picture::heartbeats::NodeState;
 use faultline_sim::stage::{Drawing, Stage};
 use faultline_sim::world::StepKind;
 use faultline_sim::{
-    Belief, Broken, Claim, Condition, Fact, FieldType, FieldTypes, Metric, NodeId, Panel,
-    RequestLog, Service, Span, Spec, Time, World, msg, tr,
+    Belief, Broken, Claim, Condition, Fact, FieldType, FieldTypes, LabContent, Metric, NodeId,
+    Panel, Phrase, RequestLog, Service, Span, Spec, Time, World, msg, phrase, tr,
 };
 
 use crate::protocol::fields::format_phi;
@@ -87,6 +85,8 @@ impl FalseAlarms {
 }
 
 impl Spec<Node> for PhiSpec {
+    const CONTENT: LabContent = faultline_kit::content!();
+
     const FIELD_TYPES: FieldTypes = &[("ended by", FieldType::Text)];
 
     fn new(world: &World<Node>) -> PhiSpec {
@@ -154,16 +154,16 @@ impl Spec<Node> for PhiSpec {
         }
     }
 
-    fn error(&self, world: &World<Node>) -> Option<Cow<'static, str>> {
+    fn current_error(&self, world: &World<Node>) -> Option<Phrase> {
         // Trust in a node behind a cut link does no harm. Its users fail once it is suspected.
         if let Some((monitor, node, false)) = self.phi_opinions.first_wrong_opinion(world)
             && world.is_cut(node, monitor)
         {
-            return Some(tr!("{monitor} cannot hear {node}").into());
+            return Some(phrase!("{monitor} cannot hear {node}"));
         }
-        self.phi_opinions.first_error(world).map(Cow::Owned).or_else(|| {
+        self.phi_opinions.current_error(world).or_else(|| {
             has_backlog(world, MONITOR, world.config().interval)
-                .then(|| tr!("{node} has fallen behind", node = MONITOR).into())
+                .then(|| phrase!("{node} has fallen behind", node = MONITOR))
         })
     }
 
@@ -232,14 +232,6 @@ impl Spec<Node> for PhiSpec {
     fn drawing(&self, world: &World<Node>, requests: &RequestLog) -> Option<Drawing> {
         let facts = view::Facts::new(world, &self.stalled, self.false_alarms(), requests.service());
         Some(faultline_picture::drawing(facts))
-    }
-
-    fn headlines(&self) -> &'static str {
-        include_str!("../view/headlines.txt")
-    }
-
-    fn story(&self) -> &'static str {
-        include_str!("../content/story.txt")
     }
 
     fn claims(&self, world: &World<Node>, requests: &RequestLog) -> Vec<Claim> {

@@ -2,14 +2,13 @@
 
 pub mod group_logs;
 
-use std::borrow::Cow;
 use std::collections::VecDeque;
 
 use faultline_kit::{Definition, goals};
 use faultline_sim::stage::{Drawing, Stage};
 use faultline_sim::{
-    Audience, Belief, Broken, Claim, Fact, FieldType, FieldTypes, Metric, NodeId, Outcome, Request,
-    RequestLog, Span, Spec, World, msg, tr, trn,
+    Audience, Belief, Broken, Claim, Fact, FieldType, FieldTypes, LabContent, Metric, NodeId,
+    Outcome, Phrase, Request, RequestLog, Span, Spec, World, msg, phrase, tr, trn,
 };
 
 use crate::protocol::change::{Change, FeatureFlag};
@@ -85,6 +84,8 @@ pub struct PreventionSpec {
 }
 
 impl Spec<Node> for PreventionSpec {
+    const CONTENT: LabContent = faultline_kit::content!();
+
     const FIELD_TYPES: FieldTypes = &[
         ("flag", FieldType::Words(&["none", "on", "off"])),
         (
@@ -146,8 +147,8 @@ impl Spec<Node> for PreventionSpec {
         Ok(())
     }
 
-    fn error(&self, world: &World<Node>) -> Option<Cow<'static, str>> {
-        failing_server(world).map(|_| tr!("a faulty version is live").into())
+    fn current_error(&self, world: &World<Node>) -> Option<Phrase> {
+        failing_server(world).map(|_| phrase!("a faulty version is live"))
     }
 
     fn audience(&self, _: &World<Node>) -> Audience {
@@ -234,14 +235,6 @@ impl Spec<Node> for PreventionSpec {
             right: build.has_enabled_fault() == release.is_alarm_raised,
             note: format!("it has {}", build.change.description()),
         }]
-    }
-
-    fn headlines(&self) -> &'static str {
-        include_str!("../view/headlines.txt")
-    }
-
-    fn story(&self) -> &'static str {
-        include_str!("../content/story.txt")
     }
 
     fn claims(&self, world: &World<Node>, requests: &RequestLog) -> Vec<Claim> {

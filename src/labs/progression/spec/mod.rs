@@ -2,13 +2,11 @@
 
 pub mod history;
 
-use std::borrow::Cow;
-
 use faultline_kit::{Definition, goals};
 use faultline_sim::stage::{Drawing, Stage};
 use faultline_sim::{
-    Audience, Belief, Broken, Claim, Fact, Metric, NodeId, Outcome, Request, RequestLog, Span,
-    Spec, World, msg, tr, trn,
+    Audience, Belief, Broken, Claim, Fact, LabContent, Metric, NodeId, Outcome, Phrase, Request,
+    RequestLog, Span, Spec, World, msg, phrase, tr, trn,
 };
 
 use crate::protocol::message::PERSON_COUNT;
@@ -65,6 +63,8 @@ pub struct ProgressionSpec {
 }
 
 impl Spec<Node> for ProgressionSpec {
+    const CONTENT: LabContent = faultline_kit::content!();
+
     fn new(_: &World<Node>) -> ProgressionSpec {
         ProgressionSpec {
             has_activated_fault: [false; 2],
@@ -122,15 +122,14 @@ impl Spec<Node> for ProgressionSpec {
         }
     }
 
-    fn error(&self, world: &World<Node>) -> Option<Cow<'static, str>> {
+    fn current_error(&self, world: &World<Node>) -> Option<Phrase> {
         let wrong = |node| {
             Some(match service(world, node)?.most_damaging_defect()?.fault.kind().name {
-                "memory-leak" if node == ORDER_SERVICE => tr!("memory has leaked").into(),
-                _ => tr!("{node}'s state is wrong").into(),
+                "memory-leak" if node == ORDER_SERVICE => phrase!("memory has leaked"),
+                _ => phrase!("{node}'s state is wrong"),
             })
         };
-        let full =
-            || all_threads_blocked(world).then(|| tr!("the website has no free thread").into());
+        let full = || all_threads_blocked(world).then(|| phrase!("the website has no free thread"));
         wrong(ORDER_SERVICE).or_else(|| wrong(SPARE_SERVICE)).or_else(full)
     }
 
@@ -210,14 +209,6 @@ impl Spec<Node> for ProgressionSpec {
                 if silent { "cannot answer" } else { "can answer" }
             ),
         }]
-    }
-
-    fn headlines(&self) -> &'static str {
-        include_str!("../view/headlines.txt")
-    }
-
-    fn story(&self) -> &'static str {
-        include_str!("../content/story.txt")
     }
 
     fn claims(&self, world: &World<Node>, requests: &RequestLog) -> Vec<Claim> {

@@ -3,14 +3,11 @@
 pub mod orders;
 pub mod state;
 
-use std::borrow::Cow;
-
 use faultline_kit::{Definition, goals};
-use faultline_sim::language::translate;
 use faultline_sim::stage::{Drawing, Stage};
 use faultline_sim::{
-    Audience, Belief, Broken, Claim, Condition, Fact, Metric, NodeId, Outcome, Request, RequestLog,
-    Span, Spec, Time, World, msg, tr, trn,
+    Audience, Belief, Broken, Claim, Condition, Fact, LabContent, Metric, NodeId, Outcome, Phrase,
+    Request, RequestLog, Span, Spec, Time, World, msg, phrase, tr, trn,
 };
 
 use crate::protocol::config::{Ack, WriteMode};
@@ -138,6 +135,8 @@ impl QueueSpec {
 }
 
 impl Spec<Node> for QueueSpec {
+    const CONTENT: LabContent = faultline_kit::content!().with_tempo(Span::from_ms(500));
+
     fn new(_: &World<Node>) -> QueueSpec {
         QueueSpec::default()
     }
@@ -161,24 +160,24 @@ impl Spec<Node> for QueueSpec {
         })
     }
 
-    fn error(&self, world: &World<Node>) -> Option<Cow<'static, str>> {
+    fn current_error(&self, world: &World<Node>) -> Option<Phrase> {
         let patience = Span(2 * world.config().round_trip().0);
         let errors = [
-            (is_path_blocked(world), msg!("no new order can be shipped")),
-            (shared_order(world).is_some(), msg!("two workers hold one order")),
-            (stranded_order(&self.orders, world).is_some(), msg!("a message is stuck")),
+            (is_path_blocked(world), phrase!("no new order can be shipped")),
+            (shared_order(world).is_some(), phrase!("two workers hold one order")),
+            (stranded_order(&self.orders, world).is_some(), phrase!("a message is stuck")),
             (
                 disk(world, QUEUE).queue.entries.iter().any(|it| it.letter.is_poison),
-                msg!("an order cannot be packed"),
+                phrase!("an order cannot be packed"),
             ),
-            (!is_up(world, SHOP), msg!("the shop takes no orders")),
-            (unpublished(world).len() > 1, msg!("publishing is not acknowledged")),
+            (!is_up(world, SHOP), phrase!("the shop takes no orders")),
+            (unpublished(world).len() > 1, phrase!("publishing is not acknowledged")),
             (
                 self.orders.all.iter().any(|it| it.has_waited(patience, world.now())),
-                msg!("shipping is delayed"),
+                phrase!("shipping is delayed"),
             ),
         ];
-        errors.into_iter().find(|(applies, _)| *applies).map(|(_, text)| translate(text).into())
+        errors.into_iter().find(|(applies, _)| *applies).map(|(_, text)| text)
     }
 
     fn audience(&self, _: &World<Node>) -> Audience {
@@ -282,18 +281,6 @@ impl Spec<Node> for QueueSpec {
 
     fn drawing(&self, world: &World<Node>, requests: &RequestLog) -> Option<Drawing> {
         Some(faultline_picture::drawing(view::Pipeline::new(self, world, requests)))
-    }
-
-    fn headlines(&self) -> &'static str {
-        include_str!("../view/headlines.txt")
-    }
-
-    fn tempo(&self) -> Option<Span> {
-        Some(Span::from_ms(500))
-    }
-
-    fn story(&self) -> &'static str {
-        include_str!("../content/story.txt")
     }
 
     fn claims(&self, world: &World<Node>, requests: &RequestLog) -> Vec<Claim> {

@@ -14,7 +14,7 @@ pub fn claims(spec: &QueueSpec, world: &World<Node>, requests: &RequestLog) -> V
     let (mut claims, has_failed) = (Vec::new(), requests.service().failed);
     if !has_failed
         && requests.damage().is_none()
-        && spec.error(world).is_none()
+        && spec.current_error(world).is_none()
         && spec.holds("on-time", world) == Some(true)
         && queue.dead.is_empty()
         && queue.next_poison.is_none()

@@ -14,7 +14,6 @@ pub mod role_transitions;
 mod servers;
 mod snapshots;
 
-use std::borrow::Cow;
 use std::rc::Rc;
 
 use faultline_kit::jobs::JobMonitor;
@@ -22,8 +21,9 @@ use faultline_sim::linearizability::{self, OpId, RequestRecord};
 use faultline_sim::view::SceneNode;
 use faultline_sim::world::StepKind;
 use faultline_sim::{
-    Audience, Belief, Broken, Claim, Fact, FieldType, FieldTypes, Metric, NodeCaption, NodeId,
-    Outcome, Panel, RequestLog, Service, SharedVec, Span, Spec, Time, Value, World, msg, tr,
+    Audience, Belief, Broken, Claim, Fact, FieldType, FieldTypes, LabContent, Metric, NodeCaption,
+    NodeId, Outcome, Panel, Phrase, RequestLog, Service, SharedVec, Span, Spec, Time, Value, World,
+    msg, phrase,
 };
 
 use crate::protocol::kv::{Key, RequestStatus, Store};
@@ -111,6 +111,8 @@ fn violation(invariant: &'static str, why: String) -> CheckResult {
 }
 
 impl Spec<Node> for RaftSpec {
+    const CONTENT: LabContent = faultline_kit::content!();
+
     const FIELD_TYPES: FieldTypes = &[
         ("last writer", FieldType::Nodes),
         ("last token", FieldType::Number),
@@ -170,17 +172,17 @@ impl Spec<Node> for RaftSpec {
         verdict.and(self.job_monitor.observe(world))
     }
 
-    fn error(&self, world: &World<Node>) -> Option<Cow<'static, str>> {
+    fn current_error(&self, world: &World<Node>) -> Option<Phrase> {
         match self.leadership.leader_count {
             0 | 1 => {}
-            2 => return Some(tr!("split brain: two servers believe they are leader").into()),
-            _ => return Some(tr!("split brain: several servers believe they are leader").into()),
+            2 => return Some(phrase!("split brain: two servers believe they are leader")),
+            _ => return Some(phrase!("split brain: several servers believe they are leader")),
         }
         let unled = (!self.leadership.has_quorum).then(|| match self.leadership.leader {
-            Some(_) => tr!("too few follow the leader").into(),
-            None => tr!("no leader with a majority").into(),
+            Some(_) => phrase!("too few follow the leader"),
+            None => phrase!("no leader with a majority"),
         });
-        unled.or_else(|| self.job_monitor.error(world))
+        unled.or_else(|| self.job_monitor.current_error(world))
     }
 
     fn audience(&self, _: &World<Node>) -> Audience {
@@ -296,10 +298,6 @@ impl Spec<Node> for RaftSpec {
         crate::view::captions::node_caption(self, world, node)
     }
 
-    fn headlines(&self) -> &'static str {
-        include_str!("../view/headlines.txt")
-    }
-
     fn is_undecided(&self, claim: &str) -> bool {
         claim == LINEARIZABLE && self.history.given_up().next().is_some()
     }
@@ -310,10 +308,6 @@ impl Spec<Node> for RaftSpec {
 
     fn client_history(&self) -> Option<linearizability::ClientHistory> {
         self.history.client_history()
-    }
-
-    fn story(&self) -> &'static str {
-        include_str!("../content/story.txt")
     }
 
     fn claims(&self, world: &World<Node>, _: &RequestLog) -> Vec<Claim> {

@@ -2,7 +2,6 @@
 
 pub mod health;
 
-use std::borrow::Cow;
 use std::rc::Rc;
 
 use faultline_kit::records::{Client, Request, Truth};
@@ -10,8 +9,8 @@ use faultline_kit::{Definition, goals};
 use faultline_picture::{Drawing, drawing};
 use faultline_sim::stage::Stage;
 use faultline_sim::{
-    Audience, Belief, Broken, Claim, Condition, Fact, FieldType, FieldTypes, Metric, NodeId, Panel,
-    RequestLog, Span, Spec, Time, Value, World, msg, tr, trn,
+    Audience, Belief, Broken, Claim, Condition, Fact, FieldType, FieldTypes, LabContent, Metric,
+    NodeId, Panel, Phrase, RequestLog, Span, Spec, Time, Value, World, msg, phrase, tr, trn,
 };
 
 use faultline_sim::world::StepKind;
@@ -66,6 +65,8 @@ pub struct RaidSpec {
 }
 
 impl Spec<Node> for RaidSpec {
+    const CONTENT: LabContent = faultline_kit::content!();
+
     const FIELD_TYPES: FieldTypes =
         &[("record", FieldType::Number), ("value", FieldType::NumberOr("lost"))];
 
@@ -98,12 +99,12 @@ impl Spec<Node> for RaidSpec {
         }
     }
 
-    fn error(&self, world: &World<Node>) -> Option<Cow<'static, str>> {
+    fn current_error(&self, world: &World<Node>) -> Option<Phrase> {
         let Some(array) = running_array(world) else {
-            return Some(tr!("the array is down").into());
+            return Some(phrase!("the array is down"));
         };
         if let Some(record) = array.durable.lost_records.iter().position(|lost| *lost) {
-            return Some(tr!("record {record} is lost", record = record + 1).into());
+            return Some(phrase!("record {record} is lost", record = record + 1));
         }
         let disks = world.roster().all('d');
         let known = |disk: &NodeId| &array.durable.disks[usize::from(disk.number()) - 1];
@@ -120,16 +121,15 @@ impl Spec<Node> for RaidSpec {
         let impaired = disks.iter().filter(|disk| is_unavailable(disk) || is_stale(disk)).count();
         Some(match (disks.iter().filter(is_unavailable).count(), stale) {
             (0, _) => {
-                trn!(stale, "one disk is not rebuilt", "{stale} disks are not rebuilt").into()
+                phrase!([stale] "one disk is not rebuilt", "{stale} disks are not rebuilt")
             }
-            (count, _) if count < impaired => trn!(
-                impaired,
-                "{impaired} disks are unavailable or not rebuilt",
-                "{impaired} disks are unavailable or not rebuilt"
-            )
-            .into(),
+            (count, _) if count < impaired => {
+                phrase!([impaired] "{impaired} disks are unavailable or not rebuilt",
+                    "{impaired} disks are unavailable or not rebuilt"
+                )
+            }
             (count, _) => {
-                trn!(count, "one disk is unavailable", "{count} disks are unavailable").into()
+                phrase!([count] "one disk is unavailable", "{count} disks are unavailable")
             }
         })
     }
@@ -207,14 +207,6 @@ impl Spec<Node> for RaidSpec {
             right: value.is_none_or(|value| value == truth),
             note: format!("record {record} should be {truth}"),
         }]
-    }
-
-    fn headlines(&self) -> &'static str {
-        include_str!("../view/headlines.txt")
-    }
-
-    fn story(&self) -> &'static str {
-        include_str!("../content/story.txt")
     }
 
     fn claims(&self, world: &World<Node>, requests: &RequestLog) -> Vec<Claim> {

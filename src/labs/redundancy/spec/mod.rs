@@ -3,14 +3,13 @@
 
 pub mod traffic;
 
-use std::borrow::Cow;
 use std::collections::VecDeque;
 
 use faultline_kit::{Definition, goals};
 use faultline_sim::stage::{Drawing, Stage};
 use faultline_sim::{
-    Audience, Belief, Broken, Claim, Fact, FieldType, FieldTypes, Metric, NodeId, Request,
-    RequestLog, Span, Spec, Time, World, msg, tr, trn,
+    Audience, Belief, Broken, Claim, Fact, FieldType, FieldTypes, LabContent, Metric, NodeId,
+    Phrase, Request, RequestLog, Span, Spec, Time, World, msg, phrase, tr, trn,
 };
 
 use crate::protocol::balancer::Balancer;
@@ -104,6 +103,8 @@ fn push_bounded<T>(history: &mut VecDeque<T>, new: T) {
 }
 
 impl Spec<Node> for RedundancySpec {
+    const CONTENT: LabContent = faultline_kit::content!();
+
     const FIELD_TYPES: FieldTypes = &[("refused", FieldType::Nodes)];
 
     fn new(_: &World<Node>) -> RedundancySpec {
@@ -140,12 +141,12 @@ impl Spec<Node> for RedundancySpec {
         if shares.is_empty() { Ok(()) } else { check_equal_shares(&shares, world) }
     }
 
-    fn error(&self, world: &World<Node>) -> Option<Cow<'static, str>> {
+    fn current_error(&self, world: &World<Node>) -> Option<Phrase> {
         if world.config().is_active_passive() {
             return match primaries(world).count() {
-                0 => Some(msg!("no server is primary").into()),
+                0 => Some(phrase!("no server is primary")),
                 1 => None,
-                _ => Some(msg!("both servers are primary").into()),
+                _ => Some(phrase!("both servers are primary")),
             };
         }
         let servers = |is_affected: fn(&Worker) -> bool| -> Vec<NodeId> {
@@ -154,10 +155,10 @@ impl Spec<Node> for RedundancySpec {
         let (failed, behind) = (servers(|it| it.is_restarting), servers(|it| it.is_falling_behind));
         Some(match (&failed[..], &behind[..]) {
             ([], []) => return None,
-            ([], [node]) => tr!("{node} has a backlog").into(),
-            ([], _) => msg!("several servers have a backlog").into(),
-            ([node], _) => tr!("{node} ran out of memory").into(),
-            _ => msg!("several servers ran out of memory").into(),
+            ([], [node]) => phrase!("{node} has a backlog"),
+            ([], _) => phrase!("several servers have a backlog"),
+            ([node], _) => phrase!("{node} ran out of memory"),
+            _ => phrase!("several servers ran out of memory"),
         })
     }
 
@@ -260,14 +261,6 @@ impl Spec<Node> for RedundancySpec {
             right: member.is_primary == is_primary,
             note: format!("the newest epoch is {}", self.newest_epoch),
         }]
-    }
-
-    fn headlines(&self) -> &'static str {
-        include_str!("../view/headlines.txt")
-    }
-
-    fn story(&self) -> &'static str {
-        include_str!("../content/story.txt")
     }
 
     fn claims(&self, world: &World<Node>, requests: &RequestLog) -> Vec<Claim> {

@@ -5,15 +5,14 @@ pub mod epochs;
 mod history;
 mod invariants;
 
-use std::borrow::Cow;
-
 use faultline_kit::{Definition, goals};
 use faultline_sim::linearizability::{ClientHistory, RequestRecord};
 use faultline_sim::stage::{Drawing, Stage};
 use faultline_sim::world::StepKind;
 use faultline_sim::{
-    Audience, Belief, Broken, Claim, Condition, Fact, FieldType, FieldTypes, Metric, NodeId,
-    Outcome, Request, RequestLog, Span, Spec, Time, Value, World, msg, tr, trn,
+    Audience, Belief, Broken, Claim, Condition, Fact, FieldType, FieldTypes, LabContent, Metric,
+    NodeId, Outcome, Phrase, Request, RequestLog, Span, Spec, Time, Value, World, msg, phrase, tr,
+    trn,
 };
 
 use crate::protocol::client::Client;
@@ -121,6 +120,8 @@ pub struct ReadHistory {
 }
 
 impl Spec<Node> for ReplicationSpec {
+    const CONTENT: LabContent = faultline_kit::content!();
+
     const FIELD_TYPES: FieldTypes = &[("read", FieldType::Number)];
 
     fn new(world: &World<Node>) -> ReplicationSpec {
@@ -171,24 +172,24 @@ impl Spec<Node> for ReplicationSpec {
         }
     }
 
-    fn error(&self, world: &World<Node>) -> Option<Cow<'static, str>> {
+    fn current_error(&self, world: &World<Node>) -> Option<Phrase> {
         if world.config().primary {
             let mut leading = writable_replicas(world);
             match (leading.next(), leading.next()) {
-                (None, _) => return Some(tr!("no replica accepts writes").into()),
+                (None, _) => return Some(phrase!("no replica accepts writes")),
                 (Some(one), Some(other)) => {
-                    return Some(tr!("{one} and {other} both accept writes").into());
+                    return Some(phrase!("{one} and {other} both accept writes"));
                 }
                 (Some(_), None) => {}
             }
         }
         if let Some((one, _)) = self.conflict {
-            return Some(tr!("two writes have number {number}", number = one.number).into());
+            return Some(phrase!("two writes have number {number}", number = one.number));
         }
         // A count would imply that every client reaches all other replicas.
         self.is_degraded.then(|| match unavailable_replicas(world)[..] {
-            [replica] => tr!("{replica} is unavailable").into(),
-            _ => tr!("several replicas are unavailable").into(),
+            [replica] => phrase!("{replica} is unavailable"),
+            _ => phrase!("several replicas are unavailable"),
         })
     }
 
@@ -298,10 +299,6 @@ impl Spec<Node> for ReplicationSpec {
         }]
     }
 
-    fn headlines(&self) -> &'static str {
-        include_str!("../view/headlines.txt")
-    }
-
     fn may_gain_field(&self, name: &str, _: &World<Node>) -> bool {
         matches!(name, "epoch" | "confirmed")
     }
@@ -312,10 +309,6 @@ impl Spec<Node> for ReplicationSpec {
 
     fn client_history(&self) -> Option<ClientHistory> {
         self.accesses.check()
-    }
-
-    fn story(&self) -> &'static str {
-        include_str!("../content/story.txt")
     }
 
     fn claims(&self, world: &World<Node>, requests: &RequestLog) -> Vec<Claim> {

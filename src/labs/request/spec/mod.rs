@@ -2,13 +2,11 @@
 
 pub mod history;
 
-use std::borrow::Cow;
-
 use faultline_kit::{Definition, goals};
 use faultline_sim::stage::{Drawing, Stage};
 use faultline_sim::{
-    Audience, Belief, Broken, Claim, Fact, Metric, NodeId, Outcome, Request, RequestLog, Span,
-    Spec, World, msg, tr, trn,
+    Audience, Belief, Broken, Claim, Fact, LabContent, Metric, NodeId, Outcome, Phrase, Request,
+    RequestLog, Span, Spec, World, msg, phrase, tr, trn,
 };
 
 use crate::protocol::node::{CLIENT, Client, Node, SUSPECT_AFTER_ATTEMPTS};
@@ -50,6 +48,8 @@ pub struct RequestSpec {
 }
 
 impl Spec<Node> for RequestSpec {
+    const CONTENT: LabContent = faultline_kit::content!();
+
     fn new(_: &World<Node>) -> RequestSpec {
         RequestSpec {
             payments: 0,
@@ -89,10 +89,9 @@ impl Spec<Node> for RequestSpec {
         Ok(())
     }
 
-    fn error(&self, world: &World<Node>) -> Option<Cow<'static, str>> {
+    fn current_error(&self, world: &World<Node>) -> Option<Phrase> {
         let number = client(world)?.latest_payment;
-        let doubt = || tr!("payment {number} is in doubt");
-        is_payment_in_doubt(world).then(|| doubt().into())
+        is_payment_in_doubt(world).then(|| phrase!("payment {number} is in doubt"))
     }
 
     fn audience(&self, _: &World<Node>) -> Audience {
@@ -169,14 +168,6 @@ impl Spec<Node> for RequestSpec {
             client(world),
             requests,
         )))
-    }
-
-    fn headlines(&self) -> &'static str {
-        include_str!("../view/headlines.txt")
-    }
-
-    fn story(&self) -> &'static str {
-        include_str!("../content/story.txt")
     }
 
     fn claims(&self, world: &World<Node>, requests: &RequestLog) -> Vec<Claim> {

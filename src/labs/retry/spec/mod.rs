@@ -2,8 +2,6 @@
 
 pub mod call_tree;
 
-use std::borrow::Cow;
-
 use faultline_kit::backoff::Jitter;
 use faultline_kit::budget::{Budget, BudgetKind};
 use faultline_kit::path::flow::{self, Flow};
@@ -16,8 +14,8 @@ use faultline_sim::requests::WINDOW;
 use faultline_sim::stage::{Drawing, Stage};
 use faultline_sim::world::StepKind;
 use faultline_sim::{
-    Audience, Belief, Broken, Claim, Fact, FieldTypes, Metric, NodeId, Panel, RequestLog, Span,
-    Spec, Time, World, msg, tr,
+    Audience, Belief, Broken, Claim, Fact, FieldTypes, LabContent, Metric, NodeId, Panel, Phrase,
+    RequestLog, Span, Spec, Time, World, msg, phrase, tr,
 };
 
 use crate::protocol::config::{Config, DATABASE, is_database};
@@ -111,6 +109,8 @@ pub struct RetrySpec {
 type RetryWorld = World<PathNode<Retrier>>;
 
 impl Spec<PathNode<Retrier>> for RetrySpec {
+    const CONTENT: LabContent = faultline_kit::content!();
+
     const FIELD_TYPES: FieldTypes = &[("health", HEALTH_TYPE)];
 
     fn new(world: &RetryWorld) -> RetrySpec {
@@ -168,7 +168,7 @@ impl Spec<PathNode<Retrier>> for RetrySpec {
             .and(budget)
     }
 
-    fn error(&self, world: &RetryWorld) -> Option<Cow<'static, str>> {
+    fn current_error(&self, world: &RetryWorld) -> Option<Phrase> {
         // After a repair, the error ends as soon as the retries are over.
         let is_over = |at| {
             world.config().attempts > 1
@@ -178,17 +178,17 @@ impl Spec<PathNode<Retrier>> for RetrySpec {
         };
         let timeouts = (is_recent(self.timed_out_at, world)
             && !self.timed_out_at.is_some_and(is_over))
-        .then(|| msg!("calls timed out").into());
+        .then(|| phrase!("calls timed out"));
         let Some(database) = world.node(DATABASE) else { return timeouts };
         let pool = &database.pools[0];
         if pool.busy >= pool.room.threads && !pool.queue.is_empty() {
-            return Some(msg!("all database threads are busy").into());
+            return Some(phrase!("all database threads are busy"));
         }
         if is_recent(self.call_failed_at, world) {
-            return Some(msg!("database calls failed").into());
+            return Some(phrase!("database calls failed"));
         }
         (!self.has_few_retries(world.now()))
-            .then(|| msg!("first attempts have failed").into())
+            .then(|| phrase!("first attempts have failed"))
             .or(timeouts)
     }
 
@@ -271,14 +271,6 @@ impl Spec<PathNode<Retrier>> for RetrySpec {
             is_recent(self.budget_empty_at, world),
         );
         Some(faultline_picture::drawing(facts))
-    }
-
-    fn headlines(&self) -> &'static str {
-        include_str!("../view/headlines.txt")
-    }
-
-    fn story(&self) -> &'static str {
-        include_str!("../content/story.txt")
     }
 
     fn claims(&self, world: &RetryWorld, requests: &RequestLog) -> Vec<Claim> {

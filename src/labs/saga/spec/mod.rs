@@ -1,13 +1,11 @@
 //! Invariants, goals and metrics. The observer reads both banks' disks, so it can add up the money at any moment.
 
-use std::borrow::Cow;
-
 use faultline_kit::{Definition, goals};
 use faultline_picture::{Drawing, drawing};
 use faultline_sim::stage::Stage;
 use faultline_sim::{
-    Audience, Belief, Broken, Claim, Condition, Fact, FieldType, FieldTypes, Metric, NodeId,
-    Outcome, Request, RequestLog, Span, Spec, Time, World, msg, tr, trn,
+    Audience, Belief, Broken, Claim, Condition, Fact, FieldType, FieldTypes, LabContent, Metric,
+    NodeId, Outcome, Phrase, Request, RequestLog, Span, Spec, Time, World, msg, phrase, tr, trn,
 };
 
 use crate::protocol::coordinator::{Journal, TransferPhase};
@@ -77,6 +75,8 @@ pub struct SagaSpec {
 }
 
 impl Spec<Node> for SagaSpec {
+    const CONTENT: LabContent = faultline_kit::content!();
+
     const FIELD_TYPES: FieldTypes = &[(
         "state",
         FieldType::Words(&["not asked", "refused", "done", "undone", "done for good"]),
@@ -145,26 +145,26 @@ impl Spec<Node> for SagaSpec {
         }
     }
 
-    fn error(&self, world: &World<Node>) -> Option<Cow<'static, str>> {
+    fn current_error(&self, world: &World<Node>) -> Option<Phrase> {
         let phase = journal(world).phase;
         let is_stopped = world.nodes().any(|(id, it, _)| id == COORDINATOR && it != Condition::Up);
         let is_blocked = matches!(phase, TransferPhase::Executing | TransferPhase::Confirming)
             && headlines::is_blocked(world);
         match phase {
-            TransferPhase::Undoing => Some(tr!("a transfer must be undone").into()),
+            TransferPhase::Undoing => Some(phrase!("a transfer must be undone")),
             _ if self.is_money_stranded || is_blocked && missing_money(world) > self.lost_money => {
-                Some(tr!("$30 is in neither account").into())
+                Some(phrase!("$30 is in neither account"))
             }
             _ => match self.lost_money {
                 0 if is_blocked && phase == TransferPhase::Executing => Some(match is_stopped {
-                    true => tr!("a transfer is blocked").into(),
+                    true => phrase!("a transfer is blocked"),
                     false => {
-                        tr!("step {step} is blocked", step = journal(world).step_index + 1).into()
+                        phrase!("step {step} is blocked", step = journal(world).step_index + 1)
                     }
                 }),
-                0 => (is_stopped || is_blocked).then(|| tr!("no transfer can start").into()),
-                1.. => Some(tr!("${amount} is lost", amount = self.lost_money).into()),
-                _ => Some(tr!("${amount} appeared from nowhere", amount = -self.lost_money).into()),
+                0 => (is_stopped || is_blocked).then(|| phrase!("no transfer can start")),
+                1.. => Some(phrase!("${amount} is lost", amount = self.lost_money)),
+                _ => Some(phrase!("${amount} appeared from nowhere", amount = -self.lost_money)),
             },
         }
     }
@@ -262,14 +262,6 @@ impl Spec<Node> for SagaSpec {
             truth: truth.clone().into(),
             note: truth,
         }]
-    }
-
-    fn headlines(&self) -> &'static str {
-        include_str!("../view/headlines.txt")
-    }
-
-    fn story(&self) -> &'static str {
-        include_str!("../content/story.txt")
     }
 
     fn claims(&self, world: &World<Node>, requests: &RequestLog) -> Vec<Claim> {

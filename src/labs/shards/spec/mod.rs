@@ -2,7 +2,6 @@
 
 pub mod requests;
 
-use std::borrow::Cow;
 use std::rc::Rc;
 
 use faultline_kit::{Definition, goals};
@@ -10,8 +9,8 @@ use faultline_sim::language::translate;
 use faultline_sim::stage::{Drawing, Stage};
 use faultline_sim::world::StepKind;
 use faultline_sim::{
-    Belief, Broken, Claim, Condition, Fact, Input, Metric, NodeId, RequestLog, Service, Span, Spec,
-    Time, World, msg, tr,
+    Belief, Broken, Claim, Condition, Fact, Input, LabContent, Metric, NodeId, Phrase, RequestLog,
+    Service, Span, Spec, Time, UserState, World, msg, phrase, tr,
 };
 
 use crate::protocol::customers::{CUSTOMERS, Customers};
@@ -184,6 +183,8 @@ impl ShardsSpec {
 }
 
 impl Spec<Node> for ShardsSpec {
+    const CONTENT: LabContent = faultline_kit::content!().with_tempo(Span::from_ms(500));
+
     fn new(world: &World<Node>) -> ShardsSpec {
         let cluster = world.config().cluster();
         let routes =
@@ -226,24 +227,24 @@ impl Spec<Node> for ShardsSpec {
         check_routes(&self.routes)
     }
 
-    fn error(&self, world: &World<Node>) -> Option<Cow<'static, str>> {
+    fn current_error(&self, world: &World<Node>) -> Option<Phrase> {
         // A server that gets no more batches keeps the state of its last one.
         let is_any = |state| {
             (0..SERVERS).any(|it| self.states[it] == state && world.reaches(ROUTER, server_id(it)))
         };
-        Some(Cow::Borrowed(match () {
+        Some(match () {
             // The first round counts as start-up.
             () if world.now().0 < ROUND.0 => return None,
             () if self.down != ALL_SERVERS && world.condition(ROUTER) != Some(Condition::Up) => {
-                msg!("no request is routed")
+                phrase!("no request is routed")
             }
-            () if self.states.contains(&State::Poisoned) => msg!("poison crashed a server"),
-            () if is_any(State::Overloaded) => msg!("a server is overloaded"),
-            () if self.states.contains(&State::Exhausted) => msg!("overload crashed a server"),
-            () if is_any(State::Loading) => msg!("customers are not loaded"),
-            () if self.down & self.routes.live != 0 => msg!("a dead server has customers"),
+            () if self.states.contains(&State::Poisoned) => phrase!("poison crashed a server"),
+            () if is_any(State::Overloaded) => phrase!("a server is overloaded"),
+            () if self.states.contains(&State::Exhausted) => phrase!("overload crashed a server"),
+            () if is_any(State::Loading) => phrase!("customers are not loaded"),
+            () if self.down & self.routes.live != 0 => phrase!("a dead server has customers"),
             () => return None,
-        }))
+        })
     }
 
     fn record(&mut self, world: &World<Node>, log: &mut RequestLog) {
@@ -327,27 +328,16 @@ impl Spec<Node> for ShardsSpec {
         Some(faultline_picture::drawing(view::Cluster::new(self, world)))
     }
 
-    fn headlines(&self) -> &'static str {
-        include_str!("../view/headlines.txt")
-    }
-
-    fn tempo(&self) -> Option<Span> {
-        Some(Span::from_ms(500))
-    }
-
-    fn story(&self) -> &'static str {
-        include_str!("../content/story.txt")
-    }
-
     fn claims(&self, world: &World<Node>, requests: &RequestLog) -> Vec<Claim> {
         headlines::claims(self, world, requests)
     }
 
+    fn dependents_in(&self, state: UserState, world: &World<Node>) -> Option<u32> {
+        (state == UserState::Waiting).then(|| self.waiting(world).len())
+    }
+
     fn fact(&self, name: &str, _: &[Fact], world: &World<Node>) -> Option<Fact> {
-        match name {
-            "waiting-users" => Some(self.waiting(world).len().into()),
-            _ => headlines::fact(name, self, world),
-        }
+        headlines::fact(name, self, world)
     }
 }
 

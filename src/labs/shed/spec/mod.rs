@@ -1,7 +1,5 @@
 //! The lab's invariants, goals, selectors and metrics, checked from outside the nodes.
 
-use std::borrow::Cow;
-
 use faultline_kit::path::flow::{self, Flow};
 use faultline_kit::path::health::HEALTH_TYPE;
 use faultline_kit::path::shares::{CLASSES, Shares};
@@ -11,8 +9,8 @@ use faultline_picture::requests::Traffic;
 use faultline_sim::panel::{Curve, Mark, Scale};
 use faultline_sim::stage::{Drawing, Stage};
 use faultline_sim::{
-    Audience, Belief, Broken, Claim, Fact, FieldTypes, Metric, NodeId, Panel, RequestLog, Span,
-    Spec, Time, World, msg, tr, trn,
+    Audience, Belief, Broken, Claim, Fact, FieldTypes, LabContent, Metric, NodeId, Panel, Phrase,
+    RequestLog, Span, Spec, Time, World, msg, phrase, tr, trn,
 };
 
 use crate::protocol::config::{LOWEST_IMPORTANT_CLASS, SheddingPolicy, effective_priority};
@@ -104,6 +102,8 @@ pub struct AvailableThreadTime {
 type ShedWorld = World<PathNode<Shedder>>;
 
 impl Spec<PathNode<Shedder>> for ShedSpec {
+    const CONTENT: LabContent = faultline_kit::content!();
+
     const FIELD_TYPES: FieldTypes = &[("health", HEALTH_TYPE)];
 
     fn new(world: &ShedWorld) -> ShedSpec {
@@ -134,10 +134,10 @@ impl Spec<PathNode<Shedder>> for ShedSpec {
         self.admission_logs[usize::from(id.number()) - 1].check(world, node).and(capacity_check)
     }
 
-    fn error(&self, world: &ShedWorld) -> Option<Cow<'static, str>> {
+    fn current_error(&self, world: &ShedWorld) -> Option<Phrase> {
         let pool = world.node(SERVICE)?.pools.first()?;
         let over = pool.queue.len() > 2 * pool.room.threads as usize;
-        over.then(|| msg!("the queue is long").into())
+        over.then(|| phrase!("the queue is long"))
     }
 
     fn audience(&self, _: &ShedWorld) -> Audience {
@@ -226,14 +226,6 @@ impl Spec<PathNode<Shedder>> for ShedSpec {
         let facts =
             view::Facts::of(world, requests, &self.traffic, self.flow.last_second(world.now()));
         Some(faultline_picture::drawing(facts))
-    }
-
-    fn headlines(&self) -> &'static str {
-        include_str!("../view/headlines.txt")
-    }
-
-    fn story(&self) -> &'static str {
-        include_str!("../content/story.txt")
     }
 
     fn claims(&self, world: &ShedWorld, requests: &RequestLog) -> Vec<Claim> {

@@ -4,7 +4,6 @@ mod checks;
 pub mod obstacle;
 pub mod outage;
 
-use std::borrow::Cow;
 use std::ops::Range;
 use std::rc::Rc;
 
@@ -14,8 +13,8 @@ use faultline_sim::panel::{Mark, Scale};
 use faultline_sim::stage::Stage;
 use faultline_sim::world::StepKind;
 use faultline_sim::{
-    Audience, Belief, Broken, Claim, Condition, Fact, FieldType, FieldTypes, Metric, NodeId,
-    Outcome, Panel, Request, RequestLog, Span, Spec, Time, World, msg, tr,
+    Audience, Belief, Broken, Claim, Condition, Fact, FieldType, FieldTypes, LabContent, Metric,
+    NodeId, Outcome, Panel, Phrase, Request, RequestLog, Span, Spec, Time, World, msg, phrase,
 };
 
 use crate::protocol::config::SessionTopology;
@@ -138,6 +137,8 @@ pub struct EndedIncarnation {
 }
 
 impl Spec<Node> for SupervisorSpec {
+    const CONTENT: LabContent = faultline_kit::content!();
+
     const FIELD_TYPES: FieldTypes = &[
         ("does", FieldType::Words(&["watches", "waits", "starts", "gave up"])),
         ("process", FieldType::Words(&["stopped", "starting", "ready", "hangs"])),
@@ -192,7 +193,7 @@ impl Spec<Node> for SupervisorSpec {
         result
     }
 
-    fn error(&self, world: &World<Node>) -> Option<Cow<'static, str>> {
+    fn current_error(&self, world: &World<Node>) -> Option<Phrase> {
         let mut down = self
             .workers
             .iter()
@@ -200,14 +201,14 @@ impl Spec<Node> for SupervisorSpec {
         // A process that has never been ready is still starting, which is not an error.
         let Some(first) = down.next().filter(|worker| worker.last_ready_incarnation > 0) else {
             if self.has_given_up {
-                return Some(tr!("the supervisor has given up").into());
+                return Some(phrase!("the supervisor has given up"));
             }
             let is_mistaken = self.workers.iter().any(|it| is_wrongly_suspected(world, it.node));
-            return is_mistaken.then(|| tr!("a running process is considered down").into());
+            return is_mistaken.then(|| phrase!("a running process is considered down"));
         };
         Some(match down.next() {
-            None => tr!("{node} is not ready", node = first.node).into(),
-            Some(_) => tr!("several processes are not ready").into(),
+            None => phrase!("{node} is not ready", node = first.node),
+            Some(_) => phrase!("several processes are not ready"),
         })
     }
 
@@ -218,7 +219,7 @@ impl Spec<Node> for SupervisorSpec {
                 SupervisorActivity::BackingOff { .. } | SupervisorActivity::Starting { .. }
             )
         };
-        supervisor(world).is_some_and(restarts) || self.error(world).is_some()
+        supervisor(world).is_some_and(restarts) || self.current_error(world).is_some()
     }
 
     fn audience(&self, _: &World<Node>) -> Audience {
@@ -341,14 +342,6 @@ impl Spec<Node> for SupervisorSpec {
 
     fn drawing(&self, world: &World<Node>, requests: &RequestLog) -> Option<Drawing> {
         Some(drawing(Facts::new(self, world, requests)))
-    }
-
-    fn headlines(&self) -> &'static str {
-        include_str!("../view/headlines.txt")
-    }
-
-    fn story(&self) -> &'static str {
-        include_str!("../content/story.txt")
     }
 
     fn claims(&self, world: &World<Node>, requests: &RequestLog) -> Vec<Claim> {

@@ -2,7 +2,6 @@
 
 pub mod trace;
 
-use std::borrow::Cow;
 use std::collections::BTreeMap;
 
 use faultline_kit::detection::pairs::{self, Pairs};
@@ -11,8 +10,8 @@ use faultline_kit::{Definition, goals};
 use faultline_sim::stage::{Drawing, Stage};
 use faultline_sim::world::StepKind;
 use faultline_sim::{
-    Belief, Broken, Claim, Condition, Fact, FieldType, FieldTypes, Metric, NodeId, Panel,
-    RequestLog, Service, Span, Spec, Time, Value, World, msg, tr,
+    Belief, Broken, Claim, Condition, Fact, FieldType, FieldTypes, LabContent, Metric, NodeId,
+    Panel, Phrase, RequestLog, Service, Span, Spec, Time, Value, World, msg, phrase, tr,
 };
 
 use crate::protocol::message::MemberStatus;
@@ -109,6 +108,8 @@ struct Outage {
 }
 
 impl Spec<Node> for SwimSpec {
+    const CONTENT: LabContent = faultline_kit::content!();
+
     const FIELD_TYPES: FieldTypes = &[("probes", FieldType::Nodes)];
 
     fn new(world: &World<Node>) -> SwimSpec {
@@ -159,28 +160,28 @@ impl Spec<Node> for SwimSpec {
         self.check_incarnations(world, id, node)
     }
 
-    fn error(&self, world: &World<Node>) -> Option<Cow<'static, str>> {
+    fn current_error(&self, world: &World<Node>) -> Option<Phrase> {
         // In SWIM, a suspicion is only the step before the verdict.
         let Some(opinion) = self.pairs.first_wrong_opinion(world) else {
             let Some((member, other)) = first_excluded_slow_member(world) else {
                 let mut members = world.roster().ids().iter();
                 let node = members.find(|it| has_backlog(world, **it, world.config().period))?;
-                return Some(tr!("{node} has fallen behind").into());
+                return Some(phrase!("{node} has fallen behind"));
             };
-            return Some(tr!("{member} considers {other} failed, but it is only slow").into());
+            return Some(phrase!("{member} considers {other} failed, but it is only slow"));
         };
         let has_declared = |(_, node): (NodeId, &Node)| {
             node.member(opinion.1).is_some_and(|it| it.status == MemberStatus::Failed)
         };
         Some(match opinion {
-            (member, other, true) => tr!("{member} wrongly considers {other} failed").into(),
+            (member, other, true) => phrase!("{member} wrongly considers {other} failed"),
             (member, other, false) if world.condition(other) == Some(Condition::Up) => {
-                tr!("{member} cannot reach {other}").into()
+                phrase!("{member} cannot reach {other}")
             }
             (_, other, false) if !world.living().any(has_declared) => {
-                tr!("{other} is not yet declared failed").into()
+                phrase!("{other} is not yet declared failed")
             }
-            (member, other, false) => tr!("{member} has not declared {other} failed").into(),
+            (member, other, false) => phrase!("{member} has not declared {other} failed"),
         })
     }
 
@@ -254,14 +255,6 @@ impl Spec<Node> for SwimSpec {
     fn drawing(&self, world: &World<Node>, requests: &RequestLog) -> Option<Drawing> {
         let facts = view::Facts::new(world, &self.gossip_trace, requests.service());
         Some(faultline_picture::drawing(facts))
-    }
-
-    fn headlines(&self) -> &'static str {
-        include_str!("../view/headlines.txt")
-    }
-
-    fn story(&self) -> &'static str {
-        include_str!("../content/story.txt")
     }
 
     fn claims(&self, world: &World<Node>, requests: &RequestLog) -> Vec<Claim> {

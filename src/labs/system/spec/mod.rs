@@ -6,7 +6,6 @@ pub mod metrics;
 pub mod search;
 pub mod survey;
 
-use std::borrow::Cow;
 use std::rc::Rc;
 
 use faultline_kit::Definition;
@@ -15,8 +14,9 @@ use faultline_sim::stage::{Drawing, Stage};
 use faultline_sim::tracing::SpanEvent;
 use faultline_sim::world::StepKind;
 use faultline_sim::{
-    Belief, Broken, Claim, Condition, Fact, FieldType, FieldTypes, Metric, NodeId,
-    Outcome as Verdict, Panel, Request, RequestLog, Service, Span, Spec, Time, World, msg, tr, trn,
+    Belief, Broken, Claim, Condition, Fact, FieldType, FieldTypes, LabContent, Metric, NodeId,
+    Outcome as Verdict, Panel, Phrase, Request, RequestLog, Service, Span, Spec, Time, World, msg,
+    phrase, tr, trn,
 };
 
 use crate::protocol::language::{Design, DesignPartKind};
@@ -317,6 +317,8 @@ impl SystemSpec {
 }
 
 impl Spec<Node> for SystemSpec {
+    const CONTENT: LabContent = faultline_kit::content!();
+
     const FIELD_TYPES: FieldTypes = &[(
         "health",
         FieldType::Words(&[
@@ -385,17 +387,18 @@ impl Spec<Node> for SystemSpec {
         self.check_invariants(world, id, node, self.nodes[slot].answers_sent)
     }
 
-    fn error(&self, world: &World<Node>) -> Option<Cow<'static, str>> {
+    fn current_error(&self, world: &World<Node>) -> Option<Phrase> {
         if let Some((symptom, _)) = self.most_informative_symptom(world) {
-            return Some(symptom.description().into());
+            return Some(Phrase::key(symptom.description()));
         }
         if self.dropped_at.is_some_and(|at| world.now().since(at) < RECENT_WINDOW) {
-            return Some(msg!("jobs are dropped").into());
+            return Some(phrase!("jobs are dropped"));
         }
-        self.nodes.iter().any(|node| node.has_stale_job).then(|| msg!("jobs are piling up").into())
+        self.nodes.iter().any(|node| node.has_stale_job).then(|| phrase!("jobs are piling up"))
     }
 
     fn record(&mut self, world: &World<Node>, log: &mut RequestLog) {
+        log.set_goal_window(GOAL_WINDOW);
         log.report(self.service(world));
         log.set_backlog(self.nodes.iter().map(|node| node.backlog as u64).sum());
         if self.dropped_at == Some(world.now()) {
@@ -493,10 +496,6 @@ impl Spec<Node> for SystemSpec {
         view::call_labels(world, from, to)
     }
 
-    fn story(&self) -> &'static str {
-        include_str!("../content/story.txt")
-    }
-
     fn report_spans(&self, world: &World<Node>, report: &mut dyn FnMut(SpanEvent)) {
         let last = world.last();
         if matches!(last.happening, StepKind::Disturbed) {
@@ -514,16 +513,15 @@ impl Spec<Node> for SystemSpec {
         }
     }
 
-    fn headlines(&self) -> &'static str {
-        include_str!("../view/headlines.txt")
-    }
-
     fn claims(&self, world: &World<Node>, requests: &RequestLog) -> Vec<Claim> {
         headlines::claim(world, self, requests).into_iter().collect()
     }
 
     fn fact(&self, name: &str, arguments: &[Fact], world: &World<Node>) -> Option<Fact> {
         headlines::fact(name, arguments, world, self)
-            .or_else(|| survey::fact(name, arguments, world))
+    }
+
+    fn system_map(&self, world: &World<Node>) -> Option<faultline_sim::system::SystemMap> {
+        Some(survey::system_map(world))
     }
 }

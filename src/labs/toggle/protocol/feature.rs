@@ -1,6 +1,6 @@
 //! The shop's features, with their cost and their value to users.
 
-use faultline_sim::{NodeId, Span, msg, tr};
+use faultline_sim::{NodeId, Span, msg};
 
 /// A feature that is served either in full or in a simple fallback form.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
@@ -49,11 +49,15 @@ impl Feature {
 
     /// Returns the feature's name as used in a sentence.
     pub fn display_name(self) -> &'static str {
+        faultline_sim::language::translate(self.english_name())
+    }
+
+    pub fn english_name(self) -> &'static str {
         match self {
-            Feature::Recommendations => tr!("recommendations"),
-            Feature::Reviews => tr!("reviews"),
-            Feature::Delivery => tr!("delivery dates"),
-            Feature::Wallet => tr!("one-click payment"),
+            Feature::Recommendations => msg!("recommendations"),
+            Feature::Reviews => msg!("reviews"),
+            Feature::Delivery => msg!("delivery dates"),
+            Feature::Wallet => msg!("one-click payment"),
         }
     }
 

@@ -1,7 +1,5 @@
 //! The lab's invariants, goals, selectors and metrics, checked from outside the nodes.
 
-use std::borrow::Cow;
-
 use faultline_kit::path::flow::{self, Flow, LifetimeCount};
 use faultline_kit::path::health::HEALTH_TYPE;
 use faultline_kit::path::shares::Shares;
@@ -12,8 +10,8 @@ use faultline_sim::language::translate;
 use faultline_sim::panel::Scale;
 use faultline_sim::stage::{Drawing, Stage};
 use faultline_sim::{
-    Audience, Belief, Broken, Claim, Condition, Fact, FieldType, FieldTypes, Metric, NodeId, Panel,
-    RequestLog, Span, Spec, Time, Value, World, msg, tr, trn,
+    Audience, Belief, Broken, Claim, Condition, Fact, FieldType, FieldTypes, LabContent, Metric,
+    NodeId, Panel, Phrase, RequestLog, Span, Spec, Time, Value, World, msg, phrase, tr, trn,
 };
 
 use crate::protocol::feature::{ALL_FEATURES, Feature};
@@ -100,6 +98,8 @@ pub struct ToggleSpec {
 type ToggleWorld = World<PathNode<Shop>>;
 
 impl Spec<PathNode<Shop>> for ToggleSpec {
+    const CONTENT: LabContent = faultline_kit::content!();
+
     const FIELD_TYPES: FieldTypes = &[
         ("health", HEALTH_TYPE),
         ("recommendations", FieldType::Words(&["full", "simple"])),
@@ -167,9 +167,9 @@ impl Spec<PathNode<Shop>> for ToggleSpec {
         capacity_check
     }
 
-    fn error(&self, world: &ToggleWorld) -> Option<Cow<'static, str>> {
+    fn current_error(&self, world: &ToggleWorld) -> Option<Phrase> {
         if world.condition(GATEWAY) != Some(Condition::Up) {
-            return Some(msg!("no pages are built").into());
+            return Some(phrase!("no pages are built"));
         }
         let gateway = world.node(GATEWAY)?;
         let shop = &gateway.mech.gateway;
@@ -180,21 +180,26 @@ impl Spec<PathNode<Shop>> for ToggleSpec {
         if ALL_FEATURES.iter().any(|it| off(it) || shop.failure_counts[it.index()] > 0)
             && (world.is_cut(client, GATEWAY) || world.is_cut(GATEWAY, client))
         {
-            return Some(msg!("pages cannot load").into());
+            return Some(phrase!("pages cannot load"));
         }
         // Load alone turns features off, so they are not counted with those that have failed.
         let has_failed = |it: &Feature| off(it) && !shop.is_off_for_threads(*it);
         let only_failed = gateway.health.is_healthy() && ALL_FEATURES.iter().any(has_failed);
         let off = |it: &Feature| if only_failed { has_failed(it) } else { off(it) };
         if ALL_FEATURES.into_iter().filter(off).count() > 1 {
-            return Some(msg!("the page lacks several features").into());
+            return Some(phrase!("the page lacks several features"));
         }
         if ALL_FEATURES.iter().any(off) {
             let is_missing = |it: &Feature| off(it) || shop.is_on(*it) && !is_available(world, *it);
-            let feature = headlines::list(ALL_FEATURES.into_iter().filter(is_missing));
+            let feature = Vec::from_iter(
+                ALL_FEATURES
+                    .into_iter()
+                    .filter(is_missing)
+                    .map(|it| Phrase::key(it.english_name())),
+            );
             return Some(match world.reaches(GATEWAY, client) {
-                true => tr!("the page omits {feature}").into(),
-                false => tr!("the gateway omits {feature}").into(),
+                true => phrase!("the page omits {feature}"),
+                false => phrase!("the gateway omits {feature}"),
             });
         }
         // Short queues also form without a fault.
@@ -207,7 +212,7 @@ impl Spec<PathNode<Shop>> for ToggleSpec {
             let ordinary = if is_hindered { 0 } else { pool.room.queue as usize / 2 };
             pool.busy >= gateway.health.threads(pool.room.threads) && pool.queue.len() > ordinary
         });
-        full.then(|| msg!("all gateway threads are busy").into())
+        full.then(|| phrase!("all gateway threads are busy"))
     }
 
     fn audience(&self, _: &ToggleWorld) -> Audience {
@@ -310,14 +315,6 @@ impl Spec<PathNode<Shop>> for ToggleSpec {
             self.duplicate_charges.total(),
         );
         Some(faultline_picture::drawing(facts))
-    }
-
-    fn headlines(&self) -> &'static str {
-        include_str!("../view/headlines.txt")
-    }
-
-    fn story(&self) -> &'static str {
-        include_str!("../content/story.txt")
     }
 
     fn claims(&self, world: &ToggleWorld, requests: &RequestLog) -> Vec<Claim> {

@@ -2,13 +2,11 @@
 
 pub mod absence;
 
-use std::borrow::Cow;
-
 use faultline_kit::{Definition, goals};
 use faultline_sim::stage::{Drawing, Stage};
 use faultline_sim::{
-    Audience, Belief, Broken, Claim, Fact, FieldType, FieldTypes, Metric, NodeId, Outcome, Request,
-    RequestLog, Span, Spec, Time, World, msg, tr,
+    Audience, Belief, Broken, Claim, Fact, FieldType, FieldTypes, LabContent, Metric, NodeId,
+    Outcome, Phrase, Request, RequestLog, Span, Spec, Time, World, msg, phrase, tr,
 };
 
 use crate::protocol::config::{AcceptanceTest, Config, FailureMode, ToleranceMethod};
@@ -162,6 +160,8 @@ fn error_rate_settings(config: &Config) -> ErrorRateSettings {
 }
 
 impl Spec<Node> for VersionsSpec {
+    const CONTENT: LabContent = faultline_kit::content!();
+
     const FIELD_TYPES: FieldTypes = &[
         ("decision", FieldType::Words(&["none yet", "an answer", "no answer"])),
         ("sorts", FieldType::Words(&["with a set", "as text", "by swapping"])),
@@ -195,13 +195,11 @@ impl Spec<Node> for VersionsSpec {
         }
     }
 
-    fn error(&self, world: &World<Node>) -> Option<Cow<'static, str>> {
+    fn current_error(&self, world: &World<Node>) -> Option<Phrase> {
         match first_wrong_version(world) {
-            Some(erring) => Some(tr!("{erring}'s last answer was wrong").into()),
+            Some(erring) => Some(phrase!("{erring}'s last answer was wrong")),
             None if is_in_flight(world, USERS, GUARD) => None,
-            None => {
-                self.absences.request_loss.map(|_| tr!("a request or its answer is lost").into())
-            }
+            None => self.absences.request_loss.map(|_| phrase!("a request or its answer is lost")),
         }
     }
 
@@ -302,14 +300,6 @@ impl Spec<Node> for VersionsSpec {
             right: is_correct(&guard.checkpoint, answer, world.config()),
             note: format!("the input was {}", guard.checkpoint),
         }]
-    }
-
-    fn headlines(&self) -> &'static str {
-        include_str!("../view/headlines.txt")
-    }
-
-    fn story(&self) -> &'static str {
-        include_str!("../content/story.txt")
     }
 
     fn claims(&self, world: &World<Node>, requests: &RequestLog) -> Vec<Claim> {

@@ -4,7 +4,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::rc::Rc;
 
 use faultline_kit::words::format_list;
-use faultline_sim::{Broken, NodeId, SharedVec, Span, Time, World, tr, trn};
+use faultline_sim::{Broken, NodeId, Phrase, SharedVec, Span, Time, World, phrase, tr, trn};
 use monty_types::MontyObject;
 
 use super::workload::RequestProgress;
@@ -75,11 +75,11 @@ impl BroadcastChecker {
     }
 
     /// Describes a node that lacks a value.
-    pub fn describe_lagging_node(&self, world: &World<Node>) -> Option<String> {
+    pub fn describe_lagging_node(&self, world: &World<Node>) -> Option<Phrase> {
         let lacks = |(node, _)| {
             let (read, value) = self.latest_reads.get(&node)?;
             let is_evidence = value.is_some() && world.now() <= *read + READ_AGE_MAX;
-            is_evidence.then(|| tr!("{node} lacks a number"))
+            is_evidence.then(|| phrase!("{node} lacks a number"))
         };
         live_computers(world).find_map(lacks)
     }

@@ -1,7 +1,6 @@
 //! Checks circuit breaker and retry programs, using the answers that users get and the calls that reach the payment
 //! service.
 
-use std::borrow::Cow;
 use std::collections::VecDeque;
 
 use crate::protocol::config::{CheckStrictness, ProgramClass};
@@ -15,8 +14,8 @@ use faultline_sim::program::ProgramError;
 use faultline_sim::stage::{Stage, SuggestedAction};
 use faultline_sim::world::StepKind;
 use faultline_sim::{
-    Audience, Broken, Condition, Input, Metric, NodeId, Outcome, Protocol, Request, RequestLog,
-    SharedVec, Span, StepIndex, Time, World, msg, tr, trn,
+    Audience, Broken, Condition, Input, Metric, NodeId, Outcome, Phrase, Protocol, Request,
+    RequestLog, SharedVec, Span, StepIndex, Time, World, msg, phrase, tr, trn,
 };
 
 use super::retries::RetryPauses;
@@ -208,9 +207,9 @@ impl ClassChecker for ServiceCallChecker {
         }
     }
 
-    fn error(&self, world: &World<Node>) -> Option<Cow<'static, str>> {
+    fn current_error(&self, world: &World<Node>) -> Option<Phrase> {
         let (node, _) = live_computers(world).find(|(_, computer)| computer.has_failed_call)?;
-        Some(tr!("{node}'s last call failed").into())
+        Some(phrase!("{node}'s last call failed"))
     }
 
     fn audience(&self, world: &World<Node>) -> Audience {

@@ -3,7 +3,7 @@
 use std::collections::BTreeMap;
 use std::rc::Rc;
 
-use faultline_sim::{Broken, Condition, NodeId, Span, Time, World, tr, trn};
+use faultline_sim::{Broken, Condition, NodeId, Phrase, Span, Time, World, phrase, tr, trn};
 
 use super::format_time;
 use super::workload::RequestProgress;
@@ -109,9 +109,9 @@ impl CommitChecker {
         Some((*node, *id, *since))
     }
 
-    pub fn describe_blocked_participant(&self, world: &World<Node>) -> Option<String> {
+    pub fn describe_blocked_participant(&self, world: &World<Node>) -> Option<Phrase> {
         let (node, ..) = self.blocked_participant(world)?;
-        Some(tr!("{node} is blocked in doubt"))
+        Some(phrase!("{node} is blocked in doubt"))
     }
 
     /// Explains why the goal `settled` is unmet.

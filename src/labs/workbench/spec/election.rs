@@ -1,6 +1,5 @@
 //! Checks an election, using the leader and the term that each program reports through `show()`.
 
-use std::borrow::Cow;
 use std::collections::{BTreeMap, BTreeSet};
 use std::rc::Rc;
 
@@ -10,7 +9,8 @@ use crate::protocol::node::{COMPUTER_PREFIX, Node};
 use faultline_kit::words::format_list;
 use faultline_sim::world::StepKind;
 use faultline_sim::{
-    Belief, Broken, Condition, Metric, MsgId, NodeId, Service, Time, Value, World, msg, tr, trn,
+    Belief, Broken, Condition, Metric, MsgId, NodeId, Phrase, Service, Time, Value, World, msg,
+    phrase, tr, trn,
 };
 
 use super::{ClassChecker, awake_computers, last_step_computer, live_computers};
@@ -98,7 +98,7 @@ impl ClassChecker for ElectionChecker {
         Ok(())
     }
 
-    fn error(&self, world: &World<Node>) -> Option<Cow<'static, str>> {
+    fn current_error(&self, world: &World<Node>) -> Option<Phrase> {
         let is_followed = |leader| awake_computers(world).all(|(_, it)| follows(it, &[leader]));
         if self.last_leader.is_none()
             || all_agree_on_leader(world)
@@ -107,8 +107,8 @@ impl ClassChecker for ElectionChecker {
             return None;
         }
         Some(match awake_leaders(world).next() {
-            Some(_) => tr!("no agreed leader").into(),
-            None => tr!("no running leader").into(),
+            Some(_) => phrase!("no agreed leader"),
+            None => phrase!("no running leader"),
         })
     }
 

@@ -12,16 +12,15 @@ mod retries;
 mod store;
 mod workload;
 
-use std::borrow::Cow;
-
 use faultline_kit::Definition;
 use faultline_sim::linearizability::{ClientHistory, RequestRecord, Store};
 use faultline_sim::program::{ProgramError, ProgramState};
 use faultline_sim::stage::Stage;
 use faultline_sim::view::SceneNode;
 use faultline_sim::{
-    Audience, Belief, Broken, Claim, Condition, Fact, FieldType, FieldTypes, Message, Metric,
-    NodeCaption, NodeId, Outcome, RequestLog, Service, Span, Spec, Time, World, msg, tr,
+    Audience, Belief, Broken, Claim, Condition, Fact, FieldType, FieldTypes, LabContent, Message,
+    Metric, NodeCaption, NodeId, Outcome, Phrase, RequestLog, Service, Span, Spec, Time, World,
+    msg, phrase, tr,
 };
 
 use crate::protocol::computer::Computer;
@@ -188,7 +187,7 @@ fn describe_idleness(class: ProgramClass) -> Option<&'static str> {
 /// The checks that are specific to one class of program. [`Spec`] delegates to them.
 pub trait ClassChecker {
     fn observe(&mut self, world: &World<Node>) -> Result<(), Broken>;
-    fn error(&self, world: &World<Node>) -> Option<Cow<'static, str>>;
+    fn current_error(&self, world: &World<Node>) -> Option<Phrase>;
     fn audience(&self, _world: &World<Node>) -> Audience {
         Audience::Dependents
     }
@@ -235,7 +234,7 @@ impl ClassChecker for CustomClassChecker {
         Ok(())
     }
 
-    fn error(&self, _: &World<Node>) -> Option<Cow<'static, str>> {
+    fn current_error(&self, _: &World<Node>) -> Option<Phrase> {
         None
     }
 
@@ -297,6 +296,8 @@ impl WorkbenchSpec {
 }
 
 impl Spec<Node> for WorkbenchSpec {
+    const CONTENT: LabContent = faultline_kit::content!();
+
     const FIELD_TYPES: FieldTypes = &[
         ("leader", FieldType::Nodes),
         ("term", FieldType::Number),
@@ -362,10 +363,10 @@ impl Spec<Node> for WorkbenchSpec {
         self.pending_violations.pop().map_or(Ok(()), Err)
     }
 
-    fn error(&self, world: &World<Node>) -> Option<Cow<'static, str>> {
+    fn current_error(&self, world: &World<Node>) -> Option<Phrase> {
         match live_computers(world).find(|(_, it)| !it.is_running()) {
-            Some((node, _)) => Some(tr!("{node}'s program has stopped").into()),
-            None => self.class_checker().error(world),
+            Some((node, _)) => Some(phrase!("{node}'s program has stopped")),
+            None => self.class_checker().current_error(world),
         }
     }
 
@@ -455,10 +456,6 @@ impl Spec<Node> for WorkbenchSpec {
         self.class_checker().stage(world)
     }
 
-    fn headlines(&self) -> &'static str {
-        include_str!("../view/headlines.txt")
-    }
-
     fn is_undecided(&self, claim: &str) -> bool {
         claim == "linearizable"
             && self.class_checker().store().is_some_and(|it| it.given_up().next().is_some())
@@ -472,24 +469,23 @@ impl Spec<Node> for WorkbenchSpec {
         self.class_checker().store()?.client_history()
     }
 
-    fn story(&self) -> &'static str {
-        include_str!("../content/story.txt")
-    }
-
     fn claims(&self, world: &World<Node>, requests: &RequestLog) -> Vec<Claim> {
         self.headline_claims(world, requests)
     }
 
     fn fact(&self, name: &str, arguments: &[Fact], world: &World<Node>) -> Option<Fact> {
-        if name != "why-unmet" {
-            return self.headline_fact(name, arguments, world);
-        }
-        let condition = match arguments.first()?.text()? {
-            "has-served" => return describe_idleness(world.config().class).map(Fact::from),
-            "working" => class_goals_and_invariants(world.config().class)[0],
-            condition => condition,
+        self.headline_fact(name, arguments, world)
+    }
+
+    fn why_unmet(&self, goal: Option<&str>, world: &World<Node>) -> Option<String> {
+        let goal = match goal {
+            None | Some("has-served") => {
+                return describe_idleness(world.config().class).map(String::from);
+            }
+            Some("working") => class_goals_and_invariants(world.config().class)[0],
+            Some(goal) => goal,
         };
-        self.class_checker().explain(condition, world).map(Fact::from)
+        self.class_checker().explain(goal, world)
     }
 
     fn program(&self, world: &World<Node>) -> Option<ProgramState> {

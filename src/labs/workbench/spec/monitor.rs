@@ -1,6 +1,5 @@
 //! Checks a heartbeat monitor, using the recoveries that it starts. A recovery is a `RECOVER` message to a worker.
 
-use std::borrow::Cow;
 use std::collections::{BTreeMap, BTreeSet};
 
 use crate::protocol::config::CheckStrictness;
@@ -11,7 +10,8 @@ use faultline_kit::words::format_list;
 use faultline_sim::stage::{Stage, SuggestedAction};
 use faultline_sim::world::StepKind;
 use faultline_sim::{
-    Broken, Condition, Input, Message, Metric, NodeId, Service, Time, World, msg, tr, trn,
+    Broken, Condition, Input, Message, Metric, NodeId, Phrase, Service, Time, World, msg, phrase,
+    tr, trn,
 };
 
 use super::{ClassChecker, format_time};
@@ -94,19 +94,16 @@ impl ClassChecker for HeartbeatMonitorChecker {
         result
     }
 
-    fn error(&self, world: &World<Node>) -> Option<Cow<'static, str>> {
+    fn current_error(&self, world: &World<Node>) -> Option<Phrase> {
         if let Some(worker) = self.undetected_workers(world).next() {
-            return Some(tr!("no recovery for {worker}").into());
+            return Some(phrase!("no recovery for {worker}"));
         }
         let workers: Vec<NodeId> = self.falsely_suspected(world).collect();
         let error = || {
-            trn!(
-                workers.len(),
-                "{nodes} is wrongly presumed dead",
+            phrase!([workers.len()] "{nodes} is wrongly presumed dead",
                 "{nodes} are wrongly presumed dead",
-                nodes = format_list(&workers)
+                nodes = workers
             )
-            .into()
         };
         (!workers.is_empty()).then(error)
     }

@@ -1,7 +1,6 @@
 //! Checks the broadcast, commit and store classes: whether their clients' requests are served, and whether the answers
 //! are correct.
 
-use std::borrow::Cow;
 use std::collections::BTreeSet;
 
 use faultline_sim::linearizability::Store;
@@ -9,8 +8,8 @@ use faultline_sim::program::ProgramError;
 use faultline_sim::stage::{Stage, SuggestedAction};
 use faultline_sim::world::StepKind;
 use faultline_sim::{
-    Audience, Broken, Condition, Input, Metric, NodeId, Outcome, Request, RequestLog, Span, Time,
-    World, msg, tr,
+    Audience, Broken, Condition, Input, Metric, NodeId, Outcome, Phrase, Request, RequestLog, Span,
+    Time, World, msg, phrase, tr,
 };
 
 use super::broadcast::BroadcastChecker;
@@ -178,14 +177,14 @@ impl ClassChecker for WorkloadChecker {
         result
     }
 
-    fn error(&self, world: &World<Node>) -> Option<Cow<'static, str>> {
+    fn current_error(&self, world: &World<Node>) -> Option<Phrase> {
         let lagging = match &self.checker {
             CorrectnessChecker::Broadcast(checker) => checker.describe_lagging_node(world),
             CorrectnessChecker::Commit(checker) => checker.describe_blocked_participant(world),
             CorrectnessChecker::Store(_) => None,
         };
         let failed = || clients(world).any(|client| client.was_served == Some(false));
-        lagging.map(Cow::from).or_else(|| failed().then_some(tr!("a request has failed").into()))
+        lagging.or_else(|| failed().then_some(phrase!("a request has failed")))
     }
 
     fn audience(&self, world: &World<Node>) -> Audience {

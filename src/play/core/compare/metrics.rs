@@ -1,6 +1,6 @@
 //! The comparison table: metrics and verdicts of all runs, side by side.
 
-use crate::labels::{fault_label, keyword_label, labelled};
+use crate::labels::{fault_label, keyword_label, labelled, metric_label};
 use crate::words::format_span;
 use faultline_kit::Lab;
 use faultline_kit::jobs::WRITES_LOST_METRIC;
@@ -11,7 +11,7 @@ use faultline_sim::{Metric, Scene, Span, msg, tr};
 
 use super::{Comparison, Kind, Side, Tally};
 
-/// Cell text for a metric that does not apply to a run.
+/// Cell text for a metric that does not apply to a run. It is translated where it is shown.
 pub const NOT_APPLICABLE: &str = msg!("not applicable");
 
 /// One row of the table: a metric or verdict for all runs.
@@ -38,9 +38,7 @@ pub struct FigureCell {
     pub difference: Option<String>,
 }
 
-/// The names of the key metrics, which are shown next to each run, for labs with a leader.
-const KEY_METRICS: &[&str] =
-    &["Messages", "Without a leader", "Most leaders at once", "Writes lost", "Downtime"];
+/// The most metrics that are shown next to each run.
 const KEY_METRICS_MAX: usize = 4;
 
 /// The unit of a metric.
@@ -65,28 +63,17 @@ impl Comparison {
 
     /// Returns the metrics up to the current time: first those computed the same way for every lab, then the labs' own.
     pub fn figures(&self) -> Vec<Figure> {
-        self.figures_of(self.sides().iter().map(|side| side.session.scene()).collect())
+        self.figures_named(|_, metric| metric.name)
     }
 
     /// Like [`Comparison::figures`], but names the labs' own metrics by their labels, as the Charts panel does.
     pub fn labelled_figures(&self) -> Vec<Figure> {
-        let scenes: Vec<Scene> = self.sides().iter().map(|side| side.session.scene()).collect();
-        let mut labels = Vec::new();
-        for (side, scene) in self.sides().iter().zip(&scenes) {
-            let labelled = crate::labels::metrics(side.session.lab(), &scene.metrics);
-            let pairs = scene.metrics.iter().zip(labelled);
-            labels.extend(pairs.map(|(raw, label)| (lab_row_name(raw), lab_row_name(&label))));
-        }
-        let mut figures = self.figures_of(scenes);
-        for figure in &mut figures {
-            if let Some((_, label)) = labels.iter().find(|(raw, _)| *raw == figure.name) {
-                figure.name.clone_from(label);
-            }
-        }
-        figures
+        self.figures_named(metric_label)
     }
 
-    fn figures_of(&self, scenes: Vec<Scene>) -> Vec<Figure> {
+    fn figures_named(&self, name_of: fn(&Lab, &Metric) -> &'static str) -> Vec<Figure> {
+        let scenes: Vec<Scene> = self.sides().iter().map(|side| side.session.scene()).collect();
+        let key = |figure| Figure { main: true, ..figure };
         let tally = |side: &Side| side.track.tally_at(side.session.clock());
         let tallies: Vec<Tally> = self.sides().iter().map(tally).collect();
         let counted = |name: &str, means: &str, unit: MetricUnit, of: fn(&Tally) -> u64| {
@@ -97,7 +84,7 @@ impl Comparison {
         // Omit this row if all messages involve clients, as in a lab with a single server.
         if !clients || tallies.iter().any(|tally| tally.messages > 0) {
             let means = tr!("Messages between nodes, not counting clients.");
-            figures.push(counted(tr!("Messages"), means, MetricUnit::Count, |t| t.messages));
+            figures.push(key(counted(tr!("Messages"), means, MetricUnit::Count, |t| t.messages)));
         }
         if clients {
             let means = tr!("Messages to and from clients.");
@@ -108,12 +95,12 @@ impl Comparison {
         if self.has_leaders() {
             let of = |t: &Tally| t.leaderless.us();
             let means = tr!("Time during which no running node considered itself the leader.");
-            figures.push(counted(tr!("Without a leader"), means, MetricUnit::Time, of));
+            figures.push(key(counted(tr!("Without a leader"), means, MetricUnit::Time, of)));
             let means = tr!(
                 "The largest number of nodes that considered themselves the leader at the same time."
             );
             let of = |t: &Tally| u64::from(t.most_leaders);
-            figures.push(counted(tr!("Most leaders at once"), means, MetricUnit::Count, of));
+            figures.push(key(counted(tr!("Most leaders at once"), means, MetricUnit::Count, of)));
             let means =
                 tr!("Time during which two or more nodes considered themselves the leader.");
             figures.push(counted(
@@ -123,29 +110,26 @@ impl Comparison {
                 |t| t.rivals.us(),
             ));
         }
-        figures.extend(self.lost_writes_row(&scenes));
+        figures.extend(self.lost_writes_row(&scenes).map(key));
         let means = tr!("How long users were not served.");
-        figures.push(counted(tr!("Downtime"), means, MetricUnit::Time, |t| t.failing.us()));
+        figures.push(key(counted(tr!("Downtime"), means, MetricUnit::Time, |t| t.failing.us())));
         let common = matches!(self.kind, Kind::Labs(_));
-        let own = lab_metric_rows(&scenes, common);
-        if self.has_leaders() || own.is_empty() {
-            let main =
-                |figure: &&mut Figure| KEY_METRICS.iter().any(|it| translate(it) == figure.name);
-            figures
-                .iter_mut()
-                .filter(main)
-                .take(KEY_METRICS_MAX)
-                .for_each(|figure| figure.main = true);
-            figures.extend(own);
-        } else {
-            // The key metrics are the downtime, which was added last, and the lab's first few metrics.
-            let failed = figures.len() - 1;
-            figures.extend(own);
-            figures[failed..]
-                .iter_mut()
-                .take(KEY_METRICS_MAX)
-                .for_each(|figure| figure.main = true);
+        let labs = self.sides().iter().map(|side| side.session.lab());
+        let metrics = labs
+            .zip(&scenes)
+            .flat_map(|(lab, scene)| scene.metrics.iter().map(move |it| (it, name_of(lab, it))));
+        let mut own = lab_metric_rows(metrics, &scenes, common);
+        // Without leaders, the key metrics are the downtime and the lab's own.
+        if !self.has_leaders() && !own.is_empty() {
+            figures.iter_mut().rev().skip(1).for_each(|it| it.main = false);
+            own.iter_mut().for_each(|it| it.main = true);
         }
+        figures.extend(own);
+        figures
+            .iter_mut()
+            .filter(|it| it.main)
+            .skip(KEY_METRICS_MAX)
+            .for_each(|it| it.main = false);
         figures
     }
 
@@ -200,7 +184,7 @@ impl Comparison {
                 return metric.value.to_string();
             }
             let Some(durability_invariants) = durability_invariants else {
-                return translate(NOT_APPLICABLE).to_string();
+                return NOT_APPLICABLE.to_string();
             };
             let broken =
                 scene.violations.iter().find(|v| durability_invariants.contains(&v.invariant));
@@ -217,13 +201,15 @@ impl Comparison {
 }
 
 /// Returns the labs' own metrics, aligned by name. If `common` is true, only metrics that every run has are included.
-fn lab_metric_rows(scenes: &[Scene], common: bool) -> Vec<Figure> {
-    let mut figures: Vec<Figure> = Vec::new();
-    for metric in scenes.iter().flat_map(|scene| &scene.metrics) {
-        let name = lab_row_name(metric);
-        if metric.name == WRITES_LOST_METRIC || figures.iter().any(|known| known.name == name) {
-            continue;
-        }
+fn lab_metric_rows<'a>(
+    named_metrics: impl Iterator<Item = (&'a Metric, &'a str)>,
+    scenes: &[Scene],
+    common: bool,
+) -> Vec<Figure> {
+    let (mut figures, mut listed) =
+        (Vec::new(), std::collections::BTreeSet::from([WRITES_LOST_METRIC]));
+    for (metric, name) in named_metrics.filter(|(it, _)| listed.insert(it.name)) {
+        let name = tr!("Lab: {metric}", metric = translate(name));
         let own = |scene: &Scene| {
             let same = |other: &&Metric| (other.name, other.unit) == (metric.name, metric.unit);
             scene.metrics.iter().find(same).map(|metric| metric.value)
@@ -235,10 +221,6 @@ fn lab_metric_rows(scenes: &[Scene], common: bool) -> Vec<Figure> {
         }
     }
     figures
-}
-
-fn lab_row_name(metric: &Metric) -> String {
-    tr!("Lab: {metric}", metric = translate(metric.name))
 }
 
 fn numeric_row(name: &str, means: &str, unit: MetricUnit, values: Vec<Option<u64>>) -> Figure {

@@ -5,12 +5,12 @@ use faultline_sim::{InputError, StepIndex, Time, tr};
 
 use super::Comparison;
 use crate::session::LearnerAction;
-use crate::{RunId, Session};
+use crate::{RunEdit, RunId, Session};
 
 /// The result of an undo or redo.
-pub struct Reversal {
+pub struct Reversal<Change = String> {
     /// The action in script syntax: `crash n4`.
-    pub what: String,
+    pub what: Change,
     /// The run that contains the undone or redone action. `None` when several runs are compared.
     pub kept: Option<RunId>,
     /// Later actions that are no longer valid, each with the reason.
@@ -19,7 +19,7 @@ pub struct Reversal {
 
 impl Comparison {
     /// Undoes the learner's last action in all runs and returns its description. Scripted actions are unaffected.
-    pub fn undo(&mut self) -> Option<String> {
+    pub(crate) fn undo_in_all(&mut self) -> Option<RunEdit> {
         let clock = self.clock();
         let mut actions = self.actions_by_side(Session::last_action);
         let latest = actions.iter().map(|(_, action)| action.number).max()?;
@@ -36,7 +36,7 @@ impl Comparison {
 
     /// Restores the last undone action and returns its description. If the action's time is still in the future, seeks
     /// to that time.
-    pub fn redo(&mut self) -> Option<String> {
+    pub(crate) fn redo_in_all(&mut self) -> Option<RunEdit> {
         let clock = self.clock();
         let mut actions = self.actions_by_side(Session::undone_action);
         let first = actions.iter().map(|(_, action)| action).min_by_key(|action| action.number);
@@ -51,24 +51,24 @@ impl Comparison {
 
     /// Undoes the last action. With a single run, this can also undo an edit of the run's past, or a fault that a
     /// script injected, as in [`Session::undo`].
-    pub fn undo_last(&mut self) -> Result<Reversal, InputError> {
+    pub fn undo_edit(&mut self) -> Result<Reversal<RunEdit>, InputError> {
         if let Some(session) = self.single_session() {
-            let undone = session.undo()?;
+            let undone = session.undo_edit()?;
             let (what, kept) = (undone.what, Some(undone.kept));
             return Ok(Reversal { what, kept, refused: undone.refused });
         }
-        self.undo()
+        self.undo_in_all()
             .map(multi_run_reversal)
             .ok_or_else(|| InputError(tr!("there is nothing to undo").into()))
     }
 
     /// Reverts the last [`undo_last`](Self::undo_last).
-    pub fn redo_last(&mut self) -> Result<Reversal, InputError> {
+    pub fn redo_edit(&mut self) -> Result<Reversal<RunEdit>, InputError> {
         if let Some(session) = self.single_session() {
             let run = session.redo()?;
-            return Ok(Reversal { what: String::new(), kept: Some(run), refused: Vec::new() });
+            return Ok(Reversal { what: RunEdit::of([]), kept: Some(run), refused: Vec::new() });
         }
-        self.redo()
+        self.redo_in_all()
             .map(multi_run_reversal)
             .ok_or_else(|| InputError(tr!("there is nothing to redo").into()))
     }
@@ -97,7 +97,7 @@ impl Comparison {
             session.seek_far(position);
             return kept;
         }
-        while self.undo().is_some() {}
+        while self.undo_in_all().is_some() {}
         self.go_to(time);
         None
     }
@@ -141,7 +141,7 @@ impl Comparison {
         &mut self,
         actions: Vec<(usize, LearnerAction)>,
         switch: fn(&mut Session, &LearnerAction) -> bool,
-    ) -> Option<String> {
+    ) -> Option<RunEdit> {
         let mut words = None;
         for (index, action) in actions {
             let side = &mut self.sides[index];
@@ -149,14 +149,14 @@ impl Comparison {
             if switch(&mut side.session, &action) {
                 side.switch_track(left, action.start);
                 self.invalidate_differences(action.start.0);
-                words = words.or(Some(action.text));
+                words = words.or(Some(action.edit));
             }
         }
         words
     }
 }
 
-fn multi_run_reversal(what: String) -> Reversal {
+fn multi_run_reversal(what: RunEdit) -> Reversal<RunEdit> {
     Reversal { what, kept: None, refused: Vec::new() }
 }
 

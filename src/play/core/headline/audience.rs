@@ -24,8 +24,8 @@ const USER_NOUNS: &[(&str, &str, &str)] = &[
     ("processes that serve", "request", "requests"),
     ("programs", "program", "programs"),
     ("records", "record", "records"),
-    (GOAL_WINDOW_USERS, "request", "requests"),
-    (GOAL_WINDOW_JOBS, "job", "jobs"),
+    ("requests of the last 5 s", "request", "requests"),
+    ("jobs of the last 5 s", "job", "jobs"),
     ("requests, usual failures aside", "request", "requests"),
     ("requests of the last second", "request", "requests"),
     ("servers", "server", "servers"),
@@ -46,23 +46,12 @@ pub(super) const REQUESTERS: [&str; 8] = [
     "requests of the last second",
 ];
 
-/// The key in [`USER_NOUNS`] of a design's service, which is measured over the window of its goal.
-const GOAL_WINDOW_USERS: &str = "requests of the last 5 s";
-
-/// The same for the goal of a queue.
-const GOAL_WINDOW_JOBS: &str = "jobs of the last 5 s";
-
 /// Returns what the service's users are called.
 pub(crate) fn user_noun(service: &Service) -> UserNoun {
     match USER_NOUNS.iter().find(|(users, ..)| *users == service.users) {
         Some(&(_, singular, plural)) => UserNoun { singular, plural },
         None => UserNoun { singular: "user", plural: service.users },
     }
-}
-
-/// Returns whether the count covers the 5 s window of a design's goal.
-pub fn has_goal_window(service: &Service) -> bool {
-    [GOAL_WINDOW_USERS, GOAL_WINDOW_JOBS].contains(&service.users)
 }
 
 /// Returns the `headlines` for each noun, and the names of the audiences.

@@ -66,9 +66,7 @@ fn only_fault(lab: &Lab, scene: &Scene) -> Option<Claim> {
         }
         Input::Cut(..) | Input::Partition(_) => cut_links(scene),
         _ if inputs.len() > 1 => None,
-        _ => {
-            Some(claim!(fault_present, fault = first.what.as_str(), label = describe(lab, &inputs)))
-        }
+        _ => Some(claim!(fault_present, fault = first.id, label = describe(lab, &inputs))),
     }
 }
 

@@ -24,7 +24,6 @@ use crate::narrate::capitalized;
 
 pub use crate::compat::ServedCount;
 pub use actions::suggested_actions;
-pub use audience::has_goal_window;
 pub(crate) use audience::{audience_messages, user_noun};
 pub use count::CountText;
 pub use leader::leader;

@@ -441,7 +441,7 @@ pub fn unpack(query: &[(String, String)]) -> (Vec<(String, String)>, Vec<String>
                 // The last action may be incomplete.
                 let whole = acts.rsplit_once('~').map_or("", |(whole, _)| whole);
                 pairs.push(("f".to_string(), whole.to_string()));
-                notices.push(translate(CUT).to_string());
+                notices.push(CUT.to_string());
             }
             Unpacked::Truncated(_) | Unpacked::Damaged => notices.push(
                 tr!("the compressed actions of the link are damaged; ask for it again").to_string(),

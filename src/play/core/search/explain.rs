@@ -1,7 +1,7 @@
 //! Explains a failing run as its faults and then their effect, in one sentence or in numbered steps.
 
 use faultline_kit::words::{capitalized, format_list, without_full_stop};
-use faultline_kit::{Lab, Run};
+use faultline_kit::{Lab, LabelKey, Run};
 use faultline_sim::language::{self, translate};
 use faultline_sim::{Cause, Input, Latency, Ppm, Span, Step, Time, msg, tr, trn};
 
@@ -239,7 +239,7 @@ fn describe_effect(run: &dyn Run, objective: &SearchObjective, lab: &'static Lab
 /// Lowercases the first letter, unless the first word is a proper name, an abbreviation or a label such as `B`.
 fn uncapitalized(lab: &Lab, sentence: &str) -> String {
     // A proper name keeps its capital in the form that a node's name has within a sentence.
-    let nodes = lab.labels.iter().filter(|(key, _)| key.starts_with("node="));
+    let nodes = lab.keyed_labels().filter(|(key, _)| matches!(key, LabelKey::Node(_)));
     let mut names = nodes.filter_map(|(_, forms)| translate(forms).split(" | ").last());
     if names.any(|name| first_word(name) == first_word(sentence)) {
         return sentence.into();

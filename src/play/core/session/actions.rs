@@ -2,7 +2,7 @@
 
 use faultline_sim::{Cause, Input, InputError, StepIndex, Time, msg, tr};
 
-use super::{ActionResult, Fork, Origin, RUNS_MAX, RunId, SavedRun, Session, UndoTarget};
+use super::{ActionResult, Fork, Origin, RUNS_MAX, RunEdit, RunId, SavedRun, Session, UndoTarget};
 use crate::history::Recorded;
 use crate::runner::has_event_due_now;
 use crate::script::{self, Action, Template};
@@ -33,7 +33,7 @@ impl Session {
         if self.undo_target_run().is_some()
             && let Some(origin) = &mut self.runs[self.current_index].origin
         {
-            origin.what.push_str(&format!(", {words}"));
+            origin.what.add(RunEdit::Action(words.into()));
         }
     }
 
@@ -85,7 +85,7 @@ impl Session {
             return None;
         }
         let fork = self.fork_at((0, Time::ZERO));
-        let description = msg!("restarted").to_string();
+        let description = RunEdit::Named(msg!("restarted").into());
         let kept = self.switch_to_fork(fork, (0, Time::ZERO), description);
         let shown = &mut self.runs[self.current_index];
         shown.rejected_actions.clear();
@@ -121,7 +121,7 @@ impl Session {
         let recorded = self.new_input_record(input.clone());
         let past = (at.0 < self.end().0).then(|| self.fork_at(at));
         let step = self.run.apply(&input)?;
-        let kept = past.map(|past| self.switch_to_fork(past, at, input.to_string()));
+        let kept = past.map(|past| self.switch_to_fork(past, at, RunEdit::of([&input])));
         self.push_step(step, Some(recorded));
         let step = self.step_at(at.0).expect("the step was just recorded");
         let SavedRun { script_progress: following, undo_target: left, .. } =
@@ -169,7 +169,7 @@ impl Session {
         &mut self,
         fork: Fork,
         (step, time): (StepIndex, Time),
-        description: String,
+        description: RunEdit,
     ) -> RunId {
         let Fork { history, script_progress: following, rejected_actions: refused } = fork;
         let old = &mut self.runs[self.current_index];

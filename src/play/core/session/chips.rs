@@ -13,7 +13,8 @@ use faultline_sim::{Cause, Input, InputError, MsgId, StepIndex, Time, msg, tr};
 
 use super::seek::{REPLAY_MAX, SeekControl};
 use super::{
-    ActionResult, Chip, ChipEdit, EditResult, Halt, RejectedAction, RunId, Session, UndoTarget,
+    ActionResult, Chip, ChipEdit, EditResult, Halt, RejectedAction, RunEdit, RunId, Session,
+    UndoTarget,
 };
 use crate::history::Recorded;
 use crate::press::Press;
@@ -75,7 +76,7 @@ impl Session {
             return Err(InputError(tr!("there is no action {number}", number = index + 1)));
         }
         let old = entries.swap_remove(index);
-        let description = format!("without {}", old.text);
+        let description = RunEdit::Without(RunEdit::Action(old.text.clone()).into());
         let ChipEdit::Change { time, words } = edit else {
             return self.rerun_with_edits(&[index], Vec::new(), description, RerunKind::Edit);
         };
@@ -89,25 +90,25 @@ impl Session {
         self.rerun_with_edits(
             &[index],
             vec![(action, at)],
-            format!("{words} at {time}"),
+            RunEdit::Action(words.clone()).at(*time),
             RerunKind::Edit,
         )
     }
 
     /// Moves all inputs of a press to another time, like an [edit](Session::edit_chip) of a single chip.
     pub fn move_press(&mut self, press: &Press, time: Time) -> Result<EditResult, InputError> {
-        let (mut dropped, mut added, mut texts) = (Vec::new(), Vec::new(), Vec::new());
+        let (mut dropped, mut added) = (Vec::new(), Vec::new());
         for recorded in &press.inputs {
             let text = recorded.input.to_string();
             let index = self.chip_index_of_step(recorded.step);
             dropped.push(index.ok_or_else(|| InputError(tr!("`{text}` is not in this run")))?);
-            texts.push(text.clone());
+
             added.push((
                 ScheduledAction { time, text, message: self.message_of_step(recorded.step) },
                 None,
             ));
         }
-        let description = format!("{} at {time}", texts.join(", "));
+        let description = RunEdit::of(press.inputs.iter().map(|it| &it.input)).at(time);
         self.rerun_with_edits(&dropped, added, description, RerunKind::Edit)
     }
 
@@ -154,10 +155,10 @@ impl Session {
         let mut description = Vec::new();
         for ScheduledAction { time, text: words, .. } in &actions {
             self.read_input(words)?;
-            description.push(format!("{words} at {time}"));
+            description.push(RunEdit::Action(words.clone()).at(*time));
         }
         let added = actions.into_iter().map(|action| (action, None)).collect();
-        self.rerun_with_edits(&[], added, description.join(", "), RerunKind::Edit)
+        self.rerun_with_edits(&[], added, RunEdit::All(description), RerunKind::Edit)
     }
 
     #[doc(hidden)]
@@ -194,7 +195,7 @@ impl Session {
         self.rerun_with_edits(
             &indexes,
             Vec::new(),
-            msg!("without the faults").into(),
+            RunEdit::Named(msg!("without the faults").into()),
             RerunKind::Edit,
         )
     }
@@ -216,13 +217,13 @@ impl Session {
     pub(super) fn undo_chips(
         &mut self,
         indexes: &[usize],
-        description: &str,
+        description: &RunEdit,
     ) -> Result<EditResult, InputError> {
         let redo = std::mem::take(&mut self.redo_stack);
         let changed = self.rerun_with_edits(
             indexes,
             Vec::new(),
-            format!("without {description}"),
+            RunEdit::Without(description.clone().into()),
             RerunKind::Undo,
         );
         self.redo_stack = redo;
@@ -292,7 +293,7 @@ impl Session {
         &mut self,
         dropped: &[usize],
         added: Vec<(ScheduledAction, Option<StepIndex>)>,
-        description: String,
+        description: RunEdit,
         rerun_kind: RerunKind,
     ) -> Result<EditResult, InputError> {
         if added.iter().any(|(action, _)| action.time > TIME_MAX) {

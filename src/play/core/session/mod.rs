@@ -7,6 +7,7 @@ mod changes;
 mod chips;
 mod decisions;
 mod director;
+mod edit;
 mod export;
 mod generalize;
 mod guided;
@@ -36,6 +37,7 @@ use super::script_runner::{Problem, ProblemKind};
 
 pub use action_filter::ActionFilter;
 pub use chips::ScheduledAction;
+pub use edit::RunEdit;
 pub use origins::WhySubject;
 pub use outcome::{
     ActionResult, Chip, ChipEdit, EditResult, ExpectationResult, Halt, MoveResult, Origin, RunId,
@@ -77,7 +79,7 @@ struct SavedRun {
     /// The script that the run follows and its progress, if the run follows one.
     script_progress: Option<ScriptProgress>,
     /// The point at which this run forked from another.
-    origin: Option<Origin>,
+    origin: Option<Origin<RunEdit>>,
     /// The playback position when the learner last switched away from this run.
     saved_position: (StepIndex, Time),
     /// The learner's actions from another run that were rejected in this one.

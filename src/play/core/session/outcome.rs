@@ -12,7 +12,7 @@ pub struct RunId(pub u32);
 
 /// The point at which a run forked from an earlier one.
 #[derive(Clone, Debug, PartialEq)]
-pub struct Origin {
+pub struct Origin<Change = String> {
     /// The parent run.
     pub from: RunId,
     /// The first step that differs.
@@ -20,7 +20,7 @@ pub struct Origin {
     /// The simulated time of the fork.
     pub time: Time,
     /// Description of the change: `crash n3`, `without crash n3`.
-    pub what: String,
+    pub what: Change,
 }
 
 /// Summary of a run, for its tab on the page.
@@ -77,9 +77,9 @@ pub struct ActionResult {
 
 /// The result of an undo.
 #[derive(Clone, Debug, PartialEq)]
-pub struct UndoResult {
+pub struct UndoResult<Change = String> {
     /// The undone action, in script syntax.
-    pub what: String,
+    pub what: Change,
     /// The run that still contains the action.
     pub kept: RunId,
     /// Later actions that became invalid without the undone action, each with the reason. They remain in the script

@@ -3,7 +3,7 @@
 use faultline_kit::{Run, Setup};
 use faultline_sim::{StepIndex, Time, msg};
 
-use super::{Fork, RunId, RunTab, SavedRun, Session, UndoTarget};
+use super::{Fork, Origin, RunEdit, RunId, RunTab, SavedRun, Session, UndoTarget};
 use crate::history::{History, Recorded};
 use crate::runner;
 use crate::script::{Action, Line, Script, ScriptError, Trigger};
@@ -22,7 +22,12 @@ impl Session {
             name: saved.id.name(),
             end: (saved.history.len(), saved.history.end()),
             current: index == self.current_index,
-            origin: saved.origin.clone(),
+            origin: saved.origin.clone().map(|Origin { from, step, time, what }| Origin {
+                from,
+                step,
+                time,
+                what: what.to_string(),
+            }),
         };
         self.runs.iter().enumerate().map(tab).collect()
     }
@@ -65,7 +70,7 @@ impl Session {
         let before = self.switch_to_fork(
             Fork { history, script_progress: following, rejected_actions: refused },
             start,
-            description,
+            RunEdit::Named(description),
         );
         for saved in self.runs.iter_mut().filter(|saved| saved.id == before) {
             saved.saved_position = here;

@@ -6,7 +6,7 @@
 
 use faultline_sim::{InputError, StepIndex, Time, tr};
 
-use super::{EditResult, RunId, SavedRun, Session, UndoResult};
+use super::{EditResult, RunEdit, RunId, SavedRun, Session, UndoResult};
 use crate::history::Recorded;
 use crate::press::Presses;
 
@@ -18,8 +18,7 @@ pub(crate) struct LearnerAction {
     pub start: (StepIndex, Time),
     /// The position just after the action's last input.
     pub end: StepIndex,
-    /// The action's inputs in script syntax: `cut n1 n3, cut n3 n1`.
-    pub text: String,
+    pub edit: RunEdit,
 }
 
 impl Session {
@@ -27,6 +26,11 @@ impl Session {
     /// If that action or a script edit forked the current run, and nothing has been done since, switches back to the
     /// parent run.
     pub fn undo(&mut self) -> Result<UndoResult, InputError> {
+        let UndoResult { what, kept, refused } = self.undo_edit()?;
+        Ok(UndoResult { what: what.to_string(), kept, refused })
+    }
+
+    pub(crate) fn undo_edit(&mut self) -> Result<UndoResult<RunEdit>, InputError> {
         let (here, clock) = self.current_position();
         let undone = match self.undo_target_run() {
             Some(run) => self.switch_at_time(run, clock),
@@ -49,9 +53,7 @@ impl Session {
                     .iter()
                     .filter_map(|recorded| self.chip_index_of_step(recorded.step))
                     .collect();
-                let what: Vec<String> =
-                    last.iter().map(|recorded| recorded.input.to_string()).collect();
-                let what = what.join(", ");
+                let what = RunEdit::of(last.iter().map(|it| &it.input));
                 let EditResult { kept, refused, .. } = self.undo_chips(&chip_indexes, &what)?;
                 UndoResult { what, kept, refused }
             }
@@ -130,9 +132,9 @@ impl Session {
     }
 
     /// Switches to another run, and seeks to the time `clock` in it.
-    fn switch_at_time(&mut self, run: RunId, clock: Time) -> UndoResult {
+    fn switch_at_time(&mut self, run: RunId, clock: Time) -> UndoResult<RunEdit> {
         let kept = &self.runs[self.current_index];
-        let what = kept.origin.as_ref().map_or_else(String::new, |origin| origin.what.clone());
+        let what = kept.origin.as_ref().map_or(RunEdit::of([]), |origin| origin.what.clone());
         let undone = UndoResult { what, kept: kept.id, refused: Vec::new() };
         self.switch_run(run);
         self.seek_time(clock);
@@ -153,12 +155,12 @@ impl SavedRun {
         let inputs = &own[own.iter().rposition(|recorded| !recorded.joined)?..];
         let (first, last) = (inputs.first()?, inputs.last()?);
         let numbered = self.action_numbers.last().filter(|(step, _)| *step == first.step);
-        let words: Vec<String> = inputs.iter().map(|recorded| recorded.input.to_string()).collect();
+
         Some(LearnerAction {
             number: numbered.map_or(0, |(_, number)| *number),
             start: (first.step, first.time),
             end: last.step + 1,
-            text: words.join(", "),
+            edit: RunEdit::of(inputs.iter().map(|it| &it.input)),
         })
     }
 }

@@ -2,7 +2,7 @@
 
 use yew::prelude::{Callback, Html, classes, html};
 
-use faultline_course::outage::{Dashboard, MapPart, SystemMap};
+use faultline_course::outage::{Dashboard, MapPart, SystemMap, has_failed_call, silent_replicas};
 use faultline_play::tracing::{Recorder, format_duration};
 use faultline_sim::language::{number, translate};
 use faultline_sim::{NodeId, tr};
@@ -60,7 +60,7 @@ impl MapView<'_> {
             false => format!("M{left} {start}L{out} {}H{into}L{right} {end}", end + CELL / 2),
         };
         let is_troubled = self.status(to).1
-            || from.has_failed_call(to.id, self.recorder, self.recorder.seconds() - 1);
+            || has_failed_call(from, to.id, self.recorder, self.recorder.seconds() - 1);
         html! { <g class={classes!(is_troubled.then_some("troubled"))}><path d={d.clone()} /><path class="dots" {d} /></g> }
     }
 
@@ -77,7 +77,7 @@ impl MapView<'_> {
             );
         }
         let metrics = self.recorder.metrics(part.id, self.recorder.seconds() - 1);
-        let silent = part.silent_replicas(self.recorder, self.recorder.seconds() - 1);
+        let silent = silent_replicas(part, self.recorder, self.recorder.seconds() - 1);
         match (metrics.errors, metrics.p99) {
             (errors @ 2.., _) => (tr!("{errors} errors/s"), true),
             (_, Some(_)) if silent > 0 => {
@@ -98,7 +98,7 @@ impl MapView<'_> {
         let kind = if part.replicas.len() > 1 {
             format!("× {}", part.replicas.len())
         } else {
-            translate(&part.kind).into()
+            translate(part.kind.keyword()).into()
         };
         html! {
             <button type="button" aria-pressed={(id == self.selected).to_string()} onclick={self.look.reform(move |_| FocusMsg::Node(id))}

@@ -4,7 +4,7 @@ use faultline::labs::kit::Setup;
 use faultline::labs::{ALL, find};
 use faultline::play::lesson::check;
 use faultline_course::outage::incident::{DESIGNS, Level, built_in_design, generate};
-use faultline_course::outage::{ShiftEnd, Strategy, SystemMap};
+use faultline_course::outage::{ShiftEnd, Strategy, has_failed_call, silent_replicas};
 use faultline_play::tracing::Recorder;
 use faultline_sim::NodeId;
 use faultline_testkit::effort;
@@ -109,10 +109,10 @@ fn the_map_shows_a_replica_that_never_answers() {
     let outage = parse_outage(&documented_text().replace("errors=100%", "stall=600s"));
     let mut recorder = Recorder::new(&outage.setup).unwrap();
     shift_at_alert(&outage).update_recorder(&mut recorder);
-    let map = SystemMap::new(&outage.setup).unwrap();
+    let map = outage.setup.start().unwrap().system_map().unwrap();
     let [_, lb, web, _] = &map.parts[..] else { panic!("the design has four parts") };
     let signs = |second| {
-        (web.silent_replicas(&recorder, second), lb.has_failed_call(web.id, &recorder, second))
+        (silent_replicas(web, &recorder, second), has_failed_call(lb, web.id, &recorder, second))
     };
     assert_eq!([5, recorder.seconds() - 1].map(signs), [(0, false), (1, true)]);
 }

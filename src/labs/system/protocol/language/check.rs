@@ -100,7 +100,7 @@ impl Design {
                 name.text, other.line
             ));
         }
-        let mut values = SettingValues::new(kind.settings());
+        let mut values = SettingValues::new(super::settings_of(kind));
         apply_settings(&mut values, kind.keyword(), settings)?;
         self.parts.push(Part { kind, name: name.text.clone(), id, values, line });
         let value_of = |wanted: &str| {

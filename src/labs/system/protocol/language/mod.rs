@@ -7,76 +7,22 @@ pub mod syntax;
 
 use std::fmt;
 
-use faultline_sim::{NodeId, Ppm, Span, msg, tr};
+use faultline_sim::{NodeId, Ppm, Span, tr};
 
 pub use check::{CALLS_MAX, GOALS_MAX, NODES_MAX, apply_settings, read_clauses};
 use settings::{Setting, SettingValues};
 
-/// The kind of a part.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum DesignPartKind {
-    /// Sends requests without waiting for earlier requests to be answered.
-    Users,
-    /// Distributes requests over healthy replicas.
-    Balancer,
-    /// Works on requests with threads, and calls other parts.
-    Service,
-    /// Answers from memory, and calls another part on a miss.
-    Cache,
-    /// Stores jobs and delivers them later.
-    Queue,
-    /// A service that makes no calls.
-    Database,
-}
+pub use faultline_sim::system::DesignPartKind;
 
-impl DesignPartKind {
-    /// Every kind.
-    pub const ALL: [DesignPartKind; 6] = [
-        DesignPartKind::Users,
-        DesignPartKind::Balancer,
-        DesignPartKind::Service,
-        DesignPartKind::Cache,
-        DesignPartKind::Queue,
-        DesignPartKind::Database,
-    ];
-
-    /// Returns the kind with this keyword.
-    pub fn from_keyword(word: &str) -> Option<DesignPartKind> {
-        DesignPartKind::ALL.into_iter().find(|kind| kind.keyword() == word)
-    }
-
-    /// Returns the keyword.
-    pub fn keyword(self) -> &'static str {
-        [
-            msg!("users"),
-            msg!("balancer"),
-            msg!("service"),
-            msg!("cache"),
-            msg!("queue"),
-            msg!("database"),
-        ][self as usize]
-    }
-
-    /// Returns the name that a new part of this kind gets.
-    pub fn default_name(self) -> &'static str {
-        ["people", "lb", "web", "cache", "jobs", "db"][self as usize]
-    }
-
-    /// Returns the settings that a part of this kind has.
-    pub fn settings(self) -> &'static [Setting] {
-        match self {
-            DesignPartKind::Users => &settings::USERS,
-            DesignPartKind::Balancer => &settings::BALANCER,
-            DesignPartKind::Service => &settings::SERVICE,
-            DesignPartKind::Cache => &settings::CACHE,
-            DesignPartKind::Queue => &settings::QUEUE,
-            DesignPartKind::Database => &settings::DATABASE,
-        }
-    }
-
-    /// Returns whether a part of this kind has threads and replicas.
-    pub fn is_server(self) -> bool {
-        matches!(self, DesignPartKind::Service | DesignPartKind::Database)
+/// Returns the settings that a part of this kind has.
+pub fn settings_of(kind: DesignPartKind) -> &'static [Setting] {
+    match kind {
+        DesignPartKind::Users => &settings::USERS,
+        DesignPartKind::Balancer => &settings::BALANCER,
+        DesignPartKind::Service => &settings::SERVICE,
+        DesignPartKind::Cache => &settings::CACHE,
+        DesignPartKind::Queue => &settings::QUEUE,
+        DesignPartKind::Database => &settings::DATABASE,
     }
 }
 

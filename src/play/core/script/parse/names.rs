@@ -1,6 +1,6 @@
 //! Checks the names in a script against its lab's declarations.
 
-use faultline_kit::{Definition, Lab, check_live_param};
+use faultline_kit::{Definition, Lab, LabelKey, check_live_param};
 use faultline_sim::{Latency, LinkSettings, MsgId, NodeId, Span};
 
 use crate::script::action::Names;
@@ -48,7 +48,9 @@ fn parse_node_with_suggestions(lab: &Lab, word: &str) -> Result<NodeId, String> 
         if matches!(values::node_or_correction(word), Err(Some(_))) {
             return parse_error;
         }
-        let ids = lab.labels.iter().filter_map(|(key, _)| key.strip_prefix("node="));
+        let ids = lab
+            .keyed_labels()
+            .filter_map(|(key, _)| if let LabelKey::Node(id) = key { Some(id) } else { None });
         let nodes = ids.filter_map(|id| id.parse().or_else(|_| format!("{id}1").parse()).ok());
         let nodes = Vec::from_iter(nodes.map(|id| format!("{id} ({})", lab.node_name(id))));
         let parse_error = match nodes.is_empty() {

@@ -1,0 +1,31 @@
+//! The keys of [`Lab::labels`].
+
+use crate::Lab;
+
+/// The thing that a label names.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[non_exhaustive]
+pub enum LabelKey<'a> {
+    /// A node by its id, or all nodes with a letter.
+    Node(&'a str),
+    /// A metric.
+    Metric(&'a str),
+    /// A command or a fault, on its button.
+    Action(&'a str),
+    /// A fault that has been injected.
+    Done(&'a str),
+    /// A parameter, and one of its choices.
+    Choice(&'a str, &'a str),
+}
+
+impl Lab {
+    /// Returns the English label for a key, if the lab declares one.
+    pub fn label(&self, key: LabelKey<'_>) -> Option<&'static str> {
+        self.keyed_labels().find(|it| it.0 == key).map(|it| it.1)
+    }
+
+    /// Returns all labels of the lab.
+    pub fn keyed_labels(&self) -> impl Iterator<Item = (LabelKey<'static>, &'static str)> + use<> {
+        self.labels.iter().map(|(key, label)| (crate::compat::label_key(key), *label))
+    }
+}

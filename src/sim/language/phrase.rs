@@ -1,0 +1,129 @@
+//! Text that is compared by its key and its arguments, and translated only when it is shown.
+
+use std::borrow::Cow;
+use std::fmt::{self, Display};
+
+use crate::NodeId;
+
+/// An untranslated text with its arguments. Create one with [`phrase!`](crate::phrase!). `Display` translates it.
+#[derive(Clone, Debug, PartialEq, Eq, Hash)]
+pub struct Phrase(Content);
+
+#[derive(Clone, Debug, PartialEq, Eq, Hash)]
+enum Content {
+    Template(&'static str, Vec<Phrase>),
+    Plural(u64, [&'static str; 2], Vec<Phrase>),
+    Node(NodeId),
+    Number(i128),
+    Verbatim(Cow<'static, str>),
+}
+
+impl Phrase {
+    /// Returns the phrase of a text that is marked with [`msg!`](crate::msg!).
+    pub fn key(english: &'static str) -> Phrase {
+        Phrase(Content::Template(english, Vec::new()))
+    }
+
+    /// Returns a text that is shown as it is.
+    pub fn verbatim(text: impl Into<Cow<'static, str>>) -> Phrase {
+        Phrase(Content::Verbatim(text.into()))
+    }
+}
+
+impl Display for Phrase {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        fn values(arguments: &[Phrase]) -> Vec<&dyn Display> {
+            arguments.iter().map(|it| it as &dyn Display).collect()
+        }
+        match &self.0 {
+            Content::Template(key, arguments) => super::format(key, &values(arguments)).fmt(f),
+            Content::Plural(count, [one, other], arguments) => {
+                super::format_plural(*count, one, other, &values(arguments)).fmt(f)
+            }
+            Content::Node(node) => node.fmt(f),
+            Content::Number(number) => number.fmt(f),
+            Content::Verbatim(text) => text.fmt(f),
+        }
+    }
+}
+
+/// Like [`tr!`](crate::tr!), but returns a [`Phrase`]. With a count in brackets, it is like [`trn!`](crate::trn!).
+/// An argument is a node, an integer, another phrase, or a `Vec` of one of these.
+///
+/// ```
+/// let waiting = |count: u32| faultline_sim::phrase!([count] "a call waits", "{count} calls wait");
+/// assert_ne!(waiting(2), waiting(3));
+/// assert_eq!(waiting(2).to_string(), "2 calls wait");
+/// ```
+#[macro_export]
+macro_rules! phrase {
+    ($($input:tt)+) => {
+        $crate::language::translated!(($crate::language::deferred) $($input)+)
+    };
+}
+
+/// The functions to which `phrase!` expands. They mirror those of `tr!`.
+#[doc(hidden)]
+pub mod deferred {
+    use super::{Content, NodeId, Phrase};
+    pub use crate::language::count;
+
+    pub fn translate(key: &'static str) -> Phrase {
+        Phrase::key(key)
+    }
+
+    pub fn format(key: &'static str, arguments: &[&dyn Argument]) -> Phrase {
+        Phrase(Content::Template(key, phrases(arguments)))
+    }
+
+    pub fn format_plural(
+        count: u64,
+        one: &'static str,
+        other: &'static str,
+        arguments: &[&dyn Argument],
+    ) -> Phrase {
+        Phrase(Content::Plural(count, [one, other], phrases(arguments)))
+    }
+
+    fn phrases(arguments: &[&dyn Argument]) -> Vec<Phrase> {
+        arguments.iter().map(|it| it.to_phrase()).collect()
+    }
+
+    pub trait Argument {
+        fn to_phrase(&self) -> Phrase;
+    }
+
+    impl<T: Argument> Argument for &T {
+        fn to_phrase(&self) -> Phrase {
+            T::to_phrase(self)
+        }
+    }
+
+    macro_rules! arguments {
+        ($($($type:ty),+: |$it:ident| $phrase:expr;)*) => {$($(
+            impl Argument for $type {
+                fn to_phrase(&self) -> Phrase {
+                    let $it = self;
+                    $phrase
+                }
+            }
+        )+)*};
+    }
+
+    arguments! {
+        Phrase: |phrase| phrase.clone();
+        NodeId: |node| Phrase(Content::Node(*node));
+        u8, u16, u32, u64, usize, i64: |number| Phrase(Content::Number(*number as i128));
+    }
+
+    impl<T: Argument> Argument for Vec<T> {
+        fn to_phrase(&self) -> Phrase {
+            let mut items = self.iter().map(Argument::to_phrase);
+            let last = items.next_back().unwrap_or(Phrase::verbatim(""));
+            match items.reduce(|items, item| phrase!("{items}, {item}")) {
+                Some(first) => phrase!("{first} and {last}"),
+                None => last,
+            }
+        }
+    }
+}
