@@ -8,7 +8,7 @@ import { EditorState } from "@codemirror/state";
 import { EditorView, highlightActiveLineGutter, keymap, lineNumbers } from "@codemirror/view";
 import { tagHighlighter, tags } from "@lezer/highlight";
 import { StyleModule } from "style-mod";
-import { goToLine, marks, setMarks } from "./marks.js";
+import { change, goToLine, marks, setChange, setMarks } from "./marks.js";
 
 /** @typedef {{ changed: (text: string) => void, run: () => void }} Listener */
 
@@ -89,6 +89,7 @@ function stateOf(text) {
       bracketMatching(),
       closeBrackets(),
       marks,
+      change,
       typeOverSelection,
       keymap.of([{ key: "Enter", run: parseBeforeIndenting }]),
       keymap.of([{ key: "Mod-Enter", run }, ...closeBracketsKeymap, ...defaultKeymap, ...historyKeymap, indentWithTab]),
@@ -122,7 +123,7 @@ function holds(text) {
 }
 
 /**
- * Scrolls to the changed line and puts the cursor there, if the text differs from the previous one in only one line.
+ * Marks the changed line and puts the cursor there, if the text differs from the previous one in only one line.
  * @param {import("@codemirror/state").Text} previous
  */
 function revealChangedLine(previous) {
@@ -130,7 +131,8 @@ function revealChangedLine(previous) {
   const after = view.state.doc.toString().trimEnd().split("\n");
   const [line, another] = after.flatMap((text, index) => (text === before[index] ? [] : [index + 1]));
   if (!line || another || before.length !== after.length) return;
-  view.dispatch({ selection: { anchor: view.state.doc.line(line).to } });
+  const effects = setChange.of({ line, before: before[line - 1] ?? "" });
+  view.dispatch({ selection: { anchor: view.state.doc.line(line).to }, effects });
   requestAnimationFrame(() => goToLine(view, line, false));
 }
 

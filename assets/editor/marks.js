@@ -99,3 +99,31 @@ export const marks = StateField.define({
   },
   provide: (field) => EditorView.decorations.from(field),
 });
+
+/** @type {import("@codemirror/state").StateEffectType<{ line: number, before: string }>} */
+export const setChange = StateEffect.define();
+
+class RemovedLine extends WidgetType {
+  /** @param {string} text */
+  constructor(text) {
+    super();
+    this.text = text;
+  }
+
+  toDOM() {
+    return Object.assign(element("del", this.text), { className: "removed-line" });
+  }
+}
+
+/** Shows a replaced line below its previous text, until the next edit. */
+export const change = StateField.define({
+  create: () => Decoration.none,
+  update(shown, transaction) {
+    const effect = transaction.effects.find((it) => it.is(setChange));
+    if (!effect) return transaction.docChanged ? Decoration.none : shown;
+    const { from } = transaction.newDoc.line(effect.value.line);
+    const removed = Decoration.widget({ widget: new RemovedLine(effect.value.before), block: true, side: -1 });
+    return Decoration.set([removed.range(from), Decoration.line({ class: "changed-line" }).range(from)], true);
+  },
+  provide: (field) => EditorView.decorations.from(field),
+});

@@ -9,7 +9,7 @@
 //! [`Layout`]s. A picture depends only on the scene and the available size, so it is drawn again for every frame.
 //!
 //! ```
-//! use faultline_picture::{Paint, Sheet, Subject, Tone, bold, xywh};
+//! use faultline_picture::{Sheet, Subject, Tone, boxes::title, xywh};
 //! use faultline_sim::NodeId;
 //!
 //! #[derive(PartialEq)]
@@ -21,8 +21,7 @@
 //!     fn draw(&self, sheet: &mut Sheet) {
 //!         let card = xywh(10.0, 10.0, sheet.pick(600.0, 400.0, 338.0), 200.0);
 //!         sheet.node(NodeId::server(1), card, |sheet| {
-//!             sheet.card(card, Tone::Plain);
-//!             sheet.text(card.offset(24.0, 40.0), &format!("Waiting: {}", self.waiting), bold(20.0, Paint::Ink));
+//!             sheet.titled_card(card, Tone::Plain, &[title(format!("Waiting: {}", self.waiting), Tone::Plain)]);
 //!         });
 //!     }
 //!
@@ -36,6 +35,7 @@
 //! assert_ne!(drawing, faultline_picture::drawing(Queue { waiting: 4 }));
 //! ```
 
+pub mod boxes;
 mod canvas;
 mod compat;
 mod conditions;

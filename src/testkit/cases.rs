@@ -9,9 +9,11 @@
 //! charged-once
 //! ```
 
+use std::collections::BTreeMap;
 use std::path::Path;
 use std::{env, fs};
 
+use faultline_picture::{Mark, MarkShape, Paint};
 use faultline_play::headline::{CheckedHeadline, ServedCount};
 use faultline_play::narrate::Narrator;
 use faultline_play::{Limits, Outcome, Script, watch_script};
@@ -21,6 +23,8 @@ use crate::Suite;
 use crate::drawn::Drawn;
 
 const SECTION_MARK: &str = "--- ";
+/// The line between two runs that a case contrasts.
+const RUN_MARK: &str = "===";
 const FILE_BYTES_MAX: usize = 100_000;
 
 /// The most words in a sentence of the narration, which a screen reader speaks.
@@ -75,6 +79,13 @@ pub fn with_actual_results(case: &str) -> Result<String, String> {
     if !case.starts_with('#') {
         return Err("Start the case with a `#` comment that gives its reason.".into());
     }
+    let lines = Vec::from_iter(case.lines());
+    let runs =
+        lines.split(|line| line.trim() == RUN_MARK).map(|run| run_with_results(&run.join("\n")));
+    Ok(runs.collect::<Result<Vec<_>, _>>()?.join(&format!("{RUN_MARK}\n")))
+}
+
+fn run_with_results(case: &str) -> Result<String, String> {
     let head = case.lines().take_while(|line| !line.starts_with(SECTION_MARK));
     let mut text: String = head.map(|line| format!("{line}\n")).collect();
     let played = PlayedCase::new(&text)?;
@@ -131,10 +142,12 @@ impl PlayedCase {
                 vec![format!("{served} of {total} served, {waiting} waiting")]
             }
             "picture" => wrap(Drawn::of_scene(lab, scene).texts()),
+            "error" => scene.error.into_iter().collect(),
+            "shapes" => count_shapes(Drawn::of_scene(lab, scene).marks()),
             "narration" => return self.narration.iter().map(narration_line).collect(),
             _ => {
                 return Err(format!(
-                    "There is no section `{name}`. Use violations, faults, headline, users, picture or narration."
+                    "There is no section `{name}`. Use violations, faults, error, headline, users, picture, shapes or narration."
                 ));
             }
         })
@@ -151,6 +164,32 @@ fn narration_line((time, sentence): &(String, String)) -> Result<String, String>
 fn describe_fault(fault: &FaultRecord) -> String {
     let stages = fault.history.iter().map(|it| format!("{} {}", it.stage.word(), it.time));
     format!("{}: {}", fault.what, Vec::from_iter(stages).join(", "))
+}
+
+/// Counts the signs and the requests by their meaning, and the other shapes by their colour.
+fn count_shapes(marks: &[Mark]) -> Vec<String> {
+    let mut counts = BTreeMap::<String, usize>::new();
+    let painted = |fill, edge, is_dashed| match (fill, is_dashed) {
+        (_, true) => "dashed".into(),
+        (Paint::None | Paint::Surface, _) => format!("{edge:?} line"),
+        _ => format!("{fill:?}"),
+    };
+    for mark in marks.iter().filter(|it| it.key.0.0 != "shadow") {
+        let (name, count) = match &mark.ink {
+            MarkShape::Sign { sign, .. } => (format!("{sign:?} sign"), 1),
+            MarkShape::Dot { look, .. } => (format!("{look:?} dot"), 1),
+            MarkShape::Text { paint: paint @ (Paint::GoodInk | Paint::BadInk), .. } => {
+                (format!("{paint:?} text"), 1)
+            }
+            MarkShape::Box(it) => (painted(it.fill, it.edge, it.dashed), 1),
+            MarkShape::Boxes(it, places) => (painted(it.fill, it.edge, it.dashed), places.len()),
+            MarkShape::Outline(it) => (painted(it.fill, it.edge, it.dashed), 1),
+            _ => continue,
+        };
+        *counts.entry(name).or_default() += count;
+    }
+    let counts = Vec::from_iter(counts.iter().map(|(name, count)| format!("{count} {name}")));
+    wrap(counts.iter().map(String::as_str))
 }
 
 fn wrap<'a>(texts: impl Iterator<Item = &'a str>) -> Vec<String> {

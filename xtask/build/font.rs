@@ -12,7 +12,8 @@ pub const FONT_FILE_NAME: &str = "inter.woff2";
 /// The npm package that contains the font.
 pub const PACKAGE: &str = "@fontsource-variable/inter";
 
-fn read_package_file(path: &str) -> Result<Vec<u8>> {
+/// Reads a file of the font's package.
+pub fn read_package_file(path: &str) -> Result<Vec<u8>> {
     let path = npm::dependency_dir(PACKAGE)?.join(path);
     fs::read(&path).with_context(|| format!("{} cannot be read", path.display()))
 }

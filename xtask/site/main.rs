@@ -3,6 +3,8 @@
 //! It is a separate program because it draws pictures of the labs, and so must wait for the library to compile.
 
 mod archive;
+#[cfg(test)]
+mod glyph_widths;
 mod landing_pages;
 mod offline;
 mod pictures;

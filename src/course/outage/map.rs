@@ -1,6 +1,5 @@
 //! Reads the health of a design's parts from its recorded metrics and traces.
 
-use faultline_kit::Run;
 use faultline_play::tracing::Recorder;
 use faultline_sim::NodeId;
 use faultline_sim::system::MapPart;

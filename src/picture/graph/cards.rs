@@ -426,7 +426,7 @@ impl Canvas<'_> {
         }
     }
 
-    /// Draws a node's name in a row that starts at `at` and is `room` wide. A single node also shows its kind.
+    /// Draws a node's name in a row that starts at `at` and is `room` wide. A single node leads with its kind, if both fit.
     fn draw_card_title(
         &mut self,
         group: &NodeGroup,
@@ -446,16 +446,16 @@ impl Canvas<'_> {
         let is_numbered = is_small && title.width(&format!("{}{count}", group.id)) > room;
         let name = if is_numbered { name.trim_start_matches(char::is_alphabetic) } else { &name };
         let name = shorten_to_fit(name, title, room);
-        self.draw_text(at, &name, title, Anchor::Start);
-        if count == 1 && name != group.kind {
-            let small = self.style.font(13.0, false, Paint::Soft);
-            self.draw_first_fitting_text(
-                at.moved(room, 0.5),
-                &[translate(group.kind).into()],
-                small,
-                room - title.width(&name) - 6.0,
-                Anchor::End,
-            );
+        let (kind, small) = (
+            faultline_kit::words::capitalized(translate(group.kind)),
+            self.style.font(14.0, false, Paint::Soft),
+        );
+        if count == 1 && name != group.kind && title.width(&kind) + small.width(&name) + 6.0 <= room
+        {
+            self.draw_text(at, &kind, title, Anchor::Start);
+            self.draw_text(at.moved(room, 0.5), &name, small, Anchor::End);
+        } else {
+            self.draw_text(at, &name, title, Anchor::Start);
         }
     }
 

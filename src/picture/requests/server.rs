@@ -6,7 +6,8 @@ use faultline_kit::path::stage::HANGS;
 use faultline_kit::path::{Mechanism, PathNode};
 use faultline_sim::{Condition, NodeId, Span, World, tr};
 
-use crate::{Paint, Rect, Sheet, Sign, Tone, bold};
+use crate::boxes::{self, Place};
+use crate::{Rect, Sheet, Sign, Tone};
 
 /// The most serious fault of a server.
 #[derive(Clone, Copy, Debug, PartialEq)]
@@ -102,29 +103,27 @@ impl Server {
 
     /// Writes the name in the top left corner of an area, and below it the fault, or else a note.
     pub fn draw_heading(&self, sheet: &mut Sheet, area: Rect, (note, tone): (&str, Tone)) {
-        let (x, y) = sheet.pick((24.0, 35.0), (17.0, 21.0), (17.0, 21.0));
-        let style = sheet.title_style(Tone::Plain).fit(area.width() - x - 6.0);
+        self.heading(sheet, area, (note, tone));
+    }
+
+    /// Like [`draw_heading`](Server::draw_heading), but returns the body of the card.
+    pub fn heading(&self, sheet: &mut Sheet, card: Rect, (note, tone): (&str, Tone)) -> Rect {
         let (note, tone) = self.note_or(note, tone);
-        sheet.caption(area.offset(x, y), &self.name, style, (&note, tone));
+        sheet.card_heading(card, &[boxes::title(&self.name, Tone::Plain), boxes::note(note, tone)])
     }
 
     /// Draws the node as a small card with its name, and with its fault if there is room.
     pub fn draw_chip(&self, sheet: &mut Sheet, area: Rect) {
         self.draw_card(sheet, area, &|sheet| {
-            let size = sheet.pick(17.0, 13.0, 13.0);
-            let (style, (note, tone)) = (bold(size, Paint::Ink), self.note_or("", Tone::Quiet));
-            let has_room =
-                area.height() > size * 3.2 && sheet.text_width(&note, style) + 20.0 < area.width();
-            if has_room && !note.is_empty() {
-                sheet.caption(
-                    area.centre().moved(0.0, -size * 0.3),
-                    &self.name,
-                    style.centred(),
-                    (&note, tone),
-                );
-            } else {
-                sheet.text_in(area, &self.name, style);
-            }
+            let (note, tone) = self.note_or("", Tone::Quiet);
+            let texts = [boxes::label(&self.name, Tone::Plain), boxes::note(note, tone)];
+            let has_room = area.height() > 5.0 * sheet.gap()
+                && sheet.width_of(&texts[1]) + 2.0 * sheet.gap() < area.width();
+            sheet.write(
+                area.inset(sheet.pick(14.0, 3.0, 3.0)),
+                Place::Centre,
+                &texts[..=usize::from(has_room)],
+            );
         });
     }
 }

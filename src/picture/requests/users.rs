@@ -4,6 +4,7 @@ use faultline_kit::path::stage::format_with_separators;
 use faultline_sim::{Condition, Protocol, RequestLog, World, tr, trn};
 
 use super::{CLIENT, squares};
+use crate::boxes::{self};
 use crate::{Paint, Rect, Sheet, Sign, Tone};
 
 /// The outcomes of the users' requests in the last second.
@@ -75,6 +76,16 @@ impl Users {
             _ if (self.failed > 0 || self.is_client_slow) && index >= self.served => None,
             _ => (self.served > 0).then_some(Sign::Right),
         }
+    }
+
+    /// Draws the users' card with its heading, and returns its body.
+    pub fn draw_card(&self, sheet: &mut Sheet, card: Rect) -> Rect {
+        let (note, tone) = self.label();
+        sheet.titled_card(
+            card,
+            Tone::Plain,
+            &[boxes::title(tr!("Users"), Tone::Plain), boxes::note(note, tone)],
+        )
     }
 
     /// Fills an area with people, whose signs show the shares of the outcomes.

@@ -13,6 +13,7 @@ use faultline_kit::scene::SceneExt;
 use faultline_sim::{Condition, NodeId, Scene, language};
 
 pub use shapes::{Brush, fill, stroke};
+pub(crate) use text::Origin;
 pub use text::{TextStyle, bold, regular};
 
 use crate::canvas::Canvas;

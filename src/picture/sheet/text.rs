@@ -55,6 +55,14 @@ impl TextStyle {
     }
 }
 
+/// The line of a text that is at its position.
+#[derive(Clone, Copy, PartialEq)]
+pub(crate) enum Origin {
+    Top,
+    FirstBaseline,
+    Middle,
+}
+
 impl Sheet<'_> {
     /// Returns the style of an object's title: 20, 15 or 15 pixels, depending on the layout.
     pub fn title_style(&self, tone: Tone) -> TextStyle {
@@ -74,19 +82,33 @@ impl Sheet<'_> {
     /// Writes a text whose first baseline is at `at`, and returns its area. A font that would be smaller than 12 pixels
     /// on screen is enlarged; see [`Layout::least_scale`](crate::Layout::least_scale).
     pub fn text(&mut self, at: Point, text: &str, style: TextStyle) -> Rect {
-        self.write(at, text, style, false)
+        self.write_lines(at, text, style, Origin::FirstBaseline)
     }
 
-    /// Writes a text whose first baseline, or else whose vertical centre, is at `at`.
-    fn write(&mut self, at: Point, text: &str, style: TextStyle, is_centred: bool) -> Rect {
-        let text = language::number(text);
+    /// Returns the setting of a text, and its lines.
+    pub(crate) fn set_lines(&self, text: &str, style: TextStyle) -> (Setting, Vec<String>) {
         let setting =
-            Setting { size: self.font_size(&text, style), is_bold: style.is_bold, percent: 100 }
-                .with_fewest_lines(&text, style.width, self.canvas.style.least_font);
-        let (size, lines) = (setting.size, setting.wrap(&text, style.width));
+            Setting { size: self.font_size(text, style), is_bold: style.is_bold, percent: 100 }
+                .with_fewest_lines(text, style.width, self.canvas.style.least_font);
+        (setting, setting.wrap(text, style.width))
+    }
+
+    pub(crate) fn write_lines(
+        &mut self,
+        at: Point,
+        text: &str,
+        style: TextStyle,
+        origin: Origin,
+    ) -> Rect {
+        let text = language::number(text);
+        let (setting @ Setting { size, .. }, lines) = self.set_lines(&text, style);
         let (first_mark, line_count) = (self.canvas.marks.len(), lines.len());
-        let drop = size * (0.35 - line_count.saturating_sub(1) as f64 * LINE_HEIGHT / 2.0);
-        let at = if is_centred { at.moved(0.0, drop) } else { at };
+        let drop = match origin {
+            Origin::Top => 0.8,
+            Origin::FirstBaseline => 0.0,
+            Origin::Middle => 0.35 - line_count.saturating_sub(1) as f64 * LINE_HEIGHT / 2.0,
+        };
+        let at = at.moved(0.0, size * drop);
         let mut whole = Rect::around(at, 0.0);
         for (index, line) in lines.into_iter().enumerate() {
             let text = setting.encode(line, "");
@@ -102,7 +124,7 @@ impl Sheet<'_> {
                 first_key: first.key,
                 line_count,
                 text,
-                is_centred,
+                is_centred: origin == Origin::Middle,
             });
         }
         whole
@@ -110,8 +132,12 @@ impl Sheet<'_> {
 
     /// Writes a text only if it is within the sheet and covers no earlier text. Returns whether it did.
     pub fn text_if_free(&mut self, at: Point, text: &str, style: TextStyle) -> bool {
+        self.keep_if_free(&|sheet| sheet.text(at, text, style))
+    }
+
+    pub(crate) fn keep_if_free(&mut self, write: &dyn Fn(&mut Self) -> Rect) -> bool {
         let (marks, texts) = (self.canvas.marks.len(), self.canvas.text_areas.len());
-        let area = self.text(at, text, style);
+        let area = write(self);
         self.canvas.text_areas.truncate(texts);
         let is_free = self.canvas.is_area_free(area.inset(-1.0));
         match is_free {
@@ -123,7 +149,12 @@ impl Sheet<'_> {
 
     /// Writes a text in the middle of an area, [fitted](TextStyle::fit) to its width.
     pub fn text_in(&mut self, area: Rect, text: &str, style: TextStyle) {
-        self.write(area.centre(), text, style.centred().fit(area.width() - 6.0), true);
+        self.write_lines(
+            area.centre(),
+            text,
+            style.centred().fit(area.width() - 6.0),
+            Origin::Middle,
+        );
     }
 
     /// Writes a title, and below it a note in its own tone with the same alignment and width. Returns their area.

@@ -48,7 +48,7 @@ impl Player {
 
     /// Returns the design editor's panel, which shows the design as forms or as text.
     pub fn design_panel(&self) -> Option<Html> {
-        let editor = self.design_context()?;
+        let editor = self.design_context().filter(|_| !self.is_within_story())?;
         let previous = self
             .design_state
             .baseline
@@ -71,7 +71,7 @@ impl Player {
     /// Returns the card that shows the result of the fault search and the status of the design's goal.
     pub fn design_findings(&self) -> Option<Html> {
         let (editor, scene, searches) = (
-            self.design_context()?,
+            self.design_context().filter(|_| !self.is_within_story())?,
             self.views[0].scene.clone(),
             self.design_state.search_requests,
         );

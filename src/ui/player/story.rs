@@ -170,6 +170,14 @@ impl Player {
         })
     }
 
+    /// Returns whether the story's bar is shown, and the story has begun but not ended. The picture then gets all the room.
+    pub fn is_within_story(&self) -> bool {
+        self.story_bar().is_some_and(|bar| {
+            bar.progress.position() > 0
+                && matches!(bar.next, NextMove::Press(_) | NextMove::Continue)
+        })
+    }
+
     /// Renders the story's button for a phone, where it takes the place of the speed.
     pub fn render_story_button(&self) -> Option<Html> {
         let bar = self.story_bar().filter(|_| self.window_state.layout == Layout::Phone)?;

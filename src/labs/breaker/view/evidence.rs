@@ -2,7 +2,8 @@
 
 use faultline_kit::breaker::{Settings, State, WindowKind};
 use faultline_kit::detection::stage::brief;
-use faultline_picture::{Brush, Look, Paint, Rect, Sheet, Tone, stroke, xy};
+use faultline_picture::boxes::{self, Place};
+use faultline_picture::{Brush, Look, Paint, Rect, Sheet, Tone, stroke};
 use faultline_sim::{Time, tr, trn};
 
 use super::Facts;
@@ -159,20 +160,15 @@ impl Facts {
 
 /// Writes a title, and returns the area for its gauge.
 fn draw_title(sheet: &mut Sheet, area: Rect, title: &str) -> Rect {
-    sheet.text(area.at(0.0, 0.17), title, sheet.title_style(Tone::Plain).fit(area.width()));
-    Rect { top: area.at(0.0, 0.38).y, bottom: area.at(0.0, 0.64).y, ..area }
+    let [head, bar, _] = area.rows([1, 1, 1], 1.2 * sheet.gap());
+    sheet.write(head, Place::Left, &[boxes::title(title, Tone::Plain)]);
+    bar
 }
 
 fn draw_limit(sheet: &mut Sheet, bar: Rect, share: f64, label: &str) {
-    let (foot, style) = (bar.at(share.min(1.0), 1.25), sheet.note_style(Tone::Plain).centred());
-    sheet.path(&[foot.moved(0.0, bar.height() * -1.5), foot], stroke(Paint::Ink, 3.0));
-    let half = sheet.text_width(label, style) / 2.0;
-    sheet.text(
-        xy(
-            foot.x.max(bar.left + half).min(bar.right - half),
-            foot.y + sheet.pick(23.0, 15.0, 15.0),
-        ),
-        label,
-        style,
-    );
+    let (ends, label) =
+        ([-0.25, 1.25].map(|y| bar.at(share.min(1.0), y)), boxes::note(label, Tone::Plain));
+    sheet.path(&ends, stroke(Paint::Ink, 3.0));
+    let foot = bar.below(2.8 * sheet.gap()).column_at(ends[0].x, sheet.width_of(&label) + 1.0);
+    sheet.write(foot, Place::Bottom, &[label]);
 }

@@ -1,8 +1,9 @@
 //! The breaker as a lever, and its three states.
 
+use faultline_picture::boxes::{self, Place};
 use faultline_picture::requests::draw_call_lane;
 use faultline_picture::{
-    Brush, Look, Paint, Rect, Sheet, Tone, arc_points, bold, fill, palette, s_curve, stroke, xy,
+    Brush, Look, Paint, Rect, Sheet, Tone, arc_points, fill, palette, s_curve, stroke, xy,
 };
 use faultline_sim::language::grouped;
 use faultline_sim::{Span, tr, trn};
@@ -39,9 +40,11 @@ impl Facts {
 
     pub(super) fn draw_lever(&self, sheet: &mut Sheet, areas: &Areas) {
         let (area, (title, note)) = (areas.lever, self.lever_caption());
-        let style =
-            bold(sheet.pick(28.0, 15.0, 15.0), Paint::Ink).centred().fit(area.width() - 20.0);
-        sheet.caption(area.at(0.5, 0.1), title, style, (note, Tone::Quiet));
+        sheet.write(
+            area.inset(0.7 * sheet.gap()),
+            Place::Top,
+            &[boxes::heading(title, Tone::Plain), boxes::note(note, Tone::Quiet)],
+        );
         let (start, pivot, contact) = (area.at(0.0, 1.0), area.at(0.16, 1.0), area.at(0.76, 1.0));
         let (length, mut exit) = (contact.x - pivot.x, vec![contact, area.at(1.0, 1.0)]);
         if self.services.len() > 1 {
@@ -91,8 +94,8 @@ impl Facts {
     }
 
     pub(super) fn draw_outlook(&self, sheet: &mut Sheet, area: Rect) {
-        sheet.text(area.at(0.0, 0.17), tr!("What happens next"), sheet.title_style(Tone::Plain));
-        let row = Rect { top: area.at(0.0, 0.32).y, bottom: area.at(0.0, 0.66).y, ..area };
+        let [head, row, foot] = area.rows([3, 4, 3], 0.7 * sheet.gap());
+        sheet.write(head, Place::Left, &[boxes::title(tr!("What happens next"), Tone::Plain)]);
         let gap = area.width() * 0.08;
         let states = [
             (StateKind::Closed, tr!("state of a breaker" => "Closed"), Tone::Good),
@@ -107,7 +110,11 @@ impl Facts {
                 pill.height() / 2.0,
                 fill(colours.tint).edge(if is_current { colours.line } else { Paint::None }, 2.0),
             );
-            sheet.text_in(pill, name, bold(sheet.pick(18.0, 13.0, 13.0), colours.text));
+            sheet.write(
+                pill.inset(3.0),
+                Place::Centre,
+                &[boxes::label(name, tone).paint(colours.text)],
+            );
             if index > 0 {
                 sheet.arrow(
                     &[-0.8, -0.2].map(|share| pill.at(0.0, 0.5).moved(gap * share, 0.0)),
@@ -116,7 +123,7 @@ impl Facts {
             }
         }
         if sheet.is_revealed() {
-            sheet.text(area.at(0.0, 0.92), &self.next_step(), sheet.note_style(Tone::Quiet));
+            sheet.write(foot, Place::Left, &[boxes::note(self.next_step(), Tone::Quiet)]);
         }
     }
 

@@ -11,6 +11,7 @@ pub use evidence::Evidence;
 
 use faultline_kit::breaker::{Breaker, State};
 use faultline_kit::path::{PathNode, carries_answers};
+use faultline_picture::boxes::{self, Place};
 use faultline_picture::requests::{CLIENT, Passage, Pool, Server, Traffic, Users};
 use faultline_picture::{Look, Rect, Request, Sheet, Subject, Tone, xywh};
 use faultline_sim::{RequestLog, Span, Time, World, tr};
@@ -159,10 +160,10 @@ impl Subject for Facts {
             Some(evidence) => evidence.draw(sheet, areas.evidence, self),
             None => {
                 sheet.panel(areas.evidence, Tone::Pending);
-                sheet.text_in(
+                sheet.write(
                     areas.evidence,
-                    tr!("The breaker counts no calls"),
-                    sheet.note_style(Tone::Quiet),
+                    Place::Centre,
+                    &[boxes::note(tr!("The breaker counts no calls"), Tone::Quiet)],
                 );
             }
         });

@@ -2,6 +2,7 @@
 
 use std::f64::consts::FRAC_PI_2;
 
+use faultline_picture::boxes::{self, Place};
 use faultline_picture::requests::{CLIENT, draw_call_lane, draw_dot};
 use faultline_picture::{Brush, Look, Paint, Rect, Sheet, Tone, arc_points, palette, stroke, xy};
 use faultline_sim::tr;
@@ -12,43 +13,26 @@ use crate::protocol::guard::GATEWAY;
 impl Facts {
     pub(super) fn draw_users(&self, sheet: &mut Sheet, area: Rect) {
         sheet.node(CLIENT, area, |sheet| {
-            sheet.card(area, Tone::Plain);
-            let ((note, tone), margin) = (self.users.label(), sheet.pick(24.0, 17.0, 17.0));
-            let style = sheet.title_style(Tone::Plain).wrap(area.width() - margin - 2.0);
-            let top = sheet
-                .caption(
-                    area.offset(margin, sheet.pick(35.0, 21.0, 21.0)),
-                    tr!("Users"),
-                    style,
-                    (&note, tone),
-                )
-                .bottom;
-            self.users.draw_people(
-                sheet,
-                Rect { top: top + 3.0, ..area.inset(margin * 0.4) },
-                sheet.pick(8, 6, 3),
-            );
+            let body = self.users.draw_card(sheet, area);
+            self.users.draw_people(sheet, body, sheet.pick(8, 6, 3));
         });
     }
 
     pub(super) fn draw_gateway(&self, sheet: &mut Sheet, areas: &Areas) {
         let (card, pool) = (areas.gateway, &self.gateway_pool);
         self.gateway.draw_card(sheet, card, &|sheet| {
-            let ((note, tone), margin) = (pool.threads_label(), sheet.pick(22.0, 14.0, 14.0));
-            self.gateway.draw_heading(sheet, card, (&note, tone));
+            let (note, tone) = pool.threads_label();
+            let body = self.gateway.heading(sheet, card, (&note, tone));
             if pool.waiting() > 0 {
-                let at = xy(card.right - margin - 2.0, card.top + sheet.pick(35.0, 21.0, 21.0));
-                sheet.text_if_free(
-                    at,
-                    &pool.queue_label().0,
-                    sheet.note_style(Tone::Doubt).right(),
+                sheet.write_if_free(
+                    sheet.padded(card),
+                    Place::TopRight,
+                    &[boxes::note(pool.queue_label().0, Tone::Doubt)],
                 );
             }
-            let slots = Rect {
-                top: card.top + sheet.pick(80.0, 46.0, 46.0),
-                bottom: areas.lanes.top - sheet.pick(36.0, 15.0, 15.0),
-                ..card.inset(margin)
-            };
+            let slots = body
+                .over(areas.lanes, areas.lanes.height() / 2.0)
+                .inset(sheet.pick(10.0, 0.0, 0.0));
             pool.draw_threads(sheet, slots, 1.2, &draw_dot);
         });
     }
@@ -89,7 +73,7 @@ impl Facts {
         if let Some((look, rate)) = self.door.returning {
             sheet.stream(&replies, rate, size, look);
         }
-        sheet.text(area.at(0.0, 1.0).moved(0.0, size * 1.7), label, sheet.note_style(tone));
+        sheet.write(area.below(1.9 * size), Place::BottomLeft, &[boxes::note(label, tone)]);
         let (label, tone) = match () {
             () if !self.door.is_calling => (tr!("No calls"), Tone::Quiet),
             () if self.door.loses_calls => (tr!("Calls are lost"), Tone::Bad),
@@ -97,7 +81,7 @@ impl Facts {
             () => (tr!("Calls arrive"), Tone::Special),
         };
         if sheet.is_wide() {
-            sheet.text(area.offset(0.0, -28.0), label, sheet.note_style(tone));
+            sheet.write(area.above(1.7 * size), Place::TopLeft, &[boxes::note(label, tone)]);
         }
     }
 
@@ -120,31 +104,22 @@ impl Facts {
         }
         let (Some(service), pool) = (self.services.last(), &self.service_pool) else { return };
         service.draw_card(sheet, card, &|sheet| {
-            service.draw_heading(sheet, card, (tr!("Healthy"), Tone::Good));
-            let margin = sheet.pick(24.0, 17.0, 17.0);
-            let mut room = Rect {
-                top: card.top + margin * 2.6,
-                bottom: card.bottom - margin * 0.4,
-                ..card.inset(margin)
-            };
+            let body = service.heading(sheet, card, (tr!("Healthy"), Tone::Good));
+            let mut room = body.column_at(body.centre().x, sheet.padded(card).width());
             let label = |sheet: &mut Sheet, room: Rect, (text, tone): (String, Tone)| {
-                let bottom = sheet
-                    .text(
-                        room.offset(0.0, sheet.pick(26.0, 13.0, 13.0)),
-                        &text,
-                        sheet.note_style(tone),
-                    )
-                    .bottom;
-                Rect { top: bottom + margin * 0.2, ..room }
+                room.under(
+                    sheet.write(room, Place::TopLeft, &[boxes::note(text, tone)]),
+                    sheet.gap() / 2.0,
+                )
             };
             if room.height() > 90.0 {
-                let upper = Rect { bottom: room.at(0.0, sheet.pick(0.52, 0.44, 0.44)).y, ..room };
+                let [upper, lower] = room.rows([sheet.pick(7, 4, 4), 6], sheet.gap() / 2.0);
                 let slots = match sheet.is_wide() {
                     true => label(sheet, upper, pool.threads_caption()),
                     false => upper,
                 };
                 pool.draw_threads(sheet, slots, 1.2, &draw_dot);
-                room.top = upper.bottom;
+                room = lower;
             }
             let queue = match pool.abandoned() {
                 abandoned @ 1.. if sheet.is_wide() => (

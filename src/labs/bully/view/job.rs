@@ -1,9 +1,8 @@
 //! The leader's job in the picture: its clients, its storage, and the damage that was done.
 
 use faultline_kit::jobs::{Job, JobClient, JobMonitor, Storage};
-use faultline_picture::{
-    Paint, Rect, Sheet, Sign, Tone, bezier_points, bold, s_curve, stroke, xy, xywh,
-};
+use faultline_picture::boxes::{self, Place};
+use faultline_picture::{Paint, Rect, Sheet, Sign, Tone, bezier_points, s_curve, stroke, xywh};
 use faultline_sim::{Condition, NodeId, RequestLog, UserState, Value, World, tr, trn};
 
 use super::Layout;
@@ -140,10 +139,17 @@ impl JobFacts {
             Job::Tasks => tr!("Tasks done twice or never: {count}"),
             Job::Config => tr!("Reads that went back: {count}"),
         };
-        let style =
-            bold(sheet.pick(30.0, 15.0, 15.0), if count > 0 { Paint::BadInk } else { Paint::Soft });
-        let at = sheet.pick(xy(1_368.0, 44.0), xy(632.0, 25.0), xy(8.0, 52.0));
-        sheet.text(at, &text, if sheet.is_upright() { style } else { style.right() });
+        let head = sheet.area().inset(8.0);
+        let (area, place) = if sheet.is_upright() {
+            (head.moved(0.0, 30.0), Place::TopLeft)
+        } else {
+            (head, Place::TopRight)
+        };
+        sheet.write(
+            area,
+            place,
+            &[boxes::heading(text, if count > 0 { Tone::Bad } else { Tone::Quiet })],
+        );
     }
 }
 
@@ -226,19 +232,19 @@ impl User {
         };
         let side = sheet.pick(50.0, 26.0, 22.0);
         sheet.card(card, tone);
-        let style = bold(sheet.pick(20.0, 13.0, 13.0), Paint::Ink);
-        let (icon, at, style) = match sheet.is_upright() {
-            true => (card.at(0.5, 0.24), card.at(0.5, 0.64), style.centred()),
-            false => (
-                card.at(0.0, 0.48).moved(side * 0.9, 0.0),
-                card.at(0.0, 0.43).moved(side * 1.7, 0.0),
-                style,
-            ),
+        let ([icon, words], place) = match sheet.is_upright() {
+            true => (card.inset(3.0).rows([2, 3], 0.0), Place::Centre),
+            false => (card.inset(3.0).columns([2, 5], 0.0), Place::Left),
         };
+        let icon = icon.centre();
         match self.is_storage() {
             true => sheet.drum(Rect::around(icon, side / 2.0), tone),
             false => sheet.person(icon, side, Paint::Ink, self.sign),
         }
-        sheet.caption(at, &self.name(), style, (&self.note, tone));
+        sheet.write(
+            words,
+            place,
+            &[boxes::label(self.name(), Tone::Plain), boxes::note(&self.note, tone)],
+        );
     }
 }

@@ -88,7 +88,7 @@ impl Layout {
     pub fn caption(&self, id: NodeId) -> Rect {
         let (cell, disc) = (self.cell(id), 2.0 * self.radius + 12.0);
         match self.is_upright {
-            true => Rect { left: cell.left + disc, top: cell.centre().y - 16.0, ..cell },
+            true => Rect { left: cell.left + disc, ..cell },
             false => Rect { top: cell.top + disc + HEADROOM - 8.0, ..cell },
         }
     }

@@ -1,9 +1,10 @@
 //! Draws the members, with the leaders' arrows on one side and the last election on the other.
 
 use faultline_kit::scene::SceneExt;
+use faultline_picture::boxes::{self, Place};
 use faultline_picture::{
-    Brush, Emblem, Glyph, Key, Paint, Rect, Sheet, Sign, Tone, bold, palette, point_along, stroke,
-    xy, zigzag,
+    Brush, Emblem, Glyph, Key, Paint, Point, Rect, Sheet, Sign, Tone, palette, point_along, stroke,
+    xywh, zigzag,
 };
 use faultline_sim::view::DeliveryOutcome;
 use faultline_sim::{Condition, NodeId, tr, trn};
@@ -35,19 +36,16 @@ fn draw_leader_count(sheet: &mut Sheet, facts: &Facts) {
         1 => (tr!("1 leader").into(), Tone::Special),
         count => (trn!(count, "{count} leader", "{count} leaders"), Tone::Bad),
     };
-    let at = xy(8.0, sheet.pick(46.0, 26.0, 28.0));
-    let area = sheet.text(at, &title, bold(sheet.pick(46.0, 24.0, 24.0), palette(tone).text));
+    let head = xywh(8.0, 7.0, sheet.area().width() - 12.0, sheet.pick(49.0, 26.0, 26.0));
+    let count = sheet.write(head, Place::Left, &[boxes::figure(title, tone)]);
     if facts.leader_count() != 1 {
         let explains_count = facts.leader_count() > 1 && facts.job.is_none() && sheet.is_wide();
-        sheet.text(
-            xy(area.right + 12.0, at.y),
-            if explains_count {
-                tr!("Only the highest running node should lead")
-            } else {
-                tr!("There must be exactly one")
-            },
-            sheet.note_style(Tone::Quiet),
-        );
+        let rule = if explains_count {
+            tr!("Only the highest running node should lead")
+        } else {
+            tr!("There must be exactly one")
+        };
+        sheet.write(head.after(count, sheet.gap()), Place::Left, &[boxes::note(rule, Tone::Quiet)]);
     }
 }
 
@@ -84,11 +82,7 @@ fn draw_camps(sheet: &mut Sheet, layout: &Layout, facts: &Facts) {
             sheet.path(&rift, stroke(Paint::Ground, width * 3.0));
             sheet.path(&rift, stroke(Paint::Bad, width * 0.7));
             if sheet.is_wide() {
-                sheet.text_if_free(
-                    rift[0].moved(0.0, -12.0),
-                    tr!("Network split"),
-                    bold(18.0, Paint::BadInk).centred(),
-                );
+                write_above(sheet, rift[0], boxes::label(tr!("Network split"), Tone::Bad));
             }
         }
     }
@@ -167,8 +161,7 @@ fn draw_election(sheet: &mut Sheet, layout: &Layout, facts: &Facts) {
         }
         None => tr!("Last election: candidates asked “Anyone higher?”").into(),
     };
-    let style = bold(sheet.pick(20.0, 13.0, 13.0), palette(tone).text).centred();
-    sheet.text(sheet.area().at(0.5, 1.0).moved(0.0, -12.0), &text, style);
+    sheet.write(sheet.area().inset(6.0), Place::Bottom, &[boxes::label(text, tone)]);
 }
 
 fn draw_leader_arrows(sheet: &mut Sheet, layout: &Layout, facts: &Facts) {
@@ -192,14 +185,18 @@ fn draw_leader_arrows(sheet: &mut Sheet, layout: &Layout, facts: &Facts) {
         if !sheet.is_upright()
             && facts.members.iter().find(|it| it.camp == member.camp) == Some(member)
         {
-            let at = point_along(&path, 0.5).0.moved(0.0, sheet.pick(-18.0, -12.0, 0.0));
-            sheet.text_if_free(
-                at,
-                &tr!("{leader}: “I lead”"),
-                bold(sheet.pick(20.0, 13.0, 13.0), colours.text).centred(),
+            write_above(
+                sheet,
+                point_along(&path, 0.5).0,
+                boxes::label(tr!("{leader}: “I lead”"), camp_tone(facts, leader)),
             );
         }
     }
+}
+
+fn write_above(sheet: &mut Sheet, at: Point, text: boxes::Text) {
+    let area = Rect::from_centre_size(at, 200.0, 2.0 * sheet.gap()).above(2.0 * sheet.gap());
+    sheet.write_if_free(area, Place::Bottom, &[text]);
 }
 
 pub fn caption(member: &MemberFacts, facts: &Facts) -> (&'static str, String, Tone) {
@@ -242,24 +239,19 @@ fn draw_member(sheet: &mut Sheet, layout: &Layout, member: &MemberFacts, facts: 
                 Glyph::Emblem(Emblem::Crown),
                 Paint::OnBlue,
             );
-            sheet.text(
-                centre.moved(0.0, 0.5 * radius),
-                &name,
-                bold(radius * 0.54, Paint::OnBlue).centred(),
-            );
+            let [_, lower] = Rect::around(centre, 0.6 * radius).rows([1, 1], 0.0);
+            sheet.write(lower, Place::Centre, &[boxes::figure(&name, tone).paint(Paint::OnBlue)]);
         }
         let title = if member.state == State::Down { tr!("{id} down") } else { title.into() };
-        let fits = sheet.text_width(&note, sheet.note_style(tone)) <= area.width() - 8.0;
-        let note = (
-            if fits { note.as_str() } else { "" },
-            if tone == Tone::Plain { Tone::Quiet } else { tone },
-        );
-        let style = sheet.title_style(tone).centred().fit(area.width() - 4.0);
-        sheet.caption(
-            area.at(0.5, 0.0).moved(0.0, sheet.pick(22.0, 13.0, 12.0)),
-            &title,
-            style,
-            note,
+        let texts = [
+            boxes::title(title, tone),
+            boxes::note(&note, if tone == Tone::Plain { Tone::Quiet } else { tone }),
+        ];
+        let fits = sheet.width_of(&texts[1]) <= area.width() - 8.0;
+        sheet.write(
+            area.inset(2.0),
+            sheet.pick(Place::Top, Place::Top, Place::Centre),
+            &texts[..=usize::from(fits)],
         );
         let is_suspected = facts.job.is_some() && !sheet.scene().suspected_by(id).is_empty();
         if member.is_failing || is_suspected {

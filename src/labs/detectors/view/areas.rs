@@ -1,6 +1,6 @@
 //! The places of the objects in each layout.
 
-use faultline_picture::{Rect, xywh};
+use faultline_picture::{Rect, Sheet, xywh};
 
 pub struct Areas {
     /// The nodes whose traces are not shown.
@@ -55,8 +55,14 @@ impl Areas {
         self.rows.cell(index, (1, 7), 0.0)
     }
 
-    /// Returns the baseline of the column headings.
-    pub fn heading_y(&self) -> f64 {
-        self.monitor.top + (self.rows.top - self.monitor.top) * 0.72
+    /// Returns the row of the column headings.
+    pub fn headings(&self) -> Rect {
+        self.rows.above(self.rows.top - self.monitor.top - 4.0)
+    }
+
+    /// Returns the boxes for a detector's name and for its details. On a phone, they are two lines.
+    pub fn lines(&self, sheet: &Sheet, index: usize) -> [Rect; 2] {
+        let row = self.row(index);
+        if sheet.is_upright() { row.rows([1, 1], -4.0) } else { [row; 2] }
     }
 }

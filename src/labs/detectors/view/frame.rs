@@ -1,9 +1,8 @@
 //! Draws the nodes, and the monitor's card with its detectors and their false alarms.
 
+use faultline_picture::boxes::{self, Place};
 use faultline_picture::heartbeats::{BASELINE, NodeState, draw_numbered_node};
-use faultline_picture::{
-    Paint, Point, Sheet, Sign, Tone, bold, fill, palette, regular, stroke, xy,
-};
+use faultline_picture::{Paint, Point, Rect, Sheet, Sign, Tone, fill, palette, stroke, xy};
 use faultline_sim::{tr, trn};
 
 use super::areas::Areas;
@@ -30,7 +29,7 @@ pub fn draw_nodes(sheet: &mut Sheet, facts: &Facts, shown: &Watched, areas: &Are
         sheet.path(&link, brush);
         sheet.cut_mark((node, MONITOR), &link);
         sheet.circle(centre, radius, fill(colours.tint).edge(colours.line, 2.5));
-        sheet.text_in(areas.node, &node.number().to_string(), bold(radius * 0.85, colours.text));
+        sheet.write(areas.node, Place::Centre, &[boxes::title(node.number(), Tone::Bad)]);
     } else {
         sheet.link((node, MONITOR), &link, brush);
         draw_numbered_node(sheet, node, centre, radius, Tone::Special);
@@ -51,16 +50,13 @@ pub fn draw_nodes(sheet: &mut Sheet, facts: &Facts, shown: &Watched, areas: &Are
         );
     }
     if sheet.is_wide() {
-        draw_caption(sheet, facts, shown);
+        draw_caption(sheet, facts, shown, areas);
     }
 }
 
-fn draw_caption(sheet: &mut Sheet, facts: &Facts, shown: &Watched) {
-    let title = match facts.nodes.len() {
-        4 => tr!("Four nodes").into(),
-        count => trn!(count, "One node", "{count} nodes"),
-    };
-    sheet.text(xy(1.0, 20.0), &title, sheet.title_style(Tone::Plain));
+fn draw_caption(sheet: &mut Sheet, facts: &Facts, shown: &Watched, areas: &Areas) {
+    let count = facts.nodes.len();
+    let title = boxes::title(trn!(count, "One node", "{count} nodes"), Tone::Plain);
     let traces = || facts.nodes.iter().map(|it| &it.trace);
     let (lost, sent) = traces().fold((0, 0), |(lost, sent), it| (lost + it.lost, sent + it.sent));
     let is_lossy = lost > 0 && !traces().any(|it| it.was_cut);
@@ -73,19 +69,26 @@ fn draw_caption(sheet: &mut Sheet, facts: &Facts, shown: &Watched) {
         // Translators: the share of all heartbeats.
         is_lossy.then(|| tr!("Network loss so far: {percent} %")),
     ];
-    for (note, y) in notes.iter().flatten().zip([44.0, 65.0]) {
-        sheet.text(xy(1.0, y), note, sheet.note_style(Tone::Quiet));
-    }
+    let [beats, loss] = notes.map(|it| boxes::note(it.unwrap_or_default(), Tone::Quiet));
+    sheet.write(
+        sheet.area().inset(2.0).over(areas.others, 0.0),
+        Place::TopLeft,
+        &[title, beats, loss],
+    );
 }
 
 pub fn draw_monitor(sheet: &mut Sheet, facts: &Facts, areas: &Areas) {
     sheet.node(MONITOR, areas.monitor, |sheet| {
         sheet.card(areas.monitor, Tone::Plain);
-        let at = xy(if facts.monitor == NodeState::Works { 25.0 } else { 31.0 }, areas.heading_y());
-        let title = sheet.text(at, &LAB.node_name(MONITOR), sheet.title_style(Tone::Plain));
+        let head = Rect {
+            left: if facts.monitor == NodeState::Works { 25.0 } else { 31.0 },
+            ..areas.headings()
+        };
+        let title =
+            sheet.write(head, Place::Left, &[boxes::title(LAB.node_name(MONITOR), Tone::Plain)]);
         if facts.monitor == NodeState::Slow {
             let (state, tone) = facts.monitor.label();
-            sheet.text(xy(title.right + 10.0, at.y), state, sheet.note_style(tone));
+            sheet.write(head.after(title, sheet.gap()), Place::Left, &[boxes::note(state, tone)]);
         }
         for row in (0..facts.results.len()).map(|index| areas.row(index)) {
             sheet.path(&[row.at(0.0, 0.0), row.at(1.0, 0.0)], stroke(Paint::Wire, 0.7));
@@ -99,30 +102,34 @@ pub fn draw_stopped_monitor(sheet: &mut Sheet, facts: &Facts, areas: &Areas) {
         NodeState::Paused => tr!("The monitor is paused"),
         _ => tr!("The monitor has crashed"),
     };
-    sheet.text_in(areas.trace, title, sheet.title_style(Tone::Bad));
+    sheet.write(areas.trace, Place::Centre, &[boxes::title(title, Tone::Bad)]);
     for (index, result) in facts.results.iter().enumerate() {
         let Some(time) = result.mean_detection_time.map(milliseconds) else { continue };
-        let at = xy(areas.earlier.left, areas.row(index).at(0.0, sheet.pick(0.63, 0.66, 0.85)).y);
-        sheet.text(at, &tr!("Mean time to detect: {time}"), sheet.note_style(Tone::Quiet));
+        let line = Rect { left: areas.earlier.left, ..areas.lines(sheet, index)[1] };
+        sheet.write(
+            line,
+            Place::Left,
+            &[boxes::note(tr!("Mean time to detect: {time}"), Tone::Quiet)],
+        );
     }
 }
 
 pub fn draw_detectors(sheet: &mut Sheet, facts: &Facts, areas: &Areas) {
-    let (size, left) = (sheet.pick(18.0, 13.0, 13.0), sheet.pick(1_108.0, 544.0, 262.0));
+    let left = sheet.pick(1_108.0, 540.0, 258.0);
     let heading =
         sheet.pick(tr!("False alarms, all nodes"), tr!("False alarms"), tr!("False alarms"));
-    sheet.text(xy(left, areas.heading_y()), heading, bold(size, Paint::Ink));
+    sheet.write(
+        Rect { left, ..areas.headings() },
+        Place::Left,
+        &[boxes::label(heading, Tone::Plain)],
+    );
     for (index, result) in facts.results.iter().enumerate() {
-        let (at, count) =
-            (areas.row(index).at(0.0, sheet.pick(0.63, 0.66, 0.38)), result.false_alarms);
-        sheet.text(at, display_name(result.kind), regular(size, Paint::Ink));
-        let end = xy(left + sheet.pick(24.0, 50.0, 60.0), at.y);
+        let ([line, _], count) = (areas.lines(sheet, index), result.false_alarms);
+        sheet.write(line, Place::Left, &[boxes::label(display_name(result.kind), Tone::Plain)]);
         let tone = if count > 0 { Tone::Bad } else { Tone::Good };
-        sheet.text(
-            end,
-            &count.to_string(),
-            bold(sheet.pick(22.0, 15.0, 15.0), palette(tone).text).right(),
-        );
+        let number = Rect { right: left + sheet.pick(24.0, 54.0, 64.0), ..line };
+        sheet.write(number, Place::Right, &[boxes::title(count, tone)]);
+        let end = number.at(1.0, 0.5);
         match (count, sheet.is_wide()) {
             (0, true) => {
                 // The stronger words need a working monitor, and a detector that has done worse.
@@ -135,11 +142,15 @@ pub fn draw_detectors(sheet: &mut Sheet, facts: &Facts, areas: &Areas) {
                         _ if stands_out => (tr!("Never fooled"), tone),
                         _ => (tr!("false alarms" => "None"), tone),
                     };
-                sheet.text(end.moved(12.0, 0.0), note, sheet.note_style(tone));
+                sheet.write(
+                    Rect { right: areas.monitor.right, ..line }.after(number, sheet.gap()),
+                    Place::Left,
+                    &[boxes::note(note, tone)],
+                );
             }
             (0, false) => {}
-            (_, true) => draw_crosses(sheet, end.moved(22.0, -6.0), count),
-            (_, false) => sheet.sign(end.moved(12.0, -5.0), 14.0, Sign::Wrong),
+            (_, true) => draw_crosses(sheet, end.moved(22.0, 0.0), count),
+            (_, false) => sheet.sign(end.moved(12.0, 0.0), 14.0, Sign::Wrong),
         }
     }
 }
@@ -160,10 +171,10 @@ fn draw_crosses(sheet: &mut Sheet, first: Point, count: u64) {
 pub fn draw_methods(sheet: &mut Sheet, facts: &Facts, areas: &Areas) {
     let left = sheet.pick(areas.earlier.left, 168.0, areas.rows.left);
     if !sheet.is_upright() {
-        sheet.text(
-            xy(left, areas.heading_y()),
-            tr!("How does it decide?"),
-            bold(sheet.pick(18.0, 13.0, 13.0), Paint::Ink),
+        sheet.write(
+            Rect { left, ..areas.headings() },
+            Place::Left,
+            &[boxes::label(tr!("How does it decide?"), Tone::Plain)],
         );
     }
     for (index, result) in facts.results.iter().enumerate() {
@@ -175,7 +186,10 @@ pub fn draw_methods(sheet: &mut Sheet, facts: &Facts, areas: &Areas) {
             DetectorKind::PhiExponential => tr!("Multiple of the mean gap"),
             DetectorKind::Probe => tr!("Counts unanswered pings"),
         };
-        let at = xy(left, areas.row(index).at(0.0, sheet.pick(0.63, 0.66, 0.8)).y);
-        sheet.text(at, method, sheet.note_style(Tone::Quiet));
+        sheet.write(
+            Rect { left, ..areas.lines(sheet, index)[1] },
+            Place::Left,
+            &[boxes::note(method, Tone::Quiet)],
+        );
     }
 }

@@ -1,12 +1,11 @@
 //! Draws two silences of a node: the heartbeats around each, and a bar for each detector.
 
 use faultline_kit::detection::stage::brief;
+use faultline_picture::boxes::{self, Place};
 use faultline_picture::heartbeats::{
     BASELINE, NodeState, draw_heartbeats, draw_lost_heartbeats, draw_numbered_node, draw_silence,
 };
-use faultline_picture::{
-    Brush, Paint, Rect, Sheet, Sign, Tone, bold, fill, palette, regular, stroke, xy,
-};
+use faultline_picture::{Brush, Paint, Rect, Sheet, Sign, Tone, fill, stroke, xy};
 use faultline_sim::{Span, Time, tr, trn};
 
 use super::areas::Areas;
@@ -135,7 +134,12 @@ impl<'a> Window<'a> {
         let centre =
             if self.silence.end.is_some() && sheet.is_wide() { band } else { self.band }.centre().x;
         let (title, tone) = self.title(sheet.is_wide());
-        let style = sheet.title_style(tone).centred().fit(sheet.pick(340.0, 176.0, 150.0));
+        let head = self.band.above(sheet.pick(52.0, 22.0, 22.0));
+        let head = Rect::from_centre_size(
+            xy(centre, head.centre().y),
+            sheet.pick(340.0, 176.0, 150.0),
+            head.height(),
+        );
         let (name, time) =
             (LAB.node_name(self.node.trace.node), brief(self.end.since(self.silence.start)));
         let onset = self.silence.fault.zip(self.silence.unreachable_since());
@@ -152,7 +156,7 @@ impl<'a> Window<'a> {
             _ if head_start.is_some() => {
                 tr!("Already silent {lead} earlier", lead = brief(head_start.unwrap_or(Span::ZERO)))
             }
-            _ if self.excuses_suspicions() => tr!("Suspecting it is not a false alarm").into(),
+            _ if self.excuses_suspicions() => tr!("It cannot serve, so an alarm is right").into(),
             _ if self.follows_lost_heartbeats() => tr!("At first, the silence is the same").into(),
             // The length would include unread heartbeats, or the time since a repair.
             Paint::Special if self.silence.is_monitor_late => String::new(),
@@ -161,17 +165,12 @@ impl<'a> Window<'a> {
             }
             _ => tr!("Silent for {time}"),
         };
-        sheet.caption(
-            xy(centre, sheet.pick(20.0, 22.0, 57.0)),
-            &title,
-            style,
-            (&note, Tone::Quiet),
-        );
+        sheet.write(head, Place::Top, &[boxes::title(title, tone), boxes::note(note, Tone::Quiet)]);
         if !sheet.is_upright() {
-            sheet.text(
-                xy(centre, self.areas.heading_y()),
-                question,
-                bold(sheet.pick(18.0, 13.0, 13.0), Paint::Ink).centred(),
+            sheet.write(
+                self.areas.headings().column_at(centre, head.width()),
+                Place::Centre,
+                &[boxes::label(question, Tone::Plain)],
             );
         }
         for (index, result) in self.facts.results.iter().enumerate() {
@@ -218,8 +217,6 @@ impl<'a> Window<'a> {
                 }
                 (_, 0) => (tr!("A late heartbeat").into(), Tone::Doubt),
                 (_, 1) => (tr!("A lost heartbeat").into(), Tone::Doubt),
-                (_, 2) if is_wide => (tr!("Two heartbeats were lost").into(), Tone::Doubt),
-                (_, 3) if is_wide => (tr!("Three heartbeats were lost").into(), Tone::Doubt),
                 (_, count) if is_wide => (
                     trn!(count, "{count} heartbeat was lost", "{count} heartbeats were lost"),
                     Tone::Doubt,
@@ -341,28 +338,24 @@ impl<'a> Window<'a> {
     /// Draws the sign at the end of a bar, with its label where that fits.
     fn draw_outcome(&self, sheet: &mut Sheet, bar: Rect, sign: Sign, (label, tone): (&str, Tone)) {
         let size = sheet.pick(if sign == Sign::Right { 26.0 } else { 32.0 }, 19.0, 19.0);
-        let (font, gap) = sheet.pick((16.0, 24.0), (12.0, 13.3), (12.0, 13.3));
+        let (gap, text) = (sheet.pick(24.0, 13.3, 13.3), boxes::note(label, tone));
         sheet.sign(bar.at(1.0, 0.5), size, sign);
-        let paint = palette(tone).text;
-        let style = if tone == Tone::Quiet { regular(font, paint) } else { bold(font, paint) };
-        let (width, tip) = (
-            sheet.text_width(label, bold(font, paint)) + gap,
-            bar.at(1.0, 0.5).moved(0.0, font * 0.36),
-        );
+        let width = sheet.width_of(&text) + gap;
         let spare =
             if self.band == self.areas.earlier { sheet.pick(96.0, 40.0, 56.0) } else { 6.0 };
         let (fits_after, fits_within) =
             (bar.right + width < self.band.right + spare, width + 2.0 < bar.width());
         if fits_within && (tone == Tone::Plain || !fits_after) {
             let paint = if sign == Sign::Wrong { Paint::OnBright } else { Paint::Ink };
-            sheet.text(tip.moved(-gap, 0.0), label, bold(font, paint).right());
+            sheet.write(Rect { right: bar.right - gap, ..bar }, Place::Right, &[text.paint(paint)]);
         } else if fits_after {
             // The labels of a harmless silence form a column.
             let column = self.until(self.end, bar).right;
             let is_aligned = self.silence.fault.is_none()
                 && self.silence.end.is_some()
                 && column + width < self.band.right + spare;
-            sheet.text(xy(gap + if is_aligned { column } else { tip.x }, tip.y), label, style);
+            let left = gap + if is_aligned { column } else { bar.right };
+            sheet.write(Rect { left, right: left + width, ..bar }, Place::Left, &[text]);
         }
     }
 
@@ -384,10 +377,10 @@ impl<'a> Window<'a> {
             } else {
                 faultline_sim::language::format(tr!("at most" => "Up to {time}"), &[&time])
             };
-            sheet.text(
-                xy(self.band.left - 10.0, lane.bottom - 5.0),
-                &label,
-                sheet.note_style(Tone::Plain).right(),
+            sheet.write(
+                lane.before(self.band, sheet.gap()),
+                Place::Right,
+                &[boxes::note(label, Tone::Plain)],
             );
         }
     }

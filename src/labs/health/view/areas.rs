@@ -22,7 +22,7 @@ pub const WIDE: Areas = Areas {
     servers: xywh(730.0, 4.0, 340.0, 524.0),
     database: xywh(1200.0, 170.0, 160.0, 190.0),
     operator: xywh(280.0, 460.0, 210.0, 68.0),
-    optional: xywh(14.0, 14.0, 192.0, 68.0),
+    optional: xywh(1180.0, 460.0, 190.0, 68.0),
 };
 
 pub const COMPACT: Areas = Areas {
@@ -33,7 +33,7 @@ pub const COMPACT: Areas = Areas {
     servers: xywh(326.0, 4.0, 206.0, 309.0),
     database: xywh(570.0, 114.0, 60.0, 82.0),
     operator: xywh(118.0, 268.0, 116.0, 45.0),
-    optional: xywh(10.0, 10.0, 92.0, 45.0),
+    optional: xywh(556.0, 268.0, 80.0, 45.0),
 };
 
 pub const UPRIGHT: Areas = Areas {

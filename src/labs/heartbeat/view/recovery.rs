@@ -1,5 +1,6 @@
 //! Draws what follows from a suspicion: the second opinions, the spare, and the shards in the store.
 
+use faultline_picture::boxes::{self, Place};
 use faultline_picture::heartbeats::NodeState;
 use faultline_picture::{Brush, Paint, Rect, Sheet, Sign, Tone, bold, palette, stroke, xy};
 use faultline_sim::{NodeId, tr, trn};
@@ -29,6 +30,16 @@ pub fn draw(sheet: &mut Sheet, facts: &Facts, areas: &Areas) {
     }
     if sheet.is_wide() && !facts.peers.is_empty() {
         draw_peer_caption(sheet, facts, areas);
+    }
+    if sheet.is_wide() && facts.peers.len() < 2 {
+        let legend = tr!(
+            "Each node writes one part of the store, its shard. A takeover gives the shard a higher token."
+        );
+        sheet.write(
+            faultline_picture::xywh(550.0, 474.0, 440.0, 55.0),
+            Place::Left,
+            &[boxes::note(legend, Tone::Quiet)],
+        );
     }
     draw_spare(sheet, facts, areas);
     sheet.node(STORE, areas.store, |sheet| {

@@ -70,7 +70,7 @@ pub struct PbftSpec {
     /// The account after each sequence number, and the first replica to reach it.
     account_history: Rc<BTreeMap<u64, (Account, NodeId)>>,
     /// The votes of honest replicas, by replica, view and sequence number.
-    pub(super) honest_votes: Rc<BTreeMap<(NodeId, u64, u64), Digest>>,
+    honest_votes: Rc<BTreeMap<(NodeId, u64, u64), Digest>>,
     /// Number of messages that replicas sent for each sequence number.
     message_counts: Rc<BTreeMap<u64, u64>>,
     /// The time at which each client started waiting, if it is waiting.

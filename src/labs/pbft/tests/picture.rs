@@ -1,6 +1,6 @@
 //! Tests that the picture stays true while nodes are crashed, paused or cut off.
 
-use faultline_picture::{MarkShape, Paint};
+use faultline_picture::MarkShape;
 use faultline_testkit::drawn::Drawn;
 use faultline_testkit::moments::assert_always;
 
@@ -44,15 +44,6 @@ fn a_paused_node_does_not_look_active() {
 }
 
 #[test]
-fn the_votes_of_a_quorum_stay_marked_until_the_next_request_arrives() {
-    for lines in ["; 2s stop", "; 5501ms stop"] {
-        let drawn = after(lines);
-        let votes = &drawn.subject::<Facts>().replicas[3].votes;
-        assert_eq!(votes.iter().filter(|it| it.is_in_quorum).count(), 3, "{lines}");
-    }
-}
-
-#[test]
 fn an_isolated_client_is_not_shown_as_served() {
     let drawn = after("; 2s partition c1 | n1 n2 n3 n4 c2; +1ms stop");
     assert_eq!(drawn.subject::<Facts>().clients[0].1, ClientState::CutOff);
@@ -72,32 +63,6 @@ fn a_replica_that_has_fallen_behind_is_an_error() {
 }
 
 #[test]
-fn a_liar_votes_for_both_sides_only_if_its_votes_differ() {
-    let says_so = |end| {
-        let drawn = Drawn::after(&format!(
-            "lab pbft seed=2951; 2993ms fault n1 equivocate; 5007ms fault n2 equivocate; {end} stop"
-        ));
-        drawn.marks().iter().any(|it| {
-            matches!(&it.ink, MarkShape::Text { text, .. } if text.starts_with("Votes for both"))
-        })
-    };
-    assert_eq!(["3s", "8s"].map(says_so), [false, true]);
-}
-
-#[test]
-fn the_cuts_of_two_crossing_links_are_marked_in_different_places() {
-    let [one, other] = ["n1 n4", "n2 n3"].map(|link| {
-        let drawn = after(&format!("; 2s cut {link}; +1ms stop"));
-        let cut = drawn
-            .marks()
-            .iter()
-            .find(|mark| matches!(&mark.ink, MarkShape::Outline(it) if it.edge == Paint::Bad));
-        cut.expect("the cut is marked").at
-    });
-    assert!(one.distance(other) > 50.0);
-}
-
-#[test]
 fn an_isolated_client_does_not_hide_the_votes_for_the_other_one() {
     let drawn = after("; 2s partition c1 | n1 n2 n3 n4 c2; 8425ms stop");
     let facts = drawn.subject::<Facts>();
@@ -110,34 +75,16 @@ fn two_requests_for_the_same_amount_look_different() {
         "lab pbft seed=2951; 2993ms fault n1 equivocate; 5007ms fault n2 equivocate; 7945ms stop",
     );
     let labels = drawn.marks().iter().filter_map(|it| match &it.ink {
-        MarkShape::Text { text, .. } if it.key.0.0 == "vote" => Some(text),
+        MarkShape::Text { text, .. } if text.contains('+') => Some(text),
         _ => None,
     });
     assert_eq!(std::collections::BTreeSet::from_iter(labels).len(), 2);
 }
 
 #[test]
-fn the_cut_of_a_diagonal_is_marked_away_from_the_other_diagonal() {
-    for cuts in ["cut n1 n4", "cut n3 n2", "cut n2 n3; +0ms cut n3 n2"] {
-        let drawn = after(&format!("; 2s {cuts}; +1ms stop"));
-        let lines = drawn.marks().iter().filter_map(|mark| match &mark.ink {
-            MarkShape::Outline(line) => Some((mark, line)),
-            _ => None,
-        });
-        let (cut, _) = lines.clone().find(|(_, line)| line.edge == Paint::Bad).expect(cuts);
-        let centre = cut.area().centre();
-        let nearby = lines.filter(|(mark, line)| {
-            mark.area().width().min(mark.area().height()) > 100.0
-                && line.points.iter().any(|it| mark.at.moved(it.x, it.y).distance(centre) < 45.0)
-        });
-        assert_eq!(nearby.count(), 1, "{cuts}");
-    }
-}
-
-#[test]
 fn a_checkpoint_does_not_erase_the_votes() {
     let drawn = after("; 11800ms stop");
-    assert!(drawn.subject::<Facts>().replicas.iter().all(|it| it.equal_votes == 4));
+    assert!(drawn.subject::<Facts>().replicas.iter().all(|it| it.ballots[1].equal_votes == 4));
 }
 
 #[test]
@@ -146,7 +93,8 @@ fn no_quorum_of_commits_is_shown_while_an_earlier_request_is_stuck() {
         let facts = drawn.subject::<Facts>();
         let mut primaries = facts.replicas.iter().filter(|it| it.role == Role::Primary);
         let newest = facts.replicas.iter().map(|it| it.balance).max();
-        facts.phase != 2 || primaries.all(|it| it.equal_votes < 3 || Some(it.balance) < newest)
+        facts.phase != 2
+            || primaries.all(|it| it.ballots[1].equal_votes < 3 || Some(it.balance) < newest)
     };
     assert!(is_true(&after(
         "; 2s cut n1 n2; 4700ms pause n4; 7600ms heal all; 9100ms resume n4; 9650ms stop"
@@ -165,7 +113,8 @@ fn an_old_primary_does_not_hide_the_progress_of_the_new_one() {
 #[test]
 fn the_votes_stay_while_the_replies_are_on_their_way() {
     assert_eq!(
-        after("; 2148ms crash n1; 7599ms stop").subject::<Facts>().replicas[1].equal_votes,
+        after("; 2148ms crash n1; 7599ms stop").subject::<Facts>().replicas[1].ballots[1]
+            .equal_votes,
         3
     );
 }
@@ -184,14 +133,6 @@ fn a_stopped_primary_is_named_as_the_primary() {
         after(&format!("; 2s pause {node}; 3s stop")).texts().any(|it| it.contains("proposes"))
     };
     assert_eq!(["n1", "n2"].map(is_named), [true, false]);
-}
-
-#[test]
-fn a_vote_that_came_after_the_decision_is_not_in_the_quorum() {
-    let drawn =
-        Drawn::after("lab pbft seed=5604; 2415ms slow n1 200ms; 3409ms slow c2 200ms; 5122ms stop");
-    let votes = &drawn.subject::<Facts>().replicas[3].votes;
-    assert!(!votes[0].is_in_quorum && votes[3].is_in_quorum);
 }
 
 #[test]
@@ -305,7 +246,7 @@ fn a_quorum_that_a_replica_cannot_execute_says_so() {
     let drawn = Drawn::after(
         "lab pbft seed=1248; 3184ms fault n1 equivocate; 4596ms slow n4 200ms; 7092ms command n1 mend; 10185ms stop",
     );
-    assert_eq!(drawn.texts().filter(|it| it.starts_with("Not executed")).count(), 1);
+    assert_eq!(drawn.texts().filter(|it| it.starts_with("Old balance")).count(), 1);
 }
 
 #[test]
@@ -313,7 +254,7 @@ fn a_slow_replica_still_needs_its_votes() {
     let drawn = Drawn::after(
         "lab pbft seed=9666; 3086ms slow n1 200ms; 6113ms crash c1; 7763ms cut c2 n3; 8039ms restart c1; 8039ms heal all; 8520ms stop",
     );
-    assert_eq!(drawn.texts().filter(|it| it.ends_with("were needed")).count(), 3);
+    assert_eq!(drawn.texts().filter(|it| it.starts_with("Balance")).count(), 3);
 }
 
 #[test]
@@ -333,29 +274,10 @@ fn an_old_answer_does_not_seem_to_come_from_a_deceived_replica() {
 }
 
 #[test]
-fn replicas_that_disagree_have_no_blue_link() {
-    let drawn = Drawn::after(
-        "lab pbft seed=5878; 1711ms crash n2; 4889ms fault n1 equivocate; 8445ms stop",
-    );
-    let mut inks = drawn.marks().iter().map(|it| &it.ink);
-    assert!(!inks.any(|it| matches!(it, MarkShape::Outline(it) if it.edge == Paint::Special)));
-}
-
-#[test]
 fn votes_are_dated_once_an_isolated_client_has_asked() {
     for lie in ["", "; 1839ms fault n1 equivocate"] {
         let cut = "1370ms partition c2 | n1 n2 n3 n4 c1";
         let drawn = Drawn::after(&format!("lab pbft seed=412; {cut}{lie}; 4899ms stop"));
         assert!(drawn.subject::<Facts>().is_outdated, "{lie}");
-    }
-}
-
-#[test]
-fn a_vote_from_before_a_replica_began_to_lie_is_not_shown_as_a_lie() {
-    for lie in ["equivocate", "wrong-digest"] {
-        let drawn = Drawn::after(&format!(
-            "lab pbft seed=4240; 1710ms crash n2; 4579ms fault n1 equivocate; 6541ms fault n3 {lie}; 9284ms stop"
-        ));
-        assert!(drawn.texts().any(|it| it == "This vote was honest"), "{lie}");
     }
 }

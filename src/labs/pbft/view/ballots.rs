@@ -1,12 +1,13 @@
-//! Draws the votes that a replica has received. Clicking a vote changes the lie that its sender tells from then on.
+//! Draws the votes that a replica has received. Clicking a prepare vote changes the lie that its sender tells from then on.
 
+use faultline_picture::boxes::{self, Place};
 use faultline_picture::{
-    Brush, ClickAction, Emblem, Glyph, Key, Paint, Rect, Sheet, Tone, bold, fill, palette, xy,
+    Brush, ClickAction, Emblem, Glyph, Key, Paint, Rect, Sheet, Tone, fill, palette,
 };
 use faultline_sim::language::translate;
-use faultline_sim::{Input, NodeId, tr, trn};
+use faultline_sim::{Input, tr, trn};
 
-use super::{Facts, PHASES, ReplicaFacts, Role, Vote};
+use super::{Ballot, Facts, PHASES, ReplicaFacts, Role, Vote};
 use crate::LAB;
 use crate::protocol::lies::Lie;
 use crate::protocol::message::Digest;
@@ -30,106 +31,102 @@ impl ReplicaFacts {
     }
 }
 
-pub fn draw(sheet: &mut Sheet, card: Rect, replica: &ReplicaFacts, facts: &Facts) {
-    let ((role, role_tone), equal, quorum) = (replica.label(), replica.equal_votes, facts.quorum);
-    let line = (card.height() * 0.3).clamp(19.0, sheet.pick(46.0, 28.0, 28.0));
-    let (margin, size) = sheet.pick((20.0, 20.0), (10.0, 13.0), (10.0, 13.0));
-    let mut body =
-        Rect { top: card.top + line, bottom: card.bottom - line * 0.16, ..card.inset(margin) };
-    let has_footer = card.height() > sheet.pick(180.0, 70.0, 70.0);
-    let tone = match equal {
-        0 => Tone::Quiet,
-        _ if equal < quorum => Tone::Doubt,
-        _ if replica.has_diverged => Tone::Bad,
-        _ if facts.is_outdated || !replica.has_executed => Tone::Quiet,
-        _ => Tone::Good,
+/// Returns the boxes of a row: the replica's name, and one for each phase. On a phone, the name has a line of its own.
+fn columns(sheet: &Sheet, row: Rect) -> (Rect, [Rect; 4]) {
+    let inside = row.column_at(row.centre().x, row.width() - 1.5 * sheet.gap());
+    let [name, phases] = match sheet.is_upright() {
+        true => inside.rows([2, 3], 0.0),
+        false => inside.columns([sheet.pick(6, 8, 0), 25], 0.0),
     };
+    (
+        name,
+        phases.columns(
+            sheet.pick([4, 11, 11, 4], [4, 9, 9, 4], [5, 7, 7, 4]),
+            sheet.pick(22.0, 8.0, 5.0),
+        ),
+    )
+}
+
+pub fn draw_phases(sheet: &mut Sheet, head: Rect, facts: &Facts) {
+    let [pills, notes] = head.rows([6, 5], 0.0);
+    let (_, phases) = columns(sheet, head);
+    for (index, (name, column)) in PHASES.into_iter().zip(phases).enumerate() {
+        let pill = pills.column_at(column.centre().x, column.width() + 3.0);
+        let colours = palette(if index == facts.phase && !facts.is_outdated {
+            Tone::Special
+        } else {
+            Tone::Quiet
+        });
+        sheet.rect(pill, 8.0, fill(colours.solid));
+        sheet.write(
+            pill,
+            Place::Centre,
+            &[boxes::label(translate(name), Tone::Plain).paint(colours.on_solid)],
+        );
+    }
+    let quorum = facts.quorum;
+    let rule = match facts.is_outdated && facts.phase + 1 == PHASES.len() {
+        true => tr!("For an earlier request").into(),
+        false => {
+            trn!(quorum, "Each round needs {quorum} vote", "Each round needs {quorum} equal votes")
+        }
+    };
+    sheet.write(
+        Rect { left: phases[0].left, ..notes },
+        Place::Centre,
+        &[boxes::label(rule, Tone::Plain)],
+    );
+}
+
+pub fn draw_row(sheet: &mut Sheet, card: Rect, replica: &ReplicaFacts, facts: &Facts) {
+    let ((role, tone), (name, phases)) = (replica.label(), columns(sheet, card));
     match replica.counts_votes() {
         true => sheet.card(card, if replica.has_diverged { Tone::Bad } else { Tone::Plain }),
         false => sheet.panel(card, Tone::Bad),
     }
-    let (status, status_tone) = match has_footer || matches!(role_tone, Tone::Bad | Tone::Doubt) {
-        true => (role.into(), role_tone),
-        false => {
-            // Translators: counts votes.
-            (trn!(equal, "{equal} equal, {quorum} needed", "{equal} equal, {quorum} needed"), tone)
-        }
-    };
-    let baseline = card.top + line * 0.74;
-    sheet.text(xy(body.left, baseline), &LAB.node_name(replica.id), bold(size, Paint::Ink));
-    sheet.text(xy(body.right, baseline), &status, bold(size, palette(status_tone).text).right());
+    let texts = [boxes::title(LAB.node_name(replica.id), Tone::Plain), boxes::note(role, tone)];
+    sheet.write(name, Place::Left, &texts[sheet.pick(0, 1, 1)..]);
+    let height = (phases[0].height() - sheet.gap()).min(sheet.pick(54.0, 30.0, 30.0));
+    let [proposal, prepare, commit, reply] =
+        phases.map(|it| Rect::from_centre_size(it.centre(), it.width(), height));
     if !replica.counts_votes() {
-        if replica.is_liar() && card.height() > sheet.pick(180.0, 100.0, 100.0) {
-            let sent = Rect { bottom: body.at(0.0, 0.44).y, ..body };
-            draw_sent_votes(sheet, sent, replica.id, facts);
-            body.top = sent.bottom + 22.0;
-        }
-        return sheet.text_in(body, conduct(replica, facts), bold(size * 1.2, Paint::BadInk));
-    }
-    if has_footer {
-        body.bottom = card.bottom - sheet.pick(96.0, line, line);
-        draw_tally(
-            sheet,
-            Rect { top: body.bottom, bottom: card.bottom, ..body },
-            replica,
-            facts,
-            tone,
+        sheet.write(
+            proposal.union(&reply),
+            Place::Centre,
+            &[boxes::title(conduct(replica, facts), Tone::Bad)],
         );
+        return;
     }
-    for (index, vote) in replica.votes.iter().enumerate() {
-        let tile = body.cell(index, (replica.votes.len(), 1), sheet.pick(8.0, 3.0, 3.0));
-        draw_vote(sheet, tile, replica.id, vote, facts);
-        if has_footer && sheet.is_wide() {
-            let label = if vote.voter == replica.id {
-                tr!("own vote").into()
-            } else {
-                tr!("from {replica}", replica = vote.voter.number())
-            };
-            sheet.text(
-                tile.at(0.5, 1.0).moved(0.0, 20.0),
-                &label,
-                sheet.note_style(Tone::Quiet).centred(),
-            );
-        }
+    draw_tile(sheet, proposal, replica.proposal, Tone::Quiet, facts);
+    for (round, area) in [prepare, commit].into_iter().enumerate() {
+        draw_ballot(sheet, area, replica, round, facts);
     }
-}
-
-/// Draws the vote that each honest replica has received from a liar.
-fn draw_sent_votes(sheet: &mut Sheet, area: Rect, liar: NodeId, facts: &Facts) {
-    let receivers = facts.replicas.iter().filter(|it| it.counts_votes());
-    for (index, receiver) in receivers.clone().enumerate() {
-        let tile = area.cell(index, (receivers.clone().count(), 1), 8.0);
-        draw_tile(sheet, tile, &receiver.votes[usize::from(liar.number()) - 1], facts);
-        let at = tile.at(0.5, 1.0).moved(0.0, sheet.pick(20.0, 15.0, 15.0));
-        sheet.text(
-            at,
-            &tr!("to {replica}", replica = receiver.id.number()),
-            sheet.note_style(Tone::Quiet).centred(),
-        );
-    }
+    let tone = match () {
+        () if replica.has_diverged => Tone::Bad,
+        () if replica.has_executed => Tone::Good,
+        () => Tone::Quiet,
+    };
+    let caption =
+        if replica.has_executed { tr!("of an account" => "Balance") } else { tr!("Old balance") };
+    sheet.write(
+        reply,
+        Place::Centre,
+        &[
+            boxes::heading(replica.balance, tone),
+            boxes::note(sheet.pick(caption, "", ""), Tone::Quiet),
+        ],
+    );
 }
 
 /// Describes what a faulty replica does instead of voting honestly.
 fn conduct(replica: &ReplicaFacts, facts: &Facts) -> &'static str {
     let others = facts.replicas.iter().filter(|it| it.id != replica.id);
-    let votes = others.flat_map(|it| &it.votes).filter(|it| it.voter == replica.id);
-    let has_forged = votes.clone().any(|it| it.digest == Some(Digest::Forged));
-    let mut digests = votes.clone().filter_map(|it| it.digest);
-    let do_votes_differ = digests.next().is_some_and(|first| digests.any(|it| it != first));
-    let is_lie_hidden = replica.has_lied && votes.clone().any(|it| it.digest.is_none());
-    let was_honest = !do_votes_differ
-        && votes.clone().any(|it| it.was_honest && (it.is_odd || replica.has_lied));
+    let votes = others.flat_map(|it| &it.ballots[0].votes).filter(|it| it.voter == replica.id);
     match votes.filter_map(|it| it.lie).find(|it| *it != Lie::Truth) {
         _ if !replica.is_liar() && replica.id == facts.primary => tr!("Primary: proposes no more"),
         _ if !replica.is_liar() => tr!("Casts no more votes"),
-        Some(lie) if was_honest && lie != Lie::Silence => tr!("This vote was honest"),
-        Some(Lie::Forgery) if !has_forged && replica.has_lied => tr!("Has already lied"),
-        Some(Lie::Forgery) if !has_forged => tr!("Will forge its next votes"),
-        Some(Lie::Forgery) => tr!("Votes for made-up requests"),
-        Some(Lie::ConflictingRequest | Lie::EchoVotes) if do_votes_differ => {
-            tr!("Votes for both sides")
-        }
-        Some(Lie::ConflictingRequest | Lie::EchoVotes) if is_lie_hidden => tr!("Has already lied"),
+        Some(Lie::Forgery) if !replica.has_lied => tr!("Will forge its next votes"),
+        Some(Lie::Forgery) => tr!("Forges its votes"),
         Some(Lie::ConflictingRequest | Lie::EchoVotes) => tr!("May vote for both sides"),
         Some(Lie::HighSequenceNumber) => tr!("Misnumbers its proposals"),
         Some(Lie::Silence) => tr!("Withholds votes"),
@@ -137,78 +134,68 @@ fn conduct(replica: &ReplicaFacts, facts: &Facts) -> &'static str {
     }
 }
 
-fn draw_tally(sheet: &mut Sheet, area: Rect, replica: &ReplicaFacts, facts: &Facts, tone: Tone) {
-    let (equal, quorum, paint) = (replica.equal_votes, facts.quorum, palette(tone).text);
-    if !sheet.is_wide() {
-        return sheet.text_in(
-            area,
-            &tr!("Equal votes: {equal}, needed: {quorum}"),
-            bold(13.0, paint),
-        );
-    }
-    sheet.text(area.offset(0.0, 77.0), &equal.to_string(), bold(52.0, paint));
-    let is_done = replica.has_executed;
-    let note = match facts.phase + 1 == PHASES.len() {
-        true if !is_done && equal >= quorum => tr!("Not executed here").into(),
-        true if facts.is_outdated => tr!("For an earlier request").into(),
-        true if is_done => trn!(quorum, "{quorum} vote was needed", "{quorum} votes were needed"),
-        _ => trn!(quorum, "A decision needs {quorum} vote", "A decision needs {quorum} votes"),
+/// Draws a tile for each voter, and the number of equal votes.
+fn draw_ballot(sheet: &mut Sheet, area: Rect, replica: &ReplicaFacts, round: usize, facts: &Facts) {
+    let (Ballot { votes, equal_votes }, receiver) = (&replica.ballots[round], replica.id);
+    let has_quorum = *equal_votes >= facts.quorum;
+    let [tiles, count] = area.columns([7, 1], 2.0);
+    let tone = match equal_votes {
+        0 => Tone::Quiet,
+        _ if has_quorum => Tone::Good,
+        _ => Tone::Doubt,
     };
-    // Translators: follows a number.
-    let title = trn!(equal, "matching vote", "equal votes");
-    sheet.caption(area.offset(44.0, 54.0), &title, sheet.title_style(tone), (&note, Tone::Quiet));
-    let style =
-        sheet.title_style(if replica.has_diverged { Tone::Bad } else { Tone::Plain }).right();
-    sheet.caption(
-        area.offset(area.width(), 54.0),
-        &replica.balance.to_string(),
-        style,
-        (tr!("of an account" => "Balance"), Tone::Quiet),
-    );
+    sheet.write(count, Place::Centre, &[boxes::heading(equal_votes, tone)]);
+    for (index, vote @ Vote { voter, .. }) in votes.iter().enumerate() {
+        let tile = tiles.cell(index, (votes.len(), 1), sheet.pick(4.0, 2.0, 1.5));
+        let key = Key(
+            "vote",
+            u64::from(u32::from_le_bytes([voter.number(), receiver.number(), round as u8, 0])),
+        );
+        let tone = match () {
+            () if vote.is_odd => Tone::Bad,
+            () if has_quorum => Tone::Special,
+            () => Tone::Quiet,
+        };
+        sheet.keyed(key, |sheet| draw_tile(sheet, tile, vote.digest, tone, facts));
+        if let Some(next) =
+            vote.lie.filter(|_| round == 0 && *voter != receiver).map(Lie::next_keyword)
+        {
+            let label =
+                tr!("Change what {voter} tells {receiver} to “{lie}”", lie = translate(next));
+            let input = Input::Fault(*voter, format!("tell {receiver} {next}"));
+            sheet.control(key, tile, ClickAction::Do(input), &LAB.with_node_names(&label));
+        }
+    }
 }
 
-fn draw_tile(sheet: &mut Sheet, tile: Rect, vote: &Vote, facts: &Facts) {
-    let (brush, paint) = match vote.digest {
-        None => (Brush::RESERVED, Paint::Soft),
-        Some(_) if vote.is_odd => (fill(Paint::PaleBad).edge(Paint::Bad, 1.6), Paint::BadInk),
-        Some(_) if vote.is_in_quorum => (fill(Paint::Blue), Paint::OnBlue),
-        Some(_) => (fill(Paint::PaleBlue), Paint::Blue),
+fn draw_tile(sheet: &mut Sheet, tile: Rect, digest: Option<Digest>, tone: Tone, facts: &Facts) {
+    let (brush, paint) = match tone {
+        _ if digest.is_none() => (Brush::RESERVED, Paint::Soft),
+        Tone::Bad => (fill(Paint::PaleBad).edge(Paint::Bad, 1.6), Paint::BadInk),
+        Tone::Special => (fill(Paint::Blue), Paint::OnBlue),
+        _ => (fill(Paint::PaleBlue), Paint::Blue),
     };
     let side = tile.width().min(tile.height());
     sheet.rect(tile, side * 0.2, brush);
-    match vote.digest {
+    let text = match digest {
         Some(Digest::Request(request)) => {
             let amount = request.amount;
-            let has_newer_twin = facts.replicas.iter().flat_map(|it| &it.votes).any(|other| {
-    matches!(other.digest, Some(Digest::Request(it)) if it.amount == amount && it.timestamp > request.timestamp)
-});
+            let is_newer_twin = |other| matches!(other, Some(Digest::Request(it)) if it.amount == amount && it.timestamp > request.timestamp);
             // Translators: the older of two requests that add the same amount.
-            let amount = if has_newer_twin { tr!("old +{amount}") } else { format!("+{amount}") };
-            let fits = sheet.text_width(&amount, bold(12.0, paint)) <= tile.width() + 2.0;
-            sheet.text_in(tile, if fits { &amount } else { "+…" }, bold(side * 0.44, paint));
+            if facts.replicas.iter().any(|it| is_newer_twin(it.proposal)) {
+                tr!("old +{amount}")
+            } else {
+                format!("+{amount}")
+            }
         }
-        Some(Digest::Null) => sheet.text_in(tile, "0", bold(side * 0.44, paint)),
+        Some(Digest::Null) => "0".into(),
         Some(Digest::Forged) => {
-            sheet.glyph(tile.centre(), side * 0.7, Glyph::Emblem(Emblem::Mask), Paint::Bad)
+            return sheet.glyph(tile.centre(), side * 0.8, Glyph::Emblem(Emblem::Mask), Paint::Bad);
         }
-        None => {}
-    }
-}
-
-fn draw_vote(sheet: &mut Sheet, tile: Rect, receiver: NodeId, vote: &Vote, facts: &Facts) {
-    let voter = vote.voter;
-    let key = Key("vote", u64::from(receiver.number()) << 8 | u64::from(voter.number()));
-    sheet.keyed(key, |sheet| draw_tile(sheet, tile, vote, facts));
-    if let Some(next) = vote.lie.filter(|_| voter != receiver).map(Lie::next_keyword) {
-        let label = LAB.with_node_names(&tr!(
-            "Change what {voter} tells {receiver} to “{lie}”",
-            lie = translate(next)
-        ));
-        sheet.control(
-            key,
-            tile,
-            ClickAction::Do(Input::Fault(voter, format!("tell {receiver} {next}"))),
-            &label,
-        );
+        None => return,
+    };
+    let text = boxes::label(text, tone).paint(paint);
+    if sheet.width_of(&text) + sheet.gap() / 2.0 < tile.width() {
+        sheet.write(tile, Place::Centre, &[text]);
     }
 }

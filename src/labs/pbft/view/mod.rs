@@ -43,7 +43,14 @@ pub struct ReplicaFacts {
     has_executed: bool,
     /// Whether it has altered a message, even if none of the votes in the picture shows that.
     has_lied: bool,
-    /// The vote that it has received from each replica.
+    proposal: Option<Digest>,
+    /// The prepare votes and the commit votes that it has received.
+    pub ballots: [Ballot; 2],
+}
+
+#[derive(PartialEq)]
+pub struct Ballot {
+    /// The vote of each replica.
     pub votes: Vec<Vote>,
     /// The size of the largest group of equal votes for a real request.
     pub equal_votes: usize,
@@ -70,11 +77,7 @@ pub struct Vote {
     pub digest: Option<Digest>,
     /// Whether it is forged, or differs from the most frequent vote.
     pub is_odd: bool,
-    /// Whether it is a prepare vote that the voter cast before it ever lied.
-    was_honest: bool,
-    pub is_in_quorum: bool,
-    /// Whether the voter still reaches the receiver.
-    pub is_connected: bool,
+
     /// What the voter tells this receiver from now on, unless the voter is down.
     pub lie: Option<Lie>,
 }
@@ -99,7 +102,8 @@ impl Subject for Facts {
 
     fn table(&self) -> Vec<(String, String)> {
         let replicas = self.replicas.iter().map(|it| {
-            let (role, balance, equal) = (it.label().0, it.balance, it.equal_votes);
+            let (role, balance, equal) =
+                (it.label().0, it.balance, it.ballots[usize::from(self.phase >= 2)].equal_votes);
             let state = match it.counts_votes() {
                 true => tr!("{role}; balance: {balance}; equal votes: {equal}"),
                 false => role.into(),
@@ -208,19 +212,19 @@ impl<'a> StageBuilder<'a> {
         self.replica(node).is_some_and(|replica| replica.lies.is_liar())
     }
 
+    fn slot(&self, node: NodeId) -> Option<&crate::protocol::log::LogSlot> {
+        let mut states =
+            [&self.replica(node)?.state].into_iter().chain(self.spec.before_checkpoint.get(&node));
+        states.find_map(|it| it.slots.get(&self.sequence))
+    }
+
     /// Returns the votes that a replica has received for the shown sequence number.
     fn received_votes(&self, node: NodeId, phase: VotePhase) -> Vec<(NodeId, Digest)> {
-        let Some(replica) = self.replica(node) else { return Vec::new() };
-        let mut states = [&replica.state].into_iter().chain(self.spec.before_checkpoint.get(&node));
-        let Some(slot) = states.find_map(|it| it.slots.get(&self.sequence)) else {
-            return Vec::new();
-        };
+        let Some(slot) = self.slot(node) else { return Vec::new() };
         // During a view change, the replica's votes for this number belong to the previous view.
         let view = slot.proposal.map_or(self.spec.latest_view, |(view, _)| view);
-        let is_abandoned = view < self.spec.latest_view.min(replica.state.view)
-            && replica.state.last_executed < self.sequence;
+
         match phase {
-            _ if is_abandoned => Vec::new(),
             VotePhase::Commit => slot.commits.in_view(view).collect(),
             VotePhase::Prepare => {
                 let primary = self.world.config().primary(view);
@@ -251,7 +255,7 @@ impl<'a> StageBuilder<'a> {
             && (faults.any(|it| is_newer(it.introduced().time))
                 || clients().any(|(_, since)| since.is_some_and(is_newer)));
         Facts {
-            replicas: self.replica_ids.iter().map(|id| self.replica_facts(*id, phase)).collect(),
+            replicas: self.replica_ids.iter().map(|id| self.replica_facts(*id)).collect(),
             clients: self
                 .world
                 .roster()
@@ -301,34 +305,27 @@ impl<'a> StageBuilder<'a> {
         }
     }
 
-    fn replica_facts(&self, id: NodeId, phase: VotePhase) -> ReplicaFacts {
-        let (received, quorum) = (self.received_votes(id, phase), self.world.config().quorum());
+    fn ballot(&self, id: NodeId, phase: VotePhase) -> Ballot {
+        let received = self.received_votes(id, phase);
         let equal = |digest: Digest| {
             received.iter().filter(move |(_, it)| *it == digest && digest != Digest::Forged)
         };
         let equal_votes = received.iter().map(|(_, it)| equal(*it).count()).max().unwrap_or(0);
-        // Votes are stored in the order of arrival, but those of a later view may take the places of older ones.
-        let marked = if self.spec.latest_view == 0 { quorum } else { received.len() };
-        let proposal = self.replica(id).and_then(|it| it.state.slots.get(&self.sequence)?.proposal);
-        let view = proposal.map_or(self.spec.latest_view, |(view, _)| view);
+
         let vote = |&voter: &NodeId| {
             let digest = received.iter().find(|(other, _)| *other == voter).map(|(_, it)| *it);
             Vote {
                 voter,
                 digest,
                 is_odd: digest.is_some_and(|it| equal(it).count() < equal_votes.max(1)),
-                was_honest: phase == VotePhase::Prepare
-                    && digest.is_some_and(|it| {
-                        self.spec.honest_votes.get(&(voter, view, self.sequence)) == Some(&it)
-                    }),
-                is_in_quorum: digest.is_some_and(|it| {
-                    equal(it).count() >= quorum
-                        && equal(it).take(marked).any(|(other, _)| *other == voter)
-                }),
-                is_connected: self.world.reaches(voter, id),
+
                 lie: self.replica(voter).map(|it| it.lies.for_receiver(id)),
             }
         };
+        Ballot { votes: self.replica_ids.iter().map(vote).collect(), equal_votes }
+    }
+
+    fn replica_facts(&self, id: NodeId) -> ReplicaFacts {
         let state = self.replica(id).map(|it| &it.state);
         ReplicaFacts {
             id,
@@ -341,8 +338,8 @@ impl<'a> StageBuilder<'a> {
             is_behind: self.replica(id).is_some_and(|it| self.spec.is_behind(it, self.world)),
             has_executed: state.is_some_and(|it| it.last_executed >= self.sequence),
             has_lied: self.spec.active_liars.contains(&id),
-            votes: self.replica_ids.iter().map(vote).collect(),
-            equal_votes,
+            proposal: self.slot(id).and_then(|it| Some(it.proposal?.1)),
+            ballots: [VotePhase::Prepare, VotePhase::Commit].map(|it| self.ballot(id, it)),
         }
     }
 

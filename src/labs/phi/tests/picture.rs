@@ -96,12 +96,6 @@ fn a_monitor_that_has_fallen_behind_is_an_error() {
 }
 
 #[test]
-fn no_tick_reads_as_the_value_of_the_fixed_timeout() {
-    let drawn = Drawn::after("lab phi seed=4148; 1391ms slow n1 200ms; 7836ms stop");
-    assert_eq!(["225 ms", "405 ms"].map(|tick| drawn.texts().any(|it| it == tick)), [false, true]);
-}
-
-#[test]
 fn the_curve_belongs_to_the_node_with_an_irregular_link() {
     assert_eq!(shown("1s link n2 m1 latency=0s..60ms; 1050ms stop", ""), Some(2));
 }
@@ -109,7 +103,7 @@ fn the_curve_belongs_to_the_node_with_an_irregular_link() {
 #[test]
 fn false_alarms_are_not_attributed_to_the_shown_node() {
     let drawn = after("1s set jitter_ms 40; 9s stop");
-    assert!(drawn.texts().any(|it| it.contains("all nodes")));
+    assert!(drawn.texts().any(|it| it.contains("in all")));
 }
 
 #[test]

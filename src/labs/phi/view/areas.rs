@@ -16,8 +16,8 @@ pub struct Areas {
 pub const WIDE: Areas = Areas {
     nodes: xywh(4.0, 8.0, 190.0, 458.0),
     monitor: xywh(250.0, 4.0, 1122.0, 525.0),
-    plot: xywh(336.0, 84.0, 770.0, 250.0),
-    gaps: xywh(336.0, 352.0, 770.0, 126.0),
+    plot: xywh(336.0, 84.0, 770.0, 210.0),
+    gaps: xywh(336.0, 312.0, 770.0, 166.0),
     verdicts: xywh(1146.0, 24.0, 208.0, 486.0),
     users: xywh(10.0, 476.0, 220.0, 50.0),
 };
@@ -34,8 +34,8 @@ pub const COMPACT: Areas = Areas {
 pub const UPRIGHT: Areas = Areas {
     nodes: xywh(4.0, 6.0, 350.0, 54.0),
     monitor: xywh(4.0, 78.0, 350.0, 361.0),
-    plot: xywh(58.0, 132.0, 280.0, 124.0),
-    gaps: xywh(58.0, 264.0, 280.0, 56.0),
-    verdicts: xywh(12.0, 356.0, 334.0, 76.0),
+    plot: xywh(58.0, 132.0, 280.0, 100.0),
+    gaps: xywh(58.0, 238.0, 280.0, 54.0),
+    verdicts: xywh(12.0, 324.0, 334.0, 108.0),
     users: xywh(250.0, 86.0, 98.0, 30.0),
 };

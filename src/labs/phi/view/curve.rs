@@ -1,7 +1,9 @@
 //! Draws phi against the time since the last heartbeat, above the gaps from which the monitor computes it.
 
 use faultline_picture::heartbeats::{BASELINE, draw_heartbeats};
-use faultline_picture::{Key, Paint, Point, Rect, Sheet, Sign, Tone, bold, fill, stroke, xy, xywh};
+use faultline_picture::{
+    Key, Paint, Point, Rect, Sheet, Sign, Tone, bold, fill, palette, stroke, xy, xywh,
+};
 use faultline_sim::{Span, tr};
 
 use super::areas::Areas;
@@ -22,12 +24,11 @@ struct Chart<'a> {
 }
 
 pub fn draw(sheet: &mut Sheet, facts: &Facts, sender: &Sender, reading: &Reading, areas: &Areas) {
-    // The axis grows in steps, so that it does not move with every heartbeat.
-    let step = (facts.interval.us() / 2).max(1);
-    let timeout =
-        reading.detector.timeout(facts.threshold, &facts.settings).max(facts.fixed_timeout);
+    // The axis rarely changes, so that the learner sees the limit of phi move along it.
+    let step = (facts.interval.us() * 2).max(1);
+    let timeout = facts.patience(reading).max(facts.fixed_timeout);
     let longest = reading.detector.intervals().fold(timeout.us(), u64::max);
-    let length = (longest.min(40 * step) * 21 / 20 / step + 1) * step;
+    let length = (longest.min(10 * step) * 21 / 20 / step + 1).max(2) * step;
     let chart = Chart { facts, reading, plot: areas.plot, gaps: areas.gaps, length };
     chart.draw_model(sheet);
     chart.draw_phi(sheet, sender.is_suspected);
@@ -153,8 +154,8 @@ impl Chart<'_> {
             piles[column as usize] += 1;
             (column, f64::from(piles[column as usize]))
         };
-        let places: Vec<(f64, f64)> =
-            self.facts.measured_gaps(self.reading).into_iter().map(place).collect();
+        let gaps = self.facts.measured_gaps(self.reading);
+        let places: Vec<(f64, f64)> = gaps.iter().copied().map(place).collect();
         let rise = places
             .iter()
             .map(|(_, level)| (self.gaps.height() - pitch) / level)
@@ -165,7 +166,18 @@ impl Chart<'_> {
                 pitch * 0.44,
             )
         };
-        sheet.rects(&Vec::from_iter(places.iter().map(dot)), pitch * 0.44, fill(Paint::Blue));
+        // The fixed timeout has taken each longer gap for a crash.
+        for (is_late, paint) in [(false, Paint::Blue), (true, Paint::Bad)] {
+            let own = places
+                .iter()
+                .zip(&gaps)
+                .filter(|(_, gap)| (**gap > self.facts.fixed_timeout.us()) == is_late);
+            sheet.rects(
+                &Vec::from_iter(own.map(|(place, _)| dot(place))),
+                pitch * 0.44,
+                fill(paint),
+            );
+        }
         let mean = Span(detector.mean_us() as u64);
         let style = bold(sheet.pick(18.0, 13.0, 13.0), Paint::Blue);
         let (side, style) =
@@ -191,16 +203,25 @@ impl Chart<'_> {
             draw_heartbeats(sheet, pulse, &[origin.x], size / 4.0);
         }
         let (y, silence) = (origin.y + sheet.pick(34.0, 23.0, 23.0), self.reading.silence);
-        let fixed = self.facts.fixed_timeout.us();
-        if fixed < self.length {
-            let top = xy(self.x(fixed), origin.y - size * 0.7);
-            sheet.path(&[top, xy(top.x, origin.y)], stroke(Paint::DoubtLine, 2.4).dashed());
-            sheet.clock(top.moved(0.0, size * 0.1), size * 0.26, Paint::DoubtLine);
-            sheet.text(
-                xy(top.x.min(self.gaps.right - 36.0), y),
-                tr!("Fixed timeout"),
-                sheet.note_style(Tone::Doubt).centred(),
-            );
+        let phi = sheet
+            .is_revealed()
+            .then(|| (self.facts.patience(self.reading), tr!("Phi"), Tone::Seen));
+        for (limit, name, tone) in
+            [(self.facts.fixed_timeout, tr!("Fixed timeout"), Tone::Doubt)].into_iter().chain(phi)
+        {
+            if limit.us() < self.length {
+                let top = xy(self.x(limit.us()), self.gaps.at(0.0, 0.6).y);
+                sheet.path(
+                    &[top, xy(top.x, origin.y + 8.0)],
+                    stroke(palette(tone).line, size / 11.0),
+                );
+                sheet.clock(top, size * 0.26, palette(tone).line);
+                sheet.text_if_free(
+                    xy(top.x.min(self.gaps.right - 36.0), y),
+                    name,
+                    sheet.note_style(tone).centred(),
+                );
+            }
         }
         let text = match self.reading.is_exact {
             true => tr!("Silent for {time}", time = time_text(silence)),
@@ -215,15 +236,6 @@ impl Chart<'_> {
             false => tr!("First beat due"),
         };
         sheet.text_if_free(xy(origin.x, y), start, style);
-        for time in [self.length / 2, self.length * 9 / 10] {
-            sheet.path(
-                &[xy(self.x(time), origin.y), xy(self.x(time), origin.y + 6.0)],
-                stroke(Paint::Line, 1.2),
-            );
-            // Beside the label of the fixed timeout, a time would read as its value.
-            if time.abs_diff(fixed) > self.length / 5 {
-                sheet.text_if_free(xy(self.x(time), y), &Span(time).to_string(), style);
-            }
-        }
+        sheet.text_if_free(xy(self.gaps.right, y), &Span(self.length).to_string(), style.right());
     }
 }

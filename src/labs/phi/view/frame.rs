@@ -1,8 +1,9 @@
 //! Draws the nodes, the monitor's card, and the verdicts of phi and the fixed timeout.
 
+use faultline_picture::boxes::{self, Place};
 use faultline_picture::heartbeats::{NodeState, draw_numbered_node};
-use faultline_picture::{Paint, Rect, Sheet, Sign, Tone, bold, palette, stroke, xy};
-use faultline_sim::{NodeId, tr};
+use faultline_picture::{Paint, Rect, Sheet, Sign, Tone, stroke, xy};
+use faultline_sim::{NodeId, tr, trn};
 
 use super::areas::Areas;
 use super::{Facts, Reading, Sender, phi_text};
@@ -14,18 +15,15 @@ const CAPTIONED_NODES_MAX: usize = 5;
 
 pub fn draw_monitor(sheet: &mut Sheet, shown: Option<&Sender>, areas: &Areas) {
     sheet.node(MONITOR, areas.monitor, |sheet| {
-        sheet.card(areas.monitor, Tone::Plain);
         let note = shown.map(|it| match LAB.node_in_sentence(it.node) {
             name if it.has_unread_heartbeats => tr!("Reads {name}'s heartbeats late"),
             name => tr!("How unusual is {name}'s silence?"),
         });
-        let at = areas.monitor.offset(24.0, sheet.pick(34.0, 20.0, 20.0));
-        sheet.caption(
-            at,
-            &LAB.node_name(MONITOR),
-            sheet.title_style(Tone::Plain),
-            (&note.unwrap_or_default(), Tone::Quiet),
-        );
+        let texts = [
+            boxes::title(LAB.node_name(MONITOR), Tone::Plain),
+            boxes::note(note.unwrap_or_default(), Tone::Quiet),
+        ];
+        sheet.titled_card(areas.monitor, Tone::Plain, &texts);
     });
 }
 
@@ -76,32 +74,27 @@ fn draw_node_caption(sheet: &mut Sheet, facts: &Facts, sender: &Sender, cell: Re
     let has_room = facts.nodes.len() <= CAPTIONED_NODES_MAX;
     // A slow monitor has not computed this value yet.
     let is_known = sender.is_suspected || facts.monitor == NodeState::Works;
-    let ((state, tone), left) = (sender.label(), cell.at(0.0, 0.5));
+    let (state, tone) = sender.label();
+    let phi = sender
+        .reading
+        .as_ref()
+        .filter(|_| sheet.is_wide() && is_known)
+        .map(|it| tr!("phi {phi}", phi = phi_text(it.phi)));
+    let texts = [
+        boxes::title(LAB.node_name(sender.node), Tone::Plain),
+        boxes::note(state, tone),
+        boxes::note(phi.unwrap_or_default(), Tone::Seen),
+    ];
     match (sheet.is_upright(), has_room) {
         (true, false) => {}
-        (true, true) => _ = sheet.text(cell.at(0.5, 0.2), state, sheet.note_style(tone).centred()),
-        (false, false) => _ = sheet.text(left.moved(0.0, 5.0), state, sheet.note_style(tone)),
-        (false, true) => {
-            let at = left.moved(0.0, sheet.pick(-16.0, -3.0, 0.0));
-            sheet.caption(
-                at,
-                &LAB.node_name(sender.node),
-                sheet.title_style(Tone::Plain),
-                (state, tone),
-            );
-            if let Some(phi) = sender
-                .reading
-                .as_ref()
-                .filter(|_| sheet.is_wide() && is_known)
-                .map(|it| phi_text(it.phi))
-            {
-                sheet.text(left.moved(0.0, 30.0), &tr!("phi {phi}"), sheet.note_style(Tone::Seen));
-            }
+        (true, true) => _ = sheet.write(cell, Place::Top, &texts[1..2]),
+        (false, _) => {
+            _ = sheet.write(cell, Place::Left, if has_room { &texts } else { &texts[1..2] })
         }
     }
 }
 
-/// Draws each detector's measurement beside its limit, with its verdict and its false alarms.
+/// Draws how long each detector waits, its verdict, and its false alarms about all nodes.
 pub fn draw_verdicts(
     sheet: &mut Sheet,
     facts: &Facts,
@@ -109,58 +102,40 @@ pub fn draw_verdicts(
     reading: &Reading,
     area: Rect,
 ) {
-    let alarms = facts.false_alarms.map(FalseAlarms::shown);
+    let (alarms, name) =
+        (facts.false_alarms.map(FalseAlarms::shown), LAB.node_in_sentence(sender.node));
     let detectors = [
         (
-            tr!("Phi"),
-            phi_text(reading.phi),
-            tr!("Limit: {limit}", limit = facts.threshold),
+            tr!("Phi: {value}", value = phi_text(reading.phi)),
+            facts.patience(reading),
             sender.is_suspected,
             Tone::Seen,
         ),
-        (
-            tr!("Fixed timeout"),
-            facts.fixed_timeout.to_string(),
-            reading.silence_note(),
-            reading.has_timed_out,
-            Tone::Doubt,
-        ),
+        (tr!("Fixed timeout").into(), facts.fixed_timeout, reading.has_timed_out, Tone::Doubt),
     ];
-    for (index, (title, value, note, suspects, tone)) in detectors.into_iter().enumerate() {
-        let cell = area.cell(index, sheet.pick((1, 2), (1, 2), (2, 1)), sheet.pick(16.0, 8.0, 8.0));
+    for (index, (title, limit, suspects, tone)) in detectors.into_iter().enumerate() {
+        let cell = area.cell(index, sheet.pick((1, 2), (1, 2), (2, 1)), sheet.gap());
         sheet.panel(cell, if suspects { tone } else { Tone::Quiet });
-        let [top, middle, bottom] = sheet
-            .pick([0.17, 0.68, 0.82], [0.17, 0.72, 0.88], [0.3, 0.57, 0.83])
-            .map(|y| cell.at(0.5, y));
-        let title =
-            if sheet.is_upright() && index == 0 { tr!("Phi: {value}") } else { title.into() };
-        sheet.text(top, &title, sheet.title_style(tone).centred());
-        if !sheet.is_upright() {
-            let style = bold(sheet.pick(50.0, 26.0, 26.0), palette(tone).text)
-                .centred()
-                .fit(cell.width() - 8.0);
-            sheet.caption(cell.at(0.5, 0.4), &value, style, (&note, Tone::Quiet));
-        }
-        let name = LAB.node_in_sentence(sender.node);
-        let is_over_limit =
-            [reading.phi > facts.threshold, reading.silence > facts.fixed_timeout][index];
         let verdict = match suspects {
             true => tr!("Suspects {name}"),
-            false if is_over_limit && facts.monitor == NodeState::Slow => {
+            false if reading.silence > limit && facts.monitor == NodeState::Slow => {
                 tr!("Check is late").into()
             }
             false => tr!("Trusts {name}"),
         };
-        sheet.text(
-            middle,
-            &verdict,
-            sheet.title_style(Tone::Plain).centred().fit(cell.width() - 6.0),
-        );
-        if let Some(count) = alarms.and_then(|it| it[index]) {
-            let tone = if count > 0 { Tone::Bad } else { Tone::Quiet };
-            let scope = if count > 0 && sheet.is_wide() { tr!("Total for all nodes") } else { "" };
-            let style = sheet.note_style(tone).centred();
-            sheet.caption(bottom, &tr!("False alarms: {count}"), style, (scope, Tone::Quiet));
+        let mut texts = vec![boxes::title(title, tone)];
+        if sheet.is_revealed() || index == 1 {
+            texts.push(boxes::note(tr!("Waits {time}", time = super::time_text(limit)), tone));
         }
+        if let Some(count) = alarms.and_then(|it| it[index]) {
+            let tone = if count > 0 { Tone::Bad } else { Tone::Good };
+            // Translators: Stands under a large number.
+            texts.extend([
+                boxes::figure(count, tone),
+                boxes::label(trn!(count, "false alarm in all", "false alarms in all"), tone),
+            ]);
+        }
+        texts.push(boxes::note(verdict, Tone::Plain));
+        sheet.write(cell.inset(sheet.gap() / 2.0), Place::Centre, &texts);
     }
 }

@@ -147,6 +147,11 @@ impl Facts {
         }
     }
 
+    /// Returns the silence after which phi reaches its threshold.
+    fn patience(&self, reading: &Reading) -> Span {
+        reading.detector.timeout(self.threshold, &self.settings)
+    }
+
     /// Returns the gaps in a reading's window, without the two assumed ones with which the window starts.
     pub fn measured_gaps(&self, reading: &Reading) -> Vec<u64> {
         let (estimate, mut gaps) =
@@ -180,6 +185,7 @@ impl Subject for Facts {
         let node = shown.map(|(it, _)| it.node);
         frame::draw_monitor(sheet, shown.map(|(it, _)| it), areas);
         frame::draw_nodes(sheet, self, node, areas);
+        draw_users(sheet, areas.users, self.service.clone());
         sheet.part(&["curve"], areas.plot.union(&areas.gaps), |sheet| match shown {
             Some((sender, reading)) => curve::draw(sheet, self, sender, reading, areas),
             None => frame::draw_missing_curve(sheet, self, areas),
@@ -187,7 +193,6 @@ impl Subject for Facts {
         if let Some((sender, reading)) = shown {
             frame::draw_verdicts(sheet, self, sender, reading, areas.verdicts);
         }
-        draw_users(sheet, areas.users, self.service.clone());
     }
 
     fn table(&self) -> Vec<(String, String)> {

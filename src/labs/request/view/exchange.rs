@@ -1,7 +1,8 @@
 //! The attempts between the shop and the service: each is a request, the service's decision, and a reply.
 
+use faultline_picture::boxes::{self, Place};
 use faultline_picture::{
-    Brush, ClickAction, Key, Paint, Point, Sheet, Sign, Tone, bezier_points, bold, s_curve, stroke,
+    Brush, ClickAction, Key, Paint, Point, Rect, Sheet, Sign, Tone, bezier_points, s_curve, stroke,
     xy,
 };
 use faultline_sim::{Condition, tr};
@@ -50,7 +51,8 @@ pub fn draw(sheet: &mut Sheet, areas: &Areas, payment: &Payment) {
             }
             Some(ordinal) => (tr!("Attempt {ordinal}, because no reply came"), Tone::Doubt),
         };
-        sheet.text(row.at(0.02, 0.15), &title, sheet.title_style(tone).fit(row.width()));
+        let [head, _] = row.rows([2, 7], 0.0);
+        sheet.write(head.inset(3.0), Place::Left, &[boxes::title(title, tone)]);
         let Some(attempt) = attempt else { continue };
         draw_message(
             sheet,
@@ -84,13 +86,13 @@ fn draw_message(sheet: &mut Sheet, [from, to]: [Point; 2], transit: &Transit, la
             (0.95, if is_reply { tr!("Shop was down") } else { tr!("Service was down") })
         }
     };
-    let tip = from.towards(to, share.max(0.01));
+    let (tip, size) = (from.towards(to, share.max(0.01)), sheet.pick(44.0, 22.0, 22.0));
     sheet.arrow(&[from, tip], brush);
     if !matches!(transit.fate, Fate::Travelling | Fate::Delivered) {
-        sheet.sign(tip, sheet.pick(44.0, 22.0, 22.0), Sign::Wrong);
+        sheet.sign(tip, size, Sign::Wrong);
     }
-    let at = from.towards(to, LOSS_SHARE).moved(0.0, sheet.pick(46.0, 26.0, 26.0));
-    sheet.text(at, note, bold(sheet.pick(20.0, 13.0, 13.0), Paint::BadInk).centred());
+    let loss = Rect::from_centre_size(from.towards(to, LOSS_SHARE), 0.6 * from.distance(to), size);
+    sheet.write(loss.below(size), Place::Centre, &[boxes::label(note, Tone::Bad)]);
     let at = from.towards(to, (share - 0.5).max(0.3));
     let pill = if is_reply {
         sheet.outlined_pill(at, label, Tone::Special)

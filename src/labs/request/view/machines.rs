@@ -1,8 +1,7 @@
 //! The shop with its customer, and the payment service with the customer's card.
 
-use faultline_picture::{
-    Emblem, Glyph, Paint, Rect, Sheet, Sign, Tone, bold, fill, palette, stroke,
-};
+use faultline_picture::boxes::{self, Place};
+use faultline_picture::{Emblem, Glyph, Paint, Rect, Sheet, Sign, Tone, fill, palette, stroke};
 use faultline_sim::{Condition, NodeId, tr, trn};
 
 use super::{Areas, Payment, ShopState};
@@ -17,9 +16,7 @@ fn draw_machine(sheet: &mut Sheet, area: Rect, node: NodeId) {
         Condition::Paused => (tr!("{name} paused"), Tone::Bad),
         Condition::Down => (tr!("{name} crashed"), Tone::Bad),
     };
-    sheet.card(area, tone);
-    let margin = sheet.pick(24.0, 15.0, 15.0);
-    sheet.text(area.offset(margin, margin * 1.55), &title, sheet.title_style(tone));
+    sheet.titled_card(area, tone, &[boxes::title(title, tone)]);
 }
 
 pub fn shop_caption(payment: &Payment) -> (&'static str, &'static str, Tone) {
@@ -49,13 +46,10 @@ pub fn draw_shop(sheet: &mut Sheet, areas: &Areas, payment: &Payment) {
         ShopState::Idle | ShopState::Stopped => Glyph::Emblem(Emblem::Card),
     };
     sheet.glyph(centre, radius * 1.1, glyph, palette(tone).text);
-    let at =
-        if sheet.is_upright() { centre.moved(96.0, -3.0) } else { centre.moved(0.0, radius * 1.6) };
-    sheet.caption(
-        at,
-        title,
-        bold(sheet.pick(28.0, 17.0, 16.0), Paint::Ink).centred(),
-        (note, tone),
+    sheet.write(
+        areas.state,
+        Place::Top,
+        &[boxes::heading(title, Tone::Plain), boxes::note(note, tone)],
     );
     draw_customer(sheet, areas.customer, payment);
 }
@@ -70,12 +64,12 @@ fn draw_customer(sheet: &mut Sheet, area: Rect, payment: &Payment) {
         _ => (tr!("Waits"), Tone::Quiet, None),
     };
     sheet.panel(area, tone);
-    sheet.person(area.at(0.19, 0.48), area.height() * 0.54, Paint::Ink, sign);
-    sheet.caption(
-        area.at(0.38, 0.45),
-        tr!("Customer"),
-        sheet.title_style(Tone::Plain),
-        (note, tone),
+    let [face, words] = area.columns([3, 5], 0.0);
+    sheet.person(face.centre(), area.height() * 0.54, Paint::Ink, sign);
+    sheet.write(
+        words,
+        Place::Left,
+        &[boxes::title(tr!("Customer"), Tone::Plain), boxes::note(note, tone)],
     );
 }
 
@@ -104,9 +98,11 @@ pub fn draw_service(sheet: &mut Sheet, areas: &Areas, payment: &Payment) {
         _ => (tr!("No repeat seen"), tr!("A repeat must not be charged"), Tone::Pending),
     };
     sheet.panel(repeat, tone);
-    let style =
-        bold(sheet.pick(26.0, 14.0, 15.0), palette(tone).text).centred().fit(repeat.width() - 12.0);
-    sheet.caption(repeat.at(0.5, sheet.pick(0.46, 0.36, 0.33)), title, style, (note, Tone::Quiet));
+    sheet.write(
+        repeat.inset(sheet.gap()),
+        Place::Centre,
+        &[boxes::heading(title, tone), boxes::note(note, Tone::Quiet)],
+    );
 }
 
 fn draw_bank_card(sheet: &mut Sheet, card: Rect, charges: u64) {
@@ -121,9 +117,10 @@ fn draw_bank_card(sheet: &mut Sheet, card: Rect, charges: u64) {
         Rect::around(card.at(0.1 + 0.048 * f64::from(index + index / 4), 0.52), 0.22 * unit)
     };
     sheet.rects(&(0..12).map(digit).collect::<Vec<_>>(), 0.22 * unit, fill(Paint::Wire));
-    sheet.text(
-        card.at(0.08, 0.85),
-        &card_label(charges),
-        bold(2.2 * unit, Paint::OnBlue).fit(card.width() * 0.84),
+    let [_, words] = card.inset(unit).rows([5, 2], 0.0);
+    sheet.write(
+        words,
+        Place::Left,
+        &[boxes::figure(card_label(charges), Tone::Plain).paint(Paint::OnBlue)],
     );
 }

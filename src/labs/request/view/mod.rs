@@ -41,6 +41,7 @@ pub enum ShopState {
 struct Areas {
     shop: Rect,
     timer: Rect,
+    state: Rect,
     customer: Rect,
     exchange: Rect,
     service: Rect,
@@ -51,6 +52,7 @@ struct Areas {
 const WIDE: Areas = Areas {
     shop: xywh(4.0, 4.0, 290.0, 526.0),
     timer: xywh(69.0, 96.0, 160.0, 160.0),
+    state: xywh(16.0, 282.0, 266.0, 100.0),
     customer: xywh(20.0, 400.0, 258.0, 114.0),
     exchange: xywh(304.0, 70.0, 576.0, 440.0),
     service: xywh(890.0, 4.0, 482.0, 526.0),
@@ -60,6 +62,7 @@ const WIDE: Areas = Areas {
 const COMPACT: Areas = Areas {
     shop: xywh(4.0, 4.0, 148.0, 310.0),
     timer: xywh(38.0, 62.0, 80.0, 80.0),
+    state: xywh(10.0, 152.0, 136.0, 80.0),
     customer: xywh(10.0, 244.0, 136.0, 62.0),
     exchange: xywh(158.0, 34.0, 256.0, 276.0),
     service: xywh(420.0, 4.0, 216.0, 310.0),
@@ -69,6 +72,7 @@ const COMPACT: Areas = Areas {
 const UPRIGHT: Areas = Areas {
     shop: xywh(4.0, 4.0, 350.0, 92.0),
     timer: xywh(16.0, 38.0, 48.0, 48.0),
+    state: xywh(70.0, 44.0, 134.0, 46.0),
     customer: xywh(210.0, 20.0, 136.0, 60.0),
     exchange: xywh(20.0, 102.0, 280.0, 208.0),
     service: xywh(4.0, 320.0, 350.0, 120.0),

@@ -1,12 +1,12 @@
 //! The users, and the bands on which their first tries and retries travel.
 
+use faultline_picture::boxes::{self, Place};
 use faultline_picture::requests::{CLIENT, draw_call_lane, squares};
 use faultline_picture::{
-    Brush, Look, Paint, Point, Rect, Sheet, Sign, Tone, bold, fill, palette, s_curve, stroke, xy,
-    xywh,
+    Brush, Look, Paint, Point, Rect, Sheet, Sign, Tone, fill, s_curve, stroke, xy,
 };
 use faultline_sim::language::grouped;
-use faultline_sim::{Condition, tr, trn};
+use faultline_sim::{tr, trn};
 
 use super::areas::Areas;
 use super::{Facts, Hop};
@@ -21,66 +21,38 @@ pub fn draw_try(sheet: &mut Sheet, at: Point, size: f64, is_retry: bool) {
 impl Facts {
     pub(super) fn draw_users(&self, sheet: &mut Sheet, card: Rect) {
         sheet.node(CLIENT, card, |sheet| {
-            sheet.card(card, Tone::Plain);
-            let (note, tone) = self.users.label();
-            let at = card.offset(sheet.pick(24.0, 17.0, 17.0), sheet.pick(37.0, 22.0, 22.0));
-            sheet.caption(
-                at,
-                tr!("Users"),
-                sheet.title_style(Tone::Plain).wrap(sheet.pick(162.0, 105.0, 160.0)),
-                (&note, tone),
-            );
-            let room = sheet
-                .pick(
-                    xywh(18.0, 74.0, 152.0, 246.0),
-                    xywh(6.0, 60.0, 112.0, 152.0),
-                    xywh(140.0, 6.0, 156.0, 62.0),
-                )
-                .moved(card.left, card.top);
+            let (body, inside) = (self.users.draw_card(sheet, card), card.inset(sheet.gap() * 0.7));
+            let [_, beside] = inside.columns([5, 6], 0.0);
+            let room = sheet.pick(body, body, beside);
             sheet.part(&["backoff"], room, |sheet| {
                 let Some(count) = self.backing_off else {
-                    let (count, side, grid) =
-                        sheet.pick((6, 56.0, (2, 3)), (6, 37.0, (2, 3)), (4, 35.0, (4, 1)));
-                    let paint = if self.users.condition == Condition::Up {
-                        Paint::Ink
-                    } else {
-                        Paint::Line
-                    };
-                    return (0..count).for_each(|index| {
-                        let at = room.cell(index as usize, grid, 0.0).centre();
-                        sheet.person(at, side, paint, self.users.sign(index, count));
-                    });
+                    return self.users.draw_people(sheet, room, sheet.pick(6, 6, 4));
                 };
-                let middle = room.at(0.0, sheet.pick(0.28, 0.26, 0.54)).y;
-                self.users.draw_people(sheet, Rect { bottom: middle, ..room }, sheet.pick(3, 3, 4));
-                let bench = Rect {
-                    top: middle + 3.0,
-                    bottom: room.bottom - sheet.pick(26.0, 18.0, 0.0),
-                    ..room
+                let [people, bench, foot] =
+                    room.rows(sheet.pick([3, 6, 1], [3, 6, 1], [6, 5, 0]), 3.0);
+                self.users.draw_people(sheet, people, sheet.pick(3, 3, 4));
+                let (brush, tone) = if count > 0 {
+                    (fill(Paint::Lit), Tone::Doubt)
+                } else {
+                    (Brush::RESERVED, Tone::Quiet)
                 };
-                sheet.rect(bench, 10.0, if count > 0 { fill(Paint::Lit) } else { Brush::RESERVED });
-                for place in squares(bench.inset(2.0), BACKING_OFF_MAX as usize, 30.0, 1.3)
-                    .iter()
-                    .take(count as usize)
-                {
+                sheet.rect(bench, 10.0, brush);
+                let places = squares(bench.inset(2.0), BACKING_OFF_MAX as usize, 30.0, 1.3);
+                for place in places.iter().take(count as usize) {
                     sheet.person(place.centre(), place.height(), Paint::DoubtLine, None);
                 }
-                let style = sheet.note_style(if count > 0 { Tone::Doubt } else { Tone::Quiet });
-                let (at, style) = if sheet.is_upright() {
-                    (at.moved(0.0, 40.0), style)
-                } else {
-                    (room.at(0.5, 0.98), style.centred())
-                };
-                sheet.text(
-                    at,
-                    &trn!(
-                        count,
-                        "1 waits to retry",
-                        "{count} wait to retry",
-                        count = grouped(count)
-                    ),
-                    style,
+                let text = trn!(
+                    count,
+                    "1 waits to retry",
+                    "{count} wait to retry",
+                    count = grouped(count)
                 );
+                let (area, place) = if sheet.is_upright() {
+                    (sheet.padded(card), Place::BottomLeft)
+                } else {
+                    (foot, Place::Centre)
+                };
+                sheet.write(area, place, &[boxes::note(text, tone)]);
             });
         });
     }
@@ -149,40 +121,16 @@ impl Facts {
             true => (tr!("lost in 1 s"), Tone::Bad),
             false => (if self.is_steady { tr!("per second") } else { tr!("in 1 s") }, Tone::Quiet),
         };
-        if sheet.is_upright() && self.is_steady && !self.is_hedging && note.1 == Tone::Quiet {
-            let style = bold(18.0, palette(tone).text);
-            let (at, style, name) = match is_retry {
-                true => (area.at(1.0, 0.45).moved(8.0, 0.0), style, tr!("retries")),
-                false => (area.at(0.0, 0.45).moved(-8.0, 0.0), style.right(), tr!("first tries")),
-            };
-            sheet.caption(at, &format!("{count}/s"), style.fit(72.0), (name, tone));
-            return;
-        }
-        let style = bold(
-            sheet.pick(24.0, 14.0, 15.0),
-            if count == 0 { Paint::Soft } else { palette(tone).text },
-        );
-        let (at, style) = match is_retry {
-            true if sheet.is_upright() => (area.at(1.0, 0.32).moved(6.0, 0.0), style.wrap(74.0)),
-            false if sheet.is_upright() => (
-                area.at(0.0, 0.32).moved(-6.0, 0.0),
-                style.right().fit(if self.replica.is_some() { 74.0 } else { 90.0 }),
-            ),
-            true => (
-                area.at(0.05, 0.0).moved(0.0, sheet.pick(-14.0, -24.0, 0.0)),
-                style.fit(sheet.pick(180.0, 102.0, 0.0)),
-            ),
-            false => (
-                area.at(0.05, 1.0).moved(0.0, sheet.pick(32.0, 15.0, 0.0)),
-                style.fit(sheet.pick(180.0, 102.0, 0.0)),
-            ),
+        let bands = area.inset(sheet.gap() / 2.0).moved(sheet.pick(8.0, 0.0, 0.0), 0.0);
+        let side = |x| Rect::from_centre_size(area.at(x, 0.5), 72.0, area.height());
+        let (room, place) = match (sheet.is_upright(), is_retry) {
+            (true, true) => (side(1.28), Place::Left),
+            (true, false) => (side(-0.28), Place::Right),
+            (false, true) => (bands.above(4.6 * sheet.gap()), Place::TopLeft),
+            (false, false) => (bands.below(4.6 * sheet.gap()), Place::BottomLeft),
         };
-        if sheet.is_wide() {
-            let right = sheet.text(at, &title, style).right;
-            sheet.text(xy(right + 6.0, at.y), note.0, sheet.note_style(note.1));
-        } else {
-            sheet.caption(at, &title, style, note);
-        }
+        let tone = if count == 0 { Tone::Quiet } else { tone };
+        sheet.write(room, place, &[boxes::heading(title, tone), boxes::note(note.0, note.1)]);
     }
 
     /// Draws the lanes that leave the services, and the lane to the replica.

@@ -1,13 +1,17 @@
 //! The database's card, with its queue and its threads, and the replica.
 
 use faultline_kit::detection::stage::brief;
-use faultline_picture::requests::{Call, draw_calls};
-use faultline_picture::{Brush, Paint, Rect, Sheet, Tone, bold, fill, palette, stroke, xy, xywh};
+use faultline_picture::boxes::{self, Place};
+use faultline_picture::requests::{Call, draw_calls, squares};
+use faultline_picture::{Brush, Look, Paint, Rect, Sheet, Tone, fill, stroke, xy, xywh};
 use faultline_sim::language::grouped;
 use faultline_sim::{Condition, tr, trn};
 
 use super::callers::draw_try;
 use super::{DOTS_MAX, Facts, Hop};
+
+/// The most replies that take the place of an empty queue.
+const REPLIES_MAX: u64 = 50;
 
 fn draw_call(sheet: &mut Sheet, place: Rect, call: Call, facts: &Facts) {
     if call.is_abandoned {
@@ -59,20 +63,23 @@ impl Facts {
     }
 
     fn draw_upright_heading(&self, sheet: &mut Sheet, card: Rect) {
-        let (server, at) = (&self.database().server, card.offset(17.0, 23.0));
-        sheet.text(at, &server.name, sheet.title_style(Tone::Plain));
+        let (server, inside) = (&self.database().server, sheet.padded(card));
         let (note, tone) = match self.capacity() {
             0 => server.note_or(tr!("Healthy"), Tone::Good),
             capacity => server.note_or(&tr!("Healthy, can serve {capacity}/s"), Tone::Good),
         };
-        sheet.text(xy(card.right - 16.0, at.y), &note, sheet.note_style(tone).right());
+
         let queue = match (self.pool.waiting(), self.pool.abandoned()) {
             (count @ 2.., abandoned @ 1..) => {
                 tr!("{count} calls wait, {abandoned} of them abandoned")
             }
             _ => self.pool.queue_label().0,
         };
-        sheet.text(at.moved(0.0, 21.0), &queue, sheet.note_style(Tone::Plain));
+        sheet.card_heading(
+            card,
+            &[boxes::title(&server.name, Tone::Plain), boxes::note(queue, Tone::Plain)],
+        );
+        sheet.write(inside, Place::TopRight, &[boxes::note(note, tone)]);
     }
 
     fn draw_heading(&self, sheet: &mut Sheet, card: Rect, tray: Rect) {
@@ -85,30 +92,51 @@ impl Facts {
             (None, capacity) => (tr!("Can serve {capacity} per second"), Tone::Quiet),
         };
         server.draw_heading(sheet, card, (&note, tone));
-        let style = sheet.title_style(Tone::Plain).right();
-        if sheet.is_wide() {
-            let title = trn!(
-                self.pool.waiting(),
-                "1 call in the queue",
-                "{count} calls in the queue",
-                count = grouped(self.pool.waiting())
-            );
-            sheet.text(xy(tray.right, card.top + 35.0), &title, style);
-            sheet.text_if_free(
-                xy(tray.right, card.top + 58.0),
-                &self.turnover(),
-                sheet.note_style(Tone::Quiet).right(),
-            );
+        let mut head = sheet.padded(card);
+        let (title, note) = if sheet.is_wide() {
+            head.right = tray.right;
+            let waiting = self.pool.waiting();
+            (
+                trn!(
+                    waiting,
+                    "1 call in the queue",
+                    "{count} calls in the queue",
+                    count = grouped(waiting)
+                ),
+                self.turnover(),
+            )
         } else {
-            sheet.text(xy(card.right - 18.0, card.top + 21.0), &self.pool.queue_label().0, style);
-            if self.past_pause.is_some() && server.trouble.is_none() {
-                let limit = tr!("Limit: {capacity}/s", capacity = self.capacity());
-                sheet.text_if_free(
-                    xy(card.right - 14.0, card.top + 40.0),
-                    &limit,
-                    sheet.note_style(Tone::Quiet).right(),
-                );
-            }
+            let limit = self
+                .past_pause
+                .filter(|_| server.trouble.is_none())
+                .map(|_| tr!("Limit: {capacity}/s", capacity = self.capacity()));
+            (self.pool.queue_label().0, limit.unwrap_or_default())
+        };
+        let title = sheet.write(head, Place::TopRight, &[boxes::title(title, Tone::Plain)]);
+        sheet.write_if_free(
+            head.under(title, 0.42 * sheet.gap()),
+            Place::TopRight,
+            &[boxes::note(note, Tone::Quiet)],
+        );
+    }
+
+    /// Draws the replies of the last second, while the load is too light to fill the queue.
+    fn draw_replies(&self, sheet: &mut Sheet, area: Rect) {
+        let calls = self.database().calls;
+        let caption = sheet.write(
+            area,
+            Place::TopLeft,
+            &[boxes::note(tr!("Replies sent in the last second"), Tone::Quiet)],
+        );
+        let count = calls.answers + calls.errors;
+        let places =
+            squares(area.under(caption, sheet.gap() / 2.0), REPLIES_MAX as usize, 48.0, 1.0);
+        for (place, index) in places.into_iter().zip(0..count) {
+            sheet.request(
+                place.centre(),
+                place.width(),
+                if index < calls.answers { Look::Served } else { Look::Failed },
+            );
         }
     }
 
@@ -143,6 +171,13 @@ impl Facts {
     }
 
     fn draw_queue(&self, sheet: &mut Sheet, tray: Rect) {
+        let replies = self.database().calls.answers + self.database().calls.errors;
+        if self.pool.waiting() == 0
+            && self.capacity() > 2 * REPLIES_MAX
+            && (1..=REPLIES_MAX).contains(&replies)
+        {
+            return self.draw_replies(sheet, tray);
+        }
         sheet.rect(tray, sheet.pick(16.0, 10.0, 10.0), fill(Paint::Sunken));
         let count = self
             .pool
@@ -185,17 +220,14 @@ impl Facts {
 
     /// Counts the abandoned calls and the others, below the part of the queue that they fill.
     fn draw_queue_notes(&self, sheet: &mut Sheet, tray: Rect, calls: &[(Rect, Call)]) {
-        let (abandoned, y) = (self.pool.abandoned(), tray.bottom + sheet.pick(40.0, 18.0, 16.0));
-        let mut free = tray;
+        let (abandoned, mut free) =
+            (self.pool.abandoned(), tray.below(sheet.pick(44.0, 21.0, 18.0)));
         if let each @ 2.. = self.pool.calls_per_mark() {
-            free.left = sheet
-                .text(
-                    xy(tray.left + sheet.pick(6.0, 6.0, 190.0), y),
-                    &tr!("1 dot = {each}"),
-                    sheet.note_style(Tone::Quiet),
-                )
-                .right
-                + 8.0;
+            let place = sheet.pick(Place::BottomLeft, Place::BottomLeft, Place::BottomRight);
+            free = free.after(
+                sheet.write(free, place, &[boxes::note(tr!("1 dot = {each}"), Tone::Quiet)]),
+                sheet.gap(),
+            );
         }
         if sheet.is_upright() {
             return;
@@ -228,37 +260,33 @@ impl Facts {
                     stroke(if is_abandoned { Paint::Line } else { paint }, 1.5),
                 );
             }
-            let style =
-                bold(sheet.pick(if is_abandoned { 18.0 } else { 16.0 }, 13.0, 13.0), paint).right();
-            let width = sheet.text_width(&label, style);
-            let x = if sheet.is_wide() {
-                ((left + right + width) / 2.0).min(right).max(free.left + width).min(free.right)
-            } else {
-                free.right
-            };
+            let label = boxes::note(label, Tone::Plain).paint(paint);
+            let width = sheet.width_of(&label) + 1.0;
+            let x = if sheet.is_wide() { (left + right) / 2.0 } else { free.right };
             if width <= free.width() {
-                free.right = sheet.text(xy(x, y), &label, style).left - 14.0;
+                free = free.before(
+                    sheet.write(free.column_at(x, width), Place::Bottom, &[label]),
+                    sheet.gap(),
+                );
             }
             limit = left - 6.0;
         }
     }
 
     fn draw_threads(&self, sheet: &mut Sheet, card: Rect, tray: Rect) {
-        let (label, tone) = match (self.pool.threads, self.pool.wasted()) {
-            // Translators: This and the next message refer to threads.
-            (2, 2) if sheet.is_wide() => (tr!("Both work for\u{a0}nobody").into(), Tone::Bad),
-            (3, 3) if sheet.is_wide() => (tr!("All three work for\u{a0}nobody").into(), Tone::Bad),
-            _ => self.pool.threads_caption(),
-        };
-        let style = bold(sheet.pick(18.0, 13.0, 14.0), palette(tone).text);
+        let (label, tone) = self.pool.threads_caption();
+        let label = [boxes::label(label, tone)];
         if sheet.is_upright() {
             let row = xywh(tray.left, card.bottom - 57.0, 168.0, 52.0);
             let down = [tray.bottom + 3.0, row.top].map(|y| xy(row.centre().x, y));
             sheet.arrow(&down, stroke(Paint::Line, 1.6));
             self.pool
                 .draw_threads(sheet, row, 1.2, &|sheet, at, it| draw_call(sheet, at, it, self));
-            let drop = if sheet.text_width(&label, style) > 120.0 { 22.0 } else { 31.0 };
-            sheet.text(xy(row.right + 8.0, row.top + drop), &label, style.wrap(120.0));
+            sheet.write(
+                Rect { right: tray.right, ..row }.after(row, sheet.gap()),
+                Place::Left,
+                &label,
+            );
             return;
         }
         let [gap, top, bottom] = sheet.pick([38.0, 24.0, 76.0], [18.0, 48.0, 56.0], [0.0; 3]);
@@ -274,24 +302,23 @@ impl Facts {
             stroke(Paint::Line, sheet.pick(2.5, 2.0, 2.0)),
         );
         sheet.drum(drum, Tone::Plain);
+        let slots = Rect { top: drum.top + sheet.pick(84.0, 26.0, 0.0), ..drum.inset(gap * 0.55) };
         if sheet.is_wide() && self.pool.threads > 0 {
-            sheet.text(
-                drum.at(0.5, 0.0).moved(0.0, 70.0),
-                tr!("Threads"),
-                bold(18.0, Paint::Ink).centred(),
+            sheet.write(
+                slots.above(gap),
+                Place::Centre,
+                &[boxes::label(tr!("Threads"), Tone::Plain)],
             );
         }
-        let slots = Rect { top: drum.top + sheet.pick(84.0, 26.0, 0.0), ..drum.inset(gap * 0.55) };
         self.pool.draw_threads(sheet, slots, 1.45, &|sheet, at, it| draw_call(sheet, at, it, self));
-        let at = drum.at(0.5, 1.0).moved(0.0, sheet.pick(35.0, 16.0, 0.0));
-        sheet.text(at, &label, style.centred().wrap(sheet.pick(150.0, 102.0, 0.0)));
+        sheet.write(drum.inset(-7.0).below(bottom - 14.0), Place::Centre, &label);
     }
 
     pub(super) fn draw_replica(&self, sheet: &mut Sheet, card: Rect) {
         let Some(Hop { server, calls, .. }) = &self.replica else { return };
         server.draw_card(sheet, card, &|sheet| {
-            let at = card.at(0.0, 0.5).moved(sheet.pick(24.0, 17.0, 17.0), 5.0);
-            let name = sheet.text(at, &server.name, sheet.title_style(Tone::Plain));
+            let row = card.column_at(card.centre().x, sheet.padded(card).width());
+            let name = sheet.write(row, Place::Left, &[boxes::title(&server.name, Tone::Plain)]);
             let answered = trn!(
                 calls.answers,
                 "1 extra call served in 1 s",
@@ -299,7 +326,7 @@ impl Facts {
                 count = grouped(calls.answers)
             );
             let (note, tone) = server.note_or(&answered, Tone::Quiet);
-            sheet.text(xy(name.right + 14.0, at.y), &note, sheet.note_style(tone));
+            sheet.write(row.after(name, sheet.gap()), Place::Left, &[boxes::note(note, tone)]);
         });
     }
 }

@@ -1,8 +1,9 @@
 //! The loop from the database back to the users, with the timeout that closes it.
 
 use faultline_kit::detection::stage::brief;
+use faultline_picture::boxes::{self, Place};
 use faultline_picture::requests::CLIENT;
-use faultline_picture::{Brush, Paint, Rect, Sheet, Tone, bold, fill, stroke, svg_path, xy};
+use faultline_picture::{Brush, Paint, Rect, Sheet, Tone, bold, fill, stroke, svg_path, xy, xywh};
 use faultline_sim::{Span, tr, trn};
 
 use super::Facts;
@@ -68,11 +69,12 @@ impl Facts {
                 Tone::Quiet,
             ),
         };
-        sheet.text(
-            if sheet.is_wide() { xy(480.0, 44.0) } else { xy(168.0, 25.0) },
-            &title,
-            sheet.title_style(tone),
-        );
+        let area = if sheet.is_wide() {
+            xywh(480.0, 16.0, 880.0, 42.0)
+        } else {
+            xywh(168.0, 6.0, 466.0, 28.0)
+        };
+        sheet.write(area, Place::Left, &[boxes::title(title, tone)]);
     }
 
     fn draw_storm_steps(&self, sheet: &mut Sheet) {
@@ -104,17 +106,20 @@ impl Facts {
             steps.into_iter().zip(places).zip(["1", "2", "3"])
         {
             sheet.circle(xy(x, y), radius, fill(Paint::Ink));
-            sheet.text_in(
-                Rect::around(xy(x, y), radius),
-                number,
-                bold(radius * 1.15, Paint::Surface),
+            let disc = Rect::around(xy(x, y), radius);
+            sheet.write(
+                disc,
+                Place::Centre,
+                &[boxes::label(number, Tone::Plain).paint(Paint::Surface)],
             );
-            let note = (sheet.pick(note, "", ""), Tone::Quiet);
-            sheet.caption(
-                xy(x + radius * 1.7, y + radius / 2.0),
-                title,
-                sheet.title_style(Tone::Plain).wrap(width),
-                note,
+            let area = xywh(disc.right + 0.7 * radius, y - 0.7 * radius, width, 4.0 * radius);
+            sheet.write(
+                area,
+                Place::TopLeft,
+                &[
+                    boxes::title(title, Tone::Plain),
+                    boxes::note(sheet.pick(note, "", ""), Tone::Quiet),
+                ],
             );
         }
     }

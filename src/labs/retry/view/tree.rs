@@ -1,8 +1,9 @@
 //! The calls that one request causes, as a tree through the layers.
 
+use faultline_picture::boxes::{self, Place};
 use faultline_picture::requests::{CLIENT, squares};
 use faultline_picture::{
-    Brush, Look, Paint, Point, Rect, Sheet, Sign, Tone, bold, fill, s_curve, stroke, xy,
+    Brush, Look, Paint, Point, Rect, Sheet, Sign, Tone, fill, s_curve, stroke, xy,
 };
 use faultline_sim::language::grouped;
 use faultline_sim::stage::Call;
@@ -54,22 +55,22 @@ impl Layer {
     }
 
     fn draw_caption(&self, sheet: &mut Sheet, name: &str, count: &str, (note, tone): (&str, Tone)) {
-        let width = if self.is_upright { 106.0 } else { self.card.width() - 22.0 };
-        let at = if self.is_upright {
-            self.card.offset(70.0, 21.0)
+        let inside = self.card.inset(sheet.gap());
+        let area = if self.is_upright {
+            inside.moved(sheet.gap(), 0.0).before(self.room, sheet.gap())
         } else {
-            self.card.at(0.5, 0.0).moved(0.0, sheet.pick(38.0, 26.0, 0.0))
+            inside.over(self.room, sheet.gap())
         };
-        let top = sheet.text(at, name, sheet.title_style(Tone::Plain).centred().fit(width)).bottom;
-        let size = sheet.pick(if self.is_last { 48.0 } else { 30.0 }, 20.0, 20.0);
-        let style = bold(size, if tone == Tone::Bad { Paint::BadInk } else { Paint::Ink })
-            .centred()
-            .fit(width);
-        sheet.caption(
-            xy(at.x, top + size),
-            count,
-            style,
-            (if self.is_last { note } else { "" }, tone),
+        let count_tone = if tone == Tone::Bad { tone } else { Tone::Plain };
+        let (count, note) = if self.is_last {
+            (boxes::figure(count, count_tone), note)
+        } else {
+            (boxes::heading(count, count_tone), "")
+        };
+        sheet.write(
+            area,
+            Place::Top,
+            &[boxes::title(name, Tone::Plain), count, boxes::note(note, tone)],
         );
     }
 }
@@ -143,10 +144,10 @@ fn draw_branches(sheet: &mut Sheet, pair: &[Layer], calls: &[Vec<Call>]) {
             }
             false => Rect { left: from.right, right: to.left, bottom: pair[0].room.top, ..from },
         };
-        sheet.text_in(
+        sheet.write(
             gap,
-            &format!("×{factor}", factor = count / parents),
-            bold(sheet.pick(32.0, 18.0, 16.0), Paint::DoubtInk),
+            Place::Centre,
+            &[boxes::heading(format!("×{}", count / parents), Tone::Doubt)],
         );
     }
 }

@@ -3,10 +3,10 @@
 use std::f64::consts::{FRAC_PI_2, PI};
 
 use faultline_kit::detection::stage::brief;
+use faultline_picture::boxes::{self, Place};
 use faultline_picture::requests::{CLIENT, Call, draw_call_lane, draw_calls};
 use faultline_picture::{
-    Brush, Emblem, Glyph, Look, Paint, Point, Rect, Sheet, Tone, arc_points, bold, fill, stroke,
-    xy, xywh,
+    Brush, Emblem, Glyph, Look, Paint, Point, Rect, Sheet, Tone, arc_points, fill, stroke, xy, xywh,
 };
 use faultline_sim::language::grouped;
 use faultline_sim::{Condition, tr, trn};
@@ -271,13 +271,15 @@ impl Facts {
             if bend.x > start.x || !sheet.is_upright() {
                 sheet.path(&back, lane.brush(Paint::PaleBad));
                 lane.draw_walkers(sheet, &back[back.len() / 2..], rate, Paint::Bad);
-                let at = xy(
+                let area = xywh(
                     sheet.pick(4.0, 4.0, 20.0),
-                    bend.y + lane.pitch / 2.0 + sheet.pick(18.0, 13.0, 13.0),
+                    bend.y + lane.pitch / 2.0,
+                    areas.load.width(),
+                    2.0 * sheet.gap(),
                 );
-                sheet.text(at, &label, sheet.title_style(Tone::Bad).fit(areas.load.width()));
+                sheet.write(area, Place::Left, &[boxes::title(label, Tone::Bad)]);
             } else {
-                sheet.text(areas.load.at(1.0, 0.8), &label, sheet.title_style(Tone::Bad).right());
+                sheet.write(areas.load, Place::Right, &[boxes::title(label, Tone::Bad)]);
             }
         }
     }
@@ -299,16 +301,21 @@ impl Facts {
                     "{count} users have given up after {patience}"
                 ),
             };
-            let (centre, style) =
-                (xy(179.0, lane.bounds.bottom - lane.pitch * 1.5), bold(14.0, Paint::BadInk));
-            let width = (sheet.text_width(&label, style) + 32.0).min(300.0);
+            let (centre, label) =
+                (xy(179.0, lane.bounds.bottom - lane.pitch * 1.5), boxes::label(label, Tone::Bad));
+            let width = (sheet.width_of(&label) + 32.0).min(300.0);
             let callout = Rect::from_centre_size(centre, width, 28.0);
             sheet.rect(callout, 14.0, fill(Paint::Surface).edge(Paint::Bad, 1.5));
-            sheet.text_in(callout, &label, style);
+            sheet.write(callout, Place::Centre, &[label]);
             return;
         }
         let rows_above = if lane.rows == 3 { 2.2 } else { lane.rows as f64 - 1.8 };
-        let at = xy(sheet.pick(1.0, 4.0, 0.0), lane.bounds.top + lane.pitch * rows_above);
+        let area = xywh(
+            3.0,
+            lane.bounds.top + lane.pitch * rows_above - 14.0,
+            sheet.pick(140.0, 108.0, 0.0),
+            130.0,
+        );
         let title = trn!(count, "1 user", "{count} users", count = grouped(count));
         let note = match has_crashed {
             // Translators: Continues "80 users".
@@ -324,10 +331,10 @@ impl Facts {
                 "have given up, but their calls stay in the queue"
             ),
         };
-        let style = sheet.title_style(Tone::Bad).wrap(sheet.pick(132.0, 108.0, 0.0));
-        sheet.caption(at, &title, style, (&note, Tone::Quiet));
+        let texts = [boxes::title(title, Tone::Bad), boxes::note(note, Tone::Quiet)];
+        sheet.write(area, Place::TopLeft, &texts);
         if sheet.is_wide() && lane.rows > 3 && gone > lane.columns {
-            let from = at.moved(sheet.text_width(&title, style) + 10.0, -7.0);
+            let from = area.offset(sheet.width_of(&texts[0]) + 10.0, 10.0);
             sheet.arrow(
                 &[from, xy(lane.bounds.left - lane.pitch * 0.9, from.y)],
                 stroke(Paint::Bad, 2.0),

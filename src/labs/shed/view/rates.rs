@@ -1,10 +1,8 @@
 //! The three rates around the service: load, throughput and goodput.
 
+use faultline_picture::boxes::{self, Place};
 use faultline_picture::requests::CLIENT;
-use faultline_picture::{
-    Brush, ENVELOPE, Paint, Point, Rect, Sheet, Sign, Tone, bold, fill, palette, regular, stroke,
-    xy,
-};
+use faultline_picture::{Brush, ENVELOPE, Paint, Rect, Sheet, Sign, Tone, fill, palette, stroke};
 use faultline_sim::language::grouped;
 use faultline_sim::{Condition, tr, trn};
 
@@ -17,8 +15,8 @@ impl Facts {
             if self.users.condition == Condition::Down { sheet.pick(16.0, 0.0, 0.0) } else { 0.0 };
         sheet.node(CLIENT, Rect { right: area.right - gap, ..area }, |sheet| {
             if self.users.condition != Condition::Up {
-                let style = sheet.title_style(Tone::Bad).wrap(area.width() - 44.0);
-                sheet.text(area.offset(28.0, 22.0 + 1.5 * gap), &self.users.label().0, style);
+                let [_, words, _] = area.columns([3, 8, 2], 0.0);
+                sheet.write(words, Place::Left, &[boxes::title(self.users.label().0, Tone::Bad)]);
                 return;
             }
             let unit = match self.is_steady {
@@ -28,19 +26,14 @@ impl Facts {
             };
             // A client that is slow or cut off has badges in its corner.
             let indent = if self.is_steady { 0.0 } else { sheet.pick(28.0, 20.0, 20.0) };
-            let style =
-                bold(sheet.pick(52.0, 30.0, 24.0), Paint::Blue).fit(area.width() - indent - 12.0);
-            let number = sheet.text(
-                area.offset(indent, sheet.pick(48.0, 27.0, 22.0)),
-                &self.load.to_string(),
-                style,
+            let area = Rect { left: area.left + indent, ..area.inset(2.0) };
+            write_rate(
+                sheet,
+                area,
+                "",
+                (self.load, Tone::Special),
+                &[boxes::note(unit, Tone::Plain)],
             );
-            let at = sheet.pick(
-                area.offset(indent, 77.0),
-                area.offset(indent, 47.0),
-                xy(number.right + 9.0, area.top + 22.0),
-            );
-            sheet.text(at, &unit, regular(sheet.pick(18.0, 13.0, 14.0), Paint::Ink));
         });
     }
 
@@ -80,56 +73,26 @@ impl Facts {
             _ if served > 0 && self.reads_old_answers => (String::new(), Tone::Quiet),
             _ => (tr!("in time").into(), Tone::Quiet),
         };
-        let second = sheet.pick(
-            area.offset(0.0, 300.0),
-            area.offset(0.0, 210.0),
-            area.offset(if served < 10 { 216.0 } else { 199.0 }, 0.0),
-        );
-        let figures = [
-            (
-                area.at(0.0, 0.0),
-                tr!("Throughput"),
-                (answers, Tone::Plain),
-                trn!(answers, "answer", "answers"),
-                (period, Tone::Quiet),
-            ),
-            (
-                second,
-                // A slow or resumed client reads answers that were sent before the last second.
-                if served > answers { tr!("Answers read") } else { tr!("Goodput") },
-                (served, tone),
-                trn!(served, "user served", "users served"),
-                (verdict.as_str(), verdict_tone),
-            ),
+        let [first, between, second] = match sheet.is_upright() {
+            true => area.columns([9, 2, 9], sheet.gap() / 2.0),
+            false => area.rows(sheet.pick([13, 16, 17], [1; 3], [1; 3]), 0.0),
+        };
+        let unit = [
+            boxes::note(trn!(answers, "answer", "answers"), Tone::Plain),
+            boxes::note(period, Tone::Quiet),
         ];
-        for ((at, name, (count, tone), unit, note), size) in
-            figures.into_iter().zip(sheet.pick([52.0, 88.0], [34.0; 2], [34.0; 2]))
-        {
-            let style = bold(size, palette(tone).text).fit(sheet.pick(150.0, 94.0, 58.0));
-            let unit_at = if sheet.is_upright() {
-                xy(
-                    sheet.text(at.moved(0.0, 33.0), &count.to_string(), style).right + 8.0,
-                    at.y + 17.0,
-                )
-            } else {
-                let top =
-                    sheet.text(at.moved(0.0, 14.0), name, sheet.note_style(Tone::Quiet)).bottom;
-                xy(
-                    at.x,
-                    sheet.text(xy(at.x, top + size * 0.95), &count.to_string(), style).bottom
-                        + sheet.pick(16.0, 13.0, 0.0),
-                )
-            };
-            let ink = if sheet.is_upright() { palette(tone).text } else { Paint::Ink };
-            sheet.caption(unit_at, &unit, regular(sheet.pick(18.0, 13.0, 14.0), ink), note);
-        }
+        write_rate(sheet, first, tr!("Throughput"), (answers, Tone::Plain), &unit);
+        // A slow or resumed client reads answers that were sent before the last second.
+        let name = if served > answers { tr!("Answers read") } else { tr!("Goodput") };
+        let unit = [
+            boxes::note(trn!(served, "user served", "users served"), Tone::Plain),
+            boxes::note(verdict, verdict_tone),
+        ];
+        write_rate(sheet, second, name, (served, tone), &unit);
         if sheet.is_upright() {
-            sheet.arrow(
-                &[area.offset(158.0, 21.0), second.moved(-14.0, 21.0)],
-                stroke(Paint::Line, 2.0),
-            );
+            sheet.arrow(&[between.at(0.0, 0.5), between.at(0.9, 0.5)], stroke(Paint::Line, 2.0));
         } else if self.services.len() == 1 {
-            self.draw_answers(sheet, area.at(0.0, sheet.pick(0.39, 0.45, 0.0)), area.width());
+            self.draw_answers(sheet, between);
         }
     }
 
@@ -183,9 +146,10 @@ impl Facts {
     }
 
     /// Draws the answers that leave the service.
-    fn draw_answers(&self, sheet: &mut Sheet, at: Point, width: f64) {
+    fn draw_answers(&self, sheet: &mut Sheet, area: Rect) {
         let (label, tone, late) = self.answers_label();
-        let scale = width / 154.0;
+        let [envelopes, words] = area.rows([3, 2], 0.0);
+        let (at, scale) = (envelopes.at(0.0, 0.6), area.width() / 154.0);
         if sheet.is_wide() {
             sheet.arrow(&[at.moved(-34.0, 0.0), at.moved(-12.0, 0.0)], stroke(Paint::Line, 2.5));
         }
@@ -204,7 +168,28 @@ impl Facts {
             }
         }
         if sheet.is_revealed() {
-            sheet.text(at.moved(0.0, 52.0 * scale), label, sheet.note_style(tone).wrap(width));
+            sheet.write(words, Place::TopLeft, &[boxes::note(label, tone)]);
         }
+    }
+}
+
+/// Writes a number between its name and its unit. On a phone, the unit is beside it, and the name is left out.
+fn write_rate(
+    sheet: &mut Sheet,
+    area: Rect,
+    name: &str,
+    (count, tone): (u64, Tone),
+    unit: &[boxes::Text],
+) {
+    if sheet.is_upright() {
+        let [number, _] = area.columns([3, 5], 0.0);
+        let number = sheet.write(number, Place::Left, &[boxes::figure(count, tone)]);
+        sheet.write(area.after(number, sheet.gap()), Place::Left, unit);
+    } else {
+        sheet.write(
+            area,
+            Place::Left,
+            &[&[boxes::note(name, Tone::Quiet), boxes::figure(count, tone)], unit].concat(),
+        );
     }
 }

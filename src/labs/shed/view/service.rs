@@ -1,8 +1,9 @@
 //! The service's card, with its threads and the wait beside the users' patience.
 
 use faultline_kit::detection::stage::brief;
+use faultline_picture::boxes::{self, Place};
 use faultline_picture::requests::Passage;
-use faultline_picture::{Brush, Paint, Rect, Sheet, Tone, bold, fill, regular, stroke};
+use faultline_picture::{Brush, Paint, Rect, Sheet, Tone, fill, stroke};
 use faultline_sim::language::grouped;
 use faultline_sim::language::join_sentences;
 use faultline_sim::{Condition, Span, tr, trn};
@@ -20,9 +21,7 @@ impl Facts {
                 self.capacity_note(sheet.is_wide())
             };
             service.draw_heading(sheet, card, (&note, Tone::Quiet));
-            let at = card
-                .at(1.0, 0.0)
-                .moved(-sheet.pick(150.0, 18.0, 18.0), sheet.pick(35.0, 21.0, 21.0));
+
             let Passage { answers, rejections, errors, .. } = self.door;
             let growth = self.door.flow().saturating_sub(answers + rejections + errors);
             let note = match self.pool.calls_per_mark() {
@@ -39,8 +38,11 @@ impl Facts {
             // Calls that are lost, or whose answers are unread, wait outside the queue.
             let is_prompt = self.users.get_answers && !self.users.is_client_slow;
             if self.pool.waiting() > 0 || is_prompt && self.users.waiting == 0 {
-                let style = sheet.title_style(Tone::Plain).right();
-                sheet.caption(at, &self.pool.queue_label().0, style, (&note, Tone::Quiet));
+                let texts = [
+                    boxes::title(self.pool.queue_label().0, Tone::Plain),
+                    boxes::note(note, Tone::Quiet),
+                ];
+                sheet.write(sheet.padded(card), Place::TopRight, &texts);
             }
             self.draw_queue(sheet, areas);
             self.draw_threads(sheet, areas.threads);
@@ -96,12 +98,14 @@ impl Facts {
                 "{count} threads",
                 count = grouped(self.pool.threads)
             );
-            sheet.text(
-                area.at(0.5, 0.0).moved(0.0, 28.0),
-                &label,
-                bold(16.0, Paint::Ink).centred(),
+            area = area.under(
+                sheet.write(
+                    area.inset(sheet.gap()),
+                    Place::Top,
+                    &[boxes::note(label, Tone::Plain)],
+                ),
+                0.0,
             );
-            area.top += 28.0;
         }
         self.pool.draw_threads(
             sheet,
@@ -132,12 +136,8 @@ impl Facts {
             Some(_) if is_forecast => tr!("A new call waits {time}", time = brief(wait)),
             Some(_) => tr!("{time} of work is queued", time = brief(wait)),
         };
-        sheet.text(area.at(0.0, 0.21), &title, sheet.title_style(tone).fit(area.width()));
-        let bar = Rect {
-            top: area.at(0.0, sheet.pick(0.37, 0.37, 0.43)).y,
-            bottom: area.at(0.0, 0.65).y,
-            ..area
-        };
+        let [head, bar, foot] = area.rows([1, 1, 1], 0.8 * sheet.gap());
+        sheet.write(head, Place::Left, &[boxes::title(title, tone)]);
         let limit = 0.46;
         let share = (limit * wait.us() as f64 / self.patience.us() as f64).min(1.0);
         let section =
@@ -158,7 +158,7 @@ impl Facts {
             (section(limit, share), tr!("Too late")),
         ] {
             if is_forecast && sheet.is_wide() && part.width() > 100.0 {
-                sheet.text_in(part, label, bold(16.0, Paint::OnBlue));
+                sheet.write(part, Place::Centre, &[boxes::label(label, tone).paint(Paint::OnBlue)]);
             }
         }
         // A paused or slow client does not keep to its timeout.
@@ -170,13 +170,8 @@ impl Facts {
             stroke(Paint::Ink, sheet.pick(4.0, 3.0, 3.0)),
         );
         let label = tr!("Users give up after {patience}", patience = self.patience);
-        sheet.text(
-            area.at(limit, 0.94),
-            &label,
-            sheet
-                .pick(bold(16.0, Paint::Ink), bold(13.0, Paint::Ink), regular(12.0, Paint::Soft))
-                .centred(),
-        );
+        let foot = foot.column_at(bar.at(limit, 0.0).x, sheet.pick(400.0, 260.0, 172.0));
+        sheet.write(foot, Place::Centre, &[boxes::note(label, Tone::Plain)]);
     }
 
     /// Draws the services that the first one calls.

@@ -66,7 +66,7 @@ fn counts(sheet: &Sheet, facts: &Facts) -> Vec<(usize, &'static str, Tone)> {
     vec![
         (
             unanswered,
-            sheet.pick(tr!("Timed-out pings shown"), tr!("Timed out"), tr!("Timed out")),
+            sheet.pick(tr!("Pings without a direct answer"), tr!("Timed out"), tr!("Timed out")),
             Tone::Bad,
         ),
         (
