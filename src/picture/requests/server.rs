@@ -117,10 +117,10 @@ impl Server {
         self.draw_card(sheet, area, &|sheet| {
             let (note, tone) = self.note_or("", Tone::Quiet);
             let texts = [boxes::label(&self.name, Tone::Plain), boxes::note(note, tone)];
-            let has_room = area.height() > 5.0 * sheet.gap()
+            let has_room = area.height() > sheet.pick(54.0, 42.0, 42.0)
                 && sheet.width_of(&texts[1]) + 2.0 * sheet.gap() < area.width();
             sheet.write(
-                area.inset(sheet.pick(14.0, 3.0, 3.0)),
+                area.column_at(area.centre().x, area.width() - sheet.pick(32.0, 6.0, 6.0)),
                 Place::Centre,
                 &texts[..=usize::from(has_room)],
             );

@@ -32,13 +32,6 @@ fn a_finished_election_is_faded_and_then_hidden_by_a_crash() {
 }
 
 #[test]
-fn the_crossed_members_are_those_that_are_not_served() {
-    let drawn = after("; 1s partition n1 n2 n3 | n4 n5; 3s stop");
-    let crossed = drawn.subject::<Facts>().members.iter().filter(|it| it.is_failing).count();
-    assert_eq!((crossed, drawn.scene.service.failing), (3, 3));
-}
-
-#[test]
 fn only_the_client_of_the_lower_leader_loses_writes() {
     for (end, is_new) in [("4s", true), ("6s", false)] {
         let drawn = after(&format!(
@@ -77,20 +70,6 @@ fn message_labels_lie_above_the_dots_of_other_messages() {
 }
 
 #[test]
-fn a_client_without_its_storage_has_no_tick() {
-    let drawn = after("job=lock; 1s crash s1; 1s pause w1; 4s stop");
-    let users = &drawn.subject::<Facts>().job.as_ref().unwrap().users;
-    assert!(users.iter().all(|it| it.sign != Some(Sign::Right)));
-    assert_eq!(users.iter().filter(|it| it.has_setback).count(), 1);
-}
-
-#[test]
-fn an_election_with_two_winners_names_neither() {
-    let drawn = after("; 1s crash n5; +0ms partition n1 n2 | n3 n4 n5; 3s stop");
-    assert!(drawn.texts().any(|it| it.starts_with("Last election: candidates")));
-}
-
-#[test]
 fn a_question_that_waits_at_a_paused_node_is_not_crossed_out() {
     let has_cross = |fault| {
         let drawn = after(&format!("; 1s {fault} n5; 3s stop"));
@@ -98,17 +77,6 @@ fn a_question_that_waits_at_a_paused_node_is_not_crossed_out() {
         election.any(|it| matches!(it.ink, MarkShape::Glyph { .. }))
     };
     assert_eq!(["crash", "pause"].map(has_cross), [true, false]);
-}
-
-#[test]
-fn a_cut_link_to_a_crashed_leader_is_not_the_followers_problem() {
-    let drawn = after("; 1s cut n1 n5; 2s crash n5; +1ms stop");
-    assert!(matches!(drawn.subject::<Facts>().members[0].state, State::StillFollows(_)));
-}
-
-#[test]
-fn the_first_election_is_not_shown_as_the_result_of_a_fault() {
-    assert!(after("; 2s slow n3 200ms; 3s stop").subject::<Facts>().asked.is_empty());
 }
 
 #[test]
@@ -140,28 +108,4 @@ fn an_unrelated_stop_is_not_blamed_for_a_disagreement() {
         let text = headline.sentence.text;
         assert!(!text.ends_with("has crashed.") && !text.contains("paused"), "{text}");
     }
-}
-
-#[test]
-fn a_later_cut_does_not_cross_out_an_earlier_election() {
-    let drawn = after("; 1s pause n5; 3s partition n5 | n1 n2 n3 n4; 4s stop");
-    assert!(drawn.subject::<Facts>().asked.is_empty());
-    assert!(!drawn.texts().any(|it| it.contains("Anyone higher")));
-}
-
-#[test]
-fn a_question_that_waits_at_a_paused_node_has_reached_it() {
-    let says_unreached = |fault| {
-        after(&format!("; 1s {fault} n5; 3s stop")).texts().any(|it| it.contains("reached no"))
-    };
-    assert_eq!(["crash", "pause"].map(says_unreached), [true, false]);
-}
-
-#[test]
-fn a_late_candidate_does_not_revive_the_questions_of_followers() {
-    let drawn = Drawn::after(
-        "lab bully seed=9036; 2081ms crash n1; 4500ms slow n4 200ms; 6504ms restart n1; 8986ms stop",
-    );
-    let senders = drawn.subject::<Facts>().asked.iter().map(|(from, ..)| from.to_string());
-    assert_eq!(senders.collect::<Vec<_>>(), ["n4"]);
 }

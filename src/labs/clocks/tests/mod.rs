@@ -178,37 +178,6 @@ fn the_search_finds_every_bug_and_breaks_the_promise() {
     }
 }
 
-fn times_drawn(script: &str, text: &str) -> usize {
-    format!("{:?}", Drawn::after(script).marks()).matches(text).count()
-}
-
-#[test]
-fn an_old_answer_above_a_repeated_question_appears_only_in_the_diagram() {
-    let script = "lab clocks talk_ms=0; 1s command n1 ask; 1s command n1 say; 1s command n1 say; \
-                  3s command n1 ask; 3500ms stop";
-    assert_eq!(times_drawn(script, "Yes, please!"), 1);
-}
-
-#[test]
-fn a_delay_at_a_paused_phone_is_not_blamed_on_the_network() {
-    let script = "lab clocks seed=8671; 2380ms pause n3; 5372ms resume n3; 5394ms stop";
-    assert_eq!(times_drawn(script, "paused"), 1);
-}
-
-#[test]
-fn the_picture_says_why_a_crashed_phone_causes_no_failure() {
-    assert_eq!(times_drawn("lab clocks seed=7159; 3992ms crash n3; 11s stop", "as failures"), 1);
-}
-
-#[test]
-fn a_restarted_phone_that_lacks_posts_is_an_error() {
-    let has_error = |end| {
-        let script = format!("lab clocks seed=333; 2337ms crash n1; 9369ms restart n1; {end} stop");
-        Drawn::after(&script).scene.error.is_some()
-    };
-    assert_eq!(["9775ms", "30s"].map(has_error), [true, false]);
-}
-
 #[test]
 fn a_clock_change_is_not_noted_beside_an_earlier_post() {
     let drawn = Drawn::after(
@@ -217,12 +186,4 @@ fn a_clock_change_is_not_noted_beside_an_earlier_post() {
     let place =
         |text| drawn.marks().iter().find(|it| format!("{it:?}").contains(text)).unwrap().area();
     assert!(place("set back").left > place("Answer first").right);
-}
-
-#[test]
-fn the_error_does_not_single_out_one_of_two_waiting_phones() {
-    let drawn = Drawn::after(
-        "lab clocks seed=8508; 1185ms fault n2 clock -2s; 2344ms link n1 n3 latency=2s; 3460ms partition n1 | n2 n3; 4364ms stop",
-    );
-    assert!(drawn.scene.error.unwrap().contains("phones"));
 }

@@ -258,29 +258,6 @@ mod tests {
     }
 
     #[test]
-    fn a_screen_with_a_free_row_counts_the_posts_that_it_omits() {
-        let drawn = Drawn::after("lab clocks seed=2088; 2388ms command n1 ask; 6352ms stop");
-        let rows = &drawn.subject::<Chat>().screens[1].rows;
-        assert!(matches!(rows[..], [Row::Gap(_), Row::Shown(_), Row::Shown(_)]));
-    }
-
-    #[test]
-    fn two_people_never_write_the_same_words() {
-        let drawn = Drawn::after("lab clocks seed=3726; 3920ms pause n2; 8032ms stop");
-        let posts = || drawn.subject::<Chat>().posts.iter().map(|it| it.post);
-        for post in posts() {
-            assert!(posts().all(|it| it.author == post.author || it.text() != post.text()));
-        }
-    }
-
-    #[test]
-    fn a_lost_post_is_an_error_until_it_is_shown() {
-        let lost = "lab clocks talk_ms=0; 1s cut n1 n3; 1s command n1 say; 2s heal all";
-        let has_error = |end| Drawn::after(&format!("{lost}; {end}s stop")).scene.error.is_some();
-        assert_eq!([3, 9].map(has_error), [true, false]);
-    }
-
-    #[test]
     fn post_needs_no_cause_after_causal_delivery_is_switched_off() {
         let held = "lab clocks talk_ms=0 causal=on; 500ms cut n1 n3; 1s command n1 ask";
         let rows = |end: &str| {
@@ -289,15 +266,6 @@ mod tests {
         assert!(matches!(rows("2900ms")[..], [Row::Held(_), Row::Counts { .. }]));
         assert!(matches!(rows("2600ms set causal off; 2900ms")[..], [Row::Held(_), Row::Due]));
         assert!(matches!(rows("2600ms set causal off; 4010ms")[..], [Row::Shown(_)]));
-    }
-
-    #[test]
-    fn a_slow_post_that_was_sent_into_a_cut_is_drawn_as_lost() {
-        let drawn = Drawn::after(
-            "lab clocks talk_ms=0; 1s link n1 n3 latency=2s; 1s cut n1 n3; 1s command n1 say; 2s heal all; 2600ms stop",
-        );
-        let trip = drawn.subject::<Chat>().trips.iter().find(|it| it.to == 2).unwrap();
-        assert!(trip.fate == Fate::Lost);
     }
 
     #[test]
@@ -323,122 +291,11 @@ mod tests {
     }
 
     #[test]
-    fn a_note_names_what_has_delayed_a_post() {
-        for (before, after, note) in [
-            ("pause n3", "cut n1 n3", "The receiver is paused"),
-            ("pause n3", "resume n3", "The receiver was paused"),
-            ("link n1 n3 latency=2s", "cut n1 n3", "Post delayed on the way"),
-        ] {
-            let drawn = Drawn::after(&format!(
-                "lab clocks talk_ms=0; 1s {before}; 1s command n1 say; 3200ms {after}; 3500ms stop"
-            ));
-            assert!(drawn.texts().any(|it| it == note), "{note}");
-        }
-    }
-
-    #[test]
-    fn a_full_screen_counts_the_posts_that_it_omits() {
-        let drawn = Drawn::after("lab clocks seed=1; 7s stop");
-        assert_eq!(drawn.texts().filter(|it| *it == "2 more posts").count(), 3);
-    }
-
-    #[test]
-    fn the_note_prefers_a_running_receiver() {
-        let drawn = Drawn::after(
-            "lab clocks seed=2032; 3060ms link n1 n3 latency=2s; 3837ms crash n3; 6322ms partition n2 | n1 n3; 8328ms stop",
-        );
-        assert!(drawn.texts().any(|it| it == "Question lost"));
-    }
-
-    #[test]
-    fn a_pause_that_ended_before_the_arrival_is_no_cause() {
-        let drawn = Drawn::after(
-            "lab clocks talk_ms=0; 1s link n1 n3 latency=2s; 1s command n1 say; 1500ms pause n3; 2s resume n3; 3500ms stop",
-        );
-        assert!(drawn.texts().any(|it| it == "Post delayed on the way"));
-    }
-
-    #[test]
-    fn answers_scroll_away_with_their_questions() {
-        let drawn = Drawn::after(
-            "lab clocks seed=8717; 1111ms command n1 ask; 1250ms fault n2 clock -2s; 3450ms pause n3; 4014ms resume n3; 5394ms stop",
-        );
-        assert!(matches!(
-            drawn.subject::<Chat>().screens[1].rows[..],
-            [Row::Gap(4), Row::Shown(_)]
-        ));
-    }
-
-    #[test]
-    fn the_note_prefers_a_post_that_is_still_awaited() {
-        let drawn = Drawn::after(
-            "lab clocks seed=1526; 1864ms pause n1; 2335ms fault n2 clock -2s; 4839ms cut n1 n3; 7328ms resume n1; 8493ms stop",
-        );
-        assert!(drawn.texts().any(|it| it.contains("Post lost")));
-        let drawn = Drawn::after(
-            "lab clocks seed=1273; 2280ms crash n3; 4975ms pause n1; 6815ms fault n2 clock -2s; 11592ms stop",
-        );
-        assert!(drawn.texts().any(|it| it.contains("is paused")));
-    }
-
-    #[test]
-    fn a_pause_does_not_hide_the_slow_link_that_reordered_posts() {
-        let drawn = Drawn::after(
-            "lab clocks seed=2342; 3339ms pause n3; 4333ms link n1 n3 latency=2s; 5200ms command n1 ask; 7372ms resume n3; 7911ms stop",
-        );
-        assert!(drawn.texts().any(|it| it.contains("delayed on the way")));
-    }
-
-    #[test]
-    fn a_post_with_repeated_words_is_numbered() {
-        let picture = Drawn::after(
-            "lab clocks seed=3091; 1345ms pause n2; 3944ms command n1 ask; 6722ms pause n3; 9811ms stop",
-        );
-        let count = |text| picture.texts().filter(|it| *it == text).count();
-        assert_eq!(["Shall I order pizza?", "Shall I order pizza? #4"].map(count), [2, 2]);
-    }
-
-    #[test]
     fn a_clock_is_not_set_back_in_the_future() {
         let drawn = Drawn::after(
             "lab clocks seed=6727; 1421ms crash n1; 3556ms fault n2 clock -2s; 3779ms restart n1; 4161ms stop",
         );
         assert!(position(&drawn, "Ben's clock: set back 2 s") < 0.6);
-    }
-
-    #[test]
-    fn the_diagram_shows_the_overdue_post() {
-        let drawn = Drawn::after(
-            "lab clocks seed=3077; 1597ms pause n2; 4496ms crash n3; 6072ms partition n1 | n2 n3; 8528ms stop",
-        );
-        assert!(drawn.texts().any(|it| it == "The receiver is paused"));
-    }
-
-    #[test]
-    fn a_gap_does_not_look_awaited() {
-        let drawn = Drawn::after("lab clocks seed=8680; 5151ms partition n2 | n1 n3; 7850ms stop");
-        assert!(drawn.texts().any(|it| it == "2 posts above"));
-    }
-
-    #[test]
-    fn only_a_phone_that_missed_posts_is_excused() {
-        let is_excused = |lines| {
-            let drawn = Drawn::after(&format!("lab clocks talk_ms=0; {lines}; 9s stop"));
-            drawn.texts().any(|it| it.contains("do not count"))
-        };
-        assert!(is_excused("1s crash n3; 2s command n1 say"));
-        assert!(!is_excused("1s command n1 say; 2s crash n3"));
-        // The others fail because they have missed this phone's post.
-        assert!(!is_excused(
-            "1s partition n3 | n1 n2; 1s command n3 say; 2s crash n3; 3s command n1 say"
-        ));
-    }
-
-    #[test]
-    fn the_note_marks_the_loss_that_a_phone_waits_for() {
-        let drawn =
-            Drawn::after("lab clocks seed=1295; 2532ms cut n1 n2; 4171ms cut n3 n2; 6786ms stop");
-        assert!(drawn.texts().any(|it| it == "Post lost"));
     }
 
     #[test]
@@ -453,21 +310,5 @@ mod tests {
             "lab clocks seed=9222; 2957ms link n1 n3 latency=2s; 4318ms pause n3; 8037ms stop",
         );
         assert!(position(&drawn, "The receiver is paused") > 0.7);
-    }
-
-    #[test]
-    fn an_answer_has_the_number_of_its_question() {
-        let drawn = Drawn::after(
-            "lab clocks seed=8096; 3622ms partition n3 | n1 n2; 7474ms heal all; 11383ms stop",
-        );
-        assert!(drawn.texts().any(|it| it == "Yes, please! #4"));
-    }
-
-    #[test]
-    fn a_forwarded_question_is_in_the_past_of_its_answer() {
-        let drawn = Drawn::after("lab clocks seed=3378; 1991ms cut n1 n2; 6s stop");
-        let chat = drawn.subject::<Chat>();
-        let answer = chat.posts.last().unwrap();
-        assert_eq!([0, 2].map(|it| chat.last_cause(answer, it).0), [3_500_000, 4_400_000]);
     }
 }

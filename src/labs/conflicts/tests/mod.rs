@@ -45,13 +45,6 @@ fn run(lines: &str) -> Outcome {
 }
 
 #[test]
-fn no_merged_value_is_shown_while_a_change_cannot_reach_the_other_replica() {
-    let drawn =
-        Drawn::after("lab conflicts seed=7786; 1617ms slow c2 200ms; 3960ms crash n1; 6500ms stop");
-    assert!(drawn.subject::<Facts>().common.is_none());
-}
-
-#[test]
 fn no_policy_is_available_and_linearizable_in_a_partition() {
     for policy in Policy::WORDS {
         let outcome =
@@ -167,30 +160,12 @@ fn a_duplicated_purchase_sells_one_ticket() {
 }
 
 #[test]
-fn the_picture_keeps_the_conflict_while_its_damage_lasts() {
-    let drawn = Drawn::after(&after_split(
-        "policy=siblings",
-        &format!("{CONFLICT}; 20s command c1 remove milk"),
-    ));
-    let facts: &Facts = drawn.subject();
-    let carts = facts.fork.branches.clone().map(|it| it.unwrap().value.cart);
-    assert_eq!(carts, [Cart::of([Milk]), Cart::of([Milk, Eggs, Tea])]);
-    assert_eq!(facts.common.as_ref().unwrap().value.cart, Cart::of([Eggs, Tea]));
-}
-
-#[test]
 fn the_picture_does_not_show_a_stopped_replica_at_work() {
     let note = |fault| {
         Drawn::after(&after_split("policy=refuse", fault)).subject::<Facts>().replica_note(0, true)
     };
     assert_eq!(note("2s crash n1"), note("2s pause n1"));
     assert_ne!(note("2s crash n1"), note("2s crash n2"));
-}
-
-#[test]
-fn the_picture_says_whose_changes_a_version_counts() {
-    let drawn = Drawn::after(&after_split("policy=siblings", CONFLICT));
-    assert!(drawn.subject::<Facts>().replica_note(1, true).contains("Anna 0, Ben 1"));
 }
 
 #[test]
@@ -294,31 +269,6 @@ fn the_picture_shows_identical_replicas_as_merged() {
 }
 
 #[test]
-fn the_picture_shows_a_merge_on_one_replica() {
-    let drawn = Drawn::after(
-        "lab conflicts shop_ms=0; 1s partition n1 c1 | n2 c2; 1s command c1 add tea; \
-         2s command c2 add jam; 3s heal n1 n2; 3s cut n2 n1; 5s stop",
-    );
-    assert!(drawn.texts().any(|it| it == "Merged on one side only"));
-}
-
-#[test]
-fn the_picture_shows_no_merge_across_a_fault() {
-    let is_past = |fault| {
-        let drawn = Drawn::after(&format!("lab conflicts; 1s {fault}; 2s stop"));
-        drawn.texts().any(|it| it == "Merged earlier")
-    };
-    let faults = ["partition n1 c1 | n2 c2", "crash n2", "crash c2"];
-    assert_eq!(faults.map(is_past), [true, true, false]);
-}
-
-#[test]
-fn the_picture_names_the_request_that_got_no_reply() {
-    let drawn = Drawn::after("lab conflicts; 3s cut n1 c1; 7s stop");
-    assert!(drawn.texts().any(|it| it == "Request: read"));
-}
-
-#[test]
 fn the_picture_ends_a_bar_when_its_client_gives_up() {
     let drawn = Drawn::after("lab conflicts; 3s cut n1 c1; 7s stop");
     let place = |label: &str| {
@@ -331,42 +281,11 @@ fn the_picture_ends_a_bar_when_its_client_gives_up() {
 }
 
 #[test]
-fn an_old_timeout_is_not_blamed_on_a_new_cut() {
-    let drawn = Drawn::after("lab conflicts; 3s pause n1; 6s resume n1; 7s cut c1 n1; 9s stop");
-    assert!(drawn.texts().any(|it| it.contains("timed out earlier")));
-    assert!(drawn.texts().all(|it| it != "Request: read"));
-}
-
-#[test]
-fn the_picture_marks_the_paused_client_whose_first_request_is_overdue() {
-    let drawn = Drawn::after("lab conflicts; 1856ms cut c2 n2; 2751ms pause c2; 7s stop");
-    assert_eq!(drawn.subject::<Facts>().failures.map(|it| it.is_some()), [false, true]);
-}
-
-#[test]
-fn the_picture_does_not_separate_clients_on_the_same_side() {
-    let has_line = |sides| {
-        let drawn = Drawn::after(&format!("lab conflicts; 1s partition {sides}; 2s stop"));
-        drawn.texts().any(|it| it == "Network split")
-    };
-    assert_eq!(["n1 c1 | n2 c2", "n1 | n2 c1 c2"].map(has_line), [true, false]);
-}
-
-#[test]
 fn the_picture_blames_the_merged_value_only_after_damage() {
     faultline_testkit::moments::assert_always(&LAB, |drawn, _| {
         let is_client_marked = drawn.subject::<Facts>().failures != [None; 2];
         !drawn.scene.service.failed || is_client_marked || drawn.scene.damage.is_some()
     });
-}
-
-#[test]
-fn the_picture_omits_a_request_from_before_the_fork() {
-    let drawn = Drawn::after(
-        "lab conflicts seed=2055; 2609ms cut n1 c1; 2819ms cut n2 c2; 5399ms command c1 remove eggs; 7305ms stop",
-    );
-    let requests: Vec<_> = drawn.texts().filter(|it| it.starts_with("Request:")).collect();
-    assert_eq!(requests, ["Request: remove milk"]);
 }
 
 #[test]

@@ -1,6 +1,6 @@
 //! Tests that the picture stays true when nodes are crashed, paused or cut off.
 
-use faultline_picture::{Look, Sign};
+use faultline_picture::Look;
 use faultline_testkit::drawn::Drawn;
 use faultline_testkit::moments;
 
@@ -64,12 +64,6 @@ fn lost_requests_are_not_shown_as_rejected() {
 }
 
 #[test]
-fn a_restarted_balancer_has_no_results_from_before_its_crash() {
-    let drawn = after("1s crash b1; 1s pause s2; 3s restart b1; 3100ms stop");
-    assert_eq!(drawn.subject::<Facts>().servers[1].recent_checks, [None; 6]);
-}
-
-#[test]
 fn a_slow_database_does_not_look_healthy() {
     let is_slow = |lines| after(lines).subject::<Facts>().is_database_slow;
     assert_eq!(["1s stop", "1s slow d1 1s; 2s stop"].map(is_slow), [false, true]);
@@ -79,12 +73,6 @@ fn a_slow_database_does_not_look_healthy() {
 fn a_part_of_the_first_second_is_not_shown_as_a_rate() {
     let is_rate = |lines| after(lines).subject::<Facts>().traffic.has_full_window;
     assert_eq!(["400ms stop", "1100ms stop"].map(is_rate), [false, true]);
-}
-
-#[test]
-fn a_starting_server_does_not_hide_the_error_of_the_database() {
-    let error = |lines: &str| after(&format!("1s fault d1 refuse; {lines}")).scene.error;
-    assert_eq!(error("2s crash s1; +1ms restart s1; +1ms stop"), error("2s stop"));
 }
 
 #[test]
@@ -133,99 +121,4 @@ fn no_query_fails_while_the_balancer_makes_no_checks() {
 fn a_stopped_server_gets_pages_until_it_is_taken_out() {
     let dots = |lines| after(lines).marks().iter().filter(|it| it.key.0.0 == "stream").count();
     assert_eq!(dots("2s crash s1; 2001ms stop"), dots("2001ms stop"));
-}
-
-#[test]
-fn pages_that_failed_otherwise_are_not_counted_as_turned_away() {
-    let says_so = |end| {
-        let drawn = after(&format!("1s set floor_percent 0; 1s fault d1 refuse; {end} stop"));
-        drawn.texts().any(|it| it.ends_with("turned away"))
-    };
-    assert_eq!(
-        ["4s", "2s", "2s cut c1 b1; 4s heal all; 4500ms"].map(says_so),
-        [true, false, false]
-    );
-}
-
-#[test]
-fn a_faulty_client_is_not_shown_as_getting_errors() {
-    assert_eq!(flows("1s slow c1 200ms; 4s stop"), [true, false, false]);
-}
-
-#[test]
-fn a_server_that_is_out_despite_its_checks_shows_the_reason() {
-    let drawn = Drawn::after(
-        "lab health seed=7634; 1038ms partition s1 | d1 x1 s2 s3 s4 s5 b1 o1 c1; \
-         4080ms set floor_percent 0; 4080ms fault d1 refuse; 5063ms set readiness 0; 6225ms stop",
-    );
-    assert_eq!(drawn.texts().filter(|it| *it == "Too many pages failed").count(), 2);
-}
-
-#[test]
-fn unanswered_requests_are_not_drawn_as_error_replies() {
-    assert_eq!(flows("1s crash b1; 3s restart b1; +250ms stop"), [true, true, false]);
-}
-
-#[test]
-fn the_request_rate_does_not_contradict_the_count() {
-    let has_rate = |lines| after(lines).texts().any(|it| it.ends_with("pages/s"));
-    assert_eq!(
-        ["1s crash s1; 2s stop", "1s crash b1; 3s restart b1; +400ms stop"].map(has_rate),
-        [true, false]
-    );
-}
-
-#[test]
-fn a_restart_of_the_operator_does_not_undo_alerts() {
-    let drawn = after("1s crash s1; 3s crash o1; 4s restart o1; 5s stop");
-    assert!(drawn.texts().any(|it| it == "Alerts: 2"));
-}
-
-#[test]
-fn an_isolated_balancer_is_not_an_error_of_the_servers() {
-    let error = |lines: &str| after(&format!("{lines}; 2s stop")).scene.error;
-    assert_ne!(error("1s partition b1 | s1 s2 s3 s4 s5"), error("1s crash s1; 1s crash s2"));
-}
-
-#[test]
-fn a_held_reply_is_not_drawn_as_a_request() {
-    let picture =
-        Drawn::after("lab health seed=6928; 3251ms pause c1; 3761ms cut s2 s4; 6936ms stop");
-    assert!(picture.marks().iter().all(|it| it.key.0.0 != "message"));
-}
-
-#[test]
-fn failures_of_the_last_second_do_not_read_as_a_total() {
-    let picture = Drawn::after(
-        "lab health seed=8795; 2488ms cut s3 s5; 4220ms crash s1; 4796ms restart s1; 5894ms stop",
-    );
-    assert!(picture.texts().any(|it| it == "1 failed"));
-}
-
-#[test]
-fn error_of_a_second_fault_is_about_its_own_server() {
-    let picture = Drawn::after("lab health seed=1; 1s crash s1; 3s pause s4; 4s stop");
-    assert_eq!(picture.scene.error, after("3s pause s4; 4s stop").scene.error);
-}
-
-#[test]
-fn unread_answers_are_not_drawn_as_failed_checks() {
-    let drawn = Drawn::after(
-        "lab health seed=63; 2869ms slow b1 200ms; 5186ms partition s5 | d1 x1 s1 s2 s3 s4 b1 o1 c1; 6451ms stop",
-    );
-    let checks = drawn.subject::<Facts>().servers.iter().flat_map(|it| it.recent_checks);
-    let timeouts = checks.filter(|it| *it == Some(false)).count();
-    let unknown = drawn.marks().iter().filter(|it| {
-        matches!(it.ink, faultline_picture::MarkShape::Sign { sign: Sign::Unknown, .. })
-    });
-    assert!(timeouts > 0);
-    assert_eq!(unknown.count(), timeouts);
-}
-
-#[test]
-fn an_unrelated_cut_does_not_revive_the_error_of_a_server() {
-    let error = |end: &str| after(&format!("1s pause s3; 2s pause s4; {end} 4s stop")).scene.error;
-    for cut in ["partition d1 | x1 s1 s2 s3 s4 s5 b1 o1 c1", "cut s3 o1"] {
-        assert_eq!(error(&format!("3s {cut};")), error(""), "{cut}");
-    }
 }

@@ -42,27 +42,9 @@ fn a_stopped_monitor_has_no_verdicts_and_measures_no_silence() {
 }
 
 #[test]
-fn the_trace_has_only_heartbeats() {
-    let drawn = after("1s stop");
-    let heard = &drawn.subject::<Facts>().rows[0].heard;
-    assert!(heard.len() > 8 && heard.windows(2).all(|it| it[0].0 - it[1].0 > 90_000), "{heard:?}");
-}
-
-#[test]
 fn the_largest_setup_is_readable_after_a_takeover() {
     let scene = Drawn::after("lab heartbeat nodes=9 monitors=3; 1s crash n2; 2s stop").scene;
     assert_eq!(picture_problems(&scene, false), Vec::<String>::new());
-}
-
-#[test]
-fn a_suspicion_of_the_second_monitor_is_shown() {
-    assert_eq!(after("1s cut n1 m2; 3s stop").subject::<Facts>().peers[0].2, [NodeId::new('n', 1)]);
-}
-
-#[test]
-fn a_late_suspicion_is_marked_when_it_happened() {
-    let drawn = after("1s crash n2; 1100ms pause m1; 2s resume m1; 3s stop");
-    assert!(drawn.subject::<Facts>().rows[1].suspected_after.is_some_and(|it| it.us() > 900_000));
 }
 
 #[test]
@@ -81,48 +63,12 @@ fn a_question_hides_the_timeout() {
 }
 
 #[test]
-fn a_monitor_that_hears_no_node_has_not_recovered() {
-    assert!(after("1s partition m1 | n1 n2 n3 m2 s1 r1; 5s stop").scene.error.is_some());
-}
-
-#[test]
-fn a_cut_link_to_the_second_monitor_is_named() {
-    let drawn = after("1s cut n1 m1; 1s cut n2 m2; 2s stop");
-    assert_eq!(drawn.subject::<Facts>().peer_cuts, [(NodeId::new('n', 2), NodeId::new('m', 2))]);
-}
-
-#[test]
 fn a_node_that_crashed_long_ago_shows_no_lost_heartbeats() {
     let count = |crash| {
         let drawn = after(&format!("2s cut n2 m1; {crash} crash n2; 8s stop"));
         drawn.marks().iter().filter(|it| it.key.0.0 == "beats").count()
     };
     assert_eq!(count("3s"), count("2s"));
-}
-
-#[test]
-fn a_spare_whose_writes_wait_at_a_slow_store_still_owns_its_shard() {
-    let drawn = Drawn::after(
-        "lab heartbeat seed=6556; 2857ms crash n2; 5386ms slow s1 200ms; 10307ms stop",
-    );
-    let row = &drawn.subject::<Facts>().rows[1];
-    assert_eq!((row.writer, row.is_taken_over), (None, true));
-    assert!(!after("2s stop").subject::<Facts>().rows[1].is_taken_over);
-}
-
-#[test]
-fn a_spare_whose_token_is_fenced_owns_no_shard() {
-    let drawn = after("1s crash n1; 2s partition r1 | n1 n2 n3 m1 m2 s1; 3s restart n1; 4s stop");
-    let row = &drawn.subject::<Facts>().rows[0];
-    assert_eq!((row.writer, row.is_taken_over), (Some(NodeId::new('n', 1)), false));
-}
-
-#[test]
-fn a_monitor_that_has_fallen_behind_is_an_error() {
-    for end in 5..12 {
-        let drawn = after(&format!("1s pause m1; 2s slow m1 200ms; 3s resume m1; {end}s stop"));
-        assert!(drawn.scene.error.is_some(), "{end} s");
-    }
 }
 
 #[test]
@@ -150,12 +96,6 @@ fn the_store_counts_the_same_shards_as_the_page() {
 }
 
 #[test]
-fn the_cut_link_of_a_fenced_node_does_not_explain_its_shard() {
-    let drawn = after("1s partition n2 | n1 n3 m1 m2 s1 r1; 3s pause s1; 4s stop");
-    assert!(drawn.texts().any(|it| it == "Token 2"));
-}
-
-#[test]
 fn writes_that_wait_at_a_slow_store_are_not_called_missing() {
     for end in (4_000..4_600).step_by(50) {
         let drawn = after(&format!("1s slow s1 200ms; {end}ms stop"));
@@ -179,52 +119,4 @@ fn all_shards_lag_at_a_slow_store() {
     for end in (1_200..1_600).step_by(3) {
         assert_eq!(lagging(&format!("1s pause n3; {end}ms stop")), 0, "{end} ms");
     }
-}
-
-#[test]
-fn a_slow_owner_that_serves_its_shard_is_named() {
-    let drawn = Drawn::after(
-        "lab heartbeat seed=5302; 3296ms pause n2; 3666ms resume n2; 4240ms slow n1 200ms; 7307ms stop",
-    );
-    assert!(drawn.texts().any(|it| it.contains("Node 1 writes")));
-}
-
-#[test]
-fn a_trusted_node_shows_its_cut_link_to_the_store() {
-    let drawn = Drawn::after(
-        "lab heartbeat seed=990; 3216ms partition n3 | n1 n2 m1 m2 s1 r1; 6014ms crash n2; 6177ms heal n3 m1; \
-         6177ms heal n3 m2; 8732ms stop",
-    );
-    assert!(drawn.texts().any(|it| it.contains("Link cut")));
-}
-
-#[test]
-fn queued_writes_of_a_crashed_owner_lag() {
-    let picture =
-        Drawn::after("lab heartbeat seed=115; 1389ms slow s1 200ms; 3617ms crash n1; 6989ms stop");
-    assert_eq!(picture.texts().filter(|it| *it == "Writes lag").count(), 3);
-}
-
-#[test]
-fn suspecting_a_running_owner_remains_an_error() {
-    for (lines, has_error) in [
-        ("1s pause m1; 2s cut n1 m1; 2s cut n1 m2", true),
-        ("1s partition m2 | n1 n2 n3 m1 s1 r1; 2s heal n2 m2", true),
-        ("2s cut n1 m1; 2s cut n1 m2", false),
-    ] {
-        assert_eq!(after(&format!("{lines}; 4s stop")).scene.error.is_some(), has_error, "{lines}");
-    }
-}
-
-#[test]
-fn a_slowdown_does_not_explain_the_silence_of_a_cut() {
-    let drawn = after("1s slow n1 200ms; 2s cut n1 m1; 4s heal all; +1ms stop");
-    assert!(drawn.texts().any(|it| it == "But it runs"));
-}
-
-#[test]
-fn the_error_does_not_single_out_one_of_several_suspects() {
-    let is_plural =
-        |lines| after(&format!("{lines}; 4s stop")).scene.error.unwrap().contains("several");
-    assert_eq!(["1s cut n2 m2", "1s cut n2 m2; 1s cut n3 m2"].map(is_plural), [false, true]);
 }

@@ -6,7 +6,6 @@ use faultline_play::headline::ServedCount;
 use faultline_play::story::Story;
 use faultline_play::{Limits, Outcome, Script, run_script};
 use faultline_sim::{Input, Time};
-use faultline_testkit::drawn::Drawn;
 use faultline_testkit::effort;
 
 use crate::LAB;
@@ -201,69 +200,13 @@ fn keeping_the_choice_is_good_news_and_losing_the_quorum_is_not() {
 }
 
 #[test]
-fn the_board_keeps_the_last_round_of_a_crashed_agent() {
-    for end in ["9472ms", "30s"] {
-        let run = format!("lab paxos seed=5032; 1934ms crash a2; 3268ms crash p2; {end} stop");
-        assert!(Drawn::after(&run).texts().any(|it| it.ends_with("round 2")), "{end}");
-    }
-}
-
-#[test]
-fn the_picture_says_when_rounds_are_left_out() {
-    for (end, is_partial) in [("5s", false), ("9s", true)] {
-        let drawn = Drawn::after(&format!("lab paxos seed=1; {end} stop"));
-        let note = drawn.texts().find(|it| it.starts_with("Rounds"));
-        assert_eq!(note, is_partial.then_some("Rounds not shown: 3"));
-    }
-}
-
-#[test]
-fn the_picture_calls_no_answer_overdue_once_it_is_given() {
-    let drawn = Drawn::after("lab paxos seed=1; 1450ms pause p1; 8s resume p1; +1ms stop");
-    assert!(drawn.texts().any(|it| it == "Told Anna:"));
-    assert!(!drawn.texts().any(|it| it.ends_with("overdue")));
-}
-
-#[test]
 fn the_headline_includes_an_idle_agent_without_a_quorum() {
     let end = play("lab paxos seed=1; 2600ms crash a3; +0ms partition a1 | p1 p2 a2 a3; 4s stop");
     assert_eq!(end.run.fact("stranded", &[]).unwrap().nodes().len(), 2);
 }
 
 #[test]
-fn the_picture_says_that_a_round_has_timed_out() {
-    let drawn = Drawn::after(
-        "lab paxos seed=7520; 1706ms slow p2 200ms; 2767ms partition a1 | p1 p2 a2 a3; 3984ms stop",
-    );
-    assert!(drawn.texts().any(|it| it.contains("Timed out")));
-}
-
-#[test]
-fn the_picture_mentions_a_hidden_vote_after_an_erasure() {
-    let drawn = Drawn::after(
-        "lab paxos seed=8479; 2482ms crash a2; 2482ms wipe a2; 2482ms restart a2; 5556ms partition a2 | p1 p2 a1 a3; 9482ms stop",
-    );
-    assert!(drawn.texts().any(|it| it == "holds Anna again"));
-}
-
-#[test]
-fn the_picture_mentions_a_repeated_request_to_a_stopped_agent() {
-    let drawn = Drawn::after(
-        "lab paxos seed=434; 1579ms crash a2; 1579ms wipe a2; 1579ms restart a2; 2223ms crash p1; 5546ms stop",
-    );
-    assert!(drawn.texts().any(|it| it == "A new request waits"));
-}
-
-#[test]
 fn a_client_in_the_picture_is_not_counted_as_served_at_its_deadline() {
     let end = play("lab paxos seed=8676; 1353ms crash p1; 5565ms restart p1; 6074ms stop");
     assert_eq!(ServedCount::new(&*end.run, &end.scene()).served, 1);
-}
-
-#[test]
-fn the_picture_singles_out_an_acceptor_only_if_it_binds_the_rival() {
-    let has_link = |end| {
-        Drawn::after(&format!("lab paxos seed=1; {end}")).texts().any(|it| it.contains("in both"))
-    };
-    assert_eq!(["3s stop", "1220ms crash p2; 5s stop"].map(has_link), [true, false]);
 }

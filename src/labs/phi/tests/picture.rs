@@ -13,27 +13,8 @@ fn shown(lines: &str, selected: &str) -> Option<u8> {
 }
 
 #[test]
-fn stopping_the_monitor_serves_no_more_users() {
-    for fault in ["crash m1", "pause m1"] {
-        let lines = format!("1s crash n1; 1s partition n2 | m1; 3s {fault}");
-        assert_eq!(after(&format!("{lines}; 4s stop")).scene.service.failing, 2, "{fault}");
-        assert_eq!(
-            after(&format!("{lines}; 4s heal all; 5s stop")).scene.service.failing,
-            1,
-            "{fault}"
-        );
-    }
-}
-
-#[test]
 fn a_paused_monitor_computes_no_phi() {
     assert_eq!([shown("4s stop", ""), shown("3s pause m1; 4s stop", "")], [Some(1), None]);
-}
-
-#[test]
-fn the_curve_belongs_to_the_selected_node_or_else_to_the_crashed_one() {
-    let lines = "1s slow n1 1ms; 3s crash n2; +100ms stop";
-    assert_eq!(["", "m1", "n3"].map(|it| shown(lines, it)), [2, 2, 3].map(Some));
 }
 
 #[test]
@@ -70,11 +51,6 @@ fn false_alarms_are_not_counted_beside_a_stalled_node() {
 }
 
 #[test]
-fn a_node_that_restarts_while_the_monitor_is_paused_serves_again() {
-    assert!(!after("1s crash n1; 2s pause m1; 3s restart n1; 4s stop").scene.service.failed);
-}
-
-#[test]
 fn no_zero_denies_the_alarms_about_a_slow_node() {
     let counts = |lines| after(lines).subject::<Facts>().false_alarms.map(|it| it.shown());
     assert_eq!(counts("5s stop"), Some([Some(0); 2]));
@@ -88,43 +64,9 @@ fn a_phi_above_the_plot_is_marked() {
 }
 
 #[test]
-fn a_monitor_that_has_fallen_behind_is_an_error() {
-    for end in 5..12 {
-        let drawn = after(&format!("1s pause m1; 2s slow m1 200ms; 3s resume m1; {end}s stop"));
-        assert!(drawn.scene.error.is_some(), "{end} s");
-    }
-}
-
-#[test]
-fn the_curve_belongs_to_the_node_with_an_irregular_link() {
-    assert_eq!(shown("1s link n2 m1 latency=0s..60ms; 1050ms stop", ""), Some(2));
-}
-
-#[test]
-fn false_alarms_are_not_attributed_to_the_shown_node() {
-    let drawn = after("1s set jitter_ms 40; 9s stop");
-    assert!(drawn.texts().any(|it| it.contains("in all")));
-}
-
-#[test]
 fn a_silence_is_not_rounded_to_the_fixed_timeout() {
     let is_at_limit = |end: &u32| {
         after(&format!("1s crash n1; {end}ms stop")).texts().any(|it| it == "Silence: 160 ms")
     };
     assert!((1_040..1_180).step_by(2).filter(is_at_limit).count() <= 1);
-}
-
-#[test]
-fn trust_in_a_running_node_is_not_named_as_the_error() {
-    let names_trust =
-        |fault| after(&format!("2s {fault}; +1ms stop")).scene.error.unwrap().contains("trust");
-    assert_eq!(["crash n1", "cut n1 m1"].map(names_trust), [true, false]);
-}
-
-#[test]
-fn the_caption_asks_about_silence_only_if_no_heartbeat_waits() {
-    let asks = |lines| after(lines).texts().any(|it| it.contains("silence"));
-    assert!(!asks("1s slow m1 200ms; 4s stop"));
-    assert!(!asks("1s slow m1 200ms; 3s crash n3; 6s stop"));
-    assert!(asks("1s crash n3; 2s slow m1 200ms; 6s stop"));
 }

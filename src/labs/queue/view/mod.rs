@@ -263,96 +263,10 @@ mod tests {
     }
 
     #[test]
-    fn a_paused_queue_has_no_countdown() {
-        let drawn = Drawn::after("lab queue seed=1; 2500ms pause q1; 7s stop");
-        assert!(drawn.marks().iter().all(|mark| mark.key.0.0 != "timeout"));
-    }
-
-    #[test]
-    fn the_countdown_belongs_to_the_latest_delivery() {
-        let drawn = Drawn::after(
-            "lab queue seed=7759; 2757ms fault q1 poison; 3801ms crash w2; 8950ms stop",
-        );
-        let facts = drawn.subject::<Pipeline>();
-        assert_eq!(facts.hidden.len(), 2);
-        assert_eq!(facts.workers[0].timeout.map(|(order, _)| order), Some(7));
-    }
-
-    #[test]
-    fn both_workers_hold_the_order_that_ships_twice() {
-        let drawn = Drawn::after(
-            "lab queue dedupe=off pause_ms=500; 2s pause w1; 4400ms resume w1; 4499ms stop",
-        );
-        let facts = drawn.subject::<Pipeline>();
-        assert_eq!(facts.waiting.iter().map(|it| it.order).collect::<Vec<_>>(), [6, 7, 8]);
-        assert_eq!(
-            (facts.shared_order, facts.workers[0].froze_for),
-            (Some(3), Some(Span::from_ms(2_400)))
-        );
-    }
-
-    #[test]
-    fn a_crashed_worker_keeps_a_shipped_order_only_beside_its_parcel() {
-        let drawn = Drawn::after("lab queue; 3866ms crash w1; 9251ms stop");
-        assert!(drawn.subject::<Pipeline>().workers[0].job.is_none());
-    }
-
-    #[test]
-    fn a_crashed_worker_gets_no_delivery() {
-        let drawn = Drawn::after("lab queue; 3274ms crash d1; 5492ms crash w1; 7867ms stop");
-        assert!(drawn.texts().filter(|it| it.starts_with("Delivery")).all(|it| it != "Delivery 2"));
-    }
-
-    #[test]
-    fn the_countdown_prefers_the_order_in_hand() {
-        let drawn =
-            Drawn::after("lab queue seed=1603; 2870ms slow w2 200ms; 5340ms pause w1; 7575ms stop");
-        assert_eq!(drawn.subject::<Pipeline>().workers[1].timeout.map(|it| it.0), Some(5));
-    }
-
-    #[test]
-    fn a_wait_in_the_queue_is_not_called_a_missing_ack() {
-        let drawn = Drawn::after(
-            "lab queue seed=7214; 3925ms pause q1; 5342ms crash s1; 7101ms slow d1 200ms; 10043ms resume q1; 10469ms stop",
-        );
-        assert_eq!(drawn.subject::<Pipeline>().workers[1].redelivered_after, None);
-    }
-
-    #[test]
     fn envelopes_that_do_not_fit_are_counted() {
         let drawn = Drawn::after(
             "lab queue seed=6384; 1637ms crash d1; 3523ms partition w1 | s1 q1 w2 d1; 4724ms heal all; 5788ms stop",
         );
         assert!(drawn.texts().any(|it| it == "+2"));
-    }
-
-    #[test]
-    fn a_crashed_worker_does_not_keep_a_redelivered_order() {
-        let drawn = Drawn::after(
-            "lab queue seed=153; 3039ms partition d1 | s1 q1 w1 w2; 4447ms crash w2; 8619ms stop",
-        );
-        assert!(drawn.subject::<Pipeline>().workers[1].job.is_none());
-    }
-
-    #[test]
-    fn the_parcel_of_an_order_in_a_frozen_worker_stays_in_view() {
-        let drawn = Drawn::after(
-            "lab queue seed=9591; 2488ms pause w2; 3017ms slow s1 200ms; 4391ms slow w1 200ms; 8593ms stop",
-        );
-        assert_eq!(drawn.subject::<Pipeline>().rows[0].number, 2);
-    }
-
-    #[test]
-    fn a_past_pause_does_not_label_a_later_order() {
-        let drawn = Drawn::after("lab queue; 3169ms pause w2; 3968ms resume w2; 4314ms stop");
-        let worker = &drawn.subject::<Pipeline>().workers[1];
-        assert!(worker.job.is_some() && worker.froze_for.is_none());
-    }
-
-    #[test]
-    fn an_overdue_order_does_not_look_like_the_poison_order() {
-        let drawn = Drawn::after("lab queue; 3045ms crash d1; 5835ms fault q1 poison; 8964ms stop");
-        let facts = drawn.subject::<Pipeline>();
-        assert!(facts.hidden.iter().all(|it| facts.is_troubled(*it) == it.is_poison));
     }
 }

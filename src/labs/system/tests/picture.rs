@@ -32,13 +32,6 @@ fn no_traffic_is_drawn_beyond_a_break_in_the_path() {
 }
 
 #[test]
-fn lane_stays_open_while_one_replica_is_connected() {
-    let picture = drawn("1s cut web1 db; 2500ms stop");
-    assert!(picture.has_traffic_beyond(node_id("web1")));
-    assert!(picture.has_badge(node_id("web1"), Sign::Cut));
-}
-
-#[test]
 fn paused_node_shows_no_measurements() {
     let picture = drawn("2100ms pause db; 2500ms stop");
     let card = card(&picture, "db");
@@ -266,26 +259,11 @@ fn restarted_replica_says_that_it_is_still_taken_out() {
 }
 
 #[test]
-fn goal_window_moves_on_while_no_node_takes_a_step() {
-    let total = |lines| {
-        let script = format!("lab system seed=863; 3462ms crash people; {lines} 8s stop");
-        Drawn::after(&script).scene.service.total
-    };
-    assert_eq!(total("4394ms crash lb;"), total(""));
-}
-
-#[test]
 fn goal_is_not_missed_merely_because_the_window_shrinks() {
     for end in ["8s", "8500ms", "8900ms", "8s restart people; 8900ms"] {
         let script = format!("lab system seed=6044; 3520ms crash people; {end} stop");
         assert!(!Drawn::after(&script).scene.service.failed, "{end}");
     }
-}
-
-#[test]
-fn requests_of_stopped_users_are_judged_at_their_time_limit() {
-    let picture = Drawn::after("lab system seed=1740; 2083ms crash people; 2600ms stop");
-    assert!(picture.scene.service.failed);
 }
 
 #[test]

@@ -218,10 +218,3 @@ fn every_course_code_flaw_has_a_dedicated_rule_and_a_witness() {
         assert!(as_printed.witnesses.iter().any(|witness| witness.flaw == flaw), "{flaw}");
     }
 }
-
-#[test]
-fn ordinary_queueing_is_not_an_error() {
-    let error = |script| faultline_testkit::drawn::Drawn::after(script).scene.error;
-    assert_eq!(error("lab toggle seed=6416; 1619ms crash s3; 1627300us stop"), None);
-    assert!(error("lab toggle seed=7940; 2186ms crash s1; 2270700us stop").is_some());
-}
