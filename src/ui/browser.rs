@@ -396,8 +396,10 @@ pub fn prefers_reduced_motion() -> bool {
     if let Some(asked) = root.and_then(|root| root.get_attribute("data-motion")) {
         return asked == "reduce";
     }
-    let query = window().match_media("(prefers-reduced-motion: reduce)");
-    query.ok().flatten().is_some_and(|list| list.matches())
+    thread_local! {
+        static QUERY: Option<web_sys::MediaQueryList> = window().match_media("(prefers-reduced-motion: reduce)").ok().flatten();
+    }
+    QUERY.with(|query| query.as_ref().is_some_and(|list| list.matches()))
 }
 
 /// Returns whether the main pointer is a mouse or a touchpad.

@@ -9,8 +9,8 @@
 //!
 //! `id` is criterion's full name of the benchmark, and `ns` is the median time of one iteration in nanoseconds. A
 //! benchmark may exist only natively or only in the browser. A ratio is printed for each benchmark that exists in both.
-//! Finally, frame times and input latency are measured in a lab, both at full CPU speed and with the CPU slowed down
-//! four times. The load times of first visits are measured over a slow connection.
+//! Finally, the main thread's work for each frame, frame times and input latency are measured, also with a throttled
+//! processor. The load times of first visits are measured over a slow connection.
 
 use anyhow::{Context, Result, bail};
 use faultline_build::setup;

@@ -40,11 +40,16 @@ pub fn render_card(
         .map(|(index, it)| render_check(index, it, lesson, task.checks.as_ref(), link));
     // The task makes room for the picture once a program runs. The learner can unfold it again.
     let is_open = task.checks.is_none() || browser::viewport_rem().1 >= SHORT_WINDOW_REM;
+    // The style sheet needs a class, because `:has([open])` would slow down every frame.
+    let ontoggle = |event: yew::Event| {
+        let details: web_sys::Element = yew::TargetCast::target_unchecked_into(&event);
+        details.set_class_name(if details.has_attribute("open") { "unfolded" } else { "" });
+    };
     html! { <>
         <section class="assignment-task" aria-label={tr!("Lesson")} tabindex="0">
             { learner }
             <h2 id="lesson-heading" tabindex="-1">{ title }</h2>
-            <details open={is_open}>
+            <details open={is_open} {ontoggle}>
                 <summary>{ kind }</summary>
                 <>{ for view.texts.iter().chain([&task.text]).map(|text| html! { <p>{ render_prose(text) }</p> }) }</>
                 { hints::hint_list(task, lesson, link) }

@@ -4,12 +4,14 @@
 
 use std::collections::BTreeMap;
 
+use wasm_bindgen::JsCast;
+use web_sys::{Element, HtmlElement};
 use yew::prelude::{
-    AttrValue, Callback, Html, MouseEvent, NodeRef, Properties, classes, component, html, use_memo,
+    AttrValue, Callback, Html, MouseEvent, NodeRef, Properties, classes, component, html,
 };
 
 use faultline_course::lesson::Spotlight;
-use faultline_draw::stage::{ClickAction, Mark, MarkShape, Picture, Target, svg};
+use faultline_draw::stage::{ClickAction, Picture, Target};
 use faultline_draw::{Point, Rect};
 use faultline_kit::Lab;
 use faultline_picture::{DrawnLink, point_along};
@@ -35,6 +37,8 @@ pub struct CustomStageProps {
     pub lab: &'static Lab,
     pub scene: Shared<Scene>,
     pub picture: Shared<Picture>,
+    /// The root of the [`MarkLayer`](super::MarkLayer) that shows the picture.
+    pub marks: Element,
     pub spotlight: Spotlight,
     pub selection: Selection,
     /// The stage's element, used to measure its size.
@@ -45,7 +49,7 @@ pub struct CustomStageProps {
 /// A lab-specific stage.
 #[component]
 pub fn CustomStage(props: &CustomStageProps) -> Html {
-    let Picture { width, height, marks, touches, zoom, needed_height, .. } = &*props.picture;
+    let Picture { width, height, touches, zoom, needed_height, .. } = &*props.picture;
     let unit = browser::drawing_scale();
     let scale = unit * zoom;
     let sheet = format!(
@@ -70,8 +74,7 @@ pub fn CustomStage(props: &CustomStageProps) -> Html {
             <div class="parts-sheet" ~style={sheet}>
             <svg class="parts-picture" width={size.0.clone()} height={size.1.clone()}
                 viewBox={format!("0 0 {} {}", size.0, size.1)} aria-hidden="true">
-
-                <>{ for marks.iter().map(|mark| html! { <Shape key={mark_key(mark)} mark={mark.clone()} /> }) }</>
+                { Html::VRef(props.marks.clone().into()) }
             </svg>
             <div class="controls">
                     for (_, area) in props.picture.areas.iter().filter(|(key, _)| props.spotlight.is_highlighted(*key)) {
@@ -207,48 +210,16 @@ fn click_message(touch: &ClickAction) -> Msg {
     }
 }
 
-/// Returns a mark's unique key, which is stable across renders.
-fn mark_key(mark: &Mark) -> String {
-    let (key, number) = mark.key;
-    // A badge that appears or vanishes renumbers the later marks. A title must not glide from the badge's position.
-    let role = match mark.ink {
-        MarkShape::Text { bold: true, .. } => "title",
-        MarkShape::Text { .. } => "note",
-        _ => "",
-    };
-    format!("{}-{}-{number}{role}", key.0, key.1)
-}
-
-/// The kinds of marks that move with a CSS transition. Others, such as messages, already move with simulated time.
-const ANIMATED_KINDS: [&str; 4] = ["request", "coin", "knob", "runner"];
-
-/// Properties of [`Shape`].
-#[derive(PartialEq, Properties)]
-struct ShapeProps {
-    mark: Mark,
-}
-
-/// One shape. It is drawn at the origin and positioned with a transform, so moving it does not rebuild its markup.
-#[component]
-fn Shape(props: &ShapeProps) -> Html {
-    let Mark { key, at, mut ink } = props.mark.clone();
-    let turn = match &mut ink {
-        MarkShape::Arm { degrees, .. } => Some(std::mem::take(degrees)),
-        _ => None,
-    };
-    let glides = turn.is_some() || ANIMATED_KINDS.contains(&key.0.0);
-    let markup = use_memo(Mark { key, at: Point { x: 0.0, y: 0.0 }, ink }, |mark| {
-        let mut markup = String::new();
-        svg::mark(&mut markup, mark);
-        markup
-    });
-    let shape = String::clone(&markup);
-    let transform = format!(
-        "translate({} {}) rotate({})",
-        decimal(at.x, 1),
-        decimal(at.y, 1),
-        decimal(turn.unwrap_or(0.0), 0)
-    );
-    let queued = (key.0.0 == "request").then_some("");
-    html! { <g class={glides.then_some("glides")} data-queued={queued} {transform} ~innerHTML={shape}></g> }
+/// Moves the buttons of a picture's messages between two renders of its stage.
+pub fn move_message_buttons(stage: &Element, picture: &Picture) {
+    for target in &picture.touches {
+        if let ClickAction::Message(id) = target.touch
+            && let Ok(Some(button)) = stage.query_selector(&format!("[data-hit='{id}']"))
+        {
+            button
+                .unchecked_ref::<HtmlElement>()
+                .style()
+                .set_css_text(&position_style(&target.area));
+        }
+    }
 }

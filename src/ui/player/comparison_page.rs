@@ -19,7 +19,7 @@ impl Player {
         let Some(comparison_state) = &self.comparison_state else { return html! {} };
         let count = self.views.len();
         html! {
-            <div key={format!("runs {}", ctx.props().settings.language_changes)} class="compare lab" data-layout={self.window_state.layout.id()} data-count={count.to_string()} data-inside={self.panels.is_side_panel_open.to_string()}
+            <div key={format!("runs {}", ctx.props().settings.language_changes)} class={yew::classes!("compare", "lab", (self.window_state.layout == crate::state::Layout::Phone).then_some("is-phone"))} data-layout={self.window_state.layout.id()} data-count={count.to_string()} data-inside={self.panels.is_side_panel_open.to_string()}
                 data-playing={self.playback.is_playing().to_string()}>
                 { self.render_top_bar(ctx, self.comparison_bar_content(comparison_state)) }
                 <main class="compare-main">

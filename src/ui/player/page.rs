@@ -48,7 +48,7 @@ impl Player {
         let (onpointerover, onfocusin) = highlight::hover_listeners(&self.dispatch(0));
         let is_printed = self.saved_screen_layout.is_some();
         html! {
-            <div key={ctx.props().settings.language_changes} class="lab" data-side="0" {onpointerover} {onfocusin} data-layout={self.window_state.layout.id()}
+            <div key={ctx.props().settings.language_changes} class={classes!("lab", (self.window_state.layout == Layout::Phone).then_some("is-phone"))} data-side="0" {onpointerover} {onfocusin} data-layout={self.window_state.layout.id()}
                 data-playing={self.playback.is_playing().to_string()}>
                 { self.render_top_bar(ctx, self.lab_bar_content()) }
                 { self.render_workbench() }
@@ -211,6 +211,7 @@ impl Player {
                     run_name={self.runs.sides()[side].name.clone()}
                     scene={view.scene.clone()}
                     picture={picture.clone()}
+                    marks={view.marks.root.clone()}
                     {spotlight}
                     selection={self.selection_state.selection_in(side)}
                     node_ref={view.node_refs.0.clone()}

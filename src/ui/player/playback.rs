@@ -435,7 +435,7 @@ impl Player {
     }
 
     /// Returns the position of each run.
-    fn positions(&self) -> Vec<StepIndex> {
+    pub fn positions(&self) -> Vec<StepIndex> {
         self.runs.sides().iter().map(|side| side.session().position()).collect()
     }
 

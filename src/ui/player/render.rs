@@ -1,4 +1,4 @@
-//! Decides when to render. Views are rebuilt after each message and, during playback, after each frame with an event.
+//! Decides when to render. Views are rebuilt after each message and, during playback, several times a second.
 
 use gloo_timers::callback::Timeout;
 
@@ -9,7 +9,7 @@ use crate::chunk::AnyChunk;
 use crate::diagram::window_start;
 use crate::keyboard_nav::anchor_node;
 use crate::route::script_hash;
-use crate::state::{Dialog, Msg, PanelMsg, Tab};
+use crate::state::{Dialog, Msg, PanelMsg, Selection, Tab};
 use crate::timeline::TimelineState;
 use crate::{browser, crash_report};
 
@@ -29,8 +29,11 @@ pub enum Redraw {
 
 /// Minimum interval between renders of the panels and bars during playback, in milliseconds. Faster updates would be
 /// unreadable.
-const PANEL_RENDER_INTERVAL_MS: f64 = 200.0;
-const IDLE_RENDER_INTERVAL_MS: f64 = 125.0;
+const PANEL_RENDER_INTERVAL_MS: f64 = 190.0;
+/// The longest time for which the headline, the count and the controls may lag behind the picture.
+const IDLE_RENDER_INTERVAL_MS: f64 = 95.0;
+/// The shortest time between two renders of a ring. Its messages still move in every frame.
+const RING_RENDER_INTERVAL_MS: f64 = 45.0;
 
 /// Render throttling during playback. Times are in milliseconds on the page's clock.
 #[derive(Default)]
@@ -49,10 +52,24 @@ impl Player {
     pub fn redraw_for_frame(&mut self, now: f64, stepped: bool) -> Redraw {
         self.throttle.is_stale |= stepped;
         let flows = self.views.iter().any(|view| view.flows.is_some());
-        // Everything on a lab-specific stage moves with the clock, so it renders on every frame.
-        let is_animated = !self.shows_nodes(0) && !browser::prefers_reduced_motion();
-        let soon = is_animated || self.throttle.is_stale && !flows;
-        if !soon && now - self.throttle.animation_rendered_at < IDLE_RENDER_INTERVAL_MS {
+        let (has_ring, is_moving) = (
+            (0..self.views.len()).any(|side| self.shows_nodes(side)),
+            !browser::prefers_reduced_motion(),
+        );
+        // A selection or an open question changes the picture, and the controls on it.
+        let is_plain = self.selection_state.selection == Selection::Nothing
+            && self.guidance().is_none_or(|it| !it.conceals_outcome);
+        let interval = match () {
+            () if !is_plain && is_moving && !self.shows_nodes(0) => 0.0,
+            () if has_ring && self.throttle.is_stale && !flows => RING_RENDER_INTERVAL_MS,
+            () => IDLE_RENDER_INTERVAL_MS,
+        };
+        if now - self.throttle.animation_rendered_at < interval {
+            for side in 0..self.views.len() {
+                if is_plain && is_moving && !self.shows_nodes(side) {
+                    self.views[side].animate(self.runs.sides()[side].session());
+                }
+            }
             self.paint();
             return Redraw::Nothing;
         }

@@ -27,7 +27,7 @@ impl Player {
             html! { <button type="button" class={classes!("button", "small", "quiet", class)} {onclick}>{ icon.html() }{ label }</button> }
         };
         html! {
-            <aside class="side" id="region-side" tabindex="-1" aria-label={tr!("Look inside")}>
+            <aside class="side inspector" id="region-side" tabindex="-1" aria-label={tr!("Look inside")}>
                 <Tabs {tabs} selected={tab} dispatch={self.dispatch(0)} />
                 // The key recreates the element for each tab, which resets its scroll position.
                 <div key={tab.id()} class="panel" role="tabpanel" id="panel" tabindex="0" data-tab={tab.id()}

@@ -100,12 +100,13 @@ impl Player {
             return Redraw::All;
         };
         self.playback.show_pace(Span(from.0.abs_diff(to.0) * 1_000_000 / travel.leg_duration.us()));
+        let before = self.positions();
         self.move_clock(Time(
             (from.0 as f64 + (to.0 as f64 - from.0 as f64) * legs.fract()) as u64,
         ));
         self.playback.travel = Some(travel);
         self.request_frame();
-        self.redraw_for_frame(now, true)
+        self.redraw_for_frame(now, before != self.positions())
     }
 
     fn travel(&mut self, stops: Vec<Time>, step: Option<Direction>, arrivals: Vec<Option<Moment>>) {

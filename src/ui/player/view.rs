@@ -16,6 +16,7 @@ use faultline_sim::{Cause, Input, NodeId, Scene, Span, Step, StepIndex, Time, tr
 
 use crate::browser::{self, SizeObserver};
 use crate::diagram::frame_updater;
+use crate::pictures::{MarkLayer, move_message_buttons};
 use crate::shared::Shared;
 use crate::stage::Painter;
 use crate::state::{BrowserEvent, Msg, SPEEDS, Selection};
@@ -40,6 +41,7 @@ pub struct RunView {
     pub ring: Shared<Ring>,
     /// The lab-specific stage, if there is one.
     pub picture: Option<Shared<Picture>>,
+    pub marks: MarkLayer,
     /// The sentence above the stage.
     pub headline: Shared<CheckedHeadline>,
     headline_pacer: HeadlinePacer,
@@ -101,6 +103,7 @@ impl RunView {
             ring: Shared::new(Ring::new(&scene.nodes, stage_size.0, stage_size.1, unit)),
             panel_data: PanelData::new(&scene),
             picture: None,
+            marks: MarkLayer::new(),
             count: session.run().user_count(),
             headline: Shared::new(CheckedHeadline::of(session.lab(), session.run(), &scene)),
             scene,
@@ -133,7 +136,7 @@ impl RunView {
             scene.select_in_drawing(node);
         }
         self.scene.update(scene);
-        // The fault chain and the served count follow every frame, so that they never contradict the stage.
+        // The fault chain and the served count follow every render, so that they never contradict the stage.
         self.count = session.run().user_count();
         self.panel_data.update_faults(session, &self.scene);
         self.update_ring(options.shows_protocol_names, options.keeps_logs);
@@ -159,6 +162,17 @@ impl RunView {
         let mut diagram = self.diagram_reader.read(session, &self.scene, from, from + span);
         diagram.moments = options.time_markers;
         self.diagram.update(diagram);
+    }
+
+    /// Redraws a lab's own picture during playback, without rendering any component.
+    pub fn animate(&mut self, session: &Session) {
+        self.scene.update(session.scene());
+        self.update_picture(session.lab(), true, &|input| session.permits(input));
+        if let Some((stage, picture)) =
+            self.node_refs.0.cast::<Element>().zip(self.picture.as_ref())
+        {
+            move_message_buttons(&stage, picture);
+        }
     }
 
     /// Rebuilds only the stage, for a figure. A picture keeps its scale for as long as the scene fits.
@@ -221,6 +235,7 @@ impl RunView {
         );
         // A control that a task forbids must not cover the node beneath it.
         next.touches.retain(|it| !matches!(&it.touch, ClickAction::Do(input) if !permits(input)));
+        self.marks.show(&next.marks);
         match &mut self.picture {
             Some(last) => last.update(next),
             None => self.picture = Some(Shared::new(next)),

@@ -189,11 +189,11 @@ impl TracesProps {
         };
         let Cause::Undelivered { why, .. } = step.cause else {
             let is_shown = !self.is_playing || label.topic != Topic::Routine;
-            return is_shown.then(|| html! { <g>{ self.render_arrow("arrival", message) }{ words(from.towards(to, 0.5), arrival_label(message, ring, step.time)) }</g> });
+            return is_shown.then(|| html! { <g key={step.index}>{ self.render_arrow("arrival", message) }{ words(from.towards(to, 0.5), arrival_label(message, ring, step.time)) }</g> });
         };
         let end = loss_position(&step.cause, ring)?;
         Some(html! {
-            <g class="death">
+            <g key={step.index} class="death">
                 <path class={classes!("trail", topic_class(label.topic))} d={format!("M{} {}L{} {}", px(from.x), px(from.y), px(end.x), px(end.y))} />
                 { icon_badge("is-fault", Icon::Cross, (end.x, end.y), 10.0 * ring.unit) }
                 { words(end, loss_label_and_fraction(why).0.into()) }

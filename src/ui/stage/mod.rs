@@ -135,7 +135,7 @@ pub fn RingStage(props: &RingStageProps) -> Html {
                     is_playing={props.is_playing}
                 />
                 { behind }
-                { nodes }
+                <g>{ nodes }</g>
                 { before }
             </svg>
             { render_controls(props, views, traffic) }

@@ -23,8 +23,10 @@ pub struct Painter {
     messages: RefCell<Vec<AnimatedMessage>>,
     timer_arcs: RefCell<Vec<TimerArc>>,
     clock_labels: RefCell<Vec<Element>>,
-    /// The playhead's CSS style, and the time scale that determines its position.
-    playhead: RefCell<Option<(CssStyleDeclaration, TimeScale)>>,
+    /// The playhead's CSS style, and the time scale and the width of its track.
+    playhead: RefCell<Option<(CssStyleDeclaration, TimeScale, f64)>>,
+    /// The share of the track at which the playhead was last laid out.
+    playhead_share: Cell<f64>,
     /// When the clock text last changed, in milliseconds on the page's clock.
     clock_text_updated_at: Cell<f64>,
     /// Whether messages stay still during playback, because the user prefers reduced motion.
@@ -101,10 +103,9 @@ impl Painter {
         *self.playhead.borrow_mut() =
             browser::query_selector("[data-playhead]").and_then(|element| {
                 let ends = element.get_attribute("data-playhead")?;
-                let (from, to) = ends.split_once(' ')?;
-                let scale =
-                    TimeScale { from: Time(from.parse().ok()?), to: Time(to.parse().ok()?) };
-                Some((element.dyn_ref::<HtmlElement>()?.style(), scale))
+                let mut numbers = ends.split(' ').filter_map(|it| it.parse().ok());
+                let scale = TimeScale { from: Time(numbers.next()?), to: Time(numbers.next()?) };
+                Some((element.dyn_ref::<HtmlElement>()?.style(), scale, numbers.next()? as f64))
             });
     }
 
@@ -123,14 +124,30 @@ impl Painter {
         for arc in self.timer_arcs.borrow().iter() {
             arc.paint(now);
         }
-        if let Some((style, scale)) = &*self.playhead.borrow() {
-            let _ = style.set_property("--at", &decimal(scale.fraction_at(now).clamp(0.0, 1.0), 4));
-        }
         let wall = browser::now_ms();
-        if !running || wall - self.clock_text_updated_at.get() >= CLOCK_TEXT_INTERVAL_MS {
+        let lays_out =
+            !running || wall - self.clock_text_updated_at.get() >= CLOCK_TEXT_INTERVAL_MS;
+        if let Some((style, scale, width)) = &*self.playhead.borrow() {
+            let share = scale.fraction_at(now).clamp(0.0, 1.0);
+            if lays_out {
+                self.playhead_share.set(share);
+                let _ = style.set_property("--at", &decimal(share, 4));
+            }
+            let shift = format!(
+                "translateX({}px)",
+                decimal((share - self.playhead_share.get()) * width, 0)
+            );
+            let _ = style.set_property("transform", if running { &shift } else { "" });
+        }
+        if lays_out {
             self.clock_text_updated_at.set(wall);
             for clock in self.clock_labels.borrow().iter() {
-                clock.set_text_content(Some(&format_clock(now)));
+                // Replacing the text node would make the browser check every `:has()` above it.
+                clock
+                    .first_child()
+                    .as_ref()
+                    .unwrap_or(clock)
+                    .set_text_content(Some(&format_clock(now)));
             }
         }
         if let Some(updater) = self.diagram_updater.borrow().as_ref() {

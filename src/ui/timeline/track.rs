@@ -106,7 +106,7 @@ pub fn Track(props: &TrackProps) -> Html {
                 { render_track_svg(props, width / unit, height / unit) }
                 { render_scrubber(props) }
                 { props.markers.render(scale, width, &|time, _| (scale.fraction_at(time), (scale.from..=scale.to).contains(&time))) }
-                <div class="playhead" data-playhead={format!("{} {}", scale.from.0, scale.to.0)}>
+                <div class="playhead" data-playhead={format!("{} {} {width:.0}", scale.from.0, scale.to.0)}>
                     { render_playhead(&props.clock, html! { <span class="clock" data-clock="" /> }, &props.dispatch) }
                 </div>
             </div>

@@ -1,10 +1,10 @@
-//! Measures frame times and input latency with five Raft nodes, fifty SWIM members, and a thousand requests per second.
+//! Measures the main thread's work for each frame, the times between frames, and input latency.
 
 use crate::Page;
 use serde_json::Value;
 
 /// Duration of a frame measurement, in milliseconds.
-const MEASURE_MS: u32 = 5_000;
+const MEASURE_MS: u32 = 4_000;
 
 /// The buttons that are pressed in turn to measure input latency.
 const MEASURED_BUTTONS: [&str; 6] =
@@ -79,27 +79,8 @@ pub fn measure_heavy_traffic() -> Vec<(String, f64)> {
     );
     page.set_speed(REAL_TIME_SLIDER_POSITION);
     page.click("Play");
-    page.enable_cpu_metrics();
     page.eval_async("setTimeout(done, 2000)");
-    let parts = ["TaskDuration", "ScriptDuration", "RecalcStyleDuration", "LayoutDuration"];
-    let work = || parts.map(|part| page.performance_metric(part));
-    let before = work();
-    let frames = page.eval_async(&format!(
-        "const end = performance.now() + {MEASURE_MS}; let frames = 0;
-         const frame = now => {{
-           frames += 1;
-           if (now < end) requestAnimationFrame(frame); else done(frames);
-         }};
-         requestAnimationFrame(frame);"
-    ));
-    let after = work();
-    let frames = frames.as_f64().expect("a number of frames");
-    let name = |what: &str| format!("page/1000-requests-a-second/{what}");
-    let mut all = vec![(name("frame"), f64::from(MEASURE_MS) * 1e6 / frames)];
-    for (index, part) in ["work", "of-it-script", "of-it-style", "of-it-layout"].iter().enumerate()
-    {
-        all.push((name(part), (after[index] - before[index]) * 1e9 / frames));
-    }
+    let mut all = measure_work(&page, "1000-requests-a-second");
     page.click("Pause");
     page.choose_menu_item("Experiments", "Run many seeds…");
     page.set_value("Script to run with each seed", script);
@@ -108,8 +89,55 @@ pub fn measure_heavy_traffic() -> Vec<(String, f64)> {
     page.set_timeout(std::time::Duration::from_secs(120));
     page.click("Run them");
     page.wait_for_text("All 10 runs are finished.");
-    all.push((name("ten-minutes"), (page.performance_metric("TaskDuration") - before) * 1e9));
+    all.push((
+        "page/1000-requests-a-second/ten-minutes".into(),
+        (page.performance_metric("TaskDuration") - before) * 1e9,
+    ));
     all
+}
+
+/// Measures the core labs after the first press of their stories, a comparison and a chapter.
+pub fn measure_main_pages() -> Vec<(String, f64)> {
+    let mut results = Vec::new();
+    for lab in ["bully", "raft", "breaker", "retry", "shed", "detectors"] {
+        for slowdown in [1, 2] {
+            let page = Page::open_with_motion(&format!("#/lab/{lab}"));
+            page.set_viewport_size(1440, 900);
+            page.wait_until("the story", "document.querySelector('button.break')");
+            page.throttle_cpu(f64::from(slowdown));
+            page.press_key("PageDown");
+            results.extend(measure_work(&page, &format!("{slowdown}x-slower/{lab}")));
+        }
+    }
+    let page = Page::open_with_motion("#/compare/bully-raft?story=leader-crash&at=1000");
+    page.click("Play");
+    results.extend(measure_work(&page, "comparison"));
+    let chapter = page.eval("new URL('read/overload/', document.baseURI).href");
+    page.goto_url(chapter.as_str().expect("an address is a string"));
+    page.wait_until("the figure", "(it => (it?.scrollIntoView(), it?.dataset.state === 'ready'))(document.querySelector('fault-line'))");
+    results.extend(measure_work(&page, "chapter"));
+    results
+}
+
+/// Returns the mean time between frames, and the main thread's processor time for each, in nanoseconds.
+fn measure_work(page: &Page, name: &str) -> Vec<(String, f64)> {
+    let parts = [
+        ("work", "TaskDuration"),
+        ("script", "ScriptDuration"),
+        ("style", "RecalcStyleDuration"),
+        ("layout", "LayoutDuration"),
+    ];
+    page.enable_cpu_metrics();
+    let before = parts.map(|(_, metric)| page.performance_metric(metric));
+    let frames = to_f64_vec(&page.eval_async(&frame_times_js()));
+    let seconds = parts
+        .iter()
+        .zip(before)
+        .map(|((part, metric), before)| (*part, page.performance_metric(metric) - before));
+    let seconds = seconds.chain([("frame", frames.iter().sum::<f64>() / 1e3)]);
+    seconds
+        .map(|(part, total)| (format!("page/{name}/{part}"), total * 1e9 / frames.len() as f64))
+        .collect()
 }
 
 fn to_f64_vec(list: &Value) -> Vec<f64> {

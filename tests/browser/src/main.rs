@@ -91,6 +91,7 @@ fn main() {
                     ]
                     .concat()
                 })
+                .chain(frame_timing::measure_main_pages())
                 .chain(frame_timing::measure_heavy_traffic())
                 .chain(loading::measure_load_times())
             {

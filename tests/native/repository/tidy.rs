@@ -219,3 +219,18 @@ fn every_colour_has_a_fallback_for_browsers_without_light_dark() {
         assert!(fallback.contains(&format!("{}: {};", &colour[1], &colour[2])), "{}", &colour[0]);
     }
 }
+
+/// With one such selector anywhere, Chromium restyles much of the page whenever a picture gains or loses an element.
+#[test]
+fn no_has_selector_contains_an_attribute_a_negation_or_a_wildcard() {
+    for file in std::fs::read_dir(concat!(env!("CARGO_MANIFEST_DIR"), "/styles")).unwrap().flatten()
+    {
+        let text = std::fs::read_to_string(file.path()).unwrap();
+        for argument in text.split(":has(").skip(1).filter_map(|it| it.split(')').next()) {
+            assert!(
+                !argument.contains(['[', '*']) && !argument.contains(":not("),
+                "{file:?}: {argument}"
+            );
+        }
+    }
+}

@@ -67,7 +67,7 @@ impl FigurePage {
         let stage = match &view.picture {
             Some(picture) => html! {
                 <CustomStage {lab} run_name={AttrValue::default()} scene={view.scene.clone()} picture={picture.clone()}
-                    {spotlight} selection={Selection::Nothing} {node_ref} {dispatch} />
+                    marks={view.marks.root.clone()} {spotlight} selection={Selection::Nothing} {node_ref} {dispatch} />
             },
             None => {
                 let props = RingStageProps {

@@ -138,3 +138,22 @@ fn a_choice_in_the_dock_replays_the_actions_under_that_choice() {
     assert_ne!(page.eval("document.querySelector('.parts-picture').textContent"), picture);
     assert_eq!(page.text_of(".chain li"), fault);
 }
+
+#[test]
+fn a_picture_that_has_played_equals_one_that_is_drawn_at_once() {
+    let [played, direct] = [Page::open_with_motion, Page::open].map(|open| {
+let page = open("#/lab/shed?seed=1");
+page.wait_until("the main button", MAIN_BUTTON);
+page.eval(&format!("{MAIN_BUTTON}.click()"));
+page.wait_until("the result", "document.querySelector('[data-playing=false] [data-chip]') && !document.getAnimations().length");
+page.wait_for_next_frame();
+let shapes = page.eval("[...document.querySelectorAll('.parts-picture > g > g')].map(it => [it.textContent, it.getBoundingClientRect().x, it.getBoundingClientRect().y])");
+serde_json::from_value::<Vec<(String, f64, f64)>>(shapes).unwrap() });
+    assert!(played.len() > 100 && played.len() == direct.len());
+    for (one, other) in played.iter().zip(&direct) {
+        assert!(
+            one.0 == other.0 && (one.1 - other.1).hypot(one.2 - other.2) < 0.5,
+            "{one:?}, {other:?}"
+        );
+    }
+}

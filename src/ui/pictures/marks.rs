@@ -1,0 +1,139 @@
+//! Keeps SVG elements equal to the marks of a picture. Most frames change a few of several hundred marks, so this
+//! compares the marks themselves, without a virtual DOM.
+
+use std::collections::BTreeSet;
+
+use web_sys::Element;
+
+use faultline_picture::{Key, Mark, MarkShape, Point, svg, xy};
+
+use crate::browser;
+use crate::number::px;
+
+/// The kinds of marks that move with a CSS transition. Others, such as messages, already move with simulated time.
+const GLIDING_KINDS: [&str; 4] = ["request", "coin", "knob", "runner"];
+
+/// A group with one child for each mark.
+pub struct MarkLayer {
+    pub root: Element,
+    shapes: Vec<Shape>,
+}
+
+struct Shape {
+    element: Element,
+    mark: Mark,
+    /// The position at which the markup is drawn. A transform is added only when the mark moves, because each one adds
+    /// to the cost of painting every frame.
+    origin: Point,
+}
+
+impl MarkLayer {
+    pub fn new() -> MarkLayer {
+        MarkLayer { root: new_group(), shapes: Vec::new() }
+    }
+
+    pub fn show(&mut self, marks: &[Mark]) {
+        if !self.shapes.iter().map(|it| identity(&it.mark)).eq(marks.iter().map(identity)) {
+            self.arrange(marks);
+        }
+        self.shapes.iter_mut().zip(marks).for_each(|(shape, mark)| shape.update(mark));
+    }
+
+    /// Removes, adds and reorders elements, until each mark has its own.
+    fn arrange(&mut self, marks: &[Mark]) {
+        let wanted = BTreeSet::from_iter(marks.iter().map(identity));
+        self.shapes
+            .extract_if(.., |it| !wanted.contains(&identity(&it.mark)))
+            .for_each(|it| it.element.remove());
+        for (index, mark) in marks.iter().enumerate() {
+            let shape = match self.shapes[index..]
+                .iter()
+                .position(|it| identity(&it.mark) == identity(mark))
+            {
+                Some(0) => continue,
+                Some(distance) => self.shapes.remove(index + distance),
+                None => Shape::new(mark),
+            };
+            let _ = self
+                .root
+                .insert_before(&shape.element, self.shapes.get(index).map(|it| &*it.element));
+            self.shapes.insert(index, shape);
+        }
+        self.shapes.drain(marks.len()..).for_each(|it| it.element.remove());
+    }
+}
+
+impl Shape {
+    fn new(mark: &Mark) -> Shape {
+        let glides =
+            matches!(mark.ink, MarkShape::Arm { .. }) || GLIDING_KINDS.contains(&mark.key.0.0);
+        let shape = Shape {
+            element: new_group(),
+            mark: mark.clone(),
+            origin: if glides { xy(0.0, 0.0) } else { mark.at },
+        };
+        shape.draw();
+        if glides {
+            let _ = shape.element.set_attribute(
+                "class",
+                if mark.key.0.0 == "request" { "glides queued" } else { "glides" },
+            );
+            shape.place();
+        }
+        shape
+    }
+
+    fn update(&mut self, mark: &Mark) {
+        let (has_moved, has_changed) = (self.mark.at != mark.at, self.mark.ink != mark.ink);
+        self.mark.at = mark.at;
+        if has_changed {
+            self.mark.ink = mark.ink.clone();
+            self.draw();
+        }
+        if has_moved || has_changed && matches!(mark.ink, MarkShape::Arm { .. }) {
+            self.place();
+        }
+    }
+
+    fn draw(&self) {
+        let (mut mark, mut markup) = (Mark { at: self.origin, ..self.mark.clone() }, String::new());
+        if let MarkShape::Arm { degrees, .. } = &mut mark.ink {
+            *degrees = 0.0;
+        }
+        svg::mark(&mut markup, &mark);
+        // Setting `innerHTML` would make Chromium restyle everything that a `:has()` rule can affect.
+        while let Some(child) = self.element.first_element_child() {
+            child.remove();
+        }
+        let _ = self.element.insert_adjacent_html("beforeend", &markup);
+    }
+
+    fn place(&self) {
+        let mut transform = format!(
+            "translate({} {})",
+            px(self.mark.at.x - self.origin.x),
+            px(self.mark.at.y - self.origin.y)
+        );
+        if let MarkShape::Arm { degrees, .. } = self.mark.ink {
+            transform += &format!(" rotate({})", px(degrees));
+        }
+        let _ = self.element.set_attribute("transform", &transform);
+    }
+}
+
+/// A badge that appears or vanishes renumbers the later marks of its part. A text or a lever must not glide from the
+/// badge's position.
+fn identity(mark: &Mark) -> (u16, u8, Key) {
+    let role = match mark.ink {
+        MarkShape::Text { bold, .. } => u8::from(bold),
+        MarkShape::Arm { .. } => 2,
+        _ => 3,
+    };
+    (mark.key.1, role, mark.key.0)
+}
+
+fn new_group() -> Element {
+    browser::document()
+        .create_element_ns(Some("http://www.w3.org/2000/svg"), "g")
+        .expect("the name is valid")
+}
