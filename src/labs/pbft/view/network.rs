@@ -1,6 +1,5 @@
 //! Draws the clients, and a row for each replica under the four phases. The links run to the left of the rows.
 
-use faultline_kit::scene::SceneExt;
 use faultline_picture::boxes::{self, Place};
 use faultline_picture::{
     Paint, Point, Rect, Sheet, Sign, Tone, bezier_points, s_curve, stroke, xy, xywh,
