@@ -75,7 +75,7 @@ pub(crate) fn without_duplicates(mut lists: Vec<(String, Vec<Message>)>) -> Temp
 
 /// Returns the messages in Rust code, up to its tests. Each note has the place, and the `// Translators:` comment if any.
 pub(crate) fn marked_literals(code: &str, place: &str) -> Vec<Message> {
-    if !["tr!", "trn!", "msg!"].iter().any(|name| code.contains(name)) {
+    if !["tr!", "trn!", "msg!", "phrase!"].iter().any(|name| code.contains(name)) {
         return Vec::new();
     }
     let tokens = tokens(code);
