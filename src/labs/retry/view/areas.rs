@@ -31,7 +31,7 @@ impl Areas {
             bands.bottom -= sheet.pick(36.0, 8.0, 0.0);
         }
         let (width, height, gap) = sheet.pick(
-            (if service_count > 1 { 160.0 } else { 104.0 }, 50.0, 18.0),
+            (if service_count > 1 { 184.0 } else { 104.0 }, 50.0, 18.0),
             (76.0, 40.0, 14.0),
             (310.0, 24.0, 14.0),
         );
