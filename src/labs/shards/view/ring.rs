@@ -49,16 +49,18 @@ impl Cluster {
         let dot = |it: usize| {
             place(area, (it - it % ROWS + ROWS / 2) as f64, 0.78 + 0.033 * (it % ROWS) as f64)
         };
-        // Lines from one server show which customers it has, or had before it died.
-        let owner = selected_server(sheet).or(members(self.down).next()).unwrap_or(0);
-        let (table, paint) = match includes(self.down, owner) {
-            true => (&self.routes.original, Paint::Doubt),
-            false => (&self.routes.current, Paint::Special),
-        };
-        let hub = place(area, (owner as f64 + 0.5) * (CUSTOMERS / SERVERS) as f64, 0.61);
-        let rays =
-            (0..CUSTOMERS).filter(|it| includes(table[*it], owner)).flat_map(|it| [hub, dot(it)]);
-        sheet.path(&Vec::from_iter(rays), stroke(paint, 0.7).opacity(0.5));
+        // Lines show which customers the selected server has, or which a dead one had.
+        if let Some(owner) = selected_server(sheet).or(members(self.down).next()) {
+            let (table, paint) = match includes(self.down, owner) {
+                true => (&self.routes.original, Paint::Doubt),
+                false => (&self.routes.current, Paint::Special),
+            };
+            let hub = place(area, (owner as f64 + 0.5) * (CUSTOMERS / SERVERS) as f64, 0.61);
+            let rays = (0..CUSTOMERS)
+                .filter(|it| includes(table[*it], owner))
+                .flat_map(|it| [hub, dot(it)]);
+            sheet.path(&Vec::from_iter(rays), stroke(paint, 0.7).opacity(0.5));
+        }
 
         self.draw_customers(sheet, &(0..CUSTOMERS).map(dot).collect::<Vec<_>>(), radius * 0.0085);
         let has_both_counts = !self.harmed.is_empty() && !self.waiting.is_empty();
