@@ -141,14 +141,18 @@ fn a_choice_in_the_dock_replays_the_actions_under_that_choice() {
 
 #[test]
 fn a_picture_that_has_played_equals_one_that_is_drawn_at_once() {
+    const AT_REST: &str = "document.querySelector('[data-playing=false] [data-chip]') && !document.getAnimations().length";
+    const SHAPES: &str = "[...document.querySelectorAll('.parts-picture > g > g')]
+        .map(it => [it.textContent, it.getBoundingClientRect().x, it.getBoundingClientRect().y])";
     let [played, direct] = [Page::open_with_motion, Page::open].map(|open| {
-let page = open("#/lab/shed?seed=1");
-page.wait_until("the main button", MAIN_BUTTON);
-page.eval(&format!("{MAIN_BUTTON}.click()"));
-page.wait_until("the result", "document.querySelector('[data-playing=false] [data-chip]') && !document.getAnimations().length");
-page.wait_for_next_frame();
-let shapes = page.eval("[...document.querySelectorAll('.parts-picture > g > g')].map(it => [it.textContent, it.getBoundingClientRect().x, it.getBoundingClientRect().y])");
-serde_json::from_value::<Vec<(String, f64, f64)>>(shapes).unwrap() });
+        // The page opens paused, so that both presses happen at the same simulated time.
+        let page = open("#/lab/shed?seed=1&at=1000");
+        page.wait_until("the main button", MAIN_BUTTON);
+        page.eval(&format!("{MAIN_BUTTON}.click()"));
+        page.wait_until("the result", AT_REST);
+        page.wait_for_next_frame();
+        serde_json::from_value::<Vec<(String, f64, f64)>>(page.eval(SHAPES)).unwrap()
+    });
     assert!(played.len() > 100 && played.len() == direct.len());
     for (one, other) in played.iter().zip(&direct) {
         assert!(
