@@ -262,12 +262,14 @@ pub struct Advice {
     pub label: String,
     /// The design's text with the change.
     pub design: String,
+    /// The script of the run that the change improves, if that is not [`SearchReport::script`].
+    pub script: Option<String>,
 }
 
 impl Advice {
     /// Returns the advice with these fields.
     pub fn new(explanation: String, label: String, design: String) -> Advice {
-        Advice { explanation, label, design }
+        Advice { explanation, label, design, script: None }
     }
 }
 

@@ -202,7 +202,8 @@ fn advice_callback(
     report: &SearchReport,
     advice: &Advice,
 ) -> Callback<MouseEvent> {
-    let (editor, script, design) = (editor.clone(), report.script.clone(), advice.design.clone());
+    let (editor, script, design) =
+        (editor.clone(), advice.script.clone().or(report.script.clone()), advice.design.clone());
     Callback::from(move |_| {
         let DesignContext { setup, selection, dispatch, .. } = &editor;
         if let Some(script) = &script {

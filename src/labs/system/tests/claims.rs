@@ -44,13 +44,13 @@ fn assert_finds(setup: Setup, verdict: &str, input: &str, advised: Option<&str>)
 
 #[test]
 fn a_share_below_the_goal_is_no_recovery() {
-    let advised = "database db threads=1 work=40ms queue=2 spread=constant";
+    let advised = "database db threads=2 work=40ms queue=200 spread=constant";
     assert_finds(case!("stays-at-94-percent"), "stays-down", "db slow 50ms", Some(advised));
 }
 
 #[test]
 fn a_collapse_behind_a_cache_is_found() {
-    let advised = "database db threads=1 work=100ms queue=1 spread=constant";
+    let advised = "database db threads=1 work=100ms queue=200 spread=constant shed=40ms";
     assert_finds(case!("cache-hides-the-collapse"), "stays-down", "db slow 800ms", Some(advised));
 }
 
@@ -73,7 +73,7 @@ fn every_goal_and_every_backlog_is_judged_without_a_fault() {
 
 #[test]
 fn a_cache_is_crashed_too() {
-    let advised = "web -> items: optional, timeout 500ms";
+    let advised = "web -> items: optional, timeout 100ms";
     assert_finds(case!("cache-is-never-crashed"), "slow-to-recover", "crash items", Some(advised));
 }
 
@@ -106,7 +106,7 @@ fn a_surge_of_other_users_spreads() {
 
 #[test]
 fn a_database_behind_a_cache_is_a_single_point_of_failure() {
-    let advised = "items -> db: bulkhead 8, timeout 400ms";
+    let advised = "database db threads=6 work=60ms";
     let report =
         assert_finds(case!("database-behind-cache"), "stays-down", "items flush", Some(advised));
     assert_eq!(report.single_points_of_failure, ["lb", "items", "db"]);
@@ -235,4 +235,21 @@ fn dropped_jobs_outrank_a_goal_that_is_missed_for_a_moment() {
         "fault worker",
         Some("queue jobs delay=3s"),
     );
+}
+
+#[test]
+fn following_the_advice_serves_the_users_while_any_replica_is_down() {
+    for text in
+        [include_str!("searches/timeout-advice.txt"), include_str!("searches/resilience4j.txt")]
+    {
+        let advised = |text: &String| Some(search(&setup_with_design(text, 1)).1?.design);
+        let text = std::iter::successors(Some(text.to_string()), advised).take(5).last().unwrap();
+        for part in Design::parse(&text).unwrap().parts.iter().filter(|it| it.replicas() > 1) {
+            let mut run = start_run(&setup_with_design(&text, 100)).unwrap();
+            play_until(&mut run, 5, &mut { u64::MAX });
+            run.apply(&Input::Crash(part.id.replica(2))).unwrap();
+            play_until(&mut run, 110, &mut { u64::MAX });
+            assert!(late_tally(&run).share_in_time() >= 0.95, "{}\n{text}", part.name);
+        }
+    }
 }

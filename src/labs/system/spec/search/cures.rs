@@ -10,6 +10,7 @@ use crate::view::forms::edit;
 /// A kind of change, in the order in which they are tried.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum CureKind {
+    AddBalancer,
     ShortenOpenTime,
     LimitMisses,
     ShortenQueue,
@@ -28,7 +29,8 @@ pub enum CureKind {
 use CureKind::*;
 
 impl CureKind {
-    pub const ALL: [CureKind; 13] = [
+    pub const ALL: [CureKind; 14] = [
+        AddBalancer,
         ShortenOpenTime,
         LimitMisses,
         ShortenQueue,
@@ -48,7 +50,8 @@ impl CureKind {
     pub fn contains_fault(self) -> bool {
         matches!(
             self,
-            DistrustChecks
+            AddBalancer
+                | DistrustChecks
                 | ShortenTimeout
                 | CutTimeout
                 | LimitWaiting
@@ -116,6 +119,11 @@ impl Cure {
             Some(Advice::new(diagnosis, label, editor.with_setting(part, name, &value)?))
         };
         match self.kind {
+            AddBalancer => Some(Advice::new(
+                tr!("Calls from {caller} keep going to a replica of {callee} that is down."),
+                tr!("Put a balancer in front of {callee}"),
+                editor.with_balancer(timeout)?,
+            )),
             ShortenOpenTime => {
                 let open_time = |it: &Policy| {
                     if let Policy::Breaker(values) = it { Some(values.span("open")) } else { None }
@@ -243,6 +251,19 @@ impl Editor<'_> {
     ) -> Option<String> {
         let index = self.call.clauses.policies.iter().position(is_meant)?;
         self.apply(self.text, self.subject(), &format!("policy {index} {name}"), value)
+    }
+
+    /// Adds a balancer that waits as long for the callee as the caller does.
+    fn with_balancer(&self, timeout: Span) -> Option<String> {
+        let callee = self.design.parts[self.call.to].id;
+        let added = edit(self.text, FormSubject::Part(callee), "add balancer", "").ok()?;
+        let FormSubject::Part(balancer) = added.subject else { return None };
+        self.apply(
+            &added.text,
+            FormSubject::Call(balancer, callee),
+            "policy 0 timeout",
+            &timeout.to_script(),
+        )
     }
 
     fn with_bulkhead(&self, permits: u64) -> Option<String> {

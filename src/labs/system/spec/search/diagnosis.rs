@@ -14,6 +14,8 @@ const CURES_MAX: usize = 8;
 /// The state of a call, over all running replicas of its two parts.
 #[derive(Default)]
 struct CallState {
+    /// Whether a replica is down, and a balancer could send its calls to another one.
+    lacks_balancer: bool,
     is_breaker_open: bool,
     is_timing_out: bool,
     is_retrying: bool,
@@ -35,7 +37,13 @@ impl CallState {
         let parts = &world.config().design.parts;
         let running =
             |part: usize| parts[part].nodes().filter_map(|id| world.node(id).zip(world.clock(id)));
-        let mut state = CallState::default();
+        let is_plain = |it: &Call| {
+            !it.clauses.calls_each_replica
+                && !matches!(parts[it.from].kind, DesignPartKind::Balancer | DesignPartKind::Queue)
+        };
+        let lacks_balancer = (1..parts[call.to].replicas()).contains(&running(call.to).count())
+            && world.config().design.calls_to(call.to).all(is_plain);
+        let mut state = CallState { lacks_balancer, ..CallState::default() };
         for (node, now) in running(call.from) {
             let caller = &node.base.caller;
             for route in caller.routes.iter().filter(|it| it.callee == parts[call.to].id) {
@@ -79,6 +87,7 @@ impl CallState {
         let is_wasteful = is_overloaded && 2 * self.callee_wasted_threads > self.callee_threads;
         let holds_threads = self.caller_threads > 0 && 2 * self.in_flight > self.caller_threads;
         match kind {
+            CureKind::AddBalancer => self.lacks_balancer,
             CureKind::ShortenOpenTime => self.is_breaker_open,
             CureKind::LimitMisses => self.is_cache_cold && is_wasteful,
             CureKind::ShortenQueue | CureKind::ShedLoad => is_wasteful,

@@ -19,7 +19,7 @@ const SPREAD_PPM: u64 = 250_000;
 const ENDED_PERCENT: u64 = 5;
 
 /// The number of seconds at the end of a run in which the end of the service is judged.
-const ENDED_SECONDS: u64 = 20;
+pub const ENDED_SECONDS: u64 = 20;
 
 /// The possible results of a search, worst first.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]

@@ -21,6 +21,7 @@ use std::rc::Rc;
 
 use faultline_kit::Setup;
 use faultline_kit::design::{Advice, DesignRun, DesignSearch, SearchReport};
+use faultline_sim::NodeId;
 
 use crate::protocol::language::{Design, DesignPartKind};
 use crate::start_run;
@@ -170,6 +171,18 @@ impl Search {
         let baseline = self.baselines()?[0];
         let fatal = crashed.zip(runs).filter(|(_, run)| judge::has_service_ended(run, baseline));
         Ok(fatal.map(|(part, _)| part).collect())
+    }
+
+    /// Returns the crashed replica of each replicated part with its run, the most harmful first.
+    fn lost_replicas(&self) -> Vec<(NodeId, RunKey)> {
+        let replicated = (0..)
+            .zip(&self.design.parts)
+            .filter(|(_, part)| part.replicas() > 1 && self.single_points_of_failure.is_some());
+        let mut all = Vec::from_iter(
+            replicated.map(|(index, part)| (part.id.replica(1), Plan::Crash(index).with_seed(0))),
+        );
+        all.sort_by_key(|(_, key)| (self.served(&[*key]).1.share_in_time() * 1e6) as u64);
+        all
     }
 
     /// Pairs the most harmful fault of each part with those of the other parts, the most harmful pairs first.

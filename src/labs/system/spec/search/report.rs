@@ -13,7 +13,7 @@ use super::{SEEDS, Search, Verdict};
 use crate::protocol::language::DesignPartKind;
 use crate::spec::goals::Tally;
 
-fn format_served(tally: Tally) -> String {
+pub fn format_served(tally: Tally) -> String {
     format_share(tally.served_in_time * 1_000_000 / tally.total.max(1))
 }
 
@@ -51,6 +51,14 @@ pub fn build_report(search: &Search) -> SearchReport {
             };
             script = Some(replay_script(search, timed));
         }
+    }
+    if let Some((node, run)) = search.lost_replicas().first().filter(|_| search.weakness.is_none())
+    {
+        let (share, requests) = search.describe_served(&[*run]);
+        let loss = tr!(
+            "If one of several replicas stays down, the worst case is {node}: {share} of {requests} are served in time."
+        );
+        description = join_sentences(&[description, loss]);
     }
     let name = |part: &usize| match &search.design.parts[*part] {
         part if part.replicas() == 1 => part.name.clone(),
@@ -111,7 +119,7 @@ impl Search {
     }
 
     /// Names what a goal counts: "the requests of people" or "the jobs".
-    fn counted_by(&self, goal: usize) -> String {
+    pub(super) fn counted_by(&self, goal: usize) -> String {
         let part = &self.design.parts[self.design.goals[goal].part];
         let count = |kind| self.design.parts.iter().filter(|it| it.kind == kind).count();
         match part.kind {
