@@ -13,7 +13,7 @@ use super::{ExitStatus, format_located_error, read_text};
 
 #[derive(Args)]
 pub(super) struct IncidentArgs {
-    /// A design's file, `photos`, `tickets`, `shop`, or a scenario of the lab `system`
+    /// A design's file, `photos`, `tickets`, `shop`, `meals`, or a scenario of the lab `system`
     design: String,
     /// The difficulty: 1, 2 or 3
     #[arg(long, default_value = "1")]

@@ -88,6 +88,8 @@ pub struct MapPart {
     pub threads: u64,
     /// The mean time that a server works on a request.
     pub work: Span,
+    /// The expected number of requests per second without a fault, rounded up.
+    pub rate: u64,
     /// Whether the part retries any of its calls.
     pub retries: bool,
     /// Whether a caller needs all replicas at once.

@@ -13,12 +13,16 @@ const GOALS: [&str; 3] = [
 ];
 
 impl Lesson {
-    /// Returns the par of an outage, if it has one. The task holds it as its limits on actions and on time.
+    /// Returns the par of an outage, if it has one. The task holds it as its limits on actions and on time, and
+    /// lists the free actions as allowed.
     pub fn par(&self) -> Option<Par> {
-        self.outage.as_ref()?;
+        let actions = &self.outage.as_ref()?.actions;
         let Prompt::Try(task) = &self.cards.first()?.then else { return None };
         let Trigger::At(limit) = task.meanwhile.lines.last()?.trigger else { return None };
-        Some(Par { budget_seconds: limit.0 / 1_000_000, actions: task.acts? })
+        let is_free = std::array::from_fn(|index| {
+            actions.get(index).is_some_and(|it| task.allowed.contains(&it.label))
+        });
+        Some(Par { budget_seconds: limit.0 / 1_000_000, actions: task.acts?, is_free })
     }
 
     /// Returns a lesson with two cards: a task, which is judged by an [`OnCallShift`](crate::outage::OnCallShift), and
@@ -32,7 +36,7 @@ impl Lesson {
         task.goals = GOALS.iter().map(goal).collect();
         match file.par {
             Some(par) => {
-                task.acts = Some(par.actions);
+                (task.acts, task.allowed) = (Some(par.actions), file.free_actions);
                 task.meanwhile.lines = vec![line_at(par.budget_seconds, Action::Stop)];
             }
             None => task.goals.truncate(1),

@@ -3,6 +3,7 @@
 use faultline_play::script::values;
 
 use super::plan::parse_whole_seconds;
+use super::read::ACTIONS_MAX;
 use super::shift::MILLION;
 use super::{OnCallShift, ShiftEnd};
 
@@ -12,8 +13,10 @@ use super::{OnCallShift, ShiftEnd};
 pub struct Par {
     /// The error budget, in seconds of complete outage.
     pub budget_seconds: u64,
-    /// The number of actions. Cancelled actions do not count.
+    /// The number of actions. Cancelled and free actions do not count.
     pub actions: u64,
+    /// For each action of the outage, whether it is free.
+    pub(crate) is_free: [bool; ACTIONS_MAX],
 }
 
 impl Par {
@@ -27,7 +30,17 @@ impl Par {
         Ok(Par {
             budget_seconds: parse_whole_seconds(budget.trim())?,
             actions: values::whole(actions.trim())?,
+            is_free: [false; ACTIONS_MAX],
         })
+    }
+
+    /// Returns how many of a shift's actions count against par.
+    pub fn counted_actions(self, shift: &OnCallShift) -> u64 {
+        shift
+            .issued_actions()
+            .iter()
+            .filter(|it| self.is_free.get(it.action) != Some(&true))
+            .count() as u64
     }
 
     /// Returns whether a shift has restored the service, has done so within par's budget, and within par's actions.
@@ -36,7 +49,7 @@ impl Par {
         [
             is_restored,
             is_restored && shift.budget_spent() <= self.budget_seconds * MILLION,
-            is_restored && shift.issued_actions().len() as u64 <= self.actions,
+            is_restored && self.counted_actions(shift) <= self.actions,
         ]
     }
 }

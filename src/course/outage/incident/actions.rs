@@ -2,8 +2,9 @@
 
 use faultline_sim::{NodeId, msg};
 
+use super::story::has_policies;
 use super::wording::{self, english};
-use crate::outage::{DesignPartKind, MapPart, SystemMap};
+use crate::outage::{MapPart, SystemMap};
 
 /// The most threads that a design allows for a replica.
 const THREADS_MAX: u64 = 200;
@@ -19,6 +20,8 @@ pub(super) enum Operation {
     AddThreads(NodeId),
     StopRetries(NodeId),
     HalveTimeouts(NodeId),
+    RestoreSettings(NodeId),
+    Reroute(NodeId),
     /// Admits this percentage of the users.
     Admit(u8),
 }
@@ -35,10 +38,9 @@ pub(super) fn operations(map: &SystemMap) -> Vec<Operation> {
             (AddThreads(part.id), part.is_server() && part.threads < THREADS_MAX),
             (Move(part.id), part.is_server() && part.replicas.len() == 1),
             (StopRetries(part.id), part.retries),
-            (
-                HalveTimeouts(part.id),
-                !part.callees.is_empty() && part.kind != DesignPartKind::Queue,
-            ),
+            (HalveTimeouts(part.id), has_policies(part)),
+            (Reroute(part.id), !part.is_users()),
+            (RestoreSettings(part.id), has_policies(part)),
         ];
         all.extend(offers.into_iter().filter_map(|(it, is_offered)| is_offered.then_some(it)));
     }
@@ -65,6 +67,8 @@ impl Operation {
             AddThreads(node) => english(wording::ADD_THREADS, &[&node]),
             StopRetries(node) => english(wording::STOP_RETRIES, &[&node]),
             HalveTimeouts(node) => english(wording::HALVE_TIMEOUTS, &[&node]),
+            RestoreSettings(node) => english(wording::RESTORE_SETTINGS, &[&node]),
+            Reroute(node) => english(wording::REROUTE, &[&node]),
             Admit(100) => msg!("Admit all users").into(),
             Admit(percent) => english(wording::ADMIT, &[&percent]),
         }
@@ -92,7 +96,7 @@ impl Operation {
                 Some(node),
                 8,
                 msg!(
-                    "It restarts on other hardware with the same release, and is down for half a minute."
+                    "It moves to other hardware without a restart, and keeps its release and its queue."
                 ),
             ),
             RollBack(node) => (
@@ -110,12 +114,24 @@ impl Operation {
             StopRetries(node) => (
                 Some(node),
                 2,
-                msg!("It tries each of its calls only once, for the rest of the shift."),
+                msg!("It tries each of its calls only once, until its settings are restored."),
             ),
             HalveTimeouts(node) => (
                 Some(node),
                 2,
-                msg!("It waits half as long for each of its calls, for the rest of the shift."),
+                msg!(
+                    "It waits half as long for each of its calls, until its settings are restored."
+                ),
+            ),
+            RestoreSettings(node) => (
+                Some(node),
+                4,
+                msg!("Its timeouts, retries and health checks return to those of the design."),
+            ),
+            Reroute(node) => (
+                Some(node),
+                5,
+                msg!("The calls to it and from it take another path through the network."),
             ),
             Admit(100) => (None, 1, msg!("No user is turned away.")),
             Admit(_) => {
@@ -136,7 +152,7 @@ impl Operation {
             Drain(node) => at_callers(node, "drain"),
             Undrain(node) => at_callers(node, "undrain"),
             Restart(node) => vec![format!("crash {node}"), format!("+500ms restart {node}")],
-            Move(node) => [vec![change(node, "stall=0ms")], Restart(node).commands(map)].concat(),
+            Move(node) => vec![change(node, "stall=0ms")],
             RollBack(node) => vec![
                 declared(node, |part| format!("work={}", part.work.to_script())),
                 change(node, "errors=0%"),
@@ -146,6 +162,15 @@ impl Operation {
             })],
             StopRetries(node) => vec![change(node, "retries=off")],
             HalveTimeouts(node) => vec![change(node, "timeouts=half")],
+            RestoreSettings(node) => vec![change(node, "policies=designed")],
+            Reroute(node) => {
+                let calls =
+                    map.parts.iter().flat_map(|from| from.callees.iter().map(|to| [from.id, *to]));
+                calls
+                    .filter(|ends| ends.contains(&node))
+                    .map(|[from, to]| format!("link {from} {to} loss=0%"))
+                    .collect()
+            }
             Admit(percent) => {
                 let users = map.parts.iter().filter(|part| part.is_users());
                 users.map(|part| format!("command {} admit {percent}%", part.id)).collect()
@@ -159,6 +184,7 @@ impl Operation {
         let mut lines = vec![String::new(), format!("action {}", self.label())];
         lines.extend(target.map(|node| format!("on {node}")));
         lines.extend([format!("about {about}"), format!("takes {seconds}s")]);
+        lines.extend(matches!(self, Drain(_) | Undrain(_) | Admit(_)).then(|| "par free".into()));
         lines.extend(self.commands(map).iter().map(|command| format!("do {command}")));
         lines
     }

@@ -1,161 +1,214 @@
-//! The causes of generated incidents: what goes wrong, where, and which actions may cure it.
+//! The cause of one incident: where its story happens, how strongly, and which actions cure it.
 
+use faultline_sim::NodeId;
 use faultline_sim::rng::Rng;
-use faultline_sim::{NodeId, msg};
 
-use super::actions::Operation;
+use super::actions::Operation::{
+    self, AddThreads, Drain, Move, Reroute, Restart, RestoreSettings, RollBack,
+};
 use super::changes::{self, Event};
+use super::story::Story::{self, *};
 use super::wording::{self, english};
 use super::{Level, pick};
-use crate::outage::{DesignPartKind, MapPart, SystemMap};
+use crate::outage::{MapPart, SystemMap};
 
-/// How long the trigger of a lasting overload is present, in seconds.
-const TRIGGER_SECONDS: u64 = 4;
-
-/// A kind of cause.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(super) enum Story {
-    BadRelease,
-    SickHost,
-    StuckProcess,
-    Surge,
-    Overload,
-}
-
-use Story::*;
-
-impl Story {
-    /// Draws a story. Stuck processes are rare, because restarting everything cures them.
-    pub fn draw(level: Level, rng: &mut Rng) -> Story {
-        match (level, rng.below(10)) {
-            (_, 0) => StuckProcess,
-            (Level::Lasting, 3 | 4 | 8..) => Overload,
-            (_, 1..=4) => BadRelease,
-            (Level::Plain, 8..) | (Level::Lasting, 7) => Surge,
-            _ => SickHost,
-        }
-    }
-
-    /// Returns the stories that a player may name for a part.
-    pub fn offered_for(part: &MapPart) -> &'static [Story] {
-        if part.is_users() { &[Surge] } else { &[BadRelease, SickHost, StuckProcess, Overload] }
-    }
-
-    /// Returns the answer that blames a part with this story.
-    pub fn choice(self, part: NodeId) -> String {
-        let text = match self {
-            BadRelease => msg!("A bad release made it slow or made it fail"),
-            SickHost => msg!("A faulty host slowed down one of its servers"),
-            StuckProcess => msg!("A stuck process stopped finishing its work"),
-            Surge => msg!("A lasting surge sent more requests than usual"),
-            Overload => msg!("It stayed overloaded after a brief trigger had ended"),
-        };
-        english(wording::CHOICE, &[&part, &text])
-    }
-}
+/// How long a cause lasts if it ends by itself, in seconds.
+pub(super) const TRIGGER_SECONDS: u64 = 4;
 
 /// The cause of one incident.
 pub(super) struct Cause {
     pub story: Story,
-    /// The part or replica at fault.
-    pub node: NodeId,
+    /// The part at fault, or both ends of a link.
+    pub parts: Vec<NodeId>,
     /// The second at which the fault begins.
     pub onset: u64,
     /// The hidden script lines.
     pub events: Vec<Event>,
-    /// The explanation in the debrief.
-    pub explanation: String,
+    /// The sentences of the debrief.
+    pub explanation: Vec<String>,
+    /// The action that removes the cause, unless it ends by itself.
+    pub cure: Option<Operation>,
+    /// The caller whose retries were made eager earlier, which did no harm until the onset.
+    pub eager_caller: Option<NodeId>,
+}
+
+/// A place for a story: the part at fault, and the part that it is meant to slow down or cut off.
+pub(super) type Place<'a> = (&'a MapPart, &'a MapPart);
+
+/// Returns the places in which a story can raise the alert. Only a busy server can be overloaded.
+pub(super) fn places(story: Story, level: Level, map: &SystemMap) -> Vec<Place<'_>> {
+    let demand = map.parts.iter().filter(|it| it.is_users()).map(|it| it.rate).min().unwrap_or(0);
+    let highest_load = map.parts.iter().map(load_percent).max().unwrap_or(0);
+    let fits = |(part, victim): &Place| {
+        let is_related = match story {
+            Surge => victim.is_server(),
+
+            LossyLink => part.callees.contains(&victim.id),
+            MisledCheck | EmptiedCache | BadSetting => {
+                part.callees.contains(&victim.id) && victim.is_server()
+            }
+            _ => part.id == victim.id,
+        };
+        let is_busy = 2 * load_percent(victim) >= highest_load;
+        let matters = if level == Level::Lasting || story == Surge {
+            is_busy
+        } else {
+            4 * victim.rate >= demand
+        };
+        story.fits(part) && is_related && matters
+    };
+    map.parts
+        .iter()
+        .flat_map(|part| map.parts.iter().map(move |victim| (part, victim)))
+        .filter(fits)
+        .collect()
+}
+
+/// Returns the share of a server's threads that its own work keeps busy.
+fn load_percent(part: &MapPart) -> u64 {
+    (part.rate * part.work.us() / 10_000)
+        .checked_div(part.threads * part.replicas.len() as u64)
+        .unwrap_or(0)
 }
 
 impl Cause {
-    /// Draws a place and a strength for a story. Returns `None` if the design has no such place.
-    pub fn draw(story: Story, level: Level, map: &SystemMap, rng: &mut Rng) -> Option<Cause> {
-        let parts: Vec<&MapPart> =
-            map.parts.iter().filter(|part| fits(story, level, part, map)).collect();
-        let part = pick(&parts, rng)?;
+    /// Draws a time and a strength for a story.
+    pub fn draw(
+        story: Story,
+        (part, victim): Place,
+        level: Level,
+        map: &SystemMap,
+        rng: &mut Rng,
+    ) -> Cause {
         let is_one_replica = matches!(
             (story, level),
             (SickHost | StuckProcess, _) | (BadRelease, Level::Misleading)
         );
-        let node = if is_one_replica { pick(&part.replicas, rng)? } else { part.id };
-        let onset = 13 + rng.below(6);
+        let node = pick(&part.replicas, rng).filter(|_| is_one_replica).unwrap_or(part.id);
+        let (callee, onset) = (victim.id, 13 + rng.below(6));
         // One replica of several must be hit harder to raise the alert.
-        let is_partial = node != part.id;
-        let tenths = if is_partial { 12 } else { 4 } + rng.below(12);
+        let tenths = if node == part.id { 4 } else { 12 } + rng.below(12);
         let slow_ms = (map.time_limit.us() / 1_000 * tenths / 10).clamp(1, 5_000);
-        let mut events = Vec::new();
-        let (fault, explanation) = match story {
+        let (mut events, mut parts) = (Vec::new(), vec![part.id]);
+        let mend = (onset + TRIGGER_SECONDS, format!("command {node} mend"));
+        let surge_percent =
+            |load: u64| (10 * load / load_percent(victim).max(1)).clamp(15, 100) * 10;
+        let (fault, explanation, cure) = match story {
             BadRelease => {
                 events.push(changes::release(onset, part, is_one_replica, rng));
-                bad_release(node, part, slow_ms, rng)
+                let (fault, explanation) = bad_release(node, part, slow_ms, rng);
+                (fault, explanation, Some(RollBack(part.id)))
             }
             SickHost => (
                 format!("command {node} change stall={slow_ms}ms"),
                 english(wording::SICK_HOST, &[&node, &slow_ms]),
+                Some(if node == part.id || part.is_sharded { Move(node) } else { Drain(node) }),
             ),
-            StuckProcess => {
-                (format!("fault {node} slow 600s"), english(wording::STUCK_PROCESS, &[&node]))
+            StuckProcess => (
+                format!("fault {node} slow 600s"),
+                english(wording::STUCK_PROCESS, &[&node]),
+                Some(Restart(node)),
+            ),
+            Surge if level == Level::Lasting => {
+                let percent = surge_percent(150 + rng.below(100));
+                events.push(mend);
+                (
+                    format!("fault {node} surge {percent}%"),
+                    english(wording::BRIEF_SURGE, &[&node, &percent, &TRIGGER_SECONDS]),
+                    None,
+                )
             }
             Surge => {
-                let percent = 150 + 25 * rng.below(9);
+                let percent = surge_percent(90 + rng.below(40));
                 (
                     format!("fault {node} surge {percent}%"),
                     english(wording::SURGE, &[&node, &percent]),
+                    Some(AddThreads(callee)),
                 )
             }
-            Overload => {
-                match map
-                    .callers(node)
-                    .find(|it| it.kind == DesignPartKind::Cache)
-                    .filter(|_| rng.below(2) == 0)
-                {
-                    Some(MapPart { id: cache, .. }) => {
-                        events.push(changes::entry(onset, &english(wording::CLEANUP, &[cache])));
-                        (
-                            format!("fault {cache} flush"),
-                            english(wording::EMPTIED_CACHE, &[&cache, &node]),
-                        )
-                    }
-                    None => {
-                        events.extend(changes::backup(onset, TRIGGER_SECONDS, node));
-                        events.push((onset + TRIGGER_SECONDS, format!("command {node} mend")));
-                        (
-                            format!("fault {node} slow {slow_ms}ms"),
-                            english(wording::SLOW_BACKUP, &[&node, &TRIGGER_SECONDS, &node]),
-                        )
-                    }
-                }
+            LossyLink => {
+                let percent = (60 + 10 * rng.below(7)).min(100);
+                parts.push(callee);
+                (
+                    format!("link {node} {callee} loss={percent}%"),
+                    english(wording::LOSSY_LINK, &[&percent, &node, &callee]),
+                    Some(Reroute(node)),
+                )
+            }
+            MisledCheck => {
+                let ms = 1 + rng.below(3);
+                events.push(changes::settings(onset, node));
+                (
+                    format!("command {node} change checks={ms}ms"),
+                    english(wording::MISLED_CHECK, &[&node, &ms]),
+                    Some(RestoreSettings(node)),
+                )
+            }
+            BadSetting => {
+                let (attempts, percent) = if rng.below(2) == 0 {
+                    (1, 30 + rng.below(40))
+                } else {
+                    (4 + rng.below(4), 70 + rng.below(30))
+                };
+                events.push(changes::settings(onset, node));
+                let (fault, explanation) = set_policies(node, victim, attempts, percent);
+                (fault, explanation, Some(RestoreSettings(node)))
+            }
+            EmptiedCache => {
+                events.push(changes::entry(onset, &english(wording::CLEANUP, &[&node])));
+                (
+                    format!("fault {node} flush"),
+                    english(wording::EMPTIED_CACHE, &[&node, &callee]),
+                    None,
+                )
+            }
+            SlowBackup | Overload => {
+                events.extend(changes::backup(onset, node).into_iter().chain([mend]));
+                (
+                    format!("fault {node} slow {slow_ms}ms"),
+                    english(wording::BRIEF_BACKUP, &[&node, &TRIGGER_SECONDS]),
+                    None,
+                )
             }
         };
         events.push((onset, fault));
-        Some(Cause { story, node, onset, events, explanation })
+        Cause {
+            story,
+            parts,
+            onset,
+            events,
+            explanation: vec![explanation],
+            cure,
+            eager_caller: None,
+        }
     }
 
-    /// Returns the alternative ways to remove the cause. `bottleneck` is the part at which requests pile up.
-    pub fn cures(&self, bottleneck: NodeId) -> Vec<Option<Operation>> {
-        match self.story {
-            BadRelease => vec![Some(Operation::RollBack(self.node.group()))],
-            SickHost => vec![Some(Operation::Drain(self.node)), Some(Operation::Move(self.node))],
-            StuckProcess => vec![Some(Operation::Restart(self.node))],
-            Surge => vec![Some(Operation::AddThreads(bottleneck))],
-            Overload => vec![None],
-        }
+    /// Lets an earlier change give the busiest caller of `victim` many quick retries, which can keep it overloaded.
+    pub fn add_eager_retries(&mut self, victim: &MapPart, map: &SystemMap, rng: &mut Rng) {
+        let callers = map
+            .callers(victim.id)
+            .filter(|it| BadSetting.fits(it) && self.cure != Some(RestoreSettings(it.id)));
+        let Some(caller) = callers.max_by_key(|it| it.rate).map(|it| it.id) else { return };
+        let at = changes::well_before(self.onset, rng);
+        let (line, explanation) =
+            set_policies(caller, victim, 7 + rng.below(4), 500 + rng.below(200));
+        self.events.extend([(at, line), changes::settings(at, caller)]);
+        self.explanation.extend([explanation, wording::EARLIER_CHANGE.into()]);
+        self.eager_caller = Some(caller);
     }
 }
 
-fn fits(story: Story, level: Level, part: &MapPart, map: &SystemMap) -> bool {
-    let is_replicated = part.replicas.len() > 1;
-    match (story, level) {
-        (Surge, _) => part.is_users(),
-        _ if !part.is_server() => false,
-        // A small design would otherwise have the same cause nearly every time.
-        (SickHost | StuckProcess, Level::Plain) => {
-            !is_replicated || map.parts.iter().filter(|it| it.is_server()).count() < 3
-        }
-        (_, Level::Misleading) => is_replicated || map.callers(part.id).any(|it| !it.is_users()),
-        (_, Level::Lasting) => part.callees.is_empty() || map.callers(part.id).any(|it| it.retries),
-        _ => true,
-    }
+/// Returns the script line and the explanation of new policies, whose timeout is a percentage of the callee's work.
+fn set_policies(caller: NodeId, callee: &MapPart, attempts: u64, percent: u64) -> (String, String) {
+    let (ms, callee) = ((callee.work.us() * percent / 100_000).clamp(1, 60_000), callee.id);
+    let (retry, explanation) = match attempts {
+        1 => (String::new(), english(wording::SHORT_TIMEOUT, &[&caller, &callee, &ms])),
+        _ => (
+            format!("retry attempts={attempts} backoff=0ms, "),
+            english(wording::EAGER_RETRIES, &[&caller, &callee, &attempts, &ms]),
+        ),
+    };
+    (format!("command {caller} change {callee}: {retry}timeout {ms}ms"), explanation)
 }
 
 /// Returns the script line and the explanation of a release that is slow or fails requests.

@@ -3,7 +3,7 @@
 use faultline_sim::NodeId;
 use faultline_sim::rng::Rng;
 
-use super::cause::Cause;
+use super::cause::{Cause, TRIGGER_SECONDS};
 use super::wording::{self, english};
 use super::{Level, pick};
 use crate::outage::{CHANGE_AUTHOR, MapPart, SystemMap};
@@ -26,34 +26,48 @@ pub(super) fn release(at: u64, part: &MapPart, is_one_replica: bool, rng: &mut R
     entry(at, &text)
 }
 
-pub(super) fn backup(at: u64, seconds: u64, part: NodeId) -> [Event; 2] {
+pub(super) fn backup(at: u64, part: NodeId) -> [Event; 2] {
     [
         entry(at, &english(wording::BACKUP_STARTED, &[&part])),
-        entry(at + seconds, &english(wording::BACKUP_FINISHED, &[&part])),
+        entry(at + TRIGGER_SECONDS, &english(wording::BACKUP_FINISHED, &[&part])),
     ]
 }
 
-/// Returns the cause's lines among two to four harmless changes, in the order of time.
-///
-/// The part at fault gets no harmless release or backup, because no chart could tell those from harmful ones.
+pub(super) fn settings(at: u64, part: NodeId) -> Event {
+    entry(at, &english(wording::SETTINGS, &[&part]))
+}
+
+/// Draws a second so long before the onset that the charts show the difference.
+pub(super) fn well_before(onset: u64, rng: &mut Rng) -> u64 {
+    2 + rng.below(onset - 6)
+}
+
+/// Returns the cause's lines among harmless changes, in the order of time. Above level 1, a change to another part
+/// coincides with the onset, and the part at fault often has an earlier one.
 pub(super) fn timeline(cause: &Cause, level: Level, map: &SystemMap, rng: &mut Rng) -> Vec<Event> {
-    let parts: Vec<&MapPart> = map.parts.iter().filter(|part| !part.is_users()).collect();
-    let mut bystanders = parts.clone();
-    bystanders.retain(|part| part.is_server() && part.id != cause.node.group());
-    let mut events = cause.events.clone();
-    let first_chore = rng.below(4);
-    for index in 0..=level as u64 {
-        let at =
-            if index == 0 { cause.onset - rng.below(2) } else { 2 + rng.below(cause.onset - 4) };
-        let is_release = if level == Level::Plain { index == 1 } else { index % 3 == 0 };
-        match (pick(&bystanders, rng), pick(&parts, rng)) {
-            (Some(part), _) if is_release => events.push(release(at, part, rng.below(2) == 0, rng)),
-            (Some(part), _) if index == 2 => events.extend(backup(at, 3 + rng.below(3), part.id)),
-            (_, part) => events.extend(part.map(|part| chore(at, part.id, first_chore + index))),
+    let parts = Vec::from_iter(map.parts.iter().filter(|part| !part.is_users()));
+    let (guilty, others): (Vec<&MapPart>, Vec<_>) =
+        parts.iter().partition(|it| cause.parts.contains(&it.id));
+    let (mut events, onset) = (cause.events.clone(), cause.onset);
+    events.extend(pick(&parts, rng).map(|part| chore(onset - rng.below(6), part.id, rng.below(4))));
+    let mut suspects = vec![(well_before(onset, rng), &others)];
+    if level != Level::Plain {
+        suspects.extend([
+            (onset - rng.below(2), &others),
+            (well_before(onset, rng), if rng.below(3) > 0 { &guilty } else { &others }),
+        ]);
+    }
+    for (at, candidates) in suspects {
+        let Some(part) = pick(candidates, rng) else { continue };
+        match (part.is_server(), rng.below(6)) {
+            (false, _) | (true, 0) => events.push(settings(at, part.id)),
+            (true, 1) if !cause.parts.contains(&part.id) => events.extend(backup(at, part.id)),
+            (true, kind) => events.push(release(at, part, kind % 2 == 0, rng)),
         }
     }
     // Within a minute, the order of the entries must not depend on which one is the cause.
     events.sort();
+    events.dedup();
     events
 }
 

@@ -1,37 +1,14 @@
-//! Explains why an answer is wrong, and why the solution needs each step.
-
-use faultline_sim::{NodeId, msg};
+//! Explains why the solution needs more than the removal of the cause.
 
 use super::actions::Operation;
-use super::cause::{Cause, Story};
+
 use super::fairness::Proof;
 use super::text::Draft;
 use super::wording::{self, english};
 use crate::outage::DesignPartKind;
 
-/// Returns the reply to an answer, or `None` if the answer is right.
-pub(super) fn rebuttal(cause: &Cause, part: NodeId, story: Story) -> Option<String> {
-    let guilty = cause.node.group();
-    Some(match story {
-        _ if (part, story) == (guilty, cause.story) => return None,
-        _ if story == cause.story => english(wording::WRONG_PART, &[&guilty]),
-        Story::BadRelease => english(wording::NO_RELEASE, &[&part]),
-        Story::SickHost => english(wording::NO_SICK_HOST, &[&part]),
-        Story::StuckProcess => english(wording::NO_STUCK_PROCESS, &[&part]),
-        Story::Surge => english(wording::NO_SURGE, &[&part]),
-        Story::Overload => msg!(
-            "The trigger was not brief: it did not end by itself. Any overload was its consequence."
-        )
-        .into(),
-    })
-}
-
 /// Explains the steps of the solution that relieve an overload, if it has any.
-pub(super) fn explain_relief(draft: &Draft, cause: &Cause, proof: &Proof) -> Option<String> {
-    let cures = usize::from(cause.story != Story::Overload);
-    let steps = proof.solution.action_indexes().skip(cures);
-    let reasons: Vec<String> = steps.filter_map(|it| purpose(draft.operations[it])).collect();
-    reasons.first()?;
+pub(super) fn explain_relief(draft: &Draft, proof: &Proof) -> Option<String> {
     let mut sentences = Vec::new();
     if let Some(part) = proof.bottleneck {
         sentences.push(english(wording::BACKLOG, &[&part]));
@@ -49,8 +26,8 @@ pub(super) fn explain_relief(draft: &Draft, cause: &Cause, proof: &Proof) -> Opt
             }
         }
     }
-    sentences.extend(reasons);
-    Some(sentences.join(" "))
+    sentences.extend(proof.relief.iter().copied().filter_map(purpose));
+    (!sentences.is_empty()).then(|| sentences.join(" "))
 }
 
 fn purpose(relief: Operation) -> Option<String> {

@@ -5,12 +5,13 @@ use std::rc::Rc;
 use faultline_sim::NodeId;
 use faultline_sim::rng::Rng;
 
-use super::Level;
-use super::actions::Operation::{self, AddThreads, Admit, Restart, StopRetries};
-use super::cause::{Cause, Story};
+use super::actions::Operation::{self, AddThreads, Admit, Restart, RestoreSettings, StopRetries};
+use super::cause::Cause;
+use super::story::Story;
 use super::text::Draft;
+use super::{Level, shuffled};
 use crate::outage::shift::MILLION;
-use crate::outage::{OnCallShift, Par, Plan, PlanStep, ShiftEnd, Strategy, THINKING_TIME_SECONDS};
+use crate::outage::{OnCallShift, Plan, PlanStep, ShiftEnd, Strategy, THINKING_TIME_SECONDS};
 
 /// How long a design must run without a fault and without an alert, in seconds.
 const BASELINE_SECONDS: u64 = 70;
@@ -27,16 +28,30 @@ const SHEDDING_SECONDS: u64 = 12;
 /// The number of waiting requests from which a part counts as overloaded.
 const BACKLOG_MIN: usize = 8;
 
+/// A shift has time for about five actions, so random players are not tried on a design with this many.
+const MANY_ACTIONS: usize = 50;
+
 const RANDOM_PLAYERS: usize = 20;
 const RANDOM_WINS_MAX: usize = 3;
+
+/// Why a candidate is no fair incident, in the order of the trials.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub(super) enum Rejection {
+    NoAlert,
+    EndsWithItsCause,
+    NoSolution,
+    Guessable,
+}
 
 /// The results of the trials of a fair incident.
 pub(super) struct Proof {
     pub solution: Plan,
-    /// The cost of the solution when it begins after the thinking time.
-    pub par: Par,
+    /// The budget that the solution uses, at once or after the thinking time, whichever is more.
+    pub cost: u64,
     pub budget_seconds: u64,
-    /// The part at which requests have piled up by the end of the thinking time.
+    /// The steps of the solution that follow the removal of the cause.
+    pub relief: Vec<Operation>,
+    /// The part that stays overloaded without those steps.
     pub bottleneck: Option<NodeId>,
     pub winning_strategies: Vec<Strategy>,
 }
@@ -48,54 +63,49 @@ pub(super) async fn attainable_goal(mut shift: OnCallShift) -> Option<u64> {
     (shift.alert.is_none() && allowed <= 20).then(|| 100 - allowed)
 }
 
-/// Plays the trials on a shift that has not begun. Returns `None` as soon as one fails.
+/// Plays the trials on a shift that has not begun, until one fails.
 pub(super) async fn prove(
     mut paged: OnCallShift,
     cause: &Cause,
     draft: &Draft,
     rng: &mut Rng,
-) -> Option<Proof> {
+) -> Result<Proof, Rejection> {
+    paged.wait(cause.onset).await;
+    let was_healthy = paged.failed_share(cause.onset as usize) <= paged.allowed_failure_share();
     paged.wait_for_alert(cause.onset + ALERT_DELAY_SECONDS_MAX).await;
-    paged.alert?;
+    paged.alert.filter(|(at, _)| was_healthy && *at > cause.onset).ok_or(Rejection::NoAlert)?;
     let mut late = paged.fork();
     late.wait(THINKING_TIME_SECONDS).await;
-    let (solution, late_cost) = find_solution(&late, cause, draft).await?;
-    let cost = late_cost.max(cost_of(&paged, &solution).await?);
-    let par = Par {
-        budget_seconds: cost.div_ceil(MILLION),
-        actions: solution.action_indexes().count() as u64,
-    };
+    let mut proof = solve(&late, cause, draft).await?;
+    let early = play(&paged, &proof.solution).await.map_err(|_| Rejection::NoSolution)?;
+    let cost = proof.cost.max(early);
+    proof.cost = cost;
     let budget_min = (cost * 6 / 5).div_ceil(MILLION);
     Rc::make_mut(&mut paged.outage).budget_seconds = (cost * 3 / 2).div_ceil(MILLION);
     let mut guessers = Guessers { paged, budget_min };
     if guessers.cost_of_win(&[]).await.is_some() {
-        return None;
+        return Err(Rejection::Guessable);
     }
     let order = |strategy: &Strategy| strategy.order(&late.outage.actions);
-    let may_win =
-        |it: &&Strategy| (**it, cause.story) == (Strategy::RestartEverything, Story::StuckProcess);
+    // Any relief ends an overload whose trigger is over, so only the question about its cause needs a diagnosis.
+    let may_win = |it: &&Strategy| {
+        cause.cure.is_none()
+            || (**it, cause.story) == (Strategy::RestartEverything, Story::StuckProcess)
+    };
     guessers
         .limit_wins(Strategy::ALL.iter().filter(|it| !may_win(it)).map(order).collect(), 0)
         .await?;
-    let random = (0..RANDOM_PLAYERS).map(|_| random_order(draft.operations.len(), rng));
-    guessers.limit_wins(random.collect(), RANDOM_WINS_MAX).await?;
-    let mut winning_strategies = Vec::new();
-    for strategy in Strategy::ALL.iter().filter(may_win) {
-        winning_strategies.extend(guessers.cost_of_win(&order(strategy)).await.map(|_| *strategy));
+    if cause.cure.is_some() && draft.operations.len() < MANY_ACTIONS {
+        let random = (0..RANDOM_PLAYERS).map(|_| shuffled(0..draft.operations.len(), rng));
+        guessers.limit_wins(random.collect(), RANDOM_WINS_MAX).await?;
     }
-    Some(Proof {
-        solution,
-        par,
-        bottleneck: bottleneck(&late),
-        budget_seconds: guessers.paged.outage.budget_seconds,
-        winning_strategies,
-    })
-}
 
-fn random_order(count: usize, rng: &mut Rng) -> Vec<usize> {
-    let mut order: Vec<usize> = (0..count).collect();
-    (1..count).for_each(|index| order.swap(index, rng.below(index as u64 + 1) as usize));
-    order
+    for strategy in Strategy::ALL.iter().filter(may_win) {
+        proof
+            .winning_strategies
+            .extend(guessers.cost_of_win(&order(strategy)).await.map(|_| *strategy));
+    }
+    Ok(Proof { budget_seconds: guessers.paged.outage.budget_seconds, ..proof })
 }
 
 /// The trials of players who guess.
@@ -108,17 +118,28 @@ struct Guessers {
 
 impl Guessers {
     /// Lowers the budget until at most `allowed` of these orders of actions win. Fails if it would become too small.
-    async fn limit_wins(&mut self, mut orders: Vec<Vec<usize>>, allowed: usize) -> Option<()> {
+    async fn limit_wins(
+        &mut self,
+        mut orders: Vec<Vec<usize>>,
+        allowed: usize,
+    ) -> Result<(), Rejection> {
         let mut wins = Vec::new();
-        while wins.len() + orders.len() > allowed {
-            wins.extend(self.cost_of_win(&orders.pop()?).await);
+        while wins.len() + orders.len() > allowed
+            && let Some(order) = orders.pop()
+        {
+            wins.extend(self.cost_of_win(&order).await);
             if wins.len() > allowed {
-                let budget = wins.iter().copied().max().filter(|it| *it >= self.budget_min)?;
+                let budget = wins
+                    .iter()
+                    .copied()
+                    .max()
+                    .filter(|it| *it >= self.budget_min)
+                    .ok_or(Rejection::Guessable)?;
                 Rc::make_mut(&mut self.paged.outage).budget_seconds = budget;
                 wins.retain(|cost| *cost < budget);
             }
         }
-        Some(())
+        Ok(())
     }
 
     /// Returns the whole seconds of budget with which a guesser restores the service, or `None` if the guesser loses.
@@ -129,34 +150,45 @@ impl Guessers {
     }
 }
 
-/// Returns the shortest plan that restores the service, and its cost, provided that the plan suits the level.
-async fn find_solution(late: &OnCallShift, cause: &Cause, draft: &Draft) -> Option<(Plan, u64)> {
-    let overloaded = bottleneck(late);
-    if late.end.is_some() || cause.story == Story::Overload && overloaded != Some(cause.node) {
-        return None;
-    }
-    let part = overloaded.unwrap_or(cause.node.group());
-    let mut reliefs = vec![Vec::new()];
-    if draft.level != Level::Plain {
-        let retrying = draft.map.callers(part).map(|caller| vec![StopRetries(caller.id)]);
-        reliefs.extend(retrying.chain([vec![AddThreads(part)], vec![Restart(part)]]));
-    }
-    if draft.level == Level::Lasting {
-        reliefs.extend([vec![Admit(25), Admit(100)], vec![AddThreads(part), Restart(part)]]);
-    }
-    if cause.story == Story::Overload {
-        reliefs.push(vec![AddThreads(part), Admit(60), Admit(100)]);
-    }
-    for relief in &reliefs {
-        for cure in cause.cures(part) {
-            let Some(plan) = plan_of(cure.iter().chain(relief), draft) else { continue };
-            if let Some(cost) = cost_of(late, &plan).await {
-                return (draft.level != Level::Lasting || !relief.is_empty())
-                    .then_some((plan, cost));
-            }
+/// Finds a plan that suits the level: the cure alone, or the cure and the relief of the overload that it leaves.
+async fn solve(late: &OnCallShift, cause: &Cause, draft: &Draft) -> Result<Proof, Rejection> {
+    let proof = |solution, cost, relief, bottleneck| Proof {
+        solution,
+        cost,
+        relief,
+        bottleneck,
+        budget_seconds: 0,
+        winning_strategies: Vec::new(),
+    };
+    let cure = plan_of(cause.cure.iter(), draft).ok_or(Rejection::NoSolution)?;
+    let part = match (play(late, &cure).await, draft.level) {
+        (Ok(_), Level::Lasting) => return Err(Rejection::EndsWithItsCause),
+        (Ok(cost), _) => return Ok(proof(cure, cost, Vec::new(), None)),
+        (Err(None), _) | (_, Level::Plain) => return Err(Rejection::NoSolution),
+        (Err(Some(part)), _) => part,
+    };
+    let reliefs = match cause.eager_caller {
+        Some(caller) => vec![vec![RestoreSettings(caller)], vec![StopRetries(caller)]],
+        None => {
+            let retrying = draft.map.callers(part).map(|caller| vec![StopRetries(caller.id)]);
+            retrying
+                .chain([
+                    vec![AddThreads(part)],
+                    vec![Restart(part)],
+                    vec![Admit(25), Admit(100)],
+                    vec![AddThreads(part), Admit(25), Admit(100)],
+                ])
+                .collect()
+        }
+    };
+    for relief in reliefs {
+        if let Some(plan) = plan_of(cause.cure.iter().chain(&relief), draft)
+            && let Ok(cost) = play(late, &plan).await
+        {
+            return Ok(proof(plan, cost, relief, Some(part)));
         }
     }
-    None
+    Err(Rejection::NoSolution)
 }
 
 /// Returns the deepest part at which requests pile up. The parts in front of it may only be waiting for it.
@@ -178,8 +210,8 @@ fn plan_of<'a>(operations: impl Iterator<Item = &'a Operation>, draft: &Draft) -
     Some(Plan { line: 0, steps })
 }
 
-/// Returns the budget with which a plan restores the service, or `None` if it does not.
-async fn cost_of(start: &OnCallShift, plan: &Plan) -> Option<u64> {
+/// Returns the budget with which a plan restores the service, or else the part that stays overloaded, if any.
+async fn play(start: &OnCallShift, plan: &Plan) -> Result<u64, Option<NodeId>> {
     let mut shift = start.fork();
     for step in &plan.steps {
         match *step {
@@ -188,5 +220,7 @@ async fn cost_of(start: &OnCallShift, plan: &Plan) -> Option<u64> {
         }
     }
     shift.wait(RECOVERY_SECONDS_MAX).await;
-    (shift.end == Some(ShiftEnd::Restored)).then(|| shift.budget_spent())
+    (shift.end == Some(ShiftEnd::Restored))
+        .then(|| shift.budget_spent())
+        .ok_or_else(|| bottleneck(&shift))
 }

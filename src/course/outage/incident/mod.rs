@@ -1,6 +1,7 @@
 //! Generates an incident for a design, as an ordinary outage file.
 //!
-//! The generator draws causes until one passes the trials of the `fairness` module. The actions, the runbook and the
+//! The generator chooses a story, and draws instances of it until one passes the trials of the `fairness` module.
+//! The actions, the runbook and the
 //! possible answers depend only on the design, so they say nothing about the cause.
 
 mod actions;
@@ -8,8 +9,11 @@ mod cause;
 mod changes;
 mod explanation;
 mod fairness;
+mod story;
 mod text;
 pub(crate) mod wording;
+
+use std::collections::VecDeque;
 
 use faultline_kit::{Lab, Setup};
 use faultline_play::script::read_with;
@@ -17,7 +21,9 @@ use faultline_sim::rng::{Purpose, Rng};
 use faultline_sim::{msg, tr};
 
 use super::{OnCallShift, Sliced, Strategy};
-use cause::{Cause, Story};
+use cause::Cause;
+use fairness::Rejection;
+use story::Story;
 use text::Draft;
 
 /// The id of the lab whose designs have incidents.
@@ -28,13 +34,11 @@ pub const DESIGNS: &[(&str, &str)] = &[
     ("photos", msg!("Photo site")),
     ("tickets", msg!("Ticket office")),
     ("shop", msg!("Web shop")),
+    ("meals", msg!("Meal delivery")),
 ];
 
-/// Maximum number of causes that are drawn.
-const DRAWS_MAX: usize = 120;
-
-/// A story is tried in several places, so that those that are easily made fair do not crowd out the others.
-const DRAWS_PER_STORY: usize = 4;
+/// Number of instances of a story that are tried before the next story.
+const DRAWS_PER_STORY: usize = 8;
 
 /// Number of seeds with which a design may try to run well without a fault.
 const SEEDS_MAX: usize = 4;
@@ -45,7 +49,7 @@ const SEEDS_MAX: usize = 4;
 pub enum Level {
     /// One action cures the fault.
     Plain = 1,
-    /// One replica, or a part behind other servers, is at fault. A harmless release coincides with it.
+    /// Harmless changes coincide with the fault, or precede it in the same part.
     Misleading = 2,
     /// The failure outlasts its cause.
     Lasting = 3,
@@ -71,7 +75,7 @@ impl std::str::FromStr for Level {
 pub struct Incident {
     /// The outage file.
     pub text: String,
-    /// The right answer to the question about the cause.
+    /// The answer that names what started the incident.
     pub cause: String,
     /// The strategies that restore the service without a diagnosis.
     pub winning_strategies: Vec<Strategy>,
@@ -82,6 +86,7 @@ pub fn built_in_design(lab: &'static Lab, id: &str) -> Option<Setup> {
     let script = match id {
         "shop" => return Some(Setup::new(lab, 1)),
         "photos" => include_str!("designs/photos.txt"),
+        "meals" => include_str!("designs/meals.txt"),
         "tickets" => include_str!("designs/tickets.txt"),
         _ => lab.scenarios.iter().find(|it| it.id == id)?.script,
     };
@@ -104,31 +109,58 @@ async fn search(design: Setup, level: Level, number: u32) -> Result<Incident, St
     let mut draft = Draft::new(design, map, level, number);
     draft.start_minute = rng.below(24 * 60);
     calibrate(&mut draft, &mut rng).await?;
-    for _ in 0..DRAWS_MAX / DRAWS_PER_STORY {
-        let story = Story::draw(level, &mut rng);
-        let mut tried = Vec::new();
+    let (map, mut furthest) = (draft.map.clone(), Rejection::NoAlert);
+
+    for story in shuffled(Story::ALL.into_iter().filter(|it| it.starts(level)), &mut rng) {
+        let mut places = VecDeque::from(shuffled(
+            cause::places(story, level, &map).into_iter().map(|it| (it, false)),
+            &mut rng,
+        ));
         for _ in 0..DRAWS_PER_STORY {
-            let Some(cause) = Cause::draw(story, level, &draft.map, &mut rng) else { continue };
-            if tried.contains(&cause.node) {
-                continue;
+            let Some((place, has_recovered)) = places.pop_front() else { break };
+            let mut cause = Cause::draw(story, place, level, &map, &mut rng);
+            if has_recovered {
+                cause.add_eager_retries(place.1, &map, &mut rng);
             }
-            tried.push(cause.node);
-            draft.events = changes::timeline(&cause, level, &draft.map, &mut rng);
+            draft.events = changes::timeline(&cause, level, &map, &mut rng);
             let shift = OnCallShift::new(draft.trial_outage()?.into())?;
-            if let Some(proof) = fairness::prove(shift, &cause, &draft, &mut rng).await {
-                let text = draft.finish(&cause, &proof);
-                return Ok(Incident {
-                    text,
-                    cause: cause.story.choice(cause.node.group()),
-                    winning_strategies: proof.winning_strategies,
-                });
+            let why = match fairness::prove(shift, &cause, &draft, &mut rng).await {
+                Ok(proof) => {
+                    return Ok(Incident {
+                        text: draft.finish(&cause, &proof),
+                        cause: story.choice(cause.parts[0]),
+                        winning_strategies: proof.winning_strategies,
+                    });
+                }
+                Err(why) => why,
+            };
+            furthest = furthest.max(why);
+            match (why, has_recovered) {
+                (Rejection::EndsWithItsCause, true) => {}
+                (Rejection::EndsWithItsCause, false) => places.push_back((place, true)),
+                _ => places.push_back((place, has_recovered)),
             }
         }
     }
-    Err(match level {
-        Level::Lasting => tr!("no fault that was tried gave a fair incident that outlasts its cause: choose a lower level, or add load or retries to the design").into(),
-        _ => tr!("no fault that was tried gave a fair incident: choose another number or level, or add parts to the design").into(),
-    })
+    Err(describe_lack(furthest).into())
+}
+
+/// Says what a design lacks, given the furthest trial that a candidate has reached.
+fn describe_lack(furthest: Rejection) -> &'static str {
+    match furthest {
+        Rejection::NoAlert => tr!(
+            "no fault that was tried raises the alert: the design needs a server on which most requests depend"
+        ),
+        Rejection::EndsWithItsCause => tr!(
+            "every failure that was tried ends with its cause: level 3 needs a busy server with a long queue behind another server"
+        ),
+        Rejection::NoSolution => tr!(
+            "no short plan ends the failures that were tried: the design needs more threads or shorter queues"
+        ),
+        Rejection::Guessable => {
+            tr!("guessing solves every incident that was tried: the design needs more parts")
+        }
+    }
 }
 
 /// Chooses a seed, and an availability goal that the design meets with that seed while it has no fault.
@@ -150,4 +182,10 @@ async fn calibrate(draft: &mut Draft, rng: &mut Rng) -> Result<(), String> {
 
 fn pick<T: Copy>(items: &[T], rng: &mut Rng) -> Option<T> {
     items.get(rng.below(items.len().max(1) as u64) as usize).copied()
+}
+
+fn shuffled<T>(items: impl IntoIterator<Item = T>, rng: &mut Rng) -> Vec<T> {
+    let mut items = Vec::from_iter(items);
+    (1..items.len()).for_each(|index| items.swap(index, rng.below(index as u64 + 1) as usize));
+    items
 }

@@ -4,21 +4,21 @@ use faultline_kit::Setup;
 use faultline_sim::msg;
 
 use super::actions::{Operation, operations};
-use super::cause::{Cause, Story};
+use super::cause::Cause;
 use super::changes::Event;
-use super::explanation::{explain_relief, rebuttal};
+use super::explanation::explain_relief;
 use super::fairness::Proof;
-use super::wording::{self, ERRORS_LOG, QUEUE_LOG, RUNBOOK, english};
+use super::story::Story;
+use super::wording::{self, CHECKS_LOG, ERRORS_LOG, QUEUE_LOG, RUNBOOK, english};
 use super::{DESIGNS, LAB_ID, Level, built_in_design};
 use crate::outage::read::LOG_RULES_MAX;
+use crate::outage::shift::MILLION;
 use crate::outage::{Outage, PlanStep, SystemMap, format_time_of_day, read};
 
 /// The lines that complete a file for the trials, which determine the real budget and need no question.
 const TRIAL_ENDING: &str = "budget 120s\nask Why?\nright Yes\nwrong No\nanswer Yes";
 
-const QUESTION: &str = msg!(
-    "Which part was the root cause? If a lasting fault or surge led to an overload, name the fault or the surge."
-);
+const QUESTION: &str = msg!("Which part started the incident, or kept it going?");
 
 /// An incident that is not yet known to be fair.
 pub(super) struct Draft {
@@ -66,30 +66,46 @@ impl Draft {
             PlanStep::Action(action) => self.operations[action].label(),
         };
         let steps: Vec<String> = proof.solution.steps.iter().map(step).collect();
-        let (guilty, par) = (cause.node.group(), proof.par);
+        // Draining is free, so counting it here leaves room for the repair of the drained server.
+        let actions = cause
+            .cure
+            .iter()
+            .chain(&proof.relief)
+            .filter(|it| !matches!(it, Operation::Admit(_)))
+            .count()
+            .max(1);
         let onset = format_time_of_day(self.start_minute, cause.onset);
         let mut lines = vec![
-            format!("hint {}", english(wording::HINT, &[&guilty, &onset])),
+            format!("hint {}", english(wording::HINT, &[&cause.parts[0], &onset])),
             format!("solution {}", steps.join(" > ")),
             format!("budget {}s", proof.budget_seconds),
             format!(
                 "par {}s, {} action{}",
-                par.budget_seconds,
-                par.actions,
-                if par.actions == 1 { "" } else { "s" }
+                proof.cost.div_ceil(MILLION),
+                actions,
+                if actions == 1 { "" } else { "s" }
             ),
             format!("\nask {QUESTION}"),
         ];
-        for part in &self.map.parts {
-            for &story in Story::offered_for(part) {
-                let keyword =
-                    if (part.id, story) == (guilty, cause.story) { "right" } else { "wrong" };
-                lines.push(format!("{keyword} {}", story.choice(part.id)));
-                lines.extend(rebuttal(cause, part.id, story).map(|text| format!("but {text}")));
+        let mut right = Vec::from_iter(cause.parts.iter().map(|part| (cause.story, *part)));
+        right.extend(cause.eager_caller.map(|part| (Story::BadSetting, part)));
+        right.extend(proof.bottleneck.map(|part| (Story::Overload, part)));
+        for story in Story::ALL {
+            for part in self.map.parts.iter().filter(|it| story.fits(it)).map(|it| it.id) {
+                if right.contains(&(story, part)) {
+                    lines.push(format!("right {}", story.choice(part)));
+                } else {
+                    lines.push(format!("wrong {}", story.choice(part)));
+                    lines.extend(story.rebuttal(part).map(|text| format!("but {text}")));
+                }
             }
         }
-        lines.push(format!("answer {} {}", english(wording::ONSET, &[&onset]), cause.explanation));
-        lines.extend(explain_relief(self, cause, proof).map(|text| format!("answer {text}")));
+        lines.push(format!(
+            "answer {} {}",
+            english(wording::ONSET, &[&onset]),
+            cause.explanation.join(" ")
+        ));
+        lines.extend(explain_relief(self, proof).map(|text| format!("answer {text}")));
         self.write(lines)
     }
 
@@ -114,7 +130,11 @@ impl Draft {
         let queues = parts()
             .filter(|part| part.is_server())
             .map(|part| format!("log {0} waiting above 15: {0}: {QUEUE_LOG}", part.id));
-        lines.extend(errors.chain(queues).take(LOG_RULES_MAX));
+        let checks = parts().filter(|it| Story::MisledCheck.fits(it)).filter_map(|part| {
+            let servers = self.map.part(*part.callees.first()?)?.replicas.len();
+            Some(format!("log {0} in rotation below {servers}: {0}: {CHECKS_LOG}", part.id))
+        });
+        lines.extend(checks.chain(errors).chain(queues).take(LOG_RULES_MAX));
         lines.push(String::new());
         lines.extend(self.events.iter().map(|(at, action)| format!("{at}s {action}")));
         lines.push(String::new());

@@ -9,6 +9,7 @@ use faultline_sim::msg;
 /// The lines that all incidents share.
 pub(super) const RUNBOOK: &str = include_str!("runbook.txt");
 pub(super) const ERRORS_LOG: &str = "{} errors per second";
+pub(super) const CHECKS_LOG: &str = "servers that pass their health checks: {}";
 pub(super) const QUEUE_LOG: &str = "{} requests wait for a thread";
 
 /// The placeholders that stand for several words. Any other stands for one name or number.
@@ -31,12 +32,20 @@ templates! {
     ADD_THREADS = msg!("Add threads to {node}");
     STOP_RETRIES = msg!("Turn off the retries of {node}");
     HALVE_TIMEOUTS = msg!("Halve the timeouts of {node}");
+    RESTORE_SETTINGS = msg!("Restore the settings of {node}");
+    REROUTE = msg!("Reroute the traffic of {node}");
     ADMIT = msg!("Admit {percent} % of the users");
     SICK_HOST = msg!("The host of {node} became faulty, and added {slow_ms} ms to the work on each request. A restart or a rollback leaves a server on its host.");
     STUCK_PROCESS = msg!("The process of {node} got stuck. It still answered pings, but its threads never finished their work.");
     SURGE = msg!("The requests from {node} rose to {percent} % of their usual rate, and stayed there. No server was faulty.");
     EMPTIED_CACHE = msg!("A cleanup job emptied {cache} once. The cache worked correctly, but its misses overloaded {node}, which did not catch up by itself.");
-    SLOW_BACKUP = msg!("A backup slowed {node} down for {minutes} minutes, and its queue grew. After the backup nothing was faulty, but {node} did not catch up by itself.");
+    BRIEF_BACKUP = msg!("A backup slowed {node} down for {minutes} minutes.");
+    BRIEF_SURGE = msg!("The requests from {node} rose to {percent} % of their usual rate for {minutes} minutes.");
+    LOSSY_LINK = msg!("The network began to lose {percent} % of the calls from {caller} to {callee}. No server was faulty.");
+    MISLED_CHECK = msg!("A change of settings gave the health checks of {node} a timeout of {ms} ms. No answer is that quick, so working servers were taken out of rotation.");
+    SHORT_TIMEOUT = msg!("A change of settings made {caller} try each call to {callee} once, with a timeout of only {ms} ms.");
+    EAGER_RETRIES = msg!("A change of settings made {caller} try each call to {callee} up to {attempts} times, with a timeout of {ms} ms and no backoff.");
+    EARLIER_CHANGE = msg!("That change came before the incident, and kept it going.");
     FAILING_RELEASE = msg!("A release made {node} fail about {percent} % of its requests. A restart or a new host runs the same release.");
     SLOW_RELEASE = msg!("A release raised the mean work of {node} from {usual} to {work_ms} ms per request. A restart or a new host runs the same release.");
     RELEASE = msg!("Release {number} of {part} went out.");
@@ -48,7 +57,9 @@ templates! {
     CLEANUP = msg!("A cleanup job ran on {part}.");
     LOG_LEVEL = msg!("The log level of {part} was changed.");
     ACCESS_KEYS = msg!("The access keys of {part} were rotated.");
-    WRONG_PART = msg!("That is the right kind of cause, but it was at {part}.");
+    SETTINGS = msg!("The settings of {part} were changed.");
+    NO_LOSSY_LINK = msg!("The network lost no call to or from {part}.");
+    NO_SLOW_BACKUP = msg!("No backup slowed {part} down.");
     NO_RELEASE = msg!("No release changed how {part} works.");
     NO_SICK_HOST = msg!("No host of {part} was faulty.");
     NO_STUCK_PROCESS = msg!("No process of {part} was stuck.");
@@ -66,6 +77,23 @@ templates! {
     CHOICE = msg!("{part}: {cause}");
 }
 
+/// The texts that only the incident files of 2a7ccc9b contain.
+const RELEASED: &[&str] = &[
+    msg!(
+        "A backup slowed {node} down for {minutes} minutes, and its queue grew. After the backup nothing was faulty, but {node} did not catch up by itself."
+    ),
+    msg!("That is the right kind of cause, but it was at {part}."),
+    msg!("A lasting surge sent more requests than usual"),
+    msg!("It stayed overloaded after a brief trigger had ended"),
+    msg!("The trigger was not brief: it did not end by itself. Any overload was its consequence."),
+    msg!(
+        "Which part was the root cause? If a lasting fault or surge led to an overload, name the fault or the surge."
+    ),
+    msg!("It restarts on other hardware with the same release, and is down for half a minute."),
+    msg!("It tries each of its calls only once, for the rest of the shift."),
+    msg!("It waits half as long for each of its calls, for the rest of the shift."),
+];
+
 /// Fills a template for the file. `arguments` has a value for each placeholder, in order and with repetitions.
 pub(super) fn english(template: &str, arguments: &[&dyn Display]) -> String {
     in_english(|| language::format(template, arguments))
@@ -78,7 +106,7 @@ pub(crate) fn shared_texts() -> impl Iterator<Item = &'static str> {
         ("chart", chart) => chart.split(':').next(),
         (_, text) => Some(text),
     });
-    texts.chain([ERRORS_LOG, QUEUE_LOG])
+    texts.chain([ERRORS_LOG, QUEUE_LOG, CHECKS_LOG])
 }
 
 /// Translates a text of a built-in outage or of a generated incident. Any other text is returned as it is.
@@ -89,7 +117,8 @@ pub fn translate_text(text: &str) -> String {
     }
     let (mut sentences, mut rest) = (Vec::new(), text);
     while !rest.is_empty() {
-        let Some((sentence, after)) = TEMPLATES.iter().find_map(|it| translate_start(it, rest))
+        let Some((sentence, after)) =
+            TEMPLATES.iter().chain(RELEASED).find_map(|it| translate_start(it, rest))
         else {
             return text.into();
         };

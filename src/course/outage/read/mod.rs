@@ -59,7 +59,7 @@ const KEYWORDS: [&str; 38] = [
 
 /// Maximum number of charts on all dashboards together.
 const CHARTS_MAX: usize = 36;
-const ACTIONS_MAX: usize = 200;
+pub(super) const ACTIONS_MAX: usize = 200;
 pub(super) const LOG_RULES_MAX: usize = 48;
 const SEEDS_MAX: u64 = 20;
 
@@ -99,6 +99,8 @@ pub(crate) struct OutageFile {
     pub outage: Outage,
     pub briefing: Briefing,
     pub par: Option<Par>,
+    /// The labels of the actions that do not count against par.
+    pub free_actions: Vec<String>,
     /// The initial scene, against which the names of metrics are validated.
     scene: Scene,
     pub title: String,
@@ -143,6 +145,7 @@ impl OutageFile {
             outage,
             briefing: Briefing::default(),
             par: None,
+            free_actions: Vec::new(),
             scene,
             title: String::new(),
             minutes: 0,
@@ -174,6 +177,7 @@ impl OutageFile {
             },
             "budget" => outage.budget_seconds = parse_whole_seconds(&text)?,
             "hold" => outage.hold_seconds = parse_whole_seconds(&text)?,
+            "par" if is_same_label(&text, "free") => self.read_action_line(entry)?,
             "par" => self.par = Some(Par::read(&text)?),
             "show" | "dashboard" | "on" | "about" => self.read_layout_line(entry)?,
             "alert" => outage.alert = text,
@@ -269,6 +273,7 @@ impl OutageFile {
         }
         let action = actions.last_mut().ok_or_else(|| missing_parent_error(entry, "action"))?;
         match entry.keyword {
+            "par" => self.free_actions.push(action.label.clone()),
             "takes" => action.duration_seconds = parse_whole_seconds(&entry.text)?,
             _ => action.lines.extend(entry.script_lines.iter().cloned()),
         }
@@ -287,7 +292,7 @@ impl OutageFile {
 
     fn finish(self) -> Result<OutageFile, &'static str> {
         let outage = &self.outage;
-        let right = self.choices.iter().filter(|choice| choice.is_right);
+        let right = self.choices.iter().filter(|choice| choice.is_right).count();
         let missing = [
             (
                 outage.alert.is_empty(),
@@ -296,8 +301,8 @@ impl OutageFile {
             (outage.charts.is_empty(), "the outage needs a chart: `chart Failed requests: failed`"),
             (outage.actions.len() < 2, "the outage needs at least two `action` lines"),
             (self.question.is_none(), "the outage needs a question: `ask What caused the outage?`"),
-            (right.count() != 1, "the question needs exactly one `right` choice"),
-            (self.choices.len() < 2, "the question needs at least one `wrong` choice"),
+            (right == 0, "the question needs a `right` choice"),
+            (right == self.choices.len(), "the question needs at least one `wrong` choice"),
             (self.answer.is_empty(), "the question needs an `answer`, which explains the cause"),
             (
                 outage.has_counterfactual() == (outage.counterfactual.setup == outage.setup),

@@ -1,7 +1,7 @@
 //! A balancer's health checks. Its [`Rotation`] picks the replicas.
 
 use faultline_kit::fire;
-use faultline_sim::{NodeId, Span, exactly, tr};
+use faultline_sim::{NodeId, Span, Time, exactly, tr};
 
 use super::language::settings::{SettingValues, Value};
 use super::message::{Attempt, Msg, Purpose, Timer};
@@ -26,6 +26,9 @@ struct HealthCheckState {
 pub struct Balancer {
     check_purpose: Option<Purpose>,
     check_interval: Span,
+    /// A check fails if its answer takes longer.
+    pub(super) check_timeout: Option<Span>,
+    checked_at: Time,
     unhealthy_threshold: u64,
     healthy_threshold: u64,
     checks: Vec<HealthCheckState>,
@@ -65,6 +68,7 @@ impl Balancer {
     /// Counts each unanswered health check as failed, and sends a new check to every replica.
     pub fn on_check_timer(&mut self, base: &mut BaseState, cx: &mut Context<'_>) {
         let Some(purpose) = self.check_purpose else { return };
+        self.checked_at = cx.now();
         for index in 0..self.checks.len() {
             let call = base.caller.next_id();
             let rotation = &mut base.caller.routes[0].rotation;
@@ -103,7 +107,8 @@ impl Balancer {
         rotation.targets[index].threads = threads.into();
         let is_check = self.checks[index].pending.take_if(|pending| *pending == call).is_some();
         if is_check {
-            self.record_check(index, passed, rotation, cx);
+            let is_in_time = self.check_timeout.is_none_or(|it| cx.now() <= self.checked_at + it);
+            self.record_check(index, passed && is_in_time, rotation, cx);
         }
         is_check
     }

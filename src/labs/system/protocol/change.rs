@@ -4,7 +4,9 @@ use faultline_sim::{NodeId, Ppm, Span, tr};
 
 use super::language::settings::RATE_MAX;
 use super::language::syntax::{self, ColumnError, unknown_word_message};
-use super::language::{Clauses, Design, Part, Policy, apply_settings, read_clauses};
+use super::language::{
+    Clauses, Design, DesignPartKind, Part, Policy, apply_settings, read_clauses,
+};
 
 /// A part's current configuration. It includes the changes that an operator has made, and those changes survive a
 /// crash.
@@ -18,6 +20,8 @@ pub struct Deployment {
     pub drained: Vec<NodeId>,
     /// The defects of a server.
     pub defects: Defects,
+    /// A balancer counts a health check as failed if its answer takes longer.
+    pub check_timeout: Option<Span>,
 }
 
 /// The defects of a server's release or host. Unlike faults, they survive a restart.
@@ -43,6 +47,7 @@ impl Deployment {
             calls,
             drained: Vec::new(),
             defects: Defects::NONE,
+            check_timeout: None,
         }
     }
 
@@ -87,6 +92,14 @@ impl Deployment {
                 }
             }
             ("timeouts", _) => return Err("expected `timeouts=half`".into()),
+            ("checks", _) if self.part.kind == DesignPartKind::Balancer => {
+                self.check_timeout = Some(value.parse()?)
+            }
+            ("policies", "designed") => {
+                let index = design.index_of(self.part.id).expect("the part is from this design");
+                (self.calls, self.check_timeout) = (Deployment::new(design, index).calls, None);
+            }
+            ("policies", _) => return Err("expected `policies=designed`".into()),
             ("drain" | "undrain", _) => {
                 let calls = self.calls.iter().filter(|(_, clauses)| !clauses.calls_each_replica);
                 let mut replicas = calls.flat_map(|(to, _)| design.parts[*to].nodes());

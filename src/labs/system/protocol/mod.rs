@@ -302,8 +302,10 @@ impl Node {
         {
             target.is_drained = self.deployment.drained.contains(&target.node);
         }
-        if let Role::Server(server) = &mut self.role {
-            server.defects = self.deployment.defects;
+        match &mut self.role {
+            Role::Server(server) => server.defects = self.deployment.defects,
+            Role::Balancer(balancer) => balancer.check_timeout = self.deployment.check_timeout,
+            _ => {}
         }
     }
 

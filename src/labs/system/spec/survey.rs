@@ -43,6 +43,7 @@ fn map_part(world: &World<Node>, index: usize) -> MapPart {
         depth: design.depth(index),
         threads: part.values.count("threads"),
         work: part.values.span("work"),
+        rate: design.baseline_rate(index).ceil() as u64,
         retries: policies.any(|it| matches!(it, Policy::Retry(_))),
         is_sharded: design.calls_to(index).any(|call| call.clauses.calls_each_replica),
         waiting: waiting.sum(),

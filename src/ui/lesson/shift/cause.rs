@@ -25,7 +25,7 @@ pub fn split_choice<'a>(text: &'a str, map: &SystemMap) -> Option<(NodeId, &'a s
     Some((map.parts.iter().find(|part| part.id.to_string() == name)?.id, rest))
 }
 
-/// Returns the text of the right choice.
+/// Returns the text of the first right choice.
 pub fn right_cause(lesson: &Lesson) -> &str {
     let mut choices = root_cause_question(lesson).1.iter();
     choices.find(|it| it.proof == Criterion::Given(true)).map_or("", |it| &it.text)

@@ -115,7 +115,7 @@ fn render_cause_verdict(lesson: &Lesson, chosen_cause: Option<usize>) -> Html {
     let (question, choices) = root_cause_question(lesson);
     let right = choices.iter().find(|choice| choice.proof == Criterion::Given(true));
     let chosen_cause = chosen_cause.and_then(|index| choices.get(index));
-    let is_right = chosen_cause == right;
+    let is_right = chosen_cause.is_some_and(|it| it.proof == Criterion::Given(true));
     let (icon, words) = if is_right {
         (Icon::Check, tr!("You named the cause"))
     } else {

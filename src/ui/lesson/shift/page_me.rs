@@ -18,6 +18,9 @@ use crate::settings::Settings;
 use crate::widgets::{Icon, render_logo_link};
 use crate::{browser, files};
 
+/// It changes whenever a number comes to mean another incident. Links of the first generator have no version.
+const GENERATOR_VERSION: &str = "2";
+
 const LEVELS: [(&str, &str); 3] = [
     ("1", msg!("Level 1: one part is at fault, and one action cures it")),
     ("2", msg!("Level 2: other parts and changes look guilty too")),
@@ -29,7 +32,7 @@ fn route(design: &str, level: &str, number: &str) -> String {
     let [design, level, number] = [design, level, number].map(browser::percent_encode);
     let start = query_param("text")
         .map_or(format!("{PAGE_ME_HASH}?design={design}"), |text| page_me_hash(&text));
-    format!("{start}&level={level}&number={number}")
+    format!("{start}&level={level}&number={number}&v={GENERATOR_VERSION}")
 }
 
 fn design_and_level() -> (String, String) {
@@ -45,6 +48,11 @@ pub fn incident_route(offset: u32) -> Option<String> {
         query_param("number").filter(|_| Route::parse(&browser::hash()) == Route::PageMe)?;
     let (design, level) = design_and_level();
     Some(route(&design, &level, &number.parse::<u32>().ok()?.wrapping_add(offset).to_string()))
+}
+
+/// Returns whether the URL names an incident that another generator may have made.
+pub fn is_link_outdated() -> bool {
+    incident_route(0).is_some() && query_param("v").as_deref() != Some(GENERATOR_VERSION)
 }
 
 /// Returns whether a trace is open before the learner selects one. It often points at the cause.

@@ -158,8 +158,8 @@ fn render_par(state: &OnCallPage) -> Option<Html> {
             par = par.budget_seconds
         ),
         tr!(
-            "Actions taken: {count}. Par is {par}.",
-            count = shift.issued_actions().len(),
+            "Actions that count: {count}. Par is {par}.",
+            count = par.counted_actions(shift),
             par = par.actions
         ),
     ];

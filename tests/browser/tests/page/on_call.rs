@@ -168,6 +168,7 @@ fn a_generated_incident_is_played_by_touch_and_hides_its_cause_until_the_debrief
     page.set_viewport_size(1280, 800);
     page.goto("#/page-me?design=photos&level=1&number=2");
     page.wait_for_text("Just paged");
+    page.wait_for_text("another version");
     let map = "document.querySelector('.system-map')";
     assert_eq!(page.eval(&format!("{map}.scrollWidth <= {map}.clientWidth")), true);
     page.set_viewport_size(390, 844);
@@ -189,7 +190,7 @@ fn a_generated_incident_is_played_by_touch_and_hides_its_cause_until_the_debrief
         "Name the cause",
         "End the shift…",
         "albums",
-        "A bad release…",
+        "It lost its cached…",
         "Answer, and go to the debrief",
     ] {
         page.touch_tap(name);
@@ -231,7 +232,7 @@ fn the_form_and_the_debrief_each_start_an_incident() {
         "Name the cause",
         "End the shift…",
         "albums",
-        "A bad release…",
+        "It lost its cached…",
         "Answer, and go to the debrief",
         "Next incident",
     ] {

@@ -80,7 +80,7 @@ fn errors_include_a_line_number_and_a_suggested_fix() {
         "source",
         "https://",
     );
-    assert_edit_causes_error("right Retries", "wrong Retries", "outage", "exactly one `right`");
+    assert_edit_causes_error("right Retries", "wrong Retries", "outage", "a `right`");
     assert_edit_causes_error("change work_ms=50\n", "", "outage", "`change` or a `replace`");
     assert_edit_causes_error("clock 02:00", &"runbook Text.\n".repeat(2_000), "outage", "too long");
 }

@@ -1,5 +1,7 @@
 //! Generated incidents, and the defects and remedies of which they are made.
 
+use std::collections::BTreeMap;
+
 use faultline::labs::kit::Setup;
 use faultline::labs::{ALL, find};
 use faultline::play::lesson::check;
@@ -9,6 +11,7 @@ use faultline_play::tracing::Recorder;
 use faultline_sim::NodeId;
 use faultline_testkit::effort;
 
+use super::par::points;
 use super::{documented_text, parse_outage, play_shift, shift_at_alert};
 
 fn design(id: &str) -> Setup {
@@ -28,8 +31,8 @@ fn incidents_are_valid_outages_whose_page_does_not_depend_on_the_cause() {
                 assert_eq!(wins, incident.winning_strategies.contains(strategy));
             }
             let count = |word| incident.text.lines().filter(|it| it.starts_with(word)).count();
-            assert_eq!(count("but "), count("wrong "));
-            assert!(level != Level::Lasting || count("answer ") == 2);
+
+            assert!(level != Level::Lasting || count("answer ") == 2 && count("right ") >= 2);
             let shown = [
                 "alert", "runbook", "chart", "log", "action", "about", "takes", "ask", "right",
                 "wrong",
@@ -43,6 +46,73 @@ fn incidents_are_valid_outages_whose_page_does_not_depend_on_the_cause() {
             );
         }
         assert!(pages.iter().all(|page| *page == pages[0]));
+    }
+}
+
+/// Blames the rightmost part that the map shows in red: its release if it has one, and otherwise its host.
+fn lazy_diagnosis(text: &str) -> String {
+    let outage = parse_outage(text);
+    let mut recorder = Recorder::new(&outage.setup).unwrap();
+    shift_at_alert(&outage).update_recorder(&mut recorder);
+    let (map, now) = (outage.setup.start().unwrap().system_map().unwrap(), recorder.seconds() - 1);
+    let red = map.parts.iter().rfind(|part| {
+        let metrics = recorder.metrics(part.id, now);
+        part.is_users()
+            || metrics.errors >= 2
+            || metrics.p99 > Some(map.time_limit)
+            || silent_replicas(part, &recorder, now) > 0
+    });
+    let part = red.unwrap().id;
+    format!(
+        "{part}: {}",
+        if text.contains(&format!(" of {part} went ")) { "A bad release" } else { "A faulty host" }
+    )
+}
+
+#[test]
+fn causes_vary_and_the_rightmost_red_part_does_not_give_them_away() {
+    for (id, _) in &DESIGNS[..effort(1, DESIGNS.len())] {
+        for &level in effort(&[Level::Misleading][..], Level::ALL) {
+            let (mut causes, mut lazy_wins, count) =
+                (BTreeMap::<String, u32>::new(), 0, effort(16, 60));
+            for number in 1..=count {
+                let incident = generate(&design(id), level, number).finish().unwrap();
+                *causes.entry(incident.cause.split_once(':').unwrap().1.into()).or_default() += 1;
+                lazy_wins += u32::from(incident.cause.starts_with(&lazy_diagnosis(&incident.text)));
+            }
+            let commonest = *causes.values().max().unwrap();
+            println!(
+                "{id}, {level:?}: {} causes, the commonest {commonest} times, {lazy_wins} lazy wins",
+                causes.len()
+            );
+            match level {
+                Level::Plain => assert!(causes.len() >= 3),
+                _ => assert!(causes.len() >= 6 && 3 * commonest <= count && 2 * lazy_wins < count),
+            }
+        }
+    }
+}
+
+#[test]
+fn admitting_in_steps_and_draining_before_a_repair_meets_par() {
+    let mut texts = (1..20)
+        .map(|number| generate(&design("shop"), Level::Misleading, number).finish().unwrap().text);
+    let text = texts.find(|it| it.contains("solution Take ")).unwrap();
+    let server = &text.split_once("solution Take ").unwrap().1[..4];
+    let plan = format!(
+        "Admit 60 % of the users > Admit all users > Take {server} out of rotation > Move {server} to a new host"
+    );
+    let shift = play_shift(&parse_outage(&text), &plan);
+    assert_eq!((shift.issued_actions().len(), points(&text, &shift, false)), (4, 4));
+    assert_eq!(points(&text.replace("par free", ""), &shift, false), 2);
+}
+
+#[test]
+fn a_design_that_recovers_by_itself_has_incidents_at_every_level() {
+    let mut boutique = design("shop");
+    boutique.set_program(include_str!("../../../authoring/boutique.txt")).unwrap();
+    for &level in effort(&[Level::Lasting][..], Level::ALL) {
+        assert_eq!(generate(&boutique, level, 7).finish().err(), None);
     }
 }
 

@@ -13,7 +13,7 @@ use faultline_course::outage::{
 use super::{documented_text, parse_outage, play_shift, shift_at_alert};
 
 /// Returns the points of a shift, out of five, before the cause is named.
-fn points(text: &str, shift: &OnCallShift, was_shown: bool) -> u64 {
+pub fn points(text: &str, shift: &OnCallShift, was_shown: bool) -> u64 {
     let key = Rc::new(Key::new(LessonRef::new(None, text), read(text, ALL).unwrap()));
     let mut replay = Replay::new(
         key,
