@@ -25,6 +25,7 @@ mod history;
 mod incident;
 mod list;
 mod markdown;
+mod practice;
 mod progress;
 mod run;
 mod search;

@@ -31,6 +31,11 @@ pub(super) fn run(args: &RunArgs, out: &mut impl Write) -> io::Result<ExitStatus
     {
         return super::assignment::check_assignment(text, file, args, out);
     }
+    if let Ok(text) = &text
+        && faultline_course::practice::is_request(text)
+    {
+        return super::practice::print_round(text, args, out);
+    }
     let (script, warned) = match text
         .map_err(|why| with_assignment_hint(why, args))
         .and_then(|text| parse_and_warn(&text, args))

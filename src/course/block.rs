@@ -19,6 +19,7 @@ use faultline_play::link::{Link, Reader, encode, pairs, read_actions, unpack};
 use faultline_play::script::{self, Script, ScriptError};
 
 use crate::lesson::{self, Button};
+use crate::practice;
 
 pub use validate::{check, check_reference};
 
@@ -125,6 +126,9 @@ impl Block {
             }),
             Some(("compare", id)) => find_pair(id).map_or_else(|| named(id), |it| Ok(it.labs[0])),
             Some((_, id)) => named(id),
+            None if practice::is_request(&self.text) => {
+                Ok(practice::Request::read(&self.text)?.lab)
+            }
             None if self.kind == Kind::Lesson => {
                 let first = lesson::outline(&self.text).labs.first().copied();
                 first.ok_or_else(|| "this lesson needs a line such as `lab raft`".to_string())

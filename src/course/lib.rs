@@ -4,6 +4,7 @@
 //! |---|---|
 //! | [`lesson`] | lessons and challenges: their parser, checker and player; [`lesson::submission`] grades them |
 //! | [`outage`] | on-call exercises |
+//! | `practice` | the generated rounds of *Be the node* |
 //! | [`course`] | the order of the labs, the plan of a term and a learner's progress |
 //! | [`messages`] | the texts of lessons and outages, for translators |
 //! | [`package`] | packages for learning management systems |
@@ -21,4 +22,7 @@ mod library;
 pub mod messages;
 pub mod outage;
 pub mod package;
+#[doc(hidden)]
+pub mod practice;
 pub mod prose;
+mod shuffle;

@@ -8,6 +8,7 @@ use crate::lesson::{
     self, Card, GoalExplanations, Lesson, Offers, Prompt, Question, Task, answer_key,
 };
 use crate::outage::{AUTHOR_CONTEXT, Briefing, IncidentMessage, Outage, incident};
+use crate::practice;
 
 /// Returns all texts that are not marked in the source code, each list with the name of its PO file.
 pub fn by_file() -> Vec<(String, Vec<Message>)> {
@@ -34,6 +35,8 @@ pub fn of_lab(lab: &'static Lab) -> Vec<Message> {
         list.exercise = entry.exercise.id;
         list.add("kind of service, and year", [entry.setting]);
     }
+    list.exercise = practice::TITLE;
+    list.add("question or consequence", practice::Book::of(lab).texts());
     if lab.id == incident::LAB_ID {
         list.exercise = "generated incidents";
         list.add("briefing or log line", incident::wording::shared_texts());

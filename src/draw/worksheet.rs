@@ -40,11 +40,17 @@ pub fn worksheet(
     let mut html = format!("<article class=\"worksheet\">{}", header_html(lesson, link, edition));
     let cards = paper_cards(lesson)?;
     let last = cards.len().saturating_sub(1);
-    for (index, paper_card) in cards.into_iter().enumerate() {
-        let turns = edition == Edition::Sheet
+    // In a round of *Be the node*, a picture of the run or the name of the mistake would give the answer away.
+    let has_figures = !lesson.is_round();
+    for (index, mut paper_card) in cards.into_iter().enumerate() {
+        if !has_figures {
+            paper_card.heading = Some(format!("Question {}", index + 1));
+        }
+        let turns = has_figures
+            && edition == Edition::Sheet
             && index < last
             && matches!(paper_card.then, PaperPrompt::Question(_));
-        html.push_str(&card_html(paper_card, edition));
+        html.push_str(&card_html(paper_card, edition, has_figures));
         if turns {
             html.push_str("<p class=\"turn\">Cover what follows until you have answered.</p>");
         }
@@ -75,12 +81,19 @@ fn header_html(lesson: &Lesson, link: Option<&str>, edition: Edition) -> String 
             size + 2
         )
     });
-    let (title, minutes) = (escape_html(&lesson.title), lesson.minutes);
+    let (title, minutes) = (
+        escape_html(if lesson.is_round() {
+            faultline_course::practice::TITLE
+        } else {
+            &lesson.title
+        }),
+        lesson.minutes,
+    );
     let minutes = if minutes > 0 { format!(", {minutes} minutes") } else { String::new() };
     format!("<header><div><h1>{title}</h1><p>{lab}{minutes}</p>{name}</div>{code}</header>")
 }
 
-fn card_html(paper_card: PaperCard, edition: Edition) -> String {
+fn card_html(paper_card: PaperCard, edition: Edition, has_figure: bool) -> String {
     let mut html = String::from("<section>");
     if let Some(heading) = &paper_card.heading {
         html.push_str(&format!("<h2>{}</h2>", escape_html(heading)));
@@ -88,7 +101,7 @@ fn card_html(paper_card: PaperCard, edition: Edition) -> String {
     html.push_str(&paragraphs_html(&paper_card.texts));
     html.push_str(&match paper_card.then {
         PaperPrompt::Nothing => String::new(),
-        PaperPrompt::Question(question) => question_html(*question, edition),
+        PaperPrompt::Question(question) => question_html(*question, edition, has_figure),
         PaperPrompt::Task(task) => task_html(&task, edition),
     });
     html + "</section>"
@@ -105,8 +118,12 @@ fn blank_lines(lines: usize) -> String {
 
 // ---- questions ----
 
-fn question_html(mut question: PaperQuestion, edition: Edition) -> String {
-    let picture = question_figure(&mut question.run, question.asked, edition);
+fn question_html(mut question: PaperQuestion, edition: Edition, has_figure: bool) -> String {
+    let picture = if has_figure {
+        question_figure(&mut question.run, question.asked, edition)
+    } else {
+        String::new()
+    };
     let choices: String =
         question.choices.iter().map(|choice| choice_html(choice, edition)).collect();
     let rest = match edition {

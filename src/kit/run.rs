@@ -142,6 +142,24 @@ pub trait Run {
         None
     }
 
+    /// Returns the text of the lab's `practice.txt`.
+    #[doc(hidden)]
+    fn practice(&self) -> &'static str {
+        ""
+    }
+
+    /// Returns what the node of the next event knows, if `practice.txt` asks about that event.
+    #[doc(hidden)]
+    fn next_facts(&self) -> Option<faultline_sim::practice::Facts> {
+        None
+    }
+
+    /// Returns whether the last step fired the rule with this name.
+    #[doc(hidden)]
+    fn has_fired(&self, _rule: &str) -> bool {
+        false
+    }
+
     /// Returns the clients' requests, and why they are or are not linearizable. Each call checks all of them.
     fn client_history(&self) -> Option<faultline_sim::linearizability::ClientHistory> {
         None

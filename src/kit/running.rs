@@ -292,6 +292,18 @@ impl<P: Protocol, S: Spec<P>> Run for Running<P, S> {
         self.spec.system_map(&self.world)
     }
 
+    fn practice(&self) -> &'static str {
+        S::CONTENT.practice
+    }
+
+    fn next_facts(&self) -> Option<faultline_sim::practice::Facts> {
+        S::facts(&self.world.next_viewpoint()?)
+    }
+
+    fn has_fired(&self, rule: &str) -> bool {
+        self.world.fired().any(|it| it.into() == rule)
+    }
+
     fn client_history(&self) -> Option<faultline_sim::linearizability::ClientHistory> {
         self.spec.client_history()
     }

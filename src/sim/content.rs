@@ -12,12 +12,20 @@ pub struct LabContent {
     pub story: &'static str,
     /// The simulated time to play per second, if the rate of messages is a poor guide to it.
     pub tempo: Option<Span>,
+    #[doc(hidden)]
+    pub practice: &'static str,
 }
 
 impl LabContent {
     /// Returns the content with these files. Either may be empty.
     pub const fn new(headlines: &'static str, story: &'static str) -> LabContent {
-        LabContent { headlines, story, tempo: None }
+        LabContent { headlines, story, tempo: None, practice: "" }
+    }
+
+    /// Adds the text of `practice.txt`.
+    #[doc(hidden)]
+    pub const fn with_practice(self, practice: &'static str) -> LabContent {
+        LabContent { practice, ..self }
     }
 
     /// Sets the [tempo](LabContent::tempo).

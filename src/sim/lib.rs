@@ -104,6 +104,8 @@ mod names;
 pub mod network;
 pub mod orders;
 pub mod panel;
+#[doc(hidden)]
+pub mod practice;
 pub mod program;
 pub mod protocol;
 pub mod requests;

@@ -209,6 +209,12 @@ pub trait Spec<P: Protocol>: Clone + 'static {
         None
     }
 
+    /// Returns what a node knows about its next event, if `practice.txt` asks about that event.
+    #[doc(hidden)]
+    fn facts(_view: &crate::practice::Viewpoint<P>) -> Option<crate::practice::Facts> {
+        None
+    }
+
     /// Returns the clients' requests, and why they are or are not linearizable. Called only to show them.
     fn client_history(&self) -> Option<crate::linearizability::ClientHistory> {
         None

@@ -6,6 +6,7 @@ use yew::prelude::{Callback, Component, Context, Html, MouseEvent, Properties, c
 
 use faultline_course::lesson;
 use faultline_course::outage::incident;
+use faultline_course::practice;
 use faultline_kit::Lab;
 use faultline_play::compare::pairs::find_pair;
 use faultline_play::link::{is_packed, unpack};
@@ -331,7 +332,7 @@ fn render_route(route: &Route, settings: &Settings, set_settings: &Callback<Sett
         Route::SelfTest => diagnostics_page(true),
         Route::Unknown(hash) => {
             let what = tr!("The link “#{hash}” leads nowhere.");
-            lazy_render(&FRONT, |front| front.not_found, what)
+            not_found_page(what)
         }
     }
 }
@@ -340,9 +341,13 @@ fn home_page(props: HomeProps) -> Html {
     lazy_render(&FRONT, |front| front.home, props)
 }
 
+pub fn not_found_page(why: String) -> Html {
+    lazy_render(&FRONT, |front| front.not_found, why)
+}
+
 fn unknown_lab_page(id: &str) -> Html {
     let what = tr!("There is no lab called “{id}”. There are: {labs}.", labs = lab_titles());
-    lazy_render(&FRONT, |front| front.not_found, what)
+    not_found_page(what)
 }
 
 /// Renders a built-in lesson once the lesson player and the lab have loaded.
@@ -351,7 +356,7 @@ fn lesson_page(id: &str, settings: Settings, set_settings: Callback<Settings>) -
     let Some((listed, lab)) = listed.and_then(|listed| Some((listed, labs::find(listed.lab)?)))
     else {
         let what = tr!("There is no lesson called “{id}”. The front page lists all lessons.");
-        return lazy_render(&FRONT, |front| front.not_found, what);
+        return not_found_page(what);
     };
     lazy_view(vec![lab, &LESSON], move || {
         (LESSON.get().page)(listed, lab.get(), settings.clone(), set_settings.clone())
@@ -362,8 +367,11 @@ fn lesson_page(id: &str, settings: Settings, set_settings: Callback<Settings>) -
 fn custom_lesson_page(text: &str, settings: Settings, set_settings: Callback<Settings>) -> Html {
     let id = lesson::outline(text).labs.first().copied();
     let Some(lab) = id.and_then(labs::find) else {
-        let what = tr!("This lesson names no lab: a line such as “lab raft” is missing.");
-        return lazy_render(&FRONT, |front| front.not_found, what.to_string());
+        let what = match practice::Request::read(text) {
+            Err(why) if practice::is_request(text) => tr!("This lesson cannot begin yet: {why}."),
+            _ => tr!("This lesson names no lab: a line such as “lab raft” is missing.").into(),
+        };
+        return not_found_page(what);
     };
     let text = text.to_string();
     lazy_view(vec![lab, &LESSON], move || match (LESSON.get().load_custom)(&text, lab.get()) {
@@ -372,7 +380,7 @@ fn custom_lesson_page(text: &str, settings: Settings, set_settings: Callback<Set
         }
         Err(why) => {
             let what = tr!("This lesson cannot begin yet: {why}.");
-            lazy_render(&FRONT, |front| front.not_found, what)
+            not_found_page(what)
         }
     })
 }
@@ -401,7 +409,7 @@ fn player_page(
         let (query, notices) =
             if is_packed(&query) { unpack(&query) } else { (query.clone(), Vec::new()) };
         let page = draw(PlayerUrl { id: id.clone(), query, labs, notices });
-        page.unwrap_or_else(|why| lazy_render(&FRONT, |front| front.not_found, why))
+        page.unwrap_or_else(not_found_page)
     })
 }
 

@@ -55,6 +55,13 @@ pub fn replace_hash(hash: &str) {
     }
 }
 
+/// Goes to another route in place of the current one, so that Back skips the current one.
+pub fn redirect(hash: &str) {
+    replace_hash(hash);
+    // Neither call fails with a valid name.
+    let _ = Event::new("hashchange").and_then(|it| window().dispatch_event(&it));
+}
+
 /// Reloads the page.
 pub fn reload() {
     // Fails only while the page is closing.

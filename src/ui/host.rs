@@ -8,7 +8,7 @@ use yew::prelude::{Callback, Html};
 use faultline_course::lesson::{Guidance, Spotlight};
 use faultline_kit::catalogue::Listed;
 use faultline_play::{ActionFilter, Rhythm, Session};
-use faultline_sim::Span;
+use faultline_sim::{Span, Time};
 
 use super::allowed::AllowedActions;
 use super::browser;
@@ -94,6 +94,21 @@ pub trait Host {
     /// Returns the elements to highlight in a run's picture.
     fn spotlight(&self, _session: &Session) -> Spotlight {
         self.guidance().unwrap_or_default().spotlight
+    }
+
+    /// Returns the only part of the runs that plays: its start, a moment on the way, and its end.
+    fn excerpt(&self) -> Option<[Time; 3]> {
+        None
+    }
+
+    /// Returns labelled times for the timeline.
+    fn marks(&self) -> Vec<(Time, String)> {
+        Vec::new()
+    }
+
+    /// Renders what replaces the headline, the stages and the dock. `now` is the time of the playhead.
+    fn render_stages(&self, _stage: &dyn Fn(usize) -> Html, _now: Time) -> Option<Html> {
+        None
     }
 
     /// Returns the lesson and its menu items, if this host is a lesson.

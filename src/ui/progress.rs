@@ -41,3 +41,12 @@ pub fn merge(other: &Progress) -> Option<Progress> {
 fn done_key(id: &str) -> String {
     format!("done-{id}")
 }
+
+/// Returns whether the learner avoided a mistake in the last round that asked about it.
+pub fn practice_result(lab: &str, mistake: &str) -> Option<bool> {
+    browser::storage_get(&format!("practice-{lab}-{mistake}"))?.parse().ok()
+}
+
+pub fn set_practice_result(lab: &str, mistake: &str, is_right: bool) {
+    browser::save_work(&format!("practice-{lab}-{mistake}"), &is_right.to_string());
+}

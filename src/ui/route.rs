@@ -44,7 +44,7 @@ pub enum Route {
     Glossary(Option<String>),
     /// `#/learn/leader-in-the-minority`: a lesson; `#/embed/learn/…` in a frame.
     Learn(String),
-    /// `#/learn?script=lesson%20Who%20leads%3F…`: a user-written lesson.
+    /// `#/learn?script=lesson%20Who%20leads%3F…`: a user-written lesson; `#/practice/raft`: a generated one.
     CustomLesson(String),
     /// `#/page-me?design=shop&level=2&number=4172`: a generated incident, or the form that chooses one.
     PageMe,
@@ -136,6 +136,9 @@ impl Route {
             ["glossary"] => Route::Glossary(None),
             ["glossary", term] => Route::Glossary(Some(browser::percent_decode(term))),
             ["learn", id] | ["embed", "learn", id] => Route::Learn(browser::percent_decode(id)),
+            ["practice", words @ ..] | ["embed", "practice", words @ ..] => Route::CustomLesson(
+                browser::percent_decode(&format!("practice {}", words.join(" "))),
+            ),
             ["page-me"] => Route::PageMe,
             ["grade"] => Route::Grade,
             ["worksheet"] => Route::Worksheet(None),
@@ -234,11 +237,19 @@ pub fn learn_hash(id: &str) -> String {
 
 /// Returns the route of a user-written lesson. The route contains the lesson's whole text.
 pub fn custom_lesson_hash(text: &str) -> String {
+    if let Ok(round) = faultline_course::practice::Request::read(text) {
+        return format!("/{}", round.id());
+    }
     match outline(text).is_outage {
         // Encode an outage's text, because a readable URL would reveal the outage's cause.
         true => format!("/learn?outage={}", pack_text(text)),
         false => format!("/learn?script={}", browser::percent_encode(text)),
     }
+}
+
+/// Returns the route of the learner's next round of *Be the node*, if the lab has one.
+pub fn practice_hash(lab: &str) -> Option<String> {
+    faultline_course::practice::LABS.contains(&lab).then(|| format!("/practice/{lab}"))
 }
 
 /// The route of the form that chooses an incident.

@@ -80,7 +80,9 @@ fn has_reason(choice: &str) -> bool {
 pub fn giveaway_warnings(lesson: &Lesson) -> Vec<ScriptError> {
     let warning = |card: &Card| {
         let Card { then: Prompt::Ask(question), .. } = card else { return None };
-        let Offers::Choices(choices) = &question.offers else { return None };
+        let (Offers::Choices(choices), false) = (&question.offers, lesson.is_round()) else {
+            return None;
+        };
         let [right] = answer_key(card, question).ok()?.correct_indexes[..] else { return None };
         let right_text = &choices[right].text;
         let others = || {

@@ -5,12 +5,17 @@ use faultline_play::script::clean;
 use super::submission::LessonRef;
 use super::{Lesson, Prompt};
 use crate::bullet::strip_bullet;
+use crate::practice::Request;
 
 /// Returns the text of a lesson without its solutions and failing attempts.
 ///
 /// An added line `homework SUM` identifies the full text by its checksum, so that submissions are graded against the
-/// full text.
+/// full text. A round of *Be the node* instead takes its number from the learner's name.
 pub fn without_solutions(text: &str) -> String {
+    if let Ok(mut request) = Request::read(text) {
+        request.number = None;
+        return request.to_string();
+    }
     let (mut lines, mut is_cutting, mut has_title) = (Vec::new(), false, false);
     for line in clean::lines(text) {
         let words = line.words();

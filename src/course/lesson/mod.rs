@@ -72,6 +72,7 @@ mod design;
 mod examination;
 mod fairness;
 mod from_outage;
+mod from_round;
 mod guidance;
 mod homework;
 mod judge;

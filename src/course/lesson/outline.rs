@@ -4,6 +4,7 @@ use faultline_play::script::parse::{join_prose, join_words};
 use faultline_play::script::{clean, lab_of, values};
 
 use crate::bullet::strip_bullet;
+use crate::practice::{self, Request};
 
 /// The metadata of a lesson or challenge.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -27,6 +28,15 @@ pub struct Outline {
 /// Parses only a lesson's metadata. Errors are ignored here; [`read`](super::read()) reports them.
 pub fn outline(text: &str) -> Outline {
     let mut outline = Outline::default();
+    if let Ok(Request { lab, number, .. }) = Request::read(text) {
+        return Outline {
+            title: practice::TITLE.into(),
+            minutes: practice::MINUTES,
+            seed_from_name: number.is_none(),
+            labs: vec![lab],
+            ..outline
+        };
+    }
     for line in clean::lines(text) {
         let words = line.words();
         let [first, rest @ ..] = strip_bullet(&words) else { continue };

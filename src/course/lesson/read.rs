@@ -21,6 +21,7 @@ use faultline_sim::Span;
 use super::criterion::parse_criterion_and_text;
 use super::{Card, Criterion, GoalExplanations, Lesson, STEPS_MAX, suggestions};
 use crate::bullet::strip_bullet;
+use crate::practice::{self, Round};
 
 /// The keywords that begin a lesson line, as opposed to a script line.
 pub(super) const LESSON_KEYWORDS: [&str; 31] = [
@@ -69,6 +70,7 @@ pub fn is_lesson(text: &str) -> bool {
     first.is_some_and(|first| {
         matches!(suggestions::nearest_keyword(&first), Some("lesson" | "challenge"))
     }) || is_outage(text)
+        || practice::is_request(text)
 }
 
 fn is_outage(text: &str) -> bool {
@@ -99,6 +101,10 @@ pub(super) fn read_with_all_errors(
     text: &str,
     labs: &[&'static Lab],
 ) -> Result<(Lesson, GoalExplanations), Vec<ScriptError>> {
+    if practice::is_request(text) {
+        let round = Round::read(text, labs, None).map_err(|error| vec![error])?;
+        return Ok((Lesson::from_round(&round), GoalExplanations::new()));
+    }
     if is_outage(text) {
         return crate::outage::read(text, labs)
             .map(|it| (Lesson::from_outage(it), GoalExplanations::new()))

@@ -45,6 +45,7 @@ use super::spec::{Service, Violation};
 use super::time::{Span, Time};
 use super::trace::{Digest, Step};
 use super::view::{Condition, Scene};
+use crate::practice::Viewpoint;
 
 use self::core::Core;
 pub use flights::{Flight, FlightKey};
@@ -182,6 +183,32 @@ impl<P: Protocol> World<P> {
     /// Returns the time of the next event, if any.
     pub fn next_at(&self) -> Option<Time> {
         self.core.queue.peek().map(|event| event.time)
+    }
+
+    /// Returns the next message or timer as its node will see it.
+    #[doc(hidden)]
+    pub fn next_viewpoint(&self) -> Option<Viewpoint<'_, P>> {
+        let event = self.core.queue.peek()?;
+        let (slot, message, timer) = match event.kind {
+            queue::EventKind::Start(_) => return None,
+            queue::EventKind::Timer(slot) => {
+                let slot = usize::from(slot);
+                let index =
+                    self.core.slots[slot].timers.iter().position(|it| it.seq == event.seq)?;
+                (slot, None, Some(self.nodes.slots[slot].timers[index]))
+            }
+            queue::EventKind::Deliver(index) => {
+                let flight = self.core.flights.get(index)?;
+                (
+                    flight.slots().1,
+                    Some((flight.from, self.nodes.messages[index as usize].as_ref()?)),
+                    None,
+                )
+            }
+        };
+        let (me, now) =
+            (self.core.slots[slot].id, self.core.slots[slot].clock.local_time(event.time));
+        Some(Viewpoint { me, node: self.node(me)?, now, config: self.config(), message, timer })
     }
 
     /// Returns a summary of the last step.

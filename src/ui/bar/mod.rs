@@ -23,8 +23,7 @@ use crate::widgets::menu::MenuItem;
 use crate::widgets::{Icon, Menu, render_logo_link};
 
 pub use main_menu::main_menu;
-use picker::Picker;
-pub use picker::exercise_item;
+pub use picker::{Picker, exercise_item};
 
 /// The content that the player shows: a lab, a lesson or a comparison.
 #[derive(PartialEq)]

@@ -56,8 +56,11 @@ pub fn Picker(&PickerProps { lab, current_scenario, ref restart }: &PickerProps)
             lab.scenarios.iter().filter(|it| matches(&[it.title, it.shows])).map(scenario);
         labs.chain(scenarios).collect::<Vec<_>>()
     };
+    let item = |it| exercise_item(it, &progress);
+    let practice = crate::route::practice_hash(lab.id)
+        .map(|it| MenuItem::new(Icon::Question, tr!("Be the node")).into_link(&it));
     let exercises =
-        lessons_of(lab.id).chain(challenges_of(lab.id)).map(|it| exercise_item(it, &progress));
+        lessons_of(lab.id).map(item).chain(practice).chain(challenges_of(lab.id).map(item));
     let labs = catalogue::listing();
     let place = labs.iter().position(|it| it.id == lab.id);
     let neighbours =

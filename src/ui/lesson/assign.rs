@@ -8,6 +8,7 @@ use faultline_course::lesson::{
     LessonCheck, Listed, NameSeedCheck, is_lesson, listed, outline, text_of, without_solutions,
 };
 use faultline_course::package::{Item, Lessons};
+use faultline_course::practice;
 use faultline_kit::catalogue;
 use faultline_play::embed::{Frame, SNIPPETS};
 
@@ -89,7 +90,8 @@ impl Component for AssignForm {
             AssignMsg::SelectTask(id) => {
                 (self.task, self.name_seeds) =
                     (listed(&id).unwrap_or(self.task), NameSeedState::Off);
-                self.custom_text = (id == CUSTOM_LESSON_VALUE).then(String::new);
+                self.custom_text =
+                    practice::line_of(&id).or((id == CUSTOM_LESSON_VALUE).then(String::new));
             }
             AssignMsg::EditCustomText(text) => {
                 check_requested_name_seeds(&text, ctx);
@@ -164,6 +166,7 @@ impl Component for AssignForm {
             };
             list.into_iter().map(option).collect::<Vec<Html>>()
         };
+        let is_round = self.custom_text.as_deref().is_some_and(practice::is_request);
         let is_on = !matches!(self.name_seeds, NameSeedState::Off | NameSeedState::Unsupported(_));
         html! {
             <div class="stack">
@@ -172,7 +175,10 @@ impl Component for AssignForm {
                         <>{ for options("Lesson", catalogue::lessons().iter().collect()) }</>
                         <>{ for options("Challenge", catalogue::challenges().iter().collect()) }</>
                         <>{ for options("Outage", catalogue::outages().into_iter().map(|it| &it.exercise).collect()) }</>
-                        <option value={CUSTOM_LESSON_VALUE} selected={self.custom_text.is_some()}>{ "A lesson or challenge that I wrote" }</option>
+                        for lab in catalogue::listing().iter().filter(|it| practice::LABS.contains(&it.id)) {
+                            <option value={format!("practice/{}", lab.id)} selected={is_round && self.lab_id() == Some(lab.id)}>{ format!("{}: {}", practice::TITLE, lab.title) }</option>
+                        }
+                        <option value={CUSTOM_LESSON_VALUE} selected={self.custom_text.is_some() && !is_round}>{ "A lesson or challenge that I wrote" }</option>
                     </select>
                 </label>
                 if let Some(text) = &self.custom_text {

@@ -41,7 +41,7 @@ pub fn player_classes(view: &CardView) -> String {
 }
 
 pub fn render_card(
-    LessonProps { exercise, lab, learner, on_leave, .. }: &LessonProps,
+    page @ LessonProps { exercise, lab, .. }: &LessonProps,
     lesson: &Lesson,
     link: &Link,
 ) -> Html {
@@ -55,16 +55,9 @@ pub fn render_card(
     let header = html! {
         <>
             if class.is_some() {
-                <header class="lesson-head"><b>{ translate(exercise.title) }</b>{ classroom::header_buttons(link) }</header>
+                <header class="lesson-head"><b>{ translate(exercise.title) }</b>{ classroom::header_buttons(&link.callback(LessonMsg::Classroom)) }</header>
             }
-            if let Some(learner) = learner {
-                <p class="learner soft small">
-                    { with_markup(msg!("Working as {name}"), &[("name", html! { <b>{ &learner.name }</b> })]) }{ " " }
-                    if !store::is_framed() {
-                        <button type="button" class="button small quiet" onclick={on_leave.reform(|_: MouseEvent| ())}>{ tr!("Not you?") }</button>
-                    }
-                </p>
-            }
+            { render_learner(page) }
         </>
     };
     let footer = html! {
@@ -75,7 +68,7 @@ pub fn render_card(
                 { classroom::render_recap(&lesson.recap) }
             }
             { match class {
-                Some(class) => classroom::render_navigation(view, class, lesson.shows_ending, link),
+                Some(class) => classroom::render_navigation(view, class, lesson.shows_ending, &link.callback(LessonMsg::Classroom)),
                 None => render_navigation(exercise, lesson, ending.is_some(), link),
             } }
         </>
@@ -104,7 +97,7 @@ pub fn render_card(
             <>{ for texts.iter().map(|text| html! { <p>{ render_prose(text) }</p> }) }</>
             if let Some(question) = &view.question {
                 { match class {
-                    Some(class) => classroom::question_view(question, class, link),
+                    Some(class) => classroom::question_view(question, class, &link.callback(LessonMsg::Classroom)),
                     None => question_view(question, lesson.selected_answer, link),
                 } }
             }
@@ -113,6 +106,19 @@ pub fn render_card(
             }
             { footer }
         </section>
+    }
+}
+
+pub fn render_learner(LessonProps { learner, on_leave, .. }: &LessonProps) -> Html {
+    html! {
+        if let Some(learner) = learner {
+            <p class="learner soft small">
+                { with_markup(msg!("Working as {name}"), &[("name", html! { <b>{ &learner.name }</b> })]) }{ " " }
+                if !store::is_framed() {
+                    <button type="button" class="button small quiet" onclick={on_leave.reform(|_: MouseEvent| ())}>{ tr!("Not you?") }</button>
+                }
+            </p>
+        }
     }
 }
 
@@ -333,6 +339,9 @@ fn render_navigation(
             if has_ended && !store::is_framed() {
                 <a class="button quiet" href={format!("#{}", lab_hash(exercise.lab))}>{ tr!("Open the lab") }</a>
                 <a class="button quiet" href={format!("#{}", course_hash(exercise.lab))}>{ tr!("All lessons") }</a>
+                if let Some(round) = crate::route::practice_hash(exercise.lab).filter(|_| view.steps > 1) {
+                    <a class="button" href={format!("#{round}")}>{ tr!("Be the node") }</a>
+                }
                 if let Some(next) = ending::next_exercise(exercise) {
                     <a class={classes!("button", if is_assigned { "quiet" } else { "main" })} href={format!("#/learn/{}", next.id)}>{ tr!("Next: {title}", title = translate(next.title)) }</a>
                 }

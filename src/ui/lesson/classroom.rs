@@ -3,7 +3,6 @@
 use gloo_events::EventListener;
 use wasm_bindgen::JsCast;
 use web_sys::KeyboardEvent;
-use yew::html::Scope;
 use yew::prelude::{Callback, Event, Html, MouseEvent, classes, html};
 
 use faultline_course::lesson::{CardView, QuestionView};
@@ -18,7 +17,6 @@ use crate::state::Msg;
 use crate::widgets::{Icon, render_dialog, render_prose};
 
 use super::card::code_lines;
-use super::{Lesson, LessonMsg};
 
 /// Query parameters that turn on classroom mode.
 const CLASSROOM_PARAMS: &str = "class=on&theme=projector";
@@ -86,8 +84,8 @@ pub fn stored_position(last_step: usize) -> (usize, bool) {
 }
 
 /// Writes the class's position to the address, because the start button of many clickers reloads the page.
-pub fn store_position(lesson: &Lesson) {
-    let position = if lesson.shows_ending { ENDING.into() } else { lesson.card.step.to_string() };
+pub fn store_position(step: Option<usize>) {
+    let position = step.map_or(ENDING.into(), |it| it.to_string());
     let (route, stored) = split_address();
     if is_enabled() && stored != position {
         browser::replace_hash(&format!("{route}&{POSITION_PARAM}{position}"));
@@ -145,9 +143,22 @@ impl Classroom {
         if self.is_run_hidden { "in-class hushed" } else { "in-class" }
     }
 
+    /// Handles a message that does not move through the lesson. `open` is the question that awaits an answer.
+    pub fn handle(&mut self, msg: ClassroomMsg, open: Option<&QuestionView>) {
+        match (msg, open) {
+            (ClassroomMsg::ToggleHidden, _) => self.is_run_hidden = !self.is_run_hidden,
+            (ClassroomMsg::ShowQrCode(shows), _) => self.shows_qr_code = shows,
+            (ClassroomMsg::AddVote(answer), Some(it)) => self.record_votes(it, answer, None),
+            (ClassroomMsg::SetVotes(answer, hands), Some(it)) => {
+                self.record_votes(it, answer, Some(hands))
+            }
+            _ => {}
+        }
+    }
+
     /// Sets an answer's vote count in the current round to `hands`, or adds one vote if `hands` is `None`. Ignores
     /// answers that do not exist.
-    pub fn record_votes(&mut self, question: &QuestionView, answer: usize, hands: Option<u32>) {
+    fn record_votes(&mut self, question: &QuestionView, answer: usize, hands: Option<u32>) {
         let round = &mut self.votes[usize::from(self.has_discussed)];
         round.resize(question.offers.len(), 0);
         if let Some(counted) = round.get_mut(answer) {
@@ -159,7 +170,7 @@ impl Classroom {
         self.votes[round].get(answer).copied().unwrap_or(0)
     }
 
-    fn has_voted(&self, round: usize) -> bool {
+    pub fn has_voted(&self, round: usize) -> bool {
         self.votes[round].iter().any(|hands| *hands > 0)
     }
 
@@ -171,14 +182,7 @@ impl Classroom {
     }
 }
 
-type Link = Scope<Lesson>;
-
-fn classroom_callback<E: 'static>(
-    link: &Link,
-    msg: impl Fn(E) -> ClassroomMsg + 'static,
-) -> Callback<E> {
-    link.callback(move |event| LessonMsg::Classroom(msg(event)))
-}
+type Link = Callback<ClassroomMsg>;
 
 /// Renders a question with the votes for each answer.
 pub fn question_view(question: &QuestionView, class: &Classroom, link: &Link) -> Html {
@@ -217,7 +221,7 @@ pub fn question_view(question: &QuestionView, class: &Classroom, link: &Link) ->
 /// Renders an answer's votes: the counts of finished rounds, and an input field for the current round.
 fn vote_counts(class: &Classroom, answer: usize, is_open: bool, link: &Link) -> Html {
     let now = usize::from(class.has_discussed);
-    let onchange = classroom_callback(link, move |event: Event| {
+    let onchange = link.reform(move |event: Event| {
         ClassroomMsg::SetVotes(answer, browser::target_value(&event).trim().parse().unwrap_or(0))
     });
     let counted = (0..2).filter(|round| class.has_voted(*round) && !(is_open && *round == now));
@@ -295,7 +299,7 @@ pub fn render_navigation(
     link: &Link,
 ) -> Html {
     let button = |class: &'static str, msg: fn(MouseEvent) -> ClassroomMsg, body: Html| {
-        html! { <button type="button" class={classes!("button", class)} onclick={classroom_callback(link, msg)}>{ body }</button> }
+        html! { <button type="button" class={classes!("button", class)} onclick={link.reform(msg)}>{ body }</button> }
     };
     let hide = if class.is_run_hidden { tr!("Show") } else { tr!("Hide") };
     html! {
@@ -319,7 +323,7 @@ pub fn menu_item() -> Html {
 
 /// Renders the buttons that show the QR code and end classroom mode.
 pub fn header_buttons(link: &Link) -> Html {
-    let code = classroom_callback(link, |_: MouseEvent| ClassroomMsg::ShowQrCode(true));
+    let code = link.reform(|_: MouseEvent| ClassroomMsg::ShowQrCode(true));
     html! {
         <>
             <button type="button" class="button quiet small" onclick={code}>{ tr!("QR code") }</button>
@@ -331,10 +335,7 @@ pub fn header_buttons(link: &Link) -> Html {
 /// Renders a full-screen QR code of the lesson's link.
 pub fn qr_code_dialog(link: &Link) -> Html {
     let url = browser::absolute_url(&lesson_route(false));
-    let closes = link.clone();
-    let close = Callback::from(move |_: Msg| {
-        closes.send_message(LessonMsg::Classroom(ClassroomMsg::ShowQrCode(false)))
-    });
+    let close = link.reform(|_: Msg| ClassroomMsg::ShowQrCode(false));
     let code = lazy_view(vec![&SHARE], move || (SHARE.get().qr_code)(&url));
     html! { <div class="wall">{ render_dialog(tr!("Take this lesson yourself"), &close, code) }</div> }
 }

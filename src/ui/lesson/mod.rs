@@ -19,6 +19,7 @@ mod guide;
 mod hints;
 mod name_prompt;
 mod packages;
+mod practice;
 mod report;
 mod shift;
 mod store;
@@ -37,6 +38,7 @@ use faultline_course::lesson::{
     self, CardView, GoalExplanations, LessonCheck, LessonPlayer, LessonSource, Listed, MissedGoal,
     Move, TaskView,
 };
+use faultline_course::practice::is_request;
 use faultline_kit::Lab;
 use faultline_play::jobs::run_serialized;
 use faultline_play::script::values;
@@ -79,9 +81,12 @@ pub struct LessonChunk {
 
 /// Parses and starts a user-written lesson before it is shown, so that its author sees any error.
 fn load_custom(text: &str, lab: &'static Lab) -> Result<&'static Listed, String> {
-    let lesson = lesson::read(text, &[lab]).map_err(|why| why.to_string())?;
-    if lesson.outage.is_none() {
-        LessonPlayer::begin(lesson, 0)?;
+    // The page of a round reports its own errors, so that the round is generated only once.
+    if !is_request(text) {
+        let lesson = lesson::read(text, &[lab]).map_err(|why| why.to_string())?;
+        if lesson.outage.is_none() {
+            LessonPlayer::begin(lesson, 0)?;
+        }
     }
     custom::catalogue_entry(text).ok_or_else(|| tr!("it names no lab").to_string())
 }
@@ -106,10 +111,13 @@ fn page(
     }
 }
 
-/// Renders a lesson, a challenge or an outage.
+/// Renders a lesson, a challenge, an outage or a round of *Be the node*.
 fn render_exercise(key: String, props: LessonProps) -> Html {
     match lesson::outline(lesson_text(props.exercise)).is_outage {
         true => lazy_render(&SHIFT, |chunk| chunk.outage, (key, props)),
+        false if is_request(lesson_text(props.exercise)) => {
+            lazy_render(&practice::PRACTICE, |page| page.0, (key, props))
+        }
         false => html! { <Lesson {key} ..props /> },
     }
 }
@@ -358,7 +366,7 @@ impl Component for Lesson {
                     { submission::submit_program_dialog(&self.work_store, self.guide.work_to_submit(), ctx.link().callback(|msg| msg)) }
                 }
                 if self.classroom.as_ref().is_some_and(|class| class.shows_qr_code) {
-                    { classroom::qr_code_dialog(ctx.link()) }
+                    { classroom::qr_code_dialog(&ctx.link().callback(LessonMsg::Classroom)) }
                 }
             </div>
         }
@@ -374,7 +382,7 @@ impl Component for Lesson {
         }
         if self.classroom.is_some() {
             classroom::fit_card_text();
-            classroom::store_position(self);
+            classroom::store_position((!self.shows_ending).then_some(self.card.step));
         }
         if let Some(focus) = self.pending_focus.take() {
             browser::focus(focus);
@@ -437,14 +445,6 @@ impl Lesson {
         let question = self.card.question.as_ref();
         let open = question.filter(|question| question.chosen.is_none());
         match msg {
-            ClassroomMsg::ToggleHidden => class.is_run_hidden = !class.is_run_hidden,
-            ClassroomMsg::ShowQrCode(view) => class.shows_qr_code = view,
-            ClassroomMsg::AddVote(answer) => {
-                open.into_iter().for_each(|it| class.record_votes(it, answer, None));
-            }
-            ClassroomMsg::SetVotes(answer, hands) => {
-                open.into_iter().for_each(|it| class.record_votes(it, answer, Some(hands)));
-            }
             ClassroomMsg::Back if self.shows_ending => self.shows_ending = false,
             ClassroomMsg::Back => self.guide.go_to_card(Move::Back),
             ClassroomMsg::Next => {
@@ -466,6 +466,7 @@ impl Lesson {
                     None => {}
                 }
             }
+            msg => class.handle(msg, open),
         }
     }
 }

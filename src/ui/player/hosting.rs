@@ -2,7 +2,7 @@
 
 use faultline_course::lesson::Guidance;
 use faultline_play::{REPLAY_MAX, Session};
-use faultline_sim::Span;
+use faultline_sim::{Span, Time};
 
 use crate::allowed::AllowedActions;
 use crate::state::{HostMessage, LessonCommand};
@@ -68,6 +68,15 @@ impl Player {
     /// Returns the elements that a lesson highlights, offers and hides.
     pub fn guidance(&self) -> Option<Guidance> {
         self.host.as_ref()?.0.guidance()
+    }
+
+    pub fn excerpt(&self) -> Option<[Time; 3]> {
+        self.host.as_ref()?.0.excerpt()
+    }
+
+    /// Returns whether the page is that of a lab, whose panels show the first run, and not that of a comparison.
+    pub fn has_lab_page(&self) -> bool {
+        self.runs.has_single_side() || self.excerpt().is_some()
     }
 
     pub fn allowed_actions(&self) -> AllowedActions {

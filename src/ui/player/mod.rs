@@ -79,7 +79,7 @@ use selection::SelectionState;
 use url_sync::UrlState;
 pub use view::{RunView, ViewOptions};
 
-pub use open::{COMPARE, OpenRequest, PlayerUrl, render_lab};
+pub use open::{COMPARE, OpenRequest, PlayerUrl, render_lab, render_player};
 
 pub struct Player {
     runs: Comparison,
@@ -176,7 +176,7 @@ impl Component for Player {
     }
 
     fn view(&self, ctx: &Context<Player>) -> Html {
-        match self.runs.has_single_side() {
+        match self.has_lab_page() {
             true => self.lab_page(ctx),
             false => (COMPARE.get().render_page)(self, ctx),
         }

@@ -93,7 +93,7 @@ pub enum OpenRequest {
 }
 
 /// Renders the player. A different `key` creates a new player and discards the old state.
-fn render_player(
+pub fn render_player(
     key: String,
     asked: OpenRequest,
     settings: Settings,

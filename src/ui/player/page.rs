@@ -88,6 +88,16 @@ impl Player {
     }
 
     fn stage_region(&self) -> Html {
+        let stage = |side: usize| html! { <><p class="unseen">{ self.views[side].panel_data.summary.as_str() }</p>{ self.render_stage(side) }</> };
+        if let Some(stages) =
+            self.host.as_ref().and_then(|it| it.0.render_stages(&stage, self.runs.clock()))
+        {
+            return html! {
+                <section class="stage-region" id="region-stage" tabindex="-1" aria-label={tr!("Stage and actions")}>
+                    { stages }<div class="unseen">{ self.render_live_region() }</div>
+                </section>
+            };
+        }
         html! {
             <section class="stage-region" id="region-stage" tabindex="-1" aria-label={tr!("Stage and actions")} aria-describedby="stage-about">
                 <StageDescription summary={self.views[0].panel_data.summary.clone()} lab={self.session(0).lab()} scene={self.views[0].panel_data.scene.clone()} />

@@ -207,6 +207,9 @@ impl Player {
             self.playback.pause();
             return self.notifier.announce(tr!("Paused."));
         }
+        if let Some(excerpt) = self.excerpt() {
+            return self.play_excerpt(excerpt);
+        }
         self.start_frames();
         self.notifier.announce(tr!("Playing."));
     }

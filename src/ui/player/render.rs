@@ -120,7 +120,8 @@ impl Player {
         let shows_nodes: Vec<bool> =
             (0..self.views.len()).map(|side| self.shows_nodes(side)).collect();
         let is_concealed = self.guidance().is_some_and(|guidance| guidance.conceals_outcome);
-        let keeps_logs = alone && self.host.as_ref().is_none_or(|host| host.0.lesson().is_some());
+        let keeps_logs =
+            self.has_lab_page() && self.host.as_ref().is_none_or(|host| host.0.lesson().is_some());
         let reached_from = anchor_node(self.selection_state.selection);
         for ((side, view), differs) in self.views.iter_mut().enumerate().zip(moments) {
             let from = self.playback.start_positions.get(side).copied().unwrap_or_default();
@@ -149,7 +150,7 @@ impl Player {
 
     fn update_panels(&mut self) {
         let dialog = self.panels.dialog;
-        let beside = self.runs.has_single_side() && self.is_side_panel_visible();
+        let beside = self.has_lab_page() && self.is_side_panel_visible();
         let tab = (beside || dialog == Some(Dialog::ComparisonPanels)).then_some(self.panels.tab);
         for (side, view) in self.views.iter_mut().enumerate() {
             let wanted = PanelNeeds {

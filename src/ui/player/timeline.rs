@@ -40,6 +40,7 @@ impl Player {
                 <section class="playback" id="region-transport" tabindex="-1" aria-label={tr!("Timeline")}>
                     <Transport
                         is_playing={self.playback.is_playing() && !self.playback.is_in_step()}
+                        is_over={self.excerpt().is_some_and(|[.., end]| self.runs.clock() >= end)}
                         is_preparing={self.is_preparing()}
                         is_at_start={self.clock.position_and_step_count.is_some_and(|(position, _)| position == 0)}
                         dispatch={self.dispatch(0)}
@@ -82,7 +83,11 @@ impl Player {
             let from = Time(now.0 / span.us() * span.us());
             return TimeScale { from, to: from + span };
         }
-        let compared = self.comparison_state.as_ref().map(|_| self.clock.simulated_until);
+        let compared = self
+            .comparison_state
+            .as_ref()
+            .map(|_| self.clock.simulated_until)
+            .or(self.excerpt().map(|[.., end]| end));
         let whole = TimeScale::for_run(
             self.clock.simulated_until,
             compared.or(self.playback.scenario_rhythm.as_ref().map(Rhythm::end)),
@@ -108,7 +113,7 @@ impl Player {
             chips: self.views[0].panel_data.markers.clone(),
             presses: self.views[0].panel_data.presses.clone(),
             faults: self.views[0].panel_data.faults.clone(),
-            upcoming: upcoming.collect(),
+            upcoming: upcoming.chain(self.host.iter().flat_map(|it| it.0.marks())).collect(),
             focused_index: self.editing.focused_marker,
             is_focus_chosen: self.editing.is_marker_chosen,
             drag: self.editing.drag,

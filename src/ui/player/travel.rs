@@ -86,6 +86,17 @@ impl Player {
         self.travel(stops, None, Vec::new());
     }
 
+    /// Plays the rest of an excerpt, or all of it again if it is over.
+    pub fn play_excerpt(&mut self, stops @ [start, _, end]: [Time; 3]) {
+        let now = Some(self.runs.clock()).filter(|it| *it < end).unwrap_or(start);
+        self.playback.ticks = None;
+        self.travel(
+            [now].into_iter().chain(stops.into_iter().filter(|it| *it > now)).collect(),
+            None,
+            Vec::new(),
+        );
+    }
+
     /// Ends the animation of this kind of move, if there is one.
     pub fn skip_travel(&mut self, step: Option<Direction>) -> bool {
         self.playback.travel.take_if(|it| it.step == step).map(|it| self.arrive(it)).is_some()

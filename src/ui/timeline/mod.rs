@@ -44,6 +44,9 @@ pub struct TransportProps {
     /// Whether the runs are still being prepared, which disables the buttons.
     pub is_preparing: bool,
     pub is_at_start: bool,
+    /// Whether playing begins again.
+    #[prop_or_default]
+    pub is_over: bool,
     pub dispatch: Callback<Msg>,
 }
 
@@ -54,8 +57,11 @@ pub fn Transport(props: &TransportProps) -> Html {
     let go = |to: Direction| {
         props.dispatch.reform(move |_: MouseEvent| Msg::Playback(PlaybackMsg::Step(to)))
     };
-    let (icon, word) =
-        if props.is_playing { (Icon::Pause, tr!("Pause")) } else { (Icon::Play, tr!("Play")) };
+    let (icon, word) = if props.is_playing {
+        (Icon::Pause, tr!("Pause"))
+    } else {
+        (Icon::Play, if props.is_over { tr!("Replay") } else { tr!("Play") })
+    };
     html! {
         <div class="transport">
             <button type="button" class="button main play" onclick={toggle} disabled={props.is_preparing}>

@@ -10,6 +10,7 @@ pub mod intake;
 mod lessons;
 mod outages;
 mod plan;
+mod practice;
 mod progress;
 mod properties;
 mod reasons;

@@ -16,10 +16,13 @@ use super::revision::{has_same_runs, with_revised_choices};
 use super::text::{InvalidSubmission, Submission, find_in_plain};
 use super::{LessonRef, Row};
 use crate::lesson::{is_lesson, listed, outline, read, text_of};
+use crate::practice;
 
 pub use task::{GradingOutput, GradingTask};
 
 const OTHER_VERSION_NOTE: &str = "it was made with another version of this lesson";
+const OTHER_ROUND_NOTE: &str =
+    "its round has another checksum: it was changed, or made with another version of Faultline";
 const OWN_KEY_NOTE: &str = "it was marked with the key that the student had: another key applies only if its file comes last, and has the same runs and choices";
 const STUDENT_LESSON_NOTE: &str = "it is a lesson that a student sent, not a submission: if it is your lesson, add it as a separate file with a plain name";
 const PROGRAM_NOTE: &str = "it is a program, not a submission: ask for the output of `faultline run ASSIGNMENT --program FILE --submit NAME`";
@@ -61,7 +64,13 @@ impl PendingSubmission {
         let matching = custom_lessons.iter().filter(|(lesson, _)| self.may_belong_to(lesson));
         // The text of a built-in lesson is loaded with its lab.
         let built_in = listed(&self.submission.about.id).map(|listed| listed.lab);
-        matching.flat_map(|(_, text)| outline(text).labs).chain(built_in).collect()
+        let round = practice::line_of(&self.submission.about.id);
+        matching
+            .map(|(_, text)| text)
+            .chain(&round)
+            .flat_map(|text| outline(text).labs)
+            .chain(built_in)
+            .collect()
     }
 
     fn ungraded_row(&self, note: String) -> Row {
@@ -129,6 +138,10 @@ impl Grading {
 
     /// Adds a custom lesson. Its submissions that were added before are graded again.
     pub fn add_lesson(&mut self, text: &str) {
+        // A submission has the line of its round.
+        if practice::is_request(text) {
+            return;
+        }
         let lesson = LessonRef::new(None, text);
         let graded = self
             .submissions
@@ -339,6 +352,9 @@ impl Grading {
     ) -> Result<Rc<Key>, String> {
         let about = &submission.about;
         let own = self.load_answer_key(about, labs)?;
+        if own.lesson.is_round() && own.about.sum != about.sum {
+            return Err(OTHER_ROUND_NOTE.into());
+        }
         let latest =
             self.versions(about).last().map(|(it, _)| LessonRef { seed: about.seed, ..it.clone() });
         let fits = |key: &Rc<Key>| {
@@ -351,15 +367,18 @@ impl Grading {
     }
 
     /// Returns the lesson text that a submission was made with, or else the teacher's latest version.
-    fn find_lesson_text(&self, about: &LessonRef) -> Option<(LessonRef, &str)> {
+    fn find_lesson_text(&self, about: &LessonRef) -> Option<(LessonRef, String)> {
+        if let Some(line) = practice::line_of(&about.id) {
+            return Some((about.clone(), line));
+        }
         let exact = self.custom_lessons.iter().find(|(own, _)| own.sum == about.sum);
         let own = exact.or(self.custom_lessons.iter().rfind(|(own, _)| own.id == about.id));
         let built_in = || {
             let text = about.earlier_text().or(text_of(&about.id))?;
-            Some((LessonRef::new(Some(&about.id), text), text))
+            Some((LessonRef::new(Some(&about.id), text), text.into()))
                 .filter(|(found, _)| found.sum == about.sum)
         };
-        built_in().or(own.map(|(own, text)| (own.clone(), text.as_str())))
+        built_in().or(own.cloned())
     }
 
     fn load_answer_key(
@@ -372,7 +391,8 @@ impl Grading {
         if let Some(key) = self.answer_keys.get(&name) {
             return Ok(key.clone());
         }
-        let lesson = read(text, labs).map_err(|why| format!("the lesson `{}`: {why}", about.id))?;
+        let lesson =
+            read(&text, labs).map_err(|why| format!("the lesson `{}`: {why}", about.id))?;
         let lesson = about.seed.map_or(lesson.clone(), |seed| lesson.with_seed(seed));
         let key = Rc::new(Key::new(LessonRef { seed: about.seed, ..found }, lesson));
         self.answer_keys.insert(name, key.clone());

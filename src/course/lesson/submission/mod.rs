@@ -45,6 +45,7 @@ use faultline_sim::Digest;
 use serde::{Deserialize, Serialize};
 
 use super::{Lesson, Prompt, outline};
+use crate::practice::{Request, Round};
 
 pub use class_list::{ClassList, ClassListError};
 pub use gradebook::{
@@ -78,7 +79,10 @@ impl LessonRef {
     /// Creates a reference to the lesson `text`. `id` is the id of a built-in lesson, or `None` for a custom lesson.
     pub fn new(id: Option<&str>, text: &str) -> LessonRef {
         let outline = outline(text);
-        let id = id.map_or_else(|| slug(&outline.title), str::to_string);
+        let id = id.map_or_else(
+            || Request::read(text).map_or_else(|_| slug(&outline.title), |it| it.id()),
+            str::to_string,
+        );
         LessonRef { id, sum: outline.homework.unwrap_or_else(|| lesson_checksum(text)), seed: None }
     }
 
@@ -122,6 +126,10 @@ fn lesson_checksum(text: &str) -> String {
 impl Lesson {
     /// Returns the lesson with the seed of all its runs replaced.
     pub fn with_seed(mut self, seed: u64) -> Lesson {
+        if self.is_round() {
+            let round = Round::read(&self.title, &[self.cards[0].script.setup.lab()], Some(seed));
+            return round.map_or(self, |it| Lesson::from_round(&it));
+        }
         self.outage = self.outage.map(|outage| Box::new(outage.with_seed(seed)));
         for card in &mut self.cards {
             card.script.setup.seed = seed;

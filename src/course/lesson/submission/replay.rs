@@ -36,7 +36,10 @@ pub struct Key {
 
 impl Key {
     /// Creates a key without computing any answers yet.
-    pub fn new(about: LessonRef, lesson: Lesson) -> Key {
+    pub fn new(mut about: LessonRef, lesson: Lesson) -> Key {
+        if lesson.is_round() {
+            about.sum = lesson.round_checksum();
+        }
         let answers = lesson.cards.iter().map(|_| OnceCell::new()).collect();
         Key { about, lesson, answers }
     }
@@ -181,8 +184,19 @@ impl Replay {
     }
 
     /// Returns the points so far: one for each right answer, and those for the tasks' goals and seeds. A task earns no
-    /// points if its solution was shown.
+    /// points if its solution was shown. A round of *Be the node* has one for each mistake whose two answers are right.
     pub fn points(&self) -> Fraction {
+        let lesson = &self.key.lesson;
+        if lesson.is_round() {
+            let answers = self.answers();
+            let is_known = |title: &&String| {
+                answers.iter().filter(|it| it.is_right && it.question == **title).count() == 2
+            };
+            return Fraction {
+                got: lesson.steps.iter().filter(is_known).count() as u64,
+                of: lesson.steps.len() as u64,
+            };
+        }
         let (answers, tasks) = (self.score.answers, self.task_points);
         Fraction { got: answers.got + tasks.got, of: answers.of + tasks.of }
     }
@@ -203,7 +217,13 @@ impl Replay {
                 return None;
             };
             let (choice, is_right) = self.key.choice(card_index, *choice)?;
-            Some(Answer { question: question.text.clone(), choice: choice.into(), is_right })
+            let lesson = &self.key.lesson;
+            let question = if lesson.is_round() {
+                &lesson.steps[lesson.cards[card_index].step]
+            } else {
+                &question.text
+            };
+            Some(Answer { question: question.clone(), choice: choice.into(), is_right })
         };
         self.work.iter().filter_map(answer).collect()
     }

@@ -5,6 +5,7 @@ use std::collections::BTreeMap;
 use serde::{Deserialize, Serialize};
 
 use super::replay::{Answer, Fraction, Score};
+use crate::practice::Request;
 
 /// The grading result for one submission.
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
@@ -136,11 +137,14 @@ pub struct QuestionRow {
 pub fn questions(rows: &[Row]) -> Vec<QuestionRow> {
     /// The number of answers to a question, and how often each wrong answer was given.
     type AnswerCounts<'a> = (usize, BTreeMap<&'a str, usize>);
-    let mut counts: BTreeMap<(&str, &str), AnswerCounts<'_>> = BTreeMap::new();
+    let mut counts: BTreeMap<(String, &str), AnswerCounts<'_>> = BTreeMap::new();
     for (row, answer) in
         rows.iter().flat_map(|row| row.answers_given.iter().map(move |answer| (row, answer)))
     {
-        let (answered, mistakes) = counts.entry((&row.task, &answer.question)).or_default();
+        // All rounds of a lab ask about the same mistakes.
+        let task =
+            Request::read(&row.task).map_or(row.task.clone(), |it| format!("practice {}", it.lab));
+        let (answered, mistakes) = counts.entry((task, &answer.question)).or_default();
         *answered += 1;
         if !answer.is_right {
             *mistakes.entry(&answer.choice).or_default() += 1;
@@ -149,7 +153,7 @@ pub fn questions(rows: &[Row]) -> Vec<QuestionRow> {
     let mut questions: Vec<QuestionRow> = counts
         .into_iter()
         .map(|((task, question), (answered, mistakes))| QuestionRow {
-            task: task.into(),
+            task,
             question: question.into(),
             answered,
             wrong: mistakes.values().sum(),

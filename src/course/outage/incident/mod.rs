@@ -21,6 +21,7 @@ use faultline_sim::rng::{Purpose, Rng};
 use faultline_sim::{msg, tr};
 
 use super::{OnCallShift, Sliced, Strategy};
+use crate::shuffle::shuffled;
 use cause::Cause;
 use fairness::Rejection;
 use story::Story;
@@ -182,10 +183,4 @@ async fn calibrate(draft: &mut Draft, rng: &mut Rng) -> Result<(), String> {
 
 fn pick<T: Copy>(items: &[T], rng: &mut Rng) -> Option<T> {
     items.get(rng.below(items.len().max(1) as u64) as usize).copied()
-}
-
-fn shuffled<T>(items: impl IntoIterator<Item = T>, rng: &mut Rng) -> Vec<T> {
-    let mut items = Vec::from_iter(items);
-    (1..items.len()).for_each(|index| items.swap(index, rng.below(index as u64 + 1) as usize));
-    items
 }

@@ -5,6 +5,7 @@ pub mod fields;
 pub mod guard;
 pub mod message;
 pub mod mutations;
+pub mod practice;
 pub mod printed;
 pub mod printed_guard;
 pub mod retries;

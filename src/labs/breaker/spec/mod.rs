@@ -12,6 +12,7 @@ use faultline_kit::path::{self, PathNode, Rule as PathRule};
 use faultline_kit::{Definition, goals};
 use faultline_picture::requests::Traffic;
 use faultline_sim::panel::format_time;
+use faultline_sim::practice::{Facts, Viewpoint};
 use faultline_sim::stage::{Drawing, Stage};
 use faultline_sim::world::StepKind;
 use faultline_sim::{
@@ -104,7 +105,8 @@ pub struct BreakerSpec {
 type PathWorld = World<PathNode<BreakerGuard>>;
 
 impl Spec<PathNode<BreakerGuard>> for BreakerSpec {
-    const CONTENT: LabContent = faultline_kit::content!();
+    const CONTENT: LabContent =
+        faultline_kit::content!().with_practice(include_str!("../content/practice.txt"));
 
     const FIELD_TYPES: FieldTypes =
         &[("health", HEALTH_TYPE), ("breaker", FieldType::Words(&["closed", "open", "half-open"]))];
@@ -229,6 +231,10 @@ impl Spec<PathNode<BreakerGuard>> for BreakerSpec {
         ];
         metrics.extend(self.flow.latencies.metrics());
         metrics
+    }
+
+    fn facts(view: &Viewpoint<PathNode<BreakerGuard>>) -> Option<Facts> {
+        crate::protocol::practice::facts(view)
     }
 
     fn node_panels(&self, world: &PathWorld, node: NodeId) -> Vec<Panel> {

@@ -8,6 +8,7 @@ pub mod member;
 pub mod message;
 pub mod mutations;
 pub mod node;
+pub mod practice;
 pub mod printed;
 pub mod quorum;
 pub mod rules;

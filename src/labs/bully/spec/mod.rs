@@ -4,6 +4,7 @@ pub mod elections;
 
 use faultline_kit::Definition;
 use faultline_kit::jobs::{self, JobMonitor, JobView, Jobs};
+use faultline_sim::practice::{Facts, Viewpoint};
 use faultline_sim::stage::{Drawing, Stage, SuggestedAction};
 use faultline_sim::world::StepKind;
 use faultline_sim::{
@@ -74,6 +75,11 @@ pub static SELECTORS: &[Definition] = &[
 
 /// The state that the spec reads from a node, in both the corrected and the as-printed variant.
 pub trait ElectionParticipant: JobView<Config = Config, Rule = Rule> {
+    /// See [`Spec::facts`].
+    fn facts(_view: &Viewpoint<Self>) -> Option<Facts> {
+        None
+    }
+
     /// Returns the node that this node considers the leader, which may be itself.
     fn known_leader(&self) -> Option<NodeId>;
 
@@ -99,6 +105,10 @@ pub trait ElectionParticipant: JobView<Config = Config, Rule = Rule> {
 }
 
 impl ElectionParticipant for Node {
+    fn facts(view: &Viewpoint<Node>) -> Option<Facts> {
+        crate::protocol::practice::facts(view)
+    }
+
     fn member(&self) -> Option<&Member> {
         if let Node::Member(member) = self { Some(member) } else { None }
     }
@@ -216,7 +226,8 @@ struct Quiescence {
 }
 
 impl<P: ElectionParticipant> Spec<P> for BullySpec {
-    const CONTENT: LabContent = faultline_kit::content!();
+    const CONTENT: LabContent =
+        faultline_kit::content!().with_practice(include_str!("../content/practice.txt"));
 
     const FIELD_TYPES: FieldTypes = &[
         ("leader", FieldType::Nodes),
@@ -371,6 +382,10 @@ impl<P: ElectionParticipant> Spec<P> for BullySpec {
             metrics.push(metric(msg!("leaders now"), "", leaders(world).count() as u64));
         }
         metrics
+    }
+
+    fn facts(view: &Viewpoint<P>) -> Option<Facts> {
+        P::facts(view)
     }
 
     fn panels(&self, _world: &World<P>) -> Vec<Panel> {

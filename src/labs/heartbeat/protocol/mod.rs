@@ -5,6 +5,7 @@ pub mod fields;
 pub mod message;
 pub mod monitor;
 pub mod node;
+pub mod practice;
 pub mod printed;
 pub mod rules;
 pub mod variants;

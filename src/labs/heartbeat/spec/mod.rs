@@ -5,6 +5,7 @@ use std::collections::BTreeMap;
 use faultline_kit::detection::pairs::{self, Opinion, Pairs};
 use faultline_kit::detection::stage::{Beats, has_backlog};
 use faultline_kit::{Definition, goals};
+use faultline_sim::practice::{Facts, Viewpoint};
 use faultline_sim::stage::{Drawing, Stage};
 use faultline_sim::{
     Belief, Broken, Claim, Condition, Fact, FieldType, FieldTypes, LabContent, Metric, NodeId,
@@ -90,7 +91,8 @@ struct ShardHistory {
 }
 
 impl Spec<Node> for HeartbeatSpec {
-    const CONTENT: LabContent = faultline_kit::content!();
+    const CONTENT: LabContent =
+        faultline_kit::content!().with_practice(include_str!("../content/practice.txt"));
 
     const FIELD_TYPES: FieldTypes = &[
         ("newest token", FieldType::Number),
@@ -224,6 +226,10 @@ impl Spec<Node> for HeartbeatSpec {
             Metric { name: msg!("recoveries"), unit: "", value: self.recoveries },
             Metric { name: msg!("needless recoveries"), unit: "", value: self.needless_recoveries },
         ]
+    }
+
+    fn facts(view: &Viewpoint<Node>) -> Option<Facts> {
+        crate::protocol::practice::facts(view)
     }
 
     fn stage(&self, world: &World<Node>) -> Stage {

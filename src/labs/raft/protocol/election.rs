@@ -33,7 +33,7 @@ impl Server {
             fire!(cx, AdoptTerm::StepDown, from, term, old, role = self.role.name());
         }
         self.disk.term = term;
-        self.disk.voted_for = None;
+        self.disk.voted_for.take_if(|_| !cx.config().has(Flaw::KeepsOldVote));
         self.leader = None;
         self.save(cx);
         self.step_down(cx);
@@ -193,7 +193,12 @@ impl Server {
             return false;
         }
         let (theirs, mine) = (request.last_log_entry, self.disk.log.last());
-        if !is_up_to_date(theirs, mine) && !cx.config().has(Flaw::NoLogCheck) {
+        let is_behind = match cx.config().flaw {
+            Some(Flaw::NoLogCheck) => false,
+            Some(Flaw::LongerLogWins) => theirs.index < mine.index,
+            _ => !is_up_to_date(theirs, mine),
+        };
+        if is_behind {
             fire!(
                 cx,
                 RefuseVoteLogBehind,

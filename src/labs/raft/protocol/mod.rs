@@ -14,6 +14,7 @@ pub mod membership_change;
 pub mod message;
 pub mod mutations;
 pub mod node;
+pub mod practice;
 pub mod prevote;
 pub mod printed;
 pub mod reads;

@@ -142,5 +142,13 @@ variants! {
             what: "A leader overwrites its last entry with a new request if that entry is not committed yet.",
             witness: "../content/witnesses/overwrites-own-log.txt",
         }
+        LongerLogWins {
+            what: "Voters compare the lengths of logs, and ignore their terms.",
+            witness: "../content/witnesses/longer-log-wins.txt",
+        }
+        KeepsOldVote {
+            what: "A server keeps its vote when a new term begins.",
+            witness: "../content/witnesses/keeps-old-vote.txt",
+        }
     }
 }

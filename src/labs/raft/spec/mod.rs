@@ -18,6 +18,7 @@ use std::rc::Rc;
 
 use faultline_kit::jobs::JobMonitor;
 use faultline_sim::linearizability::{self, OpId, RequestRecord};
+use faultline_sim::practice::{Facts, Viewpoint};
 use faultline_sim::view::SceneNode;
 use faultline_sim::world::StepKind;
 use faultline_sim::{
@@ -111,7 +112,8 @@ fn violation(invariant: &'static str, why: String) -> CheckResult {
 }
 
 impl Spec<Node> for RaftSpec {
-    const CONTENT: LabContent = faultline_kit::content!();
+    const CONTENT: LabContent =
+        faultline_kit::content!().with_practice(include_str!("../content/practice.txt"));
 
     const FIELD_TYPES: FieldTypes = &[
         ("last writer", FieldType::Nodes),
@@ -281,6 +283,10 @@ impl Spec<Node> for RaftSpec {
             metric(msg!("messages"), msg!("messages"), world.messages_sent()),
         ]);
         metrics
+    }
+
+    fn facts(view: &Viewpoint<Node>) -> Option<Facts> {
+        crate::protocol::practice::facts(view)
     }
 
     fn panels(&self, world: &World<Node>) -> Vec<Panel> {

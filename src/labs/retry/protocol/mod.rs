@@ -4,6 +4,7 @@ pub mod config;
 pub mod fields;
 pub mod mechanism;
 pub mod message;
+pub mod practice;
 pub mod printed;
 pub mod retrier;
 pub mod rules;

@@ -17,7 +17,7 @@ const MAX_IDEMPOTENCY_KEYS: usize = 4_096;
 pub struct Store {
     /// Number of executions for each retained key.
     executions: BTreeMap<Key, u32>,
-    keys_in_insertion_order: VecDeque<Key>,
+    pub keys_in_insertion_order: VecDeque<Key>,
     /// Number of duplicate executions.
     pub duplicate_executions: u64,
     /// Time of the last write to the row, used to detect conflicts.

@@ -10,6 +10,7 @@ use faultline_kit::path::{self, Outcome, PathNode, Rule as PathRule};
 use faultline_kit::{Definition, goals};
 use faultline_picture::requests::Traffic;
 use faultline_sim::panel::{Mark, Scale};
+use faultline_sim::practice::{Facts, Viewpoint};
 use faultline_sim::requests::WINDOW;
 use faultline_sim::stage::{Drawing, Stage};
 use faultline_sim::world::StepKind;
@@ -109,7 +110,8 @@ pub struct RetrySpec {
 type RetryWorld = World<PathNode<Retrier>>;
 
 impl Spec<PathNode<Retrier>> for RetrySpec {
-    const CONTENT: LabContent = faultline_kit::content!();
+    const CONTENT: LabContent =
+        faultline_kit::content!().with_practice(include_str!("../content/practice.txt"));
 
     const FIELD_TYPES: FieldTypes = &[("health", HEALTH_TYPE)];
 
@@ -249,6 +251,10 @@ impl Spec<PathNode<Retrier>> for RetrySpec {
         metrics.push(Metric { name: msg!("calls"), unit: "", value: self.flow.called });
         metrics.extend(self.flow.latencies.metrics());
         metrics
+    }
+
+    fn facts(view: &Viewpoint<PathNode<Retrier>>) -> Option<Facts> {
+        crate::protocol::practice::facts(view)
     }
 
     fn node_panels(&self, world: &RetryWorld, node: NodeId) -> Vec<Panel> {

@@ -4,6 +4,7 @@ pub mod codel;
 pub mod config;
 pub mod limit;
 pub mod mechanism;
+pub mod practice;
 pub mod printed;
 pub mod printed_handlers;
 pub mod rules;

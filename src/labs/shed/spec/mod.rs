@@ -7,6 +7,7 @@ use faultline_kit::path::{self, PathNode, Rule as PathRule};
 use faultline_kit::{Definition, Setup, goals};
 use faultline_picture::requests::Traffic;
 use faultline_sim::panel::{Curve, Mark, Scale};
+use faultline_sim::practice::{Facts, Viewpoint};
 use faultline_sim::stage::{Drawing, Stage};
 use faultline_sim::{
     Audience, Belief, Broken, Claim, Fact, FieldTypes, LabContent, Metric, NodeId, Panel, Phrase,
@@ -102,7 +103,8 @@ pub struct AvailableThreadTime {
 type ShedWorld = World<PathNode<Shedder>>;
 
 impl Spec<PathNode<Shedder>> for ShedSpec {
-    const CONTENT: LabContent = faultline_kit::content!();
+    const CONTENT: LabContent =
+        faultline_kit::content!().with_practice(include_str!("../content/practice.txt"));
 
     const FIELD_TYPES: FieldTypes = &[("health", HEALTH_TYPE)];
 
@@ -209,6 +211,10 @@ impl Spec<PathNode<Shedder>> for ShedSpec {
         ];
         metrics.extend(self.flow.latencies.metrics());
         metrics
+    }
+
+    fn facts(view: &Viewpoint<PathNode<Shedder>>) -> Option<Facts> {
+        crate::protocol::practice::facts(view)
     }
 
     fn node_panels(&self, world: &ShedWorld, node: NodeId) -> Vec<Panel> {

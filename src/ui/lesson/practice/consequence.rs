@@ -1,0 +1,175 @@
+//! Plays what follows from a decision: the correct run, alone or beside the run with the mistake.
+
+use std::rc::Rc;
+
+use yew::prelude::*;
+
+use faultline_course::lesson::{Listed, Spotlight};
+use faultline_course::practice::{Harm, Question, Trap};
+use faultline_kit::words::capitalized;
+use faultline_play::compare::{Kind, Request};
+use faultline_play::{ActionFilter, Session};
+use faultline_sim::language::translate;
+use faultline_sim::{Input, Time, tr};
+
+use crate::allowed::AllowedActions;
+use crate::chunk::lazy_view;
+use crate::host::{Host, HostRef};
+use crate::lesson::LessonProps;
+use crate::player::{self, COMPARE, OpenRequest, PlayerUrl};
+use crate::state::{HostMessage, Msg, PlaybackMsg, Tab};
+use crate::widgets::Icon;
+
+#[derive(Clone, Properties, PartialEq)]
+pub struct ConsequenceProps {
+    pub page: LessonProps,
+    pub question: Question,
+    pub end: Time,
+    /// The mistake, if its run plays too.
+    pub trap: Option<Trap>,
+    /// Whether the learner has made that mistake.
+    pub is_own: bool,
+    pub menu: Html,
+}
+
+#[component]
+pub fn Consequence(props: &ConsequenceProps) -> Html {
+    let host = Some(HostRef(use_memo((), |()| props.clone())));
+    let (
+        LessonProps { lab, settings, set_settings, .. },
+        Question { script, mistake, step, time, .. },
+    ) = (props.page.clone(), &props.question);
+    if props.trap.is_none() {
+        let query = vec![("script".into(), script.to_string()), ("at".into(), step.to_string())];
+        return player::render_lab(
+            PlayerUrl { id: lab.id.into(), query, labs: vec![lab], notices: Vec::new() },
+            settings,
+            set_settings,
+            host,
+        );
+    }
+    let setups = [mistake.seeded_into(script).setup, script.setup.clone()];
+    let mut request =
+        Request { kind: Kind::Runs, at: Some(*time), ..Request::of_setups(script, &setups) };
+    request.parts.iter_mut().zip(props.names()).for_each(|(part, name)| part.name = name.into());
+    let request = OpenRequest::Comparison(Box::new(request));
+    lazy_view(vec![&COMPARE], move || {
+        player::render_player(
+            String::new(),
+            request.clone(),
+            settings.clone(),
+            set_settings.clone(),
+            host.clone(),
+        )
+    })
+}
+
+impl ConsequenceProps {
+    fn names(&self) -> [&'static str; 2] {
+        [
+            if self.is_own { tr!("Deciding like you") } else { tr!("With the mistake") },
+            tr!("Deciding correctly"),
+        ]
+    }
+
+    /// Returns the time of the harm, if it has one before the end.
+    fn harm_time(&self) -> Option<Time> {
+        let Harm::At(time) = self.trap?.harm else { return None };
+        (time < self.end).then_some(time)
+    }
+}
+
+impl Host for ConsequenceProps {
+    fn on_start(&self, player: Callback<Msg>, _: &mut Session) {
+        player.emit(Msg::Playback(PlaybackMsg::SetPlaying(true)));
+    }
+
+    fn handle_host_message(&self, _: &HostMessage, _: &mut Session) -> Vec<Msg> {
+        Vec::new()
+    }
+
+    fn on_update(&self, _: &mut Session, _: bool) {}
+
+    fn has_tab(&self, tab: Tab) -> bool {
+        tab != Tab::Script
+    }
+
+    fn action_filter(&self) -> ActionFilter {
+        Rc::new(|_: &Input| Some(tr!("a replay cannot be changed").into()))
+    }
+
+    fn allowed_actions(&self) -> AllowedActions {
+        AllowedActions(Some(Vec::new()))
+    }
+
+    fn spotlight(&self, _: &Session) -> Spotlight {
+        Spotlight { nodes: vec![self.question.facts.me], ..Spotlight::default() }
+    }
+
+    fn lesson(&self) -> Option<(&'static Listed, Html)> {
+        Some((self.page.exercise, self.menu.clone()))
+    }
+
+    fn excerpt(&self) -> Option<[Time; 3]> {
+        let start = self.question.time;
+        let soon = Time((3 * start.0 + self.end.0) / 4);
+        Some([start, self.harm_time().filter(|it| *it > start).unwrap_or(soon), self.end])
+    }
+
+    fn marks(&self) -> Vec<(Time, String)> {
+        let harm = self.harm_time().map(|it| (it, tr!("The harm").into()));
+        [(self.question.time, tr!("Your decision").into())].into_iter().chain(harm).collect()
+    }
+
+    fn render_stages(&self, stage: &dyn Fn(usize) -> Html, now: Time) -> Option<Html> {
+        let (mistake, node) =
+            (self.question.mistake, self.page.lab.node_in_sentence(self.question.facts.me));
+        let Some(trap) = self.trap else {
+            return Some(
+                html! { <><p class="say">{ tr!("This is what was going on around {node}.") }</p>{ stage(0) }</> },
+            );
+        };
+        let (condition, harm) = translate(mistake.harm).trim_end_matches('*').split_once('*')?;
+        let verdicts = match trap.harm {
+            Harm::Worse { with, without } => [with, without].map(|value| {
+                tr!("{label}: {value}", label = capitalized(translate(mistake.measure)))
+            }),
+            _ => [capitalized(harm), translate(mistake.otherwise).into()],
+        };
+        let sides =
+            self.names().into_iter().zip(verdicts).zip([Icon::Cross, Icon::Check]).enumerate();
+        let sides = sides.map(|(side, ((name, verdict), icon))| (name, html! {
+            <>{ stage(side) }<p class={classes!("fate", (now < self.end).then_some("pending"))}>{ icon.html() }{ verdict }</p></>
+        }));
+        Some(html! {
+            <>
+                <p class="say">{ condition }<span class="is-fault">{ harm }</span></p>
+                <p class="subtitle">{ tr!("The two runs are the same up to the decision of {node}.") }</p>
+                <BothRuns sides={Vec::from_iter(sides)} />
+            </>
+        })
+    }
+}
+
+#[derive(Properties, PartialEq)]
+struct BothRunsProps {
+    sides: Vec<(&'static str, Html)>,
+}
+
+/// Shows two runs beside each other or, on a narrow screen, one at a time.
+#[component]
+fn BothRuns(BothRunsProps { sides }: &BothRunsProps) -> Html {
+    let chosen = use_state(|| 0);
+    let switch = sides.iter().enumerate().map(|(side, (name, _))| {
+        let choose = chosen.setter();
+        html! { <button type="button" aria-pressed={(side == *chosen).to_string()} onclick={move |_| choose.set(side)}>{ *name }</button> }
+    });
+    html! {
+        <div class="both-runs">
+            <div class="segments">{ for switch }</div>
+            for (side, (name, body)) in sides.iter().enumerate() {
+                <section class={classes!((side == *chosen).then_some("shown"))} data-side={side.to_string()} aria-label={*name}><h2>{ *name }</h2>{ body.clone() }</section>
+            }
+        </div>
+    }
+}

@@ -1,0 +1,314 @@
+//! The page of *Be the node*: a question with only what one node knows, and then the runs that follow from the answer.
+
+mod card;
+mod consequence;
+mod knowledge;
+
+use std::cell::RefCell;
+use std::rc::Rc;
+
+use gloo_events::EventListener;
+use gloo_timers::callback::Timeout;
+use yew::prelude::*;
+
+use faultline_course::lesson::Lesson;
+use faultline_course::lesson::submission::{CardWork, LessonRef, Work};
+use faultline_course::practice::{Book, MISTAKES_MAX, Mistake, Question, Round, Wording};
+use faultline_sim::tr;
+
+use super::classroom::{self, Classroom, ClassroomMsg};
+use super::custom::lesson_text;
+use super::report::ScoreReport;
+use super::submission::{WorkStore, submit_dialog};
+use super::{HEADING_SELECTOR, LessonMsg, LessonProps, assign_hash, store};
+use crate::chunk::chunk;
+use crate::route::practice_hash;
+use crate::shared::Shared;
+use crate::widgets::Icon;
+use crate::widgets::menu::MenuItem;
+use crate::{browser, progress};
+use consequence::Consequence;
+
+chunk! {
+    /// The chunk with the page of a round.
+    pub PRACTICE: PracticeChunk = PracticeChunk(|(key, props)| html! { <Opening {key} ..props /> }), in practice
+}
+
+#[derive(Clone, Copy)]
+pub struct PracticeChunk(pub fn((String, LessonProps)) -> Html);
+
+/// Generates the round. An address that names only the lab first moves on to a round with the mistakes that are due.
+#[component]
+fn Opening(page: &LessonProps) -> Html {
+    let round = use_memo((), |()| {
+        let (hash, lab) = (browser::hash(), page.lab);
+        let (path, query) = hash.split_at(hash.find('?').unwrap_or(hash.len()));
+        if practice_hash(lab.id).as_deref() != Some(path) || page.learner.is_some() {
+            return Some(
+                Round::read(
+                    lesson_text(page.exercise),
+                    &[lab],
+                    page.learner.as_ref().and_then(|it| it.seed),
+                )
+                .map(Shared::new),
+            );
+        }
+        let mut due = Book::of(lab).mistakes;
+        due.sort_by_cached_key(|it| match progress::practice_result(lab.id, it.id) {
+            Some(false) => 0,
+            None => 1,
+            Some(true) => 2 + random(),
+        });
+        let ids = String::from_iter(due.iter().take(MISTAKES_MAX).flat_map(|it| ["/", it.id]));
+        let route = format!("{path}{ids}/number={}{query}", random());
+        Timeout::new(0, move || browser::redirect(&route)).forget();
+        None
+    });
+    match &*round {
+        None => html! {},
+        Some(Ok(round)) => html! { <Practice page={page.clone()} round={round.clone()} /> },
+        Some(Err(why)) => crate::app::not_found_page(tr!("This lesson cannot begin yet: {why}.")),
+    }
+}
+
+fn random() -> u32 {
+    (js_sys::Math::random() * 100_000.0) as u32
+}
+
+#[derive(Properties, PartialEq)]
+struct PracticeProps {
+    page: LessonProps,
+    round: Shared<Round>,
+}
+
+struct Practice {
+    round: Shared<Round>,
+    store: Rc<WorkStore>,
+    /// The first answer to each question.
+    work: Work,
+    /// The index of the question, or the number of questions at the end.
+    position: usize,
+    /// The words of the question, or `None` at the end.
+    wording: Option<Shared<Wording>>,
+    stage: Stage,
+    shows_rules: bool,
+    is_submitting: bool,
+    needs_focus: bool,
+    classroom: Option<Classroom>,
+    _report: Option<Rc<RefCell<ScoreReport>>>,
+    _keys: EventListener,
+}
+
+/// What is beside the card.
+#[derive(Clone, Copy, PartialEq)]
+enum Stage {
+    Question,
+    CorrectRun,
+    BothRuns,
+}
+
+enum Msg {
+    Answer(usize),
+    Show(Stage),
+    ToggleRules,
+    /// A key, a presenter's remote or a button that does the same.
+    Press(ClassroomMsg),
+    Submission(LessonMsg),
+}
+
+impl Component for Practice {
+    type Message = Msg;
+    type Properties = PracticeProps;
+
+    fn create(ctx: &Context<Practice>) -> Practice {
+        let PracticeProps { page: LessonProps { exercise, learner, .. }, round } = ctx.props();
+        let about = LessonRef {
+            seed: learner.as_ref().and_then(|it| it.seed),
+            ..LessonRef::new(None, lesson_text(exercise))
+        };
+        let store = Rc::new(WorkStore::new(
+            exercise.id,
+            about,
+            Lesson::from_round(round),
+            learner.as_ref(),
+        ));
+        let classroom = classroom::is_enabled().then(Classroom::default);
+        let work = if classroom.is_some() { Work::new() } else { store.load() };
+        let position = match classroom {
+            Some(_) => classroom::stored_position(round.questions.len()).0,
+            None => store::get(&store.step_key)
+                .and_then(|it| it.parse().ok())
+                .unwrap_or(0)
+                .min(work.len()),
+        };
+        let _keys = classroom::listen_for_presenter_keys(|| true, ctx.link().callback(Msg::Press));
+        let mut practice = Practice {
+            round: round.clone(),
+            store,
+            work,
+            position,
+            wording: None,
+            stage: Stage::Question,
+            shows_rules: false,
+            is_submitting: false,
+            needs_focus: false,
+            classroom,
+            _report: None,
+            _keys,
+        };
+        practice.go_to(position);
+        // A frame must not take the focus from its page.
+        practice.needs_focus = !store::is_framed();
+        practice
+    }
+
+    fn update(&mut self, ctx: &Context<Practice>, msg: Msg) -> bool {
+        let open = card::class_question(self).filter(|it| it.chosen.is_none());
+        match (msg, &mut self.classroom) {
+            (Msg::Answer(choice), _) | (Msg::Press(ClassroomMsg::AddVote(choice)), None) => {
+                self.answer(choice)
+            }
+            (Msg::Show(stage), _) => (self.stage, self.needs_focus) = (stage, true),
+            (Msg::ToggleRules, _) => self.shows_rules = !self.shows_rules,
+            (Msg::Press(ClassroomMsg::Back), _) => self.go_to(self.position.saturating_sub(1)),
+            (Msg::Press(ClassroomMsg::Next), _) if open.is_none() => self.go_to(self.position + 1),
+            (Msg::Press(ClassroomMsg::Next), Some(class))
+                if class.has_voted(0) && !class.has_discussed =>
+            {
+                class.has_discussed = true
+            }
+            (Msg::Press(ClassroomMsg::Next), Some(class)) => {
+                ctx.link().send_message(Msg::Answer(class.most_voted()))
+            }
+            (Msg::Press(msg), Some(class)) => class.handle(msg, open.as_ref()),
+            (Msg::Press(_), None) => return false,
+            (Msg::Submission(LessonMsg::ClearStoredWork), _) => {
+                self.store.clear();
+                browser::reload();
+            }
+            (Msg::Submission(msg), _) => {
+                self.is_submitting = matches!(msg, LessonMsg::SetSubmitDialogOpen(true))
+            }
+        }
+        true
+    }
+
+    fn changed(&mut self, _: &Context<Practice>, _: &PracticeProps) -> bool {
+        self.wording = self.question().map(|it| Shared::new(it.wording()));
+        true
+    }
+
+    fn view(&self, ctx: &Context<Practice>) -> Html {
+        let (page, link) = (&ctx.props().page, ctx.link());
+        let menu = html! {
+            <>
+                { MenuItem::new(Icon::Send, tr!("Submit")).into_button(link.callback(|_| Msg::Submission(LessonMsg::SetSubmitDialogOpen(true)))) }
+                if !store::is_framed() && page.learner.is_none() {
+                    { MenuItem::new(Icon::Share, tr!("Share, embed or package")).into_link(&assign_hash(page.exercise)) }
+                    { classroom::menu_item() }
+                }
+            </>
+        };
+        let shown = self.question().zip(self.wording.as_ref());
+        let beside = match shown.filter(|_| self.stage != Stage::Question) {
+            None => knowledge::render(
+                page,
+                shown.map(|(question, wording)| (question, &**wording)),
+                menu,
+            ),
+            Some((question, wording)) => {
+                let trap = question.trap.filter(|_| self.stage == Stage::BothRuns);
+                let is_own = self.classroom.is_none()
+                    && trap.map(|it| it.choice) == self.chosen(self.position);
+                let key = format!(
+                    "{} {} {}",
+                    self.position,
+                    trap.is_some(),
+                    page.settings.language_changes
+                );
+                html! { <Consequence {key} page={page.clone()} question={question.clone()} end={wording.end} {trap} {is_own} {menu} /> }
+            }
+        };
+        html! {
+            <div class={classes!("lesson", "practice", shown.is_none().then_some("ended"), self.classroom.as_ref().map(Classroom::css_classes), store::is_framed().then_some("framed"))}>
+                { card::render(self, page, link) }
+                <div class="lesson-player locked">{ beside }</div>
+                if self.is_submitting { { submit_dialog(&self.store, self.work.clone(), link.callback(Msg::Submission)) } }
+                if self.classroom.as_ref().is_some_and(|it| it.shows_qr_code) { { classroom::qr_code_dialog(&link.callback(Msg::Press)) } }
+            </div>
+        }
+    }
+
+    fn rendered(&mut self, _: &Context<Practice>, _: bool) {
+        classroom::fit_card_text();
+        if std::mem::take(&mut self.needs_focus) {
+            browser::focus(HEADING_SELECTOR);
+        }
+        if let Some(dialog) = browser::query_selector(".wall dialog") {
+            browser::open_dialog(&dialog);
+        }
+    }
+}
+
+impl Practice {
+    fn question(&self) -> Option<&Question> {
+        self.round.questions.get(self.position)
+    }
+
+    fn chosen(&self, position: usize) -> Option<usize> {
+        let CardWork::Answered(choice) = self.work.get(&position)? else { return None };
+        Some(*choice)
+    }
+
+    /// Returns whether each answer so far about a mistake was right.
+    fn results(&self, mistake: &Mistake) -> Vec<bool> {
+        let asked =
+            self.round.questions.iter().enumerate().filter(|(_, it)| it.mistake == *mistake);
+        asked.filter_map(|(position, it)| Some(self.chosen(position)? == it.answer)).collect()
+    }
+
+    /// Returns the stage that follows from the answer. A class sees the mistake even if most have avoided it.
+    fn stage_of_answer(&self) -> Stage {
+        match (self.chosen(self.position), self.question().and_then(|it| it.trap)) {
+            (None, _) => Stage::Question,
+            (Some(choice), Some(trap)) if choice == trap.choice || self.classroom.is_some() => {
+                Stage::BothRuns
+            }
+            _ => Stage::CorrectRun,
+        }
+    }
+
+    fn answer(&mut self, choice: usize) {
+        let is_open = |it: &&Question| {
+            choice < it.decision.choices.len() && self.chosen(self.position).is_none()
+        };
+        let Some(mistake) = self.question().filter(is_open).map(|it| it.mistake) else { return };
+        self.work.insert(self.position, CardWork::Answered(choice));
+        if let [first, second] = self.results(&mistake)[..]
+            && self.classroom.is_none()
+            && !store::is_framed()
+        {
+            progress::set_practice_result(self.round.request.lab, mistake.id, first && second);
+        }
+        self.show_and_save();
+    }
+
+    fn go_to(&mut self, position: usize) {
+        self.position = position.min(self.round.questions.len());
+        self.wording = self.question().map(|it| Shared::new(it.wording()));
+        self.classroom = self.classroom.as_ref().map(|_| Classroom::default());
+        self.show_and_save();
+    }
+
+    fn show_and_save(&mut self) {
+        (self.stage, self.shows_rules, self.needs_focus) = (self.stage_of_answer(), false, true);
+        if self.classroom.is_some() {
+            return classroom::store_position(Some(self.position + 1));
+        }
+        self.store.save(&self.work);
+        store::set(&self.store.step_key, &self.position.to_string());
+        let is_finished = self.work.len() == self.round.questions.len();
+        self._report =
+            ScoreReport::start(|| self.store.replay(self.work.clone()), is_finished, false);
+    }
+}

@@ -1,0 +1,190 @@
+//! Rounds of *Be the node*: their questions, their consequences and their grading.
+
+mod solver;
+
+use std::collections::{BTreeMap, BTreeSet};
+use std::rc::Rc;
+
+use faultline::labs::{ALL, find};
+use faultline_course::lesson;
+use faultline_course::lesson::submission::{self, CardWork, Grading, Key, LessonRef, Replay, Work};
+use faultline_course::practice::{Book, Harm, LABS, Question, Request, Round};
+use faultline_play::{Limits, run_script};
+use faultline_sim::NodeId;
+use faultline_testkit::effort;
+use proptest::prelude::*;
+
+use solver::solve;
+
+fn round(line: &str, number: u64) -> Round {
+    Round::read(line, ALL, Some(number)).unwrap_or_else(|why| panic!("{line}, {number}: {why}"))
+}
+
+fn assert_harm(question: &Question, harm: Harm) {
+    let (measure, scripts) = (
+        question.mistake.measure,
+        [question.mistake.seeded_into(&question.script), question.script.clone()],
+    );
+    let outcomes = scripts.map(|it| run_script(&it, Limits::default()).unwrap());
+    assert_eq!(
+        (&outcomes[1].problems, &outcomes[1].violations),
+        (&vec![], &vec![]),
+        "{}",
+        question.script
+    );
+    match harm {
+        Harm::Worse { with, without } => {
+            assert_eq!(
+                outcomes.map(|it| it
+                    .run
+                    .metrics()
+                    .iter()
+                    .find(|it| it.name == measure)
+                    .unwrap()
+                    .value),
+                [with, without]
+            );
+            assert!(with >= without + 3 && 10 * with >= 11 * without);
+        }
+        _ => assert_eq!(
+            outcomes.map(|it| it.has_broken(measure) || it.run.holds(measure) == Some(false)),
+            [true, false]
+        ),
+    }
+}
+
+/// Returns the displayed values that are neither names nor times.
+fn shape(Question { facts, .. }: &Question) -> Vec<String> {
+    let tiles = facts.panel.iter().flat_map(|it| &it.1).map(|it| &it[0]);
+    let values = facts.event.iter().chain(&facts.memory).map(|it| &it.1).chain(tiles);
+    values.filter(|it| !it.contains(" ms") && it.parse::<NodeId>().is_err()).cloned().collect()
+}
+
+fn assert_fair(lab: &str) {
+    let (book, rules) = (Book::of(find(lab).unwrap()), find(lab).unwrap().rulebook().rules);
+    for decision in &book.decisions {
+        for name in decision.rules.iter().chain(decision.choices.iter().flat_map(|it| &it.0)) {
+            assert!(rules.iter().any(|it| it.name == *name), "{name}");
+        }
+    }
+    let mut shapes = BTreeMap::from_iter(book.mistakes.iter().map(|it| (it.id, BTreeSet::new())));
+    let (mut blind_points, mut possible) = ([0; 4], 0);
+    for number in 0..effort(40, 200) {
+        let Round { mistakes, questions, .. } = round(&format!("practice {lab}"), number);
+        for question in &questions {
+            let facts = question.wording().facts;
+            assert_eq!((&facts, solve(lab, &facts, "")), (&question.facts, question.answer));
+            assert!(facts.event.len() + facts.memory.len() <= 6);
+            let Some(trap) = question.trap else { continue };
+            assert_eq!(solve(lab, &facts, question.mistake.id), trap.choice, "{facts:?}");
+            assert_harm(question, trap.harm);
+            shapes.get_mut(question.mistake.id).unwrap().insert(shape(question));
+        }
+        for mistake in mistakes {
+            let asked = || questions.iter().enumerate().filter(|(_, it)| it.mistake == mistake);
+            let cautious = asked()
+                .find(|(_, it)| it.trap.is_some_and(|trap| trap.choice != it.answer))
+                .unwrap()
+                .1
+                .answer;
+            for (strategy, points) in blind_points.iter_mut().enumerate() {
+                *points += usize::from(asked().all(|(at, it)| {
+                    let last = it.decision.choices.len() - 1;
+                    let opposite = if at > 0 && questions[at - 1].answer == 0 { last } else { 0 };
+                    [0, last, cautious, opposite][strategy] == it.answer
+                }));
+            }
+            possible += 1;
+        }
+    }
+    println!("{lab}: blind strategies earn {blind_points:?} of {possible}");
+    assert!(blind_points.iter().all(|it| 100 * it <= effort(45, 40) * possible));
+    assert!(shapes.len() >= 2);
+    shapes.iter().for_each(|(id, it)| assert!(it.len() >= 6, "{id}: {it:?}"));
+}
+
+macro_rules! fair {
+    ($($lab:ident)*) => {$(
+        #[test]
+        fn $lab() {
+            assert_fair(stringify!($lab));
+        }
+    )*};
+}
+
+fair!(raft breaker bully retry shed heartbeat);
+
+#[test]
+fn exactly_the_listed_labs_have_practice() {
+    for lab in ALL {
+        assert_eq!(Book::of(lab).mistakes.is_empty(), !LABS.contains(&lab.id), "{}", lab.id);
+    }
+}
+
+/// Returns the homework of a learner who has this mistake.
+fn homework(name: &str, mistake: &str) -> String {
+    let text = lesson::without_solutions("practice raft two-votes keeps-old-vote");
+    let (seed, lesson) = submission::for_name(&lesson::read(&text, ALL).unwrap(), name).unwrap();
+    let key =
+        Rc::new(Key::new(LessonRef { seed: Some(seed), ..LessonRef::new(None, &text) }, lesson));
+    let answer = |it: &Question| {
+        if it.mistake.id == mistake { it.trap.map_or(it.answer, |it| it.choice) } else { it.answer }
+    };
+    let work = Work::from_iter(
+        round(&text, seed).questions.iter().map(answer).map(CardWork::Answered).enumerate(),
+    );
+    submission::write(name, &key, &work, &Replay::new(key.clone(), work.clone()).finish().unwrap())
+}
+
+#[test]
+fn the_grader_generates_each_round_again_and_groups_the_answers_by_mistake() {
+    let (ada, mut grading) = (homework("Ada", ""), Grading::default());
+    for text in [
+        ada.replacen("=name ", "=name 0", 1),
+        ada.replacen(": answer ", ": answer 9", 1),
+        ada,
+        homework("Ben", "two-votes"),
+    ] {
+        grading.add("file.txt", &text);
+    }
+    while grading.advance(ALL) {}
+    let rows = grading.rows();
+    let marks = rows.iter().map(|it| (it.points.map(|it| (it.got, it.of)), it.note.is_empty()));
+    assert_eq!(
+        Vec::from_iter(marks),
+        [(None, false), (None, false), (Some((2, 2)), true), (Some((1, 2)), true)]
+    );
+    let table = submission::questions(&rows);
+    assert_eq!(
+        Vec::from_iter(table.iter().map(|it| (it.answered, it.wrong > 0))),
+        [(4, true), (4, false)]
+    );
+    assert_eq!(table[0].question, round("practice raft two-votes", 1).mistakes[0].title);
+}
+
+#[test]
+fn an_error_has_its_position_and_the_valid_values() {
+    for (line, column, valid) in [
+        ("practice rafter", 10, "heartbeat"),
+        ("practice paxos", 10, "raft"),
+        ("practice raft votes", 15, "two-votes"),
+        ("practice raft number=-1", 15, "4294967295"),
+        ("practice raft a b c d e f", 25, "5"),
+    ] {
+        let error = lesson::read(line, ALL).unwrap_err();
+        assert!(error.column == column && error.message.contains(valid), "{line}: {error}");
+    }
+    assert_eq!(lesson::check("Practice: Raft\n- Two_Votes, number = 7", ALL), []);
+}
+
+proptest! {
+    #![proptest_config(ProptestConfig { rng_seed: proptest::test_runner::RngSeed::Fixed(1), ..ProptestConfig::default() })]
+
+    #[test]
+    fn a_line_keeps_its_meaning_when_it_is_written_again(rest in "(number|name|two-votes|[ =,7é\n#]){0,12}") {
+        find("raft").unwrap();
+        if let Ok(request) = Request::read(&format!("practice raft {rest}")) {
+            prop_assert_eq!(Request::read(&request.to_string()).unwrap().id(), request.id());
+        }
+    }
+}
