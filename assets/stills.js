@@ -96,7 +96,7 @@ export function showStills(urlOf) {
     if (root.dataset.still === "front") {
       tile?.querySelector("a")?.focus();
       if (!still.querySelector(".still-stage")) addPictures(still, await load("front"));
-    } else if (root.dataset.still === "lab" && tile) {
+    } else if (root.dataset.still === "lab" && still.querySelector(`[data-lab-ids~="${CSS.escape(id)}"]`)) {
       const lab = await load(id);
       if (still.isConnected && hash === location.hash) addLab(still, lab, query);
     }
@@ -167,7 +167,7 @@ function prepareTakeover(still) {
       if (!demo) return;
       const control = findFocused?.();
       control?.focus({ preventScroll: true });
-      scrollTo({ top, behavior: "instant" });
+      if (top > 0) scrollTo({ top, behavior: "instant" });
       if (focused === pressed) control?.click();
       // The live demo needs one more download, so keep its static picture until the demo has rendered.
       if (picture && !demo.firstElementChild) {

@@ -1,4 +1,4 @@
-// Applies the site's saved theme to a chapter, and copies its source. The figures need only `embed.js`.
+// The saved theme, the manual's search field and a chapter's copy button. The figures need only `embed.js`.
 
 try {
   const theme = localStorage.getItem("theme");
@@ -6,6 +6,12 @@ try {
 } catch {
   // Without access to the storage, the system's theme applies.
 }
+
+addEventListener("submit", (event) => {
+  const form = /** @type {HTMLFormElement} */ (event.target);
+  event.preventDefault();
+  location.assign(`${form.action}#/?q=${encodeURIComponent(String(new FormData(form).get("q")))}`);
+});
 
 addEventListener("DOMContentLoaded", () => {
   const [setup, source, button, status] = ["setup", "markdown", "copy", "copied"].map((id) => document.getElementById(id));

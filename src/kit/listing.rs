@@ -1,4 +1,4 @@
-//! A lab's entry in the catalogue, and the topics by which the catalogue is filtered.
+//! A lab's entry in the catalogue, and its topics.
 
 use faultline_sim::msg;
 
@@ -27,7 +27,7 @@ pub struct Listing {
     pub ring_only: bool,
 }
 
-/// A class of faults by which the catalogue can be filtered. Each lab's tests check that the topics that the lab
+/// A class of faults that a lab is about. Each lab's tests check that the topics that the lab
 /// declares match what happens in its runs.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum LabTopic {

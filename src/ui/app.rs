@@ -261,7 +261,9 @@ fn render_error(why: &str, close: Callback<MouseEvent>) -> Html {
 
 fn page_title(route: &Route) -> String {
     let title: Option<String> = match route {
-        Route::Home | Route::Course(_) | Route::Block(_) | Route::Unknown(_) => None,
+        Route::Home | Route::Course(_) | Route::Next(_) | Route::Block(_) | Route::Unknown(_) => {
+            None
+        }
         Route::Lab { id, .. } | Route::Embed { id, .. } => {
             find_listing(id).map(|lab| translate(lab.title).into())
         }
@@ -287,9 +289,9 @@ fn page_title(route: &Route) -> String {
 fn render_route(route: &Route, settings: &Settings, set_settings: &Callback<Settings>) -> Html {
     let (settings, set_settings) = (settings.clone(), set_settings.clone());
     match route {
-        Route::Home => home_page(HomeProps { settings, set_settings, scroll_to_lab: None }),
+        Route::Home => home_page(HomeProps { settings, set_settings, target: None }),
         Route::Course(lab) => {
-            home_page(HomeProps { settings, set_settings, scroll_to_lab: Some(lab.clone()) })
+            home_page(HomeProps { settings, set_settings, target: Some(lab.clone()) })
         }
         Route::Lab { id, query } => match labs::find(id) {
             Some(lab) => player_page(id, query, vec![lab], &[], move |at| {
@@ -313,6 +315,7 @@ fn render_route(route: &Route, settings: &Settings, set_settings: &Callback<Sett
                 (COMPARE.get().open)(at, settings.clone(), set_settings.clone(), None)
             })
         }
+        Route::Next(item) => crate::sequence::go_on_from(*item),
         Route::Block(query) => lazy_render(&BLOCK, |block| block.render, query.clone()),
         Route::Learn(id) => lesson_page(id, settings, set_settings),
         Route::CustomLesson(text) => custom_lesson_page(text, settings, set_settings),

@@ -44,7 +44,7 @@ const RING_PAINTS: [Paint; 21] = {
 /// Returns the front page as a new visitor sees it, before its demo has loaded.
 pub fn front_page() -> String {
     let (settings, set_settings) = (Settings::defaults(), Callback::noop());
-    render_to_string(home::home(HomeProps { settings, set_settings, scroll_to_lab: None }))
+    render_to_string(home::home(HomeProps { settings, set_settings, target: None }))
 }
 
 /// Returns the first picture of the front page's demo, or `None` if its lab is not in the catalogue.

@@ -1,41 +1,74 @@
-//! Course progress in local storage: for each lesson and challenge, the last step visited and whether it was ever
-//! completed.
+//! The learner's path and progress in local storage.
 
-use faultline_course::course::{Place, Progress, tracked_tasks};
+use faultline_course::course::{Item, PATHS, Path, Place, Record};
 
 use super::browser;
 use super::settings::{LESSON_DONE_VALUE, lesson_key};
 
-/// Marks a lesson or a challenge as completed. Restarting it does not clear the mark.
-pub fn mark_done(id: &str) {
-    browser::save_work(&done_key(id), LESSON_DONE_VALUE);
+const PATH_KEY: &str = "path";
+const LATEST_KEY: &str = "latest";
+
+/// Returns the path that the learner has chosen, or the first one. A build with only one lab has no paths.
+pub fn path() -> &'static Path {
+    let stored =
+        browser::IS_BROWSER.then(|| Path::find(&browser::storage_get(PATH_KEY)?)).flatten();
+    stored.into_iter().chain(&PATHS).find(|it| it.labs().len() > 1).unwrap_or(Path::all())
 }
 
-pub fn load() -> Progress {
-    let place = |id: &str| {
-        let stored = browser::storage_get(&lesson_key(id));
+pub fn choose_path(path: &Path) {
+    browser::storage_set(PATH_KEY, path.id);
+}
+
+/// Notes that the learner is working on an item. Restarting it clears neither mark.
+pub fn note(item: Item, is_finished: bool, is_mastered: bool) {
+    let id = item.id();
+    browser::storage_set(LATEST_KEY, &id);
+    for (is_set, key) in [(is_finished, done_key(&id)), (is_mastered, mastered_key(&id))] {
+        if is_set {
+            browser::storage_set(&key, LESSON_DONE_VALUE);
+        }
+    }
+}
+
+/// Marks an item as finished. Returns whether the browser has stored that.
+pub fn mark_done(id: &str) -> bool {
+    browser::save_work(&done_key(id), LESSON_DONE_VALUE)
+}
+
+pub fn load() -> Record {
+    let mut record = Record::default();
+    record.latest = browser::storage_get(LATEST_KEY);
+    for id in Record::items().map(Item::id) {
+        let stored = browser::storage_get(&lesson_key(&id));
         let is_done = stored.as_deref() == Some(LESSON_DONE_VALUE)
-            || browser::storage_get(&done_key(id)).is_some();
+            || browser::storage_get(&done_key(&id)).is_some();
         let step = stored.and_then(|stored| stored.parse().ok()).unwrap_or_default();
-        (is_done || step > 0).then_some(Place { is_done, step })
-    };
-    Progress(tracked_tasks().filter_map(|task| Some((task.id, place(task.id)?))).collect())
+        record.mastered.extend(browser::storage_get(&mastered_key(&id)).map(|_| id.clone()));
+        record.places.extend((is_done || step > 0).then_some((id, Place { is_done, step })));
+    }
+    record
 }
 
 /// Merges progress imported from another computer, and returns the combined progress. Returns `None` if the browser
 /// could not store all of it.
-pub fn merge(other: &Progress) -> Option<Progress> {
-    let (mut progress, mut is_saved) = (load(), true);
-    progress.add(other);
-    for (id, place) in &progress.0 {
-        if place.is_done {
-            is_saved &= browser::save_work(&done_key(id), LESSON_DONE_VALUE);
+pub fn merge(other: &Record) -> Option<Record> {
+    let (own, mut is_saved) = (load(), true);
+    for (id, place) in &other.places {
+        let own = own.places.get(id).copied().unwrap_or_default();
+        if place.is_done || own.is_done {
+            is_saved &= mark_done(id);
         }
-        if place.step > 0 {
+        if place.step > own.step {
             is_saved &= browser::save_work(&lesson_key(id), &place.step.to_string());
         }
     }
-    is_saved.then_some(progress)
+    is_saved &=
+        other.mastered.iter().all(|id| browser::save_work(&mastered_key(id), LESSON_DONE_VALUE));
+    is_saved.then(load)
+}
+
+fn mastered_key(id: &str) -> String {
+    format!("mastered-{id}")
 }
 
 fn done_key(id: &str) -> String {

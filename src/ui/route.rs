@@ -1,5 +1,6 @@
 //! Routing. Routes are in the URL's hash, so that any static host can serve the page.
 
+use faultline_course::course::{Item, Record};
 use faultline_course::lesson::outline;
 use faultline_course::outage::{pack_text, unpack_text};
 use faultline_kit::catalogue;
@@ -20,8 +21,10 @@ pub type Query = [(String, String)];
 #[derive(Clone, Debug, PartialEq)]
 pub enum Route {
     Home,
-    /// `#/course/raft`: the front page, scrolled to a lab's tile.
+    /// `#/course/raft`: the front page, scrolled to a lab's tile; `#/course/university`: showing a path.
     Course(String),
+    /// `#/next/read-leaders`: whatever follows this item on the learner's path.
+    Next(Item),
     /// `#/lab/raft?seed=4&nodes=5`
     Lab {
         id: String,
@@ -139,6 +142,9 @@ impl Route {
             ["practice", words @ ..] | ["embed", "practice", words @ ..] => Route::CustomLesson(
                 browser::percent_decode(&format!("practice {}", words.join(" "))),
             ),
+            ["next", id] => Record::items()
+                .find(|it| it.id() == *id)
+                .map_or_else(|| Route::Unknown(hash.into()), Route::Next),
             ["page-me"] => Route::PageMe,
             ["grade"] => Route::Grade,
             ["worksheet"] => Route::Worksheet(None),

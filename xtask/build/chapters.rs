@@ -1,27 +1,27 @@
-//! Builds the chapters under "Read" from the Markdown files in `docs/read`.
+//! Builds the chapters from the Markdown files in `docs/read`.
 //!
 //! `docs/read/1-NAME.md` starts with a title and a one-paragraph summary. It becomes `read/NAME/index.html`, and is
 //! copied to `read/NAME/NAME.md`. Its figures remain code blocks: `embed.js` starts them, as on any other site.
 
 use anyhow::{Context, Result};
 use faultline_language::markup::escape_html;
-use pulldown_cmark::{Event, Options, Parser, Tag, html};
+
 use std::fs;
 use std::path::Path;
 
 use crate::font::FONT_FILE_NAME;
 use crate::shell::repo_root;
-use crate::{esbuild, page};
+use crate::{esbuild, manual, markdown, page};
 
 /// The folder of the chapters in the built site.
 pub const CHAPTERS_DIR: &str = "read";
 
-struct Chapter {
+pub(crate) struct Chapter {
     number: String,
-    name: String,
+    pub name: String,
     title: String,
     summary: String,
-    markdown: String,
+    pub markdown: String,
 }
 
 impl Chapter {
@@ -35,7 +35,7 @@ impl Chapter {
     }
 }
 
-/// Writes the chapters into a built site. `font_dir` is the folder of the site's font, relative to `site`.
+/// Writes the chapters and the manual into a built site. `font_dir` is the folder of the site's font, relative to `site`.
 pub fn write_chapters(site: &Path, font_dir: &str) -> Result<()> {
     let (folder, chapters) = (site.join(CHAPTERS_DIR), read_chapters()?);
     let template = page::read_asset("read/chapter.html")?;
@@ -45,6 +45,7 @@ pub fn write_chapters(site: &Path, font_dir: &str) -> Result<()> {
         fs::write(own.join("index.html"), render_page(&template, chapter, &chapters)?)?;
         fs::write(own.join(format!("{}.md", chapter.name)), &chapter.markdown)?;
     }
+    manual::write(site)?;
     let sheet = |file: &str| esbuild::style_sheet(&repo_root().join("styles").join(file));
     let tokens =
         sheet("tokens.css")?.replace(FONT_FILE_NAME, &format!("../{font_dir}/{FONT_FILE_NAME}"));
@@ -52,7 +53,7 @@ pub fn write_chapters(site: &Path, font_dir: &str) -> Result<()> {
     Ok(fs::write(folder.join("read.js"), esbuild::bundle("assets/read/read.js")?)?)
 }
 
-fn read_chapters() -> Result<Vec<Chapter>> {
+pub(crate) fn read_chapters() -> Result<Vec<Chapter>> {
     let folder = repo_root().join("docs").join(CHAPTERS_DIR);
     let read = |file: &String| -> Result<Chapter> {
         Chapter::parse(file, &fs::read_to_string(folder.join(file))?).with_context(|| {
@@ -62,25 +63,17 @@ fn read_chapters() -> Result<Vec<Chapter>> {
     page::file_names(&folder)?.iter().filter(|file| file.ends_with(".md")).map(read).collect()
 }
 
-/// Fills in the template's `{{fields}}`.
 fn render_page(template: &str, chapter: &Chapter, all: &[Chapter]) -> Result<String> {
-    let mut pieces = template.split("{{");
-    let mut page = pieces.next().unwrap_or_default().to_owned();
-    for piece in pieces {
-        let (field, rest) = piece.split_once("}}").context("a template field is not closed")?;
-        let value: String = match field {
-            "number" => escape_html(&chapter.number),
-            "name" => escape_html(&chapter.name),
-            "title" => escape_html(&chapter.title),
-            "summary" => escape_html(&chapter.summary),
-            "source" => escape_html(&chapter.markdown),
-            "article" => render_markdown(&chapter.markdown),
-            "chapters" => all.iter().map(|other| render_link(other, chapter)).collect(),
-            _ => anyhow::bail!("the chapter template has an unknown field `{field}`"),
-        };
-        page.extend([value.as_str(), rest]);
-    }
-    Ok(page)
+    let fields = [
+        ("number", escape_html(&chapter.number)),
+        ("name", escape_html(&chapter.name)),
+        ("title", escape_html(&chapter.title)),
+        ("summary", escape_html(&chapter.summary)),
+        ("source", escape_html(&chapter.markdown)),
+        ("article", markdown::render(markdown::parse(&chapter.markdown))),
+        ("chapters", all.iter().map(|other| render_link(other, chapter)).collect()),
+    ];
+    markdown::fill(template, &fields)
 }
 
 fn render_link(target: &Chapter, current: &Chapter) -> String {
@@ -88,23 +81,6 @@ fn render_link(target: &Chapter, current: &Chapter) -> String {
     let [name, title, summary] =
         [&target.name, &target.title, &target.summary].map(|text| escape_html(text));
     format!("<li><a href=\"../{name}/\"{state}><b>{title}</b> <span>{summary}</span></a></li>")
-}
-
-/// Renders Markdown, with an id on each heading so that sections can be linked.
-fn render_markdown(markdown: &str) -> String {
-    let parser =
-        Parser::new_ext(markdown, Options::ENABLE_SMART_PUNCTUATION | Options::ENABLE_TABLES);
-    let events = parser.into_offset_iter().map(|(mut event, range)| {
-        if let Event::Start(Tag::Heading { id, .. }) = &mut event {
-            let words = markdown[range].split(|c: char| !c.is_alphanumeric());
-            let words: Vec<&str> = words.filter(|word| !word.is_empty()).collect();
-            *id = Some(words.join("-").to_lowercase().into());
-        }
-        event
-    });
-    let mut article = String::new();
-    html::push_html(&mut article, events);
-    article
 }
 
 #[cfg(test)]

@@ -38,7 +38,7 @@ pub fn write_offline_support(dist: &Path) -> Result<()> {
 pub fn write_file_list(dist: &Path, program: &str) -> Result<()> {
     let pseudo_language = languages::file_name(faultline_translation::PSEUDO_TAG);
     // Some hosts convert Markdown files or hide `package.json`.
-    let unneeded = [".br", ".gz", ".md", ".png", ".json", &pseudo_language, HTML_FILE_NAME];
+    let unneeded = [".br", ".gz", ".md", ".png", "package.json", &pseudo_language, HTML_FILE_NAME];
     let mut sizes = BTreeMap::new();
     for file in output::relative_files(dist)? {
         if file != "index.html" && !unneeded.iter().any(|end| file.ends_with(end)) {

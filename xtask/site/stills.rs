@@ -66,6 +66,7 @@ fn rewrite_elements(
 #[cfg(test)]
 mod tests {
     use super::*;
+    use faultline_course::course::PATHS;
 
     fn count_elements(html: &str, selector: &str) -> usize {
         let mut count = 0;
@@ -81,14 +82,14 @@ mod tests {
     const CSP_BLOCKED_SELECTOR: &str = "[style], style, script";
 
     #[test]
-    fn the_index_links_every_lab_and_has_no_pictures() {
+    fn the_index_links_the_first_path_and_has_no_pictures() {
         let index = with_front_page("<body><div id=\"loading\"></div></body>").unwrap();
         assert_eq!(count_elements(&index, "body > #still > .front h1"), 1);
-        for lab in labs::LISTING {
+        for lab in PATHS[0].labs() {
             let link = format!("#course-{0} a[href='#/lab/{0}']", lab.id);
             assert_eq!(count_elements(&index, &link), 1, "{}", lab.id);
         }
-        assert!(index.contains("Watch it recover.") && index.contains(labs::LISTING[0].tagline));
+        assert!(index.contains("Watch it recover.") && index.contains(PATHS[0].labs()[0].tagline));
         assert_eq!(
             (count_elements(&index, ".thumb *"), count_elements(&index, CSP_BLOCKED_SELECTOR)),
             (0, 0)
@@ -97,24 +98,10 @@ mod tests {
     }
 
     #[test]
-    fn the_front_page_links_every_chapter_by_its_title() {
-        let (front, folder) =
-            (prerender::front_page(), faultline_build::shell::repo_root().join("docs/read"));
-        let files = faultline_build::page::file_names(&folder).unwrap();
-        assert_eq!(count_elements(&front, "#read a"), files.len());
-        for file in files {
-            let (_, name) = file.trim_end_matches(".md").split_once('-').unwrap();
-            assert_eq!(count_elements(&front, &format!("a[href='read/{name}/']")), 1, "{file}");
-            let text = fs::read_to_string(folder.join(&file)).unwrap();
-            assert!(front.contains(&text.lines().next().unwrap()[2..]), "{file}");
-        }
-    }
-
-    #[test]
     fn the_prerendered_front_page_fills_every_thumbnail_slot() {
         let index = with_front_page("<div id=\"loading\"></div>").unwrap();
         let front = front_page_with_pictures().unwrap();
-        assert!(count_elements(&index, ".thumb") > labs::LISTING.len());
+        assert_eq!(count_elements(&index, ".thumb"), 6);
         assert_eq!(count_elements(&front, ".thumb > svg"), count_elements(&index, ".thumb"));
         assert_eq!(count_elements(&front, ".live > .still-stage > [data-for]"), 3);
         assert_eq!(count_elements(&front, CSP_BLOCKED_SELECTOR), 0);

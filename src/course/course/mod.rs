@@ -1,9 +1,12 @@
 //! The structure of the course: its sections in order, their labs, and each lab's lessons and challenges.
 
+mod item;
 mod notes;
+mod passages;
 mod paths;
 mod plan;
 mod progress;
+mod record;
 mod schedule;
 mod search;
 mod text;
@@ -11,10 +14,13 @@ mod text;
 use faultline_kit::Listing;
 use faultline_kit::catalogue::{self, Listed};
 
+pub use item::{Item, Reading};
 pub use notes::{Chapter, HEADINGS, notes_of};
+pub use passages::{Passage, Passages};
 pub use paths::{PATHS, Path};
 pub use plan::{allowed_week_counts, weeks};
 pub use progress::{Place, Progress};
+pub use record::Record;
 pub use schedule::{Week, schedule};
 pub use search::{Matches, QUERY_LENGTH_MAX, search};
 pub use text::{Heading, TEXT};

@@ -1,20 +1,12 @@
-//! A learner's progress through the course, in a text format for export and import.
-//!
-//! ```text
-//! # What I have done in Faultline
-//! leader-in-the-minority: done  # The leader in the minority
-//! slow-or-wrong: step 3  # Slow or wrong
-//! ```
+//! A learner's progress in lessons and challenges. [`Record`] also covers the rest of the course.
 
 use std::collections::BTreeMap;
 use std::fmt;
 use std::str::FromStr;
 
 use faultline_kit::catalogue::{self, Listed};
-use faultline_play::script::clean;
-use faultline_sim::tr;
 
-use super::{lessons_of, tasks, tracked_tasks};
+use super::{Record, lessons_of, tasks};
 use crate::library::listed;
 
 /// A learner's progress in each lesson and challenge that they have started, keyed by task id.
@@ -28,6 +20,13 @@ pub struct Place {
     pub is_done: bool,
     /// Zero-based index of the step at which to resume.
     pub step: usize,
+}
+
+impl Place {
+    pub(super) fn add(&mut self, other: Place) {
+        self.is_done |= other.is_done;
+        self.step = self.step.max(other.step);
+    }
 }
 
 impl fmt::Display for Place {
@@ -60,13 +59,8 @@ impl FromStr for Place {
 
 impl fmt::Display for Progress {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        writeln!(f, "# What I have done in Faultline")?;
-        for task in tracked_tasks() {
-            if let Some(place) = self.0.get(task.id) {
-                writeln!(f, "{}: {place}  # {}", task.id, task.title)?;
-            }
-        }
-        Ok(())
+        let places = self.0.iter().map(|(id, place)| (id.to_string(), *place)).collect();
+        Record { places, ..Record::default() }.fmt(f)
     }
 }
 
@@ -89,33 +83,13 @@ impl Progress {
     /// Merges in progress made elsewhere, without losing any local progress.
     pub fn add(&mut self, other: &Progress) {
         for (id, place) in &other.0 {
-            let mine = self.0.entry(id).or_insert(*place);
-            mine.is_done |= place.is_done;
-            mine.step = mine.step.max(place.step);
+            self.0.entry(id).or_default().add(*place);
         }
     }
 
     /// Parses exported progress, ignoring any surrounding text. The error is a one-sentence message.
     pub fn read(text: &str) -> Result<Progress, String> {
-        let mut progress = Progress::default();
-        for line in clean::lines(text) {
-            let words = line.words();
-            let name = |word: &str| listed(&word.trim_end_matches(':').to_lowercase());
-            let found =
-                words.iter().enumerate().find_map(|(at, word)| Some((at, name(word.text)?)));
-            let Some((at, task)) = found else { continue };
-            let rest: Vec<&str> = words[at + 1..].iter().map(|word| word.text).collect();
-            let place = rest.join(" ").parse().map_err(|()| {
-                let (number, id) = (line.number, task.id);
-                tr!("line {number}: expected `{id}: done` or `{id}: step 2`")
-            })?;
-            progress.add(&Progress(BTreeMap::from_iter([(task.id, place)])));
-        }
-        match progress.0.is_empty() {
-            true => Err(tr!("this text names no lesson or challenge: expected lines such as \
-                `leader-in-the-minority: done`")
-            .into()),
-            false => Ok(progress),
-        }
+        let places = Record::read(text)?.places.into_iter();
+        Ok(Progress(places.filter_map(|(id, place)| Some((listed(&id)?.id, place))).collect()))
     }
 }

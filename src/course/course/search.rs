@@ -76,7 +76,7 @@ fn find(query: &str, percent: usize) -> Matches {
     Matches { labs, tasks, terms }
 }
 
-fn words(text: &str) -> impl Iterator<Item = String> {
+pub(super) fn words(text: &str) -> impl Iterator<Item = String> {
     let words = text.split(|it: char| {
         it.is_whitespace() || it.is_ascii_punctuation() || "’“”¿¡«»，。、：；？！（）".contains(it)
     });
@@ -111,7 +111,7 @@ fn has_stem(words: &[String], stem: &str, percent: usize) -> bool {
 }
 
 /// Removes an ending, so that `retries` finds `retry`, and `linearizability` finds `linearizable`.
-fn stem(word: &str) -> &str {
+pub(super) fn stem(word: &str) -> &str {
     let endings = ["ility", "ency", "ence", "ies", "ing", "es", "s", "y"];
     endings.iter().filter_map(|it| word.strip_suffix(it)).find(|it| it.len() >= 4).unwrap_or(word)
 }

@@ -3,9 +3,10 @@
 mod checks;
 mod display;
 mod pacing;
+mod review;
 mod work;
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 use std::rc::Rc;
 use std::sync::Arc;
 
@@ -21,7 +22,7 @@ use super::judge::{
     AnswerKey, Attempt, action_filter, answer_key, latest_goal_deadline, longest_hold_time,
     open_session, perform_all,
 };
-use super::submission::{CardWork, WorkRecorder};
+use super::submission::{CardWork, Work, WorkRecorder};
 use super::trial::SeedTest;
 use super::{Card, Lesson, Prompt, Task};
 
@@ -44,6 +45,12 @@ pub struct LessonPlayer {
     answers: BTreeMap<usize, usize>,
     /// Whether the learner's first answer to each question was correct, by card index.
     first_answer_results: BTreeMap<usize, bool>,
+    /// The cards whose questions have been answered correctly in this visit.
+    right_answers: BTreeSet<usize>,
+    /// The only cards that are visited while the learner tries missed questions again.
+    review: Option<Vec<usize>>,
+    /// The work of an earlier visit on the cards that have not been opened since.
+    earlier_work: Work,
     /// The elements that the card highlights, followed by the elements that each hint highlights.
     spotlights: Vec<Spotlight>,
     /// The number of hints that the learner has asked for on this card.
@@ -112,6 +119,9 @@ impl LessonPlayer {
             programs,
             answers: BTreeMap::new(),
             first_answer_results: BTreeMap::new(),
+            right_answers: BTreeSet::new(),
+            review: None,
+            earlier_work: Work::new(),
             spotlights: Vec::new(),
             hints_revealed: 0,
             is_showing_solution: false,
@@ -126,9 +136,10 @@ impl LessonPlayer {
     /// Performs a navigation command. Returns the new session to display, or `None` if the move is not possible.
     pub fn go(&mut self, to: Move) -> Result<Option<Session>, String> {
         match to {
-            Move::Next if self.card_index + 1 < self.lesson.cards.len() => self.card_index += 1,
-            Move::Back if self.card_index > 0 => self.card_index -= 1,
-            Move::Next | Move::Back => return Ok(None),
+            Move::Next | Move::Back => {
+                let Some(index) = self.neighbour(to) else { return Ok(None) };
+                self.card_index = index;
+            }
             Move::Failed if self.checks.is_some() => {
                 let goal = self.checks.as_ref().and_then(|it| it.report.view(None).explained_goal);
                 return Ok(goal.and_then(|goal| self.failing_run(goal)));
@@ -157,6 +168,7 @@ impl LessonPlayer {
         let mut session = self.open_card(to == Move::ShowHow)?;
         if is_new_card {
             self.replay_answer(&mut session);
+            self.replay_moves(&mut session);
         }
         if let (Move::ShowHow, Some(task)) = (to, self.task()) {
             let solution = task.solution.clone();
@@ -225,6 +237,8 @@ impl LessonPlayer {
                 // Record the choice by its index in the lesson's text, not in the shuffled order.
                 let choice = key.display_order[choice];
                 self.recorder.answered(self.card_index, choice);
+                self.right_answers
+                    .extend(key.correct_indexes.contains(&choice).then_some(self.card_index));
                 if let Some(CardWork::Answered(first)) = self.recorder.work.get(&self.card_index) {
                     self.first_answer_results
                         .insert(self.card_index, key.correct_indexes.contains(first));

@@ -1,6 +1,6 @@
 //! Outages: challenges in which the learner is on call, and sees only what an operator would see.
 //!
-//! An outage is a kind of lesson file, and `docs/outages.md` is the reference for its format. The file's script lines
+//! An outage is a kind of lesson file, and `docs/outage_files.md` is the reference for its format. The file's script lines
 //! inject the fault and are hidden from the learner. The learner responds with the operator actions that the file
 //! defines.
 //!

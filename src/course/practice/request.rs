@@ -36,7 +36,7 @@ fn words(text: &str) -> impl Iterator<Item = (String, (usize, usize))> {
     clean::lines(text).flat_map(|line| {
         let mut words = Vec::new();
         for word in strip_bullet(&line.words()) {
-            let parts = word.text.split([',', ':', '=']).filter(|it| !it.is_empty());
+            let parts = word.text.split([',', ':', '=', '#', '/']).filter(|it| !it.is_empty());
             words.extend(
                 parts.map(|it| (it.to_lowercase().replace('_', "-"), (line.number, word.column))),
             );

@@ -1,7 +1,7 @@
 //! The words of headlines, and the conditions under which they are true.
 //!
 //! A lab's code reports a [`Claim`]: an id with arguments. The lab's `headlines.txt` has an [`Entry`] for that id.
-//! `docs/headlines.md` describes the format.
+//! `docs/stage.md` describes the format.
 
 mod condition;
 mod facts;

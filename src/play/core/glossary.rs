@@ -255,7 +255,7 @@ const REQUEST_TERMS: &[Term] = &[
     ),
     cited_term(
         "backoff",
-        "Waiting longer before each retry.",
+        "Waiting longer before each retry. Exponential backoff multiplies the wait each time.",
         "Metcalfe and Boggs 1976",
         &["retry"],
     ),
@@ -276,6 +276,16 @@ const REQUEST_TERMS: &[Term] = &[
         "load shedding",
         "Rejecting some requests early, so that the others are served in time.",
         &["shed"],
+    ),
+    common_term(
+        "rate limiting",
+        "Admitting only a fixed number of requests per second. Load shedding instead reacts to the actual load.",
+        &["shed"],
+    ),
+    common_term(
+        "two generals problem",
+        "If messages can be lost, no number of acknowledgements makes both sides certain that they agree.",
+        &["request"],
     ),
     common_term(
         "goodput",

@@ -5,7 +5,7 @@
 //! because it is the same as a node that takes no more steps.
 //!
 //! A lab describes its bounds and its invariant in a [`Model`]. [`System`] calls the handlers, and [`Search`] visits the
-//! states. `docs/search.md` explains why the reductions lose no failure.
+//! states. `docs/architecture.md` explains why the reductions lose no failure.
 
 mod machines;
 mod search;

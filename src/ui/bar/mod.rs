@@ -23,7 +23,7 @@ use crate::widgets::menu::MenuItem;
 use crate::widgets::{Icon, Menu, render_logo_link};
 
 pub use main_menu::main_menu;
-pub use picker::{Picker, exercise_item};
+pub use picker::Picker;
 
 /// The content that the player shows: a lab, a lesson or a comparison.
 #[derive(PartialEq)]
@@ -256,8 +256,13 @@ impl BarProps {
     }
 
     fn reference_items(&self) -> Html {
+        let page = match self.lab.id {
+            id @ ("system" | "workbench") => id,
+            _ => "learning",
+        };
         html! {
             <>
+                { crate::manual::link(page, "item") }
                 { MenuItem::new(Icon::Bulb, tr!("What the symbols mean")).into_button(self.open_dialog_callback(Dialog::Legend)) }
                 { MenuItem::new(Icon::Book, tr!("Glossary")).into_link("/glossary") }
                 { MenuItem::new(Icon::Table, tr!("Everything as tables")).into_button(self.open_dialog_callback(Dialog::Table)) }

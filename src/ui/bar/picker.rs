@@ -2,13 +2,13 @@
 
 use yew::prelude::*;
 
-use faultline_course::course::{Progress, challenges_of, lessons_of};
-use faultline_kit::catalogue::{self, Listed};
+use faultline_course::course::Item;
+use faultline_kit::catalogue;
 use faultline_kit::{Lab, Scenario};
 use faultline_sim::language::translate;
 use faultline_sim::{tr, trn};
 
-use crate::route::{lab_hash, learn_hash, scenario_hash};
+use crate::route::{lab_hash, scenario_hash};
 use crate::widgets::Icon;
 use crate::widgets::menu::MenuItem;
 use crate::{browser, progress};
@@ -56,12 +56,8 @@ pub fn Picker(&PickerProps { lab, current_scenario, ref restart }: &PickerProps)
             lab.scenarios.iter().filter(|it| matches(&[it.title, it.shows])).map(scenario);
         labs.chain(scenarios).collect::<Vec<_>>()
     };
-    let item = |it| exercise_item(it, &progress);
-    let practice = crate::route::practice_hash(lab.id)
-        .map(|it| MenuItem::new(Icon::Question, tr!("Be the node")).into_link(&it));
-    let exercises =
-        lessons_of(lab.id).map(item).chain(practice).chain(challenges_of(lab.id).map(item));
-    let labs = catalogue::listing();
+    let story = Item::Story(lab.id);
+    let labs = progress::path().through(story).labs();
     let place = labs.iter().position(|it| it.id == lab.id);
     let neighbours =
         [(-1, Icon::Back, tr!("lab" => "previous")), (1, Icon::Arrow, tr!("lab" => "next"))];
@@ -82,9 +78,7 @@ pub fn Picker(&PickerProps { lab, current_scenario, ref restart }: &PickerProps)
             </label>
             <hr />
             if wanted.is_empty() {
-                { MenuItem::new(Icon::Play, tr!("Story")).with_current(current_scenario == Some("")).into_link(&lab_hash(lab.id)) }
-                <p class="eyebrow">{ tr!("Lesson and challenges") }</p>
-                <div>{ for exercises }</div>
+                <div>{ crate::sequence::menu_items(lab.id, &progress, (current_scenario == Some("")).then_some(story)) }</div>
                 <p class="eyebrow">{ tr!("Scenarios") }</p>
                 <div>{ for lab.scenarios.iter().take(count).map(scenario) }</div>
                 if lab.scenarios.len() > SCENARIOS_SHOWN {
@@ -106,18 +100,4 @@ pub fn Picker(&PickerProps { lab, current_scenario, ref restart }: &PickerProps)
             }
         </>
     }
-}
-
-/// Returns the menu item for a lesson or a challenge, with its duration or a "done" mark.
-pub fn exercise_item(exercise: &Listed, progress: &Progress) -> Html {
-    let (icon, aside) = match progress.is_done(exercise.id) {
-        true => (Icon::Check, tr!("lesson" => "done").into()),
-        false if catalogue::lessons().contains(exercise) => {
-            (Icon::Book, tr!("{minutes} min", minutes = exercise.minutes))
-        }
-        false => (Icon::Flag, tr!("{minutes} min", minutes = exercise.minutes)),
-    };
-    MenuItem::new(icon, translate(exercise.title))
-        .with_note(aside)
-        .into_link(&learn_hash(exercise.id))
 }

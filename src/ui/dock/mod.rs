@@ -172,11 +172,7 @@ impl DockProps {
         let in_dock =
             if is_wide && self.moves.is_none() { 2 - usize::from(switch.is_some()) } else { 0 };
         let has_settings = self.settings.has_settings_for_menu(in_dock);
-        let word = if has_settings && items.is_empty() && self.layout != Layout::Phone {
-            tr!("Settings")
-        } else {
-            tr!("More")
-        };
+
         html! {
             <>
                 <>{ for shown.iter().enumerate().map(|(index, act)| self.action_button(act, breaking == Some(index))) }</>
@@ -195,7 +191,7 @@ impl DockProps {
                 <InlineSettings settings={self.settings.clone()} {in_dock} />
                 { switch.clone().filter(|_| is_wide) }
                 if has_settings || !items.is_empty() || !shows_split {
-                    <Menu class="more end up" label={html! { <>{ Icon::Sliders.html() }{ word }</> }}>
+                    <Menu class="more end up" label={html! { <>{ Icon::Sliders.html() }{ tr!("Options") }</> }}>
                         <div>{ for items }</div>
                         if !shows_split {
                             <div class={Action::Partition.class()}>{ MenuItem::new(Icon::Split, split_label).into_button(split) }</div>

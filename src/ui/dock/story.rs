@@ -2,13 +2,12 @@
 
 use yew::prelude::{Callback, Html, MouseEvent, classes, html};
 
-use faultline_course::course::lessons_of;
 use faultline_play::Session;
 use faultline_play::story::{NextMove, StoryProgress, StoryStep};
 use faultline_sim::language::translate;
 use faultline_sim::{Scene, tr};
 
-use crate::route::learn_hash;
+use crate::sequence::StoryEnd;
 use crate::state::{Layout, Msg, StoryMsg};
 use crate::widgets::Icon;
 
@@ -48,17 +47,13 @@ impl StoryBar<'_> {
     }
 
     pub fn render_button(&self) -> Html {
-        let (label, msg) = match (&self.next, lessons_of(self.session.lab().id).next()) {
-            (NextMove::Press(button), _) => (button.label.as_str(), StoryMsg::Advance),
-            (NextMove::Continue, _) if self.is_travelling => (tr!("Skip ahead"), StoryMsg::Advance),
-            (NextMove::Continue, _) => (tr!("Continue"), StoryMsg::Advance),
-            (_, Some(lesson)) => {
-                let label = tr!("Take the lesson ({minutes} min)", minutes = lesson.minutes);
-                return html! { <a class="button break story-button" href={format!("#{}", learn_hash(lesson.id))}>{ label }</a> };
-            }
-            (_, None) => (tr!("Start this run again"), StoryMsg::Restart),
+        let label = match &self.next {
+            NextMove::Press(button) => button.label.as_str(),
+            NextMove::Continue if self.is_travelling => tr!("Skip ahead"),
+            NextMove::Continue => tr!("Continue"),
+            _ => return html! { <StoryEnd lab={self.session.lab().id} /> },
         };
-        html! { <button type="button" class="button break story-button" onclick={self.on_click(msg)}>{ label }</button> }
+        html! { <button type="button" class="button break story-button" onclick={self.on_click(StoryMsg::Advance)}>{ label }</button> }
     }
 
     fn render_figure(&self, number: usize, step: &StoryStep) -> Html {

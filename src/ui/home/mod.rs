@@ -1,6 +1,5 @@
 //! The front page: a live cluster, three entry points, and the course.
 
-mod build;
 mod course;
 mod hero;
 mod licences;
@@ -8,25 +7,26 @@ mod offline;
 mod outages;
 mod pages;
 mod progress_transfer;
-mod read;
+
 mod search;
 
 use faultline_sim::language::markup::escape_html;
 use yew::prelude::*;
 
-use faultline_course::course::Progress;
+use faultline_course::course::{Item, Path, Record};
 use faultline_kit::catalogue;
-use faultline_sim::{tr, trn};
+use faultline_sim::language::translate;
+use faultline_sim::tr;
 
 use crate::bar::main_menu;
 use crate::chunk::chunk;
 use crate::glossary::glossary;
 use crate::language::language_menu;
-use crate::route::{find_listing, learn_hash};
+use crate::route::find_listing;
 use crate::settings::Settings;
 use crate::widgets::menu::MenuItem;
 use crate::widgets::{Icon, Menu, render_logo_link};
-use crate::{browser, progress};
+use crate::{browser, manual, progress, sequence};
 
 use course::Course;
 use hero::Hero;
@@ -53,34 +53,42 @@ chunk! {
 }
 
 /// Renders the front page.
-pub fn home(HomeProps { settings, set_settings, scroll_to_lab }: HomeProps) -> Html {
-    html! { <Home {settings} {set_settings} {scroll_to_lab} /> }
+pub fn home(HomeProps { settings, set_settings, target }: HomeProps) -> Html {
+    html! { <Home {settings} {set_settings} {target} /> }
 }
 
 #[derive(Clone, Properties, PartialEq)]
 pub struct HomeProps {
     pub settings: Settings,
     pub set_settings: Callback<Settings>,
-    /// Id of the lab whose tile to scroll to.
-    pub scroll_to_lab: Option<String>,
+    /// The id of the path to show, or of the lab whose tile to scroll to.
+    pub target: Option<String>,
 }
 
 #[component]
-fn Home(HomeProps { settings, set_settings, scroll_to_lab }: &HomeProps) -> Html {
+fn Home(HomeProps { settings, set_settings, target }: &HomeProps) -> Html {
     let progress =
-        use_state(|| if browser::IS_BROWSER { progress::load() } else { Progress::default() });
-    use_effect_with(scroll_to_lab.clone(), |scroll_to_lab| {
-        if let Some(lab) = scroll_to_lab.as_deref().and_then(find_listing) {
-            browser::focus(&format!("#course-{} a", lab.id));
+        use_state(|| if browser::IS_BROWSER { progress::load() } else { Record::default() });
+    let chosen = target.as_deref().and_then(Path::find);
+    let lab = target.as_deref().and_then(find_listing).map(|it| it.id);
+    let path = chosen.unwrap_or_else(progress::path);
+    let path = lab.map_or(path, |lab| path.through(Item::Story(lab)));
+    use_effect_with((chosen, lab), |&(chosen, lab)| {
+        if let Some(path) = chosen {
+            progress::choose_path(path);
+            browser::focus(".paths [aria-current]");
+        } else if let Some(lab) = lab {
+            browser::focus(&format!("#course-{lab} a"));
         }
     });
     let on_change = {
         let progress = progress.clone();
         Callback::from(move |more| progress.set(more))
     };
-    let (read, build) = (read::render_section(), build::render_section());
+
     let reference = html! {
         <>
+            { manual::link("learning", "item") }
             { MenuItem::new(Icon::Book, tr!("Glossary")).into_link("/glossary") }
             { MenuItem::new(Icon::Keyboard, tr!("Keyboard, motion and screen reader")).into_link("/keys") }
             { MenuItem::new(Icon::Question, tr!("About")).into_link("/about") }
@@ -93,26 +101,19 @@ fn Home(HomeProps { settings, set_settings, scroll_to_lab }: &HomeProps) -> Html
                     { render_logo_link("#/".into()) }
                     <span class="spread" />
                     { section_button("course", tr!("Course")) }
-                    if read.is_some() {
-                        { section_button("read", tr!("section with chapters" => "Read")) }
-                    }
                     if !catalogue::outages().is_empty() {
                         { section_button("outages", tr!("Real outages")) }
                     }
-                    if build.is_some() {
-                        { section_button("build", tr!("Build your own")) }
-                    }
+                    if manual::is_available() { <a class="button quiet not-narrow" href="manual/">{ tr!("Manual") }</a> }
                     { language_menu() }
                     { main_menu(settings, set_settings, html! {}, reference) }
                 </header>
             </div>
             <main>
                 <div class="top night"><Hero /></div>
-                { render_entry_points(&progress) }
-                <Course progress={(*progress).clone()} />
-                <>{ for read }</>
+                { render_entry_points(path, &progress) }
+                <Course {path} progress={(*progress).clone()} />
                 { outages::render_outage_row(&progress) }
-                <>{ for build }</>
             </main>
             <footer class="wrap foot">
                 <span>{ tr!("Runs in your browser. No account needed.") }</span>
@@ -171,45 +172,40 @@ fn translate_thumbnail(svg: &str) -> String {
     })
 }
 
-fn render_entry_points(progress: &Progress) -> Html {
-    let way = |hash: String, tone: &'static str, icon: Icon, title: &'static str, text: String| {
+fn render_entry_points(path: &Path, progress: &Record) -> Html {
+    let way = |href: String, tone: &'static str, icon: Icon, title: &'static str, text: String| {
         html! {
-            <a class="card way" href={format!("#{hash}")}>
+            <a class="card way" {href}>
                 <span class={tone}>{ icon.html() }</span>
                 <div><h2>{ title }</h2><p class="soft">{ text }</p></div>
                 { Icon::Arrow.html() }
             </a>
         }
     };
-    // A build that contains only one lab may have neither a lesson nor an outage.
-    let lessons = catalogue::lessons();
-    let lesson = lessons.iter().find(|it| !progress.is_done(it.id)).or(lessons.first());
-    let lesson = lesson.map(|it| {
-        let minutes = it.minutes;
-        let text = match progress.0.is_empty() {
-            true => trn!(
-                minutes,
-                "Predict what happens, then watch. The first takes {minutes} minute.",
-                "Predict what happens, then watch. The first takes {minutes} minutes."
-            ),
-            false => trn!(
-                minutes,
-                "Predict what happens, then watch. The next takes {minutes} minute.",
-                "Predict what happens, then watch. The next takes {minutes} minutes."
-            ),
-        };
-        way(learn_hash(it.id), "is-work", Icon::Book, tr!("Take a lesson"), text)
+    let next = path.remaining(progress).into_iter().find(sequence::is_available).map(|it| {
+        let title =
+            if progress.places.is_empty() { tr!("Start the course") } else { tr!("Continue") };
+        way(
+            it.address(),
+            "is-work",
+            Icon::Book,
+            title,
+            format!("{} · {}", translate(it.title()), course::kind(it)),
+        )
     });
     let outages = catalogue::outages();
-    let outage = outages.iter().find(|it| !progress.is_done(it.exercise.id)).or(outages.first());
+    let outage = outages
+        .iter()
+        .find(|it| !progress.is_finished(Item::Task(&it.exercise)))
+        .or(outages.first());
     let on_call = outage.map(|it| {
         let text = tr!("Handle a real outage with only the dashboards to go by.").into();
-        way(learn_hash(it.exercise.id), "is-fault", Icon::Pager, tr!("Go on call"), text)
+        way(Item::Task(&it.exercise).address(), "is-fault", Icon::Pager, tr!("Go on call"), text)
     });
     let teach = tr!("A plan for the term, notes for every lab, and tasks to grade.").into();
     html! {
         <nav class="wrap ways" aria-label={tr!("Ways to start")}>
-            { lesson }{ on_call }{ way("/teach".into(), "is-good", Icon::Presentation, tr!("Teach with it"), teach) }
+            { next }{ on_call }{ way("#/teach".into(), "is-good", Icon::Presentation, tr!("Teach with it"), teach) }
         </nav>
     }
 }

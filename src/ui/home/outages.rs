@@ -2,7 +2,7 @@
 
 use yew::prelude::{Html, classes, html};
 
-use faultline_course::course::Progress;
+use faultline_course::course::{Item, Record};
 use faultline_course::outage::incident;
 use faultline_kit::catalogue::{self, OutageEntry};
 use faultline_sim::language::translate;
@@ -13,7 +13,7 @@ use crate::route::{PAGE_ME_HASH, find_listing, learn_hash};
 use crate::widgets::Icon;
 
 /// Renders the row of outage cards. It is empty if none of the page's labs has an outage.
-pub fn render_outage_row(progress: &Progress) -> Html {
+pub fn render_outage_row(progress: &Record) -> Html {
     let outages = catalogue::outages();
     html! {
         if !outages.is_empty() {
@@ -38,13 +38,13 @@ pub fn render_outage_row(progress: &Progress) -> Html {
     }
 }
 
-fn render_outage_card(outage: &OutageEntry, progress: &Progress) -> Html {
+fn render_outage_card(outage: &'static OutageEntry, progress: &Record) -> Html {
     let OutageEntry { exercise: listed, setting, failure_rate_digits: failures } = outage;
     let step = 100.0 / (failures.len().max(2) - 1) as f64;
     let point =
         |(index, digit): (usize, u8)| (index as f64 * step, 94.0 - f64::from(digit - b'0') * 10.0);
     let line = svg_polyline_path(&failures.bytes().enumerate().map(point).collect::<Vec<_>>());
-    let is_done = progress.is_done(listed.id);
+    let is_done = progress.is_finished(Item::Task(listed));
     html! {
         <a class="card outage" href={format!("#{}", learn_hash(listed.id))}>
             <p class="eyebrow">{ translate(setting) }</p>

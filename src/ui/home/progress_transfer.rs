@@ -2,7 +2,7 @@
 
 use yew::prelude::{Callback, Component, Context, Html, InputEvent, MouseEvent, Properties, html};
 
-use faultline_course::course::Progress;
+use faultline_course::course::Record;
 use faultline_play::narrate::capital;
 use faultline_sim::tr;
 
@@ -20,8 +20,8 @@ pub struct ProgressTransfer {
 
 #[derive(Properties, PartialEq)]
 pub struct ProgressTransferProps {
-    pub progress: Progress,
-    pub on_change: Callback<Progress>,
+    pub progress: Record,
+    pub on_change: Callback<Record>,
 }
 
 pub enum ProgressTransferMsg {
@@ -55,7 +55,7 @@ impl Component for ProgressTransfer {
                     tr!("The browser does not allow that. Select the text and copy it.").into();
             }
             ProgressTransferMsg::Import => {
-                match Progress::read(self.edited_text.as_deref().unwrap_or_default()) {
+                match Record::read(self.edited_text.as_deref().unwrap_or_default()) {
                     Ok(more) => {
                         let Some(merged) = progress::merge(&more) else {
                             self.status = tr!("This browser could not save the progress.").into();

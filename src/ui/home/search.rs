@@ -2,45 +2,73 @@
 
 use yew::prelude::*;
 
-use faultline_course::course::{Matches, Progress};
+use faultline_course::course::{Item, Passages, Record, search};
 use faultline_sim::language::translate;
 use faultline_sim::{tr, trn};
 
-use super::course::{exercise_kind, render_lab_tile, render_tiles};
-use crate::route::{find_listing, learn_hash};
+use super::course::{kind, render_lab_tile, render_tiles};
+use crate::{browser, manual};
 
-/// Returns the sentence that counts the results.
-pub fn summary(matches: &Matches) -> String {
-    match matches.labs.len() + matches.tasks.len() + matches.terms.len() {
-        0 => tr!("Nothing matches. Try fewer or shorter words.").into(),
-        count => trn!(count, "There is {count} result.", "There are {count} results."),
-    }
+#[derive(Properties, PartialEq)]
+pub struct ResultsProps {
+    pub query: String,
+    pub progress: Record,
 }
 
-pub fn render_matches(matches: &Matches, progress: &Progress) -> Html {
+#[component]
+pub fn Results(ResultsProps { query, progress }: &ResultsProps) -> Html {
+    // The full text is `None` while it downloads. Without it, only names and summaries are searched.
+    let passages = use_state(|| (!manual::is_available()).then(Passages::default));
+    let setter = passages.setter();
+    use_effect_with((), move |()| {
+        if manual::is_available() {
+            browser::fetch_text("manual/search.json", move |json| {
+                setter.set(Some(json.as_deref().and_then(Passages::read).unwrap_or_default()))
+            });
+        }
+    });
+    let (mut matches, mut pages) = (search(query), Vec::new());
+    for found in passages.iter().flat_map(|it| it.search(query)) {
+        match Record::items().find(|it| it.address() == found.address) {
+            Some(Item::Task(task)) => {
+                matches.tasks.extend(Some(task).filter(|it| !matches.tasks.contains(it)))
+            }
+            Some(story @ Item::Story(_)) => {
+                matches.labs.extend(story.lab().filter(|it| !matches.labs.contains(it)))
+            }
+            _ if found.title.is_empty() => {}
+            _ => pages.push(render_match(found.address.clone(), &found.title, &found.source)),
+        }
+    }
+    let summary = match matches.labs.len() + matches.tasks.len() + matches.terms.len() + pages.len()
+    {
+        _ if passages.is_none() => "…".into(),
+        0 => tr!("Nothing matches. Try fewer or shorter words.").into(),
+        count => trn!(count, "There is {count} result.", "There are {count} results."),
+    };
     let tiles = matches.labs.iter().map(|lab| render_lab_tile(lab, progress));
-    let tasks = matches.tasks.iter().map(|task| {
-        let lab = find_listing(task.topic).map_or("", |lab| translate(lab.title));
-        render_match(
-            &learn_hash(task.id),
-            translate(task.title),
-            &format!("{} · {lab}", exercise_kind(task)),
-        )
+    let tasks = matches.tasks.into_iter().map(Item::Task).map(|it| {
+        let lab = it.lab().map_or("", |lab| translate(lab.title));
+        render_match(it.address(), translate(it.title()), &format!("{} · {lab}", kind(it)))
     });
     let terms = matches.terms.iter().map(|it| {
-        render_match(&format!("/glossary/{}", it.id()), translate(it.name), translate(it.means))
+        render_match(format!("#/glossary/{}", it.id()), translate(it.name), translate(it.means))
     });
     html! {
         <>
-            { render_tiles(html! { tr!("Labs") }, 1, tiles.collect()) }
-            { render_list(tr!("Lessons and challenges"), tasks.collect()) }
-            { render_list(tr!("Glossary"), terms.collect()) }
+            <p class="soft" role="status">{ summary }</p>
+            <div class="course">
+                { render_tiles(tr!("Labs"), 1, tiles.collect()) }
+                { render_list(tr!("Lessons and challenges"), tasks.collect()) }
+                { render_list(tr!("Manual and chapters"), pages) }
+                { render_list(tr!("Glossary"), terms.collect()) }
+            </div>
         </>
     }
 }
 
-fn render_match(hash: &str, title: &str, detail: &str) -> Html {
-    html! { <li><a class="card" href={format!("#{hash}")}><b>{ title }</b><small class="soft">{ detail }</small></a></li> }
+fn render_match(href: String, title: &str, detail: &str) -> Html {
+    html! { <li><a class="card" {href}><b>{ title }</b><small class="soft">{ detail }</small></a></li> }
 }
 
 fn render_list(title: &'static str, items: Vec<Html>) -> Html {

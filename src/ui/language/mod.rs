@@ -15,7 +15,7 @@ use faultline_translation::{SHIPPED, find_language, pack, unpack};
 use crate::browser;
 use crate::link_language::{LINKED, keep_language, split_language, with_language};
 use crate::route::{Route, is_framed};
-pub use picker::{LanguagePicker, language_menu};
+pub use picker::{LanguagePicker, ask_for_files, language_menu};
 pub use preview::preview_files;
 
 const ENGLISH: &str = "en";

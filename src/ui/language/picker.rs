@@ -12,8 +12,8 @@ use faultline_sim::tr;
 use super::{choose, chosen_tag, offered, preview_files};
 use crate::browser;
 use crate::route::is_framed;
-use crate::widgets::menu::MenuItem;
-use crate::widgets::{Icon, Menu};
+
+use crate::widgets::Menu;
 
 /// Returns the front page's language menu.
 pub fn language_menu() -> Html {
@@ -42,9 +42,6 @@ pub fn LanguagePicker() -> Html {
             <p class="small soft">
                 { tr!("The translations were made by an AI model and have not been reviewed by a native speaker. To send a correction, see {guide} in the source code.", guide = "docs/translating.md") }
             </p>
-            if !is_framed() {
-                { MenuItem::new(Icon::Eye, tr!("Preview translation files")).into_button(Callback::from(|_: MouseEvent| ask_for_files())) }
-            }
         </div>
     }
 }
@@ -62,8 +59,8 @@ fn render_choice((tag, name): (&'static str, &'static str)) -> Html {
     html! { <button type="button" lang={tag} translate="no" aria-pressed={(tag == chosen_tag()).to_string()} {onclick}>{ name }</button> }
 }
 
-/// Opens the browser's file chooser. Its field is not in the menu, which closes meanwhile.
-fn ask_for_files() {
+/// Opens the browser's file chooser for translation files to preview.
+pub fn ask_for_files() {
     let Ok(element) = browser::document().create_element("input") else { return };
     let input: HtmlInputElement = element.clone().unchecked_into();
     for (name, value) in [("type", "file"), ("accept", ".po"), ("multiple", "")] {

@@ -3,6 +3,7 @@
 use yew::html::Scope;
 use yew::prelude::{Callback, Event, Html, MouseEvent, SubmitEvent, classes, html};
 
+use faultline_course::course::Item;
 use faultline_course::lesson::{
     CardView, Listed, MissedGoal, Move, Outcome, QuestionView, SeedsView, TaskView,
 };
@@ -12,7 +13,7 @@ use faultline_sim::language::translate;
 use faultline_sim::{StepIndex, msg, tr};
 
 use crate::browser::{self, target_value};
-use crate::route::{course_hash, lab_hash};
+use crate::route::lab_hash;
 use crate::text::with_markup;
 use crate::widgets::{Icon, render_choice_options, render_prose};
 
@@ -63,7 +64,7 @@ pub fn render_card(
     let footer = html! {
         <>
             if let Some(ending) = ending {
-                { ending::render_summary(ending, *steps == 1, lesson.shows_ending) }
+                { ending::render_summary(ending, *steps == 1, lesson.shows_ending, lesson.guide.has_missed_questions().then(|| link.callback(|_| LessonMsg::Review))) }
             } else if lesson.shows_ending {
                 { classroom::render_recap(&lesson.recap) }
             }
@@ -229,19 +230,21 @@ fn task_view(task: &TaskView, lab: &'static Lab, lesson: &Lesson, link: &Link) -
     let is_open = !done && task.missed.is_none() && task.seeds.is_none() && task.trouble.is_none();
     html! {
         <div class="lesson-ask">
-            <p class="asked-of">{ render_prose(&task.text) }</p>
-            <>{ for task.settings.iter().filter_map(|(name, value)| Some(render_param_field(lab, lab.param(name)?, *value, link))) }</>
-            if !done && !task.has_buttons && task.kinds.len() > task.settings.len() {
-                <p class="soft small">{ tr!("Select a node, a link or a message to act on it.") }</p>
-            }
-            if task.is_assignment {
-                <p class="soft small" role="status">{ if task.is_auditing { tr!("Checking the design…") } else { tr!("Select a part or a call, and change its settings. Each change is checked.") } }</p>
-            }
-            <div class={classes!("goals-row", is_open.then_some("open"))}>
-                <ul class="goals" id="lesson-goals" tabindex="-1" role="status">{ for goals }</ul>
-                if is_open && matches!(stage, TryStage::Acted(_)) {
-                    <button type="button" class="button main" onclick={link.callback(|_| LessonMsg::RunToVerdict)}>{ tr!("Run it") }</button>
+            <div class={classes!("task", is_open.then_some("open"), (stage == TryStage::Untouched).then_some("untouched"))}>
+                <p class="asked-of">{ render_prose(&task.text) }</p>
+                if !task.settings.is_empty() { <div class="task-settings">{ for task.settings.iter().filter_map(|(name, value)| Some(render_param_field(lab, lab.param(name)?, *value, link))) }</div> }
+                if !done && !task.has_buttons && task.kinds.len() > task.settings.len() {
+                    <p class="soft small">{ tr!("Select a node, a link or a message to act on it.") }</p>
                 }
+                if task.is_assignment {
+                    <p class="soft small" role="status">{ if task.is_auditing { tr!("Checking the design…") } else { tr!("Select a part or a call, and change its settings. Each change is checked.") } }</p>
+                }
+                <div class="goals-row">
+                    <ul class="goals" id="lesson-goals" tabindex="-1" role="status">{ for goals }</ul>
+                    if is_open && matches!(stage, TryStage::Acted(_)) {
+                        <button type="button" class="button main" onclick={link.callback(|_| LessonMsg::RunToVerdict)}>{ tr!("Run it") }</button>
+                    }
+                </div>
             </div>
             if let Some(seeds) = &task.seeds { { seed_check_status(seeds, lesson, go(Move::Failed)) } }
             if let Some(trouble) = &task.trouble { <p class="notice" role="alert">{ trouble }</p> }
@@ -338,16 +341,10 @@ fn render_navigation(
             }
             if has_ended && !store::is_framed() {
                 <a class="button quiet" href={format!("#{}", lab_hash(exercise.lab))}>{ tr!("Open the lab") }</a>
-                <a class="button quiet" href={format!("#{}", course_hash(exercise.lab))}>{ tr!("All lessons") }</a>
-                if let Some(round) = crate::route::practice_hash(exercise.lab).filter(|_| view.steps > 1) {
-                    <a class="button" href={format!("#{round}")}>{ tr!("Be the node") }</a>
-                }
-                if let Some(next) = ending::next_exercise(exercise) {
-                    <a class={classes!("button", if is_assigned { "quiet" } else { "main" })} href={format!("#/learn/{}", next.id)}>{ tr!("Next: {title}", title = translate(next.title)) }</a>
-                }
+                if !is_assigned { { crate::sequence::next_link(Item::Task(exercise), "button main") } }
             }
-            if has_ended && (is_assigned || !store::is_framed()) {
-                <button type="button" class={classes!("button", if is_assigned { "main" } else { "quiet" })} onclick={submit}>{ tr!("Submit your work") }</button>
+            if has_ended && is_assigned {
+                <button type="button" class="button main" onclick={submit}>{ tr!("Submit your work") }</button>
             }
             if !view.is_done && !view.is_last && view.task.is_some() {
                 <button type="button" class="button quiet" onclick={go(Move::Next)}>{ tr!("Skip this task") }</button>

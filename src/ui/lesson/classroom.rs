@@ -3,7 +3,7 @@
 use gloo_events::EventListener;
 use wasm_bindgen::JsCast;
 use web_sys::KeyboardEvent;
-use yew::prelude::{Callback, Event, Html, MouseEvent, classes, html};
+use yew::prelude::{Callback, Html, MouseEvent, classes, html};
 
 use faultline_course::lesson::{CardView, QuestionView};
 use faultline_play::link::pairs;
@@ -221,7 +221,7 @@ pub fn question_view(question: &QuestionView, class: &Classroom, link: &Link) ->
 /// Renders an answer's votes: the counts of finished rounds, and an input field for the current round.
 fn vote_counts(class: &Classroom, answer: usize, is_open: bool, link: &Link) -> Html {
     let now = usize::from(class.has_discussed);
-    let onchange = link.reform(move |event: Event| {
+    let oninput = link.reform(move |event: yew::InputEvent| {
         ClassroomMsg::SetVotes(answer, browser::target_value(&event).trim().parse().unwrap_or(0))
     });
     let counted = (0..2).filter(|round| class.has_voted(*round) && !(is_open && *round == now));
@@ -231,7 +231,7 @@ fn vote_counts(class: &Classroom, answer: usize, is_open: bool, link: &Link) -> 
                 <span><span class="soft">{ [tr!("the discussion" => "before"), tr!("the discussion" => "after")][round] }{ " " }</span>{ class.votes(round, answer).to_string() }</span>
             }) }</>
             if is_open {
-                <input type="number" min="0" value={class.votes(now, answer).to_string()} {onchange}
+                <input type="number" min="0" placeholder="0" value={Some(class.votes(now, answer)).filter(|it| *it > 0).map_or(String::new(), |it| it.to_string())} {oninput}
                     aria-label={tr!("Votes for answer {number}", number = answer + 1)} />
             }
         </span>

@@ -1,16 +1,21 @@
-//! The end of a lesson: the score, the recap and what comes next.
+//! The end of a lesson: the score and the recap.
 
-use yew::prelude::{Html, html};
+use yew::prelude::{Callback, Html, MouseEvent, html};
 
 use crate::widgets::render_prose;
 
-use faultline_course::course;
-use faultline_course::lesson::{LessonSummary, Listed};
-use faultline_kit::catalogue;
+use faultline_course::lesson::LessonSummary;
+
 use faultline_sim::tr;
 
-/// Renders the summary. If it is a step of its own, its title is the card's heading.
-pub fn render_summary(ending: &LessonSummary, is_challenge: bool, is_step: bool) -> Html {
+/// Renders the summary. If it is a step of its own, its title is the card's heading. `review` asks the missed
+/// questions again, if there are any.
+pub fn render_summary(
+    ending: &LessonSummary,
+    is_challenge: bool,
+    is_step: bool,
+    review: Option<Callback<MouseEvent>>,
+) -> Html {
     let LessonSummary {
         recap,
         question_count: questions,
@@ -26,6 +31,7 @@ pub fn render_summary(ending: &LessonSummary, is_challenge: bool, is_step: bool)
         (*shown > 0).then(|| tr!("{shown} shown")),
     ];
     let title = match (is_challenge, *solved == *tasks) {
+        (false, _) if review.is_none() && *questions > 0 => tr!("Lesson mastered"),
         (false, _) => tr!("Lesson finished"),
         (true, true) => tr!("Challenge solved"),
         (true, false) => tr!("Solution shown: now try it yourself"),
@@ -36,17 +42,13 @@ pub fn render_summary(ending: &LessonSummary, is_challenge: bool, is_step: bool)
             if !is_challenge {
                 <p class="score">{ scores.into_iter().flatten().reduce(|first, second| tr!("{first}, {second}")) }</p>
             }
+            if let Some(onclick) = review {
+                <button type="button" class="button" {onclick}>{ tr!("Try the missed questions again") }</button>
+            }
+            if right < questions { <p class="small">{ tr!("The score counts only your first answers.") }</p> }
             if !recap.is_empty() {
                 <ul>{ for recap.iter().map(|line| html! { <li>{ render_prose(line) }</li> }) }</ul>
             }
         </section>
     }
-}
-
-/// Returns the exercise that follows `exercise` in the course. After a lesson this is the next lesson; after
-/// a challenge it is the next exercise of any kind.
-pub fn next_exercise(exercise: &Listed) -> Option<&'static Listed> {
-    let is_lesson = |it: &Listed| catalogue::lessons().iter().any(|lesson| lesson.id == it.id);
-    let mut later = course::tasks().skip_while(|it| it.id != exercise.id).skip(1);
-    later.find(|it| is_lesson(it) || !is_lesson(exercise))
 }

@@ -123,6 +123,7 @@ impl Component for GradingView {
             <main class="page grade">
                 <h1>{ "Tasks and submissions" }</h1>
                 <p class="lead">{ "Assign a lesson or a challenge, collect your learners’ submissions, and grade them all at once. Nothing leaves this browser." }</p>
+                { crate::manual::link("grading", "button manual-link") }
                 <section class="stack">
                     <h2>{ "Assign a task" }</h2>
                     if !faultline_kit::catalogue::lessons().is_empty() { <AssignForm /> }

@@ -33,8 +33,8 @@ pub enum TryStage {
     Watched,
     /// The learner has applied this many inputs.
     Acted(usize),
-    /// The learner has made a move in a manual network, so playing on would change nothing.
-    Moved,
+    /// The learner has made this many moves in a manual network, so playing on would change nothing.
+    Moved(usize),
 }
 
 pub struct LessonHost {
@@ -210,7 +210,16 @@ impl LessonHost {
 
     /// Moves to another card and loads its run.
     pub fn go_to_card(&self, to: Move) {
-        let went = self.lesson_player.borrow_mut().go(to);
+        self.navigate(|player| player.go(to));
+    }
+
+    pub fn has_missed_questions(&self) -> bool {
+        !self.lesson_player.borrow().missed_questions().is_empty()
+    }
+
+    /// Loads the run of the card to which `go` moves the lesson.
+    pub fn navigate(&self, go: impl FnOnce(&mut LessonPlayer) -> Result<Option<Session>, String>) {
+        let went = go(&mut self.lesson_player.borrow_mut());
         match went {
             Ok(Some(session)) => self.load_session(session),
             Ok(None) => {}
@@ -296,7 +305,7 @@ impl Host for LessonHost {
         let stage = match session.inputs().filter(|it| !it.is_scripted()).count() {
             0 if session.end().0 == self.start_position.get() => TryStage::Untouched,
             0 => TryStage::Watched,
-            _ if session.is_network_manual() => TryStage::Moved,
+            moves if session.is_network_manual() => TryStage::Moved(moves),
             inputs => TryStage::Acted(inputs),
         };
         let is_new_stage = self.try_stage.replace(stage) != stage;

@@ -33,6 +33,7 @@ use gloo_events::EventListener;
 use gloo_timers::callback::Timeout;
 use yew::prelude::{Callback, Component, Context, Html, Properties, classes, html};
 
+use faultline_course::course::Item;
 use faultline_course::lesson::submission::LessonRef;
 use faultline_course::lesson::{
     self, CardView, GoalExplanations, LessonCheck, LessonPlayer, LessonSource, Listed, MissedGoal,
@@ -178,6 +179,8 @@ pub enum LessonMsg {
     /// Skips to the question's outcome.
     SkipToOutcome,
     Navigate(Move),
+    /// Asks the missed questions again.
+    Review,
     /// Moves from the last card to the summary, or back.
     ShowEnding(bool),
     /// Plays the learner's try to its verdict.
@@ -317,6 +320,11 @@ impl Component for Lesson {
             LessonMsg::ShowEnding(shows) => {
                 (self.shows_ending, self.pending_focus) = (shows, Some(HEADING_SELECTOR));
             }
+            LessonMsg::Review => {
+                (self.selected_answer, self.shows_ending) = (None, false);
+                self.pending_focus = Some(HEADING_SELECTOR);
+                self.guide.navigate(LessonPlayer::review);
+            }
             LessonMsg::RunToVerdict => self.guide.run_to_verdict(),
             LessonMsg::RevealHint => {
                 self.guide.reveal_hint();
@@ -434,9 +442,12 @@ impl Lesson {
             self.card.ending.is_some(),
             task.is_some_and(|task| task.missed.is_some()),
         );
-        if counts_as_done(&self.card) {
-            progress::mark_done(props.exercise.id);
-        }
+        let item = Item::Task(props.exercise);
+        progress::note(
+            item,
+            counts_as_done(&self.card),
+            item.has_questions() && !self.guide.has_missed_questions(),
+        );
     }
 
     /// Handles a message in classroom mode.

@@ -31,10 +31,17 @@ impl Player {
     pub fn render_dialog(&self, ctx: &Context<Player>) -> Html {
         let Some(dialog) = self.panels.dialog else { return html! {} };
         let body = self.with_lazy_views(|inside| (inside.dialog)(self, ctx, dialog));
+        let page = match dialog {
+            Dialog::FaultSearch | Dialog::OrderSearch => Some("search"),
+            Dialog::Causes(_) => Some("verdicts"),
+            Dialog::Share => Some("embedding"),
+            _ => None,
+        };
+        let manual = page.map(|it| crate::manual::link(it, "button small quiet manual-link"));
         crate::widgets::render_dialog(
             self.dialog_title(dialog),
             &self.dispatch(0),
-            html! { <>{ body }{ self.render_toasts() }</> },
+            html! { <>{ body }{ manual }{ self.render_toasts() }</> },
         )
     }
 

@@ -17,13 +17,19 @@ use super::{GUIDE_PATH, render_lesson_links, render_navigation, render_task_link
 const DEFAULT_TERM_WEEKS: usize = 12;
 
 pub fn render_page((): ()) -> Html {
+    let has_manual = crate::manual::is_available();
+    let guide =
+        if has_manual { "manual/lessons/".into() } else { format!("#{}", teach_hash(GUIDE_PATH)) };
     html! {
         <main class="page teach">
             <h1>{ "For teachers" }</h1>
             <p class="lead">{ "Each lab has a lesson, two challenges, and notes: a five-minute demo, what students get wrong, and what the model leaves out." }</p>
+            if has_manual {
+                <p class="row on-screen"><a class="button main" href="manual/first_class/">{ "Your first class" }</a><a class="button" href="manual/">{ "Manual" }</a></p>
+            }
             { render_navigation(vec![
-                ("#/".into(), "All labs"),
-                (format!("#{}", teach_hash(GUIDE_PATH)), "How to write a lesson"),
+                ("#/course/all".into(), "All labs"),
+                (guide, "How to write a lesson"),
                 ("#/worksheet".into(), "Check and print your lesson"),
                 ("#/grade".into(), "Assign and grade tasks"),
                 ("#/about".into(), "About the models"),
@@ -38,6 +44,11 @@ pub fn render_page((): ()) -> Html {
                 </table>
             </details>
             <>{ for sections().map(render_section) }</>
+            <h2 class="on-screen">{ "Translations" }</h2>
+            <p class="row on-screen">
+                <button type="button" class="button" onclick={|_| crate::language::ask_for_files()}>{ "Preview translation files" }</button>
+                { crate::manual::link("translating", "button quiet") }
+            </p>
         </main>
     }
 }

@@ -1,4 +1,4 @@
-//! The guide to writing lessons: a page of the manual, followed by the list of actions.
+//! The guide to writing lessons, for the single-file build, which has no manual.
 
 use std::sync::OnceLock;
 

@@ -278,10 +278,45 @@ fn a_lesson_parses_the_same_after_autocorrection() {
 #[test]
 fn documented_example_lessons_pass_validation() {
     let manual = include_str!("../../../docs/lessons.md");
-    let examples = manual.split("```text\n").skip(1).filter_map(|part| part.split("```").next());
+    let examples =
+        manual.split("```faultline\n").skip(1).filter_map(|part| part.split("```").next());
     let examples: Vec<&str> = examples.collect();
     assert_eq!(examples.len(), 4);
     for example in examples {
         assert_eq!(format_errors(&check(example, ALL)), "");
     }
+}
+
+#[test]
+fn missed_questions_are_asked_until_they_are_right_and_the_work_keeps_the_first_answers() {
+    let (mut player, _) = LessonPlayer::begin(load_lesson("leader-in-the-minority"), 0).unwrap();
+    let mut first_work = None;
+    for choice in 0..4 {
+        let (missed, mut asked, mut next) =
+            (player.missed_questions(), 0, player.review().unwrap());
+        assert!(choice > 1 || !missed.is_empty());
+        while let Some(mut session) = next {
+            player.choose(choice, &mut session).unwrap();
+            (asked, next) = (asked + 1, player.go(Move::Next).unwrap());
+        }
+        let work = player.record().work.clone();
+        assert_eq!((asked, &work), (missed.len(), &*first_work.get_or_insert(work.clone())));
+    }
+    assert!(player.missed_questions().is_empty());
+}
+
+#[test]
+fn a_later_visit_repeats_the_moves_of_an_unfinished_task() {
+    let visit = || LessonPlayer::begin(load_lesson("nobody-leads"), 0).unwrap();
+    let ((mut player, mut session), (mut later, mut restored)) = (visit(), visit());
+    session.play_for(Span::from_ms(130), 100_000);
+    session.act_from_text("partition n1 n2 | n3 n4 n5").unwrap();
+    session.play_for(Span::from_ms(400), 100_000);
+    player.follow(&session);
+    later.restore(player.record().work.clone());
+    later.show_restored_answers(&mut restored);
+    assert_eq!(
+        (restored.digest(), &later.record().work),
+        (session.digest(), &player.record().work)
+    );
 }

@@ -6,7 +6,7 @@ use faultline::labs::{LISTING, Listing, find};
 use faultline::play::course::*;
 use faultline::play::glossary;
 use faultline::play::lesson::{CHALLENGES, LESSONS};
-use faultline_course::course::{Matches, PATHS, Week, schedule, search};
+use faultline_course::course::{Item, Matches, PATHS, Path, Record, Week, schedule, search};
 
 #[test]
 fn the_course_lists_each_task_once_and_each_section_is_contiguous() {
@@ -108,12 +108,54 @@ fn glossary_terms_refer_to_existing_labs() {
 }
 
 #[test]
-fn paths_list_existing_labs_once_and_the_first_hour_fits_an_hour() {
+fn following_next_visits_everything_on_a_path_once_and_continue_agrees() {
     for path in &PATHS {
-        let ids: BTreeSet<&str> = path.labs().map(|lab| lab.id).collect();
-        assert_eq!(ids.len(), path.lab_ids.len(), "{}", path.title);
+        let mut record = Record::default();
+        for item in std::iter::successors(path.remaining(&record).first().copied(), |it| {
+            path.after(*it).next()
+        }) {
+            assert_eq!(path.remaining(&record)[0], item);
+            assert_eq!(record.places.insert(item.id(), Place { is_done: true, step: 0 }), None);
+            record.mastered.extend(item.has_questions().then(|| item.id()));
+        }
+        let is_on_path = |lab| path == Path::all() || path.lab_ids.contains(&lab);
+        assert!(path.lab_ids.iter().all(|lab| record.is_finished(Item::Story(lab))));
+        assert!(
+            LESSONS
+                .iter()
+                .chain(CHALLENGES)
+                .all(|it| record.is_mastered(Item::Task(it)) == is_on_path(it.topic))
+        );
+        assert_eq!(path.remaining(&record), []);
+        assert_eq!(Record::read(&record.to_string()), Ok(record));
     }
-    assert!((45..=60).contains(&PATHS[0].lessons().map(|it| it.minutes).sum::<u64>()));
+}
+
+#[test]
+fn the_raft_lesson_is_followed_by_practice_and_a_challenge_even_if_it_is_not_mastered() {
+    let mut record = Record::read("leader-in-the-minority: done\nstory-shed: done").unwrap();
+    record.latest = Some("leader-in-the-minority".into());
+    assert!(!record.is_mastered(Item::Task(lessons_of("raft").next().unwrap())));
+    assert_eq!(
+        Vec::from_iter(PATHS[0].remaining(&record)[..2].iter().map(|it| it.id())),
+        ["practice-raft", "nobody-leads"]
+    );
+}
+
+#[test]
+fn every_chapter_is_in_the_course_under_its_title() {
+    for file in
+        std::fs::read_dir(concat!(env!("CARGO_MANIFEST_DIR"), "/docs/read")).unwrap().flatten()
+    {
+        let (name, text) = (
+            file.file_name().into_string().unwrap(),
+            std::fs::read_to_string(file.path()).unwrap(),
+        );
+        let chapter = Record::items()
+            .find(|it| it.id() + ".md" == format!("read{}", &name[1..]))
+            .expect(&name);
+        assert!(text[2..].starts_with(chapter.title()), "{name}");
+    }
 }
 
 #[test]
@@ -134,6 +176,8 @@ fn search_finds_a_lab_by_a_term_that_it_demonstrates() {
         ("three-phase commit", "commit"),
         ("consensus", "paxos"),
         ("outbox", "queue"),
+        ("rate limit", "shed"),
+        ("two generals", "request"),
     ];
     for (query, lab) in cases {
         assert!(search(query).labs.iter().any(|it| it.id == lab), "{query}");

@@ -27,12 +27,13 @@ fn code_blocks(page: &str, language: &str) -> Vec<String> {
 
 /// Returns a page's examples that start with `keyword`. The tutorial's `mylab` is a copy of the lab `request`.
 fn examples_starting_with(page: &str, keyword: &str) -> Vec<String> {
-    let examples = code_blocks(page, "text").into_iter().filter(|block| {
-        block
-            .lines()
-            .find(|line| !line.starts_with("# "))
-            .is_some_and(|line| line.starts_with(keyword))
-    });
+    let examples =
+        ["text", "faultline"].into_iter().flat_map(|it| code_blocks(page, it)).filter(|block| {
+            block
+                .lines()
+                .find(|line| !line.starts_with("# "))
+                .is_some_and(|line| line.starts_with(keyword))
+        });
     let examples: Vec<_> = examples.map(|text| text.replace("lab mylab", "lab request")).collect();
     assert!(!examples.is_empty(), "{page} has no example that starts with `{keyword}`");
     examples

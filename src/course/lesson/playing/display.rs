@@ -6,7 +6,7 @@ use faultline_play::{Session, labels};
 use faultline_sim::language::translate;
 use faultline_sim::{Span, tr, trn};
 
-use super::{LessonPlayer, Phase};
+use super::{LessonPlayer, Move, Phase};
 use crate::lesson::guidance::{Guidance, LessonSummary, Spotlight};
 use crate::lesson::judge::{AnswerKey, AnswerOption};
 use crate::lesson::node_names::displayed;
@@ -22,7 +22,7 @@ impl LessonPlayer {
         let card = &self.lesson.cards[self.card_index];
         let is_done =
             matches!(self.phase, Phase::Reading | Phase::Answered(..) | Phase::GoalsReached(_));
-        let is_last = self.card_index + 1 == self.lesson.cards.len();
+        let is_last = self.neighbour(Move::Next).is_none();
         CardView {
             title: translate(&self.lesson.title).into(),
             step: card.step + 1,
@@ -32,7 +32,7 @@ impl LessonPlayer {
             question: self.question_view(),
             task: self.task_view(session),
             is_done,
-            is_first: self.card_index == 0,
+            is_first: self.neighbour(Move::Back).is_none(),
             is_last,
             panel: card.panel,
             ending: (is_last && is_done).then(|| self.final_summary()),

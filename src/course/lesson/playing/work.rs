@@ -2,7 +2,8 @@
 
 use std::collections::BTreeMap;
 
-use faultline_play::Session;
+use faultline_play::script::Trigger;
+use faultline_play::{Halt, REPLAY_MAX, Session};
 use faultline_sim::Time;
 
 use super::LessonPlayer;
@@ -71,6 +72,7 @@ impl LessonPlayer {
     }
 
     /// Shows the questions up to the current step as answered, with the [restored](LessonPlayer::restore) answers.
+    /// An unfinished task gets its moves back when it opens.
     pub fn show_restored_answers(&mut self, session: &mut Session) {
         for (&index, done) in &self.recorder.work {
             if let (CardWork::Answered(choice), Some(card)) = (done, self.lesson.cards.get(index))
@@ -83,6 +85,42 @@ impl LessonPlayer {
             }
         }
         self.replay_answer(session);
+        self.earlier_work = self.recorder.work.clone();
+        self.replay_moves(session);
+    }
+
+    /// Repeats the moves with which an earlier visit left the current task unfinished.
+    pub(super) fn replay_moves(&mut self, session: &mut Session) {
+        let Some(CardWork::Tried(TaskWork {
+            was_reached: false,
+            was_shown: false,
+            program: None,
+            acts,
+            until,
+            ..
+        })) = self.earlier_work.remove(&self.card_index)
+        else {
+            return;
+        };
+        let play_to = |session: &mut Session, time: Time| {
+            if time > session.clock() {
+                session.play_for(time.since(session.clock()), REPLAY_MAX);
+            }
+        };
+        for action in acts {
+            match action.line.trigger {
+                Trigger::Before(step) => {
+                    while session.seek_step(step.min(REPLAY_MAX)).halt == Halt::Busy {}
+                }
+                Trigger::At(time) => play_to(session, time),
+                _ => return,
+            }
+            if action.apply(session).is_err() {
+                return;
+            }
+        }
+        play_to(session, until);
+        self.follow(session);
     }
 
     /// If the attempt was judged at the time limit, truncates the recorded work at that time, so that a replay gets the

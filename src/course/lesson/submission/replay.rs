@@ -407,7 +407,7 @@ impl TaskReplay {
                 Ok(false)
             }
             (Halt::Full, Some(_)) => Err("the run ends before its last action".into()),
-            (_, Some(timed)) => self.apply_action(&timed).map(|()| false),
+            (_, Some(timed)) => timed.apply(&mut self.session).map(|()| false),
             (_, None) if self.task.counts_every_run() => {
                 self.checks = AssignmentChecks::new(&self.card);
                 Ok(self.checks.is_none())
@@ -455,20 +455,6 @@ impl TaskReplay {
         if is_midway && matches!(halt, Halt::There | Halt::Quiet) { Halt::Busy } else { halt }
     }
 
-    fn apply_action(&mut self, action: &TimedAction) -> Result<(), String> {
-        let words = match &action.line.act {
-            Action::Input(act) => Template::to_string(act),
-            Action::Expect(_) | Action::Say(_) | Action::Stop => {
-                return Err(format!("`{}` is not an action", action.line.act));
-            }
-        };
-        let done = match action.joined {
-            true => self.session.input_of(&words).and_then(|input| self.session.act_too(input)),
-            false => self.session.act_from_text(&words),
-        };
-        done.map(drop).map_err(|why| format!("{}: {}", action.line, why.0))
-    }
-
     /// Returns the number of goals reached, and the number of seeds with which all goals were reached.
     fn goals_and_seeds_passed(&self) -> (u64, u64) {
         if self.task.has_served_nobody(self.session.run()) {
@@ -489,5 +475,21 @@ impl TaskReplay {
             .as_ref()
             .map_or(0, |(seed_test, failed)| seed_test.passed_seeds - failed);
         (reached, u64::from(self.attempt.has_reached_all_goals()) + others)
+    }
+}
+
+impl TimedAction {
+    pub(crate) fn apply(&self, session: &mut Session) -> Result<(), String> {
+        let words = match &self.line.act {
+            Action::Input(act) => Template::to_string(act),
+            Action::Expect(_) | Action::Say(_) | Action::Stop => {
+                return Err(format!("`{}` is not an action", self.line.act));
+            }
+        };
+        let done = match self.joined {
+            true => session.input_of(&words).and_then(|input| session.act_too(input)),
+            false => session.act_from_text(&words),
+        };
+        done.map(drop).map_err(|why| format!("{}: {}", self.line, why.0))
     }
 }

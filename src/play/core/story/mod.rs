@@ -1,4 +1,4 @@
-//! A lab's story: the presses of the main button that make the lab's point, in order. `docs/stories.md` has the format.
+//! A lab's story: the presses of the main button that make the lab's point, in order. `docs/stage.md` has the format.
 
 mod figure;
 mod progress;

@@ -3,15 +3,16 @@
 use yew::html::Scope;
 use yew::prelude::*;
 
+use faultline_course::course::Item;
 use faultline_course::lesson::{Outcome, QuestionView};
 use faultline_course::practice::{Book, Question, Wording};
-use faultline_kit::words::capitalized;
+use faultline_play::narrate::capitalized;
 use faultline_sim::language::translate;
 use faultline_sim::tr;
 
 use super::{Msg, Practice, Stage};
 use crate::lesson::classroom::{self, ClassroomMsg};
-use crate::lesson::{LessonMsg, LessonProps, store};
+use crate::lesson::{LessonMsg, LessonProps, name_prompt, store};
 use crate::progress;
 use crate::route::{lab_hash, practice_hash};
 use crate::widgets::{Icon, render_prose};
@@ -158,7 +159,7 @@ fn render_mark(is_right: bool) -> Html {
 
 fn render_score(
     state: &Practice,
-    LessonProps { lab, learner, .. }: &LessonProps,
+    LessonProps { lab, learner, exercise, .. }: &LessonProps,
     link: &Link,
 ) -> Html {
     let mistakes = &state.round.mistakes;
@@ -183,9 +184,13 @@ fn render_score(
                 <ul class="applied soft">for it in unseen { <li>{ translate(it.title) }</li> }</ul>
             }
             <nav class="lesson-ways" aria-label={tr!("Lesson navigation")}>
-                if is_free { <a class="button quiet" href={format!("#{}", lab_hash(lab.id))}>{ tr!("Open the lab") }</a> }
-                <button type="button" class={classes!("button", if is_free { "quiet" } else { "main" })} onclick={on_press(link, || Msg::Submission(LessonMsg::SetSubmitDialogOpen(true)))}>{ tr!("Submit your work") }</button>
-                if let Some(next) = practice_hash(lab.id).filter(|_| is_free) { <a class="button main" href={format!("#{next}")}>{ tr!("Next round") }{ Icon::Arrow.html() }</a> }
+                if let Some(again) = practice_hash(lab.id).filter(|_| is_free) {
+                    <a class="button quiet" href={format!("#{}", lab_hash(lab.id))}>{ tr!("Open the lab") }</a>
+                    <a class="button quiet" href={format!("#{again}")}>{ tr!("Another round") }</a>
+                    { crate::sequence::next_link(Item::Practice(lab.id), "button main") }
+                } else if learner.is_some() || name_prompt::is_homework(exercise) {
+                    <button type="button" class="button main" onclick={on_press(link, || Msg::Submission(LessonMsg::SetSubmitDialogOpen(true)))}>{ tr!("Submit your work") }</button>
+                }
             </nav>
         </>
     }

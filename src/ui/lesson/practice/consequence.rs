@@ -126,7 +126,7 @@ impl Host for ConsequenceProps {
             (self.question.mistake, self.page.lab.node_in_sentence(self.question.facts.me));
         let Some(trap) = self.trap else {
             return Some(
-                html! { <><p class="say">{ tr!("This is what was going on around {node}.") }</p>{ stage(0) }</> },
+                html! { <><p class="say">{ tr!("This is how the run goes on if {node} decides correctly.") }</p>{ stage(0) }</> },
             );
         };
         let (condition, harm) = translate(mistake.harm).trim_end_matches('*').split_once('*')?;

@@ -25,7 +25,7 @@ pub fn render(page: &LessonProps, shown: Option<(&Question, &Wording)>, menu: Ht
                     <Menu class="picker" button="button" {label}><Picker {lab} /></Menu>
                 }
                 <span class="spread" />
-                { main_menu(&page.settings, &page.set_settings, html! { <>{ menu }<hr /></> }, html! {}) }
+                { main_menu(&page.settings, &page.set_settings, html! { <>{ menu }<hr /></> }, crate::manual::link("practice", "item")) }
             </header>
             { shown.map(|(question, wording)| render_facts(question, wording)) }
         </>

@@ -11,6 +11,7 @@ use gloo_events::EventListener;
 use gloo_timers::callback::Timeout;
 use yew::prelude::*;
 
+use faultline_course::course::Item;
 use faultline_course::lesson::Lesson;
 use faultline_course::lesson::submission::{CardWork, LessonRef, Work};
 use faultline_course::practice::{Book, MISTAKES_MAX, Mistake, Question, Round, Wording};
@@ -288,7 +289,17 @@ impl Practice {
             && self.classroom.is_none()
             && !store::is_framed()
         {
-            progress::set_practice_result(self.round.request.lab, mistake.id, first && second);
+            let lab = self.round.questions[0].script.setup.lab();
+            progress::set_practice_result(lab.id, mistake.id, first && second);
+            let is_mastered = Book::of(lab)
+                .mistakes
+                .iter()
+                .all(|it| progress::practice_result(lab.id, it.id) == Some(true));
+            progress::note(
+                Item::Practice(lab.id),
+                self.work.len() == self.round.questions.len(),
+                is_mastered,
+            );
         }
         self.show_and_save();
     }

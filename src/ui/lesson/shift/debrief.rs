@@ -169,7 +169,7 @@ fn render_navigation(props: &DebriefProps, send: &Callback<Msg>) -> Html {
     html! {
         <nav class="lesson-ways" aria-label={tr!("After the debrief")}>
             <button type="button" class="button quiet" onclick={on_click(send, Msg::RestartShift)}>{ tr!("Try again") }</button>
-            if props.can_submit && (props.page.learner.is_some() || !store::is_framed() || name_prompt::is_homework(props.page.exercise)) {
+            if props.can_submit && (props.page.learner.is_some() || name_prompt::is_homework(props.page.exercise)) {
                 <button type="button" class="button" onclick={on_click(send, Msg::SetDialog(Some(Dialog::Submit)))}>{ tr!("Submit your work") }</button>
             }
             if let Some(route) = page_me::incident_route(1) {

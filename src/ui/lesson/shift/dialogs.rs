@@ -84,6 +84,7 @@ fn render_runbook(outage: &Outage, has_par: bool) -> Html {
             <>{ for outage.runbook.iter().map(|text| html! { <p>{ render_prose(&translate_text(text)) }</p> }) }</>
             <h3>{ tr!("Your job") }</h3>
             <p>{ join_sentences(&[goal.as_str(), rules]) }</p>
+            <p>{ tr!("One minute on the clock is one simulated second. Rates and response times are not scaled.") }</p>
             if has_par { <p>{ tr!("Look before you act: needless actions cost points, and so does using much of the budget.") }</p> }
             <form method="dialog"><button class="button main">{ tr!("To the dashboards") }</button></form>
         </div>

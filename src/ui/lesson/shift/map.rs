@@ -87,7 +87,8 @@ impl MapView<'_> {
             (_, Some(p99)) => {
                 (format!("p99 {}", number(format_duration(p99))), p99 > self.map.time_limit)
             }
-            (_, None) => (tr!("no answers").into(), metrics.requests > 0),
+            (_, None) if metrics.requests == 0 => (tr!("no new requests").into(), false),
+            (_, None) => (tr!("no answers").into(), true),
         }
     }
 

@@ -84,7 +84,7 @@ fn render_top_bar(state: &OnCallPage, props: &LessonProps, send: &Callback<Msg>)
             <hr />
         </>
     };
-    let reference = html! { if !store::is_framed() { { MenuItem::new(Icon::Book, tr!("Glossary")).into_link("/glossary") } } };
+    let reference = html! { if !store::is_framed() { { crate::manual::link("outages", "item") }{ MenuItem::new(Icon::Book, tr!("Glossary")).into_link("/glossary") } } };
     let is_over = state.is_over();
     html! {
         <header class="bar">

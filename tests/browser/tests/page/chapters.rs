@@ -1,4 +1,4 @@
-//! The chapters under "Read". The native tests check their scripts.
+//! The chapters. The native tests check their scripts.
 
 use browser::Page;
 
@@ -8,8 +8,8 @@ use crate::sample::is_full_run;
 fn a_chapter_opens_from_the_front_page_and_all_its_figures_start_on_a_phone() {
     let page = Page::blank();
     page.set_viewport_size(390, 844);
-    page.goto("");
-    let links = page.eval("[...document.querySelectorAll('#read a')].map(({ href }) => href)");
+    page.goto("#/course/all");
+    let links = page.eval("[...document.querySelectorAll('.reading a')].map(({ href }) => href)");
     let links: Vec<String> = serde_json::from_value(links).unwrap();
     assert!(!links.is_empty());
     page.eval("localStorage.setItem('theme', 'dark')");

@@ -145,7 +145,7 @@ fn leaving_a_comparison_reports_actions_that_became_invalid() {
 fn raising_the_load_applies_to_all_runs() {
     let page = Page::open("#/compare/breaker?script=lab%20breaker%20seed%3D1&b=breaker%3Doff");
     wait_until_ready(&page);
-    page.click("Settings");
+    page.click("Options");
     page.set_value("Load, requests/s", "200");
     page.wait_for_action("set rate 200");
     let script = page.text_of("[aria-label=Script]");

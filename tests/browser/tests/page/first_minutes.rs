@@ -251,7 +251,7 @@ impl Student {
 
     fn switch_to_as_printed_variant(&self, lab: &str) {
         self.open(&format!("#/lab/{lab}?seed=1"));
-        self.press_dock_button("Settings");
+        self.press_dock_button("Options");
         self.activate_control("All settings");
         if self.uses_keyboard {
             self.page.tab_to("radio:Corrected…");

@@ -56,6 +56,12 @@ const CARD_TEXT_JS: &str = "(() => {
     return lines.slice(lines.indexOf(card.querySelector('h2').innerText)).join('\\n    ');
 })()";
 
+/// A script that returns whether a task's goals, settings and buttons are all on the screen and uncovered.
+const TASK_IN_VIEW_JS: &str = "[...document.querySelectorAll('.task .goals li, .task-setting, .dock > .button')].every(it => {
+    const { x, top, bottom, width } = it.getBoundingClientRect();
+    return !width || [top + 3, bottom - 3].every(y => it.contains(document.elementFromPoint(x + width / 2, y)));
+})";
+
 /// Completes a lesson or challenge, and returns the text of all its cards.
 fn complete_exercise(page: &Page, listed: &Listed) -> String {
     let mut transcript = String::new();
@@ -73,10 +79,13 @@ fn complete_exercise(page: &Page, listed: &Listed) -> String {
             submit_first_choice(page);
             record_card("That is my answer");
         } else if has(".hints .button") {
+            if page.eval("innerWidth") == PHONE_SIZE.0 {
+                page.wait_until(listed.id, TASK_IN_VIEW_JS);
+            }
             play_solution(page);
             record_card("Show me how");
         }
-        if page.has_control("All lessons") {
+        if page.has_control("Open the lab") {
             return transcript;
         }
         let card = "document.querySelector('.lesson-card').textContent";

@@ -93,8 +93,9 @@ fn complete_lesson_by_keyboard(size: (u32, u32)) {
     page.wait_for_text("how many follow");
     activate_by_keyboard(&page, "Next");
     page.wait_for_text("1 of 2 tasks solved");
-    activate_by_keyboard(&page, "All lessons");
-    page.wait_for_control("1 of 4 done: lesson and challenges of Raft");
+    assert_eq!(page.eval("document.querySelector('[rel=next]').hash"), "#/practice/raft");
+    activate_by_keyboard(&page, "Faultline: all labs");
+    page.wait_for_control("1 of 6 done: lesson and challenges of Raft");
     assert_eq!(page.console_errors(), Vec::<String>::new());
 }
 

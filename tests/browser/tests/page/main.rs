@@ -36,6 +36,7 @@ mod old_browsers;
 mod on_call;
 mod packages;
 mod panels;
+mod practice;
 mod prerendering;
 mod printing;
 mod sample;

@@ -46,7 +46,7 @@ fn the_lab_menu_leads_to_the_neighbouring_labs() {
     page.wait_for_control("Play");
     page.eval("document.querySelector('.picker > button').click()");
     page.wait_until("the menu", "document.querySelector('.picker .menu')");
-    for lab in ["bully", "workbench"] {
+    for lab in ["bully", "breaker"] {
         assert_eq!(
             page.eval(&format!("!!document.querySelector('.menu [href=\"#/lab/{lab}\"]')")),
             true

@@ -65,7 +65,7 @@ fn batch_replays_user_actions_across_seeds_and_links_to_each_run() {
     assert_eq!(summary_row(&page, 0)[2], "0", "every run elects a new leader");
     page.eval("document.querySelector('.runs-list').closest('details').open = true");
     page.click("Seed 7");
-    page.click("Settings");
+    page.click("Options");
     page.wait_for_control("New random seed now 7");
 }
 

@@ -51,7 +51,7 @@ fn a_task_offers_only_allowed_actions_and_plays_once_the_try_is_finished() {
         }
         let kill = disk.replace('d', "Kill disk ");
         page.wait_for_control(&kill);
-        assert!(!["Pause…", "More…", "Request…"].iter().any(|name| page.has_control(name)));
+        assert!(!["Pause…", "Options", "Request…"].iter().any(|name| page.has_control(name)));
         page.click(&kill);
     }
     page.wait_until("the verdict", "document.querySelector('#lesson-missed')");

@@ -11,7 +11,7 @@ fn solve_challenge(page: &Page) {
 }
 
 /// Returns the submission text for this name.
-fn submission_text(page: &Page, name: &str) -> String {
+pub fn submission_text(page: &Page, name: &str) -> String {
     page.choose_menu_item("Menu", "Submit");
     page.set_value("Your name", name);
     page.click("Create submission");

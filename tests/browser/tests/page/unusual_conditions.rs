@@ -82,28 +82,25 @@ fn page_becomes_idle_without_user_input() {
 }
 
 #[test]
-fn catalogue_shows_a_thumbnail_per_lab_and_filters_by_fault_kind() {
-    let page = Page::open("#/");
-    let labs = faultline::labs::LISTING;
-    let shown = || {
-        page.eval("new Set([...document.querySelectorAll('[id^=course-] .thumb')].map(it => it.innerHTML)).size")
-    };
-    assert_eq!(shown(), labs.len());
-    page.click("Overload");
-    let loaded = labs.iter().filter(|lab| lab.breaks[2]).count();
-    assert!(loaded > 0 && shown() == loaded, "{loaded} labs have a load to turn up");
-}
-
-#[test]
 fn front_page_shows_a_path_or_the_results_of_a_search() {
     let page = Page::open("#/");
-    let tiles = "[...document.querySelectorAll('.tile')].map(it => it.id.slice(7)).join()";
-    page.click("A first hour…");
-    page.wait_until("the path", &format!("/^progression,request,.*,raft$/.test({tiles})"));
+    let tiles = "[...document.querySelectorAll('.tile[id]')].map(it => it.id.slice(7)).join()";
+    assert_eq!(page.eval(tiles), "bully,raft,breaker,retry,shed,detectors");
+    page.click("All labs…");
+    let all = Vec::from_iter(faultline::labs::LISTING.iter().map(|it| it.id)).join(",");
+    page.wait_until("all labs", &format!("{tiles} === '{all}'"));
     page.eval("document.querySelector('.course-search input').focus()");
     page.type_text("crdt");
-    page.wait_until("the lab", &format!("{tiles} === 'conflicts'"));
+    page.wait_until("the lab", &format!("{tiles}.startsWith('conflicts')"));
     page.wait_until("the term", "document.querySelector('.matches [href=\"#/glossary/crdt\"]')");
+    page.set_value("Search…", "exponential backoff");
+    page.wait_until("a lab that has it in its text", &format!("{tiles}.includes('retry')"));
+    page.set_value("Search…", "your first class");
+    page.click("Your first class…");
+    page.wait_until("the manual's figure", "(it => (it?.scrollIntoView(), it?.dataset.state === 'ready'))(document.querySelector('.manual fault-line'))");
+    assert_eq!(page.accessibility_violations(), [""; 0]);
+    page.goto("#/next/read-leaders");
+    page.wait_until("the next of all labs", "location.hash.startsWith('#/lab/workbench')");
 }
 
 #[test]

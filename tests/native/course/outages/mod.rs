@@ -23,8 +23,8 @@ fn example_text() -> &'static str {
 
 /// Returns the example in the manual.
 fn documented_text() -> &'static str {
-    let manual = include_str!("../../../../docs/outages.md");
-    manual.split("```text\n").nth(1).and_then(|rest| rest.split("```").next()).unwrap()
+    let manual = include_str!("../../../../docs/outage_files.md");
+    manual.split("```faultline\n").nth(1).and_then(|rest| rest.split("```").next()).unwrap()
 }
 
 fn parse_outage(text: &str) -> Rc<Outage> {

@@ -48,7 +48,7 @@ fn locked_frame_rejects_all_edits_to_the_run() {
     refused("a key on the stage");
 
     // Controls that would change the run are not shown.
-    for name in ["button:Raft", "Settings", "Split the network", "Undo"] {
+    for name in ["button:Raft", "Options", "Split the network", "Undo"] {
         assert!(!page.has_control(name), "{name}");
     }
     // A comparison can be opened, but its runs cannot be changed either.

@@ -309,7 +309,7 @@ fn the_load_slider_works_by_pointer_touch_and_keyboard() {
     let page = Page::blank();
     page.set_viewport_size(390, 844);
     page.goto(lab);
-    page.touch_tap("More");
+    page.touch_tap("Options");
     page.touch_tap(load.taps[0]);
     assert_last_action(&page, &load, "finger");
 }

@@ -38,7 +38,7 @@ fn moves_work_by_touch() {
     let page = Page::blank();
     page.set_viewport_size(390, 844);
     page.goto("#/lab/bully?seed=1");
-    page.touch_tap("More");
+    page.touch_tap("Options");
     page.touch_tap("You are the network");
     page.press_key("Escape");
     for name in ["Waiting messages and timers", "Fire: n5…", "Deliver all"] {

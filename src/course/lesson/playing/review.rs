@@ -1,0 +1,36 @@
+//! A second try at the missed questions. The recorded work keeps the first answers, so marks do not change.
+
+use faultline_play::Session;
+
+use super::{LessonPlayer, Move};
+use crate::lesson::Prompt;
+
+impl LessonPlayer {
+    /// Returns the indexes of the cards whose questions have not been answered correctly yet.
+    pub fn missed_questions(&self) -> Vec<usize> {
+        let is_missed = |index: &usize| {
+            matches!(self.lesson.cards[*index].then, Prompt::Ask(_))
+                && self.first_answer_results.get(index) != Some(&true)
+                && !self.right_answers.contains(index)
+        };
+        (0..self.lesson.cards.len()).filter(is_missed).collect()
+    }
+
+    /// Narrows the lesson to the missed questions. Returns the session of the first, if there is one.
+    pub fn review(&mut self) -> Result<Option<Session>, String> {
+        let missed = self.missed_questions();
+        let Some(&first) = missed.first() else { return Ok(None) };
+        self.answers.clear();
+        (self.card_index, self.review) = (first, Some(missed));
+        self.go(Move::Again)
+    }
+
+    /// Returns the index of the card to which `Next` or `Back` leads.
+    pub(super) fn neighbour(&self, to: Move) -> Option<usize> {
+        let is_visited = |index: &usize| self.review.as_ref().is_none_or(|it| it.contains(index));
+        match to {
+            Move::Back => (0..self.card_index).rfind(is_visited),
+            _ => (self.card_index + 1..self.lesson.cards.len()).find(is_visited),
+        }
+    }
+}

@@ -1,0 +1,80 @@
+//! Links to the items of the learner's path.
+
+use yew::prelude::*;
+
+use faultline_course::course::{Item, Record};
+use faultline_sim::language::translate;
+use faultline_sim::tr;
+
+use crate::widgets::Icon;
+use crate::widgets::menu::MenuItem;
+use crate::{browser, manual, progress};
+
+/// Returns whether this build of the page has the item.
+pub fn is_available(item: &Item) -> bool {
+    !matches!(item, Item::Chapter(_)) || manual::is_available()
+}
+
+/// Returns the address and the label of *Next*. After a path's last item, it leads to the front page.
+fn next(item: Item) -> (String, String) {
+    match progress::path().after(item).find(is_available) {
+        Some(next @ Item::Task(task)) if next.has_questions() => {
+            (next.address(), tr!("Take the lesson ({minutes} min)", minutes = task.minutes))
+        }
+        Some(next) => (next.address(), tr!("Next: {title}", title = translate(next.title()))),
+        None => (format!("#/course/{}", progress::path().id), tr!("The course").into()),
+    }
+}
+
+pub fn next_link(item: Item, class: &'static str) -> Html {
+    let (href, label) = next(item);
+    html! { <a {class} {href} rel="next">{ label }</a> }
+}
+
+/// Finishes an item and goes on. A chapter links here, because a static page does not know the learner's path.
+pub fn go_on_from(item: Item) -> Html {
+    progress::note(item, true, false);
+    _ = browser::window().location().replace(&next(item).0);
+    html! {}
+}
+
+#[derive(Properties, PartialEq)]
+pub struct StoryEndProps {
+    pub lab: &'static str,
+}
+
+/// The button at the end of a story, which is finished once this is shown.
+#[component]
+pub fn StoryEnd(props: &StoryEndProps) -> Html {
+    let story = Item::Story(props.lab);
+    use_effect_with(story, |story| progress::note(*story, true, false));
+    next_link(story, "button break story-button")
+}
+
+/// Renders a lab's sequence as menu items.
+pub fn menu_items(lab: &'static str, record: &Record, current: Option<Item>) -> Html {
+    let render = |item: Item| {
+        let title = translate(item.title());
+        let (icon, title, note) = match item {
+            Item::Story(_) => (Icon::Play, tr!("Story"), String::new()),
+            Item::Task(task) => (
+                if item.has_questions() { Icon::Book } else { Icon::Flag },
+                title,
+                tr!("{minutes} min", minutes = task.minutes),
+            ),
+            _ => (Icon::Question, title, String::new()),
+        };
+        let note = match record.is_finished(item) {
+            true if item.has_questions() && record.is_mastered(item) => {
+                tr!("progress" => "Mastered").into()
+            }
+            true => tr!("progress" => "Finished").into(),
+            false => note,
+        };
+        MenuItem::new(if record.is_mastered(item) { Icon::Check } else { icon }, title)
+            .with_note(note)
+            .with_current(current == Some(item))
+            .into_link(&item.address()[1..])
+    };
+    Item::of_lab(lab).map(render).collect()
+}
