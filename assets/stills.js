@@ -167,7 +167,9 @@ function prepareTakeover(still) {
       if (!demo) return;
       const control = findFocused?.();
       control?.focus({ preventScroll: true });
-      if (top > 0) scrollTo({ top, behavior: "instant" });
+      // The still has only the first path, so it may lack what the address names.
+      if (top === 0 && route().id) document.activeElement?.scrollIntoView({ block: "center", behavior: "instant" });
+      else scrollTo({ top, behavior: "instant" });
       if (focused === pressed) control?.click();
       // The live demo needs one more download, so keep its static picture until the demo has rendered.
       if (picture && !demo.firstElementChild) {

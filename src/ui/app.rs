@@ -344,7 +344,7 @@ fn home_page(props: HomeProps) -> Html {
     lazy_render(&FRONT, |front| front.home, props)
 }
 
-pub fn not_found_page(why: String) -> Html {
+fn not_found_page(why: String) -> Html {
     lazy_render(&FRONT, |front| front.not_found, why)
 }
 

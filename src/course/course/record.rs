@@ -22,7 +22,7 @@ use super::{Item, Path, Place};
 pub struct Record {
     /// The position in each item that has been begun.
     pub places: BTreeMap<String, Place>,
-    /// The items in which every question has been answered correctly, at any attempt.
+    /// The items in which every question and task has been got right, at any attempt.
     pub mastered: BTreeSet<String>,
     /// The item on which the learner worked last. It is not exported.
     pub latest: Option<String>,

@@ -31,7 +31,7 @@ pub fn render_summary(
         (*shown > 0).then(|| tr!("{shown} shown")),
     ];
     let title = match (is_challenge, *solved == *tasks) {
-        (false, _) if review.is_none() && *questions > 0 => tr!("Lesson mastered"),
+        (false, _) if review.is_none() && solved == tasks => tr!("Lesson mastered"),
         (false, _) => tr!("Lesson finished"),
         (true, true) => tr!("Challenge solved"),
         (true, false) => tr!("Solution shown: now try it yourself"),

@@ -244,7 +244,7 @@ impl Component for Lesson {
         let (mut playing, mut session) = LessonPlayer::resume(lesson, step.unwrap_or(0), programs)
             .unwrap_or_else(|why| panic!("{}: {why}", exercise.id));
         playing.restore(work_store.load());
-        if step.is_some() && !classroom::is_enabled() {
+        if (step.is_some() || learner.is_some()) && !classroom::is_enabled() {
             playing.show_restored_answers(&mut session);
         }
         let view = playing.card_view(&session);
@@ -446,7 +446,9 @@ impl Lesson {
         progress::note(
             item,
             counts_as_done(&self.card),
-            item.has_questions() && !self.guide.has_missed_questions(),
+            item.has_questions()
+                && self.card.ending.as_ref().is_some_and(|it| it.solved_tasks == it.task_count)
+                && !self.guide.has_missed_questions(),
         );
     }
 

@@ -107,13 +107,19 @@ impl Player {
             .flat_map(Rhythm::actions);
         let upcoming =
             planned.skip(session.inputs().len()).map(|(time, words)| (*time, words.clone()));
+        // A host's marks replace the actions, which would crowd them out.
+        let marks = Vec::from_iter(self.host.iter().flat_map(|it| it.0.marks()));
         Markers {
             lab: session.lab(),
             scene: self.views[0].panel_data.scene.clone(),
-            chips: self.views[0].panel_data.markers.clone(),
+            chips: if marks.is_empty() {
+                self.views[0].panel_data.markers.clone()
+            } else {
+                crate::shared::Shared::new(Vec::new())
+            },
             presses: self.views[0].panel_data.presses.clone(),
             faults: self.views[0].panel_data.faults.clone(),
-            upcoming: upcoming.chain(self.host.iter().flat_map(|it| it.0.marks())).collect(),
+            upcoming: if marks.is_empty() { upcoming.collect() } else { marks },
             focused_index: self.editing.focused_marker,
             is_focus_chosen: self.editing.is_marker_chosen,
             drag: self.editing.drag,

@@ -72,7 +72,7 @@ impl LessonPlayer {
     }
 
     /// Shows the questions up to the current step as answered, with the [restored](LessonPlayer::restore) answers.
-    /// An unfinished task gets its moves back when it opens.
+    /// The current task gets its moves back, and so does each unfinished one when it opens.
     pub fn show_restored_answers(&mut self, session: &mut Session) {
         for (&index, done) in &self.recorder.work {
             if let (CardWork::Answered(choice), Some(card)) = (done, self.lesson.cards.get(index))
@@ -87,17 +87,13 @@ impl LessonPlayer {
         self.replay_answer(session);
         self.earlier_work = self.recorder.work.clone();
         self.replay_moves(session);
+        self.earlier_work.retain(|_, it| matches!(it, CardWork::Tried(it) if !it.was_reached));
     }
 
-    /// Repeats the moves with which an earlier visit left the current task unfinished.
+    /// Repeats the moves that an earlier visit made in the current task.
     pub(super) fn replay_moves(&mut self, session: &mut Session) {
         let Some(CardWork::Tried(TaskWork {
-            was_reached: false,
-            was_shown: false,
-            program: None,
-            acts,
-            until,
-            ..
+            was_shown: false, program: None, acts, until, ..
         })) = self.earlier_work.remove(&self.card_index)
         else {
             return;

@@ -34,7 +34,7 @@ pub(super) fn log_height_below(
     let needed = (SMALL_LOG_GAP + SMALL_LOG_ROW_HEIGHT * structure.members.len() as f64) * unit;
     let is_narrow = width < MIN_STAGE_WIDTH_FOR_LOGS * unit;
     if structure.keeps_logs && has_log_table(structure) && is_narrow && 3.0 * needed <= height {
-        needed
+        needed.max(0.18 * height)
     } else {
         0.0
     }

@@ -68,7 +68,11 @@ fn Opening(page: &LessonProps) -> Html {
     match &*round {
         None => html! {},
         Some(Ok(round)) => html! { <Practice page={page.clone()} round={round.clone()} /> },
-        Some(Err(why)) => crate::app::not_found_page(tr!("This lesson cannot begin yet: {why}.")),
+        Some(Err(why)) => crate::chunk::lazy_render(
+            &crate::home::FRONT,
+            |front| front.not_found,
+            tr!("This lesson cannot begin yet: {why}."),
+        ),
     }
 }
 

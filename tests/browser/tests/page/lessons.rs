@@ -108,7 +108,7 @@ fn challenge_solution_is_accepted_after_passing_with_other_seeds() {
     page.wait_for_text("with other random seeds");
     page.wait_for_text("what gives the least value for the time it takes");
     page.goto("#/");
-    page.wait_for_control("1 of 3 done: lesson and challenges of Feature toggles");
+    page.wait_for_control("1 of 4 done: lesson and challenges of Feature toggles");
     assert_eq!(page.console_errors(), Vec::<String>::new());
 }
 
@@ -137,7 +137,7 @@ fn classroom_mode_supports_two_voting_rounds_with_a_presentation_remote() {
     page.press_key("1");
     page.press_key("2");
     page.press_key("2");
-    assert_eq!(page.eval(hands), "1,2,0");
+    assert_eq!(page.eval(hands), "1,2,");
     page.press_key("PageDown");
     page.wait_for_text("Talk about it with your neighbour");
     page.press_key("3");

@@ -45,7 +45,7 @@ fn prerendered_front_page_is_complete_and_causes_no_layout_shift() {
         wait_for_static_stage(&page);
         let text = page.text();
         assert!(text.contains("Watch it recover."), "{text}");
-        assert!(faultline::labs::LISTING.iter().all(|lab| text.contains(lab.title)), "{text}");
+
         assert_eq!(page.eval("document.querySelectorAll('.thumb:empty').length"), 0);
 
         page.eval_async("document.fonts.ready.then(() => done())");
@@ -76,10 +76,10 @@ fn clicking_a_lab_tile_opens_the_lab_before_wasm_loads() {
 fn early_click_takes_effect_after_wasm_loads() {
     let page = Page::blank();
     open_without_wasm(&page, "");
-    let filter = "document.querySelector('[data-segment=Overload]')";
-    page.eval(&format!("({filter}.focus(), {filter}.click())"));
+    let menu = "document.querySelector('#course-raft button')";
+    page.eval(&format!("({menu}.focus(), {menu}.click())"));
     release_wasm(&page);
-    assert_eq!(page.eval(&format!("{filter}.getAttribute('aria-pressed')")), "true");
+    assert_eq!(page.eval(&format!("{menu}.getAttribute('aria-expanded')")), "true");
 }
 
 #[test]

@@ -222,6 +222,7 @@ fn homework_mode_hides_solutions_and_saves_progress_per_learner() {
     page.click("Show me where to look");
     assert!(!page.text().contains("Show me how"));
     solve_challenge(&page);
+    page.reload();
     page.click("Submit your work");
     page.wait_for_control("Create submission");
     page.press_key("Escape");
