@@ -95,7 +95,7 @@ fn a_failed_download_gives_english_and_a_notice() {
 
 #[test]
 fn dropped_files_are_previewed_as_text_and_their_problems_have_lines() {
-    let page = Page::open("#/");
+    let page = Page::open("#/course/all");
     drop_files(
         &page,
         &[

@@ -49,7 +49,7 @@ fn assert_opens_and_plays(browser: Browser) {
     page.click("Rust source");
     page.wait_until("a source", "document.querySelectorAll('.source-lines li').length > 10");
     // The catalogue's thumbnails are in the file too.
-    page.eval("location.hash = '#/'");
+    page.eval("location.hash = '#/course/all'");
     let labs = faultline::labs::LISTING.len();
     let pictures = "[...document.querySelectorAll('[id^=course-] .thumb svg')].filter((picture) => picture.children.length > 1).length";
     page.wait_until("every lab's picture", &format!("{pictures} === {labs}"));
