@@ -109,29 +109,46 @@ async fn search(design: Setup, level: Level, number: u32) -> Result<Incident, St
     let mut rng = Rng::new(number.into(), Purpose::Outside(level as u64), 0);
     let mut draft = Draft::new(design, map, level, number);
     draft.start_minute = rng.below(24 * 60);
-    calibrate(&mut draft, &mut rng).await?;
+    // A seed with which no fault raises the alert says nothing about the design yet.
+    for _ in 0..SEEDS_MAX {
+        calibrate(&mut draft, &mut rng).await?;
+        match try_stories(&mut draft, level, &mut rng).await? {
+            Ok(incident) => return Ok(incident),
+            Err(Rejection::NoAlert) => {}
+            Err(why) => return Err(describe_lack(why).into()),
+        }
+    }
+    Err(describe_lack(Rejection::NoAlert).into())
+}
+
+/// Returns the first fair incident, or else the furthest trial that a candidate has reached.
+async fn try_stories(
+    draft: &mut Draft,
+    level: Level,
+    rng: &mut Rng,
+) -> Result<Result<Incident, Rejection>, String> {
     let (map, mut furthest) = (draft.map.clone(), Rejection::NoAlert);
 
-    for story in shuffled(Story::ALL.into_iter().filter(|it| it.starts(level)), &mut rng) {
+    for story in shuffled(Story::ALL.into_iter().filter(|it| it.starts(level)), rng) {
         let mut places = VecDeque::from(shuffled(
             cause::places(story, level, &map).into_iter().map(|it| (it, false)),
-            &mut rng,
+            rng,
         ));
         for _ in 0..DRAWS_PER_STORY {
             let Some((place, has_recovered)) = places.pop_front() else { break };
-            let mut cause = Cause::draw(story, place, level, &map, &mut rng);
+            let mut cause = Cause::draw(story, place, level, &map, rng);
             if has_recovered {
-                cause.add_eager_retries(place.1, &map, &mut rng);
+                cause.add_eager_retries(place.1, &map, rng);
             }
-            draft.events = changes::timeline(&cause, level, &map, &mut rng);
+            draft.events = changes::timeline(&cause, level, &map, rng);
             let shift = OnCallShift::new(draft.trial_outage()?.into())?;
-            let why = match fairness::prove(shift, &cause, &draft, &mut rng).await {
+            let why = match fairness::prove(shift, &cause, draft, rng).await {
                 Ok(proof) => {
-                    return Ok(Incident {
+                    return Ok(Ok(Incident {
                         text: draft.finish(&cause, &proof),
                         cause: story.choice(cause.parts[0]),
                         winning_strategies: proof.winning_strategies,
-                    });
+                    }));
                 }
                 Err(why) => why,
             };
@@ -143,7 +160,7 @@ async fn search(design: Setup, level: Level, number: u32) -> Result<Incident, St
             }
         }
     }
-    Err(describe_lack(furthest).into())
+    Ok(Err(furthest))
 }
 
 /// Says what a design lacks, given the furthest trial that a candidate has reached.
