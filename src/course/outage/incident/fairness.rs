@@ -37,6 +37,7 @@ const RANDOM_WINS_MAX: usize = 3;
 /// Why a candidate is no fair incident, in the order of the trials.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub(super) enum Rejection {
+    FailsWithoutFault,
     NoAlert,
     EndsWithItsCause,
     NoSolution,

@@ -1,8 +1,7 @@
 //! Generates an incident for a design, as an ordinary outage file.
 //!
 //! The generator chooses a story, and draws instances of it until one passes the trials of the `fairness` module.
-//! The actions, the runbook and the
-//! possible answers depend only on the design, so they say nothing about the cause.
+//! The actions, the runbook and the possible answers depend only on the design, so they say nothing about the cause.
 
 mod actions;
 mod cause;
@@ -41,7 +40,7 @@ pub const DESIGNS: &[(&str, &str)] = &[
 /// Number of instances of a story that are tried before the next story.
 const DRAWS_PER_STORY: usize = 8;
 
-/// Number of seeds with which a design may try to run well without a fault.
+/// Number of seeds that are tried until the design is healthy without a fault, and raises the alert with one.
 const SEEDS_MAX: usize = 4;
 
 /// The difficulty of an incident.
@@ -100,30 +99,34 @@ pub fn generate(design: &Setup, level: Level, number: u32) -> Sliced<Result<Inci
 }
 
 async fn search(design: Setup, level: Level, number: u32) -> Result<Incident, String> {
-    design.start()?;
     let map = design
-        .start()
-        .ok()
-        .and_then(|run| run.system_map())
+        .start()?
+        .system_map()
         .ok_or(tr!("an incident needs a design of the lab `system`"))?;
     let mut rng = Rng::new(number.into(), Purpose::Outside(level as u64), 0);
-    let mut draft = Draft::new(design, map, level, number);
-    draft.start_minute = rng.below(24 * 60);
-    // A seed with which no fault raises the alert says nothing about the design yet.
+    let (start_minute, mut furthest) = (rng.below(24 * 60), Rejection::FailsWithoutFault);
     for _ in 0..SEEDS_MAX {
-        calibrate(&mut draft, &mut rng).await?;
-        match try_stories(&mut draft, level, &mut rng).await? {
+        let mut draft = Draft::new(design.clone(), map.clone(), level, number);
+        draft.start_minute = start_minute;
+        // Such a seed does not delay the hidden lines, so the explanation can state their times.
+        draft.design.seed = rng.below(1_000_000) * super::shift::FAULT_DELAY_RANGE_SECONDS;
+        let shift = OnCallShift::new(draft.trial_outage()?.into())?;
+        let Some(percent) = fairness::attainable_goal(shift).await else { continue };
+        draft.goal_percent = percent;
+        match try_stories(draft, level, &mut rng).await? {
             Ok(incident) => return Ok(incident),
-            Err(Rejection::NoAlert) => {}
-            Err(why) => return Err(describe_lack(why).into()),
+            Err(why) => furthest = why,
+        }
+        if furthest > Rejection::NoAlert {
+            break;
         }
     }
-    Err(describe_lack(Rejection::NoAlert).into())
+    Err(describe_lack(furthest).into())
 }
 
 /// Returns the first fair incident, or else the furthest trial that a candidate has reached.
 async fn try_stories(
-    draft: &mut Draft,
+    mut draft: Draft,
     level: Level,
     rng: &mut Rng,
 ) -> Result<Result<Incident, Rejection>, String> {
@@ -142,7 +145,7 @@ async fn try_stories(
             }
             draft.events = changes::timeline(&cause, level, &map, rng);
             let shift = OnCallShift::new(draft.trial_outage()?.into())?;
-            let why = match fairness::prove(shift, &cause, draft, rng).await {
+            let why = match fairness::prove(shift, &cause, &draft, rng).await {
                 Ok(proof) => {
                     return Ok(Ok(Incident {
                         text: draft.finish(&cause, &proof),
@@ -166,6 +169,9 @@ async fn try_stories(
 /// Says what a design lacks, given the furthest trial that a candidate has reached.
 fn describe_lack(furthest: Rejection) -> &'static str {
     match furthest {
+        Rejection::FailsWithoutFault => tr!(
+            "too many requests fail in this design even without a fault: lower its load, or add threads"
+        ),
         Rejection::NoAlert => tr!(
             "no fault that was tried raises the alert: the design needs a server on which most requests depend"
         ),
@@ -179,23 +185,6 @@ fn describe_lack(furthest: Rejection) -> &'static str {
             tr!("guessing solves every incident that was tried: the design needs more parts")
         }
     }
-}
-
-/// Chooses a seed, and an availability goal that the design meets with that seed while it has no fault.
-async fn calibrate(draft: &mut Draft, rng: &mut Rng) -> Result<(), String> {
-    for _ in 0..SEEDS_MAX {
-        // Such a seed does not delay the hidden lines, so the explanation can state their times.
-        draft.design.seed = rng.below(1_000_000) * super::shift::FAULT_DELAY_RANGE_SECONDS;
-        let shift = OnCallShift::new(draft.trial_outage()?.into())?;
-        if let Some(percent) = fairness::attainable_goal(shift).await {
-            draft.goal_percent = percent;
-            return Ok(());
-        }
-    }
-    Err(tr!(
-        "too many requests fail in this design even without a fault: lower its load, or add threads"
-    )
-    .into())
 }
 
 fn pick<T: Copy>(items: &[T], rng: &mut Rng) -> Option<T> {

@@ -117,6 +117,11 @@ fn a_design_that_recovers_by_itself_has_incidents_at_every_level() {
 }
 
 #[test]
+fn a_number_whose_first_seed_raises_no_alert_has_an_incident() {
+    assert_eq!(generate(&design("photos"), Level::Lasting, 35).finish().err(), None);
+}
+
+#[test]
 fn an_incident_depends_on_neither_the_seed_nor_the_slicing() {
     let mut setup = design("photos");
     let whole = generate(&setup, Level::Plain, 2).finish().unwrap();
