@@ -6,7 +6,7 @@ use browser::Page;
 fn the_fault_search_finds_an_outage_in_the_retry_storm_design() {
     let page = Page::open("#/lab/system?scenario=retry-storm");
     page.click("Break it for me");
-    page.wait_for_text("Shorten the queue of db");
+    page.wait_for_text("Stays down");
 }
 
 #[test]
