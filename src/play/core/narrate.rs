@@ -265,7 +265,10 @@ fn describe_input(input: &Input, message: &str, narrator: &Narrator) -> String {
         }
         Input::Link(from, to, settings) => {
             // Translators: {behaviour} is a list such as "takes 5 ms and loses 20%", where the share is of the messages.
-            tr!("the link from {from} to {to} now {behaviour}", behaviour = describe_link(settings))
+            tr!(
+                "the link from {from} to {to} now {behaviour}",
+                behaviour = describe_link_settings(settings)
+            )
         }
         Input::Drop(_) => tr!("{message} is dropped"),
         Input::Duplicate(_) => tr!("{message} is duplicated"),
@@ -282,7 +285,7 @@ fn describe_input(input: &Input, message: &str, narrator: &Narrator) -> String {
 }
 
 /// Describes a link's settings: `takes 5 ms to 15 ms and loses 20%`.
-fn describe_link(settings: &LinkSettings) -> String {
+pub(crate) fn describe_link_settings(settings: &LinkSettings) -> String {
     let takes = match settings.latency {
         Latency::Constant(span) => tr!("takes {span}"),
         Latency::Uniform { min, max } => tr!("takes {min} to {max}"),

@@ -138,7 +138,7 @@ impl CustomStageProps {
         let button = |(pair, &((a, b), ref path)): (_, &DrawnLink)| {
             let (name, area) = (
                 describe_link(self.lab, &self.scene, a, b),
-                Rect::around(point_along(path, 0.5).0, 22.0),
+                Rect::around(point_along(path, 0.5).0, 15.0),
             );
             html! {
                 <button type="button" class="part-spot part-link" key={format!("{pair:?}")} ~style={position_style(&area)} data-link={format!("{a}-{b}")}

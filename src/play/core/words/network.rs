@@ -28,7 +28,7 @@ pub fn describe_link(lab: &Lab, scene: &Scene, a: NodeId, b: NodeId) -> String {
         .filter(|link| (link.from, link.to) == (a, b) || (link.from, link.to) == (b, a));
     let settings: Vec<String> = altered
         .filter_map(|link| {
-            let settings = link.settings.as_ref()?;
+            let settings = crate::narrate::describe_link_settings(link.settings.as_ref()?);
             Some(tr!("{from} to {to}: {settings}", from = short(link.from), to = short(link.to)))
         })
         .collect();

@@ -79,7 +79,7 @@ fn the_link_form_sets_loss_and_latency() {
     page.set_value("Loss", "40%");
     page.set_value("Latency", "200ms");
     page.click("Apply to the link");
-    page.wait_for_control("Link 1 to 2, open, 1 to 2: latency=200ms loss=40%…");
+    page.wait_for_control("Link 1 to 2, open, 1 to 2: takes 200 ms and loses 40…");
     page.set_value("Loss", "many");
     page.click("Apply to the link");
     page.wait_for_text("is not a percentage");
