@@ -37,7 +37,11 @@ pub fn suggested_actions(spec: &CommitSpec, world: &World<Node>) -> Vec<Suggeste
             fault(service, "crash-after-votes"),
         ),
         (is_cut, tr!("Heal the network"), Input::HealAll),
-        (!is_cut, tr!("Split the network"), Input::Partition(vec![vec![service, anna], vec![ben]])),
+        (
+            !is_cut,
+            tr!("Cut off Ben's bank"),
+            Input::Partition(vec![vec![service, anna], vec![ben]]),
+        ),
         (is_up(ben) && !is_faulty(ben), tr!("Let Ben's bank refuse"), fault(ben, "refuse")),
         (is_up(ben) && is_faulty(ben), tr!("Let Ben's bank accept again"), command(ben, "mend")),
     ];

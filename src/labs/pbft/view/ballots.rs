@@ -12,6 +12,9 @@ use crate::LAB;
 use crate::protocol::lies::Lie;
 use crate::protocol::message::Digest;
 
+/// A narrower vote is too small to click. The replica's own actions offer the same lies.
+const CONTROL_WIDTH_MIN: f64 = 26.0;
+
 impl ReplicaFacts {
     pub(super) fn label(&self) -> (&'static str, Tone) {
         match self.role {
@@ -157,9 +160,8 @@ fn draw_ballot(sheet: &mut Sheet, area: Rect, replica: &ReplicaFacts, round: usi
             () => Tone::Quiet,
         };
         sheet.keyed(key, |sheet| draw_tile(sheet, tile, vote.digest, tone, facts));
-        if let Some(next) =
-            vote.lie.filter(|_| round == 0 && *voter != receiver).map(Lie::next_keyword)
-        {
+        let is_control = round == 0 && *voter != receiver && tile.width() >= CONTROL_WIDTH_MIN;
+        if let Some(next) = vote.lie.filter(|_| is_control).map(Lie::next_keyword) {
             let label =
                 tr!("Change what {voter} tells {receiver} to “{lie}”", lie = translate(next));
             let input = Input::Fault(*voter, format!("tell {receiver} {next}"));
