@@ -161,8 +161,7 @@ impl Expectations {
     }
 
     pub fn is_failing(&self, now: Time, log: &RequestLog) -> bool {
-        self.is_misled
-            || self.is_overdue(now)
-            || self.last_outcome.is_some() && !log.serves_client(self.person)
+        let has_outcome = self.last_outcome.is_some() || self.is_overdue(now);
+        self.is_misled || has_outcome && !log.serves_client(self.person)
     }
 }

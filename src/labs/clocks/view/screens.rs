@@ -201,12 +201,17 @@ fn annotate(sheet: &mut Sheet, area: Rect, text: &str, tone: Tone) {
     }
 }
 
-/// Draws a post after its author's name, and returns the area of the bubble.
+/// Draws a post, after its author's name if both fit. Returns the area of the bubble.
 fn draw_post(sheet: &mut Sheet, row: Rect, post: &Post, colours: (Brush, Paint)) -> Rect {
-    annotate(sheet, row.moved(-6.0, 0.0), NAMES[post.author], Tone::Quiet);
-    let left = row.left + sheet.pick(52.0, 39.0, 42.0);
-    let bubble =
-        Rect { left, right: row.right.min(left + bubble_width(sheet, &post.label())), ..row };
+    let width = bubble_width(sheet, &post.label()).min(row.width());
+    let left = (row.left + sheet.pick(52.0, 39.0, 42.0)).min(row.right - width);
+    annotate(
+        sheet,
+        Rect { left: row.left - 6.0, right: left, ..row },
+        NAMES[post.author],
+        Tone::Quiet,
+    );
+    let bubble = Rect { left, right: left + width, ..row };
     draw_bubble(sheet, bubble, &post.label(), colours);
     bubble
 }

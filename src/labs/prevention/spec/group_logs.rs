@@ -91,7 +91,8 @@ impl GroupLogs {
     pub fn counts(&self, whole: &RequestLog, now: Time) -> [RequestCounts; 2] {
         let mut present = self.clone();
         present.catch_up(now);
-        present.logs.map(|log| {
+        present.logs.map(|mut log| {
+            log.move_window(now);
             let service = log.service();
             let failed = u64::from(service.failing.min(whole.service().failing));
             RequestCounts { total: u64::from(service.total - service.failing) + failed, failed }
