@@ -59,7 +59,9 @@ impl Layer {
         let area = if self.is_upright {
             inside.moved(sheet.gap(), 0.0).before(self.room, sheet.gap())
         } else {
-            inside.over(self.room, sheet.gap())
+            // A large title would reach the badge in the corner.
+            let width = inside.width() - sheet.pick(40.0, 0.0, 0.0);
+            inside.column_at(inside.centre().x, width).over(self.room, sheet.gap())
         };
         let count_tone = if tone == Tone::Bad { tone } else { Tone::Plain };
         let (count, note) = if self.is_last {

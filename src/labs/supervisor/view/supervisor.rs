@@ -69,8 +69,11 @@ pub fn draw(sheet: &mut Sheet, facts: &Facts, card: Rect, focus: Option<&Sequenc
     let (title_style, limit_style) =
         (sheet.title_style(Tone::Plain), sheet.note_style(Tone::Quiet).right());
     let at = card.offset(24.0, sheet.pick(37.0, 22.0, 22.0));
-    let has_side_room = sheet.is_wide()
-        && (focus.is_none() || tokens.iter().all(|it| (340.0..876.0).contains(&it.0)));
+    let note_end = at.x + sheet.text_width(&note, sheet.note_style(tone));
+    let is_beside = |x: f64| {
+        x - width.min(pitch) / 2.0 >= note_end && (focus.is_none() || (340.0..876.0).contains(&x))
+    };
+    let has_side_room = sheet.is_wide() && tokens.iter().all(|it| is_beside(it.0));
     if has_side_room {
         sheet.caption(at, &name, title_style, (&note, tone));
         // Translators: not shown. Its width sets where "At most 3 restarts in any 5 s" wraps.

@@ -39,7 +39,7 @@ pub(super) fn draw(sheet: &mut Sheet, balancer: Rect, cards: &[Card]) {
                 let corner = xy(from.x, to.y);
                 bezier_points([from, corner, corner.towards(to, 0.42), to], 24)
             } else if sheet.is_upright() {
-                let from = balancer.at(0.56 * (1.0 - port(next, count)), 1.0);
+                let from = balancer.at(0.56 - 0.44 * port(next, count), 1.0);
                 let corner = xy(from.x, to.y);
                 [vec![from], bezier_points([corner.moved(0.0, -30.0), corner, corner, to], 8)]
                     .concat()
