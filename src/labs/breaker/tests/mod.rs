@@ -110,7 +110,7 @@ fn explanation_for_staying_closed_gives_the_failure_rate_and_threshold() {
     assert_eq!(explain("time", 12, 28), lately);
     let few = "there are 3 calls in its window, and it needs 10 to decide";
     assert_eq!(explain("time", 3, 0), few);
-    let in_a_row = "it has counted 9 failures in a row, and 10 would open it";
+    let in_a_row = "its count of failures in a row is 9, and 10 would open it";
     assert_eq!(explain("in-a-row", 9, 1), in_a_row);
 }
 
