@@ -153,14 +153,15 @@ fn the_bundled_font_is_loaded() {
 fn play_lab_and_lesson(browser: Browser) {
     let page = Page::blank_in(browser, StoragePolicy::Allowed);
     page.goto("#/lab/raft?seed=1&at=60");
-    page.click("Kill n4, the leader");
     page.set_speed("9");
-    // WebKit's driver cannot request reduced motion, so the action has started the run there.
-    if page.has_control("Play") {
-        page.click("Play");
-    }
+    page.click("Kill n4, the leader");
+    // WebKit's driver cannot request reduced motion, so there an action plays its effect and pauses by itself.
+    let toggle_if = |is_playing: bool| {
+        page.eval(&format!("document.querySelector('[data-playing={is_playing}] .play')?.click()"))
+    };
+    toggle_if(false);
     page.wait_for_text("(term 2)");
-    page.click("Pause");
+    toggle_if(true);
     assert_eq!(page.eval(MISPLACED_ELEMENTS_JS), json!([]));
 
     page.goto("#/learn/leader-in-the-minority");
