@@ -31,7 +31,7 @@ pub fn next_link(item: Item, class: &'static str) -> Html {
     html! { <a {class} {href} rel="next">{ label }</a> }
 }
 
-/// Finishes an item and goes on. A chapter links here, because a static page does not know the learner's path.
+/// Finishes an item and opens the next one. A chapter links here, because a static page does not know the learner's path.
 pub fn go_on_from(item: Item) -> Html {
     progress::note(item, true, false);
     _ = browser::window().location().replace(&next(item).0);

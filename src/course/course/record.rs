@@ -1,4 +1,4 @@
-//! What a learner has finished and mastered, in a text format for export and import.
+//! A learner's finished and mastered items, and their text format for export and import.
 //!
 //! ```text
 //! # What I have done in Faultline

@@ -55,7 +55,7 @@ pub struct Question {
     pub facts: Facts,
     /// The index of the choice that the correct run makes.
     pub answer: usize,
-    /// What the mistake does here, or `None` for a look-alike.
+    /// The effect of the mistake in this situation, or `None` for a look-alike.
     pub trap: Option<Trap>,
 }
 
@@ -67,7 +67,7 @@ pub struct Trap {
     pub harm: Harm,
 }
 
-/// What happens with the bug, and not without it.
+/// An outcome that occurs only with the bug.
 #[derive(Clone, Copy, Debug, PartialEq)]
 #[non_exhaustive]
 pub enum Harm {

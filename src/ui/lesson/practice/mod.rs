@@ -104,7 +104,7 @@ struct Practice {
     _keys: EventListener,
 }
 
-/// What is beside the card.
+/// The view beside the card.
 #[derive(Clone, Copy, PartialEq)]
 enum Stage {
     Question,
