@@ -465,6 +465,7 @@ impl RequestLog {
             Audience::Crowd(_) if outcome != Outcome::Late => {
                 self.crowd_outcomes.push_back((now, outcome, request.count, request.obstacles));
                 self.crowd_counts.add(outcome, request.count);
+                self.move_window(now);
             }
             Audience::Crowd(_) => {
                 self.crowd_outcomes.push_back((now, Outcome::Correct, 0, request.obstacles))

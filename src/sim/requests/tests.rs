@@ -42,6 +42,16 @@ fn only_wrong_and_refused_responses_count_as_service_failures() {
 }
 
 #[test]
+fn a_new_failure_replaces_one_that_was_kept_beyond_the_window() {
+    let mut log = RequestLog::new(Audience::Crowd(""));
+    for ms in [0, 2_000] {
+        advance_to(&mut log, ms).send(Request::of(0, TIMEOUT));
+        log.answer(0, Outcome::Refused);
+    }
+    assert_eq!(log.service().failing, 1);
+}
+
+#[test]
 fn a_retry_does_not_move_the_deadline() {
     let mut log = RequestLog::new(Audience::Clients("clients", 1));
     log.send(Request::of(0, TIMEOUT));
