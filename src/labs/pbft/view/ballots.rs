@@ -13,7 +13,7 @@ use crate::protocol::lies::Lie;
 use crate::protocol::message::Digest;
 
 /// A narrower vote is too small to click. The replica's own actions offer the same lies.
-const CONTROL_WIDTH_MIN: f64 = 26.0;
+const CONTROL_WIDTH_MIN: f64 = 30.0;
 
 impl ReplicaFacts {
     pub(super) fn label(&self) -> (&'static str, Tone) {
