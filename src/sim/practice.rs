@@ -1,4 +1,4 @@
-//! What one node knows when it has to decide. *Be the node* shows only this.
+//! One node's local knowledge at a decision. *Be the node* shows only this.
 
 use serde::Serialize;
 

@@ -1,4 +1,4 @@
-//! What a node knows at the decisions of `practice.txt`.
+//! Collects a node's local knowledge for the decisions of `practice.txt`.
 
 use faultline_kit::breaker::State;
 use faultline_kit::path::{Msg, PathNode};

@@ -1,4 +1,4 @@
-//! What a node knows at the decisions of `practice.txt`.
+//! Collects a node's local knowledge for the decisions of `practice.txt`.
 
 use faultline_sim::language::translate;
 use faultline_sim::practice::{Facts, Viewpoint, ago};

@@ -1,4 +1,4 @@
-//! What happened to the latest payment. The observer records it, because no node knows all of it.
+//! The history of the latest payment. The observer records it, because no node knows all of it.
 
 use faultline_sim::view::DeliveryOutcome;
 use faultline_sim::world::{FlightKey, StepKind};
