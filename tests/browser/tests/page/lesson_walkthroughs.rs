@@ -154,6 +154,9 @@ fn challenges_can_be_solved_by_keyboard_on_a_desktop() {
 fn challenges_can_be_solved_by_keyboard_on_a_phone() {
     complete_exercises(
         PHONE_SIZE,
-        exercises_under_test(CHALLENGES, &["nobody-leads", "nothing-fails", "all-servers-out"]),
+        exercises_under_test(
+            CHALLENGES,
+            &["nobody-leads", "two-winners", "nothing-fails", "all-servers-out"],
+        ),
     );
 }

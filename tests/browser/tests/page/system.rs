@@ -7,6 +7,7 @@ fn the_fault_search_finds_an_outage_in_the_retry_storm_design() {
     let page = Page::open("#/lab/system?scenario=retry-storm");
     page.click("Break it for me");
     page.wait_for_text("Stays down");
+    page.wait_for_text("Give db 10 threads");
 }
 
 #[test]
