@@ -73,9 +73,11 @@ pub(super) fn stage(step: &IncidentStep, scene: &Scene) -> CheckedHeadline {
             Priority::Failing,
             tr!("*The service has failed*: not everybody was served correctly and in time."),
         ),
-        FaultStage::Masked => {
-            marked(id, Priority::Calm, tr!("*The fault is masked*: users have noticed nothing."))
-        }
+        FaultStage::Masked => marked(
+            id,
+            Priority::Calm,
+            tr!("*The latest fault is masked*: users have not noticed it."),
+        ),
         FaultStage::Recovered if scene.error.is_some() => {
             marked(id, Priority::Calm, tr!("*The service has recovered*, but an error remains."))
         }
