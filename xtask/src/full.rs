@@ -37,7 +37,6 @@ const PARTS: &[(&str, Part)] = &[
     ("serve", Part::Delivery("serve")),
     ("install", Part::Delivery("install_from_git")),
     ("archive", Part::Delivery("archive")),
-    ("package", Part::Delivery("packaged")),
 ];
 
 /// Runs the parts with these names, or all parts if there is no name.

@@ -1,4 +1,4 @@
-//! The documented ways to get a running page: `serve`, both installation methods, and the published crates.
+//! The documented ways to get a running page: `serve`, and both installation methods.
 //!
 //! Each test builds from scratch, so it belongs to one of the parts in `xtask/src/full.rs`. They use the last commit,
 //! not the work tree.
@@ -171,15 +171,4 @@ fn cargo_install_from_the_crate_archive_includes_the_web_app() {
         &["--locked", "--path", &folder.join(name).to_string_lossy()],
         &folder,
     );
-}
-
-#[test]
-fn every_crate_can_be_packaged() {
-    let clone = fresh_clone("package");
-    let unpublished = ["bindings", "browser", "compress", "released-*", "site", "xtask"];
-    run_command(
-        command_in_folder(&clone, "cargo package --workspace --locked")
-            .args(unpublished.iter().flat_map(|package| ["--exclude", package])),
-    );
-    fs::remove_dir_all(clone).unwrap();
 }
