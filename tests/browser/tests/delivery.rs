@@ -99,8 +99,8 @@ fn assert_raft_replaces_its_leader(server: &ServerProcess) {
 fn assert_installs(name: &str, arguments: &[&str], sources: &Path) {
     let root = create_empty_folder(name);
     let mut install = command_in_folder(&root, "cargo install --root .");
-    // The two installation tests share a target directory, so third-party dependencies are compiled once.
-    run_command(install.args(arguments).arg("--target-dir").arg(SCRATCH_DIR.join("target")));
+    // With a used target directory, Cargo would install an earlier program without looking at a git source.
+    run_command(install.args(arguments).arg("--target-dir").arg(root.join("target")));
     fs::remove_dir_all(sources).unwrap();
     assert_raft_replaces_its_leader(&ServerProcess::start(
         Command::new(root.join("bin/faultline")).arg("serve"),
