@@ -11,7 +11,7 @@ pub struct Decision {
     pub event: &'static str,
     /// The sentence that says what happens.
     pub say: &'static str,
-    /// What the learner must know to decide, which the question states.
+    /// The assumptions that are shown with the question.
     pub policy: &'static str,
     /// The rules that the learner may look up.
     pub rules: Vec<&'static str>,
