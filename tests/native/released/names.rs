@@ -22,3 +22,7 @@ mod root_of_f98ab79d {
 mod release_2a7ccc9b {
     include!("../../released/2a7ccc9b/names.rs");
 }
+
+mod release_5994bf03 {
+    include!("../../released/5994bf03/names.rs");
+}

@@ -3,7 +3,7 @@
 //! `own` holds tasks that a teacher wrote or generated. Five submissions of `f98ab79d` have a wrong program that the
 //! release gave full marks.
 
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 use std::fs;
 use std::path::{Path, PathBuf};
 use std::process::Command;
@@ -17,12 +17,15 @@ use faultline::play::lesson::submission::LessonRef;
 use faultline::play::lesson::{self, LessonPlayer};
 use faultline::play::link::{Link, pairs, unpack};
 use faultline::play::outage::{OnCallShift, ShiftLink, unpack_text};
+use faultline_course::course::Record;
+use faultline_course::outage::incident::{built_in_design, generate};
+use faultline_course::practice::Round;
 use faultline_testkit::effort;
 use serde_json::Value;
 
 use super::{expected_digest, run_digest};
 
-const RELEASES: [&str; 2] = ["f98ab79d", "2a7ccc9b"];
+const RELEASES: [&str; 3] = ["f98ab79d", "2a7ccc9b", "5994bf03"];
 
 /// The submissions whose programs take seconds to replay. Only the full suite grades them.
 const SLOW_SUBMISSIONS: [&str; 10] = [
@@ -97,7 +100,7 @@ fn released_links_replay_identically() {
 #[test]
 fn released_homework_links_open_their_task() {
     let links = read_links("homework.tsv");
-    assert_eq!(links.len(), 8 + 4);
+    assert_eq!(links.len(), 8 + 4 + 3);
     for (path, query, sum) in links {
         let (name, value) = pairs(&query).remove(0);
         let (id, text) = match (path.strip_prefix("/learn/"), name.as_str()) {
@@ -114,7 +117,7 @@ fn released_homework_links_open_their_task() {
 #[test]
 fn released_shift_links_replay_identically() {
     let links = read_links("shifts.tsv");
-    assert_eq!(links.len(), 8 + 3);
+    assert_eq!(links.len(), 8 + 3 + 1);
     for (path, query, released) in links {
         let link = ShiftLink::read(&pairs(&query)).unwrap().unwrap();
         let text = lesson::text_of(path.strip_prefix("/learn/").unwrap()).unwrap();
@@ -128,7 +131,7 @@ fn released_shift_links_replay_identically() {
 #[test]
 fn released_scripts_and_designs_replay_identically() {
     let files = RELEASES.map(|release| read_folders(release, &["scripts", "designs"])).concat();
-    assert_eq!(files.len(), 37 + 41);
+    assert_eq!(files.len(), 37 + 41 + 37);
     for (name, text) in files {
         let script: Script = text.parse().unwrap_or_else(|error| panic!("{name}: {error}"));
         assert_eq!(script.to_string(), text);
@@ -175,7 +178,7 @@ fn released_json_export_replays_identically_and_keeps_its_fields() {
 #[test]
 fn released_tasks_start_and_remain_known_to_the_grader() {
     let files = RELEASES.map(|release| read_folders(release, &["lessons", "outages"])).concat();
-    assert_eq!(files.len(), 101 + 27);
+    assert_eq!(files.len(), 101 + 27 + 12);
     for (id, text) in files {
         let [released, today] = [text.as_str(), lesson::text_of(&id).unwrap()]
             .map(|text| LessonRef::new(Some(&id), text));
@@ -222,7 +225,8 @@ fn released_submissions_get_the_same_marks() {
 
 #[test]
 fn the_grader_knows_the_checksum_of_every_released_task() {
-    for row in read_file("2a7ccc9b", "tasks.tsv").lines().skip(1) {
+    let tables = ["2a7ccc9b", "5994bf03"].map(|release| read_file(release, "tasks.tsv"));
+    for row in tables.iter().flat_map(|table| table.lines().skip(1)) {
         let (id, sum) = row.split_once('\t').unwrap();
         let today = LessonRef::new(Some(id), lesson::text_of(id).unwrap());
         assert!(
@@ -234,20 +238,52 @@ fn the_grader_knows_the_checksum_of_every_released_task() {
 
 #[test]
 fn a_released_incident_and_markdown_page_pass_their_checks() {
-    let output =
-        program_in("2a7ccc9b").args(["check", "own/incident.txt", "page.md"]).output().unwrap();
-    assert!(output.status.success(), "{output:?}");
+    for release in ["2a7ccc9b", "5994bf03"] {
+        let output =
+            program_in(release).args(["check", "own/incident.txt", "page.md"]).output().unwrap();
+        assert!(output.status.success(), "{output:?}");
+    }
+}
+
+/// A submission has only the numbers of its answers, so a round must keep its questions.
+#[test]
+fn released_rounds_keep_their_questions_and_answers() {
+    let table = read_file("5994bf03", "rounds.tsv");
+    assert_eq!(table.lines().count(), 1 + 6);
+    for row in table.lines().skip(1) {
+        let (link, released) = row.split_once('\t').unwrap();
+        let round = Round::read(link.replace('/', " ").trim(), ALL, None).unwrap();
+        let today = round.questions.iter().map(|it| format!("{}:{}", it.mistake.id, it.answer));
+        assert_eq!(Vec::from_iter(today).join(" "), released, "{link}");
+    }
+}
+
+#[test]
+fn released_incident_links_generate_the_same_task() {
+    let table = read_file("5994bf03", "incidents.tsv");
+    assert_eq!(table.lines().count(), 1 + 2);
+    for row in table.lines().skip(1) {
+        let (link, released) = row.split_once('\t').unwrap();
+        let query = BTreeMap::from_iter(pairs(link.split_once('?').unwrap().1));
+        let design = built_in_design(find("system").unwrap(), &query["design"]).unwrap();
+        let level = query["level"].parse().unwrap();
+
+        let incident = generate(&design, level, query["number"].parse().unwrap()).finish().unwrap();
+        assert_eq!(LessonRef::new(None, &incident.text).sum, released, "{link}");
+    }
 }
 
 #[test]
 fn a_released_translation_is_read_whole() {
-    let read = faultline_translation::read(read_file("2a7ccc9b", "es.po").as_bytes()).unwrap();
-    assert_eq!((read.translated, read.problems), (167, vec![]));
+    for (release, translated) in [("2a7ccc9b", 167), ("5994bf03", 172)] {
+        let read = faultline_translation::read(read_file(release, "es.po").as_bytes()).unwrap();
+        assert_eq!((read.translated, read.problems), (translated, vec![]));
+    }
 }
 
 #[test]
 fn released_progress_file_parses_without_data_loss() {
-    for release in RELEASES {
+    for release in ["f98ab79d", "2a7ccc9b"] {
         let text = read_file(release, "progress.txt");
         let progress = Progress::read(&text).unwrap();
         assert_eq!(progress.0.len(), text.lines().count() - 1);
@@ -255,5 +291,17 @@ fn released_progress_file_parses_without_data_loss() {
             let (id, saved) = line.split_once("  #").unwrap().0.split_once(": ").unwrap();
             assert_eq!(progress.0[id].to_string(), saved, "{id}");
         }
+    }
+}
+
+#[test]
+fn released_progress_keeps_its_stories_rounds_and_mastered_items() {
+    let text = read_file("5994bf03", "progress.txt");
+    let record = Record::read(&text).unwrap();
+    assert_eq!(record.places.len(), text.lines().count() - 1);
+    for line in text.lines().skip(1) {
+        let (id, saved) = line.split_once("  #").unwrap().0.split_once(": ").unwrap();
+        let mastered = if record.mastered.contains(id) { ", mastered" } else { "" };
+        assert_eq!(format!("{}{mastered}", record.places[id]), saved, "{id}");
     }
 }
