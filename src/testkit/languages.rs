@@ -6,7 +6,7 @@ use std::sync::LazyLock;
 use faultline_sim::language::Catalogue;
 use faultline_translation::{extract, load, pseudo_catalogue};
 
-const SOURCES: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/..");
+pub(crate) const SOURCES: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/..");
 
 /// Symbols and names that are the same in every language.
 const UNTRANSLATED_WORDS: [&str; 4] = ["min", "ppm", "rps", "Faultline"];

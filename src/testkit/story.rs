@@ -1,5 +1,7 @@
 //! Plays a lab's story as the page does, and checks its points, its figures and its moments.
 
+use std::path::Path;
+
 use faultline_kit::headline::Facts;
 use faultline_play::Session;
 use faultline_play::headline::CheckedHeadline;
@@ -7,6 +9,8 @@ use faultline_play::moments::Moments;
 use faultline_play::story::{NextMove, Story, StoryProgress};
 use faultline_sim::{Fact, Span, Time};
 
+use crate::cases::{SECTION_MARK, recording};
+use crate::drawn::Drawn;
 use crate::{Suite, effort};
 
 /// The real seconds that a user waits before the first press.
@@ -50,6 +54,32 @@ pub fn each_press_of_the_story_makes_its_point(Suite { lab, .. }: &Suite) {
         let has_ending = story.measure.title.is_empty() || !session.service().failed;
         assert!(has_ending, "the story ends in a failure:\n{}", session.script_to_here());
     }
+}
+
+/// Compares the texts of the picture at each point of the story with `tests/story_pictures.txt`, if the lab has that file.
+#[doc(hidden)]
+pub fn story_pictures_are_as_recorded(Suite { lab, .. }: &Suite) {
+    let file = Path::new("tests/story_pictures.txt");
+    if !file.exists() {
+        return;
+    }
+
+    let mut session = Story::opening(lab, 1).unwrap_or_else(|why| panic!("story.txt: {why}"));
+    let story = Story::of(&session);
+    let mut progress = StoryProgress::begin(story.clone(), &session).expect("the lab has a story");
+    let mut actual = String::new();
+    for step in &story.steps {
+        let point =
+            progress.advance(&mut session).unwrap_or_else(|why| panic!("{}: {why}", step.label));
+        session.play_through(point);
+        progress.follow(&session);
+
+        actual += &format!("{SECTION_MARK}{}\n", step.label);
+        actual.extend(recording::wrap(Drawn::of(&session).texts()).into_iter().map(|it| it + "\n"));
+    }
+
+    let result = recording::read(file).and_then(|it| recording::compare(file, &it, &actual));
+    result.unwrap_or_else(|why| panic!("{}\n{why}", file.display()));
 }
 
 /// Steps to `end`, and checks that a new search finds the same moments on the way back.
