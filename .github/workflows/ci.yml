@@ -88,6 +88,7 @@ jobs:
     if: startsWith(github.ref, 'refs/tags/v')
     needs: test
     strategy:
+      fail-fast: false
       matrix:
         os: [ubuntu-latest, windows-latest, macos-latest]
         include:
@@ -126,8 +127,10 @@ jobs:
           name: program-${{ matrix.os }}
           path: faultline-*
 
+  # Only the tests on Linux decide. If the program of one system cannot be built, the release has the others.
   release:
-    needs: [quick, program]
+    if: ${{ !cancelled() && startsWith(github.ref, 'refs/tags/v') && needs.test.result == 'success' }}
+    needs: [test, program]
     runs-on: ubuntu-latest
     permissions:
       contents: write
@@ -146,6 +149,7 @@ jobs:
           path: programs
       - name: Attach the programs, the site, the single file and their licences to the release
         run: |
+          shopt -s nullglob
           zip -qr faultline-site.zip faultline-site -x '*.br' '*.gz'
           gh release view "$GITHUB_REF_NAME" || gh release create "$GITHUB_REF_NAME" --generate-notes
           gh release upload "$GITHUB_REF_NAME" programs/* faultline-site.zip faultline-site/{faultline.html,licences.txt} --clobber

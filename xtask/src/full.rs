@@ -2,15 +2,17 @@
 
 use anyhow::{Context, Result};
 use faultline_build::shell::{cargo_command, run};
-use faultline_build::{generators, page, setup, sources};
+use faultline_build::{generators, page, setup};
 
 use crate::stages::Stages;
 use crate::test_build::linting_cargo;
 use crate::test_run::{TestRun, run_all};
-use crate::{lab_page, semver, tests};
+use crate::{compiler, lab_page, semver, tests};
 
 #[derive(Clone)]
 enum Part {
+    /// The native tests of all labs.
+    Labs,
     /// The native tests of one lab, or else of all other crates.
     Native(Option<String>),
     Docs,
@@ -25,6 +27,7 @@ enum Part {
 
 /// Each lab is a part too.
 const PARTS: &[(&str, Part)] = &[
+    ("labs", Part::Labs),
     ("shared", Part::Native(None)),
     ("docs", Part::Docs),
     ("api", Part::Api),
@@ -51,7 +54,6 @@ pub fn run_parts(names: &[String], stages: &Stages) -> Result<()> {
             || generators::python().map(drop),
         ])?;
         tests::check_sources(stages)?;
-        parts.extend(sources::lab_ids()?.into_iter().map(|lab| Part::Native(Some(lab))));
         parts.extend(PARTS.iter().map(|(_, part)| part.clone()));
     }
     let build = tests::compile(stages)?;
@@ -64,6 +66,10 @@ pub fn run_parts(names: &[String], stages: &Stages) -> Result<()> {
         full(build.program(program)?.with_args(args)).run_in_browser(&page::dist_dir(), stages)
     };
     parts.iter().try_for_each(|part| match part {
+        Part::Labs => {
+            let labs = build.native_tests().filter(|it| it.lab().is_some());
+            stages.run("native tests", || run_all(labs.map(|it| full(it.whole())), stages))
+        }
         Part::Native(lab) => {
             let own = build.native_tests().filter(|it| it.lab() == lab.as_deref());
             stages.run("native tests", || run_all(own.map(|it| full(it.whole())), stages))
@@ -102,7 +108,20 @@ fn skip_browser_parts() -> Vec<&'static str> {
 
 fn check_documentation() -> Result<()> {
     run(linting_cargo("test").args(["--workspace", "--doc"]))?;
-    run(cargo_command()
+    compiler::enforce(run(cargo_command()
         .args(["doc", "--workspace", "--locked", "--no-deps"])
-        .env("RUSTDOCFLAGS", "-D warnings"))
+        .env("RUSTDOCFLAGS", "-D warnings")))
+}
+
+#[cfg(test)]
+mod workflow_tests {
+    use super::*;
+
+    #[test]
+    fn the_scheduled_workflow_runs_every_part() {
+        let workflow = include_str!("../../.github/workflows/full.yml");
+        let listed = workflow.lines().find_map(|line| line.trim().strip_prefix("part: "));
+        let names = Vec::from_iter(PARTS.iter().map(|(name, _)| *name));
+        assert_eq!(listed, Some(format!("[{}]", names.join(", ")).as_str()));
+    }
 }

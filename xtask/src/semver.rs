@@ -11,8 +11,11 @@ use std::process::Command;
 
 /// Each release, and the crates that it added. The tool skips procedural macros, so the released labs cover
 /// `faultline-macros`.
-const RELEASES: [(&str, &[&str]); 2] =
-    [("f98ab79d", &["sim", "rulebook", "kit", "testkit"]), ("2a7ccc9b", &["picture", "language"])];
+const RELEASES: [(&str, &[&str]); 3] = [
+    ("f98ab79d", &["sim", "rulebook", "kit", "testkit"]),
+    ("2a7ccc9b", &["picture", "language"]),
+    ("5994bf03", &[]),
+];
 
 const TOOL: &str = "cargo-semver-checks";
 const TOOL_VERSION: &str = "0.51.0";
