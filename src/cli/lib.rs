@@ -428,6 +428,10 @@ Exit status: 0 success; 2 the script is invalid or the file cannot be written.";
 
 /// Runs the command given by the program's arguments. `page` is the site that `faultline serve` serves; it may be empty.
 pub fn run(page: server::Files) -> ExitCode {
+    faultline_play::jobs::with_large_stack(|| run_command(page))
+}
+
+fn run_command(page: server::Files) -> ExitCode {
     let cli = Cli::parse();
     let mut out = io::BufWriter::new(io::stdout().lock());
     let done = match &cli.command {

@@ -55,6 +55,10 @@ enum Task {
 }
 
 fn main() -> ExitCode {
+    faultline_play::jobs::with_large_stack(run_task)
+}
+
+fn run_task() -> ExitCode {
     shell::exit_code(match Task::parse() {
         Task::Build { dev, whole, for_tests, site, out } => {
             let profile = if dev { BuildProfile::Quick } else { BuildProfile::Split };

@@ -54,6 +54,20 @@ fn licences_are_printed_under_both_spellings() {
     }
 }
 
+/// Windows gives the main thread 1 MiB, and the Python interpreter is recursive.
+#[cfg(unix)]
+#[test]
+fn a_long_python_expression_runs_with_a_small_main_stack() {
+    let sum = ["1"; 150].join(" + ");
+    let script = format!("lab workbench nodes=1\n| def start():\n|     total = {sum}\n1s stop\n");
+    let command = r#"ulimit -s 1024 && printf %s "$1" | "$0" run -"#;
+
+    let mut shell = Command::new("sh");
+    let output =
+        shell.args(["-c", command, env!("CARGO_BIN_EXE_faultline"), &script]).output().unwrap();
+    assert!(output.status.success(), "{}", stderr_of(&output));
+}
+
 #[test]
 fn the_json_result_has_the_headline() {
     let output =

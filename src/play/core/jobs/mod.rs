@@ -22,7 +22,7 @@ use serde::Serialize;
 use serde::de::DeserializeOwned;
 
 pub use schedule::Schedule;
-pub use threads::{available_cores, run};
+pub use threads::{available_cores, run, with_large_stack};
 
 /// A computation whose output depends only on its own data.
 pub trait Task: Clone + PartialEq + Serialize + DeserializeOwned + Send + 'static {

@@ -16,6 +16,15 @@ pub fn available_cores() -> usize {
     thread::available_parallelism().map_or(1, usize::from)
 }
 
+/// Calls a function on a thread with the stack of a job. A main thread's stack may be as small as 1 MiB, as on Windows.
+#[doc(hidden)]
+pub fn with_large_stack<T: Send>(work: impl FnOnce() -> T + Send) -> T {
+    thread::scope(|scope| {
+        let thread = thread::Builder::new().stack_size(STACK_SIZE).spawn_scoped(scope, work);
+        thread.expect("a thread starts").join().unwrap_or_else(|panic| resume_unwind(panic))
+    })
+}
+
 /// Runs a job on `threads` threads until the job has nothing left to do. `on_output` is called after each output that
 /// the job accepts, and can cancel the job.
 pub fn run<J: Job>(
