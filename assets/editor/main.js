@@ -1,7 +1,7 @@
 // The Python editor: CodeMirror 6. `xtask/build/editor.rs` bundles it, and `src/ui/program/codemirror.rs` calls it.
 
 import { closeBrackets, closeBracketsKeymap } from "@codemirror/autocomplete";
-import { defaultKeymap, history, historyKeymap, indentLess, indentMore, indentWithTab } from "@codemirror/commands";
+import { defaultKeymap, history, historyKeymap, indentLess, indentMore, indentWithTab, toggleComment } from "@codemirror/commands";
 import { pythonLanguage } from "@codemirror/lang-python";
 import { bracketMatching, forceParsing, indentOnInput, indentUnit, syntaxHighlighting } from "@codemirror/language";
 import { EditorState } from "@codemirror/state";
@@ -92,6 +92,8 @@ function stateOf(text) {
       change,
       typeOverSelection,
       keymap.of([{ key: "Enter", run: parseBeforeIndenting }]),
+      // The page names the shortcuts with Ctrl, so they also work on macOS, where Mod is Command.
+      keymap.of([{ key: "Ctrl-Enter", run }, { key: "Ctrl-/", run: toggleComment }]),
       keymap.of([{ key: "Mod-Enter", run }, ...closeBracketsKeymap, ...defaultKeymap, ...historyKeymap, indentWithTab]),
       EditorView.contentAttributes.of({ "aria-label": "Program", "aria-describedby": "editor-keys", tabindex: "0" }),
       EditorView.updateListener.of((update) => {

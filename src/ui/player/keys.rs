@@ -38,14 +38,15 @@ const SCROLLABLE_SELECTOR: &str = "[type=range], select, textarea, .panel, .scro
 
 /// Returns the command for a key event, given the current focus.
 pub fn command_for_event(event: &KeyboardEvent, character_keys_enabled: bool) -> Option<Command> {
-    if event.is_composing() || event.meta_key() {
+    if event.is_composing() {
         return None;
     }
     let press = KeyPress {
         key: &event.key(),
         code: &event.code(),
         shift: event.shift_key(),
-        control: event.ctrl_key(),
+        // On macOS, Command has the role of Control.
+        control: event.ctrl_key() || event.meta_key(),
         alt: event.alt_key(),
         region: focus_region(),
         is_typing: browser::is_typing(),

@@ -133,6 +133,8 @@ fn moving_or_deleting_a_marker_by_keyboard_replays_the_run() {
     assert_eq!(page.timeline_actions(), ["crash n4"]);
     page.press_key("Control+Shift+Z");
     assert_eq!(page.timeline_actions(), Vec::<String>::new());
+    page.press_key("Meta+z");
+    assert_eq!(page.timeline_actions(), ["crash n4"], "Command works as on macOS");
 }
 
 #[test]
