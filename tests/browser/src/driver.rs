@@ -7,6 +7,7 @@ use hyper_util::client::legacy::connect::HttpConnector;
 use serde_json::{Value, json};
 use std::io::{BufRead, BufReader, Read};
 use std::net::{TcpListener, TcpStream};
+use std::path::{Path, PathBuf};
 use std::process::{Child, Command, Stdio};
 use std::sync::{Arc, Mutex, mpsc};
 use std::thread;
@@ -211,6 +212,11 @@ fn is_headless() -> bool {
     std::env::var_os("FAULTLINE_HEADED").is_none()
 }
 
+/// Returns whether a browser is one of Ubuntu's snaps. Its driver cannot start the launcher, and finds the browser itself.
+fn is_snap(browser: &Path, driver: Option<PathBuf>) -> bool {
+    browser.starts_with("/snap") || driver.is_some_and(|driver| driver.starts_with("/snap"))
+}
+
 fn chromium_capabilities(storage: StoragePolicy) -> Value {
     let mut arguments = vec![
         "--no-sandbox",
@@ -239,7 +245,9 @@ fn chromium_capabilities(storage: StoragePolicy) -> Value {
     // The shell has no window, and no preferences with which to block storage.
     let shell = browsers::find_headless_shell()
         .filter(|_| is_headless() && storage == StoragePolicy::Allowed);
-    if let Some(program) = shell.or_else(browsers::find_chromium) {
+    if let Some(program) = shell.or_else(browsers::find_chromium)
+        && !is_snap(&program, browsers::find_chromedriver())
+    {
         options["binary"] = json!(program);
     }
     if storage == StoragePolicy::Blocked {
@@ -264,9 +272,9 @@ fn firefox_capabilities(storage: StoragePolicy) -> Value {
         preferences["network.cookie.cookieBehavior"] = json!(2);
     }
     let mut options = json!({ "args": arguments, "prefs": preferences });
-    // The driver of Firefox's snap rejects the snap's launcher as a binary, and finds Firefox by itself.
-    let is_snap = browsers::find_geckodriver().is_some_and(|driver| driver.starts_with("/snap"));
-    if let Some(program) = browsers::find_firefox().filter(|_| !is_snap) {
+    if let Some(program) = browsers::find_firefox()
+        && !is_snap(&program, browsers::find_geckodriver())
+    {
         options["binary"] = json!(program);
     }
     json!({ "browserName": "firefox", "moz:firefoxOptions": options })

@@ -1,4 +1,6 @@
 //! Converts key names to WebDriver actions: `a`, `Enter`, `Shift+Tab`, `Control+Shift+ArrowLeft`.
+//!
+//! `Mod` is the modifier of the system's editing shortcuts: Command on macOS, and Control elsewhere.
 
 use fantoccini::actions::{InputSource, KeyAction, KeyActions};
 use fantoccini::key::Key;
@@ -26,7 +28,8 @@ pub fn typing_actions(text: &str) -> KeyActions {
 fn key_code(name: &str) -> char {
     let key = match name {
         "Shift" => Key::Shift,
-        "Control" => Key::Control,
+        "Mod" if cfg!(target_os = "macos") => Key::Meta,
+        "Mod" | "Control" => Key::Control,
         "Alt" => Key::Alt,
         "Meta" => Key::Meta,
         "Enter" => Key::Enter,

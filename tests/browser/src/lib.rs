@@ -54,6 +54,11 @@ pub fn repo_root() -> PathBuf {
         .expect("the repository has a root")
 }
 
+/// Returns the `file:` URL of an absolute path, on any system.
+pub fn file_url(path: &Path) -> String {
+    url::Url::from_file_path(path).expect("the path is absolute").into()
+}
+
 /// Returns the folder of the built page. Builds the page first, unless `FAULTLINE_DIST` is set.
 pub fn dist_dir() -> &'static Path {
     static DIST: OnceLock<PathBuf> = OnceLock::new();

@@ -152,7 +152,7 @@ fn cargo_install_from_git_includes_the_web_app() {
     let clone = fresh_clone("git");
     assert_installs(
         "from-git",
-        &["--locked", "--git", &format!("file://{}", clone.display()), "faultline"],
+        &["--locked", "--git", &browser::file_url(&clone), "faultline"],
         &clone,
     );
 }

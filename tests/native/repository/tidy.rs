@@ -168,7 +168,8 @@ fn ui_modules_have_no_dependency_cycle() {
     let root = Path::new(REPO_ROOT).join("src/ui");
     let files: Vec<(String, String)> = rust_sources("ui")
         .into_iter()
-        .map(|(path, text)| (path.strip_prefix(&root).unwrap().display().to_string(), text))
+        .map(|(path, text)| (path.strip_prefix(&root).unwrap().to_owned(), text))
+        .map(|(path, text)| (path.to_string_lossy().replace('\\', "/"), text))
         .filter(|(path, _)| path != "lib.rs")
         .collect();
     let module = |path: &str| path.split(['/', '.']).next().unwrap_or_default().to_string();

@@ -63,7 +63,7 @@ impl Student {
     fn fill_in(&self, name: &str, text: &str) {
         if self.uses_keyboard {
             self.page.tab_to(name);
-            self.page.press_key("Control+a");
+            self.page.press_key("Mod+a");
             self.page.type_text(text);
         } else {
             self.page.set_value(name, text);

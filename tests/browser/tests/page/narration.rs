@@ -30,7 +30,7 @@ fn record_transcript(page: &Page, keys: &str) -> String {
         match key.strip_prefix("type ") {
             Some(words) => {
                 page.wait_until("a field", "document.activeElement.matches('input, textarea')");
-                page.press_key("Control+a");
+                page.press_key("Mod+a");
                 page.type_text(words);
             }
             None => page.press_key(key),

@@ -6,7 +6,7 @@ use serde_json::json;
 /// Returns the URLs of a lab on the site and in the single file.
 fn lab_urls() -> [String; 2] {
     let file = browser::dist_dir().join("faultline.html");
-    [browser::base_url(), format!("file://{}", file.display())].map(|url| url + "#/lab/raft")
+    [browser::base_url(), browser::file_url(&file)].map(|url| url + "#/lab/raft")
 }
 
 #[test]

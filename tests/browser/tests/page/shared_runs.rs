@@ -89,14 +89,14 @@ fn share_by_every_method(page: &Page, when: &str) -> Vec<(String, SharedRun)> {
     }
     let address = page.eval("location.href").as_str().expect("the value is a URL").to_string();
     // The single-file page needs no server.
-    let disk = format!("file://{}/", browser::dist_dir().display());
-    let single = format!("{disk}faultline.html#/lab/raft?{}", url_fragment(&link));
+    let disk = browser::file_url(browser::dist_dir());
+    let single = format!("{disk}/faultline.html#/lab/raft?{}", url_fragment(&link));
     [
         ("the address bar", SharedRun::Url(address)),
         ("a link", SharedRun::Url(link)),
         ("a QR code", SharedRun::Url(code)),
         ("a frame", SharedRun::Url(frame)),
-        ("a package", SharedRun::Url(format!("{disk}{course}"))),
+        ("a package", SharedRun::Url(format!("{disk}/{course}"))),
         ("the page in one file", SharedRun::Url(single)),
         ("a file", SharedRun::File(file)),
     ]

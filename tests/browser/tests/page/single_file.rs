@@ -21,7 +21,7 @@ fn assert_opens_and_plays(browser: Browser) {
     // The Python interpreter accounts for about a third of the file.
     assert!((100_000..=7_800_000).contains(&bytes), "{bytes} bytes");
     let page = Page::blank_in(browser, StoragePolicy::Allowed);
-    page.goto_url(&format!("file://{}#/lab/raft?seed=1", file.display()));
+    page.goto_url(&format!("{}#/lab/raft?seed=1", browser::file_url(&file)));
     page.step_to_next_change();
     page.click("Step");
     page.click("Play");
@@ -96,7 +96,7 @@ fn share_dialog_downloads_the_single_file_build_and_a_course_package() {
 #[test]
 fn single_file_build_can_save_a_copy_of_itself() {
     let page = Page::blank();
-    page.goto_url(&format!("file://{}#/lab/bully?seed=1", single_file_path().display()));
+    page.goto_url(&format!("{}#/lab/bully?seed=1", browser::file_url(&single_file_path())));
     page.open_share();
     page.eval(CAPTURE_DOWNLOADS_JS);
     page.click("tab:File");
@@ -106,6 +106,6 @@ fn single_file_build_can_save_a_copy_of_itself() {
     let copied = browser::repo_root().join("target/browser/copy.html");
     fs::create_dir_all(copied.parent().expect("the path has a parent")).expect("it can be made");
     fs::write(&copied, copy.as_str().expect("the value is a string")).expect("it can be written");
-    page.goto_url(&format!("file://{}#/lab/raft?seed=1", copied.display()));
+    page.goto_url(&format!("{}#/lab/raft?seed=1", browser::file_url(&copied)));
     page.click("Step");
 }

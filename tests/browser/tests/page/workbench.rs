@@ -16,7 +16,7 @@ fn focus_editor(page: &Page) {
 /// Replaces the editor's text by typing.
 fn replace_editor_text(page: &Page, text: &str) {
     focus_editor(page);
-    page.press_key("Control+a");
+    page.press_key("Mod+a");
     page.type_text(text);
 }
 
@@ -78,7 +78,7 @@ fn editor_highlights_the_error_line_and_preserves_edits_across_reloads() {
     assert_eq!(page.text_of(".mark-line.is-error"), "y = leader");
     // Edits that have not run survive a reload.
     focus_editor(&page);
-    page.press_key("Control+End");
+    page.press_key("Mod+End");
     page.type_text("# more");
     page.reload();
     assert!(editor_text(&page).ends_with("# more"));
