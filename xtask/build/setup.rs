@@ -14,7 +14,7 @@ pub fn ensure_all(checks: &[fn() -> Result<()>]) -> Result<()> {
     let errors = checks.iter().filter_map(|check| check().err());
     let missing: Vec<String> = errors.map(|error| format!("{error:#}")).collect();
     if !missing.is_empty() {
-        bail!(missing.join("\n\nerror: "));
+        bail!(missing.join("\n\n"));
     }
     Ok(())
 }
@@ -84,7 +84,10 @@ pub fn ensure_fonts() -> Result<()> {
             apt_install(&[package])?;
         }
         if missing() {
-            bail!("the tests need {font}.\n  Debian, Ubuntu:   sudo apt-get install -y {package}");
+            bail!(
+                "the browser tests need {font}.\n  Debian, Ubuntu:   sudo apt-get install -y {package}\n  \
+                 Without root: copy the font's file into ~/.local/share/fonts"
+            );
         }
     }
     Ok(())
@@ -156,22 +159,21 @@ the browser tests need Chromium or Chrome, and the chromedriver of the same vers
   Debian:   sudo apt-get update && sudo apt-get install -y chromium chromium-driver chromium-headless-shell
   Ubuntu:   sudo snap install chromium   (chromedriver comes with it, as chromium.chromedriver)
   Fedora:   sudo dnf install -y chromium chromedriver
-  macOS:    download both from Chrome for Testing, https://googlechromelabs.github.io/chrome-for-testing/
   Windows:  winget install Google.Chrome Chromium.ChromeDriver
-If they are elsewhere, set the environment variables CHROMIUM and CHROMEDRIVER.
-`cargo xtask test --quick` runs everything that needs no browser.";
+  macOS, or without root: unpack both from https://googlechromelabs.github.io/chrome-for-testing/
+If they are not on PATH, set the environment variables CHROMIUM and CHROMEDRIVER.";
 
 /// Instructions for installing Firefox manually.
 const FIREFOX_INSTALL_HELP: &str = "\
-the browser tests need Firefox and geckodriver as well.
+the browser tests need Firefox and geckodriver.
   Debian:   sudo apt-get update && sudo apt-get install -y firefox-esr
   Ubuntu:   sudo snap install firefox   (geckodriver comes with it, as firefox.geckodriver)
   Fedora:   sudo dnf install -y firefox
   macOS:    brew install --cask firefox && brew install geckodriver
   Windows:  winget install Mozilla.Firefox Mozilla.GeckoDriver
-If geckodriver has no package: cargo install geckodriver --locked
-If they are elsewhere, set the environment variables FIREFOX and GECKODRIVER.
-`cargo xtask test --quick` runs everything that needs no browser.";
+  Without root: unpack Firefox from https://www.mozilla.org/firefox/all/
+If geckodriver is missing, this command builds it.
+If they are not on PATH, set the environment variables FIREFOX and GECKODRIVER.";
 
 #[cfg(test)]
 mod tests {

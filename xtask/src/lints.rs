@@ -8,9 +8,11 @@ use std::fs;
 use std::path::PathBuf;
 use std::process::Command;
 
+use crate::compiler;
+
 pub fn rust_format() -> Result<()> {
-    run(cargo_command().args(["fmt", "--all", "--check"]))?;
-    run(cargo_command().args(["fmt", "--check", "--manifest-path", "xtask/npm/Cargo.toml"]))
+    let check = |selection| run(cargo_command().args(["fmt", "--check", selection]));
+    compiler::enforce(check("--all").and_then(|()| check("--manifest-path=xtask/npm/Cargo.toml")))
 }
 
 pub fn javascript() -> Result<()> {

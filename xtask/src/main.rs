@@ -5,6 +5,7 @@
 
 mod bench;
 mod check;
+mod compiler;
 mod full;
 mod lab_page;
 mod lints;
@@ -14,6 +15,7 @@ mod stages;
 mod test_build;
 mod test_run;
 mod tests;
+mod tools;
 
 use anyhow::Result;
 use clap::{Parser, Subcommand};
@@ -100,14 +102,15 @@ enum Task {
     Cases {
         /// Run only the cases of this lab: `raft`
         lab: Option<String>,
-        /// Write today's results into the files, for you to review with `git diff`.
+        /// Rewrite the recorded sections and the story's pictures, for you to review with `git diff`.
         #[arg(long)]
         update: bool,
     },
     /// Run what CI runs: format, lints, native tests, the build and the browser tests.
     ///
     /// Installs missing tools: the wasm target, rustfmt and clippy with rustup; Chromium, its driver and Firefox with
-    /// apt-get if possible, and otherwise explains how; and Firefox's driver with cargo.
+    /// apt-get if possible; and Firefox's driver with cargo. Without a browser, runs everything else, and ends by saying
+    /// how to install it. If the variable CI is set, a missing browser is a failure.
     Test {
         /// Run only the tests whose names contain one of these texts.
         #[arg(conflicts_with_all = ["quick", "full"])]

@@ -1,6 +1,6 @@
-//! Measures the stages of a test run, and reports where its time went.
+//! Measures the stages of a test run, and reports where its time went and what it left out.
 
-use anyhow::Result;
+use anyhow::{Error, Result};
 use faultline_build::shell::processor_time;
 use std::sync::Mutex;
 use std::time::{Duration, Instant};
@@ -13,18 +13,37 @@ pub struct Stages {
     /// The start, the duration and the processor time of each finished stage.
     finished: Mutex<Vec<([Duration; 3], &'static str)>>,
     tests: Mutex<Vec<(Duration, String)>>,
+    /// The tests that were left out, each with the way to get its tool.
+    omissions: Mutex<Vec<String>>,
 }
 
 impl Stages {
     /// Runs the stages of `work`, and prints their times even if one fails.
     pub fn report(work: impl FnOnce(&Stages) -> Result<()>) -> Result<()> {
-        let (started, (finished, tests)) = (Instant::now(), Default::default());
-        let stages = Stages { started, finished, tests };
+        let started = Instant::now();
+        let stages = Stages {
+            started,
+            finished: Mutex::default(),
+            tests: Mutex::default(),
+            omissions: Mutex::default(),
+        };
         let result = work(&stages);
+
+        let omissions = std::mem::take(&mut *stages.omissions.lock().expect(NOT_POISONED));
         stages.print_summary();
-        result?;
-        eprintln!("\nall stages passed in {} s", started.elapsed().as_secs());
-        Ok(())
+        if result.is_ok() {
+            let passed = if omissions.is_empty() { "all stages" } else { "the stages that ran" };
+            eprintln!("\n{passed} passed in {} s", started.elapsed().as_secs());
+        }
+        for omission in omissions {
+            eprintln!("\n{omission}");
+        }
+        result
+    }
+
+    /// Notes that some tests cannot run, for the end of the report.
+    pub fn omit(&self, tests: &str, why: &Error) {
+        self.omissions.lock().expect(NOT_POISONED).push(format!("NOT RUN: {tests}\n{why:#}"));
     }
 
     pub fn run<T>(&self, name: &'static str, stage: impl FnOnce() -> Result<T>) -> Result<T> {

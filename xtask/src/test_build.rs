@@ -1,12 +1,13 @@
 //! Compiles the tests, and lints them in the same pass: Clippy is the compiler of the workspace's crates.
 
-use anyhow::{Context, Result, ensure};
+use anyhow::{Context, Result, anyhow};
 use faultline_build::shell::{cargo_command, read_lines, repo_root, run, target_dir};
 use serde_json::Value;
 use std::collections::{BTreeMap, BTreeSet};
 use std::path::{Path, PathBuf};
 use std::process::Command;
 
+use crate::compiler;
 use crate::test_run::TestProgram;
 
 /// The packages that depend on all others. Every build includes them, because Cargo would otherwise choose other
@@ -90,13 +91,15 @@ impl TestBuild {
             ["faultline", "faultline_ui"].map(|it| format!("--extern={it}={}", self.libraries[it])),
         );
         clippy.arg("-L").arg(output_dir().join("deps")).arg("--out-dir").arg(output_dir());
-        run(clippy.current_dir(repo_root()))
+        compiler::enforce(run(clippy.current_dir(repo_root())))
     }
 
-    /// Fails if the compiler or Clippy has warned. Cargo repeats the warnings of crates that it has not compiled again.
+    /// Fails if CI's compiler or its Clippy has warned. Cargo repeats the warnings of crates that it has not compiled again.
     pub fn deny_warnings(&self) -> Result<()> {
-        ensure!(self.warnings.is_empty(), "fix the {} warnings above", self.warnings.len());
-        Ok(())
+        match self.warnings.len() {
+            0 => Ok(()),
+            count => compiler::enforce(Err(anyhow!("fix the {count} warnings above"))),
+        }
     }
 
     /// Returns the test program with this name.
@@ -120,15 +123,23 @@ pub fn output_dir() -> PathBuf {
 /// Returns a Cargo command that shares its artifacts with the test build.
 pub fn linting_cargo(subcommand: &str) -> Command {
     let mut command = cargo_command();
-    command.args([subcommand, "--locked"]).env("RUSTC_WORKSPACE_WRAPPER", "clippy-driver");
+    compile_with_clippy(command.args([subcommand, "--locked"]));
     command
+}
+
+fn compile_with_clippy(cargo: &mut Command) -> &mut Command {
+    if !compiler::is_ci_version() {
+        // A new lint may be an error by default, which would stop the compilation.
+        cargo.env("CLIPPY_ARGS", "--cap-lints=warn");
+    }
+    cargo.env("RUSTC_WORKSPACE_WRAPPER", "clippy-driver")
 }
 
 /// Lints and tests `xtask/npm`, which is outside the workspace.
 pub fn check_npm_installer() -> Result<()> {
     let mut cargo = faultline_build::npm::installer_command("test");
     let mut build = TestBuild::default();
-    build.add(cargo.arg("--no-run").env("RUSTC_WORKSPACE_WRAPPER", "clippy-driver"))?;
+    build.add(compile_with_clippy(cargo.arg("--no-run")))?;
     build.deny_warnings()?;
     run(&mut Command::new(&build.program("npm-install")?.file))
 }

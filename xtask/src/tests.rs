@@ -9,6 +9,7 @@ use std::process::Command;
 use crate::stages::Stages;
 use crate::test_build::{self, TestBuild};
 use crate::test_run::run_all;
+use crate::tools::Tools;
 use crate::{lab_page, lints};
 
 /// Runs the format check, the lints and the native tests.
@@ -18,20 +19,31 @@ pub fn quick(stages: &Stages) -> Result<()> {
     run_native(&compile(stages)?, stages)
 }
 
-/// Runs the quick checks, and the browser's journeys on the optimized site.
+/// Runs the quick checks, and the browser's journeys on the optimized site, as far as the [tools](Tools) allow.
 pub fn default(stages: &Stages) -> Result<()> {
-    stages.run("prerequisites", ensure_prerequisites)?;
+    let tools = stages.run("prerequisites", || Tools::install(stages))?;
+    if !tools.wasm_target {
+        return quick(stages);
+    }
     stages.run("format", lints::rust_format)?;
+
     // One sequence of stages would leave a core idle during downloads and link-time optimization.
     let (build, ()) = in_parallel(
         || compile(stages),
-        || check_javascript(stages).and_then(|()| compile_page(stages)),
+        || {
+            check_javascript(stages)?;
+            compile_page(stages)?;
+            if tools.firefox { build_geckodriver(stages) } else { Ok(()) }
+        },
     )?;
     in_parallel(|| run_native(&build, stages), || assemble_site(&["--for-tests"], stages))?;
+
     let list = std::fs::read_to_string("tests/browser/journeys.txt")?;
-    let args =
-        Vec::from_iter(list.lines().filter(|line| !line.is_empty() && !line.starts_with('#')));
-    build.program("page")?.with_args(&args).run_in_browser(&page::dist_dir(), stages)
+    let journeys = tools.journeys(&list);
+    if journeys.is_empty() {
+        return Ok(());
+    }
+    build.program("page")?.with_args(&journeys).run_in_browser(&page::dist_dir(), stages)
 }
 
 /// Runs the native and browser tests whose names contain one of these texts.
@@ -55,7 +67,7 @@ pub fn matching(filters: &[String], stages: &Stages) -> Result<()> {
     browser.with_args(filters).run_in_browser(&site, stages)
 }
 
-/// Runs the cases of one lab or of all labs. `update` rewrites their expected results.
+/// Runs the cases of one lab or of all labs, and compares their stories' pictures. `update` rewrites what is recorded.
 pub fn cases(lab: Option<&str>, update: bool, stages: &Stages) -> Result<()> {
     setup::ensure_lint_tools()?;
     let labs = lab.map_or_else(sources::lab_ids, |lab| Ok(vec![lab_page::resolve_lab_id(lab)?]))?;
@@ -65,7 +77,7 @@ pub fn cases(lab: Option<&str>, update: bool, stages: &Stages) -> Result<()> {
         .tests
         .iter()
         .filter(|it| it.lab().is_some())
-        .map(|it| it.with_args(&["conformance::cases_"]));
+        .map(|it| it.with_args(&["conformance::cases_", "conformance::story_pictures_"]));
     let runs = runs.map(|run| if update { run.env("FAULTLINE_UPDATE", "1") } else { run });
     stages.run("cases", || run_all(runs, stages))
 }
@@ -104,11 +116,15 @@ fn run_native(build: &TestBuild, stages: &Stages) -> Result<()> {
 pub fn build_site(stages: &Stages) -> Result<()> {
     ensure_prerequisites()?;
     compile_page(stages)?;
+    build_geckodriver(stages)?;
     assemble_site(&[], stages)
 }
 
 fn compile_page(stages: &Stages) -> Result<()> {
-    stages.run("compile the page", || page::compile(BuildProfile::Split))?;
+    stages.run("compile the page", || page::compile(BuildProfile::Split).map(drop))
+}
+
+fn build_geckodriver(stages: &Stages) -> Result<()> {
     stages.run("build Firefox's driver", setup::ensure_geckodriver)
 }
 

@@ -26,7 +26,7 @@ impl SavedState {
         };
         let parts: Vec<&str> = entries.split('\0').collect();
         Some(SavedState(
-            parts.chunks_exact(2).map(|pair| (pair[0].into(), pair[1].into())).collect(),
+            parts.as_chunks().0.iter().map(|&[key, value]| (key.into(), value.into())).collect(),
         ))
     }
 }

@@ -47,8 +47,9 @@ fn outage_catalogue_matches_the_outage_files_and_simulation_results() {
         let lesson = read(outage_text(entry), ALL).unwrap();
         let outage = parse_outage(outage_text(entry));
         let failed = play_shift(&outage, "").summary().failed_percent;
-        let digit = |pair: &[u64]| char::from(b'0' + (((pair[0] + pair[1]) * 9 + 100) / 200) as u8);
-        let failures: String = failed.chunks_exact(2).take(24).map(digit).collect();
+        let digit =
+            |pair: &[u64; 2]| char::from(b'0' + (((pair[0] + pair[1]) * 9 + 100) / 200) as u8);
+        let failures: String = failed.as_chunks().0.iter().take(24).map(digit).collect();
         let OutageEntry { exercise: listed, .. } = entry;
         cards.push((
             listed.title.into(),

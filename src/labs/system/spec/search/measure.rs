@@ -116,11 +116,12 @@ impl Measurement {
             cures_after: cures(next()?),
             ..Measurement::default()
         };
-        let tally = |it: &[u64]| Tally { total: it[0], served_in_time: it[1] };
+        let tally = |&[total, served_in_time]: &[u64; 2]| Tally { total, served_in_time };
         for _ in 0..goals {
-            measurement.tallies.push(next()?.chunks_exact(2).map(tally).collect());
-            let group = |it: &[u64]| NeedGroup { needs: it[0], tally: tally(&it[1..]) };
-            measurement.need_groups.push(next()?.chunks_exact(3).map(group).collect());
+            measurement.tallies.push(next()?.as_chunks().0.iter().map(tally).collect());
+            let group =
+                |&[needs, ref counts @ ..]: &[u64; 3]| NeedGroup { needs, tally: tally(counts) };
+            measurement.need_groups.push(next()?.as_chunks().0.iter().map(group).collect());
         }
         measurement.backlogs = std::iter::from_fn(next).map(<[u64]>::to_vec).collect();
         Some(measurement)
