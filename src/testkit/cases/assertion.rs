@@ -8,7 +8,7 @@
 use std::str::FromStr;
 
 use faultline_picture::{Key, Mark};
-use faultline_sim::NodeId;
+use faultline_sim::Scene;
 
 use super::elements::{Element, Kind, describe};
 use super::played::PlayedCase;
@@ -42,8 +42,7 @@ enum Subject {
 
 enum Place {
     Picture,
-    Node(NodeId),
-    /// The parts of the picture whose key has this name, and this number if there is one.
+    /// The node with this id, or the parts whose key has this name, and this number if there is one.
     Part(String, Option<u64>),
     Section(String),
 }
@@ -155,7 +154,6 @@ impl Place {
         match words {
             [] => Ok(Place::Picture),
             ["in", "section", name] => Ok(Place::Section(name.to_string())),
-            ["in", name] if let Ok(node) = name.parse() => Ok(Place::Node(node)),
             ["in", name @ .., number]
                 if !name.is_empty()
                     && let Ok(number) = number.parse() =>
@@ -170,10 +168,10 @@ impl Place {
         }
     }
 
-    fn has(&self, key: Key) -> bool {
+    fn has(&self, key: Key, scene: &Scene) -> bool {
         match self {
             Place::Picture => true,
-            Place::Node(node) => key == Key::node(*node),
+            Place::Part(name, None) if let Some(id) = node_id(key, scene) => id == *name,
             Place::Part(name, number) => key.0 == name && number.is_none_or(|it| it == key.1),
             Place::Section(_) => false,
         }
@@ -185,7 +183,8 @@ impl Place {
         }
 
         let drawn = played.drawn();
-        let marks = Vec::from_iter(drawn.marks().iter().filter(|mark| self.has(mark.key.0)));
+        let marks =
+            Vec::from_iter(drawn.marks().iter().filter(|mark| self.has(mark.key.0, &drawn.scene)));
         let may_be_absent =
             matches!(self, Place::Part(name, _) if MOVING_PARTS.contains(&name.as_str()));
         if marks.is_empty() && !may_be_absent {
@@ -198,12 +197,17 @@ impl Place {
     }
 }
 
+/// Returns the id of the node that a key stands for, if any.
+fn node_id(key: Key, scene: &Scene) -> Option<String> {
+    scene.nodes.iter().find(|node| Key::node(node.id) == key).map(|node| node.id.to_string())
+}
+
 /// Describes each part of the picture on one line, after the name that selects it.
 fn describe_parts(drawn: &Drawn) -> String {
     let name = |mark: &Mark| {
         let key = mark.key.0;
-        match drawn.scene.nodes.iter().find(|node| Key::node(node.id) == key) {
-            Some(node) => node.id.to_string(),
+        match node_id(key, &drawn.scene) {
+            Some(id) => id,
             None if MOVING_PARTS.contains(&key.0) => key.0.into(),
             None => format!("{} {}", key.0, key.1),
         }

@@ -48,13 +48,13 @@ fn fill_placeholders(template: &str) -> String {
     pieces(template).flat_map(|it| [it.text, it.placeholder.map_or("", |_| ANY_VALUE)]).collect()
 }
 
-/// Replaces each number, and each id such as `n1`, with [`ANY_VALUE`].
+/// Replaces each number, and each id such as `n1`, with [`ANY_VALUE`]. Drops capitals, which a picture may add.
 fn without_values(text: &str) -> String {
     let replace = |word: &str| {
         let bare = word.trim_matches(|it: char| !it.is_alphanumeric());
         if bare.contains(char::is_numeric) { word.replace(bare, ANY_VALUE) } else { word.into() }
     };
-    Vec::from_iter(text.split_whitespace().map(replace)).join(" ")
+    Vec::from_iter(text.split_whitespace().map(replace)).join(" ").to_lowercase()
 }
 
 /// Counts the places where a text has the phrase as whole words and whole numbers. All white space is alike.
