@@ -130,6 +130,9 @@ fn conduct(replica: &ReplicaFacts, facts: &Facts) -> &'static str {
         _ if !replica.is_liar() => tr!("Casts no more votes"),
         Some(Lie::Forgery) if !replica.has_lied => tr!("Will forge its next votes"),
         Some(Lie::Forgery) => tr!("Forges its votes"),
+        Some(Lie::ConflictingRequest | Lie::EchoVotes) if replica.has_lied => {
+            tr!("Votes for both sides")
+        }
         Some(Lie::ConflictingRequest | Lie::EchoVotes) => tr!("May vote for both sides"),
         Some(Lie::HighSequenceNumber) => tr!("Misnumbers its proposals"),
         Some(Lie::Silence) => tr!("Withholds votes"),
@@ -197,7 +200,8 @@ fn draw_tile(sheet: &mut Sheet, tile: Rect, digest: Option<Digest>, tone: Tone, 
         None => return,
     };
     let text = boxes::label(text, tone).paint(paint);
-    if sheet.width_of(&text) + sheet.gap() / 2.0 < tile.width() {
+    // The amount alone decides, so that the longer label of an older request shrinks instead of vanishing.
+    if sheet.width_of(&boxes::label("+0", tone)) + sheet.gap() / 2.0 < tile.width() {
         sheet.write(tile, Place::Centre, &[text]);
     }
 }
