@@ -66,7 +66,13 @@ fn a_phi_above_the_plot_is_marked() {
 #[test]
 fn a_silence_is_not_rounded_to_the_fixed_timeout() {
     let is_at_limit = |end: &u32| {
-        after(&format!("1s crash n1; {end}ms stop")).texts().any(|it| it == "Silence: 160 ms")
+        after(&format!("1s crash n1; {end}ms stop")).texts().any(|it| it == "Silent for 160 ms")
     };
-    assert!((1_040..1_180).step_by(2).filter(is_at_limit).count() <= 1);
+    assert_eq!((1_040..1_180).filter(is_at_limit).count(), 1);
+}
+
+#[test]
+fn the_curve_belongs_to_the_selected_node_or_else_to_the_crashed_one() {
+    let lines = "1s slow n1 1ms; 3s crash n2; +100ms stop";
+    assert_eq!(["", "m1", "n3"].map(|it| shown(lines, it)), [2, 2, 3].map(Some));
 }

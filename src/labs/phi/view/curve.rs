@@ -223,10 +223,10 @@ impl Chart<'_> {
                 );
             }
         }
-        let text = match self.reading.is_exact {
-            true => tr!("Silent for {time}", time = time_text(silence)),
-            false => self.reading.silence_note(),
-        };
+        // A monitor that has lagged, or has heard nothing yet, knows only how long it has waited.
+        let time = time_text(self.reading.silence);
+        let text =
+            if self.reading.is_exact { tr!("Silent for {time}") } else { tr!("Waited: {time}") };
         let at =
             xy(self.plot.left + 4.0, self.y(self.facts.threshold) + sheet.pick(40.0, 22.0, 22.0));
         sheet.text_if_free(at, &text, sheet.title_style(Tone::Seen));

@@ -132,7 +132,10 @@ pub fn draw_verdicts(
             // Translators: Stands under a large number.
             texts.extend([
                 boxes::figure(count, tone),
-                boxes::label(trn!(count, "false alarm in all", "false alarms in all"), tone),
+                boxes::label(
+                    trn!(count, "false alarm, all nodes", "false alarms, all nodes"),
+                    tone,
+                ),
             ]);
         }
         texts.push(boxes::note(verdict, Tone::Plain));

@@ -59,14 +59,6 @@ pub struct Reading {
     is_exact: bool,
 }
 
-impl Reading {
-    /// Describes the silence. A monitor that has lagged, or has heard nothing yet, knows only how long it has waited.
-    fn silence_note(&self) -> String {
-        let time = time_text(self.silence);
-        if self.is_exact { tr!("Silence: {time}") } else { tr!("Waited: {time}") }
-    }
-}
-
 impl PartialEq for Reading {
     fn eq(&self, other: &Reading) -> bool {
         (self.silence, self.has_timed_out) == (other.silence, other.has_timed_out)
