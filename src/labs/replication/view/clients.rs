@@ -26,6 +26,8 @@ impl ClientState {
                 };
                 if is_served { (note, Tone::Doubt, None) } else { (note, Tone::Bad, wrong) }
             }
+            // With a primary, a write has no number until the primary has given it one.
+            ClientState::Writing(0) => (tr!("is writing").into(), Tone::Quiet, None),
             ClientState::Writing(number) => (tr!("is writing #{number}"), Tone::Quiet, None),
             ClientState::Reading => (tr!("is reading").into(), Tone::Quiet, None),
             ClientState::CutOff => (tr!("is cut off").into(), Tone::Doubt, None),
