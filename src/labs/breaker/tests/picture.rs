@@ -111,3 +111,11 @@ fn cut_reply_lane_is_not_drawn_intact() {
     };
     assert!(tracks("partition c1 | g1 s1") < tracks("crash g1"));
 }
+
+#[test]
+fn marker_stands_at_the_minimum_while_there_are_too_few_calls() {
+    let picture = Drawn::after(
+        "lab breaker seed=5505; 1067ms slow c1 200ms; 3011ms crash s1; 5771ms pause g1; 7519ms stop",
+    );
+    assert_eq!(picture.subject::<Facts>().evidence.unwrap().marker(), 10);
+}

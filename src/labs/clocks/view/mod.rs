@@ -311,4 +311,19 @@ mod tests {
         );
         assert!(position(&drawn, "The receiver is paused") > 0.7);
     }
+
+    #[test]
+    fn a_forwarded_question_is_in_the_past_of_its_answer() {
+        let drawn = Drawn::after("lab clocks seed=3378; 1991ms cut n1 n2; 6s stop");
+        let chat = drawn.subject::<Chat>();
+        let answer = chat.posts.last().unwrap();
+        assert_eq!([0, 2].map(|it| chat.last_cause(answer, it).0), [3_500_000, 4_400_000]);
+    }
+
+    #[test]
+    fn a_screen_with_a_free_row_counts_the_posts_that_it_omits() {
+        let drawn = Drawn::after("lab clocks seed=2088; 2388ms command n1 ask; 6352ms stop");
+        let rows = &drawn.subject::<Chat>().screens[1].rows;
+        assert!(matches!(rows[..], [Row::Gap(_), Row::Shown(_), Row::Shown(_)]));
+    }
 }

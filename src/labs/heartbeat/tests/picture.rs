@@ -120,3 +120,16 @@ fn all_shards_lag_at_a_slow_store() {
         assert_eq!(lagging(&format!("1s pause n3; {end}ms stop")), 0, "{end} ms");
     }
 }
+
+#[test]
+fn a_late_suspicion_is_marked_when_it_happened() {
+    let drawn = after("1s crash n2; 1100ms pause m1; 2s resume m1; 3s stop");
+    assert!(drawn.subject::<Facts>().rows[1].suspected_after.is_some_and(|it| it.us() > 900_000));
+}
+
+#[test]
+fn the_trace_has_only_heartbeats() {
+    let drawn = after("1s stop");
+    let heard = &drawn.subject::<Facts>().rows[0].heard;
+    assert!(heard.len() > 8 && heard.windows(2).all(|it| it[0].0 - it[1].0 > 90_000), "{heard:?}");
+}

@@ -3,6 +3,7 @@
 use faultline_picture::{MarkShape, Paint};
 use faultline_testkit::drawn::Drawn;
 
+use crate::spec::RequestResult;
 use crate::view::Ballot;
 
 fn after(lines: &str) -> Drawn {
@@ -99,4 +100,14 @@ fn a_sample_too_small_to_compare_is_counted() {
     let drawn = after("pause_ms=20 work_ms=2; 4s");
     let requests = drawn.subject::<Ballot>().tally.expect("the requests are fast").requests;
     assert!(requests > 100 && drawn.texts().any(|it| it == format!("0 of {requests}")));
+}
+
+#[test]
+fn the_marked_cell_of_the_board_holds_the_newest_result() {
+    let drawn = after("pause_ms=20 work_ms=2; 6s cut g1 c1; 7s");
+    let tally = drawn.subject::<Ballot>().tally.expect("the requests are fast");
+    assert_eq!(
+        tally.newest_index().and_then(|it| tally.recent_results[it]),
+        Some(RequestResult::NoAnswer)
+    );
 }
