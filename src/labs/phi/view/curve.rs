@@ -224,7 +224,7 @@ impl Chart<'_> {
             }
         }
         // A monitor that has lagged, or has heard nothing yet, knows only how long it has waited.
-        let time = time_text(self.reading.silence);
+        let time = time_text(silence);
         let text =
             if self.reading.is_exact { tr!("Silent for {time}") } else { tr!("Waited: {time}") };
         let at =
