@@ -7,8 +7,8 @@ use std::path::Path;
 use faultline_draw::slides::{
     Moments, PICTURES_MAX, Picture, Slide, caption_series, captions, pictures, series,
 };
-use faultline_play::export::zip;
-use faultline_play::{Script, Session};
+use faultline_play_core::export::zip;
+use faultline_play_core::{Script, Session};
 use faultline_sim::{Span, Time};
 
 use super::{ExitStatus, SlidesArgs, load_script};

@@ -13,10 +13,10 @@
 mod validate;
 
 use faultline_kit::Lab;
-use faultline_play::compare::pairs::find_pair;
-use faultline_play::embed::{Embed, Ui};
-use faultline_play::link::{Link, Reader, encode, pairs, read_actions, unpack};
-use faultline_play::script::{self, Script, ScriptError};
+use faultline_play_core::compare::pairs::find_pair;
+use faultline_play_core::embed::{Embed, Ui};
+use faultline_play_core::link::{Link, Reader, encode, pairs, read_actions, unpack};
+use faultline_play_core::script::{self, Script, ScriptError};
 
 use crate::lesson::{self, Button};
 use crate::practice;

@@ -1,4 +1,4 @@
-//! Teaching material built on the sessions and scripts of [`faultline_play`].
+//! Teaching material built on the sessions and scripts of [`faultline_play_core`].
 //!
 //! | module | contents |
 //! |---|---|

@@ -2,9 +2,9 @@
 //! highlights.
 
 use faultline_kit::Lab;
-use faultline_play::embed::messages::{LENGTH_MAX, NAMESPACE, Notice, VERSION};
-use faultline_play::words::format_metric;
-use faultline_play::{Session, labels};
+use faultline_play_core::embed::messages::{LENGTH_MAX, NAMESPACE, Notice, VERSION};
+use faultline_play_core::words::format_metric;
+use faultline_play_core::{Session, labels};
 use faultline_sim::{Condition, Metric, NodeId, Scene, tr};
 use serde_json::{Map, Value, json};
 

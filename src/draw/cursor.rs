@@ -1,6 +1,6 @@
 //! Keyboard navigation in the space–time diagram, from event to event and from node to node.
 
-use faultline_play::Marks;
+use faultline_play_core::Marks;
 use faultline_sim::{NodeId, StepIndex};
 
 /// A position in the diagram: a node and one of its events.

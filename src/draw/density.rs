@@ -1,6 +1,6 @@
 //! Message counts for diagrams that are too dense to show each message: arrivals and losses per node and time bin.
 
-use faultline_play::{MarkKind, Marks};
+use faultline_play_core::{MarkKind, Marks};
 use faultline_sim::{NodeId, Span, Time};
 
 /// Number of bins in a time window. Aligning the bins to multiples of their length may add one more.

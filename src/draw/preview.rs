@@ -7,7 +7,7 @@ use std::fmt::Write;
 
 use crate::{Point, Ring};
 use faultline_kit::{Lab, Setup};
-use faultline_play::Session;
+use faultline_play_core::Session;
 use faultline_sim::{Condition, Look, Scene, Time};
 
 /// The width of the thumbnail's view box.

@@ -4,7 +4,7 @@ use std::collections::BTreeMap;
 use std::ops::Range;
 use std::rc::Rc;
 
-use faultline_play::{RunId, Session};
+use faultline_play_core::{RunId, Session};
 use faultline_sim::{Look, Scene, Step, StepIndex, Time, Value};
 
 use super::density::Density;

@@ -3,9 +3,9 @@
 use std::rc::Rc;
 
 use faultline_kit::Lab;
-use faultline_play::labels;
-use faultline_play::narrate::capitalized;
-use faultline_play::words::format_kind;
+use faultline_play_core::labels;
+use faultline_play_core::narrate::capitalized;
+use faultline_play_core::words::format_kind;
 use faultline_sim::faults::FaultStage;
 use faultline_sim::language::translate;
 use faultline_sim::view::Envelope;

@@ -9,7 +9,7 @@ use std::ops::Range;
 use std::rc::Rc;
 
 use crate::{ArrowEnd, Diagram, DiagramReader, Lane, LaneState, MessageArrow, PointKind};
-use faultline_play::Session;
+use faultline_play_core::Session;
 use faultline_sim::faults::FaultStage;
 use faultline_sim::language::markup::escape_html;
 use faultline_sim::view::DeliveryOutcome;

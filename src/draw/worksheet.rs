@@ -7,7 +7,7 @@ use faultline_course::lesson::Lesson;
 use faultline_course::lesson::paper::{
     PaperCard, PaperChoice, PaperPrompt, PaperQuestion, PaperTask, paper_cards,
 };
-use faultline_play::Session;
+use faultline_play_core::Session;
 use faultline_sim::language::markup::{AuthorText, escape_html};
 use faultline_sim::{Look, Scene, Span, Time};
 

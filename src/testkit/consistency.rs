@@ -6,10 +6,10 @@ use std::collections::{BTreeMap, BTreeSet};
 use faultline_draw::Diagram;
 use faultline_kit::words::capitalized;
 use faultline_kit::{Lab, Run};
-use faultline_play::compare::{Comparison, Kind, SideSetup};
-use faultline_play::narrate::Narrator;
-use faultline_play::words::format_span;
-use faultline_play::{Limits, Script, watch_script};
+use faultline_play_core::compare::{Comparison, Kind, SideSetup};
+use faultline_play_core::narrate::Narrator;
+use faultline_play_core::words::format_span;
+use faultline_play_core::{Limits, Script, watch_script};
 use faultline_sim::faults::{FaultRecord, FaultStage};
 use faultline_sim::{FaultId, Scene, Service, Span, Step, Time};
 

@@ -5,7 +5,7 @@ use std::any::Any;
 use faultline_draw::stage::{Key, Mark, MarkShape, Picture, Sign, fit_to_area_with_names};
 use faultline_kit::Lab;
 use faultline_picture::{Subject, subject_of};
-use faultline_play::{STEPS_PER_MOVE_MAX, Script, Session};
+use faultline_play_core::{STEPS_PER_MOVE_MAX, Script, Session};
 use faultline_sim::{NodeId, Scene};
 
 /// The last scene of a script, and its picture on a desktop screen.

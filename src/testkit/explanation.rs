@@ -2,13 +2,13 @@
 
 use std::rc::Rc;
 
-use faultline_play::causes::{Experiment, Harm, Question};
-use faultline_play::chain::incident_chain;
-use faultline_play::faults::Fault;
-use faultline_play::headline::{CheckedHeadline, false_claims};
-use faultline_play::jobs::RunningTask;
-use faultline_play::press::Presses;
-use faultline_play::{Limits, REPLAY_MAX, Script, Session, watch_script};
+use faultline_play_core::causes::{Experiment, Harm, Question};
+use faultline_play_core::chain::incident_chain;
+use faultline_play_core::faults::Fault;
+use faultline_play_core::headline::{CheckedHeadline, false_claims};
+use faultline_play_core::jobs::RunningTask;
+use faultline_play_core::press::Presses;
+use faultline_play_core::{Limits, REPLAY_MAX, Script, Session, watch_script};
 use faultline_sim::faults::FaultStage;
 use faultline_sim::{Scene, Span};
 

@@ -8,8 +8,8 @@ use faultline_draw::stage::{
 };
 use faultline_kit::{Lab, Setup};
 use faultline_picture::{Layout, subject_of};
-use faultline_play::search::{Attack, attack};
-use faultline_play::{STEPS_PER_MOVE_MAX, Script, Session};
+use faultline_play_core::search::{Attack, attack};
+use faultline_play_core::{STEPS_PER_MOVE_MAX, Script, Session};
 use faultline_sim::{Condition, Scene, Span, Standing, Time};
 
 use crate::{Suite, effort};

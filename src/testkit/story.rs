@@ -3,10 +3,10 @@
 use std::path::Path;
 
 use faultline_kit::headline::Facts;
-use faultline_play::Session;
-use faultline_play::headline::CheckedHeadline;
-use faultline_play::moments::Moments;
-use faultline_play::story::{NextMove, Story, StoryProgress};
+use faultline_play_core::Session;
+use faultline_play_core::headline::CheckedHeadline;
+use faultline_play_core::moments::Moments;
+use faultline_play_core::story::{NextMove, Story, StoryProgress};
 use faultline_sim::{Fact, Span, Time};
 
 use crate::cases::{SECTION_MARK, recording};

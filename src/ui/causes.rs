@@ -8,10 +8,10 @@ use yew::prelude::{Callback, Component, Context, Html, MouseEvent, Properties, h
 
 use faultline_draw::timeline::TimeScale;
 use faultline_kit::words::format_list;
-use faultline_play::causes::{Answer, Experiment, Question, Row};
-use faultline_play::jobs::RunningTask;
-use faultline_play::words::format_span;
-use faultline_play::{Script, Session};
+use faultline_play_core::causes::{Answer, Experiment, Question, Row};
+use faultline_play_core::jobs::RunningTask;
+use faultline_play_core::words::format_span;
+use faultline_play_core::{Script, Session};
 use faultline_sim::{Time, tr};
 
 use crate::browser;

@@ -12,7 +12,7 @@ use yew::prelude::{
 };
 
 use faultline_draw::{Cursor, Diagram};
-use faultline_play::WhyLink;
+use faultline_play_core::WhyLink;
 use faultline_sim::{Span, StepIndex, Time, tr};
 
 use super::browser;

@@ -16,11 +16,11 @@ use web_sys::{Element, Event, HtmlAnchorElement};
 use yew::prelude::{Callback, FocusEvent, Html, MouseEvent, PointerEvent, html};
 
 use faultline_course::lesson::Spotlight;
-use faultline_play::compare::pairs::find_pair;
-use faultline_play::embed::messages::Grade;
-use faultline_play::embed::options::{Action, Control, LOCKED, Open, Part};
-use faultline_play::embed::{Embed, Keys, ParsedOptions, Public, Ui};
-use faultline_play::{ActionFilter, ExpectationResult, Recorded, Session};
+use faultline_play_core::compare::pairs::find_pair;
+use faultline_play_core::embed::messages::Grade;
+use faultline_play_core::embed::options::{Action, Control, LOCKED, Open, Part};
+use faultline_play_core::embed::{Embed, Keys, ParsedOptions, Public, Ui};
+use faultline_play_core::{ActionFilter, ExpectationResult, Recorded, Session};
 use faultline_sim::language::translate;
 use faultline_sim::{Input, StepIndex, Time, tr};
 

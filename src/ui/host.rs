@@ -7,7 +7,7 @@ use yew::prelude::{Callback, Html};
 
 use faultline_course::lesson::{Guidance, Spotlight};
 use faultline_kit::catalogue::Listed;
-use faultline_play::{ActionFilter, Rhythm, Session};
+use faultline_play_core::{ActionFilter, Rhythm, Session};
 use faultline_sim::{Span, Time};
 
 use super::allowed::AllowedActions;

@@ -8,8 +8,8 @@ mod widgets;
 
 use faultline_course::package::Lessons;
 use faultline_draw::slides::{Slide, caption_series, has_captions, series};
-use faultline_play::Session;
-use faultline_play::link::{Link, Look};
+use faultline_play_core::Session;
+use faultline_play_core::link::{Link, Look};
 use faultline_sim::{StepIndex, Time, tr};
 use web_sys::File;
 use yew::prelude::{Callback, Html, html};
@@ -70,7 +70,7 @@ pub struct ShareData {
 }
 
 /// Returns the run's script. A recording has no `say` lines, so the followed script is used if it has some.
-fn script_for_slides(session: &Session) -> faultline_play::Script {
+fn script_for_slides(session: &Session) -> faultline_play_core::Script {
     let followed = session.followed().filter(|it| session.is_untouched() && has_captions(it));
     followed.cloned().unwrap_or_else(|| session.shared())
 }

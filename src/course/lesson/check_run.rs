@@ -4,12 +4,12 @@
 use std::rc::Rc;
 
 use faultline_kit::Run;
-use faultline_play::headline::CheckedHeadline;
-use faultline_play::runner::{self, PlaybackEvent};
-use faultline_play::script::{Condition, Line, ScriptError, Trigger};
-use faultline_play::script_runner::ScriptRunner;
-use faultline_play::search::{Adversary, Attack};
-use faultline_play::{ProblemKind, STEPS_MAX, Script};
+use faultline_play_core::headline::CheckedHeadline;
+use faultline_play_core::runner::{self, PlaybackEvent};
+use faultline_play_core::script::{Condition, Line, ScriptError, Trigger};
+use faultline_play_core::script_runner::ScriptRunner;
+use faultline_play_core::search::{Adversary, Attack};
+use faultline_play_core::{ProblemKind, STEPS_MAX, Script};
 use faultline_sim::{Cause, Input, Span, StepIndex, Time, Violation, tr};
 use serde::{Deserialize, Serialize};
 

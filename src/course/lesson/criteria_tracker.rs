@@ -1,7 +1,7 @@
 //! Evaluates criteria that depend on a run's history, by observing its steps.
 
 use faultline_kit::{Lab, Run};
-use faultline_play::script::Predicate;
+use faultline_play_core::script::Predicate;
 use faultline_sim::{Cause, NodeId, Span, Step, Time};
 
 use super::Criterion;

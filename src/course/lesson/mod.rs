@@ -90,7 +90,7 @@ mod trial;
 mod variation;
 mod view;
 
-use faultline_play::script::{Condition, Script};
+use faultline_play_core::script::{Condition, Script};
 use faultline_sim::{NodeId, Span, Time};
 use serde::{Deserialize, Serialize};
 

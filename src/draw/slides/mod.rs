@@ -14,11 +14,11 @@ use shapes::{SvgWriter, TextStyle};
 use super::stage::{Anchor, picture_with_names, text_metrics};
 use super::{Detail, Point, Ring};
 use faultline_kit::Lab;
-use faultline_play::headline::CheckedHeadline;
-use faultline_play::narrate::Narrator;
-use faultline_play::script::Action;
-use faultline_play::words::format_clock;
-use faultline_play::{Limits, REPLAY_MAX, Script, ScriptError, Session, watch_script};
+use faultline_play_core::headline::CheckedHeadline;
+use faultline_play_core::narrate::Narrator;
+use faultline_play_core::script::Action;
+use faultline_play_core::words::format_clock;
+use faultline_play_core::{Limits, REPLAY_MAX, Script, ScriptError, Session, watch_script};
 use faultline_sim::stage::Headline;
 use faultline_sim::{Scene, Span, Step, StepIndex, Time};
 

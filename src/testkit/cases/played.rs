@@ -5,9 +5,9 @@ use std::collections::BTreeMap;
 
 use faultline_kit::Lab;
 use faultline_picture::{Mark, MarkShape, Paint};
-use faultline_play::headline::{CheckedHeadline, ServedCount};
-use faultline_play::narrate::Narrator;
-use faultline_play::{Limits, Outcome, Script, watch_script};
+use faultline_play_core::headline::{CheckedHeadline, ServedCount};
+use faultline_play_core::narrate::Narrator;
+use faultline_play_core::{Limits, Outcome, Script, watch_script};
 use faultline_sim::faults::FaultRecord;
 
 use super::recording::wrap;
@@ -27,7 +27,7 @@ pub struct PlayedCase {
 impl PlayedCase {
     /// Plays a script. An `expect` line that fails is an error, so an update cannot accept it.
     pub fn new(script: &Script) -> Result<PlayedCase, String> {
-        if let Some(error) = faultline_play::script::condition_errors(script).first() {
+        if let Some(error) = faultline_play_core::script::condition_errors(script).first() {
             return Err(error.to_string());
         }
 

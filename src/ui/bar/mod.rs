@@ -8,7 +8,7 @@ use yew::prelude::{Callback, Html, MouseEvent, Properties, component, html};
 use faultline_course::course::lessons_of;
 use faultline_kit::catalogue::Listed;
 use faultline_kit::{Lab, Setup};
-use faultline_play::RunTab;
+use faultline_play_core::RunTab;
 use faultline_sim::language::translate;
 use faultline_sim::tr;
 

@@ -3,8 +3,8 @@
 use yew::prelude::{Callback, Html, PointerEvent, Properties, classes, component, html};
 
 use faultline_draw::{ArrowEnd, Diagram, LanePoint, MessageArrow, PointKind};
-use faultline_play::WhyLink;
-use faultline_play::words::initials;
+use faultline_play_core::WhyLink;
+use faultline_play_core::words::initials;
 use faultline_sim::view::DeliveryOutcome;
 use faultline_sim::{NodeId, StepIndex, Time, tr};
 

@@ -10,9 +10,9 @@ use yew::prelude::{
 };
 
 use faultline_draw::stage::SuggestedAction;
-use faultline_play::RunId;
-use faultline_play::embed::options::Action;
-use faultline_play::labels::action_label;
+use faultline_play_core::RunId;
+use faultline_play_core::embed::options::Action;
+use faultline_play_core::labels::action_label;
 use faultline_sim::language::translate;
 use faultline_sim::{Input, Scene, msg, tr};
 

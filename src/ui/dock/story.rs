@@ -2,8 +2,8 @@
 
 use yew::prelude::{Callback, Html, MouseEvent, classes, html};
 
-use faultline_play::Session;
-use faultline_play::story::{NextMove, StoryProgress, StoryStep};
+use faultline_play_core::Session;
+use faultline_play_core::story::{NextMove, StoryProgress, StoryStep};
 use faultline_sim::language::translate;
 use faultline_sim::{Scene, tr};
 

@@ -1,11 +1,11 @@
 //! The frame's side of the host protocol: handles requests and sends notifications.
 
-use faultline_play::compare::Move;
-use faultline_play::embed::messages::{
+use faultline_play_core::compare::Move;
+use faultline_play_core::embed::messages::{
     Grade, HostRequest, Notice, Request, RequestError, Verb, statement,
 };
-use faultline_play::link::Link;
-use faultline_play::{ExpectationResult, Session};
+use faultline_play_core::link::Link;
+use faultline_play_core::{ExpectationResult, Session};
 use faultline_sim::Time;
 use faultline_sim::faults::StageChange;
 use faultline_translation::find_language;

@@ -4,7 +4,7 @@ use gloo_render::AnimationFrame;
 use yew::prelude::*;
 
 use faultline_kit::{Lab, Setup};
-use faultline_play::{Halt, Session};
+use faultline_play_core::{Halt, Session};
 use faultline_sim::{Condition, Input, Span, Time, tr};
 
 use crate::browser::{self, VisibilityObserver};

@@ -9,7 +9,7 @@ use faultline_course::lesson::submission::{CardWork, Work};
 use faultline_course::lesson::{
     CardView, Guidance, LessonCheck, LessonPlayer, LessonSource, Listed, Move, SolutionCheckJob,
 };
-use faultline_play::{ActionFilter, Rhythm, Session};
+use faultline_play_core::{ActionFilter, Rhythm, Session};
 use faultline_sim::{Span, StepIndex};
 
 use super::store;

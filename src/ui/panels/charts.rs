@@ -3,8 +3,8 @@
 use yew::prelude::{Html, Properties, component, html};
 
 use faultline_draw::spark_line;
-use faultline_play::METRICS_MAX;
-use faultline_play::words::format_metric;
+use faultline_play_core::METRICS_MAX;
+use faultline_play_core::words::format_metric;
 use faultline_sim::language::translate;
 use faultline_sim::{Metric, Panel, tr};
 

@@ -5,8 +5,8 @@ use yew::prelude::{
 };
 
 use faultline_kit::Lab;
-use faultline_play::words::format_clock;
-use faultline_play::{LogFilter, MarkKind};
+use faultline_play_core::words::format_clock;
+use faultline_play_core::{LogFilter, MarkKind};
 use faultline_sim::language::translate;
 use faultline_sim::{NodeId, StepIndex, Time, msg, tr};
 

@@ -3,8 +3,8 @@
 use yew::prelude::{Callback, Html, MouseEvent, Properties, component, html};
 
 use faultline_kit::Lab;
-use faultline_play::words::format_clock;
-use faultline_play::{Chip, labels};
+use faultline_play_core::words::format_clock;
+use faultline_play_core::{Chip, labels};
 use faultline_sim::tr;
 
 use crate::shared::Shared;

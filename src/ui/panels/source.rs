@@ -7,7 +7,7 @@ use yew::prelude::{
     Callback, Component, Context, Event, Html, MouseEvent, NodeRef, Properties, html,
 };
 
-use faultline_play::listing::{SourceFile, SourceLine};
+use faultline_play_core::listing::{SourceFile, SourceLine};
 use faultline_sim::tr;
 
 use crate::shared::Shared;

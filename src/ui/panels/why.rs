@@ -2,8 +2,8 @@
 
 use yew::prelude::{Callback, Html, MouseEvent, Properties, component, html};
 
-use faultline_play::WhyLink;
-use faultline_play::words::format_clock;
+use faultline_play_core::WhyLink;
+use faultline_play_core::words::format_clock;
 use faultline_sim::{StepIndex, tr};
 
 use crate::shared::Shared;

@@ -1,14 +1,14 @@
 //! Changes to the runs: actions, the partition editor, undo and redo, and editing the timeline's markers.
 
 use faultline_kit::Lab;
-use faultline_play::labels::{
+use faultline_play_core::labels::{
     action_label, note_with_names, with_quotation_marks, with_setting_labels,
 };
-use faultline_play::link::Link;
-use faultline_play::press::Press;
-use faultline_play::script::Action;
-use faultline_play::words::format_clock;
-use faultline_play::{ChipEdit, EditResult, RunEdit, RunId};
+use faultline_play_core::link::Link;
+use faultline_play_core::press::Press;
+use faultline_play_core::script::Action;
+use faultline_play_core::words::format_clock;
+use faultline_play_core::{ChipEdit, EditResult, RunEdit, RunId};
 use faultline_sim::language::join_sentences;
 use faultline_sim::{Input, Span, StepIndex, Time, tr};
 

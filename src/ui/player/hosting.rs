@@ -1,7 +1,7 @@
 //! The player's side of the [`Host`](crate::host::Host) interface: commands from a lesson or an embedding page.
 
 use faultline_course::lesson::Guidance;
-use faultline_play::{REPLAY_MAX, Session};
+use faultline_play_core::{REPLAY_MAX, Session};
 use faultline_sim::{Span, Time};
 
 use crate::allowed::AllowedActions;

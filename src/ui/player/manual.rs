@@ -2,7 +2,7 @@
 
 use yew::prelude::{Html, html};
 
-use faultline_play::Halt;
+use faultline_play_core::Halt;
 use faultline_sim::{Input, MsgId, tr, trn};
 
 use crate::chunk::AnyChunk;

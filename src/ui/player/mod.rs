@@ -57,8 +57,8 @@ mod view;
 
 use yew::prelude::*;
 
-use faultline_play::Session;
-use faultline_play::compare::Comparison;
+use faultline_play_core::Session;
+use faultline_play_core::compare::Comparison;
 use faultline_sim::StepIndex;
 
 use super::host::HostRef;

@@ -1,6 +1,6 @@
 //! Opens a script as another run in the lab's session.
 
-use faultline_play::{REPLAY_MAX, Script};
+use faultline_play_core::{REPLAY_MAX, Script};
 use faultline_sim::{Time, tr};
 
 use crate::state::{Finding, NewRun, StartPosition};

@@ -1,17 +1,17 @@
 //! Creates a player from a URL, for a lab or a comparison.
 
-use faultline_play::script::condition_errors;
+use faultline_play_core::script::condition_errors;
 use yew::prelude::*;
 
 use faultline_kit::Lab;
-use faultline_play::compare::{self, Comparison};
-use faultline_play::labels::with_quotation_marks;
-use faultline_play::link::{CUT, other_version};
-use faultline_play::narrate::capital;
-use faultline_play::script::comments;
-use faultline_play::story::{NextMove, Story};
-use faultline_play::words::SceneExt;
-use faultline_play::{Script, Session};
+use faultline_play_core::compare::{self, Comparison};
+use faultline_play_core::labels::with_quotation_marks;
+use faultline_play_core::link::{CUT, other_version};
+use faultline_play_core::narrate::capital;
+use faultline_play_core::script::comments;
+use faultline_play_core::story::{NextMove, Story};
+use faultline_play_core::words::SceneExt;
+use faultline_play_core::{Script, Session};
 use faultline_sim::language::{join_sentences, translate};
 use faultline_sim::{Latency, Span, Time, tr, trn};
 

@@ -3,10 +3,12 @@
 use std::collections::BTreeMap;
 
 use faultline_draw::sequence::{Sequence, SequenceOptions};
-use faultline_play::faults::Fault;
-use faultline_play::press::Presses;
-use faultline_play::words::summary_with_count;
-use faultline_play::{Chip, Finder, LogFilter, RunId, RunTab, Samples, Session, WhyLink, labels};
+use faultline_play_core::faults::Fault;
+use faultline_play_core::press::Presses;
+use faultline_play_core::words::summary_with_count;
+use faultline_play_core::{
+    Chip, Finder, LogFilter, RunId, RunTab, Samples, Session, WhyLink, labels,
+};
 use faultline_sim::linearizability::ClientHistory;
 use faultline_sim::{Metric, Panel, Scene, Step, StepIndex};
 

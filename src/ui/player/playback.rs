@@ -4,12 +4,12 @@ use std::ops::Range;
 
 use gloo_render::AnimationFrame;
 
-use faultline_play::announce::Level;
-use faultline_play::compare::Move;
-use faultline_play::headline::CheckedHeadline;
-use faultline_play::moments::Moment;
-use faultline_play::words::format_clock;
-use faultline_play::{Halt, Rhythm, RunId};
+use faultline_play_core::announce::Level;
+use faultline_play_core::compare::Move;
+use faultline_play_core::headline::CheckedHeadline;
+use faultline_play_core::moments::Moment;
+use faultline_play_core::words::format_clock;
+use faultline_play_core::{Halt, Rhythm, RunId};
 use faultline_sim::language::{join_sentences, translate};
 use faultline_sim::{Condition, Span, StepIndex, Time, msg, tr};
 

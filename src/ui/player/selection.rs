@@ -1,8 +1,8 @@
 //! The selection and the hovered step, which all views share.
 
 use faultline_draw::{Cursor, Direction};
-use faultline_play::MarkKind;
-use faultline_play::words::{SceneExt, summary_with_count};
+use faultline_play_core::MarkKind;
+use faultline_play_core::words::{SceneExt, summary_with_count};
 use faultline_sim::language::join_sentences;
 use faultline_sim::{Cause, MsgId, NodeId, StepIndex, Time, tr};
 

@@ -2,9 +2,9 @@
 
 use yew::prelude::{Html, html};
 
-use faultline_play::Session;
-use faultline_play::headline::suggested_actions;
-use faultline_play::story::{NextMove, Story, StoryProgress};
+use faultline_play_core::Session;
+use faultline_play_core::headline::suggested_actions;
+use faultline_play_core::story::{NextMove, Story, StoryProgress};
 use faultline_sim::stage::SuggestedAction;
 use faultline_sim::{Time, tr};
 

@@ -3,7 +3,7 @@
 use yew::prelude::{Html, html};
 
 use faultline_draw::timeline::TimeScale;
-use faultline_play::Rhythm;
+use faultline_play_core::Rhythm;
 use faultline_sim::{Time, tr};
 
 use crate::timeline::{

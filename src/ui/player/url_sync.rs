@@ -5,9 +5,9 @@
 use gloo_timers::callback::Timeout;
 use wasm_bindgen_futures::spawn_local;
 
-use faultline_play::Session;
-use faultline_play::compare::Side;
-use faultline_play::link::{Link, Look, opened_at};
+use faultline_play_core::Session;
+use faultline_play_core::compare::Side;
+use faultline_play_core::link::{Link, Look, opened_at};
 use faultline_sim::StepIndex;
 
 use crate::browser;

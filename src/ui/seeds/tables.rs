@@ -1,6 +1,8 @@
 //! Tabulates a batch's results.
 
-use faultline_play::batch::{Axes, Batch, Curve, Curves, Distribution, Measure, setup_difference};
+use faultline_play_core::batch::{
+    Axes, Batch, Curve, Curves, Distribution, Measure, setup_difference,
+};
 use faultline_sim::language::translate;
 use faultline_sim::tr;
 use yew::prelude::{Html, html};
@@ -141,7 +143,7 @@ fn render_run_row(batch: &Batch, index: usize, measure: usize) -> Html {
     let value =
         value.map_or(tr!("never").to_string(), |value| batch.measures()[measure].words(value));
     let wrong = played.violations.first().map(|broken| {
-        tr!("broke {invariant}", invariant = faultline_play::labels::keyword_label(broken))
+        tr!("broke {invariant}", invariant = faultline_play_core::labels::keyword_label(broken))
     });
     let wrong = wrong.or(played.problems.first().cloned()).unwrap_or_default();
     html! {

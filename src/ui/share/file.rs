@@ -9,12 +9,12 @@ use faultline_course::lesson::is_lesson;
 use faultline_course::package::{LICENCES_FILE, Lessons};
 use faultline_course::package::{Package, Task};
 use faultline_draw::svg::{self, DiagramOptions};
-use faultline_play::Session;
-use faultline_play::embed::goals;
-use faultline_play::export::{Exporter, Format, metrics};
-use faultline_play::import::{FILE_MAX, Import, import};
-use faultline_play::link::{Link, place};
-use faultline_play::script::read_with;
+use faultline_play_core::Session;
+use faultline_play_core::embed::goals;
+use faultline_play_core::export::{Exporter, Format, metrics};
+use faultline_play_core::import::{FILE_MAX, Import, import};
+use faultline_play_core::link::{Link, place};
+use faultline_play_core::script::read_with;
 use faultline_sim::language::{in_english, translate};
 use faultline_sim::{msg, tr};
 

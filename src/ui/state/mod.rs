@@ -6,7 +6,7 @@ mod messages;
 
 use crate::text::join_phrases;
 use faultline_draw::stage::Request;
-use faultline_play::RunId;
+use faultline_play_core::RunId;
 use faultline_sim::{MsgId, NodeId, Span, msg, tr};
 
 pub use groups::{PartitionDraft, PartitionEdit, PartitionPreset};
@@ -110,7 +110,7 @@ pub enum Dialog {
     Setup,
     Table,
     SendCommand(NodeId),
-    Causes(faultline_play::causes::Question),
+    Causes(faultline_play_core::causes::Question),
     /// The legend for the stage and the fault chain.
     Legend,
     /// Further actions on the selected node, link or message.

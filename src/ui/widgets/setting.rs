@@ -3,9 +3,9 @@
 use yew::prelude::*;
 
 use faultline_kit::{Lab, Param};
-use faultline_play::labels;
-use faultline_play::narrate::capital;
-use faultline_play::script::values;
+use faultline_play_core::labels;
+use faultline_play_core::narrate::capital;
+use faultline_play_core::script::values;
 use faultline_sim::language::translate;
 use faultline_sim::tr;
 

@@ -7,10 +7,10 @@ use faultline_course::figure::Figure;
 use faultline_course::lesson;
 use faultline_course::prose::{NAMES_MAX, Prose};
 use faultline_draw::stage::{Key, fit_to_area_with_names, height_range};
-use faultline_play::Script;
-use faultline_play::embed::Embed;
-use faultline_play::embed::generators::{GENERATORS, block_text};
-use faultline_play::link::{Link, pairs};
+use faultline_play_core::Script;
+use faultline_play_core::embed::Embed;
+use faultline_play_core::embed::generators::{GENERATORS, block_text};
+use faultline_play_core::link::{Link, pairs};
 use serde_json::{Value, json};
 
 const MANUAL: &str = include_str!("../../../docs/course_pages.md");

@@ -9,7 +9,7 @@ use faultline_draw::slides::{
     HEIGHT, Moments, PICTURES_MAX, Picture, Slide, WIDTH, caption_series, captions, pictures,
     series,
 };
-use faultline_play::{Limits, Script, Session, watch_script};
+use faultline_play_core::{Limits, Script, Session, watch_script};
 
 fn parse_script(text: &str) -> Script {
     text.parse().expect("it is a script")

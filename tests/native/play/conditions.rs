@@ -4,7 +4,7 @@ use std::collections::BTreeSet;
 
 use faultline::labs::{ALL, Lab, Run, Setup};
 use faultline::play::{Limits, Script, watch_script};
-use faultline_play::script::{Predicate, comparison, read_condition, started_run};
+use faultline_play_core::script::{Predicate, comparison, read_condition, started_run};
 use faultline_sim::{FieldType, Value};
 
 fn checked(text: &str, lab: &'static Lab, run: &dyn Run) -> Result<Predicate, String> {

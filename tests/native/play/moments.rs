@@ -1,8 +1,8 @@
 //! Stepping from moment to moment, and from caption to caption.
 
 use faultline::sim::{Span, Time};
-use faultline_play::Session;
-use faultline_play::moments::{Moment, Moments};
+use faultline_play_core::Session;
+use faultline_play_core::moments::{Moment, Moments};
 
 fn open(script: &str) -> Session {
     Session::play_script(&script.replace("; ", "\n").parse().unwrap()).unwrap()

@@ -7,7 +7,7 @@ use faultline_course::lesson::submission::{Key, LessonRef, Replay, Work};
 use faultline_course::lesson::{
     Lesson, LessonPlayer, Move, Prompt, SolutionStep, Task, read, text_of,
 };
-use faultline_play::Session;
+use faultline_play_core::Session;
 use faultline_testkit::effort;
 
 /// The real time between two frames.

@@ -46,7 +46,7 @@ fn documented_example_script_passes_and_matches_the_module_docs() {
     assert!(outcome.is_success(), "{:#?}", outcome.problems);
     let lines: Vec<String> =
         format!("lab {example}").lines().map(|l| format!("//! {l}\n")).collect();
-    let page = include_str!("../../../src/play/core/script/mod.rs");
+    let page = include_str!("../../../src/play-core/script/mod.rs");
     assert!(page.contains(&lines.concat()), "the module shows the same example");
 }
 

@@ -85,7 +85,7 @@ fn a_protocol_imports_nothing_about_checking_or_drawing() {
 
 /// The folders whose code must behave identically natively and in wasm.
 const PORTABLE_FOLDERS: [&str; 8] =
-    ["sim", "rulebook", "kit", "picture", "labs", "play", "course", "draw"];
+    ["sim", "rulebook", "kit", "picture", "labs", "play-core", "course", "draw"];
 
 #[test]
 fn portable_code_reads_no_wall_clock() {

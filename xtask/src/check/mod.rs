@@ -124,9 +124,7 @@ fn planned_run(program: &TestProgram, checks: &BTreeSet<Check>) -> Option<TestRu
     }
     let is_in = |folder: &str| program.folder.starts_with(repo_root().join(folder));
     checks.iter().find_map(|check| match check {
-        Check::Crate(name) if is_in(&format!("src/{}", name.replace('-', "/"))) => {
-            Some(program.whole())
-        }
+        Check::Crate(name) if is_in(&format!("src/{name}")) => Some(program.whole()),
         Check::Lab(lab) if program.lab() == Some(lab) => Some(program.whole()),
         Check::SampleLab(lab) if program.lab() == Some(lab) => {
             Some(program.whole().env("FAULTLINE_SEEDS", "10"))

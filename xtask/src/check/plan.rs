@@ -35,7 +35,7 @@ fn checks_for_file(file: &str) -> Vec<Check> {
         ["src", "labs", lab, ..] => {
             (vec![Check::Lab(lab.into())], &["catalogue::", "exports::", "manual::", "tidy::"])
         }
-        ["src", "play", ..] => (shared("play-core"), &["links::", "tidy::"]),
+        ["src", "play" | "play-core", ..] => (shared("play-core"), &["links::", "tidy::"]),
         ["src", "course", ..] => {
             (vec![own("course")], &["lessons::", "grade::", "gradebook::", "outages::", "tidy::"])
         }

@@ -1,6 +1,6 @@
 //! Paces a learner's try, so that its verdict comes within seconds.
 
-use faultline_play::{Rhythm, Segment, Session};
+use faultline_play_core::{Rhythm, Segment, Session};
 use faultline_sim::{Span, StepIndex, Time};
 
 use super::{LessonPlayer, Phase};
@@ -59,7 +59,7 @@ impl LessonPlayer {
             return None;
         }
         let mut ahead = Session::play_script(session.followed()?).ok()?;
-        ahead.follow_script(faultline_play::REPLAY_MAX);
+        ahead.follow_script(faultline_play_core::REPLAY_MAX);
         let last_action = ahead.inputs().last()?.time;
         let mut times = RECOVERY_SECONDS.map(|seconds| last_action + Span::from_secs(seconds));
         let recovery =

@@ -27,7 +27,7 @@ const OWN_KEY_NOTE: &str = "it was marked with the key that the student had: ano
 const STUDENT_LESSON_NOTE: &str = "it is a lesson that a student sent, not a submission: if it is your lesson, add it as a separate file with a plain name";
 const PROGRAM_NOTE: &str = "it is a program, not a submission: ask for the output of `faultline run ASSIGNMENT --program FILE --submit NAME`";
 
-/// A queue of submissions and their results so far. Drive it as a [job](faultline_play::jobs), or with [`Grading::advance`].
+/// A queue of submissions and their results so far. Drive it as a [job](faultline_play_core::jobs), or with [`Grading::advance`].
 #[derive(Default)]
 pub struct Grading {
     /// Custom lessons supplied by the teacher.

@@ -1,6 +1,6 @@
 //! Grades work with a lesson that the teacher has corrected since.
 
-use faultline_play::script::{Action, Script, Trigger};
+use faultline_play_core::script::{Action, Script, Trigger};
 use serde::{Deserialize, Serialize};
 
 use super::text::without_brackets;

@@ -239,8 +239,8 @@ impl Subject for Chat {
 #[cfg(test)]
 mod tests {
     use faultline_picture::MarkShape;
-    use faultline_play::Session;
-    use faultline_play::headline::ServedCount;
+    use faultline_play_core::Session;
+    use faultline_play_core::headline::ServedCount;
     use faultline_testkit::drawn::Drawn;
 
     use super::{Chat, Row};

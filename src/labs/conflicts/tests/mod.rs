@@ -3,10 +3,10 @@
 use faultline_kit::Setup;
 use faultline_picture::MarkShape;
 use faultline_picture::history::scope;
-use faultline_play::headline::CheckedHeadline;
-use faultline_play::search::{DEFAULT_FAILURE_DURATION, Plan, RUNS_MAX, Search, Target};
-use faultline_play::story::Story;
-use faultline_play::{Limits, Outcome, Script, Session, run_script};
+use faultline_play_core::headline::CheckedHeadline;
+use faultline_play_core::search::{DEFAULT_FAILURE_DURATION, Plan, RUNS_MAX, Search, Target};
+use faultline_play_core::story::Story;
+use faultline_play_core::{Limits, Outcome, Script, Session, run_script};
 use faultline_sim::Time;
 use faultline_sim::linearizability::{Finding, Object};
 use faultline_testkit::drawn::Drawn;

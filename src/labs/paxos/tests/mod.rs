@@ -2,9 +2,9 @@
 
 use faultline_kit::Setup;
 use faultline_picture::{ClickAction, Layout, fit_drawing_to_area};
-use faultline_play::headline::ServedCount;
-use faultline_play::story::Story;
-use faultline_play::{Limits, Outcome, Script, run_script};
+use faultline_play_core::headline::ServedCount;
+use faultline_play_core::story::Story;
+use faultline_play_core::{Limits, Outcome, Script, run_script};
 use faultline_sim::{Input, Time};
 use faultline_testkit::effort;
 

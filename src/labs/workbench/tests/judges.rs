@@ -271,9 +271,9 @@ fn a_random_schedule_finds_what_the_script_misses_and_can_be_replayed() {
     ] {
         let Failure { script, missed, .. } =
             checks(text_of(id).unwrap(), program).fail_fast(1..=20).first_failure().expect(id);
-        let mut session = faultline_play::Session::play_script(&script).unwrap();
+        let mut session = faultline_play_core::Session::play_script(&script).unwrap();
         while session.seek_step(missed.event.as_ref().unwrap().0 + 1).halt
-            == faultline_play::Halt::Busy
+            == faultline_play_core::Halt::Busy
         {}
         let run = session.run();
         assert!(

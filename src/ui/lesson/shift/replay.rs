@@ -7,7 +7,7 @@ use yew::prelude::*;
 
 use faultline_course::outage::{Dashboard, RunSummary, Traffic};
 use faultline_kit::catalogue::Listed;
-use faultline_play::{ActionFilter, REPLAY_MAX, Session};
+use faultline_play_core::{ActionFilter, REPLAY_MAX, Session};
 use faultline_sim::{Input, Span, Time, tr};
 
 use super::timeline::{render_traffic_track, track_minutes};

@@ -9,7 +9,7 @@ use faultline::labs::{ALL, find};
 use faultline_course::lesson;
 use faultline_course::lesson::submission::{self, CardWork, Grading, Key, LessonRef, Replay, Work};
 use faultline_course::practice::{Book, Harm, LABS, Question, Request, Round};
-use faultline_play::{Limits, run_script};
+use faultline_play_core::{Limits, run_script};
 use faultline_sim::NodeId;
 use faultline_testkit::effort;
 use proptest::prelude::*;
